@@ -2,6 +2,7 @@
 
 import type { SiteId } from "../protocol/ids";
 import { type HandStep, pendingIn } from "../protocol/lab/lesson";
+import { afterMsOf, seeMsOf } from "./pace";
 import type { Act, BreakVerb, Lesson } from "./schema";
 import type { ActRun, LessonCommand, LessonEventOf, LessonState, LessonTurn, Progress } from "./state";
 
@@ -190,14 +191,15 @@ function injection(step: BreakVerb, site: SiteId): LessonCommand {
  * The longest time from asking students to go offline until the act wants them back; null if it never asks. A request
  * without a deadline counts as met at once.
  */
-export function offlineForMs({ break: lines, seeMs }: Act): number | null {
+export function offlineForMs(act: Act, turnMs?: number): number | null {
+  const lines = act.break;
   const from = lines.findIndex((step) => step.do === "isolate" && step.byHand !== undefined);
   if (from === -1) return null;
   let totalMs = lines[from]?.byHand?.withinMs ?? 0;
   for (const line of lines.slice(from + 1)) {
-    totalMs += Math.max(line.afterMs, line.when?.byMs ?? 0);
+    totalMs += Math.max(afterMsOf(line, turnMs), line.when?.byMs ?? 0);
     if (line.do === "heal") return totalMs;
     totalMs += line.byHand?.withinMs ?? 0;
   }
-  return totalMs + seeMs;
+  return totalMs + seeMsOf(act, turnMs);
 }

@@ -55,6 +55,7 @@ export function lessonSnapshot(
             goesOnMs: state.stoppedAtMs === null ? goesOnMs(act, run, now.progress) : null,
             isForming: isForming(run, now.progress),
             waitingFor: waitingFor(act, run, now.progress),
+            ...(now.progress?.turnMs !== undefined && { turnMs: now.progress.turnMs }),
             ...(run.blockedBy !== null && { blockedBy: run.blockedBy }),
             ...handsOn(act, run, now.progress, state.stoppedAtMs !== null),
           },
@@ -68,7 +69,7 @@ function handsOn(act: Act, run: ActRun, progress: Progress | null, isStopped: bo
   const step = act.break[run.done];
   const dueAtMs = manualStep === null || step === undefined || isStopped ? null : deadlineOf(step, run);
   const held = progress === null ? [] : heldOffline(run, progress);
-  const forMs = offlineForMs(act);
+  const forMs = offlineForMs(act, progress?.turnMs);
   return {
     ...(manualStep !== null && {
       byHand: { do: manualStep.do, sites: manualStep.sites, done: manualStep.done },

@@ -49,6 +49,8 @@ const progressSchema = z.object({
   isReady: z.boolean(),
   /** The acknowledged writes that count towards a gate, by originating city, since the pod started. */
   savedBy: z.record(z.string(), count),
+  /** The time between one student's writes. Absent if the class is not paced. */
+  turnMs: z.optional(z.number()),
   /** Absent in the simulator and in logs of format 2, where no student causes a fault. */
   failed: z.optional(
     z.object({

@@ -12,6 +12,7 @@ import {
 } from "./by-hand";
 import { citiesIn } from "./formation";
 import { trafficCommands } from "./load";
+import { afterMsOf, seeMsOf } from "./pace";
 import { expandStep, resolvePlaceholders } from "./placeholders";
 import { toResultStep } from "./runs";
 import { type Act, type BreakVerb, type Gate, isByHand, type Lesson } from "./schema";
@@ -63,13 +64,15 @@ function playScript(act: Act, before: ActRun, atMs: number, progress: Progress):
   const run = hasBegun === stepped.isPlayed ? stepped : { ...stepped, isPlayed: hasBegun };
   const advanced = { ...run, sinceMs: atMs, autoAdvancedAtMs: atMs };
   if (isBreakComplete && run.step === "break") return { run: { ...advanced, step: "see" }, commands };
-  if (isBreakComplete && atMs >= resultDueAt(act, run))
+  if (isBreakComplete && atMs >= resultDueAt(act, run, progress))
     return { run: { ...advanced, ...toResultStep(run, atMs) }, commands };
   return { run, commands };
 }
 
-function resultDueAt({ seeMs }: Act, { sinceMs, lastMs, blockedBy }: ActRun): number {
-  return Math.max(sinceMs, lastMs) + seeMs + (blockedBy === "needs-writes" ? writesGraceMs : 0);
+function resultDueAt(act: Act, { sinceMs, lastMs, blockedBy }: ActRun, { turnMs }: Progress): number {
+  return (
+    Math.max(sinceMs, lastMs) + seeMsOf(act, turnMs) + (blockedBy === "needs-writes" ? writesGraceMs : 0)
+  );
 }
 
 /** Starts the act's timers once the pod accepts writes, so that start-up time does not count. */
@@ -163,7 +166,9 @@ function beginStep(
   return { run, commands: verbs.map((verb) => ({ do: "perform", verb })) };
 }
 
-function isDue({ afterMs, when, byHand }: BreakVerb, run: ActRun, atMs: number, progress: Progress): boolean {
+function isDue(faultStep: BreakVerb, run: ActRun, atMs: number, progress: Progress): boolean {
+  const { when, byHand } = faultStep;
+  const afterMs = afterMsOf(faultStep, progress.turnMs);
   const waitedMs = atMs - run.lastMs;
   if (waitedMs < afterMs) return false;
   // Offline phones can show their writes only by reconnecting, so a heal by hand is asked for regardless.
@@ -178,9 +183,10 @@ function isDue({ afterMs, when, byHand }: BreakVerb, run: ActRun, atMs: number, 
 export function nextTransitionAt(act: Act, run: ActRun, progress: Progress): number | null {
   if (run.step === "predict" || run.step === "explain" || run.readiness !== "ready") return null;
   const faultStep = act.break[run.done];
-  if (faultStep === undefined) return resultDueAt(act, run);
+  if (faultStep === undefined) return resultDueAt(act, run, progress);
   if (run.manualStep !== null) return deadlineOf(faultStep, run);
-  const { afterMs, when } = faultStep;
+  const { when } = faultStep;
+  const afterMs = afterMsOf(faultStep, progress.turnMs);
   const waitMs = when !== undefined && isGateUnreachable(when, run) ? Math.max(afterMs, when.byMs) : afterMs;
   const atMs = run.lastMs + waitMs;
   return isDue(faultStep, run, atMs, progress) ? atMs : null;

@@ -1,3 +1,4 @@
+import { benchAir } from "./hall/air";
 import { benchBaselineCpu, benchSitesCpu } from "./hall/cpu";
 import { benchFortySites, benchFrantic } from "./hall/frantic";
 import { benchJoins } from "./hall/joins";
@@ -6,6 +7,7 @@ import { benchHallMemory } from "./hall/memory";
 
 /** A lecture hall of 300 students on one server. The method is described in `app/docs/performance.md`. */
 export const hallParts = {
+  air: benchAir,
   cpu: benchSitesCpu,
   baseline: benchBaselineCpu,
   latency: benchLatency,

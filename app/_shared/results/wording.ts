@@ -250,6 +250,7 @@ const maxNamed = 3;
 
 function notesOn({ main, wait, result, includesBackground }: Findings, unit: string, nameOf: NameOf): string {
   const { inconclusive, unplannedFailovers: naps = [], undelivered, unknownWrites } = result;
+  const { lostWrites, lostToSimultaneous = 0 } = result;
   const moves = listOf(
     naps.slice(0, maxNamed).map(({ from, to }) => `from ${nameOf(from)} to ${nameOf(to)}`),
   );
@@ -259,6 +260,8 @@ function notesOn({ main, wait, result, includesBackground }: Findings, unit: str
       : listOf(undelivered.map(({ site }) => nameOf(site)));
   const notes = [
     inconclusive && describeInconclusive(inconclusive),
+    lostToSimultaneous > 0 &&
+      `In the whole act, ${formatCount(lostWrites - lostToSimultaneous, "vote was", "votes were")} lost to the partition and ${lostToSimultaneous} to simultaneous taps, which overwrite each other on a healthy network too.`,
     naps.length === 1 && `There was 1 unplanned failover, ${moves}.`,
     naps.length > 1 &&
       `There were ${naps.length} unplanned failovers, ${naps.length > maxNamed ? "including " : ""}${moves}.`,

@@ -1,7 +1,7 @@
 "use client";
 import { type ReactNode, useState } from "react";
 import { AssistButton, FooterButton, MainButton } from "@/app/_shared/phone/buttons";
-import { Feedback } from "@/app/_shared/phone/feedback";
+import { Feedback, type FeedbackLine } from "@/app/_shared/phone/feedback";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
@@ -28,7 +28,7 @@ import { PartitionBanner, SituationHeadline } from "./situation-headline";
 import { KeyValueForm, TaskControl } from "./tasks/task-control";
 import { describeLocalTotal, taskParts, useTaskValue } from "./tasks/task-parts";
 import { isTooEarly } from "./tasks/too-early";
-import { useTapLimit } from "./tasks/use-tap-limit";
+import { useTurns } from "./tasks/use-turns";
 
 /**
  * The student's task below a headline on the city's situation. The control stays in place when the headline changes.
@@ -60,8 +60,8 @@ export function TaskScene({
   useVibrateOnPromotion(situation.is === "primary");
   const { hint, middle, beside } = taskParts(view, task, shown, past.sides, nameOf);
   const predictionText = predictionFeedback(view);
-  const { perform, notice: tapNotice } = useTapLimit(seat, view);
-  const notice = tapNotice ?? blockerLine(view);
+  const { perform, waitSec } = useTurns(seat, view);
+  const notice = waitSec > 0 && task.do !== "vote" ? turnLine(waitSec) : blockerLine(view);
   const lines = feedbackLines(view, { nameOf, cut, cutSince });
   const { offline } = view;
   const advice = offline && offlineAdvice(view, task);
@@ -161,7 +161,14 @@ export function TaskScene({
         className={cx("contents", mustReconnect && "[--do-ink:var(--text)] [--do:var(--surface)]")}
       >
         {control ?? (
-          <TaskControl view={view} task={task} nameOf={nameOf} value={shown.value} onAction={perform} />
+          <TaskControl
+            view={view}
+            task={task}
+            nameOf={nameOf}
+            value={shown.value}
+            waitSec={waitSec}
+            onAction={perform}
+          />
         )}
       </fieldset>
       {offersReconnect && (
@@ -171,6 +178,11 @@ export function TaskScene({
       )}
     </Frame>
   );
+}
+
+/** The Vote button shows its own countdown. */
+function turnLine(waitSec: number): FeedbackLine {
+  return { icon: "waiting", text: `Your turn in ${waitSec} s`, detail: "A large class takes turns." };
 }
 
 /** With several pods, city names repeat, so show the pod id that the projector uses. */

@@ -8,14 +8,14 @@ import type { Outage } from "../../protocol/lab/snapshot";
 import type { City } from "../../scenario/cities";
 import { quantilesOf } from "../outages/latencies";
 import { lengthOf } from "../outages/outages";
-import type { PartitionTracker } from "../outages/partitions";
+import { areAcrossPartition, type PartitionTracker } from "../outages/partitions";
 import { type Wait, worstDowntimeOf } from "../outages/waits";
 import type { StaleReads } from "../reads/stale-reads";
 import type { Tally } from "../tally";
 import type { Judge, UnreportedWrites } from "../writes/judge";
 import { isLoss } from "../writes/key-state";
 import type { WinnerOver } from "../writes/winners";
-import type { Write } from "../writes/write";
+import { saw, type Write } from "../writes/write";
 import type { Attribution } from "./attribution";
 import { type CityCounts, isStudentWrite } from "./by-city";
 import {
@@ -125,6 +125,11 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const ackSiteOf = (op: string) => (saved.get(op) ?? partitionVotes.get(op))?.servedBy ?? "";
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
   const merges = mergesOf(cut, { saved: acked, gone, rule, keptUnderLww: () => votes.kept(apart) });
+  const lostToSimultaneous = lost.filter((write) => {
+    if (merges === null || saved.get(write.op)?.isVote !== true) return false;
+    const winner = winnerOver(write)?.write;
+    return winner !== undefined && !saw(winner, write) && !areAcrossPartition(cut, write, winner);
+  }).length;
   return {
     result: {
       downMs,
@@ -133,6 +138,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       saved: served.saved,
       savedByStudents: totalOf(evidence.savedByStudents),
       lostWrites,
+      ...(lostToSimultaneous > 0 && { lostToSimultaneous }),
       ...(unknownWrites > 0 && { unknownWrites }),
       ...(outage?.firstOkMs === null && { isStillDown: true }),
       ...(failover !== null && { failover }),

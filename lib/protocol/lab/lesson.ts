@@ -134,6 +134,8 @@ export const actResultSchema = z.object({
   /** The same, without background traffic. Absent in older results. */
   savedByStudents: z.optional(count),
   lostWrites: count,
+  /** The lost votes that crossed another in flight, rather than being overwritten across the partition. */
+  lostToSimultaneous: z.optional(count),
   /** Acknowledged writes with an unknown outcome, because their city left before uploading its whole trace. */
   unknownWrites: z.optional(count),
   /** Lost acknowledged writes by originating city, most first. */
@@ -282,6 +284,8 @@ export const lessonSnapshotSchema = z.object({
       /** Describes what the next fault or repair is waiting for, if anything. */
       waitingFor: z.nullable(text),
       blockedBy: z.optional(blockerSchema),
+      /** In a large class: how long each student waits between writes. */
+      turnMs: z.optional(z.number()),
       byHand: z.optional(handStepSchema),
       /** When the lab stops waiting for that step, on the server's wall clock. Absent if it has no deadline. */
       byHandUntilMs: z.optional(z.number()),

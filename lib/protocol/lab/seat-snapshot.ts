@@ -25,6 +25,7 @@ const picked = {
     question: true,
     isForming: true,
     blockedBy: true,
+    turnMs: true,
     byHand: true,
     byHandUntilMs: true,
     heldOffline: true,

@@ -10,6 +10,7 @@ import { offlineForMs } from "../../lesson/by-hand";
 import { conduct } from "../../lesson/conductor";
 import type { Formation } from "../../lesson/formation";
 import { mechanismFor } from "../../lesson/mechanism";
+import { turnMsOf } from "../../lesson/pace";
 import { planOfRun } from "../../lesson/runs";
 import type { Act, Lesson, MeasureExpectation } from "../../lesson/schema";
 import {
@@ -56,6 +57,8 @@ type ClassOptions = {
   readonly students: number;
   /** Each student's average pace. Default: 1, like a live bot. */
   readonly tapsPerSec?: number;
+  /** One-way latency between phones. Default: 2, a quiet classroom LAN. */
+  readonly delayMs?: number;
   readonly isBrief?: boolean;
   /** The students' cities. Defaults to the first built-in ones. */
   readonly from?: readonly City[];
@@ -126,17 +129,18 @@ const checksIn = ({ expect }: Act) => expect.flatMap((each) => ("check" in each 
 function simulateAct(
   lesson: Lesson,
   index: number,
-  { seed, students, tapsPerSec = 1, isBrief = false, from = cities, look }: ClassOptions,
+  { seed, students, tapsPerSec = 1, delayMs = 2, isBrief = false, from = cities, look }: ClassOptions,
 ): Result<{ readonly world: World; readonly plan: Plan; readonly figures: ActMetrics }, string> {
   const act = must(lesson.acts[index], "an act of this lesson");
   const here = seatClass(from, students);
   const first = conduct(lesson, lobby, { type: "act", atMs: 0, here, id: act.id, step: "predict" });
   if (!first.ok) return first;
   const formation = must(first.value.state.run, "an act has begun").formation;
-  const plan = planFor(`${lesson.name} ${index + 1}: ${act.title}`, formation, seed);
+  const plan = planFor(`${lesson.name} ${index + 1}: ${act.title}`, formation, seed, delayMs);
   if (!plan.ok) return plan;
   const world = createWorld(plan.value, { detail: isBrief ? "outline" : "whole" });
-  const room = createSimClass(world, formation, { seed, here, students, tapsPerSec });
+  const turnMs = turnMsOf(act.task.do, formation.cluster.mode, students);
+  const room = createSimClass(world, formation, { seed, here, turnMs, tapsPerSec });
   const watch = createWatch(world, plan.value);
   let state: LessonState = first.value.state;
 
@@ -159,7 +163,7 @@ function simulateAct(
   room.begin(taskOf(act));
   dispatch({ type: "next", atMs: atMs(), here });
   while (state.run?.step !== "explain" && atMs() < maxDurationMs) {
-    dispatch({ type: "tick", atMs: atMs(), progress: watch.progress() });
+    dispatch({ type: "tick", atMs: atMs(), progress: { ...watch.progress(), turnMs } });
     world.schedule.runUntil(atMs() + tickMs);
     look?.(state, snapshot);
   }
@@ -175,8 +179,13 @@ function simulateAct(
 const maxNameChars = 200;
 
 /** Uses classroom LAN latency rather than geographic distance. */
-function planFor(name: string, { cluster, sites }: Formation, seed: number): Result<Plan, string> {
-  const network = { delayMs: 2, jitterMs: 1 };
+function planFor(
+  name: string,
+  { cluster, sites }: Formation,
+  seed: number,
+  delayMs: number,
+): Result<Plan, string> {
+  const network = { delayMs, jitterMs: 1 };
   const plan = planOf({
     name: name.slice(0, maxNameChars),
     seed,

@@ -2,9 +2,9 @@ import { connectedComponents } from "../../faults/sides";
 import { must } from "../../kernel/assert";
 import { randomStream } from "../../kernel/random";
 import type { Formation } from "../../lesson/formation";
+import { createTurns } from "../../lesson/pace";
 import type { LessonCommand, LessonEventOf } from "../../lesson/state";
 import { backgroundOperation, botOperation, exclusiveItemOf, hasActions } from "../../lesson/task-actions";
-import { createWriteShare } from "../../lesson/write-share";
 import type { SessionId, SiteId } from "../../protocol/ids";
 import type { ActTask } from "../../protocol/lab/lesson";
 import { limits } from "../../protocol/limits";
@@ -36,7 +36,7 @@ export type SimClass = {
 type SimClassOptions = {
   readonly seed: number;
   readonly here: Seating;
-  readonly students: number;
+  readonly turnMs: number | undefined;
   readonly tapsPerSec: number;
 };
 
@@ -44,7 +44,7 @@ type SimClassOptions = {
 export function createSimClass(
   world: World,
   { sites, customers }: Formation,
-  { seed, here, students, tapsPerSec }: SimClassOptions,
+  { seed, here, turnMs, tapsPerSec }: SimClassOptions,
 ): SimClass {
   const { schedule, clients } = world;
   let isOver = false;
@@ -61,7 +61,7 @@ export function createSimClass(
   function student(site: SiteId, number: number, task: ActTask): void {
     const name = seatNameOf({ site, number });
     const random = randomStream(seed, `student ${name}`);
-    const takeTurn = createWriteShare(2);
+    const turns = createTurns(schedule.nowMs(), randomStream(seed, `turn ${name}`).unit());
     // A client-only city has no replica, so its operations are always routed.
     const at =
       sites.includes(site) && task.by === "site" ? { site } : ({ site: "route", home: site } as const);
@@ -72,7 +72,9 @@ export function createSimClass(
     repeat(
       () => (700 + random.below(600)) / tapsPerSec,
       () => {
-        if (takeTurn(schedule.nowMs(), students)) clients.invoke(sessionOf({ site, number }, 1), at, next);
+        const isCutOff = "home" in at ? false : world.faults().isolated.includes(site);
+        if (turns.take(schedule.nowMs(), { turnMs, isCutOff }))
+          clients.invoke(sessionOf({ site, number }, 1), at, next);
       },
     );
   }

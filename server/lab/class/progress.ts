@@ -1,4 +1,5 @@
 import { mergesSides } from "../../../lib/lesson/blockers";
+import { turnMsOf } from "../../../lib/lesson/pace";
 import type { Progress } from "../../../lib/lesson/state";
 import { everySiteWrites } from "../../../lib/protocol/deciders";
 import type { Pod } from "../../pod/pod";
@@ -11,7 +12,10 @@ export function progressOf(pod: Pod, lab: LabState): Progress {
   const act = lab.class?.lesson.acts[run?.index ?? -1];
   const isUnderWay = act !== undefined && run?.isPlayed === true && run.step !== "explain";
   const awake = [...pod.awake()];
+  const students = lab.seats.filter(({ isBot }) => !isBot).length;
+  const turnMs = act && turnMsOf(act.task.do, view.cluster.mode, students);
   return {
+    ...(turnMs !== undefined && { turnMs }),
     leader: view.primary,
     isReady: pod.isOperational(),
     // A fault that waits for the class's writes must not be set off by background traffic.

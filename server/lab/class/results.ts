@@ -151,7 +151,7 @@ export function talliesOf({ savedBy, savedByStudents }: Pick<Pod, "savedBy" | "s
 
 /** The result `before`, with its counts of writes brought up to date. */
 export function withCountsOf({ result }: ActMetrics, before: ActResult): ActResult {
-  const { unknownWrites: _, undelivered: __, ...unchanged } = before;
+  const { unknownWrites: _, undelivered: __, lostToSimultaneous: ___, ...unchanged } = before;
   const { saved, savedByStudents, lostWrites, unknownWrites, undelivered, lostBy, cause, conflicts } = result;
   return {
     ...unchanged,
@@ -161,6 +161,7 @@ export function withCountsOf({ result }: ActMetrics, before: ActResult): ActResu
     lostBy,
     cause,
     conflicts,
+    ...(result.lostToSimultaneous && { lostToSimultaneous: result.lostToSimultaneous }),
     ...(unknownWrites && { unknownWrites }),
     ...(undelivered && { undelivered }),
   };

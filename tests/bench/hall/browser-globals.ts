@@ -1,3 +1,5 @@
+import { countDirect } from "./air-meter";
+
 /** An in-memory data channel. Frames arrive in a later task, as they do in a browser. */
 class Channel {
   readyState = "connecting";
@@ -8,6 +10,7 @@ class Channel {
   onmessage: ((event: { data: ArrayBuffer }) => void) | null = null;
 
   send(frame: Uint8Array): void {
+    countDirect(frame);
     const data = new Uint8Array(frame).buffer;
     setImmediate(() => this.remote?.onmessage?.({ data }));
   }

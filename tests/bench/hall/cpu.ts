@@ -36,7 +36,7 @@ export async function benchBaselineCpu(): Promise<void> {
   );
 }
 
-/** All the server's CPU time per acknowledged vote, heartbeats included, in a healthy active-active cluster. */
+/** All the server's CPU time per acknowledged vote, heartbeats included, in a healthy active-active cluster. Votes are not paced. */
 function measureCost(programs: Programs, students: number, act: string): Promise<Cost> {
   // A hall casts enough votes in less time, and each of its seconds takes several.
   const [warmUpMs, measureMs] = students === hallSize ? [3_000, 4_000] : [8_000, 10_000];
@@ -44,7 +44,7 @@ function measureCost(programs: Programs, students: number, act: string): Promise
     const room = await openRoom();
     await room.seat(students);
     await room.startAct(act);
-    await room.students("startVoting", voteEveryMs);
+    await room.students("startVoting", voteEveryMs, false);
     await pause(warmUpMs);
     const from = await readUsage(room);
     await pause(measureMs);

@@ -86,9 +86,9 @@ async function playPartition(lecture: Lecture) {
   await pause(1_000);
   const from = await readUsage(room);
   await startVoting(lecture);
-  await pause(lecture.hasFortySites ? 4_000 : 10_000);
+  await pause(Math.max(10_000, (room.snapshot().lesson?.act?.turnMs ?? 0) + 1_000));
   const load = describeLoad(from, await readUsage(room));
-  const notices = await Promise.all(lecture.phones.map(({ page }) => page.getByText("Too fast").count()));
+  const notices = await Promise.all(lecture.phones.map(({ page }) => page.getByText("Your turn in").count()));
   const ledger = await stopVoting(lecture);
   const tappedAt = acknowledged(ledger.flat())
     .map(({ atMs }) => atMs)
@@ -103,7 +103,7 @@ async function playPartition(lecture: Lecture) {
     ledger,
     voteMs,
     load,
-    isToldToSlowDown: !notices.includes(0),
+    showsCountdown: notices.some((count) => count > 0),
   };
 }
 

@@ -53,8 +53,7 @@ export async function openPhone(browser: Browser, { lab }: Room) {
     files: () => [...files],
     startVoting: (everyMs: number) =>
       voter.evaluate((state, ms) => {
-        const find = () =>
-          [...document.querySelectorAll("button")].find(({ textContent }) => textContent === "Vote");
+        const find = () => document.querySelector<HTMLElement>("button[aria-label=Vote]");
         state.timer = window.setInterval(() => find()?.click(), ms);
       }, everyMs),
     stopVoting: () => voter.evaluate(({ timer }) => clearInterval(timer)),

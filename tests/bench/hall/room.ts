@@ -13,7 +13,7 @@ export type Room = Awaited<ReturnType<typeof openRoom>>;
 /** Runs `work` against a fresh server, then stops the server and every room that was opened on it. */
 export async function withServer<T>(
   programs: Programs,
-  work: (open: () => Promise<Room>) => Promise<T>,
+  work: (open: (lesson?: string) => Promise<Room>) => Promise<T>,
 ): Promise<T> {
   // As in `npm start`.
   const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ""} --max-semi-space-size=64`;
@@ -23,8 +23,8 @@ export async function withServer<T>(
   );
   const rooms: Room[] = [];
   try {
-    return await work(async () => {
-      const room = await openRoom(server, programs.students);
+    return await work(async (lesson) => {
+      const room = await openRoom(server, programs.students, lesson);
       rooms.push(room);
       return room;
     });
@@ -34,8 +34,8 @@ export async function withServer<T>(
   }
 }
 
-async function openRoom(server: LabServer, program: string) {
-  const lab = await createLab(server, { lesson: hallLesson });
+async function openRoom(server: LabServer, program: string, lesson: string | undefined) {
+  const lab = await createLab(server, { lesson: lesson ?? hallLesson });
   const teacher = await openConsole(server, lab);
   const { students, stop } = startStudents(program, [server.origin, lab.code]);
   const snapshot = () => must(teacher.picture, "the lab's snapshot");

@@ -1,9 +1,10 @@
 import { get } from "node:http";
 import { setTimeout as pause } from "node:timers/promises";
-import { createWriteShare, type WriteShare } from "../../../lib/lesson/write-share";
+import { createTurns, type Turns } from "../../../lib/lesson/pace";
 import { limits } from "../../../lib/protocol/limits";
 import { createSeat } from "../../../lib/session/seat/seat";
 import type { Seat, SeatView } from "../../../lib/session/view-model";
+import { meterWebSockets, startMeter, stopMeter } from "./air-meter";
 import { installBrowserGlobals } from "./browser-globals";
 import { type Tap, tapOf } from "./ledger";
 
@@ -11,18 +12,17 @@ import { type Tap, tapOf } from "./ledger";
 
 const [, , origin = "", code = ""] = process.argv;
 installBrowserGlobals(origin);
+meterWebSockets();
 
 const vote = { f: "increment", key: "votes", by: 1 } as const;
 
 type Student = {
   readonly seat: Seat;
-  readonly share: WriteShare;
+  turns: Turns | null;
   readonly taps: Promise<Tap>[];
   timer?: NodeJS.Timeout;
 };
 const students: Student[] = [];
-/** As in the page's `useTapLimit`. */
-const tapBurst = 3;
 /** Keeps a seat below the server's limits on messages and trace events. */
 const minVoteGapMs = 40;
 
@@ -58,15 +58,20 @@ async function joinOne(files: readonly string[]) {
     if (view.phase === "joining") refusal ??= view.retryingAfter?.message ?? null;
     return view.phase === "refused" || (view.phase === "running" && view.server === "connected");
   });
-  if (seat.store.get().phase === "running")
-    students.push({ seat, share: createWriteShare(tapBurst), taps: [] });
+  if (seat.store.get().phase === "running") students.push({ seat, turns: null, taps: [] });
   return { tookMs: performance.now() - since, refusal };
 }
 
-function tap({ seat, share, taps }: Student): void {
+/** Paced as in the page's `useTurns`. */
+function tap({ seat, turns, taps }: Student): void {
   const atMs = Date.now();
+  const view = seat.store.get();
+  const pace = view.phase === "running" && {
+    turnMs: view.snapshot?.lesson?.act?.turnMs,
+    isCutOff: view.offline !== null,
+  };
   taps.push(
-    share(atMs, students.length)
+    turns === null || (pace && turns.take(atMs, pace))
       ? seat.run(vote).then((outcome) => tapOf(atMs, outcome))
       : Promise.resolve({ atMs, answer: "held back by the page", epoch: 0, total: 0 }),
   );
@@ -93,14 +98,18 @@ const commands = {
     ),
   predict: () => Promise.all(students.map(({ seat }, i) => seat.answer(i % 3 === 0 ? 1 : 0))),
   /** Open loop: a student taps again whether or not the last vote was answered. */
-  startVoting(everyMs: number): void {
-    for (const student of students)
+  startVoting(everyMs: number, isPaced = true): void {
+    for (const student of students) {
+      student.turns = isPaced ? createTurns(Date.now(), Math.random()) : null;
       student.timer = setTimeout(() => {
         student.timer = setInterval(tap, everyMs, student);
         tap(student);
       }, Math.random() * everyMs);
+    }
   },
   castVotes,
+  startMeter,
+  stopMeter,
   stopVoting(): void {
     for (const { timer } of students) clearTimeout(timer);
   },

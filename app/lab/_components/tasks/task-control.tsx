@@ -18,6 +18,7 @@ export function TaskControl({
   task,
   value,
   nameOf,
+  waitSec,
   onAction,
 }: {
   readonly view: RunningSeat;
@@ -25,6 +26,8 @@ export function TaskControl({
   /** The value of the task's key as this city sees it. */
   readonly value: Json;
   readonly nameOf: NameOf;
+  /** Seconds until the student's turn. */
+  readonly waitSec: number;
   /** Returns whether the action was sent. */
   readonly onAction: (action: TaskAction) => boolean;
 }) {
@@ -34,8 +37,22 @@ export function TaskControl({
       return null;
     case "vote":
       return (
-        <MainButton size="thumb" onClick={() => onAction({ do: "vote" })}>
-          Vote
+        // Not `disabled`, which would take the keyboard focus away after every vote.
+        <MainButton
+          size="thumb"
+          aria-label="Vote"
+          aria-disabled={waitSec > 0}
+          className="aria-disabled:bg-surface aria-disabled:text-text aria-disabled:ring-2 aria-disabled:ring-outline aria-disabled:ring-inset"
+          onClick={() => onAction({ do: "vote" })}
+        >
+          {waitSec === 0 ? (
+            "Vote"
+          ) : (
+            <span className="text-[0.4em] leading-tight tracking-normal">
+              Your turn in <span className="tabular-nums">{waitSec}</span> s
+              <span className="block text-base font-normal text-muted">A large class takes turns.</span>
+            </span>
+          )}
         </MainButton>
       );
     case "write":

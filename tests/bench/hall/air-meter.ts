@@ -1,0 +1,63 @@
+import { WebSocket } from "ws";
+import { decodeFrame } from "../../../lib/net/frame";
+
+/** Messages and payload bytes, by kind. */
+export type AirCounts = Record<string, { messages: number; bytes: number }>;
+
+/** One entry for each tenth of a second since the meter started. */
+let slots: AirCounts[] | null = null;
+let startedMs = 0;
+export const airSlotMs = 100;
+
+function count(kind: string, bytes: number, hops = 1): void {
+  if (slots === null) return;
+  const index = Math.floor((Date.now() - startedMs) / airSlotMs);
+  while (slots.length <= index) slots.push({});
+  const slot = slots[index] ?? {};
+  const before = slot[kind] ?? { messages: 0, bytes: 0 };
+  slot[kind] = { messages: before.messages + hops, bytes: before.bytes + hops * bytes };
+}
+
+/** A frame between two phones crosses the air twice: up to the access point, and down again. */
+export function countDirect(bytes: Uint8Array): void {
+  const frame = decodeFrame(bytes);
+  const isData = frame.ok && frame.value.kind !== "ack" && frame.value.port !== "link";
+  count(isData ? "direct data" : "direct keepalive", bytes.length, 2);
+}
+
+/** Names a Socket.IO message after its event, or after its namespace if it is a reply. */
+function kindOf(text: string): string {
+  const [, namespace = "", event] = /^4\d\/(\w+),\d*(?:\["([\w-]+)")?/.exec(text) ?? [];
+  return namespace === ""
+    ? "socket ping"
+    : text.startsWith("43")
+      ? `${namespace} reply`
+      : (event ?? namespace);
+}
+
+/** Counts what every WebSocket of this process sends and receives. Only the relay uses binary messages. */
+export function meterWebSockets(): void {
+  const { send, emit } = WebSocket.prototype;
+  WebSocket.prototype.send = function (this: WebSocket, data: string | Uint8Array, ...rest: unknown[]) {
+    count(typeof data === "string" ? kindOf(data) : "relay up", Buffer.byteLength(data));
+    Reflect.apply(send, this, [data, ...rest]);
+  };
+  WebSocket.prototype.emit = function (this: WebSocket, event: string, ...args: unknown[]) {
+    const [data, isBinary] = args as [Buffer, boolean];
+    if (event === "message")
+      count(isBinary ? "relay down" : kindOf(data.toString("utf8", 0, 60)), data.byteLength);
+    return emit.call(this, event, ...args);
+  };
+}
+
+export function startMeter(): void {
+  slots = [];
+  startedMs = Date.now();
+}
+
+/** Returns the complete slots. */
+export function stopMeter(): AirCounts[] {
+  const complete = (slots ?? []).slice(0, Math.floor((Date.now() - startedMs) / airSlotMs));
+  slots = null;
+  return complete;
+}
