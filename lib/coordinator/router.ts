@@ -15,7 +15,7 @@ import { createRouting, forgetRoutes } from "./routes/state";
  */
 export type Router = {
   readonly setView: (view: View) => void;
-  readonly route: (session: SessionId, nowMs: number) => Choice;
+  readonly route: (session: SessionId, nowMs: number, isRead?: boolean) => Choice;
   /** A new primary claims the virtual IP (gratuitous ARP). A primary that only resumes does not. */
   readonly announce: (site: SiteId) => void;
   /** Reports that all connections to a site broke, so its clients resolve the DNS name again. */
@@ -52,9 +52,9 @@ export function createRouter(environment: RoutingEnvironment): Router {
       highestEpoch = Math.max(highestEpoch, next.epoch);
       beginChecks(routing, view);
     },
-    route(session, nowMs) {
+    route(session, nowMs, isRead = false) {
       if (view === null) return noRoute("NO_PRIMARY", "The router has not heard from the coordinator yet.");
-      return fence(choose(routing, view, { session, nowMs }));
+      return fence(choose(routing, view, { session, nowMs, isRead }));
     },
     announce(site) {
       routing.vip = site;

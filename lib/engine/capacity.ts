@@ -23,7 +23,7 @@ export function takeTurn(site: Site, request: Request): boolean {
   if (capacity === undefined || request.wasQueued) return true;
   const queue = queueOf(site);
   queue.sample.offeredMs += durationMs(1, capacity);
-  if (durationMs(queue.backlog, capacity) > capacity.queueMs + epsilon) {
+  if (isFull(queue, capacity)) {
     queue.sample.rejected += 1;
     const why = `${cityOf(site.identity.site)} is at capacity and its queue is full.`;
     fail(site, request, { error: "OVERLOADED", why });
@@ -48,6 +48,19 @@ export function queueApply(site: Site, key: string | null, apply: () => void): v
   queue.sample.offeredMs += durationMs(cost, capacity);
   queue.sample.replicationMs = (queue.sample.replicationMs ?? 0) + durationMs(cost, capacity);
   enqueue(queue, { apply, key }, cost);
+}
+
+/** Calls `answer` once another site's quorum read has had its turn. It costs as much as a replicated write. A full queue drops it. */
+export function queueReplicaRead(site: Site, answer: () => void): void {
+  const capacity = capacityOf(site);
+  if (capacity === undefined) {
+    answer();
+    return;
+  }
+  const queue = queueOf(site);
+  queue.sample.offeredMs += durationMs(capacity.applyCost, capacity);
+  if (isFull(queue, capacity)) return;
+  enqueue(queue, { apply: answer, key: null }, capacity.applyCost);
 }
 
 export function isQueued({ work }: Site, key: string): boolean {
@@ -101,6 +114,10 @@ function recordSample(site: Site, queue: WorkQueue, capacity: Capacity): void {
   record(site, { kind: "load", ...sample });
   queue.recentSamples = [...queue.recentSamples, sample].slice(-liveLoadSamples);
   queue.sample = emptySample();
+}
+
+function isFull(queue: WorkQueue, capacity: Capacity): boolean {
+  return durationMs(queue.backlog, capacity) > capacity.queueMs + epsilon;
 }
 
 function queueOf(site: Site): WorkQueue {

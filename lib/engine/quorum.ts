@@ -6,7 +6,7 @@ import { createRing } from "../protocol/ring";
 import type { FullSync, SiteMessage, SiteMessageOf } from "../protocol/site/message";
 import type { QuorumJournal, Version } from "../protocol/site/quorum";
 import { typedValueSchema } from "../protocol/site/replicated-op";
-import { capacityOf, queueApply } from "./capacity";
+import { capacityOf, queueApply, queueReplicaRead } from "./capacity";
 import { siteRules } from "./invariants";
 import { notReceived, notSettled, versionsIn } from "./journal";
 import type { Mode, ModeSnapshot, ModeTimer, Portable } from "./mode";
@@ -113,7 +113,7 @@ function onMessage(parts: QuorumParts, from: SiteId, message: SiteMessage): void
       rpc.onWritten(from, message);
       return;
     case "quorum-read":
-      onRead(parts, from, message);
+      queueReplicaRead(site, () => onRead(parts, from, message));
       return;
     case "quorum-value":
       rpc.onValue(from, message);

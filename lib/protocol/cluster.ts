@@ -161,6 +161,8 @@ export const clusterSchema = z.strictObject({
       rise: z.int().check(z.gte(1), z.lte(10)),
       /** Load balancers, all active. A client that is refused by one tries the next. Default: 1. */
       balancers: z.optional(z.int().check(z.gte(1), z.lte(5))),
+      /** Reads go in turn to every site that responds, instead of following the writes to the primary. */
+      spreadsReads: z.optional(z.boolean()),
     }),
   ]),
   /**

@@ -44,7 +44,7 @@ export type ClientsOptions = {
   readonly tokens: SessionTokens;
   readonly record: (body: TraceBody) => void;
   /** Which site a request goes to. */
-  readonly route: (session: SessionId) => Choice;
+  readonly route: (session: SessionId, isRead: boolean) => Choice;
   /** Sends the request. The reply arrives through `Clients.answer`. */
   readonly carry: (site: SiteId, request: ClientRequest) => void;
   /** Maps an attempt's outcome to the one the client sees. */
@@ -96,7 +96,7 @@ export function createClients(options: ClientsOptions): Clients {
   const retryPolicy = () => options.driver?.() ?? defaultPolicy;
 
   function attempt(entry: PendingOperation): void {
-    const choice = options.route(entry.operation.session);
+    const choice = options.route(entry.operation.session, entry.operation.op.f === "get");
     if (choice.site === null) {
       endAttempt(entry, unserved("fail", choice.error, choice.why));
       return;
@@ -136,11 +136,14 @@ export function createClients(options: ClientsOptions): Clients {
 
   /** Backoff before the next attempt, or null for no retry. */
   function retryDelayMs(
-    { attempt: attemptsMade, isInDoubt, untilMs }: PendingOperation,
+    { attempt: attemptsMade, isInDoubt, untilMs, operation }: PendingOperation,
     error: ErrorCode,
   ): number | null {
     const { attempts, pauseMs, longestPauseMs, retriesRefusals, retriesUnknown } = retryPolicy();
-    const isRetryable = isInDoubt ? retriesUnknown : retriesRefusals && isTransientError(error);
+    // Repeating a read does no harm.
+    const isRetryable = isInDoubt
+      ? retriesUnknown || operation.op.f === "get"
+      : retriesRefusals && isTransientError(error);
     const nextMs = Math.min(longestPauseMs, pauseMs * 2 ** (attemptsMade - 1));
     return isRetryable && attemptsMade < attempts && timing.now() + nextMs < untilMs ? nextMs : null;
   }

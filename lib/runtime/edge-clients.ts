@@ -117,9 +117,9 @@ function createEdgeHost(ports: EdgePorts): EdgeHost {
       else clients.answer(request.opId, connectionRefused(site));
     },
     followsRedirects: true,
-    route(session) {
+    route(session, isRead) {
       const site = ports.directSiteOf?.(session) ?? null;
-      return site === null ? router.route(session, timing.now()) : { site };
+      return site === null ? router.route(session, timing.now(), isRead) : { site };
     },
     admit({ session, op }, outcome) {
       router.ended(session, outcome.status === "ok" ? null : outcome.error);

@@ -6,6 +6,7 @@ import {
   siteToCoordinatorSchema,
 } from "../protocol/coordination/message";
 import { isOutsider, type NodeId, type OpId, type SiteId } from "../protocol/ids";
+import { isCutOffFromStore } from "../protocol/lease-store";
 import type { Outcome } from "../protocol/operation";
 import type { SiteMessage } from "../protocol/site/message";
 import type { View } from "../protocol/view";
@@ -124,6 +125,7 @@ export function createSimTransport(options: {
     const { coordinator, clients } = recipients();
     if (to === "coordinator") {
       const message = validate(siteToCoordinatorSchema, frame as SiteToCoordinator);
+      if (isCutOffFromStore(from as SiteId, coordinator.view(), network.faults())) return;
       coordinator.input((mono) => ({ type: "message", mono, from: from as SiteId, message }));
     } else if (from === "coordinator") {
       edgeView = frame as View;

@@ -3,8 +3,9 @@ import { createFaultPipe, type FaultPipe } from "../../lib/net/fault";
 import type { Timing } from "../../lib/net/timing";
 import type { Cluster } from "../../lib/protocol/cluster";
 import type { CoordinatorToSite, SiteToCoordinator } from "../../lib/protocol/coordination/message";
-import { type FaultState, linkCondition } from "../../lib/protocol/faults";
+import { type FaultState, linkCondition, noFaults } from "../../lib/protocol/faults";
 import type { SiteId } from "../../lib/protocol/ids";
+import { isCutOffFromStore } from "../../lib/protocol/lease-store";
 import type { TraceBody } from "../../lib/protocol/trace";
 import type { View } from "../../lib/protocol/view";
 import * as shared from "../../lib/runtime/coordinator-host";
@@ -49,11 +50,15 @@ export type CoordinatorHostOptions = {
 /** Starts the coordinator. After a server restart, `memory` is its persisted state. */
 export function createCoordinatorHost(options: CoordinatorHostOptions): CoordinatorHost {
   const { timing, record, onView, onError } = options;
+  let faults = noFaults;
   const paths = createCoordinatorPaths({
     sites: options.sites,
     timing,
     send: options.send,
-    receive: (from, message) => host.input((mono) => ({ type: "message", mono, from, message })),
+    receive(from, message) {
+      if (faults.version > 0 && isCutOffFromStore(from, host.snapshot().view, faults)) return;
+      host.input((mono) => ({ type: "message", mono, from, message }));
+    },
     onConnection: (site, incarnation) =>
       host.input((mono) =>
         incarnation === null
@@ -86,7 +91,10 @@ export function createCoordinatorHost(options: CoordinatorHostOptions): Coordina
   return {
     setConnection: paths.setConnection,
     receive: paths.up,
-    setFaults: paths.setFaults,
+    setFaults(next) {
+      faults = next;
+      paths.setFaults(next);
+    },
     configure(cluster) {
       const presets = presetChangeOf(host.snapshot().view.cluster, cluster);
       return submit((mono) => ({ type: "configure", mono, cluster, presets }));

@@ -1,4 +1,5 @@
 import type { Cluster } from "@/lib/protocol/cluster";
+import { everySiteWrites } from "@/lib/protocol/deciders";
 import { primaryTerm } from "@/lib/protocol/primary-term";
 import { choicePhrase, count, durationPhrase, type Phrase, type Sentence } from "./phrase";
 
@@ -9,6 +10,10 @@ export function route({ mode, route }: Cluster): Phrase {
     typeof route === "object" && "proxyCheckMs" in route ? route : { proxyCheckMs: 1000, fall: 3, rise: 2 };
   const leader =
     mode === "active-active" || mode === "quorum" ? "the first city" : `the ${primaryTerm(mode)}`;
+  const spreading = [
+    "a proxy that spreads reads over the replicas",
+    { route: { ...proxy, spreadsReads: true } },
+  ] as const;
   return choicePhrase("How are clients routed?", [
     [leader, { route: "primary" }],
     ["the nearest city", { route: "local" }],
@@ -17,7 +22,8 @@ export function route({ mode, route }: Cluster): Phrase {
     ["the fastest city", { route: "latency" }],
     ["the fastest healthy city", { route: "gslb" }],
     ["the city named in DNS", { route: dns }],
-    ["a proxy with health checks", { route: proxy }],
+    ["a proxy with health checks", { route: { ...proxy, spreadsReads: false } }],
+    ...(everySiteWrites(mode) ? [] : [spreading]),
     ["the primary named by the first monitor to reply", { route: "ask-monitors" }],
     ["the primary named by a majority of monitors", { route: "ask-most-monitors" }],
   ]);

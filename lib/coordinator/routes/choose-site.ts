@@ -9,7 +9,7 @@ import { type Choice, fromHome, noRoute, type RoutingEnvironment } from "./envir
 import { gslb } from "./health";
 import type { Routing } from "./state";
 
-type RouteRequest = { readonly session: SessionId; readonly nowMs: number };
+type RouteRequest = { readonly session: SessionId; readonly nowMs: number; readonly isRead: boolean };
 
 /** Picks the site for a request. A `sticky` session stays with its site until that becomes unreachable. */
 export function choose(routing: Routing, view: View, request: RouteRequest): Choice {
@@ -20,7 +20,7 @@ export function choose(routing: Routing, view: View, request: RouteRequest): Cho
   return stick(routing, view, request.session, () => byRoute(routing, view, request));
 }
 
-function byRoute(routing: Routing, view: View, { session, nowMs }: RouteRequest): Choice {
+function byRoute(routing: Routing, view: View, { session, nowMs, isRead }: RouteRequest): Choice {
   const { environment, checks, dns } = routing;
   const { route } = view.cluster;
   switch (route) {
@@ -31,9 +31,9 @@ function byRoute(routing: Routing, view: View, { session, nowMs }: RouteRequest)
     case "local":
       return firstOf(environment, fromHome(view, session, environment));
     case "round-robin":
-      return firstOf(environment, nextInTurn(routing, view.members));
+      return inTurn(routing, view.members);
     case "sticky":
-      return stick(routing, view, session, () => firstOf(environment, nextInTurn(routing, view.members)));
+      return stick(routing, view, session, () => inTurn(routing, view.members));
     case "latency":
       return firstOf(environment, byDelay(environment, view, session));
     case "gslb": {
@@ -57,9 +57,9 @@ function byRoute(routing: Routing, view: View, { session, nowMs }: RouteRequest)
     return dns.choose(session, { answer, ttlMs: route.dnsTtlMs, nowMs }, environment);
   }
   if ("proxyCheckMs" in route) {
-    const up = view.members.filter(checks.isUp);
+    const up = view.members.filter((isRead && route.spreadsReads ? routing.readChecks : checks).isUp);
     return up.length > 0
-      ? firstOf(environment, nextInTurn(routing, up))
+      ? inTurn(routing, up)
       : noRoute("NO_PRIMARY", "No site passes the proxy's health checks.");
   }
   return unreachable(route);
@@ -82,6 +82,13 @@ function reach({ isConnected }: RoutingEnvironment, site: SiteId | null): Choice
 function firstOf({ isConnected, isHealthy }: RoutingEnvironment, sites: readonly SiteId[]): Choice {
   const site = isHealthy === undefined ? sites.find(isConnected) : (sites.find(isHealthy) ?? sites[0]);
   return site === undefined ? noRoute("SITE_DOWN", "No site can be reached.") : { site };
+}
+
+/** Rotates over the usable sites only. Skipping a dead one in its turn would double its successor's share. */
+function inTurn(routing: Routing, sites: readonly SiteId[]): Choice {
+  const { environment } = routing;
+  const usable = sites.filter(environment.isHealthy ?? environment.isConnected);
+  return firstOf(environment, nextInTurn(routing, usable.length > 0 ? usable : sites));
 }
 
 function nextInTurn(routing: Routing, sites: readonly SiteId[]): readonly SiteId[] {

@@ -15,14 +15,15 @@ export function checkEveryMs(view: View): number | null {
 }
 
 /** Starts the checks from the view: the proxy of a running pod already knows which sites are up. */
-export function beginChecks({ checks }: Routing, { members, cluster, primary }: View): void {
+export function beginChecks({ checks, readChecks }: Routing, { members, cluster, primary }: View): void {
   const isMultiWriter = everySiteWrites(cluster.mode);
+  readChecks.begin(members, () => true);
   if (isMultiWriter || primary !== null)
     checks.begin(members, (site) => isMultiWriter || cluster.route === "gslb" || site === primary);
 }
 
 /** One round of health checks, by a proxy or a name server. */
-export function checkHealth({ environment, checks }: Routing, { cluster }: View): void {
+export function checkHealth({ environment, checks, readChecks }: Routing, { cluster }: View): void {
   const { route } = cluster;
   if (route === "gslb") checks.check(gslb, (site) => environment.probe(site) !== null);
   else if (typeof route === "object" && "proxyCheckMs" in route) {
@@ -32,5 +33,6 @@ export function checkHealth({ environment, checks }: Routing, { cluster }: View)
       return everySiteWrites(cluster.mode) ? report !== null : saysPrimary(report);
     };
     checks.check(route, serves);
+    if (route.spreadsReads) readChecks.check(route, (site) => environment.probe(site) !== null);
   }
 }

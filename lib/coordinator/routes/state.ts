@@ -10,6 +10,8 @@ export type Routing = {
   dns: ReturnType<typeof createDns>;
   /** Which sites pass the checks of a proxy or a name server. */
   checks: ReturnType<typeof createHealthChecks>;
+  /** Which sites a proxy that spreads reads may send them to. */
+  readChecks: ReturnType<typeof createHealthChecks>;
   /** The site of each sticky session. */
   stickySites: Map<SessionId, SiteId>;
   /** Counter of the round robin. */
@@ -27,8 +29,13 @@ export function forgetRoutes(routing: Routing): void {
   Object.assign(routing, emptyCaches());
 }
 
-function emptyCaches(): Pick<Routing, "dns" | "checks" | "stickySites"> {
-  return { dns: createDns(), checks: createHealthChecks(), stickySites: new Map() };
+function emptyCaches(): Pick<Routing, "dns" | "checks" | "readChecks" | "stickySites"> {
+  return {
+    dns: createDns(),
+    checks: createHealthChecks(),
+    readChecks: createHealthChecks(),
+    stickySites: new Map(),
+  };
 }
 
 type Record = { readonly site: SiteId; readonly untilMs: number };
