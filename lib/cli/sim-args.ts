@@ -1,5 +1,7 @@
 import { parseArgs } from "node:util";
 import { type Attempt, readAttempt } from "../challenge/attempt";
+import { briefs, findBrief } from "../challenge/design/briefs/all";
+import type { Brief } from "../challenge/design/schema";
 import { maxMoves } from "../challenge/schema";
 import { err, ok, type Result } from "../kernel/result";
 import { limits } from "../protocol/limits";
@@ -14,6 +16,7 @@ export type CliArgs =
   /** Reduce a scenario whose expectation fails to a minimal one. */
   | { readonly action: "shrink"; readonly file: string; readonly seed: number | null }
   | { readonly action: "challenge"; readonly attempt: Attempt }
+  | { readonly action: "design"; readonly brief: Brief; readonly file: string; readonly seed: number }
   /** Play a lesson, act by act, with a class of bots. */
   | {
       readonly action: "lesson";
@@ -45,6 +48,7 @@ faultline sim --scenario NAME [the same options]
 faultline sim FILE… --presets all|NAME,NAME…
 faultline sim --lesson NAME|FILE [--seed N | --seeds A..B] [--students N]
 faultline sim --challenge ID --moves ID,ID… [--fix ID]
+faultline sim --brief ID --design FILE [--seed N]
 faultline sim --shrink FILE [--seed N]
 faultline sim --list | --schema | --help
 
@@ -62,8 +66,10 @@ Runs scenarios (JSON or YAML) in the deterministic simulator and prints one JSON
   --challenge ID       judge an attempt at a challenge; exits with 0 whether or not it wins
   --moves LIST         play up to ${maxMoves} moves, in order
   --fix ID             play them under this fix, and measure its costs
+  --brief ID           search this design brief's faults for a counterexample; exits with 0 either way
+  --design FILE        the design to judge: { sites, cluster, layout? }
   --shrink FILE        reduce a failing scenario to a minimal one
-  --list               list the presets, lessons, bundled scenarios and challenges
+  --list               list the presets, lessons, bundled scenarios, challenges and briefs
   --schema             print the JSON Schemas
 
 Exit status: 0 success, 1 an expectation or the determinism check failed, 2 invalid input.
@@ -87,6 +93,8 @@ export function readArgs(argv: readonly string[]): Result<CliArgs, string> {
   if (!range.ok) return range;
   const seeds = expandSeeds(range.value);
   if (!seeds.ok) return seeds;
+  if ((values.brief ?? values.design) !== undefined)
+    return designArgs(values, positionals, seeds.value?.[0] ?? 1);
   if (values.shrink !== undefined) {
     if (positionals.length + bundled.length > 0 || values.seeds !== undefined) {
       return err("command line: expected --shrink FILE with no options other than --seed");
@@ -130,6 +138,18 @@ function challengeArgs(
   return err(`--moves: expected up to ${maxMoves} of ${known}`);
 }
 
+function designArgs(
+  { brief: id, design: file, seed: _, ...others }: Values,
+  files: readonly string[],
+  seed: number,
+): Result<CliArgs, string> {
+  if (id === undefined || file === undefined || files.length + Object.keys(others).length > 0)
+    return err("command line: expected --brief ID and --design FILE with no options other than --seed");
+  const brief = findBrief(id);
+  if (brief === undefined) return err(`--brief: expected one of ${briefs.map(({ id }) => id).join(", ")}`);
+  return ok({ action: "design", brief, file, seed });
+}
+
 function compareArgs(
   requested: string,
   files: readonly string[],
@@ -147,6 +167,9 @@ function compareArgs(
 }
 
 type Values = {
+  readonly brief?: string;
+  readonly design?: string;
+  readonly seed?: string;
   readonly challenge?: string;
   readonly moves?: string;
   readonly fix?: string;
@@ -191,6 +214,8 @@ function parse(argv: readonly string[]) {
           challenge: { type: "string" },
           moves: { type: "string" },
           fix: { type: "string" },
+          brief: { type: "string" },
+          design: { type: "string" },
           shrink: { type: "string" },
           list: { type: "boolean" },
           schema: { type: "boolean" },

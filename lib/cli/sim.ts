@@ -2,6 +2,9 @@ import { writeFileSync } from "node:fs";
 import * as z from "zod/mini";
 import type { Attempt } from "../challenge/attempt";
 import { challenges } from "../challenge/bundled/all";
+import { briefs } from "../challenge/design/briefs/all";
+import { readDesign } from "../challenge/design/design";
+import { judgeDesign } from "../challenge/design/judge";
 import { judgeFix } from "../challenge/fix";
 import { judgeAttempt } from "../challenge/verdict";
 import { jsonLinesOf } from "../formats/export/formats";
@@ -24,7 +27,7 @@ import { type Script, underPreset } from "../solo/scripts";
 import { whatIf } from "../solo/what-if";
 import { withoutFaults } from "../solo/workload";
 import { brokenExpectation, shrink } from "../verify/shrink";
-import { pathOf, readLesson, readScenario, readScenarioInput } from "./command-line";
+import { parseFile, pathOf, readLesson, readScenario, readScenarioInput } from "./command-line";
 import { checkOutputs } from "./output-files";
 import { print, printable, reportInputError, warn } from "./print";
 import { type CliArgs, readArgs, usage } from "./sim-args";
@@ -54,6 +57,8 @@ function main(argv: readonly string[]): number | Promise<number> {
     case "challenge":
       print(`${JSON.stringify(challengeReport(args.value.attempt))}\n`);
       return 0;
+    case "design":
+      return judgeFile(args.value);
     case "compare":
       return compare(args.value);
     case "run":
@@ -144,6 +149,17 @@ async function playLesson(args: Extract<CliArgs, { action: "lesson" }>): Promise
   return status;
 }
 
+function judgeFile({ brief, file, seed }: Extract<CliArgs, { action: "design" }>): number {
+  const parsed = parseFile(file);
+  if (!parsed.ok) return reportInputError(parsed.error);
+  const design = readDesign(brief, parsed.value);
+  if (!design.ok) return reportInputError(`${file}: ${design.error}`);
+  const { counterexample, ...verdict } = judgeDesign(brief, design.value, { seed });
+  const { scenario = null, ...story } = counterexample ?? {};
+  print(`${JSON.stringify({ brief: brief.id, ...verdict, ...story, counterexample: scenario })}\n`);
+  return 0;
+}
+
 function challengeReport(attempt: Attempt) {
   const { challenge, moves, fix } = attempt;
   const played = { challenge: challenge.id, moves: moves.map(({ id }) => id), par: challenge.par };
@@ -205,6 +221,7 @@ function listing(): string {
       ({ id, scenario }) => `scenario  ${id.padEnd(28)} ${scenarioTitle(scenario.name)}`,
     ),
     ...challenges.map(({ id, title }) => `challenge ${id.padEnd(28)} ${title}`),
+    ...briefs.map(({ id, title }) => `brief     ${id.padEnd(28)} ${title}`),
   ];
   return `${rows.join("\n")}\n`;
 }

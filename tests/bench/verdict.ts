@@ -1,5 +1,8 @@
 import { movesOf } from "../../lib/challenge/attempt";
 import { challenges } from "../../lib/challenge/bundled/all";
+import { briefs } from "../../lib/challenge/design/briefs/all";
+import { judgeDesign } from "../../lib/challenge/design/judge";
+import { designSchema } from "../../lib/challenge/design/schema";
 import { type Challenge, maxMoves } from "../../lib/challenge/schema";
 import { judgeAttempt } from "../../lib/challenge/verdict";
 import { assert } from "../../lib/kernel/assert";
@@ -7,6 +10,7 @@ import type { SiteId } from "../../lib/protocol/ids";
 import { firstRun } from "../../lib/solo/first-run";
 import type { Script } from "../../lib/solo/scripts";
 import { whatIf } from "../../lib/solo/what-if";
+import labelled from "../sim/labelled-designs.json" with { type: "json" };
 import { cpuMs, emit, quantile, ratio, round } from "./results";
 
 const warmUpRounds = 4;
@@ -50,6 +54,28 @@ export async function benchVerdict(): Promise<void> {
       notes: `${maxMoves} moves, against the first row of "What if?" for a 30 s run`,
     });
   }
+  benchDesigns(baseline);
+}
+
+/** One search for each labelled design. */
+function benchDesigns(baseline: number | null): void {
+  for (const brief of briefs)
+    for (const verdict of ["fail", "pass"]) {
+      const times = labelled
+        .filter((each) => each.brief === brief.id && each.expected === verdict)
+        .map(({ design }) => cpuMs(() => judgeDesign(brief, designSchema.parse(design))));
+      const value = quantile(times, 0.5);
+      emit({
+        bench: "verdict",
+        metric: `${brief.id}, a design that should ${verdict}`,
+        value: round(value),
+        unit: "ms CPU",
+        baseline: round(baseline),
+        ratio: ratio(value, baseline),
+        n: times.length,
+        notes: `the median design; the slowest took ${round(Math.max(...times))} ms`,
+      });
+    }
 }
 
 /** The solution or a commented sequence, padded with waits to the longest run that a student can ask for. */

@@ -1,36 +1,51 @@
 import { expect } from "@playwright/test";
 import { axeViolations } from "../a11y/axe-violations";
+import { linkWith } from "../submissions";
 import { test } from "./fixtures";
 
-test("a student opens a failed run, improves the design and keeps it after a reload", async ({
+test("a student watches an attack, improves the design and keeps it after a reload", async ({
   server,
   page,
 }) => {
   const heading = (name: string) => page.getByRole("heading", { name });
   const site = (name: string) => page.getByRole("checkbox", { name });
-  const run = page.getByRole("button", { name: "Test my design" });
+  const attack = page.getByRole("button", { name: "Attack my design" });
   await page.setViewportSize({ width: 375, height: 667 });
   await page.goto(`${server.origin}/challenges/read-heavy`);
-  await run.click();
-  await expect(heading("1 of 4 requirements met")).toBeFocused();
-  const failed = page.getByRole("listitem").filter({ hasText: "Failed reads" });
-  await expect(failed).toContainText(/Target: at most 2%.*Measured: [\d.]+%/);
+  await expect(attack).toBeInViewport();
+  await attack.click();
+  await expect(heading("Even without a fault, this design makes reads fail.")).toBeFocused();
+  await expect(page.getByRole("list", { name: "The attack" })).toContainText("at capacity");
   expect(await axeViolations(page)).toEqual([]);
-  await failed.getByRole("link", { name: "Open run: London crashes" }).click();
+  await page.getByRole("link", { name: "Open in the sandbox" }).click();
+  await expect(page).toHaveURL(/solo#/);
   await expect(page.getByRole("group", { name: "Virginia" })).toBeAttached();
   await page.goBack();
 
   await site("Dublin").check();
   await site("Frankfurt").check();
   await expect(page.getByRole("main").getByRole("alert")).toContainText("The budget covers 3 sites");
-  await expect(run).toBeDisabled();
+  await expect(attack).toBeDisabled();
   await site("Virginia").uncheck();
-  await page.getByText("Clients connect to").getByRole("button").last().press("Enter");
+  await page.getByText("Clients connect to").first().getByRole("button").press("Enter");
   await page.getByRole("radio", { name: "round robin" }).press("Space");
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "round robin" })).toBeFocused();
-  await run.click();
-  await expect(heading("Every requirement is met")).toBeVisible();
+  await attack.click();
+  await page.getByRole("button", { name: "Cancel" }).press("Enter");
+  await expect(page.getByRole("progressbar")).toBeHidden();
+  await attack.press("Enter");
+  await expect(heading("Solved. It survived 27 attacks.")).toBeVisible();
+  await expect(page.getByText(/not proof.*3 servers/)).toBeVisible();
   await page.reload();
-  await expect(heading("Every requirement is met")).toBeVisible();
+  await expect(heading("Solved. It survived 27 attacks.")).toBeVisible();
+});
+
+test("a design that passed only the earlier judge says so", async ({ server, page }) => {
+  const cluster = { mode: "active-passive", ack: "sync", detector: { heartbeatMs: 500, timeoutMs: 1000 } };
+  const designs = { payments: { passed: { sites: ["frankfurt", "london", "dublin"], cluster } } };
+  await page.goto(await linkWith({ designs }, server.origin));
+  await page.getByRole("button", { name: "Add to my progress" }).click();
+  await page.getByRole("link", { name: /Payments.*Test it again/ }).click();
+  await expect(page.getByRole("main").getByRole("alert")).toContainText(/no longer passes.*stale reads/);
 });

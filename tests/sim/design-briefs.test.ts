@@ -1,89 +1,80 @@
 import { assert, describe, expect, test } from "vitest";
-import { briefs } from "@/lib/challenge/design/briefs/all";
+import { briefs, findBrief } from "@/lib/challenge/design/briefs/all";
 import { readDesign } from "@/lib/challenge/design/design";
 import { judgeDesign } from "@/lib/challenge/design/judge";
-import type { Brief, Design } from "@/lib/challenge/design/schema";
-import { cities } from "@/lib/scenario/cities";
+import { markAnswer } from "@/lib/challenge/homework/mark";
 import { planOf } from "@/lib/scenario/plan";
-import { geographicMs } from "@/lib/sim/geography";
 import { runPlan } from "@/lib/sim/run";
 import { createSoloRun } from "@/lib/solo/solo";
+// The designs and their expected verdicts are model-labelled from theory.
+import labelled from "./labelled-designs.json" with { type: "json" };
 
-const [payments, cart, news] = briefs;
-assert(payments && cart && news);
+/** Set it to 5 after changing the judge or a brief. */
+const seeds = Array.from({ length: Number(process.env.FAULTLINE_DESIGN_SEEDS ?? 1) }, (_, i) => i + 1);
 
-function failuresOf(brief: Brief, value: unknown): readonly string[] {
+function judge(id: string, value: unknown, seed = 1) {
+  const brief = findBrief(id);
+  assert(brief);
   const design = readDesign(brief, value);
   assert(design.ok);
-  const { passed, results } = judgeDesign(brief, design.value);
-  const failures = results.filter(({ isMet }) => !isMet).map(({ id }) => id);
-  expect(passed).toBe(failures.length === 0);
-  return failures;
+  return judgeDesign(brief, design.value, { seed });
 }
 
-describe.each(briefs)("$id", (brief) => {
+test.each(labelled)("$brief: $name is judged $expected", ({ brief, design, expected }) => {
+  for (const seed of seeds) {
+    const { passed, results, counterexample } = judge(brief, design, seed);
+    expect(passed ? "pass" : "fail", `seed ${seed}: ${counterexample?.headline}`).toBe(expected);
+    expect(results.some(({ status }) => status === "failed")).toBe(!passed);
+    expect(passed ? [undefined] : [2, 3]).toContain(counterexample?.steps.length);
+    expect(JSON.stringify(counterexample?.steps) ?? "").not.toMatch(/null|undefined|NaN/);
+  }
+});
+
+describe.each(briefs)("$id", ({ id, start, solutions }) => {
   test("the starting design fails", () => {
-    expect(failuresOf(brief, brief.start)).not.toEqual([]);
+    expect(judge(id, start).passed).toBe(false);
   });
 
-  test("designs in two replication modes pass", () => {
-    expect(new Set(brief.solutions.map(({ cluster }) => cluster.mode)).size).toBeGreaterThan(1);
-    for (const design of brief.solutions) expect(failuresOf(brief, design)).toEqual([]);
+  test("its solutions, in two replication modes, are among the designs that pass", () => {
+    expect(new Set(solutions.map(({ cluster }) => cluster.mode)).size).toBeGreaterThan(1);
+    const passing = labelled.filter(({ brief, expected }) => brief === id && expected === "pass");
+    expect(passing.map(({ design }) => design)).toEqual(expect.arrayContaining(solutions));
   });
 });
 
-test.each<[string, string, Brief, Design["cluster"]]>([
-  ["semi-synchronous replication", "lost", payments, { ack: "semi" }],
-  ["reading from replicas", "stale", payments, { route: "local" }],
-  ["never failing over", "recovery", payments, { failover: "none" }],
-  ["hiding the losing cart", "lost", cart, { merge: "revision-tree" }],
-  ["rejecting writes quickly", "latency", cart, { merge: "siblings" }],
-  ["using the nearest server", "failed-reads", news, { route: "local" }],
-])("%s fails the requirement %s", (_, requirement, brief, change) => {
-  const [solution] = brief.solutions;
-  expect(failuresOf(brief, { ...solution, cluster: { ...solution?.cluster, ...change } })).toContain(
-    requirement,
-  );
-});
+const designNamed = (name: string) => labelled.find((each) => each.name === name)?.design;
 
-test("a failed requirement's run reproduces its value", () => {
-  const lost = judgeDesign(payments, payments.start).results.find(({ id }) => id === "lost");
-  const plan = planOf(lost?.trial.scenario);
+test("a counterexample loses as many payments in `sim` and in the sandbox as its story says", () => {
+  const verdict = judge("payments", designNamed("semi-sync"));
+  expect(judge("payments", designNamed("semi-sync"))).toEqual(verdict);
+  assert(verdict.counterexample);
+  const { scenario, headline } = verdict.counterexample;
+  const plan = planOf(scenario);
   assert(plan.ok);
   const { lostWrites } = runPlan(plan.value, { checks: [] }).report.metrics;
-  expect(lost).toMatchObject({ isMet: false, measured: String(lostWrites) });
+  expect(headline).toBe(`This attack loses ${lostWrites} payments.`);
+  expect(createSoloRun(scenario, scenario.durationMs + 10_000).result().lostWrites).toBe(lostWrites);
 });
 
-test.each([payments, cart])("$id: the sandbox shows as many lost writes as the verdict", (brief) => {
-  const lost = judgeDesign(brief, brief.start).results.find(({ id }) => id === "lost");
-  assert(lost);
-  const { scenario } = lost.trial;
-  expect(String(createSoloRun(scenario, scenario.durationMs + 10_000).result().lostWrites)).toBe(
-    lost.measured,
-  );
+test("a cart that rejects writes says that nobody resolves its siblings", () => {
+  const { counterexample } = judge("shopping-cart", designNamed("unresolved-siblings"));
+  expect(counterexample?.steps[1]?.detail).toContain("nobody resolves them");
 });
 
-describe("no design passes all three briefs", () => {
-  test("the cart forces Virginia to acknowledge writes alone, as every other city is too far away", () => {
-    const virginia = cities.find(({ id }) => id === "virginia");
-    const target = cart.requirements.find(({ id }) => id === "partition-latency");
-    assert(virginia && target);
-    expect(cart.traffic.map(({ home }) => home)).toContain(virginia.id);
-    const others = cities.filter((city) => city !== virginia && cart.cities.includes(city.id));
-    expect(Math.min(...others.map((city) => 2 * geographicMs(virginia, city)))).toBeGreaterThan(
-      target.atMost,
-    );
+test.each([true, false])(
+  "read replicas behind load balancers pass only if reads are spread: %s",
+  (spreadsReads) => {
+    const route = { proxyCheckMs: 200, fall: 2, rise: 1, balancers: 2, spreadsReads };
+    const design = { sites: ["london", "frankfurt", "dublin"], cluster: { mode: "active-passive", route } };
+    expect(judge("read-heavy", design).passed).toBe(spreadsReads);
+  },
+);
+
+test("the review says when a design has passed only the earlier judge", async () => {
+  const design = designNamed("sync-local-reads-reference");
+  assert(design);
+  expect(await markAnswer({ kind: "design", id: "payments", design, passedEarlier: true })).toMatchObject({
+    outcome: "unsolved",
+    remark: "passed the earlier judge",
   });
-
-  test.each(cart.solutions)(
-    "payments then destroys the only copy of those writes ($cluster.mode)",
-    (design) => {
-      // With only this client, no loss can be due to a conflict.
-      const traffic = payments.traffic.filter(({ home }) => home === "virginia");
-      const requirements = payments.requirements.filter(({ id }) => id === "lost");
-      expect(judgeDesign({ ...payments, traffic, requirements }, design).results).toMatchObject([
-        { isMet: false, trial: { text: "Virginia is cut off, then destroyed" } },
-      ]);
-    },
-  );
 });

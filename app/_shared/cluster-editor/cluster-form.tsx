@@ -161,7 +161,7 @@ function candidateClusters(
   return options.flatMap(({ cluster }) => (cluster === null ? [] : [cluster]));
 }
 
-function Paragraphs({ sentences, ...page }: PageState & { readonly sentences: readonly Sentence[] }) {
+export function Paragraphs({ sentences, ...page }: PageState & { readonly sentences: readonly Sentence[] }) {
   return sentences.map((sentence) => <Paragraph key={keyOf(sentence)} sentence={sentence} {...page} />);
 }
 

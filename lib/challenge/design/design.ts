@@ -1,4 +1,5 @@
 import { err, ok, type Result } from "../../kernel/result";
+import { runningBalancers } from "../../protocol/balancers";
 import { isCodeRule } from "../../protocol/cluster";
 import { cityName } from "../../scenario/cities";
 import { resolveCluster } from "../../scenario/cluster";
@@ -13,7 +14,8 @@ export function readDesign(brief: Brief, value: unknown): Result<Design, string>
     const { path, expected } = problemOf(parsed.error);
     return err(`This design is not valid. ${path}: ${expected}.`);
   }
-  const error = sitesError(brief, parsed.data) ?? settingsError(parsed.data);
+  const error =
+    sitesError(brief, parsed.data) ?? layoutError(brief, parsed.data) ?? settingsError(parsed.data);
   return error === null ? ok(parsed.data) : err(error);
 }
 
@@ -24,6 +26,16 @@ function sitesError({ cities, maxSites }: Brief, { sites }: Design): string | nu
   if (sites.length > maxSites)
     return `The budget covers ${maxSites} sites, and this design has ${sites.length}.`;
   return sites.length === 0 ? "Choose at least one site." : null;
+}
+
+function layoutError({ shoppers }: Brief, { layout }: Design): string | null {
+  return layout === "key-per-item" && shoppers.length === 0 ? "Only a cart can have a key per item." : null;
+}
+
+/** The machines that a design needs: its sites and its load balancers. */
+export function serversOf({ sites, cluster: patch }: Design): number {
+  const cluster = resolveCluster(patch);
+  return sites.length + ((cluster.ok && runningBalancers(cluster.value)) || 0);
 }
 
 function settingsError({ sites, cluster: patch }: Design): string | null {

@@ -5,7 +5,11 @@ import type { Progress } from "./submission";
 /** One student's work on one item, without any claim about its result. */
 export type Answer = { readonly id: string } & (
   | ({ readonly kind: "challenge" } & ChallengeProgress)
-  | { readonly kind: "design"; readonly design: NonNullable<DesignProgress["draft"]> }
+  | {
+      readonly kind: "design";
+      readonly design: NonNullable<DesignProgress["draft"]>;
+      readonly passedEarlier?: boolean;
+    }
   | ({ readonly kind: "exercise" } & Omit<ExerciseProgress, "solved">)
 );
 
@@ -21,6 +25,8 @@ export const outcomeLabels = {
 export type Mark = {
   readonly outcome: keyof typeof outcomeLabels;
   readonly detail: string;
+  /** A caveat that the table shows beside the outcome. */
+  readonly remark?: string;
   /** The merge function that was marked. */
   readonly code?: string | undefined;
 };
@@ -32,8 +38,11 @@ export function answerTo(
 ): Answer | null {
   if (kind === "challenge") return challenges[id] === undefined ? null : { kind, id, ...challenges[id] };
   if (kind === "design") {
-    const design = designs[id]?.passed ?? designs[id]?.draft;
-    return design === undefined ? null : { kind, id, design };
+    const { passed, draft, searched } = designs[id] ?? {};
+    const design = passed ?? draft;
+    return design === undefined
+      ? null
+      : { kind, id, design, passedEarlier: passed !== undefined && !searched };
   }
   const work = exercises[id];
   if (work === undefined) return null;

@@ -4,12 +4,13 @@ import { generateTestCase } from "../../exercise/test-cases";
 import { exerciseWorkloads } from "../../exercise/workloads";
 import { must } from "../../kernel/assert";
 import type { ClusterPatch } from "../../protocol/cluster";
+import { formatCount } from "../../protocol/format";
 import { mergeTestCount } from "../../protocol/lab/lesson";
 import { openMergeCalls } from "../../sandbox/for-rules";
 import { runMergeTest } from "../../solo/exercise-judge";
 import { type Attempt, readAttempt } from "../attempt";
 import { findBrief } from "../design/briefs/all";
-import { readDesign } from "../design/design";
+import { readDesign, serversOf } from "../design/design";
 import { judgeDesign } from "../design/judge";
 import { wins } from "../verdict";
 import type { Answer, Mark } from "./answer";
@@ -64,17 +65,19 @@ function markFix(attempt: Attempt): Mark {
   };
 }
 
-function markDesign({ id, design }: AnswerOf<"design">): Mark {
+function markDesign({ id, design, passedEarlier }: AnswerOf<"design">): Mark {
   const brief = must(findBrief(id), "a brief of the course");
   const read = readDesign(brief, design);
   if (!read.ok) return unsolved(read.error);
-  const { passed, results } = judgeDesign(brief, read.value);
-  const detail = results
-    .map(
-      ({ label, measured, target, isMet }) => `${label}: ${measured}${isMet ? "" : ` (target: ${target})`}.`,
-    )
-    .join(" ");
-  return passed ? solved(detail) : unsolved(detail);
+  const { attacksSurvived, counterexample } = judgeDesign(brief, read.value);
+  if (counterexample === null)
+    return solved(
+      `Survived ${attacksSurvived} attacks with ${formatCount(serversOf(read.value), "server")}.`,
+    );
+  const detail = `${counterexample.steps.map(({ text }) => `${text}.`).join(" ")} ${counterexample.headline}`;
+  if (!passedEarlier) return unsolved(detail);
+  const history = "It passed in an earlier version of Faultline, which tried fewer faults.";
+  return { ...unsolved(`${detail} ${history}`), remark: "passed the earlier judge" };
 }
 
 function markExercise(answer: AnswerOf<"exercise">): Mark {
@@ -87,10 +90,18 @@ function markExercise(answer: AnswerOf<"exercise">): Mark {
   const failures: string[] = [];
   for (const code of versions) {
     const failure = firstFailure(id, clusterWith(code));
-    if (failure === null) return { ...solved(`Passes all ${mergeTestCount} tests.`), code };
+    if (failure === null) return { ...markPassing(id, code), code };
     failures.push(failure);
   }
   return { ...unsolved(failures[0] ?? "No code was submitted."), code: versions[0] };
+}
+
+/** A phone offers four finished functions, which is much less work than writing one. */
+function markPassing(id: string, code: string): Mark {
+  const detail = `Passes all ${mergeTestCount} tests.`;
+  const offered = exercises.find((exercise) => exercise.id === id)?.answers ?? [];
+  if (!offered.some((answer) => answer.code === code)) return solved(detail);
+  return { ...solved(`${detail} Picked from the ready answers that phones offer.`), remark: "ready answer" };
 }
 
 function firstFailure(exercise: string, cluster: ClusterPatch): string | null {

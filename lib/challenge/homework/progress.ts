@@ -19,13 +19,15 @@ export const challengeProgressSchema = z.object({
 export type ChallengeProgress = z.infer<typeof challengeProgressSchema>;
 
 /** The brief validates the sites and settings. */
-const designSchema = z.object({ sites: ids, cluster: z.record(id, z.unknown()) });
+const designSchema = z.object({ sites: ids, cluster: z.record(id, z.unknown()), layout: z.optional(id) });
 
 export const designProgressSchema = z.object({
   /** The latest edit. */
   draft: z.optional(designSchema),
   /** The latest design that met every requirement. */
   passed: z.optional(designSchema),
+  /** `passed` survived the search for a counterexample. Without it, it passed the earlier judge's fixed faults. */
+  searched: flag,
 });
 export type DesignProgress = z.infer<typeof designProgressSchema>;
 

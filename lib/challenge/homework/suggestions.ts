@@ -32,6 +32,7 @@ export const preparingActs: Readonly<Record<string, readonly string[]>> = {
   payments: ["a-burnt-disk-with-copies", "five-lose-two", "fencing-with-a-lease", "patient"],
   "shopping-cart": ["one-cart-two-halves", "stand-ins"],
   "read-heavy": ["read-replicas", "headroom"],
+  "disaster-recovery": ["cold-standby", "hot-standby", "gitlab-2017", "github-2018"],
   likes: ["write-your-own-merge"],
   cart: ["the-tent-is-back"],
 };

@@ -1,95 +1,85 @@
-import { ClusterForm, useClusterMenus } from "@/app/_shared/cluster-editor/cluster-form";
-import { capacityDisclaimer } from "@/app/_shared/cluster-settings/capacity-sentences";
+import { ClusterForm, Paragraphs, useClusterMenus } from "@/app/_shared/cluster-editor/cluster-form";
+import { choicePhrase, durationPhrase, type Sentence } from "@/app/_shared/cluster-settings/phrase";
+import { clusterSentencesOf } from "@/app/_shared/cluster-settings/sentences";
+import { route } from "@/app/_shared/cluster-settings/shared-phrases";
 import { Choice } from "@/app/_shared/ui/choice";
 import type { Brief } from "@/lib/challenge/design/schema";
+import type { Cluster } from "@/lib/protocol/cluster";
 import { everySiteWrites } from "@/lib/protocol/deciders";
-import type { SiteId } from "@/lib/protocol/ids";
-import { primaryTerm } from "@/lib/protocol/primary-term";
-import { cityName } from "@/lib/scenario/cities";
-import { headline, stageColumn, subheading, textButton } from "../play/board";
-import { openDraft, withSites } from "./draft";
+import { subheading, textButton } from "../play/board";
+import { type Draft, openDraft } from "./draft";
 import type { DesignState } from "./use-design";
 
-type Props = { readonly brief: Brief; readonly state: DesignState };
+const mode = choicePhrase("What kind of cluster is it?", [
+  ["a single server", { mode: "single" }],
+  ["active-passive", { mode: "active-passive" }],
+  ["active-active", { mode: "active-active" }],
+  ["leaderless, with quorums", { mode: "quorum" }],
+  ["a Raft group (consensus)", { mode: "consensus" }],
+]);
 
-export function DesignEditor({ brief, state }: Props) {
-  const { draft, edit, error, earlierPass } = state;
-  const menus = useClusterMenus(draft);
+const layouts = [
+  { value: "single-key", text: "One key for the cart" },
+  { value: "key-per-item", text: "A key for each item" },
+] as const;
+
+/** The few settings that decide most briefs. The timeout takes the heartbeat interval along, to keep it valid. */
+function essentialsOf(draft: Draft): readonly Sentence[] {
+  const { cluster } = draft;
+  const timeout = durationPhrase(
+    "What is the failure timeout?",
+    cluster.detector.timeoutMs,
+    [800, 30_000],
+    [1000, 3000, 10_000],
+    (timeoutMs) => ({
+      detector: { timeoutMs, heartbeatMs: Math.round(timeoutMs / 5) },
+    }),
+  );
+  const failsOver = cluster.mode !== "single" && !everySiteWrites(cluster.mode);
+  return [
+    ["The cluster is ", mode, "."],
+    ...clusterSentencesOf(draft).main.slice(0, 2),
+    ...(failsOver ? [["Failover starts after ", timeout, " of silence."]] : []),
+    ["Clients connect to ", route(cluster), "."],
+  ];
+}
+
+export function DesignEditor({ brief, state }: { readonly brief: Brief; readonly state: DesignState }) {
+  const { draft, edit, earlierPass } = state;
+  const [essentialMenus, allMenus] = [useClusterMenus(draft), useClusterMenus(draft)];
+  const choose = (cluster: Cluster) => edit({ ...draft, cluster });
   return (
-    <section aria-label="Your design" className={`${stageColumn} px-5 py-5 lg:px-10`}>
-      <SitePicker brief={brief} state={state} />
-      {error !== null && (
-        <p
-          role="alert"
-          className="mt-3 rounded-2xl border-2 border-text bg-surface px-4 py-2.5 text-base font-strong"
-        >
-          {error}
-        </p>
-      )}
+    <section aria-label="Settings" className="text-lg leading-snug text-muted [&_p]:mb-2">
       {draft.sites.length > 0 && (
-        <div className="mt-6 max-w-4xl text-[1.25rem] leading-normal tracking-[-0.02em] text-muted lg:text-lead">
-          <ClusterForm
-            {...menus}
-            isCapacityFixed
-            choose={(cluster) => edit({ ...draft, cluster })}
-            renderHeading={(button) => <h2 className={`${headline} mb-3 text-text`}>{button}</h2>}
-          />
-        </div>
+        <Paragraphs {...essentialMenus} choose={choose} sentences={essentialsOf(draft)} />
       )}
-      <div className="flex flex-wrap gap-x-5">
+      {brief.shoppers.length > 0 && (
+        <Choice
+          label="Storage"
+          options={layouts}
+          value={draft.layout ?? "single-key"}
+          onChange={(layout) => edit({ ...draft, layout })}
+        />
+      )}
+      <details>
+        <summary className="w-fit py-1 text-base max-lg:py-3">More settings</summary>
+        {draft.sites.length > 0 && (
+          <ClusterForm
+            {...allMenus}
+            isCapacityFixed
+            choose={choose}
+            renderHeading={(button) => <h2 className={`${subheading} my-2 text-text`}>{button}</h2>}
+          />
+        )}
         <button type="button" className={textButton} onClick={() => edit(openDraft(brief))}>
           Reset to the starting design
         </button>
-        {earlierPass !== undefined && (
-          <button type="button" className={textButton} onClick={() => edit(openDraft(brief, earlierPass))}>
-            Restore my passing design
-          </button>
-        )}
-      </div>
-    </section>
-  );
-}
-
-function SitePicker({ brief, state: { draft, edit } }: Props) {
-  const { cluster, sites } = draft;
-  const chosen = sites.map(({ id }) => id);
-  const [first] = chosen;
-  const without = (site: SiteId) => chosen.filter((id) => id !== site);
-  const choose = (ids: readonly SiteId[]) => edit(withSites(cluster, ids));
-  return (
-    <fieldset className="min-w-0">
-      <legend>
-        <h2 className={subheading}>Choose up to {brief.maxSites} sites</h2>
-      </legend>
-      <p className="text-note text-muted">
-        Each handles {brief.capacity.opsPerSec} requests a second. {capacityDisclaimer}
-      </p>
-      <div className="my-3 grid max-w-4xl grid-cols-2 gap-1.5 sm:grid-cols-4">
-        {brief.cities.map((site) => (
-          <label
-            key={site}
-            className="flex min-h-11 items-center gap-2 rounded-2xl border border-outline bg-surface px-3 text-base font-strong hover:bg-sunken has-checked:border-text has-checked:inset-ring has-checked:inset-ring-text"
-          >
-            <input
-              type="checkbox"
-              className="size-4.5 shrink-0 accent-[var(--text)]"
-              checked={chosen.includes(site)}
-              onChange={({ target }) => choose(target.checked ? [...chosen, site] : without(site))}
-            />
-            {cityName(site)}
-          </label>
-        ))}
-      </div>
-      {first !== undefined && !everySiteWrites(cluster.mode) && (
-        <Choice
-          label={`Initial ${primaryTerm(cluster.mode)}`}
-          options={brief.cities
-            .filter((site) => chosen.includes(site))
-            .map((value) => ({ value, text: cityName(value) }))}
-          value={first}
-          onChange={(site) => choose([site, ...without(site)])}
-        />
+      </details>
+      {earlierPass !== undefined && (
+        <button type="button" className={textButton} onClick={() => edit(openDraft(brief, earlierPass))}>
+          Restore the design that passed
+        </button>
       )}
-    </fieldset>
+    </section>
   );
 }

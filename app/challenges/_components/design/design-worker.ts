@@ -1,7 +1,18 @@
 import { serve } from "@/app/_shared/worker/serve";
-import { judgeDesign } from "@/lib/challenge/design/judge";
+import { type DesignVerdict, judgeDesign, type SearchProgress } from "@/lib/challenge/design/judge";
 import type { Brief, Design } from "@/lib/challenge/design/schema";
+import { createSoloRun } from "@/lib/solo/solo";
+import { type Frame, recordFrames } from "../play/frames";
 
 export type DesignRequest = { readonly brief: Brief; readonly design: Design };
+/** `frames` show the counterexample on the map. */
+export type Judgement = DesignVerdict & { readonly frames: readonly Frame[] };
 
-serve(({ brief, design }: DesignRequest) => judgeDesign(brief, design));
+serve<DesignRequest, Judgement, SearchProgress>(({ brief, design }, onProgress) => {
+  const verdict = judgeDesign(brief, design, { onProgress });
+  const scenario = verdict.counterexample?.scenario;
+  return {
+    ...verdict,
+    frames: scenario ? recordFrames({ moves: [], scenario }, createSoloRun(scenario, 1000)) : [],
+  };
+});

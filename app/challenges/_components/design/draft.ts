@@ -9,17 +9,20 @@ import { cities } from "@/lib/scenario/cities";
 import { modeDefaults, resolveCluster } from "@/lib/scenario/cluster";
 
 /** A design as the editor holds it. Its settings need not fit its sites yet. */
-export type Draft = ClusterContext;
+export type Draft = ClusterContext & Pick<Design, "layout">;
 
 /** Opens a stored design, or the brief's starting design if there is none or it is damaged. */
 export function openDraft(brief: Brief, stored?: unknown): Draft {
   const design = designSchema.safeParse(stored).data ?? brief.start;
   const cluster = resolveCluster(design.cluster);
   if (cluster.ok)
-    return withSites(
-      cluster.value,
-      [...new Set(design.sites)].filter((site) => brief.cities.includes(site)),
-    );
+    return {
+      ...withSites(
+        cluster.value,
+        [...new Set(design.sites)].filter((site) => brief.cities.includes(site)),
+      ),
+      ...(design.layout && { layout: design.layout }),
+    };
   if (design === brief.start) throw new AssertionError(`${brief.id}: ${cluster.error.expected}`);
   return openDraft(brief);
 }
@@ -36,14 +39,18 @@ export function withSites(cluster: Cluster, ids: readonly SiteId[]): Draft {
 }
 
 /** Leaves out unfinished merge rules, and default settings, which would lengthen a homework link. */
-export function designOf({ sites, cluster }: Draft): Design {
+export function designOf({ sites, cluster, layout }: Draft): Design {
   const { mode, fencing } = cluster;
   const app = { rules: cluster.app.rules.filter((rule) => ruleProblem(rule) === null) };
   const changed = Object.entries({ ...cluster, app }).filter(
     ([axis, value]) => !isSameJson(value, modeDefaults[mode][axis as keyof Cluster]),
   );
   // Fencing is always stated, because its default depends on the failover method.
-  return { sites: sites.map(({ id }) => id), cluster: { ...Object.fromEntries(changed), mode, fencing } };
+  return {
+    sites: sites.map(({ id }) => id),
+    cluster: { ...Object.fromEntries(changed), mode, fencing },
+    ...(layout === "key-per-item" && { layout }),
+  };
 }
 
 export function isSameJson(a: unknown, b: unknown): boolean {

@@ -19,27 +19,41 @@ export function useDesign(brief: Brief) {
   const [request, setRequest] = useState<DesignRequest | null>(
     stored !== undefined && checked.ok ? { brief, design } : null,
   );
-  const answer = useVerdict(request);
+  const { answer, progress: search } = useVerdict(request);
+  // A pass under the earlier judge is tried again, whatever the student has edited since.
+  const [retest] = useState(() => {
+    const old = progress.searched ? null : readDesign(brief, progress.passed);
+    return old?.ok ? { brief, design: old.value } : null;
+  });
+  const retested = useVerdict(retest).answer;
   useEffect(() => {
-    if (answer?.verdict?.passed) record({ passed: answer.request.design });
-  }, [answer, record]);
+    const pass = [answer, retested].find((each) => each?.verdict?.passed);
+    if (pass) record({ passed: pass.request.design, searched: true });
+  }, [answer, retested, record]);
   const isRunning = request !== null && answer?.request !== request;
+  const isCurrent = !isRunning && isSameJson(answer?.request.design, design);
   return {
     draft,
+    design,
     error: checked.ok ? null : checked.error,
-    verdict: answer?.verdict ?? null,
+    /** Null unless it is about the design being edited. */
+    verdict: isCurrent ? (answer?.verdict ?? null) : null,
     isRunning,
-    isOutdated: answer !== null && !isSameJson(answer.request.design, design),
-    hasRunFailed: answer?.verdict === null,
+    search,
+    hasRunFailed: isCurrent && answer?.verdict === null,
+    /** Why the design that passed the earlier judge no longer does. */
+    refutation: progress.searched ? null : (retested?.verdict?.counterexample ?? null),
     hasSaveFailed,
     /** A design that passed earlier, unless it is the one being edited. */
     earlierPass: isSameJson(progress.passed, design) ? undefined : progress.passed,
     edit(next: Draft): void {
       setDraft(next);
+      setRequest(null);
       record({ draft: designOf(next) });
     },
+    cancel: () => setRequest(null),
     run(): void {
-      if (!checked.ok || (isRunning && isSameJson(request.design, design))) return;
+      if (!checked.ok) return;
       record({ draft: design });
       setRequest({ brief, design });
     },

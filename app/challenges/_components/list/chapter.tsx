@@ -43,6 +43,7 @@ export function Chapter({ title, items, progress, setIds }: Props) {
 
 const badges = {
   started: { Icon: CircleDashed, label: "Started" },
+  retest: { Icon: CircleDashed, label: "Test it again" },
   attackOnly: { Icon: Wrench, label: "Needs a fix" },
   revealed: { Icon: Eye, label: "Solution revealed" },
   solved: { Icon: CircleCheck, label: "Solved" },

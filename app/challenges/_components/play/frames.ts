@@ -11,6 +11,7 @@ import { isSevered, linkCondition, siteCondition } from "@/lib/protocol/faults";
 import { formatCount, formatSetting } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { Outage, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { Script } from "@/lib/solo/scripts";
 import { type SoloRun, snapshotEveryMs } from "@/lib/solo/solo";
 
 /** What the map shows at one moment of an attempt. */
@@ -21,15 +22,18 @@ export type Frame = {
   readonly outage: Outage | null;
 };
 
+/** The moves say which keys to show, and the scenario which delays are normal. */
+type Subject = Pick<Challenge, "moves"> & { readonly scenario: Pick<Script, "network"> };
+
 type Moment = {
-  readonly challenge: Challenge;
+  readonly challenge: Subject;
   readonly pod: PodSnapshot;
   /** The state of each running site. */
   readonly engines: readonly EngineSnapshot[];
 };
 
 /** Advances `run` to the end of its scenario, and returns a frame for every snapshot on the way. */
-export function recordFrames(challenge: Challenge, run: SoloRun): readonly Frame[] {
+export function recordFrames(challenge: Subject, run: SoloRun): readonly Frame[] {
   const frames: Frame[] = [];
   const { durationMs } = run.scenario();
   for (let atMs = run.nowMs(); atMs <= durationMs; atMs += snapshotEveryMs) {
