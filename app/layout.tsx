@@ -21,7 +21,12 @@ export const viewport: Viewport = { width: "device-width", initialScale: 1 };
 export default async function RootLayout({ children }: { readonly children: ReactNode }) {
   return (
     // The theme script sets `data-theme` before hydration.
-    <html lang="en" suppressHydrationWarning data-version={await requestValue("version")}>
+    <html
+      lang="en"
+      suppressHydrationWarning
+      data-version={await requestValue("version")}
+      data-public-origin={await requestValue("publicOrigin")}
+    >
       <body className="min-h-dvh font-sans antialiased">
         <InlineScript code={browserCheckScript("/old-browser.html")} />
         <InlineScript code={themeScript(themeCookie)} />

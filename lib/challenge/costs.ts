@@ -1,5 +1,5 @@
 import { must } from "../kernel/assert";
-import { formatDuration } from "../protocol/format";
+import { cityOf, formatDuration } from "../protocol/format";
 import type { ReportOp } from "../protocol/report";
 import { movesOf } from "./attempt";
 import { downtimeOf, type Figure, worstDowntimeOf } from "./figures";
@@ -37,6 +37,7 @@ export function costsOf(attack: RunPair, fix: Fix): readonly CostRow[] {
     ...damageRows(attack),
     ...requestRows(attack),
     ...otherFaultRows(challenge, fix),
+    ...riskRows(challenge, fix),
   ];
   return [goal, ...others.filter(({ label }) => label !== goal.label)];
 }
@@ -128,4 +129,25 @@ function otherFaultRows(challenge: Challenge, fix: Fix): readonly CostRow[] {
   const moves = movesOf(challenge, fix.pricedWith);
   const label = `Downtime after ${moves.map((move) => `“${move.label}”`).join(", ")}`;
   return [compare(label, runPair(challenge, moves, fix), downtimeOf, jitterShare)];
+}
+
+/** Long enough for semi-synchronous replication to stop waiting. */
+const waitsBeforeLoss = 5;
+
+function riskRows(challenge: Challenge, fix: Fix): readonly CostRow[] {
+  const site = fix.pricedByLosing;
+  if (site === undefined) return [];
+  const label = `${lostWritesLabel} if ${cityOf(site)} is then destroyed`;
+  const moves = movesOf(challenge, [...(challenge.solution ?? []), ...Array(waitsBeforeLoss).fill("wait")]);
+  const pair = runPair(
+    challenge,
+    [...moves, { id: "destroy", label, verb: { do: "crash", site, disk: "lost" } }],
+    fix,
+  );
+  return [
+    compare(label, pair, ({ report: { metrics } }) => ({
+      value: metrics.lostWrites,
+      text: String(metrics.lostWrites),
+    })),
+  ];
 }

@@ -1,5 +1,6 @@
 import * as z from "zod/mini";
 import { clusterPatchSchema } from "../protocol/cluster";
+import { siteIdSchema } from "../protocol/ids";
 import { verbSchema } from "../protocol/verb";
 import { expectSchema, scenarioSchema } from "../scenario/schema";
 
@@ -42,6 +43,8 @@ const fixSchema = z.strictObject({
   counterexample: z.nullable(moveIds),
   /** Moves that reveal downtime which the attack itself does not. */
   pricedWith: z.optional(moveIds),
+  /** A site whose destruction, some time after the solution's moves, reveals the writes that the fix puts at risk. */
+  pricedByLosing: z.optional(siteIdSchema),
   /** From the proof: how many sequences of par length win under this fix. */
   winsAtPar: count,
 });

@@ -2,5 +2,6 @@
 export const pageHeaders = {
   nonce: "x-nonce",
   origin: "x-faultline-origin",
+  publicOrigin: "x-faultline-public-origin",
   version: "x-faultline-version",
 } as const;

@@ -10,7 +10,7 @@ import type { PageHandler } from "./dispatcher";
 import { sendError } from "./respond";
 import { createFairQueue } from "./router";
 import { createStaticAssets, staticPrefix } from "./static-assets";
-import { withoutTrailingPunctuation } from "./trailing-punctuation";
+import { withFragment, withoutTrailingPunctuation } from "./trailing-punctuation";
 import { visitorOf } from "./visitor";
 
 /** Starts Next.js and returns the handler for every request that is neither the API's nor Socket.IO's. */
@@ -31,13 +31,14 @@ export async function startPages(
   const visitor = ({ headers, socket }: IncomingMessage) => visitorOf(config, headers, socket.remoteAddress);
 
   const render: PageHandler = async (request, response, nonce) => {
-    const intended = withoutTrailingPunctuation(request.url ?? "/");
+    const intended = withFragment(request.url ?? "/") ?? withoutTrailingPunctuation(request.url ?? "/");
     if (intended !== null) return void response.writeHead(307, { Location: intended }).end();
     Object.assign(request.headers, {
       // Next takes the nonce for its own scripts from this request header.
       "content-security-policy": `script-src 'nonce-${nonce}'`,
       [pageHeaders.nonce]: nonce,
       [pageHeaders.origin]: originOf(config, visitor(request)),
+      [pageHeaders.publicOrigin]: config.publicUrl?.origin ?? "",
       [pageHeaders.version]: version,
     });
     return handle(request, response);

@@ -7,3 +7,8 @@ const punctuatedPath = /^(\/(?:[\w-]+(?:\/[\w-]+)*)?)\/?(?:(?![/_-])[\p{P}\p{S}\
 export function withoutTrailingPunctuation(url: string): string | null {
   return url.includes("?") ? null : (punctuatedPath.exec(percentDecode(url))?.[1] ?? null);
 }
+
+/** Some mail programs also escape the `#` of a progress link. Returns the intended link, or null if `url` is fine. */
+export function withFragment(url: string): string | null {
+  return /^\/challenges[^#]*%23progress\.\d/.test(url) ? url.replace("%23progress", "#progress") : null;
+}

@@ -45,3 +45,37 @@ test("homework is set, moved to a phone, handed in and reviewed", async ({ page,
   const [download] = await Promise.all([page.waitForEvent("download"), press("Download CSV")]);
   expect(readFileSync(await download.path(), "utf8")).toMatch(/\n'=<b>Ada<\/b>,.*,2,0,2,Solved,Solved,/);
 });
+
+test("on a phone, the set follows the student to the hand-in, and Start again forgets the answer", async ({
+  page,
+  server,
+}) => {
+  const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`${server.origin}/challenges/sync-blocks-writes?set=sync-blocks-writes,payments,cart`);
+  await press("Crash London");
+  await expect(page.getByRole("button", { name: "Run to the end" })).toBeInViewport();
+  await press("Cut the link between Virginia and Frankfurt");
+  await press("Run to the end");
+  await press("Asynchronous replication");
+  await expect(
+    page.getByRole("heading", { name: "Solved. That stops your attack. Here is what it costs." }),
+  ).toBeVisible();
+  await expect(page.getByRole("row", { name: /Virginia is then destroyed 0 \d+ worse/ })).toBeVisible();
+  await expect(page.getByRole("link", { name: "Next challenge" })).toBeInViewport();
+
+  await page.getByRole("link", { name: /^Challenge 3/ }).click();
+  await page.getByRole("list", { name: "Merge functions" }).getByRole("link").click();
+  await page.getByRole("link", { name: "Hand in", exact: true }).click();
+  await expect(page.getByLabel("Progress link")).toHaveValue(/set=.*#progress/);
+  await page.goto((await page.getByLabel("Progress link").inputValue()).replace("#", "%23"));
+  await press("Review as a teacher");
+  await expect(page.locator("tbody tr")).toHaveText([/1 of 3/]);
+
+  await page.getByRole("link", { name: "Back to the homework set" }).click();
+  await press("Start again");
+  await press("Delete");
+  await page.getByRole("link", { name: /^Start: / }).click();
+  await expect(page.getByText("No moves yet.")).toBeVisible();
+});

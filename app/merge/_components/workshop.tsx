@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useRef, useState } from "react";
 import { replaceQuery } from "@/app/_shared/drafts/address";
 import { saveDraft } from "@/app/_shared/drafts/store";
 import { ExerciseWorkspace } from "@/app/_shared/exercise/exercise-workspace";
+import { handInHash, idsInQuery, listHref, withSet } from "@/app/_shared/homework/links";
 import { Button, buttonClass } from "@/app/_shared/ui/button";
 import { CopyLink } from "@/app/_shared/ui/copy-link";
 import { MessagePage } from "@/app/_shared/ui/message-page";
@@ -52,6 +53,8 @@ export function ExerciseEntry() {
 function Workshop({ opened }: { readonly opened: MergeDraft }) {
   const [draft, setDraft] = useState(opened);
   const progress = useProgress();
+  const [setIds] = useState(() => idsInQuery(location.search));
+  const isHomework = setIds.length > 0;
   // Code that could not be saved, or came from a link, must survive a visit to another exercise.
   const visited = useRef(new Map<string, MergeDraft>());
   // The code editor reads its text only when it mounts.
@@ -64,7 +67,7 @@ function Workshop({ opened }: { readonly opened: MergeDraft }) {
   function update(next: MergeDraft): void {
     latest.current = next;
     setDraft(next);
-    replaceQuery(`?exercise=${next.exercise}`);
+    replaceQuery(withSet(`?exercise=${next.exercise}`, setIds));
   }
   function open(next: MergeDraft): void {
     update(next);
@@ -82,15 +85,24 @@ function Workshop({ opened }: { readonly opened: MergeDraft }) {
   const corner = (
     <nav aria-label="Exercises" className="flex items-center gap-2 whitespace-nowrap">
       {progress.isSolved(exercise.id) && <SolvedMark />}
-      {at + 1} of {exercises.length}
-      <Step label="Previous exercise" to={at - 1} onGo={goTo}>
-        <ChevronLeft />
-      </Step>
-      <Step label="Next exercise" to={at + 1} onGo={goTo}>
-        <ChevronRight />
-      </Step>
+      {isHomework ? (
+        <a href={listHref(setIds)} className="py-2.5 underline underline-offset-4">
+          Back to the homework
+        </a>
+      ) : (
+        <>
+          {at + 1} of {exercises.length}
+          <Step label="Previous exercise" to={at - 1} onGo={goTo}>
+            <ChevronLeft />
+          </Step>
+          <Step label="Next exercise" to={at + 1} onGo={goTo}>
+            <ChevronRight />
+          </Step>
+        </>
+      )}
     </nav>
   );
+  const nextExercise = exercises[at + 1] === undefined ? undefined : () => goTo(at + 1);
   return (
     <ExerciseWorkspace
       key={workspaceKey}
@@ -101,14 +113,20 @@ function Workshop({ opened }: { readonly opened: MergeDraft }) {
       storage={
         <>
           <SavedVersions exercise={exercise} draft={draft} onOpen={open} />
-          <ExerciseList at={at} progress={progress} onGo={goTo} />
+          {!isHomework && <ExerciseList at={at} progress={progress} onGo={goTo} />}
         </>
       }
       corner={corner}
       aside={
-        <CopyLink link={() => linkOf(draft)} of={draft.code} className={buttonClass("quiet", "large")} />
+        isHomework ? (
+          <a href={`${listHref(setIds)}${handInHash}`} className={buttonClass("quiet", "large")}>
+            Hand in
+          </a>
+        ) : (
+          <CopyLink link={() => linkOf(draft)} of={draft.code} className={buttonClass("quiet", "large")} />
+        )
       }
-      onNext={exercises[at + 1] === undefined ? undefined : () => goTo(at + 1)}
+      onNext={isHomework ? () => location.assign(listHref(setIds)) : nextExercise}
     />
   );
 }

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { idsInQuery, withSet } from "@/app/_shared/homework/links";
 import { Button } from "@/app/_shared/ui/button";
 import { TextField } from "@/app/_shared/ui/field";
 import { Modal } from "@/app/_shared/ui/modal";
@@ -103,5 +104,7 @@ function ImportForm({ input }: { readonly input: string | File }) {
 }
 
 async function openReview(submission: Submission): Promise<void> {
-  location.assign(`${challengeHref("review")}#${await submissionFragment(submission)}`);
+  location.assign(
+    `${withSet(challengeHref("review"), idsInQuery(location.search))}#${await submissionFragment(submission)}`,
+  );
 }

@@ -1,6 +1,5 @@
 import { useState } from "react";
-import { listHref } from "@/app/_shared/homework/links";
-import { isLoopback } from "@/app/_shared/join/join-url";
+import { isLocalUrl, listHref, shareableUrl } from "@/app/_shared/homework/links";
 import { Button } from "@/app/_shared/ui/button";
 import { Modal } from "@/app/_shared/ui/modal";
 import { useHydrated } from "@/app/_shared/ui/use-hydrated";
@@ -52,11 +51,12 @@ export function SetHomework({ setIds }: { readonly setIds: readonly string[] }) 
           </div>
           <LinkField
             label={`Homework link (${chosen.length} selected)`}
-            link={chosen.length === 0 ? "" : new URL(listHref(chosen), location.href).href}
+            link={chosen.length === 0 ? "" : shareableUrl(listHref(chosen))}
           />
-          {isLoopback(location.href) && (
+          {isLocalUrl(shareableUrl(listHref([]))) && (
             <p className="mb-3 text-note font-medium">
-              This link works only on this computer. Make it at an address that your students can reach.
+              This link will not open from home: it works only on this computer or its network. Make it at an
+              address that your students can reach.
             </p>
           )}
           <form method="dialog" className="flex items-center justify-between gap-4">

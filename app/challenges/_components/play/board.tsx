@@ -35,7 +35,7 @@ function ignoreRepeatClick(event: MouseEvent): void {
 export function Board({ children }: { readonly children: ReactNode }) {
   return (
     <main
-      className="board fitted min-h-page bg-surface lg:grid lg:grid-cols-[29.375rem_minmax(0,1fr)] lg:grid-rows-[auto_1fr]"
+      className="board fitted min-h-page bg-surface max-lg:pb-20 lg:grid lg:grid-cols-[29.375rem_minmax(0,1fr)] lg:grid-rows-[auto_1fr]"
       onClickCapture={ignoreRepeatClick}
     >
       {children}
@@ -70,7 +70,7 @@ export function Intro({
   );
 }
 
-/** Scroll margins keep the focus clear of what is sticky: `actions` on a laptop, and the map on a phone. */
+/** Scroll margins keep the focus clear of what is sticky: `actions`, and the map on a phone. */
 export function Controls({
   actions,
   children,
@@ -80,10 +80,10 @@ export function Controls({
 }) {
   return (
     <div className="flex flex-col text-base leading-snug *:px-5 lg:*:pr-8 lg:*:pl-10">
-      <div className="flex grow flex-col gap-2 max-lg:pt-4 max-lg:portrait:**:scroll-mt-88 lg:**:scroll-mb-24">
+      <div className="flex grow flex-col gap-2 max-lg:pt-4 **:scroll-mb-24 max-lg:portrait:**:scroll-mt-88">
         {children}
       </div>
-      <div className="bottom-0 flex flex-wrap gap-1.5 bg-surface py-2.5 lg:sticky lg:gap-2 lg:pb-6">
+      <div className="bottom-0 z-20 flex flex-wrap gap-1.5 border-line bg-surface py-2.5 max-lg:fixed max-lg:inset-x-0 max-lg:border-t lg:sticky lg:gap-2 lg:pb-6">
         {actions}
       </div>
     </div>

@@ -42,7 +42,10 @@ export function FixIt({
   const isDone = challenge.fixes.some(({ id }) => id === game.progress.fix);
   return (
     <Board>
-      <Intro challenge={challenge} step={isRevealed(game) ? "Fix it · Solution revealed" : "Fix it"}>
+      <Intro
+        challenge={challenge}
+        step={isRevealed(game) ? "Fix it · Solution revealed" : isDone ? "Solved" : "Fix it"}
+      >
         <h1 ref={focusOnMount} tabIndex={-1} className={headline}>
           {attack.verdict.headline}
         </h1>
@@ -62,12 +65,18 @@ export function FixIt({
           simulate={game.simulate}
           attack={attack.attempt}
           fix={chosen}
+          isRevealed={isRevealed(game)}
           startsWithReplay={state.fixes !== fixesAtMount}
         />
       )}
       <Controls actions={<NextSteps game={game} isDone={isDone} />}>
         {chosen === undefined && <p className="lg:hidden">{attack.verdict.detail}</p>}
-        <h2 className={subheading}>Which change stops {state.isRevealed ? "this" : "your"} attack?</h2>
+        <h2 className={subheading}>
+          {isDone && !isRevealed(game) && "Solved. "}
+          {isDone
+            ? "Compare the other changes."
+            : `Which change stops ${state.isRevealed ? "this" : "your"} attack?`}
+        </h2>
         <FixChoices game={game} chosen={chosen} />
         <div className="flex flex-wrap gap-x-5">
           {diagram && (
@@ -125,11 +134,13 @@ function FixTrial({
   simulate,
   attack,
   fix,
+  isRevealed,
   startsWithReplay,
 }: {
   readonly simulate: Simulate;
   readonly attack: Attempt;
   readonly fix: Fix;
+  readonly isRevealed: boolean;
   readonly startsWithReplay: boolean;
 }) {
   const attempt = useMemo(() => ({ ...attack, fix }), [attack, fix]);
@@ -143,7 +154,9 @@ function FixTrial({
     return (
       <Replay attempt={attempt} simulation={current} closesAtEnd onClose={() => setFirstReplay(false)} />
     );
-  return <FixResult attempt={attempt} verdict={current.fixVerdict} onWatch={setWatched} />;
+  return (
+    <FixResult attempt={attempt} verdict={current.fixVerdict} isRevealed={isRevealed} onWatch={setWatched} />
+  );
 }
 
 function Replay({

@@ -13,18 +13,25 @@ type Props = {
 };
 
 /** Whether a fix works, what it costs, and any attack that still beats it. */
-export function FixResult({ attempt, verdict, onWatch }: Props) {
+export function FixResult({
+  attempt,
+  verdict,
+  isRevealed,
+  onWatch,
+}: Props & { readonly isRevealed: boolean }) {
   const { outage } = attempt.challenge;
+  const cost = verdict.costs.some(({ change }) => change === "worse")
+    ? "Here is what it costs."
+    : "Nothing measured here gets worse.";
   return (
     <section
       aria-label="Result of the fix"
       className={`${stageColumn} space-y-4 p-5 text-base lg:px-10 lg:pt-8 lg:text-lg`}
     >
       <h2 ref={focusOnMount} tabIndex={-1} className={`${headline} scroll-mt-8 max-lg:scroll-mb-[60dvh]`}>
+        {verdict.isCorrect && !isRevealed && "Solved. "}
         {verdict.headline}{" "}
-        <span className="block text-muted">
-          {verdict.isCorrect ? "Here is what it costs." : "Try another change."}
-        </span>
+        <span className="block text-muted">{verdict.isCorrect ? cost : "Try another change."}</span>
       </h2>
       {!verdict.isCorrect && <Counterexample attempt={attempt} verdict={verdict} onWatch={onWatch} />}
       <CostTable costs={verdict.costs} />
@@ -60,13 +67,16 @@ function CostTable({ costs }: Pick<FixVerdict, "costs">) {
         </tr>
       </thead>
       <tbody>
-        {costs.map(({ label, before, after }) => (
+        {costs.map(({ label, before, after, change }) => (
           <tr key={label} className="border-b border-line *:py-2.5">
             <th scope="row" className="text-left font-normal">
               {label}
             </th>
             <td className={figure}>{before}</td>
-            <td className={figure}>{after}</td>
+            <td className={figure}>
+              {after}
+              {change === "worse" && <span className="block text-note text-diverged">worse</span>}
+            </td>
           </tr>
         ))}
       </tbody>

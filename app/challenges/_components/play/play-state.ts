@@ -24,11 +24,15 @@ export const freshState: PlayState = {
   fixes: [],
 };
 
-const storageKey = (challenge: string) => `faultline:challenge-play:${challenge}`;
+const keyPrefix = "faultline:challenge-play:";
+const storageKey = (challenge: string) => `${keyPrefix}${challenge}`;
 
 /** Resumes this tab's attempt, or else the student's recorded answer. */
 export function loadPlayState(challenge: string, progress: ChallengeProgress): PlayState {
-  const state = readStored(challenge) ?? {
+  const stored = readStored(challenge);
+  // "Start again" in another tab cannot reach this tab's storage, and an old answer would be recorded afresh.
+  const wasReset = Object.keys(progress).length === 0 && (stored?.answer !== null || stored.isHintShown);
+  const state = (wasReset ? undefined : stored) ?? {
     ...freshState,
     moves: progress.moves ?? [],
     answer: progress.holds ? "holds" : progress.moves ? "run" : null,
@@ -52,5 +56,14 @@ export function savePlayState(challenge: string, state: PlayState): void {
     sessionStorage.setItem(storageKey(challenge), JSON.stringify(state));
   } catch {
     // With site data blocked, the attempt lasts until the next reload.
+  }
+}
+
+export function forgetPlayStates(): void {
+  try {
+    for (const key of Object.keys(sessionStorage))
+      if (key.startsWith(keyPrefix)) sessionStorage.removeItem(key);
+  } catch {
+    // With site data blocked, none was stored.
   }
 }

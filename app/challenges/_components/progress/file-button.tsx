@@ -3,11 +3,11 @@ import { Button } from "@/app/_shared/ui/button";
 
 type Props = {
   readonly label: string;
-  readonly multiple?: boolean;
+  readonly picks?: "file" | "files" | "folder";
   readonly onFiles: (files: readonly File[]) => void;
 };
 
-export function FileButton({ label, multiple = false, onFiles }: Props) {
+export function FileButton({ label, picks = "file", onFiles }: Props) {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
@@ -16,7 +16,8 @@ export function FileButton({ label, multiple = false, onFiles }: Props) {
         ref={input}
         type="file"
         hidden
-        multiple={multiple}
+        multiple={picks !== "file"}
+        {...(picks === "folder" && { webkitdirectory: "" })}
         onChange={({ target }) => {
           onFiles([...(target.files ?? [])]);
           // Otherwise choosing the same file again would fire no event.

@@ -1,9 +1,9 @@
 "use client";
 import { useEffect, useMemo, useState } from "react";
+import { handInHash, idsInQuery, listHref, shareableUrl } from "@/app/_shared/homework/links";
 import { Button } from "@/app/_shared/ui/button";
 import { TextField } from "@/app/_shared/ui/field";
 import { Modal } from "@/app/_shared/ui/modal";
-import { pageHref } from "@/app/_shared/ui/page-links";
 import {
   maxNameChars,
   type Submission,
@@ -23,6 +23,11 @@ const safeLinkChars = 2000;
 export function ShareProgress({ className }: { readonly className: string }) {
   const [isOpen, setOpen] = useState(false);
   const { isLoaded } = useProgress();
+  useEffect(() => {
+    if (location.hash !== handInHash) return;
+    history.replaceState(null, "", location.pathname + location.search);
+    setOpen(true);
+  }, []);
   return (
     <>
       <button type="button" className={className} disabled={!isLoaded} onClick={() => setOpen(true)}>
@@ -83,7 +88,7 @@ function useLink(submission: Submission): string {
     let isCurrent = true;
     void submissionFragment(submission).then((fragment) => {
       if (isCurrent)
-        setMade({ submission, link: new URL(`${pageHref("challenges")}#${fragment}`, location.href).href });
+        setMade({ submission, link: shareableUrl(`${listHref(idsInQuery(location.search))}#${fragment}`) });
     });
     return () => {
       isCurrent = false;

@@ -8,6 +8,7 @@ import {
   mergeChallengeProgress,
 } from "@/lib/challenge/homework/progress";
 import { maxNameChars, type Progress } from "@/lib/challenge/homework/submission";
+import { forgetPlayStates } from "../play/play-state";
 import { importExercises, readExercises } from "./exercise-progress";
 
 // Each item has its own key, and every write merges with what is stored, so tabs keep each other's progress.
@@ -77,7 +78,8 @@ export function recordChallenge(id: string, added: ChallengeProgress): void {
 
 export function recordDesign(id: string, added: DesignProgress): void {
   const old = read("design", id, designProgressSchema);
-  write("design", id, { draft: added.draft ?? old?.draft, passed: added.passed ?? old?.passed });
+  const { passed, searched } = added.passed === undefined ? (old ?? {}) : added;
+  write("design", id, { draft: added.draft ?? old?.draft, passed, searched });
 }
 
 export const recordName = (name: string) => write("student", "profile", { name });
@@ -88,7 +90,8 @@ export function importProgress(imported: Progress, items: readonly { readonly id
   if (local.name === "") recordName(imported.name);
   for (const { id } of items) {
     if (imported.challenges[id]) recordChallenge(id, { ...imported.challenges[id], ...local.challenges[id] });
-    if (imported.designs[id]) recordDesign(id, { ...imported.designs[id], ...local.designs[id] });
+    const [theirs, ours] = [imported.designs[id], local.designs[id]];
+    if (theirs) recordDesign(id, { ...(ours?.passed ? ours : theirs), draft: ours?.draft ?? theirs.draft });
   }
   const areExercisesSaved = importExercises(imported.exercises);
   notify();
@@ -100,5 +103,6 @@ export function deleteProgress(): void {
   for (const kind of ["challenge", "design", "student", "solved", "merge"] as const)
     for (const id of draftIds(kind)) writeItem(draftKey(kind, id), null);
   unsaved.clear();
+  forgetPlayStates();
   notify();
 }

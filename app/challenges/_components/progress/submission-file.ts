@@ -5,20 +5,24 @@ import { err } from "@/lib/kernel/result";
 import { type Received, submissionsInText } from "./submission-link";
 
 /** A file may also list a whole class's links. */
-const maxFileBytes = 8 * 1024 * 1024;
-const tooLarge = "This file is too large to be a progress file.";
+export const maxFileBytes = 8 * 1024 * 1024;
+export const tooLarge = "This file is too large to be a progress file.";
 
 export function downloadSubmission(submission: Submission): void {
   const words = submission.name.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
   download(`${["faultline-progress", ...words].join("-")}.json`, `${JSON.stringify(submission, null, 2)}\n`);
 }
 
-/** Reads a progress file, or up to `limit` links in a text file. An unreadable file yields one error. */
-export async function submissionsInFile(file: File, limit: number): Promise<readonly Received[]> {
+/** Reads a progress file, or up to `limit` submissions in a text file. An unreadable file yields one error. */
+export async function submissionsInFile(
+  file: File,
+  limit: number,
+  readText = submissionsInText,
+): Promise<readonly Received[]> {
   const text = await readFileText(file, maxFileBytes, tooLarge).catch(() => err("This file cannot be read."));
   if (!text.ok) return [{ source: file.name, submission: text }];
   const submission = parse(text.value);
-  const links = submission.ok ? [] : await submissionsInText(text.value, limit);
+  const links = submission.ok ? [] : await readText(text.value, limit);
   if (links.length === 0) return [{ source: file.name, submission }];
   return links.map((link) => ({ ...link, source: `${file.name} · ${link.source}` }));
 }
@@ -28,6 +32,6 @@ function parse(text: string): Received["submission"] {
   try {
     return readSubmission(JSON.parse(text));
   } catch {
-    return err("This file is damaged, or is not a Faultline progress file.");
+    return err("This file is damaged, or contains no progress link.");
   }
 }

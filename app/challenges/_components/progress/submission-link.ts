@@ -13,7 +13,16 @@ import { err, type Result } from "@/lib/kernel/result";
 // finds the end of a link that was wrapped or runs into other text. The checksum detects damage, not forgery.
 
 /** A submission, or the reason why it cannot be read, and where it was found. */
-export type Received = { readonly source: string; readonly submission: Result<Submission, string> };
+export type Received = {
+  readonly source: string;
+  readonly submission: Result<Submission, string>;
+  readonly sender?: Sender;
+  /** The text before the link. */
+  readonly label?: string;
+};
+
+/** Who handed it in, according to the school's system. Unknown fields are empty. */
+export type Sender = { readonly name: string; readonly email: string; readonly id: string };
 
 const checksumChars = 8;
 const checksumOf = (data: string) => (hash32(data) >>> 0).toString(16).padStart(checksumChars, "0");
@@ -23,13 +32,14 @@ export async function submissionFragment(submission: Submission): Promise<string
   return `progress.${submissionVersion}.${data.length}.${data}${checksumOf(data)}`;
 }
 
-/** What mail and chat programs insert into long links: spaces, quote marks, soft line breaks and Markdown escapes. */
-const inserted = /[\s>=\\\u00ad\u200b]|%20|%0[ad]/gi;
+/** What mail and chat programs insert into long links: spaces, quote marks, line breaks and Markdown escapes. */
+const inserted = /<w?br ?\/?>|[\s>=\\\u00ad\u200b]|%20|%0[ad]/gi;
 /** The start of a fragment, or a link to the challenges that has none. */
 const linkStart =
   /progress\.(\d{1,4})\.(?:(\d{1,6})\.)?|\/challenges(?![^:]{0,200}(?:#|%23)progress\.\d+\.)/g;
 const damaged = "This link is incomplete or damaged. Copy all of it again, or use the file instead.";
-const empty = "This link contains no progress. “Share progress” on the challenges page makes one that does.";
+export const noProgress =
+  "This link contains no progress. “Share progress” on the challenges page makes one that does.";
 
 /** Finds up to `limit` links in any text, such as a mail thread or a spreadsheet column. */
 export async function submissionsInText(text: string, limit: number): Promise<readonly Received[]> {
@@ -42,24 +52,28 @@ export async function submissionsInText(text: string, limit: number): Promise<re
   for (const match of joined.matchAll(linkStart)) {
     if (found.length >= limit) break;
     for (; lineEnd <= match.index; lineCount += 1) lineEnd += compacted[lineCount]?.length ?? 0;
-    found.push({
-      source: describeLine(lineCount, lines[lineCount - 1] ?? ""),
-      submission: await decode(match),
-    });
+    const line = lines[lineCount - 1] ?? "";
+    // A reply quotes the teacher's own link.
+    if (match[1] === undefined && /^\s*>/.test(line)) continue;
+    const received = { ...originOf(lineCount, line), submission: await decode(match) };
+    // HTML and Markdown give a link twice: as its target and as its text.
+    if (JSON.stringify(received) !== JSON.stringify(found.at(-1))) found.push(received);
   }
   return found;
 }
 
 /** The text before a link often names its sender, which a damaged link cannot do. */
-function describeLine(number: number, line: string): string {
-  const [before = ""] = line.split(/https?:|file:|#?progress\.\d/, 1);
+export function originOf(number: number, line: string): Omit<Received, "submission"> {
+  const [before = ""] = line
+    .replace(/<(?!https?:)[a-z!][^>]*?(>|(?=https?:))/gi, "")
+    .split(/https?:|file:|#?progress\.\d/, 1);
   const label = before.slice(0, 60).replace(/^[\s>"]+|[\s:,;<(["-]+$/g, "");
-  return label === "" ? `Line ${number}` : `Line ${number}: ${label}`;
+  return label === "" ? { source: `Line ${number}` } : { source: `Line ${number}: ${label}`, label };
 }
 
 async function decode(match: RegExpExecArray): Promise<Received["submission"]> {
   const [header, version, length = "0"] = match;
-  if (version === undefined) return err(empty);
+  if (version === undefined) return err(noProgress);
   if (Number(version) > submissionVersion) return err(newerVersionMessage);
   const start = match.index + header.length;
   const end = start + Number(length);

@@ -22,6 +22,7 @@ export function ReviewResults({ received, items, isHomeworkSet }: Props) {
     () => items.filter(({ id }) => isHomeworkSet || rows.some(({ answers }) => answers.has(id))),
     [rows, items, isHomeworkSet],
   );
+  const total = isHomeworkSet ? items.length : null;
   const marks = useMarks(rows);
   const [opened, setOpened] = useState<Row | null>(null);
   const marked = rows.filter((row) => isMarked(row, marks)).length;
@@ -37,13 +38,21 @@ export function ReviewResults({ received, items, isHomeworkSet }: Props) {
         </div>
         <Button
           disabled={!isDone}
-          onClick={() => download("faultline-homework.csv", reviewCsv(rows, columns, marks), "text/csv")}
+          onClick={() =>
+            download("faultline-homework.csv", reviewCsv(rows, columns, marks, total), "text/csv")
+          }
         >
           Download CSV
         </Button>
       </div>
+      {total === null && (
+        <p className="mt-2 text-muted">
+          There are no totals, because this page does not know what you set. To get marks, open your homework
+          link and choose “Review homework” there.
+        </p>
+      )}
       <ProgressBar label="Reviewed" value={marked} max={rows.length} />
-      <ReviewTable rows={rows} items={columns} marks={marks} onOpen={setOpened} />
+      <ReviewTable rows={rows} items={columns} marks={marks} total={total} onOpen={setOpened} />
       {opened !== null && (
         <SubmissionDetails row={opened} items={columns} marks={marks} onClose={() => setOpened(null)} />
       )}

@@ -1,23 +1,35 @@
 import { memo } from "react";
 import { cx } from "@/app/_shared/ui/cx";
-import { type Mark, outcomeLabels } from "@/lib/challenge/homework/answer";
+import type { Mark } from "@/lib/challenge/homework/answer";
 import type { CourseItem } from "@/lib/challenge/homework/course";
-import { countOutcome, isMarked, type Marks, markOf, nameOf, type Row } from "./rows";
+import { countOutcome, isMarked, labelOf, type Marks, markOf, nameOf, type Row } from "./rows";
 
 type Props = {
   readonly items: readonly CourseItem[];
   readonly marks: Marks;
+  /** The size of the homework set, if it is known. */
+  readonly total: number | null;
   readonly onOpen: (row: Row) => void;
 };
 
 const nameCell = "sticky left-0 w-32 bg-canvas py-1.5 pr-3 wrap-anywhere sm:w-60";
 
-export function ReviewTable({ rows, items, marks, onOpen }: Props & { readonly rows: readonly Row[] }) {
+export function ReviewTable({
+  rows,
+  items,
+  marks,
+  total,
+  onOpen,
+}: Props & { readonly rows: readonly Row[] }) {
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard.
-    <section aria-label="Results" tabIndex={0} className="relative mt-3 max-h-[85dvh] overflow-auto">
-      <table className="w-full table-fixed text-left text-label">
-        <thead className="sticky top-0 z-10 bg-canvas align-bottom text-muted [&_th]:font-medium">
+    <section
+      aria-label="Results"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard.
+      tabIndex={0}
+      className="relative mt-3 max-h-[85dvh] overflow-auto print:max-h-none print:overflow-visible"
+    >
+      <table className="w-full table-fixed text-left text-label print:table-auto print:text-caption">
+        <thead className="sticky top-0 z-10 print:static bg-canvas align-bottom text-muted [&_th]:font-medium">
           <tr>
             <th scope="col" className={nameCell}>
               Student
@@ -34,7 +46,14 @@ export function ReviewTable({ rows, items, marks, onOpen }: Props & { readonly r
         </thead>
         <tbody>
           {rows.map((row) => (
-            <StudentRow key={row.number} row={row} items={items} marks={marks} onOpen={onOpen} />
+            <StudentRow
+              key={row.number}
+              row={row}
+              items={items}
+              marks={marks}
+              total={total}
+              onOpen={onOpen}
+            />
           ))}
         </tbody>
       </table>
@@ -42,12 +61,12 @@ export function ReviewTable({ rows, items, marks, onOpen }: Props & { readonly r
   );
 }
 
-function StudentRow({ row, items, marks, onOpen }: Props & { readonly row: Row }) {
+function StudentRow({ row, items, marks, total, onOpen }: Props & { readonly row: Row }) {
   if (row.error !== null)
     return (
       <tr className="border-t border-line">
         <th scope="row" className={cx(nameCell, "font-normal")}>
-          {row.source}
+          <bdi translate="no">{nameOf(row)}</bdi>
         </th>
         <td colSpan={items.length + 1} className="py-2.5">
           <p className="max-sm:max-w-[calc(100vw-11rem)]">{row.error}</p>
@@ -67,7 +86,8 @@ function StudentRow({ row, items, marks, onOpen }: Props & { readonly row: Row }
         {row.note !== "" && <p className="text-caption text-muted">{row.note}</p>}
       </th>
       <td className="font-strong">
-        {isMarked(row, marks) && `${countOutcome(row, "solved", marks)} of ${items.length}`}
+        {isMarked(row, marks) &&
+          `${countOutcome(row, "solved", marks)}${total === null ? "" : ` of ${total}`}`}
       </td>
       {items.map(({ id }) => (
         <MarkCell key={id} isStarted={row.answers.has(id)} mark={markOf(row, id, marks)} />
@@ -83,7 +103,7 @@ const MarkCell = memo(function MarkCell({ isStarted, mark }: CellProps) {
   if (mark === undefined) return <td className="text-muted">{isStarted ? "Waiting…" : "Not started"}</td>;
   return (
     <td title={mark.detail} className={cx(mark.outcome === "solved" && "font-strong")}>
-      {outcomeLabels[mark.outcome]}
+      {labelOf(mark)}
     </td>
   );
 });

@@ -2,20 +2,12 @@ import { startTransition, useEffect, useId, useRef, useState } from "react";
 import { Button } from "@/app/_shared/ui/button";
 import { useHydrated } from "@/app/_shared/ui/use-hydrated";
 import { FileButton } from "../progress/file-button";
-import { submissionsInFile } from "../progress/submission-file";
-import { type Received, submissionsInText } from "../progress/submission-link";
+import type { Received } from "../progress/submission-link";
+import { readHandIns } from "./hand-ins";
 
 const maxSubmissions = 1000;
 
 type Input = { readonly text: string; readonly files: readonly File[] };
-
-/** Reads one submission too many, to tell whether any were left out. */
-async function readAll({ text, files }: Input): Promise<readonly Received[]> {
-  const found = [...(await submissionsInText(text, maxSubmissions + 1))];
-  for (const file of files)
-    if (found.length <= maxSubmissions) found.push(...(await submissionsInFile(file, maxSubmissions + 1)));
-  return found;
-}
 
 function problemWith(count: number): string {
   if (count === 0) return "No progress links were found. Students make theirs with “Share progress”.";
@@ -41,7 +33,8 @@ export function SubmissionForm({
     if (input === null) return;
     let isCurrent = true;
     setMessage("Reading…");
-    void readAll(input).then((found) => {
+    // One too many, to tell whether any were left out.
+    void readHandIns(input.text, input.files, maxSubmissions + 1).then((found) => {
       if (!isCurrent) return;
       setMessage(problemWith(found.length));
       startTransition(() => onReceive(found.slice(0, maxSubmissions)));
@@ -59,7 +52,7 @@ export function SubmissionForm({
     onReceive([]);
   }
   return (
-    <form className="mt-5 max-w-4xl" onReset={clear}>
+    <form className="mt-5 max-w-4xl print:hidden" onReset={clear}>
       <label htmlFor={id} className="font-medium">
         Students’ links
       </label>
@@ -72,11 +65,15 @@ export function SubmissionForm({
         placeholder="Paste the links here. Other text around them is fine."
         className="mt-1 block w-full rounded-lg border border-outline bg-surface p-3 font-mono text-note placeholder:font-sans placeholder:whitespace-normal placeholder:text-muted"
       />
+      <p className="text-note text-muted">
+        You can also add progress files, a form’s CSV export, or the zip or folder from Moodle or Canvas.
+      </p>
       <fieldset disabled={!isHydrated} className="mt-3 flex flex-wrap items-center gap-2">
         <Button tone="strong" onClick={() => review([])}>
           Review
         </Button>
-        <FileButton label="Add files" multiple onFiles={review} />
+        <FileButton label="Add files" picks="files" onFiles={review} />
+        <FileButton label="Add a folder" picks="folder" onFiles={review} />
         <Button type="reset" tone="quiet">
           Clear
         </Button>

@@ -65,8 +65,8 @@ test("a file holds one submission or a list of links", async () => {
 });
 
 test("a repeated link is one row, and a resubmission is another", async () => {
-  const later = await linkWith({ name: "Ada", createdAt: "2026-12-02T10:00:00.000Z" });
-  const rows = rowsOf(await submissionsInText(`${ada} ${ada} ${later}`, 10), []);
+  const later = await linkWith({ name: "ADA", createdAt: "2026-12-02T10:00:00.000Z" });
+  const rows = rowsOf(await submissionsInText(`${ada}\n${ada}\n${later}`, 10), []);
   expect(rows.map(({ note }) => note)).toEqual([
     "Received 2 times. A later submission has the same name.",
     "",
@@ -82,9 +82,10 @@ test("the CSV keeps names as text, and gives a damaged link its sender but no gr
     rows,
     items,
     new Map([[key, { outcome: "revealed", detail: "No fix." }]]),
+    1,
   ).split("\r\n");
-  expect(first).toBe("'=1+1,Line 1,2026-12-01T10:00:00.000Z,,0,1,1,Revealed,No fix.");
-  expect(second).toMatch(/^,Line 3: Bo,,".*damaged.*",,,,,$/);
+  expect(first).toBe("'=1+1,Line 1,2026-12-01T10:00:00.000Z,,0,1,1,Revealed,No fix.,,,,0");
+  expect(second).toMatch(/^,Line 3: Bo,,".*damaged.*",,,,,,,,,$/);
 });
 
 test("a homework link works with trailing punctuation", () => {
