@@ -1,7 +1,9 @@
 import { isRead } from "../history/outcomes";
+import { sortedByHash } from "../kernel/random";
 import { capitalise, cityOf, formatCount } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import type { ReportOp } from "../protocol/report";
+import type { Challenge } from "./schema";
 
 /** "No write was", "1 write was", "4 writes were". */
 export function countedSubject(count: number, noun: string): string {
@@ -32,3 +34,5 @@ export function operationNoun(f: string): string {
 export function paragraph(...sentences: readonly (string | null)[]): string {
   return sentences.filter(Boolean).join(" ");
 }
+
+export const shownFixes = ({ id, fixes }: Challenge) => sortedByHash(fixes, (fix) => `${id} ${fix.id}`);

@@ -6,6 +6,8 @@ export type Term = {
   readonly definition: string;
   /** Abbreviations, other names and close relatives under which students will meet the concept. */
   readonly synonyms: readonly string[];
+  /** What the glossary page adds to the definition. */
+  readonly note?: string;
   /** A bundled run that shows the concept. */
   readonly example:
     | { readonly scenario: string }

@@ -34,6 +34,11 @@ export function hash32(text: string, seed = 0): number {
   return (h ^ (h >>> 16)) >>> 0;
 }
 
+/** A shuffle that is the same every time, for choices whose position must not hint at the right one. */
+export function sortedByHash<Item>(items: readonly Item[], textOf: (item: Item) => string): Item[] {
+  return items.toSorted((a, b) => hash32(textOf(a)) - hash32(textOf(b)));
+}
+
 /** Murmur3's finaliser: every bit of the input changes about half of the output's. */
 function avalanche(word: number): number {
   const a = Math.imul(word ^ (word >>> 16), 0x85ebca6b);

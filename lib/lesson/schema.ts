@@ -197,10 +197,14 @@ const actSchema = z.strictObject({
   compareWith: z.optional(id),
   /** Raises `cluster.capacity.opsPerSec` to this many operations a second for each student present. */
   capacityPerStudent: z.optional(z.number().check(z.gte(0), z.lte(maxCapacityPerStudent))),
+  /** The whole class's write budget, which students share by taking turns. Default: see `turnMsOf`. */
+  writesPerSec: z.optional(z.number().check(z.gte(1), z.lte(maxTrafficPerSec))),
   traffic: z._default(z.nullable(trafficSchema), null),
   say: z.strictObject({ predict: text, break: text, see: text, explain: text }),
   predict: z._default(z.nullable(predictSchema), null),
   break: z._default(z.array(breakVerbSchema).check(z.maxLength(100)), []),
+  /** The act shows that its fault does no harm, so its answer is the same without the fault. */
+  harmless: z.optional(z.boolean()),
   seeMs: z._default(waitMs, 20_000),
   heal: z._default(z.boolean(), true),
   result: z._default(z.enum(["failover", "merge", "systems", "load"]), "systems"),

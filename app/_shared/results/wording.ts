@@ -92,6 +92,14 @@ function statementOf(finding: Finding, unit: string, nameOf: NameOf): Statement 
     case "fast-writes":
     case "failed-writes":
       return describeShare(finding);
+    case "reads-while-down": {
+      const reads = countOrNo(finding.count, "read");
+      return says(
+        `${reads} ${were(finding.count)} served meanwhile.`,
+        `${reads} served`,
+        "while nobody could write",
+      );
+    }
     case "writable-sides":
       return says(
         describeSides(finding),
@@ -261,7 +269,7 @@ function notesOn({ main, wait, result, includesBackground }: Findings, unit: str
   const notes = [
     inconclusive && describeInconclusive(inconclusive),
     lostToSimultaneous > 0 &&
-      `In the whole act, ${formatCount(lostWrites - lostToSimultaneous, "vote was", "votes were")} lost to the partition and ${lostToSimultaneous} to simultaneous taps, which overwrite each other on a healthy network too.`,
+      `In the whole act, ${formatCount(lostWrites - lostToSimultaneous, "vote was", "votes were")} lost to the ${result.fastClock ? "fast clock" : "partition"} and ${lostToSimultaneous} to simultaneous taps, which overwrite each other even without a fault.`,
     naps.length === 1 && `There was 1 unplanned failover, ${moves}.`,
     naps.length > 1 &&
       `There were ${naps.length} unplanned failovers, ${naps.length > maxNamed ? "including " : ""}${moves}.`,

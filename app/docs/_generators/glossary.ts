@@ -12,6 +12,6 @@ function termRow(term: Term): string[] {
   const synonyms = term.synonyms.length > 0 ? `See also: ${escapeMarkdown(term.synonyms.join(", "))}. ` : "";
   return [
     `<a id="${term.id}"></a>${escapeMarkdown(term.name)}`,
-    `${escapeMarkdown(term.definition)} <small>${synonyms}[Watch an example](${exampleUrl(term, "/solo", (id) => `/news/${id}`)})</small>`,
+    `${escapeMarkdown([term.definition, term.note].join(" ").trim())} <small>${synonyms}[Watch an example](${exampleUrl(term, "/solo", (id) => `/news/${id}`)})</small>`,
   ];
 }

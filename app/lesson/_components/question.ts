@@ -307,6 +307,19 @@ export const predictionMetrics: Readonly<Record<MeasureName, PredictionMetric>> 
       truth: { metric: "answeredWithin1sShare", upTo: [0.1, 0.95, 1] },
     },
   },
+  readsWhileDown: {
+    ...plain,
+    about: "Whether reads work while writes are down",
+    isSeen: isPositive,
+    isLoss: false,
+    seen: "reads continue during the outage",
+    unseen: "no read is served during an outage",
+    question: {
+      ask: "While nobody can write, can anybody read?",
+      answers: ["No", "Yes"],
+      truth: { metric: "readsWhileDown", upTo: [0, 1_000_000] },
+    },
+  },
   rejectedShare: {
     ...percent,
     about: "How much an overloaded site rejects",

@@ -3,11 +3,14 @@ import { bundledLessons } from "@/lib/lesson/bundled/all";
 import { type BundledLesson, lessonGroups } from "@/lib/lesson/bundled/bundled-lesson";
 import { lessonSchema } from "@/lib/lesson/schema";
 import { systemOf } from "./act-system";
+import { homeworkFor } from "./homework";
 import { wordsOf } from "./search";
 
 function entryOf({ id, card, lesson }: BundledLesson) {
   const { minutes, topics, objectives } = lesson;
-  const acts = lessonSchema.parse(lesson).acts.map((act) => ({
+  const parsed = lessonSchema.parse(lesson).acts;
+  const homework = homeworkFor(parsed);
+  const acts = parsed.map((act) => ({
     id: act.id,
     title: act.title,
     minutes: act.minutes,
@@ -17,7 +20,7 @@ function entryOf({ id, card, lesson }: BundledLesson) {
   const subjects = [card.title, card.line, ...topics, ...acts.flatMap(({ concept }) => concept ?? [])];
   const texts = [...subjects, ...objectives, ...acts.flatMap(({ title, system }) => [title, system])];
   const keywords = [...new Set([...texts, ...texts.flatMap(synonymsIn)].flatMap(wordsOf))];
-  return { id, title: card.title, line: card.line, minutes, topics, objectives, acts, keywords };
+  return { id, title: card.title, line: card.line, minutes, topics, objectives, acts, homework, keywords };
 }
 
 /** Every name of the glossary terms that a text mentions. */

@@ -9,7 +9,7 @@ const link = `${action} grow border-outline bg-surface hover:bg-sunken`;
 
 /** What a lesson teaches and what can be done with it, before any lab exists. */
 export function LessonDetails({ entry }: { readonly entry: CatalogueEntry }) {
-  const { id, minutes, objectives, acts, topics } = entry;
+  const { id, minutes, objectives, acts, homework, topics } = entry;
   return (
     <>
       <p className="text-lg text-muted">
@@ -36,6 +36,10 @@ export function LessonDetails({ entry }: { readonly entry: CatalogueEntry }) {
           </li>
         ))}
       </ol>
+      <h4 className={heading}>Homework</h4>
+      <a href={homework.href} className="w-fit underline underline-offset-4">
+        {homework.titles.join(" · ")}
+      </a>
       <h4 className={heading}>Topics</h4>
       <p>{topics.join(", ")}</p>
       <a href={`/solo?lesson=${id}`} className="my-3 w-fit py-1 font-city underline underline-offset-4">

@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import type { BundledLesson } from "@/lib/lesson/bundled/bundled-lesson";
 import { type Act, lessonSchema } from "@/lib/lesson/schema";
 import { systemOf } from "./act-system";
+import { homeworkFor } from "./homework";
 import { PrintButton } from "./print-button";
 
 const heading = "mt-7 mb-2 break-after-avoid font-strong text-says tracking-[-0.02em]";
@@ -9,6 +10,7 @@ const heading = "mt-7 mb-2 break-after-avoid font-strong text-says tracking-[-0.
 /** The teacher's notes for a whole lesson, laid out for paper. */
 export function LessonPlan({ bundled: { id, lesson, facts = [] } }: { readonly bundled: BundledLesson }) {
   const { acts } = lessonSchema.parse(lesson);
+  const homework = homeworkFor(acts);
   return (
     <main className="lesson-plan mx-auto max-w-3xl px-6 pt-6 pb-16 text-base print:max-w-none print:p-0">
       <p className="mb-6 flex items-center justify-between print:hidden">
@@ -39,6 +41,15 @@ export function LessonPlan({ bundled: { id, lesson, facts = [] } }: { readonly b
       {acts.map((act, index) => (
         <ActPlan key={act.id} act={act} number={index + 1} />
       ))}
+      <h2 className={heading}>Homework</h2>
+      <ul className="list-disc pl-5">
+        {homework.titles.map((title) => (
+          <li key={title}>{title}</li>
+        ))}
+      </ul>
+      <a href={homework.href} className="inline-block py-2 underline underline-offset-4 print:hidden">
+        Open these as a homework set
+      </a>
       {facts.length > 0 && (
         <>
           <h2 className={heading}>Sources</h2>

@@ -4,7 +4,7 @@ import { cx } from "@/app/_shared/ui/cx";
 import { quotable } from "@/app/_shared/ui/lesson-language";
 import { outageHref, pageHref } from "@/app/_shared/ui/page-links";
 import { outages } from "@/lib/lesson/outages/all";
-import type { Fact, Outage } from "@/lib/lesson/outages/outage";
+import { type Fact, type Outage, shownAnswers } from "@/lib/lesson/outages/outage";
 
 /** The outage's company, date and title. Unless `isShort`, also its summary and sources. */
 export function OutageHeader({ outage, isShort }: { readonly outage: Outage; readonly isShort: boolean }) {
@@ -64,7 +64,7 @@ function Sources({ facts }: { readonly facts: readonly Fact[] }) {
 
 /** The prediction question, shown before the simulation reveals the answer. */
 export function Question({
-  question: { ask, answers },
+  question,
   answer,
   isWaiting,
   isOver,
@@ -81,10 +81,10 @@ export function Question({
   return (
     <>
       <h2 className="pb-[0.5em] font-strong text-[1.28em] leading-[1.2] tracking-[-0.035em] text-balance">
-        {ask}
+        {question.ask}
       </h2>
       <div className="grid gap-[0.55em]">
-        {answers.map((text, i) => (
+        {shownAnswers(question).map(([i, text], position) => (
           <button
             key={text}
             type="button"
@@ -101,7 +101,7 @@ export function Question({
               aria-hidden="true"
               className="flex size-[1.8em] shrink-0 items-center justify-center rounded-[0.5em] bg-canvas text-text inset-ring-2 inset-ring-text"
             >
-              {"ABCD"[i]}
+              {"ABCD"[position]}
             </span>
             {text}
           </button>

@@ -37,6 +37,14 @@ export const preparingActs: Readonly<Record<string, readonly string[]>> = {
   cart: ["the-tent-is-back"],
 };
 
+/** The course sets no item twice. Each lecture is known by an act that only it has. */
+export const lectureHomework: Readonly<Record<string, readonly string[]>> = {
+  "reads-during-failover": ["single-point-of-failure", "async-data-loss", "sync-blocks-writes"],
+  "paused-primary": ["split-brain", "read-your-writes", "disaster-recovery"],
+  "distant-primary": ["lost-update", "clock-skew", "oversell", "likes"],
+  "choose-an-architecture": ["quorum-overlap", "stale-leader", "payments", "shopping-cart"],
+};
+
 /** For a lesson written from scratch. */
 const introductions: Readonly<Record<string, readonly string[]>> = {
   merge: ["lost-update", "clock-skew"],
@@ -48,6 +56,8 @@ const firstSteps = ["single-point-of-failure", "async-data-loss"];
 export function suggestedItems(
   acts: readonly { readonly id: string; readonly shows: string }[],
 ): readonly CourseItem[] {
+  const planned = acts.flatMap(({ id }) => (Object.hasOwn(lectureHomework, id) && lectureHomework[id]) || []);
+  if (planned.length > 0) return itemsWithIds(planned);
   const prepared = Object.keys(preparingActs).filter((item) =>
     acts.some(({ id }) => preparingActs[item]?.includes(id)),
   );

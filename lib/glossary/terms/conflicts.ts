@@ -46,6 +46,14 @@ export const conflictsTerms = [
     example: { scenario: "a8-settled-by-hand" },
   },
   {
+    id: "certification",
+    name: "Certification",
+    definition:
+      "All sites check writes in one agreed order, and reject a write that conflicts with an earlier one.",
+    synonyms: ["synchronous multi-master", "first committer wins"],
+    example: { scenario: "galera-first-committer-wins" },
+  },
+  {
     id: "merge-function",
     name: "Merge function",
     definition:

@@ -20,7 +20,7 @@ export const consistencyTerms = [
     id: "linearizability",
     name: "Linearizability",
     definition:
-      "The system behaves like a single copy: a read reflects every write that finished before it began.",
+      "Each operation seems to happen at one instant between request and reply, so no read is older than an earlier one.",
     synonyms: ["linearizable", "strong consistency"],
     example: { scenario: "a3-prevented" },
   },

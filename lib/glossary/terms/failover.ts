@@ -12,8 +12,9 @@ export const failoverTerms = [
     id: "availability",
     name: "Availability",
     definition:
-      "The share of time in which a service works: 99.999% allows about five minutes of downtime a year.",
-    synonyms: ["uptime", "five nines"],
+      "The share of time, or of requests, for which a service works. 99.999% allows five minutes of downtime a year.",
+    synonyms: ["uptime", "four nines", "five nines"],
+    note: "Three nines (99.9%) allow 8 hours 46 minutes a year, four nines (99.99%) 53 minutes, and five nines 5 minutes 15 seconds.",
     example: { lesson: "five-nines", act: "somebody-comes" },
   },
   {
@@ -71,6 +72,15 @@ export const failoverTerms = [
     definition: "Restoring a service at a distant site after a whole data centre is lost.",
     synonyms: ["DR", "DR site"],
     example: { scenario: "lost-disk" },
+  },
+  {
+    id: "disaster-recovery-drill",
+    name: "Disaster-recovery drill",
+    definition:
+      "A planned failover or restore, which tests whether the team can really meet its RTO and RPO.",
+    synonyms: ["DR drill", "game day"],
+    note: "A standby that has never taken traffic, or a backup that has never been restored, may not work when it is needed.",
+    example: { outage: "gitlab-2017" },
   },
   {
     id: "heartbeat",
@@ -149,7 +159,7 @@ export const failoverTerms = [
     id: "fault-tolerance",
     name: "Fault tolerance",
     definition:
-      "The ability to keep working despite failures: a majority-based cluster needs 2f + 1 servers to survive f.",
+      "The ability to keep working despite faults. To keep a majority after f crashes, you need 2f + 1 servers.",
     synonyms: [],
     example: { lesson: "consensus", act: "five-lose-two" },
   },

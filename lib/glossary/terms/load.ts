@@ -46,6 +46,14 @@ export const loadTerms = [
     example: { lesson: "standbys", act: "write-scaling" },
   },
   {
+    id: "sharding",
+    name: "Sharding",
+    definition: "Splitting the data by key, so that each server stores and writes only a part of it.",
+    synonyms: ["data partitioning"],
+    note: "Sharding adds write capacity, and replication adds fault tolerance. Large systems replicate each shard.",
+    example: { lesson: "standbys", act: "write-scaling" },
+  },
+  {
     id: "load-shedding",
     name: "Load shedding",
     definition:

@@ -34,8 +34,25 @@ export const replicationTerms = [
     id: "active-active",
     name: "Active-active",
     definition: "Several sites accept writes at the same time, so conflicting writes must be resolved.",
-    synonyms: ["multi-master", "multi-leader", "multi-primary"],
+    synonyms: ["multi-master", "master-master", "multi-leader", "multi-primary"],
     example: { scenario: "votes-crdt" },
+  },
+  {
+    id: "stateless-service",
+    name: "Stateless service",
+    definition:
+      "A service that keeps no data of its own between requests, so that any copy can answer any request.",
+    synonyms: ["application server"],
+    note: "It is easy to run active-active, because its copies have nothing to disagree about. The state moves to the database, so many “active-active” systems run application servers in every region but have one primary database.",
+    example: { lesson: "routing", act: "two-balancers" },
+  },
+  {
+    id: "cdn",
+    name: "Content delivery network",
+    definition: "Servers in many cities that cache a site’s content and serve it to nearby clients.",
+    synonyms: ["CDN"],
+    note: "All of them are active, but they only serve reads. Writes still go to the origin, so nothing conflicts, though a cached copy can be stale.",
+    example: { lesson: "standbys", act: "read-replicas" },
   },
   {
     id: "async-replication",
@@ -52,10 +69,19 @@ export const replicationTerms = [
     example: { scenario: "write-that-stayed" },
   },
   {
+    id: "remote-apply",
+    name: "Remote apply",
+    definition:
+      "The primary acknowledges a write only once replicas have applied it, so that reads there see it.",
+    synonyms: [],
+    example: { lesson: "own-writes", act: "copy-everywhere" },
+  },
+  {
     id: "semi-sync-replication",
     name: "Semi-synchronous replication",
     definition:
-      "The primary waits for a replica to receive each write, but carries on alone after a timeout.",
+      "In MySQL, the primary waits for a replica to receive each write, but carries on alone after a timeout.",
+    note: "Some textbooks use the word for one synchronous replica among asynchronous ones.",
     synonyms: ["semi-sync", "semisynchronous replication"],
     example: { scenario: "a19-silent-degrade" },
   },

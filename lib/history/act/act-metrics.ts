@@ -106,6 +106,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const { reads, isServing, refused, atOnce, ...served } = evidence.service.read(nowMs);
   const staleReads = evidence.staleReads.count(nowMs);
   const downMs = outage === null ? 0 : lengthOf(outage, nowMs);
+  const readsWhileDown = outage && evidence.service.readsBetween(outage.lastOkMs, outage.firstOkMs ?? nowMs);
   const unknownWrites = evidence.unreported.count(nowMs);
   const cut = partitions.latest();
   const sides = partitionSidesOf(cut, nowMs);
@@ -126,9 +127,10 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
   const merges = mergesOf(cut, { saved: acked, gone, rule, keptUnderLww: () => votes.kept(apart) });
   const lostToSimultaneous = lost.filter((write) => {
-    if (merges === null || saved.get(write.op)?.isVote !== true) return false;
+    if ((merges === null && fastClock === null) || saved.get(write.op)?.isVote !== true) return false;
     const winner = winnerOver(write)?.write;
-    return winner !== undefined && !saw(winner, write) && !areAcrossPartition(cut, write, winner);
+    if (winner === undefined || areAcrossPartition(cut, write, winner)) return false;
+    return !saw(winner, write) && !saw(write, winner);
   }).length;
   return {
     result: {
@@ -151,6 +153,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       cause: causeOf({ lost, winnerOver, ackSiteOf, cut, rule, isByUpdates, fast, slow, nameOf }),
       staleReads,
       reads,
+      ...(readsWhileDown !== null && readsWhileDown > 0 && { readsWhileDown }),
       conflicts: counts.silentConflicts,
       writeP50Ms: served.writeP50Ms,
       refused,
@@ -181,6 +184,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       staleShare: shareOf(staleReads, reads),
       refusedShare: shareOf(refused, served.saved + refused),
       answeredWithin1sShare: shareOf(atOnce.saved, atOnce.asked),
+      readsWhileDown,
       ...loadMeasuresOf(evidence.load),
     },
     takenOut: removedElementsOf(cut, saved, judge.write),

@@ -19,7 +19,7 @@ export type Finding =
   | Wait
   | { readonly kind: "failback" | "lag"; readonly ms: number }
   | { readonly kind: "latency"; readonly ms: number | null }
-  | { readonly kind: "failovers" | "votes-cast"; readonly count: number }
+  | { readonly kind: "failovers" | "votes-cast" | "reads-while-down"; readonly count: number }
   | {
       readonly kind: "stale-reads" | "fast-writes" | "failed-writes";
       readonly count: number;
@@ -97,6 +97,7 @@ const countAllRequests: readonly Finding["kind"][] = [
   "stale-reads",
   "fast-writes",
   "failed-writes",
+  "reads-while-down",
   "peak-load",
 ];
 
@@ -184,6 +185,8 @@ function answerTo({ asks, result }: MeasuredAct, wait: Wait, loss: Finding): rea
           ? loss
           : { kind: "failover", ms: timeToPromotionMs(phases) },
       ];
+    case "readsWhileDown":
+      return [wait, { kind: "reads-while-down", count: result.readsWhileDown ?? 0 }];
     case "refusedShare":
       return [{ kind: "failed-writes", count: refused, of: refused + result.saved }, loss];
     default:
@@ -273,7 +276,8 @@ function topicOf({ asks, result }: MeasuredAct): Findings["topic"] {
     // Failover acts cut the primary off first, so that it has unreplicated writes to lose.
     return hasFailed || (hasFailedOver && result.lostWrites > 0) ? "recovery" : "partition";
   }
-  if (asks === "failovers" || asks === "staleShare" || asks === "failbackMs") return "other";
+  if (asks === "failovers" || asks === "staleShare" || asks === "failbackMs" || asks === "readsWhileDown")
+    return "other";
   return hasFailed || hasFailedOver || phases !== null || asks === "downMs" ? "recovery" : "other";
 }
 

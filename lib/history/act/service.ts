@@ -13,6 +13,8 @@ export type Service = {
   readonly typicalLatencyMs: () => number;
   /** The time of the first fault, or -Infinity before it, so that every request counts. */
   readonly sinceMs: () => number;
+  /** Reads that began and were served within a period after the first fault. */
+  readonly readsBetween: (fromMs: number, toMs: number) => number;
   readonly read: (nowMs: number) => {
     /** Acknowledged writes. */
     readonly saved: number;
@@ -40,6 +42,7 @@ function isDegradingFault(event: Pick<EventOf<"fault">, "verb" | "fields">): boo
 const faultSpreadMs = 1_000;
 const fastWriteMs = 1_000;
 const finalWindowMs = 5_000;
+const maxTimedReads = 20_000;
 
 /**
  * The start of the window in which an acknowledged write proves availability during a fault. It covers the end of the
@@ -55,6 +58,7 @@ export function createService(): Service {
   const count = { saved: 0, refused: 0, reads: 0 };
   /** The interval from the first fault to the next action, and the writes issued in it. */
   const first = { fromMs: Number.POSITIVE_INFINITY, toMs: Number.POSITIVE_INFINITY, asked: 0, fastAcks: 0 };
+  const timedReads: { readonly fromMs: number; readonly toMs: number }[] = [];
   let brokenMs: number | null = null;
   let repairedMs: number | null = null;
   /** When everything was healed. A client that is served only after that counts as having waited until then. */
@@ -68,6 +72,7 @@ export function createService(): Service {
     first.fromMs = atMs;
     latencies = createLatencies();
     count.reads = 0;
+    timedReads.length = 0;
   }
   const sinceMs = () => (Number.isFinite(first.fromMs) ? first.fromMs : Number.NEGATIVE_INFINITY);
 
@@ -87,6 +92,12 @@ export function createService(): Service {
       if (isSaved && tookMs <= fastWriteMs) first.fastAcks += 1;
     }
     if (call.site === "edge") trackClientWait(call.session, isAnswered ? end.atMs : null);
+  }
+
+  function onRead({ call, end }: CompletedOp): void {
+    if (end.kind !== "ok" || call.atMs < sinceMs()) return;
+    count.reads += 1;
+    if (timedReads.length < maxTimedReads) timedReads.push({ fromMs: call.atMs, toMs: end.atMs });
   }
 
   /** A client without a request after the fault did not wait. */
@@ -115,10 +126,9 @@ export function createService(): Service {
       healedMs = Number.POSITIVE_INFINITY;
       waits.clear();
     },
-    ended(operation) {
-      if (!isRead(operation.end.f)) onWrite(operation);
-      else if (operation.end.kind === "ok" && operation.call.atMs >= sinceMs()) count.reads += 1;
-    },
+    ended: (operation) => (isRead(operation.end.f) ? onRead(operation) : onWrite(operation)),
+    readsBetween: (fromMs, toMs) =>
+      timedReads.filter((read) => read.fromMs >= fromMs && read.toMs < toMs).length,
     typicalLatencyMs: () => usual.quantile(0.5) ?? 0,
     sinceMs,
     read(nowMs) {

@@ -196,8 +196,9 @@ const withCrdt: ActInput = {
     break: "The network is partitioned again. Keep voting.",
     see: "Each side still sees only its own votes. Compare totals with your neighbour.",
     explain:
-      "A CRDT counter merges by adding. Sets and text can merge too, but limits cannot: the last seat could still be sold twice.",
+      "Merging keeps each city’s highest count, and the total is their sum. Limits cannot merge: the last seat could be sold twice.",
   },
+  harmless: true,
   takeaway: takeawayFor("crdt"),
   expect: [
     { metric: "lostBySide", equals: 0 },
@@ -240,6 +241,7 @@ const yourOwn: ActInput = {
   takeaway: takeawayFor("cap-theorem"),
   expect: [
     { metric: "sidesThatSaved", equals: 1 },
+    { metric: "refusedShare", atLeast: 0.02 },
     { metric: "lostWrites", equals: 0 },
   ],
 };
@@ -247,7 +249,7 @@ const yourOwn: ActInput = {
 /** Compares active-passive with active-active, starting from one server and ending with a system the class chooses. */
 export const activePassiveOrActiveActive: BundledLesson = {
   id: "active-passive-or-active-active",
-  group: "Start here",
+  group: "Introductions",
   card: { title: "Active-passive or active-active?", line: "Replication, RTO and RPO, partitions, CAP" },
   lesson: {
     name: "Active-passive or active-active?",
@@ -283,7 +285,7 @@ export const activePassiveOrActiveActive: BundledLesson = {
 
 export const taster: BundledLesson = {
   id: "taster",
-  group: "Start here",
+  group: "Introductions",
   card: { title: "Two ways to lose a write", line: "Asynchronous replication, failover, last-write-wins" },
   lesson: {
     name: "Two ways to lose a write",

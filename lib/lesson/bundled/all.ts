@@ -1,3 +1,4 @@
+import { lectures } from "../course/lectures";
 import { outages } from "../outages/all";
 import { cloudflare2017 } from "../outages/cloudflare-2017";
 import { github2018 } from "../outages/github-2018";
@@ -5,7 +6,7 @@ import { gitlab2017 } from "../outages/gitlab-2017";
 import { stripe2019 } from "../outages/stripe-2019";
 import { type Lesson, lessonSchema } from "../schema";
 import { activePassiveOrActiveActive, taster } from "./active-passive-or-active-active";
-import type { BundledLesson } from "./bundled-lesson";
+import type { ActInput, BundledLesson } from "./bundled-lesson";
 import { carts } from "./carts";
 import { clocks } from "./clocks";
 import { consensus } from "./consensus";
@@ -42,7 +43,7 @@ const realOutages: BundledLesson = {
   }),
 };
 
-/** All bundled lessons, in catalogue order. */
+/** All bundled lessons. The lectures come last, because they borrow acts from the others. */
 export const bundledLessons: readonly BundledLesson[] = [
   handsOn,
   taster,
@@ -59,6 +60,7 @@ export const bundledLessons: readonly BundledLesson[] = [
   ownMerge,
   fiveNines,
   standbys,
+  ...lectures,
 ];
 
 /** Returns the bundled lesson with this id, or null. */
@@ -69,8 +71,12 @@ export function lessonNamed(name: string): Lesson | null {
 
 /** The acts that a teacher can copy into another lesson, grouped by lesson. Includes the act of every outage. */
 export function importableActs(): readonly (Lesson & { readonly id: string })[] {
-  return bundledLessons.map(({ id, lesson }) => {
-    const acts = id === realOutages.id ? outages.map(({ act }) => act) : lesson.acts;
+  const isBorrowed = ({ id }: ActInput) =>
+    bundledLessons.some((each) => !lectures.includes(each) && each.lesson.acts.some((act) => act.id === id));
+  return bundledLessons.map((bundled) => {
+    const { id, lesson } = bundled;
+    const own = lectures.includes(bundled) ? lesson.acts.filter((act) => !isBorrowed(act)) : lesson.acts;
+    const acts = bundled === realOutages ? outages.map(({ act }) => act) : own;
     return { id, ...lessonSchema.parse({ ...lesson, acts }) };
   });
 }

@@ -1,11 +1,12 @@
 import type { LessonInput } from "../schema";
 
 /** A claim that the lesson makes or assumes about real systems, with its source. */
-type LessonFact = { readonly says: string; readonly source: string };
+export type LessonFact = { readonly says: string; readonly source: string };
 
 /** The sections of the catalogue, in order. */
 export const lessonGroups = [
-  "Start here",
+  "The course: four lectures",
+  "Introductions",
   "One primary",
   "Many primaries",
   "Quorums and consensus",

@@ -3,7 +3,7 @@ import { type ActInput, afterFirstWrites, type BundledLesson, type Question } fr
 
 const seats: ActInput = {
   id: "one-seat-two-owners",
-  title: "One seat, two owners",
+  title: "Booking in a partition",
   minutes: 4,
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "book", ask: "Book one of the last seats.", by: "site" },
@@ -30,7 +30,7 @@ const seats: ActInput = {
 const oneOwner: ActInput = {
   ...seats,
   id: "one-seat-one-owner",
-  title: "One seat, one owner",
+  title: "Booking with consensus",
   minutes: 3,
   cluster: { preset: "etcd-raft" },
   cities: 5,
@@ -48,6 +48,7 @@ const oneOwner: ActInput = {
     explain:
       "No seat was sold twice, but some of you could not book at all. We chose consistency over availability.",
   },
+  harmless: true,
   takeaway: takeawayFor("linearizability"),
   expect: [
     { metric: "lostBySide", equals: 0 },
@@ -160,6 +161,7 @@ const tentStaysOut: ActInput = {
     explain:
       "This is an observed-remove set. It knew that the other side’s tent was the one already removed, so both changes survived.",
   },
+  harmless: true,
   takeaway: takeawayFor("crdt"),
   expect: [
     { metric: "lostShare", equals: 0 },
@@ -177,27 +179,26 @@ const lastTickets: ActInput = {
   task: { do: "none", ask: "Watch the tickets." },
   say: {
     predict:
-      "There are 24 tickets, and each city holds a share of them in escrow. Each side will try to sell 20.",
+      "There are 24 tickets, and each city holds a share of them in escrow. One side will sell 2, and the other will try to sell 20.",
     break:
       "The network is partitioned, and both sides are selling. Compare your count with the other side’s.",
-    see: "Each side has sold 6 and now tries to sell 14 more. Does your count go down?",
+    see: "One side has sold 2. The other has sold 2, and now tries to sell 18 more. Does your count go down?",
     explain:
-      "Each side sells only its own share, so we never oversell. But a sale may be rejected while tickets remain elsewhere.",
+      "Each side sells only its own share, so we never oversell. But a sale was rejected while tickets remained on the other side.",
   },
   predict: {
-    ask: "Each side of a partition tries to sell 20 of the last 24 tickets. What happens?",
-    answers: ["Both sell 20", "Some sales are rejected"],
-    whyNot: ["That would take 40 tickets, and there are only 24.", ""],
+    ask: "There are 24 tickets. One side of a partition sells 2, and the other tries to sell 20. What happens?",
+    answers: ["All 22 are sold", "Some sales are rejected"],
+    whyNot: ["A side cannot use the other side’s share.", ""],
     truth: { metric: "refusedShare", upTo: [0, 1] },
   },
   break: [
     { do: "op", session: "office", site: "$leader", op: { f: "increment", key: "tickets", by: 24 } },
     { afterMs: 3000, do: "partition", groups: [["$few"]] },
-    // The sale of 6 fits within each side's escrow share. The sale of 14 does not.
-    ...[6, 14].flatMap((amount) => [
-      { ...sale(amount), afterMs: 3000, session: "one", site: "$few" } as const,
-      { ...sale(amount), session: "other", site: "$many" } as const,
-    ]),
+    { ...sale(2), afterMs: 3000, session: "one", site: "$few" },
+    { ...sale(2), session: "other", site: "$many" },
+    // Enough tickets are left for this sale, but not in this side's share.
+    { ...sale(18), afterMs: 3000, session: "one", site: "$few" },
   ],
   seeMs: 8000,
   result: "merge",

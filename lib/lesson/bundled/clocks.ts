@@ -15,11 +15,11 @@ const oneFastClock: ActInput = {
     break: "I have set one city’s clock five seconds ahead. Keep voting.",
     see: "There is no partition and no crash. Watch what happens to your votes anyway.",
     explain:
-      "That is clock skew. One city’s timestamps were in the future, so its writes beat newer writes from everybody else.",
+      "Simultaneous votes overwrite each other even with perfect clocks. Skew makes it much worse: the fast city beats newer votes.",
   },
   predict: {
     ask: "One city’s clock is five seconds fast. Whose votes get lost?",
-    answers: ["Nobody’s", "That city’s own", "Everybody else’s"],
+    answers: ["Only simultaneous votes", "That city’s own", "Everybody else’s"],
     whyNot: [
       "Some newer votes had earlier timestamps, so they lost.",
       "Its votes have the latest timestamps, so they win.",
@@ -43,7 +43,7 @@ const whichPrice: Question = {
 
 const oldPrice: ActInput = {
   id: "old-price",
-  title: "An old price beats a new one",
+  title: "Two prices",
   headlines: [
     { when: { lostWrites: true }, text: "The older price wins." },
     { text: "The newer price wins." },
@@ -106,6 +106,7 @@ const hybridClocks: ActInput = {
     explain:
       "The clock is still wrong, but causal order is preserved: a write gets a later timestamp than every write it has seen.",
   },
+  harmless: true,
   takeaway: takeawayFor("hybrid-logical-clock"),
   expect: [
     { metric: "lostShare", equals: 0 },
@@ -150,6 +151,7 @@ const versionVectors: ActInput = {
   ],
   seeMs: 8000,
   result: "merge",
+  harmless: true,
   takeaway: takeawayFor("version-vector"),
   expect: [
     { metric: "lostShare", equals: 0 },

@@ -38,6 +38,7 @@ const leaderInMinority: ActInput = {
   takeaway: takeawayFor("consensus"),
   expect: [
     { metric: "sidesThatSaved", equals: 1 },
+    { metric: "refusedShare", atLeast: 0.02 },
     { metric: "lostWrites", equals: 0 },
   ],
 };
@@ -115,7 +116,7 @@ const fiveLoseTwo: ActInput = {
     break: "The leader and one follower have crashed.",
     see: "Three servers are left. Watch the election.",
     explain:
-      "Three of five is a majority. To tolerate f failures you need 2f + 1 servers, which is why clusters have an odd size.",
+      "Three of five is a majority. To keep a majority after f crashes, you need 2f + 1 servers. That is why clusters have an odd size.",
   },
   predict: {
     ask: "Two of five cities crash, including the leader. How long is the outage?",
@@ -160,6 +161,7 @@ const leaderFreezes: ActInput = {
   ],
   seeMs: 7000,
   result: "failover",
+  harmless: true,
   takeaway: takeawayFor("epoch"),
   expect: [
     { metric: "lostShare", equals: 0 },

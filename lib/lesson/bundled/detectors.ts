@@ -83,6 +83,7 @@ const longTimeout: ActInput = {
     explain:
       "A longer timeout rides out a few missed heartbeats. That costs little, as long as nothing really crashes.",
   },
+  harmless: true,
   takeaway: takeawayFor("heartbeat"),
   expect: [{ metric: "failovers", equals: 0 }],
 };

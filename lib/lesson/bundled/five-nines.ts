@@ -58,7 +58,7 @@ const manualFailover: ActInput = {
     break: "The primary has crashed, and the operator has not reacted yet.",
     see: "The operator has promoted a replica. It had the data all along, yet nobody could write.",
     explain:
-      "A replica alone does not shorten an outage. Your RTO has to allow for the time it takes to notice and to decide.",
+      "A replica does not end an outage until somebody promotes it. Your RTO has to allow time to notice and to decide.",
   },
   predict: {
     ask: "The primary crashes. There are replicas, but failover is manual. How long is the outage?",
@@ -88,7 +88,7 @@ const automatic: ActInput = {
     break: "The primary has crashed.",
     see: "Keep voting, and count the seconds. No operator is involved this time.",
     explain:
-      "At a few seconds each, we can afford about two failovers a week. Patroni’s defaults take about 40 seconds: one every six weeks.",
+      "At a few seconds each, we can afford about two failovers a week. Patroni’s defaults can take up to 40 seconds: seven a year.",
   },
   predict: {
     ...howOften,
@@ -106,7 +106,7 @@ const automatic: ActInput = {
 const activeActive: ActInput = {
   ...common,
   id: "nobody-takes-over",
-  title: "No failover needed",
+  title: "An active site crashes",
   minutes: 4,
   cluster: { mode: "active-active", merge: "crdt" },
   cities: 5,
@@ -125,6 +125,7 @@ const activeActive: ActInput = {
   },
   break: [{ ...afterFirstWrites, do: "crash", site: "$random" }],
   seeMs: 10_000,
+  harmless: true,
   takeaway: takeawayFor("active-active"),
   expect: [{ metric: "downMs", atMost: 1000 }],
 };
@@ -186,6 +187,7 @@ const diskLossWithReplicas: ActInput = {
     truth: { metric: "lostShare", upTo: [0, 1] },
   },
   seeMs: 5000,
+  harmless: true,
   takeaway: takeawayFor("rpo"),
   expect: [
     { metric: "lostShare", equals: 0 },

@@ -139,6 +139,7 @@ const offlineCrdt: ActInput = {
     ask: "The same partition, but with a CRDT. How many saved votes survive?",
     whyNot: ["", "The counts are added up, so none replaces another.", "Every site’s count is kept."],
   },
+  harmless: true,
   takeaway: takeawayFor("crdt"),
   expect: [
     { metric: "lostShare", equals: 0 },
@@ -149,7 +150,7 @@ const offlineCrdt: ActInput = {
 /** The students cause every fault themselves. */
 export const handsOn: BundledLesson = {
   id: "hands-on",
-  group: "Start here",
+  group: "Introductions",
   card: { title: "Failover, hands on", line: "Closing a tab, airplane mode, last-write-wins and CRDTs" },
   lesson: {
     name: "Failover, hands on",

@@ -44,7 +44,8 @@ const yourMerge: ActInput = {
     predict: "Now it is your turn. Write a function that merges two versions of the cart.",
     break: "Your function is tested on 200 random partitions. Open a red mark to see why that test failed.",
     see: "What does the common ancestor, “before”, tell you that a and b do not?",
-    explain: "A missing item was either removed or never added. Only the common ancestor tells you which.",
+    explain:
+      "Was a missing item removed, or never added? The two carts cannot say. You need their ancestor, or a record of removals.",
   },
   takeaway: takeawayFor("three-way-merge"),
 };

@@ -13,7 +13,7 @@ const isItThere: Question = {
 
 const staleReads: ActInput = {
   id: "missing",
-  title: "I saved it. Where is it?",
+  title: "Reading from a replica",
   minutes: 6,
   cluster: { preset: "postgres-async", readFrom: "local", route: "local" },
   cities: 5,
@@ -52,8 +52,9 @@ const primaryReads: ActInput = {
     break: "The replicas are lagging again.",
     see: "Write a line and look for it straight away. Is anything missing?",
     explain:
-      "Now you always read your own writes. But the primary carries all the load, and the replicas serve no reads.",
+      "Now you read your own writes, unless a failover loses them. But the primary carries all the load.",
   },
+  harmless: true,
   takeaway: takeawayFor("read-your-writes"),
   expect: [
     { metric: "staleShare", equals: 0 },
@@ -75,7 +76,7 @@ const remoteApply: ActInput = {
   },
   say: {
     predict:
-      "The second fix is synchronous replication: a write is acknowledged only when every replica has applied it.",
+      "The second fix goes beyond synchronous replication: wait until every replica has applied the write.",
     break: "The replicas are lagging again. Write something, and wait for “saved”.",
     see: "Once your line is saved, it is visible in every city.",
     explain: "Reads are local and up to date, but every write now waits for the slowest replica.",
@@ -86,7 +87,7 @@ const remoteApply: ActInput = {
     whyNot: ["", "Every write waits 1.5 seconds for the slowest replica."],
     truth: { metric: "answeredWithin1sShare", upTo: [0.5, 1] },
   },
-  takeaway: takeawayFor("sync-replication"),
+  takeaway: takeawayFor("remote-apply"),
   expect: [{ metric: "answeredWithin1sShare", atMost: 0.2 }],
 };
 
@@ -156,7 +157,7 @@ export const ownWrites: BundledLesson = {
       "Replication lag",
       "Stale read",
       "Read-your-writes",
-      "Synchronous replication",
+      "Remote apply",
       "Session token",
       "Cascading replication",
     ],

@@ -51,7 +51,7 @@ const majorityQuorums: ActInput = {
     break: "The network delay is the same as before. Keep writing.",
     see: "Write a line, and count the seconds until it says “saved”.",
     explain:
-      "The stale reads are gone. The price is latency: every request needs a round trip to other replicas.",
+      "Reads now see every saved write, but slowly. This is not linearizability: an unfinished write can appear, then vanish again.",
   },
   predict: {
     ask: "A write needs three of five replicas, which are 0.6 seconds apart. Who sees “saved” within a second?",
@@ -98,6 +98,7 @@ const smallerSide: ActInput = {
   takeaway: takeawayFor("cap-theorem"),
   expect: [
     { metric: "sidesThatSaved", equals: 1 },
+    { metric: "refusedShare", atLeast: 0.02 },
     { metric: "lostWrites", equals: 0 },
   ],
 };

@@ -62,6 +62,7 @@ const virtualIp: ActInput = {
   },
   break: [crashPrimary],
   seeMs: 12_000,
+  harmless: true,
   takeaway: takeawayFor("virtual-ip"),
   expect: [
     { metric: "customersWaitMs", atMost: 5000 },
@@ -93,6 +94,7 @@ const byProxy: ActInput = {
   },
   seeMs: 12_000,
   break: [crashPrimary],
+  harmless: true,
   takeaway: takeawayFor("load-balancer"),
   expect: [{ metric: "customersWaitMs", atLeast: 2000, atMost: 8000 }],
 };
@@ -103,6 +105,8 @@ const openConnection: ActInput = {
   title: "A stale connection",
   minutes: 5,
   cluster: { preset: "postgres-async", route: { dnsTtlMs: 8000 }, writeAt: "reject" },
+  // Most students must connect during the few seconds in which DNS names the old primary.
+  writesPerSec: 150,
   say: {
     predict:
       "The primary will crash and return as a read-only replica. Clients that connect to it keep their connection open.",
@@ -159,6 +163,7 @@ const oneBalancer: ActInput = {
     ],
   },
   break: [{ ...afterFirstWrites, do: "crashBalancer" }],
+  harmless: false,
   seeMs: 15_000,
   takeaway: takeawayFor("single-point-of-failure"),
   expect: [
@@ -191,6 +196,7 @@ const twoBalancers: ActInput = {
     ],
   },
   seeMs: 10_000,
+  harmless: true,
   takeaway: takeawayFor("redundancy"),
   expect: [
     { metric: "downMs", equals: 0 },
@@ -198,7 +204,7 @@ const twoBalancers: ActInput = {
   ],
 };
 
-/** Longer than the pause between one student's votes, even when a large class is throttled. */
+/** Longer than the pause between one student's votes, even in a full hall. */
 const slowReplication = {
   ...afterFirstWrites,
   do: "link",
@@ -223,6 +229,7 @@ const stickySessions: ActInput = {
   cluster: { mode: "active-active", merge: "lww", route: "local" },
   cities: 2,
   task: { do: "vote", ask: "Vote, and see which city saves it.", by: "route", ownCounter: true },
+  writesPerSec: 150,
   say: {
     predict:
       "Two cities accept writes, under last-write-wins. Each of you has your own counter, and always uses the same city.",
@@ -239,6 +246,7 @@ const stickySessions: ActInput = {
   break: [slowReplication],
   seeMs: 15_000,
   result: "failover",
+  harmless: true,
   takeaway: takeawayFor("sticky-session"),
   expect: [{ metric: "lostShare", equals: 0 }],
 };
@@ -261,6 +269,7 @@ const clientsMove: ActInput = {
     whyNot: ["The other city added to an old value of your counter.", ""],
   },
   break: [slowReplication, { afterMs: 6000, do: "configure", cluster: { route: "round-robin" } }],
+  harmless: false,
   takeaway: takeawayFor("lost-update"),
   expect: [{ metric: "lostShare", atLeast: 0.02 }],
 };

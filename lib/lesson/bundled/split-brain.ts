@@ -57,9 +57,9 @@ const lease: ActInput = {
     predict:
       "Now the primary needs a three-second lease from the coordinator. Nobody else is promoted until that lease has expired.",
     break: "The same partition. The primary can no longer renew its lease. Keep voting.",
-    see: "The old primary’s lease runs out. What happens to the votes on its side?",
+    see: "The old primary’s lease runs out before the new one starts. That is fencing. But what happens to its last votes?",
     explain:
-      "That is fencing: the old primary stopped before the new one started. But what it accepted in its last seconds was still lost.",
+      "Its last votes were lost. And a lease relies on timing: a paused primary can overrun it, so receivers must also reject old epochs.",
   },
   predict: {
     ...whoWrites,
@@ -82,7 +82,7 @@ const lease: ActInput = {
 const leaseAndSync: ActInput = {
   ...primaryCutOff,
   id: "fencing-and-sync",
-  title: "Failover without data loss",
+  title: "Fencing and a sync replica",
   cluster: { preset: "postgres-sync" },
   // With three sites the primary ends up alone, so its synchronous replica is always on the side that can promote it.
   cities: 3,
@@ -101,6 +101,7 @@ const leaseAndSync: ActInput = {
     whyNot: ["", "With no replica in reach, it never acknowledged those."],
     truth: { metric: "lostShare", upTo: [0, 1] },
   },
+  harmless: true,
   takeaway: takeawayFor("sync-replication"),
   expect: [
     { metric: "lostShare", equals: 0 },

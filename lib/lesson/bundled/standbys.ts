@@ -91,10 +91,11 @@ const hotStandby: ActInput = {
 };
 
 /**
- * One request per student every five seconds. That is a quarter of what a full hall may send, so the class overloads
- * a site even if half of it does not tap.
+ * One request per student every five seconds. That is under a third of what a full hall may send, so the class
+ * overloads a site even if half of it does not tap.
  */
 const capacityPerStudent = 0.2;
+const writesPerSec = 200;
 const tap = { do: "vote", ask: "Vote as fast as you can.", by: "route" } as const;
 
 const busyPrimary: ActInput = {
@@ -103,6 +104,7 @@ const busyPrimary: ActInput = {
   minutes: 3,
   cluster: { mode: "active-passive", standby: "warm", capacity: { opsPerSec: 1 } },
   capacityPerStudent,
+  writesPerSec,
   cities: 2,
   task: tap,
   say: {
@@ -149,7 +151,7 @@ const readReplicas: ActInput = {
     predict:
       "Let’s put the standbys to work. We have a primary and two replicas, and simulated clients read from the nearest.",
     break: "The reads are starting.",
-    see: "Watch how the reads spread over the three sites.",
+    see: "Watch the reads spread over the three sites. Ours are evenly spaced; real bursts would queue long before 95%.",
     explain:
       "A read needs only one site, so three sites serve three times as many. Does that work for writes too?",
   },
@@ -178,6 +180,7 @@ const replicasLag: ActInput = {
   minutes: 3,
   cluster: { ...readReplicas.cluster, capacity: { opsPerSec: 2 } },
   capacityPerStudent,
+  writesPerSec,
   task: tap,
   say: {
     predict: "Reads keep all three sites 95% busy again, and now you vote as well.",
@@ -215,7 +218,7 @@ const writeScaling: ActInput = {
     break: "The writes are starting.",
     see: "Each site handles its own clients’ writes, and must also apply those of the other two.",
     explain:
-      "“Active-active scales writes” is only partly true. Three sites did the work of two, and no number of sites would reach four.",
+      "Three sites did the work of two. While every site stores everything, we cannot reach four. Cassandra goes further by sharding.",
   },
   predict: {
     ask: "Three active sites get three times the writes that one can handle. How many writes fail?",
@@ -280,7 +283,7 @@ const headroom: ActInput = {
     ...survivor.say,
     predict: "Two active sites again, but this time we keep each only 40% busy. One of them will go down.",
     explain:
-      "With two active sites, each needs room for all of the traffic. So half the capacity is spare, just as with a standby.",
+      "Each of two sites needs room for all the traffic, and more: real requests come in bursts, so waiting grows well before 100%.",
   },
   predict: {
     ...survivorAnswers,
@@ -292,6 +295,7 @@ const headroom: ActInput = {
     ],
   },
   seeMs: 15_000,
+  harmless: true,
   takeaway: takeawayFor("headroom"),
   expect: [
     { metric: "rejectedShare", equals: 0 },
@@ -337,6 +341,10 @@ export const standbys: BundledLesson = {
     {
       says: "PostgreSQL calls a standby hot if clients can connect to it and run read-only queries.",
       source: "PostgreSQL 13 documentation: hot standby",
+    },
+    {
+      says: "Cassandra partitions its data by key, and stores each partition on only some of its nodes.",
+      source: "Apache Cassandra documentation: Dynamo",
     },
   ],
 };

@@ -1,5 +1,4 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { afterFirstWrites } from "../bundled/bundled-lesson";
 import { clientsIn, type Outage, type Source } from "./outage";
 
 const report: Source = {
@@ -26,6 +25,9 @@ const incident: Outage["incident"] = {
   ],
   expect: [{ key: "address", everywhere: "old" }],
 };
+
+const setAddress = (value: string) =>
+  ({ do: "op", session: "owner", site: "$random", op: { f: "put", key: "address", value } }) as const;
 
 export const cloudflare2017: Outage = {
   id: "cloudflare-2017",
@@ -70,25 +72,37 @@ export const cloudflare2017: Outage = {
     title: "When time runs backwards",
     minutes: 7,
     cluster: { preset: "dynamodb-global-tables" },
-    task: { do: "vote", ask: "Pizza on Friday?", by: "site" },
+    task: { do: "none", ask: "Watch the address." },
+    headlines: [
+      { when: { lostWrites: true }, text: "The old address wins." },
+      { text: "The new address wins." },
+    ],
     say: {
       predict:
-        "Cloudflare, New Year 2017: a leap second sets clocks back. Here, each city timestamps its votes and the last write wins.",
-      break: "One city’s clock has jumped back five seconds. Keep voting.",
-      see: "That city’s newest votes now have earlier timestamps than everybody else’s old ones.",
+        "Cloudflare, New Year 2017: a leap second sets clocks back. Here, each city timestamps its writes and the last write wins.",
+      break: "One city saves an address. Its clock jumps back ten seconds, and it saves a new address.",
+      see: "Both writes were acknowledged. Which address does your city show?",
       explain:
         "Cloudflare’s code also assumed that time only moves forward, and some DNS lookups failed. It needed a monotonic clock.",
     },
     predict: {
-      ask: "One city’s clock jumps back five seconds. Does every vote saved after that count?",
-      answers: ["Yes, saved is saved", "No, some are gone"],
-      whyNot: ["That city’s timestamps are too early, so older votes win.", ""],
+      ask: "A city saves an address, its clock jumps back, and it saves a new one. Does the new address count?",
+      answers: ["Yes, saved is saved", "No, the old one stays"],
+      whyNot: ["The new address has an earlier timestamp, so it loses.", ""],
       truth: { metric: "lostShare", upTo: [0, 1] },
     },
-    break: [{ ...afterFirstWrites, do: "clock", site: "$random", jumpMs: -5000 }],
-    seeMs: 12_000,
+    // One writer, because simultaneous writes overwrite each other under any clock.
+    break: [
+      setAddress("the old one"),
+      { afterMs: 2000, when: { saved: 1, byMs: 4000 }, do: "clock", site: "$random", jumpMs: -10_000 },
+      { afterMs: 2000, ...setAddress("the new one") },
+    ],
+    seeMs: 8000,
     result: "merge",
     takeaway: takeawayFor("monotonic-clock"),
-    expect: [{ metric: "lostShare", atLeast: 0.02 }],
+    expect: [
+      { metric: "lostShare", equals: 0.5 },
+      { key: "address", everywhere: "the old one" },
+    ],
   },
 };

@@ -35,8 +35,8 @@ export const gitlab2017: Outage = {
     { says: "The engineer wipes the primary by mistake.", source: report },
   ],
   question: {
-    ask: "The primary’s data is gone. What does the replica have?",
-    answers: ["Everything: that is what it is for", "The data up to when replication stopped", "Nothing"],
+    ask: "Both servers are now empty, and the last snapshot is six hours old. What can be restored?",
+    answers: ["Everything", "The data up to six hours ago", "Nothing"],
     right: 1,
     byMs: 11_900,
   },
@@ -50,7 +50,7 @@ export const gitlab2017: Outage = {
   clock: { atMs: 4000, utc: "2017-01-31T23:00:00Z", timesAsFast: 225 },
   incident,
   remedy: {
-    says: "Keep a second replica that is up to date.",
+    says: "Archive the log and rehearse restores. A second replica helps here, but would copy a mistaken DELETE.",
     scenario: {
       ...incident,
       name: "GitLab 2017: a second replica is up to date",

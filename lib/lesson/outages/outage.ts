@@ -1,3 +1,4 @@
+import { sortedByHash } from "../../kernel/random";
 import type { Report } from "../../protocol/report";
 import type { ScenarioInput } from "../../scenario/schema";
 import type { ActInput } from "../bundled/bundled-lesson";
@@ -49,6 +50,11 @@ export type Outage = {
   /** The classroom version, in which the students' cities are the sites. */
   readonly act: ActInput;
 };
+
+/** The answers in the order shown, each with its index in the question. */
+export function shownAnswers({ ask, answers }: Outage["question"]) {
+  return sortedByHash([...answers.entries()], ([, text]) => ask + text);
+}
 
 type Traffic = NonNullable<ScenarioInput["traffic"]>[number];
 

@@ -53,7 +53,7 @@ export const razorpay2019: Outage = {
     "The simulation omits those replicas, and shows one way to lose data: acknowledging a write before it is on disk.",
   incident,
   remedy: {
-    says: "Use synchronous replication to both disks. Each payment takes a little longer, and none is lost.",
+    says: "Flush the log before acknowledging. The standby mirrors only what reaches the disk.",
     scenario: {
       ...incident,
       name: "Razorpay 2019: acknowledged only when on both disks",

@@ -149,6 +149,8 @@ export const actResultSchema = z.object({
   reads: z.optional(count),
   conflicts: count,
   writeP50Ms: z.nullable(z.number()),
+  /** Reads that were served during `downMs`. */
+  readsWhileDown: z.optional(count),
   /** Writes that ended without an acknowledgement. */
   refused: z.optional(count),
   /** Writes issued between the first fault and the next step (`asked`), and acknowledged within a second (`saved`). */

@@ -23,6 +23,8 @@ export const measureNames = [
   "failoverMs",
   /** From a `failback` command until that site was primary again. */
   "failbackMs",
+  /** Reads that were served during the longest time without an acknowledged write. */
+  "readsWhileDown",
   /** The share of reads and writes that an overloaded site rejected. */
   "rejectedShare",
   /** The work arriving at the busiest site, as a multiple of its capacity. */

@@ -1,11 +1,14 @@
 import { expect, test } from "vitest";
+import { challenges } from "@/lib/challenge/bundled/all";
 import { findBrief } from "@/lib/challenge/design/briefs/all";
 import type { Answer } from "@/lib/challenge/homework/answer";
 import { course, itemsWithIds } from "@/lib/challenge/homework/course";
 import { markAnswer } from "@/lib/challenge/homework/mark";
-import { preparingActs, suggestedItems } from "@/lib/challenge/homework/suggestions";
+import { lectureHomework, preparingActs, suggestedItems } from "@/lib/challenge/homework/suggestions";
+import { shownFixes } from "@/lib/challenge/wording";
 import { must } from "@/lib/kernel/assert";
 import { bundledLessons } from "@/lib/lesson/bundled/all";
+import { lectures } from "@/lib/lesson/course/lectures";
 import { dataLossSolution } from "../../submissions";
 
 const dataLoss = { kind: "challenge", id: "async-data-loss" } as const;
@@ -48,4 +51,20 @@ test("suggestions follow the acts played, or else the kind of their results", ()
   const suggestedAfter = (id: string) => suggestedItems([{ id, shows: "merge" }]).map((item) => item.id);
   expect(suggestedAfter("the-last-tickets")).toEqual(["oversell"]);
   expect(suggestedAfter("my-own-act")).toEqual(["lost-update", "clock-skew"]);
+});
+
+test("each lecture has its own homework set, and no item is set twice", () => {
+  const sets = lectures.map(({ lesson }) =>
+    suggestedItems(lesson.acts.map(({ id }) => ({ id, shows: "failover" }))).map(({ id }) => id),
+  );
+  expect(sets.map((ids) => ids.toSorted())).toEqual(
+    Object.values(lectureHomework).map((ids) => ids.toSorted()),
+  );
+  expect(new Set(sets.flat()).size).toBe(sets.flat().length);
+});
+
+test("always choosing the fix in one position solves few more challenges than chance", () => {
+  const shown = challenges.map(shownFixes).filter((fixes) => fixes.length > 0);
+  const solved = [0, 1, 2, -1].map((at) => shown.filter((fixes) => fixes.at(at)?.result === "stops").length);
+  expect(Math.max(...solved)).toBeLessThanOrEqual(6);
 });

@@ -1,6 +1,7 @@
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { outages } from "../../../lib/lesson/outages/all";
+import { shownAnswers } from "../../../lib/lesson/outages/outage";
 
 test("every outage file is listed, newest first", () => {
   const files = readdirSync("lib/lesson/outages").map((name) => name.replace(".ts", ""));
@@ -27,3 +28,11 @@ test.each(outages.map((outage) => [outage.id, outage] as const))(
       expect(new Date(clock.utc).toISOString().slice(0, 19)).toBe(clock.utc.slice(0, 19));
   },
 );
+
+test("no position holds the right answer on more than half of the outage pages", () => {
+  const positions = outages.map(({ question }) =>
+    shownAnswers(question).findIndex(([index]) => index === question.right),
+  );
+  for (const position of positions)
+    expect(positions.filter((each) => each === position).length).toBeLessThanOrEqual(outages.length / 2);
+});

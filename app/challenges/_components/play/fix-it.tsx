@@ -2,6 +2,7 @@ import { useEffect, useMemo, useState } from "react";
 import { WithTerms } from "@/app/_shared/glossary/term";
 import { type Attempt, moveAtMs, scenarioOf } from "@/lib/challenge/attempt";
 import type { Fix } from "@/lib/challenge/schema";
+import { shownFixes } from "@/lib/challenge/wording";
 import type { Simulation } from "./attempt-worker";
 import {
   Board,
@@ -98,7 +99,7 @@ function FixChoices({ game, chosen }: { readonly game: Game; readonly chosen: Fi
   const { challenge, state } = game;
   return (
     <Choices label="Fixes">
-      {challenge.fixes.map((fix) => (
+      {shownFixes(challenge).map((fix) => (
         <button
           key={fix.id}
           type="button"

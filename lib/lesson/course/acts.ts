@@ -1,0 +1,283 @@
+/** The acts that only the course has. */
+
+import { takeawayFor } from "../../glossary/glossary";
+import { type ActInput, afterFirstWrites, type Question } from "../bundled/bundled-lesson";
+import type { PlaceholderName } from "../schema";
+
+const vote = { do: "vote", ask: "Pizza on Friday?", by: "site" } as const;
+const watchPrice = { do: "none", ask: "What does it cost?" } as const;
+
+const setPrice = (session: string, site: PlaceholderName, value: number) =>
+  ({ do: "op", session, site, op: { f: "put", key: "price", value } }) as const;
+
+/** A 1.2 s round trip, exaggerated so that students can feel it. */
+const farPrimary = { do: "link", from: "$leader", to: "$replicas", delayMs: 600 } as const;
+const farReplicas = { ...farPrimary, from: "$replicas" } as const;
+
+export const readsDuringFailover: ActInput = {
+  id: "reads-during-failover",
+  title: "Reads during a failover",
+  minutes: 5,
+  cluster: { preset: "postgres-async", readFrom: "local", route: "local" },
+  cities: 5,
+  task: { do: "write", ask: "Write a line, and keep reading.", by: "site" },
+  traffic: { ratePerSec: 10 },
+  say: {
+    predict: "Our replicas are hot standbys: you read from the nearest one. Writes still go to the primary.",
+    break: "The primary has crashed. Can you write a line? Can you still read the others?",
+    see: "A replica has been promoted, and writes work again.",
+    explain:
+      "Replicas answer reads without the primary, so the service was read-only rather than down. Such reads can be stale.",
+  },
+  predict: {
+    ask: "You read from the nearest replica, and the primary crashes. What works until the failover is done?",
+    answers: ["Nothing", "Reads, but not writes"],
+    whyNot: ["A replica answers reads without asking the primary.", ""],
+    truth: { metric: "readsWhileDown", upTo: [0, 1_000_000] },
+  },
+  break: [{ ...afterFirstWrites, do: "crash", site: "$leader" }],
+  seeMs: 10_000,
+  result: "failover",
+  takeaway: takeawayFor("hot-standby"),
+  expect: [
+    { metric: "readsWhileDown", atLeast: 1 },
+    { metric: "downMs", atLeast: 2000 },
+  ],
+};
+
+export const pausedPrimary: ActInput = {
+  id: "paused-primary",
+  title: "A long pause",
+  minutes: 5,
+  cluster: { preset: "postgres-async", ack: "off", fencing: ["lease-tick"] },
+  cities: 3,
+  task: watchPrice,
+  say: {
+    predict:
+      "This primary checks its lease on a timer, and trusts it in between. We will pause it for longer than the lease.",
+    break:
+      "The primary is paused, as in a long garbage collection. A replica takes over, but one write still goes to the old primary.",
+    see: "The old primary has resumed, and found that write in its queue. Did the price change to 12?",
+    explain:
+      "It could not know that it had been paused. With a fencing token, storage sees the old epoch and refuses the write.",
+  },
+  predict: {
+    ask: "A paused primary’s lease expires. It resumes with a write in its queue. What happens to that write?",
+    answers: ["It is rejected", "It is acknowledged, then lost"],
+    whyNot: ["The primary answers before it checks its lease again.", ""],
+    truth: { metric: "lostShare", upTo: [0, 1] },
+  },
+  break: [
+    setPrice("first-branch", "$leader", 10),
+    { afterMs: 3000, when: { saved: 1, byMs: 8000 }, do: "pause", site: "$leader" },
+    // Otherwise the news of its successor would be ahead of the write in its queue.
+    { do: "cut", from: "$leader", to: "coordinator" },
+    { afterMs: 8000, ...setPrice("next-branch", "$leader", 12) },
+    { afterMs: 1000, do: "resume", site: "$leader" },
+    { afterMs: 3000, do: "heal" },
+  ],
+  seeMs: 6000,
+  result: "failover",
+  takeaway: takeawayFor("epoch"),
+  expect: [
+    { metric: "lostShare", equals: 0.5 },
+    { key: "price", everywhere: 10 },
+  ],
+};
+
+export const singleThreadReplay: ActInput = {
+  id: "single-thread-replay",
+  title: "Replay on one thread",
+  minutes: 4,
+  cluster: { preset: "postgres-async", capacity: { opsPerSec: 20 } },
+  cities: 3,
+  task: { do: "none", ask: "Watch the replicas on the projector.", by: "route" },
+  traffic: { load: 0.5, readShare: 0 },
+  say: {
+    predict:
+      "The primary runs writes on many threads, and takes ten a second. A replica replays its log in order, on one thread.",
+    break: "That thread manages five writes a second.",
+    see: "No site is overloaded, and no write fails. Watch how far behind the replicas are.",
+    explain:
+      "Each second left five more writes waiting. The lag grows for as long as the load lasts, and a failover must wait for the replay.",
+  },
+  predict: {
+    ask: "The primary takes ten writes a second, and a replica replays five. What happens to the lag?",
+    answers: ["It settles at about a second", "It keeps growing"],
+    whyNot: ["The backlog grows by five writes every second.", ""],
+    truth: { metric: "replicaLagMs", upTo: [3000, 3_600_000] },
+  },
+  break: [{ afterMs: 3000, do: "apply", site: "$replicas", opsPerSec: 5 }],
+  result: "load",
+  takeaway: takeawayFor("bottleneck"),
+  expect: [
+    { metric: "replicaLagMs", atLeast: 6000 },
+    { metric: "rejectedShare", equals: 0 },
+  ],
+};
+
+const whoIsFast: Omit<Question, "ask"> = {
+  answers: ["Only those near the primary", "Everybody"],
+  truth: { metric: "answeredWithin1sShare", upTo: [0.9, 1] },
+};
+
+export const distantPrimary: ActInput = {
+  id: "distant-primary",
+  title: "Far from the primary",
+  minutes: 4,
+  cluster: { preset: "postgres-async", route: "local" },
+  cities: 5,
+  task: vote,
+  say: {
+    predict: "We have sites around the world, but one primary. Your nearest site forwards each vote to it.",
+    break: "Messages between cities now take 0.6 seconds. That is exaggerated, so that you can feel it.",
+    see: "Vote, and count until it says “saved”. Compare with somebody in the primary’s city.",
+    explain: "Every distant write pays a round trip to the primary. A nearby replica only helps with reads.",
+  },
+  predict: {
+    ...whoIsFast,
+    ask: "Cities are 0.6 seconds apart, and there is one primary. Who sees “saved” within a second?",
+    whyNot: ["", "The round trip to the primary takes 1.2 seconds."],
+  },
+  break: [{ ...afterFirstWrites, ...farPrimary }],
+  seeMs: 15_000,
+  result: "failover",
+  takeaway: takeawayFor("active-passive"),
+  expect: [{ metric: "answeredWithin1sShare", atMost: 0.75 }],
+};
+
+export const writeAnywhere: ActInput = {
+  ...distantPrimary,
+  id: "write-anywhere",
+  title: "The same, active-active",
+  cluster: { mode: "active-active", merge: "crdt", route: "local" },
+  say: {
+    ...distantPrimary.say,
+    predict: "Now we run active-active: your nearest site saves your vote, and tells the others afterwards.",
+    see: "Vote, and count until it says “saved”. Then compare totals with your neighbour.",
+    explain:
+      "Nobody waits for a distant city. The price is that sites accept writes without knowing of each other’s.",
+  },
+  predict: {
+    ...whoIsFast,
+    answers: ["Only one city", "Everybody"],
+    ask: "Cities are still 0.6 seconds apart, but each accepts writes. Who sees “saved” within a second?",
+    whyNot: ["Each site answers without waiting for any other.", ""],
+  },
+  break: [{ ...afterFirstWrites, ...farPrimary }, farReplicas],
+  harmless: true,
+  takeaway: takeawayFor("active-active"),
+  expect: [{ metric: "answeredWithin1sShare", atLeast: 0.95 }],
+};
+
+export const keptConflict: ActInput = {
+  id: "kept-conflict",
+  title: "A conflict in CouchDB",
+  headlines: [{ when: { lostWrites: false }, text: "The manager saw both prices." }],
+  minutes: 5,
+  cluster: { preset: "couchdb" },
+  cities: 5,
+  task: watchPrice,
+  say: {
+    predict:
+      "Now we run CouchDB. During a partition, one branch will set the price to 12, and another to 15.",
+    break:
+      "Compare prices with the other side. After the heal, every city shows the same one. Where is the other?",
+    see: "The shop’s manager has read both versions, and settled on 14. Look at your price.",
+    explain:
+      "CouchDB shows one version and keeps the other as a conflict. It stays hidden until a person or a program resolves it.",
+  },
+  predict: {
+    ask: "After the partition, every city shows the same one of two prices. What happened to the other?",
+    answers: ["It is kept until somebody decides", "It is gone"],
+    whyNot: ["", "CouchDB stores the losing version as a conflict."],
+    truth: { metric: "lostShare", upTo: [0, 1] },
+  },
+  break: [
+    { afterMs: 2000, do: "partition", groups: [["$few"]] },
+    { afterMs: 2000, ...setPrice("first-branch", "$few", 12) },
+    { afterMs: 2000, ...setPrice("next-branch", "$many", 15) },
+    { afterMs: 6000, do: "heal" },
+    { afterMs: 10_000, do: "resolve", site: "$leader", key: "price", value: 14 },
+  ],
+  harmless: true,
+  seeMs: 6000,
+  result: "merge",
+  takeaway: takeawayFor("siblings"),
+  expect: [
+    { metric: "lostShare", equals: 0 },
+    { key: "price", everywhere: 14 },
+  ],
+};
+
+export const rejectedConflict: ActInput = {
+  id: "rejected-conflict",
+  title: "A conflict in Galera",
+  minutes: 5,
+  cluster: { preset: "galera" },
+  cities: 3,
+  task: watchPrice,
+  say: {
+    predict:
+      "Galera accepts writes in every city too, but it is synchronous: all cities agree on the order of writes first.",
+    break:
+      "Cities are 0.6 seconds apart. Two branches change the price, each before it can hear of the other.",
+    see: "Every city shows the same price. What was the other branch told?",
+    explain:
+      "The first write in the agreed order wins, and the other gets an error. Nothing is merged, but every write pays a round trip.",
+  },
+  predict: {
+    ask: "Two cities change the same price at almost the same moment. What does Galera do?",
+    answers: ["It saves both, and merges later", "It rejects one of them"],
+    whyNot: ["Galera checks for conflicts before it acknowledges a write.", ""],
+    truth: { metric: "refusedShare", upTo: [0, 1] },
+  },
+  break: [
+    { afterMs: 2000, ...farPrimary },
+    farReplicas,
+    { afterMs: 4000, ...setPrice("first-branch", "$random", 12) },
+    { afterMs: 200, ...setPrice("next-branch", "$leader", 15) },
+  ],
+  seeMs: 8000,
+  result: "failover",
+  takeaway: takeawayFor("certification"),
+  expect: [
+    { metric: "refusedShare", equals: 0.5 },
+    { metric: "lostWrites", equals: 0 },
+  ],
+};
+
+export const chooseArchitecture: ActInput = {
+  id: "choose-an-architecture",
+  title: "Choose an architecture",
+  minutes: 14,
+  cluster: { preset: "postgres-async" },
+  cities: 3,
+  task: { do: "vote", ask: "Pay for your pizza.", by: "route" },
+  traffic: { ratePerSec: 2 },
+  say: {
+    predict:
+      "We take payments: lose none, and recover within 15 seconds. In pairs, choose a system. I will set the favourite under Details.",
+    break: "One data centre is cut off from the other two, and then a fire destroys it. Keep paying.",
+    see: "Check both requirements. Is every payment there, and how long were we down?",
+    explain:
+      "Requirements decide. Run it again with another choice, then ask: what changes for a shopping cart that must never refuse?",
+  },
+  predict: {
+    ask: "One data centre is cut off, then destroyed. Does the system you chose keep every saved payment?",
+    answers: ["Yes", "No"],
+    whyNot: [
+      "It acknowledged payments that only one data centre had.",
+      "No saved payment depended on that one data centre.",
+    ],
+    truth: { metric: "lostShare", upTo: [0, 1] },
+  },
+  break: [
+    { ...afterFirstWrites, do: "partition", groups: [["$leader"]] },
+    { afterMs: 5000, do: "crash", site: "$leader", disk: "lost" },
+  ],
+  seeMs: 12_000,
+  result: "failover",
+  takeaway: takeawayFor("rpo"),
+  expect: [{ metric: "lostShare", atLeast: 0.05 }],
+};

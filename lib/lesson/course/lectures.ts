@@ -1,0 +1,176 @@
+import { takeawayFor } from "../../glossary/glossary";
+import { must } from "../../kernel/assert";
+import { activePassiveOrActiveActive } from "../bundled/active-passive-or-active-active";
+import type { ActInput, BundledLesson } from "../bundled/bundled-lesson";
+import { clocks } from "../bundled/clocks";
+import { consensus } from "../bundled/consensus";
+import { detectors } from "../bundled/detectors";
+import { fiveNines } from "../bundled/five-nines";
+import { handsOn } from "../bundled/hands-on";
+import { ownWrites } from "../bundled/own-writes";
+import { quorums } from "../bundled/quorums";
+import { routing } from "../bundled/routing";
+import { splitBrain } from "../bundled/split-brain";
+import { standbys } from "../bundled/standbys";
+import { gitlab2017 } from "../outages/gitlab-2017";
+import {
+  chooseArchitecture,
+  distantPrimary,
+  keptConflict,
+  pausedPrimary,
+  readsDuringFailover,
+  rejectedConflict,
+  singleThreadReplay,
+  writeAnywhere,
+} from "./acts";
+
+/** An act of another lesson. `intro` replaces an opening line that follows on from a different act. */
+function from({ lesson }: BundledLesson, id: string, intro?: string): ActInput {
+  const act = must(
+    lesson.acts.find((each) => each.id === id),
+    `the act ${id}`,
+  );
+  return { ...act, say: { ...act.say, predict: intro ?? act.say.predict } };
+}
+
+type Lecture = Pick<BundledLesson, "facts"> &
+  BundledLesson["card"] &
+  Pick<BundledLesson["lesson"], "topics" | "objectives" | "acts">;
+
+const outlines: readonly Lecture[] = [
+  {
+    title: "From one server to failover",
+    line: "Replicas, heartbeats, timeouts, RTO and RPO",
+    topics: ["Single point of failure", "Active-passive", "Failover", "Heartbeat", "RTO", "RPO"],
+    objectives: [
+      "Describe how a failover detects a failure and promotes a replica.",
+      "Choose a failure timeout by weighing false failovers against downtime.",
+      "Compare asynchronous and synchronous replication against an RTO and an RPO.",
+    ],
+    acts: [
+      from(activePassiveOrActiveActive, "one-server"),
+      from(fiveNines, "a-copy-by-hand"),
+      from(
+        handsOn,
+        "close-the-tab",
+        "Now failover is automatic. The blue phone is the primary, and its owner will close the tab.",
+      ),
+      from(handsOn, "primary-offline"),
+      from(detectors, "nervous"),
+      readsDuringFailover,
+      from(
+        activePassiveOrActiveActive,
+        "leader-dies",
+        "So far we have timed outages. Now we count data: this primary says “saved” first, and replicates afterwards.",
+      ),
+      from(activePassiveOrActiveActive, "copy-first"),
+    ],
+  },
+  {
+    title: "Active-passive in production",
+    line: "Split brain, fencing, replication lag, disaster recovery",
+    topics: [
+      "Split brain",
+      "Fencing",
+      "Lease",
+      "Replication lag",
+      "DNS failover",
+      "Disaster recovery",
+      "Backup",
+    ],
+    objectives: [
+      "Explain how two primaries arise, and why a lease needs a fencing token as well.",
+      "Predict what a client reads from a lagging replica.",
+      "Explain why a promoted replica is not yet a recovered service, and why it is not a backup.",
+    ],
+    acts: [
+      from(splitBrain, "no-fencing"),
+      from(splitBrain, "fencing-with-a-lease"),
+      pausedPrimary,
+      from(ownWrites, "missing"),
+      from(ownWrites, "bring-a-token"),
+      singleThreadReplay,
+      from(routing, "by-name"),
+      from(standbys, "cold-standby"),
+      gitlab2017.act,
+    ],
+  },
+  {
+    title: "Active-active",
+    line: "Local writes, conflicts, last-write-wins, CRDTs",
+    topics: ["Active-active", "Network partition", "Last-write-wins", "CRDT", "Clock skew", "Write scaling"],
+    objectives: [
+      "State what active-active gains in latency and availability, and what it does not gain in capacity.",
+      "Predict which writes survive a partition under last-write-wins and under a CRDT.",
+      "Compare four ways to handle a conflict: discard, merge, keep and reject.",
+    ],
+    acts: [
+      distantPrimary,
+      writeAnywhere,
+      from(
+        handsOn,
+        "offline-lww",
+        "Every site still accepts votes. When two totals conflict, the last write wins.",
+      ),
+      from(handsOn, "offline-crdt"),
+      {
+        ...from(
+          clocks,
+          "old-price",
+          "Back to last-write-wins. One branch of a shop sets a price. A moment later, another branch changes it.",
+        ),
+        takeaway: takeawayFor("clock-skew"),
+      },
+      keptConflict,
+      rejectedConflict,
+      from(
+        standbys,
+        "write-scaling",
+        "Do three active sites handle three times the writes? Here, applying another site’s write costs a quarter as much as your own.",
+      ),
+      from(standbys, "survivor"),
+    ],
+    facts: [
+      {
+        says: "CouchDB picks the same winning revision on every node, and keeps the others as conflicts for the application to resolve.",
+        source: "Apache CouchDB documentation: replication and conflict model",
+      },
+      {
+        says: "Galera certifies transactions in one global order, and rolls back the later of two that conflict.",
+        source: "Galera Cluster documentation: certification-based replication",
+      },
+      ...(standbys.facts ?? []).filter(({ says }) => says.startsWith("Cassandra")),
+    ],
+  },
+  {
+    title: "Quorums and consensus",
+    line: "R + W > N, CAP, Raft, and choosing an architecture",
+    topics: ["Quorum", "CAP theorem", "Consensus", "Raft", "Majority", "RPO"],
+    objectives: [
+      "Choose R and W so that every read overlaps every acknowledged write.",
+      "Work out how many crashes a Raft cluster survives, and which side of a partition can write.",
+      "Choose an architecture for given requirements, and defend the choice.",
+    ],
+    acts: [
+      from(quorums, "one-is-enough"),
+      from(quorums, "they-meet"),
+      from(quorums, "the-smaller-side"),
+      from(consensus, "leader-with-the-few"),
+      from(consensus, "four-lose-two"),
+      from(consensus, "five-lose-two"),
+      chooseArchitecture,
+    ],
+  },
+];
+
+/** A two-week course. Each lecture leaves a few of its 50 minutes for students to join. */
+export const lectures = outlines.map(({ title, line, facts = [], ...lesson }, index): BundledLesson => {
+  const name = `${index + 1}. ${title}`;
+  return {
+    id: `lecture-${index + 1}`,
+    group: "The course: four lectures",
+    card: { title: name, line },
+    lesson: { name, minutes: 50, ...lesson },
+    facts,
+  };
+});
