@@ -159,7 +159,9 @@ function beginStep(
     lastMs: atMs,
     steps: [...before.steps, { do: faultStep.do, sites, offline: [], fromMs, toMs: null }],
     hasLeaderFailed: before.hasLeaderFailed && !failsPrimary(faultStep),
-    hasMissedTarget: before.hasMissedTarget || (failsPrimary(faultStep) && isTargetAway && !isEarly),
+    hasMissedTarget:
+      before.hasMissedTarget ||
+      ((faultStep.do === "crash" || failsPrimary(faultStep)) && isTargetAway && !isEarly),
   };
   if (isEarly) return { run, commands: sites.map((site) => ({ do: "note", verb: "crash", site })) };
   if (isByHand(faultStep)) return startManualStep(faultStep, run, sites, progress);

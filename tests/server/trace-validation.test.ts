@@ -33,6 +33,23 @@ test("validation never rejects an honest site's events", () => {
   expect(refused.slice(0, 10)).toEqual([]);
 });
 
+test("a seat's writes count at its own site after it has sent one through the edge", () => {
+  const site = "mumbai" as SiteId;
+  const validator = createTraceValidator({ startedAtMs: 0, sites: [site], currentTenure: () => null });
+  const invoke = (at: string, n: number) =>
+    ({
+      kind: "invoke",
+      site: at,
+      atMs: n,
+      session: "mumbai.1",
+      id: `mumbai.1:${n}`,
+      f: "get",
+      key: "x",
+    }) as TraceEvent;
+  validator.recordTrusted(invoke("edge", 1));
+  expect(validator.validate(site, [invoke(site, 2)])).toEqual([invoke(site, 2)]);
+});
+
 /** Ignores faults: the simulator records them at the site, whereas in a live lab the server does. */
 function contradictions(
   id: string,

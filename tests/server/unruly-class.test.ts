@@ -129,9 +129,9 @@ test("a phone that locks as soon as the result is up does not make it provisiona
     expect(room.result()).not.toHaveProperty("missing");
   }));
 
-test("a phone's votes count at its own site after it has sent one through the edge", async () => {
-  const news = must(lessonNamed("they-made-the-news"), "a bundled lesson");
-  expect((await playClass({ lesson: news, seed: 27 })).violations).toEqual([]);
+test("no answer is marked if the site that should crash was gone already", async () => {
+  const standbys = must(lessonNamed("standbys"), "a bundled lesson");
+  expect((await playClass({ lesson: standbys, seed: 25 })).violations).toEqual([]);
 });
 
 test("no answer is marked if the script's writes go to sleeping phones", () =>
