@@ -1,7 +1,6 @@
 /** Students in a large class take turns, so that together they stay within an act's write budget. */
 
 import { everySiteWrites } from "../protocol/deciders";
-import type { ActTask } from "../protocol/lab/lesson";
 import type { Act, BreakVerb } from "./schema";
 
 /** Writes a second that one access point and a primary on a slow phone can carry. */
@@ -19,8 +18,13 @@ const maxOfflineTurnMs = 3_000;
 const reactionMs = 3_000;
 
 /** The time between one student's writes, or undefined if they may write at will. */
-export function turnMsOf(task: ActTask["do"], mode: string, students: number): number | undefined {
-  const budget = task === "vote" && everySiteWrites(mode) ? concurrentVoteBudget : classBudget;
+export function turnMsOf(
+  { task: { do: task }, writesPerSec }: Act,
+  mode: string,
+  students: number,
+): number | undefined {
+  const budget =
+    writesPerSec ?? (task === "vote" && everySiteWrites(mode) ? concurrentVoteBudget : classBudget);
   const turnMs = Math.round((1000 * students) / budget);
   return turnMs < minTurnMs || task === "none" || task === "merge" ? undefined : turnMs;
 }
@@ -32,9 +36,9 @@ function withTurnForAll(ms: number, turnMs: number | undefined): number {
 
 const isRepair = (step: BreakVerb | undefined) => step?.do === "heal" || step?.do === "restart";
 
-/** The wait before a step, in a class of this pace. */
+/** The wait before a step, in a class of this pace. A fault that the lab repairs keeps its length, which may be the point. */
 export function afterMsOf(step: BreakVerb, turnMs: number | undefined): number {
-  return isRepair(step) ? withTurnForAll(step.afterMs, turnMs) : step.afterMs;
+  return isRepair(step) && step.byHand !== undefined ? withTurnForAll(step.afterMs, turnMs) : step.afterMs;
 }
 
 /** The wait before the result, in a class of this pace. */

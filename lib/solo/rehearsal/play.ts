@@ -139,7 +139,7 @@ function simulateAct(
   const plan = planFor(`${lesson.name} ${index + 1}: ${act.title}`, formation, seed, delayMs);
   if (!plan.ok) return plan;
   const world = createWorld(plan.value, { detail: isBrief ? "outline" : "whole" });
-  const turnMs = turnMsOf(act.task.do, formation.cluster.mode, students);
+  const turnMs = turnMsOf(act, formation.cluster.mode, students);
   const room = createSimClass(world, formation, { seed, here, turnMs, tapsPerSec });
   const watch = createWatch(world, plan.value);
   let state: LessonState = first.value.state;

@@ -67,8 +67,9 @@ export function createSimClass(
       sites.includes(site) && task.by === "site" ? { site } : ({ site: "route", home: site } as const);
     const find = () =>
       task.do === "cart" ? exclusiveItemOf(connectedComponents(world.faults(), sites), site) : null;
+    // Classmates in one city are out of step, or a class that takes turns would spend a whole round reading.
     const next = (n: number) =>
-      must(botOperation(task, name, { n, draw: random.unit, find: find() }), "a task");
+      must(botOperation(task, name, { n: n + number - 1, draw: random.unit, find: find() }), "a task");
     repeat(
       () => (700 + random.below(600)) / tapsPerSec,
       () => {

@@ -13,7 +13,7 @@ export function progressOf(pod: Pod, lab: LabState): Progress {
   const isUnderWay = act !== undefined && run?.isPlayed === true && run.step !== "explain";
   const awake = [...pod.awake()];
   const students = lab.seats.filter(({ isBot }) => !isBot).length;
-  const turnMs = act && turnMsOf(act.task.do, view.cluster.mode, students);
+  const turnMs = act && turnMsOf(act, view.cluster.mode, students);
   return {
     ...(turnMs !== undefined && { turnMs }),
     leader: view.primary,
