@@ -1,5 +1,6 @@
-import { defineConfig } from "@playwright/test";
+import { defineConfig, type PlaywrightTestConfig } from "@playwright/test";
 import { chromiumFlags, findChromium, headlessShell } from "./find-chromium";
+import { root } from "./root";
 
 const executablePath = findChromium();
 /** Full Chromium, which throttles background tabs. */
@@ -9,24 +10,27 @@ const fullChromiumSpecs = ["e2e/lesson.spec.ts", "e2e/separate-tabs.spec.ts", "e
 /** Tests of whole acts, lessons or many presets run separately (`npm run e2e:long`). */
 const long = /@long/;
 
+/** These are slow, but nothing in them runs against the clock, so they can share the machine with the long tests. */
+const untimed = /@untimed/;
+
 const allSpecs = ["e2e/**/*.spec.ts", "a11y/**/*.spec.ts"];
+const inWindows = { testMatch: fullChromiumSpecs, use: { launchOptions: fullChromium } };
+const headless = { testMatch: allSpecs, testIgnore: fullChromiumSpecs };
+
+const projects: NonNullable<PlaywrightTestConfig["projects"]> = [
+  { name: "windows", ...inWindows, grepInvert: long },
+  { name: "stories", ...headless, grepInvert: [long, untimed] },
+  { name: "untimed", ...headless, grep: untimed, workers: 1, timeout: 2_400_000, use: { trace: "off" } },
+  // A lesson with eight pages leaves no room for a second one.
+  { name: "long", ...headless, grep: long, workers: 1 },
+  { name: "long in windows", ...inWindows, grep: long, workers: 1 },
+];
 
 /** End-to-end tests. There is no `webServer`: fixtures start the servers, so that tests can kill and restart them. */
 export default defineConfig({
   testDir: ".",
-  projects: [
-    { name: "windows", testMatch: fullChromiumSpecs, grepInvert: long, use: { launchOptions: fullChromium } },
-    { name: "stories", testMatch: allSpecs, testIgnore: fullChromiumSpecs, grepInvert: long },
-    {
-      name: "long in windows",
-      testMatch: fullChromiumSpecs,
-      grep: long,
-      use: { launchOptions: fullChromium },
-    },
-    { name: "long", testMatch: allSpecs, testIgnore: fullChromiumSpecs, grep: long },
-  ],
-  // A subfolder, because Playwright empties it while other suites may be writing results.
-  outputDir: "../test-results/stories",
+  // Playwright empties a project's folder while other projects may be writing results.
+  projects: projects.map((project) => ({ ...project, outputDir: `${root}test-results/${project.name}` })),
   // Generous timeouts, meant to catch hangs but not slow machines.
   timeout: 300_000,
   expect: { timeout: 60_000 },
@@ -37,7 +41,8 @@ export default defineConfig({
   reporter: "list",
   use: {
     launchOptions: headlessShell(),
-    trace: "off",
+    // Snapshots and video would slow every tab. For those, run the test again with `--trace on`.
+    trace: { mode: "retain-on-failure", screenshots: false, snapshots: false },
     screenshot: "only-on-failure",
   },
 });

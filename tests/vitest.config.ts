@@ -2,11 +2,12 @@ import { availableParallelism } from "node:os";
 import { playwright } from "@vitest/browser-playwright";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { headlessShell } from "./find-chromium";
+import { root } from "./root";
 
-/** These start Chromium, Redis or nginx, open hundreds of sockets or run hundreds of simulations. */
+/** These start Chromium, Redis or nginx, open hundreds of sockets, or play lessons in real time. */
 const integration = [
   "tests/contract/{lab-store,progress-format,released-merge,released-seats}.test.ts",
-  "tests/server/{deploy,hall-seating,peers}.test.ts",
+  "tests/server/{deploy,hall-seating,lesson,peers}.test.ts",
   "tests/unit/session/{class,seat}.test.ts",
 ];
 /** These run in real time, and wait more than they compute. */
@@ -34,10 +35,12 @@ function inNode(
 }
 
 export default defineConfig({
-  resolve: { alias: { "@": process.cwd() } },
+  root,
+  resolve: { alias: { "@": root } },
   test: {
     // By default Vitest leaves one core idle, which is half of a two-core machine.
     maxWorkers: availableParallelism(),
+    coverage: { include: ["{app,lib,server}/**/*.{ts,tsx}"], reporter: ["text-summary", "html"] },
     // Generous timeouts, meant to catch hangs but not slow machines.
     testTimeout: 600_000,
     hookTimeout: 600_000,

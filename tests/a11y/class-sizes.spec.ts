@@ -9,7 +9,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => gallery.close());
 
-test("the report, the diagrams and the scenes without a map fit small and large classes", async ({
+test("the report, the diagrams and the scenes without a map fit small and large classes @untimed", async ({
   page,
 }) => {
   test.slow();

@@ -33,10 +33,9 @@ async function renderAndCheckIfNew(
   return !isKnown;
 }
 
-test("no labels or markers overlap in any act of any lesson, on a projector, laptop or phone", async ({
+test("no labels or markers overlap in any act of any lesson, on a projector, laptop or phone @untimed", async ({
   page,
 }) => {
-  test.setTimeout(900_000);
   const gallery = await serveGallery();
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(gallery.origin, { waitUntil: "networkidle" });

@@ -82,7 +82,7 @@ test.beforeAll(async () => {
 test.afterAll(() => gallery.close());
 
 for (const [kind, filler] of Object.entries(fillers)) {
-  test(`texts at their limits fit the projector and the report: ${kind}`, async ({ page }) => {
+  test(`texts at their limits fit the projector and the report: ${kind} @untimed`, async ({ page }) => {
     const texts = textsOf(filler);
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto(`${gallery.origin}/?theme=projector`);

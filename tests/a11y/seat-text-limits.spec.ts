@@ -41,7 +41,7 @@ test.beforeAll(async () => {
 test.afterAll(() => gallery.close());
 
 for (const viewport of viewports) {
-  test(`a teacher's longest texts are readable on a seat at ${viewport.width}×${viewport.height}`, async ({
+  test(`a teacher's longest texts are readable on a seat at ${viewport.width}×${viewport.height} @untimed`, async ({
     page,
   }) => {
     await page.setViewportSize(viewport);
@@ -61,7 +61,9 @@ for (const viewport of viewports) {
   });
 }
 
-test("an exam question with four full-sentence answers fits a phone without scrolling", async ({ page }) => {
+test("an exam question with four full-sentence answers fits a phone without scrolling @untimed", async ({
+  page,
+}) => {
   await page.setViewportSize(phone);
   await page.goto(`${gallery.origin}/?state=long-seat-exam-question`);
   await expect(page.getByRole("button", { name: /^D: / })).toBeInViewport({ ratio: 1 });
@@ -81,7 +83,7 @@ function cutOff(): string[] {
 }
 
 for (const viewport of [laptop, { width: 390, height: 844 }]) {
-  test(`every scene of a seat fits ${viewport.width}×${viewport.height} without scrolling`, async ({
+  test(`every scene of a seat fits ${viewport.width}×${viewport.height} without scrolling @untimed`, async ({
     page,
   }) => {
     await page.setViewportSize(viewport);

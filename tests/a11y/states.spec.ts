@@ -23,10 +23,9 @@ function buttonsBelowFold({ name, isPhone }: { readonly name: string; readonly i
     .map((button) => `below the first screen: ${button.textContent}`);
 }
 
-test("no gallery state has axe violations, and a seat's buttons are above the fold on a phone", async ({
+test("no gallery state has axe violations, and a seat's buttons are above the fold on a phone @untimed", async ({
   page,
 }) => {
-  test.setTimeout(600_000);
   const gallery = await serveGallery();
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(gallery.origin);

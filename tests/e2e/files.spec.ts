@@ -147,8 +147,8 @@ test("an exported challenge is judged under any base path", async ({ page }) => 
 test("the export tests a design, opens its failed run and reviews homework", async ({ page }) => {
   const badRequests = collectBadRequests(page);
   await page.goto(`${root}challenges/payments.html`);
-  await page.getByRole("button", { name: "Test my design" }).click();
-  await page.getByRole("link", { name: "Open run: Frankfurt crashes" }).click();
+  await page.getByRole("button", { name: "Attack my design" }).click();
+  await page.getByRole("link", { name: "Open in the sandbox" }).click();
   await expect(page.getByRole("group", { name: "Tokyo" })).toBeAttached();
 
   await page.goto(`${root}challenges/review.html`);

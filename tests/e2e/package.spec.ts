@@ -16,7 +16,7 @@ import { join } from "node:path";
 import { type BrowserContext, expect, test } from "@playwright/test";
 import { freePort } from "../free-port";
 import { createLab } from "./lab-server";
-import { openClass, primaryOf, run, until, waitForMesh } from "./tabs";
+import { openClass, primaryOf, putUntilOk, until, waitForMesh } from "./tabs";
 
 const { version } = JSON.parse(readFileSync("package.json", "utf8")) as { readonly version: string };
 const packed = `faultline-${version}.tgz`;
@@ -58,10 +58,10 @@ test("the package simulates a scenario and checks its trace", () => {
   expect(faultline("check", "run.jsonl").stdout).toContain('"verdict":');
 });
 
-test("npx builds and starts a working server from a git URL @long", async ({ context }) => {
+test("npx builds and starts a working server from a git URL @untimed", async ({ context }) => {
   test.skip(!existsSync(".git"), "only a clone has an address");
   // npm clones the repository, installs the dev dependencies and builds.
-  test.setTimeout(900_000);
+  test.setTimeout(test.info().project.timeout);
   await startAndWrite(context, "--allow-git=all", `git+file://${process.cwd()}`);
 });
 
@@ -79,7 +79,7 @@ async function startAndWrite(context: BrowserContext, ...source: readonly string
   const lab = await createLab(server, { preset: "postgres-async", sites: 2 });
   const tabs = await openClass(context, server, lab, 2);
   await waitForMesh(tabs, "direct");
-  expect(await run(await primaryOf(tabs), "put", "seat", "A1")).toMatchObject({ status: "ok" });
+  await putUntilOk(await primaryOf(tabs), "seat", "A1");
   for (const tab of tabs) await until(tab, "has it", ({ keys }) => "seat" in keys);
   await stop(npx);
 }

@@ -32,7 +32,7 @@ const pages: readonly (readonly [path: string, button?: string])[] = [
   ["/lesson"],
   ["/merge", "Run tests"],
   ["/challenges/async-data-loss"],
-  ["/challenges/read-heavy", "Test my design"],
+  ["/challenges/read-heavy", "Attack my design"],
 ];
 
 const press = (page: Page, name: string) => page.getByRole("button", { name }).click();

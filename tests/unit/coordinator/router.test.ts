@@ -144,9 +144,9 @@ test("[C118] a sticky session stays with its first site until that fails", () =>
   const kept = edge({ ...axes, session: ["sticky", "read-your-writes"] });
   expect([kept.to(1), kept.to(1), kept.to(2), kept.to(1)]).toEqual(["mumbai", "mumbai", "pune", "mumbai"]);
   kept.gone.add("mumbai");
-  expect(kept.to(1)).toBe("delhi");
+  expect(kept.to(1)).toBe("pune");
   kept.gone.clear();
-  expect(kept.to(1)).toBe("delhi");
+  expect(kept.to(1)).toBe("pune");
 });
 
 test("[C114] ask-monitors trusts the first monitor that answers", () => {

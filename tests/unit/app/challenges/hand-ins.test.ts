@@ -86,9 +86,7 @@ test.each([
 });
 
 test("a workbook, a damaged archive and one that unpacks to too much each say so", async () => {
-  const huge = new Uint8Array(await zipOf({ "a.txt": "a" }).arrayBuffer());
-  // The unpacked size, in the central directory.
-  new DataView(huge.buffer).setUint32(Buffer.from(huge).indexOf("PK\u0001\u0002") + 24, 2 ** 30, true);
+  const huge = zipSync({ "a.txt": new Uint8Array(101 * 2 ** 20) }, { level: 1 });
   expect(
     await linesIn(
       zipOf({ "xl/workbook.xml": "" }),

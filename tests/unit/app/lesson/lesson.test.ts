@@ -8,7 +8,7 @@ import { type Control, customiseAct } from "../../../../app/lesson/_components/p
 import { botsFor, sentencesOf } from "../../../../app/lesson/_components/sentences";
 import { adviceFor } from "../../../../app/lesson/_components/trial-panel";
 import { describeProblemPath } from "../../../../app/lesson/_components/yaml-view";
-import { bundledLessons, lessonNamed } from "../../../../lib/lesson/bundled/all";
+import { importableActs, lessonNamed } from "../../../../lib/lesson/bundled/all";
 import { newAct } from "../../../../lib/lesson/lesson-repair";
 import { lessonOf } from "../../../../lib/lesson/read";
 import type { Act, Lesson } from "../../../../lib/lesson/schema";
@@ -37,22 +37,39 @@ function actsAfter(control: Control): readonly Act[] {
   }
 }
 
-test.each(bundledLessons.map(({ id }) => id))("%s: the lesson stays valid after any single edit", (id) => {
-  const lesson = named(id);
-  const changes = lesson.acts.flatMap((act, at): LessonChange[][] => [
-    ...sentencesOf(act, [])
-      .flat()
-      .flatMap((part) => (typeof part === "string" ? [] : part.controls.flatMap(actsAfter)))
-      .map((next): LessonChange[] => [
-        { do: "select", at },
-        { do: "act", act: next },
-      ]),
-    [{ do: "add", act }],
-    ...(lesson.acts.length > 1
-      ? [[{ do: "remove", at } as const], [{ do: "move", from: at, to: 0 } as const]]
-      : []),
-  ]);
-  for (const change of changes) {
+/** Only the acts that this one is linked to can be affected by an edit, and validating the others is slow. */
+function withLinkedActs(lesson: Lesson, act: Act): Lesson {
+  const links = lesson.acts.flatMap(({ id, compareWith, runs }) =>
+    (compareWith ?? runs) ? [id, compareWith, runs] : [],
+  );
+  return {
+    ...lesson,
+    acts: lesson.acts.filter(({ id }) => id === act.id || (links.includes(act.id) && links.includes(id))),
+  };
+}
+
+const bundledActs = importableActs().flatMap(({ id: _, ...lesson }) =>
+  lesson.acts.map((act) => [act.id, act, lesson] as const),
+);
+
+test.each(bundledActs)("%s: the lesson stays valid after any single edit", (_, act, whole) => {
+  const linked = withLinkedActs(whole, act);
+  const at = linked.acts.indexOf(act);
+  const edits = sentencesOf(act, [])
+    .flat()
+    .flatMap((part) => (typeof part === "string" ? [] : part.controls.flatMap(actsAfter)));
+  const from = whole.acts.indexOf(act);
+  const changes: [Lesson, ...LessonChange[]][] = [
+    ...edits.map((next): [Lesson, ...LessonChange[]] => [
+      linked,
+      { do: "select", at },
+      { do: "act", act: next },
+    ]),
+    [whole, { do: "add", act }],
+    [whole, { do: "move", from, to: 0 }],
+  ];
+  if (whole.acts.length > 1) changes.push([whole, { do: "remove", at: from }]);
+  for (const [lesson, ...change] of changes) {
     const next = change.reduce(lessonDraftReducer, draftOf(lesson)).lesson;
     const read = lessonOf(next);
     expect(read.ok ? null : [change.at(-1), read.error]).toBeNull();
