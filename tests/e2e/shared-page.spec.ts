@@ -39,6 +39,22 @@ test("a remote edit during IME composition leaves both students' text intact", a
   }
 });
 
+test("a remote deletion does not end an input method's composition", async ({ context, server }) => {
+  const { a, b } = await openTwoSeats(context, server);
+  const ime = await context.newCDPSession(a.page);
+  for (const editor of [mergedEditor, lwwEditor]) {
+    await editor(a).fill("one two");
+    await expectText(editor(b), "one two");
+    await ime.send("Input.imeSetComposition", { text: "ねこ", selectionStart: 2, selectionEnd: 2 });
+    await expectText(editor(b), "one twoねこ");
+    await editor(b).press("Home");
+    await editor(b).press("Delete");
+    await expectText(editor(a), "ne twoねこ");
+    await ime.send("Input.insertText", { text: "猫" });
+    for (const tab of [a, b]) await expectText(editor(tab), "ne two猫");
+  }
+});
+
 test("undo after a remote edit removes only the student's own text, in both versions", async ({
   context,
   server,

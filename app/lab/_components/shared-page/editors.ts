@@ -4,6 +4,7 @@ import { EditorView, keymap, ViewPlugin } from "@codemirror/view";
 import { yCollab, ySyncAnnotation, yUndoManagerKeymap } from "y-codemirror.next";
 import type { PageDocument } from "@/lib/net/page";
 import { limits } from "@/lib/protocol/limits";
+import { keepComposition } from "./composition";
 import type { LwwDraft } from "./lww-draft";
 import { editBetween, mirrorEdits, type TextEdit } from "./text-edit";
 
@@ -32,6 +33,7 @@ function plainText(label: string): Extension {
   return [
     theme,
     EditorView.lineWrapping,
+    keepComposition,
     EditorView.cspNonce.of(document.querySelector<HTMLElement>("script[nonce]")?.nonce ?? ""),
     EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
     keymap.of(standardKeymap),
