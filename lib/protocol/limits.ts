@@ -1,4 +1,4 @@
-/** Every bound of the system in one place. Sizes are bytes of UTF-8 unless the name says otherwise. */
+/** The bounds that several modules share. `lib/GROWTH.md` also lists the others. Sizes are bytes of UTF-8 unless the name says otherwise. */
 export const limits = {
   keyChars: 128,
   valueBytes: 16 * 1024,
