@@ -134,6 +134,20 @@ test("no answer is marked if the site that should crash was gone already", async
   expect((await playClass({ lesson: standbys, seed: 25 })).violations).toEqual([]);
 });
 
+test("a restarted single server that returns after its act has lost nothing", () =>
+  inAct("one-server", async (room) => {
+    expect(await play(room)).toMatchObject({ lostWrites: 0 });
+    const server = phoneOf(room, "mumbai");
+    server.close(true);
+    await room.time.sleep(3000);
+    await room.press({ do: "next" });
+    await room.time.sleep(3000);
+    await server.reopen();
+    await room.time.sleep(10_000);
+    await room.press({ do: "back" });
+    expect(await resultOf(room)).toMatchObject({ lostWrites: 0 });
+  }));
+
 test("no answer is marked if the script's writes go to sleeping phones", () =>
   inAct("version-vectors", async (room) => {
     await room.press({ do: "next" });

@@ -62,6 +62,8 @@ export function createWriteLog(): WriteLog {
   let epoch = 0;
   /** Sites claiming to be primary in `epoch`. There may be several without a coordinator. */
   const primaries = new Set<string>();
+  /** The site that was promoted in `epoch`, even if it has stopped since. */
+  let promoted: string | undefined;
   /** Set if this generation has only ever had one member. Other sites' data is then obsolete. */
   let sole: string | undefined;
 
@@ -136,8 +138,9 @@ export function createWriteLog(): WriteLog {
   function strand({ site, missing }: { readonly site: string; readonly missing: readonly string[] }): void {
     for (const write of allAttempts()) {
       const { author, era, holders } = write;
-      // A primary that was never replaced still has the authoritative log.
-      const isLeftBehind = era === null ? write.epoch < epoch : holders.size < memberCount;
+      // A primary that was never replaced, or was promoted again, still has the authoritative log.
+      const isLeftBehind =
+        era === null ? write.epoch < epoch && site !== promoted : holders.size < memberCount;
       if (author !== site || !isLeftBehind || [...holders].some((holder) => !missing.includes(holder)))
         continue;
       write.absent = true;
@@ -223,7 +226,10 @@ export function createWriteLog(): WriteLog {
   }
 
   function advanceEpoch(next: number): void {
-    if (next > epoch) primaries.clear();
+    if (next > epoch) {
+      primaries.clear();
+      promoted = undefined;
+    }
     epoch = Math.max(epoch, next);
   }
 
@@ -261,7 +267,10 @@ export function createWriteLog(): WriteLog {
     if (end.epoch < roleEpoch && end.lsn >= (epochStarts.get(roleEpoch)?.lsn ?? 0))
       epochStarts.set(roleEpoch, end);
     const isLatest = roleEpoch >= epoch;
-    if (isLatest) primaries.add(site);
+    if (isLatest) {
+      primaries.add(site);
+      promoted = site;
+    }
     for (const write of allAttempts()) {
       if (write.place?.generation !== eras.now().number) continue;
       const isBeyond = !isWithin(write.place, end);
