@@ -17,6 +17,8 @@ test("a student watches an attack, improves the design and keeps it after a relo
   await expect(heading("Even without a fault, this design makes reads fail.")).toBeFocused();
   await expect(page.getByRole("list", { name: "The attack" })).toContainText("at capacity");
   expect(await axeViolations(page)).toEqual([]);
+  await page.getByRole("button", { name: "Change my design" }).click();
+  await expect(page.getByText("More settings")).toBeInViewport();
   await page.getByRole("link", { name: "Open in the sandbox" }).click();
   await expect(page).toHaveURL(/solo#/);
   await expect(page.getByRole("group", { name: "Virginia" })).toBeAttached();

@@ -21,7 +21,7 @@ test("homework is set, moved to a phone, handed in and reviewed", async ({ page,
   await expect(page.getByRole("heading", { name: "2 of 2 solved" })).toBeVisible();
   expect(await axeViolations(page)).toEqual([]);
 
-  await press("Share progress");
+  await press("Hand in");
   await page.getByLabel("Your name").fill("=<b>Ada</b>");
   await expect(page.getByLabel("Progress link")).toHaveValue(/#progress/);
   const link = await page.getByLabel("Progress link").inputValue();
@@ -65,7 +65,7 @@ test("on a phone, the set follows the student to the hand-in, and Start again fo
   await expect(page.getByRole("row", { name: /Virginia is then destroyed 0 \d+ worse/ })).toBeVisible();
   await expect(page.getByRole("link", { name: "Next challenge" })).toBeInViewport();
 
-  await page.getByRole("link", { name: /^Challenge 3/ }).click();
+  await page.getByRole("link", { name: "Homework, 1 of 3" }).click();
   await page.getByRole("list", { name: "Merge functions" }).getByRole("link").click();
   await page.getByRole("link", { name: "Hand in", exact: true }).click();
   await expect(page.getByLabel("Progress link")).toHaveValue(/set=.*#progress/);

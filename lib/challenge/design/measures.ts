@@ -14,8 +14,8 @@ export type Trial = {
   readonly isSettled: boolean;
 };
 
-/** Lower is better. `ops` are the operations to blame. */
-export type Reading = { readonly value: number; readonly ops: readonly ReportOp[] };
+/** Lower is better. `ops` are the operations to blame, and `fromMs` is when a measured wait began. */
+export type Reading = { readonly value: number; readonly ops: readonly ReportOp[]; readonly fromMs?: number };
 
 /** Values are rounded up to the precision shown, so a miss never looks equal to its target. */
 type Measure = {
@@ -162,5 +162,9 @@ function recovery({ attack, report, durationMs }: Trial): Reading | null {
 function waitFrom(fromMs: number, sent: readonly ReportOp[]): Reading {
   const ops = sent.filter((op) => tookMs(op) > stalledMs);
   const recovered = sent[sent.findLastIndex((op) => tookMs(op) > stalledMs) + 1];
-  return { value: recovered === undefined ? never : upToTenths(succeededAtMs(recovered) - fromMs), ops };
+  return {
+    value: recovered === undefined ? never : upToTenths(succeededAtMs(recovered) - fromMs),
+    ops,
+    fromMs,
+  };
 }

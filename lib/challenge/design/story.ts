@@ -29,15 +29,16 @@ function faultStep(attack: Attack | null): Step {
     destroy: "is destroyed, with its disk",
     "partition-then-destroy": `is partitioned, and is destroyed ${seconds(downMs - atMs)} later`,
   }[kind];
+  const repair = kind.endsWith("destroy") ? "An empty server replaces it" : "It is back";
   const text = `${site === null ? "A load balancer" : cityName(site)} ${what}`;
-  return { fromMs: atMs, text, detail: `It is back at ${seconds(repairedMs)}.` };
+  return { fromMs: atMs, text, detail: `${repair} at ${seconds(repairedMs)}.` };
 }
 
 const citiesOf = (ops: readonly ReportOp[], field: "home" | "servedBy") =>
   [...new Set(ops.flatMap((op) => op[field] ?? []))].map(cityName);
 
 function during(ops: readonly ReportOp[], text: string, detail?: string): Step {
-  const times = ops.map(({ callMs }) => callMs);
+  const times = ops.map(({ status, callMs, retMs }) => (status === "ok" ? (retMs ?? callMs) : callMs));
   return {
     fromMs: Math.min(...times),
     toMs: Math.max(...times),
@@ -54,7 +55,12 @@ function promotionOf({ attack, report }: Trial, ending = "", lost: readonly Repo
   );
   return role === undefined || lost.some(({ servedBy }) => servedBy === role.site)
     ? []
-    : [{ fromMs: role.atMs, text: `${cityName(role.site)} is promoted${ending}` }];
+    : [
+        {
+          fromMs: role.atMs,
+          text: `${cityName(role.site)} is ${report.config.mode === "consensus" ? "elected" : "promoted"}${ending}`,
+        },
+      ];
 }
 
 /** Why these requests failed, if the commonest error says more than the steps do. */
@@ -72,7 +78,7 @@ export function storyOf(
   brief: Brief,
   { measure }: Requirement,
   trial: Trial,
-  { value, ops }: Reading,
+  { value, ops, fromMs = 0 }: Reading,
 ): Story {
   const count = (n: number) => formatCount(n, ...brief.unit);
   const subject = trial.attack === null ? "Even without a fault, this design" : "This attack";
@@ -143,14 +149,21 @@ export function storyOf(
         `${subject} fails to save ${count(value)}.`,
         during(ops, `${clients} cannot write`, reasonFor(ops)),
       );
-    case "recoveryMs":
+    case "recoveryMs": {
+      const outage = during(
+        ops,
+        `Writes from ${listOf(citiesOf(ops, "home"))} fail or stall`,
+        reasonFor(ops),
+      );
+      const toMs = Math.min(trial.durationMs, fromMs + value);
       return tell(
         value === never
           ? "Writes never recover from this attack."
           : `Writes take ${value / 1000} s to recover.`,
-        ...(ops.length === 0 ? [] : [during(ops, `${clients} cannot write`, reasonFor(ops))]),
+        ...(ops.length === 0 ? [] : [{ ...outage, fromMs, toMs }]),
         ...promotionOf(trial),
       );
+    }
     case "writeP95Ms":
     case "readP95Ms":
     case "cutOffWriteP95Ms": {
@@ -160,7 +173,7 @@ export function storyOf(
       const step = during(
         ops,
         `${clients} wait ${value} ms`,
-        `${serversDo("serves", "serve")} their slowest ${what}.`,
+        `${serversDo("serves", "serve")} their slowest ${what}. That includes waiting for any other site.`,
       );
       return tell(`${subject} makes ${what} take ${value} ms.`, step);
     }

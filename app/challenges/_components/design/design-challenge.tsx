@@ -8,7 +8,7 @@ import { Board, Controls, headline, mainButton, plainButton } from "../play/boar
 import { ShareProgress } from "../progress/share-progress";
 import { useCourse } from "../progress/use-course";
 import { useDesignProgress } from "../progress/use-progress";
-import { DesignEditor } from "./design-editor";
+import { DesignEditor, settingsId } from "./design-editor";
 import { DesignStage } from "./design-stage";
 import { Requirements } from "./requirements";
 import { type DesignState, useDesign } from "./use-design";
@@ -31,12 +31,12 @@ export function DesignChallenge({ id }: { readonly id: string }) {
 }
 
 function Header({ brief, children }: { readonly brief: Brief; readonly children: ReactNode }) {
-  const { listHref } = useCourse(brief.id);
+  const { listHref, placeInSet } = useCourse(brief.id);
   return (
     <header className="space-y-2 px-5 pt-5 pb-2 text-base leading-snug lg:pr-8 lg:pl-10">
       <p className="text-muted">
         <a href={listHref} className="underline decoration-outline underline-offset-4">
-          Brief {briefs.indexOf(brief) + 1} of {briefs.length}
+          {placeInSet ?? `Brief ${briefs.indexOf(brief) + 1} of ${briefs.length}`}
         </a>{" "}
         · Design it
       </p>
@@ -72,6 +72,13 @@ function Workspace({ brief }: { readonly brief: Brief }) {
   );
 }
 
+/** The same design would meet the same attack, so the next step is to edit it. */
+function showSettings(): void {
+  const settings = document.getElementById(settingsId);
+  settings?.querySelector("button")?.focus({ preventScroll: true });
+  settings?.scrollIntoView({ block: "center" });
+}
+
 function Actions({ brief, state }: { readonly brief: Brief; readonly state: DesignState }) {
   const { verdict, error, isRunning, hasRunFailed, hasSaveFailed } = state;
   const { next, listHref } = useCourse(brief.id);
@@ -94,6 +101,10 @@ function Actions({ brief, state }: { readonly brief: Brief; readonly state: Desi
             {next === null ? "All challenges" : "Next challenge"}
           </a>
         </>
+      ) : verdict?.counterexample ? (
+        <button type="button" className={mainButton} onClick={showSettings}>
+          Change my design
+        </button>
       ) : (
         <button
           type="button"

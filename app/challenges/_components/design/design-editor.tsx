@@ -18,6 +18,8 @@ const mode = choicePhrase("What kind of cluster is it?", [
   ["a Raft group (consensus)", { mode: "consensus" }],
 ]);
 
+export const settingsId = "design-settings";
+
 const layouts = [
   { value: "single-key", text: "One key for the cart" },
   { value: "key-per-item", text: "A key for each item" },
@@ -49,7 +51,7 @@ export function DesignEditor({ brief, state }: { readonly brief: Brief; readonly
   const [essentialMenus, allMenus] = [useClusterMenus(draft), useClusterMenus(draft)];
   const choose = (cluster: Cluster) => edit({ ...draft, cluster });
   return (
-    <section aria-label="Settings" className="text-lg leading-snug text-muted [&_p]:mb-2">
+    <section id={settingsId} aria-label="Settings" className="text-lg leading-snug text-muted [&_p]:mb-2">
       {draft.sites.length > 0 && (
         <Paragraphs {...essentialMenus} choose={choose} sentences={essentialsOf(draft)} />
       )}

@@ -72,7 +72,7 @@ function Pass({ brief, state: { verdict, design } }: Props) {
         Solved. It survived {verdict?.attacksSurvived} attacks.
       </h2>
       <p className="text-muted">
-        That is evidence, not proof: another moment or another fault could still break it. It needs{" "}
+        That is evidence, not proof: another moment or another fault could still break it. Your design uses{" "}
         {formatCount(servers, "server")}
         {servers > design.sites.length && ", counting load balancers"}.
         {servers > fewest && ` It can be done with ${fewest}.`}

@@ -33,7 +33,7 @@ export function Requirements({
 }
 
 function Measured({ status, measured }: RequirementResult) {
-  if (status === "unfinished") return <span className="shrink-0 text-muted">not finished</span>;
+  if (status === "unfinished") return <span className="shrink-0 text-muted">not checked</span>;
   if (status === "failed")
     return (
       <b className="text-right font-strong text-diverged">

@@ -66,7 +66,7 @@ export function SitePicker({ brief, state: { draft, edit } }: Props) {
         />
       )}
       <p className="text-note text-muted">
-        Each handles {brief.capacity.opsPerSec} requests a second. {capacityDisclaimer}
+        Each site handles {brief.capacity.opsPerSec} requests a second. {capacityDisclaimer}
       </p>
     </fieldset>
   );

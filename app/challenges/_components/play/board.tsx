@@ -1,4 +1,5 @@
 import type { MouseEvent, ReactNode } from "react";
+import { cx } from "@/app/_shared/ui/cx";
 import { challenges } from "@/lib/challenge/bundled/all";
 import type { Challenge } from "@/lib/challenge/schema";
 import { formatCount } from "@/lib/protocol/format";
@@ -56,12 +57,12 @@ export function Intro({
   readonly step: string;
   readonly children: ReactNode;
 }) {
-  const { listHref } = useCourse(challenge.id);
+  const { listHref, placeInSet } = useCourse(challenge.id);
   return (
     <header className="space-y-2 px-5 pt-5 pb-4 text-base leading-snug *:scroll-mt-28 lg:pr-8 lg:pl-10">
       <p className="text-muted">
         <a href={listHref} className="underline decoration-outline underline-offset-4">
-          Challenge {challenges.indexOf(challenge) + 1} of {challenges.length}
+          {placeInSet ?? `Challenge ${challenges.indexOf(challenge) + 1} of ${challenges.length}`}
         </a>{" "}
         · {step}
       </p>
@@ -73,9 +74,12 @@ export function Intro({
 /** Scroll margins keep the focus clear of what is sticky: `actions`, and the map on a phone. */
 export function Controls({
   actions,
+  isPinned = true,
   children,
 }: {
   readonly actions: ReactNode;
+  /** False while the next step is among `children`, which the actions would cover on a phone. */
+  readonly isPinned?: boolean;
   readonly children?: ReactNode;
 }) {
   return (
@@ -83,7 +87,12 @@ export function Controls({
       <div className="flex grow flex-col gap-2 max-lg:pt-4 **:scroll-mb-24 max-lg:portrait:**:scroll-mt-88">
         {children}
       </div>
-      <div className="bottom-0 z-20 flex flex-wrap gap-1.5 border-line bg-surface py-2.5 max-lg:fixed max-lg:inset-x-0 max-lg:border-t lg:sticky lg:gap-2 lg:pb-6">
+      <div
+        className={cx(
+          "bottom-0 z-20 flex flex-wrap gap-1.5 border-line bg-surface py-2.5 lg:sticky lg:gap-2 lg:pb-6",
+          isPinned && "max-lg:fixed max-lg:inset-x-0 max-lg:border-t",
+        )}
+      >
         {actions}
       </div>
     </div>

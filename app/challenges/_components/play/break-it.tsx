@@ -85,7 +85,7 @@ function MovePicker({ game }: { readonly game: Game }) {
     </>
   );
   return (
-    <Controls actions={actions}>
+    <Controls actions={actions} isPinned={game.state.moves.length > 0}>
       <h2 ref={takesFocus ? focusOnMount : null} tabIndex={-1} className={subheading}>
         {challenge.goalText} <span className="block text-muted">{describeBudget(game)}</span>
       </h2>

@@ -14,6 +14,7 @@ import { LinkField } from "./link-field";
 import { recordName } from "./store";
 import { downloadSubmission } from "./submission-file";
 import { submissionFragment } from "./submission-link";
+import { useHomeworkSet } from "./use-course";
 import { useProgress } from "./use-progress";
 
 /** Some chat programs cut messages at this length. */
@@ -23,6 +24,7 @@ const safeLinkChars = 2000;
 export function ShareProgress({ className }: { readonly className: string }) {
   const [isOpen, setOpen] = useState(false);
   const { isLoaded } = useProgress();
+  const isHomework = useHomeworkSet().ids.length > 0;
   useEffect(() => {
     if (location.hash !== handInHash) return;
     history.replaceState(null, "", location.pathname + location.search);
@@ -31,10 +33,13 @@ export function ShareProgress({ className }: { readonly className: string }) {
   return (
     <>
       <button type="button" className={className} disabled={!isLoaded} onClick={() => setOpen(true)}>
-        Share progress
+        {isHomework ? "Hand in" : "Share progress"}
       </button>
       {isOpen && (
-        <Modal title="Share your progress" onClose={() => setOpen(false)}>
+        <Modal
+          title={isHomework ? "Hand in your homework" : "Share your progress"}
+          onClose={() => setOpen(false)}
+        >
           <ShareOptions />
         </Modal>
       )}

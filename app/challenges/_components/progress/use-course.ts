@@ -21,9 +21,11 @@ export function useHomeworkSet() {
 /** Where to go from an item: back to the list, or on to the next item of the homework set. */
 export function useCourse(id: string) {
   const { ids, items } = useHomeworkSet();
-  const next = items[items.findIndex((item) => item.id === id) + 1];
+  const index = items.findIndex((item) => item.id === id);
+  const next = items[index + 1];
   return {
     listHref: listHref(ids),
+    placeInSet: ids.includes(id) ? `Homework, ${index + 1} of ${ids.length}` : null,
     next: next === undefined ? null : { title: next.title, href: itemHref(next, ids) },
   };
 }

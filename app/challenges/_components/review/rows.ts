@@ -119,8 +119,8 @@ export function reviewCsv(
     ...titles.map((title) => `${title}: details`),
   ];
   const lines = rows.map((row) => {
-    const identity = [row.name, row.source, row.createdAt, row.error ?? row.note];
-    const sender = [row.sender?.name, row.sender?.email, row.sender?.id];
+    const identity = [row.sender?.name || row.name, row.source, row.createdAt, row.error ?? row.note];
+    const sender = [row.name, row.sender?.email, row.sender?.id];
     // Empty cells, because a zero would read as a grade.
     if (row.error !== null) return [...header.map((_, column) => identity[column]), ...sender, null];
     const solved = countOutcome(row, "solved", marks);
@@ -137,5 +137,5 @@ export function reviewCsv(
       hasMark ? Math.round((100 * solved) / total) : null,
     ];
   });
-  return csvTable([[...header, "Sender", "Email", "ID", "Mark (%)"], ...lines]);
+  return csvTable([[...header, "Name typed", "Email", "ID", "Mark (%)"], ...lines]);
 }

@@ -67,9 +67,11 @@ function senderReader(
   const holding = (test: (cell: string) => boolean) =>
     others.find((column) => 2 * rows.filter((row) => test(row[column] ?? "")).length > rows.length);
   const email = holding(isEmail) ?? headed(/e-?mail/i);
+  // In Microsoft Forms, "ID" only numbers the responses.
+  const isNumbered = headed(/^completion time$/i) !== undefined;
   const id =
     headed(/(student|matric\w*|sis)\b.*\b(id|number|no)\b|id number/i) ??
-    headed(/^(id|identifier|user ?name)$/i);
+    headed(isNumbered ? /^user ?name$/i : /^(id|identifier|user ?name)$/i);
   const [given, family] = [headed(/^(first|given) ?name/i), headed(/^((last|family) ?name|surname)/i)];
   const whole = headed(/\bname\b/i) ?? holding((cell) => /^\p{L}[^\d@]*$/u.test(cell));
   const name = given !== undefined && family !== undefined ? [given, family] : [whole];

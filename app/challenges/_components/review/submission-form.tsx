@@ -10,7 +10,8 @@ const maxSubmissions = 1000;
 type Input = { readonly text: string; readonly files: readonly File[] };
 
 function problemWith(count: number): string {
-  if (count === 0) return "No progress links were found. Students make theirs with “Share progress”.";
+  if (count === 0)
+    return "No progress links were found. Students make theirs with “Hand in” or “Share progress”.";
   return count > maxSubmissions ? `Only the first ${maxSubmissions} submissions are reviewed.` : "";
 }
 

@@ -51,8 +51,8 @@ test("a form's name, email and ID reach the CSV in their own columns, with a mar
   const form = `ID,Start time,Email,Name,Your link\n7,12/20/26 10:01,b@school.example,"B, Student",${link}`;
   const rows = await rowsIn(fileOf(form));
   const lineWith = (total: number | null) => reviewCsv(rows, [], new Map(), total).split("\r\n")[1];
-  expect(lineWith(3)).toMatch(/,0,0,3,"B, Student",b@school.example,7,0$/);
-  expect(lineWith(null)).toMatch(/,0,0,,"B, Student",b@school.example,7,$/);
+  expect(lineWith(3)).toMatch(/^"B, Student",.*,0,0,3,,b@school.example,7,0$/);
+  expect(lineWith(null)).toMatch(/,0,0,,,b@school.example,7,$/);
 });
 
 test("Moodle's and Canvas's archives give one row for each student", async () => {
