@@ -4,6 +4,7 @@ import { benchFortySites, benchFrantic } from "./hall/frantic";
 import { benchJoins } from "./hall/joins";
 import { benchLatency } from "./hall/latency";
 import { benchHallMemory } from "./hall/memory";
+import { benchSlowPhone } from "./hall/slow-phone";
 
 /** A lecture hall of 300 students on one server. The method is described in `app/docs/performance.md`. */
 export const hallParts = {
@@ -13,6 +14,7 @@ export const hallParts = {
   latency: benchLatency,
   joins: benchJoins,
   frantic: benchFrantic,
+  phone: benchSlowPhone,
   forty: benchFortySites,
   memory: benchHallMemory,
 };

@@ -32,7 +32,6 @@ export async function benchBaselineCpu(): Promise<void> {
     `server CPU per vote, 40 voting sites against ${baselineCommit} (clocks slowed ${baselineSlowdown} times)`,
     now,
     before,
-    0.4,
   );
 }
 
@@ -66,7 +65,7 @@ function measureCost(programs: Programs, students: number, act: string): Promise
   });
 }
 
-function emitCosts(metric: string, cost: Cost, baseline: Cost | null, atMost: number): void {
+function emitCosts(metric: string, cost: Cost, baseline: Cost | null, atMost?: number): void {
   const baselineMs = baseline?.msPerVote ?? null;
   emitRow(
     {

@@ -54,3 +54,6 @@ function lostInFailover(saved: Ledger): readonly number[] {
     (taps) => taps.filter(({ epoch, total }) => epoch < lastEpoch && total >= resumedAt).length,
   );
 }
+
+/** The answer to a tap that was not sent, because it was not the student's turn. */
+export const heldBack = "held back by the page";

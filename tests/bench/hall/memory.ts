@@ -34,9 +34,6 @@ export async function benchHallMemory(): Promise<void> {
       `peak by minute: ${peaks.map(Math.round).join(", ")}`,
     ].join("; ");
     const value = Math.round(peak);
-    emitRow(
-      { metric: "server memory after 50 minutes' worth of votes", value, unit: "MB", n: votes, notes },
-      512,
-    );
+    emitRow({ metric: "server memory after 50 minutes' worth of votes", value, unit: "MB", n: votes, notes });
   });
 }

@@ -6,7 +6,7 @@ import { createSeat } from "../../../lib/session/seat/seat";
 import type { Seat, SeatView } from "../../../lib/session/view-model";
 import { meterWebSockets, startMeter, stopMeter } from "./air-meter";
 import { installBrowserGlobals } from "./browser-globals";
-import { type Tap, tapOf } from "./ledger";
+import { heldBack, type Tap, tapOf } from "./ledger";
 
 // The load generator: a process that runs the product's session code once per student, without React.
 
@@ -73,7 +73,7 @@ function tap({ seat, turns, taps }: Student): void {
   taps.push(
     turns === null || (pace && turns.take(atMs, pace))
       ? seat.run(vote).then((outcome) => tapOf(atMs, outcome))
-      : Promise.resolve({ atMs, answer: "held back by the page", epoch: 0, total: 0 }),
+      : Promise.resolve({ atMs, answer: heldBack, epoch: 0, total: 0 }),
   );
 }
 
