@@ -1,3 +1,4 @@
+import type { Cluster } from "../protocol/cluster";
 import { formatCount } from "../protocol/format";
 import type { SeatId } from "../protocol/ids";
 import type { ActSnapshot, HandStep, LessonSnapshot, TeacherSnapshot } from "../protocol/lab/lesson";
@@ -11,7 +12,7 @@ import { shownResultOf, shownRun } from "./runs";
 import { type Act, type Gate, type Lesson, languageOf } from "./schema";
 import { type ActRun, isTakeawayNext, type LessonState, type Progress } from "./state";
 import { exerciseActFor, functionsIn, solvedBy, taskOf } from "./submissions";
-import { actSystemLabel } from "./system-label";
+import { actSystemLabel, chosenSystem } from "./system-label";
 import { isGateUnreachable, nextTransitionAt, writesSinceLastStep } from "./tick";
 
 /** The part of the lesson state that every page may see. */
@@ -21,6 +22,8 @@ export function lessonSnapshot(
   now: {
     readonly progress: Progress | null;
     readonly isHere?: (seat: SeatId) => boolean;
+    /** The system that the teacher has chosen in place of the current act's. */
+    readonly switched?: Cluster | null;
   },
 ): LessonSnapshot {
   const run = shownRun(state);
@@ -30,7 +33,10 @@ export function lessonSnapshot(
     name: lesson.name,
     ...(lang !== undefined && { lang }),
     minutes: lesson.minutes,
-    acts: lesson.acts.map((each, index) => actSnapshot(lesson, each, index, state)),
+    acts: lesson.acts.map((each, index) => ({
+      ...actSnapshot(lesson, each, index, state),
+      ...(now.switched && index === state.run?.index && { system: chosenSystem(now.switched).words }),
+    })),
     act:
       run === null || act === undefined
         ? null

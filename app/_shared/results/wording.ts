@@ -176,6 +176,8 @@ const timeStatements = {
   failover: (time) => says(`Failover took ${time}.`, `${time} to fail over`, "from failure to promotion"),
   failback: (time) => says(`Failback took ${time}.`, `${time} to fail back`, "with no failure to detect"),
   downtime: (time) => says(`Down for ${time}.`, `${time} of downtime`, "in the longest outage"),
+  "read-only": (time) =>
+    says(`Read-only for ${time}.`, `${time} read-only`, "while the primary was replaced"),
   "still-down": (time) => says(`Still down after ${time}.`, `${time}, still down`, "when the act ended"),
   "clients-wait": (time) => says(`Clients waited ${time}.`, `Clients waited ${time}`, "after the fault"),
   "city-wait": (time) => says(`One city waited ${time}.`, `${time} in one city`, "without a saved write"),

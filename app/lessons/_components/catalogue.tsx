@@ -65,7 +65,7 @@ export function Catalogue({
               <LessonDetails entry={entry} />
             </CatalogueRow>
           ))}
-          {index === 0 && !isSearching && freeLab}
+          {index === 1 && !isSearching && freeLab}
         </Group>
       ))}
       {isSearching && <Group title="Any other topic">{freeLab}</Group>}

@@ -21,6 +21,10 @@ export function LessonDetails({ entry }: { readonly entry: CatalogueEntry }) {
           <li key={objective}>{objective}</li>
         ))}
       </ul>
+      <h4 className={heading}>Homework</h4>
+      <a href={homework.href} className="w-fit underline underline-offset-4">
+        {homework.titles.join(" · ")}
+      </a>
       <h4 className={heading}>What happens</h4>
       <ol>
         {acts.map((act) => (
@@ -36,10 +40,6 @@ export function LessonDetails({ entry }: { readonly entry: CatalogueEntry }) {
           </li>
         ))}
       </ol>
-      <h4 className={heading}>Homework</h4>
-      <a href={homework.href} className="w-fit underline underline-offset-4">
-        {homework.titles.join(" · ")}
-      </a>
       <h4 className={heading}>Topics</h4>
       <p>{topics.join(", ")}</p>
       <a href={`/solo?lesson=${id}`} className="my-3 w-fit py-1 font-city underline underline-offset-4">

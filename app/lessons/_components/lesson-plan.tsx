@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { expectedAnswers } from "@/lib/lesson/answers";
 import type { BundledLesson } from "@/lib/lesson/bundled/bundled-lesson";
 import { type Act, lessonSchema } from "@/lib/lesson/schema";
 import { systemOf } from "./act-system";
@@ -69,6 +70,7 @@ export function LessonPlan({ bundled: { id, lesson, facts = [] } }: { readonly b
 
 function ActPlan({ act, number }: { readonly act: Act; readonly number: number }) {
   const { title, minutes, say, predict, takeaway } = act;
+  const expected = expectedAnswers(act);
   return (
     <section className="break-inside-avoid">
       <h2 className={`${heading} flex items-baseline justify-between gap-4`}>
@@ -82,8 +84,11 @@ function ActPlan({ act, number }: { readonly act: Act; readonly number: number }
           <Step name="Predict">
             <b className="font-semibold">{predict.ask}</b>
             <ol className="list-inside list-[upper-alpha]">
-              {predict.answers.map((answer) => (
-                <li key={answer}>{answer}</li>
+              {predict.answers.map((answer, index) => (
+                <li key={answer}>
+                  {answer}
+                  {expected.includes(index) && <i className="text-muted"> (expected)</i>}
+                </li>
               ))}
             </ol>
           </Step>

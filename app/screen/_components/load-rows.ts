@@ -18,13 +18,18 @@ export type LoadRow = {
   readonly note: string | null;
 };
 
+/** While an act runs, a replica's lag is known only as a number of writes. */
+type SiteLoad = ActSiteLoad & { readonly lagOps?: number | null };
+
 /** The pod's current load, in the form of a result. */
-export function liveLoadsOf({ sites }: PodSnapshot): readonly ActSiteLoad[] {
-  return sites.flatMap((site): ActSiteLoad[] => {
+export function liveLoadsOf({ sites }: PodSnapshot): readonly SiteLoad[] {
+  return sites.flatMap((site): SiteLoad[] => {
     const state = siteStateOf(site);
     if (state === "dead") return [{ site: site.id, state, ...loadOf([]) }];
     if (site.load === undefined) return [];
-    return [{ site: site.id, state: state === "primary" ? state : "replica", ...site.load }];
+    return [
+      { site: site.id, state: state === "primary" ? state : "replica", ...site.load, lagOps: site.lagOps },
+    ];
   });
 }
 
@@ -32,9 +37,10 @@ export function liveLoadsOf({ sites }: PodSnapshot): readonly ActSiteLoad[] {
 const maxRows = 4;
 const maxNameInBar = 9;
 const noticeableDelayMs = 300;
+const noticeableLagOps = 10;
 
 /** A row for each site. A large cluster shows its busiest site, then the average of each kind of site. */
-export function loadRowsOf(sites: readonly ActSiteLoad[], nameOf: NameOf): readonly LoadRow[] {
+export function loadRowsOf(sites: readonly SiteLoad[], nameOf: NameOf): readonly LoadRow[] {
   const { running, peakLoad } = loadTotalsOf(sites);
   const busiest = running.find(({ offered }) => offered === peakLoad);
   const others = (kind: LoadRow["state"]) => sites.filter((site) => site !== busiest && site.state === kind);
@@ -92,11 +98,13 @@ function segmentsOf(group: readonly ActSiteLoad[], inheritedFrom: string): LoadR
   ].filter(({ load }) => load > 0);
 }
 
-function noteOf(group: readonly ActSiteLoad[]): string | null {
+function noteOf(group: readonly SiteLoad[]): string | null {
   const { requests, lagMs } = loadTotalsOf(group);
   const waitMs = meanOf(group, (site) => site.waitMs);
   if (group.length > 1) return "on average";
   if (lagMs !== null && lagMs >= noticeableDelayMs) return `lag ${formatDuration(lagMs)}`;
+  const lagOps = group[0]?.lagOps ?? 0;
+  if (lagOps >= noticeableLagOps) return `${lagOps} behind`;
   if (requests === 0) return "no clients";
   return waitMs >= noticeableDelayMs ? `queue ${formatDuration(waitMs)}` : null;
 }

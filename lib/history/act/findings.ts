@@ -17,7 +17,7 @@ export type Finding =
       readonly of: "saved" | "delivered" | "known" | "none";
     }
   | Wait
-  | { readonly kind: "failback" | "lag"; readonly ms: number }
+  | { readonly kind: "failback" | "lag" | "read-only"; readonly ms: number }
   | { readonly kind: "latency"; readonly ms: number | null }
   | { readonly kind: "failovers" | "votes-cast" | "reads-while-down"; readonly count: number }
   | {
@@ -186,7 +186,10 @@ function answerTo({ asks, result }: MeasuredAct, wait: Wait, loss: Finding): rea
           : { kind: "failover", ms: timeToPromotionMs(phases) },
       ];
     case "readsWhileDown":
-      return [wait, { kind: "reads-while-down", count: result.readsWhileDown ?? 0 }];
+      return [
+        result.readsWhileDown ? { kind: "read-only", ms: result.downMs } : wait,
+        { kind: "reads-while-down", count: result.readsWhileDown ?? 0 },
+      ];
     case "refusedShare":
       return [{ kind: "failed-writes", count: refused, of: refused + result.saved }, loss];
     default:

@@ -49,9 +49,9 @@ const majorityQuorums: ActInput = {
     predict:
       "Now W = 3 and R = 3. Since R + W > N, every read quorum shares at least one replica with every write quorum.",
     break: "The network delay is the same as before. Keep writing.",
-    see: "Write a line, and count the seconds until it says “saved”.",
+    see: "Write a line, and count the seconds until it says “saved”. Two lines written at once can still overwrite each other.",
     explain:
-      "Reads now see every saved write, but slowly. This is not linearizability: an unfinished write can appear, then vanish again.",
+      "The stale reads are gone, at a price in latency. It is not linearizable: an unfinished write can appear, then vanish again.",
   },
   predict: {
     ask: "A write needs three of five replicas, which are 0.6 seconds apart. Who sees “saved” within a second?",

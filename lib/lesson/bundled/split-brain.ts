@@ -59,7 +59,7 @@ const lease: ActInput = {
     break: "The same partition. The primary can no longer renew its lease. Keep voting.",
     see: "The old primary’s lease runs out before the new one starts. That is fencing. But what happens to its last votes?",
     explain:
-      "Its last votes were lost. And a lease relies on timing: a paused primary can overrun it, so receivers must also reject old epochs.",
+      "Any votes it took at the end are lost. A lease also relies on timing: a paused primary can overrun it, so reject old epochs too.",
   },
   predict: {
     ...whoWrites,

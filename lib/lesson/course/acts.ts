@@ -18,14 +18,20 @@ export const readsDuringFailover: ActInput = {
   id: "reads-during-failover",
   title: "Reads during a failover",
   minutes: 5,
-  cluster: { preset: "postgres-async", readFrom: "local", route: "local" },
+  // A long timeout, so that students have time to try both.
+  cluster: {
+    preset: "postgres-async",
+    readFrom: "local",
+    route: "local",
+    detector: { heartbeatMs: 1000, timeoutMs: 10_000 },
+  },
   cities: 5,
   task: { do: "write", ask: "Write a line, and keep reading.", by: "site" },
   traffic: { ratePerSec: 10 },
   say: {
     predict: "Our replicas are hot standbys: you read from the nearest one. Writes still go to the primary.",
-    break: "The primary has crashed. Can you write a line? Can you still read the others?",
-    see: "A replica has been promoted, and writes work again.",
+    break: "Write a few lines. The primary is about to crash, and today the failover will take ten seconds.",
+    see: "Until a replica is promoted, can you write a line? Can you still read the others?",
     explain:
       "Replicas answer reads without the primary, so the service was read-only rather than down. Such reads can be stale.",
   },
@@ -36,7 +42,7 @@ export const readsDuringFailover: ActInput = {
     truth: { metric: "readsWhileDown", upTo: [0, 1_000_000] },
   },
   break: [{ ...afterFirstWrites, do: "crash", site: "$leader" }],
-  seeMs: 10_000,
+  seeMs: 16_000,
   result: "failover",
   takeaway: takeawayFor("hot-standby"),
   expect: [
@@ -48,6 +54,7 @@ export const readsDuringFailover: ActInput = {
 export const pausedPrimary: ActInput = {
   id: "paused-primary",
   title: "A long pause",
+  headlines: [{ when: { lostWrites: true }, text: "The old primary overran its lease." }],
   minutes: 5,
   cluster: { preset: "postgres-async", ack: "off", fencing: ["lease-tick"] },
   cities: 3,
@@ -173,7 +180,7 @@ export const writeAnywhere: ActInput = {
 export const keptConflict: ActInput = {
   id: "kept-conflict",
   title: "A conflict in CouchDB",
-  headlines: [{ when: { lostWrites: false }, text: "The manager saw both prices." }],
+  headlines: [{ when: { lostWrites: false }, text: "CouchDB kept both prices." }],
   minutes: 5,
   cluster: { preset: "couchdb" },
   cities: 5,
@@ -215,14 +222,14 @@ export const rejectedConflict: ActInput = {
   title: "A conflict in Galera",
   minutes: 5,
   cluster: { preset: "galera" },
-  cities: 3,
+  cities: 5,
   task: watchPrice,
   say: {
     predict:
       "Galera accepts writes in every city too, but it is synchronous: all cities agree on the order of writes first.",
     break:
       "Cities are 0.6 seconds apart. Two branches change the price, each before it can hear of the other.",
-    see: "Every city shows the same price. What was the other branch told?",
+    see: "Every city shows the same price. Look at the projector: were both changes saved?",
     explain:
       "The first write in the agreed order wins, and the other gets an error. Nothing is merged, but every write pays a round trip.",
   },
@@ -253,22 +260,22 @@ export const chooseArchitecture: ActInput = {
   minutes: 14,
   cluster: { preset: "postgres-async" },
   cities: 3,
-  task: { do: "vote", ask: "Pay for your pizza.", by: "route" },
+  task: { do: "vote", ask: "Vote in the election.", by: "route" },
   traffic: { ratePerSec: 2 },
   say: {
     predict:
-      "We take payments: lose none, and recover within 15 seconds. In pairs, choose a system. I will set the favourite under Details.",
-    break: "One data centre is cut off from the other two, and then a fire destroys it. Keep paying.",
-    see: "Check both requirements. Is every payment there, and how long were we down?",
+      "We run an election. Asynchronous, synchronous, Raft or active-active? Decide in pairs. I will set the favourite in the console.",
+    break: "One data centre is cut off from the other two, and then a fire destroys it. Keep voting.",
+    see: "Check the requirements. Is every saved vote there? Were we down for less than 15 seconds?",
     explain:
       "Requirements decide. Run it again with another choice, then ask: what changes for a shopping cart that must never refuse?",
   },
   predict: {
-    ask: "One data centre is cut off, then destroyed. Does the system you chose keep every saved payment?",
+    ask: "Choose a system that survives losing a data centre, and recovers in 15 s. Will it keep every saved vote?",
     answers: ["Yes", "No"],
     whyNot: [
-      "It acknowledged payments that only one data centre had.",
-      "No saved payment depended on that one data centre.",
+      "It acknowledged votes that only one data centre had.",
+      "No saved vote depended on that one data centre.",
     ],
     truth: { metric: "lostShare", upTo: [0, 1] },
   },

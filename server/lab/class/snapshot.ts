@@ -15,6 +15,7 @@ import { seatsByCity } from "../seats";
 import { actPod, type LabState, placeOf, type SeatState, servedBy } from "../state";
 import { progressOf } from "./progress";
 import { reportTokenOf } from "./report";
+import { switchedClusterOf } from "./results";
 import { classCities, presenceIn } from "./rotation";
 
 /** The class-level part of the lab snapshot. `teacher` is for consoles only. */
@@ -27,6 +28,7 @@ export function classSnapshot(
   const { class: classState } = lab;
   const students = lab.seats.filter(({ isBot }) => !isBot);
   const asleep = classState === null ? 0 : students.filter(isAsleepIn(lab, seating, pod)).length;
+  const run = classState?.lessonState.run;
   const refusedJoins = seating.refusedJoins();
   // Without a lesson, each pod has its own city of the same name.
   const cities = classState === null ? lab.seats.map((seat) => [seat]) : [...seatsByCity(lab).values()];
@@ -41,6 +43,7 @@ export function classSnapshot(
       ...lessonSnapshot(classState.lesson, classState.lessonState, {
         progress: pod === undefined ? null : progressOf(pod, lab),
         isHere: seating.isHere,
+        switched: run && pod ? switchedClusterOf(run, pod) : null,
       }),
       ...(hasReport(classState.lessonState) && { reportToken: reportTokenOf(lab) }),
     },

@@ -105,6 +105,8 @@ type KeyValues = readonly (readonly [key: string, { readonly value: Json }])[];
 
 /** A client stores nothing, so it shows the one key that it polls. */
 function watchedKeys(view: RunningSeat, { key }: ActTask, value: Json): KeyValues {
+  // An act without a key of its own has only background traffic, whose keys mean nothing to a student.
+  if (key === "") return [];
   if (view.part === "site") return Object.entries(view.engine.keys).slice(0, 3);
   return value === null ? [] : [[key, { value }]];
 }

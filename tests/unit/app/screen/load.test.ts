@@ -8,8 +8,10 @@ import { liveLoadsOf, loadRowsOf } from "../../../../app/screen/_components/load
 import { sceneOf } from "../../../../app/screen/_components/scene";
 import { loadMeasuresOf } from "../../../../lib/history/act/load";
 import { must } from "../../../../lib/kernel/assert";
+import { lessonNamed } from "../../../../lib/lesson/bundled/all";
 import { actResultSchema } from "../../../../lib/protocol/lab/lesson";
 import { aLab, aLesson, aResult } from "../../../pictures/lab-builders";
+import { simulateMoments } from "../../../pictures/lesson-moments";
 import { loadAct, loadLab, loadLabAfter, loadReport } from "../../../pictures/load-labs";
 
 const loadIn = (id: string) => must(loadAct(id).result?.load, "a measured load");
@@ -95,4 +97,12 @@ test("the CSV has load columns only if an act measured load", () => {
 
 test("a few rejections are not rounded down to 0%", () => {
   expect([0, 0.002, 1.4].map(formatShare)).toEqual(["0%", "<1%", "140%"]);
+});
+
+test("a replica that replays too slowly shows its backlog while the act runs", () => {
+  const lecture = must(lessonNamed("lecture-2"), "a bundled lesson");
+  const index = lecture.acts.findIndex(({ id }) => id === "single-thread-replay");
+  const lab = simulateMoments(lecture, index).findLast(({ lesson }) => lesson?.act?.step === "see");
+  const rows = loadRowsOf(liveLoadsOf(must(lab?.pods[0], "a pod")), nameOf);
+  expect(rows.map(({ note }) => note?.replace(/\d{2,}/, "N"))).toEqual([undefined, "N behind", "N behind"]);
 });
