@@ -159,6 +159,6 @@ test("the export tests a design, opens its failed run and reviews homework", asy
   });
   await page.getByLabel("Students’ links").fill(link);
   await page.getByRole("button", { name: "Review", exact: true }).click();
-  await expect(page.locator("tbody tr")).toHaveText([/Ada2 of/]);
+  await expect(page.locator("tbody tr")).toHaveText(["Ada2SolvedSolved"]);
   expect(badRequests).toEqual([]);
 });

@@ -66,7 +66,10 @@ test("on a phone, the set follows the student to the hand-in, and Start again fo
   await expect(page.getByRole("link", { name: "Next challenge" })).toBeInViewport();
 
   await page.getByRole("link", { name: "Homework, 1 of 3" }).click();
-  await page.getByRole("list", { name: "Merge functions" }).getByRole("link").click();
+  // The prerendered list is the whole course, until the page has read its address.
+  const exercise = page.getByRole("list", { name: "Merge functions" }).getByRole("link");
+  await expect(exercise).toHaveCount(1);
+  await exercise.click();
   await page.getByRole("link", { name: "Hand in", exact: true }).click();
   await expect(page.getByLabel("Progress link")).toHaveValue(/set=.*#progress/);
   await page.goto((await page.getByLabel("Progress link").inputValue()).replace("#", "%23"));

@@ -36,7 +36,7 @@ function Measured({ status, measured }: RequirementResult) {
   if (status === "unfinished") return <span className="shrink-0 text-muted">not checked</span>;
   if (status === "failed")
     return (
-      <b className="text-right font-strong text-diverged">
+      <b className="shrink-0 rounded-lg bg-diverged px-2 font-strong text-diverged-ink">
         <span className="sr-only">Not met: </span>
         {measured}
       </b>
