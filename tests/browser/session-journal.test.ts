@@ -15,6 +15,6 @@ test("a commit adds one row in one transaction with relaxed durability", async (
   onTestFinished(() => void vi.restoreAllMocks());
   const changes = [1, 2, 3].map((lsn) => ({ records: [entryRecord(lsn)], replace: false }));
   expect(await journal.write(changes)).toMatchObject({ ok: true });
-  expect(begun.mock.calls).toEqual([["groups", "readwrite", { durability: "relaxed" }]]);
+  expect(begun.mock.calls).toEqual([[["groups", "owner"], "readwrite", { durability: "relaxed" }]]);
   expect(added).toHaveBeenCalledOnce();
 });

@@ -15,15 +15,18 @@ test.each(["version-1.json", "version-1-link.txt"])("%s opens whole", async (nam
   expect(found.map(({ submission }) => submission)).toEqual([{ ok: true, value: saved }]);
 });
 
-test("version 1 homework keeps its marks", async () => {
+test("version 1 homework keeps its marks, or says why a design no longer passes", async () => {
   const outcomes: Record<string, string> = {};
-  for (const answer of course.flatMap((item) => answerTo(item, saved) ?? []))
-    outcomes[answer.id] = (await markAnswer(answer)).outcome;
+  for (const answer of course.flatMap((item) => answerTo(item, saved) ?? [])) {
+    const { outcome, remark } = await markAnswer(answer);
+    outcomes[answer.id] = remark === undefined ? outcome : `${outcome}, ${remark}`;
+  }
   expect(outcomes).toEqual({
     "single-point-of-failure": "revealed",
     "async-data-loss": "solved",
     "raft-durability": "solved",
-    payments: "solved",
+    // Its replicas serve stale balances, which the first judge missed.
+    payments: "unsolved, passed the earlier judge",
     trip: "solved",
     seat: "solved",
   });

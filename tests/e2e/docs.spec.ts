@@ -15,7 +15,10 @@ test("on a phone, the contents menu leads to the comparison table and a system's
   await nav.getByRole("list", { name: "Students" }).getByRole("link", { name: "Systems compared" }).click();
   await expect(title).toHaveText("Systems compared");
   await expect.poll(pageWidth).toBe(320);
-  await page.getByRole("table", { name: "Systems compared" }).getByRole("link", { name: "etcd, Raft" }).click();
+  await page
+    .getByRole("table", { name: "Systems compared" })
+    .getByRole("link", { name: "etcd, Raft" })
+    .click();
   await expect(title).toHaveText("etcd, Raft");
   await expect.poll(pageWidth).toBe(320);
 
