@@ -36,7 +36,7 @@ function withTurnForAll(ms: number, turnMs: number | undefined): number {
 
 const isRepair = (step: BreakVerb | undefined) => step?.do === "heal" || step?.do === "restart";
 
-/** The wait before a step, in a class of this pace. A fault that the lab repairs keeps its length, which may be the point. */
+/** The wait before a step, in a class of this pace. A scripted fault keeps its length, since its act may depend on it. */
 export function afterMsOf(step: BreakVerb, turnMs: number | undefined): number {
   return isRepair(step) && step.byHand !== undefined ? withTurnForAll(step.afterMs, turnMs) : step.afterMs;
 }

@@ -84,7 +84,7 @@ test("the CSV keeps names as text, and gives a damaged link its sender but no gr
     new Map([[key, { outcome: "revealed", detail: "No fix." }]]),
     1,
   ).split("\r\n");
-  expect(first).toBe("'=1+1,Line 1,2026-12-01T10:00:00.000Z,,0,1,1,Revealed,No fix.,,,,0");
+  expect(first).toBe("'=1+1,Line 1,2026-12-01T10:00:00.000Z,,0,1,1,Revealed,No fix.,'=1+1,,,0");
   expect(second).toMatch(/^,Line 3: Bo,,".*damaged.*",,,,,,,,,$/);
 });
 
