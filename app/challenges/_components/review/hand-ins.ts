@@ -55,12 +55,11 @@ async function read({ path, file }: Entry, limit: number): Promise<readonly Rece
 
 /** A zip archive's files, or else the file itself. Sizes are checked before anything is unpacked. */
 async function entriesOf(file: File): Promise<Result<readonly Entry[], string>> {
+  const path = file.webkitRelativePath || file.name;
   try {
-    if ((await file.slice(0, 4).text()) !== "PK\u0003\u0004")
-      return ok([{ path: file.webkitRelativePath || file.name, file }]);
-    const path = file.webkitRelativePath || file.name;
-    // A student's own archive or document is theirs to get wrong, and gets their row.
-    if (senderOf(path) !== null) return ok([{ path, file }]);
+    const isZip = (await file.slice(0, 4).text()) === "PK\u0003\u0004";
+    // A zip that a student handed in is not unpacked, so that its error appears in that student's row.
+    if (!isZip || senderOf(path) !== null) return ok([{ path, file }]);
     if (file.size > maxUnpackedBytes) return err(archiveTooLarge);
     const bytes = new Uint8Array(await file.arrayBuffer());
     const sizes = new Map<string, number>();
