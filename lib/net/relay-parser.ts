@@ -16,7 +16,7 @@ const samePayload = 0xffff_ffff;
  * placeholder packet. The parser API requires classes.
  */
 export class RelayEncoder extends Encoder {
-  /** The server does not: pages of earlier releases could not read it. */
+  /** Sends a repeated payload once. Off on the server, because pages of earlier releases cannot read that. */
   protected readonly sharesPayloads: boolean = false;
 
   override encode(packet: Packet): unknown[] {

@@ -15,7 +15,7 @@ export function withSet(href: string, ids: readonly string[]): string {
 
 export const listHref = (ids: readonly string[]) => withSet(pageHref("challenges"), ids);
 
-/** Opens the list with its "Share your progress" dialog. */
+/** Opens the list with its dialog for handing in. */
 export const handInHash = "#hand-in";
 
 export function itemHref({ kind, id }: CourseItem, ids: readonly string[]): string {

@@ -11,7 +11,7 @@ const afterRepairMs = 3000;
 export const convergeMs = 5000;
 const shopEveryMs = 500;
 export const cartKey = "cart";
-/** Marks the clients that `Brief.counter` adds. They stand for nobody, so their latency does not count. */
+/** Marks the clients that `Brief.counter` adds. They only detect faults, so their latency does not count. */
 export const probePrefix = "probe-";
 
 /** A design under one attack, or without any, as a scenario that `sim` and the sandbox can run. */

@@ -63,7 +63,7 @@ function promotionOf({ attack, report }: Trial, ending = "", lost: readonly Repo
       ];
 }
 
-/** Why these requests failed, if the commonest error says more than the steps do. */
+/** Explains the first of these requests' errors that the steps do not already explain. */
 function reasonFor(ops: readonly ReportOp[]): string | undefined {
   const reasons: Partial<Record<NonNullable<ReportOp["error"]>, string>> = {
     OVERLOADED: "A site is at capacity, and rejects requests.",

@@ -134,7 +134,7 @@ export const actResultSchema = z.object({
   /** The same, without background traffic. Absent in older results. */
   savedByStudents: z.optional(count),
   lostWrites: count,
-  /** The lost votes that crossed another in flight, rather than being overwritten across the partition. */
+  /** The lost votes that crossed another in flight, rather than losing to a partition or a fast clock. */
   lostToSimultaneous: z.optional(count),
   /** Acknowledged writes with an unknown outcome, because their city left before uploading its whole trace. */
   unknownWrites: z.optional(count),

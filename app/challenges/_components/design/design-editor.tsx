@@ -25,7 +25,7 @@ const layouts = [
   { value: "key-per-item", text: "A key for each item" },
 ] as const;
 
-/** The few settings that decide most briefs. The timeout takes the heartbeat interval along, to keep it valid. */
+/** The few settings that decide most briefs. Changing the timeout also scales the heartbeat interval. */
 function essentialsOf(draft: Draft): readonly Sentence[] {
   const { cluster } = draft;
   const timeout = durationPhrase(
