@@ -41,7 +41,7 @@ function wasHurried({ step, fastForwardedStep }: ActRun): boolean {
 function whyNoExperiment(
   act: Act,
   run: ActRun,
-  { cluster, result, measures, hasMerged }: Observed,
+  { cluster, result, measures, hasMerged, hadAccident }: Observed,
 ): Inconclusive | null {
   if (act.break.slice(run.done).some((step) => isDisruptive(step.do))) return "cut-short";
   if (run.hasMissedTarget) return "disturbed";
@@ -50,7 +50,9 @@ function whyNoExperiment(
   const metric = act.predict?.truth.metric;
   if (metric !== undefined && measures[metric] === null) {
     if (wasHurried(run)) return "cut-short";
-    return metric === "failoverMs" || metric === "failbackMs" ? "no-failover" : "no-requests";
+    if (metric === "failoverMs" || metric === "failbackMs") return "no-failover";
+    // Background traffic never abstains, so its requests are missing only because their sites were.
+    return act.traffic !== null && hadAccident ? "disturbed" : "no-requests";
   }
   const asked = act.break.find(failsPrimary);
   if (metric !== "failoverMs" || asked?.byHand === undefined || cluster.failover !== "lease") return null;

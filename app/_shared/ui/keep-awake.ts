@@ -1,12 +1,14 @@
 /** Browsers release the lock when the page is hidden, and Safari may grant one only after a tap. */
 const retryEvents = ["visibilitychange", "click"];
 
-/**
- * Holds a screen wake lock while the page is visible. Does nothing over plain HTTP, where the API is unavailable.
- * Returns a clean-up function.
- */
+/** False over plain HTTP. */
+export function hasWakeLock(): boolean {
+  return "wakeLock" in navigator;
+}
+
+/** Holds a screen wake lock while the page is visible, if the browser has one. Returns a clean-up function. */
 export function keepAwake(): () => void {
-  if (!("wakeLock" in navigator)) return () => undefined;
+  if (!hasWakeLock()) return () => undefined;
   /** Requests are chained, so that there is never a second lock. */
   let lock = Promise.resolve<WakeLockSentinel | null>(null);
   function acquire(): void {

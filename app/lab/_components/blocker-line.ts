@@ -1,6 +1,7 @@
 import type { FeedbackLine } from "@/app/_shared/phone/feedback";
+import { hasWakeLock } from "@/app/_shared/ui/keep-awake";
 import type { Blocker } from "@/lib/protocol/lab/lesson";
-import type { RunningSeat } from "@/lib/session/view-model";
+import type { RunningSeat, Seat } from "@/lib/session/view-model";
 
 /** What the student can do about an act that is held up. Null if it is not, or if the snapshot is stale. */
 export function blockerLine({ snapshot, server, act }: RunningSeat): FeedbackLine | null {
@@ -16,4 +17,15 @@ export function blockerLine({ snapshot, server, act }: RunningSeat): FeedbackLin
         : { text: "Write now", detail: "The lab needs writes from two sides." },
   };
   return { icon: "waiting", ...lines[blocker] };
+}
+
+/** In an act without a task nobody touches the screen, so a phone without a wake lock would take its site down. */
+export function stayAwakeLine({ device }: Seat, { act, part, city }: RunningSeat): FeedbackLine | null {
+  const isWatching = act?.task.do === "none" && (act.step === "break" || act.step === "see");
+  if (!isWatching || part !== "site" || device !== "touch" || hasWakeLock()) return null;
+  return {
+    icon: "waiting",
+    text: "Tap the screen now and then",
+    detail: `If this phone locks, ${city} goes down.`,
+  };
 }

@@ -8,7 +8,7 @@ import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
-import { blockerLine } from "./blocker-line";
+import { blockerLine, stayAwakeLine } from "./blocker-line";
 import { CityHeader, ownMarkOf } from "./city-header";
 import { feedbackLines } from "./feedback-lines";
 import { LaptopMap } from "./laptop-map";
@@ -61,7 +61,8 @@ export function TaskScene({
   const { hint, middle, beside } = taskParts(view, task, shown, past.sides, nameOf);
   const predictionText = predictionFeedback(view);
   const { perform, waitSec } = useTurns(seat, view);
-  const notice = waitSec > 0 && task.do !== "vote" ? turnLine(waitSec) : blockerLine(view);
+  const notice =
+    waitSec > 0 && task.do !== "vote" ? turnLine(waitSec) : (blockerLine(view) ?? stayAwakeLine(seat, view));
   const lines = feedbackLines(view, { nameOf, cut, cutSince });
   const { offline } = view;
   const advice = offline && offlineAdvice(view, task);

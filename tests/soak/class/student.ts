@@ -15,7 +15,7 @@ export const unruly = {
   napsLong: 0.1,
   /** Per run: the student does not use the task unless the lab says that it is waiting for writes. */
   abstains: 0.15,
-  /** Per run: the student ignores what the lab says it is waiting for. */
+  /** Per run: the student ignores what the lab says it is waiting for, and its request to keep the phone awake. */
   ignoresBlockers: 0.2,
   /** Per run of a hands-on act: the primary's owner causes the fault before being asked. */
   jumps: 0.05,
@@ -149,6 +149,9 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
       mood.jumps = false;
       leave(fault);
     }
+    // Such a phone asks to be tapped now and then.
+    if (act.task.do === "none" && pod.view.members.includes(phone.site) && mood.heedsBlockers)
+      touchedMs = time.now();
     if (mood.abstains || !hasActions(act.task)) return;
     // A large class taps slowly only to save CPU, which must not make its phones lock.
     touchedMs = time.now();
