@@ -6,7 +6,7 @@ import { planes } from "../lib/protocol/lab/wire";
 import { createHostPolicy, originsOf } from "./addresses";
 import { createBots } from "./bots/bots";
 import type { LessonLookup } from "./catalogue";
-import { createServerClock } from "./clock";
+import { createServerClock, type ServerClock } from "./clock";
 import type { Config } from "./config";
 import { servePlanes } from "./gateway/planes";
 import { serveRoomCheck } from "./gateway/room-check";
@@ -47,6 +47,8 @@ export type LabServerOptions = {
   readonly onLifecycle?: LabsOptions["onLifecycle"];
   /** Lets tests supply their own lessons. */
   readonly lessonNamed?: LessonLookup;
+  /** Lets tests control time. Sockets keep their own, real timers. */
+  readonly clock?: ServerClock;
 };
 
 /**
@@ -65,7 +67,7 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
     metrics.count("faultline_errors_total", { place });
     options.onError(error, place, lab);
   };
-  const clock = createServerClock(onError("timer"));
+  const clock = options.clock ?? createServerClock(onError("timer"));
   const dispatcher = createRequestDispatcher({ hosts, dev, metrics, onError: onError("http") });
   const probeStore = createStoreProbe(store, clock.now);
   const notReady = async () => dispatcher.notReady() ?? (await probeStore());

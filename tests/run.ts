@@ -40,8 +40,12 @@ const waiting = (name: string) => vitest(name, [...projects(name), "--maxWorkers
 
 const suites: Readonly<Record<string, readonly Step[]>> = {
   code: [
-    { name: "types", args: ["node_modules/typescript/bin/tsc", "-p", ".", "--incremental", "false"] },
-    { name: "lint", args: ["node_modules/@biomejs/biome/bin/biome", "ci", "."] },
+    {
+      name: "types",
+      args: ["node_modules/typescript/bin/tsc", "--incremental", "false"],
+      mode: "background",
+    },
+    { name: "lint", args: ["node_modules/@biomejs/biome/bin/biome", "ci", "."], mode: "background" },
     vitest("architecture"),
   ],
   unit: [vitest("unit")],

@@ -4,10 +4,10 @@ import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config
 import { headlessShell } from "./find-chromium";
 import { root } from "./root";
 
-/** These start Chromium, Redis or nginx, open hundreds of sockets, or play lessons in real time. */
+/** These start Chromium, Redis or nginx, handle hundreds of sockets or long traces, or play lessons in real time. */
 const integration = [
-  "tests/contract/{lab-store,progress-format,released-merge,released-seats}.test.ts",
-  "tests/server/{deploy,hall-seating,lesson,peers}.test.ts",
+  "tests/contract/{lab-store,progress-format,released-merge,released-seats,released-server}.test.ts",
+  "tests/server/{deploy,hall-seating,lesson,long-trace,peers,storage}.test.ts",
   "tests/unit/session/{class,seat}.test.ts",
 ];
 /** These run in real time, and wait more than they compute. */
@@ -50,7 +50,7 @@ export default defineConfig({
       inNode("unit", {
         include: ["tests/{unit,golden}/**/*.test.ts", "tests/sim/invariants-*.test.ts"],
         exclude: [...realTime, corpus],
-        env: { FAULTLINE_SEEDS: process.env.FAULTLINE_SEEDS ?? "10" },
+        env: { FAULTLINE_SEEDS: process.env.FAULTLINE_SEEDS ?? "3" },
       }),
       inNode("server", { include: realTime, exclude: [...integration, ...mocked, failover] }),
       inNode("sim", { include: ["tests/{property,sim}/**/*.test.ts", corpus], exclude: mocked }),

@@ -1,15 +1,37 @@
-import { expect, onTestFinished, test, vi } from "vitest";
-import { createLab, startServer } from "./harness";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { join } from "./fake-seat";
+import { createLab, startServer, type TestServer, until } from "./harness";
+
+const labTtlMs = 3_600_000;
+let server: TestServer;
+
+beforeEach(async () => {
+  // Expiry follows the system clock, not the server's.
+  vi.useFakeTimers({ toFake: ["Date", "setInterval", "clearInterval"] });
+  server = await startServer({ config: { labTtlMs } });
+});
+afterEach(async () => {
+  await server.close();
+  vi.useRealTimers();
+});
+
+const statusOf = async ({ code }: { readonly code: string }) =>
+  (await fetch(`${server.origin}/api/labs/${code}`)).status;
+
+test("an expired lab notifies its seats and is erased", async () => {
+  const lab = await createLab(server);
+  const tab = await join(server, lab.code);
+  vi.setSystemTime(Date.now() + labTtlMs);
+  vi.advanceTimersByTime(5000);
+  await until("the seat is told", () => tab.received.over === "lab-ended");
+  expect(await statusOf(lab)).toBe(404);
+  tab.close();
+});
 
 test("time spent asleep counts towards a lab's expiry, but not for labs created afterwards", async () => {
-  const server = await startServer({ config: { labTtlMs: 3_600_000 } });
-  onTestFinished(async () => {
-    vi.useRealTimers();
-    await server.close();
-  });
   const before = await createLab(server);
-  vi.setSystemTime(Date.now() + 7_200_000);
+  vi.setSystemTime(Date.now() + 2 * labTtlMs);
   const after = await createLab(server);
-  expect((await fetch(`${server.origin}/api/labs/${before.code}`)).status).toBe(404);
-  expect((await fetch(`${server.origin}/api/labs/${after.code}`)).status).toBe(200);
+  expect(await statusOf(before)).toBe(404);
+  expect(await statusOf(after)).toBe(200);
 });

@@ -18,15 +18,17 @@ export type ServerAddress = Pick<TestServer, "origin"> & {
 };
 
 export async function startServer(
-  options: Partial<Pick<LabServerOptions, "store" | "join">> & { readonly config?: Partial<Config> } = {},
+  options: Partial<Pick<LabServerOptions, "store" | "join" | "clock">> & {
+    readonly config?: Partial<Config>;
+  } = {},
 ): Promise<TestServer> {
   const defaults = readConfig({ PORT: "0", HOST: "127.0.0.1" });
   if (!defaults.ok) throw new Error(defaults.error);
   const errors: unknown[] = [];
   const server = await startLabServer({
+    store: createMemoryStore(),
+    ...options,
     config: { ...defaults.value, ...options.config },
-    store: options.store ?? createMemoryStore(),
-    ...(options.join === undefined ? {} : { join: options.join }),
     dev: false,
     version: "test",
     onError: (error) => void errors.push(error),

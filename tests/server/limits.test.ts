@@ -4,11 +4,12 @@ import { afterEach, expect, test } from "vitest";
 import { limits } from "../../lib/protocol/limits";
 import { authOf, join } from "./fake-seat";
 import { command, connect, createLab, post, startServer, type TestServer, until } from "./harness";
+import { createManualClock, type ManualClock } from "./manual-clock";
 import { createMemoryStore } from "./memory-store";
 
 const servers: TestServer[] = [];
-async function start(config = {}): Promise<TestServer> {
-  const server = await startServer({ config });
+async function start(config = {}, options: { readonly clock?: ManualClock } = {}): Promise<TestServer> {
+  const server = await startServer({ config, ...options });
   servers.push(server);
   return server;
 }
@@ -51,15 +52,15 @@ test("a school of 900 behind one address joins within a minute", async () => {
 });
 
 test("a full lab frees unused seats within seconds", async () => {
-  const server = await start();
+  const clock = createManualClock();
+  const server = await start({}, { clock });
   const lab = await createLab(server, { sites: 1 });
   const used = await join(server, lab.code);
   const claim = () => post(`${server.origin}/api/labs/${lab.code}/seats`, {});
   for (let n = 1; n < limits.podsPerLab; n += 1) await claim();
   expect((await claim()).body.error.code).toBe("LAB_FULL");
-  const startedAt = performance.now();
-  await until("there is room", async () => (await claim()).status === 200);
-  expect(performance.now() - startedAt).toBeLessThan(10_000);
+  clock.advance(10_000);
+  expect((await claim()).status).toBe(200);
   expect(used.control.connected).toBe(true);
   used.close();
 });

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import Database from "libsql";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import type { LabCode } from "../../lib/protocol/ids";
 import type { ClaimReply } from "../../lib/protocol/lab/wire";
 import { explainStoreError } from "../../server/start-error";
@@ -90,6 +90,8 @@ test("a version 0 lab migrates with its seats, faults, trace and key", async () 
 });
 
 test("an unreadable lab reports an error to its teacher and still expires", async () => {
+  vi.useFakeTimers({ toFake: ["Date", "setInterval", "clearInterval"] });
+  onTestFinished(() => void vi.useRealTimers());
   const spoil = (json: string) => (json.includes('"seat-claimed"') ? '{"type":"of a later version"}' : json);
   const server = await startServer({ store: await createSqliteStore(oldFolder("spoilt", 8_000, spoil)) });
   const ask = async () => (await fetch(`${server.origin}/api/labs/${old.code}`, { headers })).json();
@@ -97,6 +99,7 @@ test("an unreadable lab reports an error to its teacher and still expires", asyn
   await expect(
     connect(server, "control", { as: "console", code: old.code, key: old.key }),
   ).rejects.toMatchObject({ data: { message: expect.stringContaining("cannot be read") } });
+  vi.advanceTimersByTime(15_000);
   await until("its data has ended", async () => !(await ask()).error.message.includes("cannot be read"));
   await server.close();
   const left = await createSqliteStore(join(folder, "spoilt"));

@@ -14,8 +14,8 @@ import {
   createLab,
   startServer,
   type TestServer,
-  until,
 } from "./harness";
+import { createManualClock, type ManualClock } from "./manual-clock";
 import { createMemoryStore } from "./memory-store";
 
 const byHand = { withinMs: 120_000 };
@@ -23,6 +23,7 @@ const steps = ["crash", "restart"].map((verb) => ({ afterMs: 0, do: verb, site: 
 const lesson = { ...shortLesson, acts: [{ ...shortLesson.acts[0], break: steps }] };
 
 let store: LabStore;
+let clock: ManualClock;
 let server: TestServer;
 let lab: Created;
 let students: Student[];
@@ -31,7 +32,8 @@ const sockets: Socket[] = [];
 
 beforeEach(async () => {
   store = createMemoryStore();
-  server = await startServer({ store });
+  clock = createManualClock();
+  server = await startServer({ store, clock });
   lab = await createLab(server, { lesson });
   mumbai = await join();
   students = [mumbai];
@@ -67,7 +69,7 @@ async function join(body = {}): Promise<Student> {
 
 async function closeTab({ socket, claim }: Student): Promise<void> {
   socket.close();
-  await until("the tab is gone", () => !running().seating.isHere(claim.seatId));
+  await clock.advanceUntil("the tab is gone", () => !running().seating.isHere(claim.seatId));
 }
 
 async function ask({ socket }: Student, site: unknown): Promise<void> {
@@ -88,7 +90,7 @@ test("Allow moves a student who is asleep, leaves no extra seat, and survives a 
   await closeTab(newcomer);
   expect(await decide("allowSeat", newcomer)).toBe(200);
   await stopServer();
-  server = await startServer({ store });
+  server = await startServer({ store, clock });
 
   await expect(connect(server, "control", authOf(mumbai.claim))).rejects.toThrow("SEAT_EXPIRED");
   await expect(connect(server, "control", authOf(newcomer.claim))).rejects.toThrow("SEAT_TAKEN");
@@ -129,12 +131,12 @@ test("a refusal is final, even after a reload, and the owner keeps the seat", as
 
 test.each([
   ["the owner returns, however briefly", async () => closeTab(await resume(mumbai))],
-  ["another act starts", () => command(server, lab, { do: "act", id: "vote" })],
+  ["another act starts", () => clock.advanceDuring(command(server, lab, { do: "act", id: "vote" }))],
 ])("a request lapses when %s", async (_, happen) => {
   const newcomer = await rescanAndAsk();
   await happen();
   expect(await decide("allowSeat", newcomer)).toBe(400);
-  await until("the student is told", () => newcomer.recovery() === undefined);
+  await clock.advanceUntil("the student is told", () => newcomer.recovery() === undefined);
 });
 
 test("nobody gets an absent student's seat without the teacher", async () => {
@@ -157,17 +159,17 @@ test("each student who joins after the tabs closed ends the wait for one of them
   const step = () => running().snapshot().lesson?.act?.byHand;
   await command(server, lab, { do: "next" });
   // These seats run no engine, so they look asleep and the teacher has to override the wait.
-  await until("the act is blocked", () => running().snapshot().lesson?.act?.blockedBy);
+  await clock.advanceUntil("the act is blocked", () => running().snapshot().lesson?.act?.blockedBy);
   await command(server, lab, { do: "next" });
-  const { sites } = await until("students are asked to close", step);
+  const { sites } = await clock.advanceUntil("students are asked to close", step);
   await join();
   expect(sites).toHaveLength(2);
   for (const student of students) if (sites.includes(student.claim.site)) await closeTab(student);
-  await until("they are asked to return", () => step()?.do === "restart");
+  await clock.advanceUntil("they are asked to return", () => step()?.do === "restart");
   await join();
-  expect(await until("one wait ends", () => step()?.done.length || null)).toBe(1);
-  const joinedAtMs = performance.now();
+  expect(await clock.advanceUntil("one wait ends", () => step()?.done.length || null)).toBe(1);
+  const joinedAtMs = clock.now();
   await join();
-  await until("the act continues", () => step() === undefined);
-  expect(performance.now() - joinedAtMs).toBeLessThan(byHand.withinMs / 4);
+  await clock.advanceUntil("the act continues", () => step() === undefined);
+  expect(clock.now() - joinedAtMs).toBeLessThan(byHand.withinMs / 4);
 });

@@ -227,16 +227,6 @@ test("a seat whose relay socket stalls loses its relayed peers until it reconnec
   await until("the peers are listed again", () => hasPeer(far, silent) && hasPeer(silent, far));
 });
 
-test("an expired lab notifies its seats and is erased", async () => {
-  const brief = await startServer({ config: { labTtlMs: 6000 } });
-  const lab = await createLab(brief);
-  const tab = await join(brief, lab.code);
-  await until("the code is unknown", () => tab.received.over === "lab-ended");
-  expect((await fetch(`${brief.origin}/api/labs/${lab.code}`)).status).toBe(404);
-  tab.close();
-  await brief.close();
-});
-
 test("a seat's timeline has only faults, and no timeline has client operations", async () => {
   const lab = await createLab(server);
   const seat = await joinSeat(lab.code, { site: "mumbai" });

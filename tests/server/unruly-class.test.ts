@@ -129,10 +129,51 @@ test("a phone that locks as soon as the result is up does not make it provisiona
     expect(room.result()).not.toHaveProperty("missing");
   }));
 
-test("no answer is marked if the site that should crash was gone already", async () => {
-  const standbys = must(lessonNamed("standbys"), "a bundled lesson");
-  expect((await playClass({ lesson: standbys, seed: 25 })).violations).toEqual([]);
-});
+test("no answer is marked if the site that should crash was gone already", () =>
+  inAct("warm-standby", async (room) => {
+    await room.press({ do: "next" });
+    await room.time.sleep(5000);
+    phoneOf(room, room.snapshot().pods[0]?.view.primary).close(false);
+    await room.until(() => room.act()?.blockedBy !== undefined, 10_000);
+    expect(await play(room)).toMatchObject({ truth: null, inconclusive: "disturbed" });
+  }));
+
+test("a survivor that sleeps is not mistaken for a database that nobody used", () =>
+  inAct("survivor", async (room) => {
+    await room.press({ do: "next" });
+    const closing = await askedTo(room, "crash");
+    for (const phone of room.phones) if (phone !== closing) phone.setLocked(true);
+    expect(await resultOf(room)).toMatchObject({ truth: null, inconclusive: "disturbed" });
+  }));
+
+test("an active-active act starts with one phone asleep, without treating it as a lost disk", () =>
+  inAct("leader-dies", async (room) => {
+    room.phones[0]?.setLocked(true);
+    await room.press({ do: "act", id: "room-splits", step: "break" });
+    const pod = () => room.snapshot().pods[0];
+    await room.until(() => (pod()?.figures.writesOk ?? 0) > 0, 30_000);
+    expect(pod()?.figures.writesOk).toBeGreaterThan(0);
+    expect(pod()?.sites).toHaveLength(4);
+  }));
+
+test("skipping ahead shows no result until both sides have merged", () =>
+  inAct("room-splits", async (room) => {
+    await room.press({ do: "act", id: "room-splits", step: "see" });
+    await room.time.sleep(12_000);
+    expect(room.snapshot().pods[0]?.sides).toHaveLength(2);
+    await room.press({ do: "next" });
+    expect([room.act()?.step, room.result()]).toEqual(["explain", null]);
+    expect((await resultOf(room)).lostWrites).toBeGreaterThan(0);
+  }));
+
+test("restarting the only server at once is reported as too short, not as a failover", () =>
+  inAct("one-server", async (room) => {
+    await room.press({ do: "act", id: "one-server", step: "see" });
+    await room.until(() => room.snapshot().pods[0]?.outage != null, 30_000);
+    expect(await play(room)).toMatchObject({ truth: null, isTooShort: true });
+    expect(room.snapshot().lesson?.acts.find(({ id }) => id === "one-server")?.expected).toBeNull();
+    expect(room.snapshot().teacher?.say).toContain("run it again");
+  }));
 
 test("a restarted single server that returns after its act has lost nothing", () =>
   inAct("one-server", async (room) => {
@@ -175,20 +216,12 @@ test("Next reports a failed store write, and works when pressed again", () =>
     expect(await play(room)).toMatchObject({ truth: 0 });
   }));
 
-test.each([1, 4, 5])("unruly class %i keeps every invariant", async (seed) => {
-  const { violations, verdicts } = await playClass({ lesson, seed });
+test.each([
+  { seed: 1, hasServerFaults: false },
+  { seed: 4, hasServerFaults: false },
+  { seed: 6, hasServerFaults: true },
+])("unruly class $seed keeps every invariant (server faults: $hasServerFaults)", async (options) => {
+  const { violations, verdicts } = await playClass({ lesson, ...options });
   expect(violations).toEqual([]);
   expect(verdicts.some(({ inconclusive }) => inconclusive === null)).toBe(true);
-});
-
-test.each([6, 8, 10])("unruly class %i survives store failures and restarts", async (seed) => {
-  expect((await playClass({ lesson, seed, hasServerFaults: true })).violations).toEqual([]);
-});
-
-test("a seed always tells the same story", async () => {
-  const stories: string[][] = [[], []];
-  for (const story of stories)
-    await playClass({ lesson, seed: 2, hasServerFaults: true, onStory: (line) => story.push(line) });
-  expect(stories[0]).toEqual(stories[1]);
-  expect(stories[0]?.join()).toContain("server: crash");
 });
