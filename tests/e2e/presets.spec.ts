@@ -1,4 +1,5 @@
 import { type BrowserContext, expect, type Page } from "@playwright/test";
+import { partsOf } from "../../lib/engine/parts";
 import { presetLabel } from "../../lib/lesson/system-label";
 import type { Report } from "../../lib/protocol/report";
 import { cities } from "../../lib/scenario/cities";
@@ -27,7 +28,7 @@ type RunningClass = {
   readonly console: Page;
 };
 
-// The slowest spec file, so its tests are spread across workers.
+// These tests are slow and independent, so they are spread across workers.
 test.describe.configure({ mode: "parallel" });
 
 let server: LabServer;
@@ -95,7 +96,7 @@ async function agreedPrimary(tabs: readonly Tab[]): Promise<Tab> {
     found = tabs.find((_, i) => seats[i]?.role === "primary");
     return found !== undefined && seats.every(({ primary }) => primary === found?.site);
   }
-  const pollOptions = { message: "one primary that all agree on", timeout: 60_000, intervals: [100] };
+  const pollOptions = { message: "one primary that all agree on", intervals: [100] };
   await expect.poll(isAgreed, pollOptions).toBe(true);
   if (found === undefined) throw new Error("no primary");
   return found;
@@ -141,13 +142,19 @@ const hasPrimary = ({ cluster: { mode } }: Preset) => mode === "active-passive" 
 /** How the UI names a configuration that matches no preset. */
 const ownSettings = "custom settings";
 
-test("a running pod switches through every preset, reports each change on every seat and accepts writes", {
+/** One preset for each set of engine parts that a page must load. `live-switches.test.ts` runs them all. */
+const loadedParts = new Map(
+  presets
+    .filter(({ cluster: { mode } }) => mode !== "single")
+    .map((preset) => [JSON.stringify(partsOf(clusterOf(preset))), preset]),
+);
+
+test("a running pod switches between engines, reports each change on every seat and accepts writes", {
   tag: "@long",
 }, async ({ context }) => {
-  test.setTimeout(900_000);
   const scene = await startClass(context, "yjs", 4);
   let from = "yjs";
-  for (const preset of presets.filter(({ cluster: { mode } }) => mode !== "single")) {
+  for (const preset of loadedParts.values()) {
     await test.step(preset.name, async () => {
       await switchPreset(scene, from, preset);
       from = preset.name;
