@@ -151,3 +151,22 @@ test("a seat holds one wake lock whenever it is visible, and turns off pull-to-r
   expect(await held()).toEqual(["screen"]);
   await expect(page.locator("html")).toHaveCSS("overscroll-behavior-y", "none");
 });
+
+test("without a wake lock, a phone that runs a site in a watched act asks to be tapped", async ({
+  browser,
+  context,
+  server,
+}) => {
+  const lab = await createLab(server, { lesson: "standbys" });
+  const [plain, secure] = [await browser.newContext(phone), await browser.newContext(phone)];
+  for (const each of [plain, context]) await each.addInitScript("delete Navigator.prototype.wakeLock");
+  const seats = [];
+  for (const device of [plain, secure, context]) seats.push(await openSeat(device, lab.seatUrl));
+  await command(server, lab, { do: "act", id: "read-replicas", step: "break" });
+  const requests = [];
+  for (const { page } of seats) {
+    await expect(page.getByText("Watch the load on the projector.")).toBeVisible();
+    requests.push(await page.getByText(/^If this phone locks/).allTextContents());
+  }
+  expect(requests).toEqual([["If this phone locks, Mumbai goes down."], [], []]);
+});
