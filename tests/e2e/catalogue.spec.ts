@@ -27,7 +27,7 @@ test("a teacher finds the Raft lesson, reads its plan, watches a simulation and 
   await expect(page.getByRole("searchbox")).toHaveValue("raft");
 
   await details.getByRole("link", { name: "Watch a simulation" }).click();
-  await expect(page.getByRole("button", { name: "What if?" })).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole("button", { name: "What if?" })).toBeVisible();
   await page.goBack();
   await details.getByRole("button", { name: "Start with my class" }).click();
   await expect(page).toHaveURL(/\/console\//);

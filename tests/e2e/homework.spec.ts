@@ -35,10 +35,11 @@ test("homework is set, moved to a phone, handed in and reviewed", async ({ page,
   });
   await page.getByLabel("Students’ links").fill(`Cy: ${link.slice(0, -20)}\nMine is ${link}.\n${falseClaim}`);
   await press("Review");
-  await expect(page.locator("tbody tr")).toHaveText(
-    [/Cy.*damaged/, /=<b>Ada<\/b>2 of 2/, /Bo0 of 2.*Not solved/],
-    { timeout: 60_000 },
-  );
+  await expect(page.locator("tbody tr")).toHaveText([
+    /Cy.*damaged/,
+    /=<b>Ada<\/b>2 of 2/,
+    /Bo0 of 2.*Not solved/,
+  ]);
   expect(await axeViolations(page)).toEqual([]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
 

@@ -40,7 +40,7 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
   const headline = projector.getByRole("heading", { level: 1 });
   await expect(headline).toHaveText("6 cities are here");
   await teacher.getByRole("button", { name: /^Add \d+ bots/ }).click();
-  await expect(teacher.getByText("here, and 10 bots")).toBeVisible({ timeout: 60_000 });
+  await expect(teacher.getByText("here, and 10 bots")).toBeVisible();
 
   const now = teacher.getByRole("region", { name: "Now" });
   const step = (name: string) =>
@@ -54,7 +54,7 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
     await pressNext(teacher);
     for (const seat of seats.slice(1)) await press(seat.getByRole("button", { name: "Vote" }));
     if (i < 2) {
-      await expect(headline).toContainText("Close your tab now.", { timeout: 60_000 });
+      await expect(headline).toContainText("Close your tab now.");
       const prompted = await Promise.any(
         seats.map((seat) =>
           seat

@@ -19,9 +19,9 @@ test("a wrong merge shows a minimal counterexample; a correct one shows the prin
   await expect(example).toContainText("but the cart has");
   await page.getByRole("button", { name: "Run tests" }).click();
   const marks = page.getByRole("button", { name: /^Test \d+ failed/ });
-  await expect(page.getByText("Above is a minimal example")).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText("Above is a minimal example")).toBeVisible();
   // Wait for the run to finish: until then, new failure markers shift the existing ones.
-  await expect(page.getByText(/^\d+ of 200$/)).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText(/^\d+ of 200$/)).toBeVisible();
   await marks.nth(1).click();
   await expect(marks.nth(1)).toHaveAttribute("aria-pressed", "true");
   await expect(example).toContainText("you return");
@@ -92,12 +92,12 @@ test("after three failed merges, the seat exercise offers coordination and shows
     await expect(fix).toBeHidden();
     await page.getByRole("radio").nth(n).check();
     await page.getByRole("button", { name: "Run tests" }).click();
-    await expect(page.getByText(/\d+ of 200 tests fail/)).toBeVisible({ timeout: 60_000 });
+    await expect(page.getByText(/\d+ of 200 tests fail/)).toBeVisible();
   }
   const example = page.getByRole("figure", { name: "One merge" });
   await expect(example).toContainText("said “the seat is yours”, but");
   await fix.click();
-  await expect(page.getByText(/in \d+ of 200 tests no sale was confirmed/)).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText(/in \d+ of 200 tests no sale was confirmed/)).toBeVisible();
   await expect(example).toBeHidden();
   await expect(page.getByText("the write is not acknowledged").first()).toBeVisible();
 });

@@ -70,10 +70,10 @@ test("students write merge functions on laptops and a phone, and one runs in eve
     await expect(phone.getByRole("button", { name: "Tent", pressed: true })).toBeVisible({ timeout: 3_000 });
   }).toPass({ timeout: 60_000 });
   for (const seat of seats)
-    await expect(seat.getByRole("button", { name: "Tent", pressed: true })).toBeVisible({ timeout: 60_000 });
+    await expect(seat.getByRole("button", { name: "Tent", pressed: true })).toBeVisible();
   await pressNext(teacher);
   const currentStep = now.locator("[aria-current=step]");
-  await expect(currentStep).toHaveText("See", { timeout: 60_000 });
+  await expect(currentStep).toHaveText("See");
   await command(server, lab, { do: "stop" });
   const goods = ["Rope", "Stove", "Torch", "Water"];
   for (const [i, seat] of seats.entries()) await press(seat.getByRole("button", { name: goods[i] ?? "" }));
@@ -82,7 +82,7 @@ test("students write merge functions on laptops and a phone, and one runs in eve
   const finds = seats.map((seat) => seat.getByRole("button", { name: /^(Skis|Fins)/ }).textContent());
   expect(new Set(await Promise.all(finds)).size, "each half has found something of its own").toBe(2);
   await command(server, lab, { do: "go" });
-  await expect(currentStep).toHaveText("Explain", { timeout: 60_000 });
+  await expect(currentStep).toHaveText("Explain");
   await expect(headline).toHaveText(
     /^Your merge lost nothing\.\s*Last-write-wins loses [1-4]\.\s*The CRDT loses nothing\.$/,
   );

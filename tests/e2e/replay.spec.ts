@@ -16,10 +16,10 @@ test("a class's replay link opens the recording, its consistency checks and What
     const answer = await fetch(`${server.origin}/api/labs/${lab.code}`);
     return ((await answer.json()) as { pods: { primary: string }[] }).pods[0]?.primary ?? "";
   };
-  await expect.poll(primary, { timeout: 60_000 }).not.toBe("");
+  await expect.poll(primary).not.toBe("");
   const first = await primary();
   await command(server, lab, { do: "crash", site: first });
-  await expect.poll(primary, { timeout: 60_000 }).not.toBe(first);
+  await expect.poll(primary).not.toBe(first);
 
   await page.goto(`${server.origin}/replay/${lab.code}#${lab.replayToken}`);
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Monday’s class");

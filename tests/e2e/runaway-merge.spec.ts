@@ -32,9 +32,7 @@ test("seats and bots that run a runaway function keep serving and agree", async 
   // A site that is partitioned while it copies the new configuration's data would not take part in the merge.
   await putUntilOk(first, "ready", true);
   for (const site of sites)
-    await expect
-      .poll(() => ask(site, { f: "get", key: "ready" }), { timeout: 60_000 })
-      .toMatchObject({ value: true });
+    await expect.poll(() => ask(site, { f: "get", key: "ready" })).toMatchObject({ value: true });
 
   await command(server, lab, { do: "partition", groups: [[first.site]] });
   for (let n = 0; n < 20; n += 1)

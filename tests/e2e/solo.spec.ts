@@ -103,7 +103,7 @@ test("on a phone a fault does not shift the map, and What if? shows losses witho
   }
   await page.getByRole("button", { name: "What if?" }).click();
   const row = page.getByRole("row", { name: /^etcd/ });
-  await expect(row).toBeVisible({ timeout: 60_000 });
+  await expect(row).toBeVisible();
   await expect(page.getByRole("columnheader", { name: "writes lost" })).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole("columnheader", { name: "longest wait" })).toBeInViewport({ ratio: 1 });
 });
@@ -134,7 +134,7 @@ test("a link copied before the last action keeps the whole run when reshared and
   }
   await page.getByRole("button", { name: "What if?" }).click();
   await expect(page.getByText("Every row simulates the same 12.0 s.")).toBeVisible();
-  await expect(page.getByRole("row", { name: /^etcd/ })).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole("row", { name: /^etcd/ })).toBeVisible();
 });
 
 test("a loss marker opens its explanation: a diagram, an event list and the violated guarantees", async ({
@@ -282,6 +282,6 @@ test("What if? states its workload, shows no-fault losses and fits ten rows on a
 
 test("a link opens a rehearsal at the act it names, with that act's takeaway", async ({ server, page }) => {
   await page.goto(`${server.origin}/solo?lesson=taster&act=room-splits).`);
-  await expect(page.getByLabel("Act", { exact: true })).toHaveValue("1", { timeout: 60_000 });
+  await expect(page.getByLabel("Act", { exact: true })).toHaveValue("1");
   await expect(page.getByRole("region", { name: "Takeaway" })).toHaveText(/\w: \w/);
 });

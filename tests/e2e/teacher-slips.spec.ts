@@ -32,7 +32,7 @@ async function openWithBots(page: Page, server: LabServer, own: object = lesson)
   const lab = await createLab(server, { lesson: own });
   await page.goto(lab.consoleUrl);
   await command(server, lab, { do: "addBots", count: 2 });
-  await expect(page.getByText("2 bots")).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText("2 bots")).toBeVisible();
   return lab;
 }
 

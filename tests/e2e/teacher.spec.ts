@@ -23,11 +23,10 @@ test("a teacher rehearses an act with bots and the space bar, while a student us
   await student.keyboard.type(`${lab.code}\n`);
   await expect(student.getByRole("heading", { level: 1 })).toHaveText(/^You are /);
   await page.getByRole("button", { name: /^Add \d+ bots/ }).click();
-  await expect(page.getByText("here, and 10 bots")).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText("here, and 10 bots")).toBeVisible();
 
   const now = page.getByRole("region", { name: "Now" });
-  const step = (name: string) =>
-    expect(now.locator("[aria-current=step]")).toHaveText(name, { timeout: 60_000 });
+  const step = (name: string) => expect(now.locator("[aria-current=step]")).toHaveText(name);
   await pressNext(page);
   await expect(now.getByRole("heading")).toHaveText("1 The primary crashes");
   await step("Predict");
@@ -40,9 +39,7 @@ test("a teacher rehearses an act with bots and the space bar, while a student us
   await student.keyboard.press("Enter");
   await expect(student.getByRole("status")).toContainText("Saved");
   await step("See");
-  await expect(page.getByRole("button", { name: /leads to|, primary, epoch 2/ }).first()).toBeVisible({
-    timeout: 60_000,
-  });
+  await expect(page.getByRole("button", { name: /leads to|, primary, epoch 2/ }).first()).toBeVisible();
   // A presenter's clicker sends this.
   await pressNext(page, "PageDown");
   await step("Explain");
@@ -90,13 +87,11 @@ test("an act with too few cities says so and offers to add bots", async ({ page,
   const lab = await createLab(server, { lesson: "consensus" });
   await page.goto(lab.consoleUrl);
   await command(server, lab, { do: "addBots", count: 3 });
-  await expect(page.getByText("3 bots")).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText("3 bots")).toBeVisible();
   await page.getByRole("button", { name: "Two of five crash" }).click();
   const now = page.getByRole("region", { name: "Now" });
   await expect(now).toContainText("designed for 5 cities.");
   await now.getByRole("button", { name: "Add 2 bots" }).click();
   await expect(now).not.toContainText("designed for");
-  await expect(page.getByRole("button", { name: /, (leader|follower), term/ })).toHaveCount(5, {
-    timeout: 60_000,
-  });
+  await expect(page.getByRole("button", { name: /, (leader|follower), term/ })).toHaveCount(5);
 });

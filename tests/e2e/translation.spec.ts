@@ -23,7 +23,7 @@ async function openTranslated(context: BrowserContext, url: string): Promise<Pag
 }
 
 const shows = (page: Page, text: string | RegExp) =>
-  expect(page.locator("body")).toContainText(text, { useInnerText: true, timeout: 60_000 });
+  expect(page.locator("body")).toContainText(text, { useInnerText: true });
 const translated = (page: Page, text: string) => page.locator("font font", { hasText: text });
 
 const failover = {

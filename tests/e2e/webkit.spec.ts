@@ -20,7 +20,7 @@ test("WebKit: a student joins, predicts and votes, and the vote reaches Chromium
   await webkit.click("Certainly");
   await command(server, lab, { do: "next" });
   // Until the cluster has started, the button can be disabled between finding and clicking it.
-  await expect.poll(() => webkit.evaluate("faultline.state().act.step"), { timeout: 60_000 }).toBe("see");
+  await expect.poll(() => webkit.evaluate("faultline.state().act.step")).toBe("see");
   await webkit.click("Vote");
   await webkit.shows("Saved");
   const key = await webkit.evaluate("faultline.state().act.task.key");
@@ -33,9 +33,7 @@ test("WebKit: the sandbox runs, Copy link copies, and a lesson starts from the c
 }) => {
   await webkit.open(`${server.origin}/solo`);
   await expect
-    .poll(() => webkit.evaluate("window.faultline?.report().then(({ ops }) => ops.length) ?? 0"), {
-      timeout: 60_000,
-    })
+    .poll(() => webkit.evaluate("window.faultline?.report().then(({ ops }) => ops.length) ?? 0"))
     .toBeGreaterThan(0);
   await webkit.open(`${server.origin}/merge`);
   await webkit.click("Copy link");
