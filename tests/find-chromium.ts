@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { chromium } from "playwright";
-import { findOnPath } from "./programs";
+import { findOnPath } from "./programs.ts";
 
 /**
  * Root needs `--no-sandbox`. Loopback ICE candidates make the tests independent of the machine's network. `lab.test`

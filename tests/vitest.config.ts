@@ -1,8 +1,8 @@
 import { availableParallelism } from "node:os";
 import { playwright } from "@vitest/browser-playwright";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
-import { headlessShell } from "./find-chromium";
-import { root } from "./root";
+import { headlessShell } from "./find-chromium.ts";
+import { root } from "./root.ts";
 
 /** These start Chromium, Redis or nginx, handle hundreds of sockets or long traces, or play lessons in real time. */
 const integration = [
