@@ -39,7 +39,7 @@ const linkStart =
   /progress\.(\d{1,4})\.(?:(\d{1,6})\.)?|\/challenges(?![^:]{0,200}(?:#|%23)progress\.\d+\.)/g;
 const damaged = "This link is incomplete or damaged. Copy all of it again, or use the file instead.";
 export const noProgress =
-  "This link contains no progress. “Share progress” on the challenges page makes one that does.";
+  "This link contains no progress. “Hand in” or “Share progress” on the challenges page makes one that does.";
 
 /** Finds up to `limit` links in any text, such as a mail thread or a spreadsheet column. */
 export async function submissionsInText(text: string, limit: number): Promise<readonly Received[]> {
