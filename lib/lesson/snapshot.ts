@@ -116,7 +116,7 @@ export function teacherSnapshot(lesson: Lesson, state: LessonState): Omit<Teache
 }
 
 const requests: Readonly<Record<HandStep["do"], string>> = {
-  crash: "If your phone tells you to close the tab, close it now. Everybody else, keep going.",
+  crash: "If your phone tells you to close the tab, close it now. Everybody else, keep yours open.",
   isolate: "If your phone tells you to go offline, turn off Wi-Fi and mobile data. Keep the page open.",
   restart: "If you closed your tab, scan the code again. You get the same city and the same disk.",
   heal: "If you are offline, reconnect now.",

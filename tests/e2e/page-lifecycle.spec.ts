@@ -152,7 +152,7 @@ test("a seat holds one wake lock whenever it is visible, and turns off pull-to-r
   await expect(page.locator("html")).toHaveCSS("overscroll-behavior-y", "none");
 });
 
-test("without a wake lock, a phone that runs a site in a watched act asks to be tapped", async ({
+test("without a wake lock, a phone that runs a site in a watched act asks to be tapped, and all see the result", async ({
   browser,
   context,
   server,
@@ -165,8 +165,10 @@ test("without a wake lock, a phone that runs a site in a watched act asks to be 
   await command(server, lab, { do: "act", id: "read-replicas", step: "break" });
   const requests = [];
   for (const { page } of seats) {
-    await expect(page.getByText("Watch the load on the projector.")).toBeVisible();
+    await expect(page.getByText(/^Your site: \d+% load/)).toBeVisible();
     requests.push(await page.getByText(/^If this phone locks/).allTextContents());
   }
   expect(requests).toEqual([["If this phone locks, Mumbai goes down."], [], []]);
+  // The first is the primary, whose screen differs from the others'.
+  for (const { page } of seats) await expect(page.getByText(/site was at \d+%/)).toBeVisible();
 });

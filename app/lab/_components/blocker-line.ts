@@ -20,9 +20,13 @@ export function blockerLine({ snapshot, server, act }: RunningSeat): FeedbackLin
 }
 
 /** In an act without a task nobody touches the screen, so a phone without a wake lock would take its site down. */
-export function stayAwakeLine({ device }: Seat, { act, part, city }: RunningSeat): FeedbackLine | null {
+export function stayAwakeLine(
+  { device }: Seat,
+  { act, part, city, server }: RunningSeat,
+): FeedbackLine | null {
   const isWatching = act?.task.do === "none" && (act.step === "break" || act.step === "see");
-  if (!isWatching || part !== "site" || device !== "touch" || hasWakeLock()) return null;
+  const isServing = part === "site" && server === "connected";
+  if (!isWatching || !isServing || device !== "touch" || hasWakeLock()) return null;
   return {
     icon: "waiting",
     text: "Tap the screen now and then",

@@ -24,7 +24,7 @@ export function predictionFeedback(view: RunningSeat): ReactNode {
   if (why === "") return null;
   return (
     <>
-      You predicted “<AuthoredText>{quotable(act.question?.answers[act.answer] ?? "")}</AuthoredText>”.{" "}
+      “<AuthoredText>{quotable(act.question?.answers[act.answer] ?? "")}</AuthoredText>” was wrong.{" "}
       <AuthoredText>{why}</AuthoredText>
     </>
   );

@@ -69,6 +69,7 @@ export function TaskScene({
   const offersReconnect = advice?.text === null && seat.device !== "frame";
   const mustReconnect = offersReconnect && !hasNothingToMerge(view, task);
   const comparison = comparisonOf(view, task.key, past.wasOffline);
+  const resultText = predictionText ?? (situation.is === "primary" ? comparison : null);
   // Lets students on different sides of a partition compare their totals.
   const totalText =
     situation.is === "cut" && cut?.mine.canWrite && task.do === "vote"
@@ -128,17 +129,17 @@ export function TaskScene({
               nameOf={nameOf}
               primary={primaryTerm(view.podSnapshot)}
               before={past.before && `You took over from ${nameOf(past.before)}.`}
-              isTight={task.do !== "vote" || predictionText !== null}
+              isTight={task.do !== "vote" || resultText !== null}
             />
             {totalText !== null && <Subtext>{totalText}</Subtext>}
             {newsLine}
-            {(predictionText !== null || needsPrompt(task, situation)) && (
+            {(resultText !== null || needsPrompt(task, situation)) && (
               <Subtext
                 className={
                   seatPartitionOf(situation) === null ? "text-center wide:text-left framed:text-left" : ""
                 }
               >
-                {predictionText ?? <AuthoredText>{task.ask}</AuthoredText>}
+                {resultText ?? <AuthoredText>{task.ask}</AuthoredText>}
               </Subtext>
             )}
           </>

@@ -18,10 +18,10 @@ async function textOf(name: string): Promise<string> {
 const why = "The latest votes were only on the primary’s disk.";
 
 test("a seat explains the student's wrong answer only once the result is shown", async () => {
-  expect(await textOf("seat-was-wrong")).toContain(`You predicted “Yes, all of them”. ${why}`);
+  expect(await textOf("seat-was-wrong")).toContain(`“Yes, all of them” was wrong. ${why}`);
   expect(await textOf("seat-was-wrong-and-leads")).toContain(why);
   expect(await textOf("seat-was-right")).toContain("Your prediction was right.");
-  expect(await textOf("seat-predict")).not.toMatch(/You predicted|Your prediction was right/);
+  expect(await textOf("seat-predict")).not.toMatch(/was wrong|Your prediction was right/);
 });
 
 test("the projector explains the most popular wrong answer, and the report explains each", async () => {
