@@ -14,7 +14,7 @@ import {
 import { basename, dirname, join } from "node:path";
 import { z } from "zod";
 import { readConfig } from "../config";
-import { explainStoreError, isStoreError } from "../start-error";
+import { codeOf, explainStoreError, isStoreError } from "../start-error";
 import { lockFolder } from "./folder-lock.js";
 import { loadDriver, withAttached } from "./sqlite.js";
 import { checkVersion } from "./version";
@@ -138,6 +138,10 @@ function copy(verb: Verb, file: string): string {
     // A backup only reads the data folder, so a failed system call concerns the destination.
     if (verb === "backup" && error instanceof Error && "syscall" in error)
       throw new Error(`${file} cannot be written (${error.message}).`);
+    if (verb === "restore" && codeOf(error) === "SQLITE_BUSY")
+      throw new Error(
+        `Another Faultline server is using the data folder ${dataDir}. Stop it, then restore again.`,
+      );
     throw isStoreError(error) ? new Error(explainStoreError(error, dataDir)) : error;
   }
 }

@@ -59,7 +59,7 @@ test("a live backup contains all earlier acknowledged writes, and a new server r
   const during = saved;
   await until("the class never stopped", () => saved > during);
   expect(await run("backup", file, data)).toContain("already exists");
-  expect(await run("restore", file, data)).toContain("Another Faultline server is using the data folder");
+  expect(await run("restore", file, data)).toMatch(/is using the data folder .* Stop it, then restore again/);
   isOver = true;
   await writing;
   seat.close();
