@@ -90,7 +90,9 @@ async function run({ name, args, mode }: Step) {
 
 function outcomeOf(testcase: string) {
   const [file, title] = [/ classname="(.*?)"/s, / name="(.*?)"/s].map((field) => field.exec(testcase)?.[1]);
-  const failure = /<(?:failure|error)\b[^>]*>(.{0,1500})/s.exec(testcase)?.[1];
+  const failure = /<(?:failure|error)\b[^>]*>(.*?)(?:<\/(?:failure|error)>|$)/s
+    .exec(testcase)?.[1]
+    ?.slice(0, 1500);
   const status = failure !== undefined ? "failed" : testcase.includes("<skipped") ? "skipped" : "passed";
   return { name: `${file}: ${title}${failure ?? ""}`, status };
 }
