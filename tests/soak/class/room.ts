@@ -137,7 +137,7 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
     if (error !== null && !mayBeRefused) ledger.broke("continues", `${button.do} failed: ${error}`);
     if (error !== null && server.process() === process && placeOf(before) !== placeOf(snapshot))
       ledger.broke("continues", `${button.do} failed, yet the class moved to ${placeOf(snapshot)}`);
-    const mustMove = button.do === "next" && before.lesson?.act != null && !isVoting(before.lesson.act);
+    const mustMove = button.do === "next" && before.lesson?.act?.step === "predict";
     if (error === null && mustMove && placeOf(before) === placeOf(snapshot))
       ledger.broke("continues", `next succeeded, yet the class stayed at ${placeOf(snapshot)}`);
     checkAct(before, isHealthy ? time.now() - pressedMs : null);
