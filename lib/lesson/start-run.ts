@@ -5,7 +5,7 @@ import { votersOf } from "../protocol/deciders";
 import type { PodId, SiteId } from "../protocol/ids";
 import type { ActStep } from "../protocol/lab/lesson";
 import { membershipProblem } from "../scenario/combinations";
-import { citiesIn, type Formation, formationOf } from "./formation";
+import { type Formation, formationOf } from "./formation";
 import { scaleCapacity } from "./load";
 import { endRun, finishedRunOf } from "./runs";
 import type { Act, Lesson } from "./schema";
@@ -32,7 +32,7 @@ export function startRun(
   const promoted = compared?.result?.failover?.to;
   const formed = form(lesson, state, act, start.here, promoted === undefined ? [] : [promoted]);
   if (!formed.ok) return formed;
-  const run = newRun(act, { index, step, round: state.rounds + 1, formation: formed.value }, start);
+  const run = newRun({ index, step, round: state.rounds + 1, formation: formed.value }, start);
   return ok({ ...state, run, rounds: run.round, isOver: false });
 }
 
@@ -52,7 +52,6 @@ export function regroup(lesson: Lesson, state: LessonState, event: LessonEventOf
   if (!formed.ok) return state;
   const { cluster = formed.value.cluster } = event;
   const run = newRun(
-    act,
     { index, step, round: state.rounds + 1, formation: { ...formed.value, cluster } },
     event,
   );
@@ -90,11 +89,7 @@ function form(
   return formationOf({ ...act, cluster }, ranked);
 }
 
-function newRun(
-  act: Act,
-  run: Pick<ActRun, "index" | "round" | "step" | "formation">,
-  { atMs, here }: Start,
-): ActRun {
+function newRun(run: Pick<ActRun, "index" | "round" | "step" | "formation">, { atMs, here }: Start): ActRun {
   return {
     ...run,
     pod: `pod-${run.round}` as PodId,
@@ -117,7 +112,7 @@ function newRun(
     reconnecting: [],
     leader: null,
     hasLeaderFailed: false,
-    isOffScript: citiesIn(run.formation) < Math.min(act.cities ?? 0, here.length),
+    isOffScript: false,
     hasMissedTarget: false,
     showsTakeaway: false,
     watched: null,

@@ -179,7 +179,7 @@ export type ActRun = {
   readonly leader: SiteId | null;
   /** That primary has failed already, which counts as the step that would have failed it. */
   readonly hasLeaderFailed: boolean;
-  /** Students failed or restored a site at an unplanned time, or sleepers left the act short of its cities. */
+  /** Students failed or restored a site at an unplanned time. */
   readonly isOffScript: boolean;
   /** A step found the site that it should have failed already away. */
   readonly hasMissedTarget: boolean;

@@ -201,7 +201,12 @@ test("a question about four cities is not answered by the three that were awake"
   inAct("two-halves", async (room) => {
     room.phones[0]?.setLocked(true);
     await room.time.sleep(10_000);
-    expect(await play(room)).toMatchObject({ truth: null, inconclusive: "disturbed" });
+    expect(await play(room)).toMatchObject({ truth: null, inconclusive: "too-few-cities" });
+  }));
+
+test("a question about five cities is not answered by a class of four", () =>
+  inAct("five-lose-two", async (room) => {
+    expect(await play(room)).toMatchObject({ truth: null, inconclusive: "too-few-cities" });
   }));
 
 test("Next reports a failed store write, and works when pressed again", () =>

@@ -126,8 +126,8 @@ export function findingsOf(act: MeasuredAct): Findings {
 function mainFindingsOf(act: MeasuredAct, wait: Wait, loss: Finding): Pick<Findings, "view" | "main"> {
   const { shows, asks, result } = act;
   const { inconclusive, merged, load, merges } = result;
-  // A short or disturbed run still shows its figures, if it has any.
-  const isPartial = inconclusive === "cut-short" || inconclusive === "disturbed";
+  // A short, small or disturbed run still shows its figures, if it has any.
+  const isPartial = ["cut-short", "disturbed", "too-few-cities"].includes(inconclusive ?? "");
   if (isPartial ? result.saved + result.downMs === 0 : inconclusive) return { view: "none", main: [] };
   if (merged !== undefined) return { view: "own-merge", main: mergedFindingsOf(merged) };
   if (

@@ -94,6 +94,8 @@ const inconclusiveSchema = z.enum([
   "no-requests",
   /** Sites left or returned outside the plan, which may have changed the outcome. */
   "disturbed",
+  /** The act ran with fewer cities than its question is about. */
+  "too-few-cities",
 ]);
 export type Inconclusive = z.infer<typeof inconclusiveSchema>;
 

@@ -7,6 +7,7 @@ import { modeOf } from "@/lib/lesson/submissions";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { ActResult } from "@/lib/protocol/lab/lesson";
+import { cities } from "@/lib/scenario/cities";
 import { cityOf } from "@/server/catalogue";
 import type { Invariant, Ledger, Write } from "./ledger";
 import type { Phone } from "./phone";
@@ -147,15 +148,10 @@ const checkFault: Check = ({ result }, { act, pod, hasInjectedFault }, { ledger 
     : null;
 };
 
-const checkSize: Check = ({ result: { truth } }, { act, siteCount }, { phones }) => {
+const checkSize: Check = ({ result: { truth } }, { act, siteCount }) => {
   if (truth === null || expectedAnswers(act).includes(truth)) return null;
-  const possible = Math.min(
-    act.cities ?? 0,
-    sitesFor(
-      act,
-      phones.map(({ site }) => site),
-    ),
-  );
+  const everyCity = cities.map(({ id }) => id);
+  const possible = Math.min(act.cities ?? 0, sitesFor(act, everyCity));
   return siteCount < possible
     ? `an unexpected answer is marked after a run with ${siteCount} of ${possible} sites`
     : null;
