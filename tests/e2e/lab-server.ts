@@ -89,7 +89,6 @@ export async function createLab(
 /** A command's response. For `op` it includes the operation's result. */
 type CommandResponse = {
   tookMs: number;
-  unreached: string[];
   status?: string;
   servedBy?: string | null;
   why?: string;

@@ -16,7 +16,10 @@ test("a partition of 3|2 with writes on both sides: LWW loses increments, the CR
   const [first, last] = [tabs[0], tabs[4]];
   if (first === undefined || last === undefined) throw new Error("five tabs");
   const groups = [left.map((tab) => tab.site), right.map((tab) => tab.site)];
-  expect((await command(server, lab, { do: "partition", groups })).unreached).toEqual([]);
+  await command(server, lab, { do: "partition", groups });
+  // The command waits only two seconds for each tab.
+  for (const tab of tabs)
+    await until(tab, "is partitioned", ({ links }) => links.some(({ status }) => status === "cut"));
 
   for (const tab of [first, last]) {
     for (let n = 0; n < 3; n += 1) expect((await run(tab, "increment", "votes", 1)).status).toBe("ok");
@@ -29,7 +32,7 @@ test("a partition of 3|2 with writes on both sides: LWW loses increments, the CR
     ({ keys }) => keys.votes === 3 && keys.room === "204",
   );
 
-  expect((await command(server, lab, { do: "heal" })).unreached).toEqual([]);
+  await command(server, lab, { do: "heal" });
   for (const tab of tabs)
     await until(tab, "the CRDT kept every increment", ({ merges }) => merges.crdt?.votes === 6);
   // The writes to `room` can arrive after the increments.
