@@ -119,6 +119,8 @@ test("the Dockerfile's steps and the systemd command work in an empty folder as 
     execFileSync("sh", ["-c", inFolder(step).replaceAll("1000", String(user))], {
       env: containerEnv,
       stdio: "inherit",
+      // Playwright's timeout cannot interrupt a synchronous call.
+      timeout: test.info().timeout,
     });
 
   const [start = "", check = ""] = [/^CMD (.*)$/m, /^HEALTHCHECK .*?CMD (.*)$/m].map(
