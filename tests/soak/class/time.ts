@@ -5,6 +5,7 @@ import { createSchedule } from "@/lib/sim/schedule";
 /** Virtual time for code that uses both timers and promises. */
 export type Time = Timing & {
   readonly sleep: (ms: number) => Promise<void>;
+  readonly advance: (ms: number) => void;
   /** Advances time until `work` settles. */
   readonly run: <T>(work: Promise<T>) => Promise<T>;
 };
@@ -18,9 +19,11 @@ export function createTime(): Time {
   const schedule = createSchedule();
   // Rounding down would fire a timer before it is due, and its owner would set it again for ever.
   const after: Timing["after"] = (ms, run) => schedule.after(Math.ceil(ms), run);
+  const advance = (ms: number) => schedule.runUntil(schedule.nowMs() + ms);
   return {
     now: schedule.nowMs,
     after,
+    advance,
     sleep: (ms) => new Promise((resolve) => void after(ms, resolve)),
     async run(work) {
       let isSettled = false;
@@ -28,7 +31,7 @@ export function createTime(): Time {
         isSettled = true;
       });
       while (!isSettled) {
-        schedule.runUntil(schedule.nowMs() + stepMs);
+        advance(stepMs);
         // A tick that is queued from a microtask runs once the microtask queue is empty.
         await new Promise((resolve) => process.nextTick(resolve));
       }
