@@ -224,6 +224,7 @@ test("Next reports a failed store write, and works when pressed again", () =>
 test.each([
   { seed: 1, hasServerFaults: false },
   { seed: 4, hasServerFaults: false },
+  { seed: 5, hasServerFaults: false },
   { seed: 6, hasServerFaults: true },
 ])("unruly class $seed keeps every invariant (server faults: $hasServerFaults)", async (options) => {
   const { violations, verdicts } = await playClass({ lesson, ...options });
