@@ -52,7 +52,7 @@ function whyNoExperiment(
   if (metric !== undefined && measures[metric] === null) {
     if (wasHurried(run)) return "cut-short";
     if (metric === "failoverMs" || metric === "failbackMs") return "no-failover";
-    // Background traffic never abstains, so its requests are missing only because their sites were.
+    // Background traffic is always sent, so it can be missing only because its sites were down.
     return act.traffic !== null && hadAccident ? "disturbed" : "no-requests";
   }
   const asked = act.break.find(failsPrimary);

@@ -149,7 +149,7 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
       mood.jumps = false;
       leave(fault);
     }
-    // Such a phone asks to be tapped now and then.
+    // In an act without a task, a phone that runs a site asks its owner to keep tapping it.
     if (act.task.do === "none" && pod.view.members.includes(phone.site) && mood.heedsBlockers)
       touchedMs = time.now();
     if (mood.abstains || !hasActions(act.task)) return;
