@@ -22,3 +22,8 @@ export function authorOf(id: string): string | null {
   const end = id.lastIndexOf(".");
   return end === -1 ? null : id.slice(0, end);
 }
+
+/** True for a session or an operation id of the background traffic. An act's scripted writes are not background. */
+export function isBackground(id: string): boolean {
+  return id.startsWith("edge-");
+}
