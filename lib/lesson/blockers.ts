@@ -5,7 +5,7 @@ import { isCertified } from "../protocol/deciders";
 import type { Blocker } from "../protocol/lab/lesson";
 import { sitesNeededFor } from "./formation";
 import type { Act } from "./schema";
-import type { ActRun, Progress } from "./state";
+import type { PlayingRun, Progress } from "./state";
 
 /** How long an injected heal is put off for a side that has not written. */
 export const writesGraceMs = 15_000;
@@ -35,7 +35,12 @@ function isMultiWriter(cluster: Cluster): boolean {
   return cluster.mode === "active-active" && !isCertified(cluster);
 }
 
-export function blockerOf(act: Act, run: ActRun, atMs: number, { phones, failed }: Progress): Blocker | null {
+export function blockerOf(
+  act: Act,
+  run: PlayingRun,
+  atMs: number,
+  { phones, failed }: Progress,
+): Blocker | null {
   if (phones === undefined || failed === undefined) return null;
   if (!run.isPlayed) {
     if (run.hasLeaderFailed) return null;

@@ -3,10 +3,18 @@
 import type { SiteId } from "../protocol/ids";
 import { type HandStep, pendingIn } from "../protocol/lab/lesson";
 import { afterMsOf, seeMsOf } from "./pace";
+import { ifPlaying, withDeviation } from "./phases";
 import type { Act, BreakVerb, Lesson } from "./schema";
-import type { ActRun, LessonCommand, LessonEventOf, LessonState, LessonTurn, Progress } from "./state";
-
-export type RunTurn = { readonly run: ActRun; readonly commands: readonly LessonCommand[] };
+import type {
+  LessonCommand,
+  LessonEventOf,
+  LessonState,
+  LessonTurn,
+  PlayingRun,
+  PredictingRun,
+  Progress,
+  RunTurn,
+} from "./state";
 
 const noFailures = { unreachable: [], crashed: [], isolated: [] };
 
@@ -34,8 +42,13 @@ export function failsPrimary(step: BreakVerb): boolean {
  * Keeps `$leader` on a primary whose student closes the tab just before being asked to, so that the script does not
  * go on to fail its successor too. After a nap or a stall, `$leader` moves to the successor.
  */
-export function trackPrimary(act: Act, run: ActRun, progress: Progress): ActRun {
-  if (progress.failed === undefined || run.hasLeaderFailed || run.manualStep !== null) return run;
+export function trackPrimary<Run extends PredictingRun | PlayingRun>(
+  act: Act,
+  run: Run,
+  progress: Progress,
+): Run {
+  const playing = ifPlaying(run);
+  if (progress.failed === undefined || playing?.hasLeaderFailed || playing?.manualStep) return run;
   const index = act.break.findIndex(failsPrimary);
   if (index < run.done) return run;
   const { phones } = progress;
@@ -44,13 +57,13 @@ export function trackPrimary(act: Act, run: ActRun, progress: Progress): ActRun 
   const isAsPlanned = (site: SiteId) =>
     phones === undefined || (isAboutToBeAsked && phones.shutDown.includes(site));
   if (run.leader !== null && isDown(run.leader, progress) && isAsPlanned(run.leader))
-    return run.step === "predict" ? run : { ...run, hasLeaderFailed: true, isOffScript: true };
-  const leader = run.places?.$leader[0] ?? progress.leader ?? run.leader;
+    return playing === null ? run : { ...withDeviation(run, "off-script"), hasLeaderFailed: true };
+  const leader = playing?.places?.$leader[0] ?? progress.leader ?? run.leader;
   return leader === run.leader ? run : { ...run, leader };
 }
 
 /** Who is asked to reconnect. The class does not wait for phones that merely sleep. */
-export function sitesToReconnect(run: ActRun, progress: Progress): readonly SiteId[] {
+export function sitesToReconnect(run: PlayingRun, progress: Progress): readonly SiteId[] {
   const wasSentOffline = (site: SiteId) =>
     progress.phones === undefined ||
     run.steps.some((step) => step.do === "isolate" && step.sites.includes(site));
@@ -60,25 +73,24 @@ export function sitesToReconnect(run: ActRun, progress: Progress): readonly Site
 /** Prompts the affected students, and runs the step at once for bots. */
 export function startManualStep(
   step: BreakVerb & { readonly do: HandStep["do"] },
-  run: ActRun,
+  run: PlayingRun,
   sites: readonly SiteId[],
   progress: Progress,
 ): RunTurn {
   const bots = sites.filter((site) => run.sites.some((each) => each.site === site && each.isBot));
   const students = sites.filter((site) => !bots.includes(site));
+  const isBackEarly = step.do === "restart" && students.some((site) => !isDown(site, progress));
   return {
     run: {
-      ...run,
+      ...(isBackEarly ? withDeviation(run, "off-script") : run),
       manualStep: { do: step.do, sites: students, done: [], isOverdue: false },
-      isOffScript:
-        run.isOffScript || (step.do === "restart" && students.some((site) => !isDown(site, progress))),
     },
     commands: bots.map((site) => injection(step, site)),
   };
 }
 
 /** Notes which of the phones that were asked to go offline really did, even if the lab isolated them first. */
-export function trackOfflinePhones(act: Act, run: ActRun, { failed = noFailures }: Progress): ActRun {
+export function trackOfflinePhones(act: Act, run: PlayingRun, { failed = noFailures }: Progress): PlayingRun {
   const index = run.steps.findLastIndex((step) => step.do === "isolate");
   const step = run.steps[index];
   if (step === undefined || act.break[index]?.byHand === undefined) return run;
@@ -88,14 +100,14 @@ export function trackOfflinePhones(act: Act, run: ActRun, { failed = noFailures 
 }
 
 /** Sites whose students have reconnected, and which only the fault layer still cuts off. */
-export function heldOffline({ steps, reconnecting }: ActRun, { failed, phones }: Progress): SiteId[] {
+export function heldOffline({ steps, reconnecting }: PlayingRun, { failed, phones }: Progress): SiteId[] {
   if (failed === undefined || phones === undefined) return [];
   const returning = [...(steps.findLast((step) => step.do === "isolate")?.offline ?? []), ...reconnecting];
   return failed.isolated.filter((site) => returning.includes(site) && !failed.unreachable.includes(site));
 }
 
 /** True if the primary that is being asked has lost its role in some other way, and a successor can be asked instead. */
-export function shouldAskSuccessor(step: BreakVerb, run: ActRun, progress: Progress): boolean {
+export function shouldAskSuccessor(step: BreakVerb, run: PlayingRun, progress: Progress): boolean {
   const { phones, leader } = progress;
   const [site] = run.manualStep === null ? [] : pendingIn(run.manualStep);
   if (phones === undefined || site === undefined || run.done > 0 || !failsPrimary(step)) return false;
@@ -109,7 +121,7 @@ export function shouldAskSuccessor(step: BreakVerb, run: ActRun, progress: Progr
  * Records which sites have completed the step. Clears `manualStep` once all have, or at the deadline, when the step
  * is injected for the rest.
  */
-export function pollManualStep(step: BreakVerb, run: ActRun, atMs: number, progress: Progress): RunTurn {
+export function pollManualStep(step: BreakVerb, run: PlayingRun, atMs: number, progress: Progress): RunTurn {
   const { manualStep } = run;
   if (manualStep === null) return { run, commands: [] };
   const pending = pendingIn(manualStep);
@@ -135,7 +147,7 @@ export function pollManualStep(step: BreakVerb, run: ActRun, atMs: number, progr
       : rest.map((site) => injection(step, site));
   const isLeftDown = manualStep.do === "restart" && rest.some((site) => isOffline(site, progress));
   return {
-    run: { ...run, manualStep: null, reconnecting: [], isOffScript: run.isOffScript || isLeftDown },
+    run: { ...(isLeftDown ? withDeviation(run, "off-script") : run), manualStep: null, reconnecting: [] },
     commands: [...commands, ...injected],
   };
 }
@@ -146,7 +158,7 @@ export function assistStudent(
   state: LessonState,
   event: LessonEventOf<"assist">,
 ): LessonTurn {
-  const { run } = state;
+  const run = ifPlaying(state.run);
   const step = lesson.acts[run?.index ?? -1]?.break[run?.done ?? -1];
   if (
     step === undefined ||
@@ -165,7 +177,7 @@ export function assistStudent(
 }
 
 /** Null if the step waits for as long as it takes. */
-export function deadlineOf({ byHand }: BreakVerb, { lastMs }: ActRun): number | null {
+export function deadlineOf({ byHand }: BreakVerb, { lastMs }: PlayingRun): number | null {
   return byHand?.withinMs === undefined ? null : lastMs + byHand.withinMs;
 }
 

@@ -1,8 +1,8 @@
 import { unreachable } from "../kernel/assert";
 import { err, ok, type Result } from "../kernel/result";
-import type { ActStep } from "../protocol/lab/lesson";
 import { assistStudent } from "./by-hand";
-import { endRun, finishedRunOf, shownRun, toResultStep, updateRun } from "./runs";
+import { fastForward, ifPlaying, startExplaining, startPlaying, withDeviation } from "./phases";
+import { endRun, finishedRunOf, shownRun, updateRun } from "./runs";
 import type { Lesson } from "./schema";
 import { regroup, startRun } from "./start-run";
 import {
@@ -17,9 +17,6 @@ import { exerciseActFor } from "./submissions";
 import { applyTick } from "./tick";
 
 type Transition = Result<LessonState, string>;
-
-/** Next is ignored this soon after an automatic transition, because it was meant for the previous step. */
-const nextDebounceMs = 700;
 
 /**
  * The lesson state machine: applies an event and returns the new state and the commands to run. It is pure, so
@@ -78,8 +75,8 @@ function transition(
 }
 
 /**
- * The event to store for a teacher's button. Going to a result that exists is a review, and skipping past the end is
- * harmless. This is not part of `conduct`, because in older logs both started a new run.
+ * The event to store for a teacher's button. Next always advances, going to a result that exists is a review, and
+ * skipping past the end is harmless. This is not part of `conduct`, because older logs mean something else by each.
  */
 export function interpret(lesson: Lesson, state: LessonState, event: LessonEvent): LessonEvent {
   const shown = shownRun(state);
@@ -88,6 +85,7 @@ export function interpret(lesson: Lesson, state: LessonState, event: LessonEvent
     const run = finishedRunOf(state, index);
     return run === undefined ? event : { type: "review", round: run.round };
   }
+  if (event.type === "next") return { ...event, isExact: true };
   if (event.type === "skip" && isAtEnd) return { ...event, type: "next" };
   if (event.type === "back" && isAtEnd) return reviewOf(lesson.acts.length - 1);
   if (event.type === "back" && shown?.step === "predict") return reviewOf(shown.index - 1);
@@ -109,29 +107,31 @@ function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">):
   const { run } = state;
   if (state.review !== null) return nextAct(lesson, state, event);
   if (run === null) return state.isOver ? ok(state) : nextAct(lesson, state, event);
-  if (run.autoAdvancedAtMs !== null && event.atMs - run.autoAdvancedAtMs < nextDebounceMs) return ok(state);
-  const to = (step: ActStep, change: Partial<ActRun> = {}) =>
-    ok({ ...state, run: { ...run, step, sinceMs: event.atMs, autoAdvancedAtMs: null, ...change } });
+  const { atMs, isExact } = event;
+  if (!isExact && hasJustAdvanced(run, atMs)) return ok(state);
+  const to = (after: ActRun) => ok({ ...state, run: after });
   switch (run.step) {
     case "predict":
       // A merge exercise has no break step, because its test cases contain the faults.
       return lesson.acts[run.index]?.task.do === "merge"
-        ? to("explain")
-        : to("break", { lastMs: event.atMs });
+        ? to(startExplaining(run, atMs))
+        : to(startPlaying(run, atMs));
     case "break":
-      if ((run.done > 0 || run.manualStep !== null) && event.atMs - run.lastMs < nextDebounceMs)
-        return ok(state);
-      return to("see", {
-        fastForwardedStep: run.done,
-        manualStep: run.manualStep && { ...run.manualStep, isOverdue: true },
-      });
+      return to(fastForward(run, atMs));
     case "see":
-      return to("explain", { ...toResultStep(run, event.atMs), fastForwardedStep: run.done });
+      return to(startExplaining(withDeviation(run, "hurried"), atMs));
     case "explain":
       return nextAct(lesson, state, event);
     default:
-      return unreachable(run.step);
+      return unreachable(run);
   }
+}
+
+const debounceMs = 700;
+
+function hasJustAdvanced(run: ActRun, atMs: number): boolean {
+  const advancedAtMs = run.step === "break" && run.steps.length > 0 ? run.lastMs : run.autoAdvancedAtMs;
+  return advancedAtMs !== null && atMs - advancedAtMs < debounceMs;
 }
 
 /** After a review, that may be the act whose prediction is still open. */
@@ -222,6 +222,11 @@ function resumeClock(state: LessonState, atMs: number): LessonState {
   const { run, stoppedAtMs } = state;
   if (stoppedAtMs === null) return state;
   const pausedMs = atMs - stoppedAtMs;
-  const moved = run && { ...run, sinceMs: run.sinceMs + pausedMs, lastMs: run.lastMs + pausedMs };
-  return { ...state, run: moved, stoppedAtMs: null };
+  const playing = ifPlaying(run);
+  const moved = playing && {
+    ...playing,
+    sinceMs: playing.sinceMs + pausedMs,
+    lastMs: playing.lastMs + pausedMs,
+  };
+  return { ...state, run: moved ?? run, stoppedAtMs: null };
 }

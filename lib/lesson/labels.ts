@@ -26,7 +26,7 @@ export function nextButtonLabel(
     case "explain":
       return isTakeawayNext(act, run) ? "Show the takeaway" : startActLabel(lesson, run.index + 1);
     default:
-      return unreachable(run.step);
+      return unreachable(run);
   }
 }
 

@@ -1,6 +1,8 @@
 /** Finds and updates the records of a lesson's runs. */
 
 import type { PodId, SiteId } from "../protocol/ids";
+import { startExplaining } from "./phases";
+import type { Lesson } from "./schema";
 import type { ActRun, LessonState, PlayedStep } from "./state";
 
 /** Every run, oldest first. */
@@ -27,18 +29,16 @@ export function shownResultOf(state: LessonState, index: number): ActRun | undef
 /** The run on the class's screens: the current one, unless the teacher is reviewing another. */
 export function shownRun({ run, past, review }: LessonState): ActRun | null {
   const reviewed = past.find(({ round }) => round === review?.round);
-  return reviewed === undefined
-    ? run
-    : { ...reviewed, ...toResultStep(reviewed, reviewed.lastMs), ...review };
+  return reviewed === undefined ? run : { ...startExplaining(reviewed, reviewed.sinceMs), ...review };
 }
 
-export function toResultStep({ watched, lastMs }: ActRun, atMs: number) {
-  return {
-    step: "explain",
-    manualStep: null,
-    blockedBy: null,
-    watched: watched ?? { fromMs: lastMs, toMs: atMs },
-  } as const;
+/** Names the step on screen. The name changes whenever Next would do something else. */
+export function positionOf({ acts }: Lesson, state: LessonState): string {
+  const run = shownRun(state);
+  if (run === null) return state.isOver ? "end" : "lobby";
+  const position = `${acts[run.index]?.id}/${run.step}`;
+  if (run.step === "break") return `${position}/${run.done}${run.manualStep === null ? "" : "/asked"}`;
+  return run.step === "explain" && run.showsTakeaway ? `${position}/takeaway` : position;
 }
 
 export function endRun(state: LessonState): LessonState {
@@ -65,7 +65,7 @@ export function plannedAbsences({ steps }: ActRun): readonly SiteId[] {
 
 /** The run's planned faults on its pod's clock, for the analysis of its trace. */
 export function planOfRun(run: ActRun, nowMs: number, missing: readonly SiteId[]) {
-  const { watched } = toResultStep(run, nowMs);
+  const { watched } = startExplaining(run, nowMs);
   const onPodClock = ({ fromMs, toMs }: Pick<PlayedStep, "fromMs" | "toMs">) => ({
     fromMs: fromMs - run.startedAtMs,
     toMs: (toMs ?? watched.toMs) - run.startedAtMs,

@@ -8,9 +8,10 @@ import { deadlineOf, heldOffline, offlineForMs } from "./by-hand";
 import { citiesIn } from "./formation";
 import { headlineOf } from "./headline";
 import { describeUpcomingFault, nextButtonLabel, scriptBeforeFault } from "./labels";
-import { shownResultOf, shownRun } from "./runs";
+import { ifPlaying } from "./phases";
+import { positionOf, shownResultOf, shownRun } from "./runs";
 import { type Act, type Gate, type Lesson, languageOf } from "./schema";
-import { type ActRun, isTakeawayNext, type LessonState, type Progress } from "./state";
+import { type ActRun, isTakeawayNext, type LessonState, type PlayingRun, type Progress } from "./state";
 import { exerciseActFor, functionsIn, solvedBy, taskOf } from "./submissions";
 import { actSystemLabel, chosenSystem } from "./system-label";
 import { isGateUnreachable, nextTransitionAt, writesSinceLastStep } from "./tick";
@@ -29,6 +30,8 @@ export function lessonSnapshot(
   const run = shownRun(state);
   const act = lesson.acts[run?.index ?? -1];
   const lang = languageOf(lesson);
+  const playing = ifPlaying(run);
+  const forMs = act ? offlineForMs(act, now.progress?.turnMs) : null;
   return {
     name: lesson.name,
     ...(lang !== undefined && { lang }),
@@ -47,7 +50,7 @@ export function lessonSnapshot(
             round: run.round,
             ...(state.review !== null && { isReview: true }),
             sinceMs: Math.max(0, run.sinceMs - run.startedAtMs),
-            ...(run.showsTakeaway && { showsTakeaway: true }),
+            ...(run.step === "explain" && run.showsTakeaway && { showsTakeaway: true }),
             task: taskOf(act),
             question: act.predict && {
               ask: act.predict.ask,
@@ -58,36 +61,35 @@ export function lessonSnapshot(
             ...(act.task.do === "merge" && {
               solved: solvedBy(state, act.id).filter((seat) => now.isHere?.(seat) ?? true).length,
             }),
-            goesOnMs: state.stoppedAtMs === null ? goesOnMs(act, run, now.progress) : null,
+            goesOnMs: playing && state.stoppedAtMs === null ? goesOnMs(act, playing, now.progress) : null,
             isForming: isForming(run, now.progress),
-            waitingFor: waitingFor(act, run, now.progress),
+            waitingFor: playing && waitingFor(act, playing, now.progress),
             ...(now.progress?.turnMs !== undefined && { turnMs: now.progress.turnMs }),
-            ...(run.blockedBy !== null && { blockedBy: run.blockedBy }),
-            ...handsOn(act, run, now.progress, state.stoppedAtMs !== null),
+            ...(playing?.blockedBy && { blockedBy: playing.blockedBy }),
+            ...(playing && handsOn(act, playing, now.progress, state.stoppedAtMs !== null)),
+            ...(forMs !== null && { offlineForMs: forMs }),
           },
     isOver: state.isOver && run === null,
   };
 }
 
 /** The snapshot fields for faults that students cause themselves, by closing their tab or going offline. */
-function handsOn(act: Act, run: ActRun, progress: Progress | null, isStopped: boolean) {
+function handsOn(act: Act, run: PlayingRun, progress: Progress | null, isStopped: boolean) {
   const { manualStep } = run;
   const step = act.break[run.done];
   const dueAtMs = manualStep === null || step === undefined || isStopped ? null : deadlineOf(step, run);
   const held = progress === null ? [] : heldOffline(run, progress);
-  const forMs = offlineForMs(act, progress?.turnMs);
   return {
     ...(manualStep !== null && {
       byHand: { do: manualStep.do, sites: manualStep.sites, done: manualStep.done },
     }),
     ...(dueAtMs !== null && { byHandUntilMs: dueAtMs }),
     ...(held.length > 0 && { heldOffline: held }),
-    ...(forMs !== null && { offlineForMs: forMs }),
   };
 }
 
 /** When the act advances automatically, in ms since the pod started. Null if nothing is scheduled. */
-function goesOnMs(act: Act, run: ActRun, progress: Progress | null): number | null {
+function goesOnMs(act: Act, run: PlayingRun, progress: Progress | null): number | null {
   const atMs = progress && nextTransitionAt(act, run, progress);
   return atMs === null ? null : atMs - run.startedAtMs;
 }
@@ -107,6 +109,7 @@ export function teacherSnapshot(lesson: Lesson, state: LessonState): Omit<Teache
   return {
     say: run === null || act === undefined ? lobbyScript : teacherScript(act, run),
     next: nextButtonLabel(lesson, { run, isOver }),
+    position: positionOf(lesson, state),
     ...(run !== null && act !== undefined && isTakeawayNext(act, run) && { isTakeawayNext: true }),
     counts: act === undefined ? [] : countsOf(act, state),
     ...(source !== null && { functions: [...functionsIn(state, source.id)] }),
@@ -123,8 +126,10 @@ const requests: Readonly<Record<HandStep["do"], string>> = {
 };
 
 function teacherScript(act: Act, run: ActRun): string {
-  if (run.showsTakeaway && act.takeaway !== undefined) return act.takeaway.text;
-  const result = run.step === "explain" ? run.result : null;
+  if (run.step === "predict") return act.say.predict;
+  if (run.step !== "explain") return scriptWhilePlaying(act, run);
+  const { result, showsTakeaway } = run;
+  if (showsTakeaway && act.takeaway !== undefined) return act.takeaway.text;
   if (result?.inconclusive !== undefined)
     return "This run cannot tell us who was right. Shall we run it again?";
   // The script's explanation describes the planned outcome, and must not be read out over another one.
@@ -132,6 +137,10 @@ function teacherScript(act: Act, run: ActRun): string {
     return "Nobody can write yet: we are still waiting for a site to come back.";
   if (result?.truth != null && result.system === undefined && !expectedAnswers(act).includes(result.truth))
     return "This run turned out differently from the plan. Look at the figures: what did we do differently?";
+  return act.say.explain;
+}
+
+function scriptWhilePlaying(act: Act, run: PlayingRun): string {
   if (run.blockedBy !== null) return describeBlocker(run.blockedBy).say;
   if (run.manualStep !== null) return requests[run.manualStep.do];
   return scriptBeforeFault(act, run) ?? act.say[scriptStepOf(act, run)];
@@ -186,13 +195,13 @@ export function countsOf({ id, predict }: Act, { answers }: LessonState): number
   return (predict?.answers ?? []).map((_, index) => given.filter((each) => each === index).length);
 }
 
-function isForming({ readiness }: ActRun, progress: Progress | null): boolean {
-  return readiness !== "ready" && progress?.isReady !== true;
+function isForming(run: ActRun, progress: Progress | null): boolean {
+  return run.step !== "explain" && ifPlaying(run)?.readiness !== "ready" && progress?.isReady !== true;
 }
 
 /** Tells the class what the next fault is waiting for. */
-function waitingFor(act: Act, run: ActRun, progress: Progress | null): string | null {
-  if (progress === null || run.step === "predict" || run.step === "explain") return null;
+function waitingFor(act: Act, run: PlayingRun, progress: Progress | null): string | null {
+  if (progress === null) return null;
   if (run.blockedBy !== null) return describeBlocker(run.blockedBy).status;
   if (isForming(run, progress)) return "The cluster is starting up.";
   if (run.manualStep !== null) return `${run.manualStep.done.length} of ${run.manualStep.sites.length} done.`;

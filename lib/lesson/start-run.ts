@@ -7,9 +7,10 @@ import type { ActStep } from "../protocol/lab/lesson";
 import { membershipProblem } from "../scenario/combinations";
 import { type Formation, formationOf } from "./formation";
 import { scaleCapacity } from "./load";
+import { fastForward, startExplaining, startPlaying } from "./phases";
 import { endRun, finishedRunOf } from "./runs";
 import type { Act, Lesson } from "./schema";
-import type { ActRun, ClassCities, LessonEventOf, LessonState } from "./state";
+import type { ActRun, ClassCities, LessonEventOf, LessonState, PredictingRun } from "./state";
 import { clusterOf } from "./submissions";
 
 type Start = { readonly atMs: number; readonly here: ClassCities };
@@ -89,35 +90,30 @@ function form(
   return formationOf({ ...act, cluster }, ranked);
 }
 
-function newRun(run: Pick<ActRun, "index" | "round" | "step" | "formation">, { atMs, here }: Start): ActRun {
-  return {
-    ...run,
-    pod: `pod-${run.round}` as PodId,
-    sites: run.formation.sites.flatMap((site) => here.filter((city) => city.site === site)),
+function newRun(
+  { step, ...identity }: Pick<ActRun, "index" | "round" | "step" | "formation">,
+  { atMs, here }: Start,
+): ActRun {
+  const run: PredictingRun = {
+    ...identity,
+    step: "predict",
+    pod: `pod-${identity.round}` as PodId,
+    sites: identity.formation.sites.flatMap((site) => here.filter((city) => city.site === site)),
     startedAtMs: atMs,
     sinceMs: atMs,
-    lastMs: atMs,
+    autoAdvancedAtMs: null,
     isSwitched: false,
-    readiness: "unchecked",
     hasTraffic: false,
-    isHealed: false,
-    blockedBy: null,
-    places: null,
     steps: [],
     done: 0,
-    savedBefore: {},
-    autoAdvancedAtMs: null,
-    fastForwardedStep: run.step === "see" ? 0 : null,
-    manualStep: null,
-    reconnecting: [],
+    deviations: [],
     leader: null,
-    hasLeaderFailed: false,
-    isOffScript: false,
-    hasMissedTarget: false,
-    showsTakeaway: false,
-    watched: null,
     isPlayed: false,
     result: null,
     tallies: { savedBy: {}, savedByStudents: {} },
   };
+  if (step === "predict") return run;
+  if (step === "explain") return startExplaining(run, atMs);
+  const playing = startPlaying(run, atMs);
+  return step === "see" ? fastForward(playing, atMs) : playing;
 }

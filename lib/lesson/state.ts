@@ -3,7 +3,6 @@ import { clusterSchema } from "../protocol/cluster";
 import { type PodId, type SiteId, seatIdSchema, siteIdSchema } from "../protocol/ids";
 import {
   type ActResult,
-  type ActStep,
   actResultSchema,
   actStepSchema,
   type Blocker,
@@ -89,7 +88,8 @@ export type Tallies = z.infer<typeof talliesSchema>;
  * behaviour needs a new event or a new optional field.
  */
 export const lessonEventSchema = z.discriminatedUnion("type", [
-  z.object({ type: z.literal("next"), atMs, here }),
+  /** Logs up to format 4 may lack `isExact`. Such a Next is ignored just after an automatic step. */
+  z.object({ type: z.literal("next"), atMs, here, isExact: z.optional(z.literal(true)) }),
   /** Returns to this act's prediction step or, from there, to the end of the previous act. */
   z.object({ type: z.literal("back"), atMs, here }),
   /** Skips the rest of this act. */
@@ -137,59 +137,83 @@ export type PlayedStep = {
   readonly toMs: number | null;
 };
 
-/** One run of an act: its pod, its planned faults, its result and its tallies. */
-export type ActRun = {
+/** A way in which a run has departed from its script. */
+export type Deviation =
+  /** The teacher did not wait for a step or for the result. */
+  | "hurried"
+  /** Students failed or restored a site at an unplanned time. */
+  | "off-script"
+  /** A step found the site that it should have failed already away. */
+  | "missed-target";
+
+/** What a run keeps through all its phases: its pod, what was done to it, and what was measured. */
+export type RunRecord = {
   readonly index: number;
   /** Identifies this run. Incremented whenever an act starts or restarts. */
   readonly round: number;
   readonly pod: PodId;
   /** The pod's clock counts from here. */
   readonly startedAtMs: number;
-  readonly step: ActStep;
-  /** Within the step `explain`: the takeaway has replaced the result. */
-  readonly showsTakeaway: boolean;
+  /** When the current step began. */
   readonly sinceMs: number;
+  /** The same if it began automatically, but not shifted by a pause. Only needed to replay a Next without `isExact`. */
+  readonly autoAdvancedAtMs: number | null;
   readonly formation: Formation;
   /** The formation has the teacher's choice of system in place of the act's. */
   readonly isSwitched: boolean;
   readonly sites: ClassCities;
-  /** Faults and timers wait until the pod has been ready once. */
-  readonly readiness: "unchecked" | "starting" | "ready";
   readonly hasTraffic: boolean;
-  readonly isHealed: boolean;
-  readonly blockedBy: Blocker | null;
-  /** The steps that have begun, in script order. */
+  /** The steps of the script that have begun, and how many of them are complete. */
   readonly steps: readonly PlayedStep[];
-  /** The sites behind placeholders such as `$leader`. Null until the act's first verb needs them. */
-  readonly places: ResolvedPlaceholders | null;
-  /** The number of completed break steps. `lastMs` is the time of the latest, or of the start of the break. */
   readonly done: number;
-  readonly lastMs: number;
-  /** Index of the step that the teacher fast-forwarded, which is due at once. Null if there is none. */
-  readonly fastForwardedStep: number | null;
-  /** Acknowledged writes per city when the last break step completed. */
-  readonly savedBefore: Readonly<Record<string, number>>;
-  /** When this step started, if it did so automatically. Used to debounce Next. */
-  readonly autoAdvancedAtMs: number | null;
-  /** The step that students are being asked to carry out, since `lastMs`. */
-  readonly manualStep: (HandStep & { readonly isOverdue: boolean }) | null;
-  /** Sites whose students asked to be reconnected while the act still needed writes. */
-  readonly reconnecting: readonly SiteId[];
-  /** The site that `$leader` will name. It follows failovers, but stays with a primary that closes before its turn. */
-  readonly leader: SiteId | null;
-  /** That primary has failed already, which counts as the step that would have failed it. */
-  readonly hasLeaderFailed: boolean;
-  /** Students failed or restored a site at an unplanned time. */
-  readonly isOffScript: boolean;
-  /** A step found the site that it should have failed already away. */
-  readonly hasMissedTarget: boolean;
-  /** From the last step to the result. Null until then. Unlike `lastMs`, a later pause does not shift it. */
-  readonly watched: { readonly fromMs: number; readonly toMs: number } | null;
+  readonly deviations: readonly Deviation[];
   /** The experiment has begun, so the run may have a result. */
   readonly isPlayed: boolean;
   readonly result: ActResult | null;
   readonly tallies: Tallies;
 };
+
+/** The pod is open, and the class answers the question. */
+export type PredictingRun = RunRecord & {
+  readonly step: "predict";
+  /** The site that `$leader` will name. It follows failovers, but stays with a primary that closes before its turn. */
+  readonly leader: SiteId | null;
+};
+
+/** The script runs. It goes on in `see` if the teacher left `break` early. */
+export type PlayingRun = RunRecord & {
+  readonly step: "break" | "see";
+  readonly leader: PredictingRun["leader"];
+  /** That primary has failed already, which counts as the step that would have failed it. */
+  readonly hasLeaderFailed: boolean;
+  /** Faults and timers wait until the pod has been ready once. */
+  readonly readiness: "unchecked" | "starting" | "ready";
+  readonly blockedBy: Blocker | null;
+  /** The sites behind placeholders such as `$leader`. Null until the act's first verb needs them. */
+  readonly places: ResolvedPlaceholders | null;
+  /** When the latest step of the script began or was completed. Before the first, when the wait for it began. */
+  readonly lastMs: number;
+  /** Index of the step that the teacher fast-forwarded, which is due at once. */
+  readonly fastForwardedStep: number | null;
+  /** Acknowledged writes per city when the last step was completed. */
+  readonly savedBefore: Readonly<Record<string, number>>;
+  /** The step that students are being asked to carry out, since `lastMs`. */
+  readonly manualStep: (HandStep & { readonly isOverdue: boolean }) | null;
+  /** Sites whose students asked to be reconnected before the act could allow it. */
+  readonly reconnecting: readonly SiteId[];
+};
+
+/** The experiment is over, and the class looks at its result or its takeaway. */
+export type ExplainingRun = RunRecord & {
+  readonly step: "explain";
+  /** From the script's last step to the end of the experiment. */
+  readonly watched: { readonly fromMs: number; readonly toMs: number };
+  readonly isHealed: boolean;
+  readonly showsTakeaway: boolean;
+};
+
+/** One run of an act. `phases.ts` has the transitions, and `SPEC.md` their rules. */
+export type ActRun = PredictingRun | PlayingRun | ExplainingRun;
 
 /** A class's progress through a lesson, as plain data. */
 export type LessonState = {
@@ -198,7 +222,7 @@ export type LessonState = {
   /** The finished runs, oldest first. */
   readonly past: readonly ActRun[];
   /** The finished run that the class is looking at instead. */
-  readonly review: Pick<ActRun, "round" | "showsTakeaway"> | null;
+  readonly review: Pick<ExplainingRun, "round" | "showsTakeaway"> | null;
   readonly isOver: boolean;
   readonly rounds: number;
   /** The predicted answer's index, by act and seat. */
@@ -242,6 +266,9 @@ export type LessonCommand =
 /** The state after an event, and the commands to run. */
 export type LessonTurn = { readonly state: LessonState; readonly commands: readonly LessonCommand[] };
 
-export function isTakeawayNext({ takeaway }: Act, { step, showsTakeaway }: ActRun): boolean {
-  return step === "explain" && takeaway !== undefined && !showsTakeaway;
+/** The same for one run. */
+export type RunTurn<Run = PlayingRun> = { readonly run: Run; readonly commands: readonly LessonCommand[] };
+
+export function isTakeawayNext({ takeaway }: Act, run: ActRun): boolean {
+  return run.step === "explain" && takeaway !== undefined && !run.showsTakeaway;
 }

@@ -3,7 +3,6 @@ import {
   deadlineOf,
   failsPrimary,
   pollManualStep,
-  type RunTurn,
   shouldAskSuccessor,
   sitesToReconnect,
   startManualStep,
@@ -13,10 +12,20 @@ import {
 import { citiesIn } from "./formation";
 import { trafficCommands } from "./load";
 import { afterMsOf, seeMsOf } from "./pace";
+import { startExplaining, withDeviation } from "./phases";
 import { expandStep, resolvePlaceholders } from "./placeholders";
-import { toResultStep } from "./runs";
+import { plannedAbsences } from "./runs";
 import { type Act, type BreakVerb, type Gate, isByHand, type Lesson } from "./schema";
-import type { ActRun, LessonCommand, LessonEventOf, LessonState, LessonTurn, Progress } from "./state";
+import type {
+  ActRun,
+  LessonCommand,
+  LessonEventOf,
+  LessonState,
+  LessonTurn,
+  PlayingRun,
+  Progress,
+  RunTurn,
+} from "./state";
 
 /** How long the break step waits for the pod to become ready before it proceeds anyway. */
 const readyTimeoutMs = 20_000;
@@ -42,41 +51,41 @@ export function applyTick(
 }
 
 /** Background traffic starts when the students do. Starting earlier would distort the act's metrics. */
-function startTraffic(act: Act, run: ActRun): RunTurn {
+function startTraffic(act: Act, run: ActRun): RunTurn<ActRun> {
   if (run.hasTraffic || (run.step === "predict" && act.predict !== null)) return { run, commands: [] };
   return { run: { ...run, hasTraffic: true }, commands: trafficCommands(act, run.formation.cluster) };
 }
 
-function healAtEnd(act: Act, run: ActRun): RunTurn {
-  if (!act.heal || run.watched === null || run.isHealed) return { run, commands: [] };
+function healAtEnd(act: Act, run: ActRun): RunTurn<ActRun> {
+  if (!act.heal || run.step !== "explain" || run.isHealed) return { run, commands: [] };
   return { run: { ...run, isHealed: true }, commands: [{ do: "heal" }] };
 }
 
-function playScript(act: Act, before: ActRun, atMs: number, progress: Progress): RunTurn {
+function playScript(act: Act, before: ActRun, atMs: number, progress: Progress): RunTurn<ActRun> {
   if (before.step === "explain") return { run: before, commands: [] };
+  if (before.step === "predict") return { run: trackPrimary(act, before, progress), commands: [] };
   const tracked = trackOfflinePhones(act, trackPrimary(act, before, progress), progress);
-  if (before.step === "predict") return { run: tracked, commands: [] };
   const watched = trackBlocker(act, trackPodReadiness(tracked, atMs, progress), atMs, progress);
   if (watched.readiness !== "ready") return { run: watched, commands: [] };
   const { run: stepped, commands } = runDueSteps(act, watched, atMs, progress);
   const isBreakComplete = stepped.done === act.break.length;
   const hasBegun = isBreakComplete || stepped.steps.length > 0;
   const run = hasBegun === stepped.isPlayed ? stepped : { ...stepped, isPlayed: hasBegun };
-  const advanced = { ...run, sinceMs: atMs, autoAdvancedAtMs: atMs };
-  if (isBreakComplete && run.step === "break") return { run: { ...advanced, step: "see" }, commands };
+  if (isBreakComplete && run.step === "break")
+    return { run: { ...run, step: "see", sinceMs: atMs, autoAdvancedAtMs: atMs }, commands };
   if (isBreakComplete && atMs >= resultDueAt(act, run, progress))
-    return { run: { ...advanced, ...toResultStep(run, atMs) }, commands };
+    return { run: { ...startExplaining(run, atMs), autoAdvancedAtMs: atMs }, commands };
   return { run, commands };
 }
 
-function resultDueAt(act: Act, { sinceMs, lastMs, blockedBy }: ActRun, { turnMs }: Progress): number {
+function resultDueAt(act: Act, { sinceMs, lastMs, blockedBy }: PlayingRun, { turnMs }: Progress): number {
   return (
     Math.max(sinceMs, lastMs) + seeMsOf(act, turnMs) + (blockedBy === "needs-writes" ? writesGraceMs : 0)
   );
 }
 
 /** Starts the act's timers once the pod accepts writes, so that start-up time does not count. */
-function trackPodReadiness(run: ActRun, atMs: number, { isReady }: Progress): ActRun {
+function trackPodReadiness(run: PlayingRun, atMs: number, { isReady }: Progress): PlayingRun {
   if (run.readiness === "ready") return run;
   if (isReady || run.hasLeaderFailed || atMs - run.lastMs >= readyTimeoutMs)
     return { ...run, readiness: "ready", lastMs: run.readiness === "starting" ? atMs : run.lastMs };
@@ -84,14 +93,14 @@ function trackPodReadiness(run: ActRun, atMs: number, { isReady }: Progress): Ac
 }
 
 /** The wait for the first fault starts again after a blocker, so that the cluster has recovered by then. */
-function trackBlocker(act: Act, run: ActRun, atMs: number, progress: Progress): ActRun {
+function trackBlocker(act: Act, run: PlayingRun, atMs: number, progress: Progress): PlayingRun {
   const blockedBy = blockerOf(act, run, atMs, progress);
   if (blockedBy === run.blockedBy) return run;
   return { ...run, blockedBy, ...(run.steps.length === 0 && { lastMs: atMs }) };
 }
 
 /** Runs every step that is due, stopping at one that waits for students. */
-function runDueSteps(act: Act, start: ActRun, atMs: number, progress: Progress): RunTurn {
+function runDueSteps(act: Act, start: PlayingRun, atMs: number, progress: Progress): RunTurn {
   let run = start;
   const commands: LessonCommand[] = [];
   function take(turn: RunTurn): void {
@@ -101,7 +110,8 @@ function runDueSteps(act: Act, start: ActRun, atMs: number, progress: Progress):
   for (const faultStep of act.break.slice(start.done)) {
     if (shouldAskSuccessor(faultStep, run, progress)) {
       const withdrawn = { manualStep: null, steps: [], places: null, leader: null, fastForwardedStep: null };
-      return { run: { ...run, ...withdrawn, lastMs: atMs }, commands };
+      const deviations = run.deviations.filter((each) => each !== "hurried");
+      return { run: { ...run, ...withdrawn, deviations, lastMs: atMs }, commands };
     }
     if (run.manualStep === null) {
       if (
@@ -121,7 +131,7 @@ function runDueSteps(act: Act, start: ActRun, atMs: number, progress: Progress):
 }
 
 /** A student cannot lose a disk by closing a tab, so that step is still performed. */
-function isDoneEarly(faultStep: BreakVerb, { hasLeaderFailed }: ActRun): boolean {
+function isDoneEarly(faultStep: BreakVerb, { hasLeaderFailed }: PlayingRun): boolean {
   return (
     hasLeaderFailed && failsPrimary(faultStep) && !(faultStep.do === "crash" && faultStep.disk === "lost")
   );
@@ -130,7 +140,7 @@ function isDoneEarly(faultStep: BreakVerb, { hasLeaderFailed }: ActRun): boolean
 function beginStep(
   act: Act,
   faultStep: BreakVerb,
-  before: ActRun,
+  before: PlayingRun,
   atMs: number,
   progress: Progress,
 ): RunTurn {
@@ -152,23 +162,23 @@ function beginStep(
         );
   const isEarly = isDoneEarly(faultStep, before);
   const fromMs = isEarly ? (before.steps.at(-1)?.toMs ?? before.startedAtMs) : atMs;
-  const isTargetAway = sites.some((site) => progress.failed?.unreachable.includes(site));
+  const isTargetAway = sites.some(
+    (site) => progress.failed?.unreachable.includes(site) && !plannedAbsences(before).includes(site),
+  );
+  const hasMissed = (faultStep.do === "crash" || failsPrimary(faultStep)) && isTargetAway && !isEarly;
   const run = {
-    ...before,
+    ...(hasMissed ? withDeviation(before, "missed-target") : before),
     places,
     lastMs: atMs,
     steps: [...before.steps, { do: faultStep.do, sites, offline: [], fromMs, toMs: null }],
     hasLeaderFailed: before.hasLeaderFailed && !failsPrimary(faultStep),
-    hasMissedTarget:
-      before.hasMissedTarget ||
-      ((faultStep.do === "crash" || failsPrimary(faultStep)) && isTargetAway && !isEarly),
   };
   if (isEarly) return { run, commands: sites.map((site) => ({ do: "note", verb: "crash", site })) };
   if (isByHand(faultStep)) return startManualStep(faultStep, run, sites, progress);
   return { run, commands: verbs.map((verb) => ({ do: "perform", verb })) };
 }
 
-function isDue(faultStep: BreakVerb, run: ActRun, atMs: number, progress: Progress): boolean {
+function isDue(faultStep: BreakVerb, run: PlayingRun, atMs: number, progress: Progress): boolean {
   const { when, byHand } = faultStep;
   const afterMs = afterMsOf(faultStep, progress.turnMs);
   const waitedMs = atMs - run.lastMs;
@@ -182,8 +192,8 @@ function isDue(faultStep: BreakVerb, run: ActRun, atMs: number, progress: Progre
 }
 
 /** When the act will advance to its next fault or its result. Null if that depends on more than time. */
-export function nextTransitionAt(act: Act, run: ActRun, progress: Progress): number | null {
-  if (run.step === "predict" || run.step === "explain" || run.readiness !== "ready") return null;
+export function nextTransitionAt(act: Act, run: PlayingRun, progress: Progress): number | null {
+  if (run.readiness !== "ready") return null;
   const faultStep = act.break[run.done];
   if (faultStep === undefined) return resultDueAt(act, run, progress);
   if (run.manualStep !== null) return deadlineOf(faultStep, run);
@@ -195,13 +205,13 @@ export function nextTransitionAt(act: Act, run: ActRun, progress: Progress): num
 }
 
 /** True if the gate needs more cities than the class has, so that only its timeout can open it. */
-export function isGateUnreachable({ fromCities }: Gate, { formation }: ActRun): boolean {
+export function isGateUnreachable({ fromCities }: Gate, { formation }: PlayingRun): boolean {
   return fromCities > citiesIn(formation);
 }
 
 /** The writes acknowledged since the last step, and the number of cities that made them. */
 export function writesSinceLastStep(
-  { savedBefore }: Pick<ActRun, "savedBefore">,
+  { savedBefore }: Pick<PlayingRun, "savedBefore">,
   { savedBy }: Progress,
 ): { readonly saved: number; readonly fromCities: number } {
   const deltas = Object.entries(savedBy).map(([site, saved]) => saved - (savedBefore[site] ?? 0));

@@ -35,8 +35,8 @@ export function verdictOf(
   return { truth: null, inconclusive, ...(inconclusive === "cut-short" && { isTooShort: true }) };
 }
 
-function wasHurried({ step, fastForwardedStep }: ActRun): boolean {
-  return step !== "explain" || fastForwardedStep !== null;
+function wasHurried({ step, deviations }: ActRun): boolean {
+  return step !== "explain" || deviations.includes("hurried");
 }
 
 function whyNoExperiment(
@@ -45,7 +45,7 @@ function whyNoExperiment(
   { cluster, result, measures, hasMerged, hadAccident }: Observed,
 ): Inconclusive | null {
   if (act.break.slice(run.done).some((step) => isDisruptive(step.do))) return "cut-short";
-  if (run.hasMissedTarget) return "disturbed";
+  if (run.deviations.includes("missed-target")) return "disturbed";
   if (act.heal && (mergesSides(act, cluster) || mergesScriptedWrites(act, cluster)) && !hasMerged)
     return run.step === "explain" ? "nothing-to-merge" : "cut-short";
   const metric = act.predict?.truth.metric;
@@ -75,5 +75,5 @@ function whyDoubtful(
   if (truth === null || expectedAnswers(act).includes(truth)) return null;
   if (wasHurried(run)) return "cut-short";
   if (citiesIn(run.formation) < (act.cities ?? 0)) return "too-few-cities";
-  return run.isOffScript || hadAccident ? "disturbed" : null;
+  return run.deviations.includes("off-script") || hadAccident ? "disturbed" : null;
 }

@@ -1,3 +1,4 @@
+import { ifPlaying } from "../../lib/lesson/phases";
 import type { SeatId, SiteId } from "../../lib/protocol/ids";
 import { pendingIn, type SeatRequest } from "../../lib/protocol/lab/lesson";
 import type { PrivateSeatState } from "../../lib/protocol/lab/seat";
@@ -49,7 +50,7 @@ export function createSeatRecovery(options: SeatRecoveryOptions): SeatRecovery {
     for (const { seatId } of state().seats) {
       if (!seating.isHere(seatId)) continue;
       if (JSON.stringify(recoveryOf(seatId)) !== lastSent.get(seatId)) seating.sendFeedback(seatId);
-      const step = state().class?.lessonState.run?.manualStep;
+      const step = ifPlaying(state().class?.lessonState.run)?.manualStep;
       if (step?.do !== "restart" || accountedFor.has(seatId)) continue;
       const owner = ownersFor(seatId).find(
         (each) => pendingIn(step).includes(each.site) && ![...accountedFor.values()].includes(tabOf(each)),

@@ -5,7 +5,13 @@ import { conduct } from "../../lib/lesson/conductor";
 import { nearest } from "../../lib/lesson/distance";
 import { runWithPod, updateRun } from "../../lib/lesson/runs";
 import type { Lesson } from "../../lib/lesson/schema";
-import { type ActRun, type LessonEvent, type LessonState, lobby } from "../../lib/lesson/state";
+import {
+  type ActRun,
+  type LessonEvent,
+  type LessonState,
+  lobby,
+  type RunRecord,
+} from "../../lib/lesson/state";
 import type { Cluster } from "../../lib/protocol/cluster";
 import { type FaultState, noFaults } from "../../lib/protocol/faults";
 import type { LabCode, PodId, SeatId, SiteId } from "../../lib/protocol/ids";
@@ -276,7 +282,7 @@ function applyLessonEvent(classState: ClassState | null, event: LessonEvent): Cl
 function withRun(
   lab: LabState,
   find: (state: LessonState) => ActRun | null | undefined,
-  change: Partial<ActRun>,
+  change: Partial<RunRecord>,
 ): LabState {
   const found = lab.class && find(lab.class.lessonState);
   if (lab.class === null || found == null) return lab;

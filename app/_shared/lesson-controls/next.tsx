@@ -63,7 +63,7 @@ export type Step = {
   readonly isGuarded?: boolean;
 };
 
-/** Longer than a double click, and as long as the server ignores a Next after an automatic step. */
+/** Longer than a double click, and than the time it takes to notice an automatic step. */
 const guardMs = 700;
 
 /**

@@ -7,17 +7,21 @@ import { useRerunWarning } from "./rerun-warning";
 export function useLessonSteps({ lesson, teacher }: LabSnapshot, run: RunCommands) {
   const { runLessonCommand, warning } = useRerunWarning(lesson, run);
   const act = lesson?.act ?? null;
+  const position = teacher?.position;
   const forward: Step = {
     label: teacher?.next ?? "",
     perform: () =>
-      runLessonCommand("", teacher?.isTakeawayNext ? { do: "takeaway", show: true } : { do: "next" }),
+      runLessonCommand(
+        "",
+        teacher?.isTakeawayNext ? { do: "takeaway", show: true } : { do: "next", position },
+      ),
   };
   const backward = () =>
-    void runLessonCommand("", act?.showsTakeaway ? { do: "takeaway", show: false } : { do: "back" });
-  const next = useGuardedStep(
-    lesson === null || lesson.isOver ? null : forward,
-    `${act?.id} ${act?.step} ${teacher?.next}`,
-  );
+    void runLessonCommand(
+      "",
+      act?.showsTakeaway ? { do: "takeaway", show: false } : { do: "back", position },
+    );
+  const next = useGuardedStep(lesson === null || lesson.isOver ? null : forward, position ?? "");
   const back = act !== null || lesson?.isOver ? backward : null;
   return { next, back, runLessonCommand, warning };
 }

@@ -10,6 +10,9 @@ export const trafficMixSchema = z.strictObject({
   get: z._default(z.number().check(z.gte(0), z.lte(1000)), 50),
 });
 
+/** The `teacher.position` that a command is meant for. If the lesson has moved on, the command does nothing. */
+const position = z.optional(z.string().check(z.maxLength(100)));
+
 /** Verbs that the console has in addition to the scenario verbs. */
 const consoleVerbSchema = z.discriminatedUnion("do", [
   /** Open-loop background traffic through `edge`. A rate of 0 stops it. */
@@ -48,8 +51,8 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
     count: z.optional(z.int().check(z.gte(1), z.lte(limits.sitesPerPod))),
   }),
   /** Lesson navigation. `skip` leaves out the rest of the act. */
-  z.strictObject({ do: z.literal("next") }),
-  z.strictObject({ do: z.literal("back") }),
+  z.strictObject({ do: z.literal("next"), position }),
+  z.strictObject({ do: z.literal("back"), position }),
   z.strictObject({ do: z.literal("skip") }),
   /** Switches between an act's result and its takeaway. Separate from `next`, which scripts rely on to take four steps. */
   z.strictObject({ do: z.literal("takeaway"), show: z._default(z.boolean(), true) }),

@@ -314,6 +314,8 @@ export const teacherSnapshotSchema = z.object({
   say: text,
   /** The label of the Next button. */
   next: text,
+  /** Names the step on screen, so that `next` and `back` can say which one they mean. */
+  position: z.optional(text),
   /** The Next button should send `takeaway` instead of `next`. */
   isTakeawayNext: z.optional(z.literal(true)),
   /** How many chose each answer so far. */

@@ -1,6 +1,7 @@
 import { must } from "../../../lib/kernel/assert";
 import { conduct, interpret } from "../../../lib/lesson/conductor";
-import { runWithPod, shownRun } from "../../../lib/lesson/runs";
+import { ifPlaying } from "../../../lib/lesson/phases";
+import { positionOf, runWithPod, shownRun } from "../../../lib/lesson/runs";
 import type { ActRun, LessonCommand, LessonEvent, LessonEventOf } from "../../../lib/lesson/state";
 import type { PodId, SeatId, SiteId } from "../../../lib/protocol/ids";
 import type { MergeAttempt } from "../../../lib/protocol/lab/lesson";
@@ -17,7 +18,8 @@ import { classCities, displacedBots, presenceIn } from "./rotation";
 
 /** A teacher's lesson command. */
 type TeacherCommand =
-  | { readonly type: "next" | "back" | "skip" | "stop" | "go" }
+  | { readonly type: "next" | "back"; readonly position?: string }
+  | { readonly type: "skip" | "stop" | "go" }
   | { readonly type: "act"; readonly id: string; readonly step: LessonEventOf<"act">["step"] }
   | LessonEventOf<"takeaway">
   | { readonly type: "choose"; readonly code: string };
@@ -135,7 +137,8 @@ export function createConductor(options: ConductorOptions): Conductor {
   /** Once a student has saved a write, only the teacher may discard the pod. */
   function needsOtherSites(): boolean {
     // After a restart everybody seems asleep until they have reconnected.
-    if (classState().lessonState.run?.blockedBy !== "too-few-awake" || options.isSettling()) return false;
+    if (ifPlaying(classState().lessonState.run)?.blockedBy !== "too-few-awake" || options.isSettling())
+      return false;
     const pod = currentPod();
     return pod?.isComplete() === true && Object.keys(pod.savedByStudents()).length === 0;
   }
@@ -200,12 +203,15 @@ export function createConductor(options: ConductorOptions): Conductor {
   }
 
   async function runCommand(command: TeacherCommand): Promise<string | null> {
-    // The next run may depend on this one's result.
-    if (isForming(command) || command.type === "back" || command.type === "choose") results.measure();
     const { lesson, lessonState: before } = classState();
-    const event = interpret(lesson, before, eventOf(command));
-    const turn = conduct(lesson, before, event);
-    if (!turn.ok) return turn.error;
+    const meant = "position" in command ? command.position : undefined;
+    if (meant !== undefined && meant !== positionOf(lesson, before)) return null;
+    const pressed = eventOf(command);
+    const trial = conduct(lesson, before, interpret(lesson, before, pressed));
+    if (!trial.ok) return trial.error;
+    // The next run, or a review, may depend on this one's result.
+    if (isForming(command) || command.type === "back" || command.type === "choose") results.measure();
+    const event = interpret(lesson, classState().lessonState, pressed);
     const startsVoting = event.type === "next" && shownRun(before)?.step === "predict";
     const events = [event, ...(startsVoting ? regrouping() : [])];
     const stored = log.writeAhead(...events.map((each) => ({ type: "lesson", event: each }) as const));
@@ -218,7 +224,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     const effects = advance();
     options.onChange();
     // A seat's private state has its prediction for the act on screen.
-    if (before.review?.round !== turn.value.state.review?.round)
+    if (before.review?.round !== classState().lessonState.review?.round)
       for (const { seatId } of log.state().seats) seating.sendFeedback(seatId);
     options.broadcastNow();
     await effects;

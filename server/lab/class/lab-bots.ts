@@ -1,3 +1,4 @@
+import { ifPlaying } from "../../../lib/lesson/phases";
 import { lessonSnapshot } from "../../../lib/lesson/snapshot";
 import { isTaskOpen } from "../../../lib/lesson/task-actions";
 import { formatCount } from "../../../lib/protocol/format";
@@ -69,7 +70,7 @@ export function createLabBots(options: {
   /** A write that a starting pod refused would count as downtime, so bots wait until it has been operational once. */
   function isPodStarting(): boolean {
     const run = log.state().class?.lessonState.run ?? null;
-    if (run === null || run.readiness === "ready" || run.round === operationalRound) return false;
+    if (run === null || ifPlaying(run)?.readiness === "ready" || run.round === operationalRound) return false;
     if (options.currentPod()?.isOperational()) operationalRound = run.round;
     return run.round !== operationalRound;
   }

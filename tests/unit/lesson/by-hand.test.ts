@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { must } from "../../../lib/kernel/assert";
 import { conduct } from "../../../lib/lesson/conductor";
+import { ifPlaying } from "../../../lib/lesson/phases";
 import { lessonOf } from "../../../lib/lesson/read";
 import { type LessonEvent, lobby, type Progress } from "../../../lib/lesson/state";
 import type { SiteId } from "../../../lib/protocol/ids";
@@ -42,7 +43,7 @@ function play(lines: readonly object[], { isBot = false, step = "break" as "brea
   send({ type: "act", atMs: 0, here, id: "a", step });
   return {
     send,
-    run: () => must(state.run, "an act"),
+    run: () => must(ifPlaying(state.run), "an act under way"),
     next: (atMs: number) => send({ type: "next", atMs, here }),
     tick: (
       atMs: number,
@@ -75,15 +76,15 @@ function play(lines: readonly object[], { isBot = false, step = "break" as "brea
 const closeTab = { do: "crash", site: "$leader", byHand };
 const crashed = [{ do: "crash", site: mumbai, disk: "kept" }];
 
-test("the act waits for the student, and injects nothing once the tab is closed", () => {
+test("[L20] the act waits for the student, and injects nothing once the tab is closed", () => {
   const act = play([closeTab]);
   expect(act.tick(0)).toEqual([]);
   expect(act.run().manualStep).toMatchObject({ do: "crash", sites: [mumbai], done: [] });
   expect(act.tick(5_000, { unreachable: [mumbai] })).toEqual([]);
-  expect(act.run()).toMatchObject({ step: "see", manualStep: null, isOffScript: false });
+  expect(act.run()).toMatchObject({ step: "see", manualStep: null, deviations: [] });
 });
 
-test("the lab injects the step at the timeout, which does not run while the clock is stopped", () => {
+test("[L21] the lab injects the step at the timeout, which does not run while the clock is stopped", () => {
   const act = play([closeTab]);
   act.tick(0);
   act.send({ type: "stop", atMs: 1_000 });
@@ -92,7 +93,7 @@ test("the lab injects the step at the timeout, which does not run while the cloc
   expect(act.tick(30_000)).toEqual(crashed);
 });
 
-test("the lab injects the step when the teacher presses Next, and at once for a bot", () => {
+test("[L21] the lab injects the step when the teacher presses Next, and at once for a bot", () => {
   const act = play([closeTab]);
   act.tick(0);
   act.next(2_000);
@@ -100,7 +101,7 @@ test("the lab injects the step when the teacher presses Next, and at once for a 
   expect(play([closeTab], { isBot: true }).tick(0)).toEqual(crashed);
 });
 
-test("the button works once, and only for the student and the step concerned", () => {
+test("[L21] the button works once, and only for the student and the step concerned", () => {
   const act = play([closeTab]);
   act.tick(0);
   expect(act.send({ type: "assist", site: frankfurt, do: "crash" })).toEqual([]);
@@ -146,14 +147,14 @@ test("each member of a group ends up alone, and all of them are asked to reconne
   expect(act.tick(41_000, { isolated: few })).toEqual([{ do: "reconnect", site: few[0] }, { do: "heal" }]);
 });
 
-test("a tab that closes just before it is asked to counts as the step", () => {
+test("[L22] a tab that closes just before it is asked to counts as the step", () => {
   const act = play([{ ...closeTab, afterMs: 6_000 }]);
   act.tick(0);
   expect(act.tick(1_000, { unreachable: [mumbai] }, frankfurt, { shutDown: [mumbai] })).toEqual([]);
   expect(act.run()).toMatchObject({ step: "see", steps: [{ do: "crash", sites: [mumbai] }] });
 });
 
-test("nobody is asked while the primary sleeps, and then its successor is", () => {
+test("[L13] nobody is asked while the primary sleeps, and then its successor is", () => {
   const act = play([closeTab]);
   act.tick(0, { unreachable: [mumbai] });
   expect(act.run()).toMatchObject({ blockedBy: "primary-asleep", manualStep: null });
@@ -161,7 +162,7 @@ test("nobody is asked while the primary sleeps, and then its successor is", () =
   expect(act.run()).toMatchObject({ blockedBy: null, manualStep: { sites: [frankfurt] } });
 });
 
-test("a request for a clean shutdown passes to the successor of a primary that goes silent", () => {
+test("[L22] a request for a clean shutdown passes to the successor of a primary that goes silent", () => {
   const act = play([{ ...closeTab, graceful: true }]);
   act.tick(0);
   act.tick(4_000, { unreachable: [mumbai] }, frankfurt);
@@ -169,7 +170,7 @@ test("a request for a clean shutdown passes to the successor of a primary that g
   expect(act.run().steps).toMatchObject([{ sites: [frankfurt], toMs: null }]);
 });
 
-test("a phone that returns early stays cut off until the heal, and until both sides have written", () => {
+test("[L23] a phone that returns early stays cut off until the heal, and until both sides have written", () => {
   const act = play([
     { do: "isolate", site: "$leader", byHand },
     { afterMs: 10_000, do: "heal", byHand },
@@ -181,6 +182,18 @@ test("a phone that returns early stays cut off until the heal, and until both si
   expect(act.tick(14_000, { isolated }, frankfurt, { needsWrites: true })).toEqual([]);
   expect(act.run().blockedBy).toBe("needs-writes");
   expect(act.tick(15_000, { isolated })).toEqual([{ do: "reconnect", site: mumbai }, { do: "heal" }]);
+});
+
+test("[L14] a crash misses its target only if the act has not sent that site offline itself", () => {
+  const crash = { afterMs: 5_000, do: "crash", site: "$leader" };
+  const deviationsAfter = (first: object) => {
+    const act = play([first, crash]);
+    act.tick(0);
+    for (const atMs of [1_000, 7_000]) act.tick(atMs, { unreachable: [mumbai] });
+    return act.run().deviations;
+  };
+  expect(deviationsAfter({ do: "isolate", site: "$leader", byHand })).toEqual([]);
+  expect(deviationsAfter({ do: "clock", site: "$leader", skewMs: 1 })).toEqual(["missed-target"]);
 });
 
 test("a step that no student can carry out is refused", () => {

@@ -10,7 +10,7 @@ import { createClass, here, lesson, read, result } from "./two-acts";
 const traffic = { do: "traffic", ratePerSec: 5, keys: ["order-$client"] };
 const performCommand = (verb: object) => ({ do: "perform", verb });
 
-test("Next starts an act, and ticks advance it to the result", () => {
+test("[L10] Next starts an act, and ticks advance it to the result", () => {
   const room = createClass();
   room.send({ type: "next", atMs: 0, here });
   expect(room.state().run).toMatchObject({
@@ -47,7 +47,7 @@ test("the snapshot has the next transition time, except while waiting for writes
   expect(goesOnMs(enough)).toBeNull();
 });
 
-test("a write gate times out if nobody votes", () => {
+test("[L11] a write gate times out if nobody votes", () => {
   const room = createClass();
   room.send({ type: "next", atMs: 0, here });
   room.send({ type: "next", atMs: 10_000, here });
@@ -56,7 +56,7 @@ test("a write gate times out if nobody votes", () => {
   expect(room.tick(25_000)).toHaveLength(1);
 });
 
-test("faults wait until the pod is ready, and start-up time does not count", () => {
+test("[L11] faults wait until the pod is ready, and start-up time does not count", () => {
   const [first, ...others] = lesson.acts.map((act) => ({ ...act, break: act.break.slice(1) }));
   const gated = read({ ...lesson, acts: [first, ...others] });
   const room = createClass(gated);
@@ -73,7 +73,7 @@ test("faults wait until the pod is ready, and start-up time does not count", () 
   ]);
 });
 
-test("each Next advances one step and triggers the pending fault", () => {
+test("[L3] each Next advances one step and triggers the pending fault", () => {
   const room = createClass();
   const done: string[] = [];
   for (const [i, step] of ["predict", "break", "see", "explain", "predict"].entries()) {
@@ -86,7 +86,7 @@ test("each Next advances one step and triggers the pending fault", () => {
   expect(done).toEqual(["traffic", "partition", "crash", "heal"]);
 });
 
-test("skipping ahead triggers one fault early but keeps the delay before the next", () => {
+test("[L3] skipping ahead triggers one fault early but keeps the delay before the next", () => {
   const room = createClass();
   room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "see" });
   expect(room.tick(100)).toEqual([traffic, performCommand({ do: "partition", groups: [["mumbai"]] })]);
@@ -96,7 +96,7 @@ test("skipping ahead triggers one fault early but keeps the delay before the nex
   expect(teacherSnapshot(lesson, room.state()).say).toBe("See.");
 });
 
-test("Next is ignored just after an automatic transition", () => {
+test("[L1] in a log of format 4, Next is ignored just after an automatic transition", () => {
   const room = createClass();
   room.send({ type: "act", atMs: 0, here, id: "one-server", step: "break" });
   room.tick(100);
@@ -106,7 +106,7 @@ test("Next is ignored just after an automatic transition", () => {
   expect(room.step()).toBe("explain");
 });
 
-test("Next is ignored just after a scripted fault", () => {
+test("[L1] in a log of format 4, Next is ignored just after a scripted fault", () => {
   const room = createClass();
   room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "break" });
   expect(room.tick(1000)).toHaveLength(2);
@@ -116,7 +116,15 @@ test("Next is ignored just after a scripted fault", () => {
   expect(room.step()).toBe("see");
 });
 
-test("Back returns to the prediction, then to the previous act's result", () => {
+test("[L3] a bare Next advances even just after a scripted fault", () => {
+  const room = createClass();
+  room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "break" });
+  room.tick(900);
+  room.press("next");
+  expect(room.step()).toBe("see");
+});
+
+test("[L5] Back returns to the prediction, then to the previous act's result", () => {
   const room = createClass();
   room.send({ type: "act", atMs: 0, here, id: "one-server", step: "see" });
   room.send({ type: "back", atMs: 1000, here });
@@ -128,7 +136,7 @@ test("Back returns to the prediction, then to the previous act's result", () => 
   expect(room.state().run).toBeNull();
 });
 
-test.each(["one-server", "the end"])("reviewing a result from %s changes nothing", (from) => {
+test.each(["one-server", "the end"])("[L5] reviewing a result from %s changes nothing", (from) => {
   const room = createClass(from === "the end" ? { ...lesson, acts: lesson.acts.slice(0, 1) } : lesson);
   room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "see" });
   room.tick(100);
@@ -150,7 +158,7 @@ test("skipping after the last act does nothing", () => {
   expect(room.state()).toMatchObject({ run: null, isOver: true, rounds: 2 });
 });
 
-test("an act starts while phones sleep, and those who wake before the voting get a site", () => {
+test("[L12] an act starts while phones sleep, and those who wake before the voting get a site", () => {
   const room = createClass();
   const asleep = here.map((city) => (city.site === "virginia" ? city : { ...city, isAsleep: true as const }));
   room.send({ type: "next", atMs: 0, here: asleep });
@@ -164,7 +172,7 @@ test("an act starts while phones sleep, and those who wake before the voting get
   expect(room.state().run).toBe(run);
 });
 
-test("pausing suspends automatic steps and preserves the remaining time", () => {
+test("[L6] pausing suspends automatic steps and preserves the remaining time", () => {
   const room = createClass();
   room.send({ type: "act", atMs: 0, here, id: "one-server", step: "break" });
   room.tick(100);
@@ -175,7 +183,7 @@ test("pausing suspends automatic steps and preserves the remaining time", () => 
   expect(room.tick(410_100)).toEqual([{ do: "heal" }]);
 });
 
-test("prediction counts are visible only to the teacher until the result", () => {
+test("[L7] prediction counts are visible only to the teacher until the result", () => {
   const room = createClass();
   const answer = (seat: string, index: number) => room.send({ type: "answer", seat: seat as SeatId, index });
   const published = () => lessonSnapshot(lesson, room.state(), { progress: null }).acts[0];
@@ -188,6 +196,7 @@ test("prediction counts are visible only to the teacher until the result", () =>
   expect(teacherSnapshot(lesson, room.state())).toEqual({
     say: "Ask.",
     next: "Close predictions and start",
+    position: "leader-dies/predict",
     counts: [1, 2, 0],
     isStopped: false,
   });
@@ -258,7 +267,7 @@ test("the previous result is hidden while an act is replayed", () => {
   expect(published()).toEqual(result);
 });
 
-test("an act with too few cities is rejected and leaves the state unchanged", () => {
+test("[L2] an act with too few cities is rejected and leaves the state unchanged", () => {
   const room = createClass();
   expect(room.send({ type: "next", atMs: 0, here: here.slice(0, 1) })).toMatch(
     /needs 2 cities, and 1 is here/,
@@ -266,7 +275,7 @@ test("an act with too few cities is rejected and leaves the state unchanged", ()
   expect(room.state()).toBe(lobby);
 });
 
-test("replaying the stored events restores the state without idle ticks", () => {
+test("[L1] replaying the stored events restores the state without idle ticks", () => {
   const room = createClass();
   room.send({ type: "next", atMs: 0, here });
   for (let atMs = 0; atMs < 30_000; atMs += 250) room.tick(atMs);
