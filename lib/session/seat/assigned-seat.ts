@@ -28,6 +28,22 @@ export type AssignedSeat = {
   readonly leave: () => void;
 };
 
+/** What a seat's view reads of its running site. */
+export type ShownSite = Pick<TabSite, "isPaused" | "dropped" | "links" | "up"> & {
+  readonly page?: TabSite["page"];
+};
+
+/** What a seat's view reads of its assignment. None of it needs a browser. */
+export type ShownAssignment = Pick<AssignedSeat, "place" | "operations"> & {
+  readonly site: {
+    readonly isolatedSince: SeatSite["isolatedSince"];
+    readonly process: () => {
+      readonly snapshot: SiteProcess<TabSite>["snapshot"];
+      readonly running: () => ShownSite | null;
+    } | null;
+  } | null;
+};
+
 export type AssignedSeatOptions = Omit<SeatSiteOptions, "claim" | "reportDiskLost"> & {
   readonly seat: ClaimReply;
   readonly nextOpId: (session: SessionId) => OpId;
@@ -41,6 +57,7 @@ export function createAssignedSeat(options: AssignedSeatOptions): AssignedSeat {
     session: sessionOf(seat, connection.auth().incarnation),
     nextOpId: options.nextOpId,
     timing: connection.timing,
+    now: feed.now,
     runtime: () => site?.process()?.running()?.runtime ?? null,
     isFrozen: feed.isFrozen,
     remoteRunnerFor: (op) => (place.part !== "site" || isRouted(feed, op.key) ? connection.run : null),

@@ -5,8 +5,13 @@ import type { TraceEvent } from "../../protocol/trace";
 import type { ConnectionEvents } from "../server/connection";
 import type { SiteSeat } from "../view-model";
 
+/** The page's clock, and whether the device has a network. */
+type Device = { readonly now: () => number; readonly isOnline: () => boolean };
+
+const browser: Device = { now: () => performance.now(), isOnline: () => navigator.onLine };
+
 /** Collects the server updates and local notices that a seat's page displays. */
-export type SeatFeed = {
+export type SeatFeed = Device & {
   /** Connection event handlers. */
   readonly handlers: Pick<
     ConnectionEvents,
@@ -33,7 +38,7 @@ export type SeatFeed = {
 
 const maxNotices = 10;
 
-export function createSeatFeed(onChange: () => void): SeatFeed {
+export function createSeatFeed(onChange: () => void, device = browser): SeatFeed {
   let log = createTimeline();
   const dropped: Record<string, number> = {};
   let snapshot: SeatSnapshot | null = null;
@@ -47,6 +52,7 @@ export function createSeatFeed(onChange: () => void): SeatFeed {
   }
 
   return {
+    ...device,
     handlers: {
       onConnectionChange(connected, sinceMs) {
         server = connected ? "connected" : "away";

@@ -1,7 +1,7 @@
 import type { SiteId } from "../../protocol/ids";
 import { pendingIn } from "../../protocol/lab/lesson";
 import type { RunningSeat, SeatAct } from "../view-model";
-import type { AssignedSeat } from "./assigned-seat";
+import type { ShownAssignment } from "./assigned-seat";
 import type { SeatFeed } from "./feed";
 
 const prompts = {
@@ -16,9 +16,7 @@ export function promptOf(city: SiteId, feed: SeatFeed): SeatAct["prompt"] {
   const { byHand, offlineForMs } = feed.snapshot()?.lesson?.act ?? {};
   const { serverAwaySince } = feed.status();
   if (serverAwaySince !== null)
-    return offlineForMs !== undefined && performance.now() - serverAwaySince > offlineForMs
-      ? "reconnect"
-      : null;
+    return offlineForMs !== undefined && feed.now() - serverAwaySince > offlineForMs ? "reconnect" : null;
   return byHand !== undefined && pendingIn(byHand).includes(city) ? prompts[byHand.do] : null;
 }
 
@@ -26,9 +24,9 @@ export function promptOf(city: SiteId, feed: SeatFeed): SeatAct["prompt"] {
  * A device is offline if it reaches neither the server nor a peer; with a peer, it is the server that is down. In an
  * act that sends students offline, a site that the lab has isolated for its student counts too.
  */
-export function offlineOf(feed: SeatFeed, { site, operations }: AssignedSeat): RunningSeat["offline"] {
+export function offlineOf(feed: SeatFeed, { site, operations }: ShownAssignment): RunningSeat["offline"] {
   const { serverAwaySince } = feed.status();
-  const hasPeer = () => navigator.onLine && site?.process()?.running()?.up().length;
+  const hasPeer = () => feed.isOnline() && site?.process()?.running()?.up().length;
   const isHandsOn = feed.snapshot()?.lesson?.act?.offlineForMs !== undefined;
   const sinceMs =
     (isHandsOn ? site?.isolatedSince() : null) ??

@@ -40,6 +40,8 @@ export function createSeatOperations(options: {
   /** The running site, or null while it is down. */
   readonly runtime: () => Pick<SiteHost<never>, "ask"> | null;
   readonly timing: Timing;
+  /** The page's clock. */
+  readonly now: () => number;
   readonly isFrozen: () => boolean;
   /** Returns a remote executor for the operation, or null if it runs at this tab's site. */
   readonly remoteRunnerFor: (
@@ -47,21 +49,21 @@ export function createSeatOperations(options: {
   ) => ((request: SeatClientRequest) => Promise<Outcome | null>) | null;
   readonly onChange: () => void;
 }): SeatOperations {
-  const { session, onChange } = options;
+  const { session, now, onChange } = options;
   const log = createOpLog();
-  const tokens = createSessionTokens(() => performance.now());
+  const tokens = createSessionTokens(now);
   let count = 0;
   let ackedWriteTimes: number[] = [];
 
   async function run(requested: Operation, context?: "held"): Promise<Outcome & { readonly tookMs: number }> {
-    const startedAt = performance.now();
+    const startedAt = now();
     const admitted = admitOperation(requested);
     count += 1;
     const opId = options.nextOpId(session);
     log.start(opId, admitted.ok ? admitted.value : requested, startedAt);
     onChange();
     const outcome = await outcomeOf();
-    const tookMs = performance.now() - startedAt;
+    const tookMs = now() - startedAt;
     log.finish(opId, outcome, tookMs);
     if (
       outcome.status === "ok" &&

@@ -7,17 +7,16 @@ import type { SeatPod, SeatSnapshot } from "../../protocol/lab/seat-snapshot";
 import type { ClaimReply } from "../../protocol/lab/wire";
 import { seatNameOf } from "../../protocol/seat-name";
 import type { ClientSeat, RunningSeat, SeatAct, SeatView, SharedPageView, SiteSeat } from "../view-model";
-import type { AssignedSeat } from "./assigned-seat";
+import type { ShownAssignment, ShownSite } from "./assigned-seat";
 import type { SeatFeed } from "./feed";
 import { offlineOf, promptOf } from "./hands-on";
-import type { TabSite } from "./tab-site";
 
 type CommonFields = Omit<ClientSeat, "part" | "pod" | "servedBy" | "cannotWrite">;
 type SeatViewParts = {
   readonly claim: ClaimReply;
   readonly freshSeat: boolean;
   readonly feed: SeatFeed;
-  readonly assigned: AssignedSeat;
+  readonly assigned: ShownAssignment;
   readonly missedAct: MissedAct | null;
   readonly clock: SiteSeat["clock"];
 };
@@ -54,7 +53,7 @@ export function seatViewOf(parts: SeatViewParts): RunningSeat | null {
     dropped: { ...common.dropped, ...host?.dropped() },
     links: host?.links() ?? [],
     timeline: feed.timeline(),
-    page: host?.page.view() ?? noPage,
+    page: host?.page?.view() ?? noPage,
   };
 }
 
@@ -96,7 +95,7 @@ function cityIn(snapshot: SeatSnapshot | null, { site }: ClaimReply) {
   return snapshot?.cities.find((city) => city.site === site);
 }
 
-export function stateOf(host: TabSite | null): SiteSeat["state"] {
+export function stateOf(host: ShownSite | null): SiteSeat["state"] {
   if (host === null) return "crashed";
   return host.isPaused() ? "paused" : "running";
 }
@@ -107,7 +106,7 @@ export function stateOf(host: TabSite | null): SiteSeat["state"] {
  */
 export function whyNoWrite(
   feed: SeatFeed,
-  host: TabSite | null,
+  host: ShownSite | null,
   { cannotWrite: engine }: EngineSnapshot,
 ): string | null {
   const state = stateOf(host);

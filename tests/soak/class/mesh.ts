@@ -1,5 +1,5 @@
 import { createFaultPipe, type FaultPipe, isSilent } from "@/lib/net/fault";
-import type { Peer } from "@/lib/net/link";
+import type { LinkInfo, Peer } from "@/lib/net/link";
 import type { Timing } from "@/lib/net/timing";
 import { type FaultState, linkCondition } from "@/lib/protocol/faults";
 import type { PodId, SiteId } from "@/lib/protocol/ids";
@@ -24,6 +24,7 @@ export type Membership = {
   /** Call when the member's radio, peers or faults have changed. */
   readonly refresh: () => void;
   readonly unreachable: () => readonly SiteId[];
+  readonly info: () => readonly LinkInfo[];
   readonly leave: () => void;
 };
 
@@ -35,6 +36,7 @@ type Link = {
   readonly offer: FaultPipe<Envelope>["offer"];
   readonly refresh: () => void;
   readonly carries: () => boolean;
+  readonly status: () => LinkInfo["status"];
 };
 
 export function createMesh(timing: Timing, seed: number): Mesh {
@@ -59,6 +61,17 @@ export function createMesh(timing: Timing, seed: number): Mesh {
         send: (to, lane, frame) => void node.links.get(to)?.offer(lane, 0, frame),
         refresh,
         unreachable: () => [...node.links].flatMap(([site, link]) => (link.carries() ? [] : [site])),
+        info: () =>
+          node
+            .peers()
+            .filter(({ site }) => site !== node.site)
+            .map(({ site }) => ({
+              to: site,
+              status: node.links.get(site)?.status() ?? "connecting",
+              via: "direct",
+              rttMs: null,
+              relayReason: null,
+            })),
         leave() {
           node.hasLeft = true;
           refresh();
@@ -92,6 +105,10 @@ function createLink(from: Node, to: Node, timing: Timing, seed: number): Link {
   return {
     offer: pipe.offer,
     carries,
+    status() {
+      if (isUp) return "up";
+      return isCut(from, to) || isCut(to, from) ? "cut" : "connecting";
+    },
     refresh() {
       const wasUp = isUp;
       isOpen = expects(from, to) && expects(to, from) && !isCut(from, to);

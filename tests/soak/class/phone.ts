@@ -1,4 +1,5 @@
 import type { PodId } from "@/lib/protocol/ids";
+import { seatNameOf } from "@/lib/protocol/seat-name";
 import type { ClaimedSeat } from "@/server/lab/seating";
 import type { Radio } from "./mesh";
 import type { SiteStorage } from "./site";
@@ -53,6 +54,7 @@ export function createPhone(around: Surroundings, claim: ClaimedSeat) {
 
   return {
     site,
+    name: seatNameOf(claim),
     tab: () => tab,
     isLocked: () => isLocked,
     isOffline: () => isOffline,

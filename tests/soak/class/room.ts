@@ -21,6 +21,7 @@ export type RoomOptions = {
   readonly seed: number;
   readonly students: number;
   readonly habits: Habits;
+  readonly isWatched?: Surroundings["isWatched"];
   readonly onStory?: ((line: string) => void) | undefined;
 };
 
@@ -38,24 +39,21 @@ const auditEveryMs = 5000;
 const commandTimeoutMs = 20_000;
 /** The whole class taps at most this often a second, since every write costs CPU at every site. */
 const maxClassTapsPerSec = 3;
+const maxWatchedTapsPerSec = 15;
 
 /** Seats a class, lets `teach` lead it, and returns the invariants that were broken. */
 export async function inRoom(
   options: RoomOptions,
   teach: (room: Room) => Promise<void>,
 ): Promise<readonly string[]> {
-  const { lesson, seed } = options;
-  const time = createTime();
+  const { lesson, seed, isWatched = false } = options;
+  const time = createTime(isWatched ? 1 : undefined);
   const ledger = createLedger(time, options.onStory);
   async function play(): Promise<void> {
     const server = await startServer(lesson, time, createDice(seed, "server"), ledger);
-    const around = { time, server, ledger, mesh: createMesh(time, seed) };
+    const around = { time, server, ledger, isWatched, mesh: createMesh(time, seed) };
     const phones: Phone[] = [];
-    while (phones.length < options.students) {
-      const claim = await server.process()?.lab.seating.claim({});
-      assert(claim?.ok === true, "the class has room");
-      phones.push(createPhone(around, claim.value));
-    }
+    while (phones.length < options.students) phones.push(await seat(around, false));
     const room = createRoom(options, around, phones);
     await time.sleep(5000);
     await teach(room);
@@ -65,21 +63,31 @@ export async function inRoom(
   return [...ledger.violations];
 }
 
-function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings, phones: readonly Phone[]) {
+async function seat(around: Surroundings, isBot: boolean): Promise<Phone> {
+  const claim = await around.server.process()?.lab.seating.claim({}, isBot);
+  assert(claim?.ok === true, "the class has room");
+  // A bot is sent no snapshots and has no page to follow.
+  return createPhone({ ...around, isWatched: around.isWatched && !isBot }, claim.value);
+}
+
+function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings, phones: Phone[]) {
   const { time, server, ledger } = around;
   const runs: SeenRun[] = [];
   const auditor = createAuditor({ ledger, phones, runs });
-  const tapsPerSec = Math.min(1, maxClassTapsPerSec / phones.length);
-  const students = phones.map((phone) =>
+  const tapsPerSec = Math.min(
+    1,
+    (around.isWatched ? maxWatchedTapsPerSec : maxClassTapsPerSec) / phones.length,
+  );
+  const studentWith = (phone: Phone) =>
     createStudent({
       phone,
       time,
       habits,
       tapsPerSec,
-      dice: createDice(seed, phone.site),
+      dice: createDice(seed, phone.name),
       primaryFaultIn: (id) => primaryFaultIn(lesson, id),
-    }),
-  );
+    });
+  const students = phones.map(studentWith);
   const lab = () => must(server.process(), "the server is running").lab;
   const report = () => must(classReportOf(lab().state()), "the lab has a lesson");
   let snapshot = lab().snapshot();
@@ -99,6 +107,12 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
       );
     // While a command is under way, the snapshot may pair one act with the pod of another.
     if (!isPressing) observe(runs, lesson, snapshot, time.now());
+  }
+
+  async function addBot(): Promise<void> {
+    const phone = await seat(around, true);
+    phones.push(phone);
+    students.push(studentWith(phone));
   }
 
   function audit(): void {
@@ -168,7 +182,19 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
   });
   const act = () => snapshot.lesson?.act ?? null;
   const result = () => snapshot.lesson?.acts[act()?.index ?? -1]?.result ?? null;
-  return { ...around, lesson, phones, press, until, audit, report, act, result, snapshot: () => snapshot };
+  return {
+    ...around,
+    lesson,
+    phones,
+    addBot,
+    press,
+    until,
+    audit,
+    report,
+    act,
+    result,
+    snapshot: () => snapshot,
+  };
 }
 
 function primaryFaultIn({ acts }: Lesson, id: string) {

@@ -10,7 +10,7 @@ import { createMetrics } from "@/server/metrics";
 import type { LabStore } from "@/server/store/lab-store";
 import { createMemoryStore } from "../../server/memory-store";
 import type { Ledger } from "./ledger";
-import { type Connection, createConnection, emptyControlPlane } from "./sockets";
+import { type Connection, createConnection, createRooms } from "./sockets";
 import { createSuspendable, type Dice, epochMs, type Time } from "./time";
 
 /** The production lab in virtual time, in a process that can be killed and over a store that can fail. */
@@ -72,17 +72,18 @@ export async function startServer(lesson: Lesson, time: Time, dice: Dice, ledger
       appendTrace: (...args) => write(false).then(() => disk.appendTrace(...args)),
     };
     refusesUntilMs = -1;
+    const rooms = createRooms();
     const lab = await openLab({
       log: createLabLog(store, foldLab(await store.read(code))),
       store,
       clock: { ...timing, wall: () => epochMs + time.now(), random: dice.unit },
-      control: emptyControlPlane,
+      control: rooms.control,
       onError,
       metrics,
       bots: noBots,
       isSettling: () => time.now() - bootedMs < reconnectGraceMs,
     });
-    running = { lab, connect: () => createConnection({ timing, isServerAlive, onError }) };
+    running = { lab, connect: () => createConnection({ timing, rooms, isServerAlive, onError }) };
   }
 
   await disk.append(code, [creationOf(lesson)]);

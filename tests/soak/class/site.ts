@@ -1,5 +1,6 @@
 import { zeroHlc } from "@/lib/clock/hlc";
 import { createEngine } from "@/lib/engine/all-parts";
+import type { EngineSnapshot } from "@/lib/engine/types";
 import { err, ok } from "@/lib/kernel/result";
 import type { Peer } from "@/lib/net/link";
 import { every, type Timing } from "@/lib/net/timing";
@@ -15,6 +16,9 @@ import { requestWithTimeout } from "@/lib/runtime/requests";
 import { createSiteClock } from "@/lib/runtime/site-clock";
 import { createSiteHost, reasonOf, type SiteHost, type SiteRequest } from "@/lib/runtime/site-host";
 import { inspectionOf } from "@/lib/runtime/site-inspection";
+import type { ShownSite } from "@/lib/session/seat/assigned-seat";
+import type { SeatFeed } from "@/lib/session/seat/feed";
+import { whyNoWrite } from "@/lib/session/seat/view";
 import { createReporter, reportEveryMs } from "@/lib/site/report";
 import type { Ledger } from "./ledger";
 import type { Membership, Mesh, Radio } from "./mesh";
@@ -35,6 +39,8 @@ type SiteOptions = {
   readonly timing: Timing;
   readonly uplink: Uplink;
   readonly mesh: Mesh;
+  readonly feed: SeatFeed;
+  readonly isWatched: boolean;
   readonly ledger: Ledger;
   readonly radio: () => Radio;
 };
@@ -47,7 +53,7 @@ export const maxBatchEvents = 500;
 
 /** Runs a real engine for one assignment of a tab. It starts once the server has sent the faults. */
 export function createSite(options: SiteOptions) {
-  const { site, place, storage, timing, uplink, ledger, radio } = options;
+  const { site, place, storage, timing, uplink, ledger, radio, feed } = options;
   const { pod, index, firstLife } = place;
   const facts = ledger.of(pod);
   const clock = createSiteClock(epochMs);
@@ -59,6 +65,15 @@ export function createSite(options: SiteOptions) {
   let host: SiteHost<Envelope> | null = null;
   let links: Membership | null = null;
   const condition = () => siteCondition(faults ?? noFaults, site);
+  let beforeStop: EngineSnapshot | null = null;
+  let isolatedSince: number | null = null;
+  let faultsAtMs = timing.now();
+  const shown: ShownSite = {
+    isPaused: () => condition().paused,
+    dropped: () => ({}),
+    links: () => links?.info() ?? [],
+    up: () => shown.links().flatMap(({ to, status }) => (status === "up" ? [to] : [])),
+  };
 
   function record(body: TraceBody): void {
     if (body.kind === "role" && body.role === "primary") facts.promotions.push({ site, atMs: timing.now() });
@@ -71,7 +86,8 @@ export function createSite(options: SiteOptions) {
   function start(): void {
     const incarnation = uplink.incarnation();
     const seed = seedOf(pod, place.openedAtMs);
-    host = createSiteHost(createEngine({ site, index, seed, incarnation, firstLife, receipts: "none" }), {
+    const receipts = options.isWatched ? "kept" : "none";
+    host = createSiteHost(createEngine({ site, index, seed, incarnation, firstLife, receipts }), {
       now: () => clock.read(timing.now()),
       after: (ms, run) => timing.after(clock.trueDelayMs(ms), run),
       disk: storage.disk,
@@ -99,6 +115,7 @@ export function createSite(options: SiteOptions) {
   }
 
   function stop(isClean: boolean): void {
+    beforeStop = host?.snapshot() ?? beforeStop;
     if (isClean && host !== null) {
       facts.cleanShutdowns.push({ site, atMs: timing.now() });
       host.visibility(false);
@@ -114,8 +131,13 @@ export function createSite(options: SiteOptions) {
   function report(): void {
     if (host === null || radio() !== "up") return;
     const engine = host.snapshot();
-    const cannotWrite = condition().paused ? "This site is paused." : engine.cannotWrite;
-    sendReport(String(uplink.connectedAtMs()), { engine, cannotWrite, links: [], rates: new Map() });
+    const cannotWrite = whyNoWrite(feed, shown, engine);
+    sendReport(String(uplink.connectedAtMs()), {
+      engine,
+      cannotWrite,
+      links: shown.links(),
+      rates: new Map(),
+    });
   }
 
   function ask(request: EdgeRequest, answer: (outcome: Outcome) => void): void {
@@ -139,7 +161,10 @@ export function createSite(options: SiteOptions) {
   };
 
   return {
-    ask,
+    runtime: () => host,
+    process: () => ({ snapshot: () => host?.snapshot() ?? beforeStop, running: () => host && shown }),
+    isolatedSince: () => isolatedSince,
+    skewMs: () => condition().skewMs,
     operate,
     inspect: () => inspectionOf(host?.snapshot() ?? null),
     setHidden: (isHidden: boolean) => host?.visibility(isHidden),
@@ -151,6 +176,10 @@ export function createSite(options: SiteOptions) {
     setFaults(next: FaultState) {
       const isFirst = faults === null;
       faults = next;
+      const awayMs = feed.lastAwaySince() ?? -1;
+      const sinceMs = awayMs >= faultsAtMs ? awayMs : timing.now();
+      isolatedSince = next.isolated.includes(site) ? (isolatedSince ?? sinceMs) : null;
+      faultsAtMs = timing.now();
       clock.set(timing.now(), condition().skewMs, condition().driftPpm);
       if (isFirst) start();
       host?.setCondition(condition());

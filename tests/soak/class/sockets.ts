@@ -26,8 +26,37 @@ export type Connection = {
   readonly isOpen: () => boolean;
 };
 
-/** Nobody is in any room, so the lab skips its broadcasts. The class reads `lab.snapshot()` instead. */
-export const emptyControlPlane = { adapter: { rooms: new Map() } } as unknown as ControlPlane;
+type Emit = (event: string, ...args: unknown[]) => void;
+type RoomNames = string | readonly string[];
+
+/** The rooms through which the lab broadcasts. A socket is represented by its `emit`. */
+export function createRooms() {
+  const rooms = new Map<string, Set<Emit>>();
+  const membersOf = (names: RoomNames) =>
+    new Set([names].flat().flatMap((name) => [...(rooms.get(name) ?? [])]));
+
+  function leave(member: Emit, names = [...rooms.keys()]): void {
+    for (const name of names)
+      if (rooms.get(name)?.delete(member) && rooms.get(name)?.size === 0) rooms.delete(name);
+  }
+
+  const to = (names: RoomNames, excluded = new Set<Emit>()) => ({
+    except: (others: RoomNames) => to(names, membersOf(others)),
+    emit(event: string, value: unknown) {
+      for (const emit of membersOf(names)) if (!excluded.has(emit)) emit(event, value);
+    },
+    socketsLeave(name: string) {
+      for (const member of membersOf(names)) leave(member, [name]);
+    },
+  });
+  return {
+    control: { adapter: { rooms }, to, in: to } as unknown as ControlPlane,
+    leave,
+    join(member: Emit, names: RoomNames) {
+      for (const name of [names].flat()) rooms.set(name, (rooms.get(name) ?? new Set<Emit>()).add(member));
+    },
+  };
+}
 
 export const latencyMs = 3;
 const pingIntervalMs = 3000;
@@ -37,6 +66,7 @@ let socketCount = 0;
 type ConnectionOptions = {
   /** The server's timers, which stop when it is killed. */
   readonly timing: Timing;
+  readonly rooms: ReturnType<typeof createRooms>;
   readonly isServerAlive: () => boolean;
   readonly onError: (error: unknown) => void;
 };
@@ -78,7 +108,7 @@ export function createConnection(options: ConnectionOptions): Connection {
 }
 
 function createSocketPair(
-  { timing, onError }: ConnectionOptions,
+  { timing, rooms, onError }: ConnectionOptions,
   carry: (deliver: () => void) => void,
   listeners: Listeners,
 ) {
@@ -92,6 +122,7 @@ function createSocketPair(
   function disconnect(reason: string): void {
     if (!isConnected) return;
     isConnected = false;
+    rooms.leave(emit);
     events.emit("disconnect", reason);
   }
 
@@ -121,7 +152,7 @@ function createSocketPair(
     handshake: { query: { lab: "" } },
     emit,
     timeout,
-    join: () => {},
+    join: (names: RoomNames) => rooms.join(emit, names),
     once: events.once.bind(events),
     off: events.off.bind(events),
     disconnect: () => disconnect("server namespace disconnect"),

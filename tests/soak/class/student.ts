@@ -27,7 +27,10 @@ export const unruly = {
   returns: { early: 0.15, late: 0.1, never: 0.02 },
 };
 
-export type Habits = typeof unruly;
+export type Habits = typeof unruly & {
+  /** Replaces the range of every reaction time. */
+  readonly reactionSeconds?: readonly [from: number, to: number];
+};
 
 export const obedient: Habits = {
   autoLocks: 0,
@@ -67,7 +70,7 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
     jumps: dice.chance(habits.jumps),
     hasAnswered: false,
   });
-  const delays = createDelays(time, dice);
+  const delays = createDelays(time, dice, habits);
   let mood = drawMood();
   let run = "";
   let touchedMs = 0;
@@ -170,7 +173,10 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
       run = projector.pods[0]?.id ?? "";
       mood = drawMood();
     }
-    const request = act?.byHand && pendingIn(act.byHand).includes(phone.site) ? act.byHand.do : null;
+    // Of several students in a city, only the one who runs its site is asked.
+    const isClient = phone.presentForMs() > 0 && phone.tab()?.site() === null;
+    const request =
+      !isClient && act?.byHand && pendingIn(act.byHand).includes(phone.site) ? act.byHand.do : null;
     const blocker = mood.heedsBlockers ? act?.blockedBy : undefined;
     if (delays.isDue("write", blocker === "needs-writes", 2, 8)) mood.abstains = false;
     const hasTask = act?.step === "predict" ? !mood.hasAnswered : isVoting(act) && !mood.abstains;
@@ -190,7 +196,7 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
 }
 
 /** Reaction times. `isDue` is true once, when its condition has held for a random number of seconds. */
-function createDelays(time: Time, dice: Dice) {
+function createDelays(time: Time, dice: Dice, { reactionSeconds }: Habits) {
   const dueAtMs = new Map<string, number>();
   return {
     isDue(name: string, holds: boolean, from: number, to: number): boolean {
@@ -198,7 +204,8 @@ function createDelays(time: Time, dice: Dice) {
         dueAtMs.delete(name);
         return false;
       }
-      const atMs = dueAtMs.get(name) ?? time.now() + dice.seconds(from, to);
+      const atMs =
+        dueAtMs.get(name) ?? time.now() + dice.seconds(...(reactionSeconds ?? ([from, to] as const)));
       const isDue = time.now() >= atMs;
       dueAtMs.set(name, isDue ? Number.POSITIVE_INFINITY : atMs);
       return isDue;

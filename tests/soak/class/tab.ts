@@ -1,17 +1,22 @@
-import { botOperation } from "@/lib/lesson/task-actions";
-import { opIdOf, type PodId } from "@/lib/protocol/ids";
+import { createDeltaDecoder } from "@/lib/kernel/changes";
+import type { PodId } from "@/lib/protocol/ids";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
-import type { AssignmentUpdate, SeatAssignment } from "@/lib/protocol/lab/seat";
-import type { LabServerEvents } from "@/lib/protocol/lab/wire";
-import type { Outcome } from "@/lib/protocol/operation";
+import type { AssignmentUpdate, MissedAct, SeatAssignment } from "@/lib/protocol/lab/seat";
+import type { SeatSnapshot } from "@/lib/protocol/lab/seat-snapshot";
+import type { LabServerEvents, SeatClientRequest } from "@/lib/protocol/lab/wire";
+import { type Operation, type Outcome, unserved } from "@/lib/protocol/operation";
 import { seatNameOf, sessionOf } from "@/lib/protocol/seat-name";
-import { createSessionTokens } from "@/lib/protocol/session-token";
 import { createMemoryDisk } from "@/lib/runtime/disk";
+import { createSeatFeed } from "@/lib/session/seat/feed";
+import { createOpIds, createSeatOperations } from "@/lib/session/seat/operations";
+import { seatViewOf, whileStarting } from "@/lib/session/seat/view";
+import type { RunningSeat } from "@/lib/session/view-model";
 import type { ClaimedSeat } from "@/server/lab/seating";
 import type { Ledger, Write } from "./ledger";
 import type { Mesh, Radio } from "./mesh";
 import type { Server } from "./server";
 import { createSite, maxBatchEvents, type Site, type SiteStorage } from "./site";
+import { createTaskPage } from "./task-page";
 import { createSuspendable, type Time } from "./time";
 import { createUplink } from "./uplink";
 
@@ -20,6 +25,8 @@ export type Surroundings = {
   readonly server: Server;
   readonly mesh: Mesh;
   readonly ledger: Ledger;
+  /** Somebody reads the screens, so the class spends CPU on receipts, exact latencies and the pages' own reads. */
+  readonly isWatched: boolean;
 };
 
 type TabOptions = Surroundings & {
@@ -41,10 +48,16 @@ export function openTab(options: TabOptions) {
   let settling = Promise.resolve();
   let place: SeatAssignment = { part: "waiting" };
   let site: Site | null = null;
-  let tokens = createSessionTokens(time.now);
-  let taps = 0;
+  let shown: RunningSeat | null = null;
+  let isRouted = false;
+  const missedActs: MissedAct[] = [];
+  const feed = createSeatFeed(() => {}, { now: time.now, isOnline: () => options.radio() === "up" });
+  const decodeDelta = createDeltaDecoder();
+  const nextOpId = createOpIds();
   const listeners = {
     placed,
+    picture: (changes) => feed.handlers.onSnapshot(decodeDelta(changes) as SeatSnapshot),
+    word: feed.handlers.onPrivateState,
     peers: (peers) => site?.setPeers(peers),
     faults(faults, confirm) {
       site?.setFaults(faults);
@@ -54,7 +67,43 @@ export function openTab(options: TabOptions) {
     inspect: (answer) => answer(site?.inspect() ?? null),
     probe: (alive) => alive(),
   } satisfies Partial<LabServerEvents>;
-  const uplink = createUplink({ ...options, timing, listeners });
+  const { onConnectionChange } = feed.handlers;
+  const uplink = createUplink({ ...options, timing, listeners, onConnectionChange });
+  let operations = createOperations();
+
+  function createOperations() {
+    return createSeatOperations({
+      session: sessionOf(claim, uplink.incarnation()),
+      nextOpId,
+      timing,
+      now: feed.now,
+      runtime: () => site?.runtime() ?? null,
+      isFrozen: feed.isFrozen,
+      remoteRunnerFor: () => (isRouted ? runRemotely : null),
+      onChange: () => {},
+    });
+  }
+
+  async function runRemotely(request: SeatClientRequest): Promise<Outcome> {
+    if (feed.status().server !== "connected")
+      return unserved("fail", "UNREACHABLE", "This page cannot reach the lab server.");
+    return new Promise((resolve) => uplink.emit("run", [request], resolve));
+  }
+
+  /** What the page would draw now. Null until its first site has started. */
+  function view(): RunningSeat | null {
+    shown =
+      seatViewOf({
+        claim: { ...claim, iceServers: [] },
+        freshSeat: false,
+        feed,
+        assigned: { place, operations, site },
+        missedAct: missedActs[0] ?? null,
+        clock: { offsetMs: 0, errMs: 1, skewMs: site?.skewMs() ?? 0 },
+      }) ??
+      (shown && whileStarting(shown));
+    return shown;
+  }
 
   function placed({ place: next, incarnation, isCaughtUp }: AssignmentUpdate): void {
     if (next.part === place.part && podOf(next) === podOf(place) && incarnation === uplink.incarnation())
@@ -63,13 +112,13 @@ export function openTab(options: TabOptions) {
     site = null;
     if (isCaughtUp === true && place.part === "site" && place.pod !== podOf(next)) stored.delete(place.pod);
     place = next;
-    tokens = createSessionTokens(time.now);
     uplink.setIncarnation(incarnation);
+    operations = createOperations();
     settleMissedActs();
     if (place.part !== "site") return;
     const storage = stored.get(place.pod) ?? { disk: createMemoryDisk(time.after), outbox: [], lastE: 0 };
     stored.set(place.pod, storage);
-    site = createSite({ ...options, site: claim.site, place, storage, timing, uplink });
+    site = createSite({ ...options, site: claim.site, place, storage, timing, uplink, feed });
   }
 
   function settleMissedActs(): void {
@@ -89,19 +138,16 @@ export function openTab(options: TabOptions) {
       batch = storage.outbox.filter(({ e }) => e > upTo).slice(0, maxBatchEvents);
       visit.hasNews ||= batch.length > 0;
     } while (batch.length > 0);
-    await uplink.call("missed-act", pod);
+    const { act } = await uplink.call<{ act: MissedAct | null }>("missed-act", pod);
+    if (act !== null) missedActs.push(act);
     ledger.tell(`${claim.site}: has reported on ${pod}`);
     visit.endMs = time.now();
     stored.delete(pod);
   }
 
-  function tap(task: ActTask, draw: () => number, find: string | null): void {
-    taps += 1;
-    const op = botOperation(task, seatNameOf(claim), { n: taps, draw, find });
-    const isRouted = site === null || task.by === "route";
-    if (op === null || place.part === "waiting" || (isRouted && uplink.connectedAtMs() === null)) return;
-    const session = sessionOf(claim, uplink.incarnation());
-    const request = { opId: opIdOf(session, taps), session, op };
+  async function run(task: ActTask, op: Operation): Promise<void> {
+    if (place.part === "waiting") return;
+    isRouted = site === null || task.by === "route";
     const write: Write = {
       site: claim.site,
       pod: place.pod,
@@ -110,15 +156,9 @@ export function openTab(options: TabOptions) {
       endMs: time.now() + 15_000,
       status: "unknown",
     };
-    if (op.f !== "get") ledger.writes.push(write);
-    const learn = tokens.learn;
-    const end = (outcome: Outcome) => {
-      write.status = outcome.status;
-      write.endMs = time.now();
-      if (!isRouted) learn(session, op, outcome);
-    };
-    if (isRouted) uplink.emit("run", [request], end);
-    else site?.ask({ ...request, token: tokens.of(session, op.key) }, end);
+    if (op.f !== "get" && (!isRouted || feed.status().server === "connected")) ledger.writes.push(write);
+    write.status = (await operations.run(op)).status;
+    write.endMs = time.now();
   }
 
   placed(claim);
@@ -126,7 +166,8 @@ export function openTab(options: TabOptions) {
   return {
     timing,
     uplink,
-    tap,
+    view,
+    tap: createTaskPage({ seatName: seatNameOf(claim), isWatched: options.isWatched, timing, view, run }),
     site: () => site,
     pod: () => podOf(place),
     close(isClean: boolean) {

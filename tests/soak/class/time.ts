@@ -12,10 +12,9 @@ export type Time = Timing & {
 
 /** The wall clock at time zero. */
 export const epochMs = Date.UTC(2026, 0, 1);
-/** Promise callbacks run between steps, so they are at most this late. */
-const stepMs = 20;
 
-export function createTime(): Time {
+/** Promise callbacks run between steps, so they are at most `stepMs` late. */
+export function createTime(stepMs = 20): Time {
   const schedule = createSchedule();
   // Rounding down would fire a timer before it is due, and its owner would set it again for ever.
   const after: Timing["after"] = (ms, run) => schedule.after(Math.ceil(ms), run);

@@ -17,6 +17,7 @@ type UplinkOptions = {
   readonly timing: Timing;
   readonly radio: () => Radio;
   readonly listeners: Listeners;
+  readonly onConnectionChange: (isConnected: boolean, sinceMs: number) => void;
 };
 
 type Session = {
@@ -32,14 +33,23 @@ const reconnectEveryMs = 1000;
 const retryMs = 3500;
 
 /** A tab's sockets, served by the production gateway handlers. It reconnects whenever it can. */
-export function createUplink({ claim, server, timing, radio, listeners }: UplinkOptions) {
+export function createUplink({ claim, server, timing, radio, listeners, onConnectionChange }: UplinkOptions) {
   let { incarnation } = claim;
   let session: Session | null = null;
   let siteListeners: Listeners | null = null;
   let siteSockets: readonly [coordination?: ClientSocket, edge?: ClientSocket] = [];
+  let isConnected = false;
   const live = () => (session?.connection.isOpen() ? session : null);
 
+  /** A browser learns at once that it has lost its network, long before the server does. */
+  function noticeChange(): void {
+    if (isConnected === (live() !== null && radio() === "up")) return;
+    isConnected = !isConnected;
+    onConnectionChange(isConnected, timing.now());
+  }
+
   function connect(): void {
+    noticeChange();
     const running = server.process();
     if (live() !== null || running === null || radio() !== "up") return;
     const { lab } = running;
@@ -51,6 +61,7 @@ export function createUplink({ claim, server, timing, radio, listeners }: Uplink
     });
     session = { lab, connection, control, sinceMs: timing.now() };
     setSite(siteListeners);
+    noticeChange();
   }
 
   function setSite(next: Listeners | null): void {
@@ -101,7 +112,10 @@ export function createUplink({ claim, server, timing, radio, listeners }: Uplink
     setIncarnation(next: number) {
       incarnation = next;
     },
-    radioChanged: () => live()?.connection.setStalled(radio() !== "up"),
+    radioChanged() {
+      live()?.connection.setStalled(radio() !== "up");
+      noticeChange();
+    },
     close() {
       session?.control.close();
       session?.connection.close();

@@ -147,10 +147,17 @@ type TaskValue = {
   readonly inOrder: ReturnType<typeof createArrivalOrder>;
 };
 
+/** How often the page reads the task's key, or null if it shows the local replica. */
+export function pollEveryMs(view: RunningSeat, { do: taskKind, key }: ActTask): number | null {
+  if (taskKind === "none" && key !== "" && view.part === "customer") return watchIntervalMs;
+  return (taskKind === "write" || taskKind === "cart") && readsRemotely(view) ? pollIntervalMs : null;
+}
+
 /** The task key's value as this city sees it: from the local replica or the last remote read. Null until known. */
-export function useTaskValue(seat: Seat, view: RunningSeat, { do: taskKind, key }: ActTask): TaskValue {
-  const watches = taskKind === "none" && key !== "" && view.part === "customer";
-  const polls = watches || ((taskKind === "write" || taskKind === "cart") && readsRemotely(view));
+export function useTaskValue(seat: Seat, view: RunningSeat, task: ActTask): TaskValue {
+  const { key } = task;
+  const everyMs = pollEveryMs(view, task);
+  const polls = everyMs !== null;
   const [read, setRead] = useState<{ readonly value: Json; readonly after: unknown } | null>(null);
   const lastWriteOutcome = view.ops.find(({ op, outcome }) => op.f !== "get" && outcome !== null)?.outcome;
   const redactor = useRedactor(view.snapshot);
@@ -158,7 +165,7 @@ export function useTaskValue(seat: Seat, view: RunningSeat, { do: taskKind, key 
   const [inOrder] = useState(createArrivalOrder);
   // Also reads immediately after each write.
   useEffect(() => {
-    if (!polls) return;
+    if (everyMs === null) return;
     async function poll(): Promise<void> {
       latest.current += 1;
       const mine = latest.current;
@@ -167,9 +174,9 @@ export function useTaskValue(seat: Seat, view: RunningSeat, { do: taskKind, key 
         setRead({ value: outcome.value, after: lastWriteOutcome });
     }
     void poll();
-    const timer = setInterval(() => void poll(), watches ? watchIntervalMs : pollIntervalMs);
+    const timer = setInterval(() => void poll(), everyMs);
     return () => clearInterval(timer);
-  }, [seat, key, polls, watches, lastWriteOutcome]);
+  }, [seat, key, everyMs, lastWriteOutcome]);
   const localValue = view.part === "site" ? (view.engine.keys[key]?.value ?? null) : null;
   return polls && read !== null
     ? { value: redactor?.value(read.value) ?? read.value, isFresh: read.after === lastWriteOutcome, inOrder }

@@ -1,0 +1,62 @@
+import { sceneOf } from "@/app/lab/_components/scene";
+import { pollEveryMs } from "@/app/lab/_components/tasks/task-parts";
+import { isTooEarly } from "@/app/lab/_components/tasks/too-early";
+import { createTurns, type Turns } from "@/lib/lesson/pace";
+import { botOperation } from "@/lib/lesson/task-actions";
+import { every, type Timing } from "@/lib/net/timing";
+import type { ActTask } from "@/lib/protocol/lab/lesson";
+import type { Operation } from "@/lib/protocol/operation";
+import type { RunningSeat } from "@/lib/session/view-model";
+
+type TaskPageOptions = {
+  readonly seatName: string;
+  readonly isWatched: boolean;
+  readonly timing: Timing;
+  readonly view: () => RunningSeat | null;
+  readonly run: (task: ActTask, op: Operation) => Promise<void>;
+};
+
+/**
+ * Returns what a tap does. In a watched class it follows the page: a tap writes only if the control is on screen and
+ * it is the student's turn, and the page does the reading. Otherwise taps mix reads and writes, as a bot's do.
+ */
+export function createTaskPage({ seatName, isWatched, timing, view, run }: TaskPageOptions) {
+  const turnsByPod = new Map<string | null, Turns>();
+  let taps = 0;
+  let readAtMs = 0;
+
+  function taskView(): RunningSeat | null {
+    const shown = view();
+    return shown !== null && sceneOf(shown, new Set()) === "task" ? shown : null;
+  }
+
+  function poll(): void {
+    const shown = taskView();
+    if (shown?.act == null) return;
+    const { task } = shown.act;
+    const everyMs = pollEveryMs(shown, task);
+    if (everyMs === null) return;
+    readAtMs = timing.now() + everyMs;
+    void run(task, { f: "get", key: task.key });
+  }
+
+  function takeTurn(phase: number): boolean {
+    const shown = taskView();
+    if (shown === null || (shown.offline === null && isTooEarly(shown))) return false;
+    const turns = turnsByPod.get(shown.pod) ?? createTurns(timing.now(), phase);
+    turnsByPod.set(shown.pod, turns);
+    return turns.take(timing.now(), {
+      turnMs: shown.snapshot?.lesson?.act?.turnMs,
+      isCutOff: shown.offline !== null,
+    });
+  }
+
+  if (isWatched) every(timing, 500, () => timing.now() >= readAtMs && poll());
+  return (task: ActTask, draw: () => number, find: string | null): void => {
+    taps += 1;
+    const op = botOperation(task, seatName, { n: taps, draw, find });
+    if (op === null) return;
+    if (!isWatched) void run(task, op);
+    else if (op.f !== "get" && takeTurn(task.do === "vote" ? draw() : 0)) void run(task, op).then(poll);
+  };
+}
