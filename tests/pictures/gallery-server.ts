@@ -3,11 +3,13 @@ import { basename } from "node:path";
 import { build } from "esbuild";
 import { inlineFonts, styles } from "../../server/build/bundle";
 
-async function scripts(): Promise<Map<string, Uint8Array>> {
+const gallery = { entry: "tests/pictures/gallery.tsx", splitting: true };
+
+async function scripts({ entry, splitting }: typeof gallery): Promise<Map<string, Uint8Array>> {
   const { outputFiles } = await build({
-    entryPoints: ["tests/pictures/gallery.tsx"],
+    entryPoints: { gallery: entry },
     bundle: true,
-    splitting: true,
+    splitting,
     write: false,
     format: "esm",
     outdir: "pictures",
@@ -18,12 +20,14 @@ async function scripts(): Promise<Map<string, Uint8Array>> {
 }
 
 /** Serves the gallery: the product's components and styles, bundled for a browser, without a lab behind them. */
-export async function serveGallery(): Promise<{ readonly origin: string; readonly close: () => void }> {
-  const [css, files] = [`${await inlineFonts("app/fonts.css")}${await styles()}`, await scripts()];
+export async function serveGallery(
+  script = gallery,
+): Promise<{ readonly origin: string; readonly close: () => void }> {
+  const [css, files] = [`${await inlineFonts("app/fonts.css")}${await styles()}`, await scripts(script)];
   const server = createServer((request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? "/", "http://gallery");
-    const script = files.get(pathname);
-    if (script !== undefined) response.setHeader("content-type", "text/javascript").end(script);
+    const file = files.get(pathname);
+    if (file !== undefined) response.setHeader("content-type", "text/javascript").end(file);
     else if (pathname === "/styles.css") response.setHeader("content-type", "text/css").end(css);
     else response.setHeader("content-type", "text/html").end(html(searchParams.get("theme")));
   });

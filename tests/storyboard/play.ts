@@ -1,0 +1,118 @@
+import { assert } from "@/lib/kernel/assert";
+import type { Act, Lesson } from "@/lib/lesson/schema";
+import { limits } from "@/lib/protocol/limits";
+import { openMergeCalls } from "@/lib/sandbox/for-rules";
+import { sitesFor } from "../soak/class/invariants";
+import { type Button, inRoom, type Room } from "../soak/class/room";
+import { glanceMs, type Habits, isVoting, obedient } from "../soak/class/student";
+import type { Board, Moment } from "./board";
+import { sample, selectMoments } from "./moments";
+
+export type StoryOptions = {
+  readonly lesson: Lesson;
+  readonly students: number;
+  readonly seed: number;
+  /** Plays only the acts with these ids, without the lobby and the closing screen. */
+  readonly acts?: readonly string[] | undefined;
+  /** Called when the teacher has to step in. */
+  readonly onWarning?: (line: string) => void;
+};
+
+const habits: Habits = { ...obedient, reactionSeconds: [2, 8] };
+/** Long enough for the slowest student to answer. */
+const predictMs = 10_000;
+const resultMs = 5000;
+/** Long enough for a new screen to reach every phone. */
+const deliveryMs = 1500;
+const patienceMs = 60_000;
+const maxActMs = 900_000;
+
+/** Plays a lesson with a class that obeys. The same options always give the same boards. */
+export async function playBoards(options: StoryOptions): Promise<readonly Board[]> {
+  await openMergeCalls();
+  let boards: readonly Board[] = [];
+  const violations = await inRoom({ ...options, habits, isWatched: true }, async (room) => {
+    boards = await teach(room, options);
+  });
+  // The other invariants are the soak test's business, and assume one student in each city.
+  const exceptions = violations.filter((line) => line.startsWith("no-exception"));
+  assert(exceptions.length === 0, exceptions.join("\n"));
+  return boards;
+}
+
+async function teach(room: Room, { lesson, acts, onWarning }: StoryOptions): Promise<readonly Board[]> {
+  const students = [...room.phones];
+  const boards: Board[] = [];
+  const samples: Moment[] = [];
+  const endBoard = (act: string | null, title: string) =>
+    boards.push({ act, title, ...selectMoments(samples.splice(0)) });
+
+  async function watch(forMs: number, goesOn = () => true): Promise<void> {
+    for (let ms = 0; ms < forMs && goesOn(); ms += glanceMs) {
+      await room.time.sleep(glanceMs);
+      samples.push(sample(room, students));
+    }
+  }
+
+  async function press(button: Button): Promise<void> {
+    const error = await room.press(button);
+    assert(error === null, `${button.do} failed: ${error}`);
+  }
+
+  async function play(act: Act): Promise<void> {
+    if (room.act()?.step === "predict") {
+      await room.time.sleep(predictMs);
+      await watch(glanceMs);
+      await press({ do: "next" });
+    }
+    while (isVoting(room.act())) {
+      const isWaiting = () => room.act()?.blockedBy !== undefined || act.task.do === "merge";
+      await watch(maxActMs, () => isVoting(room.act()) && !isWaiting());
+      await watch(patienceMs, () => isVoting(room.act()) && isWaiting());
+      const isStuck = isWaiting() || samples.length * glanceMs > maxActMs;
+      if (!isVoting(room.act()) || !isStuck) continue;
+      onWarning?.(`${act.id}: the teacher pressed Next, since the act did not go on by itself`);
+      await press({ do: "next" });
+    }
+    await watch(patienceMs, () => room.result() === null);
+    await watch(resultMs);
+    if (!room.snapshot().teacher?.isTakeawayNext) return;
+    await press({ do: "takeaway", show: true });
+    await watch(deliveryMs);
+  }
+
+  if (acts === undefined) {
+    await watch(glanceMs);
+    endBoard(null, "Lobby");
+  }
+  for (const act of lesson.acts.filter(({ id }) => acts?.includes(id) ?? true)) {
+    const bots = await addBotsFor(act, room);
+    if (bots > 0)
+      onWarning?.(`${act.id}: too few cities, so the teacher added ${bots === 1 ? "a bot" : `${bots} bots`}`);
+    await press(acts === undefined ? { do: "next" } : { do: "act", id: act.id, step: "predict" });
+    await play(act);
+    endBoard(act.id, act.title);
+  }
+  if (acts === undefined) {
+    await press({ do: "next" });
+    await watch(deliveryMs);
+    endBoard(null, "Closing screen");
+  }
+  return boards;
+}
+
+/** Adds the fewest bots with which the act can start, and returns their number. */
+async function addBotsFor(act: Act, { phones, addBot, time }: Room): Promise<number> {
+  const before = phones.length;
+  while (
+    phones.length < limits.sitesPerPod &&
+    sitesFor(
+      act,
+      phones.map(({ site }) => site),
+    ) === 0
+  ) {
+    await addBot();
+    await time.sleep(glanceMs);
+  }
+  return phones.length - before;
+}

@@ -1,0 +1,90 @@
+import { flushSync } from "react-dom";
+import { createRoot } from "react-dom/client";
+import { namesOfClass } from "@/app/_shared/site/names";
+import { LessonLanguage } from "@/app/_shared/ui/lesson-language";
+import { CurrentScene } from "@/app/lab/_components/current-scene";
+import { ScreenView } from "@/app/screen/_components/screen-view";
+import { every } from "@/lib/net/timing";
+import type { RunningSeat, Seat } from "@/lib/session/view-model";
+import { stubSeat } from "../pictures/seat-fixtures";
+import { createTime, epochMs } from "../soak/class/time";
+import type { Frame } from "./board";
+
+/** Each level of lazy components and effects takes one. */
+const maxPasses = 8;
+
+/**
+ * Draws one page's frames in order, in a browser or a simulated DOM. The page stays mounted, because it remembers what
+ * it has seen. Until it is closed, the player replaces the global clocks and timers with the class's time.
+ */
+export function createPlayer(container: Element) {
+  const time = createTime();
+  const { setTimeout: realTimeout } = globalThis;
+  const root = createRoot(container);
+  const cancel = (timer: unknown) => typeof timer === "function" && timer();
+  const restores = [
+    replace(performance, { now: time.now }),
+    replace(Date, { now: () => epochMs + time.now() }),
+    replace(Math, { random: () => 0 }),
+    replace(globalThis, {
+      setTimeout: (run: () => void, ms = 0) => time.after(ms, run),
+      setInterval: (run: () => void, ms: number) => every(time, ms, run),
+      clearTimeout: cancel,
+      clearInterval: cancel,
+    }),
+  ];
+  return {
+    async show(frame: Frame): Promise<void> {
+      flushSync(() => time.advance(frame.atMs - time.now()));
+      const seat = seatOf(frame.surface === "phone" ? frame.view : null);
+      let drawn: string | null = null;
+      for (let pass = 0; pass < maxPasses; pass += 1) {
+        flushSync(() => root.render(pageOf(frame, seat)));
+        if (drawn === container.textContent) return;
+        drawn = container.textContent;
+        await new Promise((resolve) => realTimeout(resolve));
+      }
+    },
+    close(): void {
+      root.unmount();
+      for (const restore of restores) restore();
+    },
+  };
+}
+
+/** Returns a function that undoes the replacement. */
+function replace(target: object, fields: object): () => void {
+  const before = Object.fromEntries(Object.keys(fields).map((name) => [name, Reflect.get(target, name)]));
+  Object.assign(target, fields);
+  return () => Object.assign(target, before);
+}
+
+/** Answers the page's reads with what the simulated tab last read. */
+function seatOf(view: RunningSeat | null): Seat {
+  return {
+    ...stubSeat,
+    device: "touch",
+    async run(read) {
+      const last = view?.ops.find(
+        ({ op, outcome }) => op.f === "get" && op.key === read.key && outcome?.status === "ok",
+      );
+      return last?.outcome ? { ...last.outcome, tookMs: last.tookMs ?? 0 } : stubSeat.run(read);
+    },
+  };
+}
+
+function pageOf(frame: Frame, seat: Seat) {
+  if (frame.surface === "projector")
+    return (
+      <LessonLanguage lang={frame.lab.lesson?.lang}>
+        <ScreenView lab={frame.lab} server="connected" origin="http://lab.example.edu" />
+      </LessonLanguage>
+    );
+  const { view } = frame;
+  if (view === null) return <p className="p-8 text-xl text-muted">(The tab is closed.)</p>;
+  return (
+    <LessonLanguage lang={view.snapshot?.lesson?.lang}>
+      <CurrentScene seat={seat} view={view} nameOf={namesOfClass(view.snapshot)} onDetails={() => {}} />
+    </LessonLanguage>
+  );
+}
