@@ -2,7 +2,7 @@ import type { Page } from "playwright";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { openConsole } from "../server/harness";
 import { createSeatRig, put, type Rig, ready, stateOf, viewOf } from "../unit/session/seat-rig";
-import { type Release, releases, releasesSince } from "./released";
+import { type Release, releases } from "./released";
 import { classesOf, type Databases, labsOf, lessonLabOf, openReleased } from "./released-labs";
 
 describe.each(releases)("a class from release %s, after an upgrade", (release) => {
@@ -80,35 +80,64 @@ describe("a lesson with stand-in bots on b94e576, after an upgrade", () => {
   });
 });
 
-describe.each(releasesSince("0e7dd0a"))("a class stopped during a partition on %s", (release) => {
-  test("finishes the act with the votes from an offline phone's trace outbox, and starts the next", async () => {
-    const lab = classesOf(release).find(({ students }) => students !== undefined);
-    if (lab?.students === undefined) throw new Error("no class was stopped during an act");
-    const rig = await upgrade(release);
-    const teacher = await openConsole(rig, lab);
-    onTestFinished(() => void teacher.socket.close());
-    const tabs = await Promise.all(
-      lab.students.map(async ({ site, url, answer, journals }) => {
-        await restoreDatabases(rig, journals);
-        const tab = await rig.openSeat(`${rig.origin}${url}`);
-        await expect.poll(() => viewOf(tab)).toMatchObject({ site, act: { id: "offline-lww", answer } });
-        return tab;
-      }),
-    );
-    await expect.poll(() => teacher.picture?.lesson?.act?.step).toBe("explain");
-    await rig.command(lab, { do: "skip" });
-    for (const tab of tabs) {
-      await expect.poll(() => viewOf(tab)).toMatchObject({ part: "site", act: { id: "offline-crdt" } });
-      await expect.poll(async () => (await put(tab, "after", "the upgrade")).status).toBe("ok");
-    }
+/** Upgrades the class that was stopped during an act, and reopens its tabs, which find their predictions. */
+async function resumeClass(release: Release) {
+  const lab = classesOf(release).find(({ students }) => students !== undefined);
+  if (lab?.students === undefined) throw new Error("no class was stopped during an act");
+  const rig = await upgrade(release);
+  const teacher = await openConsole(rig, lab);
+  onTestFinished(() => void teacher.socket.close());
+  const act = () => teacher.picture?.lesson?.act;
+  const tabs = await Promise.all(
+    lab.students.map(async ({ site, url, answer, journals }) => {
+      await restoreDatabases(rig, journals);
+      const tab = await rig.openSeat(`${rig.origin}${url}`);
+      await expect.poll(() => viewOf(tab)).toMatchObject({ site, act: { id: lab.lesson.act?.id, answer } });
+      return tab;
+    }),
+  );
+  const headers = { Authorization: `Bearer ${lab.reportToken}` };
+  const report = async () =>
+    (await fetch(`${rig.origin}/api/labs/${lab.code}/lesson-report`, { headers })).json();
+  return { lab, students: lab.students, rig, act, tabs, report };
+}
 
-    const headers = { Authorization: `Bearer ${lab.reportToken}` };
-    await expect
-      .poll(async () => (await fetch(`${rig.origin}/api/labs/${lab.code}/lesson-report`, { headers })).json())
-      .toMatchObject({
-        acts: [lab.report.acts[0], { id: "offline-lww", expected: [2, 1, 0] }],
-        cities: lab.students.map(({ site, saved }) => ({ site, deeds: [{}, { own: { saved } }] })),
-      });
+test("a class stopped during a partition on 0e7dd0a counts the votes in a trace outbox, and starts the next act", async () => {
+  const { lab, students, rig, act, tabs, report } = await resumeClass("0e7dd0a");
+  await expect.poll(() => act()?.step).toBe("explain");
+  await rig.command(lab, { do: "skip" });
+  for (const tab of tabs) {
+    await expect.poll(() => viewOf(tab)).toMatchObject({ part: "site", act: { id: "offline-crdt" } });
+    await expect.poll(async () => (await put(tab, "after", "the upgrade")).status).toBe("ok");
+  }
+  await expect.poll(report).toMatchObject({
+    acts: [lab.report.acts[0], { id: "offline-lww", expected: [2, 1, 0] }],
+    cities: students.map(({ site, saved }) => ({ site, deeds: [{}, { own: { saved } }] })),
+  });
+});
+
+test("a class paused during a by-hand step on 32f9329 finishes it, and counts the votes traced in a journal", async () => {
+  const { lab, students, rig, act, tabs, report } = await resumeClass("32f9329");
+  await expect.poll(() => act()?.byHand).toEqual(lab.lesson.act?.byHand);
+  await rig.command(lab, { do: "go" });
+  await expect
+    .poll(
+      async () => {
+        for (const tab of tabs) await tab.evaluate(() => window.seat.assist());
+        return act()?.step;
+      },
+      { interval: 500 },
+    )
+    .toBe("explain");
+  const votes = students.reduce((sum, { saved }) => sum + saved, 0);
+  for (const tab of tabs) await expect.poll(async () => (await stateOf(tab)).keys).toEqual({ votes });
+  await rig.command(lab, { do: "skip" });
+  await expect.poll(report).toMatchObject({
+    acts: [
+      ...lab.report.acts.slice(0, 2),
+      { id: "offline-crdt", expected: [2, 2, 0], result: { saved: votes, lostWrites: 0 } },
+    ],
+    cities: students.map(({ site, saved }) => ({ site, deeds: [{}, {}, { own: { saved } }] })),
   });
 });
 
