@@ -333,7 +333,7 @@ function watchRun(
     primaryChanges: tenures.changes,
     losses,
     unlocatedLosses,
-    receipts: (nowMs) => receiptsOf(losses(nowMs), students.lostBy(), allClients.lostBy()),
+    receipts: (nowMs) => receiptsOf(losses(nowMs), students.lostBy(), allClients.lostBy(), tenures.changes()),
     served: (steps, nowMs) => waits.served(steps, nowMs, outages.intervals(nowMs)),
     wroteApart: () => wroteApart(partitions.latest(), saved.entries, judge.write),
     latestResults(nowMs) {

@@ -5,7 +5,7 @@ import type { PageDocument } from "../net/page";
 import type { PodId, SiteId } from "../protocol/ids";
 import type { Command } from "../protocol/lab/command";
 import type { ActQuestion, ActStep, ActTask, MergeAttempt } from "../protocol/lab/lesson";
-import type { LostWrite, MissedAct, PrivateSeatState } from "../protocol/lab/seat";
+import type { LossCause, LostWrite, MissedAct, PrivateSeatState } from "../protocol/lab/seat";
 import type { SeatPod, SeatSnapshot } from "../protocol/lab/seat-snapshot";
 import type { LabSnapshot } from "../protocol/lab/snapshot";
 import type { ApiError } from "../protocol/lab/wire";
@@ -67,6 +67,8 @@ type SeatBase = {
   readonly lost: readonly LostWrite[];
   /** The total, since `lost` is truncated at 100. */
   readonly lostCount: number;
+  /** Largest first. */
+  readonly lossCauses: readonly LossCause[];
   /** User-facing warnings, such as missing storage, a corrupt journal or an unexpected stop. */
   readonly notices: readonly string[];
   /** Dropped message counts by error name. */

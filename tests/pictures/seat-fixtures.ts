@@ -1,4 +1,5 @@
 import type { EngineSnapshot } from "@/lib/engine/types";
+import { causesOf } from "@/lib/history/act/receipts";
 import { noFaults } from "@/lib/protocol/faults";
 import type { LabCode, OpId, PodId, SiteId } from "@/lib/protocol/ids";
 import type { ActSnapshot, ActTask, LessonSnapshot, SideSnapshot } from "@/lib/protocol/lab/lesson";
@@ -253,17 +254,20 @@ function factsOf(id: SiteId, snapshot: LabSnapshot) {
     serverAwaySince: null,
     offline: null,
     missedAct: null,
-    lostCount: 0,
     cannotWrite: null,
     snapshot,
     podSnapshot: snapshot.pods[0] ?? null,
     act: null,
     ops: [],
     hasAllOps: true,
-    lost: [],
+    ...lossFacts({}),
     notices: [],
     dropped: {},
   };
+}
+
+function lossFacts({ lost = [] }: Partial<Pick<SiteSeat, "lost">>) {
+  return { lost, lostCount: lost.length, lossCauses: causesOf(lost.toReversed(), []) };
 }
 
 type Change = Omit<Partial<SiteSeat>, "engine"> & { readonly engine?: Partial<EngineSnapshot> };
@@ -282,7 +286,7 @@ export function siteSeat(id: string, snapshot: LabSnapshot, { engine, ...overrid
     engine: { ...engineOf(site(id), first), ...engine },
     page: { ready: true, text: "", lwwText: "", editors: [] },
     clock: { offsetMs: 0, errMs: 3, skewMs: 0 },
-    lostCount: overrides.lost?.length ?? 0,
+    ...lossFacts(overrides),
     ...overrides,
   };
 }
@@ -297,7 +301,7 @@ export function aClientSeat(
     part: "customer",
     pod: "pod-1" as PodId,
     servedBy: site("mumbai"),
-    lostCount: overrides.lost?.length ?? 0,
+    ...lossFacts(overrides),
     ...overrides,
   };
 }

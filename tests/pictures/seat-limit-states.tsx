@@ -94,6 +94,7 @@ function viewsAtLimit(sample: string): Record<string, RunningSeat> {
         does: "vote",
         saved: 3,
         lost: 1,
+        causes: [{ ...lost(1, { kind: "stranded" }), count: 1 }],
         latestLoss: lost(1, { kind: "stranded" }),
       },
     }),

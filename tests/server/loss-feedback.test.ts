@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { receiptsOf } from "../../lib/history/act/receipts";
 import type { SeatId, SiteId } from "../../lib/protocol/ids";
-import type { CityLoss, LossReason } from "../../lib/protocol/lab/seat";
+import { type CityLoss, type LossReason, maxReportedLosses } from "../../lib/protocol/lab/seat";
 import type { ServerClock } from "../../server/clock";
 import { createFeedbackTracker } from "../../server/lab/class/feedback";
 import type { LabState } from "../../server/lab/state";
@@ -9,11 +9,15 @@ import type { Pod } from "../../server/pod/pod";
 
 const city = "lima" as SiteId;
 
-test("a seat is notified of a lost write at once, and again when the winning write is known", () => {
+test("a seat is notified of a lost write at once, again when the winner is known, and of the causes of any number", () => {
+  let count = 1;
   let why: LossReason = { kind: "rule", by: null, rule: "lww" };
   const loss = () =>
     ({ city, op: "lima.1:1", what: { f: "increment", key: "x", by: 1 }, savedBy: city, why }) as CityLoss;
-  const pod = { id: "p", receipts: () => receiptsOf([loss()], { lima: 1 }, { lima: 1 }) } as unknown as Pod;
+  const pod = {
+    id: "p",
+    receipts: () => receiptsOf(Array.from({ length: count }, loss), { lima: count }, {}, []),
+  } as unknown as Pod;
   const seat = { seatId: "s" as SeatId, site: city, pod: "p" };
   const state = { seats: [seat], pods: [], class: null } as unknown as LabState;
   let poll = () => {};
@@ -38,4 +42,10 @@ test("a seat is notified of a lost write at once, and again when the winning wri
   poll();
   expect(notified).toHaveLength(2);
   expect(feedback.of(state.seats[0] as LabState["seats"][number]).lost).toMatchObject([{ why }]);
+  count = maxReportedLosses + 50;
+  poll();
+  expect(feedback.of(state.seats[0] as LabState["seats"][number])).toMatchObject({
+    moreLost: 50,
+    causes: [{ count, why }],
+  });
 });

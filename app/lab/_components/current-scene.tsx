@@ -177,7 +177,6 @@ export function CurrentScene({
         <LostScene
           view={view}
           nameOf={nameOf}
-          losses={losses}
           sides={past.sides}
           settled={settled}
           footer={footer}

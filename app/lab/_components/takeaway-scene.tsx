@@ -35,7 +35,6 @@ export function TakeawayScene({
     return (
       <LostScene
         view={view}
-        losses={view.lost}
         sides={sides}
         nameOf={nameOf}
         settled

@@ -97,8 +97,23 @@ export type LostWrite = z.infer<typeof lostWriteSchema>;
 export const cityLossSchema = z.extend(lostWriteSchema, { city: siteIdSchema });
 export type CityLoss = z.infer<typeof cityLossSchema>;
 
+/** How many of a seat's writes were lost in one way. `savedBy` and `why` describe the latest of them. */
+const lossCauseSchema = z.object({ count: z.int(), savedBy: siteIdSchema, why: lossReasonSchema });
+export type LossCause = z.infer<typeof lossCauseSchema>;
+
+/** Largest first. They leave out only the losses that are too old for the trace to explain. */
+const causes = z.optional(z.array(lossCauseSchema));
+
 /** A student is sent only this many of their most recent lost writes. */
 export const maxReportedLosses = 100;
+
+/** Smaller differences in time are not worth showing to a student. */
+export const negligibleMs = 100;
+
+/** True if an older write won because its clock was ahead. */
+export function isLostToClock(why: LossReason): boolean {
+  return why.kind === "overwritten" && why.theirsMs < why.mineMs && why.aheadMs >= negligibleMs;
+}
 
 /** The state that the server sends to one seat only. */
 export const privateSeatStateSchema = z.object({
@@ -109,6 +124,7 @@ export const privateSeatStateSchema = z.object({
   lost: z.array(lostWriteSchema).check(z.maxLength(maxReportedLosses)),
   /** How many lost writes are older than those in `lost`. Absent if the list is complete. */
   moreLost: z.optional(z.int()),
+  causes,
   /** The absent sites that this newcomer may ask the teacher for, or the one that it has asked for. */
   recovery: z.optional(
     z.object({ status: z.enum(["offered", "requested", "refused"]), sites: z.array(siteIdSchema) }),
@@ -130,6 +146,8 @@ export const missedActSchema = z.object({
   lost: z.int(),
   /** Writes that had not left the student's site when the act ended. They do not count in `lost`. */
   undelivered: z.optional(z.int()),
+  causes,
+  /** For tabs of earlier releases, which do not read `causes`. */
   latestLoss: z.nullable(lostWriteSchema),
 });
 export type MissedAct = z.infer<typeof missedActSchema>;

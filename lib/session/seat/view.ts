@@ -85,6 +85,7 @@ function commonFieldsOf(parts: SeatViewParts): CommonFields {
     offline: offlineOf(feed, assigned),
     missedAct,
     lostCount: feed.privateState().lost.length + (feed.privateState().moreLost ?? 0),
+    lossCauses: feed.privateState().causes ?? [],
     lost: feed.privateState().lost,
     ops: assigned.operations.lines(),
     hasAllOps: assigned.operations.hasAllLines() && !(claim.resumed && assigned.place === claim.place),

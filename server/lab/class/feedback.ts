@@ -1,4 +1,4 @@
-import { noReceipts, type Receipts } from "../../../lib/history/act/receipts";
+import type { Receipts } from "../../../lib/history/act/receipts";
 import { shownRun } from "../../../lib/lesson/runs";
 import type { Act } from "../../../lib/lesson/schema";
 import { lobby } from "../../../lib/lesson/state";
@@ -16,7 +16,7 @@ type FeedbackTracker = {
 };
 
 /** A seat's lost writes as they are sent to it. */
-type Losses = Pick<PrivateSeatState, "lost" | "moreLost">;
+type Losses = Pick<PrivateSeatState, "lost" | "moreLost" | "causes">;
 
 const noLosses: Losses = { lost: [] };
 const pollEveryMs = 1_000;
@@ -46,13 +46,17 @@ export function createFeedbackTracker(options: {
   function lossesIn(pod: Pod): ReadonlyMap<SeatId, Losses> {
     const seats = seatsOf(state(), pod.id);
     if (!seats.some(({ seatId }) => options.isHere(seatId))) return lost.get(pod.id) ?? new Map();
-    const { bySeat, byCity } = pod.receipts();
+    const { bySeat, byCity, causesOf } = pod.receipts();
     const onlyWatches = currentAct()?.task.do === "none";
     return new Map(
       seats.map((seat) => {
         // The lesson writes on the city's behalf, and its losses go to whoever runs the city's site.
         const standsForCity = onlyWatches && (seatAt(state(), pod.id, seat.site) ?? seat) === seat;
-        return [seat.seatId, latestOf(standsForCity ? byCity.get(seat.site) : bySeat.get(seatNameOf(seat)))];
+        const own = standsForCity ? byCity.get(seat.site) : bySeat.get(seatNameOf(seat));
+        return [
+          seat.seatId,
+          own === undefined ? noLosses : { ...latestOf(own), causes: causesOf(own.losses) },
+        ];
       }),
     );
   }
@@ -77,12 +81,16 @@ export function createFeedbackTracker(options: {
   };
 }
 
-function latestOf({ count, losses }: Receipts = noReceipts): Losses {
+function latestOf({ count, losses }: Receipts): Losses {
   const lost = losses.slice(-maxReportedLosses).reverse();
   return { lost, ...(count > lost.length && { moreLost: count - lost.length }) };
 }
 
 /** A key for change detection. It includes the winning write, which may be known only after the loss is. */
-function lossesKey({ lost, moreLost }: Losses = noLosses): string {
-  return [moreLost, ...lost.map(({ op, why }) => `${op} ${why.kind} ${"by" in why ? why.by : ""}`)].join(",");
+function lossesKey({ lost, moreLost, causes = [] }: Losses = noLosses): string {
+  return [
+    moreLost,
+    ...causes.map(({ count }) => count),
+    ...lost.map(({ op, why }) => `${op} ${why.kind} ${"by" in why ? why.by : ""}`),
+  ].join(",");
 }

@@ -134,8 +134,10 @@ export function createPastActs(options: PastActsOptions): PastActs {
       const name = seatNameOf(seat);
       const saved = evidence.savedBySeat()[name] ?? 0;
       if (saved === 0) return null;
-      const { count, losses } = evidence.receipts().bySeat.get(name) ?? noReceipts;
+      const { bySeat, causesOf } = evidence.receipts();
+      const { count, losses } = bySeat.get(name) ?? noReceipts;
       const undelivered = metrics.undelivered.filter(({ op }) => authorOf(op) === name);
+      const delivered = losses.filter((loss) => !undelivered.some(({ op }) => op === loss.op));
       return {
         pod: id,
         title: act.title,
@@ -144,7 +146,8 @@ export function createPastActs(options: PastActsOptions): PastActs {
         saved,
         lost: count - undelivered.filter(({ isWrittenOff }) => isWrittenOff).length,
         ...(undelivered.length > 0 && { undelivered: undelivered.length }),
-        latestLoss: losses.findLast((loss) => !undelivered.some(({ op }) => op === loss.op)) ?? null,
+        causes: causesOf(delivered),
+        latestLoss: delivered.at(-1) ?? null,
       };
     },
     async close() {

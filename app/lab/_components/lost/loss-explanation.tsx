@@ -4,7 +4,7 @@ import type { NameOf } from "@/app/_shared/site/names";
 import { unreachable } from "@/lib/kernel/assert";
 import { seconds, sideNameMidSentence } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { LostWrite } from "@/lib/protocol/lab/seat";
+import { isLostToClock, type LossCause, type LossReason, negligibleMs } from "@/lib/protocol/lab/seat";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import { landColourOf } from "../situation";
 
@@ -20,12 +20,29 @@ type LossContext = {
   readonly nameOf: NameOf;
 };
 
-/** Smaller differences in time are not worth showing to a student. */
-const negligibleMs = 100;
+/** Names a cause in a receipt's list. */
+export function nameCause({ why }: LossCause, nameOf: NameOf): string {
+  switch (why.kind) {
+    case "not-copied":
+      return why.by === null
+        ? `Not replicated from ${nameOf(why.leader)}`
+        : `Failover from ${nameOf(why.leader)} to ${nameOf(why.by)}`;
+    case "overwritten":
+      return isLostToClock(why) ? `${nameOf(why.by)}’s clock was ahead` : "Concurrent writes";
+    case "other-side":
+      return `Partition: ${sideNameMidSentence(why.side)} wrote later`;
+    case "rule":
+      return "The merge rule kept another write";
+    case "stranded":
+      return "Never replicated";
+    case "disk-lost":
+      return `${nameOf(why.site)} lost its disk`;
+  }
+}
 
 /** Explains a lost write to its author. */
 export function explainLostWrite(
-  { why, savedBy }: LostWrite,
+  { why, savedBy }: Omit<LossCause, "count">,
   { me, leader: currentPrimary, sides, nameOf }: LossContext,
 ): LossExplanation {
   const who = (site: SiteId) => (site === me ? "You" : nameOf(site));
@@ -99,12 +116,13 @@ function explainRuleChoice(by: string): LossExplanation {
   };
 }
 
-type Overwritten = Extract<LostWrite["why"], { kind: "overwritten" }>;
+type Overwritten = Extract<LossReason, { kind: "overwritten" }>;
 
-function explainOverwrite({ mineMs, theirsMs, aheadMs }: Overwritten, by: string): LossExplanation {
+function explainOverwrite(why: Overwritten, by: string): LossExplanation {
+  const { mineMs, theirsMs, aheadMs } = why;
   const lost = { who: "You", caption: "lost", atMs: mineMs };
   const isOlder = theirsMs < mineMs;
-  if (!isOlder || aheadMs < negligibleMs) {
+  if (!isLostToClock(why)) {
     const apart = seconds(Math.abs(theirsMs - mineMs));
     const isSimultaneous = isOlder || theirsMs - mineMs < negligibleMs;
     return {

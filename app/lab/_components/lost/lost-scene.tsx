@@ -6,7 +6,7 @@ import { unitOfTask } from "@/app/_shared/results/result-text";
 import type { NameOf } from "@/app/_shared/site/names";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import { formatCount } from "@/lib/protocol/format";
-import type { LostWrite, MissedAct } from "@/lib/protocol/lab/seat";
+import type { LossCause, MissedAct } from "@/lib/protocol/lab/seat";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { CityHeader, ownMarkOf } from "../city-header";
@@ -15,13 +15,12 @@ import { LazyTerms } from "../lazy-terms";
 import { comparisonOf } from "../offline";
 import { shownAct } from "../scene";
 import { ownSiteOf } from "../situation";
-import { explainLostWrite } from "./loss-explanation";
+import { explainLostWrite, nameCause } from "./loss-explanation";
 import { describeMissedAct } from "./missed-act-text";
 
 /** Tells a student how many of their acknowledged writes were lost, and why. */
 export function LostScene({
   view,
-  losses,
   sides,
   nameOf,
   settled,
@@ -30,7 +29,6 @@ export function LostScene({
   onCompare,
 }: {
   readonly view: RunningSeat;
-  readonly losses: readonly LostWrite[];
   readonly sides: readonly SeatSide[];
   readonly nameOf: NameOf;
   readonly settled: boolean;
@@ -39,22 +37,22 @@ export function LostScene({
   /** Shows the same writes under every merge rule. */
   readonly onCompare?: () => void;
 }) {
-  const [newest] = losses;
+  const [newest] = view.lost;
+  const { lostCount: count, lossCauses: causes } = view;
   if (newest === undefined) return null;
-  const { title, diagram, text } = explainLostWrite(newest, {
+  const largest = causes[0] ?? newest;
+  const { title, diagram, text } = explainLostWrite(largest, {
     me: ownSiteOf(view),
     leader: view.podSnapshot?.view.primary ?? null,
     sides,
     nameOf,
   });
-  const others = losses.filter((loss) => loss !== newest && loss.why.kind === newest.why.kind).length;
   /** The lesson made this write on the city's behalf. */
   const isScriptedWrite = view.act?.task.do === "none";
   /** A counter under last-write-wins: one side's total replaced the other's. */
   const isSharedTotal =
-    newest.what.f === "increment" && (newest.why.kind === "other-side" || newest.why.kind === "overwritten");
-  // In an act the projector shows the total, so the phone does too, even if it has shown some of them before.
-  const count = view.act === null ? losses.length : view.lostCount;
+    newest.what.f === "increment" &&
+    causes.every(({ why }) => why.kind === "other-side" || why.kind === "overwritten");
   const comparison = comparisonOf(view, newest.what.key, view.act === null);
   const hasCrdt = view.part === "site" && view.engine.merges.crdt !== undefined;
   const canCompare = onCompare !== undefined && hasCrdt && !shownAct(view)?.withholdsCrdt;
@@ -69,14 +67,13 @@ export function LostScene({
               ? `${isScriptedWrite ? "Your city’s write" : nameOfWrite(newest.what, view.act?.task ?? null)} was saved, then lost.`
               : `${isScriptedWrite ? `${count} of your city’s writes` : formatCount(count, unitOfTask(view.act?.task.do))} were saved, then lost.`}
           </Headline>
-          <Receipt title={title} diagram={diagram} comparison={comparison}>
-            {[
-              text,
-              others > 0 && `That is how ${others + 1} of them were lost.`,
-              isSharedTotal && "Storing each vote in its own row would have kept them all.",
-            ]
-              .filter(Boolean)
-              .join(" ")}
+          <Receipt
+            title={title}
+            diagram={diagram}
+            comparison={comparison}
+            items={itemsOf(causes, count, nameOf)}
+          >
+            {isSharedTotal ? `${text} Storing each vote in its own row would have kept them all.` : text}
           </Receipt>
         </>
       }
@@ -104,7 +101,8 @@ export function MissedActScene({
   readonly onContinue: () => void;
 }) {
   const me = act.wasClient ? null : view.site;
-  const why = act.latestLoss && explainLostWrite(act.latestLoss, { me, leader: null, sides: [], nameOf });
+  const { causes = [] } = act;
+  const why = causes[0] && explainLostWrite(causes[0], { me, leader: null, sides: [], nameOf });
   const { headline, detail } = describeMissedAct(act);
   return (
     <Frame
@@ -117,7 +115,7 @@ export function MissedActScene({
             “<AuthoredText>{act.title}</AuthoredText>” ended while you were away. {detail}
           </Subtext>
           {why && (
-            <Receipt title={why.title} diagram={why.diagram}>
+            <Receipt title={why.title} diagram={why.diagram} items={itemsOf(causes, act.lost, nameOf)}>
               {why.text}
             </Receipt>
           )}
@@ -131,16 +129,27 @@ export function MissedActScene({
   );
 }
 
-/** Explains a lost write with a diagram and text, styled as a paper receipt. */
+type ReceiptItem = { readonly name: string; readonly count: number };
+
+/** The lines of a receipt, which add up to `total`. */
+function itemsOf(causes: readonly LossCause[], total: number, nameOf: NameOf): readonly ReceiptItem[] {
+  const items = causes.map((cause) => ({ name: nameCause(cause, nameOf), count: cause.count }));
+  const rest = causes.reduce((left, { count }) => left - count, total);
+  return rest > 0 ? [...items, { name: "Earlier, cause no longer recorded", count: rest }] : items;
+}
+
+/** Explains the largest cause with a diagram and text, and lists them all if there are several. */
 function Receipt({
   title,
   diagram,
   comparison,
+  items,
   children,
 }: {
   readonly title: string;
   readonly diagram: ReactNode;
   readonly comparison?: ReactNode;
+  readonly items: readonly ReceiptItem[];
   readonly children: string;
 }) {
   return (
@@ -158,6 +167,18 @@ function Receipt({
       <p className="mt-3.5 border-t border-line pt-3.5 text-base leading-[1.4] short:mt-2 short:pt-2 wide:border-0 wide:pt-0 wide:text-lg">
         <LazyTerms text={children} /> {comparison}
       </p>
+      {items.length > 1 && (
+        <ul
+          aria-label="Losses by cause"
+          className="col-span-full mt-2 border-t border-line pt-2 text-base wide:text-lg"
+        >
+          {[...items.entries()].map(([line, { name, count }]) => (
+            <li key={line} className="flex justify-between gap-4 first:font-semibold">
+              {name} <span className="tabular-nums">{count}</span>
+            </li>
+          ))}
+        </ul>
+      )}
       <svg
         viewBox="0 0 350 22"
         preserveAspectRatio="none"

@@ -1,0 +1,76 @@
+import { createElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
+import { expect, test } from "vitest";
+import { LostScene } from "@/app/lab/_components/lost/lost-scene";
+import { causesOf } from "@/lib/history/act/receipts";
+import type { PrimaryChange } from "@/lib/history/act/tenures";
+import { capitalise } from "@/lib/protocol/format";
+import type { SiteId } from "@/lib/protocol/ids";
+import type { LossReason, LostWrite } from "@/lib/protocol/lab/seat";
+import type { RunningSeat } from "@/lib/session/view-model";
+
+const [lima, pune, tokyo] = ["lima", "pune", "tokyo"] as [SiteId, SiteId, SiteId];
+
+function lose(count: number, why: LossReason, savedAtMs = 0): LostWrite[] {
+  return Array(count).fill({ what: { f: "increment", key: "votes", by: 1 }, savedBy: lima, savedAtMs, why });
+}
+
+/** The receipt's title and lines. */
+function receiptFor(losses: LostWrite[], changes: PrimaryChange[] = [], lostCount = losses.length) {
+  const seat: Partial<RunningSeat> = {
+    part: "customer",
+    city: "Lima",
+    act: null,
+    lost: losses.toReversed(),
+    lostCount,
+    lossCauses: causesOf(losses, changes),
+  };
+  const html = renderToStaticMarkup(
+    createElement(LostScene, {
+      view: seat as RunningSeat,
+      sides: [],
+      nameOf: capitalise,
+      settled: true,
+      footer: null,
+      onContinue() {},
+    }),
+  );
+  return html.match(/<(h2|li) .*?<\/\1>/g)?.map((line) => line.replace(/<.*?>/g, ""));
+}
+
+test("a receipt leads with the largest cause, not the latest", () => {
+  const times = { mineMs: 1_000, theirsMs: 1_010 };
+  expect(
+    receiptFor([
+      ...lose(25, { kind: "other-side", by: pune, side: "Pune", ...times }),
+      ...[pune, tokyo].flatMap((by) => lose(1, { kind: "overwritten", by, aheadMs: 0, ...times })),
+      ...lose(3, { kind: "overwritten", by: tokyo, aheadMs: 9_000, ...times, theirsMs: 0 }),
+    ]),
+  ).toEqual([
+    "Pune wrote later",
+    "Partition: Pune wrote later 25",
+    "Tokyo’s clock was ahead 3",
+    "Concurrent writes 2",
+  ]);
+});
+
+test("a receipt counts each failover separately, even between the same cities", () => {
+  const successors = [pune, tokyo, pune];
+  const changes = successors.flatMap((site, i) => [
+    { site, before: lima, atMs: 10 * i + 1 },
+    { site: lima, before: site, atMs: 10 * i + 2 },
+  ]);
+  const losses = successors.flatMap((by, i) => lose(i + 1, { kind: "not-copied", leader: lima, by }, 10 * i));
+  expect(receiptFor(losses, changes)?.slice(1)).toEqual([
+    "Failover from Lima to Pune 3",
+    "Failover from Lima to Tokyo 2",
+    "Failover from Lima to Pune 1",
+  ]);
+});
+
+test("a receipt adds up when the trace no longer explains every loss", () => {
+  expect(receiptFor(lose(4, { kind: "stranded" }), [], 7)?.slice(1)).toEqual([
+    "Never replicated 4",
+    "Earlier, cause no longer recorded 3",
+  ]);
+});
