@@ -8,7 +8,7 @@ import { root } from "./root.ts";
 const integration = [
   "tests/contract/{lab-store,progress-format,released-merge,released-seats,released-server}.test.ts",
   "tests/server/{deploy,hall-seating,lesson,long-trace,peers,storage}.test.ts",
-  "tests/unit/session/{class,seat}.test.ts",
+  "tests/unit/session/{changed-clock,class,seat}.test.ts",
 ];
 /** These run in real time, and wait more than they compute. */
 const realTime = ["tests/{server,contract,unit/session}/**/*.test.ts", "tests/unit/net/page.test.ts"];

@@ -28,7 +28,7 @@ import {
 } from "./by-side";
 import { causeOf, slowClockLosers } from "./causes";
 import { concurrentWritesOf } from "./concurrent-writes";
-import { fastClockOf } from "./fast-clock";
+import { fastClockOf, fastSitesOf } from "./fast-clock";
 import { loadMeasuresOf } from "./load";
 import type { FailoverPhases } from "./phases";
 import { type Service, shareOf } from "./service";
@@ -110,10 +110,11 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const unknownWrites = evidence.unreported.count(nowMs);
   const cut = partitions.latest();
   const sides = partitionSidesOf(cut, nowMs);
-  const fast = [...partitions.fast().keys()];
+  const ahead = fastSitesOf(partitions, evidence.losses);
+  const fast = [...ahead.keys()];
   const slow = slowClockLosers(partitions.slow(), evidence.losses);
   const fastClock = fastClockOf({
-    fast: partitions.fast(),
+    fast: ahead,
     losses: evidence.losses,
     rule,
     saved: saved.keys(),

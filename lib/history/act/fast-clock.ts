@@ -1,6 +1,7 @@
 import { type SiteId, siteIdSchema } from "../../protocol/ids";
 import type { ActResult } from "../../protocol/lab/lesson";
-import type { CityLoss } from "../../protocol/lab/seat";
+import { type CityLoss, isLostToClock } from "../../protocol/lab/seat";
+import type { PartitionTracker } from "../outages/partitions";
 import type { Write } from "../writes/write";
 
 type FastClock = NonNullable<ActResult["fastClock"]>;
@@ -14,6 +15,21 @@ type Evidence = {
   readonly write: (op: string) => Write | undefined;
   readonly rule: string;
 };
+
+/** Sites follow the server's clock, so only one that was changed while offline is this far ahead by itself. */
+export const changedClockMs = 5_000;
+
+/** The sites that the lab set ahead or, if it skewed no clock, those whose changed clock let an older write win. */
+export function fastSitesOf({ fast, slow }: PartitionTracker, losses: readonly CityLoss[]): Evidence["fast"] {
+  if (fast().size + slow().size > 0) return fast();
+  return new Map(
+    losses.flatMap(({ why }) =>
+      why.kind === "overwritten" && isLostToClock(why) && why.aheadMs >= changedClockMs
+        ? [[why.by, Math.round(why.aheadMs / 1000) * 1000] as const]
+        : [],
+    ),
+  );
+}
 
 /**
  * The clock that was furthest ahead, or null if none was fast. `beat` is a newer write that lost because of it;

@@ -4,6 +4,7 @@ import { recordedOperation } from "../operations";
 import type { JudgedLoss } from "../writes/judge";
 import type { WinnerOver } from "../writes/winners";
 import type { AckedWrite } from "./by-side";
+import { changedClockMs } from "./fast-clock";
 
 type LossSources = {
   readonly lost: readonly JudgedLoss[];
@@ -81,6 +82,8 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
   }
   // How much further the winner's clock was ahead than the loser's, each measured against the observer's time.
   const aheadMs = winner.wallMs - theirsMs - (write.wallMs - write.atMs);
+  // A page that closes offline never learns whether its clock was changed or its device slept.
+  if (aheadMs >= changedClockMs && aheadMs <= winner.errMs) return { kind: "rule", by: by.data, rule };
   return { kind: "overwritten", by: by.data, mineMs, theirsMs, aheadMs };
 }
 

@@ -11,6 +11,7 @@ import type { SiteClaim } from "../disk/claim";
 import { createJournalOpener, type JournalOpener } from "../disk/journal-idb";
 import { flusherOf } from "../disk/trace-flusher";
 import { openTraceOutbox, type TraceOutbox } from "../disk/trace-outbox";
+import { withConfirmedTime } from "../server/clock";
 import type { ConnectionEvents, OverReason, Peers } from "../server/connection";
 import type { SeatConnection } from "../server/seat-connection";
 import { loadParts } from "./engine-parts";
@@ -193,11 +194,16 @@ function startRecorder(
       const { wallMs, errMs } = clock.observed();
       return { atMs: wallMs - claim.openedAtMs, errMs, wallMs: clock.now().wall };
     },
-    ship: (batch, rows) =>
-      connection.trace(claim.pod, batch, rows, (reply) => {
+    async ship(batch, rows) {
+      if (clock.hasJumped()) await connection.syncClock();
+      // The batch is retried, by when the server may have answered.
+      if (clock.hasJumped()) return;
+      const lines = batch.map((line) => withConfirmedTime(line, clock, claim.openedAtMs));
+      connection.trace(claim.pod, lines, rows, (reply) => {
         recorder.stored(reply);
         if (typeof reply === "number") outbox.stored(reply);
-      }),
+      });
+    },
     // The connection id, by which the trace uploader detects a reconnection.
     line: connection.line,
     onEvent(event, row) {

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { createSiteClock } from "../../../lib/session/server/clock";
+import type { TraceLine } from "../../../lib/protocol/trace-summary";
+import { createSiteClock, withConfirmedTime } from "../../../lib/session/server/clock";
 
 function createRig() {
   let performanceNow = 500;
@@ -70,4 +71,52 @@ test("skew affects the wall clock, drift affects both site clocks, and neither a
   clock.setCondition({ skewMs: 0, driftPpm: 0 });
   pass(1_000);
   expect(clock.now().mono).toBe(mono + 12_000);
+});
+
+test.each([
+  { what: "sleep", jumps: [{ ms: 60_000, realMs: 60_000 }] },
+  { what: "a clock set ahead", jumps: [{ ms: 300_000, realMs: 0 }] },
+  { what: "a clock set back", jumps: [{ ms: -300_000, realMs: 0 }] },
+  { what: "a clock set back and put right", jumps: [-300_000, 300_000].map((ms) => ({ ms, realMs: 0 })) },
+  { what: "two naps", jumps: [5_000, 9_000].map((ms) => ({ ms, realMs: ms })) },
+  {
+    what: "sleep and then a change",
+    jumps: [
+      { ms: 9_000, realMs: 9_000 },
+      { ms: 300_000, realMs: 0 },
+    ],
+  },
+])("events recorded offline are uploaded with their real times after $what", ({ jumps }) => {
+  const { clock, pass, setBack } = createRig();
+  let nowMs = 0;
+  const sync = () => clock.sample({ sent: clock.raw(), received: clock.raw(), wallMs: nowMs });
+  const summary = (atMs: number, errMs: number) =>
+    ({ kind: "applied", atMs, errMs, writes: [["lima.1:1", 0, atMs]] }) as TraceLine;
+  function record() {
+    pass(1_000);
+    nowMs += 1_000;
+    const { wallMs, errMs } = clock.observed();
+    // A page that closes now leaves these times as they are.
+    expect(wallMs).toBeLessThanOrEqual(nowMs);
+    expect(wallMs + errMs).toBeGreaterThanOrEqual(nowMs);
+    return { line: summary(wallMs, errMs), real: summary(nowMs, 0) };
+  }
+  sync();
+  const events = [record()];
+  for (const { ms, realMs } of jumps) {
+    setBack(-ms);
+    nowMs += realMs;
+    events.push(record());
+  }
+  sync();
+  events.push(record());
+  for (const { line, real } of events) expect(withConfirmedTime(line, clock, 0)).toEqual(real);
+});
+
+test("a sample that was requested before a jump does not explain it", () => {
+  const { clock, sleep } = createRig();
+  const sent = clock.raw();
+  sleep(60_000);
+  clock.sample({ sent, received: clock.raw(), wallMs: 0 });
+  expect(clock.hasJumped()).toBe(true);
 });
