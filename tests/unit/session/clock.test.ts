@@ -91,7 +91,7 @@ test.each([
   let nowMs = 0;
   const sync = () => clock.sample({ sent: clock.raw(), received: clock.raw(), wallMs: nowMs });
   const summary = (atMs: number, errMs: number) =>
-    ({ kind: "applied", atMs, errMs, writes: [["lima.1:1", 0, atMs]] }) as TraceLine;
+    ({ kind: "applied", atMs, errMs, writes: [["lima.1:1", 0, atMs]] }) as unknown as TraceLine;
   function record() {
     pass(1_000);
     nowMs += 1_000;
