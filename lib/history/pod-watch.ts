@@ -1,14 +1,23 @@
 import type { SiteId } from "../protocol/ids";
 import type { CityLoss } from "../protocol/lab/seat";
 import type { Outage, PodMetrics, PodSnapshot } from "../protocol/lab/snapshot";
+import { isBackground } from "../protocol/seat-name";
 import type { TraceEvent, TraceKind, TraceTotals } from "../protocol/trace";
 import type { Role } from "../protocol/view";
 import type { City } from "../scenario/cities";
 import { type ActMetrics, actMetricsOf } from "./act/act-metrics";
 import { type ActPlan, attribute } from "./act/attribution";
-import { type CityCounts, createWriteCounts, type SeatCounts, seatOfWrite, sumByCity } from "./act/by-city";
+import {
+  type CityCounts,
+  createWriteCounts,
+  isScripted,
+  type SeatCounts,
+  seatOfWrite,
+  sumByCity,
+} from "./act/by-city";
 import { type AckedWrite, wroteApart } from "./act/by-side";
 import { createFailoverTimer } from "./act/failover-time";
+import { createLateRequests } from "./act/late-requests";
 import { createLoadMeter } from "./act/load";
 import { lossesOf } from "./act/losses";
 import { createFailoverPhases } from "./act/phases";
@@ -78,19 +87,22 @@ export type PodWatch = {
   readonly served: (steps: number, nowMs: number) => readonly number[];
 };
 
-/** `cities` are the pod's sites, in pod order. A reset restarts all counts. */
-export function createPodWatch(cities: readonly City[]): PodWatch {
+/**
+ * `cities` are the pod's sites, in pod order. A reset restarts all counts. Requests made after `actEndMs` count in the
+ * pod's live figures, but not in its act's result, tallies or receipts.
+ */
+export function createPodWatch(cities: readonly City[], actEndMs = () => Number.POSITIVE_INFINITY): PodWatch {
   const roles = new Map<string, Role>();
   const tenures = createTenures();
   const absences = createAbsences();
-  let run = watchRun(cities, roles, tenures, absences.all);
+  let run = watchRun(cities, roles, tenures, absences.all, actEndMs);
   let view: TraceEvent | null = null;
   return {
     add(event) {
       absences.add(event);
       if (event.kind === "view") view = event;
       if (event.kind === "fault" && event.verb === "reset") {
-        run = watchRun(cities, roles, tenures, absences.all);
+        run = watchRun(cities, roles, tenures, absences.all, actEndMs);
         if (view !== null) run.add(view);
       } else run.add(event);
     },
@@ -136,12 +148,15 @@ function watchRun(
   roles: Map<string, Role>,
   tenures: Tenures,
   absences: Absences["all"],
+  actEndMs: () => number,
 ): PodWatch {
+  const late = createLateRequests(actEndMs);
   const judge = createJudge(settleLosses);
   const conflictTracker = createConflictTracker(judge.write);
   const tally = createTally();
   const ops = createClientOps();
   const service = createService();
+  const foregroundService = createService();
   const sites = cities.map(({ id }) => id);
   const partitions = createPartitionTracker(cities, absences);
   const failoverTimer = createFailoverTimer();
@@ -161,12 +176,13 @@ function watchRun(
   const saved = createRecent<string, AckedWrite>(maxTrackedWrites);
   const mechanisms = createMechanisms({
     judge,
-    acked: saved.get,
+    isLate: late.has,
     partition: partitions.latest,
     failovers: () => failoverTimer.all(tenures.changes()),
     staleReads: staleReads.reads,
   });
   const parts = [
+    late,
     mechanisms,
     loadMeter,
     siteLoads,
@@ -176,6 +192,7 @@ function watchRun(
     tally,
     outages,
     service,
+    foregroundService,
     steps,
     partitions,
     votes,
@@ -186,6 +203,8 @@ function watchRun(
   const homes = createRecent<string, SiteId>(maxTrackedWrites);
   const allClients = createWriteCounts(lostWithCity, (_, city) => city);
   const students = createWriteCounts(lostWithCity, seatOfWrite);
+  const scripted = createWriteCounts(lostWithCity, (op, city) => (isScripted(op, city) ? city : null));
+  let failoversInAct = 0;
   /** When each site's disk was last lost. */
   const diskLostMs = new Map<string, number>();
   const knownAt = createRecent<string, number>(maxTrackedWrites);
@@ -196,15 +215,13 @@ function watchRun(
 
   function onEnd(operation: CompletedOp): void {
     const { call, end } = operation;
+    if (!isRead(end.f)) for (const part of [outages, waits]) part.ended(operation);
+    if (late.has(end.id)) return;
     service.ended(operation);
+    if (!isBackground(end.id)) foregroundService.ended(operation);
     loadMeter.ended(operation);
-    if (isRead(end.f)) {
-      staleReads.read(operation);
-      return;
-    }
-    outages.ended(operation);
-    waits.ended(operation);
-    if (end.kind !== "ok") return;
+    if (isRead(end.f)) staleReads.read(operation);
+    if (isRead(end.f) || end.kind !== "ok") return;
     staleReads.saved(operation);
     unreported.saved(operation, judge.write(end.id) !== undefined);
     partitions.saved(end.servedBy, end.atMs);
@@ -216,8 +233,7 @@ function watchRun(
     if (isVote && partitions.includes(atMs)) partitionVotes.set(id, acked);
     if (by === null) return;
     homes.set(call.session, by);
-    allClients.saved(id, by);
-    students.saved(id, by);
+    for (const counts of [allClients, students]) counts.saved(id, by);
   }
 
   /** Restores a checkpoint. Has an effect only after a restart, when earlier events may be missing. */
@@ -236,7 +252,7 @@ function watchRun(
 
   function withCity(op: string) {
     const by = saved.get(op)?.by ?? homes.get(op.slice(0, op.lastIndexOf(":")));
-    return by === undefined ? [] : [[op, by] as const];
+    return by === undefined || late.has(op) ? [] : [[op, by] as const];
   }
 
   function lostWithCity() {
@@ -245,7 +261,7 @@ function watchRun(
 
   /** A full lecture hall outgrows the judge's window within one act. */
   function settleLosses(ops: readonly string[], regained: readonly string[]): void {
-    for (const counts of [allClients, students]) {
+    for (const counts of [allClients, students, scripted]) {
       for (const [op, city] of ops.flatMap(withCity)) counts.settleLoss(op, city, 1);
       for (const [op, city] of regained.flatMap(withCity)) counts.settleLoss(op, city, -1);
     }
@@ -300,6 +316,7 @@ function watchRun(
         diskLostMs.set(siteOf(event.fields) ?? "", event.atMs);
       else if (event.kind === "note" && event.site === "coordinator" && event.counted !== undefined)
         restore(event.counted);
+      if (event.site === "coordinator" && event.atMs <= actEndMs()) failoversInAct = tally.read().failovers;
       const operation = ops.add(event);
       if (operation !== null) onEnd(operation);
     },
@@ -346,14 +363,20 @@ function watchRun(
       return { ...(failover && { failover }), merges, mechanisms: [...mechanisms.latest(nowMs, merges)] };
     },
     act(nowMs, plan) {
-      const attribution = attribute(plan, absences(), failoverTimer.all(tenures.changes()));
+      const endMs = plan?.watched.toMs ?? nowMs;
+      const changes = tenures.changes().filter(({ atMs }) => plan === undefined || atMs <= endMs);
+      const attribution = attribute(plan, absences(), failoverTimer.all(changes));
       const winnerOver = createWinners(judge, partitions.latest());
       return actMetricsOf(
         {
           ...merging,
           cities,
           judge,
-          tally,
+          endMs,
+          isLate: late.has,
+          failovers: plan === undefined ? tally.read().failovers : failoversInAct,
+          foregroundService,
+          lostByScript: scripted.lostBy(),
           service,
           steps,
           partitions,
@@ -363,15 +386,15 @@ function watchRun(
           winnerOver,
           saved: saved.entries,
           partitionVotes: partitionVotes.entries,
-          outage: outages.longest(nowMs, attribution.isPlanned),
-          wait: waits.longest(nowMs, attribution.isPlanned),
+          outage: outages.longest(endMs, attribution.isPlanned),
+          wait: waits.longest(endMs, attribution.isPlanned),
           lostBy: allClients.lostBy(),
           lostByStudents: sumByCity(students.lostBy()),
           losses: losses(nowMs, winnerOver),
           savedByStudents: sumByCity(students.savedBy()),
           attribution,
-          mechanisms: (merges) => mechanisms.all(nowMs, merges, plan && attribution),
-          failbackMs: failoverTimer.failbackMs(tenures.changes()),
+          mechanisms: (merges, isHidden) => mechanisms.all(endMs, merges, plan && attribution, isHidden),
+          failbackMs: failoverTimer.failbackMs(changes),
           load: loadMeter.read(plan?.watched ?? { fromMs: 0, toMs: nowMs }),
         },
         nowMs,

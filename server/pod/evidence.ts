@@ -2,12 +2,14 @@ import type { ActMetrics } from "../../lib/history/act/act-metrics";
 import type { ActPlan } from "../../lib/history/act/attribution";
 import { createFailoverWatch } from "../../lib/history/outages/failovers";
 import type { PartitionPeriod } from "../../lib/history/outages/partitions";
+import { isRead } from "../../lib/history/outcomes";
 import { createPodWatch, lowLevelKinds, type PodWatch } from "../../lib/history/pod-watch";
 import { createTraceExpander } from "../../lib/history/summaries/expand";
 import type { WriteConflict } from "../../lib/history/writes/conflicts";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { Outage, PodMetrics } from "../../lib/protocol/lab/snapshot";
 import { unserved } from "../../lib/protocol/operation";
+import { isBackground } from "../../lib/protocol/seat-name";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import type { TraceLine } from "../../lib/protocol/trace-summary";
 import type { Role } from "../../lib/protocol/view";
@@ -56,6 +58,8 @@ export type PodEvidence = {
   /** Acknowledged writes that were lost, each with its cause. */
   readonly receipts: () => ReturnType<PodWatch["receipts"]>;
   readonly hasCaughtUp: PodWatch["hasCaughtUp"];
+  /** A write that the act counts is still unanswered, other than at these sites. */
+  readonly hasOpenWrites: (except: readonly string[]) => boolean;
   readonly absences: PodWatch["absences"];
   /** Sites that are back from an absence, and are still uploading what they recorded during it. */
   readonly uploading: () => readonly SiteId[];
@@ -75,6 +79,8 @@ export function createPodEvidence(
   options: Omit<PodTraceOptions, "onEvents" | "counted"> & {
     readonly sites: readonly SiteId[];
     readonly metrics: Metrics;
+    /** See `createPodWatch`. */
+    readonly actEndMs?: () => number;
     /** A site has become primary. */
     readonly onPrimary: (site: SiteId) => void;
     readonly onChange: () => void;
@@ -83,7 +89,7 @@ export function createPodEvidence(
 ): PodEvidence {
   const timeline = createTimeline();
   const cities = options.sites.map(cityOf);
-  const watch = createPodWatch(cities);
+  const watch = createPodWatch(cities, options.actEndMs);
   const failovers = createFailoverWatch();
   /** Live events buffered until the stored trace has been replayed; null afterwards. */
   let buffered: TraceEvent[] | null = options.summary.events > 0 ? [] : null;
@@ -185,6 +191,16 @@ export function createPodEvidence(
     }),
     receipts: withVerdictCache(() => watch.receipts(trace.nowMs())),
     hasCaughtUp: watch.hasCaughtUp,
+    hasOpenWrites: (except) =>
+      watch
+        .pendingOps()
+        .some(
+          ({ id, f, site, atMs }) =>
+            !isRead(f) &&
+            !isBackground(id) &&
+            !except.includes(site) &&
+            atMs <= (options.actEndMs?.() ?? atMs),
+        ),
     absences: watch.absences,
     uploading: () =>
       watch.absences().flatMap(({ site, toMs }) => {

@@ -1,6 +1,7 @@
 import type { SelfReport } from "../../lib/coordinator/routes/environment";
 import type { CoordinatorSnapshot } from "../../lib/coordinator/types";
 import { offlineForMs } from "../../lib/lesson/by-hand";
+import { watchedUntilMs } from "../../lib/lesson/result";
 import { isCertified, isDecidedBySites } from "../../lib/protocol/deciders";
 import { siteCondition } from "../../lib/protocol/faults";
 import { type OpId, opIdOf, type PodId, type SessionId, type SiteId } from "../../lib/protocol/ids";
@@ -66,6 +67,7 @@ export type Pod = {
   readonly downForMs: () => number;
   /** Sites whose record is incomplete: they are unreachable, or have only just returned. */
   readonly missing: () => readonly SiteId[];
+  readonly hasOpenWrites: PodEvidence["hasOpenWrites"];
   readonly absences: PodEvidence["absences"];
   /** The running sites, including any declared dead while busy merging. */
   readonly runningSites: () => readonly SiteId[];
@@ -120,6 +122,7 @@ export function createPod(options: PodOptions): Pod {
     sites,
     currentTenure,
     onPrimary,
+    actEndMs: () => watchedUntilMs(log.state().class?.lessonState.run),
   });
   const { trace, timeline } = evidence;
   const edge: Edge = createEdge({
@@ -265,6 +268,7 @@ export function createPod(options: PodOptions): Pod {
     reachability,
     downForMs: availability.downForMs,
     missing: () => [...new Set([...reachability.unreachable(), ...evidence.uploading()])],
+    hasOpenWrites: evidence.hasOpenWrites,
     absences: evidence.absences,
     runningSites,
     hasCaughtUp: (wallMs) => evidence.hasCaughtUp(runningSites(), wallMs - openedAtMs),

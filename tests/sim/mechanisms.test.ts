@@ -343,7 +343,7 @@ test.each([
   const lesson = must(lessonNamed(id), "the lesson");
   for (const students of [5, 40]) {
     const played = lesson.acts.map((_, index) =>
-      playAct(lesson, index, { seed: 1, students, isBrief: true, tapsPerSec: 5 / students }),
+      playAct(lesson, index, { seed: 1, students, isBrief: true, tapsPerSec: 10 / Math.max(10, students) }),
     );
     expect(
       played.map((act) => act.ok && act.value.report.result.mechanism?.kind),

@@ -87,8 +87,9 @@ export function HeartbeatsDiagram({ data, nameOf, own }: DiagramProps<"heartbeat
 }
 
 function captionOf(data: MechanismOf<"heartbeats">, from: string, to: string) {
-  const { cause, atMs, removedMs, oldBeatsMs, timeoutMs, failedMs } = data;
-  const promotion = `${to} was promoted ${formatDuration(atMs - removedMs)} later.`;
+  const { cause, oldBeatsMs, timeoutMs, failedMs } = data;
+  // The page gives the failover time. A second time, measured from another moment, would seem to contradict it.
+  const promotion = `${to} was then promoted.`;
   if (cause === "released")
     return [`${from} released its lease as it shut down, so there was no timeout to wait for.`, promotion];
   const gapMs = (failedMs ?? 0) - (oldBeatsMs.at(-1) ?? 0);

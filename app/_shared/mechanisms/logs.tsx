@@ -66,7 +66,7 @@ function RowNote({ data: { about, logs, missed }, row }: { readonly data: Logs; 
   );
 }
 
-function captionOf({ about, logs, more, entries, missed, missedBackground }: Logs, nameOf: NameOf) {
+function captionOf({ about, logs, more, entries, missed }: Logs, nameOf: NameOf) {
   const [primary, second, rival] = logs;
   if (primary === undefined || second === undefined) return [];
   const [first, other] = [nameOf(primary.site), nameOf(second.site)];
@@ -88,8 +88,6 @@ function captionOf({ about, logs, more, entries, missed, missedBackground }: Log
     missed > 0
       ? `${other} lacked ${formatCount(missed, "write")} that ${first} had acknowledged.`
       : `${other} had every write that ${first} had acknowledged.`,
-    missedBackground > 0 &&
-      `${missedBackground} of them came from background traffic, which the lab sends by itself.`,
     entries.some(({ lsn, isMissed }) => lsn > second.lsn && !isMissed) &&
       "Dashed entries with a number were dropped without losing an acknowledged write.",
   ];

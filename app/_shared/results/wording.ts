@@ -40,8 +40,9 @@ export type ActAccount = Findings & {
 export function accountOf(act: PlayedAct, nameOf: NameOf): ActAccount {
   const findings = findingsOf(act);
   const { view, main, wait, loss, topic, result } = findings;
-  const unit = findings.includesBackground && result.countsBackground ? "write" : unitOfTask(act.does);
-  const state = (finding: Finding) => statementOf(finding, unit, nameOf);
+  const whose = result.isWatched && result.foreground !== undefined ? "client " : "";
+  const unit = result.countsBackground && result.saved > 0 ? `${whose}write` : unitOfTask(act.does);
+  const state = (finding: Finding) => statementOf(finding, unit, whose, nameOf);
   const sentences = main
     .filter((each) => each.kind !== "loss" || each.of !== "none")
     .map((each) => state(each).sentence);
@@ -80,7 +81,7 @@ const ruleCaptions = {
   crdt: "with a CRDT",
 } as const;
 
-function statementOf(finding: Finding, unit: string, nameOf: NameOf): Statement {
+function statementOf(finding: Finding, unit: string, whose: string, nameOf: NameOf): Statement {
   switch (finding.kind) {
     case "loss":
       return describeLoss(finding, unit);
@@ -91,9 +92,9 @@ function statementOf(finding: Finding, unit: string, nameOf: NameOf): Statement 
     case "stale-reads":
     case "fast-writes":
     case "failed-writes":
-      return describeShare(finding);
+      return describeShare(finding, whose);
     case "reads-while-down": {
-      const reads = countOrNo(finding.count, "read");
+      const reads = countOrNo(finding.count, `${whose}read`);
       return says(
         `${reads} ${were(finding.count)} served meanwhile.`,
         `${reads} served`,
@@ -196,12 +197,11 @@ function describeLoss({ lost, unknown, of }: Finding & { kind: "loss" }, unit: s
   return says(`Every ${of} ${unit} survived.`, value, caption);
 }
 
-function describeShare({
-  kind,
-  count,
-  of,
-}: Finding & { kind: "stale-reads" | "fast-writes" | "failed-writes" }): Statement {
-  const share = `${count} of ${formatCount(of, kind === "stale-reads" ? "read" : "write")}`;
+function describeShare(
+  { kind, count, of }: Finding & { kind: "stale-reads" | "fast-writes" | "failed-writes" },
+  whose: string,
+): Statement {
+  const share = `${count} of ${formatCount(of, whose + (kind === "stale-reads" ? "read" : "write"))}`;
   if (kind === "stale-reads")
     return says(
       count === 0 ? "No stale reads." : `${share} ${were(count)} stale.`,
@@ -234,7 +234,7 @@ export const phaseLabels: Readonly<Record<OutagePhase, string>> = {
   "first-write": "first write saved",
   rerouting: "rerouting clients",
   repair: "until writes resumed",
-  ongoing: "and nobody can write yet",
+  ongoing: "until the act ended",
 };
 
 function describeCap({ cap: { isAvailable, violation }, result }: Findings): string {
@@ -258,7 +258,14 @@ function describeCap({ cap: { isAvailable, violation }, result }: Findings): str
 
 const maxNamed = 3;
 
-function notesOn({ main, wait, result, includesBackground }: Findings, unit: string, nameOf: NameOf): string {
+/** Says why a result is no longer the one that the class first saw. */
+export function describeUpdate({ returned }: ActResult, nameOf: NameOf): string | null {
+  if (returned === undefined) return null;
+  const cities = returned.length > maxNamed ? `${returned.length} cities` : listOf(returned.map(nameOf));
+  return `Updated: ${cities} ${returned.length === 1 ? "is" : "are"} back.`;
+}
+
+function notesOn({ main, wait, result }: Findings, unit: string, nameOf: NameOf): string {
   const { inconclusive, unplannedFailovers: naps = [], undelivered, unknownWrites } = result;
   const { lostWrites, lostToSimultaneous = 0 } = result;
   const moves = listOf(
@@ -269,6 +276,7 @@ function notesOn({ main, wait, result, includesBackground }: Findings, unit: str
       ? `${undelivered.length} cities`
       : listOf(undelivered.map(({ site }) => nameOf(site)));
   const notes = [
+    describeUpdate(result, nameOf),
     inconclusive && describeInconclusive(inconclusive),
     lostToSimultaneous > 0 &&
       `In the whole act, ${formatCount(lostWrites - lostToSimultaneous, "vote was", "votes were")} lost to the ${result.fastClock ? "fast clock" : "partition"} and ${lostToSimultaneous} to simultaneous taps, which overwrite each other even without a fault.`,
@@ -280,7 +288,6 @@ function notesOn({ main, wait, result, includesBackground }: Findings, unit: str
     unknownWrites && `${formatCount(unknownWrites, "write is", "writes are")} unaccounted for.`,
     main.some((each) => each.kind === "failover" && each !== wait) &&
       "A failover ends with the promotion. Clients then still have to find the new primary.",
-    includesBackground && "These figures include background traffic: requests that the lab sends by itself.",
   ];
   return notes.filter(Boolean).join(" ");
 }

@@ -1,6 +1,6 @@
 import { WithTerms } from "@/app/_shared/glossary/term";
 import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
-import { accountOf, isPlayed } from "@/app/_shared/results/wording";
+import { accountOf, describeUpdate, isPlayed } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import type { RunningSeat } from "@/lib/session/view-model";
@@ -15,7 +15,10 @@ function accountIn({ snapshot }: Props["view"]) {
 /** The projector's headline. */
 export function ClassHeadline({ view }: Props) {
   const account = accountIn(view);
-  return account && `${account.headline.join(" ")}${account.result.missing ? " This is provisional." : ""}`;
+  if (account === null) return null;
+  const { headline, result } = account;
+  const update = describeUpdate(result, namesOfClass(view.snapshot));
+  return [...headline, update, result.missing && "This is provisional."].filter(Boolean).join(" ");
 }
 
 /** `own` is the student's city, which the diagram marks. */

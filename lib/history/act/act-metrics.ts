@@ -5,19 +5,19 @@ import type { Measures } from "../../protocol/lab/measures";
 import type { Mechanism } from "../../protocol/lab/mechanism";
 import type { CityLoss } from "../../protocol/lab/seat";
 import type { Outage } from "../../protocol/lab/snapshot";
+import { isBackground } from "../../protocol/seat-name";
 import type { City } from "../../scenario/cities";
 import { quantilesOf } from "../outages/latencies";
 import { lengthOf } from "../outages/outages";
 import { areAcrossPartition, type PartitionTracker } from "../outages/partitions";
 import { type Wait, worstDowntimeOf } from "../outages/waits";
 import type { StaleReads } from "../reads/stale-reads";
-import type { Tally } from "../tally";
 import type { Judge, UnreportedWrites } from "../writes/judge";
 import { isLoss } from "../writes/key-state";
 import type { WinnerOver } from "../writes/winners";
 import { saw, type Write } from "../writes/write";
 import type { Attribution } from "./attribution";
-import { type CityCounts, isStudentWrite } from "./by-city";
+import { type CityCounts, isScripted, isStudentWrite } from "./by-city";
 import {
   type AckedWrite,
   lostBySide,
@@ -29,6 +29,7 @@ import {
 import { causeOf, slowClockLosers } from "./causes";
 import { concurrentWritesOf } from "./concurrent-writes";
 import { fastClockOf, fastSitesOf } from "./fast-clock";
+import type { OpFilter } from "./late-requests";
 import { loadMeasuresOf } from "./load";
 import type { FailoverPhases } from "./phases";
 import { type Service, shareOf } from "./service";
@@ -47,7 +48,7 @@ export type ActMetrics = {
   readonly hasMerged: boolean;
   readonly hadAccident: boolean;
   /** The diagrams of how it happened. Computed on demand, and only valid until the trace grows. */
-  readonly mechanisms: () => readonly Mechanism[];
+  readonly mechanisms: (isHidden?: OpFilter) => readonly Mechanism[];
 };
 
 /** Everything tracked during the act. */
@@ -55,7 +56,11 @@ type ActEvidence = {
   /** The sites of its pod, in pod order. */
   readonly cities: readonly City[];
   readonly judge: Judge;
-  readonly tally: Tally;
+  /** The end of the watched period. `isLate` is true for the requests made after it. */
+  readonly endMs: number;
+  readonly isLate: OpFilter;
+  readonly failovers: number;
+  readonly foregroundService: Service;
   readonly service: Service;
   readonly steps: FailoverPhases;
   readonly partitions: PartitionTracker;
@@ -69,9 +74,10 @@ type ActEvidence = {
   /** Lost acknowledged writes per city. */
   readonly lostBy: CityCounts;
   readonly lostByStudents: CityCounts;
+  readonly lostByScript: CityCounts;
   readonly savedByStudents: CityCounts;
   readonly attribution: Attribution;
-  readonly mechanisms: (merges: ActResult["merges"]) => readonly Mechanism[];
+  readonly mechanisms: (merges: ActResult["merges"], isHidden?: OpFilter) => readonly Mechanism[];
   readonly failbackMs: number | null;
   readonly load: ActLoad | null;
   readonly losses: readonly CityLoss[];
@@ -90,11 +96,15 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const { cities, judge, partitions, votes, saved, outage, rule, isByUpdates, winnerOver } = evidence;
   const { failover, unplannedFailovers, hadAccident } = evidence.attribution;
   const counts = judge.counts();
-  const { failovers } = evidence.tally.read();
+  const { failovers, endMs, isLate } = evidence;
   const { undelivered, ...losses } = separateUndelivered(evidence);
   const apart = new Set(undelivered.map(({ op }) => op));
-  const lostWrites = counts.lostWrites - undelivered.filter(({ isWrittenOff }) => isWrittenOff).length;
-  const lost = judge.lost().filter(({ op }) => !apart.has(op));
+  const lostWrites =
+    counts.lostWrites -
+    judge.lost().filter(({ op }) => isLate(op)).length -
+    undelivered.filter(({ isWrittenOff }) => isWrittenOff).length;
+  const lost = judge.lost().filter(({ op }) => !apart.has(op) && !isLate(op));
+  const lostInForeground = lost.filter(({ op }) => !isBackground(op));
   const gone = new Set(lost.map(({ op }) => op));
   const { partitionVotes } = evidence;
   for (const op of partitionVotes.keys())
@@ -103,15 +113,16 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     .filter(([op]) => !saved.has(op))
     .concat([...saved])
     .filter(([op]) => !apart.has(op));
-  const { reads, isServing, refused, atOnce, ...served } = evidence.service.read(nowMs);
-  const staleReads = evidence.staleReads.count(nowMs);
-  const downMs = outage === null ? 0 : lengthOf(outage, nowMs);
-  const readsWhileDown = outage && evidence.service.readsBetween(outage.lastOkMs, outage.firstOkMs ?? nowMs);
-  const unknownWrites = evidence.unreported.count(nowMs);
+  const { isServing, ...served } = evidence.service.read(endMs);
+  const { all, foreground } = requestCountsOf(evidence, nowMs);
+  const { reads, staleReads, refused, atOnce, readsWhileDown, unknownWrites } = all;
+  // A class is asked about its own requests. Where it made none, it has watched those of the lab's clients.
+  const share = (of: (counted: typeof all) => number | null) => of(foreground) ?? of(all);
+  const downMs = outage === null ? 0 : lengthOf(outage, endMs);
   const cut = partitions.latest();
-  const sides = partitionSidesOf(cut, nowMs);
   const ahead = fastSitesOf(partitions, evidence.losses);
   const fast = [...ahead.keys()];
+  const sides = partitionSidesOf(cut, endMs);
   const slow = slowClockLosers(partitions.slow(), evidence.losses);
   const fastClock = fastClockOf({
     fast: ahead,
@@ -135,6 +146,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   }).length;
   return {
     result: {
+      untilMs: endMs,
       downMs,
       ...worstDowntimeOf(evidence.wait, downMs),
       phases: evidence.steps.of(outage),
@@ -151,11 +163,22 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       customersWaitMs: served.customersWaitMs,
       lostBy: losses.lostBy,
       ...(losses.undeliveredBy.length > 0 && { undelivered: losses.undeliveredBy }),
-      cause: causeOf({ lost, winnerOver, ackSiteOf, cut, rule, isByUpdates, fast, slow, nameOf }),
+      cause: causeOf({
+        lost: lostInForeground.length > 0 ? lostInForeground : lost,
+        winnerOver,
+        ackSiteOf,
+        cut,
+        rule,
+        isByUpdates,
+        fast,
+        slow,
+        nameOf,
+      }),
       staleReads,
       reads,
-      ...(readsWhileDown !== null && readsWhileDown > 0 && { readsWhileDown }),
-      conflicts: counts.silentConflicts,
+      ...(readsWhileDown > 0 && { readsWhileDown }),
+      conflicts: all.conflicts,
+      foreground,
       writeP50Ms: served.writeP50Ms,
       refused,
       atOnce,
@@ -171,34 +194,59 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     measures: {
       downMs,
       failovers: Math.max(0, failovers - unplannedFailovers.length),
-      // A class is asked about its own writes. Background traffic counts only where it made none.
       lostShare:
         shareOf(
           ownTotalOf(losses.lostBy),
-          totalOf(evidence.savedByStudents) - ownTotalOf(losses.undeliveredBy),
+          Math.max(foreground.saved, totalOf(evidence.savedByStudents)) - ownTotalOf(losses.undeliveredBy),
         ) ?? shareOf(lostWrites, served.saved),
       failoverMs: failover?.tookMs ?? null,
       failbackMs: evidence.failbackMs,
-      lostBySide: lostBySide(cut, [...gone].map(ackSiteOf)),
+      lostBySide: lostBySide(
+        cut,
+        [...gone].filter((op) => foreground.saved === 0 || !isBackground(op)).map(ackSiteOf),
+      ),
       customersWaitMs: served.customersWaitMs,
       sidesThatSaved: cut === null ? onlySide(isServing) : sides.filter(({ canSave }) => canSave).length,
       staleShare: shareOf(staleReads, reads),
-      refusedShare: shareOf(refused, served.saved + refused),
-      answeredWithin1sShare: shareOf(atOnce.saved, atOnce.asked),
-      readsWhileDown,
+      refusedShare: share((each) => shareOf(each.refused, each.saved + each.refused)),
+      answeredWithin1sShare: share((each) => shareOf(each.atOnce.saved, each.atOnce.asked)),
+      readsWhileDown: outage && (foreground.reads > 0 ? foreground : all).readsWhileDown,
       ...loadMeasuresOf(evidence.load),
     },
     takenOut: removedElementsOf(cut, saved, judge.write),
     undelivered,
     hasMerged: wroteApart(cut, saved, judge.write, haveMet),
     hadAccident,
-    mechanisms: () => evidence.mechanisms(merges),
+    mechanisms: (isHidden) => evidence.mechanisms(merges, isHidden),
+  };
+}
+
+function requestCountsOf(evidence: ActEvidence, nowMs: number) {
+  const { judge, outage, endMs, isLate } = evidence;
+  const stale = evidence.staleReads.count(nowMs);
+  function count(service: Service, staleReads: number, isLeftOut: OpFilter) {
+    const { saved, refused, reads, atOnce } = service.read(endMs);
+    return {
+      saved,
+      refused,
+      atOnce,
+      reads,
+      staleReads,
+      readsWhileDown: outage === null ? 0 : service.readsBetween(outage.lastOkMs, outage.firstOkMs ?? endMs),
+      conflicts: judge.counts().silentConflicts - judge.conflicting().filter(isLeftOut).length,
+      unknownWrites: evidence.unreported.ops(nowMs).filter((op) => !isLeftOut(op)).length,
+    };
+  }
+  return {
+    all: count(evidence.service, stale.all, isLate),
+    foreground: count(evidence.foregroundService, stale.foreground, (op) => isLate(op) || isBackground(op)),
   };
 }
 
 const totalOf = (counts: CityCounts) => Object.values(counts).reduce((sum, count) => sum + count, 0);
 
-const ownTotalOf = (cities: ActResult["lostBy"]) => cities.reduce((sum, { own = 0 }) => sum + own, 0);
+const ownTotalOf = (cities: ActResult["lostBy"]) =>
+  cities.reduce((sum, { own = 0, scripted = 0 }) => sum + own + scripted, 0);
 
 const haveMet = (a: Write, b: Write) => a.holders.has(b.author ?? "") || b.holders.has(a.author ?? "");
 
@@ -206,7 +254,15 @@ const haveMet = (a: Write, b: Write) => a.holders.has(b.author ?? "") || b.holde
 const onlySide = (isServing: boolean | null) => (isServing === null ? null : Number(isServing));
 
 /** No merge rule has seen a write that only absent sites hold, so it is neither kept nor lost. */
-function separateUndelivered({ judge, saved, cities, attribution, lostBy, lostByStudents }: ActEvidence) {
+function separateUndelivered({
+  judge,
+  saved,
+  cities,
+  attribution,
+  lostBy,
+  lostByStudents,
+  lostByScript,
+}: ActEvidence) {
   const away = new Set<string>(attribution.awayAtEnd);
   const isUndelivered = ({ isStranded, era, holders }: Write) =>
     isStranded ||
@@ -223,7 +279,13 @@ function separateUndelivered({ judge, saved, cities, attribution, lostBy, lostBy
   });
   function countAt(site: SiteId, writes: typeof undelivered) {
     const ops = writes.filter(({ by }) => by === site);
-    return { site, count: ops.length, own: ops.filter(({ op }) => isStudentWrite(op, site)).length };
+    const scripted = ops.filter(({ op }) => isScripted(op, site)).length;
+    return {
+      site,
+      count: ops.length,
+      ...(scripted > 0 && { scripted }),
+      own: ops.filter(({ op }) => isStudentWrite(op, site)).length,
+    };
   }
   const ranked = (rows: ActResult["lostBy"]) =>
     rows.filter(({ count }) => count > 0).sort((a, b) => b.count - a.count);
@@ -235,8 +297,14 @@ function separateUndelivered({ judge, saved, cities, attribution, lostBy, lostBy
     ),
     lostBy: ranked(
       Object.entries(lostBy).map(([city, all]) => {
-        const { site, count, own } = countAt(city as SiteId, writtenOff);
-        return { site, count: all - count, own: (lostByStudents[site] ?? 0) - own };
+        const { site, count, own, scripted: apart = 0 } = countAt(city as SiteId, writtenOff);
+        const scripted = (lostByScript[site] ?? 0) - apart;
+        return {
+          site,
+          count: all - count,
+          own: (lostByStudents[site] ?? 0) - own,
+          ...(scripted > 0 && { scripted }),
+        };
       }),
     ),
   };

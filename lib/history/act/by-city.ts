@@ -1,5 +1,5 @@
 import type { SiteId } from "../../protocol/ids";
-import { authorOf, cityOfSeat } from "../../protocol/seat-name";
+import { authorOf, cityOfSeat, isBackground } from "../../protocol/seat-name";
 
 export type CityCounts = Readonly<Record<string, number>>;
 /** Keyed by `seatNameOf`. */
@@ -18,9 +18,14 @@ type WriteCounts = {
   readonly restore: (counted: { readonly savedBy: Counts; readonly lostBy?: Counts | undefined }) => void;
 };
 
-/** True if one of the city's students issued the write, false for background traffic. */
+/** True if one of the city's students issued the write. */
 export function isStudentWrite(op: string, city: SiteId): boolean {
   return op.startsWith(`${city}.`);
+}
+
+/** True for a write from an act's script or the teacher's `op` command. */
+export function isScripted(op: string, city: SiteId): boolean {
+  return !isStudentWrite(op, city) && !isBackground(op);
 }
 
 /** The name of the seat that issued a write from this city. Null for background traffic. */

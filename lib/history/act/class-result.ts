@@ -3,32 +3,64 @@ import type { ActResult, ActSnapshot } from "../../protocol/lab/lesson";
 
 type ByCity = ActResult["lostBy"];
 
-/** An act's result in which the saved, lost and undelivered writes are the students' own, as their phones count them. */
+/** An act's result as the class sees it: every count leaves out background traffic, unless that is the subject. */
 export type ClassResult = ActResult & {
   readonly undelivered: ByCity;
-  readonly hasBackground: boolean;
-  /** The counts include background traffic after all, because the act depends on it. */
+  /** The requests that the question is about are those of the lab's clients. */
+  readonly isWatched: boolean;
+  /** So are the saved and lost writes. */
   readonly countsBackground: boolean;
 };
 
 export const totalOf = (cities: ByCity = []) => cities.reduce((sum, { count }) => sum + count, 0);
 
-export function classResultOf({
-  result,
-  does = "none",
-  asks,
-}: Pick<ActSnapshot, "does" | "asks"> & { readonly result: ActResult }): ClassResult {
-  const { saved, savedByStudents = saved, undelivered = [] } = result;
-  const countsBackground = does === "none" || (savedByStudents === 0 && asks === "lostShare");
-  const all = { ...result, undelivered, countsBackground, hasBackground: savedByStudents < saved };
+type AskedAct = Pick<ActSnapshot, "does" | "asks"> & { readonly result: ActResult };
+
+/** True if neither the students nor the script made any of the requests that the act is about. */
+function isOnlyWatched({ result, does = "none", asks }: AskedAct): boolean {
+  const { foreground, savedByStudents } = result;
+  if (foreground === undefined) return does === "none" || (savedByStudents === 0 && asks === "lostShare");
+  const writes = foreground.saved + foreground.refused;
+  switch (asks) {
+    case "lostShare":
+    case "lostBySide":
+      return foreground.saved === 0;
+    case "staleShare":
+      // A student reads only their own page. Whether other people's writes are missed shows in the clients' reads.
+      return foreground.reads === 0 || (foreground.staleReads === 0 && result.staleReads > 0);
+    case "readsWhileDown":
+      return foreground.reads === 0;
+    case "answeredWithin1sShare":
+      return foreground.atOnce.asked === 0;
+    default:
+      return writes === 0 && (does === "none" || asks === "refusedShare");
+  }
+}
+
+export function classResultOf(act: AskedAct): ClassResult {
+  const { result } = act;
+  const { saved, savedByStudents = saved, undelivered = [], foreground } = result;
+  const isWatched = isOnlyWatched(act);
+  // A class that wrote keeps its own count of writes, even if the question is about requests that it did not make.
+  const countsBackground = isWatched && !foreground?.saved;
+  const all = { ...result, undelivered, countsBackground, isWatched };
   if (countsBackground) return all;
   const ownOf = (cities: ByCity) =>
     cities
-      .flatMap(({ site, count, own = count }) => (own === 0 ? [] : { site, count: own }))
+      .flatMap(({ site, count, own = count, scripted = 0 }) =>
+        own + scripted === 0 ? [] : { site, count: own + scripted },
+      )
       .sort((a, b) => b.count - a.count);
   const lostBy = ownOf(result.lostBy);
   const lostWrites = result.lostWrites - totalOf(result.lostBy) + totalOf(lostBy);
-  return { ...all, saved: savedByStudents, lostBy, lostWrites, undelivered: ownOf(undelivered) };
+  return {
+    ...all,
+    ...(!isWatched && foreground),
+    saved: Math.max(savedByStudents, foreground?.saved ?? 0),
+    lostBy,
+    lostWrites,
+    undelivered: ownOf(undelivered),
+  };
 }
 
 /** One city's writes in each act: those that the act's result counts, and the background traffic that it leaves out. */
@@ -38,13 +70,14 @@ export function cityWritesOf({ site, deeds }: ClassReport["cities"][number], act
     const act = acts.find(({ id }) => id === all.act);
     if (act?.result == null) return [];
     const counted = classResultOf({ ...act, result: act.result });
-    const { saved, lost } = counted.countsBackground ? all : (own ?? all);
+    const countsBackground = counted.countsBackground || act.does === "none";
+    const { saved, lost } = countsBackground ? all : (own ?? all);
     const undelivered = atCity(counted.undelivered);
     const background = {
       saved: all.saved - saved,
       lost: all.lost - lost,
       undelivered: atCity(act.result.undelivered) - undelivered,
     };
-    return { act, saved, lost, undelivered, background, countsBackground: counted.countsBackground };
+    return { act, saved, lost, undelivered, background, countsBackground };
   });
 }

@@ -68,8 +68,6 @@ export type Findings = {
     readonly isAvailable: boolean | null;
     readonly violation: "stale-reads" | "lost-writes" | null;
   };
-  /** Some of the `main` figures count requests that no student made. */
-  readonly includesBackground: boolean;
   readonly result: ClassResult;
 };
 
@@ -93,19 +91,11 @@ const deniedMs = 1000;
 /** Clients may find a new primary long after its promotion. Shorter delays than this are not reported. */
 const minReroutingMs = 3000;
 
-const countAllRequests: readonly Finding["kind"][] = [
-  "stale-reads",
-  "fast-writes",
-  "failed-writes",
-  "reads-while-down",
-  "peak-load",
-];
-
 export function findingsOf(act: MeasuredAct): Findings {
   const result = classResultOf(act);
   const wait = waitOf(act);
   const loss = lossOf(result);
-  const { view, main } = mainFindingsOf(act, wait, loss);
+  const { view, main } = mainFindingsOf(act, result, wait, loss);
   const isAboutLatency = act.asks === "answeredWithin1sShare" && !result.leaderChanges;
   return {
     view,
@@ -113,17 +103,26 @@ export function findingsOf(act: MeasuredAct): Findings {
     wait,
     loss,
     phases: isAboutLatency ? [] : phasesOf(result, wait),
-    mechanism: view === "none" ? null : (result.mechanism ?? null),
+    mechanism: view === "none" ? null : diagramOf(result),
     topic: view === "load" ? "other" : topicOf(act),
-    cap: capOf(result),
-    includesBackground:
-      result.hasBackground &&
-      main.some(({ kind }) => (kind === "loss" ? result.countsBackground : countAllRequests.includes(kind))),
+    cap: capOf(result, act.result),
     result,
   };
 }
 
-function mainFindingsOf(act: MeasuredAct, wait: Wait, loss: Finding): Pick<Findings, "view" | "main"> {
+/** The logs of one failover cannot explain a loss that had other causes too. */
+function diagramOf({ mechanism, lostWrites }: ClassResult): Mechanism | null {
+  const isPartial =
+    mechanism?.kind === "logs" && mechanism.about === "failover" && mechanism.missed !== lostWrites;
+  return isPartial ? null : (mechanism ?? null);
+}
+
+function mainFindingsOf(
+  act: MeasuredAct,
+  counted: ClassResult,
+  wait: Wait,
+  loss: Finding,
+): Pick<Findings, "view" | "main"> {
   const { shows, asks, result } = act;
   const { inconclusive, merged, load, merges } = result;
   // A short, small or disturbed run still shows its figures, if it has any.
@@ -141,7 +140,7 @@ function mainFindingsOf(act: MeasuredAct, wait: Wait, loss: Finding): Pick<Findi
     };
   }
   if (shows === "merge" && merges !== null) return { view: "merge", main: voteFindingsOf(act, merges) };
-  return { view: "failover", main: answerTo(act, wait, loss) };
+  return { view: "failover", main: answerTo({ ...act, result: counted }, wait, loss) };
 }
 
 function answerTo({ asks, result }: MeasuredAct, wait: Wait, loss: Finding): readonly Finding[] {
@@ -288,8 +287,8 @@ function topicOf({ asks, result }: MeasuredAct): Findings["topic"] {
  * A side without acknowledged writes may simply have been idle, so unavailability also needs failed writes and a long
  * wait. A run can refute linearizability but never prove it, and overwriting a concurrent write does not refute it.
  */
-function capOf(result: ClassResult): Findings["cap"] {
-  const { refused = 0, downMs, worstMs = downMs, staleReads, lostWrites, conflicts, missing } = result;
+function capOf(result: ClassResult, { refused = 0 }: ActResult): Findings["cap"] {
+  const { downMs, worstMs = downMs, staleReads, lostWrites, conflicts, missing } = result;
   const wasDenied = refused > 0 && worstMs >= deniedMs;
   const hasRolledBack = lostWrites > 0 && conflicts === 0 && missing === undefined;
   return {

@@ -4,9 +4,8 @@ import type { ActResult } from "../../protocol/lab/lesson";
 import type { Mechanism } from "../../protocol/lab/mechanism";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Attribution } from "../act/attribution";
-import { isStudentWrite } from "../act/by-city";
-import type { AckedWrite } from "../act/by-side";
 import type { ObservedFailover } from "../act/failover-time";
+import type { OpFilter } from "../act/late-requests";
 import { type PartitionPeriod, sideOf } from "../outages/partitions";
 import type { StaleRead } from "../reads/stale-reads";
 import type { Judge } from "../writes/judge";
@@ -25,10 +24,10 @@ import { createRaftTracker } from "./raft";
 /** The pod's other trackers. */
 type Sources = {
   readonly judge: Judge;
-  readonly acked: (op: string) => AckedWrite | undefined;
+  readonly isLate: OpFilter;
   readonly partition: () => PartitionPeriod | null;
   readonly failovers: () => readonly ObservedFailover[];
-  readonly staleReads: () => readonly StaleRead[];
+  readonly staleReads: (isWanted: OpFilter) => readonly StaleRead[];
 };
 
 export type Mechanisms = {
@@ -38,6 +37,7 @@ export type Mechanisms = {
     nowMs: number,
     merges: ActResult["merges"],
     attribution?: Attribution,
+    isHidden?: OpFilter,
   ) => readonly Mechanism[];
   /** Those of the last failover or healed partition. They change rarely, unlike those of reads. */
   readonly latest: (nowMs: number, merges: ActResult["merges"]) => readonly Mechanism[];
@@ -48,7 +48,7 @@ const sameFailoverMs = 60_000;
 /** By this long after a heal the sides have merged and reported. */
 const settledMs = 15_000;
 
-export function createMechanisms({ judge, acked, partition, failovers, staleReads }: Sources): Mechanisms {
+export function createMechanisms({ judge, isLate, partition, failovers, staleReads }: Sources): Mechanisms {
   const primaryReplica = createPrimaryReplicaTracker();
   const raft = createRaftTracker();
   const quorum = createQuorumTracker();
@@ -57,15 +57,9 @@ export function createMechanisms({ judge, acked, partition, failovers, staleRead
   let view = { mode: "", rule: "", originMs: 0 };
   let settled: { readonly healedMs: number; readonly diagrams: readonly Mechanism[] } | null = null;
 
-  function writeFacts(): WriteFacts {
+  function writeFacts(isShown?: OpFilter): WriteFacts {
     const lost = new Set(judge.lost().map(({ op }) => op));
-    return {
-      isLost: (op) => lost.has(op),
-      isBackground(op) {
-        const city = acked(op)?.by;
-        return city == null || !isStudentWrite(op, city);
-      },
-    };
+    return { isLost: (op) => lost.has(op), isShown };
   }
 
   function failoverOf({ from, to, atMs }: Promotion): ObservedFailover | undefined {
@@ -78,9 +72,9 @@ export function createMechanisms({ judge, acked, partition, failovers, staleRead
       : undefined;
   }
 
-  function ofPromotions(promotions: readonly Promotion[]): readonly (Mechanism | null)[] {
+  function ofPromotions(promotions: readonly Promotion[], isShown?: OpFilter): readonly (Mechanism | null)[] {
     if (promotions.length === 0) return [];
-    const facts = writeFacts();
+    const facts = writeFacts(isShown);
     return promotions.flatMap((each) => [
       heartbeatsOf(each, failoverOf(each)),
       primaryReplica.failoverLogs(each, facts),
@@ -88,7 +82,10 @@ export function createMechanisms({ judge, acked, partition, failovers, staleRead
   }
 
   /** The failover that the act timed or, if it timed none, the first that was no accident. */
-  function plannedPromotions({ failover, unplannedFailovers }: Attribution): readonly Promotion[] {
+  function plannedPromotions(
+    { failover, unplannedFailovers }: Attribution,
+    endMs: number,
+  ): readonly Promotion[] {
     const isSame = (promotion: Promotion, timed: Attribution["failover"]) =>
       timed !== null && failoverOf(promotion)?.tookMs === timed.tookMs && promotion.from === timed.from;
     const planned = primaryReplica
@@ -96,13 +93,13 @@ export function createMechanisms({ judge, acked, partition, failovers, staleRead
       .find((each) =>
         failover === null ? !unplannedFailovers.some((nap) => isSame(each, nap)) : isSame(each, failover),
       );
-    return planned === undefined ? [] : [planned];
+    return planned === undefined || planned.atMs > endMs ? [] : [planned];
   }
 
   function ofMerges(merges: ActResult["merges"], cut: PartitionPeriod | null): readonly Mechanism[] {
     const { rule, originMs } = view;
     if (rule !== "lww" && rule !== "crdt") return [];
-    const lost = () => judge.lost().filter(({ outcome }) => outcome === "silentlyLost");
+    const lost = () => judge.lost().filter(({ op, outcome }) => outcome === "silentlyLost" && !isLate(op));
     const versions =
       cut === null ? versionsInConflict(lost(), judge.write) : versionsApart(cut, copies.all());
     const history = versions[0] && copies.historyOf(versions[0].write.key);
@@ -150,19 +147,26 @@ export function createMechanisms({ judge, acked, partition, failovers, staleRead
       }
       for (const part of parts) part.add(event);
     },
-    all: (nowMs, merges, attribution) =>
-      [
-        ...ofPromotions(attribution ? plannedPromotions(attribution) : primaryReplica.promotions()),
-        view.mode === "active-passive" ? primaryReplica.staleReadLogs(staleReads(), writeFacts()) : null,
+    all(nowMs, merges, attribution, isHidden) {
+      const isShown: OpFilter = (op) => !isLate(op) && isHidden?.(op) !== true;
+      const logFilter = attribution && isShown;
+      const stale = staleReads(isShown);
+      return [
+        ...ofPromotions(
+          attribution ? plannedPromotions(attribution, nowMs) : primaryReplica.promotions(),
+          logFilter,
+        ),
+        view.mode === "active-passive" ? primaryReplica.staleReadLogs(stale, writeFacts(logFilter)) : null,
         ...ofMerges(merges, partition()),
-        raft.diagram(partition(), nowMs, attribution !== undefined),
-        quorum.diagram(staleReads()),
-      ].filter(isDrawn),
+        raft.diagram(partition(), nowMs, attribution !== undefined, isShown),
+        quorum.diagram(stale, isShown),
+      ].filter(isDrawn);
+    },
     latest(nowMs, merges) {
       if (view.mode === "active-active") return ofHeal(nowMs, merges);
       if (view.mode === "active-passive")
         return ofPromotions(primaryReplica.promotions().slice(-1)).filter(isDrawn);
-      const election = raft.diagram(partition(), nowMs, false);
+      const election = raft.diagram(partition(), nowMs, false, () => true);
       return election?.newLeader ? [election] : [];
     },
   };

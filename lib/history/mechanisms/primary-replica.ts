@@ -1,8 +1,10 @@
 /** The heartbeats and logs behind a failover or a stale read, in a cluster whose coordinator chooses the primary. */
 
 import type { MechanismOf } from "../../protocol/lab/mechanism";
+import { isBackground } from "../../protocol/seat-name";
 import type { Handover, TraceEvent } from "../../protocol/trace";
 import type { ObservedFailover } from "../act/failover-time";
+import type { OpFilter } from "../act/late-requests";
 import { isRead } from "../outcomes";
 import type { StaleRead } from "../reads/stale-reads";
 import { createRecent } from "../recent";
@@ -13,7 +15,8 @@ export type Promotion = Handover & { readonly to: string; readonly epoch: number
 /** What became of a write, as the pod's other trackers know it. */
 export type WriteFacts = {
   readonly isLost: (op: string) => boolean;
-  readonly isBackground: (op: string) => boolean;
+  /** If given, the logs are drawn and numbered as if they held only these writes. */
+  readonly isShown: OpFilter | undefined;
 };
 
 type Appended = { readonly op: string; readonly site: string; readonly epoch: number; readonly lsn: number };
@@ -51,6 +54,16 @@ export function createPrimaryReplicaTracker() {
     }
   }
 
+  /** Returns a function that renumbers a position in the log of this epoch's primary. */
+  function numbering(epoch: number, { isShown }: WriteFacts) {
+    const inOrder = [...appended.entries.values()]
+      .filter((each) => each.epoch <= epoch)
+      .sort((a, b) => a.epoch - b.epoch);
+    const shown = [...new Map(inOrder.map(({ lsn, op }) => [lsn, op]))].filter(([, op]) => isShown?.(op));
+    return <At extends Log>(at: At): At =>
+      isShown === undefined ? at : { ...at, lsn: shown.filter(([lsn]) => lsn <= at.lsn).length };
+  }
+
   function failoverLogs(
     { from, to, epoch, atMs, logs }: Promotion,
     facts: WriteFacts,
@@ -63,8 +76,13 @@ export function createPrimaryReplicaTracker() {
     const rivals = logs.filter((log) => log !== winner).sort((a, b) => b.lsn - a.lsn);
     // A primary whose last reports never arrived still held whatever its replicas had.
     const end = own.reduce((max, { lsn }) => Math.max(max, lsn), Math.max(...logs.map(({ lsn }) => lsn)));
-    const lost = own.filter(({ op, lsn }) => lsn > winner.lsn && facts.isLost(op));
-    return logsOf({ atMs, about: "failover" }, [{ site: from, lsn: end }, winner, ...rivals], lost, facts);
+    const lost = own.filter(
+      ({ op, lsn }) => lsn > winner.lsn && facts.isLost(op) && facts.isShown?.(op) !== false,
+    );
+    const at = numbering(epoch - 1, facts);
+    const primary = at({ site: from, lsn: end });
+    if (primary.lsn === 0) return null;
+    return logsOf({ atMs, about: "failover" }, [primary, at(winner), ...rivals.map(at)], lost.map(at));
   }
 
   /** The primary's log is drawn up to the write that the read missed. */
@@ -76,14 +94,14 @@ export function createPrimaryReplicaTracker() {
         ? { atMs, reader, write }
         : [];
     });
-    const chosen = known.findLast(({ write }) => !facts.isBackground(write.op)) ?? known.at(-1);
+    const chosen = known.findLast(({ write }) => !isBackground(write.op)) ?? known.at(-1);
     if (chosen === undefined) return null;
     const { atMs, reader, write } = chosen;
+    const at = numbering(write.epoch, facts);
     return logsOf(
       { atMs, about: "stale-read" },
-      [{ site: write.site, lsn: write.lsn }, reader],
-      [write],
-      facts,
+      [at({ site: write.site, lsn: write.lsn }), at(reader)],
+      [at(write)],
     );
   }
 
@@ -96,7 +114,6 @@ function logsOf(
   moment: Pick<MechanismOf<"logs">, "atMs" | "about">,
   logs: readonly [primary: Log, second: Log, ...others: Log[]],
   missed: readonly Appended[],
-  { isBackground }: WriteFacts,
 ): MechanismOf<"logs"> {
   const [primary, second] = logs;
   const last = Math.min(primary.lsn, second.lsn + entriesAfter);

@@ -3,6 +3,7 @@
 import type { MechanismOf } from "../../protocol/lab/mechanism";
 import type { AnsweringQuorum } from "../../protocol/operation";
 import type { TraceEvent } from "../../protocol/trace";
+import type { OpFilter } from "../act/late-requests";
 import { isRead } from "../outcomes";
 import type { StaleRead } from "../reads/stale-reads";
 import { createRecent } from "../recent";
@@ -27,13 +28,15 @@ export function createQuorumTracker() {
     },
 
     /** A stale read if there was one, and otherwise the closest call: the pair with the smallest overlap. */
-    diagram(stale: readonly StaleRead[]): MechanismOf<"quorum"> | null {
+    diagram(stale: readonly StaleRead[], isShown: OpFilter): MechanismOf<"quorum"> | null {
       function pairOf(read: Access | undefined, op: string | null, isStale: boolean): Pair[] {
         const write = accesses.get(op ?? "");
         return read && write && write.atMs < read.atMs ? [{ write, read, isStale }] : [];
       }
       const missed = stale.flatMap(({ op, missed }) => pairOf(accesses.get(op), missed, true));
-      const fresh = [...accesses.entries.values()].flatMap((read) => pairOf(read, read.returned, false));
+      const fresh = [...accesses.entries].flatMap(([op, read]) =>
+        isShown(op) ? pairOf(read, read.returned, false) : [],
+      );
       // A read that shares no replica with the write, but still saw it, was lucky and shows nothing.
       const pairs = missed.length > 0 ? missed : fresh.filter((pair) => overlapOf(pair) > 0);
       const [chosen] = pairs.reverse().sort((a, b) => overlapOf(a) - overlapOf(b));

@@ -2,6 +2,7 @@
 
 import type { MechanismOf } from "../../protocol/lab/mechanism";
 import type { Election, TraceEvent } from "../../protocol/trace";
+import type { OpFilter } from "../act/late-requests";
 import type { PartitionPeriod } from "../outages/partitions";
 import { type EventOf, siteOf } from "../outcomes";
 
@@ -14,6 +15,7 @@ type Term = Election & {
 /** A site's report of one entry. Only a leader reports an entry when it gets it, and followers when it is committed. */
 type Sighting = {
   readonly kind: "append" | "apply" | "discard";
+  readonly op: string;
   readonly index: number;
   readonly term: number;
   readonly atMs: number;
@@ -60,12 +62,23 @@ export function createRaftTracker() {
       if (terms.at(-1)?.voters.some((voter) => voter === site) === false) return;
       const own = sightings.get(site) ?? [];
       sightings.set(site, own);
-      own.push({ kind: event.kind, index: event.position.lsn, term: event.position.epoch, atMs });
+      own.push({
+        kind: event.kind,
+        op: event.op,
+        index: event.position.lsn,
+        term: event.position.epoch,
+        atMs,
+      });
       if (own.length > maxSightings) own.splice(0, maxSightings / 2);
     }
   }
 
-  function diagram(partition: PartitionPeriod | null, nowMs: number, prefersPlanned: boolean): Raft | null {
+  function diagram(
+    partition: PartitionPeriod | null,
+    nowMs: number,
+    prefersPlanned: boolean,
+    isShown: OpFilter,
+  ): Raft | null {
     const incident = incidents.findLast(({ isPlanned }) => isPlanned || !prefersPlanned) ?? incidents.at(-1);
     if (!isActive || incident === undefined) return null;
     const untilMs = incident.toMs ?? nowMs;
@@ -74,9 +87,13 @@ export function createRaftTracker() {
     const latest = held.at(-1);
     if (before === undefined || latest === undefined) return null;
     const elected = latest === before ? null : latest;
-    const log = createCommittedLog(sightings, terms, untilMs);
+    const log = createCommittedLog(sightings, terms, untilMs, isShown);
     const pivot = elected?.index ?? log.committedIndex + 1;
-    const firstIndex = Math.max(1, pivot - entriesBefore, log.committedIndex === 0 ? before.index + 1 : 0);
+    const earlier = log.shownBefore(pivot);
+    const firstIndex = Math.max(
+      earlier.at(-entriesBefore) ?? 1,
+      log.committedIndex === 0 ? before.index + 1 : 0,
+    );
     const sides =
       partition !== null && (partition.healedMs ?? nowMs) >= incident.fromMs && partition.sinceMs <= untilMs
         ? partition.sides
@@ -96,7 +113,7 @@ export function createRaftTracker() {
       atMs: elected?.atMs ?? incident.fromMs,
       oldLeader: { site: before.site, term: before.term },
       newLeader: elected && { site: elected.site, term: elected.term, votedBy: elected.votedBy },
-      firstIndex,
+      firstIndex: log.shownBefore(firstIndex).length + 1,
       voters,
     };
   }
@@ -109,7 +126,14 @@ function createCommittedLog(
   sightings: ReadonlyMap<string, readonly Sighting[]>,
   terms: readonly Term[],
   untilMs: number,
+  isShown: OpFilter,
 ) {
+  const hidden = new Set(
+    [...sightings.values()]
+      .flat()
+      .filter(({ op }) => !isShown(op))
+      .map(nameOf),
+  );
   const applied = [...sightings.values()].flat().filter(({ kind }) => kind === "apply");
   const termAt = new Map(applied.map(({ index, term }) => [index, term]));
   const committedIndex = applied.reduce(
@@ -149,8 +173,14 @@ function createCommittedLog(
     const isUnknown = (index: number) => !termAt.has(index) && ownTerms.some((each) => each.index === index);
     const end = Math.max(sharedIndex, ...[...tail.keys()].filter((index) => !isUnknown(index)));
     const entries: Raft["voters"][number]["entries"] = [];
-    for (let index = firstIndex; index <= Math.min(end, firstIndex + entriesShown - 1); index += 1) {
+    let more = 0;
+    for (let index = firstIndex; index <= end; index += 1) {
       const term = index <= sharedIndex ? (termAt.get(index) ?? emptyEntryAt(index)) : tail.get(index);
+      if (term !== undefined && hidden.has(nameOf({ index, term }))) continue;
+      if (entries.length === entriesShown) {
+        more += 1;
+        continue;
+      }
       if (term === undefined) return index <= sharedIndex ? null : { entries, more: 0 };
       const isReplaced =
         index > sharedIndex &&
@@ -158,7 +188,7 @@ function createCommittedLog(
       const isCommitted = index <= Math.min(sharedIndex, committedIndex);
       entries.push({ term, state: isReplaced ? "replaced" : isCommitted ? "committed" : "pending" });
     }
-    return { entries, more: Math.max(0, end - (firstIndex + entriesShown - 1)) };
+    return { entries, more };
   }
 
   /** The empty entry of a term in which nothing else was written. Undefined if several leaders began there. */
@@ -167,7 +197,13 @@ function createCommittedLog(
     return other === undefined ? only?.term : undefined;
   }
 
-  return { committedIndex, heldBy };
+  /** The indexes of the agreed entries before `end` that a diagram may show. */
+  function shownBefore(end: number): readonly number[] {
+    const indexes = Array.from({ length: end - 1 }, (_, i) => i + 1);
+    return indexes.filter((index) => !hidden.has(nameOf({ index, term: termAt.get(index) ?? 0 })));
+  }
+
+  return { committedIndex, shownBefore, heldBy };
 }
 
 const nameOf = ({ index, term }: Pick<Sighting, "index" | "term">) => `${term} ${index}`;

@@ -14,7 +14,7 @@ type Outages = {
   readonly ended: (write: CompletedOp) => void;
   /** The current or most recent outage. */
   readonly latest: (nowMs: number) => Outage | null;
-  /** The longest of those that `counts` accepts. */
+  /** The longest of those that `counts` accepts, as they stood at `nowMs`, which may be in the past. */
   readonly longest: (nowMs: number, counts?: (outage: Interval) => boolean) => Outage | null;
   /** Every outage in the trace, including one that has not ended. */
   readonly intervals: (nowMs: number) => readonly Interval[];
@@ -140,6 +140,7 @@ export function createOutages(
     },
     longest: (nowMs, counts = () => true) =>
       [...past, restored, ongoing(nowMs)]
+        .map((outage) => outage && asOf(outage, nowMs))
         .filter((outage) => outage !== null && counts(intervalOf(outage, nowMs)))
         .reduce((a, b) => longerOf(a, b, nowMs), null),
     intervals: (nowMs) =>
@@ -151,6 +152,11 @@ export function createOutages(
       restored = longerOf(restored, outage, outage.firstOkMs);
     },
   };
+}
+
+function asOf(outage: Outage, atMs: number): Outage | null {
+  if ((outage.firstOkMs ?? atMs) <= atMs) return outage;
+  return atMs - outage.lastOkMs < noticeableMs ? null : { ...outage, firstOkMs: null };
 }
 
 function intervalOf({ lastOkMs, firstOkMs }: Outage, nowMs: number): Interval {

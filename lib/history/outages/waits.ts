@@ -12,7 +12,7 @@ export type Wait = { readonly site: SiteId; readonly fromMs: number; readonly to
 type Waits = {
   /** Records a completed write. */
   readonly ended: (write: CompletedOp) => void;
-  /** Includes ongoing waits. */
+  /** Includes ongoing waits. Time after `nowMs` does not count. */
   readonly longest: (nowMs: number, counts?: (wait: Wait) => boolean) => Wait | null;
   /** Write availability in each of `steps` equal intervals up to now. */
   readonly served: (steps: number, nowMs: number, outages: readonly Interval[]) => readonly number[];
@@ -81,9 +81,9 @@ export function createWaits(
   /** Ignores gaps that normal write latency explains. */
   function all(nowMs: number, graceMs: number): readonly Wait[] {
     const leastMs = noticeableMs + typicalLatencyMs();
-    return [...finished, ...inProgress(nowMs, graceMs)].filter(
-      ({ fromMs, toMs }) => toMs - fromMs >= leastMs,
-    );
+    return [...finished, ...inProgress(nowMs, graceMs)]
+      .map((wait) => ({ ...wait, toMs: Math.min(wait.toMs, nowMs) }))
+      .filter(({ fromMs, toMs }) => toMs - fromMs >= leastMs);
   }
 
   return {

@@ -1,4 +1,6 @@
+import { isBackground } from "../../protocol/seat-name";
 import type { TraceEvent } from "../../protocol/trace";
+import type { OpFilter } from "../act/late-requests";
 import { createClientOps } from "../operations";
 import { isRead } from "../outcomes";
 import { createRecent } from "../recent";
@@ -10,9 +12,9 @@ import { createMissedWriteFinder, type MissedWriteFinder } from "./missed-writes
 /** Tracks reads that missed a write acknowledged, at any site, before they began. */
 export type StaleReads = Pick<MissedWriteFinder, "add" | "saved" | "read"> & {
   /** Counts the stale reads that are decidable at `nowMs`. */
-  readonly count: (nowMs: number) => number;
+  readonly count: (nowMs: number) => { readonly all: number; readonly foreground: number };
   /** The oldest retained stale reads, up to `maxListed`. */
-  readonly reads: () => readonly StaleRead[];
+  readonly reads: (isWanted?: OpFilter) => readonly StaleRead[];
 };
 
 /** A read and the write that it missed. */
@@ -40,11 +42,15 @@ export function createStaleReads(
   sinceMs: () => number,
 ): StaleReads {
   /** Stale reads evicted from `recent`, whose verdict is final. */
-  let settled = 0;
+  let settled = { all: 0, foreground: 0 };
+  const plus = ({ all, foreground }: typeof settled, { op }: Candidate) => ({
+    all: all + 1,
+    foreground: foreground + Number(!isBackground(op)),
+  });
   const isCounted = (read: Candidate) => read.calledMs >= sinceMs() && missedBy(read) !== undefined;
   const missedBy = ({ missedWrites }: Candidate) => missedWrites.find((op) => !isLost(op));
   const recent = createRecent<string, Candidate>(maxCandidates, (oldest) => {
-    if (isCounted(oldest)) settled += 1;
+    if (isCounted(oldest)) settled = plus(settled, oldest);
   });
   const candidates = () => [...recent.entries.values()];
   const { add, saved, read, settle } = createMissedWriteFinder(writeOf, ({ call, end }, missedWrites) => {
@@ -57,14 +63,14 @@ export function createStaleReads(
     read,
     count(nowMs) {
       settle(nowMs);
-      return settled + candidates().filter(isCounted).length;
+      return candidates().filter(isCounted).reduce(plus, settled);
     },
-    reads: () =>
+    reads: (isWanted = () => true) =>
       candidates()
         .flatMap((each): readonly StaleRead[] => {
           const missed = missedBy(each);
           const { op, calledMs, atMs } = each;
-          return missed === undefined ? [] : [{ op, missed, calledMs, atMs }];
+          return missed === undefined || !isWanted(op) ? [] : [{ op, missed, calledMs, atMs }];
         })
         .slice(0, maxListed),
   };

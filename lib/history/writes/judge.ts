@@ -18,6 +18,8 @@ export type Judge = {
   readonly write: (op: string) => Write | undefined;
   /** The numbers of lost acknowledged writes and of writes overwritten by a concurrent one. */
   readonly counts: () => { readonly lostWrites: number; readonly silentConflicts: number };
+  /** The tracked writes that `silentConflicts` counts, as of the last call to `counts` or `lost`. */
+  readonly conflicting: () => readonly string[];
   /** Restores a checkpoint. */
   readonly restore: (counts: Pick<PodMetrics, "lostWrites" | "silentConflicts">) => void;
   /** Lost acknowledged writes, oldest first. */
@@ -48,7 +50,7 @@ type KeyVerdicts = {
   readonly totals: readonly string[];
   readonly outcomes: ReadonlyMap<string, LedgerOutcome>;
   readonly lost: readonly JudgedLoss[];
-  readonly conflicts: number;
+  readonly conflicts: readonly string[];
 };
 
 /**
@@ -74,12 +76,12 @@ export function createJudge(
     const state = inferKeyState(keyWrites, children);
     const outcomes = outcomesForKey(keyWrites, state, children);
     const lost: JudgedLoss[] = [];
-    let conflicts = 0;
+    const conflicts: string[] = [];
     for (const write of keyWrites) {
       const outcome = outcomes.get(write.op);
       if (!isLoss(outcome)) continue;
       const end = ends.get(write.op);
-      if (isSilentConflict(outcome, write, end)) conflicts += 1;
+      if (isSilentConflict(outcome, write, end)) conflicts.push(write.op);
       // Tagged in place, since copying thousands of lost votes on every pass is slow.
       if (end === "ok") lost.push(Object.assign(write, { outcome }));
     }
@@ -145,7 +147,7 @@ export function createJudge(
     const sum = { ...settled };
     for (const { lost, conflicts } of keys.values()) {
       sum.lostWrites += lost.length;
-      sum.silentConflicts += conflicts;
+      sum.silentConflicts += conflicts.length;
     }
     return sum;
   }
@@ -162,6 +164,7 @@ export function createJudge(
     },
     write: log.get,
     counts,
+    conflicting: () => [...keys.values()].flatMap(({ conflicts }) => conflicts),
     restore({ lostWrites, silentConflicts }) {
       const now = counts();
       settled.lostWrites += lostWrites - now.lostWrites;
@@ -195,7 +198,7 @@ export type UnreportedWrites = {
   readonly add: (event: TraceEvent) => void;
   /** Records an acknowledged write. `isReported` is true if a site has already traced it. */
   readonly saved: (write: CompletedOp, isReported: boolean) => void;
-  readonly count: (nowMs: number) => number;
+  readonly ops: (nowMs: number) => readonly string[];
 };
 
 /** In a live run the sites' traces arrive later than the clients' answers, by up to this many ms. */
@@ -212,6 +215,6 @@ export function createUnreportedWrites(): UnreportedWrites {
       // A no-op, such as deleting an absent key, is never logged.
       if (!isReported && end.kind === "ok" && end.version === end.id) ackedMs.set(end.id, end.atMs);
     },
-    count: (nowMs) => [...ackedMs.entries.values()].filter((atMs) => atMs < nowMs - lateMs).length,
+    ops: (nowMs) => [...ackedMs.entries].flatMap(([op, atMs]) => (atMs < nowMs - lateMs ? op : [])),
   };
 }

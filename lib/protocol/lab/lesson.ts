@@ -55,8 +55,13 @@ const questionSchema = z.object({
 });
 export type ActQuestion = z.infer<typeof questionSchema>;
 
-/** `own` counts only the student's writes, without background traffic. Absent in older results. */
-const lossSchema = z.object({ site: siteIdSchema, count, own: z.optional(count) });
+/** `own` counts the students' writes, and is absent in older results. `scripted` counts those of the act's script. */
+const lossSchema = z.object({
+  site: siteIdSchema,
+  count,
+  own: z.optional(count),
+  scripted: z.optional(count),
+});
 
 const failoverSchema = z.object({
   from: siteIdSchema,
@@ -108,7 +113,7 @@ const blockerSchema = z.enum([
 ]);
 export type Blocker = z.infer<typeof blockerSchema>;
 
-/** An act's result, measured from its trace and provisional until the last step. `saved` means acknowledged. */
+/** An act's result, measured from its trace. `saved` means acknowledged. */
 export const actResultSchema = z.object({
   /** Set if the class replaced the act's system. `words` is its label; `preset` is null for custom settings. */
   system: z.optional(z.object({ preset: z.nullable(text), words: text })),
@@ -129,6 +134,23 @@ export const actResultSchema = z.object({
   failbackMs: z.optional(z.number()),
   /** Sites whose trace has not arrived. While there are any, the metrics are provisional. */
   missing: z.optional(z.array(siteIdSchema)),
+  /** The sites whose return last changed this result. */
+  returned: z.optional(z.array(siteIdSchema)),
+  /** The end of the period that the result covers, on its pod's clock. Absent in older results. */
+  untilMs: z.optional(z.number()),
+  /** The counts of the same names, without background traffic. Absent in older results. */
+  foreground: z.optional(
+    z.object({
+      saved: count,
+      refused: count,
+      atOnce: z.object({ asked: count, saved: count }),
+      reads: count,
+      staleReads: count,
+      readsWhileDown: count,
+      conflicts: count,
+      unknownWrites: count,
+    }),
+  ),
   /** The number of primary changes, and the clients' wait from the fault to their next acknowledged write. */
   leaderChanges: z.optional(count),
   customersWaitMs: z.optional(z.nullable(z.number())),

@@ -5,15 +5,15 @@ import { mergedOf } from "../../history/act/merged";
 import { createPodWatch, type PodWatch } from "../../history/pod-watch";
 import { must } from "../../kernel/assert";
 import { err, ok, type Result } from "../../kernel/result";
-import { correctAnswerOf } from "../../lesson/answers";
 import { offlineForMs } from "../../lesson/by-hand";
 import { conduct } from "../../lesson/conductor";
 import type { Formation } from "../../lesson/formation";
-import { mechanismFor } from "../../lesson/mechanism";
 import { turnMsOf } from "../../lesson/pace";
+import { resultOf, watchedUntilMs } from "../../lesson/result";
 import { planOfRun } from "../../lesson/runs";
 import type { Act, Lesson, MeasureExpectation } from "../../lesson/schema";
 import {
+  type ActRun,
   type LessonCommand,
   type LessonEvent,
   type LessonState,
@@ -21,6 +21,7 @@ import {
   type Progress,
 } from "../../lesson/state";
 import { taskOf } from "../../lesson/submissions";
+import type { ActResult } from "../../protocol/lab/lesson";
 import { type MeasureName, type Measures, measureNames } from "../../protocol/lab/measures";
 import type { PodSnapshot } from "../../protocol/lab/snapshot";
 import type { Report } from "../../protocol/report";
@@ -39,7 +40,7 @@ export type ActReport = Report & {
   readonly act: string;
   readonly title: string;
   readonly measures: ActMetrics["measures"];
-  readonly result: ActMetrics["result"] & { readonly truth: number | null };
+  readonly result: ActResult;
 };
 
 const tickMs = 100;
@@ -75,11 +76,9 @@ export function playAct(
   const act = must(lesson.acts[index], "an act of this lesson");
   const simulation = simulateAct(lesson, index, classOptions);
   if (!simulation.ok) return simulation;
-  const { world, plan, figures } = simulation.value;
-  const { result, measures } = figures;
-  const truth = act.predict && correctAnswerOf(act.predict, measures);
+  const { world, plan, run, figures } = simulation.value;
+  const { measures } = figures;
   const checks = classOptions.isBrief === true ? checksIn(act) : undefined;
-  const mechanism = mechanismFor(act, figures.mechanisms());
   const report = reportOfRun(plan, world, checks);
   const merged =
     act.runs === undefined
@@ -93,7 +92,11 @@ export function playAct(
     act: act.id,
     title: act.title,
     measures,
-    result: { ...result, ...mechanism, ...(merged && { merged: merged.value }), truth },
+    result: resultOf(act, run, {
+      metrics: figures,
+      cluster: world.coordinator.view().cluster,
+      merged: merged?.value,
+    }),
   };
   return ok({
     report: { ...report, ...actFields, expect: judgeAct(act, () => report, measures) },
@@ -130,7 +133,10 @@ function simulateAct(
   lesson: Lesson,
   index: number,
   { seed, students, tapsPerSec = 1, delayMs = 2, isBrief = false, from = cities, look }: ClassOptions,
-): Result<{ readonly world: World; readonly plan: Plan; readonly figures: ActMetrics }, string> {
+): Result<
+  { readonly world: World; readonly plan: Plan; readonly run: ActRun; readonly figures: ActMetrics },
+  string
+> {
   const act = must(lesson.acts[index], "an act of this lesson");
   const here = seatClass(from, students);
   const first = conduct(lesson, lobby, { type: "act", atMs: 0, here, id: act.id, step: "predict" });
@@ -141,7 +147,7 @@ function simulateAct(
   const world = createWorld(plan.value, { detail: isBrief ? "outline" : "whole" });
   const turnMs = turnMsOf(act, formation.cluster.mode, students);
   const room = createSimClass(world, formation, { seed, here, turnMs, tapsPerSec });
-  const watch = createWatch(world, plan.value);
+  const watch = createWatch(world, plan.value, () => watchedUntilMs(state.run));
   let state: LessonState = first.value.state;
 
   function dispatch(event: LessonEvent): void {
@@ -167,12 +173,13 @@ function simulateAct(
     world.schedule.runUntil(atMs() + tickMs);
     look?.(state, snapshot);
   }
-  const played = planOfRun(must(state.run, "the act's run"), atMs(), []);
-  world.schedule.runUntil(atMs() + explainMs);
+  const run = must(state.run, "the act's run");
+  const played = planOfRun(run, atMs(), []);
   room.stop();
+  world.schedule.runUntil(atMs() + explainMs);
   settle(plan.value, world);
   world.clients.giveUp();
-  return ok({ world, plan: plan.value, figures: watch.read().act(atMs(), played) });
+  return ok({ world, plan: plan.value, run, figures: watch.read().act(atMs(), played) });
 }
 
 /** The limit on scenario names, which the lesson and act titles together can exceed. */
@@ -208,8 +215,12 @@ function runCommand(world: World, room: SimClass, command: LessonCommand): void 
 }
 
 /** Reads the trace as it grows, as a server does. */
-function createWatch(world: World, plan: Plan): { progress: () => Progress; read: () => PodWatch } {
-  const watch = createPodWatch(plan.sites);
+function createWatch(
+  world: World,
+  plan: Plan,
+  actEndMs: () => number,
+): { progress: () => Progress; read: () => PodWatch } {
+  const watch = createPodWatch(plan.sites, actEndMs);
   let seen = 0;
   let nextMetricsAtMs = 0;
   function read(): PodWatch {

@@ -1,7 +1,8 @@
 import { must } from "../../../lib/kernel/assert";
 import { conduct, interpret } from "../../../lib/lesson/conductor";
 import { ifPlaying } from "../../../lib/lesson/phases";
-import { positionOf, runWithPod, shownRun } from "../../../lib/lesson/runs";
+import { switchedClusterOf } from "../../../lib/lesson/result";
+import { positionOf, shownRun } from "../../../lib/lesson/runs";
 import type { ActRun, LessonCommand, LessonEvent, LessonEventOf } from "../../../lib/lesson/state";
 import type { PodId, SeatId, SiteId } from "../../../lib/protocol/ids";
 import type { MergeAttempt } from "../../../lib/protocol/lab/lesson";
@@ -13,7 +14,7 @@ import type { Seating } from "../seating";
 import type { Runners } from "../seats";
 import { type ClassState, type LabLog, podOf } from "../state";
 import { progressOf } from "./progress";
-import { createResults, switchedClusterOf } from "./results";
+import { createResults } from "./results";
 import { classCities, displacedBots, presenceIn } from "./rotation";
 
 /** A teacher's lesson command. */
@@ -113,11 +114,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     const ended = options.pods().filter(({ id }) => id !== run?.pod);
     const isMissing = run !== null && currentPod() === undefined;
     if (isClosed || (ended.length === 0 && !isMissing)) return null;
-    const work = ended.map((pod) => {
-      const finished = runWithPod(lessonState, pod.id);
-      if (finished !== undefined) results.recount(finished, pod);
-      return options.closePod(pod);
-    });
+    const work = ended.map((pod) => options.closePod(pod));
     if (isMissing) {
       const bots = displacedBots(log.state(), ({ seatId }) => seating.isHere(seatId), run.sites);
       work.push(...bots.map(seating.kick), options.openPod(run.pod, run));
@@ -161,7 +158,7 @@ export function createConductor(options: ConductorOptions): Conductor {
   function regrouping(): LessonEvent[] {
     const [{ run }, pod] = [classState().lessonState, currentPod()];
     if (run === null || pod === undefined) return [];
-    const cluster = switchedClusterOf(run, pod);
+    const cluster = switchedClusterOf(run, pod.coordinator.snapshot().view.cluster);
     const { runners } = podOf(log.state(), pod.id);
     return [{ type: "regroup", atMs: clock.wall(), here: here(runners), ...(cluster && { cluster }) }];
   }

@@ -1,14 +1,11 @@
 import type { ActMetrics } from "../../../lib/history/act/act-metrics";
 import { awayAtEnd } from "../../../lib/history/act/attribution";
 import { noReceipts } from "../../../lib/history/act/receipts";
-import { canonicalJson } from "../../../lib/kernel/json";
-import { correctAnswerOf, expectedAnswers } from "../../../lib/lesson/answers";
-import { mechanismFor } from "../../../lib/lesson/mechanism";
+import { resultOf, watchedUntilMs } from "../../../lib/lesson/result";
 import { planOfRun, runWithPod } from "../../../lib/lesson/runs";
 import type { Act } from "../../../lib/lesson/schema";
 import type { ActRun } from "../../../lib/lesson/state";
 import type { PodId, SiteId } from "../../../lib/protocol/ids";
-import type { ActResult } from "../../../lib/protocol/lab/lesson";
 import type { MissedAct } from "../../../lib/protocol/lab/seat";
 import { authorOf, seatNameOf } from "../../../lib/protocol/seat-name";
 import { cityOf } from "../../catalogue";
@@ -17,7 +14,7 @@ import { assignedTenure, type PodOptions } from "../../pod/pod";
 import type { PodTrace } from "../../pod/pod-trace";
 import { runsSite, type SeatState } from "../seats";
 import type { LabPod } from "../state";
-import { talliesOf, withCountsOf } from "./results";
+import { talliesOf } from "./results";
 
 /** Reopens the trace of a finished act for a student who was disconnected when it ended. */
 export type PastActs = {
@@ -44,6 +41,17 @@ export function createPastActs(options: PastActsOptions): PastActs {
   const reopened = new Map<PodId, { readonly evidence: Promise<PodEvidence>; readonly cancel: () => void }>();
   const finished = (id: PodId | null) => log.state().pods.find((pod) => pod.id === id && pod.isClosed);
 
+  function runOf(id: PodId): ActRun | undefined {
+    const lessonState = log.state().class?.lessonState;
+    return lessonState && runWithPod(lessonState, id);
+  }
+
+  /** A run that the class left early ended when it was measured. */
+  function planOf(run: ActRun, { missing }: LabPod) {
+    const untilMs = run.result?.untilMs;
+    return planOfRun(run, untilMs === undefined ? clock.wall() : run.startedAtMs + untilMs, missing);
+  }
+
   function evidenceOf(pod: LabPod): Promise<PodEvidence> {
     const known = reopened.get(pod.id);
     known?.cancel();
@@ -62,6 +70,7 @@ export function createPastActs(options: PastActsOptions): PastActs {
       reopened.delete(id);
       throw error;
     });
+    const run = runOf(id);
     const evidence = createPodEvidence({
       ...options,
       lab,
@@ -69,6 +78,7 @@ export function createPastActs(options: PastActsOptions): PastActs {
       sites,
       openedAtMs,
       summary,
+      actEndMs: () => run?.result?.untilMs ?? watchedUntilMs(run),
       currentTenure: () => assignedTenure(pod),
       onPrimary: () => {},
       onMetricsChange: () => {},
@@ -92,15 +102,23 @@ export function createPastActs(options: PastActsOptions): PastActs {
     site: SiteId,
     evidence: PodEvidence,
   ): Promise<ActMetrics> {
-    const plan = planOfRun(run, clock.wall(), pod.missing);
+    const plan = planOf(run, pod);
     evidence.trace.record("coordinator", {
       kind: "note",
       text: `${cityOf(site).city} returned after the act had ended.`,
       stranded: { site, missing: [...new Set([...awayAtEnd(plan, evidence.absences()), site])] },
     });
     const metrics = evidence.act(plan);
-    if (run.result !== null && (run.result.missing?.includes(site) || hasNewCounts(run, metrics, evidence))) {
-      const result = correctResult(act, run.result, site, metrics);
+    const { missing = [] } = run.result ?? {};
+    // If the class left without waiting for the result, a site may have gone before anybody missed it.
+    const hasNewWrites = (evidence.savedByStudents()[site] ?? 0) > (run.tallies.savedByStudents[site] ?? 0);
+    if (run.result !== null && (missing.includes(site) || hasNewWrites)) {
+      const result = resultOf(act, run, {
+        metrics,
+        cluster: pod.memory?.view.cluster ?? run.formation.cluster,
+        missing: missing.filter((each) => each !== site),
+        returned: [site],
+      });
       const event = {
         type: "measured",
         act: act.id,
@@ -124,13 +142,12 @@ export function createPastActs(options: PastActsOptions): PastActs {
       const pod = finished(id);
       if (pod === undefined) return null;
       const evidence = await evidenceOf(pod);
-      const { class: classState } = log.state();
-      const run = classState && runWithPod(classState.lessonState, id);
-      const act = classState?.lesson.acts[run?.index ?? -1];
+      const run = runOf(id);
+      const act = run && log.state().class?.lesson.acts[run.index];
       if (run == null || act === undefined) return null;
       const metrics = runsSite(pod, seat)
         ? await correct(pod, act, run, seat.site, evidence)
-        : evidence.act(planOfRun(run, clock.wall(), pod.missing));
+        : evidence.act(planOf(run, pod));
       const name = seatNameOf(seat);
       const saved = evidence.savedBySeat()[name] ?? 0;
       if (saved === 0) return null;
@@ -153,38 +170,5 @@ export function createPastActs(options: PastActsOptions): PastActs {
     async close() {
       await Promise.all([...reopened.keys()].map(release));
     },
-  };
-}
-
-/**
- * Background traffic runs until the pod closes, when its last writes go unreported. Neither is a reason to change what
- * the class saw.
- */
-function hasNewCounts({ result, tallies }: ActRun, metrics: ActMetrics, evidence: PodEvidence): boolean {
-  return (
-    result?.lostWrites !== metrics.result.lostWrites ||
-    (result.unknownWrites ?? 0) > (metrics.result.unknownWrites ?? 0) ||
-    canonicalJson(tallies.savedByStudents) !== canonicalJson(evidence.savedByStudents())
-  );
-}
-
-/**
- * Updates the write counts after a late trace upload. Times and the merge stay as the class saw them. If the new counts
- * contradict the answer that was marked, it follows them only to an outcome that the act expects.
- */
-function correctResult(act: Act, before: ActResult, returned: SiteId, metrics: ActMetrics): ActResult {
-  const { missing = [], unknownWrites: unreported = 0, ...counted } = withCountsOf(metrics, before);
-  // The writes that were in flight as the pod closed are not the late site's.
-  const unknownWrites = Math.min(unreported, before.unknownWrites ?? 0);
-  const stillMissing = missing.filter((site) => site !== returned);
-  const isAboutLoss = act.predict?.truth.metric === "lostShare" && before.truth !== null;
-  const truth = isAboutLoss && act.predict ? correctAnswerOf(act.predict, metrics.measures) : null;
-  return {
-    ...counted,
-    // The late site's log may hold entries that the diagram lacked.
-    ...(before.mechanism?.kind === "logs" && mechanismFor(act, metrics.mechanisms())),
-    ...(unknownWrites > 0 && { unknownWrites }),
-    ...(stillMissing.length > 0 && { missing: stillMissing }),
-    ...(truth !== null && expectedAnswers(act).includes(truth) && { truth }),
   };
 }

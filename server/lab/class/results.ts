@@ -1,189 +1,151 @@
-import type { ActMetrics } from "../../../lib/history/act/act-metrics";
-import { awayAtEnd } from "../../../lib/history/act/attribution";
 import { mergedOf } from "../../../lib/history/act/merged";
-import { canonicalJson } from "../../../lib/kernel/json";
-import { mechanismFor } from "../../../lib/lesson/mechanism";
+import { resultOf, standingResultOf } from "../../../lib/lesson/result";
 import { planOfRun } from "../../../lib/lesson/runs";
 import type { Act } from "../../../lib/lesson/schema";
 import type { ActRun, LessonEventOf, Tallies } from "../../../lib/lesson/state";
 import { taskOf } from "../../../lib/lesson/submissions";
-import { chosenSystem } from "../../../lib/lesson/system-label";
-import { verdictOf } from "../../../lib/lesson/verdict";
-import type { Cluster } from "../../../lib/protocol/cluster";
 import type { SiteId } from "../../../lib/protocol/ids";
-import type { ActResult } from "../../../lib/protocol/lab/lesson";
 import type { ServerClock } from "../../clock";
 import { inspectSites } from "../../pod/connections";
 import type { Pod } from "../../pod/pod";
 import type { ClassState } from "../state";
 
-/** Measures the current act, and updates its result as trace events arrive. */
+/** Decides when to measure the current act: once after it has ended, and again when a missing site returns. */
 type Results = {
-  /** Measures again while the result is displayed, at most once a second. */
+  /** Measures if that is due and the pod has settled. */
   readonly refresh: () => void;
-  /** Measures now, unless the result is final: the class is about to leave the act. */
+  /** Measures if that is due, without waiting: the class is about to leave the act. */
   readonly measure: () => void;
-  /** Adds the writes that students have made or lost since the result was measured. Its answer and times stay. */
-  readonly recount: (run: ActRun, pod: Pod) => void;
 };
 
 type ResultsOptions = {
   readonly clock: ServerClock;
   readonly currentPod: () => Pod | undefined;
   readonly classState: () => ClassState;
+  /** True just after start-up, while pages are still reconnecting. */
+  readonly isSettling: () => boolean;
   readonly onMeasured: (event: LessonEventOf<"measured">) => void;
   readonly onError: (error: unknown) => void;
 };
 
-const measureEveryMs = 1_000;
-/** Measuring takes time in proportion to the writes, so a large act waits 1 ms per write, up to this long. */
-const maxMeasureEveryMs = 4_000;
-/** How long a result may still change after the repair or a site's return, while sites exchange what they missed. */
-const settledMs = 10_000;
-/** How long the first result waits for sites that are still merging. */
-const mergedByMs = 12_000;
+type Due = { readonly act: Act; readonly run: ActRun; readonly pod: Pod } & Record<
+  "missing" | "returned",
+  readonly SiteId[]
+>;
+
+/** A measurement that is waiting for its pod to settle. */
+type Wait = {
+  readonly round: number;
+  readonly sinceMs: number;
+  lookedAtMs: number;
+  /** When the pod was last seen unsettled. */
+  busyAtMs: number;
+  /** The counts of writes at the last look. */
+  counts: string;
+  merged: ReturnType<typeof mergedOf>;
+};
+
+const lookEveryMs = 400;
+/** A read is judged once every site has had this long to report the writes before it. */
+const minWaitMs = 2_000;
+/** Longer than the interval at which a site uploads its trace. */
+const quietMs = 1_200;
+/** How long to wait for sites that are still rejoining or merging and, in a large class, for counts that still move. */
+const recoveredByMs = 12_000;
+const maxWaitMs = 30_000;
 
 export function createResults(options: ResultsOptions): Results {
   const { clock, classState } = options;
-  let measuredAt = Number.NEGATIVE_INFINITY;
-  /** When the result first appeared, or a site that it was missing last returned, on the wall clock. */
-  let unsettledAtMs = 0;
-  /** The value that the sites report for the custom-merged key, and the round it belongs to. */
-  let merged: {
-    readonly round: number;
-    readonly reported: ReturnType<typeof mergedOf>;
-    readonly isFinal: boolean;
-  } | null = null;
+  let wait: Wait | null = null;
 
-  /** The pod's count of lost writes at the last measurement. */
-  let measuredLosses: number | undefined;
-
-  /** The act under way, if it can have a result. */
-  function current() {
+  function due(): Due | null {
     const { lesson, lessonState } = classState();
-    const [{ run }, pod] = [lessonState, options.currentPod()];
-    const act = lesson.acts[run?.index ?? -1];
-    return run?.isPlayed && act !== undefined && pod !== undefined ? { act, run, pod } : null;
-  }
-
-  function isSettled({ result, step, sinceMs }: ActRun, pod: Pod): boolean {
-    if (result === null || result.missing?.some((site) => !pod.missing().includes(site)))
-      unsettledAtMs = clock.wall();
-    return step === "explain" && clock.wall() - Math.max(sinceMs, unsettledAtMs) > settledMs;
-  }
-
-  /** A phone that locks once the result is up has already reported, so it does not make the result provisional. */
-  function missingFrom(run: ActRun, pod: Pod): readonly SiteId[] {
-    if (run.result === null) return pod.missing();
-    const leftEarly = awayAtEnd(planOfRun(run, clock.wall(), pod.missing()), pod.absences());
-    return pod.missing().filter((site) => leftEarly.includes(site) || run.result?.missing?.includes(site));
-  }
-
-  const metricsOf = (run: ActRun, pod: Pod) => pod.act(planOfRun(run, clock.wall(), missingFrom(run, pod)));
-
-  function publish(run: ActRun, pod: Pod, result: ActResult): void {
-    measuredLosses = pod.lostWrites();
-    const act = classState().lesson.acts[run.index]?.id ?? "";
-    const tallies = talliesOf(pod);
-    if (JSON.stringify([run.result, run.tallies]) !== JSON.stringify([result, tallies]))
-      options.onMeasured({ type: "measured", act, round: run.round, result, tallies });
-  }
-
-  // A phone gets a receipt for every loss, however late, and the projector has to agree with it.
-  function recount(run: ActRun, pod: Pod): void {
-    if (run.result === null || !pod.isComplete()) return;
-    const hasNewWrites = canonicalJson(run.tallies.savedByStudents) !== canonicalJson(pod.savedByStudents());
-    if (hasNewWrites || measuredLosses !== pod.lostWrites())
-      publish(run, pod, withCountsOf(metricsOf(run, pod), run.result));
+    const { run } = lessonState;
+    const pod = options.currentPod();
+    const act = run?.isPlayed ? lesson.acts[run.index] : undefined;
+    if (run === null || act === undefined || pod === undefined) return null;
+    const away = [...new Set([...pod.missing(), ...overdueIn(pod)])];
+    const standing = standingResultOf(run);
+    if (standing === null) return { act, run, pod, missing: away, returned: [] };
+    // A phone that locks once the result is up has already reported, so it does not become missing.
+    const { missing = [] } = standing;
+    const returned = missing.filter((site) => !away.includes(site) && pod.connections.at(site) !== undefined);
+    if (returned.length === 0) return null;
+    return { act, run, pod, missing: missing.filter((site) => !returned.includes(site)), returned };
   }
 
   function measure(): void {
-    const now = current();
-    if (now === null || isSettled(now.run, now.pod)) return;
-    const { act, run, pod } = now;
-    const missing = [...missingFrom(run, pod)];
-    publish(run, pod, {
-      ...actResultOf(act, run, pod, metricsOf(run, pod)),
-      ...(missing.length > 0 && { missing }),
-      ...(merged?.round === run.round && merged.reported !== null && { merged: merged.reported.value }),
+    const now = due();
+    if (now === null) return;
+    const { act, run, pod, missing, returned } = now;
+    const result = resultOf(act, run, {
+      metrics: pod.act(planOfRun(run, clock.wall(), missing)),
+      cluster: pod.coordinator.snapshot().view.cluster,
+      missing,
+      returned,
+      merged: wait?.round === run.round ? wait.merged?.value : undefined,
     });
+    wait = null;
+    options.onMeasured({ type: "measured", act: act.id, round: run.round, result, tallies: talliesOf(pod) });
   }
 
   function refresh(): void {
-    if (classState().lessonState.run?.step !== "explain" || clock.now() - measuredAt < measureEveryMs) return;
-    const now = current();
+    const now = classState().lessonState.run?.step === "explain" && !options.isSettling() ? due() : null;
+    const nowMs = clock.now();
+    if (now?.run.round !== wait?.round) wait = null;
     if (now === null) return;
     const { act, run, pod } = now;
-    if (clock.now() - measuredAt < Math.min(run.result?.saved ?? 0, maxMeasureEveryMs)) return;
-
-    const isMerging = act.heal && clock.wall() - run.sinceMs < mergedByMs && !pod.hasCaughtUp(run.sinceMs);
-    if (isMerging && run.result === null) return;
-    measuredAt = clock.now();
-    if (isSettled(run, pod)) recount(run, pod);
-    else if (act.runs === undefined) measure();
-    // The custom merge's output is the result, so wait for the sites to report it.
-    else
-      void queryMergedValue(act, pod, run)
-        .then(() => classState().lessonState.run?.round === run.round && measure())
-        .catch(options.onError);
-  }
-
-  /** Queries the sites for the merged value. Once they all agree it is final, regardless of later writes. */
-  async function queryMergedValue(act: Act, pod: Pod, { round, formation }: ActRun): Promise<void> {
-    const isFinal = () => merged?.round === round && merged.isFinal;
-    if (isFinal()) return;
-    const found = await inspectSites(pod, formation.sites);
-    if (isFinal()) return;
-    const reported = mergedOf(found, taskOf(act).key, pod.act().takenOut);
-    merged = {
-      round,
-      reported,
-      isFinal: reported?.isAgreed === true && found.length >= pod.runningSites().length,
+    wait ??= {
+      round: run.round,
+      sinceMs: nowMs,
+      lookedAtMs: nowMs,
+      busyAtMs: nowMs,
+      counts: "",
+      merged: null,
     };
+    if (nowMs - wait.lookedAtMs < lookEveryMs) return;
+    const waitedMs = nowMs - wait.sinceMs;
+    const counts = JSON.stringify([pod.lostWrites(), pod.savedByStudents()]);
+    const needsMerged = act.runs !== undefined && wait.merged?.isAgreed !== true;
+    if (counts !== wait.counts || (waitedMs < recoveredByMs && (needsMerged || isRecovering(now))))
+      wait.busyAtMs = nowMs;
+    wait.counts = counts;
+    wait.lookedAtMs = nowMs;
+    if (waitedMs >= maxWaitMs || (waitedMs >= minWaitMs && nowMs - wait.busyAtMs >= quietMs)) measure();
+    else if (needsMerged) void queryMergedValue(now, wait).catch(options.onError);
   }
 
-  return { refresh, measure, recount };
+  return { refresh, measure };
+}
+
+/** Sites that may have stalled, though it is too early to call them unreachable. */
+const overdueIn = (pod: Pod) => pod.runningSites().filter(pod.reachability.isOverdue);
+
+/** True while a reachable site may yet report writes, or discard some as it rejoins or merges. */
+function isRecovering({ act, run, pod }: Due): boolean {
+  const unreachable = pod.reachability.unreachable();
+  const isReachable = (site: SiteId) => !unreachable.includes(site);
+  if (overdueIn(pod).length > 0 || pod.missing().some(isReachable)) return true;
+  if (!act.heal) return false;
+  const { view, sites } = pod.coordinator.snapshot();
+  const isRejoining = sites.some(
+    ({ site, status, role, epoch }) =>
+      isReachable(site) &&
+      status !== "empty" &&
+      status !== "diverged" &&
+      (status !== "alive" || role === "rebuilding" || epoch < view.epoch),
+  );
+  return isRejoining || pod.hasOpenWrites(unreachable) || !pod.hasCaughtUp(run.sinceMs);
+}
+
+/** The output of the class's merge function is not in the trace, so the sites are asked for it. */
+async function queryMergedValue({ act, run, pod }: Due, wait: Wait): Promise<void> {
+  const found = await inspectSites(pod, run.formation.sites);
+  const merged = mergedOf(found, taskOf(act).key, pod.act().takenOut);
+  if (merged !== null && wait.merged?.isAgreed !== true)
+    wait.merged = { ...merged, isAgreed: merged.isAgreed && found.length >= pod.runningSites().length };
 }
 
 export function talliesOf({ savedBy, savedByStudents }: Pick<Pod, "savedBy" | "savedByStudents">): Tallies {
   return { savedBy: savedBy(), savedByStudents: savedByStudents() };
-}
-
-/** The result `before`, with its counts of writes brought up to date. */
-export function withCountsOf({ result }: ActMetrics, before: ActResult): ActResult {
-  const { unknownWrites: _, undelivered: __, lostToSimultaneous: ___, ...unchanged } = before;
-  const { saved, savedByStudents, lostWrites, unknownWrites, undelivered, lostBy, cause, conflicts } = result;
-  return {
-    ...unchanged,
-    saved,
-    savedByStudents,
-    lostWrites,
-    lostBy,
-    cause,
-    conflicts,
-    ...(result.lostToSimultaneous && { lostToSimultaneous: result.lostToSimultaneous }),
-    ...(unknownWrites && { unknownWrites }),
-    ...(undelivered && { undelivered }),
-  };
-}
-
-/** The system that the teacher chose in place of the act's, if any. */
-export function switchedClusterOf({ isSwitched, formation }: ActRun, pod: Pod): Cluster | null {
-  const { cluster } = pod.coordinator.snapshot().view;
-  return isSwitched || canonicalJson(cluster) !== canonicalJson(formation.cluster) ? cluster : null;
-}
-
-/** The act's result so far, including the correct prediction. */
-function actResultOf(act: Act, run: ActRun, pod: Pod, metrics: ActMetrics): ActResult {
-  const switched = switchedClusterOf(run, pod);
-  return {
-    ...metrics.result,
-    ...mechanismFor(act, metrics.mechanisms()),
-    // An act's expectations apply only to its original system.
-    ...verdictOf(switched ? { ...act, expect: [] } : act, run, {
-      ...metrics,
-      cluster: switched ?? run.formation.cluster,
-    }),
-    ...(switched && { system: chosenSystem(switched) }),
-  };
 }

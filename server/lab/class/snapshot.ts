@@ -1,5 +1,6 @@
 import { isDisruptive } from "../../../lib/faults/all";
 import type { SeatCounts } from "../../../lib/history/act/by-city";
+import { switchedClusterOf } from "../../../lib/lesson/result";
 import { plannedAbsences, runsOf } from "../../../lib/lesson/runs";
 import { minSitesFor } from "../../../lib/lesson/sizes";
 import { lessonSnapshot, teacherSnapshot } from "../../../lib/lesson/snapshot";
@@ -15,7 +16,6 @@ import { seatsByCity } from "../seats";
 import { actPod, type LabState, placeOf, type SeatState, servedBy } from "../state";
 import { progressOf } from "./progress";
 import { reportTokenOf } from "./report";
-import { switchedClusterOf } from "./results";
 import { classCities, presenceIn } from "./rotation";
 
 /** The class-level part of the lab snapshot. `teacher` is for consoles only. */
@@ -43,7 +43,7 @@ export function classSnapshot(
       ...lessonSnapshot(classState.lesson, classState.lessonState, {
         progress: pod === undefined ? null : progressOf(pod, lab),
         isHere: seating.isHere,
-        switched: run && pod ? switchedClusterOf(run, pod) : null,
+        switched: run && pod ? switchedClusterOf(run, pod.coordinator.snapshot().view.cluster) : null,
       }),
       ...(hasReport(classState.lessonState) && { reportToken: reportTokenOf(lab) }),
     },

@@ -24,6 +24,7 @@ type Check = (reported: Reported, run: SeenRun, truth: Truth) => string | null;
 
 /** The server notices any absence within its ping interval and timeout. */
 const noticedAfterMs = 8000;
+const clockErrorMs = 100;
 const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
 
 function talliesOf({ cities }: ClassReport, act: string) {
@@ -56,13 +57,12 @@ export function checkSites(
   return `${act.id}: voting began without a site for ${awake.filter((site) => !sites.includes(site)).join(", ")}`;
 }
 
-const checkTotals: Check = ({ result, tallies }, run) => {
+const checkTotals: Check = ({ result, tallies }) => {
   const lost = sum(result.lostBy.map(({ count }) => count));
   const undelivered = sum((result.undelivered ?? []).map(({ count }) => count));
   if (lost !== result.lostWrites) return `${result.lostWrites} writes were lost, but the cities lost ${lost}`;
   if (lost + undelivered > result.saved)
     return `${lost} lost and ${undelivered} undelivered of ${result.saved} saved`;
-  if (run.isOpen) return null;
   const saved = sum(tallies.map((city) => city.saved));
   if (saved !== result.saved) return `${result.saved} writes were saved, but the cities saved ${saved}`;
   const city = tallies.find(
@@ -71,11 +71,13 @@ const checkTotals: Check = ({ result, tallies }, run) => {
   return city === undefined ? null : `${city.site} lost more writes than it saved`;
 };
 
-const checkLedgers: Check = ({ tallies }, run, { ledger, phones }) => {
+const checkLedgers: Check = ({ result, tallies }, run, { ledger, phones }) => {
   if (run.isOpen) return null;
+  const untilMs = run.openedMs + (result.untilMs ?? 0);
   // A routed write lands in whichever pod is open when it arrives.
   const mayCount = ({ pod, isRouted, status, atMs, endMs }: Write) =>
     status !== "fail" &&
+    atMs < untilMs + clockErrorMs &&
     (pod === run.pod || (isRouted && endMs >= run.openedMs && atMs <= run.lastSeenMs + noticedAfterMs));
   // The server buffers its own record of routed writes, so a crash or a store outage can lose the latest.
   const mayBeUnrecorded = ({ isRouted, endMs }: Write) =>
@@ -83,6 +85,7 @@ const checkLedgers: Check = ({ tallies }, run, { ledger, phones }) => {
   const mustCount = (write: Write) =>
     write.status === "ok" &&
     write.pod === run.pod &&
+    (write.isRouted ? write.endMs : write.atMs) < untilMs - clockErrorMs &&
     write.endMs < run.lastSeenMs - 100 &&
     !mayBeUnrecorded(write);
   for (const { site, owes } of phones) {
@@ -179,13 +182,11 @@ export function createAuditor(truth: Truth): (report: ClassReport, nowMs: number
     if (before === undefined || before.lastRun !== candidates.at(-1)) return null;
     if (now === null) return "the result has disappeared";
     const returns = candidates.flatMap(({ pod }) => ledger.of(pod).returns);
-    if (
-      returns.some(
-        ({ site, hasNews, endMs }) =>
-          endMs >= before.atMs && (hasNews || before.result.missing?.includes(site)),
-      )
-    )
-      return null;
+    const wasMissing = (site: SiteId) =>
+      before.result.missing?.includes(site)
+        ? !now.result.missing?.includes(site)
+        : returns.some((each) => each.site === site && each.hasNews && each.endMs >= before.atMs);
+    if (now.result.returned?.every(wasMissing)) return null;
     const [was, is] = [before, now].map(
       ({ result, tallies }): Record<string, unknown> => ({ ...result, tallies }),
     );
@@ -199,10 +200,11 @@ export function createAuditor(truth: Truth): (report: ClassReport, nowMs: number
       const reported = result && { result, tallies: talliesOf(report, id) };
       const candidates = candidatesFor(id, runs);
       const isOpen = runs.some((run) => run.act.id === id && run.isOpen);
-      const change = isOpen && reported === null ? null : checkFinal(id, reported, candidates);
+      const isPlaying = isOpen && (reported === null || candidates.at(-1)?.hasResult !== true);
+      const change = isPlaying ? null : checkFinal(id, reported, candidates);
       if (change !== null) ledger.broke("result-is-final", `${id}: ${change}`);
       if (reported === null) continue;
-      if (!isOpen) finished.set(id, { ...reported, lastRun: candidates.at(-1), atMs });
+      if (!isPlaying) finished.set(id, { ...reported, lastRun: candidates.at(-1), atMs });
       if (candidates.length === 0 && reported.result.truth !== null)
         ledger.broke("experiment-took-place", `${id}: an answer is marked, but the act was never played`);
       for (const [invariant, check] of checks) {

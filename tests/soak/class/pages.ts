@@ -43,6 +43,7 @@ export function checkPages(lab: LabSnapshot, report: ClassReport): string | null
 
   const figures = renderToStaticMarkup(createElement(ClassFigures, { view }));
   const takeaway = plain(figures.replace(/<figure.*<\/figure>/s, ""));
+  if (/background/i.test(plain(projector + figures))) return `${act.id}: a page mentions background traffic`;
   const time = /^(?:Failover took|Down for|Clients waited) ([\d.]+ m?s)/.exec(headline)?.[1];
   if (time !== undefined && takeaway.includes("RTO") && !takeaway.includes(time))
     return `the result says "${headline}", but the takeaway "${takeaway}"`;
@@ -54,8 +55,9 @@ export function checkPages(lab: LabSnapshot, report: ClassReport): string | null
   const footer = ConsoleFooter({ lab, pod: lab.pods[0] ?? null, onDetails: run, children: null });
   const losses = [
     /(\d+) lost in this act/.exec(textOf(footer))?.[1],
-    /Every \w+ \w+ survived/.test(headline) ? "0" : /(\d+) saved \w+ (?:is|are) gone/.exec(headline)?.[1],
+    /Every \w+ \w+ survived/.test(headline) ? "0" : /(\d+) saved [\w ]+ (?:is|are) gone/.exec(headline)?.[1],
     /(No|\d+) (?:vote|write|booking)s? lost/.exec(takeaway)?.[1]?.replace("No", "0"),
+    /(\d+) acknowledged, then lost/.exec(plain(figures))?.[1],
     ...lossesInCsv({ ...report, acts: [act] }),
   ].filter((count) => count !== undefined);
   return new Set(losses).size === 1 ? null : `${act.id}: the pages count ${losses.join(", ")} lost writes`;

@@ -120,10 +120,10 @@ describe("after a failover", () => {
     });
   });
 
-  test("background traffic is introduced if it decides the answer", () => {
+  test("an older result without votes counts the lab's writes", () => {
     expect(summary({ ...background, savedByStudents: 0 }, "lostShare")).toMatchObject({
       values: ["2 writes lost", "2.2 s of downtime"],
-      notes: expect.stringContaining("include background traffic"),
+      notes: "",
     });
   });
 

@@ -1,0 +1,73 @@
+/** Makes an act's result, whether the run is live, rehearsed or completed by a late trace. */
+
+import type { ActMetrics } from "../history/act/act-metrics";
+import { classResultOf } from "../history/act/class-result";
+import { canonicalJson } from "../kernel/json";
+import type { Cluster } from "../protocol/cluster";
+import type { SiteId } from "../protocol/ids";
+import type { ActResult } from "../protocol/lab/lesson";
+import { isBackground } from "../protocol/seat-name";
+import { mechanismFor } from "./mechanism";
+import type { Act } from "./schema";
+import type { ActRun } from "./state";
+import { chosenSystem } from "./system-label";
+import { verdictOf } from "./verdict";
+
+type Evidence = {
+  readonly metrics: ActMetrics;
+  /** The pod's settings when the run ended. */
+  readonly cluster: Cluster;
+  /** The sites whose trace has not arrived. */
+  readonly missing?: readonly SiteId[];
+  /** The sites whose trace has arrived since the class saw the run's result. */
+  readonly returned?: readonly SiteId[];
+  /** What the sites made of the key that the class's own function merges. */
+  readonly merged?: ActResult["merged"];
+};
+
+export function resultOf(act: Act, run: ActRun, evidence: Evidence): ActResult {
+  const { cluster, missing = [], returned = [], merged = run.result?.merged } = evidence;
+  const shown = returned.length > 0 ? run.result : null;
+  const metrics = shown === null ? evidence.metrics : withTimesOf(shown, evidence.metrics);
+  const switched = switchedClusterOf(run, cluster);
+  const result = {
+    ...metrics.result,
+    // An act's expectations apply only to its original system.
+    ...verdictOf(switched ? { ...act, expect: [] } : act, run, { ...metrics, cluster }),
+    ...(switched && { system: chosenSystem(switched) }),
+    ...(merged && { merged }),
+    ...(missing.length > 0 && { missing: [...missing] }),
+    ...(shown && { returned: [...returned] }),
+  };
+  const { isWatched } = classResultOf({ result, does: act.task.do, asks: act.predict?.truth.metric ?? null });
+  return { ...result, ...mechanismFor(act, metrics.mechanisms(isWatched ? undefined : isBackground)) };
+}
+
+/** A site's return completes the counts. The outage and the failover stay as the class saw them. */
+function withTimesOf(shown: ActResult, metrics: ActMetrics): ActMetrics {
+  const { isStillDown: _, ...counted } = metrics.result;
+  const { downMs, worstMs = downMs, worstCity = null, phases, customersWaitMs = null, isStillDown } = shown;
+  const failover = shown.failover ?? counted.failover;
+  const times = { downMs, worstMs, worstCity, phases, customersWaitMs };
+  return {
+    ...metrics,
+    result: { ...counted, ...times, ...(isStillDown && { isStillDown }), ...(failover && { failover }) },
+    measures: { ...metrics.measures, downMs, customersWaitMs, failoverMs: failover?.tookMs ?? null },
+  };
+}
+
+/** The system that the teacher chose in place of the act's, if any. */
+export function switchedClusterOf({ isSwitched, formation }: ActRun, cluster: Cluster): Cluster | null {
+  return isSwitched || canonicalJson(cluster) !== canonicalJson(formation.cluster) ? cluster : null;
+}
+
+/** The end of the period that a run's result covers, on its pod's clock. Infinity while the experiment goes on. */
+export function watchedUntilMs(run: ActRun | null | undefined): number {
+  return run?.step === "explain" ? run.watched.toMs - run.startedAtMs : Number.POSITIVE_INFINITY;
+}
+
+/** The result that only a missing site's return may change. One that was taken in mid-run is replaced at the end. */
+export function standingResultOf(run: ActRun): ActResult | null {
+  const endMs = watchedUntilMs(run);
+  return run.step === "explain" && (run.result?.untilMs ?? endMs) === endMs ? run.result : null;
+}
