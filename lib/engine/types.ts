@@ -176,7 +176,11 @@ export type KeptVersions = {
 };
 
 /** A log entry. `op` is null for the empty entry with which a Raft leader begins its term. */
-export type ShownEntry = Position & { readonly op: Operation | null; readonly isApplied: boolean };
+export type ShownEntry = Position & {
+  readonly op: Operation | null;
+  readonly opId: OpId | null;
+  readonly isApplied: boolean;
+};
 export type EngineSnapshot = {
   readonly site: SiteId;
   readonly role: Role;

@@ -224,7 +224,7 @@ function watchRun(
     if (isRead(end.f) || end.kind !== "ok") return;
     staleReads.saved(operation);
     unreported.saved(operation, judge.write(end.id) !== undefined);
-    partitions.saved(end.servedBy, end.atMs);
+    partitions.saved(end.servedBy, end.atMs, end.id);
     const isVote = end.f === "increment";
     const by = homeOf(call, sites);
     const { id, servedBy, atMs } = end;

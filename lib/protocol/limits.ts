@@ -37,6 +37,8 @@ export const limits = {
   linkQueueBytes: 1024 * 1024,
   discardedShown: 200,
   receiptsKept: 500,
+  /** Rows of the replication log on a phone. */
+  entriesShown: 8,
   /** Receipts per report. The oldest are dropped. */
   receiptsReported: 10_000,
   /** Siblings per key: the first limit adds a note, and the second rejects writes. */

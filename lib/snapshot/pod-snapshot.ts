@@ -50,6 +50,8 @@ export type PodObservation = {
   readonly returning?: readonly SiteId[];
   /** The act sends students offline. A site that the lab isolates for its student is shown like one that is offline. */
   readonly isHandsOn?: boolean;
+  /** In an act, the sides' writes and the conflicts leave out background traffic. */
+  readonly isAct?: boolean;
   /** The latest report from each connected seat. */
   readonly reports: ReadonlyMap<SiteId, SeatReport>;
   /** Time of the last acknowledged write. */
@@ -77,8 +79,10 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
   const partitioned = partitionedSites(view.primary, faults, live);
   const offline = sources.isHandsOn === true ? faults.isolated : [];
   const unreachable = [...offline, ...(sources.unreachable ?? [])];
-  const sides =
-    sources.cut?.sides.filter((side) => !side.sites.every((site) => offline.includes(site))) ?? [];
+  const sides = (sources.cut?.sides ?? [])
+    .filter((side) => !side.sites.every((site) => offline.includes(site)))
+    .map((side) => (sources.isAct ? { ...side, saved: side.saved - (side.background ?? 0) } : side));
+  const conflicts = sources.conflicts.filter(({ isBackground }) => !(sources.isAct && isBackground));
   const beliefs = new Map(coordinator.sites.map((belief) => [belief.site, belief]));
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? "somebody";
   return {
@@ -107,7 +111,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     trafficPerSec: sources.trafficPerSec,
     outage: sources.outage,
     figures: sources.figures,
-    conflicts: sources.conflicts.map((conflict) => conflictSnapshot(conflict, nameOf)),
+    conflicts: conflicts.map((conflict) => conflictSnapshot(conflict, nameOf)),
     sides: sides.length === 0 ? [] : sideSnapshots(sides, sidesFrom(sources)),
     ...(isBalancerDown(sources) && { isBalancerDown: true }),
     ...countdownOf(sources),

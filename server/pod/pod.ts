@@ -213,6 +213,7 @@ export function createPod(options: PodOptions): Pod {
     trafficPerSec: state().traffic.ratePerSec,
     coordinator: coordinator.snapshot(),
     customers: clientCitiesOf(log.state(), id),
+    isAct: act !== undefined,
     isRouted: act?.task.by === "route",
     isHandsOn: act !== undefined && offlineForMs(act) !== null,
     // Sites assigned to a seat, whether or not its tab is open.

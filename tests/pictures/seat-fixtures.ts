@@ -212,6 +212,7 @@ function engineOf(id: SiteId, snapshot: PodSnapshot): EngineSnapshot {
       lsn,
       epoch: lsn < 1196 ? 2 : 3,
       op: { f: "increment", key: "pizza", by: 1 },
+      opId: null,
       isApplied: lsn < 1198,
     })),
     crdtEntries: [

@@ -2,7 +2,6 @@ import { isServedAcross } from "@/lib/protocol/deciders";
 import { capitalise, listOf, listSides } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
-import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 
 const numberWords = ["No", "One", "Two", "Three", "Four", "Five"] as const;
 /** Spells out counts up to five, capitalised to start a sentence. */
@@ -11,13 +10,6 @@ export const spellCount = (count: number) => numberWords[count] ?? String(count)
 /** The noun for a student's write. */
 export function unitOfTask(does: ActTask["do"] | undefined): "vote" | "booking" | "write" {
   return does === "vote" ? "vote" : does === "book" ? "booking" : "write";
-}
-
-/** The noun for counts that include background traffic, whose writes are not votes. */
-export function unitWithTraffic(lab: LabSnapshot): string {
-  return lab.pods.some(({ trafficPerSec }) => trafficPerSec > 0)
-    ? "write"
-    : unitOfTask(lab.lesson?.act?.task.do);
 }
 
 /** "Lima is unreachable", "5 cities are unreachable". */

@@ -7,7 +7,7 @@ import {
   describeUnreachable,
   partitionHeadline,
   spellCount,
-  unitWithTraffic,
+  unitOfTask,
 } from "@/app/_shared/results/result-text";
 import { votersAmong } from "@/app/_shared/site/majority";
 import { namesOf, primaryTerm } from "@/app/_shared/site/names";
@@ -41,7 +41,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
   const parts = pod.sides;
   const isPartitioned = parts.length > 0;
   const now = useTicking(pod.nowMs, isPartitioned);
-  const unit = unitWithTraffic(lab);
+  const unit = unitOfTask(lab.lesson?.act?.task.do);
   const sides = parts.map((side) => ({ ...side, figure: sideFigure(side, unit, pod) }));
   const durationText =
     isPartitioned && pod.cutSinceMs !== null ? `, partitioned for ${clockTime(now - pod.cutSinceMs)}` : "";

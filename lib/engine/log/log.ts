@@ -4,6 +4,7 @@ import type { Json } from "../../kernel/json";
 import type { OpId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
 import { origin, type Position } from "../../protocol/position";
+import { isBackground } from "../../protocol/seat-name";
 import type { LogEntry, StoredKey } from "../../protocol/site/log-entry";
 import { siteRules } from "../invariants";
 import type { Site } from "../site";
@@ -199,12 +200,15 @@ function positionOf({ epoch, lsn }: Position): Position {
   return { epoch, lsn };
 }
 
-const entriesShown = 8;
-
-/** The last few entries, for display. */
+/** The last few entries, for display, after enough earlier ones for a page that hides background traffic. */
 export function tailOf<Entry extends Position>(log: Log<Entry>): readonly ShownEntry[] {
-  return log.entries.slice(-entriesShown).map((entry) => {
+  const count = limits.entriesShown;
+  const earlier = log.entries
+    .slice(0, -count)
+    .filter((entry) => !isBackground(log.writeOf(entry)?.opId ?? ""));
+  return [...earlier.slice(-count), ...log.entries.slice(-count)].map((entry) => {
     const { epoch, lsn } = entry;
-    return { epoch, lsn, op: log.writeOf(entry)?.op ?? null, isApplied: lsn <= log.appliedLsn };
+    const { op = null, opId = null } = log.writeOf(entry) ?? {};
+    return { epoch, lsn, op, opId, isApplied: lsn <= log.appliedLsn };
   });
 }

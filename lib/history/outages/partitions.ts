@@ -3,6 +3,7 @@ import { reduceFaults } from "../../faults/reducer";
 import { type Side, sidesOf } from "../../faults/sides";
 import { type FaultState, injectedLatencyMs, noFaults } from "../../protocol/faults";
 import type { SiteId } from "../../protocol/ids";
+import { isBackground } from "../../protocol/seat-name";
 import type { TraceEvent } from "../../protocol/trace";
 import type { City } from "../../scenario/cities";
 import { type EventOf, siteOf } from "../outcomes";
@@ -12,6 +13,8 @@ import { type Absence, type Absences, intendedFault } from "./absences";
 /** The writes that one side acknowledged during a partition. */
 export type SideWrites = Side & {
   readonly saved: number;
+  /** How many of those were background traffic. Known only for an injected partition. */
+  readonly background?: number;
   /** The time of the last acknowledgement, if any. */
   readonly lastMs: number | null;
 };
@@ -27,7 +30,7 @@ export type PartitionPeriod = {
 export type PartitionTracker = {
   readonly add: (event: TraceEvent) => void;
   /** Records an acknowledged write. */
-  readonly saved: (servedBy: string, atMs: number) => void;
+  readonly saved: (servedBy: string, atMs: number, op: string) => void;
   /** True for a time during the last injected partition. */
   readonly includes: (atMs: number) => boolean;
   /** The current partition, if any. */
@@ -44,7 +47,7 @@ export type PartitionTracker = {
   readonly slowedMs: () => number;
 };
 
-type AckCount = { readonly count: number; readonly lastMs: number };
+type AckCount = { readonly count: number; readonly background: number; readonly lastMs: number };
 
 /** Periods closer than this belong to one partition: a class does not go offline all at once. */
 const sameIncidentMs = 30_000;
@@ -90,7 +93,8 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
   function savedBy(side: Side): SideWrites {
     const each = side.sites.flatMap((site) => acksBySite.get(site) ?? []);
     const lastMs = each.length === 0 ? null : Math.max(...each.map((saved) => saved.lastMs));
-    return { ...side, saved: each.reduce((sum, { count }) => sum + count, 0), lastMs };
+    const sumOf = (name: "count" | "background") => each.reduce((sum, acks) => sum + acks[name], 0);
+    return { ...side, saved: sumOf("count"), background: sumOf("background"), lastMs };
   }
 
   const injected = (of: readonly Side[]) =>
@@ -131,13 +135,17 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
       if (intended?.verb === "crash") for (const id of ids) if (id === siteOf(intended.fields)) gone.add(id);
       if (event.kind === "fault") follow(faultsAfter(faults, event, ids), event);
     },
-    saved(servedBy, atMs) {
+    saved(servedBy, atMs, op) {
       const times = ackTimes.get(servedBy) ?? [];
       if (times.push(atMs) > maxAcksPerSite) times.shift();
       // Use the timestamp, not arrival order: a live site's trace lags the faults by up to a second.
       if (!includes(atMs)) return;
-      const { count, lastMs } = acksBySite.get(servedBy) ?? { count: 0, lastMs: atMs };
-      acksBySite.set(servedBy, { count: count + 1, lastMs: Math.max(lastMs, atMs) });
+      const { count = 0, background = 0, lastMs = atMs } = acksBySite.get(servedBy) ?? {};
+      acksBySite.set(servedBy, {
+        count: count + 1,
+        background: background + Number(isBackground(op)),
+        lastMs: Math.max(lastMs, atMs),
+      });
     },
     now: () => (isPartitioned ? injected(sides) : null),
     latest,

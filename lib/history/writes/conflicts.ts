@@ -3,6 +3,7 @@ import { canonicalJson } from "../../kernel/json";
 import { isAdditive } from "../../merge/rules/revision-rule";
 import type { ErrorCode } from "../../protocol/error-code";
 import { listOf } from "../../protocol/format";
+import { isBackground } from "../../protocol/seat-name";
 import type { TraceEvent } from "../../protocol/trace";
 import { type Arrival, type EventOf, isArrival } from "../outcomes";
 import { createRecent } from "../recent";
@@ -24,7 +25,7 @@ type ConflictingWrite = {
  * application rules, `settled` that siblings were resolved, and `hidden` kept as a losing revision. `shown` is the
  * write that ended up visible.
  */
-export type WriteConflict = { readonly atMs: number; readonly key: string } & (
+export type WriteConflict = { readonly atMs: number; readonly key: string; readonly isBackground?: true } & (
   | {
       readonly outcome: "overwritten" | "merged" | "hidden";
       readonly shown: ConflictingWrite;
@@ -63,10 +64,13 @@ export function createConflictTracker(writeOf: (op: string) => Write | undefined
   let conflicts: readonly WriteConflict[] = [];
 
   /** Every site reports the same pair of writes; it is kept once. */
-  function recordOnce(name: string, conflict: WriteConflict): void {
+  function recordOnce(op: string, name: string, conflict: WriteConflict): void {
     if (seen.get(name) !== undefined) return;
     seen.set(name, true);
-    conflicts = [conflict, ...conflicts].slice(0, maxConflicts);
+    conflicts = [
+      { ...conflict, ...(isBackground(op) && { isBackground: true as const }) },
+      ...conflicts,
+    ].slice(0, maxConflicts);
   }
 
   function onArrival(event: Arrival): void {
@@ -83,17 +87,17 @@ export function createConflictTracker(writeOf: (op: string) => Write | undefined
   function onRefusal({ id, f, key, atMs, error, servedBy, site }: EventOf<"fail" | "unknown">): void {
     const why = rejectionReasons[error];
     if (why !== undefined)
-      recordOnce(`refused ${id}`, { atMs, key, outcome: "refused", site: servedBy ?? site, f, why });
+      recordOnce(id, `refused ${id}`, { atMs, key, outcome: "refused", site: servedBy ?? site, f, why });
   }
 
   function onSettled({ op, key, atMs, site }: Arrival, count: number): void {
-    recordOnce(`settled ${op}`, { atMs, key, outcome: "settled", site, count });
+    recordOnce(op, `settled ${op}`, { atMs, key, outcome: "settled", site, count });
   }
 
-  function onSiblings({ key, atMs }: Arrival, ops: readonly string[], rule: string): void {
+  function onSiblings({ op, key, atMs }: Arrival, ops: readonly string[], rule: string): void {
     const sites = [...new Set(ops.flatMap((op) => authorOf(writeOf(op)) ?? []))];
     const outcome = rule === "app" ? "ruled" : "beside";
-    recordOnce(`beside ${[...ops].sort()}`, { atMs, key, outcome, sites, count: ops.length });
+    recordOnce(op, `beside ${[...ops].sort()}`, { atMs, key, outcome, sites, count: ops.length });
   }
 
   function onPair({ op, key, atMs, over, shows }: Arrival, rule: string): void {
@@ -106,7 +110,7 @@ export function createConflictTracker(writeOf: (op: string) => Write | undefined
     if (seen.get(`${outcome} ${name}`) !== undefined) return;
     const [winner, loser] = [conflictingWriteOf(shown), conflictingWriteOf(other)];
     if (winner === null || loser === null) return;
-    recordOnce(`${outcome} ${name}`, { atMs, key, outcome, shown: winner, other: loser });
+    recordOnce(op, `${outcome} ${name}`, { atMs, key, outcome, shown: winner, other: loser });
   }
 
   return {

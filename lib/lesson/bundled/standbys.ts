@@ -283,7 +283,7 @@ const headroom: ActInput = {
     ...survivor.say,
     predict: "Two active sites again, but this time we keep each only 40% busy. One of them will go down.",
     explain:
-      "Each of two sites needs room for all the traffic, and more: real requests come in bursts, so waiting grows well before 100%.",
+      "Each of two sites needs room for all the clients, and more: real requests come in bursts, so waiting grows well before 100%.",
   },
   predict: {
     ...survivorAnswers,

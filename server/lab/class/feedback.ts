@@ -1,10 +1,10 @@
-import type { Receipts } from "../../../lib/history/act/receipts";
+import { noReceipts, type Receipts } from "../../../lib/history/act/receipts";
 import { shownRun } from "../../../lib/lesson/runs";
 import type { Act } from "../../../lib/lesson/schema";
 import { lobby } from "../../../lib/lesson/state";
 import type { PodId, SeatId } from "../../../lib/protocol/ids";
 import { maxReportedLosses, type PrivateSeatState } from "../../../lib/protocol/lab/seat";
-import { seatNameOf } from "../../../lib/protocol/seat-name";
+import { isBackground, seatNameOf } from "../../../lib/protocol/seat-name";
 import type { ServerClock } from "../../clock";
 import type { Pod } from "../../pod/pod";
 import { actPod, type LabState, type SeatState, seatAt, seatsOf } from "../state";
@@ -52,7 +52,7 @@ export function createFeedbackTracker(options: {
       seats.map((seat) => {
         // The lesson writes on the city's behalf, and its losses go to whoever runs the city's site.
         const standsForCity = onlyWatches && (seatAt(state(), pod.id, seat.site) ?? seat) === seat;
-        const own = standsForCity ? byCity.get(seat.site) : bySeat.get(seatNameOf(seat));
+        const own = standsForCity ? withoutBackground(byCity.get(seat.site)) : bySeat.get(seatNameOf(seat));
         return [
           seat.seatId,
           own === undefined ? noLosses : { ...latestOf(own), causes: causesOf(own.losses) },
@@ -79,6 +79,11 @@ export function createFeedbackTracker(options: {
     },
     close: () => cancel(),
   };
+}
+
+function withoutBackground({ losses: all }: Receipts = noReceipts): Receipts {
+  const losses = all.filter(({ op }) => !isBackground(op));
+  return { count: losses.length, losses };
 }
 
 function latestOf({ count, losses }: Receipts): Losses {

@@ -138,7 +138,7 @@ function Page({ menu, ...props }: DetailsProps & { readonly menu: ReactNode }) {
             noCluster
           ) : (
             <div className="grid gap-8 xl:grid-cols-[24rem_minmax(0,1fr)]">
-              <MetricsCard pod={pod} />
+              <MetricsCard pod={pod} isAct={lab.lesson !== null} />
               <div className="min-w-0">
                 <Lanes pod={pod} events={events} />
                 <div className="mt-4">

@@ -10,7 +10,7 @@ import { formatCount, seconds } from "@/lib/protocol/format";
 import type { PodMetrics, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
 /** A pod's metrics, its latest outage as clients saw it, and recent write conflicts. */
-export function MetricsCard({ pod }: { readonly pod: PodSnapshot }) {
+export function MetricsCard({ pod, isAct }: { readonly pod: PodSnapshot; readonly isAct: boolean }) {
   const outage = outageOf(pod);
   return (
     <Card title="Measurements">
@@ -21,7 +21,7 @@ export function MetricsCard({ pod }: { readonly pod: PodSnapshot }) {
         <span className="text-note text-muted">{outageText(outage)}</span>
       </p>
       <dl className="grid grid-cols-[repeat(auto-fill,minmax(6.5rem,1fr))] gap-x-4 gap-y-2">
-        {metricRows(pod.figures).map(({ name, value, isLoss }) => (
+        {metricRows(pod.figures, isAct).map(({ name, value, isLoss }) => (
           <div key={name} className={isLoss ? "border-l-4 border-diverged pl-2" : ""}>
             <dt className="text-caption text-muted">{name}</dt>
             <dd className="text-lg leading-tight font-semibold">{value}</dd>
@@ -125,15 +125,18 @@ export function TrafficCard({ pod, run }: { readonly pod: PodSnapshot; readonly 
 
 type MetricRow = { readonly name: string; readonly value: string; readonly isLoss: boolean };
 
-/** Metrics in display order. `isLoss` highlights data loss. */
-function metricRows(metrics: PodMetrics): readonly MetricRow[] {
+/** Metrics in display order. `isLoss` highlights data loss. An act's writes are counted by its result instead. */
+function metricRows(metrics: PodMetrics, isAct: boolean): readonly MetricRow[] {
   const { availabilityPct } = metrics;
-  return [
+  const writes = [
     { name: "acknowledged", value: String(metrics.writesOk), isLoss: false },
     { name: "failed", value: String(metrics.writesFailed), isLoss: false },
     { name: "unknown", value: String(metrics.writesUnknown), isLoss: false },
     { name: "lost", value: String(metrics.lostWrites), isLoss: metrics.lostWrites > 0 },
     { name: "silent conflicts", value: String(metrics.silentConflicts), isLoss: metrics.silentConflicts > 0 },
+  ];
+  return [
+    ...(isAct ? [] : writes),
     { name: "failovers", value: String(metrics.failovers), isLoss: false },
     {
       name: "availability",

@@ -26,10 +26,12 @@ const Feed = lazyComponent(
 
 /** The less commonly used sections of Details, collapsed on a phone. */
 export function AdvancedSections({
+  showsPositions,
   seat,
   view,
   nameOf,
 }: {
+  readonly showsPositions: boolean;
   readonly seat: Seat;
   readonly view: SiteSeat;
   readonly nameOf: NameOf;
@@ -60,7 +62,7 @@ export function AdvancedSections({
         </FoldedSection>
       </div>
       <div className="min-w-0 wide:space-y-8">
-        <EngineStatus view={view} nameOf={nameOf} />
+        <EngineStatus showsPositions={showsPositions} view={view} nameOf={nameOf} />
         {engine.monitor !== null && view.state !== "crashed" && (
           <Monitor monitor={engine.monitor} nameOf={nameOf} />
         )}
@@ -77,21 +79,32 @@ export function AdvancedSections({
 }
 
 /** The engine's role, epoch, log position and other internal state. */
-function EngineStatus({ view, nameOf }: { readonly view: SiteSeat; readonly nameOf: NameOf }) {
+function EngineStatus({
+  showsPositions,
+  view,
+  nameOf,
+}: {
+  readonly showsPositions: boolean;
+  readonly view: SiteSeat;
+  readonly nameOf: NameOf;
+}) {
   const { engine, clock } = view;
   const mode = engine.view?.cluster.mode;
   const isLeaderless = mode !== undefined && everySiteWrites(mode);
   const writer = isLeaderless ? "accepts writes" : primaryTerm(view.podSnapshot);
   const role = engine.role === "primary" ? writer : engine.role;
+  const counts = [
+    ["Log position", formatPosition(engine.position)],
+    ["Pending operations", String(engine.pendingOps)],
+  ] as const;
   const facts: readonly (readonly [string, string])[] = [
     ["Role", view.state === "crashed" ? "down" : role],
     [capitalise(epochTerm(mode)), String(engine.epoch)],
-    ["Log position", formatPosition(engine.position)],
     [
       mode === "consensus" ? "Leader" : "Primary",
       engine.primary === null ? (isLeaderless ? "not needed" : "none") : nameOf(engine.primary),
     ],
-    ["Pending operations", String(engine.pendingOps)],
+    ...(showsPositions ? counts : []),
     ["Clock skew", describeClock(clock)],
     ["Tombstones", String(engine.tombstones)],
   ];

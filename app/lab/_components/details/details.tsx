@@ -22,11 +22,12 @@ import { DetailsHead, DetailsTitle, detailsPageClass, VendorError } from "./deta
 import { KeysTable } from "./keys-table";
 import { LogTail } from "./log-tail";
 import { RulesTable } from "./rules-table";
+import { withoutBackground } from "./without-background";
 
 /** A student's technical view of their site: log or CRDT, keys, conflicts and crash controls. */
 export function Details({
   seat,
-  view,
+  view: whole,
   comparedKey,
   nameOf,
   onClose,
@@ -38,6 +39,10 @@ export function Details({
   readonly nameOf: NameOf;
   readonly onClose: () => void;
 }) {
+  const filtered = withoutBackground(whole);
+  const view = filtered ?? whole;
+  /** Log positions count every write, including those that are hidden. */
+  const showsPositions = filtered === null;
   const { engine } = view;
   const cluster = engine.view?.cluster;
   const isDown = view.state === "crashed";
@@ -54,7 +59,7 @@ export function Details({
           <VendorError view={view} />
           <Notices seat={view} onRejoin={seat.rejoin} />
           <div className="mt-4 space-y-4 wide:space-y-6">
-            {hasLog && <LogTail engine={engine} nameOf={nameOf} />}
+            {hasLog && <LogTail showsPositions={showsPositions} engine={engine} nameOf={nameOf} />}
             {cluster?.mode === "active-active" && cluster.merge === "crdt" && (
               <CrdtContents entries={engine.crdtEntries} nameOf={nameOf} />
             )}
@@ -69,10 +74,10 @@ export function Details({
             <ConflictsCard engine={engine} cluster={cluster} run={seat.run} />
           )}
           <CrashRow seat={seat} isDown={isDown} />
-          <DiscardedWrites seat={seat} view={view} />
+          <DiscardedWrites showsPositions={showsPositions} seat={seat} view={view} />
         </div>
       </div>
-      <AdvancedSections seat={seat} view={view} nameOf={nameOf} />
+      <AdvancedSections showsPositions={showsPositions} seat={seat} view={view} nameOf={nameOf} />
     </main>
   );
 }
@@ -216,7 +221,15 @@ function CrashRow({ seat, isDown }: { readonly seat: Seat; readonly isDown: bool
 }
 
 /** Lists this site's writes that did not survive a failover. */
-function DiscardedWrites({ seat, view }: { readonly seat: Seat; readonly view: SiteSeat }) {
+function DiscardedWrites({
+  showsPositions,
+  seat,
+  view,
+}: {
+  readonly showsPositions: boolean;
+  readonly seat: Seat;
+  readonly view: SiteSeat;
+}) {
   const writes = discardedWritesOf(view);
   if (writes.length === 0) return null;
   const isOne = writes.length === 1;
@@ -242,7 +255,7 @@ function DiscardedWrites({ seat, view }: { readonly seat: Seat; readonly view: S
               {operationText(write.op)}
             </p>
             <p className="text-caption text-muted">
-              {describeWrite(write.opId)}, {formatPosition(write.position)},{" "}
+              {describeWrite(write.opId)}, {showsPositions && `${formatPosition(write.position)}, `}
               {write.acknowledged ? "acknowledged" : "no acknowledgement recorded"}. {write.why}
             </p>
           </li>

@@ -4,6 +4,7 @@ import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
 import { Section } from "@/app/_shared/ui/section";
 import type { EngineSnapshot, KeyState } from "@/lib/engine/types";
 import { describeWrite } from "@/lib/protocol/format";
+import { isBackground } from "@/lib/protocol/seat-name";
 import { siblingsOf } from "../conflicts/siblings";
 import { LazyTerms } from "../lazy-terms";
 
@@ -66,8 +67,7 @@ function byStudentsFirst(
   [a, { version: versionA }]: [string, KeyState],
   [b, { version: versionB }]: [string, KeyState],
 ) {
-  const isBackground = (version: string | null) => version?.startsWith("edge-") === true;
-  return Number(isBackground(versionA)) - Number(isBackground(versionB)) || (a < b ? -1 : 1);
+  return Number(isBackground(versionA ?? "")) - Number(isBackground(versionB ?? "")) || (a < b ? -1 : 1);
 }
 
 /** A key's value, or the list of its siblings. */

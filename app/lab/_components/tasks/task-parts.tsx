@@ -7,6 +7,7 @@ import { bookableSeats } from "@/lib/lesson/task-actions";
 import { votersOf } from "@/lib/protocol/deciders";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
+import { isBackground } from "@/lib/protocol/seat-name";
 import { isSiteRunning } from "@/lib/protocol/view";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { useRedactor } from "../use-redacted";
@@ -107,7 +108,10 @@ type KeyValues = readonly (readonly [key: string, { readonly value: Json }])[];
 function watchedKeys(view: RunningSeat, { key }: ActTask, value: Json): KeyValues {
   // An act without a key of its own has only background traffic, whose keys mean nothing to a student.
   if (key === "") return [];
-  if (view.part === "site") return Object.entries(view.engine.keys).slice(0, 3);
+  if (view.part === "site")
+    return Object.entries(view.engine.keys)
+      .filter(([, { version }]) => !isBackground(version ?? ""))
+      .slice(0, 3);
   return value === null ? [] : [[key, { value }]];
 }
 
