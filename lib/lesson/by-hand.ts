@@ -15,6 +15,7 @@ import type {
   Progress,
   RunTurn,
 } from "./state";
+import { offlineVotersOf } from "./voting";
 
 const noFailures = { unreachable: [], crashed: [], isolated: [] };
 
@@ -145,33 +146,40 @@ export function pollManualStep(step: BreakVerb, run: PlayingRun, atMs: number, p
     manualStep.do === "heal"
       ? [{ do: "perform", verb: { do: "heal" } }]
       : rest.map((site) => injection(step, site));
+  const reconnecting = manualStep.do === "heal" ? [] : run.reconnecting;
   const isLeftDown = manualStep.do === "restart" && rest.some((site) => isOffline(site, progress));
   return {
-    run: { ...(isLeftDown ? withDeviation(run, "off-script") : run), manualStep: null, reconnecting: [] },
+    run: { ...(isLeftDown ? withDeviation(run, "off-script") : run), manualStep: null, reconnecting },
     commands: [...commands, ...injected],
   };
 }
 
-/** Performs the current manual step for a student who asked for help. Ignored unless it is pending for them. */
+/**
+ * Performs the current manual step for a student who asked for help. Ignored unless it is pending for them, except
+ * that a student who has voted offline may ask to be reconnected in advance.
+ */
 export function assistStudent(
   lesson: Lesson,
   state: LessonState,
   event: LessonEventOf<"assist">,
 ): LessonTurn {
   const run = ifPlaying(state.run);
-  const step = lesson.acts[run?.index ?? -1]?.break[run?.done ?? -1];
+  const act = lesson.acts[run?.index ?? -1];
+  const ignored = { state, commands: [] };
+  if (run === null || act === undefined || run.reconnecting.includes(event.site)) return ignored;
+  const queued = {
+    state: { ...state, run: { ...run, reconnecting: [...run.reconnecting, event.site] } },
+    commands: [],
+  };
+  if (event.do === "heal" && offlineVotersOf(act, run).includes(event.site)) return queued;
+  const step = act.break[run.done];
   if (
     step === undefined ||
-    run?.manualStep?.do !== event.do ||
-    !pendingIn(run.manualStep).includes(event.site) ||
-    run.reconnecting.includes(event.site)
+    run.manualStep?.do !== event.do ||
+    !pendingIn(run.manualStep).includes(event.site)
   )
-    return { state, commands: [] };
-  if (run.blockedBy === "needs-writes")
-    return {
-      state: { ...state, run: { ...run, reconnecting: [...run.reconnecting, event.site] } },
-      commands: [],
-    };
+    return ignored;
+  if (run.blockedBy === "needs-writes") return queued;
   const manualStep = { ...run.manualStep, done: [...run.manualStep.done, event.site] };
   return { state: { ...state, run: { ...run, manualStep } }, commands: [injection(step, event.site)] };
 }

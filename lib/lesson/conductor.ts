@@ -1,7 +1,7 @@
 import { unreachable } from "../kernel/assert";
 import { err, ok, type Result } from "../kernel/result";
 import { assistStudent } from "./by-hand";
-import { fastForward, ifPlaying, startExplaining, startPlaying, withDeviation } from "./phases";
+import { fastForward, ifPlaying, postpone, startExplaining, startPlaying, withDeviation } from "./phases";
 import { endRun, finishedRunOf, shownRun, updateRun } from "./runs";
 import type { Lesson } from "./schema";
 import { regroup, startRun } from "./start-run";
@@ -221,12 +221,6 @@ function recordResult(
 function resumeClock(state: LessonState, atMs: number): LessonState {
   const { run, stoppedAtMs } = state;
   if (stoppedAtMs === null) return state;
-  const pausedMs = atMs - stoppedAtMs;
   const playing = ifPlaying(run);
-  const moved = playing && {
-    ...playing,
-    sinceMs: playing.sinceMs + pausedMs,
-    lastMs: playing.lastMs + pausedMs,
-  };
-  return { ...state, run: moved ?? run, stoppedAtMs: null };
+  return { ...state, run: playing === null ? run : postpone(playing, atMs - stoppedAtMs), stoppedAtMs: null };
 }

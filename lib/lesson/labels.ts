@@ -55,6 +55,8 @@ export function scriptBeforeFault(
   { step, done }: ActRun,
 ): string | null {
   if (step !== "break" || done > 0 || first === undefined) return null;
+  if (task.apartMs !== undefined)
+    return `The total is zero, and nobody can vote yet. ${inAMoment(first, cluster)}`;
   // An undelayed fault is about to be injected, and the bookings should come after it.
   const isAtOnce = first.when === undefined && first.afterMs === 0;
   return `${task.do === "book" && isAtOnce ? "Do not book yet." : taskPrompts[task.do]} ${inAMoment(first, cluster)}`;

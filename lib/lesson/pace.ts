@@ -30,7 +30,7 @@ export function turnMsOf(
 }
 
 /** Lengthens a fault until every student has had a turn during it. */
-function withTurnForAll(ms: number, turnMs: number | undefined): number {
+export function withTurnForAll(ms: number, turnMs: number | undefined): number {
   return turnMs === undefined ? ms : Math.max(ms, turnMs + reactionMs);
 }
 

@@ -21,6 +21,7 @@ export function startPlaying(run: PredictingRun, atMs: number): PlayingRun {
     savedBefore: {},
     manualStep: null,
     reconnecting: [],
+    voting: { is: "waiting" },
   };
 }
 
@@ -32,6 +33,17 @@ export function fastForward(run: PlayingRun, atMs: number): PlayingRun {
     sinceMs: atMs,
     fastForwardedStep: run.done,
     manualStep: run.manualStep && { ...run.manualStep, isOverdue: true },
+  };
+}
+
+/** Moves the run's timers past a pause. */
+export function postpone(run: PlayingRun, byMs: number): PlayingRun {
+  const { sinceMs, lastMs, voting } = run;
+  return {
+    ...run,
+    sinceMs: sinceMs + byMs,
+    lastMs: lastMs + byMs,
+    voting: "untilMs" in voting ? { ...voting, untilMs: voting.untilMs + byMs } : voting,
   };
 }
 

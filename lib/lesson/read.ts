@@ -6,6 +6,7 @@ import { resolveCluster } from "../scenario/cluster";
 import { jsonPath, type Problem, problemOf, withFoundValue } from "../scenario/problem";
 import { type Act, type BreakVerb, type Lesson, type LessonInput, lessonSchema } from "./schema";
 import { minSitesFor, resolveSizes } from "./sizes";
+import { canVoteApart } from "./voting";
 
 /** The class size against which an act's cluster is validated if the act sets none. */
 const typicalClassSize = 12;
@@ -40,6 +41,7 @@ function lessonFrom(value: unknown): Result<Lesson, Problem> {
       loadProblem(act) ??
       truthProblem(act) ??
       byHandProblem(act) ??
+      votingProblem(act) ??
       functionProblem(acts, i);
     if (problem !== null) {
       return err({ path: jsonPath(["acts", i]) + problem.path.slice(1), expected: problem.expected });
@@ -67,6 +69,14 @@ function byHandProblem(act: Act): Problem | null {
   return at === -1
     ? null
     : { path: `$.break[${at}].disk`, expected: "expected kept with byHand: a closed tab keeps its disk" };
+}
+
+function votingProblem(act: Act): Problem | null {
+  if (act.task.apartMs === undefined || canVoteApart(act)) return null;
+  return {
+    path: "$.task.apartMs",
+    expected: "expected only with a vote by site, in an act that has a partition or isolate step",
+  };
 }
 
 /** Validates an act that sets a merge exercise or runs a function from one. */

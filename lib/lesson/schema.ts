@@ -188,6 +188,8 @@ const actSchema = z.strictObject({
     by: z._default(actTaskSchema.shape.by, "site"),
     /** In a `vote` task, each student has a counter that nobody else writes. */
     ownCounter: z.optional(z.boolean()),
+    /** In a `vote` task, students vote only while the class is partitioned, and for this long. */
+    apartMs: z.optional(waitMs.check(z.gte(1000))),
     /** The exercise id, for a `merge` task. */
     exercise: actTaskSchema.shape.exercise,
   }),

@@ -1,7 +1,7 @@
 import type { Cluster } from "../protocol/cluster";
 import { formatCount } from "../protocol/format";
 import type { SeatId } from "../protocol/ids";
-import type { ActSnapshot, HandStep, LessonSnapshot, TeacherSnapshot } from "../protocol/lab/lesson";
+import type { ActSnapshot, Blocker, HandStep, LessonSnapshot, TeacherSnapshot } from "../protocol/lab/lesson";
 import { expectedAnswers } from "./answers";
 import { describeBlocker } from "./blockers";
 import { deadlineOf, heldOffline, offlineForMs } from "./by-hand";
@@ -15,6 +15,7 @@ import { type ActRun, isTakeawayNext, type LessonState, type PlayingRun, type Pr
 import { exerciseActFor, functionsIn, solvedBy, taskOf } from "./submissions";
 import { actSystemLabel, chosenSystem } from "./system-label";
 import { isGateUnreachable, nextTransitionAt, writesSinceLastStep } from "./tick";
+import { votingOf } from "./voting";
 
 /** The part of the lesson state that every page may see. */
 export function lessonSnapshot(
@@ -31,6 +32,9 @@ export function lessonSnapshot(
   const act = lesson.acts[run?.index ?? -1];
   const lang = languageOf(lesson);
   const playing = ifPlaying(run);
+  const isStopped = state.stoppedAtMs !== null;
+  const voting = run && act && votingOf(act, run, { turnMs: now.progress?.turnMs, isStopped });
+  const blockedBy = playing && shownBlocker(playing);
   const forMs = act ? offlineForMs(act, now.progress?.turnMs) : null;
   return {
     name: lesson.name,
@@ -61,16 +65,22 @@ export function lessonSnapshot(
             ...(act.task.do === "merge" && {
               solved: solvedBy(state, act.id).filter((seat) => now.isHere?.(seat) ?? true).length,
             }),
-            goesOnMs: playing && state.stoppedAtMs === null ? goesOnMs(act, playing, now.progress) : null,
+            goesOnMs: playing && !isStopped ? goesOnMs(act, playing, now.progress) : null,
             isForming: isForming(run, now.progress),
             waitingFor: playing && waitingFor(act, playing, now.progress),
             ...(now.progress?.turnMs !== undefined && { turnMs: now.progress.turnMs }),
-            ...(playing?.blockedBy && { blockedBy: playing.blockedBy }),
-            ...(playing && handsOn(act, playing, now.progress, state.stoppedAtMs !== null)),
+            ...(blockedBy && { blockedBy }),
+            ...(voting && { voting }),
+            ...(playing && handsOn(act, playing, now.progress, isStopped)),
             ...(forMs !== null && { offlineForMs: forMs }),
           },
     isOver: state.isOver && run === null,
   };
+}
+
+/** Nobody is told to vote while a button may be closed. */
+function shownBlocker({ blockedBy, voting }: PlayingRun): Blocker | null {
+  return voting.is === "waiting" || voting.is === "extended" ? blockedBy : null;
 }
 
 /** The snapshot fields for faults that students cause themselves, by closing their tab or going offline. */
@@ -141,7 +151,8 @@ function teacherScript(act: Act, run: ActRun): string {
 }
 
 function scriptWhilePlaying(act: Act, run: PlayingRun): string {
-  if (run.blockedBy !== null) return describeBlocker(run.blockedBy).say;
+  const blocker = shownBlocker(run);
+  if (blocker !== null) return describeBlocker(blocker).say;
   if (run.manualStep !== null) return requests[run.manualStep.do];
   return scriptBeforeFault(act, run) ?? act.say[scriptStepOf(act, run)];
 }
@@ -150,8 +161,8 @@ function scriptWhilePlaying(act: Act, run: PlayingRun): string {
  * The step whose script applies. The `see` script assumes that every fault has been injected, so the `break` script
  * stays until then, even if the teacher has moved on.
  */
-function scriptStepOf({ break: lines }: Act, { step, done }: ActRun): ActRun["step"] {
-  return step === "see" && done < lines.length ? "break" : step;
+function scriptStepOf({ break: lines }: Act, { step, done, voting }: PlayingRun): ActRun["step"] {
+  return done < lines.length || voting.is === "opening" ? "break" : step;
 }
 
 function actSnapshot({ acts }: Lesson, act: Act, index: number, state: LessonState): ActSnapshot {
@@ -202,7 +213,8 @@ function isForming(run: ActRun, progress: Progress | null): boolean {
 /** Tells the class what the next fault is waiting for. */
 function waitingFor(act: Act, run: PlayingRun, progress: Progress | null): string | null {
   if (progress === null) return null;
-  if (run.blockedBy !== null) return describeBlocker(run.blockedBy).status;
+  const blocker = shownBlocker(run);
+  if (blocker !== null) return describeBlocker(blocker).status;
   if (isForming(run, progress)) return "The cluster is starting up.";
   if (run.manualStep !== null) return `${run.manualStep.done.length} of ${run.manualStep.sites.length} done.`;
   const gate = act.break[run.done]?.when;

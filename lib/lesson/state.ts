@@ -180,6 +180,12 @@ export type PredictingRun = RunRecord & {
   readonly leader: SiteId | null;
 };
 
+/** Where an act with `task.apartMs` is in its voting window. `SPEC.md` has the diagram. */
+export type VotingPhase =
+  | { readonly is: "waiting" | "closed" | "extended" }
+  | { readonly is: "opening" | "open"; readonly untilMs: number }
+  | { readonly is: "closing" | "reporting"; readonly untilMs: number };
+
 /** The script runs. It goes on in `see` if the teacher left `break` early. */
 export type PlayingRun = RunRecord & {
   readonly step: "break" | "see";
@@ -201,6 +207,7 @@ export type PlayingRun = RunRecord & {
   readonly manualStep: (HandStep & { readonly isOverdue: boolean }) | null;
   /** Sites whose students asked to be reconnected before the act could allow it. */
   readonly reconnecting: readonly SiteId[];
+  readonly voting: VotingPhase;
 };
 
 /** The experiment is over, and the class looks at its result or its takeaway. */

@@ -10,7 +10,7 @@ import type { LessonState } from "./state";
 
 /** An act's task and its key. Outside active-active, each seat writes its own page, and `taskAt` fills in `$city`. */
 export function taskOf({
-  task: { ownCounter, ...task },
+  task: { ownCounter, apartMs: _, ...task },
   cluster,
   break: script,
 }: Pick<Act, "task" | "cluster" | "break">): ActTask {

@@ -2,6 +2,7 @@ import { unreachable } from "../kernel/assert";
 import type { SiteId } from "../protocol/ids";
 import type { ActQuestion, ActStep, ActTask } from "../protocol/lab/lesson";
 import type { SeatPod } from "../protocol/lab/seat-snapshot";
+import { isVotingOpen, type Voting } from "../protocol/lab/voting";
 import type { Operation } from "../protocol/operation";
 
 /** A student's action in an act's task. The task decides how it is routed. */
@@ -66,15 +67,14 @@ export function exclusiveItemIn(pod: Pick<SeatPod, "sides" | "sites"> | null, si
   return exclusiveItemOf(pod?.sides.map(({ cities }) => cities.filter(isSite)) ?? [], site);
 }
 
-/** Bots idle during a prediction and while the result is shown. */
-export function isTaskOpen({
-  step,
-  question,
-}: {
+/** The task is closed during a prediction, outside a voting window and once the experiment is over. */
+export function isTaskOpen(act: {
   readonly step: ActStep;
   readonly question: ActQuestion | null;
+  readonly voting?: Pick<Voting, "is"> | undefined;
 }): boolean {
-  return step !== "explain" && (step !== "predict" || question === null);
+  if (act.voting !== undefined) return isVotingOpen(act.voting);
+  return act.step !== "explain" && (act.step !== "predict" || act.question === null);
 }
 
 /** One in this many bot operations is a read. Booking inverts the ratio, so that free seats last for a while. */

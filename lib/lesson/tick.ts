@@ -26,6 +26,7 @@ import type {
   Progress,
   RunTurn,
 } from "./state";
+import { isHeldForVoting, trackVoting } from "./voting";
 
 /** How long the break step waits for the pod to become ready before it proceeds anyway. */
 const readyTimeoutMs = 20_000;
@@ -73,15 +74,14 @@ function playScript(act: Act, before: ActRun, atMs: number, progress: Progress):
   const run = hasBegun === stepped.isPlayed ? stepped : { ...stepped, isPlayed: hasBegun };
   if (isBreakComplete && run.step === "break")
     return { run: { ...run, step: "see", sinceMs: atMs, autoAdvancedAtMs: atMs }, commands };
-  if (isBreakComplete && atMs >= resultDueAt(act, run, progress))
+  if (isBreakComplete && !isHeldForVoting(run) && atMs >= resultDueAt(act, run, progress))
     return { run: { ...startExplaining(run, atMs), autoAdvancedAtMs: atMs }, commands };
   return { run, commands };
 }
 
 function resultDueAt(act: Act, { sinceMs, lastMs, blockedBy }: PlayingRun, { turnMs }: Progress): number {
-  return (
-    Math.max(sinceMs, lastMs) + seeMsOf(act, turnMs) + (blockedBy === "needs-writes" ? writesGraceMs : 0)
-  );
+  const graceMs = blockedBy === "needs-writes" ? writesGraceMs : 0;
+  return Math.max(sinceMs, lastMs) + seeMsOf(act, turnMs) + graceMs;
 }
 
 /** Starts the act's timers once the pod accepts writes, so that start-up time does not count. */
@@ -101,13 +101,14 @@ function trackBlocker(act: Act, run: PlayingRun, atMs: number, progress: Progres
 
 /** Runs every step that is due, stopping at one that waits for students. */
 function runDueSteps(act: Act, start: PlayingRun, atMs: number, progress: Progress): RunTurn {
-  let run = start;
+  let run = trackVoting(act, start, atMs, progress);
   const commands: LessonCommand[] = [];
   function take(turn: RunTurn): void {
     run = turn.run;
     commands.push(...turn.commands);
   }
   for (const faultStep of act.break.slice(start.done)) {
+    if (isHeldForVoting(run)) break;
     if (shouldAskSuccessor(faultStep, run, progress)) {
       const withdrawn = { manualStep: null, steps: [], places: null, leader: null, fastForwardedStep: null };
       const deviations = run.deviations.filter((each) => each !== "hurried");
@@ -126,6 +127,7 @@ function runDueSteps(act: Act, start: PlayingRun, atMs: number, progress: Progre
     if (run.manualStep !== null) break;
     const steps = run.steps.map((step) => ({ ...step, toMs: step.toMs ?? atMs }));
     run = { ...run, steps, done: run.done + 1, lastMs: atMs, savedBefore: progress.savedBy, blockedBy: null };
+    run = trackVoting(act, run, atMs, progress);
   }
   return { run, commands };
 }
@@ -194,6 +196,7 @@ function isDue(faultStep: BreakVerb, run: PlayingRun, atMs: number, progress: Pr
 /** When the act will advance to its next fault or its result. Null if that depends on more than time. */
 export function nextTransitionAt(act: Act, run: PlayingRun, progress: Progress): number | null {
   if (run.readiness !== "ready") return null;
+  if (isHeldForVoting(run)) return null;
   const faultStep = act.break[run.done];
   if (faultStep === undefined) return resultDueAt(act, run, progress);
   if (run.manualStep !== null) return deadlineOf(faultStep, run);

@@ -68,6 +68,7 @@ export type SeatScript = {
   readonly crash: () => Promise<void>;
   readonly shutDown: Seat["shutDown"];
   readonly setConnected: Seat["setConnected"];
+  readonly assist: Seat["assist"];
   readonly on: <Name extends EventName>(name: Name, f: (event: ScriptEvents[Name]) => void) => () => void;
 };
 
@@ -143,6 +144,7 @@ function createSeatScript(seat: Seat): SeatScript {
     crash: () => seat.crash("kept"),
     shutDown: seat.shutDown,
     setConnected: seat.setConnected,
+    assist: seat.assist,
     on: (name, f) => listen(seat, name, f),
   };
 }

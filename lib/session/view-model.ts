@@ -8,6 +8,7 @@ import type { ActQuestion, ActStep, ActTask, MergeAttempt } from "../protocol/la
 import type { LossCause, LostWrite, MissedAct, PrivateSeatState } from "../protocol/lab/seat";
 import type { SeatPod, SeatSnapshot } from "../protocol/lab/seat-snapshot";
 import type { LabSnapshot } from "../protocol/lab/snapshot";
+import type { Voting } from "../protocol/lab/voting";
 import type { ApiError } from "../protocol/lab/wire";
 import type { Operation, Outcome } from "../protocol/operation";
 import type { TraceEvent } from "../protocol/trace";
@@ -109,6 +110,7 @@ export type SeatAct = {
   readonly isForming: boolean;
   /** What a `byHand` step asks this student to do now. */
   readonly prompt: "close-tab" | "go-offline" | "reconnect" | null;
+  readonly voting?: SeatVoting | undefined;
   readonly question: ActQuestion | null;
   /** This seat's prediction, or null. */
   readonly answer: number | null;
@@ -117,6 +119,9 @@ export type SeatAct = {
   /** This city's side of the partition, or null if there is none. */
   readonly side: { readonly name: string; readonly cities: readonly SiteId[] } | null;
 };
+
+/** A seat's place in its voting window. `secondsLeft` counts down to the opening, and then to the close. */
+export type SeatVoting = Pick<Voting, "is"> & { readonly secondsLeft: number | null };
 
 /** One entry in the student's operation log. */
 export type OpLine = {

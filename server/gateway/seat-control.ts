@@ -7,6 +7,7 @@ import { type ApiError, seatReportSchema, signalToSchema } from "../../lib/proto
 import { operationSchema, unserved } from "../../lib/protocol/operation";
 import { authorOf, seatNameOf } from "../../lib/protocol/seat-name";
 import { apiError } from "../api-error";
+import { clientHomeOf } from "../lab/class/client-home";
 import { runCommand } from "../lab/commands";
 import type { Lab } from "../lab/lab";
 import { seatById } from "../lab/seats";
@@ -111,11 +112,11 @@ function serveClass(lab: Lab, { seatId, site, number }: SeatState, guard: Guard)
     const place = seat === null ? null : placeOf(lab.state(), seat);
     const pod = place === null || place.part === "waiting" ? null : lab.pod(place.pod);
     if (lab.state().frozen) answer(unserved("fail", "FROZEN"));
-    else if (pod === null)
+    else if (seat === null || pod === null)
       answer(unserved("fail", "SITE_DOWN", "No act has started, so there is no database yet."));
     // Refused before the edge traces it, so it counts as neither a failed write nor downtime.
     else if (op.f !== "get" && !pod.admitsWrite(seatId)) answer(unserved("fail", "THROTTLED"));
-    else answer(await pod.edge.run({ opId, session, op }, site));
+    else answer(await pod.edge.run({ opId, session, op }, clientHomeOf(lab.state(), seat, pod)));
   });
 }
 

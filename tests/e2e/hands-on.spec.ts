@@ -1,5 +1,6 @@
 import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
+import { lessonNamed } from "../../lib/lesson/bundled/all";
 import { openFile } from "../../lib/solo/replay";
 import { type Phone, stateOf, test, waitForPrompt } from "./classroom";
 import { command, createLab, lessonReport, readLab } from "./lab-server";
@@ -10,9 +11,10 @@ const headline = (page: Page) => page.getByRole("heading", { level: 1 });
 test.use({ viewport: { width: 1920, height: 1080 }, actionTimeout: 45_000 });
 test.describe.configure({ timeout: 400_000 });
 
+const voteButton = (phone: Phone) => phone.page().getByRole("button", { name: "Vote", exact: true });
+
 async function vote(phone: Phone, times: number): Promise<void> {
-  for (let n = 0; n < times; n += 1)
-    await phone.page().getByRole("button", { name: "Vote", exact: true }).click();
+  for (let n = 0; n < times; n += 1) await voteButton(phone).click();
 }
 
 test("students play the hands-on lesson by closing tabs and taking phones offline", { tag: "@long" }, async ({
@@ -25,18 +27,18 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
   await projector.goto(`${server.origin}/screen/${lab.code}`);
   await command(server, lab, { do: "lock" });
 
-  async function beginAct(): Promise<void> {
+  async function beginAct(votes: number): Promise<void> {
     await advanceTo(server, lab, "predict");
     for (const phone of phones) await phone.page().getByRole("button", { name: /^B:/ }).click();
     await expect(projector.getByText("4of 4 have answered")).toBeVisible();
     await command(server, lab, { do: "next" });
     await command(server, lab, { do: "stop" });
-    for (const phone of phones) await vote(phone, 3);
+    for (const phone of phones) await vote(phone, votes);
     await command(server, lab, { do: "go" });
   }
 
   await test.step("the primary closes its tab", async () => {
-    await beginAct();
+    await beginAct(3);
     const [primary] = await waitForPrompt(phones, "close-tab", 1);
     await expect(headline(projector)).toHaveText("Are you Mumbai? Close your tab now.");
     await primary.page().close({ runBeforeUnload: true });
@@ -48,7 +50,7 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
   });
 
   await test.step("the new primary loses its network", async () => {
-    await beginAct();
+    await beginAct(3);
     const [primary] = await waitForPrompt(phones, "go-offline", 1);
     primary.loseSignal();
     await expect(projector.getByRole("timer", { name: "Nobody can write" })).toBeVisible();
@@ -63,32 +65,37 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
 
   for (const rule of ["lww", "crdt"])
     await test.step(`half the class goes offline under ${rule}`, async () => {
-      await beginAct();
+      await beginAct(0);
       const [real, helped = real] = await waitForPrompt(phones, "go-offline", 2);
-      const online = must(
-        phones.find((phone) => phone !== real && phone !== helped),
-        "an online phone",
-      );
+      const [online, alsoOnline] = phones.filter((phone) => phone !== real && phone !== helped) as [
+        Phone,
+        Phone,
+      ];
       await expect.poll(async () => (await stateOf(real)).links.map(({ via }) => via)).toContain("direct");
-      real.goOffline();
-      await expect(projector.getByText("1 of 2")).toBeVisible();
-      await helped.page().getByRole("button", { name: "Disconnect me" }).click();
-      // However slow the machine, nobody is asked to reconnect before all have voted.
-      await command(server, lab, { do: "stop" });
-      for (const [phone, times] of [
-        [real, 7],
-        [helped, 4],
-      ] as const) {
-        await expect(headline(phone.page())).toHaveText("You’re offline. Keep voting.");
+      await expect(voteButton(online)).toBeDisabled();
+      async function voteAlone(phone: Phone, times: number): Promise<void> {
+        await expect(headline(phone.page())).toHaveText("You’re offline. Vote now.");
         await vote(phone, times);
         await expect(phone.page().getByRole("status")).toHaveText(`${times} votes saved on this device only`);
       }
-      await vote(online, 5);
+      real.goOffline();
+      await voteAlone(real, 7);
+      await expect(projector.getByText("1 of 2")).toBeVisible();
+      await helped.page().getByRole("button", { name: "Disconnect me" }).click();
+      await expect(headline(projector)).toHaveText("Vote now.");
+      // However slow the machine, the connected side has time to vote last.
+      await command(server, lab, { do: "stop" });
+      await voteAlone(helped, 4);
+      await Promise.all([vote(online, 3), vote(alsoOnline, 2)]);
       await openDetails({ page: real.page() });
       await real.page().getByRole("button", { name: "Close" }).click();
+      await expect(headline(real.page())).toHaveText("You’re offline. Reconnect now.");
+      await expect(voteButton(real)).toBeDisabled();
+      real.goOnline();
+      await expect(headline(real.page())).toHaveText("Still cut off.");
+      await expect(voteButton(real)).toContainText("Total: 7");
       await command(server, lab, { do: "go" });
       await expect(headline(projector)).toHaveText("Are you offline? Reconnect now.");
-      real.goOnline();
       await helped.page().getByRole("button", { name: "Reconnect me" }).click();
       const kept =
         rule === "crdt"
@@ -97,10 +104,8 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
       const result = ["16 votes during the partition.", ...kept];
       await expect(headline(projector)).toHaveText(new RegExp(`^${result.join("\\s*")}\\s*$`));
       await expect(real.page().getByText(result.join(" "))).toBeVisible();
-      if (rule === "crdt")
-        for (const phone of phones)
-          await expect.poll(async () => (await stateOf(phone)).keys.votes).toBe(12 + 16);
-      else await expect(headline(real.page())).toContainText("were saved, then lost.");
+      for (const phone of phones) expect((await stateOf(phone)).keys.votes).toBe(rule === "crdt" ? 16 : 5);
+      if (rule === "lww") await expect(headline(real.page())).toContainText("7 votes were saved, then lost.");
     });
 
   const { acts } = await lessonReport(server, lab);
@@ -113,7 +118,14 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
 test("a student who returns after the act learns what was not delivered, and the provisional result is corrected", {
   tag: "@long",
 }, async ({ classroom: { server, newPhone }, page: projector }) => {
-  const lab = await createLab(server, { lesson: "hands-on" });
+  const lesson = must(lessonNamed("hands-on"), "a bundled lesson");
+  // Without a voting window, phones can also vote after going offline unasked.
+  const unrestricted = lesson.acts.map((act) => ({
+    ...act,
+    task: { ...act.task, apartMs: undefined },
+    break: act.break.map((step) => ({ ...step, afterMs: 15_000 })),
+  }));
+  const lab = await createLab(server, { lesson: { ...lesson, acts: unrestricted } });
   const [stays, closes, waits] = [await newPhone(), await newPhone(), await newPhone()];
   for (const phone of [stays, closes, waits]) await phone.scan(lab.code);
   await projector.goto(`${server.origin}/screen/${lab.code}`);

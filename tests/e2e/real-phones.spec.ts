@@ -48,14 +48,10 @@ async function expectAsleep({ teacher, projector }: Room, count: string): Promis
     await expect(page.getByText(`${count} asleep or away`)).toBeVisible();
 }
 
-/** Starts the voting, and returns the two phones that are then asked to go offline. */
-async function startPartition({ server, lab, phones, teacher, projector }: Room): Promise<[Phone, Phone]> {
+/** Starts the act, and returns the two phones that are then asked to go offline. */
+async function startPartition({ phones, teacher, projector }: Room): Promise<[Phone, Phone]> {
   await pressNext(teacher);
   await expect(teacher.locator("[aria-current=step]")).toHaveText("Break");
-  // However slow the machine, no request replaces the Vote button before everybody has used it.
-  await command(server, lab, { do: "stop" });
-  await vote(phones, 3);
-  await command(server, lab, { do: "go" });
   const [one, other] = await waitForPrompt(phones, "go-offline", 2);
   await expect(headline(projector)).toContainText("Go offline now.");
   return [one, must(other, "a second phone")];
@@ -128,12 +124,12 @@ async function returnEarly(room: Room): Promise<void> {
   for (const phone of asked) phone.loseSignal();
   await expect(headline(projector)).not.toContainText("Go offline now.");
   for (const phone of asked) phone.goOnline();
-  for (const phone of asked) await expect(headline(phone.page())).toContainText("Still cut off.");
   await vote(except(phones, ...asked), 2);
+  for (const phone of asked) await expect(headline(phone.page())).toContainText("Still cut off.");
 
   await expect(teacher.getByRole("main").getByRole("alert")).toContainText("There is nothing to merge yet.");
   await expect(projector.getByText("We need writes on both sides.")).toBeVisible();
-  for (const phone of asked) expect((await stateOf(phone)).keys.votes).toBeLessThanOrEqual(12);
+  for (const phone of asked) expect((await stateOf(phone)).keys.votes).toBeUndefined();
   await vote([asked[0]], 1);
   await expect(headline(projector)).toContainText(
     /^5 votes during the partition\.\s*Last-write-wins kept 1\./,
@@ -145,7 +141,7 @@ async function lookBack(room: Room): Promise<void> {
   await advanceTo(server, lab, "predict");
   await predict(room, "A");
   const before = await lessonReport(server, lab);
-  expect(before.cities.map(({ deeds }) => deeds[2]?.own?.saved).sort()).toEqual([3, 4, 5, 5]);
+  expect(before.cities.map(({ deeds }) => deeds[2]?.own?.saved).sort()).toEqual([0, 1, 2, 2]);
   await button(teacher, "Back").click();
   await expect(headline(projector)).toContainText("5 votes during the partition.");
   expect(await lessonReport(server, lab)).toEqual(before);
@@ -168,7 +164,6 @@ async function castNoVotes(room: Room): Promise<void> {
 async function returnLate(room: Room): Promise<void> {
   const { server, lab, phones, teacher, projector } = room;
   const [punctual, late] = await startPartition(room);
-  for (const phone of phones) await expect.poll(async () => (await stateOf(phone)).keys.votes).toBe(12);
   for (const phone of [punctual, late]) phone.goOffline();
   await expect(headline(projector)).not.toContainText("Go offline now.");
   await vote(phones, 2);
@@ -177,23 +172,23 @@ async function returnLate(room: Room): Promise<void> {
   await expect(projector.getByText("1 of 2")).toBeVisible();
   await pressNext(teacher);
   await expect(projector.getByRole("heading", { name: "Provisional" })).toBeVisible();
-  await vote([late], 3);
+  await expect(button(late.page(), "Vote")).toBeDisabled();
   await showTakeaway(teacher);
   await pressNext(teacher);
   await expect(headline(teacher)).toHaveText("The lesson is over");
 
   late.goOnline();
-  await expect(headline(late.page())).toHaveText("5 of 8 saved votes were not delivered.");
-  await expect(projector.getByRole("row").last()).toContainText("5 undelivered");
+  await expect(headline(late.page())).toHaveText("2 of 2 saved votes were not delivered.");
+  await expect(projector.getByRole("row").last()).toContainText("2 undelivered");
   const { acts } = await lessonReport(server, lab);
   expect(acts.map(({ result }) => result?.truth)).toEqual([0, 1, 1, 0]);
   expect(acts[3]?.result).toMatchObject({
     lostWrites: 0,
-    undelivered: [{ site: await siteOf(late.page()), count: 5 }],
+    undelivered: [{ site: await siteOf(late.page()), count: 2 }],
   });
   await teacher.goto(`${server.origin}/report/${lab.code}#${reportToken(lab)}`);
   const row = teacher.getByRole("listitem").filter({ hasText: "Offline again, with a CRDT" });
-  await expect(row).toContainText(/The CRDT kept 6\..+ 5 votes from .+ had not been delivered/);
+  await expect(row).toContainText(/The CRDT kept 6\..+ 2 votes from .+ had not been delivered/);
 }
 
 test("the hands-on lesson survives phones that lock, stall and return late", { tag: "@long" }, async ({

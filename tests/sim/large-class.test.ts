@@ -19,12 +19,14 @@ function play(act: Act, students: number, delayMs: number) {
 }
 
 test.each([30, 300])("%i students lose at most a quarter of their votes without a partition", (students) => {
-  const { saved, lostWrites } = play({ ...offlineLww, break: [], seeMs: 30_000 }, students, 20).report.result;
+  const task = { ...offlineLww.task, apartMs: undefined };
+  const { saved, lostWrites } = play({ ...offlineLww, task, break: [], seeMs: 30_000 }, students, 20).report
+    .result;
   expect(saved).toBeGreaterThan(300);
   expect(lostWrites / saved).toBeLessThanOrEqual(0.25);
 });
 
-test("each of 300 students votes during the partition, which costs far more than simultaneous taps", () => {
+test("each of 300 students votes during the partition, and no two taps collide", () => {
   const { events, report } = play(offlineLww, 300, 20);
   const timeOf = (verb: string) =>
     events.find((each) => each.kind === "fault" && each.verb === verb)?.atMs ?? 0;
@@ -33,9 +35,9 @@ test("each of 300 students votes during the partition, which costs far more than
     each.kind === "invoke" && each.atMs > fromMs && each.atMs < toMs ? authorOf(each.id) : [],
   );
   expect(new Set(voters).size).toBe(300);
-  const { lostWrites, lostToSimultaneous = 0 } = report.result;
-  expect(lostToSimultaneous).toBeGreaterThan(0);
-  expect(lostWrites - lostToSimultaneous).toBeGreaterThan(2 * lostToSimultaneous);
+  const { saved, lostWrites, lostToSimultaneous, merges } = report.result;
+  expect(lostToSimultaneous).toBeUndefined();
+  expect(merges).toMatchObject({ cast: saved, lww: saved - lostWrites });
 });
 
 function failPrimary(sites: number, graceful: boolean, atMs: number) {

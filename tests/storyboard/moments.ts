@@ -53,7 +53,9 @@ function keyOf({ screen, lab, phones }: Moment, seats: readonly string[]): strin
   const [pod] = lab.pods;
   const prompts = seats.map((seat) => {
     const view = phones[seat];
-    return view && [seatSceneOf(view, new Set()), view.act?.prompt, view.offline === null];
+    return (
+      view && [seatSceneOf(view, new Set()), view.act?.prompt, view.offline === null, view.act?.voting?.is]
+    );
   });
   if (screen === "result") return JSON.stringify([resultOf(lab), prompts]);
   return JSON.stringify([

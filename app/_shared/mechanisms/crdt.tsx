@@ -4,12 +4,12 @@ import {
   cellClass,
   cityHeadClass,
   type DiagramProps,
-  describeTotals,
   Figure,
   footClass,
   GroupLabel,
   headClass,
   rowHeadClass,
+  sinceLastSwitch,
   tableClass,
 } from "./parts";
 
@@ -26,17 +26,15 @@ function CounterMerge({ data: { copies, counts, didRun, omitsEarlier }, nameOf, 
       kind="crdt"
       caption={[
         didRun
-          ? "Each copy holds a count for every city."
-          : "With a CRDT, each copy would hold a count for every city.",
-        "Merging keeps each city’s highest count, and adds them up.",
-        describeTotals(omitsEarlier),
+          ? "Merging keeps the highest count in each column, and adds them up."
+          : "A CRDT would keep the highest count in each column, and add them up.",
+        omitsEarlier && sinceLastSwitch,
         counts.some(({ sites, byCopy, merged }) =>
           copies.some(
             (copy, row) =>
               copy.sides === 1 && sites.every((site) => copy.sites.includes(site)) && byCopy[row] !== merged,
           ),
         ) && "Some cities reconnected earlier than others, and kept writing.",
-        counts.some(({ sites }) => sites.length > 1) && "Cities that share a column are added up here.",
       ]}
     >
       <table className={`${tableClass} border-spacing-x-[0.2em]`}>

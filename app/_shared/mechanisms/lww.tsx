@@ -4,13 +4,13 @@ import { formatValueForDisplay } from "../site/names";
 import {
   cellClass,
   type DiagramProps,
-  describeTotals,
   Figure,
   footClass,
   GroupLabel,
   headClass,
   Lost,
   rowHeadClass,
+  sinceLastSwitch,
   tableClass,
 } from "./parts";
 
@@ -19,11 +19,7 @@ type Copy = MechanismOf<"lww">["copies"][number];
 const maxValueChars = 60;
 
 /** Each side's value and timestamp. The latest timestamp replaces the others. */
-export function LwwDiagram({
-  data: { copies, didRun, otherLostVotes, omitsEarlier },
-  nameOf,
-  own,
-}: DiagramProps<"lww">) {
+export function LwwDiagram({ data: { copies, didRun, omitsEarlier }, nameOf, own }: DiagramProps<"lww">) {
   const winner = copies.at(-1);
   if (winner === undefined) return null;
   const show = ({ value }: Copy) =>
@@ -31,6 +27,10 @@ export function LwwDiagram({
   const isTotal = typeof winner.value === "number";
   const realMs = ({ stampMs, skewMs = 0 }: Copy) => stampMs - skewMs;
   const wasOlder = copies.some((copy) => realMs(copy) > realMs(winner));
+  // Only totals that began at zero can be checked against the votes that were lost.
+  const countsVotes = copies.every(
+    (copy) => copy === winner || copy.sides > 1 || copy.value === copy.lostVotes,
+  );
   return (
     <Figure
       kind="lww"
@@ -38,13 +38,8 @@ export function LwwDiagram({
         didRun
           ? "Last-write-wins keeps the copy with the latest timestamp."
           : "Last-write-wins would keep only the copy with the latest timestamp.",
-        isTotal &&
-          (omitsEarlier || copies.some(({ lostVotes }) => lostVotes)) &&
-          describeTotals(omitsEarlier),
+        isTotal && omitsEarlier && sinceLastSwitch,
         wasOlder && "Because a clock was wrong, that was not the latest write.",
-        copies.some(({ sides }) => sides > 1) && "The first row shows the latest of the other sides.",
-        otherLostVotes !== undefined &&
-          `${formatCount(otherLostVotes, "more vote was", "more votes were")} lost in other conflicts.`,
       ]}
     >
       <table className={tableClass}>
@@ -67,10 +62,10 @@ export function LwwDiagram({
               <td
                 className={`${cellClass(copy === winner)} rounded-r-none ${isTotal ? "whitespace-nowrap" : "wrap-anywhere"}`}
               >
-                {show(copy)}
+                {copy.sides > 1 ? "…" : show(copy)}
               </td>
               <td className={`${cellClass(copy === winner)} rounded-l-none`}>
-                <span className="font-medium">{timestampOf(copy.stampMs)}</span>
+                <span className="font-medium">{copy.sides > 1 ? "earlier" : timestampOf(copy.stampMs)}</span>
                 {copy.skewMs !== undefined && (
                   <span className="block text-[0.9em]">{` clock ${seconds(Math.abs(copy.skewMs))} ${copy.skewMs > 0 ? "fast" : "slow"}`}</span>
                 )}
@@ -79,7 +74,7 @@ export function LwwDiagram({
                 {copy === winner ? (
                   <b className="font-strong">latest, so it is kept</b>
                 ) : (
-                  <Outcome copy={copy} />
+                  <Outcome copy={copy} countsVotes={countsVotes} />
                 )}
               </td>
             </tr>
@@ -100,8 +95,14 @@ export function LwwDiagram({
   );
 }
 
-function Outcome({ copy: { lostVotes, isIncluded } }: { readonly copy: Copy }) {
-  if (lostVotes) return <Lost>{`${formatCount(lostVotes, "vote")} lost`}</Lost>;
+function Outcome({
+  copy: { lostVotes, isIncluded },
+  countsVotes,
+}: {
+  readonly copy: Copy;
+  readonly countsVotes: boolean;
+}) {
+  if (countsVotes && lostVotes) return <Lost>{`${formatCount(lostVotes, "vote")} lost`}</Lost>;
   return isIncluded ? "merged earlier" : <Lost>discarded</Lost>;
 }
 

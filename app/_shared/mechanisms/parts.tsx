@@ -34,9 +34,7 @@ export function Figure({
 }
 
 /** Says what a counter's totals cover, since the figures beside them count only the partition's writes. */
-export function describeTotals(omitsEarlier: boolean | undefined): string {
-  return omitsEarlier ? "Totals count from the last change of system." : "Totals include earlier writes.";
-}
+export const sinceLastSwitch = "Totals count from the last change of system.";
 
 /** The name of a row or column, followed by "you" if it includes the reader's city. */
 export function Label({ text, isOwn }: { readonly text: string; readonly isOwn: boolean }) {

@@ -267,7 +267,6 @@ export function describeUpdate({ returned }: ActResult, nameOf: NameOf): string 
 
 function notesOn({ main, wait, result }: Findings, unit: string, nameOf: NameOf): string {
   const { inconclusive, unplannedFailovers: naps = [], undelivered, unknownWrites } = result;
-  const { lostWrites, lostToSimultaneous = 0 } = result;
   const moves = listOf(
     naps.slice(0, maxNamed).map(({ from, to }) => `from ${nameOf(from)} to ${nameOf(to)}`),
   );
@@ -278,8 +277,6 @@ function notesOn({ main, wait, result }: Findings, unit: string, nameOf: NameOf)
   const notes = [
     describeUpdate(result, nameOf),
     inconclusive && describeInconclusive(inconclusive),
-    lostToSimultaneous > 0 &&
-      `In the whole act, ${formatCount(lostWrites - lostToSimultaneous, "vote was", "votes were")} lost to the ${result.fastClock ? "fast clock" : "partition"} and ${lostToSimultaneous} to simultaneous taps, which overwrite each other even without a fault.`,
     naps.length === 1 && `There was 1 unplanned failover, ${moves}.`,
     naps.length > 1 &&
       `There were ${naps.length} unplanned failovers, ${naps.length > maxNamed ? "including " : ""}${moves}.`,

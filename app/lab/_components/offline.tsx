@@ -6,7 +6,7 @@ import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
-import type { RunningSeat } from "@/lib/session/view-model";
+import type { RunningSeat, SeatVoting } from "@/lib/session/view-model";
 import { blockerLine } from "./blocker-line";
 import { shownAct } from "./scene";
 
@@ -25,10 +25,26 @@ export function OfflineFor({ sinceMs }: Pick<Offline, "sinceMs">) {
 }
 
 /** `text` is null if the student has to ask the lab to reconnect the site. */
-export function offlineAdvice(
-  view: RunningSeat,
-  task: ActTask,
-): { readonly headline: string; readonly text: string | null } {
+type Advice = { readonly headline: string; readonly text: string | null };
+
+const howToReconnect = "Turn Wi-Fi back on, and keep this page open.";
+
+function adviceOnVoting(view: RunningSeat, { is }: SeatVoting): Advice {
+  const isConnected = view.server === "connected";
+  const isHeld = isConnected && view.snapshot?.lesson?.act?.heldOffline?.includes(view.site);
+  const status = isHeld ? "Still cut off." : "You’re offline.";
+  const held = "The lab reconnects your site once everybody has voted.";
+  if (is === "opening" || is === "open" || is === "extended")
+    return {
+      headline: `${status}\n${is === "opening" ? "Get ready." : "Vote now."}`,
+      text: isHeld ? held : "Your data centre still accepts writes. Keep this page open.",
+    };
+  if (isConnected && view.act?.prompt !== "reconnect") return { headline: status, text: held };
+  return { headline: `${status}\nReconnect now.`, text: isConnected ? null : howToReconnect };
+}
+
+export function offlineAdvice(view: RunningSeat, task: ActTask): Advice {
+  if (view.act?.voting !== undefined) return adviceOnVoting(view, view.act.voting);
   const { offlineForMs, heldOffline } = view.snapshot?.lesson?.act ?? {};
   const isConnected = view.server === "connected";
   const isPartOfLesson = view.part === "site" && offlineForMs !== undefined;
@@ -49,7 +65,7 @@ export function offlineAdvice(
         ? null
         : mustWrite
           ? "Otherwise your site will have nothing to merge."
-          : "Turn Wi-Fi back on, and keep this page open.",
+          : howToReconnect,
     };
   const status = canSave
     ? "Your data centre still accepts writes."
@@ -64,9 +80,10 @@ export function offlineAdvice(
 }
 
 /** The lab cannot tell an offline phone that its side has not written, so the phone has to notice. */
-export function hasNothingToMerge({ offline, podSnapshot }: RunningSeat, task: ActTask): boolean {
+export function hasNothingToMerge({ offline, podSnapshot, act }: RunningSeat, task: ActTask): boolean {
   return (
     offline?.saved === 0 &&
+    act?.voting === undefined &&
     task.do !== "none" &&
     podSnapshot !== null &&
     everySiteWrites(podSnapshot.view.cluster.mode)

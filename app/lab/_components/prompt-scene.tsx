@@ -37,7 +37,11 @@ export function PromptScene({
       <>
         <Headline size="huge">Go offline now.</Headline>
         <Subtext>{howToGoOffline[device]}</Subtext>
-        <Subtext>The projector will tell you when to reconnect.</Subtext>
+        <Subtext>
+          {view.act?.voting === undefined
+            ? "The projector will tell you when to reconnect."
+            : "This page will tell you when to vote and when to reconnect."}
+        </Subtext>
       </>
     ) : device === "touch" ? (
       <>

@@ -53,6 +53,8 @@ export function TaskScene({
 }) {
   const isPrimary = view.part === "site" && view.engine.role === "primary";
   const isStarting = view.offline === null && isTooEarly(view);
+  // The Vote button shows for itself that it has closed.
+  const isOver = view.act?.step === "explain" && task.do !== "vote";
   const situation = displayedSituation(view, isPrimary, isStarting);
   const cut = seatPartitionOf(situation);
   const cutSince = useSince(cut !== null);
@@ -62,7 +64,9 @@ export function TaskScene({
   const predictionText = predictionFeedback(view);
   const { perform, waitSec } = useTurns(seat, view);
   const notice =
-    waitSec > 0 && task.do !== "vote" ? turnLine(waitSec) : (blockerLine(view) ?? stayAwakeLine(seat, view));
+    waitSec > 0 && !isOver && task.do !== "vote"
+      ? turnLine(waitSec)
+      : (blockerLine(view) ?? stayAwakeLine(seat, view));
   const lines = feedbackLines(view, { nameOf, cut, cutSince });
   const { offline } = view;
   const advice = offline && offlineAdvice(view, task);
@@ -153,13 +157,13 @@ export function TaskScene({
       {view.part === "site" && view.engine.load && ownMarkOf(view) !== "customer" && (
         <OwnLoad load={view.engine.load} />
       )}
-      {offline !== null && acceptsWritesOffline(view, task) ? (
+      {offline !== null && acceptsWritesOffline(view, task) && view.act?.voting?.is !== "waiting" ? (
         <SavedHereOnly saved={offline.saved} task={task} />
       ) : (
         <Feedback lines={notice === null ? lines : [notice, ...lines.slice(-1)]} />
       )}
       <fieldset
-        disabled={isStarting}
+        disabled={isStarting || isOver}
         className={cx("contents", mustReconnect && "[--do-ink:var(--text)] [--do:var(--surface)]")}
       >
         {control ?? (

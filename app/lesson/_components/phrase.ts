@@ -1,4 +1,5 @@
 import type { Act, Prediction } from "@/lib/lesson/schema";
+import { canVoteApart } from "@/lib/lesson/voting";
 
 /** The schema's length limits, enforced by the text fields. */
 export const maxTextChars = 300;
@@ -12,7 +13,9 @@ export function customiseAct(act: Act, change: Partial<Act>): Act {
   const id = act.id.startsWith(customIdPrefix) ? act.id : `${customIdPrefix}${act.id}`.slice(0, maxIdChars);
   const predict =
     change.cluster === undefined || act.predict === null ? act.predict : withoutWhy(act.predict);
-  return { ...act, predict, ...change, id, expect: [] };
+  const changed = { ...act, predict, ...change, id, expect: [] };
+  const { apartMs, ...task } = changed.task;
+  return apartMs !== undefined && canVoteApart(changed) ? changed : { ...changed, task };
 }
 
 const withoutWhy = ({ whyNot: _, ...question }: Prediction): Prediction => question;

@@ -2,11 +2,20 @@ import { groupsBy, whoWrites } from "@/app/_shared/presets/grouping";
 import type { Act } from "@/lib/lesson/schema";
 import { minSitesFor } from "@/lib/lesson/sizes";
 import { actSystemLabel } from "@/lib/lesson/system-label";
+import { canVoteApart } from "@/lib/lesson/voting";
 import { capitalise } from "@/lib/protocol/format";
 import { limits } from "@/lib/protocol/limits";
 import { faultSentence } from "./fault-sentence";
 import { loadSentence } from "./load-sentence";
-import { customiseAct, maxTextChars, maxTitleChars, type Option, type Phrase, type Sentence } from "./phrase";
+import {
+  type Control,
+  customiseAct,
+  maxTextChars,
+  maxTitleChars,
+  type Option,
+  type Phrase,
+  type Sentence,
+} from "./phrase";
 import { questionSentence, type Runs } from "./question";
 import { takeawaySentence } from "./takeaway";
 
@@ -79,11 +88,24 @@ const tasks: Readonly<Record<Act["task"]["do"], string>> = {
 };
 const routingLabels = { route: "Wherever the application routes them", site: "In their own city" } as const;
 
+function votingControl(act: Act): Control {
+  const { task } = act;
+  return {
+    kind: "one",
+    label: "When?",
+    options: [undefined, task.apartMs ?? 15_000].map((apartMs) => ({
+      text: apartMs === undefined ? "throughout the act" : `for ${apartMs / 1000} s during the partition`,
+      isOn: apartMs === task.apartMs,
+      act: customiseAct(act, { task: { ...task, apartMs } }),
+    })),
+  };
+}
+
 function taskSentence(act: Act): Sentence {
   const { task } = act;
   const action: Phrase = {
     title: "What does everybody do?",
-    text: tasks[task.do],
+    text: task.apartMs === undefined ? tasks[task.do] : `${tasks[task.do]} during the partition`,
     controls: [
       {
         kind: "one",
@@ -106,6 +128,7 @@ function taskSentence(act: Act): Sentence {
           act: customiseAct(act, { task: { ...task, by } }),
         })),
       },
+      ...(canVoteApart(act) ? [votingControl(act)] : []),
     ],
   };
   if (task.do === "none") return ["Everybody ", action, "."];

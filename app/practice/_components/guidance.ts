@@ -13,12 +13,14 @@ export function instructionFor(lab: LabSnapshot, students: readonly Student[]): 
     return students.length < classSize
       ? "Your students are joining…"
       : "You are the teacher. Press Next to start.";
-  const { byHand, blockedBy } = lesson.act;
+  const { byHand, blockedBy, heldOffline } = lesson.act;
   const closed = students.filter(({ isClosed }) => isClosed);
   const namesOf = (some: readonly Student[]) => listOf(some.map(({ site }) => namesOfClass(lab)(site)));
   if (blockedBy === "too-few-awake" && closed.length > 0) return `Reopen ${namesOf(closed)} to continue.`;
   if (byHand === undefined || blockedBy !== undefined) return null;
-  const asked = students.filter(({ site }) => pendingIn(byHand).includes(site));
+  const asked = students.filter(
+    ({ site }) => pendingIn(byHand).includes(site) && !heldOffline?.includes(site),
+  );
   if (asked.length === 0) return null;
   const who = namesOf(asked);
   const askedAndClosed = asked.filter(({ isClosed }) => isClosed);

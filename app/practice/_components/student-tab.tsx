@@ -46,9 +46,16 @@ export function StudentTab({ lab, frame, student, request, run, onChange }: Prop
   }
 
   const isIsolated = lab.pods.some(({ faults }) => faults.isolated.some((site) => site === city?.site));
-  const isOnline = !isIsolated && !isUnplugged;
+  const { voting, heldOffline, step } = lab.lesson?.act ?? {};
+  const isHeld = heldOffline?.some((site) => site === city?.site) === true;
+  const isOnline = (!isIsolated || isHeld) && !isUnplugged;
   function toggleWifi(): void {
     if (city === undefined) return;
+    // Like a real phone, it stays cut off until every Vote button has closed.
+    if (isIsolated && voting?.offline.includes(city.site) && (voting.is !== "closed" || step === "break")) {
+      scriptIn(frame)?.assist();
+      return;
+    }
     // The fault layer lies between sites. A seat without one has only its connection to the server.
     const needsFaultLayer = isOnline ? city.part === "site" : isIsolated;
     if (needsFaultLayer) void run("", { do: isOnline ? "isolate" : "reconnect", site: city.site });

@@ -21,6 +21,7 @@ import { formatCount, formatSetting, seconds } from "@/lib/protocol/format";
 import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
 import type { Mechanism } from "@/lib/protocol/lab/mechanism";
 import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { Voting } from "@/lib/protocol/lab/voting";
 import { isSiteRunning } from "@/lib/protocol/view";
 import { HowToJoin } from "./joining";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
@@ -40,13 +41,17 @@ export function LiveMap({ lab, pod }: LiveProps) {
   const { cities, links } = mapModelOf(lab.cities, pod);
   const parts = pod.sides;
   const isPartitioned = parts.length > 0;
+  const voting = lab.lesson?.act?.voting;
   const now = useTicking(pod.nowMs, isPartitioned);
   const unit = unitOfTask(lab.lesson?.act?.task.do);
+  // Offline phones each have a countdown of their own.
+  const votingText = voting && describeVoting(voting, isPartitioned ? now : undefined);
   const sides = parts.map((side) => ({ ...side, figure: sideFigure(side, unit, pod) }));
   const durationText =
     isPartitioned && pod.cutSinceMs !== null ? `, partitioned for ${clockTime(now - pod.cutSinceMs)}` : "";
   const showsJoinPanel = useLandscape() && isAwaitingStudents(lab);
   const footerNote =
+    (isPartitioned ? votingText : null) ??
     describeSilence(pod) ??
     describeLiveLosses(lab, pod) ??
     (isPartitioned || showsJoinPanel ? "" : undefined);
@@ -82,14 +87,14 @@ export function LiveMap({ lab, pod }: LiveProps) {
           }}
           head={
             <Headline>
-              {isPartitioned ? partitionHeadline(parts) : connectedHeadline(pod, lab.cities)}
+              {isPartitioned ? partitionHeadline(parts) : (votingText ?? connectedHeadline(pod, lab.cities))}
             </Headline>
           }
           foot={
             <ActFooter
               lab={lab}
               more={durationText + clientsKey(cities)}
-              right={(!isPartitioned && pod.conflicts[0]?.plain) || footerNote}
+              right={(!isPartitioned && voting === undefined && pod.conflicts[0]?.plain) || footerNote}
             />
           }
         />
@@ -98,6 +103,15 @@ export function LiveMap({ lab, pod }: LiveProps) {
       </main>
     </ProjectorFrame>
   );
+}
+
+/** Null until the class has been partitioned. Without `nowMs` there is no countdown. */
+export function describeVoting({ is, untilMs }: Voting, nowMs?: number): string | null {
+  if (is === "waiting") return null;
+  if (is === "closed") return "Voting has closed.";
+  if (is === "opening") return "Get ready to vote.";
+  if (untilMs === undefined || nowMs === undefined) return "Vote now.";
+  return `Vote now: ${Math.max(1, Math.ceil((untilMs - nowMs) / 1000))} s left.`;
 }
 
 /** Without a lesson there is no takeaway, so a diagram replaces the map during this period after the event. */

@@ -1,10 +1,8 @@
-import { textWidth } from "@/app/_shared/map/labels";
 import { accountOf, type PlayedAct, ruleNames } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
-import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { cx } from "@/app/_shared/ui/cx";
 import { itemsInValue, lostUnder, mergedItemsOf } from "@/lib/history/act/merged";
-import { abridge, formatCount, listOf } from "@/lib/protocol/format";
+import { abridge, listOf } from "@/lib/protocol/format";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { Disruptions } from "./disruptions";
@@ -47,7 +45,6 @@ export function MergeResult({ lab, act }: Props) {
           </div>
         ))}
       </section>
-      <LostVotesByCity lab={lab} result={result} />
       <div className="in-turn" style={staggerDelay(4)}>
         <PredictionSummary act={act} answers={lab.lesson?.act?.question?.answers ?? []} />
       </div>
@@ -84,11 +81,15 @@ function describeHealing({ pods }: LabSnapshot, { result }: ActSnapshot): string
 
 const maxRows = 3;
 
-/** One row per side. Each offline phone is a side, so with many of them all but the largest share a row. */
-function rowsOf({ bySide, cast, lww }: Merges): Merges["bySide"] {
-  if (bySide.length <= maxRows) return bySide;
-  const largest = bySide.reduce((a, b) => (b.cast > a.cast ? b : a));
-  return [largest, { name: "The other sides", cast: cast - largest.cast, kept: lww - largest.kept }];
+/** One row per side that voted. Each offline phone is a side, so all but the largest and the winner may share a row. */
+function rowsOf({ bySide }: Merges): Merges["bySide"] {
+  const sides = bySide.filter(({ cast }) => cast > 0);
+  if (sides.length <= maxRows) return sides;
+  const most = (field: "cast" | "kept") => sides.reduce((a, b) => (b[field] > a[field] ? b : a));
+  const named = [...new Set([most("cast"), most("kept")])];
+  const others = sides.filter((side) => !named.includes(side));
+  const sum = (field: "cast" | "kept") => others.reduce((total, side) => total + side[field], 0);
+  return [...named, { name: `${others.length} other sides`, cast: sum("cast"), kept: sum("kept") }];
 }
 
 type SideProps = Merges["bySide"][number] & { readonly widest: number; readonly tone: string };
@@ -131,34 +132,6 @@ function Votes({ cast, kept, widest, tone }: SideProps) {
         <i key={i} className={`h-11.5 rounded-[0.44rem] ${i < kept ? tone : lostClass}`} />
       ))}
     </div>
-  );
-}
-
-const maxLineWidthEm = 41.5;
-
-/**
- * The cities that lost the most votes, as many as fit on one line. Some may have been lost outside the
- * partition: given real latency, last-write-wins drops concurrent votes on a healthy network too.
- */
-function LostVotesByCity({ lab, result }: { readonly lab: LabSnapshot; readonly result: ActResult }) {
-  if (result.lostBy.length === 0) return null;
-  const nameOf = namesOfClass(lab);
-  const listCities = (count: number) => {
-    const rest = result.lostBy.length - count;
-    const shown = result.lostBy.slice(0, count).map(({ site, count: lost }) => `${nameOf(site)} ${lost}`);
-    return `${shown.join(", ")}${rest > 0 ? ` and ${formatCount(rest, "other city", "other cities")}` : ""}`;
-  };
-  const title = "Lost in the whole act:";
-  const fitting = result.lostBy
-    .map((_, i) => listCities(i + 1))
-    .filter((line) => textWidth(title) + textWidth(line) < maxLineWidthEm);
-  return (
-    <p className="in-turn flex items-center gap-5" style={staggerDelay(4)}>
-      <SiteIcon state="diverged" className="size-15 shrink-0" />
-      <span>
-        <b className="font-strong">{title}</b> {fitting.at(-1)}
-      </span>
-    </p>
   );
 }
 

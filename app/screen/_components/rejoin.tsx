@@ -34,7 +34,7 @@ export function describeAbsences(lab: LabSnapshot, scene: Scene): string | null 
   const names = [...new Set([...sites, ...others].map(({ city }) => city))];
   const asleep = describeAsleep(lab);
   if (asleep !== null || names.length === 0 || scene.show === "by-hand") return asleep;
-  const named = citiesNamedIn(scene);
+  const named = lab.lesson?.act?.voting === undefined ? citiesNamedIn(scene) : [];
   const unnamed = names.filter((name) => !named.includes(name));
   if (unnamed.length > 0) return describeUnreachable(unnamed);
   return showsAddress(lab, scene) ? null : "Need to rejoin?";

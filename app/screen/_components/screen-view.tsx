@@ -11,7 +11,7 @@ import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { NoResult } from "./disruptions";
 import { FailoverResult } from "./failover-result";
 import { JoinContext } from "./joining";
-import { connectedHeadline, LiveMap } from "./live-map";
+import { connectedHeadline, describeVoting, LiveMap } from "./live-map";
 import { LiveLoad, LoadResult } from "./load";
 import { Lobby } from "./lobby";
 import { ManualStep, requestLines } from "./manual-step";
@@ -126,8 +126,10 @@ function announcementOf(scene: Scene, lab: LabSnapshot): string {
       return scene.outage.firstOkMs === null ? "Nobody can write." : "Writes have resumed.";
     case "partition":
       return partitionHeadline(scene.pod.sides);
-    case "connected":
-      return connectedHeadline(scene.pod, lab.cities);
+    case "connected": {
+      const voting = lab.lesson?.act?.voting;
+      return (voting && describeVoting(voting)) ?? connectedHeadline(scene.pod, lab.cities);
+    }
     case "live-load":
       // The figures change too often to read out.
       return scene.pod.sites.some(({ load }) => (load?.rejected ?? 0) > 0)

@@ -2,7 +2,7 @@ import { covers, mergeVectors } from "../../clock/vector";
 import type { SiteId } from "../../protocol/ids";
 import type { ActResult } from "../../protocol/lab/lesson";
 import type { Vector } from "../../protocol/vector";
-import { type PartitionPeriod, sideOf } from "../outages/partitions";
+import { type PartitionPeriod, sideAt, sideOf } from "../outages/partitions";
 import { saw, type Write } from "../writes/write";
 import { finalWindowStartOf } from "./service";
 
@@ -65,9 +65,9 @@ export function mergesOf(
   const isIn = ({ isVote, atMs }: AckedWrite) =>
     isVote && atMs >= sinceMs && (healedMs === null || atMs <= healedMs);
   const cast = saved.filter(([, write]) => isIn(write));
-  const bySide = sides.map(({ name, sites }) => {
-    const own = cast.filter(([, { servedBy }]) => sites.some((site) => site === servedBy));
-    return { name, own: own.map(([op]) => op) };
+  const bySide = sides.map((side) => {
+    const own = cast.filter(([, { servedBy, atMs }]) => sideAt(partition, servedBy, atMs) === side);
+    return { name: side.name, own: own.map(([op]) => op) };
   });
   if (bySide.filter(({ own }) => own.length > 0).length < 2) return null;
   const kept = rule.startsWith("lww") && healedMs !== null ? null : keptUnderLww();
@@ -95,7 +95,7 @@ export function wroteApart(
   const bySide = new Map(sides.map((side) => [side, [] as Write[]]));
   for (const [op, { servedBy, atMs }] of saved) {
     if (atMs < sinceMs || atMs > (healedMs ?? atMs)) continue;
-    const [side, one] = [sideOf(partition, servedBy), write(op)];
+    const [side, one] = [sideAt(partition, servedBy, atMs), write(op)];
     if (side !== undefined && one !== undefined) bySide.get(side)?.push(one);
   }
   const lists = [...bySide.values()];
@@ -125,10 +125,10 @@ export function partitionSidesOf(
   nowMs: number,
 ): NonNullable<ActResult["sides"]> {
   if (partition === null) return [];
-  const sinceMs = finalWindowStartOf(partition.sinceMs, partition.healedMs ?? nowMs);
-  return partition.sides.map(({ name, sites, lastMs }) => ({
-    name,
-    sites: [...sites],
-    canSave: lastMs !== null && lastMs >= sinceMs,
-  }));
+  const returns = partition.sides.map(({ offline }) => offline?.toMs ?? partition.healedMs ?? nowMs);
+  return partition.sides.map(({ name, sites, lastMs, offline }) => {
+    const { fromMs, toMs } = offline ?? { fromMs: partition.sinceMs, toMs: Math.min(...returns) };
+    const canSave = lastMs !== null && lastMs >= finalWindowStartOf(fromMs, toMs ?? nowMs);
+    return { name, sites: [...sites], canSave };
+  });
 }

@@ -89,5 +89,7 @@ export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => fa
 }
 
 function isLater(a: Vote, b: Vote): boolean {
-  return a.wallMs > b.wallMs || (a.wallMs === b.wallMs && a.author > b.author);
+  if (a.wallMs !== b.wallMs) return a.wallMs > b.wallMs;
+  // A site that serves many clients can take two votes within a millisecond.
+  return a.author === b.author ? !covers(b.shadow, a.shadow) : a.author > b.author;
 }

@@ -147,11 +147,11 @@ function countsOf(
   const columns =
     authors.length > maxCityColumns
       ? sides
-      : sides.flatMap(({ sites }) =>
-          sites
-            .filter((site) => authors.includes(site))
-            .map((site) => ({ name: null, sites: [site], sides: 1 })),
-        );
+      : sides.flatMap((side) => {
+          const own = side.sites.filter((site) => authors.includes(site));
+          // One site may have taken the votes of its whole side.
+          return own.length === 1 ? side : own.map((site) => ({ name: null, sites: [site], sides: 1 }));
+        });
   return columns.map((column) => {
     const countIn = (copy: ReadonlySet<Write>) =>
       [...copy].reduce(

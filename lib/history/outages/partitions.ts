@@ -17,6 +17,8 @@ export type SideWrites = Side & {
   readonly background?: number;
   /** The time of the last acknowledgement, if any. */
   readonly lastMs: number | null;
+  /** For a site that went offline: from then until it returned. Its other writes are not this side's. */
+  readonly offline?: Period;
 };
 
 /** One network partition. `healedMs` is null while it lasts. */
@@ -70,8 +72,16 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
   /** Recent acknowledgement times per site. Stored because absences are detected only afterwards. */
   const ackTimes = new Map<string, number[]>(ids.map((id) => [id, []]));
 
+  /** When each site was last isolated by an injected fault. */
+  const isolations = new Map<SiteId, Period>();
+
   function follow(next: FaultState, { atMs, verb }: EventOf<"fault">): void {
     if (next === faults) return;
+    if (!isPartitioned && sidesOf(next, cities).length > 0) isolations.clear();
+    for (const [site, period] of isolations) if (!next.isolated.includes(site)) period.toMs ??= atMs;
+    for (const site of next.isolated)
+      if (!faults.isolated.includes(site))
+        isolations.set(site, { fromMs: isolations.get(site)?.fromMs ?? atMs, toMs: null });
     faults = next;
     for (const { site, condition } of faults.sites) {
       if (condition.skewMs > 0) fast.set(site, Math.max(condition.skewMs, fast.get(site) ?? 0));
@@ -109,7 +119,7 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
     const active = absences().filter((absence) => acksIn(absence, absence.site).length > 0);
     const periods = lastIncident([...planned, ...active], planned[0]);
     const offline = active.filter((absence) => periods.includes(absence));
-    if (offline.length === 0 || ids.length < 2) return injected(widest.sides);
+    if (offline.length + isolations.size === 0 || ids.length < 2) return injected(widest.sides);
     const whole = spanOf(periods);
     const severed = offline.reduce(
       (state, { site }) => reduceFaults(state, { do: "isolate", site }, ids),
@@ -119,8 +129,19 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
       sinceMs: whole.fromMs,
       healedMs: whole.toMs,
       sides: sidesOf(severed, cities).map((side) => {
-        const times = side.sites.flatMap((site) => acksIn(whole, site)).sort((a, b) => a - b);
-        return { ...side, saved: times.length, lastMs: times.at(-1) ?? null };
+        const own = side.sites.flatMap((site) => {
+          const isolation = isolations.get(site);
+          // A site that a `partition` leaves alone is apart throughout, whatever its phone does.
+          const isAlone = sideOf(widest, site)?.sites.length === 1;
+          if (isolation === undefined && isAlone) return [];
+          return offline
+            .filter((absence) => absence.site === site)
+            .concat(isolation ? { site, ...isolation } : []);
+        });
+        const period = own.length === 0 ? whole : spanOf(own);
+        const times = side.sites.flatMap((site) => acksIn(period, site)).sort((a, b) => a - b);
+        const lastMs = times.at(-1) ?? null;
+        return { ...side, saved: times.length, lastMs, ...(own.length > 0 && { offline: period }) };
       }),
     };
   }
@@ -187,6 +208,14 @@ export function sideOf<On extends Side>(
   site: string,
 ): On | undefined {
   return cut?.sides.find(({ sites }) => sites.includes(site as SiteId));
+}
+
+/** The side that a site was on at a time. Before it went offline and after it returned, that is the connected one. */
+export function sideAt(partition: PartitionPeriod, site: string, atMs: number): SideWrites | undefined {
+  const side = sideOf(partition, site);
+  const { fromMs = atMs, toMs } = side?.offline ?? {};
+  if (atMs >= fromMs && atMs <= (toMs ?? atMs)) return side;
+  return partition.sides.find(({ offline }) => offline === undefined) ?? side;
 }
 
 type WriteOrigin = Pick<Write, "author" | "atMs">;

@@ -146,12 +146,12 @@ const lwwPartition: ActInput = {
   title: "A network partition",
   minutes: 10,
   cluster: { mode: "active-active", merge: "lww" },
-  task: { ...vote, by: "site" },
+  task: { ...vote, by: "site", apartMs: 15_000 },
   say: {
     predict:
       "Now we run active-active: every city accepts votes. When two totals conflict, the last write wins.",
     break:
-      "This is a network partition. Every server is up, but the two halves cannot reach each other. Keep voting.",
+      "This is a network partition. Every server is up, but the two halves cannot reach each other. Get ready to vote.",
     see: "Both sides say “saved”, and each has its own total. Which total is right?",
     explain:
       "The total is one value, so last-write-wins kept one side’s and discarded the other. With a row per vote, none would be lost.",
@@ -164,8 +164,8 @@ const lwwPartition: ActInput = {
       "The later write wins, so one side’s total survives.",
     ],
   },
-  break: [{ ...afterFirstWrites, do: "partition", groups: [["$few"]] }],
-  seeMs: 15_000,
+  break: [{ afterMs: 2000, do: "partition", groups: [["$few"]] }],
+  seeMs: 20_000,
   result: "merge",
   takeaway: takeawayFor("lww"),
   expect: [
@@ -193,7 +193,7 @@ const withCrdt: ActInput = {
   say: {
     predict:
       "The same cities and the same partition, but now the total is a CRDT counter, with a separate count for each city.",
-    break: "The network is partitioned again. Keep voting.",
+    break: "The network is partitioned again. Get ready to vote.",
     see: "Each side still sees only its own votes. Compare totals with your neighbour.",
     explain:
       "Merging keeps each city’s highest count, and the total is their sum. Limits cannot merge: the last seat could be sold twice.",

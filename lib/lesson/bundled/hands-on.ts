@@ -86,7 +86,7 @@ const primaryOffline: ActInput = {
 };
 
 const howMany: Question = {
-  ask: "Offline phones keep voting, then reconnect. How many saved votes survive?",
+  ask: "Phones go offline, vote and reconnect. How many saved votes survive?",
   answers: ["All of them", "Some of them", "None of them"],
   truth: { metric: "lostShare", upTo: [0, 0.999, 1] },
 };
@@ -96,12 +96,12 @@ const offlineLww: ActInput = {
   title: "Half the class goes offline",
   minutes: 6,
   cluster: { mode: "active-active", merge: "lww" },
-  task: { ...vote, by: "site" },
+  task: { ...vote, by: "site", apartMs: 15_000 },
   say: {
     predict:
       "Now we run active-active: every site accepts votes. When two totals conflict, the last write wins.",
     break:
-      "This is a network partition, and each offline phone is a side of its own. Everybody, keep voting.",
+      "This is a network partition, and each offline phone is a side of its own. Every side counts from zero: vote while your button is open.",
     see: "The sites are merging their totals. Look at yours.",
     explain:
       "Every side counted its own total. Last-write-wins keeps the newest total and silently drops the others.",
@@ -111,8 +111,8 @@ const offlineLww: ActInput = {
     whyNot: ["The newest total replaced all the others.", "", "One side’s total survives."],
   },
   break: [
-    { ...afterFirstWrites, do: "isolate", site: "$few", byHand },
-    { afterMs: 15_000, do: "heal", byHand: comeBack },
+    { afterMs: 2000, do: "isolate", site: "$few", byHand },
+    { do: "heal", byHand: comeBack },
   ],
   seeMs: 3000,
   result: "merge",

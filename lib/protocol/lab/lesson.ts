@@ -5,6 +5,7 @@ import { actLoadSchema } from "./act-load";
 import { concurrentWritesSchema } from "./concurrent-writes";
 import { measureNames } from "./measures";
 import { mechanismSchema } from "./mechanism";
+import { votingSchema } from "./voting";
 
 /** The steps of every act, in order. */
 export const actSteps = ["predict", "break", "see", "explain"] as const;
@@ -312,6 +313,7 @@ export const lessonSnapshotSchema = z.object({
       blockedBy: z.optional(blockerSchema),
       /** In a large class: how long each student waits between writes. */
       turnMs: z.optional(z.number()),
+      voting: z.optional(votingSchema),
       byHand: z.optional(handStepSchema),
       /** When the lab stops waiting for that step, on the server's wall clock. Absent if it has no deadline. */
       byHandUntilMs: z.optional(z.number()),

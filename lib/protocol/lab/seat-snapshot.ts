@@ -30,6 +30,7 @@ const picked = {
     byHandUntilMs: true,
     heldOffline: true,
     offlineForMs: true,
+    voting: true,
   },
 } as const;
 const omitted = {

@@ -39,6 +39,7 @@ type ActiveSeatEvents = {
 
 /** After a server upgrade, a pod's sites reload one at a time, this far apart. */
 const reloadStaggerMs = 2_000;
+const countdownEveryMs = 250;
 const answerRetryMs = 8_000;
 
 /** Connects a claimed seat and follows the server's assignments. */
@@ -94,6 +95,10 @@ export function createActiveSeat(
     onChange,
   });
   const stopReports = every(connection.timing, reportEveryMs, presenter.report);
+  const stopCountdown = every(connection.timing, countdownEveryMs, () => {
+    const voting = feed.snapshot()?.lesson?.act?.voting;
+    if (voting !== undefined && voting.is !== "closed") onChange();
+  });
   const stopAnnouncing = announceSeat(claim.seatId);
   connection.open();
 
@@ -139,8 +144,10 @@ export function createActiveSeat(
       );
     },
     assist() {
-      const step = feed.snapshot()?.lesson?.act?.byHand;
-      if (step !== undefined) connection.assist(step.do);
+      const { byHand, voting } = feed.snapshot()?.lesson?.act ?? {};
+      // A student who has voted offline may ask to come back while others are still being asked to leave.
+      const verb = voting !== undefined && presenter.view()?.offline ? "heal" : byHand?.do;
+      if (verb !== undefined) connection.assist(verb);
     },
     setConnected(isConnected) {
       if (isConnected) connection.open();
@@ -171,6 +178,7 @@ export function createActiveSeat(
       left = true;
       assigned.leave();
       stopReports();
+      stopCountdown();
       stopAnnouncing();
       connection.close();
     },
@@ -209,12 +217,14 @@ function createSeatPresenter(options: {
 
   return {
     view() {
+      const clock = connection.clock.info();
       last =
         seatViewOf({
           ...options,
           missedAct: options.missedActs.current(),
           assigned: options.assigned(),
-          clock: connection.clock.info(),
+          clock,
+          serverMs: Date.now() + clock.offsetMs,
         }) ??
         (last && whileStarting(last));
       return last;

@@ -10,7 +10,7 @@ import type { SiteProcess } from "../../site/site-process";
 import type { SiteClaim } from "../disk/claim";
 import type { ConnectionEvents } from "../server/connection";
 import type { SeatConnection } from "../server/seat-connection";
-import type { SeatFeed } from "./feed";
+import { isRouted } from "./hands-on";
 import { createSeatOperations, type SeatOperations } from "./operations";
 import { createSeatSite, type SeatSite, type SeatSiteOptions } from "./site";
 import type { TabSite } from "./tab-site";
@@ -60,7 +60,7 @@ export function createAssignedSeat(options: AssignedSeatOptions): AssignedSeat {
     now: feed.now,
     runtime: () => site?.process()?.running()?.runtime ?? null,
     isFrozen: feed.isFrozen,
-    remoteRunnerFor: (op) => (place.part !== "site" || isRouted(feed, op.key) ? connection.run : null),
+    remoteRunnerFor: (op) => (place.part !== "site" || isRouted(seat.site, feed, op) ? connection.run : null),
     onChange,
   });
   const site = place.part === "site" ? startSite(options, { ...seat, ...place }, operations) : null;
@@ -98,12 +98,6 @@ function startSite(
   const { process, recorder } = site;
   const controls = createSiteControls({ claim, connection, operations, site: process, recorder });
   return { ...site, claim, controls };
-}
-
-/** True if the act sends operations on this key through client routing rather than to the local site. */
-function isRouted(feed: SeatFeed, key: string): boolean {
-  const task = feed.snapshot()?.lesson?.act?.task;
-  return task?.by === "route" && (key === task.key || key.startsWith(`${task.key}-`));
 }
 
 /** With no site to apply faults to, the seat confirms them immediately. */

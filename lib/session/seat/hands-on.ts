@@ -1,6 +1,8 @@
 import type { SiteId } from "../../protocol/ids";
 import { pendingIn } from "../../protocol/lab/lesson";
-import type { RunningSeat, SeatAct } from "../view-model";
+import { type Voting, votingDelayMs } from "../../protocol/lab/voting";
+import type { Operation } from "../../protocol/operation";
+import type { RunningSeat, SeatAct, SeatVoting } from "../view-model";
 import type { ShownAssignment } from "./assigned-seat";
 import type { SeatFeed } from "./feed";
 
@@ -12,9 +14,15 @@ const prompts = {
 } as const;
 
 /** The manual step requested of this student. An offline phone gets no messages, so it times the prompt locally. */
-export function promptOf(city: SiteId, feed: SeatFeed): SeatAct["prompt"] {
-  const { byHand, offlineForMs } = feed.snapshot()?.lesson?.act ?? {};
+export function promptOf(city: SiteId, feed: SeatFeed, assigned: ShownAssignment): SeatAct["prompt"] {
+  const { byHand, offlineForMs, voting, heldOffline } = feed.snapshot()?.lesson?.act ?? {};
   const { serverAwaySince } = feed.status();
+  const offline = offlineOf(feed, assigned);
+  if (offline !== null && voting !== undefined) {
+    if (serverAwaySince === null && heldOffline?.includes(city)) return null;
+    if (!voting.offline.includes(city)) return serverAwaySince === null ? null : "reconnect";
+    return offlineWindowOf(voting, feed.now() - offline.sinceMs).is === "closed" ? "reconnect" : null;
+  }
   if (serverAwaySince !== null)
     return offlineForMs !== undefined && feed.now() - serverAwaySince > offlineForMs ? "reconnect" : null;
   return byHand !== undefined && pendingIn(byHand).includes(city) ? prompts[byHand.do] : null;
@@ -32,4 +40,47 @@ export function offlineOf(feed: SeatFeed, { site, operations }: ShownAssignment)
     (isHandsOn ? site?.isolatedSince() : null) ??
     (serverAwaySince === null || hasPeer() ? null : serverAwaySince);
   return sinceMs === null ? null : { sinceMs, saved: operations.savedSince(sinceMs) };
+}
+
+/** This seat's voting window, if the act has one. `serverMs` is the server's wall clock. */
+export function seatVotingOf(
+  city: SiteId,
+  feed: SeatFeed,
+  assigned: ShownAssignment,
+  serverMs: number,
+): SeatVoting | undefined {
+  const voting = feed.snapshot()?.lesson?.act?.voting;
+  const { place } = assigned;
+  if (voting === undefined || place.part === "waiting") return undefined;
+  const { is, untilMs } = voting;
+  const isConnected = feed.status().server === "connected";
+  const shut = { is: is === "closed" ? "closed" : "waiting", secondsLeft: null } as const;
+  if (place.part !== "site" || !voting.offline.includes(city)) {
+    const secondsLeft = untilMs === undefined ? null : secondsIn(place.openedAtMs + untilMs - serverMs);
+    return isConnected ? { is, secondsLeft } : shut;
+  }
+  const offline = offlineOf(feed, assigned);
+  if (offline === null) return shut;
+  if (is === "extended" && isConnected) return { is, secondsLeft: null };
+  return offlineWindowOf(voting, feed.now() - offline.sinceMs);
+}
+
+function offlineWindowOf({ is, forMs }: Voting, awayMs: number): SeatVoting {
+  const leftMs = votingDelayMs + forMs - awayMs;
+  if (leftMs <= 0 || is === "closed" || is === "extended") return { is: "closed", secondsLeft: null };
+  return leftMs > forMs
+    ? { is: "opening", secondsLeft: secondsIn(leftMs - forMs) }
+    : { is: "open", secondsLeft: secondsIn(leftMs) };
+}
+
+const secondsIn = (ms: number) => Math.max(1, Math.ceil(ms / 1000));
+
+/** True if the act sends a site's own operation through the lab server, rather than to that site. */
+export function isRouted(city: SiteId, feed: SeatFeed, { f, key }: Operation): boolean {
+  const { task, voting } = feed.snapshot()?.lesson?.act ?? {};
+  if (task === undefined || (key !== task.key && !key.startsWith(`${task.key}-`))) return false;
+  if (voting === undefined) return task.by === "route";
+  const isUnderWay = voting.is !== "waiting" && voting.is !== "closed";
+  const sharesSide = feed.status().server === "connected" && !voting.offline.includes(city);
+  return f === "increment" && isUnderWay && sharesSide;
 }

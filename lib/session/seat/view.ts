@@ -9,7 +9,7 @@ import { seatNameOf } from "../../protocol/seat-name";
 import type { ClientSeat, RunningSeat, SeatAct, SeatView, SharedPageView, SiteSeat } from "../view-model";
 import type { ShownAssignment, ShownSite } from "./assigned-seat";
 import type { SeatFeed } from "./feed";
-import { offlineOf, promptOf } from "./hands-on";
+import { offlineOf, promptOf, seatVotingOf } from "./hands-on";
 
 type CommonFields = Omit<ClientSeat, "part" | "pod" | "servedBy" | "cannotWrite">;
 type SeatViewParts = {
@@ -19,6 +19,8 @@ type SeatViewParts = {
   readonly assigned: ShownAssignment;
   readonly missedAct: MissedAct | null;
   readonly clock: SiteSeat["clock"];
+  /** The server's wall clock. */
+  readonly serverMs: number;
 };
 
 const noPage: SharedPageView = { ready: false, text: "", lwwText: "", editors: [] };
@@ -119,7 +121,7 @@ export function whyNoWrite(
 }
 
 /** The current act as it applies to this seat, or null. */
-function actOf({ claim, feed, assigned }: SeatViewParts, pod: SeatPod | null): SeatAct | null {
+function actOf({ claim, feed, assigned, serverMs }: SeatViewParts, pod: SeatPod | null): SeatAct | null {
   const { answer, tried } = feed.privateState();
   const act = feed.snapshot()?.lesson?.act ?? null;
   if (act === null) return null;
@@ -133,7 +135,8 @@ function actOf({ claim, feed, assigned }: SeatViewParts, pod: SeatPod | null): S
     question,
     answer,
     tried: tried ?? null,
-    prompt: assigned.place.part === "site" ? promptOf(claim.site, feed) : null,
+    prompt: assigned.place.part === "site" ? promptOf(claim.site, feed, assigned) : null,
+    voting: seatVotingOf(claim.site, feed, assigned, serverMs),
     side: side === null ? null : { name: side.name, cities: side.cities },
   };
 }

@@ -21,6 +21,7 @@ import {
   type Progress,
 } from "../../lesson/state";
 import { taskOf } from "../../lesson/submissions";
+import { votingOf } from "../../lesson/voting";
 import type { ActResult } from "../../protocol/lab/lesson";
 import { type MeasureName, type Measures, measureNames } from "../../protocol/lab/measures";
 import type { PodSnapshot } from "../../protocol/lab/snapshot";
@@ -146,7 +147,8 @@ function simulateAct(
   if (!plan.ok) return plan;
   const world = createWorld(plan.value, { detail: isBrief ? "outline" : "whole" });
   const turnMs = turnMsOf(act, formation.cluster.mode, students);
-  const room = createSimClass(world, formation, { seed, here, turnMs, tapsPerSec });
+  const voting = () => votingOf(act, must(state.run, "the act's run"), { turnMs, isStopped: false });
+  const room = createSimClass(world, formation, { seed, here, turnMs, tapsPerSec, voting });
   const watch = createWatch(world, plan.value, () => watchedUntilMs(state.run));
   let state: LessonState = first.value.state;
 

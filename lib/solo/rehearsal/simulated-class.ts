@@ -5,8 +5,10 @@ import type { Formation } from "../../lesson/formation";
 import { createTurns } from "../../lesson/pace";
 import type { LessonCommand, LessonEventOf } from "../../lesson/state";
 import { backgroundOperation, botOperation, exclusiveItemOf, hasActions } from "../../lesson/task-actions";
+import { createVoteRouter } from "../../lesson/vote-router";
 import type { SessionId, SiteId } from "../../protocol/ids";
 import type { ActTask } from "../../protocol/lab/lesson";
+import { isVotingOpen, type Voting } from "../../protocol/lab/voting";
 import { limits } from "../../protocol/limits";
 import { seatNameOf, sessionOf } from "../../protocol/seat-name";
 import type { City } from "../../scenario/cities";
@@ -38,15 +40,17 @@ type SimClassOptions = {
   readonly here: Seating;
   readonly turnMs: number | undefined;
   readonly tapsPerSec: number;
+  readonly voting: () => Voting | undefined;
 };
 
 /** Creates an idle class whose timing is determined by the seed. */
 export function createSimClass(
   world: World,
   { sites, customers }: Formation,
-  { seed, here, turnMs, tapsPerSec }: SimClassOptions,
+  { seed, here, turnMs, tapsPerSec, voting }: SimClassOptions,
 ): SimClass {
   const { schedule, clients } = world;
+  const routeVote = createVoteRouter();
   let isOver = false;
 
   /** Runs `act` after each `pauseMs()` until the class stops. */
@@ -70,12 +74,19 @@ export function createSimClass(
     // Classmates in one city are out of step, or a class that takes turns would spend a whole round reading.
     const next = (n: number) =>
       must(botOperation(task, name, { n: n + number - 1, draw: random.unit, find: find() }), "a task");
+    const servedBy = customers.find((customer) => customer.site === site)?.servedBy ?? site;
+    const voter = { site: servedBy, isClient: number > 1 || servedBy !== site };
     repeat(
       () => (700 + random.below(600)) / tapsPerSec,
       () => {
-        const isCutOff = "home" in at ? false : world.faults().isolated.includes(site);
-        if (turns.take(schedule.nowMs(), { turnMs, isCutOff }))
-          clients.invoke(sessionOf({ site, number }, 1), at, next);
+        const phase = voting();
+        const target = phase === undefined ? at : { site: routeVote(voter, world.faults(), sites) };
+        const isCutOff = world.faults().isolated.some((each) => each === target.site);
+        if (
+          turns.take(schedule.nowMs(), { turnMs, isCutOff }) &&
+          (phase === undefined || isVotingOpen(phase))
+        )
+          clients.invoke(sessionOf({ site, number }, 1), target, next);
       },
     );
   }

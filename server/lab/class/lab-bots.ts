@@ -136,5 +136,7 @@ function taskOf({ class: classState, frozen }: LabState): ActTask | null {
     progress: null,
   });
   const isTooEarly = act?.isForming === true && act.task.do === "book";
-  return act !== null && isTaskOpen(act) && !isTooEarly ? act.task : null;
+  if (act === null || !isTaskOpen(act) || isTooEarly) return null;
+  // In a voting window, the server chooses the site that takes a side's votes.
+  return act.voting === undefined ? act.task : { ...act.task, by: "route" };
 }

@@ -184,7 +184,9 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
     const wakes =
       napUntilMs !== null && (isCalled || ((hasTask || act === null) && time.now() >= napUntilMs));
     if (delays.isDue("wake", wakes, 2, 12)) wake();
-    const isRecalled = act?.byHand?.do === "restart" || act?.byHand?.do === "heal";
+    const isPrompted =
+      returnAt === "when asked" && !phone.isLocked() && phone.tab()?.view()?.act?.prompt === "reconnect";
+    const isRecalled = isPrompted || act?.byHand?.do === "restart" || act?.byHand?.do === "heal";
     comeBack(isRecalled || !isVoting(act) || blocker === "too-few-awake" || blocker === "primary-asleep");
     const isPresent = phone.presentForMs() > 0;
     if (delays.isDue("obey", isPresent && request !== null, 2, 10) && request !== null) obey(request);

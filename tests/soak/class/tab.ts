@@ -1,6 +1,5 @@
 import { createDeltaDecoder } from "@/lib/kernel/changes";
 import type { PodId } from "@/lib/protocol/ids";
-import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { AssignmentUpdate, MissedAct, SeatAssignment } from "@/lib/protocol/lab/seat";
 import type { SeatSnapshot } from "@/lib/protocol/lab/seat-snapshot";
 import type { LabServerEvents, SeatClientRequest } from "@/lib/protocol/lab/wire";
@@ -8,6 +7,7 @@ import { type Operation, type Outcome, unserved } from "@/lib/protocol/operation
 import { seatNameOf, sessionOf } from "@/lib/protocol/seat-name";
 import { createMemoryDisk } from "@/lib/runtime/disk";
 import { createSeatFeed } from "@/lib/session/seat/feed";
+import { isRouted as isRoutedByAct } from "@/lib/session/seat/hands-on";
 import { createOpIds, createSeatOperations } from "@/lib/session/seat/operations";
 import { seatViewOf, whileStarting } from "@/lib/session/seat/view";
 import type { RunningSeat } from "@/lib/session/view-model";
@@ -17,7 +17,7 @@ import type { Mesh, Radio } from "./mesh";
 import type { Server } from "./server";
 import { createSite, maxBatchEvents, type Site, type SiteStorage } from "./site";
 import { createTaskPage } from "./task-page";
-import { createSuspendable, type Time } from "./time";
+import { createSuspendable, epochMs, type Time } from "./time";
 import { createUplink } from "./uplink";
 
 export type Surroundings = {
@@ -98,6 +98,7 @@ export function openTab(options: TabOptions) {
         freshSeat: false,
         feed,
         assigned: { place, operations, site },
+        serverMs: epochMs + time.now(),
         missedAct: missedActs[0] ?? null,
         clock: { offsetMs: 0, errMs: 1, skewMs: site?.skewMs() ?? 0 },
       }) ??
@@ -145,9 +146,9 @@ export function openTab(options: TabOptions) {
     stored.delete(pod);
   }
 
-  async function run(task: ActTask, op: Operation): Promise<void> {
+  async function run(op: Operation): Promise<void> {
     if (place.part === "waiting") return;
-    isRouted = site === null || task.by === "route";
+    isRouted = site === null || isRoutedByAct(claim.site, feed, op);
     const write: Write = {
       site: claim.site,
       pod: place.pod,

@@ -2,7 +2,7 @@ import { sceneOf } from "@/app/lab/_components/scene";
 import { pollEveryMs } from "@/app/lab/_components/tasks/task-parts";
 import { isTooEarly } from "@/app/lab/_components/tasks/too-early";
 import { createTurns, type Turns } from "@/lib/lesson/pace";
-import { botOperation } from "@/lib/lesson/task-actions";
+import { botOperation, isTaskOpen } from "@/lib/lesson/task-actions";
 import { every, type Timing } from "@/lib/net/timing";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { Operation } from "@/lib/protocol/operation";
@@ -13,7 +13,7 @@ type TaskPageOptions = {
   readonly isWatched: boolean;
   readonly timing: Timing;
   readonly view: () => RunningSeat | null;
-  readonly run: (task: ActTask, op: Operation) => Promise<void>;
+  readonly run: (op: Operation) => Promise<void>;
 };
 
 /**
@@ -37,7 +37,7 @@ export function createTaskPage({ seatName, isWatched, timing, view, run }: TaskP
     const everyMs = pollEveryMs(shown, task);
     if (everyMs === null) return;
     readAtMs = timing.now() + everyMs;
-    void run(task, { f: "get", key: task.key });
+    void run({ f: "get", key: task.key });
   }
 
   function takeTurn(phase: number): boolean {
@@ -55,8 +55,9 @@ export function createTaskPage({ seatName, isWatched, timing, view, run }: TaskP
   return (task: ActTask, draw: () => number, find: string | null): void => {
     taps += 1;
     const op = botOperation(task, seatName, { n: taps, draw, find });
-    if (op === null) return;
-    if (!isWatched) void run(task, op);
-    else if (op.f !== "get" && takeTurn(task.do === "vote" ? draw() : 0)) void run(task, op).then(poll);
+    const act = view()?.act;
+    if (op === null || act == null || !isTaskOpen(act)) return;
+    if (!isWatched) void run(op);
+    else if (op.f !== "get" && takeTurn(task.do === "vote" ? draw() : 0)) void run(op).then(poll);
   };
 }

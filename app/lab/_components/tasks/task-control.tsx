@@ -1,6 +1,5 @@
 "use client";
 import { type FormEvent, type ReactNode, useState } from "react";
-import { MainButton } from "@/app/_shared/phone/buttons";
 import type { NameOf } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { parseValue } from "@/app/_shared/ui/format";
@@ -11,6 +10,7 @@ import type { Operation } from "@/lib/protocol/operation";
 import { siblingValuesOf } from "@/lib/protocol/siblings";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { bookedBy } from "./bookings";
+import { VoteButton } from "./vote-button";
 
 /** The input for a task: a Vote button, a text field, or a grid of seats or goods. */
 export function TaskControl({
@@ -37,23 +37,7 @@ export function TaskControl({
       return null;
     case "vote":
       return (
-        // Not `disabled`, which would take the keyboard focus away after every vote.
-        <MainButton
-          size="thumb"
-          aria-label="Vote"
-          aria-disabled={waitSec > 0}
-          className="aria-disabled:bg-surface aria-disabled:text-text aria-disabled:ring-2 aria-disabled:ring-outline aria-disabled:ring-inset"
-          onClick={() => onAction({ do: "vote" })}
-        >
-          {waitSec === 0 ? (
-            "Vote"
-          ) : (
-            <span className="text-[0.4em] leading-tight tracking-normal">
-              Your turn in <span className="tabular-nums">{waitSec}</span> s
-              <span className="block text-base font-normal text-muted">A large class takes turns.</span>
-            </span>
-          )}
-        </MainButton>
+        <VoteButton view={view} total={value} waitSec={waitSec} onVote={() => onAction({ do: "vote" })} />
       );
     case "write":
       return (

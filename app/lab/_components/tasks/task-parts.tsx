@@ -74,6 +74,8 @@ export function taskParts(
       return { hint: null, middle: <LocalKeys held={watchedKeys(view, task, value)} nameOf={nameOf} /> };
     case "vote":
       if (view.part === "customer") return { hint: describeClientRole(view, nameOf) };
+      if (view.act?.voting !== undefined)
+        return { hint: view.act.voting.is === "closed" ? null : describeLocalTotal(view, value ?? 0) };
       return {
         hint: `${describeVoterRole(view)}${describeLocalTotal(view, value) ?? "Vote as often as you like."}`,
       };

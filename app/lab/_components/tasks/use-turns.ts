@@ -9,7 +9,7 @@ import type { RunningSeat, Seat } from "@/lib/session/view-model";
  */
 export function useTurns(
   seat: Pick<Seat, "perform">,
-  { snapshot, offline }: RunningSeat,
+  { snapshot, offline, act }: RunningSeat,
 ): {
   /** Returns whether the action was sent. */
   readonly perform: (action: TaskAction) => boolean;
@@ -18,9 +18,13 @@ export function useTurns(
 } {
   const { round, task, turnMs } = snapshot?.lesson?.act ?? {};
   const isVote = task?.do === "vote";
+  const phase = act?.voting?.is;
   // Only votes are spread out. Other tasks are often races, which everybody must be able to enter at once.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each run of an act has its own turns.
-  const turns = useMemo(() => createTurns(performance.now(), isVote ? Math.random() : 0), [round, isVote]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each run of an act, and each voting window, has its own turns.
+  const turns = useMemo(
+    () => createTurns(performance.now(), isVote ? Math.random() : 0),
+    [round, isVote, phase],
+  );
   const [, rerender] = useReducer((count: number) => count + 1, 0);
   const pace = { turnMs, isCutOff: offline !== null };
   const waitMs = turns.waitMs(performance.now(), pace);

@@ -1,0 +1,89 @@
+/** Lets a class vote only while it is partitioned, so that each side's total holds its own votes and nothing else. */
+
+import { unreachable } from "../kernel/assert";
+import type { SiteId } from "../protocol/ids";
+import { type Voting, votingDelayMs } from "../protocol/lab/voting";
+import { withTurnForAll } from "./pace";
+import type { Act } from "./schema";
+import type { ActRun, PlayingRun, Progress, VotingPhase } from "./state";
+
+/** For the buttons to close, and for the votes in flight to arrive. */
+const closingMs = 1_500;
+/** A phone that has just returned needs a moment to report its votes. */
+const reportingMs = 3_000;
+
+/** The index of the step after which the class is partitioned, or -1. */
+function partitionStepOf(act: Pick<Act, "break">): number {
+  return act.break.findLastIndex((step) => step.do === "partition" || step.do === "isolate");
+}
+
+export function canVoteApart(act: Pick<Act, "task" | "break">): boolean {
+  return act.task.do === "vote" && act.task.by === "site" && partitionStepOf(act) !== -1;
+}
+
+export function trackVoting(act: Act, run: PlayingRun, atMs: number, { turnMs }: Progress): PlayingRun {
+  const { apartMs } = act.task;
+  if (apartMs === undefined || run.done <= partitionStepOf(act)) return run;
+  const voting = nextPhase(run, atMs, withTurnForAll(apartMs, turnMs));
+  return voting === run.voting ? run : { ...run, voting };
+}
+
+function nextPhase(run: PlayingRun, atMs: number, forMs: number): VotingPhase {
+  const { voting } = run;
+  const isOver = "untilMs" in voting && atMs >= voting.untilMs;
+  const needsVotes = run.blockedBy === "needs-writes";
+  const closing = { is: "closing", untilMs: atMs + closingMs } as const;
+  const isHurried = run.fastForwardedStep === run.done;
+  switch (voting.is) {
+    case "waiting":
+      return { is: "opening", untilMs: atMs + votingDelayMs };
+    case "opening":
+      if (isHurried) return closing;
+      return isOver ? { is: "open", untilMs: atMs + forMs } : voting;
+    case "open":
+      if (isOver && needsVotes && run.steps.every(({ offline }) => offline.length === 0))
+        return { is: "extended" };
+      return isOver || isHurried ? closing : voting;
+    case "closing":
+      return isOver ? { is: "closed" } : voting;
+    case "closed":
+      return needsVotes ? { is: "reporting", untilMs: atMs + reportingMs } : voting;
+    case "reporting":
+      if (!needsVotes) return { is: "closed" };
+      return isOver ? { is: "extended" } : voting;
+    case "extended":
+      return needsVotes ? voting : closing;
+    default:
+      return unreachable(voting);
+  }
+}
+
+/** The script and the result wait, because a button is about to open or may still be open. */
+export function isHeldForVoting({ voting: { is } }: PlayingRun): boolean {
+  return is === "opening" || is === "open" || is === "closing";
+}
+
+/** The sites that were told to go offline and vote alone. */
+export function offlineVotersOf(act: Act, { steps }: ActRun): SiteId[] {
+  if (act.task.apartMs === undefined) return [];
+  return steps.flatMap((step, i) => (step.do === "isolate" && act.break[i]?.byHand ? step.sites : []));
+}
+
+/** What pages are told. Undefined if the act has no voting window. */
+export function votingOf(
+  act: Act,
+  run: ActRun,
+  { turnMs, isStopped }: { readonly turnMs: number | undefined; readonly isStopped: boolean },
+): Voting | undefined {
+  if (act.task.apartMs === undefined) return undefined;
+  const common = { offline: offlineVotersOf(act, run), forMs: withTurnForAll(act.task.apartMs, turnMs) };
+  if (run.step === "predict") return { ...common, is: "waiting" };
+  if (run.step === "explain") return { ...common, is: "closed" };
+  const { voting } = run;
+  if (voting.is === "closing" || voting.is === "reporting") return { ...common, is: "closed" };
+  return {
+    ...common,
+    is: voting.is,
+    ...("untilMs" in voting && !isStopped && { untilMs: voting.untilMs - run.startedAtMs }),
+  };
+}

@@ -1,0 +1,132 @@
+import { expect, test } from "vitest";
+import { must } from "@/lib/kernel/assert";
+import { lessonNamed } from "@/lib/lesson/bundled/all";
+import type { Lesson } from "@/lib/lesson/schema";
+import type { Phone } from "../soak/class/phone";
+import { inRoom, type Room, type RoomOptions } from "../soak/class/room";
+import { obedient } from "../soak/class/student";
+
+const named = (id: string) => must(lessonNamed(id), "a bundled lesson");
+
+async function inAct(id: string, options: Partial<RoomOptions>, script: (room: Room) => Promise<void>) {
+  const defaults = { lesson: named("hands-on"), seed: 1, students: 6, habits: obedient };
+  const violations = await inRoom({ ...defaults, ...options }, async (room) => {
+    await room.press({ do: "act", id, step: "predict" });
+    await room.time.sleep(5000);
+    await room.press({ do: "next" });
+    await script(room);
+  });
+  expect(violations).toEqual([]);
+}
+
+async function resultOf(room: Room) {
+  await room.until(() => room.result() !== null, 300_000);
+  return must(room.result(), "the act shows a result");
+}
+
+const actOn = (phone: Phone) => phone.tab()?.view()?.act;
+const savedVotes = ({ ledger }: Room) => ledger.writes.filter(({ status }) => status === "ok").length;
+
+/** Cast = kept + lost, a side's votes are kept or lost together, and every site holds the kept total. */
+async function expectFiguresToAddUp(room: Room): Promise<void> {
+  const { merges, mergeRule, lostWrites, inconclusive } = await resultOf(room);
+  const { cast, lww, crdt, bySide } = must(merges, "two sides have voted");
+  const kept = mergeRule === "crdt" ? crdt : lww;
+  expect(inconclusive).toBeUndefined();
+  expect([cast, crdt, kept + lostWrites]).toEqual(Array(3).fill(savedVotes(room)));
+  expect(bySide.filter((side) => side.kept > 0)).toMatchObject([{ cast: lww, kept: lww }]);
+  const views = room.phones.map((phone) => phone.tab()?.view());
+  const totals = views.flatMap((view) => (view?.part === "site" ? view.engine.keys.votes?.value : []));
+  expect([...new Set(totals)]).toEqual([kept]);
+}
+
+const runs = [2, 3, 6, 12].flatMap((students, seed) => [
+  { id: "offline-lww", lesson: "hands-on", students, seed },
+  { id: "offline-crdt", lesson: "hands-on", students, seed },
+  { id: "room-splits", lesson: "taster", students, seed },
+]);
+
+test.each(runs)("[L32] the figures of $id add up with $students students", ({ id, lesson, ...options }) =>
+  inAct(id, { ...options, lesson: named(lesson) }, expectFiguresToAddUp),
+);
+
+test("[L32] clients vote on the connected side, even if their city's site is offline", () => {
+  const lesson = named("hands-on");
+  const acts = lesson.acts.map((act) => ({ ...act, cities: 4 }));
+  return inAct("offline-lww", { lesson: { ...lesson, acts }, students: 12 }, async (room) => {
+    await expectFiguresToAddUp(room);
+    expect(savedVotes(room)).toBe(room.ledger.writes.length);
+  });
+});
+
+const ignoresRequests = { ...obedient, request: { ignore: 1, assist: 0 } };
+
+async function firstAsked(room: Room): Promise<Phone> {
+  await room.until(() => room.phones.some((phone) => actOn(phone)?.prompt === "go-offline"), 30_000);
+  return must(
+    room.phones.find((phone) => actOn(phone)?.prompt === "go-offline"),
+    "a phone is asked",
+  );
+}
+
+test("[L30] [L31] an offline phone votes alone, asks to reconnect and stays cut off until the others have voted", () =>
+  inAct("offline-lww", { habits: ignoresRequests }, async (room) => {
+    const phone = await firstAsked(room);
+    phone.setOffline(true);
+    await room.time.sleep(10_000);
+    expect(room.phones.filter((each) => actOn(each)?.voting?.is === "open")).toEqual([phone]);
+    await room.time.sleep(10_000);
+    expect(actOn(phone)).toMatchObject({ voting: { is: "closed" }, prompt: "reconnect" });
+    phone.setOffline(false);
+    await room.until(() => room.act()?.voting?.is === "closed", 60_000);
+    expect(room.act()?.heldOffline).toEqual([phone.site]);
+    expect(actOn(phone)).toMatchObject({ voting: { is: "closed" }, prompt: null });
+    await expectFiguresToAddUp(room);
+  }));
+
+test("[L31] a phone that is back before the lab has missed it has not voted", () =>
+  inAct("offline-lww", { habits: ignoresRequests }, async (room) => {
+    const phone = await firstAsked(room);
+    phone.setOffline(true);
+    await room.time.sleep(2000);
+    phone.setOffline(false);
+    await room.time.sleep(8000);
+    expect([savedVotes(room), actOn(phone)?.prompt]).toEqual([0, "go-offline"]);
+  }));
+
+test("[L31] Next closes the buttons before anybody is reconnected", () =>
+  inAct("offline-lww", {}, async (room) => {
+    await room.until(() => room.act()?.voting?.is === "open", 60_000);
+    await room.time.sleep(5000);
+    await room.press({ do: "next" });
+    expect([room.act()?.voting?.is, room.act()?.byHand]).toEqual(["closed", undefined]);
+    await expectFiguresToAddUp(room);
+  }));
+
+test("[L33] voting opens again for a class that has not voted", () =>
+  inAct("offline-lww", { habits: { ...obedient, abstains: 1 } }, async (room) => {
+    expect(await room.until(() => room.act()?.voting?.is === "extended", 90_000)).toBe(true);
+    await expectFiguresToAddUp(room);
+  }));
+
+test.each([1, 2, 3])(
+  "a write made after a site has returned does not count for its side (seed %i)",
+  (seed) => {
+    const quorums = named("quorums");
+    const act = must(
+      quorums.acts.find(({ id }) => id === "the-smaller-side"),
+      "a bundled act",
+    );
+    const byHand = { withinMs: 45_000 };
+    const script = [
+      { afterMs: 6000, do: "isolate", site: "$few", byHand },
+      { afterMs: 15_000, do: "heal", byHand },
+    ] as const;
+    const lesson: Lesson = { ...quorums, acts: [{ ...act, break: [...script], seeMs: 3000 }] };
+    return inAct(act.id, { lesson, seed, students: 5 }, async (room) => {
+      const { sides = [], truth } = await resultOf(room);
+      expect(sides.filter(({ canSave }) => canSave)).toMatchObject([{ name: "The rest" }]);
+      expect(truth).toBe(1);
+    });
+  },
+);
