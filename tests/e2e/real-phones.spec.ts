@@ -1,7 +1,7 @@
 import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { type Phone, stateOf, test, waitForPrompt } from "./classroom";
-import { type CreatedLab, command, createLab, type LabServer, lessonReport, reportToken } from "./lab-server";
+import { type CreatedLab, createLab, type LabServer, lessonReport, reportToken } from "./lab-server";
 import { advanceTo, nextButton, pressNext, primaryOf, showTakeaway, siteOf } from "./tabs";
 
 type Room = {

@@ -38,7 +38,12 @@ const inconclusiveAct: ActSnapshot = {
 /** Nairobi's seat in an active-active act that sends students offline, and that ends inconclusively. */
 export function handsOnSeat(now: Partial<Current>, seat: Partial<SiteSeat> = {}): SiteSeat {
   const base = lab([pod("dynamodb-global-tables", null)]);
-  const current = { ...act({ step: "break", task: localVote, answer: 0 }), offlineForMs: 45_000, ...now };
+  const current = {
+    ...act({ step: "break", task: localVote, answer: 0 }),
+    offlineForMs: 45_000,
+    ...now,
+    voting: undefined,
+  };
   const lesson = { name: "Failover", minutes: 20, acts: [inconclusiveAct], act: current, isOver: false };
   return siteSeat("nairobi", base, { snapshot: { ...base, lesson }, act: current, ...seat });
 }

@@ -122,7 +122,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const cut = partitions.latest();
   const ahead = fastSitesOf(partitions, evidence.losses);
   const fast = [...ahead.keys()];
-  const sides = partitionSidesOf(cut, endMs);
+  const sides = partitionSidesOf(cut, endMs, refused + failovers > 0);
   const slow = slowClockLosers(partitions.slow(), evidence.losses);
   const fastClock = fastClockOf({
     fast: ahead,

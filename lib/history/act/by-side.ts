@@ -119,16 +119,20 @@ export function lostBySide(
   return wroteLater ? 2 : 1;
 }
 
-/** The sides of a partition, and whether each still acknowledged writes shortly before it ended. */
+/**
+ * The sides of a partition, and whether each still acknowledged writes shortly before it ended. Without a failed write
+ * or a failover, a side that went quiet had only stopped asking.
+ */
 export function partitionSidesOf(
   partition: PartitionPeriod | null,
   nowMs: number,
+  hasFailures: boolean,
 ): NonNullable<ActResult["sides"]> {
   if (partition === null) return [];
   const returns = partition.sides.map(({ offline }) => offline?.toMs ?? partition.healedMs ?? nowMs);
   return partition.sides.map(({ name, sites, lastMs, offline }) => {
     const { fromMs, toMs } = offline ?? { fromMs: partition.sinceMs, toMs: Math.min(...returns) };
-    const canSave = lastMs !== null && lastMs >= finalWindowStartOf(fromMs, toMs ?? nowMs);
+    const canSave = lastMs !== null && (!hasFailures || lastMs >= finalWindowStartOf(fromMs, toMs ?? nowMs));
     return { name, sites: [...sites], canSave };
   });
 }

@@ -1,5 +1,7 @@
 import { isTransientError } from "../../protocol/error-code";
 import { type SiteId, siteIdSchema } from "../../protocol/ids";
+import { authorOf, cityOfSeat } from "../../protocol/seat-name";
+import { cities } from "../../scenario/cities";
 import type { CompletedOp } from "../operations";
 import { type EventOf, isRead, isServed } from "../outcomes";
 import { availabilityIn, type Interval } from "./availability";
@@ -156,11 +158,16 @@ function failedWithSite({ site }: EventOf<"invoke">, error: string): boolean {
 
 const lengthOf = ({ fromMs, toMs }: Wait) => toMs - fromMs;
 
+const studentCities = new Map<string, SiteId>(cities.map(({ id }) => [id, id]));
+
 /**
  * A client's home city, or null if unknown. A local client belongs to its site. Older traces have no `home`, so it is
  * derived from the session name: `lima.1`, or `edge-N` for background traffic near the Nth site.
  */
 export function homeOf({ site, session, home }: EventOf<"invoke">, sites: readonly SiteId[]): SiteId | null {
+  // A student stays in their own city, even when a voting window sends their votes through another.
+  const student = studentCities.get(cityOfSeat(authorOf(session) ?? ""));
+  if (student !== undefined) return student;
   if (home !== undefined) return home;
   const number = /^edge-(\d+)$/.exec(session)?.[1];
   if (site === "edge" && number !== undefined) return sites[Number(number) - 1] ?? null;

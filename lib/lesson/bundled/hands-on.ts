@@ -101,7 +101,7 @@ const offlineLww: ActInput = {
     predict:
       "Now we run active-active: every site accepts votes. When two totals conflict, the last write wins.",
     break:
-      "This is a network partition, and each offline phone is a side of its own. Every side counts from zero: vote while your button is open.",
+      "This is a network partition: each offline phone is a side of its own, counting from zero. Vote while your button is open.",
     see: "The sites are merging their totals. Look at yours.",
     explain:
       "Every side counted its own total. Last-write-wins keeps the newest total and silently drops the others.",
