@@ -58,3 +58,12 @@ export function isDiskLoss({ verb, fields }: EventOf<"fault">): boolean {
     fields.disk === "lost"
   );
 }
+
+/** About three quarters of a trace. No metric uses these, except to see how far a site has reported. */
+export const lowLevelKinds: ReadonlySet<TraceEvent["kind"]> = new Set([
+  "send",
+  "recv",
+  "drop",
+  "duplicate",
+  "persist",
+]);

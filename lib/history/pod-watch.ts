@@ -2,7 +2,7 @@ import type { SiteId } from "../protocol/ids";
 import type { CityLoss } from "../protocol/lab/seat";
 import type { Outage, PodMetrics, PodSnapshot } from "../protocol/lab/snapshot";
 import { isBackground } from "../protocol/seat-name";
-import type { TraceEvent, TraceKind, TraceTotals } from "../protocol/trace";
+import type { TraceEvent, TraceTotals } from "../protocol/trace";
 import type { Role } from "../protocol/view";
 import type { City } from "../scenario/cities";
 import { type ActMetrics, actMetricsOf } from "./act/act-metrics";
@@ -31,7 +31,7 @@ import { type Absences, createAbsences } from "./outages/absences";
 import { createOutages } from "./outages/outages";
 import { createPartitionTracker, type PartitionPeriod } from "./outages/partitions";
 import { createWaits, homeOf } from "./outages/waits";
-import { type EventOf, isDiskLoss, isRead, siteOf } from "./outcomes";
+import { type EventOf, isDiskLoss, isRead, lowLevelKinds, siteOf } from "./outcomes";
 import { createStaleReads, type StaleRead } from "./reads/stale-reads";
 import { createRecent } from "./recent";
 import { createSiteLoads, type SiteLoads } from "./site-loads";
@@ -132,15 +132,6 @@ export function createPodWatch(cities: readonly City[], actEndMs = () => Number.
     served: (steps, nowMs) => run.served(steps, nowMs),
   };
 }
-
-/** About three quarters of a trace. No metric uses these, except to see how far a site has reported. */
-export const lowLevelKinds: ReadonlySet<TraceKind> = new Set([
-  "send",
-  "recv",
-  "drop",
-  "duplicate",
-  "persist",
-]);
 
 /** Analyses the events between two resets. */
 function watchRun(

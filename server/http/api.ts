@@ -161,6 +161,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
       method: "GET",
       path: "/api/labs/:code/report",
       handle: withKey(async (lab, { request, response }) => {
+        await lab.conductor?.measured();
         const acts = actRowsOf(lab.state());
         // Between acts there is no pod to report on.
         if (acts !== null && lab.pods().length === 0) return sendJson(response, 200, { acts });
@@ -250,6 +251,7 @@ async function sendLessonReport({ rateLimits }: ApiOptions, lab: Lab, exchange: 
     return sendError(response, apiError("FORBIDDEN", "That is not this report's token."));
   }
   await Promise.all(lab.pods().map((pod) => pod.loadStoredTrace()));
+  await lab.conductor?.measured();
   const report = classReportOf(lab.state());
   if (report === null) sendError(response, apiError("NOT_FOUND", "This lab has no lesson."));
   else sendJson(response, 200, redactReport(report, lab.state().removedText));

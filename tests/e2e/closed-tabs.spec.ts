@@ -41,7 +41,7 @@ test("a new tab does not take the seat of a live tab that has lost its connectio
   expect((await openSeat(context, lab.seatUrl)).site).not.toBe(first.site);
 });
 
-test("a single server is reported as down until its tab is reopened", async ({
+test("a single server is reported as still down, and the result says when its tab is reopened", async ({
   context,
   page: projector,
   server,
@@ -62,7 +62,8 @@ test("a single server is reported as down until its tab is reopened", async ({
   await expect(projector.getByText(/writes resumed|is (now|still) the primary/)).toBeHidden();
 
   await openSeat(context, lab.seatUrl);
-  await expect(projector.getByText("until writes resumed")).toBeVisible();
+  await expect(projector.getByText("Updated: Mumbai is back.")).toBeVisible();
+  await expect(headline(projector)).toContainText("Still down after");
   await expect(projector.getByRole("heading", { name: "Provisional" })).toBeHidden();
 });
 

@@ -1,53 +1,10 @@
 import { expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
-import { importableActs, lessonNamed } from "@/lib/lesson/bundled/all";
-import type { HandStep } from "@/lib/protocol/lab/lesson";
+import { lessonNamed } from "@/lib/lesson/bundled/all";
 import { playClass } from "../soak/class/play";
-import { inRoom, type Room } from "../soak/class/room";
-import { obedient } from "../soak/class/student";
+import { askedTo, inAct, phoneOf, play, resultOf } from "./in-act";
 
 const lesson = must(lessonNamed("hands-on"), "a bundled lesson");
-
-/** Four students who do as they are asked, starting at the act's prediction. No invariant may break. */
-async function inAct(id: string, script: (room: Room) => Promise<void>): Promise<void> {
-  const owner = must(
-    importableActs().find(({ acts }) => acts.some((act) => act.id === id)),
-    "a bundled act",
-  );
-  const played = must(lessonNamed(owner.id), "a bundled lesson");
-  const violations = await inRoom(
-    { lesson: played, seed: 1, students: 4, habits: obedient },
-    async (room) => {
-      await room.press({ do: "act", id, step: "predict" });
-      await room.time.sleep(5000);
-      await script(room);
-    },
-  );
-  expect(violations).toEqual([]);
-}
-
-async function resultOf(room: Room) {
-  await room.until(() => room.result() !== null, 300_000);
-  await room.time.sleep(5000);
-  return must(room.result(), "the act shows a result");
-}
-
-async function play(room: Room) {
-  await room.press({ do: "next" });
-  return resultOf(room);
-}
-
-function phoneOf({ phones }: Room, city: string | null | undefined) {
-  return must(
-    phones.find(({ site }) => site === city),
-    "a student's city",
-  );
-}
-
-async function askedTo(room: Room, verb: HandStep["do"]) {
-  await room.until(() => room.act()?.byHand?.do === verb, 120_000);
-  return phoneOf(room, room.act()?.byHand?.sites[0]);
-}
 
 test.each([2, 3])("%i of four phones sleep through Next, wake during the prediction and get sites", (count) =>
   inAct("close-the-tab", async (room) => {
@@ -139,6 +96,17 @@ test("no answer is marked if the site that should crash was gone already", () =>
     expect(await play(room)).toMatchObject({ truth: null, inconclusive: "disturbed" });
   }));
 
+test("[L43] no answer is marked if the primary shuts down instead of going silent, and nobody else can be asked", () =>
+  inAct(
+    "primary-offline",
+    async (room) => {
+      await room.press({ do: "next" });
+      (await askedTo(room, "isolate")).close(true);
+      expect(await resultOf(room)).toMatchObject({ truth: null, inconclusive: "wrong-fault" });
+    },
+    2,
+  ));
+
 test("a survivor that sleeps is not mistaken for a database that nobody used", () =>
   inAct("survivor", async (room) => {
     await room.press({ do: "next" });
@@ -171,7 +139,7 @@ test("restarting the only server at once is reported as too short, not as a fail
   inAct("one-server", async (room) => {
     await room.press({ do: "act", id: "one-server", step: "see" });
     await room.until(() => room.snapshot().pods[0]?.outage != null, 30_000);
-    expect(await play(room)).toMatchObject({ truth: null, isTooShort: true });
+    expect(await play(room)).toMatchObject({ truth: null, inconclusive: "cut-short", isTooShort: true });
     expect(room.snapshot().lesson?.acts.find(({ id }) => id === "one-server")?.expected).toBeNull();
     expect(room.snapshot().teacher?.say).toContain("run it again");
   }));

@@ -65,8 +65,9 @@ export function FailoverResult({
         lab={lab}
         right={
           pod &&
+          !result.isStillDown &&
           primaryName &&
-          `${primaryName} is ${result.leaderChanges === 0 ? "still" : "now"} the ${primaryTerm(pod)}`
+          `${primaryName} is ${result.leaderChanges === 0 && !result.failover ? "still" : "now"} the ${primaryTerm(pod)}`
         }
       />
     </ProjectorFrame>

@@ -38,7 +38,7 @@ const logsSchema = z.object({
   more: count,
   /** The primary's entries around the end of the second log. `isMissed`: acknowledged, and then lost or not read. */
   entries: z.array(z.object({ lsn: count, isMissed: z.boolean() })),
-  /** All missed entries, shown or not, and how many of them no student wrote. */
+  /** All missed entries, shown or not, and how many of them are background traffic. */
   missed: count,
   missedBackground: count,
 });

@@ -38,6 +38,8 @@ export type Conductor = {
   readonly tried: (seat: SeatId, act: string, tried: MergeAttempt) => Promise<boolean>;
   /** A student asks the lab to carry out the present `byHand` step for their site. */
   readonly assist: (site: SiteId, verb: string) => void;
+  /** Resolves once an act that has just ended has its result, so that a report fetched right after Next includes it. */
+  readonly measured: () => Promise<void>;
   readonly close: () => void;
 };
 
@@ -59,6 +61,7 @@ type ConductorOptions = {
 const tickMs = 200;
 /** How long an act waits for a newly claimed seat to connect. */
 const arriveByMs = 3_000;
+const measuredByMs = 15_000;
 
 /**
  * Hosts the pure lesson state machine. Its events go to the lab's log, and the open pod is derived from its state, so
@@ -179,13 +182,18 @@ export function createConductor(options: ConductorOptions): Conductor {
     }
   }
 
-  /** Waits for students who have claimed a seat but not yet connected, so that they do not miss the act. */
-  async function waitForArrivals(): Promise<void> {
-    const untilMs = clock.now() + arriveByMs;
-    while (!isClosed && clock.now() < untilMs && hasPendingArrivals())
+  async function waitWhile(isPending: () => boolean, atMostMs: number): Promise<void> {
+    const untilMs = clock.now() + atMostMs;
+    while (!isClosed && clock.now() < untilMs && isPending())
       await new Promise<void>((resolve) => void clock.after(tickMs, resolve));
   }
 
+  function isResultPending(): boolean {
+    const { run } = classState().lessonState;
+    return run?.step === "explain" && run.isPlayed && run.result === null;
+  }
+
+  /** Students who have claimed a seat but not yet connected would miss the act. */
   function hasPendingArrivals(): boolean {
     const sinceMs = clock.wall() - arriveByMs;
     return log.state().seats.some(({ seatId, joinedAtMs }) => {
@@ -240,7 +248,7 @@ export function createConductor(options: ConductorOptions): Conductor {
 
   return {
     async run(command) {
-      if (isForming(command)) await waitForArrivals();
+      if (isForming(command)) await waitWhile(hasPendingArrivals, arriveByMs);
       await currentPod()?.loadStoredTrace();
       return inTurn(() => runCommand(command));
     },
@@ -251,6 +259,7 @@ export function createConductor(options: ConductorOptions): Conductor {
       (await dispatchIn(act, { type: "tried", seat, act, tried })) &&
       classState().lessonState.written[act]?.[seat] !== undefined,
     assist: (site, verb) => void inTurn(() => dispatch({ type: "assist", site, do: verb })),
+    measured: () => waitWhile(isResultPending, measuredByMs),
     close() {
       isClosed = true;
       cancel();

@@ -141,7 +141,7 @@ function LocalKeys({ held, nameOf }: { readonly held: KeyValues; readonly nameOf
   );
 }
 
-/** If reads are not served locally, the value is polled, as a web application would do. */
+/** The value is polled, as a web application would do. */
 const pollIntervalMs = 5_000;
 /** Scripted writes follow one another within seconds, and a class that only watches sends nothing else. */
 const watchIntervalMs = 2_000;
@@ -153,9 +153,10 @@ type TaskValue = {
   readonly inOrder: ReturnType<typeof createArrivalOrder>;
 };
 
-/** How often the page reads the task's key, or null if it shows the local replica. */
+/** How often the page reads the task's key, if at all. Results count these reads, so a local replica gets them too. */
 export function pollEveryMs(view: RunningSeat, { do: taskKind, key }: ActTask): number | null {
   if (taskKind === "none" && key !== "" && view.part === "customer") return watchIntervalMs;
+  if (taskKind === "write" && view.podSnapshot?.view.cluster.mode === "active-passive") return pollIntervalMs;
   return (taskKind === "write" || taskKind === "cart") && readsRemotely(view) ? pollIntervalMs : null;
 }
 
@@ -163,7 +164,7 @@ export function pollEveryMs(view: RunningSeat, { do: taskKind, key }: ActTask): 
 export function useTaskValue(seat: Seat, view: RunningSeat, task: ActTask): TaskValue {
   const { key } = task;
   const everyMs = pollEveryMs(view, task);
-  const polls = everyMs !== null;
+  const polls = everyMs !== null && readsRemotely(view);
   const [read, setRead] = useState<{ readonly value: Json; readonly after: unknown } | null>(null);
   const lastWriteOutcome = view.ops.find(({ op, outcome }) => op.f !== "get" && outcome !== null)?.outcome;
   const redactor = useRedactor(view.snapshot);

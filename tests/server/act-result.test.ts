@@ -1,0 +1,76 @@
+import { expect, test } from "vitest";
+import { accountOf, isPlayed } from "@/app/_shared/results/wording";
+import { must } from "@/lib/kernel/assert";
+import { verbSchema } from "@/lib/protocol/verb";
+import { runCommand } from "@/server/lab/commands";
+import type { Room } from "../soak/class/room";
+import { askedTo, inAct, play, resultOf } from "./in-act";
+
+async function perform({ server }: Room, verb: object): Promise<void> {
+  const answer = await runCommand(must(server.process(), "a server").lab, verbSchema.parse(verb));
+  expect(answer.ok).toBe(true);
+}
+
+const accountIn = (room: Room) => accountOf(must(room.report().acts.find(isPlayed), "a result"), String);
+
+test("[L40] an outage that only the repair ends is still down, for as long as it was watched", () =>
+  inAct("four-lose-two", async (room) => {
+    await play(room);
+    await room.time.sleep(20_000);
+    expect(room.snapshot().pods[0]?.outage?.firstOkMs).toBeTypeOf("number");
+    expect(accountIn(room).headline[0]).toMatch(/^Still down after 13\.\d s/);
+  }));
+
+test("[L40] writes made while the result is awaited are served, but not counted", () =>
+  inAct("old-price", async (room) => {
+    await room.press({ do: "next" });
+    await room.until(() => room.act()?.step === "explain", 60_000);
+    for (const { site } of room.phones)
+      await perform(room, { do: "op", session: "late", site, op: { f: "put", key: "late", value: site } });
+    expect(await resultOf(room)).toMatchObject({ saved: 2, lostWrites: 1, conflicts: 1 });
+    expect(room.snapshot().pods[0]?.figures.writesOk).toBe(6);
+  }));
+
+test("[L41] a loss long after the result does not appear under the answer that nothing was lost", () =>
+  inAct("fencing-and-sync", async (room) => {
+    const shown = await play(room);
+    expect(shown).toMatchObject({ lostWrites: 0, truth: 0 });
+    await room.time.sleep(15_000);
+    const sites = room.snapshot().pods[0]?.view.members ?? [];
+    for (const site of sites) await perform(room, { do: "crash", site, disk: "lost" });
+    for (const site of sites) await perform(room, { do: "restart", site });
+    await room.time.sleep(15_000);
+    expect(room.snapshot().pods[0]?.figures.lostWrites).toBeGreaterThan(0);
+    expect(room.result()).toEqual(shown);
+  }));
+
+test("[L41] losses that returning phones reveal are marked, however late", () =>
+  inAct("offline-lww", async (room) => {
+    await room.press({ do: "next" });
+    await askedTo(room, "isolate");
+    const away = room.phones.filter(({ site }) => room.act()?.byHand?.sites.includes(site));
+    await room.time.sleep(1000);
+    for (const phone of away) phone.setOffline(true);
+    expect(await resultOf(room)).toMatchObject({ truth: null, lostWrites: 0 });
+    await room.time.sleep(30_000);
+    for (const phone of away) phone.setOffline(false);
+    await room.time.sleep(20_000);
+    expect(room.result()?.lostWrites).toBeGreaterThan(0);
+    expect(room.result()?.truth).toBe(1);
+  }));
+
+test.each(["during", "after"])("[L41] a site that returns %s its act is named, and the times stay", (when) =>
+  inAct("leader-dies", async (room) => {
+    await room.press({ do: "next" });
+    const primary = await askedTo(room, "crash");
+    primary.close(true);
+    const { missing, downMs, worstMs, failover, saved } = await resultOf(room);
+    expect(missing).toEqual([primary.site]);
+    if (when === "after") await room.press({ do: "next" });
+    await room.time.sleep(20_000);
+    await primary.reopen();
+    await room.time.sleep(15_000);
+    expect(room.report().acts[0]?.result).toMatchObject({ downMs, worstMs, failover, saved, truth: 1 });
+    expect(accountIn(room).notes).toBe(`Updated: ${primary.site} is back.`);
+  }),
+);

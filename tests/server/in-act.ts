@@ -1,0 +1,44 @@
+import { expect } from "vitest";
+import { must } from "@/lib/kernel/assert";
+import { importableActs, lessonNamed } from "@/lib/lesson/bundled/all";
+import type { HandStep } from "@/lib/protocol/lab/lesson";
+import { inRoom, type Room } from "../soak/class/room";
+import { obedient } from "../soak/class/student";
+
+/** Students who do as they are asked, starting at the act's prediction. No invariant may break. */
+export async function inAct(id: string, script: (room: Room) => Promise<void>, students = 4): Promise<void> {
+  const owner = must(
+    importableActs().find(({ acts }) => acts.some((act) => act.id === id)),
+    "a bundled act",
+  );
+  const played = must(lessonNamed(owner.id), "a bundled lesson");
+  const violations = await inRoom({ lesson: played, seed: 1, students, habits: obedient }, async (room) => {
+    await room.press({ do: "act", id, step: "predict" });
+    await room.time.sleep(5000);
+    await script(room);
+  });
+  expect(violations).toEqual([]);
+}
+
+export async function resultOf(room: Room) {
+  await room.until(() => room.result() !== null, 300_000);
+  await room.time.sleep(5000);
+  return must(room.result(), "the act shows a result");
+}
+
+export async function play(room: Room) {
+  await room.press({ do: "next" });
+  return resultOf(room);
+}
+
+export function phoneOf({ phones }: Room, city: string | null | undefined) {
+  return must(
+    phones.find(({ site }) => site === city),
+    "a student's city",
+  );
+}
+
+export async function askedTo(room: Room, verb: HandStep["do"]) {
+  await room.until(() => room.act()?.byHand?.do === verb, 120_000);
+  return phoneOf(room, room.act()?.byHand?.sites[0]);
+}
