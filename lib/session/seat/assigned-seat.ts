@@ -10,8 +10,8 @@ import type { SiteProcess } from "../../site/site-process";
 import type { SiteClaim } from "../disk/claim";
 import type { ConnectionEvents } from "../server/connection";
 import type { SeatConnection } from "../server/seat-connection";
-import { isRouted } from "./hands-on";
 import { createSeatOperations, type SeatOperations } from "./operations";
+import { isRouted } from "./routing";
 import { createSeatSite, type SeatSite, type SeatSiteOptions } from "./site";
 import type { TabSite } from "./tab-site";
 

@@ -1,7 +1,6 @@
 import type { SiteId } from "../../protocol/ids";
 import { pendingIn } from "../../protocol/lab/lesson";
 import { type Voting, votingDelayMs } from "../../protocol/lab/voting";
-import type { Operation } from "../../protocol/operation";
 import type { RunningSeat, SeatAct, SeatVoting } from "../view-model";
 import type { ShownAssignment } from "./assigned-seat";
 import type { SeatFeed } from "./feed";
@@ -74,13 +73,3 @@ function offlineWindowOf({ is, forMs }: Voting, awayMs: number): SeatVoting {
 }
 
 const secondsIn = (ms: number) => Math.max(1, Math.ceil(ms / 1000));
-
-/** True if the act sends a site's own operation through the lab server, rather than to that site. */
-export function isRouted(city: SiteId, feed: SeatFeed, { f, key }: Operation): boolean {
-  const { task, voting } = feed.snapshot()?.lesson?.act ?? {};
-  if (task === undefined || (key !== task.key && !key.startsWith(`${task.key}-`))) return false;
-  if (voting === undefined) return task.by === "route";
-  const isUnderWay = voting.is !== "waiting" && voting.is !== "closed";
-  const sharesSide = feed.status().server === "connected" && !voting.offline.includes(city);
-  return f === "increment" && isUnderWay && sharesSide;
-}

@@ -7,8 +7,8 @@ import { type Operation, type Outcome, unserved } from "@/lib/protocol/operation
 import { seatNameOf, sessionOf } from "@/lib/protocol/seat-name";
 import { createMemoryDisk } from "@/lib/runtime/disk";
 import { createSeatFeed } from "@/lib/session/seat/feed";
-import { isRouted as isRoutedByAct } from "@/lib/session/seat/hands-on";
 import { createOpIds, createSeatOperations } from "@/lib/session/seat/operations";
+import { isRouted as isRoutedByAct } from "@/lib/session/seat/routing";
 import { seatViewOf, whileStarting } from "@/lib/session/seat/view";
 import type { RunningSeat } from "@/lib/session/view-model";
 import type { ClaimedSeat } from "@/server/lab/seating";
