@@ -9,14 +9,12 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => gallery.close());
 
-test("the report, the diagrams and the scenes without a map fit small and large classes @untimed", async ({
-  page,
-}) => {
+test("the report and the scenes without a map fit small and large classes @untimed", async ({ page }) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(`${gallery.origin}/?theme=projector`);
   const all = await page.evaluate(() => Reflect.get(window, "states") as Pick<PageState, "name" | "on">[]);
-  const states = all.filter(({ name }) => /^(class-\d+-(?!map|lobby|console)|mechanism-)/.test(name));
+  const states = all.filter(({ name }) => /^class-\d+-(?!map|lobby|console)/.test(name));
   expect(states.length).toBeGreaterThan(20);
   for (const { name, on } of states) {
     for (const surface of on) {

@@ -33,9 +33,7 @@ test("no gallery state has axe violations, and a seat's buttons are above the fo
   expect(states.length).toBeGreaterThan(50);
   const found: Record<string, string[]> = {};
   // The other class sizes only repeat the markup of other states.
-  for (const { name, on } of states.filter(
-    (state) => !/^(class-(5|40)|mechanism-.*-(2|3|40))-/.test(state.name),
-  )) {
+  for (const { name, on } of states.filter((state) => !/^class-(5|40)-/.test(state.name))) {
     const surface = on[0] ?? "laptop";
     await page.setViewportSize(surfaces[surface]);
     await page.evaluate(show, { name, isWall: surface === "wall" });

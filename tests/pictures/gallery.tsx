@@ -6,10 +6,7 @@ import "@/app/_shared/map/land";
 import { classSizeStates } from "./class-size-states";
 import { consoleStates } from "./console-states";
 import { homeStates } from "./home-states";
-import { actCount, drawMoment, type PageOf, play } from "./lesson-pages";
-import { loadStates } from "./load-states";
 import { mapStates } from "./map-states";
-import { mechanismStates } from "./mechanism-states";
 import type { PageState } from "./page-state";
 import { pagesWith, type TeacherTexts } from "./projector-limits";
 import { reportStates } from "./report-states";
@@ -24,8 +21,6 @@ const states: readonly PageState[] = [
   ...mapStates,
   ...screenStates,
   ...takeawayStates,
-  ...mechanismStates,
-  ...loadStates,
   ...seatStates,
   ...reportStates,
   ...classSizeStates,
@@ -40,18 +35,10 @@ function show(name: string): void {
   flushSync(() => root?.render(<StrictMode key={name}>{state?.draw()}</StrictMode>));
 }
 
-let renderCount = 0;
-/** Renders a page at the n-th moment of the last simulated act. */
-function showMoment(n: number, of: PageOf): void {
-  renderCount += 1;
-  flushSync(() => root?.render(<StrictMode key={renderCount}>{drawMoment(n, of)}</StrictMode>));
-}
-
 function showWithTexts(page: string, texts: TeacherTexts): void {
   flushSync(() => root?.render(<StrictMode key={page}>{pagesWith(texts)[page]}</StrictMode>));
 }
 
 /** The API that tests call. `?state=screen-rift` selects the initial state. */
-Object.assign(window, { states: states.map(({ name, on }) => ({ name, on })), show });
-Object.assign(window, { actCount, play, showMoment, showWithTexts });
+Object.assign(window, { states: states.map(({ name, on }) => ({ name, on })), show, showWithTexts });
 show(new URLSearchParams(location.search).get("state") ?? "");

@@ -4,7 +4,7 @@ import { ReportSheet } from "@/app/report/_components/report-sheet";
 import { takeawayFor } from "@/lib/glossary/glossary";
 import type { LabCode } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
-import type { ActResult, Takeaway } from "@/lib/protocol/lab/lesson";
+import type { ActResult, ActSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { PathMeasurement, Room } from "@/lib/protocol/lab/room-check";
 import type { PageState } from "./page-state";
 import { lab, pod, site } from "./seat-fixtures";
@@ -223,3 +223,8 @@ export const reportStates: readonly PageState[] = [
     ),
   },
 ];
+
+/** A report on acts that the class only watched. */
+export function reportOfActs(acts: readonly ActSnapshot[]): typeof aReport {
+  return { ...aReport, acts: acts.map((act) => ({ ...act, does: "none", question: null })) };
+}

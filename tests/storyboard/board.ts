@@ -9,7 +9,7 @@ export type Moment = {
   readonly lab: LabSnapshot;
   /** By seat name. Null while the tab is closed. */
   readonly phones: Readonly<Record<string, RunningSeat | null>>;
-  /** False for the start of a screen, which is drawn only so that the pages remember it. */
+  /** False if it is drawn only so that the pages remember it. */
   readonly isShown: boolean;
 };
 
@@ -27,6 +27,11 @@ export type Frame = { readonly atMs: number } & (
   | { readonly surface: "projector"; readonly lab: LabSnapshot }
   | { readonly surface: "phone"; readonly view: RunningSeat | null }
 );
+
+/** The layout tests also draw the teacher's pages. */
+export type BrowserFrame =
+  | Frame
+  | (Pick<Moment, "atMs" | "lab"> & ({ readonly surface: "console" } | { readonly surface: "report" }));
 
 /** A seat's page or, without a seat, the projector's. */
 export function frameOf({ atMs, lab, phones }: Moment, seat?: string): Frame {

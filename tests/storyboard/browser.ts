@@ -1,16 +1,16 @@
 import type { Page } from "@playwright/test";
 import { serveGallery } from "../pictures/gallery-server";
-import type { Frame } from "./board";
+import type { BrowserFrame } from "./board";
 
 /** Loads the player into a page, in one script, so that lazy components need no download. */
 export async function openPlayer(page: Page): Promise<void> {
-  const server = await serveGallery({ entry: "tests/storyboard/page.ts", splitting: false });
+  const server = await serveGallery({ entry: "tests/storyboard/page.tsx", splitting: false });
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(server.origin).finally(server.close);
 }
 
-/** The first frame mounts a new page, and the others update it. */
-export function showFrame(page: Page, frame: Frame, isFirst: boolean): Promise<void> {
+/** The first frame mounts a new page, and the others update it. Resolves to the page's text. */
+export function showFrame(page: Page, frame: BrowserFrame, isFirst: boolean): Promise<string> {
   // Playwright passes a string far faster than a large object.
   return page.evaluate((args) => Reflect.get(window, "showFrame")(...args), [JSON.stringify(frame), isFirst]);
 }

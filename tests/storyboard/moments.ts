@@ -41,7 +41,10 @@ export function selectMoments(samples: readonly Moment[]): Pick<Board, "seats" |
   const keys = samples.map((moment) => keyOf(moment, seats));
   const moments = samples.flatMap((moment, i) => {
     const isShown = keys[i] !== keys[i + 1];
-    return isShown || keys[i] !== keys[i - 1] ? [{ ...moment, isShown }] : [];
+    // A phone lists lines in the order in which it saw them arrive.
+    const isRemembered = keys[i] !== keys[i - 1] || moment.lab.lesson?.act?.task.do === "write";
+    const phones = Object.fromEntries(seats.map((seat) => [seat, moment.phones[seat] ?? null]));
+    return isShown || isRemembered ? [{ ...moment, phones, isShown }] : [];
   });
   return { seats, moments };
 }

@@ -1,17 +1,14 @@
 import { assert } from "@/lib/kernel/assert";
-import type { Act, Lesson } from "@/lib/lesson/schema";
+import type { Act } from "@/lib/lesson/schema";
 import { limits } from "@/lib/protocol/limits";
 import { openMergeCalls } from "@/lib/sandbox/for-rules";
 import { sitesFor } from "../soak/class/invariants";
-import { type Button, inRoom, type Room } from "../soak/class/room";
+import { type Button, inRoom, type Room, type RoomOptions } from "../soak/class/room";
 import { glanceMs, type Habits, isVoting, obedient } from "../soak/class/student";
 import type { Board, Moment } from "./board";
 import { sample, selectMoments } from "./moments";
 
-export type StoryOptions = {
-  readonly lesson: Lesson;
-  readonly students: number;
-  readonly seed: number;
+export type StoryOptions = Pick<RoomOptions, "lesson" | "students" | "seed" | "cities"> & {
   /** Plays only the acts with these ids, without the lobby and the closing screen. */
   readonly acts?: readonly string[] | undefined;
   /** Called when the teacher has to step in. */

@@ -1,3 +1,4 @@
+import type { ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { namesOfClass } from "@/app/_shared/site/names";
@@ -15,14 +16,15 @@ const maxPasses = 8;
 
 /**
  * Draws one page's frames in order, in a browser or a simulated DOM. The page stays mounted, because it remembers what
- * it has seen. Until it is closed, the player replaces the global clocks and timers with the class's time.
+ * it has seen. While it draws, the player replaces the global clocks and timers with the class's time.
  */
 export function createPlayer(container: Element) {
   const time = createTime();
-  const { setTimeout: realTimeout } = globalThis;
+  const { setTimeout: realTimeout, clearTimeout: realClear } = globalThis;
   const root = createRoot(container);
-  const cancel = (timer: unknown) => typeof timer === "function" && timer();
-  const restores = [
+  const cancel = (timer?: number | (() => void)) =>
+    typeof timer === "function" ? timer() : realClear(timer);
+  const replaceClocks = () => [
     replace(performance, { now: time.now }),
     replace(Date, { now: () => epochMs + time.now() }),
     replace(Math, { random: () => 0 }),
@@ -34,21 +36,19 @@ export function createPlayer(container: Element) {
     }),
   ];
   return {
-    async show(frame: Frame): Promise<void> {
-      flushSync(() => time.advance(frame.atMs - time.now()));
-      const seat = seatOf(frame.surface === "phone" ? frame.view : null);
+    async show(atMs: number, draw: () => ReactNode): Promise<void> {
+      const restores = replaceClocks();
+      flushSync(() => time.advance(atMs - time.now()));
       let drawn: string | null = null;
       for (let pass = 0; pass < maxPasses; pass += 1) {
-        flushSync(() => root.render(pageOf(frame, seat)));
-        if (drawn === container.textContent) return;
+        flushSync(() => root.render(draw()));
+        if (drawn === container.textContent) break;
         drawn = container.textContent;
         await new Promise((resolve) => realTimeout(resolve));
       }
-    },
-    close(): void {
-      root.unmount();
       for (const restore of restores) restore();
     },
+    close: () => root.unmount(),
   };
 }
 
@@ -60,12 +60,12 @@ function replace(target: object, fields: object): () => void {
 }
 
 /** Answers the page's reads with what the simulated tab last read. */
-function seatOf(view: RunningSeat | null): Seat {
+function seatOf(view: RunningSeat): Seat {
   return {
     ...stubSeat,
     device: "touch",
     async run(read) {
-      const last = view?.ops.find(
+      const last = view.ops.find(
         ({ op, outcome }) => op.f === "get" && op.key === read.key && outcome?.status === "ok",
       );
       return last?.outcome ? { ...last.outcome, tookMs: last.tookMs ?? 0 } : stubSeat.run(read);
@@ -73,16 +73,17 @@ function seatOf(view: RunningSeat | null): Seat {
   };
 }
 
-function pageOf(frame: Frame, seat: Seat) {
+export function pageOf(frame: Frame): () => ReactNode {
   if (frame.surface === "projector")
-    return (
+    return () => (
       <LessonLanguage lang={frame.lab.lesson?.lang}>
         <ScreenView lab={frame.lab} server="connected" origin="http://lab.example.edu" />
       </LessonLanguage>
     );
   const { view } = frame;
-  if (view === null) return <p className="p-8 text-xl text-muted">(The tab is closed.)</p>;
-  return (
+  if (view === null) return () => <p className="p-8 text-xl text-muted">(The tab is closed.)</p>;
+  const seat = seatOf(view);
+  return () => (
     <LessonLanguage lang={view.snapshot?.lesson?.lang}>
       <CurrentScene seat={seat} view={view} nameOf={namesOfClass(view.snapshot)} onDetails={() => {}} />
     </LessonLanguage>

@@ -67,6 +67,7 @@ async function panelsOf(page: Page, { seats, moments }: Board) {
         </p>
         <div>
           {[...images].map(([name, src]) => (
+            // biome-ignore lint/performance/noImgElement: the sheet is not a Next.js page.
             <img key={name} alt={name} src={src} />
           ))}
         </div>

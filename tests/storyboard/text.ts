@@ -1,7 +1,7 @@
 import { Window } from "happy-dom";
 import { surfaces } from "../pictures/page-state";
 import { type Board, frameOf, type Moment } from "./board";
-import { createPlayer } from "./player";
+import { createPlayer, pageOf } from "./player";
 
 export type Line = {
   readonly act: string | null;
@@ -40,7 +40,7 @@ async function readPage(moments: readonly Moment[], seat: string | undefined) {
   const lines: Omit<Line, "act">[] = [];
   for (const moment of moments) {
     const frame = frameOf(moment, seat);
-    await player.show(frame);
+    await player.show(frame.atMs, pageOf(frame));
     if (!moment.isShown) continue;
     const text = textOf(page)
       .replace(/\s+/g, " ")

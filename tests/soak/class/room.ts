@@ -1,6 +1,7 @@
 import { assert, must } from "@/lib/kernel/assert";
 import type { Lesson } from "@/lib/lesson/schema";
 import { every } from "@/lib/net/timing";
+import type { SiteId } from "@/lib/protocol/ids";
 import type { ActStep } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { classReportOf } from "@/server/lab/class/report";
@@ -21,6 +22,8 @@ export type RoomOptions = {
   readonly seed: number;
   readonly students: number;
   readonly habits: Habits;
+  /** The cities that the first students ask for. */
+  readonly cities?: readonly SiteId[] | undefined;
   readonly isWatched?: Surroundings["isWatched"];
   readonly onStory?: ((line: string) => void) | undefined;
 };
@@ -53,7 +56,8 @@ export async function inRoom(
     const server = await startServer(lesson, time, createDice(seed, "server"), ledger);
     const around = { time, server, ledger, isWatched, mesh: createMesh(time, seed) };
     const phones: Phone[] = [];
-    while (phones.length < options.students) phones.push(await seat(around, false));
+    while (phones.length < options.students)
+      phones.push(await seat(around, false, options.cities?.[phones.length]));
     const room = createRoom(options, around, phones);
     await time.sleep(5000);
     await teach(room);
@@ -63,8 +67,8 @@ export async function inRoom(
   return [...ledger.violations];
 }
 
-async function seat(around: Surroundings, isBot: boolean): Promise<Phone> {
-  const claim = await around.server.process()?.lab.seating.claim({}, isBot);
+async function seat(around: Surroundings, isBot: boolean, site?: SiteId): Promise<Phone> {
+  const claim = await around.server.process()?.lab.seating.claim({ site }, isBot);
   assert(claim?.ok === true, "the class has room");
   // A bot is sent no snapshots and has no page to follow.
   return createPhone({ ...around, isWatched: around.isWatched && !isBot }, claim.value);

@@ -1,19 +1,40 @@
 import { expect, test } from "vitest";
+import { formatShare, liveLoadHeadline } from "@/app/_shared/results/load-text";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
+import { csvOf } from "@/app/report/_components/report-csv";
+import { failoversToShow } from "@/app/screen/_components/failover-times";
+import { liveLoadsOf, loadRowsOf } from "@/app/screen/_components/load-rows";
+import { sceneOf } from "@/app/screen/_components/scene";
+import { loadMeasuresOf } from "@/lib/history/act/load";
+import { must } from "@/lib/kernel/assert";
+import { lessonNamed } from "@/lib/lesson/bundled/all";
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
-import { formatShare, liveLoadHeadline } from "../../../../app/_shared/results/load-text";
-import { csvOf } from "../../../../app/report/_components/report-csv";
-import { failoversToShow } from "../../../../app/screen/_components/failover-times";
-import { liveLoadsOf, loadRowsOf } from "../../../../app/screen/_components/load-rows";
-import { sceneOf } from "../../../../app/screen/_components/scene";
-import { loadMeasuresOf } from "../../../../lib/history/act/load";
-import { must } from "../../../../lib/kernel/assert";
-import { lessonNamed } from "../../../../lib/lesson/bundled/all";
-import { actResultSchema } from "../../../../lib/protocol/lab/lesson";
-import { aLab, aLesson, aResult } from "../../../pictures/lab-builders";
-import { simulateMoments } from "../../../pictures/lesson-moments";
-import { loadAct, loadLab, loadLabAfter, loadReport } from "../../../pictures/load-labs";
+import { actResultSchema } from "@/lib/protocol/lab/lesson";
+import { aLab, aLesson, aResult } from "../pictures/lab-builders";
+import { reportOfActs } from "../pictures/report-states";
+import { playLoadBoards } from "../storyboard/load-boards";
+import { playBoards } from "../storyboard/play";
 
+const lecture = must(lessonNamed("lecture-2"), "a bundled lesson");
+const boards = [
+  ...(await playLoadBoards()),
+  ...(await playBoards({ lesson: lecture, acts: ["single-thread-replay"], students: 3, seed: 7 })),
+];
+
+function loadLab(id: string, step = "explain") {
+  const moments = boards.find(({ act }) => act === id)?.moments;
+  return must(
+    moments?.findLast(({ screen, lab }) => screen !== "takeaway" && lab.lesson?.act?.step === step),
+    "the act reaches the step",
+  ).lab;
+}
+
+const loadAct = (id: string) =>
+  must(
+    loadLab(id).lesson?.acts.find((act) => act.id === id),
+    "the act",
+  );
+const loadReport = (ids: readonly string[]) => reportOfActs(ids.map(loadAct));
 const loadIn = (id: string) => must(loadAct(id).result?.load, "a measured load");
 const rowsIn = (id: string) => loadRowsOf(loadIn(id).sites, () => "Lima");
 const nameOf = () => "Lima";
@@ -72,7 +93,7 @@ test("a result without load opens on the default screen", () => {
 });
 
 test("failover times follow the chain of compared acts", () => {
-  const failovers = failoversToShow(loadLabAfter("hot"), loadAct("hot"));
+  const failovers = failoversToShow(loadLab("hot"), loadAct("hot"));
   expect(failovers.map(({ title }) => title)).toEqual(["Cold standby", "Warm standby", "Hot standby"]);
 });
 
@@ -80,7 +101,7 @@ test("a failback is shown beside the failover before it", () => {
   const hot = loadAct("hot");
   const result = { ...must(hot.result, "a result"), failbackMs: 260 };
   const act = { ...hot, asks: "failbackMs", result } as const;
-  expect(failoversToShow(loadLabAfter("hot"), act).map(({ tookMs }) => tookMs)).toEqual([
+  expect(failoversToShow(loadLab("hot"), act).map(({ tookMs }) => tookMs)).toEqual([
     result.failover?.tookMs,
     260,
   ]);
@@ -100,9 +121,7 @@ test("a few rejections are not rounded down to 0%", () => {
 });
 
 test("a replica that replays too slowly shows its backlog while the act runs", () => {
-  const lecture = must(lessonNamed("lecture-2"), "a bundled lesson");
-  const index = lecture.acts.findIndex(({ id }) => id === "single-thread-replay");
-  const lab = simulateMoments(lecture, index).findLast(({ lesson }) => lesson?.act?.step === "see");
-  const rows = loadRowsOf(liveLoadsOf(must(lab?.pods[0], "a pod")), nameOf);
+  const lab = loadLab("single-thread-replay", "see");
+  const rows = loadRowsOf(liveLoadsOf(must(lab.pods[0], "a pod")), nameOf);
   expect(rows.map(({ note }) => note?.replace(/\d{2,}/, "N"))).toEqual([undefined, "N behind", "N behind"]);
 });

@@ -1,0 +1,61 @@
+/** Prints a suite's boards as JSON lines for `lessons.spec.ts`, which draws one while the next is being played. */
+import { must } from "@/lib/kernel/assert";
+import { bundledLessons, lessonNamed } from "@/lib/lesson/bundled/all";
+import { cities } from "@/lib/scenario/cities";
+import type { Board } from "../storyboard/board";
+import { playLoadBoards } from "../storyboard/load-boards";
+import { playBoards } from "../storyboard/play";
+
+/** A worst case for layout: the cities with the longest names, led by Frankfurt, which lies under the headline. */
+const longestNamedCities = [
+  ...cities.filter(({ id }) => id === "frankfurt"),
+  ...[...cities].sort((a, b) => b.city.length - a.city.length),
+]
+  .filter((city, i, all) => all.indexOf(city) === i)
+  .slice(0, 12)
+  .map(({ id }) => id);
+
+/** An act for each diagram, and the class sizes to draw it at. */
+const examples = {
+  "heartbeats-released": ["hands-on", "close-the-tab", [5]],
+  heartbeats: ["hands-on", "primary-offline", [2, 5, 40]],
+  logs: ["taster", "leader-dies", [2, 5, 40]],
+  "logs-stale": ["own-writes", "missing", [5]],
+  lww: ["hands-on", "offline-lww", [2, 5, 40]],
+  "lww-skew": ["clocks", "old-price", [5]],
+  crdt: ["hands-on", "offline-crdt", [2, 5, 40]],
+  "crdt-set": ["carts", "the-tent-stays-out", [5]],
+  raft: ["consensus", "leader-with-the-few", [3, 5, 40]],
+  "raft-no-majority": ["consensus", "four-lose-two", [5]],
+  quorum: ["quorums", "they-meet", [2, 5, 40]],
+  "quorum-sloppy": ["quorums", "stand-ins", [5]],
+} as const;
+
+async function print(boards: readonly Board[]): Promise<void> {
+  for (const board of boards) {
+    const line = JSON.stringify({ ...board, moments: board.moments.filter(({ isShown }) => isShown) });
+    await new Promise((resolve) => process.stdout.write(`${line}\n`, resolve));
+  }
+}
+
+const suites: Record<string, () => Promise<void>> = {
+  async acts() {
+    const played = new Set<string>();
+    for (const lesson of bundledLessons.flatMap(({ id }) => lessonNamed(id) ?? []))
+      for (const { id } of lesson.acts.filter((act) => !played.has(act.id))) {
+        played.add(id);
+        await print(
+          await playBoards({ lesson, acts: [id], seed: 7, students: 12, cities: longestNamedCities }),
+        );
+      }
+  },
+  async diagrams() {
+    for (const [id, act, sizes] of Object.values(examples)) {
+      const lesson = must(lessonNamed(id), "the lesson");
+      for (const students of sizes) await print(await playBoards({ lesson, acts: [act], seed: 7, students }));
+    }
+  },
+  load: async () => print(await playLoadBoards(longestNamedCities)),
+};
+
+await must(suites[process.argv[2] ?? ""], "a suite")();

@@ -1,0 +1,30 @@
+import { beforeAll, expect, test } from "vitest";
+import { projectorText, storyboard } from "../storyboard/golden";
+
+let played: Awaited<ReturnType<typeof storyboard>>;
+beforeAll(async () => {
+  played = await storyboard("hands-on");
+});
+
+const phonesIn = (id: string) => played.lines.filter(({ act, surface }) => act === id && surface === "phone");
+
+test("the projector's text in hands-on matches its golden file", async () => {
+  expect([played.status, played.stderr]).toEqual([0, ""]);
+  await expect(projectorText(played.lines)).toMatchFileSnapshot("../golden/lessons/hands-on.txt");
+});
+
+test("a phone remembers the previous primary", () => {
+  expect(
+    phonesIn("close-the-tab")
+      .map(({ text }) => text)
+      .join(),
+  ).toContain("You took over from");
+});
+
+test("an offline phone counts its own votes, and gets its lazily loaded receipt and diagram", () => {
+  const lines = phonesIn("offline-lww");
+  const text = lines.map((line) => line.text).join();
+  expect(text).toMatch(/[1-9]\d* votes saved on this device only/);
+  expect(text).toMatch(/\d+ votes were saved, then lost/);
+  expect(lines.at(-1)).toMatchObject({ screen: "takeaway", mechanism: "lww" });
+});

@@ -1,0 +1,26 @@
+import { expect, test } from "vitest";
+import { projectorText, storyboard } from "../storyboard/golden";
+
+test.each([1, 2, 3, 4])("the projector's text in lecture %i matches its golden file", async (n) => {
+  const { status, stderr, lines } = await storyboard(`lecture-${n}`);
+  expect(status, stderr).toBe(0);
+  await expect(projectorText(lines)).toMatchFileSnapshot(`../golden/lessons/lecture-${n}.txt`);
+});
+
+test("one act is played alone, with bots if the class is too small", async () => {
+  const { lines, stderr } = await storyboard("consensus", "--act", "leader-with-the-few", "--students", "2");
+  expect(stderr).toContain("the teacher added a bot");
+  expect(new Set(lines.map(({ act }) => act))).toEqual(new Set(["leader-with-the-few"]));
+  expect(lines).toContainEqual(expect.objectContaining({ screen: "takeaway", mechanism: "raft" }));
+});
+
+test.each(["no-such-lesson", "hands-on --students 301", "hands-on --act none", "hands-on --seed -1"])(
+  "%s is rejected in one line",
+  async (args) => {
+    expect(await storyboard(...args.split(" "))).toEqual({
+      status: 2,
+      lines: [],
+      stderr: expect.stringMatching(/^.+\n$/),
+    });
+  },
+);

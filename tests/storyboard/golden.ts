@@ -1,0 +1,34 @@
+import { execFile } from "node:child_process";
+import { root } from "../root";
+import type { Line } from "./text";
+
+/** Runs the command in its own process, since it replaces the global clocks. */
+export function storyboard(...args: readonly string[]) {
+  const command = [
+    "--max-semi-space-size=64",
+    "tests/storyboard/run.js",
+    "tests/storyboard/cli.ts",
+    "--text",
+    ...args,
+  ];
+  return new Promise<{ status: unknown; lines: Line[]; stderr: string }>((resolve) => {
+    execFile(process.execPath, command, { cwd: root, maxBuffer: 2 ** 26 }, (error, stdout, stderr) => {
+      const lines = stdout
+        .split("\n")
+        .slice(0, -1)
+        .map((line) => JSON.parse(line) as Line);
+      resolve({ status: error === null ? 0 : error.code, lines, stderr });
+    });
+  });
+}
+
+/** The projector's screens with a sentence on each line, so that a diff points at the sentence. */
+export function projectorText(lines: readonly Line[]): string {
+  return lines
+    .filter(({ surface }) => surface === "projector")
+    .map(({ act, screen, mechanism, text }) => {
+      const heading = [act, screen, mechanism].filter(Boolean).join(" / ");
+      return `# ${heading}\n${text.replace(/([.?!]) /g, "$1\n")}\n`;
+    })
+    .join("\n");
+}
