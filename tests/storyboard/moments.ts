@@ -28,7 +28,8 @@ function viewOf(phone: Phone): RunningSeat | null {
 function screenOf(lab: LabSnapshot): string {
   if (lab.lesson?.isOver) return "closing";
   const { show } = sceneOf(lab);
-  return show !== "takeaway" && resultOf(lab) !== null ? "result" : show;
+  const isSolution = show === "merging" && lab.lesson?.act?.step === "explain";
+  return isSolution || (show !== "takeaway" && resultOf(lab) !== null) ? "result" : show;
 }
 
 function resultOf({ lesson }: LabSnapshot) {

@@ -71,7 +71,7 @@ async function teach(room: Room, { lesson, acts, onWarning }: StoryOptions): Pro
       onWarning?.(`${act.id}: the teacher pressed Next, since the act did not go on by itself`);
       await press({ do: "next" });
     }
-    await watch(patienceMs, () => room.result() === null);
+    await watch(patienceMs, () => room.result() === null && act.task.do !== "merge");
     await watch(resultMs);
     if (!room.snapshot().teacher?.isTakeawayNext) return;
     await press({ do: "takeaway", show: true });

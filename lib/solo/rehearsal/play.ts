@@ -27,7 +27,7 @@ import { type MeasureName, type Measures, measureNames } from "../../protocol/la
 import type { PodSnapshot } from "../../protocol/lab/snapshot";
 import type { Report } from "../../protocol/report";
 import { inspectionOf } from "../../runtime/site-inspection";
-import { type City, cities } from "../../scenario/cities";
+import { cities } from "../../scenario/cities";
 import { evaluateExpectations } from "../../scenario/expect";
 import { type Plan, planOf } from "../../scenario/plan";
 import { reportOfRun } from "../../sim/run";
@@ -62,10 +62,8 @@ type ClassOptions = {
   /** One-way latency between phones. Default: 2, a quiet classroom LAN. */
   readonly delayMs?: number;
   readonly isBrief?: boolean;
-  /** The students' cities. Defaults to the first built-in ones. */
-  readonly from?: readonly City[];
   /** Observes the act on every tick, from the prediction to the result. */
-  readonly look?: (state: LessonState, snapshot: () => PodSnapshot) => void;
+  readonly look?: (snapshot: () => PodSnapshot) => void;
 };
 
 /** Deterministically simulates one act with a class of bots. `isBrief` runs only the checks that the act expects. */
@@ -133,13 +131,13 @@ const checksIn = ({ expect }: Act) => expect.flatMap((each) => ("check" in each 
 function simulateAct(
   lesson: Lesson,
   index: number,
-  { seed, students, tapsPerSec = 1, delayMs = 2, isBrief = false, from = cities, look }: ClassOptions,
+  { seed, students, tapsPerSec = 1, delayMs = 2, isBrief = false, look }: ClassOptions,
 ): Result<
   { readonly world: World; readonly plan: Plan; readonly run: ActRun; readonly figures: ActMetrics },
   string
 > {
   const act = must(lesson.acts[index], "an act of this lesson");
-  const here = seatClass(from, students);
+  const here = seatClass(cities, students);
   const first = conduct(lesson, lobby, { type: "act", atMs: 0, here, id: act.id, step: "predict" });
   if (!first.ok) return first;
   const formation = must(first.value.state.run, "an act has begun").formation;
@@ -167,13 +165,13 @@ function simulateAct(
   };
   const snapshot = () => simulatedPodSnapshot(world, plan.value.sites, watch.read(), use);
   world.schedule.runUntil(predictMs);
-  look?.(state, snapshot);
+  look?.(snapshot);
   room.begin(taskOf(act));
   dispatch({ type: "next", atMs: atMs(), here });
   while (state.run?.step !== "explain" && atMs() < maxDurationMs) {
     dispatch({ type: "tick", atMs: atMs(), progress: { ...watch.progress(), turnMs } });
     world.schedule.runUntil(atMs() + tickMs);
-    look?.(state, snapshot);
+    look?.(snapshot);
   }
   const run = must(state.run, "the act's run");
   const played = planOfRun(run, atMs(), []);
