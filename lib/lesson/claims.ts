@@ -108,10 +108,10 @@ export const claims: readonly Claim[] = [
     measured: ({ lostWrites }) => (lostWrites === 0 ? "It did, and nothing saved was lost." : null),
   },
   {
-    says: "A fourth server makes it safer.",
+    says: "Four servers tolerate no more crashes than three.",
     acts: ["four-lose-two"],
     measured: ({ downMs }) =>
-      downMs > 0 ? `Two of four crashed, and nobody could write for ${formatDuration(downMs)}.` : null,
+      downMs > 0 ? `Yes. Two of four crashed, and nobody could write for ${formatDuration(downMs)}.` : null,
   },
   {
     says: "Reads from a nearby replica are faster.",

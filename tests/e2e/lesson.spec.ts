@@ -53,7 +53,7 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
     await expect(projector.getByText("6of 6 have answered")).toBeVisible();
     await pressNext(teacher);
     for (const seat of seats.slice(1)) await press(seat.getByRole("button", { name: "Vote" }));
-    if (i < 2) {
+    if (i < 3) {
       await expect(headline).toContainText("Close your tab now.");
       const prompted = await Promise.any(
         seats.map((seat) =>
@@ -66,7 +66,7 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
       // A phone can only shut down and leave, so the teacher has the lab crash its site.
       if (prompted === seats[0]) await pressNext(teacher);
       else await prompted.getByRole("button", { name: "Crash it for me instead" }).click();
-      if (i === 0) await prompted.getByRole("button", { name: "Restart my city" }).click();
+      await prompted.getByRole("button", { name: "Restart my city" }).click();
     }
     await step("Explain");
     // The phone never votes, and background traffic in its city must not count as its vote.

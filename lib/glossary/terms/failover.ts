@@ -126,6 +126,14 @@ export const failoverTerms = [
     example: { scenario: "split-brain-prevented" },
   },
   {
+    id: "process-pause",
+    name: "Process pause",
+    definition:
+      "A server stops running for a while, and then carries on without knowing that time has passed.",
+    synonyms: ["garbage collection pause"],
+    example: { lesson: "lecture-2", act: "paused-primary" },
+  },
+  {
     id: "epoch",
     name: "Epoch",
     definition:
@@ -159,7 +167,7 @@ export const failoverTerms = [
     id: "fault-tolerance",
     name: "Fault tolerance",
     definition:
-      "The ability to keep working despite faults. To keep a majority after f crashes, you need 2f + 1 servers.",
+      "The ability to keep working despite faults. Under consensus, it ends when no majority is left.",
     synonyms: [],
     example: { lesson: "consensus", act: "five-lose-two" },
   },

@@ -114,11 +114,27 @@ export const replicationTerms = [
     example: { scenario: "lost-disk" },
   },
   {
+    id: "replay-backlog",
+    name: "Replay backlog",
+    definition:
+      "Writes that a replica has yet to apply. While they arrive faster than it can replay them, its lag grows.",
+    synonyms: [],
+    example: { lesson: "lecture-2", act: "single-thread-replay" },
+  },
+  {
+    id: "unmonitored-replication",
+    name: "Unmonitored replication",
+    definition:
+      "Replication can stop while writes still succeed, and a failover then loses everything since it stopped.",
+    synonyms: [],
+    example: { lesson: "they-made-the-news", act: "gitlab-2017" },
+  },
+  {
     id: "backup",
     name: "Backup",
     definition: "A copy from an earlier time, which unlike a replica does not repeat later mistakes.",
     synonyms: [],
-    example: { lesson: "they-made-the-news", act: "gitlab-2017" },
+    example: { lesson: "standbys", act: "cold-standby" },
   },
   {
     id: "bootstrapping",

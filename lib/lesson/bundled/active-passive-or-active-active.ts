@@ -42,18 +42,13 @@ const oneServer: ActInput = {
 };
 
 /**
- * The primary acknowledges writes while partitioned from its replicas, then crashes. Students at replica sites cannot
+ * The primary is partitioned from its replicas, then crashes. Students at replica sites cannot
  * reach it either, so most of the class should be clients.
  */
 const partitionThenCrash: ActInput["break"] = [
   { ...afterFirstWrites, do: "partition", groups: [["$leader"]] },
-  {
-    afterMs: 5000,
-    do: "crash",
-    site: "$leader",
-    when: { saved: 10, fromCities: 3, byMs: 15_000 },
-    byHand: { withinMs: 20_000 },
-  },
+  { afterMs: 6000, do: "crash", site: "$leader", byHand: { withinMs: 20_000 } },
+  { afterMs: 8000, do: "restart", site: "$leader", byHand: { withinMs: 20_000 } },
 ];
 
 export const primaryCrashes: ActInput = {
@@ -68,10 +63,10 @@ export const primaryCrashes: ActInput = {
     predict:
       "Now we run active-passive: a primary and two replicas. The primary says “saved” first and replicates afterwards.",
     break:
-      "The primary still answers you, but it is cut off from its replicas. Keep voting. Next, it will crash.",
-    see: "This is a failover: a replica is promoted to primary. Check your phone. Are your votes still there?",
+      "First the primary is cut off from its replicas, and then it crashes. Keep voting, and watch for “saved”.",
+    see: "A replica has been promoted. Does it have the votes that the old primary saved?",
     explain:
-      "The new primary never received those votes. Asynchronous replication cannot promise an RPO of zero.",
+      "The new primary never received those votes. With asynchronous replication, a failover can lose the latest saved writes.",
   },
   predict: {
     ask: "The primary is cut off, keeps saying “saved”, then crashes. Does every saved vote survive?",
@@ -84,7 +79,7 @@ export const primaryCrashes: ActInput = {
     truth: { metric: "lostShare", upTo: [0, 0.99, 1] },
   },
   break: partitionThenCrash,
-  seeMs: 12_000,
+  seeMs: 3000,
   result: "failover",
   takeaway: takeawayFor("async-replication"),
   expect: [
@@ -105,10 +100,10 @@ const syncReplication: ActInput = {
   say: {
     predict:
       "The same faults, with one change: the primary waits for a replica to confirm each vote before it says “saved”.",
-    break: "The primary is cut off from its replicas again. What happens when you vote?",
+    break: "Again the primary is cut off from its replicas, and then it crashes. What happens when you vote?",
     see: "Your votes had to wait, because the primary will not acknowledge a write that it cannot replicate.",
     explain:
-      "No saved vote was lost, which meets an RPO of zero. The price was more downtime, which counts against your RTO.",
+      "No saved vote was lost. The price is downtime: nobody can write from the moment that the primary loses its replicas.",
   },
   predict: {
     ask: "The primary cannot reach its replicas. Who still sees “saved” within a second?",
@@ -120,11 +115,9 @@ const syncReplication: ActInput = {
     ],
     truth: { metric: "answeredWithin1sShare", upTo: [0.1, 0.8, 1] },
   },
-  break: [
-    { ...afterFirstWrites, do: "partition", groups: [["$leader"]] },
-    { afterMs: 5000, do: "crash", site: "$leader" },
-  ],
-  seeMs: 12_000,
+  compareWith: primaryCrashes.id,
+  break: partitionThenCrash,
+  seeMs: 3000,
   result: "failover",
   takeaway: takeawayFor("sync-replication"),
   expect: [
@@ -136,7 +129,7 @@ const syncReplication: ActInput = {
 };
 
 const whichVotes: Question = {
-  ask: "Both sides keep voting during the partition. Which of those votes count once it heals?",
+  ask: "Both sides vote during the partition. Which of those votes count once it heals?",
   answers: ["All of them", "Only one side’s votes", "None of them"],
   truth: { metric: "lostBySide", upTo: [0, 2, 3] },
 };

@@ -36,18 +36,14 @@ const oneFastClock: ActInput = {
 };
 
 const whichPrice: Question = {
-  ask: "A branch whose clock is five seconds fast sets a price. Then another branch changes it. Which price wins?",
-  answers: ["The newer one", "The older one"],
+  ask: "A branch whose clock is five seconds fast sets the price to 12. Then another branch sets it to 15. Which price wins?",
+  answers: ["15, the newer one", "12, the older one"],
   truth: { metric: "lostShare", upTo: [0, 1] },
 };
 
 const oldPrice: ActInput = {
   id: "old-price",
   title: "Two prices",
-  headlines: [
-    { when: { lostWrites: true }, text: "The older price wins." },
-    { text: "The newer price wins." },
-  ],
   minutes: 6,
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "none", ask: "What does it cost?" },
@@ -69,7 +65,7 @@ const oldPrice: ActInput = {
       do: "op",
       session: "first-branch",
       site: "$random",
-      op: { f: "put", key: "price", value: "the older one" },
+      op: { f: "put", key: "price", value: 12 },
     },
     // The second writer must have seen the first write, which can take a second to commit in a live class.
     {
@@ -78,7 +74,7 @@ const oldPrice: ActInput = {
       do: "op",
       session: "next-branch",
       site: "$leader",
-      op: { f: "put", key: "price", value: "the newer one" },
+      op: { f: "put", key: "price", value: 15 },
     },
   ],
   seeMs: 10_000,
@@ -86,7 +82,7 @@ const oldPrice: ActInput = {
   takeaway: takeawayFor("lww"),
   expect: [
     { metric: "lostShare", atLeast: 0.4, atMost: 0.6 },
-    { key: "price", everywhere: "the older one" },
+    { key: "price", everywhere: 12 },
   ],
 };
 
@@ -110,7 +106,7 @@ const hybridClocks: ActInput = {
   takeaway: takeawayFor("hybrid-logical-clock"),
   expect: [
     { metric: "lostShare", equals: 0 },
-    { key: "price", everywhere: "the newer one" },
+    { key: "price", everywhere: 15 },
   ],
 };
 

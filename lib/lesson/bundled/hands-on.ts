@@ -28,7 +28,8 @@ const closeTab: ActInput = {
   say: {
     predict:
       "The blue phone is the primary: every vote goes through it. Other sites are replicas. The primary’s owner will close the tab.",
-    break: "The primary is gone. Keep voting, and watch whose phone turns blue.",
+    break:
+      "Our server is the coordinator. It grants one site a lease: permission to be primary for a few seconds. Whose phone turns blue?",
     see: "A replica was promoted. An old primary that returns becomes a replica.",
     explain: "That was a failover. A closing tab releases its lease, so a replica could be promoted at once.",
   },

@@ -101,7 +101,7 @@ const sessionTokens: ActInput = {
     predict:
       "The usual fix is a session token. Your phone names its latest write, and the replica catches up before it answers.",
     break: "The replicas are lagging again.",
-    see: "Write a line and look for it straight away. Is yours there? What about your neighbour’s?",
+    see: "Write a line and look for it straight away. How long does your read wait?",
     explain:
       "You wait only for your own writes, so others’ may be stale. Some systems instead pin each client to one server for a while.",
   },

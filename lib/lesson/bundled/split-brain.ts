@@ -21,7 +21,6 @@ const noFencing: ActInput = {
   ...primaryCutOff,
   id: "no-fencing",
   title: "Failover without fencing",
-  headlines: [{ when: { splitBrain: true }, text: "Two primaries at once." }],
   cluster: { mode: "active-passive", fencing: [] },
   say: {
     predict:
@@ -53,13 +52,14 @@ const lease: ActInput = {
   id: "fencing-with-a-lease",
   title: "Fencing with a lease",
   cluster: { preset: "postgres-async" },
+  compareWith: noFencing.id,
   say: {
     predict:
       "Now the primary needs a three-second lease from the coordinator. Nobody else is promoted until that lease has expired.",
     break: "The same partition. The primary can no longer renew its lease. Keep voting.",
     see: "The old primary’s lease runs out before the new one starts. That is fencing. But what happens to its last votes?",
     explain:
-      "Any votes it took at the end are lost. A lease also relies on timing: a paused primary can overrun it, so reject old epochs too.",
+      "There were never two primaries. But votes that the old one saved before its lease ran out never reached the new one.",
   },
   predict: {
     ...whoWrites,

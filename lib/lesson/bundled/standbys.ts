@@ -218,7 +218,7 @@ const writeScaling: ActInput = {
     break: "The writes are starting.",
     see: "Each site handles its own clients’ writes, and must also apply those of the other two.",
     explain:
-      "Three sites did the work of two. While every site stores everything, we cannot reach four. Cassandra goes further by sharding.",
+      "Each write costs 1 at its own site and ¼ at both others: 1½ in all. So three sites do the work of two. Sharding goes further.",
   },
   predict: {
     ask: "Three active sites get three times the writes that one can handle. How many writes fail?",

@@ -54,7 +54,6 @@ export const readsDuringFailover: ActInput = {
 export const pausedPrimary: ActInput = {
   id: "paused-primary",
   title: "A long pause",
-  headlines: [{ when: { lostWrites: true }, text: "The old primary overran its lease." }],
   minutes: 5,
   cluster: { preset: "postgres-async", ack: "off", fencing: ["lease-tick"] },
   cities: 3,
@@ -66,7 +65,7 @@ export const pausedPrimary: ActInput = {
       "The primary is paused, as in a long garbage collection. A replica takes over, but one write still goes to the old primary.",
     see: "The old primary has resumed, and found that write in its queue. Did the price change to 12?",
     explain:
-      "It could not know that it had been paused. With a fencing token, storage sees the old epoch and refuses the write.",
+      "It could not know that it had paused. The remedy is a fencing token: each primary is numbered, and storage refuses old numbers.",
   },
   predict: {
     ask: "A paused primary’s lease expires. It resumes with a write in its queue. What happens to that write?",
@@ -85,7 +84,7 @@ export const pausedPrimary: ActInput = {
   ],
   seeMs: 6000,
   result: "failover",
-  takeaway: takeawayFor("epoch"),
+  takeaway: takeawayFor("process-pause"),
   expect: [
     { metric: "lostShare", equals: 0.5 },
     { key: "price", everywhere: 10 },
@@ -116,7 +115,7 @@ export const singleThreadReplay: ActInput = {
   },
   break: [{ afterMs: 3000, do: "apply", site: "$replicas", opsPerSec: 5 }],
   result: "load",
-  takeaway: takeawayFor("bottleneck"),
+  takeaway: takeawayFor("replay-backlog"),
   expect: [
     { metric: "replicaLagMs", atLeast: 6000 },
     { metric: "rejectedShare", equals: 0 },
@@ -157,6 +156,7 @@ export const writeAnywhere: ActInput = {
   ...distantPrimary,
   id: "write-anywhere",
   title: "The same, active-active",
+  compareWith: distantPrimary.id,
   cluster: { mode: "active-active", merge: "crdt", route: "local" },
   say: {
     ...distantPrimary.say,
@@ -180,7 +180,6 @@ export const writeAnywhere: ActInput = {
 export const keptConflict: ActInput = {
   id: "kept-conflict",
   title: "A conflict in CouchDB",
-  headlines: [{ when: { lostWrites: false }, text: "CouchDB kept both prices." }],
   minutes: 5,
   cluster: { preset: "couchdb" },
   cities: 5,
@@ -260,11 +259,11 @@ export const chooseArchitecture: ActInput = {
   minutes: 14,
   cluster: { preset: "postgres-async" },
   cities: 3,
-  task: { do: "vote", ask: "Vote in the election.", by: "route" },
+  task: { do: "vote", ask: "Vote in the referendum.", by: "route" },
   traffic: { ratePerSec: 2 },
   say: {
     predict:
-      "We run an election. Asynchronous, synchronous, Raft or active-active? Decide in pairs. I will set the favourite in the console.",
+      "We count a referendum. Asynchronous, synchronous, Raft or active-active? Decide in pairs. I will set the favourite under Details.",
     break: "One data centre is cut off from the other two, and then a fire destroys it. Keep voting.",
     see: "Check the requirements. Is every saved vote there? Were we down for less than 15 seconds?",
     explain:
@@ -285,6 +284,6 @@ export const chooseArchitecture: ActInput = {
   ],
   seeMs: 12_000,
   result: "failover",
-  takeaway: takeawayFor("rpo"),
+  takeaway: takeawayFor("durability"),
   expect: [{ metric: "lostShare", atLeast: 0.05 }],
 };

@@ -58,37 +58,32 @@ const outlines: readonly Lecture[] = [
       from(handsOn, "primary-offline"),
       from(detectors, "nervous"),
       readsDuringFailover,
-      from(
-        activePassiveOrActiveActive,
-        "leader-dies",
-        "So far we have timed outages. Now we count data: this primary says “saved” first, and replicates afterwards.",
-      ),
+      {
+        ...from(
+          activePassiveOrActiveActive,
+          "leader-dies",
+          "Now we count data. Our replication is asynchronous: the primary says “saved” first, and replicates afterwards.",
+        ),
+        takeaway: takeawayFor("rpo"),
+      },
       from(activePassiveOrActiveActive, "copy-first"),
     ],
   },
   {
     title: "Active-passive in production",
     line: "Split brain, fencing, replication lag, disaster recovery",
-    topics: [
-      "Split brain",
-      "Fencing",
-      "Lease",
-      "Replication lag",
-      "DNS failover",
-      "Disaster recovery",
-      "Backup",
-    ],
+    topics: ["Split brain", "Fencing", "Lease", "Replication lag", "DNS failover", "Disaster recovery"],
     objectives: [
       "Explain how two primaries arise, and why a lease needs a fencing token as well.",
       "Predict what a client reads from a lagging replica.",
-      "Explain why a promoted replica is not yet a recovered service, and why it is not a backup.",
+      "Explain why a promoted replica is not yet a recovered service, and why replication must be monitored.",
     ],
     acts: [
       from(splitBrain, "no-fencing"),
       from(splitBrain, "fencing-with-a-lease"),
       pausedPrimary,
       from(ownWrites, "missing"),
-      from(ownWrites, "bring-a-token"),
+      { ...from(ownWrites, "bring-a-token"), compareWith: "missing" },
       singleThreadReplay,
       from(routing, "by-name"),
       from(standbys, "cold-standby"),
@@ -128,7 +123,7 @@ const outlines: readonly Lecture[] = [
         "write-scaling",
         "Do three active sites handle three times the writes? Here, applying another site’s write costs a quarter as much as your own.",
       ),
-      from(standbys, "survivor"),
+      { ...from(standbys, "survivor"), takeaway: takeawayFor("headroom") },
     ],
     facts: [
       {

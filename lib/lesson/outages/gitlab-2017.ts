@@ -72,7 +72,7 @@ export const gitlab2017: Outage = {
       break: "Replication has stopped. Keep voting. Next, somebody wipes the primary by mistake.",
       see: "The replica is promoted. Which of your votes does it have?",
       explain:
-        "GitLab lost six hours of data. Monitor replication, and test that your backups can be restored.",
+        "Our replica was only behind. GitLab’s had been wiped too, so they restored a six-hour-old snapshot.",
     },
     predict: {
       ask: "Replication stopped a while ago, and now the primary is wiped. Which of your votes survive?",
@@ -96,7 +96,7 @@ export const gitlab2017: Outage = {
     ],
     seeMs: 12_000,
     result: "failover",
-    takeaway: takeawayFor("backup"),
+    takeaway: takeawayFor("unmonitored-replication"),
     expect: [
       { metric: "lostShare", atLeast: 0.05, atMost: 0.95 },
       { metric: "failovers", equals: 1 },

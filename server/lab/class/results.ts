@@ -1,6 +1,6 @@
 import { mergedOf } from "../../../lib/history/act/merged";
 import { resultOf, standingResultOf } from "../../../lib/lesson/result";
-import { planOfRun } from "../../../lib/lesson/runs";
+import { plannedAbsences, planOfRun } from "../../../lib/lesson/runs";
 import type { Act } from "../../../lib/lesson/schema";
 import type { ActRun, LessonEventOf, Tallies } from "../../../lib/lesson/state";
 import { taskOf } from "../../../lib/lesson/submissions";
@@ -64,7 +64,11 @@ export function createResults(options: ResultsOptions): Results {
     const pod = options.currentPod();
     const act = run?.isPlayed ? lesson.acts[run.index] : undefined;
     if (run === null || act === undefined || pod === undefined) return null;
-    const away = [...new Set([...pod.missing(), ...overdueIn(pod)])];
+    // Load is measured at the sites that remain, so the result does not wait for one that the act itself took down.
+    const excused = act.result === "load" ? plannedAbsences(run) : [];
+    const away = [...new Set([...pod.missing(), ...overdueIn(pod)])].filter(
+      (site) => !excused.includes(site),
+    );
     const standing = standingResultOf(run);
     if (standing === null) return { act, run, pod, missing: away, returned: [] };
     // A phone that locks once the result is up has already reported, so it does not become missing.
