@@ -2,12 +2,12 @@
 
 import type { ActMetrics } from "../history/act/act-metrics";
 import { classResultOf } from "../history/act/class-result";
+import { drawPicture } from "../history/mechanisms/pictures";
 import { canonicalJson } from "../kernel/json";
 import type { Cluster } from "../protocol/cluster";
 import type { SiteId } from "../protocol/ids";
 import type { ActResult } from "../protocol/lab/lesson";
-import { isBackground } from "../protocol/seat-name";
-import { mechanismFor } from "./mechanism";
+import { pictureOf } from "./defaults";
 import type { Act } from "./schema";
 import type { ActRun } from "./state";
 import { chosenSystem } from "./system-label";
@@ -39,8 +39,16 @@ export function resultOf(act: Act, run: ActRun, evidence: Evidence): ActResult {
     ...(missing.length > 0 && { missing: [...missing] }),
     ...(shown && { returned: [...returned] }),
   };
-  const { isWatched } = classResultOf({ result, does: act.task.do, asks: act.predict?.truth.metric ?? null });
-  return { ...result, ...mechanismFor(act, metrics.mechanisms(isWatched ? undefined : isBackground)) };
+  const counted = classResultOf({ result, does: act.task.do, asks: act.predict?.truth.metric ?? null });
+  // The act's own picture may not exist in another kind of system.
+  const isSameKind =
+    cluster.mode === run.formation.cluster.mode && cluster.merge === run.formation.cluster.merge;
+  const picture = pictureOf(
+    isSameKind || act.picture === null ? act : { ...act, picture: undefined },
+    cluster,
+  );
+  const mechanism = picture && drawPicture(picture, metrics.evidence(), counted);
+  return { ...result, ...(mechanism && { mechanism }) };
 }
 
 /** A site's return completes the counts. The outage and the failover stay as the class saw them. */

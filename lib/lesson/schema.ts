@@ -3,6 +3,7 @@ import { clusterPatchSchema, clusterSchema } from "../protocol/cluster";
 import { type NodeId, nodeIdSchema, siteIdSchema } from "../protocol/ids";
 import { actTaskSchema, type HandStep, takeawaySchema } from "../protocol/lab/lesson";
 import { measureNames } from "../protocol/lab/measures";
+import { pictureNames } from "../protocol/lab/pictures";
 import { limits } from "../protocol/limits";
 import { type Verb, verbSchema } from "../protocol/verb";
 import { expectSchema } from "../scenario/schema";
@@ -211,6 +212,8 @@ const actSchema = z.strictObject({
   heal: z._default(z.boolean(), true),
   result: z._default(z.enum(["failover", "merge", "systems", "load"]), "systems"),
   headlines: z.optional(z.array(headlineSchema).check(z.maxLength(4))),
+  /** The picture on the takeaway, or null for none. Default: see `pictureOf`. */
+  picture: z.optional(z.nullable(z.enum(pictureNames))),
   takeaway: z.optional(takeawaySchema),
   expect: z._default(z.array(z.union([measureExpectation, expectSchema])).check(z.maxLength(100)), []),
 });

@@ -178,6 +178,7 @@ function actSnapshot({ acts }: Lesson, act: Act, index: number, state: LessonSta
     minutes: act.minutes,
     system: result?.system?.words ?? actSystemLabel(act.cluster, act.runs),
     shows: act.result,
+    ...(act.picture && { picture: act.picture }),
     asks: act.predict?.truth.metric ?? null,
     does: act.task.do,
     ...(act.compareWith !== undefined && { compareWith: act.compareWith }),

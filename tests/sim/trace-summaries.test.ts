@@ -26,7 +26,7 @@ function verdictsOf(events: readonly TraceEvent[]) {
   const watch = createPodWatch(cities);
   for (const event of events) watch.add(event);
   const nowMs = 1_000_000;
-  const { mechanisms, ...act } = watch.act(nowMs);
+  const { mechanisms, evidence: _, ...act } = watch.act(nowMs);
   return { figures: watch.figures(), act, mechanisms: mechanisms(), losses: watch.losses(nowMs) };
 }
 

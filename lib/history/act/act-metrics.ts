@@ -7,6 +7,7 @@ import type { CityLoss } from "../../protocol/lab/seat";
 import type { Outage } from "../../protocol/lab/snapshot";
 import { isBackground } from "../../protocol/seat-name";
 import type { City } from "../../scenario/cities";
+import type { Mechanisms } from "../mechanisms/mechanisms";
 import { quantilesOf } from "../outages/latencies";
 import { lengthOf } from "../outages/outages";
 import { areAcrossPartition, type PartitionTracker } from "../outages/partitions";
@@ -16,7 +17,7 @@ import type { Judge, UnreportedWrites } from "../writes/judge";
 import { isLoss } from "../writes/key-state";
 import type { WinnerOver } from "../writes/winners";
 import { saw, type Write } from "../writes/write";
-import type { Attribution } from "./attribution";
+import type { ActPlan, Attribution } from "./attribution";
 import { type CityCounts, isScripted, isStudentWrite } from "./by-city";
 import {
   type AckedWrite,
@@ -48,11 +49,13 @@ export type ActMetrics = {
   readonly hasMerged: boolean;
   readonly hadAccident: boolean;
   /** The diagrams of how it happened. Computed on demand, and only valid until the trace grows. */
-  readonly mechanisms: (isHidden?: OpFilter) => readonly Mechanism[];
+  readonly mechanisms: () => readonly Mechanism[];
+  /** What an act's picture is drawn from. Valid for as long. */
+  readonly evidence: () => ActEvidence;
 };
 
 /** Everything tracked during the act. */
-type ActEvidence = {
+export type ActEvidence = {
   /** The sites of its pod, in pod order. */
   readonly cities: readonly City[];
   readonly judge: Judge;
@@ -77,7 +80,8 @@ type ActEvidence = {
   readonly lostByScript: CityCounts;
   readonly savedByStudents: CityCounts;
   readonly attribution: Attribution;
-  readonly mechanisms: (merges: ActResult["merges"], isHidden?: OpFilter) => readonly Mechanism[];
+  readonly plan: ActPlan | undefined;
+  readonly mechanisms: Mechanisms;
   readonly failbackMs: number | null;
   readonly load: ActLoad | null;
   readonly losses: readonly CityLoss[];
@@ -217,7 +221,8 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     undelivered,
     hasMerged: wroteApart(cut, saved, judge.write, haveMet),
     hadAccident,
-    mechanisms: (isHidden) => evidence.mechanisms(merges, isHidden),
+    mechanisms: () => evidence.mechanisms.all(endMs, merges),
+    evidence: () => evidence,
   };
 }
 

@@ -37,7 +37,7 @@ export type Mechanisms = {
     nowMs: number,
     merges: ActResult["merges"],
     attribution?: Attribution,
-    isHidden?: OpFilter,
+    isShown?: OpFilter,
   ) => readonly Mechanism[];
   /** Those of the last failover or healed partition. They change rarely, unlike those of reads. */
   readonly latest: (nowMs: number, merges: ActResult["merges"]) => readonly Mechanism[];
@@ -147,8 +147,7 @@ export function createMechanisms({ judge, isLate, partition, failovers, staleRea
       }
       for (const part of parts) part.add(event);
     },
-    all(nowMs, merges, attribution, isHidden) {
-      const isShown: OpFilter = (op) => !isLate(op) && isHidden?.(op) !== true;
+    all(nowMs, merges, attribution, isShown = (op) => !isLate(op)) {
       const logFilter = attribution && isShown;
       const stale = staleReads(isShown);
       return [

@@ -5,6 +5,7 @@ import { actLoadSchema } from "./act-load";
 import { concurrentWritesSchema } from "./concurrent-writes";
 import { measureNames } from "./measures";
 import { mechanismSchema } from "./mechanism";
+import { pictureNames } from "./pictures";
 import { votingSchema } from "./voting";
 
 /** The steps of every act, in order. */
@@ -225,7 +226,7 @@ export const actResultSchema = z.object({
       takenOut: z.optional(z.array(z.string())),
     }),
   ),
-  /** The diagram that explains this run. Absent if none fits the act, and in older results. */
+  /** The act's picture. Absent if the run lacks what it is meant to show, and in older results. */
   mechanism: z.optional(mechanismSchema),
   /** Index of the correct answer, or null until it is known. */
   truth: z.nullable(count),
@@ -256,6 +257,8 @@ export const actSnapshotSchema = z.object({
   system: text,
   /** Which result view the act shows in its last step, `explain`. */
   shows: z.enum(["failover", "merge", "systems", "load"]),
+  /** The picture that the act names, if any. */
+  picture: z.optional(z.enum(pictureNames)),
   /** What the students were asked to do. */
   does: z.optional(actTaskSchema.shape.do),
   /** The earlier act whose failover time is shown beside this one's. */
