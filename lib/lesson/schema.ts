@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { clusterPatchSchema, clusterSchema } from "../protocol/cluster";
 import { type NodeId, nodeIdSchema, siteIdSchema } from "../protocol/ids";
+import { figureNames, maxFigures } from "../protocol/lab/figures";
 import { actTaskSchema, type HandStep, takeawaySchema } from "../protocol/lab/lesson";
 import { measureNames } from "../protocol/lab/measures";
 import { pictureNames } from "../protocol/lab/pictures";
@@ -153,7 +154,7 @@ const trafficSchema = z
   );
 
 const outcome = z.optional(z.boolean());
-/** A sentence for the result, used if the run had (true) or did not have (false) each outcome in `when`. */
+/** A sentence that follows the figures, used if the run had (true) or did not have (false) each outcome in `when`. */
 const headlineSchema = z.strictObject({
   when: z.optional(
     z.strictObject({
@@ -196,7 +197,7 @@ const actSchema = z.strictObject({
   }),
   /** Id of an earlier merge exercise act. One of the functions written there merges this act's key. */
   runs: z.optional(id),
-  /** An earlier act. The site that it promoted starts as primary, and the result shows both failover times. */
+  /** An earlier act. The site that it promoted starts as primary, and the result shows the figures that both name. */
   compareWith: z.optional(id),
   /** Raises `cluster.capacity.opsPerSec` to this many operations a second for each student present. */
   capacityPerStudent: z.optional(z.number().check(z.gte(0), z.lte(maxCapacityPerStudent))),
@@ -210,6 +211,8 @@ const actSchema = z.strictObject({
   harmless: z.optional(z.boolean()),
   seeMs: z._default(waitMs, 20_000),
   heal: z._default(z.boolean(), true),
+  /** What the result reports, most important first. Default: see `figuresOf`. */
+  figures: z.optional(z.array(z.enum(figureNames)).check(z.minLength(1), z.maxLength(maxFigures))),
   result: z._default(z.enum(["failover", "merge", "systems", "load"]), "systems"),
   headlines: z.optional(z.array(headlineSchema).check(z.maxLength(4))),
   /** The picture on the takeaway, or null for none. Default: see `pictureOf`. */

@@ -5,6 +5,7 @@ import type { ActSnapshot, Blocker, HandStep, LessonSnapshot, TeacherSnapshot } 
 import { expectedAnswers } from "./answers";
 import { describeBlocker } from "./blockers";
 import { deadlineOf, heldOffline, offlineForMs } from "./by-hand";
+import { figuresOf } from "./defaults";
 import { citiesIn } from "./formation";
 import { headlineOf } from "./headline";
 import { describeUpcomingFault, nextButtonLabel, scriptBeforeFault } from "./labels";
@@ -171,6 +172,8 @@ function actSnapshot({ acts }: Lesson, act: Act, index: number, state: LessonSta
   const isExplained = shown?.index === index ? shown.step === "explain" : result !== null;
   const isRevealed = isExplained && result !== null && result.truth !== null;
   const headline = result && headlineOf(act, result);
+  const withholdsCrdt = acts.slice(index + 1).some(({ cluster }) => cluster.merge === "crdt");
+  const answer = isRevealed ? act.predict?.answers.find((_, i) => i === result.truth) : undefined;
   const whyNot = isRevealed ? reasonsIn(act, result.truth) : null;
   return {
     id: act.id,
@@ -181,11 +184,13 @@ function actSnapshot({ acts }: Lesson, act: Act, index: number, state: LessonSta
     ...(act.picture && { picture: act.picture }),
     asks: act.predict?.truth.metric ?? null,
     does: act.task.do,
+    figures: figuresOf(act, withholdsCrdt),
     ...(act.compareWith !== undefined && { compareWith: act.compareWith }),
     result,
     ...(headline && { headline }),
-    ...(acts.slice(index + 1).some(({ cluster }) => cluster.merge === "crdt") && { withholdsCrdt: true }),
+    ...(withholdsCrdt && { withholdsCrdt }),
     expected: isRevealed ? countsOf(act, state) : null,
+    ...(act.predict && answer !== undefined && { solution: { ask: act.predict.ask, answer } }),
     ...(whyNot !== null && { whyNot }),
     ...(isExplained && act.takeaway !== undefined && { takeaway: act.takeaway }),
   };

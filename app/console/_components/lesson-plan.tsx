@@ -281,12 +281,10 @@ function PredictionCounts({
   );
 }
 
-/** A short summary such as "3 lost", "21.0 s down" or "nothing lost". */
+/** The act's first figure, such as "3 votes lost". */
 function summariseResult(act: ActSnapshot): string | undefined {
-  if (!isPlayed(act)) return undefined;
-  const { remark, figures, topic, result } = accountOf(act, String);
-  if (remark !== null) return remark;
-  if (result.lostWrites > 0 || result.missing)
-    return `${result.lostWrites} lost${result.missing ? " so far" : ""}`;
-  return topic === "recovery" || result.load ? figures[1]?.value : "nothing lost";
+  if (!isPlayed(act) || act.does === "merge") return undefined;
+  const { remark, figures } = accountOf(act, String);
+  const [first] = figures;
+  return remark ?? (first && `${first.value} ${first.label}`);
 }

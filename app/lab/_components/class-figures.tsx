@@ -21,11 +21,11 @@ export function ClassHeadline({ view }: Props) {
   return [...headline, update, result.missing && "This is provisional."].filter(Boolean).join(" ");
 }
 
-/** `own` is the student's city, which the diagram marks. */
+/** The act's picture, or else its figures. `own` is the student's city, which the diagram marks. */
 export function ClassFigures({ view, own }: Props & { readonly own?: string }) {
   const account = accountIn(view);
   if (account === null) return null;
-  const { figures, conclusion, notes, result, mechanism } = account;
+  const { figures, hasFigures, notes, result, mechanism } = account;
   return (
     <section className="mt-5 grow space-y-3 border-t border-line pt-3 text-base leading-snug wide:mt-9 wide:space-y-5 wide:text-aside">
       <h2 className="font-medium text-muted">Your class’s results</h2>
@@ -34,24 +34,19 @@ export function ClassFigures({ view, own }: Props & { readonly own?: string }) {
           <MechanismDiagram data={mechanism} nameOf={namesOfClass(view.snapshot)} own={own} />
         </div>
       )}
-      {figures.map(({ value, caption, term = "", isLoss }) => (
-        <p key={caption}>
-          <b className={cx("block text-title font-strong wide:text-[2.5rem]", isLoss && "text-diverged")}>
-            {value}
-          </b>
-          <span className="text-muted">
-            <WithTerms text={`${caption} ${term}`} />
-          </span>
-        </p>
-      ))}
-      {conclusion !== null && (
-        <p>
-          <WithTerms text={conclusion} />
-        </p>
-      )}
-      <p className="text-muted">
-        {result.missing && "These figures are provisional."} {notes}
-      </p>
+      {mechanism === null &&
+        figures.map(({ name, value, label, isLoss }) => (
+          <p key={name}>
+            <b className={cx("block text-title font-strong wide:text-[2.5rem]", isLoss && "text-diverged")}>
+              {value}
+            </b>{" "}
+            <span className="text-muted">
+              <WithTerms text={label} />
+            </span>
+          </p>
+        ))}
+      {!hasFigures && <p className="text-muted">{notes}</p>}
+      {result.missing && <p className="text-muted">These figures are provisional.</p>}
     </section>
   );
 }

@@ -1,14 +1,17 @@
 import { isPlayed, type PlayedAct } from "@/app/_shared/results/wording";
 import { cityWritesOf, totalOf } from "@/lib/history/act/class-result";
-import { findingsOf } from "@/lib/history/act/findings";
+import { failoverMsOf, findingsOf } from "@/lib/history/act/findings";
 import { loadTotalsOf } from "@/lib/history/act/load-totals";
 import { csvTable } from "@/lib/kernel/csv";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 
-/** The most common prediction; null if there were none. */
-export function topPredictionOf(counts: readonly number[] | null, answers: readonly string[]): string | null {
-  const maxCount = Math.max(0, ...(counts ?? []));
-  return maxCount === 0 ? null : (answers[(counts ?? []).indexOf(maxCount)] ?? null);
+/** The most common prediction, or all those that tie. */
+export function topPredictionsOf(
+  counts: readonly number[] | null,
+  answers: readonly string[],
+): readonly string[] {
+  const maxCount = Math.max(1, ...(counts ?? []));
+  return answers.filter((_, i) => counts?.[i] === maxCount);
 }
 
 const inSeconds = (ms: number) => Math.round(ms) / 1000;
@@ -53,15 +56,15 @@ export function csvOf({ acts, cities }: ClassReport): string {
   const hasLoad = acts.some(({ result }) => result?.load !== undefined);
   const rows = acts.filter(isPlayed).map((act) => {
     const { title, system, question, expected } = act;
-    const { result, main } = findingsOf(act);
-    const [failoverSeconds] = main.flatMap((each) => (each.kind === "failover" ? inSeconds(each.ms) : []));
+    const { result } = findingsOf(act);
+    const failoverMs = failoverMsOf(result);
     const answers = question?.answers ?? [];
     const { truth } = result;
     return [
       title,
       system,
       question?.ask,
-      topPredictionOf(expected, answers),
+      topPredictionsOf(expected, answers).join(" / ") || null,
       truth === null ? null : answers[truth],
       truth === null ? null : expected?.[truth],
       expected?.reduce((sum, n) => sum + n, 0),
@@ -74,7 +77,7 @@ export function csvOf({ acts, cities }: ClassReport): string {
       result.lostWrites > 0 ? result.cause : null,
       inSeconds(result.worstMs ?? result.downMs),
       ...(hasLoad ? loadCellsOf(result) : []),
-      failoverSeconds,
+      failoverMs === null ? null : inSeconds(failoverMs),
       result.inconclusive,
       result.unplannedFailovers?.length ?? 0,
       totalOf(result.undelivered),

@@ -12,8 +12,8 @@ import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { LostWritesByCity } from "./lost-writes";
 import { SuggestedChallenges } from "./suggested-challenges";
-import { ActsTable, MergeFunctionList, SystemsTable } from "./tables";
-import { hasTakeaway, Takeaways } from "./takeaways";
+import { ActsTable, MergeFunctionList } from "./tables";
+import { Takeaways } from "./takeaways";
 
 /** Ungraded questions for discussion or written answers. */
 const closingQuestions = [
@@ -26,7 +26,7 @@ const closingQuestions = [
 const unitOf = (acts: ClassReport["acts"]) => (acts.every(({ does }) => does === "vote") ? "vote" : "write");
 
 /**
- * The class report, for screen and print: losses, the reader's own city, each act's result and a system comparison.
+ * The class report, for screen and print: losses, the reader's own city, each act's result and its takeaway.
  */
 export function ReportSheet({
   report,
@@ -77,19 +77,11 @@ export function ReportSheet({
         <p className="text-xl">No act has finished yet. Come back after the first one.</p>
       )}
       {acts.length > 0 && (
-        <>
-          <ReportSection title="What most predicted, and what happened" aside="who was right">
-            <ActsTable acts={acts} nameOf={nameOf} />
-          </ReportSection>
-          <ReportSection
-            title="What each system cost"
-            aside="recovery from the planned fault; losses over the whole act"
-          >
-            <SystemsTable acts={acts} nameOf={nameOf} />
-          </ReportSection>
-        </>
+        <ReportSection title="What most predicted, and what happened" aside="who was right">
+          <ActsTable acts={acts} nameOf={nameOf} />
+        </ReportSection>
       )}
-      {acts.some(hasTakeaway) && (
+      {acts.some(({ takeaway }) => takeaway !== undefined) && (
         <ReportSection title="Takeaways">
           <Takeaways acts={acts} nameOf={nameOf} own={mine ?? undefined} />
         </ReportSection>
@@ -182,7 +174,10 @@ function OwnCitySummary({
   readonly onSelectCity: (site: SiteId) => void;
 }) {
   const city = report.cities.find(({ site }) => site === mine);
-  const tallies = city === undefined ? [] : cityWritesOf(city, report.acts);
+  const tallies =
+    city === undefined
+      ? []
+      : cityWritesOf(city, report.acts).filter(({ countsBackground }) => !countsBackground);
   const saved = tallies.reduce((sum, tally) => sum + tally.saved, 0);
   const lost = tallies.reduce((sum, tally) => sum + tally.lost, 0);
   const undelivered = tallies.reduce((sum, tally) => sum + tally.undelivered, 0);

@@ -1,26 +1,23 @@
-import { FeedbackIcon } from "@/app/_shared/phone/feedback";
-import { comparisonOf } from "@/app/_shared/results/comparison";
 import { describeUnreachable } from "@/app/_shared/results/result-text";
 import { Tally } from "@/app/_shared/results/tally";
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import type { NameOf } from "@/app/_shared/site/names";
-import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText, quotable } from "@/app/_shared/ui/lesson-language";
 import { formatCount } from "@/lib/protocol/format";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { mergeTestCount } from "@/lib/protocol/lab/lesson";
-import { topPredictionOf } from "./report-csv";
+import { topPredictionsOf } from "./report-csv";
 
-type ReportAct = PlayedAct<ClassReport["acts"][number]>;
+export type ReportAct = PlayedAct<ClassReport["acts"][number]>;
 type Props = { readonly acts: readonly ReportAct[]; readonly nameOf: NameOf };
 
-/** For each act: the most common prediction, the outcome and how many students were right. */
+/** For each act: its question, the most common prediction, the outcome and how many students were right. */
 export function ActsTable({ acts, nameOf }: Props) {
   return (
     <ol>
       {acts.map((act, i) => {
-        const { id, title, expected } = act;
-        const { headline, notes, result, view } = accountOf(act, nameOf);
+        const { id, title, system, question, expected, number = i + 1 } = act;
+        const { headline, notes, result } = accountOf(act, nameOf);
         const all = expected?.reduce((sum, n) => sum + n, 0) ?? 0;
         const right = result.truth === null ? null : (expected?.[result.truth] ?? null);
         return (
@@ -28,13 +25,24 @@ export function ActsTable({ acts, nameOf }: Props) {
             key={id}
             className="grid grid-cols-1 gap-x-4 border-t border-line py-2.5 text-xl leading-tight tracking-[-0.01em] first:border-t-0 sheet:grid-cols-[1.5rem_13rem_minmax(0,1fr)_minmax(0,1.3fr)_14rem] sheet:items-baseline"
           >
-            <span className="hidden whitespace-nowrap text-muted sheet:block">{i + 1}</span>
+            <span className="hidden whitespace-nowrap text-muted sheet:block">{number}</span>
             <span>
-              <AuthoredText>{title}</AuthoredText>
+              <AuthoredText>{title}</AuthoredText>{" "}
+              <span className="block text-base text-muted">{system}</span>
             </span>
-            <TopPrediction act={act} />
+            <div>
+              <p className="mb-1 text-words">
+                <AuthoredText>{question?.ask}</AuthoredText>
+              </p>
+              <TopPrediction act={act} />
+            </div>
             <span>
-              <b className="font-strong tracking-[-0.02em]">{headline.join(" ")}</b>
+              {act.solution && (
+                <span className="mb-1 block text-words">
+                  Answer: <AuthoredText>{act.solution.answer}</AuthoredText>{" "}
+                </span>
+              )}
+              <b className="font-strong tracking-[-0.02em]">{act.does !== "merge" && headline.join(" ")}</b>
               {result.missing && (
                 <span className="text-muted">
                   {" "}
@@ -42,12 +50,6 @@ export function ActsTable({ acts, nameOf }: Props) {
                 </span>
               )}
               <span className="text-muted"> {notes}</span>
-              {view !== "none" && act.does === "vote" && act.shows === "merge" && result.conflicts > 0 && (
-                <span className="text-muted">
-                  {" "}
-                  Storing each vote in its own row would have kept them all.
-                </span>
-              )}
             </span>
             {right !== null && all > 0 && <CorrectCount right={right} all={all} />}
           </li>
@@ -57,21 +59,23 @@ export function ActsTable({ acts, nameOf }: Props) {
   );
 }
 
-/** The most common prediction. Expands to show the question and why each wrong answer is wrong. */
+/** The most common prediction. Expands to show why each wrong answer is wrong. */
 function TopPrediction({ act: { question, expected, whyNot = [] } }: { readonly act: ReportAct }) {
   const answers = question?.answers ?? [];
-  const topAnswer = topPredictionOf(expected, answers);
+  const top = topPredictionsOf(expected, answers);
   const wrong = answers.flatMap((answer, i) => (whyNot[i] ? [{ answer, why: whyNot[i] }] : []));
-  const quote = topAnswer !== null && <AuthoredText>“{quotable(topAnswer)}”</AuthoredText>;
+  const quote = top.length > 0 && (
+    <>
+      {top.length > 1 && "A tie: "}
+      <AuthoredText>{top.map((answer) => `“${quotable(answer)}”`).join(", ")}</AuthoredText>
+    </>
+  );
   if (wrong.length === 0) return <span className="text-muted">{quote}</span>;
   return (
     <details className="text-muted">
       <summary className="cursor-pointer list-none underline decoration-1 underline-offset-4 print:no-underline">
         {quote || "Nobody answered"}
       </summary>
-      <p className="mt-2 text-words text-text">
-        <AuthoredText>{question?.ask}</AuthoredText>
-      </p>
       <ul className="mb-2 text-words leading-snug">
         {wrong.map(({ answer, why }) => (
           <li key={answer} className="mt-2">
@@ -100,69 +104,6 @@ function CorrectCount({ right, all }: { readonly right: number; readonly all: nu
         />
       </span>
     </span>
-  );
-}
-
-/** On a phone the system's name has its own line, which leaves room for five-digit figures. */
-const phoneRow = "max-sm:grid max-sm:grid-cols-4 max-sm:items-end max-sm:pb-1.5";
-
-/** The projector's comparison, with every act. */
-export function SystemsTable({ acts, nameOf }: Props) {
-  const { columns, rows } = comparisonOf(acts);
-  return (
-    <table className="w-full text-left tracking-[-0.01em]">
-      <thead>
-        <tr className={cx(phoneRow, "align-bottom text-caption text-muted sheet:text-words")}>
-          <th scope="col" className="col-span-full font-normal">
-            <span className="sr-only">System</span>
-          </th>
-          {columns.map((name) => (
-            <th key={name} scope="col" className="py-1 pl-2 text-right font-normal sheet:w-36">
-              {name}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map(({ act, name, cells }, nth) => {
-          const { id, system } = act;
-          const { remark } = accountOf(act, nameOf);
-          return (
-            <tr key={id} className={cx(phoneRow, "border-t border-line")}>
-              <th
-                scope="row"
-                className="col-span-full py-1.5 text-base font-semibold tracking-[-0.02em] sheet:pl-9.5 sheet:text-xl"
-              >
-                <span className="-ml-9.5 hidden w-9.5 font-normal text-muted sheet:inline-block">
-                  {nth + 1}
-                </span>
-                {system}
-                {remark !== null && <span className="text-base font-normal text-muted"> ({remark})</span>}
-                {name !== system && (
-                  <span className="block text-base font-normal wrap-anywhere text-muted">
-                    <AuthoredText>{name}</AuthoredText>
-                  </span>
-                )}
-              </th>
-              {cells.map(({ text, isCost, isLoss }, i) => (
-                <td
-                  key={columns[i]}
-                  className={cx(
-                    "text-right text-lg whitespace-nowrap tracking-[-0.03em] sm:pl-2 sheet:text-action",
-                    isCost ? "font-strong" : "text-muted",
-                  )}
-                >
-                  {isLoss && (
-                    <FeedbackIcon icon="lost" className="mr-2 inline size-5 align-[-0.125em] max-sm:hidden" />
-                  )}
-                  {text}
-                </td>
-              ))}
-            </tr>
-          );
-        })}
-      </tbody>
-    </table>
   );
 }
 

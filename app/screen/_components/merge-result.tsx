@@ -1,4 +1,5 @@
-import { accountOf, type PlayedAct, ruleNames } from "@/app/_shared/results/wording";
+import { ruleNames, ruleOf } from "@/app/_shared/results/figures/merges";
+import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { itemsInValue, lostUnder, mergedItemsOf } from "@/lib/history/act/merged";
@@ -9,6 +10,7 @@ import { Disruptions } from "./disruptions";
 import { PredictionSummary } from "./predictions";
 import { ActFooter, fitFontSize, ProjectorFrame, StaggeredLines, staggerDelay } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
+import { SideBySide } from "./side-by-side";
 
 type Merges = NonNullable<ActResult["merges"]>;
 const tones = ["bg-ice-cliff", "bg-sand-vote", "bg-heath-cliff"] as const;
@@ -16,18 +18,20 @@ const toneOf = (i: number) => tones[i % tones.length] ?? tones[0];
 
 type Props = { readonly lab: LabSnapshot; readonly act: PlayedAct };
 
-/** Shows what last-write-wins and, unless a later act asks about it, a CRDT make of a partition's votes. */
+/** Shows what the merge rules in the act's figures make of a partition's votes. */
 export function MergeResult({ lab, act }: Props) {
-  const { main, result } = accountOf(act, namesOfClass(lab));
+  const { figures, result } = accountOf(act, namesOfClass(lab));
   const { merges } = result;
   if (merges === null) return null;
-  const rules = main.filter((finding) => finding.kind === "votes-kept");
+  const rules = figures.flatMap(({ name }) =>
+    name === "votes-kept" || name === "votes-kept-otherwise" ? ruleOf(name, result) : [],
+  );
   const rows = rowsOf(merges);
   const widest = Math.max(...rows.map((row) => row.cast));
   return (
     <MergeFrame lab={lab} act={act}>
       <section className="in-turn flex gap-20 portrait:flex-col" style={staggerDelay(3)}>
-        {rules.map(({ rule }) => (
+        {rules.map((rule) => (
           <div
             key={rule}
             className="grid flex-1 grid-cols-[max-content_max-content_minmax(0,1fr)] items-center gap-x-6 gap-y-2 text-wall-city leading-tight"
@@ -65,6 +69,7 @@ function MergeFrame({ lab, act, children }: Props & { readonly children: React.R
           >
             <StaggeredLines lines={headline} />
           </h1>
+          <SideBySide lab={lab} act={act} />
           {children}
           <Disruptions lab={lab} act={act} />
         </ShrinkToFit>

@@ -55,7 +55,7 @@ export function sceneOf(lab: LabSnapshot): Scene {
   if (showsTakeaway && act?.takeaway !== undefined) return { show: "takeaway", act, takeaway: act.takeaway };
   if (task.do === "merge") return { show: "merging", act: lesson.act };
   if (step === "predict" && question !== null) return { show: "question", act: lesson.act, pod };
-  if (step === "explain" && isPlayed(act)) return resultScene(act, lesson, pod);
+  if (step === "explain" && isPlayed(act)) return resultScene(act, pod);
   if (pod === null) return { show: "lobby" };
   if (second !== undefined) return { show: "pods", pods: occupiedPods };
   const live = liveActScene(act, pod, lab);
@@ -99,11 +99,10 @@ function liveScene(pod: PodSnapshot, { cities }: LabSnapshot): Scene {
   return { show: pod.sides.length > 0 ? "partition" : "connected", pod };
 }
 
-function resultScene(act: PlayedAct, lesson: LessonSnapshot, pod: PodSnapshot | null): Scene {
-  const { view, result } = findingsOf(act);
-  if (view === "none") return { show: "no-result", act };
+function resultScene(act: PlayedAct, pod: PodSnapshot | null): Scene {
+  const { hasFigures, result } = findingsOf(act);
+  if (!hasFigures) return { show: "no-result", act };
   if (result.merged !== undefined) return { show: "own-merge", act, merged: result.merged };
-  if (act.shows === "systems") return { show: "systems", acts: lesson.acts.filter(isPlayed) };
-  if (view === "load" && result.load !== undefined) return { show: "load", act, load: result.load };
-  return { show: view === "merge" ? "merge" : "failover", act, pod };
+  if (act.shows === "load" && result.load !== undefined) return { show: "load", act, load: result.load };
+  return { show: act.shows === "merge" && result.merges !== null ? "merge" : "failover", act, pod };
 }

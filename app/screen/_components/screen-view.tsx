@@ -1,6 +1,5 @@
 "use client";
 import { shownPods } from "@/app/_shared/lab/shown-pods";
-import { comparisonOf } from "@/app/_shared/results/comparison";
 import { blockerTexts } from "@/app/_shared/results/disruption-text";
 import { partitionHeadline } from "@/app/_shared/results/result-text";
 import { namesOfClass } from "@/app/_shared/site/names";
@@ -21,7 +20,7 @@ import { Pods } from "./pods";
 import { Question } from "./question";
 import { describeAbsences, Provisional, RejoinBar } from "./rejoin";
 import { type Scene, sceneOf } from "./scene";
-import { Systems } from "./systems";
+import { closingHeadline, Systems } from "./systems";
 import { TakeawayScreen } from "./takeaway";
 
 /** Loaded lazily, because only merge lessons need the exercises. */
@@ -136,7 +135,7 @@ function announcementOf(scene: Scene, lab: LabSnapshot): string {
         ? "An overloaded site is rejecting requests."
         : "No request is being rejected.";
     case "systems":
-      return comparisonOf(scene.acts).headline;
+      return closingHeadline(scene.acts);
     case "takeaway":
       return `${scene.takeaway.term}: ${scene.takeaway.text}`;
     default:

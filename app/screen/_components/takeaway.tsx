@@ -1,6 +1,6 @@
 import { studentsHere } from "@/app/_shared/lab/attendance";
 import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
-import { accountOf, isPlayed, type PlayedAct, type Statement } from "@/app/_shared/results/wording";
+import { accountOf, isPlayed, type PlayedAct, type ShownFigure } from "@/app/_shared/results/wording";
 import { type NameOf, namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
@@ -8,10 +8,9 @@ import { formatCount } from "@/lib/protocol/format";
 import type { ActSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { ActFooter, fitFontSize, ProjectorFrame, staggerDelay } from "./projector-frame";
-import { RecoveryTimeline } from "./recovery-timeline";
 import { ShrinkToFit } from "./shrink-to-fit";
 
-/** The last screen of an act: the concept's name and definition over the class's own figures. */
+/** The last screen of an act: the concept's name and definition over its picture, or else the act's figures. */
 export function TakeawayScreen({
   lab,
   act,
@@ -54,42 +53,19 @@ export function TakeawayScreen({
 }
 
 function Measurements({ act, nameOf }: { readonly act: PlayedAct; readonly nameOf: NameOf }) {
-  const account = accountOf(act, nameOf);
-  const { view, topic, figures, conclusion, notes, mechanism } = account;
+  const { figures, mechanism } = accountOf(act, nameOf);
   if (mechanism !== null)
     return (
       <div className="text-[2.75rem]">
         <MechanismDiagram data={mechanism} nameOf={nameOf} />
-        <p className="mt-5 text-[2.25rem] text-pretty text-muted">
-          {figures.map(({ value, caption, term = "", isLoss }) => (
-            <span key={caption}>
-              <b className={cx("font-strong", isLoss ? "text-diverged" : "text-text")}>{value}</b>
-              {topic === "recovery" ? `. ${caption} ${term}.` : ` (${`${caption} ${term}`.trim()}).`}{" "}
-            </span>
-          ))}
-          {act.asks === "sidesThatSaved" && conclusion} {notes}
-        </p>
       </div>
     );
-  const isRecovery = view !== "none" && topic === "recovery";
   return (
-    <>
-      {isRecovery && <RecoveryTimeline {...account} />}
-      {/* The first layout lines the figures up with the timeline above them. */}
-      <div
-        className={cx(
-          "grid gap-y-6 portrait:grid-cols-1",
-          isRecovery ? "grid-cols-[44fr_50fr] landscape:pl-[6%]" : "grid-cols-2 gap-x-12",
-        )}
-      >
-        {figures.map((figure) => (
-          <BigFigure key={figure.caption} figure={figure} hasRule={!isRecovery} />
-        ))}
-      </div>
-      <p className="mt-10 text-[2.5rem] text-pretty">
-        {conclusion} <span className="text-muted">{notes}</span>
-      </p>
-    </>
+    <div className="flex gap-12 portrait:flex-col">
+      {figures.map((figure) => (
+        <BigFigure key={figure.name} {...figure} />
+      ))}
+    </div>
   );
 }
 
@@ -97,28 +73,21 @@ function SolvedCount({ lab }: { readonly lab: LabSnapshot }) {
   const students = studentsHere(lab);
   if (students === 0) return null;
   const value = `${Math.min(students, lab.lesson?.act?.solved ?? 0)} of ${formatCount(students, "student")}`;
-  return <BigFigure figure={{ value, caption: "wrote a merge function that passes every test" }} hasRule />;
+  return <BigFigure value={value} label="wrote a merge function that passes every test" />;
 }
 
-function BigFigure({
-  figure,
-  hasRule,
-}: {
-  readonly figure: Omit<Statement, "sentence">;
-  readonly hasRule: boolean;
-}) {
+function BigFigure({ value, label, isLoss }: Pick<ShownFigure, "value" | "label" | "isLoss">) {
   return (
-    <p className={cx("min-w-0 text-[2.5rem] leading-[1.3]", hasRule && "border-t-[0.5rem] border-text pt-8")}>
+    <p className="min-w-0 flex-1 border-t-[0.5rem] border-text pt-8 text-[2.5rem] leading-[1.3]">
       <strong
         className={cx(
           "mb-3 block font-strong text-[5.5rem] leading-[1.05] tracking-[-0.035em]",
-          figure.isLoss && "text-diverged",
+          isLoss && "text-diverged",
         )}
       >
-        {figure.value}
+        {value}
       </strong>{" "}
-      <span className="text-muted">{figure.caption}</span>{" "}
-      {figure.term !== undefined && <b className="block font-strong">{figure.term}</b>}
+      <span className="text-muted">{label}</span>
     </p>
   );
 }

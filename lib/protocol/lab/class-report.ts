@@ -24,6 +24,8 @@ export const classReportSchema = z.object({
   /** The acts played, in lesson order. */
   acts: z.array(
     z.extend(actSnapshotSchema, {
+      /** Its place in the lesson, from 1, counting skipped acts. Absent in older reports. */
+      number: z.optional(count),
       /** The students' task. */
       does: actTaskSchema.shape.do,
       question: z.nullable(z.object({ ask: text, answers: z.array(text) })),

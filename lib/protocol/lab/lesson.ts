@@ -3,6 +3,7 @@ import { seatIdSchema, siteIdSchema } from "../ids";
 import { limits } from "../limits";
 import { actLoadSchema } from "./act-load";
 import { concurrentWritesSchema } from "./concurrent-writes";
+import { figureNames } from "./figures";
 import { measureNames } from "./measures";
 import { mechanismSchema } from "./mechanism";
 import { pictureNames } from "./pictures";
@@ -261,9 +262,11 @@ export const actSnapshotSchema = z.object({
   picture: z.optional(z.enum(pictureNames)),
   /** What the students were asked to do. */
   does: z.optional(actTaskSchema.shape.do),
-  /** The earlier act whose failover time is shown beside this one's. */
+  /** What the result reports, most important first. Absent in older reports. */
+  figures: z.optional(z.array(z.enum(figureNames))),
+  /** The earlier act whose figures are shown beside this one's. */
   compareWith: z.optional(z.string()),
-  /** A later act asks what a CRDT does, so this one must not show it. */
+  /** A later act asks what a CRDT does, so a student's receipt must not show it. */
   withholdsCrdt: z.optional(z.literal(true)),
   /** The lesson's own sentence about the result. */
   headline: z.optional(text),
@@ -273,6 +276,8 @@ export const actSnapshotSchema = z.object({
   result: z.nullable(actResultSchema),
   /** Prediction counts per answer. Null until the correct answer is revealed. */
   expected: z.nullable(z.array(count)),
+  /** The question and its correct answer, sent with `expected`. */
+  solution: z.optional(z.object({ ask: text, answer: text })),
   /** Why each wrong answer is wrong, sent with `expected`. Empty strings are skipped. */
   whyNot: z.optional(z.array(text)),
   /** Sent only once the act has reached its result, since it often gives away the answer. */

@@ -1,0 +1,13 @@
+import type { FigureName } from "@/lib/protocol/lab/figures";
+import type { Figure } from "./figure";
+import { loadFigures } from "./load";
+import { mergeFigures } from "./merges";
+import { recoveryFigures } from "./recovery";
+import { requestFigures } from "./requests";
+
+export const figureTable: Readonly<Record<FigureName, Figure>> = {
+  ...recoveryFigures,
+  ...requestFigures,
+  ...mergeFigures,
+  ...loadFigures,
+};

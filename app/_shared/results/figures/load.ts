@@ -1,0 +1,40 @@
+import { loadTotalsOf } from "@/lib/history/act/load-totals";
+import { describeBusiest, formatProportion, formatShare } from "../load-text";
+import { duration, type Figure } from "./figure";
+
+export const loadFigures = {
+  "peak-load": {
+    label: "load on the busiest site",
+    read({ load }, { nameOf }) {
+      if (load === undefined) return null;
+      const { peakLoad } = loadTotalsOf(load.sites);
+      return {
+        sentence: describeBusiest(load.sites, "was", nameOf),
+        value: formatShare(peakLoad),
+        amount: peakLoad,
+      };
+    },
+  },
+  "rejected-requests": {
+    label: "requests rejected",
+    read({ load }) {
+      if (load === undefined) return null;
+      const { rejected, requests } = loadTotalsOf(load.sites);
+      const amount = rejected / Math.max(1, requests);
+      return {
+        sentence:
+          rejected === 0
+            ? "No request was rejected."
+            : `${formatProportion(rejected, requests)} requests failed.`,
+        value: formatShare(amount),
+        label: "of requests rejected",
+        amount,
+      };
+    },
+  },
+  lag: {
+    label: "replication lag",
+    read: ({ load }) =>
+      duration(load && loadTotalsOf(load.sites).lagMs, (time) => `Replication lag reached ${time}.`),
+  },
+} satisfies Record<string, Figure>;

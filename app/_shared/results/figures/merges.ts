@@ -1,0 +1,83 @@
+import { itemsInValue, lostUnder } from "@/lib/history/act/merged";
+import { formatCount, formatSetting } from "@/lib/protocol/format";
+import type { ActResult } from "@/lib/protocol/lab/lesson";
+import { counted, type Figure, plural } from "./figure";
+
+export const ruleNames = { own: "Your merge", lww: "Last-write-wins", crdt: "The CRDT" } as const;
+const withRule = {
+  own: "with your merge function",
+  lww: "with last-write-wins",
+  crdt: "with a CRDT",
+} as const;
+
+/** Older results do not name their rule. */
+const mergeRuleOf = ({ mergeRule, lostWrites, conflicts }: ActResult) =>
+  mergeRule ?? (lostWrites > 0 && conflicts > 0 ? "lww" : "crdt");
+
+type VotesKept = "votes-kept" | "votes-kept-otherwise";
+
+/** The rule under which a figure counts the votes. */
+export function ruleOf(name: VotesKept, result: ActResult): "lww" | "crdt" {
+  const [ran, other] =
+    mergeRuleOf(result) === "crdt" ? (["crdt", "lww"] as const) : (["lww", "crdt"] as const);
+  return name === "votes-kept" ? ran : other;
+}
+
+const votesKept = (name: VotesKept, label: string): Figure => ({
+  label,
+  read(result) {
+    if (result.merges === null) return null;
+    const rule = ruleOf(name, result);
+    const kept = result.merges[rule];
+    return {
+      ...counted(kept),
+      sentence: `${ruleNames[rule]} ${mergeRuleOf(result).startsWith(rule) ? "kept" : "would keep"} ${kept}.`,
+      label: `kept ${withRule[rule]}`,
+      isLoss: kept < result.merges.cast,
+    };
+  },
+});
+
+/** Counts items lost rather than kept, because a deliberate removal is not a loss. Older results lack the removals. */
+const mergedBy = (rule: keyof typeof ruleNames): Figure => ({
+  label: `outcome ${withRule[rule]}`,
+  read({ merged }) {
+    if (merged === undefined) return null;
+    const reading = (count: number, outcome: string, label: string) => ({
+      ...counted(count),
+      sentence: `${ruleNames[rule]} ${outcome}.`,
+      label: `${label} ${withRule[rule]}`,
+    });
+    const value = merged[rule];
+    if (typeof value === "number") return reading(value, `counts ${value}`, "in total");
+    const kept = itemsInValue(value).length;
+    if (merged.takenOut === undefined) return reading(kept, `keeps ${kept}`, `${plural(kept, "item")} kept`);
+    const lost = lostUnder(merged, rule).length;
+    const outcome = `${rule === "own" ? "lost" : "loses"} ${lost || "nothing"}`;
+    return { ...reading(lost, outcome, `${plural(lost, "item")} lost`), isLoss: lost > 0 };
+  },
+});
+
+export const mergeFigures = {
+  "votes-cast": {
+    label: "votes during the partition",
+    read: ({ merges }) =>
+      merges && {
+        ...counted(merges.cast),
+        sentence: `${formatCount(merges.cast, "vote")} during the partition.`,
+      },
+  },
+  "votes-kept": votesKept("votes-kept", "votes kept"),
+  "votes-kept-otherwise": votesKept("votes-kept-otherwise", "votes that the other merge rule would keep"),
+  "clock-skew": {
+    label: "clock skew",
+    read({ fastClock }, { nameOf }) {
+      if (fastClock === undefined) return null;
+      const value = formatSetting(fastClock.aheadMs);
+      return { sentence: `${nameOf(fastClock.site)}’s clock was ${value} fast.`, value };
+    },
+  },
+  "merged-own": mergedBy("own"),
+  "merged-lww": mergedBy("lww"),
+  "merged-crdt": mergedBy("crdt"),
+} satisfies Record<string, Figure>;
