@@ -25,6 +25,9 @@ type Evidence = {
   readonly merged?: ActResult["merged"];
 };
 
+/** A cold standby receives the log only at each archive interval. */
+const notArchived = "Saved after the last log archive";
+
 export function resultOf(act: Act, run: ActRun, evidence: Evidence): ActResult {
   const { cluster, missing = [], returned = [], merged = run.result?.merged } = evidence;
   const shown = returned.length > 0 ? run.result : null;
@@ -36,6 +39,8 @@ export function resultOf(act: Act, run: ActRun, evidence: Evidence): ActResult {
     ...verdictOf(switched ? { ...act, expect: [] } : act, run, { ...metrics, cluster }),
     ...(switched && { system: chosenSystem(switched) }),
     ...(merged && { merged }),
+    ...(cluster.standby === "cold" && metrics.result.cause !== null && { cause: notArchived }),
+    ...shortfallOf(act, run, cluster),
     ...(missing.length > 0 && { missing: [...missing] }),
     ...(shown && { returned: [...returned] }),
   };
@@ -49,6 +54,17 @@ export function resultOf(act: Act, run: ActRun, evidence: Evidence): ActResult {
   );
   const mechanism = picture && drawPicture(picture, metrics.evidence(), counted);
   return { ...result, ...(mechanism && { mechanism }) };
+}
+
+/** Quorum sizes follow the class, so in a small one they differ from those in the question. */
+function shortfallOf(
+  { cities = 0 }: Act,
+  { formation }: ActRun,
+  { mode }: Cluster,
+): Pick<ActResult, "shortfall"> {
+  const sites = formation.sites.length;
+  const hasQuorums = mode === "quorum" || mode === "consensus";
+  return hasQuorums && sites < cities ? { shortfall: { sites, planned: cities } } : {};
 }
 
 /** A site's return completes the counts. The outage and the failover stay as the class saw them. */

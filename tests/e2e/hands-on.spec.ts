@@ -46,7 +46,7 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
     await expect(headline(projector)).toHaveText("Are you Mumbai? Come back now.");
     await expect(projector.getByLabel("How to rejoin")).toContainText(lab.code);
     expect(await primary.scan(lab.code)).toBe("mumbai");
-    await expect(projector.getByLabel("Failover times")).toContainText("Mumbai shut down");
+    await expect(projector.getByRole("heading", { level: 1 })).toContainText("Failover took");
   });
 
   await test.step("the new primary loses its network", async () => {
@@ -57,9 +57,9 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
     await expect(headline(primary.page())).toHaveText("You’re offline.");
     await expect(headline(projector)).toContainText("Reconnect now.");
     primary.goOnline();
-    await expect(projector.getByLabel("Failover times").getByRole("listitem")).toHaveText([
-      /shut down/,
-      /failure timeout\d\.\d s/,
+    await expect(projector.getByLabel("Comparison").getByRole("listitem")).toHaveText([
+      /^Close .*\d m?s failover time/,
+      /offline \d+\.\d s failover time/,
     ]);
   });
 

@@ -38,7 +38,7 @@ test("with WebSocket and WebRTC blocked, a class completes an act over HTTP poll
   await showTakeaway(teacher);
   await pressNext(teacher);
   await expect(teacher.getByRole("list", { name: "Earlier acts" })).toContainText(
-    /The primary crashes\s*\d+ lost/,
+    /The primary crashes\s*\d+ [a-z ]+ lost/,
   );
   expect(proxy.count("refuses")).toBeGreaterThan(0);
   proxy.close();

@@ -22,7 +22,7 @@ const acts = [
   { title: "Synchronous replication", shows: /saved within a second\.\s*Every saved vote survived\.$/ },
   { title: "A network partition", shows: /votes during the partition\.\s*Last-write-wins kept/ },
   { title: "The same, with a CRDT", shows: /(\d+) votes during the partition\..*The CRDT kept \1\./ },
-  { title: "Your own system", shows: /^Only (\w+) could write\.\s*Every saved vote survived\.$/ },
+  { title: "Your own system", shows: /^Only (\w+) could keep writing\.\s*Every saved vote survived\.$/ },
 ];
 
 test("the space bar drives the 50-minute lesson from lobby to report, with five laptops, a phone and bots", {

@@ -55,7 +55,7 @@ test("a newcomer sees a failover in four clicks, and finishes the lesson in one 
   await expect(page.locator("iframe")).toHaveCount(4);
   await expect(teacher(page)).toContainText("Reopen Mumbai");
   await page.getByRole("button", { name: "Reopen Mumbai" }).click();
-  await expect(projector(page).getByLabel("Failover times")).toContainText("Mumbai shut down");
+  await expect(projector(page).getByRole("heading", { level: 1 })).toContainText("Failover took");
 
   await showTakeaway(page, "PageDown");
   await expect(projector(page).locator("[data-mechanism=heartbeats]")).toContainText("released its lease");
@@ -63,9 +63,9 @@ test("a newcomer sees a failover in four clicks, and finishes the lesson in one 
   await startVoting(page);
   expect(await obey(page, "Turn off Wi-Fi", cities)).toHaveLength(1);
   await obey(page, "Turn Wi-Fi back on", cities);
-  await expect(projector(page).getByLabel("Failover times").getByRole("listitem")).toHaveText([
-    /shut down/,
-    /failure timeout/,
+  await expect(projector(page).getByLabel("Comparison").getByRole("listitem")).toHaveText([
+    /^Close .*\d m?s failover time/,
+    /offline \d+\.\d s failover time/,
   ]);
 
   for (const result of [/Last-write-wins kept/, /^(\d+) votes during the partition\.\s*The CRDT kept \1\./]) {

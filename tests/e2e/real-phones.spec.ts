@@ -109,9 +109,9 @@ async function lockThePrimary(room: Room): Promise<void> {
   await sleeper.unlock();
   await expect(headline(projector)).toContainText("Reconnect now.");
   primary.goOnline();
-  await expect(projector.getByLabel("Failover times").getByRole("listitem")).toHaveText([
-    /shut down/,
-    /failure timeout/,
+  await expect(projector.getByLabel("Comparison").getByRole("listitem")).toHaveText([
+    /^Close .*\d m?s failover time/,
+    /offline \d+\.\d s failover time/,
   ]);
   await expect(projector.getByRole("main")).toContainText("4 were right");
 }

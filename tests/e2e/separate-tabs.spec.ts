@@ -86,14 +86,14 @@ test("the first lesson works in separate tabs, as the manual describes", { tag: 
   const back = await openSeat(context, joinUrl);
   expect(back.site).toBe("mumbai");
   tabs.push(back.page);
-  await expect(screen.getByLabel("Failover times")).toContainText("Mumbai shut down");
+  await expect(screen.getByRole("heading", { level: 1 })).toContainText("Failover took");
 
   await showTakeaway(page, "PageDown");
   await beginAct("Take the primary offline");
   await voteUntil(tabs, shows(/^Failover took/));
-  await expect(screen.getByLabel("Failover times").getByRole("listitem")).toHaveText([
-    /shut down/,
-    /failure timeout/,
+  await expect(screen.getByLabel("Comparison").getByRole("listitem")).toHaveText([
+    /^Close .*\d m?s failover time/,
+    /offline \d+\.\d s failover time/,
   ]);
 
   await showTakeaway(page, "PageDown");

@@ -104,7 +104,7 @@ test("Back returns from the takeaway to the result, and asks before replacing it
   await pressNext(page);
   await page
     .getByRole("list", { name: "Earlier acts" })
-    .getByRole("button", { name: "nothing lost" })
+    .getByRole("button", { name: "0 s downtime" })
     .click();
   await button(page, "Show its result").click();
   await expect(step(page)).toHaveText("Explain");

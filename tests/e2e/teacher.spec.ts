@@ -46,7 +46,7 @@ test("a teacher rehearses an act with bots and the space bar, while a student us
   await showTakeaway(page);
   await pressNext(page);
   await expect(page.getByRole("list", { name: "Earlier acts" })).toContainText(
-    /The primary crashes\s*\d+ lost/,
+    /The primary crashes\s*\d+ [a-z ]+ lost/,
   );
 });
 

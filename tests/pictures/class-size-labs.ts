@@ -72,8 +72,20 @@ function actsOf(students: number) {
   });
   return {
     failover: { does: "vote", expected, result: failover, takeaway: takeawayFor("async-replication") },
-    merge: { does: "vote", shows: "merge", expected, result: merge, takeaway: takeawayFor("lww") },
-    majority: { asks: "sidesThatSaved", expected, result: majority },
+    merge: {
+      does: "vote",
+      shows: "merge",
+      figures: ["votes-cast", "votes-kept", "votes-kept-otherwise"],
+      expected,
+      result: merge,
+      takeaway: takeawayFor("lww"),
+    },
+    majority: {
+      asks: "sidesThatSaved",
+      figures: ["writable-sides", "lost-writes"],
+      expected,
+      result: majority,
+    },
   } satisfies Record<string, Partial<ActSnapshot>>;
 }
 

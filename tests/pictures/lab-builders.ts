@@ -142,12 +142,16 @@ export function aResult(overrides: Partial<ActResult> = {}): ActResult {
   };
 }
 
+export const figuresFor = (shows: ActSnapshot["shows"]): ActSnapshot["figures"] =>
+  shows === "merge" ? ["votes-cast", "votes-kept", "votes-kept-otherwise"] : ["downtime", "lost-writes"];
+
 const act = (id: string, title: string, system: string, shows: ActSnapshot["shows"]): ActSnapshot => ({
   id,
   title,
   minutes: 8,
   system,
   shows,
+  figures: figuresFor(shows),
   asks: null,
   result: null,
   expected: null,

@@ -6,6 +6,7 @@ import type { LabCode } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { ActResult, ActSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { PathMeasurement, Room } from "@/lib/protocol/lab/room-check";
+import { figuresFor } from "./lab-builders";
 import type { PageState } from "./page-state";
 import { lab, pod, site } from "./seat-fixtures";
 
@@ -44,6 +45,7 @@ function finishedAct(
     minutes: 8,
     does: "vote" as const,
     asks: null,
+    figures: figuresFor(result.merges ? "merge" : "failover"),
     shows: result.merges ? ("merge" as const) : ("failover" as const),
     expected,
     result: { ...baseResult, ...result },

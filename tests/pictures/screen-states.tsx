@@ -308,21 +308,40 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
   "screen-clock-result": aLab({
     lesson: aLesson(3, { step: "explain", question }, [
       ...results.slice(0, 3),
-      { asks: "lostShare", shows: "failover", expected: [8, 4, 2], result: fastClock },
+      {
+        asks: "lostShare",
+        shows: "failover",
+        expected: [8, 4, 2],
+        result: fastClock,
+        figures: ["clock-skew", "lost-writes"],
+      },
     ]),
     pods: [aPod([primarySite, ...replicas])],
   }),
   "screen-majority-result": aLab({
     lesson: aLesson(5, { step: "explain", question }, [
       ...results,
-      { asks: "sidesThatSaved", shows: "failover", expected: [8, 4, 2], result: oneSide },
+      {
+        asks: "sidesThatSaved",
+        figures: ["writable-sides", "lost-writes"],
+        shows: "failover",
+        expected: [8, 4, 2],
+        result: oneSide,
+      },
     ]),
     pods: [fiveVoters],
   }),
   "screen-quorum-result": aLab({
     lesson: aLesson(5, { step: "explain", question }, [
       ...results,
-      { asks: "answeredWithin1sShare", shows: "failover", expected: [8, 4, 2], result: threeOfFive },
+      {
+        asks: "answeredWithin1sShare",
+        figures: ["fast-writes", "stale-reads"],
+        picture: "quorum",
+        shows: "failover",
+        expected: [8, 4, 2],
+        result: threeOfFive,
+      },
     ]),
     pods: [aPod(replicas.slice(0, 5), {}, "cassandra-one")].map(({ view, ...pod }) => ({
       ...pod,
@@ -342,6 +361,7 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
             takenOut: ["Bread", "Stove", "Water"],
           },
         }),
+        figures: ["merged-own", "merged-lww", "merged-crdt"],
         shows: "merge",
       },
     ]),

@@ -17,6 +17,7 @@ export const takeawayActs: Readonly<Record<string, Partial<ActSnapshot>>> = {
   partition: {
     takeaway: takeawayFor("quorum"),
     asks: "sidesThatSaved",
+    figures: ["writable-sides", "lost-writes"],
     result: aResult({ sides: sides(false), refused: 40, worstMs: 17_000 }),
   },
   merge: {
@@ -26,6 +27,7 @@ export const takeawayActs: Readonly<Record<string, Partial<ActSnapshot>>> = {
   "stale-reads": {
     takeaway: takeawayFor("stale-read"),
     asks: "staleShare",
+    figures: ["stale-reads", "write-latency"],
     result: aResult({ staleReads: 18, reads: 240 }),
   },
   exercise: { takeaway: takeawayFor("crdt"), does: "merge" },

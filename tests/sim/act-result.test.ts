@@ -5,6 +5,7 @@ import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
 import { accountOf } from "@/app/_shared/results/wording";
 import { must } from "@/lib/kernel/assert";
 import { importableActs } from "@/lib/lesson/bundled/all";
+import { figuresOf } from "@/lib/lesson/defaults";
 import { headlineOf } from "@/lib/lesson/headline";
 import type { Act } from "@/lib/lesson/schema";
 import { isBackground } from "@/lib/protocol/seat-name";
@@ -27,7 +28,18 @@ function rehearse(id: string, change: (act: Act) => Partial<Act> = () => ({}), s
   const asks = act.predict?.truth.metric ?? null;
   const { title, minutes, task, result: shows } = act;
   const shown = accountOf(
-    { id, title, minutes, system: "", expected: null, shows, does: task.do, asks, result },
+    {
+      id,
+      title,
+      minutes,
+      system: "",
+      expected: null,
+      shows,
+      does: task.do,
+      asks,
+      figures: figuresOf(act),
+      result,
+    },
     String,
   );
   return { act, result, shown, own: ops.filter((op) => !isBackground(op.id)) };
@@ -111,6 +123,10 @@ test("the diagram of a clean failover gives no time that could differ from the r
   const text = `${headline.join(" ")} ${html.replace(/<[^>]+>/g, " ")}`;
   expect(text).toContain("promoted");
   expect(text.match(/[\d.]+\sm?s\b/g)).toHaveLength(1);
+});
+
+test("a result warns if its quorums were smaller than those in the question", () => {
+  expect(rehearse("they-meet", undefined, 3).shown.notes).toContain("This run had 3 servers instead of 5.");
 });
 
 // The other reasons need a teacher or a phone that departs from the script: see tests/server/unruly-class.test.ts.

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { comparisonOf } from "@/app/_shared/results/comparison";
 import { formatShare, liveLoadHeadline } from "@/app/_shared/results/load-text";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import { csvOf } from "@/app/report/_components/report-csv";
-import { failoversToShow } from "@/app/screen/_components/failover-times";
 import { liveLoadsOf, loadRowsOf } from "@/app/screen/_components/load-rows";
 import { sceneOf } from "@/app/screen/_components/scene";
 import { loadMeasuresOf } from "@/lib/history/act/load";
@@ -50,10 +50,7 @@ test("the survivor of two sites at 70% is at 140% and rejects 2 requests in 7", 
     "Lima’s",
     "rejected",
   ]);
-  expect(account(loadAct("survivor"))?.figures.map(({ value }) => value)).toEqual([
-    "140% of capacity",
-    "29% rejected",
-  ]);
+  expect(account(loadAct("survivor"))?.figures.map(({ value }) => value)).toEqual(["140%", "29%"]);
 });
 
 test("a survivor with headroom rejects nothing", () => {
@@ -92,20 +89,21 @@ test("a result without load opens on the default screen", () => {
   expect(sceneOf(aLab({ lesson })).show).toBe("failover");
 });
 
-test("failover times follow the chain of compared acts", () => {
-  const failovers = failoversToShow(loadLab("hot"), loadAct("hot"));
-  expect(failovers.map(({ title }) => title)).toEqual(["Cold standby", "Warm standby", "Hot standby"]);
+test("a comparison follows the chain of compared acts", () => {
+  const acts = loadLab("hot").lesson?.acts.filter(isPlayed) ?? [];
+  const rows = comparisonOf(
+    acts,
+    must(
+      acts.find(({ id }) => id === "hot"),
+      "the act",
+    ),
+    nameOf,
+  );
+  expect(rows.map(({ act }) => act.title)).toEqual(["Cold standby", "Warm standby", "Hot standby"]);
 });
 
-test("a failback is shown beside the failover before it", () => {
-  const hot = loadAct("hot");
-  const result = { ...must(hot.result, "a result"), failbackMs: 260 };
-  const act = { ...hot, asks: "failbackMs", result } as const;
-  expect(failoversToShow(loadLab("hot"), act).map(({ tookMs }) => tookMs)).toEqual([
-    result.failover?.tookMs,
-    260,
-  ]);
-  expect(account(act)?.figures[0]?.value).toBe("260 ms to fail back");
+test("a cold standby's loss is put down to the archive", () => {
+  expect(loadAct("cold").result?.cause).toBe("Saved after the last log archive");
 });
 
 test("the CSV has load columns only if an act measured load", () => {

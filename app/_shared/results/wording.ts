@@ -65,7 +65,7 @@ export function describeUpdate({ returned }: ActResult, nameOf: NameOf): string 
 }
 
 function notesOn(result: ClassResult, unit: string, nameOf: NameOf): string {
-  const { inconclusive, unplannedFailovers: naps = [], undelivered, unknownWrites } = result;
+  const { inconclusive, unplannedFailovers: naps = [], undelivered, unknownWrites, shortfall } = result;
   const moves = listOf(
     naps.slice(0, maxNamed).map(({ from, to }) => `from ${nameOf(from)} to ${nameOf(to)}`),
   );
@@ -76,6 +76,7 @@ function notesOn(result: ClassResult, unit: string, nameOf: NameOf): string {
   const notes = [
     describeUpdate(result, nameOf),
     inconclusive && describeInconclusive(inconclusive),
+    shortfall && `This run had ${formatCount(shortfall.sites, "server")} instead of ${shortfall.planned}.`,
     naps.length === 1 && `There was 1 unplanned failover, ${moves}.`,
     naps.length > 1 &&
       `There were ${naps.length} unplanned failovers, ${naps.length > maxNamed ? "including " : ""}${moves}.`,

@@ -281,10 +281,10 @@ function PredictionCounts({
   );
 }
 
-/** The act's first figure, such as "3 votes lost". */
+/** The act's loss, or else its first figure, such as "3 votes lost". */
 function summariseResult(act: ActSnapshot): string | undefined {
   if (!isPlayed(act) || act.does === "merge") return undefined;
   const { remark, figures } = accountOf(act, String);
-  const [first] = figures;
-  return remark ?? (first && `${first.value} ${first.label}`);
+  const shown = figures.find(({ isLoss }) => isLoss) ?? figures[0];
+  return remark ?? (shown && `${shown.value} ${shown.label}`);
 }

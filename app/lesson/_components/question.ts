@@ -134,7 +134,7 @@ function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control
 function questionsAbout(act: Act) {
   return measureNames.map((name) => {
     const { about, question } = predictionMetrics[name];
-    return { text: about, act: customiseAct(act, { predict: question }) };
+    return { text: about, act: customiseAct(act, { predict: question, figures: undefined }) };
   });
 }
 

@@ -17,6 +17,7 @@ import {
   type Sentence,
 } from "./phrase";
 import { questionSentence, type Runs } from "./question";
+import { resultSentence } from "./result-sentence";
 import { takeawaySentence } from "./takeaway";
 
 /** Describes a whole act as editable sentences. */
@@ -50,7 +51,11 @@ function systemSentence(act: Act): Sentence {
         return {
           text,
           isOn: text === actSystemLabel(act.cluster),
-          act: customiseAct(act, { cluster: { preset: name, ...(capacity && { capacity }) }, cities }),
+          act: customiseAct(act, {
+            cluster: { preset: name, ...(capacity && { capacity }) },
+            cities,
+            picture: undefined,
+          }),
         };
       }),
     })),
@@ -173,7 +178,7 @@ function sayPhrase(act: Act): Phrase {
 }
 
 const results: Readonly<Record<Act["result"], string>> = {
-  failover: "the failover timeline",
+  failover: "the figures and predictions",
   merge: "how the writes were merged",
   systems: "a comparison of systems",
   load: "the load on each site",
@@ -258,6 +263,7 @@ function endSentences(act: Act): readonly Sentence[] {
   };
   return [
     ["After ", pause, " ", heal, ", and the projector shows ", result, "."],
+    resultSentence(act),
     takeawaySentence(act),
     ["“", title, "” takes ", minutes, "."],
   ];

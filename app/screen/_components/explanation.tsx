@@ -12,7 +12,7 @@ import { VersionVectors } from "./version-vectors";
  * none applies.
  */
 export function explanationOf(
-  { asks }: Pick<ActSnapshot, "asks">,
+  { picture }: Pick<ActSnapshot, "picture">,
   result: ActResult,
   pod: PodSnapshot | null,
   nameOf: NameOf,
@@ -21,8 +21,7 @@ export function explanationOf(
   const clock = clockDiagramOf(result, nameOf);
   if (clock !== null || pod === null) return clock;
   const { mode, quorum } = pod.view.cluster;
-  if (mode === "quorum" && (asks === "staleShare" || asks === "answeredWithin1sShare"))
-    return <QuorumOverlapDiagram {...quorum} />;
+  if (mode === "quorum" && picture === "quorum") return <QuorumOverlapDiagram {...quorum} />;
   const voterSplit = voterSplitOf(result, pod);
   return voterSplit && <MajorityDiagram {...voterSplit} />;
 }

@@ -231,6 +231,8 @@ export const actResultSchema = z.object({
   mechanism: z.optional(mechanismSchema),
   /** Index of the correct answer, or null until it is known. */
   truth: z.nullable(count),
+  /** A system with quorums ran on fewer sites than the act was written for. */
+  shortfall: z.optional(z.object({ sites: count, planned: count })),
   /** Why no answer is marked. */
   inconclusive: z.optional(inconclusiveSchema),
   /** The released name for `inconclusive: "cut-short"`. */

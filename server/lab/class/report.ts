@@ -42,9 +42,16 @@ export function classReportOf(lab: LabState): ClassReport | null {
     students: lab.seats.filter(({ isBot }) => !isBot).length,
     bots: lab.seats.filter(({ isBot }) => isBot).length,
     acts: played.map((act) => {
-      const { predict = null, task } = classState.lesson.acts.find(({ id }) => id === act.id) ?? {};
+      const index = classState.lesson.acts.findIndex(({ id }) => id === act.id);
+      const { predict = null, task } = classState.lesson.acts[index] ?? {};
       const question = predict && { ask: predict.ask, answers: [...predict.answers] };
-      return { ...act, expected: predictionsIn(classState, act.id), does: task?.do ?? "none", question };
+      return {
+        ...act,
+        number: index + 1,
+        expected: predictionsIn(classState, act.id),
+        does: task?.do ?? "none",
+        question,
+      };
     }),
     written: submissionsIn(classState.lesson, classState.lessonState),
     cities: [...sites].map((site) => {

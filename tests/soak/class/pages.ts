@@ -26,7 +26,7 @@ export function checkPages(lab: LabSnapshot, report: ClassReport): string | null
   const { lesson, teacher } = lab;
   const act = report.acts.find(({ id }) => id === lesson?.act?.id);
   if (lesson?.act?.step !== "explain" || lesson.act.showsTakeaway || !isPlayed(act)) return null;
-  if (act.shows === "systems" || act.does === "merge") return null;
+  if (act.does === "merge") return null;
   const projector = renderToStaticMarkup(
     createElement(ScreenView, { lab, server: "connected", origin: "http://lab.test" }),
   );
@@ -45,7 +45,7 @@ export function checkPages(lab: LabSnapshot, report: ClassReport): string | null
   const takeaway = plain(figures.replace(/<figure.*<\/figure>/s, ""));
   if (/background/i.test(plain(projector + figures))) return `${act.id}: a page mentions background traffic`;
   const time = /^(?:Failover took|Down for|Clients waited) ([\d.]+ m?s)/.exec(headline)?.[1];
-  if (time !== undefined && takeaway.includes("RTO") && !takeaway.includes(time))
+  if (time !== undefined && !figures.includes("<figure") && !takeaway.includes(time))
     return `the result says "${headline}", but the takeaway "${takeaway}"`;
   const [, cast, kept] =
     /(\d+) votes? during the partition\. Last-write-wins kept (\d+)/.exec(headline) ?? [];
@@ -56,7 +56,7 @@ export function checkPages(lab: LabSnapshot, report: ClassReport): string | null
   const losses = [
     /(\d+) lost in this act/.exec(textOf(footer))?.[1],
     /Every \w+ \w+ survived/.test(headline) ? "0" : /(\d+) saved [\w ]+ (?:is|are) gone/.exec(headline)?.[1],
-    /(No|\d+) (?:vote|write|booking)s? lost/.exec(takeaway)?.[1]?.replace("No", "0"),
+    /(\d+) (?:vote|write|booking)s? lost/.exec(takeaway)?.[1],
     /(\d+) acknowledged, then lost/.exec(plain(figures))?.[1],
     ...lossesInCsv({ ...report, acts: [act] }),
   ].filter((count) => count !== undefined);

@@ -32,10 +32,9 @@ test("the projector explains the most popular wrong answer, and the report expla
   expect(await textOf("report")).toContain("“something else”? The other cities go on without it.");
 });
 
-test("when one total overwrites another, the receipt and report explain how to keep every vote", async () => {
+test("when one total overwrites another, the receipt explains how to keep every vote", async () => {
   expect(await textOf("seat-lost-to-the-other-side")).toContain("each vote in its own row");
   expect(await textOf("seat-lost-with-the-leader")).not.toContain("its own row");
-  expect((await textOf("report")).match(/each vote in its own row/g)).toHaveLength(1);
 });
 
 test("a receipt does not give away a later act about CRDTs", async () => {

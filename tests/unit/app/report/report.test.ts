@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import { LessonLanguage } from "../../../../app/_shared/ui/lesson-language";
-import { csvOf, topPredictionOf } from "../../../../app/report/_components/report-csv";
+import { csvOf, topPredictionsOf } from "../../../../app/report/_components/report-csv";
 import { ReportSheet } from "../../../../app/report/_components/report-sheet";
 import { measuredClaims } from "../../../../lib/lesson/claims";
 import type { ActResult } from "../../../../lib/protocol/lab/lesson";
@@ -21,8 +21,22 @@ test("each act is summarised by the projector's headline", () => {
     "23 votes during the partition. Last-write-wins kept 9. The CRDT would keep 23.",
     "23 votes during the partition. The CRDT kept 23. Last-write-wins would keep 9.",
   ]);
-  expect(topPredictionOf([0, 0], ["a", "b"])).toBeNull();
-  expect(topPredictionOf([2, 5], ["a", "b"])).toBe("b");
+  expect(topPredictionsOf([0, 0], ["a", "b"])).toEqual([]);
+  expect(topPredictionsOf([2, 5], ["a", "b"])).toEqual(["b"]);
+});
+
+test("an act keeps its number after a skip, and shows every prediction that ties", () => {
+  const tied = acts.slice(1, 2).map((act) => ({ ...act, number: 4, expected: [3, 3, 1] }));
+  const sheet = {
+    report: { ...aReport, acts: tied },
+    mine: null,
+    onSelectCity: () => undefined,
+    actions: null,
+  };
+  const text = renderToStaticMarkup(createElement(ReportSheet, sheet)).replace(/<[^>]+>/g, "");
+  expect(text).toContain(`4${tied[0]?.title}`);
+  expect(text).toContain("Takeaways4");
+  expect(text).toContain("A tie: “all votes survive”, “the truth”");
 });
 
 test("textbook claims are paired with the class's measurements, and omitted without any", () => {
@@ -69,7 +83,7 @@ test("act titles inside English sentences are tagged with the lesson’s languag
   expect(died.replace(/^[^<]*(<!-- -->[^<]*)*/, "")).toMatch(/^<bdi lang="hi">“/);
 });
 
-test("a student's votes are reported separately from background traffic, unless the class only watched", () => {
+test("a student's votes are reported separately from background traffic", () => {
   const deeds = [{ act: "leader-dies", saved: 10, lost: 3, own: { saved: 4, lost: 1 } }];
   const reportText = (does: "vote" | "none") => {
     const cities = aReport.cities.map((city) => ({ ...city, deeds }));
@@ -78,7 +92,7 @@ test("a student's votes are reported separately from background traffic, unless 
     return renderToStaticMarkup(createElement(ReportSheet, sheet)).replace(/<[^>]+>/g, "");
   };
   expect(reportText("vote")).toMatch(/ 4 of your votes were saved\.1 was later lost/);
-  expect(reportText("none")).toContain(" 10 of your writes were saved.3 were later lost");
+  expect(reportText("none")).toContain(" None of your writes was saved.");
   expect(reportText("vote")).not.toMatch(/background/i);
   const csv = csvOf({ ...aReport, cities: aReport.cities.map((city) => ({ ...city, deeds })) });
   expect(csv).toMatch(/Tokyo,student,[^,]*,4,1,1,0\r\nTokyo,background,[^,]*,6,2,1,0/);

@@ -1,9 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { comparisonOf } from "@/app/_shared/results/comparison";
-import { accountOf } from "@/app/_shared/results/wording";
+import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { lessonNamed } from "@/lib/lesson/bundled/all";
+import { figuresOf } from "@/lib/lesson/defaults";
 import { headlineOf } from "@/lib/lesson/headline";
+import { newAct } from "@/lib/lesson/lesson-repair";
 import type { SiteId } from "@/lib/protocol/ids";
+import { figureNames } from "@/lib/protocol/lab/figures";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import { aResult } from "../../../../pictures/lab-builders";
 
@@ -26,8 +29,14 @@ function summary(
   asks: ActSnapshot["asks"] = null,
   more: Partial<ActSnapshot> = {},
 ) {
-  const shown = accountOf({ ...act, asks, ...more, result: aResult(result) }, () => "Lima");
-  return { ...shown, text: shown.headline.join(" "), values: shown.figures.map(({ value }) => value) };
+  const predict = asks && { ask: "?", answers: [], truth: { metric: asks, upTo: [] } };
+  const figures = figuresOf({ ...newAct, figures: undefined, predict });
+  const shown = accountOf({ ...act, asks, figures, ...more, result: aResult(result) }, () => "Lima");
+  return {
+    ...shown,
+    text: shown.headline.join(" "),
+    values: shown.figures.map(({ value, label }) => `${value} ${label}`),
+  };
 }
 
 const phases = { noticedMs: 2900, decidedMs: 200, savedMs: 0 };
@@ -41,7 +50,7 @@ test.each<[ActSnapshot["asks"], Partial<ActResult>, string]>([
     { downMs: 4200, isStillDown: true, missing: [lima] },
     "Still down after 4.2 s. No votes lost so far.",
   ],
-  [null, { worstMs: 13_900, lostWrites: 1 }, "One city waited 13.9 s. 1 saved vote is gone."],
+  [null, { worstMs: 13_900, lostWrites: 1 }, "The cluster kept taking writes. 1 saved vote is gone."],
   [
     "staleShare",
     { staleReads: 18, reads: 240, writeP50Ms: 3 },
@@ -52,28 +61,28 @@ test.each<[ActSnapshot["asks"], Partial<ActResult>, string]>([
     { atOnce: { asked: 40, saved: 3 } },
     "3 of 40 writes were saved within a second. No stale reads.",
   ],
-  ["sidesThatSaved", { sides: sides(true, false) }, "Only Side could write. Every saved vote survived."],
+  [
+    "sidesThatSaved",
+    { sides: sides(true, false) },
+    "Only Side could keep writing. Every saved vote survived.",
+  ],
   ["sidesThatSaved", { sides: sides(true, true) }, "Both sides could write. Every saved vote survived."],
   ["sidesThatSaved", { sides: sides(false, false) }, "Neither side could write. Every saved vote survived."],
-  ["failovers", { leaderChanges: 6 }, "6 failovers. Every saved vote survived."],
-  [
-    "lostShare",
-    { fastClock: { site: lima, aheadMs: 5000, beat: null }, lostWrites: 2 },
-    "Lima’s clock was 5 s fast. 2 saved votes are gone.",
-  ],
+  ["failovers", { leaderChanges: 6 }, "6 changes of primary. Every saved vote survived."],
+  ["failbackMs", { failbackMs: 260, phases }, "Failback took 260 ms. Failover took 3.1 s."],
   ["refusedShare", { refused: 2, saved: 5 }, "2 of 7 writes were rejected. Every saved vote survived."],
   [
     "customersWaitMs",
     { downMs: 3100, phases, customersWaitMs: 12_000 },
     "Clients waited 12.0 s. Failover took 3.1 s.",
   ],
-])("the headline answers a question about %s, given %j", (asks, result, text) => {
+])("the default figures answer a question about %s, given %j", (asks, result, text) => {
   expect(summary(result, asks).text).toBe(text);
 });
 
 test.each([
-  ["carts", "the-tent-is-back", { lostWrites: 1 }, "The tent is back. 1 saved vote is gone."],
-  ["carts", "the-tent-stays-out", {}, "The tent stays out. Every saved vote survived."],
+  ["carts", "the-tent-is-back", { lostWrites: 1 }, "1 saved vote is gone. The tent is back."],
+  ["carts", "the-tent-stays-out", {}, "Every saved vote survived. The tent stays out."],
   [
     "five-nines",
     "somebody-comes",
@@ -85,21 +94,76 @@ test.each([
     lessonNamed(lesson)?.acts.find((each) => each.id === id) ?? {},
     aResult(result),
   );
-  expect(summary(result, null, { headline }).text).toBe(text);
-});
-
-test("an act does not say what a CRDT keeps if a later act asks", () => {
-  const merges = { cast: 8, lww: 2, crdt: 8, siblings: [2, 6], bySide: [] };
   expect(
-    summary({ merges, mergeRule: "lww" }, "lostShare", { shows: "merge", withholdsCrdt: true }).text,
-  ).toBe("8 votes during the partition. Last-write-wins kept 2.");
+    summary(result, null, { headline, figures: ["downMs" in result ? "downtime" : "lost-writes"] }).text,
+  ).toBe(text);
 });
 
-test("the comparison claims a cost only if every row shows one", () => {
-  const headline = (...results: Partial<ActResult>[]) =>
-    comparisonOf(results.map((each) => ({ ...act, result: aResult(each) }))).headline;
-  expect(headline({ downMs: 4000 }, { lostWrites: 2 }, { writeP50Ms: 1003 })).toBe("Nothing is free.");
-  expect(headline({ downMs: 4000 }, { worstMs: 9000, sides: sides(true, false) })).toBe("What we measured.");
+const merges = { cast: 8, lww: 2, crdt: 8, siblings: [2, 6], bySide: [] };
+
+test("by default, an act does not say what a CRDT keeps if a later act asks", () => {
+  const figures = figuresOf({ ...newAct, figures: undefined, result: "merge" }, true);
+  expect(summary({ merges, mergeRule: "lww" }, null, { figures }).text).toBe(
+    "8 votes during the partition. Last-write-wins kept 2.",
+  );
+});
+
+test("a merge names a fast clock once", () => {
+  const result = { merges, fastClock: { site: lima, aheadMs: 5000, beat: null } };
+  const text = "Lima’s clock was 5 s fast.";
+  expect(summary(result, null, { shows: "merge", figures: ["votes-kept"] }).notes).toBe(text);
+  expect(summary(result, null, { shows: "merge", figures: ["clock-skew"] })).toMatchObject({
+    text,
+    notes: "",
+  });
+});
+
+test("a figure that was not measured is left out", () => {
+  expect(summary({ lostWrites: 2 }, null, { figures: ["lag", "lost-writes"] }).values).toEqual([
+    "2 votes lost",
+  ]);
+});
+
+test.each(figureNames)("an empty run still has a result if its act names only %s", (name) => {
+  const { text, values } = summary({ saved: 0, reads: 0, writeP50Ms: null }, null, { figures: [name] });
+  expect(text).toMatch(/\w\.$/);
+  expect(text + values).not.toMatch(/NaN|undefined|null|0 of 0/);
+});
+
+describe("a comparison", () => {
+  const first: ActSnapshot = {
+    ...act,
+    figures: ["write-latency", "downtime", "lost-writes"],
+    result: aResult({ downMs: 4000, lostWrites: 3 }),
+  };
+  function compare(earlier: ActSnapshot, more: Partial<ActSnapshot> = { compareWith: "a" }) {
+    const second: PlayedAct = {
+      ...act,
+      id: "b",
+      figures: ["lost-writes", "failovers", "downtime"],
+      ...more,
+      result: aResult({ downMs: 8000 }),
+    };
+    return comparisonOf([earlier, second], second, String).map(({ figures }) =>
+      figures.map(({ value }) => value),
+    );
+  }
+
+  test.each([{ compareWith: "a" }, { shows: "systems" } as const])(
+    "lines up the shared figures, given %o",
+    (more) => {
+      expect(compare(first, more)).toEqual([
+        ["3", "4.0 s"],
+        ["0", "8.0 s"],
+      ]);
+    },
+  );
+
+  test("leaves out an act that was skipped, had no result or measured something else", () => {
+    expect(compare({ ...first, result: null })).toEqual([]);
+    expect(compare({ ...first, result: aResult({ inconclusive: "wrong-fault" }) })).toEqual([]);
+    expect(compare({ ...first, figures: ["write-latency"] })).toEqual([]);
+  });
 });
 
 describe("after a failover", () => {
@@ -111,65 +175,30 @@ describe("after a failover", () => {
   };
   const background = { ...failover, lostWrites: 2, lostBy: [{ site: lima, count: 2, own: 0 }] };
 
-  test("the takeaway repeats the result's figures, and sets no target", () => {
+  test("the takeaway repeats the result's figures", () => {
     expect(summary({ ...background, savedByStudents: 7 }, "failoverMs")).toMatchObject({
       text: "Failover took 2.8 s. Every saved vote survived.",
-      values: ["No votes lost", "2.8 s to fail over"],
-      conclusion: null,
+      values: ["2.8 s failover time", "0 votes lost"],
       notes: "",
     });
   });
 
   test("an older result without votes counts the lab's writes", () => {
     expect(summary({ ...background, savedByStudents: 0 }, "lostShare")).toMatchObject({
-      values: ["2 writes lost", "2.2 s of downtime"],
+      values: ["2.2 s downtime", "2 writes lost"],
       notes: "",
     });
   });
 
   test.each([{ missing: [lima] }, { unknownWrites: 1 }])("zero loss is not claimed given %o", (gap) => {
-    expect(summary({ ...failover, ...gap }).values[0]).toBe("No known loss");
+    expect(summary({ ...failover, ...gap }).values[1]).toBe("0 votes lost so far");
   });
 });
 
-describe("after a partition", () => {
-  const rejecting = { sides: sides(true, false), refused: 20, worstMs: 9000 };
-
-  test.each<[string, Partial<ActResult>, RegExp]>([
-    ["stale reads refute consistency", { sides: sides(true, true), staleReads: 4 }, /cost of.*4 reads were/],
-    ["a lucky run is no guarantee", { sides: sides(true, true) }, /cannot guarantee consistency/],
-    ["rejecting writes does not prove consistency", rejecting, /does not prove consistency/],
-    ["a system can have neither property", { ...rejecting, staleReads: 1 }, /neither available/],
-    ["a conflict alone refutes nothing", { ...rejecting, lostWrites: 2, conflicts: 2 }, /does not prove/],
-    ["an idle side is not called unavailable", { sides: sides(true, false) }, /^CAP: during [^.]*\.$/],
-  ])("%s", (_, result, sentence) => {
-    expect(summary(result).conclusion).toMatch(sentence);
-  });
-});
-
-test.each<[ActSnapshot["asks"], Partial<ActResult>, string[]]>([
-  ["staleShare", { staleReads: 18 }, ["18 stale reads", "40 ms per write"]],
-  ["answeredWithin1sShare", { writeP50Ms: 1600, downMs: 1500 }, ["1.6 s per write", "No stale reads"]],
-  ["failovers", { leaderChanges: 3 }, ["3 failovers", "No votes lost"]],
-  ["refusedShare", { refused: 1 }, ["1 write failed", "No votes lost"]],
-  ["sidesThatSaved", { sides: sides(true, false) }, ["1 of 2 sides", "No votes lost"]],
-  [
-    null,
-    { merged: { own: ["a", "b"], lww: ["a"], crdt: ["a", "b"], takenOut: [] } },
-    ["No items lost", "1 item lost"],
-  ],
-])("shows the figures that answer a question about %s", (asks, result, values) => {
-  expect(summary(result, asks).values).toEqual(values);
-});
-
-test("counts siblings where version vectors detected a conflict", () => {
-  const concurrent: ActResult["concurrent"] = {
-    sites: [lima, "tokyo" as SiteId],
-    ancestor: null,
-    siblings: [
-      { value: 10, vector: [1, 0] },
-      { value: 20, vector: [0, 1] },
-    ],
-  };
-  expect(summary({ sides: sides(false, false), concurrent }).values).toEqual(["2 siblings", "No votes lost"]);
+test("a merge function is judged by the items that it lost", () => {
+  const merged = { own: ["a", "b"], lww: ["a"], crdt: ["a", "b"], takenOut: [] };
+  expect(summary({ merged }, null, { figures: ["merged-own", "merged-lww"] }).values).toEqual([
+    "0 items lost with your merge function",
+    "1 item lost with last-write-wins",
+  ]);
 });
