@@ -100,7 +100,7 @@ function lostSeat(name: string, ...reasons: readonly LossReason[]): PageState {
   return seatState(`lost-${name}`, view);
 }
 
-/** The longest receipt: several votes, followed by the class's result. */
+/** The longest receipt: several votes and causes, followed by the class's result. */
 function lostInMerge(name: string, more: Partial<ActSnapshot> = {}): PageState {
   const why = {
     kind: "other-side",
@@ -135,7 +135,7 @@ function lostInMerge(name: string, more: Partial<ActSnapshot> = {}): PageState {
     act: act(),
     snapshot,
     engine: { merges: { lww: { pizza: 5 }, crdt: { pizza: 8 } } },
-    lost: [1, 2, 3].map((n) => lost(n, why)),
+    lost: [lost(3, { ...why, kind: "overwritten", aheadMs: 0 }), lost(2, why), lost(1, why)],
   });
   return seatState(`lost-${name}`, view);
 }
