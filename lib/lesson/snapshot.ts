@@ -144,7 +144,7 @@ function teacherScript(act: Act, run: ActRun): string {
   if (result?.inconclusive !== undefined)
     return "This run cannot tell us who was right. Shall we run it again?";
   // The script's explanation describes the planned outcome, and must not be read out over another one.
-  if (result?.isStillDown && result.missing && !figuresOf(act).includes("writable-sides"))
+  if (result?.isStillDown === true && result.missing !== undefined)
     return "Nobody can write yet: we are still waiting for a site to come back.";
   if (result?.truth != null && result.system === undefined && !expectedAnswers(act).includes(result.truth))
     return "This run turned out differently from the plan. Look at the figures: what did we do differently?";

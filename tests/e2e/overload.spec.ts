@@ -22,5 +22,5 @@ test("one of two active sites closes its tab, and the survivor is overloaded", {
   await expect(projector.getByLabel("Load on each site")).toContainText("down, was at");
 
   await projector.goto(`${server.origin}/report/${lab.code}#${reportToken(lab)}`);
-  await expect(projector.getByText(/[1-9]\d* of \d+ requests rejected/)).toBeVisible();
+  await expect(projector.getByText(/was at 1\d\d%.*requests failed/).first()).toBeVisible();
 });

@@ -125,6 +125,7 @@ function lostInMerge(name: string, more: Partial<ActSnapshot> = {}): PageState {
     system: "DynamoDB",
     does: "vote",
     asks: "lostShare",
+    figures: ["votes-cast", "votes-kept"],
     shows: "merge",
     expected: [],
     result,
