@@ -21,17 +21,24 @@ export function canVoteApart(act: Pick<Act, "task" | "break">): boolean {
   return act.task.do === "vote" && act.task.by === "site" && partitionStepOf(act) !== -1;
 }
 
-export function trackVoting(act: Act, run: PlayingRun, atMs: number, { turnMs }: Progress): PlayingRun {
+export function trackVoting(
+  act: Act,
+  run: PlayingRun,
+  atMs: number,
+  { turnMs, failed }: Progress,
+): PlayingRun {
   const { apartMs } = act.task;
   if (apartMs === undefined || run.done <= partitionStepOf(act)) return run;
-  const voting = nextPhase(run, atMs, withTurnForAll(apartMs, turnMs));
+  // The teacher may heal the network at any time.
+  const isApart = offlineVotersOf(act, run).length === 0 || failed?.isolated.length !== 0;
+  const voting = nextPhase(run, atMs, withTurnForAll(apartMs, turnMs), isApart);
   return voting === run.voting ? run : { ...run, voting };
 }
 
-function nextPhase(run: PlayingRun, atMs: number, forMs: number): VotingPhase {
+function nextPhase(run: PlayingRun, atMs: number, forMs: number, isApart: boolean): VotingPhase {
   const { voting } = run;
   const isOver = "untilMs" in voting && atMs >= voting.untilMs;
-  const needsVotes = run.blockedBy === "needs-writes";
+  const needsVotes = isApart && run.blockedBy === "needs-writes";
   const closing = { is: "closing", untilMs: atMs + closingMs } as const;
   const isHurried = run.fastForwardedStep === run.done;
   switch (voting.is) {
@@ -43,7 +50,7 @@ function nextPhase(run: PlayingRun, atMs: number, forMs: number): VotingPhase {
     case "open":
       if (isOver && needsVotes && run.steps.every(({ offline }) => offline.length === 0))
         return { is: "extended" };
-      return isOver || isHurried ? closing : voting;
+      return isOver || isHurried || !isApart ? closing : voting;
     case "closing":
       return isOver ? { is: "closed" } : voting;
     case "closed":

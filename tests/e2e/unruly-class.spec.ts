@@ -1,6 +1,7 @@
 import { expect } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { randomStream } from "../../lib/kernel/random";
+import { lessonNamed } from "../../lib/lesson/bundled/all";
 import type { Report } from "../../lib/protocol/report";
 import { type Phone, test } from "./classroom";
 import { type CreatedLab, command, createLab, type LabServer, lessonReport, readLab } from "./lab-server";
@@ -96,7 +97,10 @@ for (const [lesson, acts] of Object.entries(lessons))
     tag: "@long",
   }, async ({ classroom: { server, newPhone } }) => {
     test.setTimeout(900_000);
-    const lab = await createLab(server, { lesson });
+    const bundled = must(lessonNamed(lesson), "a bundled lesson");
+    // A result counts no write made after its act has ended, so each act lasts until the test ends it.
+    const untimed = bundled.acts.map((act) => ({ ...act, seeMs: 600_000 }));
+    const lab = await createLab(server, { lesson: { ...bundled, acts: untimed } });
     const random = randomStream(seed, lesson);
     const students: Student[] = [];
     async function join(): Promise<void> {

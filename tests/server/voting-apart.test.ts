@@ -103,6 +103,16 @@ test("[L31] Next closes the buttons before anybody is reconnected", () =>
     await expectFiguresToAddUp(room);
   }));
 
+test("[L31] voting closes for good if the teacher heals the network", () =>
+  inAct("offline-crdt", {}, async (room) => {
+    await room.until(() => room.act()?.voting?.is === "open", 60_000);
+    await room.time.sleep(5000);
+    await room.press({ do: "repair" });
+    await room.time.sleep(1000);
+    expect(await room.until(() => room.act()?.voting?.is !== "closed", 60_000)).toBe(false);
+    await expectFiguresToAddUp(room);
+  }));
+
 test("[L33] voting opens again for a class that has not voted", () =>
   inAct("offline-lww", { habits: { ...obedient, abstains: 1 } }, async (room) => {
     expect(await room.until(() => room.act()?.voting?.is === "extended", 90_000)).toBe(true);
