@@ -6,6 +6,8 @@ const vote = { do: "vote", ask: "Pizza on Friday?" } as const;
 const oneServer: ActInput = {
   id: "one-server",
   title: "One server",
+  figures: ["downtime"],
+  picture: null,
   minutes: 5,
   cluster: { preset: "single" },
   task: { ...vote, by: "route" },
@@ -54,6 +56,8 @@ const partitionThenCrash: ActInput["break"] = [
 export const primaryCrashes: ActInput = {
   id: "leader-dies",
   title: "The primary crashes",
+  figures: ["lost-writes", "downtime"],
+  picture: "logs",
   minutes: 10,
   cluster: { preset: "postgres-async" },
   cities: 3,
@@ -92,6 +96,8 @@ export const primaryCrashes: ActInput = {
 const syncReplication: ActInput = {
   id: "copy-first",
   title: "Synchronous replication",
+  figures: ["fast-writes", "lost-writes", "downtime"],
+  picture: "logs",
   minutes: 7,
   cluster: { preset: "postgres-sync" },
   cities: 3,
@@ -137,6 +143,8 @@ const whichVotes: Question = {
 const lwwPartition: ActInput = {
   id: "room-splits",
   title: "A network partition",
+  figures: ["votes-cast", "votes-kept"],
+  picture: "lww",
   minutes: 10,
   cluster: { mode: "active-active", merge: "lww" },
   task: { ...vote, by: "site", apartMs: 15_000 },
@@ -173,6 +181,8 @@ const withCrdt: ActInput = {
   ...lwwPartition,
   id: "same-with-a-crdt",
   title: "The same, with a CRDT",
+  figures: ["votes-cast", "votes-kept", "votes-kept-otherwise"],
+  picture: "crdt",
   minutes: 8,
   cluster: { mode: "active-active", merge: "crdt" },
   predict: {
@@ -204,6 +214,8 @@ const withCrdt: ActInput = {
 const yourOwn: ActInput = {
   id: "your-own-system",
   title: "Your own system",
+  figures: ["writable-sides", "lost-writes"],
+  picture: "raft",
   minutes: 7,
   cluster: { preset: "etcd-raft" },
   leader: "few",

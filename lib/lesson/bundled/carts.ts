@@ -4,6 +4,8 @@ import { type ActInput, afterFirstWrites, type BundledLesson, type Question } fr
 const seats: ActInput = {
   id: "one-seat-two-owners",
   title: "Booking in a partition",
+  figures: ["lost-writes", "writable-sides"],
+  picture: "lww",
   minutes: 4,
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "book", ask: "Book one of the last seats.", by: "site" },
@@ -31,6 +33,8 @@ const oneOwner: ActInput = {
   ...seats,
   id: "one-seat-one-owner",
   title: "Booking with consensus",
+  figures: ["lost-writes"],
+  picture: null,
   minutes: 3,
   cluster: { preset: "etcd-raft" },
   cities: 5,
@@ -59,6 +63,8 @@ const oneOwner: ActInput = {
 const oneCart: ActInput = {
   id: "one-cart-two-halves",
   title: "One cart, two versions",
+  figures: ["lost-writes"],
+  picture: "lww",
   minutes: 4,
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "cart", ask: "Pack for our trip.", by: "site" },
@@ -95,6 +101,8 @@ const whereIsTheTent: Question = {
 const tentIsBack: ActInput = {
   id: "the-tent-is-back",
   title: "Deleting during a partition",
+  figures: ["lost-writes"],
+  picture: "lww",
   headlines: [{ when: { lostWrites: true }, text: "The tent is back." }, { text: "The tent stays out." }],
   minutes: 3,
   cluster: { mode: "active-active", merge: "lww" },
@@ -147,6 +155,8 @@ const tentStaysOut: ActInput = {
   ...tentIsBack,
   id: "the-tent-stays-out",
   title: "Deleting from a CRDT set",
+  figures: ["lost-writes"],
+  picture: "crdt",
   minutes: 3,
   cluster: { mode: "active-active", merge: "crdt" },
   predict: {
@@ -174,6 +184,8 @@ const sale = (amount: number) => ({ do: "op", op: { f: "reserve", key: "tickets"
 const lastTickets: ActInput = {
   id: "the-last-tickets",
   title: "The last 24 tickets",
+  figures: ["failed-writes"],
+  picture: null,
   minutes: 3,
   cluster: { mode: "active-active", merge: "bounded" },
   task: { do: "none", ask: "Watch the tickets." },

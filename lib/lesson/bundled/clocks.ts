@@ -6,6 +6,8 @@ const skewClock = { do: "clock", site: "$random", skewMs: 5000 } as const;
 const oneFastClock: ActInput = {
   id: "one-fast-clock",
   title: "One clock is fast",
+  figures: ["clock-skew", "lost-writes"],
+  picture: "lww",
   minutes: 9,
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "vote", ask: "Pizza on Friday?", by: "site" },
@@ -44,6 +46,8 @@ const whichPrice: Question = {
 const oldPrice: ActInput = {
   id: "old-price",
   title: "Two prices",
+  figures: ["clock-skew"],
+  picture: "lww",
   minutes: 6,
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "none", ask: "What does it cost?" },
@@ -91,6 +95,8 @@ const hybridClocks: ActInput = {
   ...oldPrice,
   id: "clocks-that-learn",
   title: "Hybrid logical clocks",
+  figures: ["clock-skew"],
+  picture: "lww",
   minutes: 6,
   cluster: { mode: "active-active", merge: "lww-hlc" },
   predict: { ...whichPrice, whyNot: ["", "The second branch saw that timestamp and chose a later one."] },
@@ -121,6 +127,7 @@ function changePrice(session: string, site: "$few" | "$many", value: number) {
 const versionVectors: ActInput = {
   id: "version-vectors",
   title: "Version vectors",
+  picture: null,
   minutes: 6,
   cluster: { mode: "active-active", merge: "siblings" },
   task: oldPrice.task,

@@ -12,6 +12,8 @@ const leaderInMinority: ActInput = {
   ...common,
   id: "leader-with-the-few",
   title: "The leader in the minority",
+  figures: ["writable-sides", "lost-writes"],
+  picture: "raft",
   minutes: 5,
   cities: 5,
   say: {
@@ -47,6 +49,8 @@ const twoHalves: ActInput = {
   ...common,
   id: "two-halves",
   title: "An even split",
+  figures: ["writable-sides"],
+  picture: "raft",
   minutes: 4,
   cities: 4,
   say: {
@@ -79,6 +83,8 @@ const fourLoseTwo: ActInput = {
   ...common,
   id: "four-lose-two",
   title: "Two of four crash",
+  figures: ["downtime"],
+  picture: "raft",
   minutes: 4,
   cities: 4,
   say: {
@@ -110,6 +116,8 @@ const fiveLoseTwo: ActInput = {
   ...fourLoseTwo,
   id: "five-lose-two",
   title: "Two of five crash",
+  figures: ["downtime"],
+  picture: "raft",
   cities: 5,
   say: {
     predict: "Now we have five servers. Again two will crash, including the leader.",
@@ -139,6 +147,8 @@ const leaderFreezes: ActInput = {
   task: { ...common.task, by: "route" },
   id: "leader-freezes",
   title: "The leader pauses",
+  figures: ["lost-writes", "downtime"],
+  picture: "raft",
   minutes: 5,
   cities: 5,
   say: {

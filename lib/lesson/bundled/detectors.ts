@@ -25,6 +25,7 @@ const howOften: Question = {
 const shortTimeout: ActInput = {
   id: "nervous",
   title: "A two-second timeout",
+  picture: null,
   minutes: 6,
   // No PostgreSQL preset, because Patroni does not fail back.
   cluster: {
@@ -62,6 +63,7 @@ const longTimeout: ActInput = {
   ...shortTimeout,
   id: "calm",
   title: "An eight-second timeout",
+  picture: null,
   minutes: 5,
   cluster: {
     mode: "active-passive",
@@ -91,6 +93,8 @@ const longTimeout: ActInput = {
 const realCrash: ActInput = {
   id: "patient",
   title: "A real crash",
+  figures: ["downtime"],
+  picture: "heartbeats",
   minutes: 6,
   cluster: { preset: "postgres-async", detector: { heartbeatMs: 1000, timeoutMs: 8000 } },
   cities: 5,
@@ -124,6 +128,8 @@ const plannedFailback: ActInput = {
   ...realCrash,
   id: "planned-failback",
   title: "A planned failback",
+  figures: ["failback-time", "failover-time"],
+  picture: null,
   minutes: 5,
   say: {
     predict:

@@ -25,6 +25,8 @@ const closeTab: ActInput = {
   ...failover,
   id: "close-the-tab",
   title: "Close the primary’s tab",
+  figures: ["failover-time"],
+  picture: "heartbeats",
   say: {
     predict:
       "The blue phone is the primary: every vote goes through it. Other sites are replicas. The primary’s owner will close the tab.",
@@ -57,6 +59,8 @@ const primaryOffline: ActInput = {
   ...failover,
   id: "primary-offline",
   title: "Take the primary offline",
+  figures: ["failover-time"],
+  picture: "heartbeats",
   compareWith: closeTab.id,
   say: {
     predict: "Now the new primary loses its network. This time it cannot tell anybody that it is leaving.",
@@ -95,6 +99,8 @@ const howMany: Question = {
 const offlineLww: ActInput = {
   id: "offline-lww",
   title: "Half the class goes offline",
+  figures: ["votes-cast", "votes-kept"],
+  picture: "lww",
   minutes: 6,
   cluster: { mode: "active-active", merge: "lww" },
   task: { ...vote, by: "site", apartMs: 15_000 },
@@ -128,6 +134,8 @@ const offlineCrdt: ActInput = {
   ...offlineLww,
   id: "offline-crdt",
   title: "Offline again, with a CRDT",
+  figures: ["votes-cast", "votes-kept", "votes-kept-otherwise"],
+  picture: "crdt",
   cluster: { mode: "active-active", merge: "crdt" },
   say: {
     ...offlineLww.say,

@@ -10,6 +10,8 @@ const cartPartition: Pick<ActInput, "break" | "seeMs" | "result"> = {
 const lwwCart: ActInput = {
   id: "the-shop-merges",
   title: "A last-write-wins cart",
+  figures: ["lost-writes"],
+  picture: "lww",
   minutes: 4,
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "cart", ask: "Pack for our trip.", by: "site" },
@@ -53,6 +55,8 @@ const yourMerge: ActInput = {
 const runYourMerge: ActInput = {
   id: "your-merge-runs",
   title: "Run your merge",
+  figures: ["merged-own", "merged-lww", "merged-crdt"],
+  picture: null,
   minutes: 5,
   cluster: { mode: "active-active", merge: "app", causal: true },
   runs: yourMerge.id,

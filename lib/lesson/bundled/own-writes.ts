@@ -14,6 +14,7 @@ const isItThere: Question = {
 const staleReads: ActInput = {
   id: "missing",
   title: "Reading from a replica",
+  picture: "stale-log",
   minutes: 6,
   cluster: { preset: "postgres-async", readFrom: "local", route: "local" },
   cities: 5,
@@ -44,6 +45,7 @@ const primaryReads: ActInput = {
   ...staleReads,
   id: "read-the-leader",
   title: "Read from the primary",
+  picture: null,
   minutes: 5,
   cluster: { preset: "postgres-async", readFrom: "primary", route: "local" },
   predict: { ...isItThere, whyNot: ["", "You read from the primary, which already has your write."] },
@@ -66,6 +68,8 @@ const remoteApply: ActInput = {
   ...staleReads,
   id: "copy-everywhere",
   title: "Wait for every replica",
+  figures: ["write-latency"],
+  picture: null,
   minutes: 6,
   cluster: {
     preset: "postgres-async",
@@ -95,6 +99,7 @@ const sessionTokens: ActInput = {
   ...staleReads,
   id: "bring-a-token",
   title: "Session tokens",
+  picture: null,
   minutes: 5,
   cluster: { preset: "postgres-async", readFrom: "token", route: "local" },
   say: {
@@ -122,6 +127,8 @@ const lostUpstream: ActInput = {
   ...staleReads,
   id: "lost-upstream",
   title: "A replica loses its upstream",
+  figures: ["stale-reads"],
+  picture: "stale-log",
   minutes: 5,
   cascade: true,
   say: {

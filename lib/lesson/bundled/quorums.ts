@@ -13,16 +13,17 @@ const slowLinks: ActInput["break"] = [
 const readOneWriteOne: ActInput = {
   id: "one-is-enough",
   title: "Read one, write one",
+  figures: ["stale-reads", "write-latency"],
+  picture: "quorum",
   minutes: 6,
   cluster: { preset: "cassandra-one", quorum: { n: "all", r: 1, w: 1 } },
   cities: 5,
   task: line,
-  traffic: { ratePerSec: 10 },
   say: {
     predict:
       "Every line has five replicas, so N = 5. A read or a write waits for just one of them: R = 1 and W = 1.",
     break: "Messages between cities now take 0.6 seconds. That is exaggerated, so that you can feel it.",
-    see: "Hold your phone beside your neighbour’s. Do you both see the same number of lines?",
+    see: "Your phone also reads another city’s page. Do its lines appear at once?",
     explain:
       "Reads and writes were fast, but some reads were stale. With R + W ≤ N, a read can miss the latest write.",
   },
@@ -43,15 +44,17 @@ const majorityQuorums: ActInput = {
   ...readOneWriteOne,
   id: "they-meet",
   title: "Majority quorums",
+  figures: ["write-latency", "stale-reads"],
+  picture: "quorum",
   minutes: 5,
   cluster: { preset: "cassandra-one", quorum: { n: "all", r: "majority", w: "majority" } },
   say: {
     predict:
       "Now W = 3 and R = 3. Since R + W > N, every read quorum shares at least one replica with every write quorum.",
     break: "The network delay is the same as before. Keep writing.",
-    see: "Write a line, and count the seconds until it says “saved”. Two lines written at once can still overwrite each other.",
+    see: "Write a line, and count the seconds until it says “saved”.",
     explain:
-      "The stale reads are gone, at a price in latency. It is not linearizable: an unfinished write can appear, then vanish again.",
+      "The stale reads are gone, at a price in latency. Every request now waits for a round trip to other cities.",
   },
   predict: {
     ask: "A write needs three of five replicas, which are 0.6 seconds apart. Who sees “saved” within a second?",
@@ -63,12 +66,15 @@ const majorityQuorums: ActInput = {
   expect: [
     { metric: "answeredWithin1sShare", atMost: 0.45 },
     { metric: "staleShare", atMost: 0.02 },
+    { metric: "lostWrites", equals: 0 },
   ],
 };
 
 const smallerSide: ActInput = {
   id: "the-smaller-side",
   title: "Quorums in a partition",
+  figures: ["writable-sides"],
+  picture: null,
   minutes: 5,
   cluster: { preset: "cassandra-one", quorum: { n: "all", r: "majority", w: "majority" } },
   cities: 5,
@@ -80,7 +86,7 @@ const smallerSide: ActInput = {
     break: "The partition leaves two cities on one side and three on the other. Keep writing.",
     see: "Who still gets “saved”?",
     explain:
-      "Two of five cannot form a quorum. They have the data, but they give up availability rather than risk inconsistency.",
+      "Two of five are no quorum, so they refuse rather than risk a stale answer. Linearizable means acting like a single copy.",
   },
   predict: {
     ask: "Two cities are cut off from the other three. How many sides can still write?",
@@ -106,11 +112,12 @@ const smallerSide: ActInput = {
 const sloppyQuorums: ActInput = {
   id: "stand-ins",
   title: "Sloppy quorums",
+  figures: ["stale-reads", "writable-sides"],
+  picture: "quorum",
   minutes: 6,
   cluster: { mode: "quorum", quorum: { n: 3, r: 2, w: 2, sloppy: true } },
   cities: 6,
   task: line,
-  traffic,
   say: {
     predict:
       "Now N = 3, R = 2 and W = 2, but the quorum is sloppy: if a replica is unreachable, another server stands in for it.",

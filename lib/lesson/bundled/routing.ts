@@ -6,6 +6,8 @@ const crashPrimary = { ...afterFirstWrites, do: "crash", site: "$leader" } as co
 const dnsFailover: ActInput = {
   id: "by-name",
   title: "DNS failover",
+  figures: ["clients-wait", "failover-time"],
+  picture: null,
   minutes: 6,
   cluster: { preset: "postgres-async", route: { dnsTtlMs: 12_000 } },
   cities: 5,
@@ -44,6 +46,8 @@ const virtualIp: ActInput = {
   ...dnsFailover,
   id: "by-address",
   title: "A virtual IP",
+  figures: ["clients-wait", "failover-time"],
+  picture: null,
   minutes: 4,
   cluster: { preset: "postgres-async", route: "primary" },
   say: {
@@ -76,6 +80,8 @@ const byProxy: ActInput = {
   ...dnsFailover,
   id: "by-proxy",
   title: "A proxy with health checks",
+  figures: ["clients-wait", "failover-time"],
+  picture: null,
   minutes: 4,
   cluster: { preset: "postgres-async", route: proxy },
   say: {
@@ -103,6 +109,8 @@ const openConnection: ActInput = {
   ...dnsFailover,
   id: "open-connection",
   title: "A stale connection",
+  figures: ["clients-wait", "failover-time"],
+  picture: null,
   minutes: 5,
   cluster: { preset: "postgres-async", route: { dnsTtlMs: 8000 }, writeAt: "reject" },
   // Most students must connect during the few seconds in which DNS names the old primary.
@@ -144,6 +152,8 @@ const oneBalancer: ActInput = {
   ...byProxy,
   id: "one-balancer",
   title: "One load balancer",
+  figures: ["downtime"],
+  picture: null,
   headlines: [{ when: { downtime: true, crash: false }, text: "No database server failed." }],
   say: {
     predict:
@@ -176,6 +186,8 @@ const twoBalancers: ActInput = {
   ...oneBalancer,
   id: "two-balancers",
   title: "Two load balancers",
+  figures: ["downtime"],
+  picture: null,
   headlines: [{ when: { failedWrites: false }, text: "The second balancer carried on." }],
   minutes: 3,
   cluster: { preset: "postgres-async", route: { ...proxy, balancers: 2 } },
@@ -221,6 +233,8 @@ const areVotesLost: Omit<Question, "ask"> = {
 const stickySessions: ActInput = {
   id: "sticky-sessions",
   title: "Sticky sessions",
+  figures: ["lost-writes"],
+  picture: null,
   headlines: [
     { when: { lostWrites: true }, text: "Clients overwrote their own votes." },
     { text: "There were no conflicts." },
@@ -255,6 +269,8 @@ const clientsMove: ActInput = {
   ...stickySessions,
   id: "clients-move",
   title: "Clients move",
+  figures: ["lost-writes"],
+  picture: "lww",
   say: {
     predict:
       "The same again, but partway through we turn sticky sessions off, and clients move between the two cities.",

@@ -21,6 +21,8 @@ const noFencing: ActInput = {
   ...primaryCutOff,
   id: "no-fencing",
   title: "Failover without fencing",
+  figures: ["lost-writes"],
+  picture: null,
   cluster: { mode: "active-passive", fencing: [] },
   say: {
     predict:
@@ -51,6 +53,8 @@ const lease: ActInput = {
   ...primaryCutOff,
   id: "fencing-with-a-lease",
   title: "Fencing with a lease",
+  figures: ["lost-writes"],
+  picture: null,
   cluster: { preset: "postgres-async" },
   compareWith: noFencing.id,
   say: {
@@ -83,6 +87,8 @@ const leaseAndSync: ActInput = {
   ...primaryCutOff,
   id: "fencing-and-sync",
   title: "Fencing and a sync replica",
+  figures: ["lost-writes"],
+  picture: "logs",
   cluster: { preset: "postgres-sync" },
   // With three sites the primary ends up alone, so its synchronous replica is always on the side that can promote it.
   cities: 3,

@@ -17,6 +17,8 @@ const farReplicas = { ...farPrimary, from: "$replicas" } as const;
 export const readsDuringFailover: ActInput = {
   id: "reads-during-failover",
   title: "Reads during a failover",
+  figures: ["reads-while-down"],
+  picture: null,
   minutes: 5,
   // A long timeout, so that students have time to try both.
   cluster: {
@@ -54,6 +56,7 @@ export const readsDuringFailover: ActInput = {
 export const pausedPrimary: ActInput = {
   id: "paused-primary",
   title: "A long pause",
+  picture: null,
   minutes: 5,
   cluster: { preset: "postgres-async", ack: "off", fencing: ["lease-tick"] },
   cities: 3,
@@ -94,6 +97,8 @@ export const pausedPrimary: ActInput = {
 export const singleThreadReplay: ActInput = {
   id: "single-thread-replay",
   title: "Replay on one thread",
+  figures: ["lag"],
+  picture: "lag",
   minutes: 4,
   cluster: { preset: "postgres-async", capacity: { opsPerSec: 20 } },
   cities: 3,
@@ -130,6 +135,7 @@ const whoIsFast: Omit<Question, "ask"> = {
 export const distantPrimary: ActInput = {
   id: "distant-primary",
   title: "Far from the primary",
+  picture: null,
   minutes: 4,
   cluster: { preset: "postgres-async", route: "local" },
   cities: 5,
@@ -156,6 +162,7 @@ export const writeAnywhere: ActInput = {
   ...distantPrimary,
   id: "write-anywhere",
   title: "The same, active-active",
+  picture: null,
   compareWith: distantPrimary.id,
   cluster: { mode: "active-active", merge: "crdt", route: "local" },
   say: {
@@ -180,6 +187,7 @@ export const writeAnywhere: ActInput = {
 export const keptConflict: ActInput = {
   id: "kept-conflict",
   title: "A conflict in CouchDB",
+  picture: null,
   minutes: 5,
   cluster: { preset: "couchdb" },
   cities: 5,
@@ -219,6 +227,7 @@ export const keptConflict: ActInput = {
 export const rejectedConflict: ActInput = {
   id: "rejected-conflict",
   title: "A conflict in Galera",
+  picture: null,
   minutes: 5,
   cluster: { preset: "galera" },
   cities: 5,
@@ -256,6 +265,8 @@ export const rejectedConflict: ActInput = {
 export const chooseArchitecture: ActInput = {
   id: "choose-an-architecture",
   title: "Choose an architecture",
+  figures: ["lost-writes", "downtime"],
+  picture: "logs",
   minutes: 14,
   cluster: { preset: "postgres-async" },
   cities: 3,

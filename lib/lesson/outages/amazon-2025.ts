@@ -70,6 +70,8 @@ export const amazon2025: Outage = {
   act: {
     id: "amazon-2025",
     title: "A stale write arrives late",
+    figures: ["failed-writes"],
+    picture: null,
     minutes: 7,
     cluster: { preset: "postgres-async" },
     cities: 3,

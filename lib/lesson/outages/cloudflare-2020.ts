@@ -76,6 +76,8 @@ export const cloudflare2020: Outage = {
   act: {
     id: "cloudflare-2020",
     title: "A partial partition",
+    figures: ["downtime"],
+    picture: null,
     minutes: 7,
     cluster: { preset: "etcd-raft", raft: { preVote: false, checkQuorum: false } },
     cities: 3,

@@ -71,6 +71,8 @@ export const github2018: Outage = {
   act: {
     id: "github-2018",
     title: "A 43-second partition",
+    figures: ["lost-writes"],
+    picture: "logs",
     minutes: 7,
     cluster: { preset: "mysql-semisync", ack: "async", detector: { kind: "fixed" } },
     cities: 3,

@@ -61,6 +61,8 @@ export const gitlab2017: Outage = {
   act: {
     id: "gitlab-2017",
     title: "Wiping the wrong database",
+    figures: ["lost-writes"],
+    picture: "logs",
     minutes: 7,
     cluster: { preset: "postgres-async" },
     cities: 2,

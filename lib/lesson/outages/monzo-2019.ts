@@ -102,6 +102,8 @@ export const monzo2019: Outage = {
   act: {
     id: "monzo-2019",
     title: "Empty replicas",
+    figures: ["stale-reads"],
+    picture: null,
     minutes: 7,
     cluster: {
       mode: "quorum",

@@ -81,6 +81,8 @@ export const pagerduty2013: Outage = {
   act: {
     id: "pagerduty-2013",
     title: "A shared network path",
+    figures: ["downtime"],
+    picture: null,
     minutes: 7,
     cluster: { preset: "etcd-raft" },
     cities: 3,

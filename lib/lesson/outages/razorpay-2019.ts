@@ -67,6 +67,8 @@ export const razorpay2019: Outage = {
   act: {
     id: "razorpay-2019",
     title: "Did every payment survive?",
+    figures: ["lost-writes"],
+    picture: "logs",
     minutes: 7,
     cluster: { preset: "rds-multi-az", ack: "off" },
     cities: 2,

@@ -77,6 +77,8 @@ export const stripe2019: Outage = {
   act: {
     id: "stripe-2019",
     title: "Two stalled replicas",
+    figures: ["downtime"],
+    picture: null,
     minutes: 7,
     cluster: { preset: "mongodb-replica-set" },
     cities: 5,

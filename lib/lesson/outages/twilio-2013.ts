@@ -75,6 +75,8 @@ export const twilio2013: Outage = {
   act: {
     id: "twilio-2013",
     title: "The primary restarts empty",
+    figures: ["lost-writes"],
+    picture: null,
     minutes: 7,
     cluster: { mode: "active-passive", failover: "manual" },
     cities: 3,
