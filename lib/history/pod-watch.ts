@@ -208,9 +208,8 @@ function watchRun(
     const { call, end } = operation;
     if (!isRead(end.f)) for (const part of [outages, waits]) part.ended(operation);
     if (late.has(end.id)) return;
-    service.ended(operation);
+    for (const part of [service, loadMeter, mechanisms]) part.ended(operation);
     if (!isBackground(end.id)) foregroundService.ended(operation);
-    loadMeter.ended(operation);
     if (isRead(end.f)) staleReads.read(operation);
     if (isRead(end.f) || end.kind !== "ok") return;
     staleReads.saved(operation);
@@ -387,6 +386,7 @@ function watchRun(
           plan,
           mechanisms,
           failbackMs: failoverTimer.failbackMs(changes),
+          lagsAt: loadMeter.lagsAt,
           load: loadMeter.read(plan?.watched ?? { fromMs: 0, toMs: nowMs }),
         },
         nowMs,

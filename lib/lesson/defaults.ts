@@ -10,7 +10,8 @@ import type { Act } from "./schema";
 export function pictureOf(act: Act, { mode, merge }: Cluster): PictureName | null {
   if (act.picture !== undefined) return act.picture;
   const asks = act.predict?.truth.metric;
-  if (act.result === "load" || asks === "customersWaitMs" || asks === "failbackMs") return null;
+  if (act.result === "load") return "load";
+  if (asks === "customersWaitMs" || asks === "failbackMs") return null;
   if (mode === "consensus") return "raft";
   if (mode === "quorum") return "quorum";
   if (mode === "active-active") return merge === "crdt" ? "crdt" : "lww";
@@ -44,6 +45,7 @@ export function figuresOf(act: Act, withholdsCrdt = false): FigureName[] {
     return withholdsCrdt
       ? ["votes-cast", "votes-kept"]
       : ["votes-cast", "votes-kept", "votes-kept-otherwise"];
-  if (act.predict?.truth.metric === "lostShare" && act.break.some((step) => step.do === "clock")) return ["clock-skew", "lost-writes"];
+  if (act.predict?.truth.metric === "lostShare" && act.break.some((step) => step.do === "clock"))
+    return ["clock-skew", "lost-writes"];
   return [...figuresByMetric[act.predict?.truth.metric ?? (act.result === "load" ? "peakLoad" : "downMs")]];
 }

@@ -2,7 +2,7 @@
 
 import type { ActMetrics } from "../history/act/act-metrics";
 import { classResultOf } from "../history/act/class-result";
-import { drawPicture } from "../history/mechanisms/pictures";
+import { illustrate } from "../history/mechanisms/pictures";
 import { canonicalJson } from "../kernel/json";
 import type { Cluster } from "../protocol/cluster";
 import type { SiteId } from "../protocol/ids";
@@ -52,8 +52,7 @@ export function resultOf(act: Act, run: ActRun, evidence: Evidence): ActResult {
     isSameKind || act.picture === null ? act : { ...act, picture: undefined },
     cluster,
   );
-  const mechanism = picture && drawPicture(picture, metrics.evidence(), counted);
-  return { ...result, ...(mechanism && { mechanism }) };
+  return { ...result, ...illustrate(picture, metrics.evidence(), counted) };
 }
 
 /** Quorum sizes follow the class, so in a small one they differ from those in the question. */

@@ -1,3 +1,4 @@
+import { besideEarlier } from "../history/mechanisms/latency";
 import type { Cluster } from "../protocol/cluster";
 import { formatCount } from "../protocol/format";
 import type { SeatId } from "../protocol/ids";
@@ -171,6 +172,10 @@ function actSnapshot({ acts }: Lesson, act: Act, index: number, state: LessonSta
   const result = shownResultOf(state, index)?.result ?? null;
   const isExplained = shown?.index === index ? shown.step === "explain" : result !== null;
   const isRevealed = isExplained && result !== null && result.truth !== null;
+  const earlier = shownResultOf(
+    state,
+    acts.findIndex(({ id }) => id === act.compareWith),
+  )?.result?.mechanism;
   const headline = result && headlineOf(act, result);
   const withholdsCrdt = acts.slice(index + 1).some(({ cluster }) => cluster.merge === "crdt");
   const answer = isRevealed ? act.predict?.answers.find((_, i) => i === result.truth) : undefined;
@@ -186,7 +191,7 @@ function actSnapshot({ acts }: Lesson, act: Act, index: number, state: LessonSta
     does: act.task.do,
     figures: figuresOf(act, withholdsCrdt),
     ...(act.compareWith !== undefined && { compareWith: act.compareWith }),
-    result,
+    result: result?.mechanism ? { ...result, mechanism: besideEarlier(result.mechanism, earlier) } : result,
     ...(headline && { headline }),
     ...(withholdsCrdt && { withholdsCrdt }),
     expected: isRevealed ? countsOf(act, state) : null,

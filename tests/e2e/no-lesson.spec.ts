@@ -135,7 +135,7 @@ test("the projector shows the timeout running out and then its diagram, and Deta
   await command(server, lab, { do: "crash", site: primary.site });
   await expect(page.getByText(/^No heartbeat from Mumbai for/)).toBeVisible();
   await expect(page.locator("[data-mechanism=heartbeats]")).toContainText(
-    /Mumbai went silent, and was declared dead after the .* timeout\. Frankfurt was then promoted/,
+    /Mumbai went silent, and Frankfurt was promoted after the .* timeout/,
   );
 });
 

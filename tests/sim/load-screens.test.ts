@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { liveLoadsOf, loadRowsOf } from "@/app/_shared/mechanisms/load-rows";
 import { comparisonOf } from "@/app/_shared/results/comparison";
 import { formatShare, liveLoadHeadline } from "@/app/_shared/results/load-text";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import { csvOf } from "@/app/report/_components/report-csv";
-import { liveLoadsOf, loadRowsOf } from "@/app/screen/_components/load-rows";
 import { sceneOf } from "@/app/screen/_components/scene";
 import { loadMeasuresOf } from "@/lib/history/act/load";
 import { must } from "@/lib/kernel/assert";

@@ -9,8 +9,8 @@ import {
   GroupLabel,
   headClass,
   rowHeadClass,
-  sinceLastSwitch,
   tableClass,
+  totalHeading,
 } from "./parts";
 
 /** What Yjs held at each side, and the merge of those copies. */
@@ -24,18 +24,11 @@ function CounterMerge({ data: { copies, counts, didRun, omitsEarlier }, nameOf, 
   return (
     <Figure
       kind="crdt"
-      caption={[
+      caption={
         didRun
           ? "Merging keeps the highest count in each column, and adds them up."
-          : "A CRDT would keep the highest count in each column, and add them up.",
-        omitsEarlier && sinceLastSwitch,
-        counts.some(({ sites, byCopy, merged }) =>
-          copies.some(
-            (copy, row) =>
-              copy.sides === 1 && sites.every((site) => copy.sites.includes(site)) && byCopy[row] !== merged,
-          ),
-        ) && "Some cities reconnected earlier than others, and kept writing.",
-      ]}
+          : "A CRDT would keep the highest count in each column, and add them up."
+      }
     >
       <table className={`${tableClass} border-spacing-x-[0.2em]`}>
         <thead>
@@ -46,7 +39,7 @@ function CounterMerge({ data: { copies, counts, didRun, omitsEarlier }, nameOf, 
                 <GroupLabel group={column} nameOf={nameOf} />
               </th>
             ))}
-            <th className={`${headClass} text-right`}>Total</th>
+            <th className={`${headClass} text-right`}>{totalHeading(omitsEarlier)}</th>
           </tr>
         </thead>
         <tbody>
@@ -92,11 +85,7 @@ function SetMerge({ data: { copies, elements, moreElements, didRun }, nameOf, ow
   return (
     <Figure
       kind="crdt"
-      caption={[
-        didRun ? "The set records every addition." : "A CRDT set would record every addition.",
-        "A removal cancels only the additions that its side had seen.",
-        moreElements > 0 && `${formatCount(moreElements, "more element is", "more elements are")} not shown.`,
-      ]}
+      caption={`In a CRDT set, a removal ${didRun ? "cancels" : "would cancel"} only the additions that its side had seen.`}
     >
       <table className={`${tableClass} border-spacing-x-[0.2em]`}>
         <thead>
@@ -129,6 +118,9 @@ function SetMerge({ data: { copies, elements, moreElements, didRun }, nameOf, ow
           ))}
         </tbody>
       </table>
+      {moreElements > 0 && (
+        <p className="text-[0.9em] text-muted">and {formatCount(moreElements, "more element")}</p>
+      )}
     </Figure>
   );
 }

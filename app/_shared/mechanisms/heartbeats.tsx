@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { formatDuration, formatSetting, seconds } from "@/lib/protocol/format";
+import { formatSetting, seconds } from "@/lib/protocol/format";
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import { SiteIcon } from "../site/site-mark";
 import { cx } from "../ui/cx";
@@ -8,8 +8,8 @@ import { type DiagramProps, Figure, Label } from "./parts";
 /** The time axis ends this far across, which leaves room for the last label. */
 const usedPct = 90;
 const maxMissed = 12;
-/** A smaller gap between the last heartbeat and the failure is not worth explaining. */
-const noticeableMs = 100;
+/** Any further left, the note on the missed heartbeats would touch the one on the last heartbeat. */
+const minMissedPct = 55;
 
 /** The old primary's last heartbeats, the coordinator's wait and the promotion, to scale. */
 export function HeartbeatsDiagram({ data, nameOf, own }: DiagramProps<"heartbeats">) {
@@ -22,8 +22,7 @@ export function HeartbeatsDiagram({ data, nameOf, own }: DiagramProps<"heartbeat
     ? Math.min(maxMissed, Math.floor((removedMs - lastMs) / heartbeatMs - 0.25))
     : 0;
   const missedMs = Array.from({ length: missedCount }, (_, i) => lastMs + (i + 1) * heartbeatMs);
-  // Far enough from the other note to leave it room.
-  const missedPct = Math.max(pct(missedMs.at(-1) ?? removedMs), pct(lastMs) + 30, 60);
+  const missedPct = pct(missedMs.at(-1) ?? lastMs);
   const beats = (times: readonly number[], className: string) =>
     [...new Set(times)]
       .filter((ms) => ms >= startMs)
@@ -38,7 +37,7 @@ export function HeartbeatsDiagram({ data, nameOf, own }: DiagramProps<"heartbeat
           <Note pct={pct(lastMs)} side="above" align={isSilent && pct(lastMs) < 20 ? "start" : "end"}>
             last heartbeat
           </Note>
-          {missedCount > 0 && (
+          {missedPct >= Math.max(minMissedPct, pct(lastMs) + 20) && (
             <Note pct={missedPct} side="above" align="end">
               missed
             </Note>
@@ -86,21 +85,12 @@ export function HeartbeatsDiagram({ data, nameOf, own }: DiagramProps<"heartbeat
   );
 }
 
-function captionOf(data: MechanismOf<"heartbeats">, from: string, to: string) {
-  const { cause, oldBeatsMs, timeoutMs, failedMs } = data;
-  // The page gives the failover time. A second time, measured from another moment, would seem to contradict it.
-  const promotion = `${to} was then promoted.`;
+/** The page gives the failover time. A second time, measured from another moment, would seem to contradict it. */
+function captionOf({ cause, timeoutMs }: MechanismOf<"heartbeats">, from: string, to: string): string {
   if (cause === "released")
-    return [`${from} released its lease as it shut down, so there was no timeout to wait for.`, promotion];
-  const gapMs = (failedMs ?? 0) - (oldBeatsMs.at(-1) ?? 0);
-  return [
-    timeoutMs === undefined
-      ? `${from} went silent, and was declared dead.`
-      : `${from} went silent, and was declared dead after the ${formatSetting(timeoutMs)} timeout.`,
-    promotion,
-    gapMs >= noticeableMs &&
-      `The wait began at its last heartbeat, ${formatDuration(gapMs)} before it failed.`,
-  ];
+    return `${from} released its lease as it shut down, so ${to} was promoted without a timeout.`;
+  const wait = timeoutMs === undefined ? "a timeout" : `the ${formatSetting(timeoutMs)} timeout`;
+  return `${from} went silent, and ${to} was promoted after ${wait}, which runs from the last heartbeat.`;
 }
 
 function Lane({

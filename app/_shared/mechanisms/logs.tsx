@@ -8,7 +8,8 @@ type Logs = MechanismOf<"logs">;
 
 /** The ends of the sites' logs at a failover, or at a stale read. */
 export function LogsDiagram({ data, nameOf, own }: DiagramProps<"logs">) {
-  const { about, logs, entries } = data;
+  const { about, logs, more } = data;
+  const entries = entriesThatFit(data);
   const isFailover = about === "failover";
   const lastShown = entries.at(-1)?.lsn ?? 0;
   const columns = entries.length + Number((logs[0]?.lsn ?? 0) > lastShown);
@@ -48,15 +49,39 @@ export function LogsDiagram({ data, nameOf, own }: DiagramProps<"logs">) {
           </LogRow>
         ))}
       </ul>
+      {more > 0 && (
+        <p className="mt-[0.3em] text-[0.9em] text-muted">and {formatCount(more, "other replica")}</p>
+      )}
     </Figure>
   );
 }
 
-function RowNote({ data: { about, logs, missed }, row }: { readonly data: Logs; readonly row: number }) {
+const maxWideEntries = 5;
+
+/** Three digits need wider boxes, so fewer entries are drawn around the end of the second log. */
+function entriesThatFit({ entries, logs, about }: Logs): Logs["entries"] {
+  if (entries.every(({ lsn }) => lsn < 100)) return entries;
+  const end = about === "failover" ? (logs[1]?.lsn ?? 0) + 3 : Number.POSITIVE_INFINITY;
+  return entries.filter(({ lsn }) => lsn <= end).slice(-maxWideEntries);
+}
+
+function RowNote({
+  data: { about, logs, missed, unacknowledged },
+  row,
+}: {
+  readonly data: Logs;
+  readonly row: number;
+}) {
   const behind = (logs[0]?.lsn ?? 0) - (logs[row]?.lsn ?? 0);
   const distance = behind === 0 ? "up to date" : `${behind} behind`;
   if (about === "stale-read") return row === 0 ? "acknowledged the write" : <Lost>stale read</Lost>;
-  if (row === 0) return missed > 0 ? <Lost>{`${missed} acknowledged, then lost`}</Lost> : "the old primary";
+  if (row === 0 && missed > 0) return <Lost>{`${missed} acknowledged, then lost`}</Lost>;
+  if (row === 0)
+    return unacknowledged ? (
+      <b className="font-strong">{unacknowledged} never acknowledged</b>
+    ) : (
+      "the old primary"
+    );
   return row === 1 ? (
     <>
       <b className="font-strong">promoted</b>, {distance}
@@ -66,29 +91,15 @@ function RowNote({ data: { about, logs, missed }, row }: { readonly data: Logs; 
   );
 }
 
-function captionOf({ about, logs, more, entries, missed }: Logs, nameOf: NameOf) {
-  const [primary, second, rival] = logs;
-  if (primary === undefined || second === undefined) return [];
+function captionOf({ about, logs, missed, unacknowledged }: Logs, nameOf: NameOf): string {
+  const [primary, second] = logs;
+  if (primary === undefined || second === undefined) return "";
   const [first, other] = [nameOf(primary.site), nameOf(second.site)];
   if (about === "stale-read")
-    return [
-      `${first} had acknowledged entry ${primary.lsn}, but ${other} had applied only up to entry ${second.lsn} when it answered a read.`,
-    ];
-  const why =
-    rival === undefined
-      ? `${other} was the only replica that could be promoted.`
-      : rival.lsn < second.lsn
-        ? `${other} was promoted because it had the longest log.`
-        : rival.lsn === second.lsn
-          ? `${other} was promoted, and no replica had a longer log.`
-          : `${other} was promoted although ${nameOf(rival.site)} had a longer log.`;
-  return [
-    why,
-    more > 0 && `${formatCount(more, "other replica is", "other replicas are")} not shown.`,
-    missed > 0
-      ? `${other} lacked ${formatCount(missed, "write")} that ${first} had acknowledged.`
-      : `${other} had every write that ${first} had acknowledged.`,
-    entries.some(({ lsn, isMissed }) => lsn > second.lsn && !isMissed) &&
-      "Dashed entries with a number were dropped without losing an acknowledged write.",
-  ];
+    return `${first} had acknowledged entry ${primary.lsn}, but ${other} answered a read before applying it.`;
+  if (missed > 0)
+    return `${other} was promoted without ${formatCount(missed, "write")} that ${first} had acknowledged.`;
+  return unacknowledged && unacknowledged === primary.lsn - second.lsn
+    ? `${first} had acknowledged none of the entries that ${other} lacked, so no saved write was lost.`
+    : `${other} had every write that ${first} had acknowledged.`;
 }

@@ -10,8 +10,8 @@ import {
   headClass,
   Lost,
   rowHeadClass,
-  sinceLastSwitch,
   tableClass,
+  totalHeading,
 } from "./parts";
 
 type Copy = MechanismOf<"lww">["copies"][number];
@@ -19,12 +19,16 @@ type Copy = MechanismOf<"lww">["copies"][number];
 const maxValueChars = 60;
 
 /** Each side's value and timestamp. The latest timestamp replaces the others. */
-export function LwwDiagram({ data: { copies, didRun, omitsEarlier }, nameOf, own }: DiagramProps<"lww">) {
+export function LwwDiagram({
+  data: { key, copies, didRun, omitsEarlier },
+  nameOf,
+  own,
+}: DiagramProps<"lww">) {
   const winner = copies.at(-1);
   if (winner === undefined) return null;
   const show = ({ value }: Copy) =>
     value === null ? "nothing" : formatValueForDisplay(value, nameOf, maxValueChars);
-  const isTotal = typeof winner.value === "number";
+  const isNumber = typeof winner.value === "number";
   const realMs = ({ stampMs, skewMs = 0 }: Copy) => stampMs - skewMs;
   const wasOlder = copies.some((copy) => realMs(copy) > realMs(winner));
   // Only totals that began at zero can be checked against the votes that were lost.
@@ -34,19 +38,19 @@ export function LwwDiagram({ data: { copies, didRun, omitsEarlier }, nameOf, own
   return (
     <Figure
       kind="lww"
-      caption={[
-        didRun
-          ? "Last-write-wins keeps the copy with the latest timestamp."
-          : "Last-write-wins would keep only the copy with the latest timestamp.",
-        isTotal && omitsEarlier && sinceLastSwitch,
-        wasOlder && "Because a clock was wrong, that was not the latest write.",
-      ]}
+      caption={
+        winner.isAdjusted
+          ? "The second writer had seen the first timestamp, so its clock chose a later one."
+          : `Last-write-wins ${didRun ? "keeps" : "would keep only"} the copy with the latest timestamp${wasOlder ? ", which here was not the latest write" : ""}.`
+      }
     >
       <table className={tableClass}>
         <thead>
           <tr>
             <th className={`${headClass} pl-0 text-left`}>Copy at</th>
-            <th className={headClass}>{isTotal ? "Total" : "Value"}</th>
+            <th className={headClass}>
+              {omitsEarlier || key.startsWith("votes") ? totalHeading(omitsEarlier) : "Value"}
+            </th>
             <th className={headClass}>Timestamp</th>
             <th className={headClass}>
               <span className="sr-only">Outcome</span>
@@ -60,12 +64,13 @@ export function LwwDiagram({ data: { copies, didRun, omitsEarlier }, nameOf, own
                 <GroupLabel group={copy} nameOf={nameOf} own={own} />
               </th>
               <td
-                className={`${cellClass(copy === winner)} rounded-r-none ${isTotal ? "whitespace-nowrap" : "wrap-anywhere"}`}
+                className={`${cellClass(copy === winner)} rounded-r-none ${isNumber ? "whitespace-nowrap" : "wrap-anywhere"}`}
               >
                 {copy.sides > 1 ? "…" : show(copy)}
               </td>
               <td className={`${cellClass(copy === winner)} rounded-l-none`}>
                 <span className="font-medium">{copy.sides > 1 ? "earlier" : timestampOf(copy.stampMs)}</span>
+                {copy.isAdjusted && <span className="block text-[0.9em]"> with a higher counter</span>}
                 {copy.skewMs !== undefined && (
                   <span className="block text-[0.9em]">{` clock ${seconds(Math.abs(copy.skewMs))} ${copy.skewMs > 0 ? "fast" : "slow"}`}</span>
                 )}
@@ -73,6 +78,8 @@ export function LwwDiagram({ data: { copies, didRun, omitsEarlier }, nameOf, own
               <td className="pl-[0.6em] text-left">
                 {copy === winner ? (
                   <b className="font-strong">latest, so it is kept</b>
+                ) : winner.isAdjusted ? (
+                  "replaced"
                 ) : (
                   <Outcome copy={copy} countsVotes={countsVotes} />
                 )}
@@ -85,7 +92,7 @@ export function LwwDiagram({ data: { copies, didRun, omitsEarlier }, nameOf, own
             <th scope="row" className={rowHeadClass}>
               After the merge
             </th>
-            <td colSpan={3} className={`text-left wrap-anywhere ${isTotal ? "text-[1.6em]" : ""}`}>
+            <td colSpan={3} className={`text-left wrap-anywhere ${isNumber ? "text-[1.6em]" : ""}`}>
               {show(winner)}
             </td>
           </tr>

@@ -2,11 +2,16 @@ import { unreachable } from "@/lib/kernel/assert";
 import type { Mechanism } from "@/lib/protocol/lab/mechanism";
 import { CrdtDiagram } from "./crdt";
 import { HeartbeatsDiagram } from "./heartbeats";
+import { LagDiagram } from "./lag";
+import { LatencyDiagram } from "./latency";
+import { LoadDiagram } from "./load";
 import { LogsDiagram } from "./logs";
 import { LwwDiagram } from "./lww";
 import type { DiagramProps } from "./parts";
 import { QuorumDiagram } from "./quorum";
+import { QuorumSidesDiagram } from "./quorum-sides";
 import { RaftDiagram } from "./raft";
+import { VersionsDiagram } from "./versions";
 
 type Props = DiagramProps<Mechanism["kind"]>;
 
@@ -25,6 +30,16 @@ export function MechanismDiagram({ data, ...rest }: Props) {
       return <RaftDiagram data={data} {...rest} />;
     case "quorum":
       return <QuorumDiagram data={data} {...rest} />;
+    case "quorum-sides":
+      return <QuorumSidesDiagram data={data} {...rest} />;
+    case "latency":
+      return <LatencyDiagram data={data} {...rest} />;
+    case "versions":
+      return <VersionsDiagram data={data} {...rest} />;
+    case "lag":
+      return <LagDiagram data={data} {...rest} />;
+    case "load":
+      return <LoadDiagram data={data} {...rest} />;
     default:
       return unreachable(data);
   }

@@ -1,4 +1,4 @@
-/** What the six diagrams share. Everything is sized in em, so one component serves a phone and the projector. */
+/** What the diagrams share. Everything is sized in em, so one component serves a phone and the projector. */
 
 import type { ReactNode } from "react";
 import { formatCount } from "@/lib/protocol/format";
@@ -20,21 +20,24 @@ export function Figure({
   children,
 }: {
   readonly kind: Mechanism["kind"];
-  readonly caption: readonly (string | false | undefined)[];
+  /** One sentence. */
+  readonly caption: string;
   readonly children: ReactNode;
 }) {
   return (
     <figure data-mechanism={kind} className="@container min-w-0 leading-tight print-exact">
       {children}
       <figcaption className="mt-[0.7em] leading-snug text-pretty">
-        {caption.filter(Boolean).join(" ")}
+        {caption.replace(/(\d) (m?s)\b/g, "$1\u00a0$2")}
       </figcaption>
     </figure>
   );
 }
 
 /** Says what a counter's totals cover, since the figures beside them count only the partition's writes. */
-export const sinceLastSwitch = "Totals count from the last change of system.";
+export const totalHeading = (omitsEarlier = false) => (omitsEarlier ? "Total on this system" : "Total");
+
+export const sideTints = ["bg-ice", "bg-sand", "bg-heath"];
 
 /** The name of a row or column, followed by "you" if it includes the reader's city. */
 export function Label({ text, isOwn }: { readonly text: string; readonly isOwn: boolean }) {

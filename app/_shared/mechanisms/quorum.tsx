@@ -55,14 +55,11 @@ export function QuorumDiagram({ data, nameOf, own }: DiagramProps<"quorum">) {
   return (
     <Figure
       kind="quorum"
-      caption={[
-        `${write.sites.length} + ${read.sites.length} answers, for a key with ${formatCount(replicas, "replica")}.`,
-        both.length === 0 ? "No site answered both." : `They overlap at ${shared}.`,
-        isStale
-          ? "The read missed the write, which had been acknowledged before it began."
-          : "The read returned the write.",
-        standIns.length > 0 && "A stand-in answers for a replica that cannot be reached.",
-      ]}
+      caption={
+        both.length === 0
+          ? "No site answered both requests, so the read missed an acknowledged write."
+          : `The quorums overlap at ${shared}, ${isStale ? "but the read missed" : "so the read returned"} the write.`
+      }
     >
       <table className={`${tableClass} border-spacing-x-[0.2em]`}>
         <thead>
@@ -107,7 +104,8 @@ export function QuorumDiagram({ data, nameOf, own }: DiagramProps<"quorum">) {
           ))}
         </tbody>
       </table>
-      <p className="mt-[0.3em] text-right font-strong">
+      <p className="mt-[0.3em] flex items-center justify-between font-strong">
+        <span>{`W = ${write.sites.length}, R = ${read.sites.length}, N = ${replicas} `}</span>
         {isStale ? <Lost>stale read</Lost> : `overlap: ${both.length}`}
       </p>
     </Figure>

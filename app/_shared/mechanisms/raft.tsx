@@ -2,12 +2,10 @@ import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import type { NameOf } from "../site/names";
 import { SiteIcon } from "../site/site-mark";
 import { cx } from "../ui/cx";
-import { type DiagramProps, Entry, Figure, Label, LogRow, More } from "./parts";
+import { type DiagramProps, Entry, Figure, Label, LogRow, More, sideTints } from "./parts";
 
 type Raft = MechanismOf<"raft">;
 type Voter = Raft["voters"][number];
-
-const tints = ["bg-ice", "bg-sand", "bg-heath"];
 
 /** The voters' logs at the end of a fault, by side of the partition. Each entry shows its term. */
 export function RaftDiagram({ data, nameOf, own }: DiagramProps<"raft">) {
@@ -20,12 +18,17 @@ export function RaftDiagram({ data, nameOf, own }: DiagramProps<"raft">) {
   return (
     <Figure kind="raft" caption={captionOf(data, nameOf)}>
       <div className="grid gap-y-[0.3em]">
+        <p className="text-[0.9em] text-muted">
+          Log entries, by term
+          {voters.some(({ entries }) => entries.some(({ state }) => state !== "committed")) &&
+            " (dashed: not committed)"}
+        </p>
         {sides.map((side) => (
           <ul
             key={side ?? "all"}
             className={cx(
               "grid gap-y-[0.2em]",
-              side !== undefined && `rounded-[0.4em] p-[0.3em] ${tints[side % tints.length]}`,
+              side !== undefined && `rounded-[0.4em] p-[0.3em] ${sideTints[side % sideTints.length]}`,
             )}
           >
             {ordered
@@ -60,6 +63,9 @@ export function RaftDiagram({ data, nameOf, own }: DiagramProps<"raft">) {
                     </Entry>
                   ))}
                   <More count={voter.more} />
+                  {voter.entries.length === 0 && (
+                    <span className="col-span-full text-[0.9em]">reported no recent entries</span>
+                  )}
                 </LogRow>
               ))}
           </ul>
@@ -83,22 +89,30 @@ function noteOn(voter: Voter, data: Raft, nameOf: NameOf) {
   if (voter.site === oldLeader.site)
     return `led term ${oldLeader.term}, ${voter.isDown ? "then stopped" : `on a side of ${reachOf(voter, data)}`}`;
   if (newLeader?.votedBy.includes(voter.site)) return `voted for ${nameOf(newLeader.site)}`;
-  return voter.isDown ? "stopped" : "";
+  if (voter.isDown) return "stopped";
+  if (voter.isPartial) return "rest of log not reported";
+  const reach = reachOf(voter, data);
+  if (!voter.wasCandidate || reach >= majorityOf(data)) return "";
+  return (
+    <b
+      className={newLeader ? "font-normal" : "font-strong"}
+    >{`candidate, ${reach} of ${voters.length} in reach`}</b>
+  );
 }
 
-function captionOf(data: Raft, nameOf: NameOf) {
+const majorityOf = ({ voters }: Raft) => Math.floor(voters.length / 2) + 1;
+
+function captionOf(data: Raft, nameOf: NameOf): string {
   const { voters, oldLeader, newLeader } = data;
-  const states = voters.flatMap(({ entries }) => entries.map(({ state }) => state));
-  const majority = Math.floor(voters.length / 2) + 1;
-  const hasMajority = voters.some((voter) => reachOf(voter, data) >= majority);
-  return [
-    `Each entry shows its term, and a majority is ${majority} of ${voters.length}.`,
-    newLeader === null &&
-      (hasMajority
-        ? `No leader replaced ${nameOf(oldLeader.site)}.`
-        : "No majority was left to elect a leader or commit an entry."),
-    voters.some(({ entries }) => entries.length === 0) && "A site without entries held no recent writes.",
-    states.some((state) => state !== "committed") && "Dashed entries were not committed.",
-    states.includes("replaced") && "Those struck out were replaced by a later leader’s.",
-  ];
+  const majority = `${majorityOf(data)} of ${voters.length}`;
+  const old = nameOf(oldLeader.site);
+  if (newLeader !== null)
+    return voters.some(({ entries }) => entries.some(({ state }) => state === "replaced"))
+      ? `${old}’s last entries were never committed, so ${nameOf(newLeader.site)}’s replaced them.`
+      : `A majority is ${majority}, so ${nameOf(newLeader.site)} could be elected.`;
+  if (voters.some((voter) => reachOf(voter, data) >= majorityOf(data)))
+    return `A majority is ${majority}, and no leader replaced ${old}.`;
+  return voters.some(({ wasCandidate }) => wasCandidate)
+    ? `Every election failed, because a candidate needs ${majority} votes.`
+    : `Without a majority of ${majority}, no entry could be committed.`;
 }

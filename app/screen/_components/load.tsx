@@ -1,4 +1,6 @@
 import type { ReactNode } from "react";
+import { LoadBars } from "@/app/_shared/mechanisms/load-bars";
+import { liveLoadsOf, loadRowsOf } from "@/app/_shared/mechanisms/load-rows";
 import { describeRejections, liveLoadHeadline } from "@/app/_shared/results/load-text";
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
@@ -6,8 +8,6 @@ import { formatCount } from "@/lib/protocol/format";
 import type { ActLoad } from "@/lib/protocol/lab/act-load";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { Disruptions } from "./disruptions";
-import { LoadBars } from "./load-bars";
-import { liveLoadsOf, loadRowsOf } from "./load-rows";
 import { Mistake, PredictionSummary } from "./predictions";
 import { ActFooter, fitFontSize, ProjectorFrame, StaggeredLines, staggerDelay } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
@@ -22,7 +22,7 @@ export function LiveLoad({ lab, pod }: { readonly lab: LabSnapshot; readonly pod
       headline={liveLoadHeadline(sites, nameOf)}
       footer={<ActFooter lab={lab} right={lab.lesson?.act?.waitingFor} />}
     >
-      <LoadBars rows={loadRowsOf(sites, nameOf)} />
+      <LoadBars rows={loadRowsOf(sites, nameOf)} className="text-[2.25rem]" />
       <p className="text-[3.5rem] tracking-[-0.02em]">
         {capacity && `In this lab, a site can serve ${formatCount(capacity.opsPerSec, "request")} a second.`}
       </p>
@@ -47,7 +47,7 @@ export function LoadResult({
       headline={accountOf(act, nameOf).headline}
       footer={<ActFooter lab={lab} right={describeRejections(load)} />}
     >
-      <LoadBars rows={loadRowsOf(load.sites, nameOf)} />
+      <LoadBars rows={loadRowsOf(load.sites, nameOf)} className="text-[2.25rem]" />
       <div className="in-turn space-y-3" style={staggerDelay(2)}>
         <PredictionSummary act={act} answers={answers} />
         <Mistake act={act} answers={answers} />

@@ -31,7 +31,7 @@ import { causeOf, slowClockLosers } from "./causes";
 import { concurrentWritesOf } from "./concurrent-writes";
 import { fastClockOf, fastSitesOf } from "./fast-clock";
 import type { OpFilter } from "./late-requests";
-import { loadMeasuresOf } from "./load";
+import { type LoadMeter, loadMeasuresOf } from "./load";
 import type { FailoverPhases } from "./phases";
 import { type Service, shareOf } from "./service";
 import type { VotesUnderLww } from "./votes";
@@ -83,6 +83,7 @@ export type ActEvidence = {
   readonly plan: ActPlan | undefined;
   readonly mechanisms: Mechanisms;
   readonly failbackMs: number | null;
+  readonly lagsAt: LoadMeter["lagsAt"];
   readonly load: ActLoad | null;
   readonly losses: readonly CityLoss[];
   /** The longest period without an acknowledged write. */

@@ -16,11 +16,13 @@ import { shareOf } from "./service";
 export type Period = { readonly fromMs: number; readonly toMs: number };
 
 /** Measures an act's load from the samples of sites that have a capacity. */
-type LoadMeter = {
+export type LoadMeter = {
   readonly add: (event: TraceEvent) => void;
   readonly ended: (operation: CompletedOp) => void;
   /** `played` is when the class was at work. Null without a capacity or without requests. */
   readonly read: (played: Period) => ActLoad | null;
+  /** The site's longest lag in each sample in which it applied a replicated write. */
+  readonly lagsAt: (site: string) => { atMs: number; lagMs: number }[];
 };
 
 /** What a site did since its last sample. `homes` has the client's city for each request served. */
@@ -76,6 +78,10 @@ export function createLoadMeter(sites: readonly SiteId[], roles: ReadonlyMap<str
       // No further sample arrives once the capacity has been removed.
       if (homes !== undefined && homes.length < maxHomesPerSample) homes.push(homeOf(call, sites));
     },
+    lagsAt: (site) =>
+      (histories.get(site)?.samples ?? []).flatMap(({ toMs, lagMs }) =>
+        lagMs === null ? [] : { atMs: Math.round(toMs), lagMs },
+      ),
     read(played) {
       const samples = new Map(sites.map((site) => [site, histories.get(site)?.samples ?? []]));
       return measure(

@@ -6,6 +6,7 @@ import type { TraceEvent } from "../../protocol/trace";
 import type { Attribution } from "../act/attribution";
 import type { ObservedFailover } from "../act/failover-time";
 import type { OpFilter } from "../act/late-requests";
+import type { CompletedOp } from "../operations";
 import { type PartitionPeriod, sideOf } from "../outages/partitions";
 import type { StaleRead } from "../reads/stale-reads";
 import type { Judge } from "../writes/judge";
@@ -20,6 +21,7 @@ import {
 } from "./primary-replica";
 import { createQuorumTracker } from "./quorum";
 import { createRaftTracker } from "./raft";
+import { createScriptedPuts } from "./scripted-puts";
 
 /** The pod's other trackers. */
 type Sources = {
@@ -30,8 +32,20 @@ type Sources = {
   readonly staleReads: (isWanted: OpFilter) => readonly StaleRead[];
 };
 
+/** `originMs` is the wall-clock time at which the pod's clock reads 0. */
+type View = {
+  readonly mode: string;
+  readonly rule: string;
+  readonly primary: string | null;
+  readonly originMs: number;
+};
+
 export type Mechanisms = {
   readonly add: (event: TraceEvent) => void;
+  readonly ended: (operation: CompletedOp) => void;
+  readonly view: () => View;
+  readonly quorum: ReturnType<typeof createQuorumTracker>;
+  readonly scriptedPuts: ReturnType<typeof createScriptedPuts>;
   /** Every diagram of the run or, given an `attribution`, only those of the faults that its act planned. */
   readonly all: (
     nowMs: number,
@@ -53,8 +67,9 @@ export function createMechanisms({ judge, isLate, partition, failovers, staleRea
   const raft = createRaftTracker();
   const quorum = createQuorumTracker();
   const copies = createCopyTracker(judge.write);
-  const parts = [primaryReplica, raft, quorum, copies];
-  let view = { mode: "", rule: "", originMs: 0 };
+  const scriptedPuts = createScriptedPuts();
+  const parts = [scriptedPuts, primaryReplica, raft, quorum, copies];
+  let view: View = { mode: "", rule: "", primary: null, originMs: 0 };
   let settled: { readonly healedMs: number; readonly diagrams: readonly Mechanism[] } | null = null;
 
   function writeFacts(isShown?: OpFilter): WriteFacts {
@@ -143,10 +158,18 @@ export function createMechanisms({ judge, isLate, partition, failovers, staleRea
       if (event.kind === "view") {
         // Ordering by update count is not what the diagram of timestamps shows.
         const rule = event.mode === "active-active" && !event.byUpdates ? event.merge : "";
-        view = { mode: event.mode, rule, originMs: event.wallMs - event.atMs };
+        const primary = event.mode === "active-passive" ? event.primary : null;
+        view = { mode: event.mode, rule, primary, originMs: event.wallMs - event.atMs };
       }
       for (const part of parts) part.add(event);
     },
+    ended(operation) {
+      scriptedPuts.ended(operation);
+      if (view.mode === "quorum") quorum.ended(operation);
+    },
+    view: () => view,
+    quorum,
+    scriptedPuts,
     all(nowMs, merges, attribution, isShown = (op) => !isLate(op)) {
       const logFilter = attribution && isShown;
       const stale = staleReads(isShown);

@@ -33,6 +33,7 @@ export function createPrimaryReplicaTracker() {
   /** Each replica's last applied entry. Unknown after a full sync or a change of role, until it applies another. */
   const appliedLsn = new Map<string, number>();
   const reads = createRecent<string, { readonly site: string; readonly lsn: number }>(maxReads);
+  const acknowledged = createRecent<string, true>(maxTrackedWrites);
   let isActive = false;
 
   function add(event: TraceEvent): void {
@@ -48,7 +49,8 @@ export function createPrimaryReplicaTracker() {
       appended.set(`${event.epoch} ${event.op}`, { op: event.op, site, ...event.position });
     else if (event.kind === "apply") appliedLsn.set(site, event.position.lsn);
     else if (event.kind === "role" || (event.kind === "note" && event.holds)) appliedLsn.delete(site);
-    else if (event.kind === "ok" && isRead(event.f) && event.servedBy === site) {
+    else if (event.kind === "ok" && !isRead(event.f)) acknowledged.set(`${event.servedBy} ${event.id}`, true);
+    else if (event.kind === "ok" && event.servedBy === site) {
       const lsn = appliedLsn.get(site);
       if (lsn !== undefined) reads.set(event.id, { site, lsn });
     }
@@ -76,13 +78,15 @@ export function createPrimaryReplicaTracker() {
     const rivals = logs.filter((log) => log !== winner).sort((a, b) => b.lsn - a.lsn);
     // A primary whose last reports never arrived still held whatever its replicas had.
     const end = own.reduce((max, { lsn }) => Math.max(max, lsn), Math.max(...logs.map(({ lsn }) => lsn)));
-    const lost = own.filter(
-      ({ op, lsn }) => lsn > winner.lsn && facts.isLost(op) && facts.isShown?.(op) !== false,
-    );
+    const dropped = own.filter(({ op, lsn }) => lsn > winner.lsn && facts.isShown?.(op) !== false);
+    const lost = dropped.filter(({ op }) => facts.isLost(op));
     const at = numbering(epoch - 1, facts);
     const primary = at({ site: from, lsn: end });
     if (primary.lsn === 0) return null;
-    return logsOf({ atMs, about: "failover" }, [primary, at(winner), ...rivals.map(at)], lost.map(at));
+    return {
+      ...logsOf({ atMs, about: "failover" }, [primary, at(winner), ...rivals.map(at)], lost.map(at)),
+      unacknowledged: dropped.filter(({ op }) => !acknowledged.get(`${from} ${op}`)).length,
+    };
   }
 
   /** The primary's log is drawn up to the write that the read missed. */

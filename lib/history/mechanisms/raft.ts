@@ -35,6 +35,7 @@ export function createRaftTracker() {
   const terms: Term[] = [];
   const incidents: Incident[] = [];
   const sightings = new Map<string, Sighting[]>();
+  const candidacies: { readonly site: string; readonly atMs: number }[] = [];
   let isActive = false;
 
   function onFault({ verb, fields, atMs, cause }: EventOf<"fault">): void {
@@ -54,7 +55,9 @@ export function createRaftTracker() {
     if (event.kind === "view") isActive = event.mode === "consensus";
     if (!isActive) return;
     if (event.kind === "fault") onFault(event);
-    else if (event.kind === "role" && event.election) {
+    else if (event.kind === "role" && event.role === "candidate") {
+      if (candidacies.push({ site, atMs }) > maxKept) candidacies.shift();
+    } else if (event.kind === "role" && event.election) {
       if (terms.some(({ term }) => term === event.epoch)) return;
       terms.push({ ...event.election, site, term: event.epoch, atMs });
       if (terms.length > maxKept) terms.shift();
@@ -98,10 +101,22 @@ export function createRaftTracker() {
       partition !== null && (partition.healedMs ?? nowMs) >= incident.fromMs && partition.sinceMs <= untilMs
         ? partition.sides
         : [];
+    const sideWith = (site: string) => sides.findIndex(({ sites }) => sites.some((each) => each === site));
+    const deposedSide = sideWith(before.site) === sideWith(latest.site) ? null : sideWith(before.site);
     const voters = latest.voters.flatMap((site) => {
       const entries = log.heldBy(site, firstIndex);
-      const side = sides.findIndex(({ sites }) => sites.includes(site));
+      const side = sideWith(site);
+      const wasCandidate = candidacies.some(
+        (each) => each.site === site && each.atMs >= incident.fromMs && each.atMs <= untilMs,
+      );
+      // A follower reports an uncommitted entry only when it discards it, after the heal.
+      const isPartial =
+        site !== before.site &&
+        side === deposedSide &&
+        !sightings.get(site)?.some(({ atMs }) => atMs > untilMs);
       const marks = {
+        ...(wasCandidate && { wasCandidate }),
+        ...(isPartial && { isPartial }),
         ...(side !== -1 && { side }),
         ...(incident.down.includes(site) && { isDown: true as const }),
       };

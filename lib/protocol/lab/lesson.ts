@@ -5,7 +5,7 @@ import { actLoadSchema } from "./act-load";
 import { concurrentWritesSchema } from "./concurrent-writes";
 import { figureNames } from "./figures";
 import { measureNames } from "./measures";
-import { mechanismSchema } from "./mechanism";
+import { cityLatencySchema, mechanismSchema, writtenValueSchema } from "./mechanism";
 import { pictureNames } from "./pictures";
 import { votingSchema } from "./voting";
 
@@ -202,6 +202,10 @@ export const actResultSchema = z.object({
   ),
   /** Only where sites have a capacity. */
   load: z.optional(actLoadSchema),
+  /** Write latency in up to five cities, the primary's first. */
+  latencies: z.optional(z.array(cityLatencySchema)),
+  /** The last few values that the act's script set, oldest first. */
+  values: z.optional(z.array(writtenValueSchema)),
   concurrent: z.optional(concurrentWritesSchema),
   /** The cluster's own merge rule, if `merges` compares it with others. */
   mergeRule: z.optional(z.string()),

@@ -1,10 +1,12 @@
 /**
- * The data of the six mechanism diagrams. Times are on the pod's clock, and `atMs` is the moment that a diagram shows.
+ * The data of the mechanism diagrams. Times are on the pod's clock, and `atMs` is the moment that a diagram shows.
  * Fields named `key` and `value` hold students' text, and are masked as such.
  */
 
 import * as z from "zod/mini";
 import { json } from "../trace-stamp";
+import { actLoadSchema } from "./act-load";
+import { concurrentWritesSchema } from "./concurrent-writes";
 
 const atMs = z.number();
 const site = z.string();
@@ -41,6 +43,8 @@ const logsSchema = z.object({
   /** All missed entries, shown or not, and how many of them are background traffic. */
   missed: count,
   missedBackground: count,
+  /** The dropped entries that the old primary had not acknowledged. */
+  unacknowledged: z.optional(count),
 });
 
 /** The copy of a key at one side, or at several that are summed up. `name` is null for a single city or a summary. */
@@ -67,6 +71,8 @@ const lwwSchema = z.object({
       lostVotes: z.optional(count),
       /** The winner had already merged this copy, and builds on it. */
       isIncluded: z.optional(z.literal(true)),
+      /** A hybrid logical clock stamped it just after `stampMs`, which it had seen. */
+      isAdjusted: z.optional(z.literal(true)),
     }),
   ),
   /** Votes of the partition that were lost elsewhere, such as within the winning side. */
@@ -107,6 +113,10 @@ const raftSchema = z.object({
       /** The index of its side of the partition. */
       side: z.optional(count),
       isDown: z.optional(z.literal(true)),
+      /** It asked for votes during the fault. */
+      wasCandidate: z.optional(z.literal(true)),
+      /** It may hold uncommitted entries that it has not reported. */
+      isPartial: z.optional(z.literal(true)),
       entries: z.array(z.object({ term: count, state: z.enum(["committed", "pending", "replaced"]) })),
       more: count,
     }),
@@ -125,6 +135,69 @@ const quorumSchema = z.object({
   isStale: z.boolean(),
 });
 
+const quorumSidesSchema = z.object({
+  kind: z.literal("quorum-sides"),
+  atMs,
+  /** The size of a write quorum. */
+  needed: count,
+  /** For each side, one write that began and ended during the partition. */
+  sides: z.array(
+    z.object({
+      name: z.string(),
+      sites,
+      coordinator: site,
+      atMs,
+      status: z.enum(["ok", "fail", "unknown"]),
+      acknowledged: sites,
+    }),
+  ),
+});
+
+/** The median time until the writes of a city's clients were acknowledged. */
+export const cityLatencySchema = z.object({ site, ms: z.number() });
+export type CityLatency = z.infer<typeof cityLatencySchema>;
+
+const latencyFields = { mode: z.string(), primary: z.nullable(site), cities: z.array(cityLatencySchema) };
+const latencySchema = z.object({
+  kind: z.literal("latency"),
+  atMs,
+  ...latencyFields,
+  /** From the act that this one is compared with. Added to snapshots, and not stored. */
+  earlier: z.optional(z.object(latencyFields)),
+});
+
+/** A value that an act's script set. A writer that had seen it `replaced` it, and one that is `chosen` resolved siblings. */
+export const writtenValueSchema = z.object({
+  site,
+  value: json,
+  outcome: z.enum(["kept", "replaced", "lost", "sibling", "chosen", "rejected", "unknown"]),
+});
+export type WrittenValue = z.infer<typeof writtenValueSchema>;
+
+const versionsSchema = z.object({
+  kind: z.literal("versions"),
+  atMs,
+  /** Oldest first. `isShown` marks the sibling that readers saw, if the system hides the other. */
+  versions: z.array(
+    z.extend(writtenValueSchema, {
+      vector: z.optional(z.array(count)),
+      isShown: z.optional(z.literal(true)),
+    }),
+  ),
+  resolution: z.optional(writtenValueSchema),
+  /** The sites whose counters a `vector` lists, and the version that both writers had seen. */
+  vectors: z.optional(z.object({ sites, ancestor: concurrentWritesSchema.shape.ancestor })),
+});
+
+const lagSchema = z.object({
+  kind: z.literal("lag"),
+  atMs,
+  site,
+  points: z.array(z.object({ atMs, lagMs: z.number() })),
+});
+
+const loadSchema = z.object({ kind: z.literal("load"), atMs, sites: actLoadSchema.shape.sites });
+
 export const mechanismSchema = z.discriminatedUnion("kind", [
   heartbeatsSchema,
   logsSchema,
@@ -132,6 +205,11 @@ export const mechanismSchema = z.discriminatedUnion("kind", [
   crdtSchema,
   raftSchema,
   quorumSchema,
+  quorumSidesSchema,
+  latencySchema,
+  versionsSchema,
+  lagSchema,
+  loadSchema,
 ]);
 export type Mechanism = z.infer<typeof mechanismSchema>;
 export type MechanismOf<Kind extends Mechanism["kind"]> = Extract<Mechanism, { kind: Kind }>;

@@ -1,11 +1,11 @@
-import { formatShare } from "@/app/_shared/results/load-text";
-import type { NameOf } from "@/app/_shared/site/names";
-import { siteStateOf } from "@/app/_shared/site/site-state";
 import { loadTotalsOf } from "@/lib/history/act/load-totals";
 import { formatDuration } from "@/lib/protocol/format";
 import type { ActSiteLoad } from "@/lib/protocol/lab/act-load";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { loadOf } from "@/lib/protocol/load";
+import { formatShare } from "../results/load-text";
+import type { NameOf } from "../site/names";
+import { siteStateOf } from "../site/site-state";
 
 export type Work = "clients" | "inherited" | "replication" | "rejected";
 

@@ -1,0 +1,96 @@
+import { formatDuration } from "@/lib/protocol/format";
+import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
+import type { NameOf } from "../site/names";
+import { cx } from "../ui/cx";
+import { type DiagramProps, Figure, Label, rowHeadClass } from "./parts";
+
+type Latency = MechanismOf<"latency">;
+type Run = NonNullable<Latency["earlier"]>;
+
+/** The scale is at least this long, so that fast writes have short bars. */
+const slowMs = 1_000;
+const noticeableMs = 300;
+const systems: Readonly<Record<string, string>> = {
+  "active-passive": "One primary",
+  "active-active": "Active-active",
+};
+
+const slowestIn = ({ cities }: Run) => Math.max(...cities.map(({ ms }) => ms));
+
+/** A bar for each city, beside those of an earlier act on the same scale. */
+export function LatencyDiagram({ data, nameOf, own }: DiagramProps<"latency">) {
+  const { earlier } = data;
+  const runs = earlier ? [earlier, data] : [data];
+  const totalMs = Math.max(slowMs, slowestIn(data) + (earlier ? slowestIn(earlier) : 0));
+  // What is left of the figure's width beside the names and the times.
+  const room = `max(2em, 100cqw - ${earlier ? 18 : 13}em)`;
+  const titleOf = (run: Run) =>
+    (earlier?.mode !== data.mode && systems[run.mode]) || (run === data ? "Now" : "Before");
+  return (
+    <Figure kind="latency" caption={captionOf(data, nameOf)}>
+      <table className="w-full border-separate border-spacing-y-[0.3em] text-left">
+        <caption className="text-left text-[0.9em] text-muted">Median time until “saved”</caption>
+        {earlier && (
+          <thead>
+            <tr>
+              <td />
+              {runs.map((run) => (
+                <th key={titleOf(run)} className="font-strong">
+                  {titleOf(run)}
+                </th>
+              ))}
+            </tr>
+          </thead>
+        )}
+        <tbody>
+          {data.cities.map(({ site }) => (
+            <tr key={site}>
+              <th scope="row" className={`${rowHeadClass} w-[6em] @[36em]:w-[7.5em]`}>
+                <Label text={nameOf(site)} isOwn={site === own} />
+              </th>
+              {runs.map((run) => {
+                const ms = run.cities.find((city) => city.site === site)?.ms;
+                if (ms === undefined) return <td key={titleOf(run)}>no writes</td>;
+                return (
+                  <td key={titleOf(run)}>
+                    <span className="flex flex-wrap items-center gap-x-[0.4em] whitespace-nowrap">
+                      <i
+                        style={{ width: `calc(${room} * ${ms / totalMs})` }}
+                        className={cx(
+                          "h-[1.4em] min-w-[0.25em] rounded-[0.25em]",
+                          run === data ? "bg-primary" : "bg-outline",
+                        )}
+                      />
+                      <span className={cx(run === data && "font-strong")}>{formatDuration(ms)}</span>{" "}
+                      {site === run.primary && <span className="text-muted">primary</span>}
+                    </span>
+                  </td>
+                );
+              })}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </Figure>
+  );
+}
+
+/** The primary, if every other city was noticeably slower than its own. */
+function distantPrimaryOf({ primary, cities }: Run): string | null {
+  const near = cities.find(({ site }) => site === primary);
+  const isDistant =
+    near && cities.length > 1 && cities.every((city) => city === near || city.ms >= near.ms + noticeableMs);
+  return isDistant ? primary : null;
+}
+
+function captionOf(data: Latency, nameOf: NameOf): string {
+  const { earlier, cities, mode } = data;
+  if (cities.every(({ ms }) => ms > slowMs)) return "Writes took over a second, wherever they were made.";
+  const primary = distantPrimaryOf(data);
+  if (primary !== null) return `A write made elsewhere waited for a round trip to ${nameOf(primary)}.`;
+  if (slowestIn(data) > slowMs) return "How long a write took depended on where it was made.";
+  const former = earlier && mode === "active-active" && distantPrimaryOf(earlier);
+  return former
+    ? `The round trip to ${nameOf(former)} is gone.`
+    : "Writes took under a second, wherever they were made.";
+}

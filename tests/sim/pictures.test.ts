@@ -1,0 +1,171 @@
+import { createElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
+import { describe, expect, test } from "vitest";
+import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
+import { loadTotalsOf } from "@/lib/history/act/load-totals";
+import { besideEarlier } from "@/lib/history/mechanisms/latency";
+import { must } from "@/lib/kernel/assert";
+import { importableActs } from "@/lib/lesson/bundled/all";
+import type { Act } from "@/lib/lesson/schema";
+import { type Mechanism, type MechanismOf, mechanismSchema } from "@/lib/protocol/lab/mechanism";
+import type { PictureName } from "@/lib/protocol/lab/pictures";
+import { playAct } from "@/lib/solo/rehearsal/play";
+
+const acts = importableActs().flatMap((lesson) => lesson.acts.map((act) => ({ lesson, act })));
+
+function rehearse(id: string, change: (act: Act) => Partial<Act>, seed = 1, students = 4) {
+  const { lesson, act } = must(
+    acts.find(({ act }) => act.id === id),
+    id,
+  );
+  const options = { seed, students, isBrief: true, tapsPerSec: 10 / Math.max(10, students) };
+  const played = playAct({ ...lesson, acts: [{ ...act, ...change(act) }] }, 0, options);
+  if (!played.ok) throw new Error(played.error);
+  return played.value.report;
+}
+
+function captionOf(data: Mechanism): string {
+  const html = renderToStaticMarkup(createElement(MechanismDiagram, { data, nameOf: String }));
+  return /<figcaption[^>]*>(.*)<\/figcaption>/.exec(html)?.[1] ?? "";
+}
+
+describe.each([
+  [1, 4],
+  [2, 7],
+  [3, 30],
+])("seed %i with %i students", (seed, students) => {
+  function draw<Kind extends Mechanism["kind"] & PictureName>(id: string, picture: Kind) {
+    const report = rehearse(id, () => ({ picture }), seed, students);
+    expect(report.result.mechanism?.kind).toBe(picture);
+    const data = mechanismSchema.parse(report.result.mechanism) as MechanismOf<Kind>;
+    const caption = captionOf(data);
+    expect(caption.match(/\.( |$)/g), "one sentence").toHaveLength(1);
+    return { ...report, data, caption };
+  }
+
+  test("only the primary's city is fast, until every site accepts writes", () => {
+    const { data: far, result } = draw("distant-primary", "latency");
+    expect(far.cities).toEqual(result.latencies);
+    expect(far.cities.length).toBeGreaterThanOrEqual(4);
+    expect(far.cities.filter(({ ms }) => ms < 1200).map(({ site }) => site)).toEqual([far.primary]);
+    const { data: near } = draw("write-anywhere", "latency");
+    expect(near.cities.filter(({ ms }) => ms > 300)).toEqual([]);
+    expect(captionOf(besideEarlier(near, far))).toBe(`The round trip to ${far.primary} is gone.`);
+  });
+
+  test("the CAP picture has a real write from each side, and neither crosses the partition", () => {
+    const { data, ops } = draw("the-smaller-side", "quorum-sides");
+    expect(data.sides.map(({ status }) => status === "ok").sort()).toEqual([false, true]);
+    for (const { sites, coordinator, acknowledged, status, atMs } of data.sides) {
+      expect(sites).toEqual(expect.arrayContaining([coordinator, ...acknowledged]));
+      expect(status === "ok").toBe(sites.length >= data.needed);
+      expect(ops.some((op) => op.retMs === atMs && op.status === status && op.f !== "get")).toBe(true);
+      const failures = ops.filter(({ error }) => error === "UNAVAILABLE").map(({ callMs }) => callMs);
+      expect(atMs).toBeGreaterThanOrEqual(Math.min(...failures));
+      expect(atMs).toBeLessThanOrEqual(data.atMs);
+    }
+  });
+
+  test("the quorums of an act with a partition are from that partition", () => {
+    const { data, result } = draw("the-smaller-side", "quorum");
+    const majority = result.sides?.find(({ canSave }) => canSave)?.sites;
+    expect(majority).toEqual(expect.arrayContaining([...data.write.sites, ...data.read.sites]));
+  });
+
+  test("CouchDB keeps two siblings and shows one, until they are resolved", () => {
+    const { data } = draw("kept-conflict", "versions");
+    expect(data).toMatchObject({
+      versions: [
+        { value: 12, outcome: "sibling" },
+        { value: 15, outcome: "sibling" },
+      ],
+      resolution: { value: 14 },
+    });
+    const { final } = rehearse(
+      "kept-conflict",
+      (act) => ({ break: act.break.filter((step) => step.do !== "resolve") }),
+      seed,
+      students,
+    );
+    expect(data.versions.filter(({ isShown }) => isShown).map(({ value }) => value)).toEqual([
+      Object.values(final)[0]?.keys.price,
+    ]);
+  });
+
+  test("Galera rejects one value, and every site has the other", () => {
+    const { data, final } = draw("rejected-conflict", "versions");
+    expect(data.versions.map(({ outcome }) => outcome).sort()).toEqual(["kept", "rejected"]);
+    const kept = data.versions.find(({ outcome }) => outcome === "kept");
+    for (const { keys } of Object.values(final)) expect(keys.price).toBe(kept?.value);
+  });
+
+  test("each sibling's version vector is ahead on one counter", () => {
+    expect(draw("version-vectors", "versions").data).toMatchObject({
+      vectors: { ancestor: { value: 10, vector: [1, 0] } },
+      versions: [{ vector: [2, 0] }, { vector: [1, 1] }],
+    });
+  });
+
+  test("a hybrid logical clock lets the later value win", () => {
+    const { data, final } = draw("clocks-that-learn", "lww");
+    expect(data.copies.at(-1)).toMatchObject({
+      isAdjusted: true,
+      value: Object.values(final)[0]?.keys.price,
+    });
+  });
+
+  test.each([
+    ["single-thread-replay", true],
+    ["replicas-lag", false],
+  ])("the lag of %s peaks at the act's figure", (id, grows) => {
+    const { data, result, caption } = draw(id, "lag");
+    expect(Math.max(...data.points.map(({ lagMs }) => lagMs))).toBe(
+      loadTotalsOf(result.load?.sites ?? []).lagMs,
+    );
+    expect(caption.includes("kept growing")).toBe(grows);
+  });
+
+  test("a synchronous primary acknowledged none of the entries that were dropped", () => {
+    expect(draw("copy-first", "logs").caption).toContain("had acknowledged none of the entries");
+  });
+
+  test("the survivors of four stand for election and fail", () => {
+    const { data, caption } = draw("four-lose-two", "raft");
+    expect(data.voters.filter(({ wasCandidate, isDown }) => wasCandidate && !isDown)).toHaveLength(2);
+    expect(caption).toBe("Every election failed, because a candidate needs 3 of 4 votes.");
+  });
+
+  test("a deposed leader's follower has its uncommitted entries", () => {
+    const { voters, oldLeader } = draw("leader-with-the-few", "raft").data;
+    const leader = must(
+      voters.find(({ site }) => site === oldLeader.site),
+      "the old leader",
+    );
+    for (const { entries, isPartial } of voters.filter(({ side }) => side === leader.side))
+      expect([entries, isPartial]).toEqual([leader.entries, undefined]);
+  });
+});
+
+test.each([
+  ["paused-primary", ["kept", "lost"]],
+  ["old-price", ["kept", "lost"]],
+  ["clocks-that-learn", ["replaced", "kept"]],
+  ["cloudflare-2017", ["kept", "lost"]],
+  ["version-vectors", ["replaced", "sibling", "sibling"]],
+])("the values of %s are %j", (id, outcomes) => {
+  expect(rehearse(id, () => ({})).result.values?.map(({ outcome }) => outcome)).toEqual(outcomes);
+});
+
+test.each([
+  ["version-vectors", "versions"],
+  ["the-smaller-side", "quorum-sides"],
+  ["old-price", "lag"],
+  ["old-price", "load"],
+  ["old-price", null],
+] as const)("%s without a partition draws nothing for the picture %s", (id, picture) => {
+  const { result } = rehearse(id, (act) => ({
+    picture,
+    break: act.break.filter((step) => step.do !== "partition"),
+  }));
+  expect(result.mechanism).toBeUndefined();
+});
