@@ -14,6 +14,7 @@ export function pictureOf(act: Act, { mode, merge }: Cluster): PictureName | nul
   if (asks === "customersWaitMs" || asks === "failbackMs") return null;
   if (mode === "consensus") return "raft";
   if (mode === "quorum") return "quorum";
+  if (mode === "active-active" && ["siblings", "revision-tree", "certify"].includes(merge)) return "versions";
   if (mode === "active-active") return merge === "crdt" ? "crdt" : "lww";
   if (asks === "staleShare") return "stale-log";
   return asks === "failoverMs" || asks === "failovers" || asks === "downMs" ? "heartbeats" : "logs";
@@ -45,6 +46,7 @@ export function figuresOf(act: Act, withholdsCrdt = false): FigureName[] {
     return withholdsCrdt
       ? ["votes-cast", "votes-kept"]
       : ["votes-cast", "votes-kept", "votes-kept-otherwise"];
+  if (act.cluster.merge === "siblings" && act.task.do === "none") return ["values", "lost-writes"];
   if (act.predict?.truth.metric === "lostShare" && act.break.some((step) => step.do === "clock"))
     return ["clock-skew", "lost-writes"];
   return [...figuresByMetric[act.predict?.truth.metric ?? (act.result === "load" ? "peakLoad" : "downMs")]];

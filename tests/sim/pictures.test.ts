@@ -2,6 +2,8 @@ import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, test } from "vitest";
 import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
+import { figureTable } from "@/app/_shared/results/figures/all";
+import { classResultOf } from "@/lib/history/act/class-result";
 import { loadTotalsOf } from "@/lib/history/act/load-totals";
 import { besideEarlier } from "@/lib/history/mechanisms/latency";
 import { must } from "@/lib/kernel/assert";
@@ -30,7 +32,7 @@ function captionOf(data: Mechanism): string {
 }
 
 describe.each([
-  [1, 4],
+  [1, 5],
   [2, 7],
   [3, 30],
 ])("seed %i with %i students", (seed, students) => {
@@ -141,19 +143,38 @@ describe.each([
       voters.find(({ site }) => site === oldLeader.site),
       "the old leader",
     );
-    for (const { entries, isPartial } of voters.filter(({ side }) => side === leader.side))
-      expect([entries, isPartial]).toEqual([leader.entries, undefined]);
+    for (const { entries } of voters.filter(({ side }) => side === leader.side))
+      expect(entries).toEqual(leader.entries);
   });
 });
 
+test("an even split is drawn with a failed write on each side", () => {
+  const { result } = rehearse("the-smaller-side", () => ({ picture: "quorum-sides", cities: 4 }));
+  expect(result.mechanism).toMatchObject({ needed: null, sides: [{ status: "fail" }, { status: "fail" }] });
+});
+
+test("a follower whose uncommitted entries are not in the trace is not drawn as lacking them", () => {
+  const { result } = rehearse("leader-with-the-few", () => ({ picture: "raft", cities: 4 }));
+  const data = must(result.mechanism, "a picture");
+  expect(renderToStaticMarkup(createElement(MechanismDiagram, { data, nameOf: String }))).toContain(
+    "not reported",
+  );
+});
+
 test.each([
-  ["paused-primary", ["kept", "lost"]],
-  ["old-price", ["kept", "lost"]],
-  ["clocks-that-learn", ["replaced", "kept"]],
-  ["cloudflare-2017", ["kept", "lost"]],
-  ["version-vectors", ["replaced", "sibling", "sibling"]],
-])("the values of %s are %j", (id, outcomes) => {
-  expect(rehearse(id, () => ({})).result.values?.map(({ outcome }) => outcome)).toEqual(outcomes);
+  ["paused-primary", "values", "12 was saved, then lost. 10 remains."],
+  ["old-price", "values", "15 was saved, then lost. 12 remains."],
+  ["clocks-that-learn", "values", "The later value, 15, replaced 12."],
+  ["cloudflare-2017", "values", /^“[^"]*new[^"]*” was saved, then lost/],
+  ["version-vectors", "values", "12 and 15 were both kept."],
+  ["kept-conflict", "values", "12 and 15 were both kept."],
+  ["rejected-conflict", "values", /^1[25] was saved, and 1[25] was rejected/],
+  ["distant-primary", "latency-by-city", /waited \d+ ms, \w+ 1\.\d s/],
+  ["write-anywhere", "latency-by-city", /^Saving took .* ms\.$/],
+] as const)("the result of %s words the figure %s", (id, name, sentence) => {
+  const result = classResultOf({ result: rehearse(id, () => ({})).result, asks: null });
+  const reading = figureTable[name].read(result, { unit: "write", whose: "", nameOf: String });
+  expect(reading?.sentence).toMatch(sentence);
 });
 
 test.each([

@@ -1,5 +1,6 @@
 import { Fragment } from "react";
 import { abridge, formatCount, listSides } from "@/lib/protocol/format";
+import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import { cx } from "../ui/cx";
 import { cellClass, type DiagramProps, Figure, Label, More, sideTints } from "./parts";
 
@@ -7,17 +8,11 @@ const maxSites = 3;
 const outcomes = { ok: "Saved", fail: "Rejected", unknown: "Not acknowledged" } as const;
 
 /** One write from each side of a partition, with the sites that it could reach. */
-export function QuorumSidesDiagram({ data: { sides, needed }, nameOf, own }: DiagramProps<"quorum-sides">) {
-  const stopped = sides.filter(({ status }) => status !== "ok");
-  const rule = `A write needed ${formatCount(needed, "replica")}`;
-  const caption =
-    stopped.length === 0
-      ? `${rule}, so each side kept writing without the other.`
-      : `${rule}, so ${listSides(stopped)} became unavailable rather than diverge.`;
+export function QuorumSidesDiagram({ data, nameOf, own }: DiagramProps<"quorum-sides">) {
   return (
-    <Figure kind="quorum-sides" caption={caption}>
+    <Figure kind="quorum-sides" caption={captionOf(data)}>
       <div className="flex flex-col gap-[0.4em] text-center @[36em]:flex-row">
-        {sides.map(({ name, sites, coordinator, status, acknowledged }, i) => {
+        {data.sides.map(({ name, sites, coordinator, status, acknowledged }, i) => {
           const { shown, more } = abridge([...new Set([...acknowledged, ...sites])], maxSites);
           return (
             <Fragment key={name}>
@@ -59,6 +54,16 @@ export function QuorumSidesDiagram({ data: { sides, needed }, nameOf, own }: Dia
       </div>
     </Figure>
   );
+}
+
+function captionOf({ sides, needed }: MechanismOf<"quorum-sides">): string {
+  if (needed === null)
+    return "Neither side reached a quorum, so both became unavailable rather than diverge.";
+  const stopped = sides.filter(({ status }) => status !== "ok");
+  const rule = `A write needed ${formatCount(needed, "replica")}`;
+  return stopped.length === 0
+    ? `${rule}, so each side kept writing without the other.`
+    : `${rule}, so ${listSides(stopped)} became unavailable rather than diverge.`;
 }
 
 function Partition() {

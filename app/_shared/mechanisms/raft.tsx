@@ -63,7 +63,15 @@ export function RaftDiagram({ data, nameOf, own }: DiagramProps<"raft">) {
                     </Entry>
                   ))}
                   <More count={voter.more} />
-                  {voter.entries.length === 0 && (
+                  {isPartial(voter, data) && (
+                    <span
+                      style={{ gridColumn: `${voter.entries.length + 1} / -1` }}
+                      className="self-center text-[0.9em]"
+                    >
+                      not reported
+                    </span>
+                  )}
+                  {voter.entries.length === 0 && !isPartial(voter, data) && (
                     <span className="col-span-full text-[0.9em]">reported no recent entries</span>
                   )}
                 </LogRow>
@@ -80,6 +88,14 @@ function reachOf(voter: Voter, { voters }: Raft): number {
   return voters.filter(({ side, isDown }) => side === voter.side && !isDown).length;
 }
 
+/** A follower reports an uncommitted entry only if it discards it, so a stranded leader's follower may hold more. */
+function isPartial(voter: Voter, data: Raft): boolean {
+  const leader = data.voters.find(({ site }) => site === data.oldLeader.site);
+  if (leader === undefined || leader.isDown || voter.isDown || leader.side !== voter.side) return false;
+  const isCommitted = ({ entries }: Voter) => entries.every(({ state }) => state === "committed");
+  return reachOf(leader, data) < majorityOf(data) && isCommitted(voter) && !isCommitted(leader);
+}
+
 function noteOn(voter: Voter, data: Raft, nameOf: NameOf) {
   const { voters, oldLeader, newLeader } = data;
   if (voter.site === newLeader?.site)
@@ -90,7 +106,6 @@ function noteOn(voter: Voter, data: Raft, nameOf: NameOf) {
     return `led term ${oldLeader.term}, ${voter.isDown ? "then stopped" : `on a side of ${reachOf(voter, data)}`}`;
   if (newLeader?.votedBy.includes(voter.site)) return `voted for ${nameOf(newLeader.site)}`;
   if (voter.isDown) return "stopped";
-  if (voter.isPartial) return "rest of log not reported";
   const reach = reachOf(voter, data);
   if (!voter.wasCandidate || reach >= majorityOf(data)) return "";
   return (

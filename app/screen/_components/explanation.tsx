@@ -5,10 +5,9 @@ import { cx } from "@/app/_shared/ui/cx";
 import { votersOf } from "@/lib/protocol/deciders";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
-import { VersionVectors } from "./version-vectors";
 
 /**
- * Picks the diagram that explains an act's result: version vectors, clock skew, quorum overlap or majority. Null if
+ * Picks the diagram that explains an act's result: clock skew, quorum overlap or majority. Null if
  * none applies.
  */
 export function explanationOf(
@@ -17,7 +16,6 @@ export function explanationOf(
   pod: PodSnapshot | null,
   nameOf: NameOf,
 ): ReactNode {
-  if (result.concurrent !== undefined) return <VersionVectors writes={result.concurrent} nameOf={nameOf} />;
   const clock = clockDiagramOf(result, nameOf);
   if (clock !== null || pod === null) return clock;
   const { mode, quorum } = pod.view.cluster;

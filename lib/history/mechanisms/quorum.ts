@@ -41,7 +41,7 @@ export function createQuorumTracker() {
       writes.set(end.id, { coordinator, status: end.kind, fromMs: call.atMs, toMs: end.atMs });
     },
 
-    /** Null unless there were two sides, each with a write that shows whether it could save, and one of them could. */
+    /** Null unless there were two sides, each with a write that shows whether it could save. */
     bySide(
       all: NonNullable<ActResult["sides"]>,
       partition: Period,
@@ -62,8 +62,8 @@ export function createQuorumTracker() {
         const { coordinator, status, acknowledged = [], toMs } = write;
         return { name, sites, coordinator, status, acknowledged, atMs: toMs };
       });
-      const needed = sides.find(({ status }) => status === "ok")?.acknowledged.length;
-      if (all.length !== 2 || sides.length !== 2 || needed === undefined) return null;
+      const needed = sides.find(({ status }) => status === "ok")?.acknowledged.length ?? null;
+      if (all.length !== 2 || sides.length !== 2) return null;
       return { kind: "quorum-sides", atMs: partition.toMs, needed, sides };
     },
 

@@ -101,22 +101,14 @@ export function createRaftTracker() {
       partition !== null && (partition.healedMs ?? nowMs) >= incident.fromMs && partition.sinceMs <= untilMs
         ? partition.sides
         : [];
-    const sideWith = (site: string) => sides.findIndex(({ sites }) => sites.some((each) => each === site));
-    const deposedSide = sideWith(before.site) === sideWith(latest.site) ? null : sideWith(before.site);
     const voters = latest.voters.flatMap((site) => {
       const entries = log.heldBy(site, firstIndex);
-      const side = sideWith(site);
+      const side = sides.findIndex(({ sites }) => sites.includes(site));
       const wasCandidate = candidacies.some(
         (each) => each.site === site && each.atMs >= incident.fromMs && each.atMs <= untilMs,
       );
-      // A follower reports an uncommitted entry only when it discards it, after the heal.
-      const isPartial =
-        site !== before.site &&
-        side === deposedSide &&
-        !sightings.get(site)?.some(({ atMs }) => atMs > untilMs);
       const marks = {
         ...(wasCandidate && { wasCandidate }),
-        ...(isPartial && { isPartial }),
         ...(side !== -1 && { side }),
         ...(incident.down.includes(site) && { isDown: true as const }),
       };

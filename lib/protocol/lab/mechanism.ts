@@ -115,8 +115,6 @@ const raftSchema = z.object({
       isDown: z.optional(z.literal(true)),
       /** It asked for votes during the fault. */
       wasCandidate: z.optional(z.literal(true)),
-      /** It may hold uncommitted entries that it has not reported. */
-      isPartial: z.optional(z.literal(true)),
       entries: z.array(z.object({ term: count, state: z.enum(["committed", "pending", "replaced"]) })),
       more: count,
     }),
@@ -138,8 +136,8 @@ const quorumSchema = z.object({
 const quorumSidesSchema = z.object({
   kind: z.literal("quorum-sides"),
   atMs,
-  /** The size of a write quorum. */
-  needed: count,
+  /** The size of a write quorum. Null if no write reached one. */
+  needed: z.nullable(count),
   /** For each side, one write that began and ended during the partition. */
   sides: z.array(
     z.object({

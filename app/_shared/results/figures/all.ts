@@ -4,10 +4,12 @@ import { loadFigures } from "./load";
 import { mergeFigures } from "./merges";
 import { recoveryFigures } from "./recovery";
 import { requestFigures } from "./requests";
+import { writeFigures } from "./writes";
 
 export const figureTable: Readonly<Record<FigureName, Figure>> = {
   ...recoveryFigures,
   ...requestFigures,
+  ...writeFigures,
   ...mergeFigures,
   ...loadFigures,
 };

@@ -1,0 +1,64 @@
+import { formatDuration, listOf } from "@/lib/protocol/format";
+import type { WrittenValue } from "@/lib/protocol/lab/mechanism";
+import { formatValueForDisplay } from "../../site/names";
+import type { Figure } from "./figure";
+
+/** Cities that differ by less than this are not singled out. */
+const noticeableMs = 300;
+const maxValueChars = 16;
+
+const latencyByCity: Figure = {
+  label: "write latency by city",
+  read({ latencies = [] }, { nameOf }) {
+    const [fastest, ...others] = latencies.toSorted((a, b) => a.ms - b.ms);
+    if (fastest === undefined) return null;
+    const slowest = others.at(-1) ?? fastest;
+    const [low, high] = [formatDuration(fastest.ms), formatDuration(slowest.ms)];
+    const value = low === high ? low : `${low} to ${high}`;
+    const sentence =
+      slowest.ms - fastest.ms < noticeableMs
+        ? `Saving took ${value}.`
+        : `${nameOf(fastest.site)} waited ${low}, ${nameOf(slowest.site)} ${high}.`;
+    return { sentence, value, amount: slowest.ms };
+  },
+};
+
+const values: Figure = {
+  label: "what became of the scripted values",
+  read({ values: written = [] }, { nameOf }) {
+    const having = (...outcomes: WrittenValue["outcome"][]) =>
+      written
+        .filter(({ outcome }) => outcomes.includes(outcome))
+        .map(({ value }) => {
+          const text = formatValueForDisplay(value, nameOf, maxValueChars);
+          return typeof value === "string" ? `“${text}”` : text;
+        });
+    const siblings = having("sibling");
+    const kept = having("kept", "chosen").at(-1);
+    const lost = having("lost").at(-1);
+    const rejected = having("rejected").at(-1);
+    const replaced = having("replaced").at(-1);
+    if (lost !== undefined) {
+      const sentence = `${lost} was saved, then lost.${kept === undefined ? "" : ` ${kept} remains.`}`;
+      return { sentence, value: lost, label: "saved, then lost", isLoss: true };
+    }
+    if (siblings.length > 1) {
+      const value = listOf(siblings);
+      return {
+        sentence: `${value} were ${siblings.length === 2 ? "both" : "all"} kept.`,
+        value,
+        label: "kept as siblings",
+      };
+    }
+    if (rejected !== undefined) {
+      const sentence = `${kept === undefined ? "" : `${kept} was saved, and `}${rejected} was rejected.`;
+      return { sentence, value: rejected, label: "rejected" };
+    }
+    if (kept === undefined) return null;
+    const sentence =
+      replaced === undefined ? `${kept} was kept.` : `The later value, ${kept}, replaced ${replaced}.`;
+    return { sentence, value: kept, label: "kept" };
+  },
+};
+
+export const writeFigures = { "latency-by-city": latencyByCity, values };
