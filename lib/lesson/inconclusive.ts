@@ -7,7 +7,7 @@ const explanations: Readonly<Record<Inconclusive, string>> = {
   "nothing-to-merge": "There was nothing to merge: that needs two sides that both write and then reconnect.",
   "no-requests": "Nobody used the database during the fault, so there was nothing to measure.",
   disturbed: "Sites left or returned outside the plan, which may have changed the outcome.",
-  "too-few-cities": "Too few cities took part to answer the question. Wake more phones, or add bots.",
+  "too-few-cities": "Too few cities took part to answer the question.",
 };
 
 /** Tells the class why no answer is marked. */

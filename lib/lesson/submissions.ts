@@ -17,7 +17,9 @@ export function taskOf({
   // A class that only watches looks at the key that the act itself writes.
   if (task.do === "none") return { ...task, key: script.find((line) => line.do === "op")?.op.key ?? "" };
   if (task.do === "vote" && ownCounter) return { ...task, key: "votes-$city" };
-  return { ...task, key: keyOf(task.do, modeOf(cluster) === "active-active") };
+  const mode = modeOf(cluster);
+  const key = keyOf(task.do, mode === "active-active");
+  return { ...task, key, ...(task.do === "write" && mode === "quorum" && { isQuorumPage: true }) };
 }
 
 export function modeOf(cluster: ActCluster): ActCluster["mode"] {

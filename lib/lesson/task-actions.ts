@@ -3,7 +3,8 @@ import type { SiteId } from "../protocol/ids";
 import type { ActQuestion, ActStep, ActTask } from "../protocol/lab/lesson";
 import type { SeatPod } from "../protocol/lab/seat-snapshot";
 import { isVotingOpen, type Voting } from "../protocol/lab/voting";
-import type { Operation } from "../protocol/operation";
+import type { Operation, Outcome } from "../protocol/operation";
+import { cityOfSeat } from "../protocol/seat-name";
 
 /** A student's action in an act's task. The task decides how it is routed. */
 export type TaskAction =
@@ -16,6 +17,23 @@ export type TaskAction =
 /** Substitutes the seat's name for `$city` in the task's key, so that classmates in one city share no page. */
 export function taskAt(task: ActTask, seatName: string): ActTask {
   return { ...task, key: task.key.replace("$city", seatName) };
+}
+
+/** The page of the next of `sites` in a ring, so that each has a reader. Null if the task has no such read. */
+export function neighbourKeyOf(task: ActTask, seatName: string, sites: readonly string[]): string | null {
+  if (!task.isQuorumPage) return null;
+  const city = cityOfSeat(seatName);
+  const others = sites.filter((site) => site !== city).sort();
+  const neighbour = others.find((site) => site > city) ?? others[0];
+  return neighbour === undefined ? null : `page-${neighbour}`;
+}
+
+/** True while another line would overwrite the one that this seat is still saving. */
+export function isSavingLine(
+  task: ActTask,
+  ops: readonly { readonly op: Operation; readonly outcome: Outcome | null }[],
+): boolean {
+  return task.isQuorumPage === true && ops.some(({ op, outcome }) => op.f === "add" && outcome === null);
 }
 
 /** Translates a student's or bot's action into a database operation. */
@@ -80,17 +98,29 @@ export function isTaskOpen(act: {
 /** One in this many bot operations is a read. Booking inverts the ratio, so that free seats last for a while. */
 const readEvery = 4;
 
-/** A bot's `n`th operation, live or simulated. `find` is its side's exclusive item. Null if the task has no actions. */
+type BotTurn = {
+  readonly n: number;
+  readonly draw: () => number;
+  /** Its side's exclusive item. */
+  readonly find: string | null;
+  readonly sites?: readonly string[] | undefined;
+  /** Its previous write is still unanswered. */
+  readonly isSaving?: boolean;
+};
+
+/** A bot's `n`th operation, live or simulated. Null if the task has no actions. */
 export function botOperation(
   task: ActTask,
   seatName: string,
-  { n, draw, find }: { readonly n: number; readonly draw: () => number; readonly find: string | null },
+  { n, draw, find, sites = [], isSaving }: BotTurn,
 ): Operation | null {
   if (!hasActions(task)) return null;
   const { do: kind } = task;
   const { key } = taskAt(task, seatName);
   const isRead = (n % readEvery === 0) !== (kind === "book");
-  return isRead ? { f: "get", key } : operationOf(botAction(kind, n, draw(), find), key, seatName);
+  if (isRead || (task.isQuorumPage && isSaving))
+    return { f: "get", key: neighbourKeyOf(task, seatName, sites) ?? key };
+  return operationOf(botAction(kind, n, draw(), find), key, seatName);
 }
 
 /** `draw` is a random number in [0, 1). */

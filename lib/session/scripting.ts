@@ -1,6 +1,6 @@
 import type { EngineSnapshot, KeyState } from "../engine/types";
 import type { Json } from "../kernel/json";
-import { botOperation, exclusiveItemIn, isTaskOpen } from "../lesson/task-actions";
+import { botOperation, exclusiveItemIn, isSavingLine, isTaskOpen } from "../lesson/task-actions";
 import type { Receipt } from "../merge/receipts";
 import type { LinkInfo } from "../net/link";
 import type { Command } from "../protocol/lab/command";
@@ -153,7 +153,13 @@ function taskOperation(view: SeatView, n: number): Operation | null {
   if (view.phase !== "running" || view.act === null || view.act.isForming || view.lab.frozen) return null;
   if (!isTaskOpen(view.act) || (view.part === "site" && view.state !== "running")) return null;
   const find = view.act.task.do === "cart" ? exclusiveItemIn(view.podSnapshot, view.site) : null;
-  return botOperation(view.act.task, view.seatName, { n, draw: Math.random, find });
+  return botOperation(view.act.task, view.seatName, {
+    n,
+    draw: Math.random,
+    find,
+    sites: view.podSnapshot?.view.members,
+    isSaving: isSavingLine(view.act.task, view.ops),
+  });
 }
 
 function resultOf(outcome: Outcome & { readonly tookMs: number }): ScriptResult {

@@ -19,7 +19,12 @@ type ClientLocation = { readonly site: SiteId | "route"; readonly home?: SiteId 
 /** All simulated clients, at the edge (`world`) and inside the sites. */
 export type Sessions = {
   /** `make` gets the operation's number in its session. */
-  readonly invoke: (session: SessionId, at: ClientLocation, make: (n: number) => Operation) => void;
+  readonly invoke: (
+    session: SessionId,
+    at: ClientLocation,
+    make: (n: number) => Operation,
+    onEnd?: () => void,
+  ) => void;
   /** Resolves a conflict manually, replacing all of the key's values at a site. */
   readonly settle: (site: SiteId, key: string, value: Json) => void;
   readonly world: EdgeClients;
@@ -89,19 +94,20 @@ export function createSessions(options: {
     session: SessionId,
     { site, home }: ClientLocation,
     make: (n: number) => Operation,
+    onEnd?: () => void,
     context?: "held",
   ): void {
     const n = (counts.get(session) ?? 0) + 1;
     counts.set(session, n);
     const clients = site === "route" ? world.of(home ?? null) : inside(site);
     const operation = { opId: opIdOf(session, n), session, op: make(n) };
-    clients.run(context === undefined ? operation : { ...operation, context });
+    clients.run(context === undefined ? operation : { ...operation, context }, onEnd);
   }
 
   return {
     invoke,
     settle: (site, key, value) =>
-      invoke(manualResolutionSession, { site }, () => ({ f: "put", key, value }), "held"),
+      invoke(manualResolutionSession, { site }, () => ({ f: "put", key, value }), undefined, "held"),
     world,
     inside,
     open: () => allGroups.reduce((sum, clients) => sum + clients.open(), 0),

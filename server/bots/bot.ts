@@ -38,6 +38,7 @@ export function createBot(options: BotOptions): Bot {
   let host: BotHost | null = null;
   let task: ActTask | null = null;
   let faults = noFaults;
+  let openWrites = 0;
   let peers: readonly SiteId[] = [];
   let count = 0;
   let cancelVote = time.after(minVoteIntervalMs, vote);
@@ -104,9 +105,23 @@ export function createBot(options: BotOptions): Bot {
     );
     const find =
       task?.do === "cart" ? exclusiveItemOf(connectedComponents(faults, sitesIn(faults, peers)), site) : null;
-    const op = task && botOperation(task, site, { n: count + 1, draw: Math.random, find });
+    const op =
+      task &&
+      botOperation(task, site, {
+        n: count + 1,
+        draw: Math.random,
+        find,
+        sites: peers,
+        isSaving: openWrites > 0,
+      });
     if (task === null || op === null) return;
-    void run(op, task.by === "route" || host === null).catch(onError);
+    const writes = op.f === "get" ? 0 : 1;
+    openWrites += writes;
+    void run(op, task.by === "route" || host === null)
+      .catch(onError)
+      .finally(() => {
+        openWrites -= writes;
+      });
   }
 
   /** Sends an operation as a student would: through the edge router, or directly to the bot's own site. */

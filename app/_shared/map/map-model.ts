@@ -59,6 +59,7 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: MapPod | null):
         ...(hasPrimaryLabel(site) && isSiteRunning(site) && !site.isUnreachable
           ? { label: `${site.city} (${primaryTerm(pod)})` }
           : {}),
+        ...(isFenced(site, pod) && { state: "suspect" as const, label: `${site.city} (fenced)` }),
         ...(cutOff.includes(site.id) && { state: "suspect" as const, label: `${site.city} cut off` }),
       })),
       ...clients.map((city) => ({
@@ -86,6 +87,13 @@ export function currentPrimariesOf(pod: MapPod): readonly string[] {
   if (sides.length > 0) return sides.flatMap(({ leaders }) => leaders);
   if (pod.view.primary !== null) return [pod.view.primary];
   return pod.sites.filter(({ role, status }) => role === "primary" && status !== "empty").map(({ id }) => id);
+}
+
+/** A deposed primary that rejects writes. The coordinator cannot reach it, so its listed role is out of date. */
+function isFenced({ id, role, status, cannotWrite, isUnreachable }: MapSite, { view }: MapPod): boolean {
+  const { mode, fencing } = view.cluster;
+  if (mode !== "active-passive" || fencing.length === 0 || isUnreachable) return false;
+  return role === "primary" && status === "partitioned" && id !== view.primary && cannotWrite !== null;
 }
 
 /** With more sides than a rift can show, the cities outside the largest side are marked one by one. */

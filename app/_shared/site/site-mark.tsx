@@ -14,6 +14,7 @@ export function SiteMark({ state, variant }: MarkProps) {
   const { fill, stroke, ink } = stateColours[state];
   switch (state) {
     case "primary":
+      if (variant === "leaderless") return <SiteMark state="replica" />;
       return (
         <g key={state} className="crown-once">
           <path d={outerHexagon} className={`fill-none ${stroke}`} strokeWidth="1.4" />

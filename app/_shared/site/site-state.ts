@@ -19,13 +19,14 @@ export type SiteState =
   | "dead"
   | "empty";
 
-/** Raft has a leader and followers, and a cold standby only stores backups. */
-export type MarkVariant = "raft" | "cold";
+/** Raft has a leader and followers, a quorum has only replicas, and a cold standby only stores backups. */
+export type MarkVariant = "raft" | "leaderless" | "cold";
 
 export function markVariantOf({
   cluster: { mode, standby },
 }: Pick<View, "cluster">): MarkVariant | undefined {
   if (mode === "consensus") return "raft";
+  if (mode === "quorum") return "leaderless";
   return mode === "active-passive" && standby === "cold" ? "cold" : undefined;
 }
 

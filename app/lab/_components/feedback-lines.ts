@@ -50,6 +50,8 @@ export function feedbackLines(
     });
     return i < recentWrites.length - 1 ? { ...feedback, isEarlier: true } : feedback;
   });
+  // An earlier acknowledgement would contradict the advice that writes need a connection.
+  if (view.offline !== null) return lines.filter(({ icon }) => icon !== "saved");
   if (isAway) return [serverUnreachableLine, ...lines];
   return isTooEarly(view) ? [startingLine] : lines;
 }

@@ -56,7 +56,7 @@ export function offlineAdvice(view: RunningSeat, task: ActTask): Advice {
   if (isConnected && heldOffline?.includes(view.site))
     return {
       headline: `Still cut off.${secondLine}`,
-      text: `${blocker?.detail ?? "You came back early, so the lab is keeping your site cut off."} It will reconnect you automatically.`,
+      text: `${blocker?.detail ?? "You are back online, but the lab still has your site cut off."} It will reconnect you automatically.`,
     };
   if (view.act?.prompt === "reconnect")
     return {

@@ -39,11 +39,15 @@ export function describeOthers(
   if (view.server !== "connected") return null;
   const step = view.snapshot?.lesson?.act?.byHand;
   const isOwnNews = view.part === "site" && leader === view.site;
+  const isRival = view.part === "site" && view.engine.role === "primary";
+  const term = primaryTerm(view.podSnapshot);
   const sentences = [
     leader !== null &&
       before !== null &&
       !isOwnNews &&
-      `${nameOf(leader)} took over from ${nameOf(before)} as ${primaryTerm(view.podSnapshot)}.`,
+      (isRival
+        ? `${nameOf(leader)} has become a ${term} too.`
+        : `${nameOf(leader)} took over from ${nameOf(before)} as ${term}.`),
     step !== undefined && describeHandStep(step, nameOf),
   ];
   return sentences.filter(Boolean).join(" ") || null;

@@ -26,7 +26,7 @@ import { describeOthers, type SeatHistory, useSince, useVibrateOnPromotion } fro
 import { type CitySituation, seatPartitionOf, situationOf, toneOf } from "./situation";
 import { PartitionBanner, SituationHeadline } from "./situation-headline";
 import { KeyValueForm, TaskControl } from "./tasks/task-control";
-import { describeLocalTotal, taskParts, useTaskValue } from "./tasks/task-parts";
+import { describeLocalTotal, taskParts, useNeighbourReads, useTaskValue } from "./tasks/task-parts";
 import { isTooEarly } from "./tasks/too-early";
 import { useTurns } from "./tasks/use-turns";
 
@@ -59,6 +59,7 @@ export function TaskScene({
   const cut = seatPartitionOf(situation);
   const cutSince = useSince(cut !== null);
   const shown = useTaskValue(seat, view, task);
+  useNeighbourReads(seat, view, task);
   useVibrateOnPromotion(situation.is === "primary");
   const { hint, middle, beside } = taskParts(view, task, shown, past.sides, nameOf);
   const predictionText = predictionFeedback(view);

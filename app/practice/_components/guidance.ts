@@ -27,7 +27,8 @@ export function instructionFor(lab: LabSnapshot, students: readonly Student[]): 
   if (askedAndClosed.length > 0 && (byHand.do === "restart" || byHand.do === "heal"))
     return `Reopen ${namesOf(askedAndClosed)} to continue.`;
   const isPrimary = asked.some(({ site }) => site === pods[0]?.view.primary);
-  const watch = isPrimary ? ", then watch which tab turns blue" : "";
+  const watch =
+    isPrimary && pods[0]?.view.cluster.mode !== "single" ? ", then watch which tab turns blue" : "";
   return {
     crash: `Press ✕ on ${who}${watch}.`,
     isolate: `Turn off Wi-Fi for ${who}${watch}.`,

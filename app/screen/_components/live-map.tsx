@@ -15,7 +15,7 @@ import { clockTime } from "@/app/_shared/ui/format";
 import { useLandscape } from "@/app/_shared/ui/use-size";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import { describeBalancers } from "@/lib/faults/balancer";
-import { votersOf } from "@/lib/protocol/deciders";
+import { everySiteWrites, votersOf } from "@/lib/protocol/deciders";
 import { linkCondition } from "@/lib/protocol/faults";
 import { formatCount, formatSetting, seconds } from "@/lib/protocol/format";
 import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
@@ -131,7 +131,7 @@ function describeSilence({ countdown, view, nowMs, sites }: PodSnapshot): string
   const primary = sites.find(({ id }) => id === view.primary);
   if (countdown === undefined || primary === undefined) return undefined;
   const { lastBeatMs, timeoutMs } = countdown;
-  const silentMs = Math.min(timeoutMs, nowMs - lastBeatMs);
+  const silentMs = nowMs - lastBeatMs;
   // Ignore ordinary jitter, which would make the line flicker.
   if (silentMs < 1.5 * view.cluster.detector.heartbeatMs) return undefined;
   return `No heartbeat from ${primary.city} for ${seconds(silentMs)} (timeout: ${formatSetting(timeoutMs)})`;
@@ -237,6 +237,7 @@ function isPrimaryCutFromCoordinator({ view, faults }: PodSnapshot): boolean {
 
 /** Null unless there is exactly one primary, which is reachable and has taken up the role. */
 export function primaryCityNameOf(pod: PodSnapshot): string | null {
+  if (everySiteWrites(pod.view.cluster.mode)) return null;
   const [primary, ...others] = currentPrimariesOf(pod);
   const site = pod.sites.find(({ id }) => id === primary);
   return others.length === 0 && site?.role === "primary" && !site.isUnreachable ? site.city : null;

@@ -74,6 +74,10 @@ export function Outage(props: OutageProps) {
     pod.sides.some(({ cities: side }) => side.some((id) => id === oldPrimaryId)) && failed?.status !== "dead";
   const shown = cities.map(({ label: _, ...city }): MapCity => {
     if (city.id === newPrimary?.id) return { ...city, label: `${city.name} (${term})`, isHighlighted: true };
+    if (noMajority !== null && city.state === "dead" && city.id !== oldPrimaryId) {
+      const isUnreachable = pod.sites.some((site) => site.id === city.id && site.isUnreachable);
+      return { ...city, label: `${city.name} is ${isUnreachable ? "unreachable" : "down"}` };
+    }
     if (city.id !== oldPrimary?.id || newPrimary !== undefined || isSplitWithoutMajority) return city;
     if (isCutOff) return { ...city, label: `${city.name} is cut off`, isHighlighted: true };
     return {
@@ -167,7 +171,7 @@ function Countdown({
   const silentMs = Math.min(timeoutMs, useTicking(nowMs, true) - lastBeatMs);
   return (
     <p className="flex shrink-0 items-center gap-8 bg-canvas px-24 py-3 text-wall-foot portrait:flex-wrap portrait:px-10">
-      <span className="shrink-0">{`No heartbeat from ${city} for ${seconds(silentMs)}`}</span>
+      <span className="shrink-0">{`No heartbeat from ${city} for ${silentMs < timeoutMs ? seconds(silentMs) : `over ${formatSetting(timeoutMs)}`}`}</span>
       <span aria-hidden="true" className="h-8 min-w-40 flex-1 overflow-hidden rounded-full bg-line">
         <span style={{ width: `${(100 * silentMs) / timeoutMs}%` }} className="block h-full bg-suspect" />
       </span>

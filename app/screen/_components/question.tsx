@@ -5,6 +5,7 @@ import { primaryTerm } from "@/app/_shared/site/names";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { markVariantOf } from "@/app/_shared/site/site-state";
 import { hasTallScript, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { answerLetters } from "./predictions";
@@ -27,7 +28,7 @@ export function Question({
   const here = Math.max(answered, studentsHere(lab));
   // Four answers need a compact layout.
   const isCompact = (question?.answers.length ?? 0) > 3;
-  const primaries = pod === null ? [] : currentPrimariesOf(pod);
+  const primaries = pod === null || everySiteWrites(pod.view.cluster.mode) ? [] : currentPrimariesOf(pod);
   const primary = primaries.length === 1 ? pod?.sites.find(({ id }) => id === primaries[0]) : undefined;
   return (
     <ProjectorFrame isLong>

@@ -26,8 +26,6 @@ function isOnlyWatched({ result, does = "none", asks }: AskedAct): boolean {
     case "lostBySide":
       return foreground.saved === 0;
     case "staleShare":
-      // A student reads only their own page. Whether other people's writes are missed shows in the clients' reads.
-      return foreground.reads === 0 || (foreground.staleReads === 0 && result.staleReads > 0);
     case "readsWhileDown":
       return foreground.reads === 0;
     case "answeredWithin1sShare":

@@ -27,6 +27,11 @@ export const actTaskSchema = z.object({
   ask: text,
   key: z.string(),
   by: z.enum(["site", "route"]),
+  /**
+   * A page in a quorum store. Adding a line reads and rewrites the page, so each student sends one at a time. They also
+   * read a neighbour's page, since their own replica always has their own.
+   */
+  isQuorumPage: z.optional(z.literal(true)),
 });
 export type ActTask = z.infer<typeof actTaskSchema>;
 

@@ -71,9 +71,31 @@ export function createSimClass(
       sites.includes(site) && task.by === "site" ? { site } : ({ site: "route", home: site } as const);
     const find = () =>
       task.do === "cart" ? exclusiveItemOf(connectedComponents(world.faults(), sites), site) : null;
+    let openWrites = 0;
     // Classmates in one city are out of step, or a class that takes turns would spend a whole round reading.
     const next = (n: number) =>
-      must(botOperation(task, name, { n: n + number - 1, draw: random.unit, find: find() }), "a task");
+      must(
+        botOperation(task, name, {
+          n: n + number - 1,
+          draw: random.unit,
+          find: find(),
+          sites,
+          isSaving: openWrites > 0,
+        }),
+        "a task",
+      );
+    function send(target: Parameters<typeof clients.invoke>[1]): void {
+      let writes = 0;
+      function make(n: number) {
+        const op = next(n);
+        writes = op.f === "get" ? 0 : 1;
+        openWrites += writes;
+        return op;
+      }
+      clients.invoke(sessionOf({ site, number }, 1), target, make, () => {
+        openWrites -= writes;
+      });
+    }
     const servedBy = customers.find((customer) => customer.site === site)?.servedBy ?? site;
     const voter = { site: servedBy, isClient: number > 1 || servedBy !== site };
     repeat(
@@ -86,7 +108,7 @@ export function createSimClass(
           turns.take(schedule.nowMs(), { turnMs, isCutOff }) &&
           (phase === undefined || isVotingOpen(phase))
         )
-          clients.invoke(sessionOf({ site, number }, 1), target, next);
+          send(target);
       },
     );
   }

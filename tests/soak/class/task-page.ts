@@ -1,8 +1,8 @@
 import { sceneOf } from "@/app/lab/_components/scene";
-import { pollEveryMs } from "@/app/lab/_components/tasks/task-parts";
+import { neighbourPollOf, pollEveryMs } from "@/app/lab/_components/tasks/task-parts";
 import { isTooEarly } from "@/app/lab/_components/tasks/too-early";
 import { createTurns, type Turns } from "@/lib/lesson/pace";
-import { botOperation, isTaskOpen } from "@/lib/lesson/task-actions";
+import { botOperation, isSavingLine, isTaskOpen } from "@/lib/lesson/task-actions";
 import { every, type Timing } from "@/lib/net/timing";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { Operation } from "@/lib/protocol/operation";
@@ -24,6 +24,7 @@ export function createTaskPage({ seatName, isWatched, timing, view, run }: TaskP
   const turnsByPod = new Map<string | null, Turns>();
   let taps = 0;
   let readAtMs = 0;
+  let neighbourAtMs = 0;
 
   function taskView(): RunningSeat | null {
     const shown = view();
@@ -40,6 +41,14 @@ export function createTaskPage({ seatName, isWatched, timing, view, run }: TaskP
     void run({ f: "get", key: task.key });
   }
 
+  function pollNeighbour(): void {
+    const shown = taskView();
+    const read = shown?.act && neighbourPollOf(shown, shown.act.task);
+    if (!read) return;
+    neighbourAtMs = timing.now() + read.everyMs;
+    void run({ f: "get", key: read.key });
+  }
+
   function takeTurn(phase: number): boolean {
     const shown = taskView();
     if (shown === null || (shown.offline === null && isTooEarly(shown))) return false;
@@ -52,10 +61,18 @@ export function createTaskPage({ seatName, isWatched, timing, view, run }: TaskP
   }
 
   if (isWatched) every(timing, 500, () => timing.now() >= readAtMs && poll());
+  if (isWatched) every(timing, 500, () => timing.now() >= neighbourAtMs && pollNeighbour());
   return (task: ActTask, draw: () => number, find: string | null): void => {
     taps += 1;
-    const op = botOperation(task, seatName, { n: taps, draw, find });
-    const act = view()?.act;
+    const { act, podSnapshot, ops = [] } = view() ?? {};
+    const sites = podSnapshot?.view.members;
+    const op = botOperation(task, seatName, {
+      n: taps,
+      draw,
+      find,
+      sites,
+      isSaving: isSavingLine(task, ops),
+    });
     if (op === null || act == null || !isTaskOpen(act)) return;
     if (!isWatched) void run(op);
     else if (op.f !== "get" && takeTurn(task.do === "vote" ? draw() : 0)) void run(op).then(poll);

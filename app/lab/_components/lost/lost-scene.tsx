@@ -59,7 +59,7 @@ export function LostScene({
   return (
     <Frame
       grows
-      header={<CityHeader city={view.city} mark={ownMarkOf(view)} />}
+      header={<CityHeader city={view.city} pod={view.podSnapshot} mark={ownMarkOf(view)} />}
       top={
         <>
           <Headline size="small" className="mt-[min(1.875rem,3.4dvh)]">

@@ -28,8 +28,14 @@ export function linesOf(value: Json): readonly Line[] {
   return elementsOf(value).map((element) => ({ ...lineOf(element), isLost: false }));
 }
 
-/** In acts where each student writes their own page: the others' lines that have replicated to this site. */
+/** In acts where each student writes their own page: the others' lines that this seat has read or replicated. */
 export function linesOfOthers(view: RunningSeat, key: string): readonly Line[] {
+  if (view.act?.task.isQuorumPage) {
+    const read = view.ops.find(
+      ({ op, outcome }) => op.f === "get" && op.key !== key && outcome?.status === "ok",
+    );
+    return linesOf(read?.outcome?.value ?? null);
+  }
   const isOwn = key.endsWith(`-${view.seatName}`);
   const readFrom = view.podSnapshot?.view.cluster.readFrom;
   // Token reads count as local here: a session token waits only for the reader's own writes.

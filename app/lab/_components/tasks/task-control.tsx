@@ -4,7 +4,13 @@ import type { NameOf } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { parseValue } from "@/app/_shared/ui/format";
 import type { Json } from "@/lib/kernel/json";
-import { bookableSeats, exclusiveItemIn, goods, type TaskAction } from "@/lib/lesson/task-actions";
+import {
+  bookableSeats,
+  exclusiveItemIn,
+  goods,
+  isSavingLine,
+  type TaskAction,
+} from "@/lib/lesson/task-actions";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { Operation } from "@/lib/protocol/operation";
 import { siblingValuesOf } from "@/lib/protocol/siblings";
@@ -45,6 +51,7 @@ export function TaskControl({
           label="Your line"
           placeholder="Type a line"
           button={view.part === "site" && view.engine.merges.lww !== undefined ? "Write to both" : "Write"}
+          isSaving={isSavingLine(task, view.ops)}
           onWrite={(line) => onAction({ do: "write", line })}
         />
       );
@@ -130,20 +137,22 @@ function LineForm({
   label,
   button,
   placeholder,
+  isSaving,
   onWrite,
 }: {
   readonly label: string;
   readonly button: string;
   readonly placeholder: string;
+  readonly isSaving: boolean;
   readonly onWrite: (text: string) => boolean;
 }) {
   const [text, setText] = useState("");
   function submit(): void {
     const line = text.trim();
-    if (line !== "" && onWrite(line)) setText("");
+    if (line !== "" && !isSaving && onWrite(line)) setText("");
   }
   return (
-    <JoinedForm button={button} onSubmit={submit}>
+    <JoinedForm button={isSaving ? "Saving…" : button} onSubmit={submit}>
       <input
         aria-label={label}
         placeholder={placeholder}

@@ -3,7 +3,7 @@ import { longHeadlineChars } from "@/app/_shared/phone/frame";
 import { spellCount } from "@/app/_shared/results/result-text";
 import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
 import type { Json } from "@/lib/kernel/json";
-import { bookableSeats } from "@/lib/lesson/task-actions";
+import { bookableSeats, neighbourKeyOf } from "@/lib/lesson/task-actions";
 import { votersOf } from "@/lib/protocol/deciders";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
@@ -158,6 +158,25 @@ export function pollEveryMs(view: RunningSeat, { do: taskKind, key }: ActTask): 
   if (taskKind === "none" && key !== "" && view.part === "customer") return watchIntervalMs;
   if (taskKind === "write" && view.podSnapshot?.view.cluster.mode === "active-passive") return pollIntervalMs;
   return (taskKind === "write" || taskKind === "cart") && readsRemotely(view) ? pollIntervalMs : null;
+}
+
+/** Often enough to catch a line that is still on its way to this replica. */
+const neighbourIntervalMs = 1_000;
+
+/** The page's repeated read of a neighbour's lines. To spare the Wi-Fi, clients read less often, and not in a hall. */
+export function neighbourPollOf({ part, seatName, podSnapshot, snapshot }: RunningSeat, task: ActTask) {
+  const key = neighbourKeyOf(task, seatName, podSnapshot?.view.members ?? []);
+  if (key === null || (part !== "site" && snapshot?.lesson?.act?.turnMs !== undefined)) return null;
+  return { key, everyMs: part === "site" ? neighbourIntervalMs : pollIntervalMs };
+}
+
+export function useNeighbourReads(seat: Seat, view: RunningSeat, task: ActTask): void {
+  const { key, everyMs } = neighbourPollOf(view, task) ?? {};
+  useEffect(() => {
+    if (key === undefined) return;
+    const timer = setInterval(() => void seat.run({ f: "get", key }), everyMs);
+    return () => clearInterval(timer);
+  }, [seat, key, everyMs]);
 }
 
 /** The task key's value as this city sees it: from the local replica or the last remote read. Null until known. */

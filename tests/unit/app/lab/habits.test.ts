@@ -54,7 +54,7 @@ test("a phone that the lab holds offline is told why, and is not asked to reconn
   const seat = { ...offlineWith(3), ...askedToReconnect };
   expect(advice(held, seat)).toEqual({
     headline: "Still cut off.\nKeep voting.",
-    text: expect.stringContaining("You came back early"),
+    text: expect.stringContaining("the lab still has your site cut off"),
   });
   expect(advice({ ...held, blockedBy: "needs-writes" }, offlineWith(0)).headline).toContain("Vote now.");
   expect(advice(held, { ...seat, server: "away" }).text).toContain("Turn Wi-Fi back on");
