@@ -73,6 +73,7 @@ export type PodWatch = {
   readonly savedBy: () => CityCounts;
   /** The same, excluding background traffic. */
   readonly savedByStudents: () => CityCounts;
+  readonly staleBySeat: () => SeatCounts;
   readonly savedBySeat: () => SeatCounts;
   /** Pending operations. */
   readonly pendingOps: () => readonly EventOf<"invoke">[];
@@ -123,6 +124,7 @@ export function createPodWatch(cities: readonly City[], actEndMs = () => Number.
     primaryChanges: tenures.changes,
     savedBy: () => run.savedBy(),
     savedByStudents: () => run.savedByStudents(),
+    staleBySeat: () => run.staleBySeat(),
     savedBySeat: () => run.savedBySeat(),
     pendingOps: () => run.pendingOps(),
     counted: (nowMs) => run.counted(nowMs),
@@ -335,6 +337,7 @@ function watchRun(
     roles: () => roles,
     savedBy: allClients.savedBy,
     savedByStudents: () => sumByCity(students.savedBy()),
+    staleBySeat: staleReads.bySeat,
     savedBySeat: students.savedBy,
     staleReads: staleReads.reads,
     primaryChanges: tenures.changes,

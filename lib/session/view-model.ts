@@ -68,6 +68,7 @@ type SeatBase = {
   readonly lost: readonly LostWrite[];
   /** The total, since `lost` is truncated at 100. */
   readonly lostCount: number;
+  readonly tally?: PrivateSeatState["tally"];
   /** Largest first. */
   readonly lossCauses: readonly LossCause[];
   /** User-facing warnings, such as missing storage, a corrupt journal or an unexpected stop. */

@@ -14,6 +14,7 @@ export function redactSnapshot(snapshot: LabSnapshot, removedText: readonly stri
     pods: pods.map((pod) => ({
       ...pod,
       conflicts: within(pod.conflicts),
+      ...(pod.live && { live: within(pod.live) }),
       ...(pod.latest && { latest: within(pod.latest) }),
     })),
   };

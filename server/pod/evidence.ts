@@ -66,6 +66,7 @@ export type PodEvidence = {
   /** Acknowledged writes by originating city. */
   readonly savedBy: PodWatch["savedBy"];
   readonly savedByStudents: PodWatch["savedByStudents"];
+  readonly staleBySeat: PodWatch["staleBySeat"];
   readonly savedBySeat: PodWatch["savedBySeat"];
   /** The act's results so far. */
   readonly act: (plan?: ActPlan) => ActMetrics;
@@ -81,6 +82,8 @@ export function createPodEvidence(
     readonly metrics: Metrics;
     /** See `createPodWatch`. */
     readonly actEndMs?: () => number;
+    /** Gets every event that the analysis does, including those replayed after a restart. */
+    readonly onEvent?: (event: TraceEvent) => void;
     /** A site has become primary. */
     readonly onPrimary: (site: SiteId) => void;
     readonly onChange: () => void;
@@ -119,11 +122,16 @@ export function createPodEvidence(
     conflicts: watch.conflicts(conflictsShown),
   }));
 
+  function analyse(event: TraceEvent): void {
+    watch.add(event);
+    options.onEvent?.(event);
+  }
+
   function onEvents(events: readonly TraceEvent[]): void {
     const last = events.at(-1);
     if (last !== undefined) latest.set(last.site, { atMs: last.atMs, arrivedMs: trace.nowMs() });
     const savedMs = watch.lastSavedMs();
-    if (buffered === null) for (const event of events) watch.add(event);
+    if (buffered === null) for (const event of events) analyse(event);
     else buffered.push(...events);
     options.metrics.count("faultline_trace_events_total", {}, events.length);
     const hasKeyEvent = timeline.add(events);
@@ -147,13 +155,13 @@ export function createPodEvidence(
   }
 
   function restore(event: TraceEvent): void {
-    watch.add(event);
+    analyse(event);
     timeline.restore(event);
   }
 
   function catchUp(): void {
     endInterrupted();
-    for (const event of buffered ?? []) watch.add(event);
+    for (const event of buffered ?? []) analyse(event);
     buffered = null;
     cacheVersion += 1;
     options.onChange();
@@ -211,6 +219,7 @@ export function createPodEvidence(
       }),
     savedBy: watch.savedBy,
     savedByStudents: watch.savedByStudents,
+    staleBySeat: watch.staleBySeat,
     savedBySeat: watch.savedBySeat,
     act: (plan) => watch.act(trace.nowMs(), plan),
     latestResults: withVerdictCache(() => watch.latestResults(trace.nowMs())),

@@ -1,3 +1,5 @@
+import { taskOf } from "../../lib/lesson/submissions";
+import { createLiveMeter } from "../../lib/snapshot/live-reading";
 import type { SelfReport } from "../../lib/coordinator/routes/environment";
 import type { CoordinatorSnapshot } from "../../lib/coordinator/types";
 import { offlineForMs } from "../../lib/lesson/by-hand";
@@ -79,6 +81,7 @@ export type Pod = {
   /** Acknowledged writes by originating city. */
   readonly savedBy: PodEvidence["savedBy"];
   readonly savedByStudents: PodEvidence["savedByStudents"];
+  readonly staleBySeat: PodEvidence["staleBySeat"];
   readonly savedBySeat: PodEvidence["savedBySeat"];
   /** The act's results so far. */
   readonly act: PodEvidence["act"];
@@ -114,6 +117,8 @@ export function createPod(options: PodOptions): Pod {
   const lab = log.state().code;
   const onPrimary = (site: SiteId) => edge.announce(site);
   const currentTenure = () => assignedTenure(state());
+  const act = log.state().class?.lesson.acts.find((each) => each.id === state().act);
+  const meter = act && createLiveMeter(act, taskOf(act).key);
   const evidence = createPodEvidence({
     ...options,
     lab,
@@ -122,6 +127,7 @@ export function createPod(options: PodOptions): Pod {
     sites,
     currentTenure,
     onPrimary,
+    onEvent: (event) => meter?.add(event),
     actEndMs: () => watchedUntilMs(log.state().class?.lessonState.run),
   });
   const { trace, timeline } = evidence;
@@ -203,7 +209,6 @@ export function createPod(options: PodOptions): Pod {
     onGone: (site) => setReport(site, null),
   });
   const cities = sites.map(cityOf);
-  const act = log.state().class?.lesson.acts.find((each) => each.id === state().act);
   const awake = () =>
     sites.filter((site) => connections.at(site)?.sockets.coordination && !reachability.isOverdue(site));
   const sources = () => ({
@@ -259,6 +264,7 @@ export function createPod(options: PodOptions): Pod {
     isComplete: evidence.isComplete,
     savedBy: evidence.savedBy,
     savedByStudents: evidence.savedByStudents,
+    staleBySeat: evidence.staleBySeat,
     savedBySeat: evidence.savedBySeat,
     receipts: evidence.receipts,
     lostWrites: () => evidence.read().figures.lostWrites,
@@ -277,7 +283,7 @@ export function createPod(options: PodOptions): Pod {
       const snapshot = podSnapshotOf({ ...sources(), ...evidence.read() });
       const old = hintsAboutOldTabs(connections.all());
       const hints = [...old, ...snapshot.hints];
-      return { ...snapshot, hints, ...(act === undefined && { latest: evidence.latestResults() }) };
+      return { ...snapshot, hints, ...(meter && { live: meter.read(snapshot.nowMs) }), ...(act === undefined && { latest: evidence.latestResults() }) };
     },
     async close() {
       for (const part of [availability, reachability, faults, attendance, traffic, edge, relay, coordinator])

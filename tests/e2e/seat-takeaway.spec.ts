@@ -35,6 +35,8 @@ test("a phone shows the takeaway, defines its terms and keeps the student's rece
   await advanceTo(server, lab, "explain");
   await until(tab, "has the result", (seat) => seat.act?.step === "explain");
   await page.getByRole("button", { name: "Continue" }).click();
+  await expect(page.getByRole("region", { name: "Your part" })).toHaveText(/saved votes1Lost afterwards1/);
+  await expect(page.getByRole("button", { name: "Vote" })).toBeHidden();
   await openDetails(tab);
 
   await command(server, lab, { do: "takeaway", show: true });

@@ -28,3 +28,11 @@ test("an offline phone counts its own votes, and gets its lazily loaded receipt 
   expect(text).toMatch(/\d+ votes were saved, then lost/);
   expect(lines.at(-1)).toMatchObject({ screen: "takeaway", mechanism: "lww" });
 });
+
+test("at the result, a phone has the projector's headline and its own part instead of the button", () => {
+  const result = played.lines.filter(({ act, screen }) => act === "offline-crdt" && screen === "result");
+  const textOn = (page: string) => result.findLast(({ surface }) => surface === page)?.text ?? "";
+  const [, headline = "no headline", kept] = /Result (.*?kept (\d+))/.exec(textOn("phone")) ?? [];
+  expect(textOn("projector")).toContain(headline);
+  expect(textOn("phone")).toMatch(new RegExp(`Your saved votes [1-9].* total now ${kept} Details$`));
+});

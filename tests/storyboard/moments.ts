@@ -65,6 +65,7 @@ function keyOf({ screen, lab, phones }: Moment, seats: readonly string[]): strin
   return JSON.stringify([
     [screen, step, byHand?.do, blockedBy, lab.teacher?.say, prompts],
     [pod?.view.primary, pod?.outage?.firstOkMs === null, pod?.faults.sites.length],
+    [pod?.live?.stranded?.site, pod?.live?.values?.writes.length],
     [...new Set(pod?.sites.map(({ role, status }) => `${role} ${status}`))].sort(),
     [...new Set(pod?.sides.map(({ canWrite }) => canWrite))].sort(),
   ]);
@@ -91,6 +92,7 @@ const experiences: readonly ((view: RunningSeat) => boolean)[] = [
   (view) => view.part === "site" && (view.state !== "running" || view.clock.skewMs !== 0),
   ({ part, site, podSnapshot }) => part === "site" && podSnapshot?.view.primary === site,
   ({ lostCount }) => lostCount > 0,
+  ({ site, podSnapshot }) => podSnapshot?.live?.values?.writes.some((write) => write.site === site) === true,
   ({ part }) => part === "customer",
   ({ site, podSnapshot }) => podSnapshot?.sides[0]?.cities.includes(site) === true,
 ];

@@ -22,6 +22,7 @@ import { useScopedState } from "./use-scoped-state";
 /** Loaded lazily so that a phone can make its first write sooner; nothing can be lost before then. */
 const LostScene = lazyComponent(async () => (await import("./preloaded-views")).LostScene);
 const MissedActScene = lazyComponent(async () => (await import("./preloaded-views")).MissedActScene);
+const ResultScene = lazyComponent(async () => (await import("./result-scene")).ResultScene);
 const TakeawayScene = lazyComponent(async () => (await import("./takeaway-scene")).TakeawayScene);
 const ReviewScene = lazyComponent(async () => (await import("./takeaway-scene")).ReviewScene);
 /** Loaded lazily, because only merge lessons need the exercise runner. */
@@ -70,6 +71,7 @@ export function CurrentScene({
   const losses = unseenLosses(view, seen);
   const dismissLosses = () => markSeen(losses.map(({ op }) => op));
   usePreload(LostScene);
+  usePreload(ResultScene, view.act?.step === "explain");
   usePreload(TakeawayScene, view.act?.step === "explain");
 
   switch (scene) {
@@ -101,6 +103,8 @@ export function CurrentScene({
     case "paused":
     case "frozen":
       return <PausedScene city={view.city} all={scene === "frozen"} footer={footer} />;
+    case "result":
+      return <ResultScene view={view} sides={past.sides} nameOf={nameOf} footer={footer} />;
     case "takeaway":
       return <TakeawayScene view={view} sides={past.sides} nameOf={nameOf} footer={footer} />;
     case "review":

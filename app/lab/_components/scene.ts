@@ -18,6 +18,7 @@ type Scene =
   | "lesson-over"
   | "booked-twice"
   | "lost"
+  | "result"
   | "task";
 
 /** The lost operation ids and double-booked places that the student has dismissed. */
@@ -42,9 +43,12 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   if (view.part === "waiting") return "lobby";
   const { act } = view;
   if (act !== null && act.step === "predict" && act.question !== null) return "question";
-  if (view.offline !== null || !isFaultOver(view)) return "task";
+  if (view.offline !== null) return "task";
+  const hasResult = act?.step === "explain" && act.task.do !== "merge" && shownAct(view)?.result != null;
+  const main = hasResult ? "result" : "task";
+  if (!isFaultOver(view)) return main;
   if (unseenDoubleBooking(view, seen) !== null) return "booked-twice";
-  return shownLosses(view, seen).length > 0 ? "lost" : "task";
+  return shownLosses(view, seen).length > 0 ? "lost" : main;
 }
 
 /** The teacher is showing an earlier result. The seat's pod, prediction and losses belong to another act. */
@@ -55,6 +59,11 @@ export function isReview({ snapshot }: RunningSeat): boolean {
 /** The title, result and takeaway of the act that the class is looking at. */
 export function shownAct({ snapshot, act }: RunningSeat): ActSnapshot | undefined {
   return snapshot?.lesson?.acts.find(({ id }) => id === act?.id);
+}
+
+/** Whether the act names any of these figures. */
+export function isAbout(view: RunningSeat, ...figures: NonNullable<ActSnapshot["figures"]>): boolean {
+  return figures.some((figure) => shownAct(view)?.figures?.includes(figure));
 }
 
 /** The act whose takeaway the class is reading, unless this student must first reconnect. */

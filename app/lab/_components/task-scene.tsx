@@ -21,7 +21,8 @@ import {
   SavedHereOnly,
 } from "./offline";
 import { OwnLoad } from "./own-load";
-import { predictionFeedback } from "./prediction-feedback";
+import { liveLine } from "./live-line";
+import { isAbout } from "./scene";
 import { describeOthers, type SeatHistory, useSince, useVibrateOnPromotion } from "./seat-history";
 import { type CitySituation, seatPartitionOf, situationOf, toneOf } from "./situation";
 import { PartitionBanner, SituationHeadline } from "./situation-headline";
@@ -62,26 +63,24 @@ export function TaskScene({
   useNeighbourReads(seat, view, task);
   useVibrateOnPromotion(situation.is === "primary");
   const { hint, middle, beside } = taskParts(view, task, shown, past.sides, nameOf);
-  const predictionText = predictionFeedback(view);
   const { perform, waitSec } = useTurns(seat, view);
   const notice =
     waitSec > 0 && !isOver && task.do !== "vote"
       ? turnLine(waitSec)
-      : (blockerLine(view) ?? stayAwakeLine(seat, view));
+      : (blockerLine(view) ?? stayAwakeLine(seat, view) ?? liveLine(view, nameOf));
   const lines = feedbackLines(view, { nameOf, cut, cutSince });
   const { offline } = view;
   const advice = offline && offlineAdvice(view, task);
   const offersReconnect = advice?.text === null && seat.device !== "frame";
   const mustReconnect = offersReconnect && !hasNothingToMerge(view, task);
-  const comparison = comparisonOf(view, task.key, past.wasOffline);
-  const resultText = predictionText ?? (situation.is === "primary" ? comparison : null);
+  const comparison = view.act === null ? comparisonOf(view, task.key, past.wasOffline) : null;
   // Lets students on different sides of a partition compare their totals.
   const totalText =
     situation.is === "cut" && cut?.mine.canWrite && task.do === "vote"
       ? describeLocalTotal(view, shown.value)
       : null;
-  // A result's feedback needs the space, and an outage has its own explanation.
-  const news = predictionText === null && situation.is !== "dark" ? describeOthers(past, view, nameOf) : null;
+  // An outage has its own explanation.
+  const news = situation.is !== "dark" ? describeOthers(past, view, nameOf) : null;
   const newsLine = news !== null && (
     <Subtext>
       <b className="font-medium text-text">{news}</b>
@@ -116,16 +115,9 @@ export function TaskScene({
             <Headline isAuthored={task.ask !== ""} size={middle === undefined ? "auto" : "column"}>
               {task.ask || "Watch the projector."}
             </Headline>
-            {predictionText === null ? (
-              hint !== null &&
-              !isStarting && <Subtext className={news === null ? "" : "short:hidden"}>{hint}</Subtext>
-            ) : (
-              <Subtext>{predictionText}</Subtext>
-            )}
-            {newsLine}
-            {comparison !== null && (
-              <Subtext className={predictionText === null ? "" : "short:hidden"}>{comparison}</Subtext>
-            )}
+{hint !== null && !isStarting && <Subtext className={news === null ? "" : "short:hidden"}>{hint}</Subtext>}
+{newsLine}
+{comparison !== null && <Subtext>{comparison}</Subtext>}
           </>
         ) : (
           <>
@@ -134,17 +126,17 @@ export function TaskScene({
               nameOf={nameOf}
               primary={primaryTerm(view.podSnapshot)}
               before={past.before && `You took over from ${nameOf(past.before)}.`}
-              isTight={task.do !== "vote" || resultText !== null}
+              isTight={task.do !== "vote" || notice !== null}
             />
             {totalText !== null && <Subtext>{totalText}</Subtext>}
             {newsLine}
-            {(resultText !== null || needsPrompt(task, situation)) && (
+            {needsPrompt(task, situation) && (
               <Subtext
                 className={
                   seatPartitionOf(situation) === null ? "text-center wide:text-left framed:text-left" : ""
                 }
               >
-                {resultText ?? <AuthoredText>{task.ask}</AuthoredText>}
+                <AuthoredText>{task.ask}</AuthoredText>
               </Subtext>
             )}
           </>
@@ -155,7 +147,7 @@ export function TaskScene({
       beside={situation.is === "primary" ? undefined : beside}
       footer={footer}
     >
-      {view.part === "site" && view.engine.load && ownMarkOf(view) !== "customer" && (
+      {view.part === "site" && view.engine.load && !isAbout(view, "lag") && ownMarkOf(view) !== "customer" && (
         <OwnLoad load={view.engine.load} />
       )}
       {offline !== null && acceptsWritesOffline(view, task) && view.act?.voting?.is !== "waiting" ? (

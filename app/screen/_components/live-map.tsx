@@ -1,3 +1,4 @@
+import { liveSubjectOf } from "./live-subject";
 import { cascadeSourceOf, currentPrimariesOf, mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import type { MapCity } from "@/app/_shared/map/types";
@@ -10,7 +11,7 @@ import {
   unitOfTask,
 } from "@/app/_shared/results/result-text";
 import { votersAmong } from "@/app/_shared/site/majority";
-import { namesOf, primaryTerm } from "@/app/_shared/site/names";
+import { namesOf, namesOfClass, primaryTerm } from "@/app/_shared/site/names";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useLandscape } from "@/app/_shared/ui/use-size";
 import { useTicking } from "@/app/_shared/ui/use-store";
@@ -38,7 +39,9 @@ type LiveProps = { readonly lab: LabSnapshot; readonly pod: PodSnapshot };
  * can animate between them.
  */
 export function LiveMap({ lab, pod }: LiveProps) {
-  const { cities, links } = mapModelOf(lab.cities, pod);
+  const { cities: places, links } = mapModelOf(lab.cities, pod);
+  const subject = liveSubjectOf(pod, namesOfClass(lab));
+  const cities = places.map((city) => withReading(city, subject?.byCity?.get(city.id), places.length));
   const parts = pod.sides;
   const isPartitioned = parts.length > 0;
   const voting = lab.lesson?.act?.voting;
@@ -46,13 +49,14 @@ export function LiveMap({ lab, pod }: LiveProps) {
   const unit = unitOfTask(lab.lesson?.act?.task.do);
   // Offline phones each have a countdown of their own.
   const votingText = voting && describeVoting(voting, isPartitioned ? now : undefined);
-  const sides = parts.map((side) => ({ ...side, figure: sideFigure(side, unit, pod) }));
+  const sides = parts.map((side) => ({ ...side, figure: sideValue(side, pod, subject?.byCity) ?? sideFigure(side, unit, pod) }));
   const durationText =
     isPartitioned && pod.cutSinceMs !== null ? `, partitioned for ${clockTime(now - pod.cutSinceMs)}` : "";
   const showsJoinPanel = useLandscape() && isAwaitingStudents(lab);
   const footerNote =
     (isPartitioned ? votingText : null) ??
     describeSilence(pod) ??
+    subject?.footer ??
     describeLiveLosses(lab, pod) ??
     (isPartitioned || showsJoinPanel ? "" : undefined);
   const diagrams = isPartitioned ? [] : recentMechanisms(pod);
@@ -87,14 +91,14 @@ export function LiveMap({ lab, pod }: LiveProps) {
           }}
           head={
             <Headline>
-              {isPartitioned ? partitionHeadline(parts) : (votingText ?? connectedHeadline(pod, lab.cities))}
+              {isPartitioned ? partitionHeadline(parts) : (votingText ?? subject?.headline ?? connectedHeadline(pod, lab.cities))}
             </Headline>
           }
           foot={
             <ActFooter
               lab={lab}
               more={durationText + clientsKey(cities)}
-              right={(!isPartitioned && voting === undefined && pod.conflicts[0]?.plain) || footerNote}
+              right={(!isPartitioned && voting === undefined && subject === null && pod.conflicts[0]?.plain) || footerNote}
             />
           }
         />
@@ -103,6 +107,23 @@ export function LiveMap({ lab, pod }: LiveProps) {
       </main>
     </ProjectorFrame>
   );
+}
+
+/** On a fuller map, only the sites have room for a reading. */
+const maxCitiesWithReadings = 12;
+
+function withReading(city: MapCity, reading: string | undefined, cityCount: number): MapCity {
+  if (reading === undefined || (city.state === "customer" && cityCount > maxCitiesWithReadings)) return city;
+  // A count of clients after the label would read as part of the figure.
+  return { ...city, clients: 0, label: `${city.name}: ${reading}`, description: `${city.description}, ${reading}` };
+}
+
+/** In an act about one value, what a side's sites show. */
+function sideValue({ cities }: SideSnapshot, { live }: PodSnapshot, byCity?: ReadonlyMap<string, string>) {
+  if (live?.values === undefined) return null;
+  const shown = new Set(cities.flatMap((city) => byCity?.get(city) ?? []));
+  const { key } = live.values;
+  return shown.size === 0 ? { value: "No", unit: `${key} yet` } : { value: [...shown].join(", "), unit: `is the ${key}` };
 }
 
 /** Null until the class has been partitioned. Without `nowMs` there is no countdown. */

@@ -1,3 +1,4 @@
+import { liveSubjectOf } from "./live-subject";
 import { useEffect, useRef, useState } from "react";
 import { clientsIn } from "@/app/_shared/lab/attendance";
 import { mapModelOf } from "@/app/_shared/map/map-model";
@@ -6,7 +7,7 @@ import type { MapCity, MapLink } from "@/app/_shared/map/types";
 import { WorldMap } from "@/app/_shared/map/world-map";
 import { describeRestore } from "@/app/_shared/site/cold-standby";
 import { describeNoMajority } from "@/app/_shared/site/majority";
-import { primaryTerm } from "@/app/_shared/site/names";
+import { namesOf, primaryTerm } from "@/app/_shared/site/names";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import { describeBalancers } from "@/lib/faults/balancer";
@@ -149,6 +150,7 @@ export function Outage(props: OutageProps) {
                   describeBalancers(pod) ??
                   describeSeedWait(pod) ??
                   describeRestore(pod) ??
+(pod.live?.stranded && liveSubjectOf(pod, namesOf(pod))?.headline) ??
                   (oldPrimary === undefined ? "" : statusText)
                 }
               />

@@ -1,4 +1,4 @@
-import { isBackground } from "../../protocol/seat-name";
+import { authorOf, isBackground } from "../../protocol/seat-name";
 import type { TraceEvent } from "../../protocol/trace";
 import type { OpFilter } from "../act/late-requests";
 import { createClientOps } from "../operations";
@@ -13,6 +13,8 @@ import { createMissedWriteFinder, type MissedWriteFinder } from "./missed-writes
 export type StaleReads = Pick<MissedWriteFinder, "add" | "saved" | "read"> & {
   /** Counts the stale reads that are decidable at `nowMs`. */
   readonly count: (nowMs: number) => { readonly all: number; readonly foreground: number };
+  /** Counts the retained stale reads by seat name. */
+  readonly bySeat: () => Readonly<Record<string, number>>;
   /** The oldest retained stale reads, up to `maxListed`. */
   readonly reads: (isWanted?: OpFilter) => readonly StaleRead[];
 };
@@ -64,6 +66,12 @@ export function createStaleReads(
     count(nowMs) {
       settle(nowMs);
       return candidates().filter(isCounted).reduce(plus, settled);
+    },
+    bySeat() {
+      const counts: Record<string, number> = {};
+      for (const seat of candidates().filter(isCounted).flatMap(({ op }) => authorOf(op) ?? []))
+        counts[seat] = (counts[seat] ?? 0) + 1;
+      return counts;
     },
     reads: (isWanted = () => true) =>
       candidates()

@@ -1,3 +1,4 @@
+import { liveReadingSchema } from "./live";
 import * as z from "zod/mini";
 import { lessonSnapshotSchema, sideSnapshotSchema } from "./lesson";
 import {
@@ -15,6 +16,7 @@ const picked = {
   pod: { id: true, preset: true, view: true, waitingFor: true, isBalancerDown: true },
   outage: { firstOkMs: true },
   figures: { lostWrites: true },
+  live: { values: true },
   act: {
     id: true,
     step: true,
@@ -47,6 +49,7 @@ const podSchema = z.extend(z.pick(podSnapshotSchema, picked.pod), {
   outage: z.nullable(z.pick(outageSchema, picked.outage)),
   figures: z.pick(podMetricsSchema, picked.figures),
   sides: z.array(sideSchema),
+  live: z.optional(z.pick(liveReadingSchema, picked.live)),
 });
 export type SeatPod = z.infer<typeof podSchema>;
 
@@ -79,6 +82,7 @@ function seatPodOf(pod: PodSnapshot): SeatPod {
     outage: pod.outage && pick(pod.outage, picked.outage),
     figures: pick(pod.figures, picked.figures),
     sides: pod.sides.map((side) => omit(side, omitted.side)),
+    ...(pod.live && { live: pick(pod.live, picked.live) }),
   };
 }
 

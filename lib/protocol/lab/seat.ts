@@ -124,6 +124,8 @@ export const privateSeatStateSchema = z.object({
   lost: z.array(lostWriteSchema).check(z.maxLength(maxReportedLosses)),
   /** How many lost writes are older than those in `lost`. Absent if the list is complete. */
   moreLost: z.optional(z.int()),
+  /** The seat's share of the act's counts, once the experiment is over. */
+  tally: z.optional(z.object({ saved: z.int(), staleReads: z.int() })),
   causes,
   /** The absent sites that this newcomer may ask the teacher for, or the one that it has asked for. */
   recovery: z.optional(

@@ -1,3 +1,4 @@
+import { liveReadingSchema } from "./live";
 import * as z from "zod/mini";
 import { faultStateSchema } from "../fault-state";
 import { labCodeSchema, podIdSchema, siteIdSchema } from "../ids";
@@ -107,6 +108,7 @@ export const podSnapshotSchema = z.object({
   /** The outage under way or the last one; null before the first. */
   outage: z.nullable(outageSchema),
   figures: podMetricsSchema,
+  live: z.optional(liveReadingSchema),
   /** In a lab without a lesson: the last failover, the votes of the last partition once it has healed, and their diagrams. */
   latest: z.optional(
     z.extend(z.pick(actResultSchema, { failover: true, merges: true }), {

@@ -87,6 +87,7 @@ function commonFieldsOf(parts: SeatViewParts): CommonFields {
     offline: offlineOf(feed, assigned),
     missedAct,
     lostCount: feed.privateState().lost.length + (feed.privateState().moreLost ?? 0),
+    tally: feed.privateState().tally,
     lossCauses: feed.privateState().causes ?? [],
     lost: feed.privateState().lost,
     ops: assigned.operations.lines(),

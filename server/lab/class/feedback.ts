@@ -15,8 +15,8 @@ type FeedbackTracker = {
   readonly close: () => void;
 };
 
-/** A seat's lost writes as they are sent to it. */
-type Losses = Pick<PrivateSeatState, "lost" | "moreLost" | "causes">;
+/** A seat's lost writes and counts, as they are sent to it. */
+type Losses = Pick<PrivateSeatState, "lost" | "moreLost" | "causes" | "tally">;
 
 const noLosses: Losses = { lost: [] };
 const pollEveryMs = 1_000;
@@ -48,15 +48,17 @@ export function createFeedbackTracker(options: {
     if (!seats.some(({ seatId }) => options.isHere(seatId))) return lost.get(pod.id) ?? new Map();
     const { bySeat, byCity, causesOf } = pod.receipts();
     const onlyWatches = currentAct()?.task.do === "none";
+    const isOver = state().class?.lessonState.run?.step === "explain";
+    const [saved, stale] = isOver ? [pod.savedBySeat(), pod.staleBySeat()] : [];
     return new Map(
       seats.map((seat) => {
+        const name = seatNameOf(seat);
         // The lesson writes on the city's behalf, and its losses go to whoever runs the city's site.
         const standsForCity = onlyWatches && (seatAt(state(), pod.id, seat.site) ?? seat) === seat;
-        const own = standsForCity ? withoutBackground(byCity.get(seat.site)) : bySeat.get(seatNameOf(seat));
-        return [
-          seat.seatId,
-          own === undefined ? noLosses : { ...latestOf(own), causes: causesOf(own.losses) },
-        ];
+        const own = standsForCity ? withoutBackground(byCity.get(seat.site)) : bySeat.get(name);
+        const losses = own === undefined ? noLosses : { ...latestOf(own), causes: causesOf(own.losses) };
+        const tally = { saved: saved?.[name] ?? 0, staleReads: stale?.[name] ?? 0 };
+        return [seat.seatId, isOver ? { ...losses, tally } : losses];
       }),
     );
   }
@@ -92,9 +94,11 @@ function latestOf({ count, losses }: Receipts): Losses {
 }
 
 /** A key for change detection. It includes the winning write, which may be known only after the loss is. */
-function lossesKey({ lost, moreLost, causes = [] }: Losses = noLosses): string {
+function lossesKey({ lost, moreLost, tally, causes = [] }: Losses = noLosses): string {
   return [
     moreLost,
+    tally?.saved,
+    tally?.staleReads,
     ...causes.map(({ count }) => count),
     ...lost.map(({ op, why }) => `${op} ${why.kind} ${"by" in why ? why.by : ""}`),
   ].join(",");

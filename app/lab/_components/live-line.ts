@@ -1,0 +1,51 @@
+import type { FeedbackLine } from "@/app/_shared/phone/feedback";
+import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
+import { formatCount, formatDuration, formatSetting } from "@/lib/protocol/format";
+import type { RunningSeat } from "@/lib/session/view-model";
+import { isAbout, shownAct } from "./scene";
+
+/** What this phone can see, right now, of the thing that its act asks about. */
+export function liveLine(view: RunningSeat, nameOf: NameOf): FeedbackLine | null {
+  if (view.server !== "connected") return null;
+  if (shownAct(view)?.picture === "rerouting") return staleAddressLine(view, nameOf);
+  if (isAbout(view, "read-wait")) return readLine(view);
+  if (isAbout(view, "lag")) return lagLine(view);
+  return scriptedWriteLine(view, nameOf);
+}
+
+function staleAddressLine({ podSnapshot, ops }: RunningSeat, nameOf: NameOf): FeedbackLine | null {
+  if (podSnapshot?.view.primary == null) return null;
+  const { primary, cluster: { route } } = podSnapshot.view;
+  if (typeof route !== "object" || !("dnsTtlMs" in route)) return null;
+  const since = ops.findIndex(({ outcome }) => outcome?.status === "ok");
+  const old = ops[since]?.outcome?.servedBy;
+  // A single request in flight may be about to succeed.
+  const isStuck = since > 1 || (since === 1 && ops[0]?.outcome !== null);
+  if (!isStuck || old == null || old === primary) return null;
+  return {
+    icon: "waiting",
+    text: `You still use ${nameOf(old)}’s address`,
+    detail: `DNS now points to ${nameOf(primary)} (TTL ${formatSetting(route.dnsTtlMs)}).`,
+  };
+}
+
+function readLine({ ops }: RunningSeat): FeedbackLine | null {
+  const read = ops.find(({ op }) => op.f === "get");
+  if (read?.outcome === null) return { icon: "waiting", text: "Your read is waiting…", detail: null };
+  if (read?.outcome?.status !== "ok" || read.tookMs === null) return null;
+  return { icon: "saved", text: `Your read took ${formatDuration(read.tookMs)}`, detail: null };
+}
+
+function lagLine(view: RunningSeat): FeedbackLine | null {
+  if (view.part !== "site" || view.engine.role !== "replica" || !view.engine.lagOps) return null;
+  return { icon: "waiting", text: `Your replica is ${formatCount(view.engine.lagOps, "write")} behind`, detail: null };
+}
+
+function scriptedWriteLine({ podSnapshot, site }: RunningSeat, nameOf: NameOf): FeedbackLine | null {
+  const write = podSnapshot?.live?.values?.writes.findLast((each) => each.site === site);
+  if (write === undefined) return null;
+  const text = `Your city wrote ${formatValueForDisplay(write.value, nameOf, 30)}`;
+  return write.isRejected
+    ? { icon: "refused", text, detail: "It was rejected." }
+    : { icon: "saved", text, detail: "It was acknowledged." };
+}

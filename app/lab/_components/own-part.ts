@@ -1,0 +1,52 @@
+import { unitOfTask } from "@/app/_shared/results/result-text";
+import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
+import { formatDuration } from "@/lib/protocol/format";
+import type { RunningSeat } from "@/lib/session/view-model";
+import { isAbout, shownAct } from "./scene";
+
+type Row = { readonly label: string; readonly value: string | number; readonly isLoss?: boolean };
+
+/** The student's own share of the figures that the act names. */
+export function ownPartOf(view: RunningSeat, nameOf: NameOf): readonly Row[] {
+  return [...countsOf(view), ...waitsOf(view), ...valuesOf(view, nameOf)];
+}
+
+function countsOf(view: RunningSeat): readonly Row[] {
+  const { act, tally, lostCount } = view;
+  if (tally === undefined || act === null || act.task.do === "none") return [];
+  const rows: Row[] = [{ label: `Your saved ${unitOfTask(act.task.do)}s`, value: tally.saved }];
+  if (lostCount > 0 || isAbout(view, "lost-writes", "votes-kept"))
+    rows.push({ label: "Lost afterwards", value: lostCount, isLoss: lostCount > 0 });
+  if (isAbout(view, "stale-reads", "own-stale-reads"))
+    rows.push({ label: "Your stale reads", value: tally.staleReads });
+  return rows;
+}
+
+function waitsOf(view: RunningSeat): readonly Row[] {
+  const isRead = isAbout(view, "read-wait");
+  if (!isRead && !isAbout(view, "write-latency", "fast-writes", "latency-by-city")) return [];
+  const times = view.ops.flatMap(({ op, outcome, tookMs }) =>
+    outcome?.status === "ok" && (op.f === "get") === isRead ? (tookMs ?? []) : [],
+  );
+  if (times.length === 0) return [];
+  const request = isRead ? "read" : unitOfTask(view.act?.task.do);
+  const label = `Your slowest ${view.hasAllOps ? "" : "recent "}${request}`;
+  return [{ label, value: formatDuration(Math.max(...times)) }];
+}
+
+function valuesOf(view: RunningSeat, nameOf: NameOf): readonly Row[] {
+  const rows: Row[] = [];
+  const write = view.podSnapshot?.live?.values?.writes.findLast(({ site }) => site === view.site);
+  if (write !== undefined) {
+    const value = formatValueForDisplay(write.value, nameOf, 30);
+    const fate = write.isRejected ? ", rejected" : view.lostCount > 0 ? ", lost" : "";
+    rows.push({ label: "Your city wrote", value: value + fate, isLoss: fate !== "" });
+  }
+  if (view.part !== "site" || view.act === null) return rows;
+  const { do: does, key } = view.act.task;
+  const held = view.engine.keys[key];
+  const isTotal = does === "vote" && shownAct(view)?.shows === "merge";
+  if (held !== undefined && (isTotal || does === "cart" || does === "none"))
+    rows.push({ label: `Your city’s ${isTotal ? "total" : key} now`, value: formatValueForDisplay(held.value, nameOf, 60) });
+  return rows;
+}

@@ -1,0 +1,23 @@
+import * as z from "zod/mini";
+
+const siteValue = z.object({ site: z.string(), value: z.json() });
+const waits = z.array(z.object({ site: z.string(), ms: z.number() }));
+
+/** The current state of what an act asks about. Only the reading for that act's figures is present. */
+export const liveReadingSchema = z.object({
+  /** The script's answered writes, oldest first, and the value that each site shows. */
+  values: z.optional(
+    z.object({
+      key: z.string(),
+      writes: z.array(z.extend(siteValue, { isRejected: z.boolean() })),
+      shown: z.array(siteValue),
+    }),
+  ),
+  /** How long the latest successful request of each city's students took. */
+  writeWaits: z.optional(waits),
+  readWaits: z.optional(waits),
+  /** The students who keep trying, and whose last success was at this former primary. */
+  stranded: z.optional(z.object({ site: z.string(), clients: z.int() })),
+  falseFailovers: z.optional(z.int()),
+});
+export type LiveReading = z.infer<typeof liveReadingSchema>;

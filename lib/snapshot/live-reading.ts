@@ -1,0 +1,115 @@
+/** Follows the one thing that an act asks about, for the screens that show it while the act runs. */
+
+import { createClientOps } from "../history/operations";
+import { failoversOf } from "../history/outages/failovers";
+import { isRead } from "../history/outcomes";
+import { createRecent } from "../history/recent";
+import type { ActSnapshot } from "../protocol/lab/lesson";
+import type { LiveReading } from "../protocol/lab/live";
+import { authorOf, cityOfSeat } from "../protocol/seat-name";
+import type { TraceEvent } from "../protocol/trace";
+
+type LiveMeter = {
+  readonly add: (event: TraceEvent) => void;
+  readonly read: (nowMs: number) => LiveReading;
+};
+
+/** `key` is the task's. Null if the map already shows the act's subject. */
+export function createLiveMeter({ figures = [], picture }: Pick<ActSnapshot, "figures" | "picture">, key: string): LiveMeter | null {
+  if (picture === "rerouting") return followStranded();
+  for (const figure of figures) {
+    if (figure === "values") return followValues(key);
+    if (figure === "false-failovers") return followFalseFailovers();
+    if (figure === "read-wait") return followWaits("readWaits");
+    if (figure === "latency-by-city" || figure === "fast-writes") return followWaits("writeWaits");
+  }
+  return null;
+}
+
+type Values = NonNullable<LiveReading["values"]>;
+const maxShownWrites = 3;
+const maxVersions = 100;
+
+function followValues(key: string): LiveMeter {
+  const ops = createClientOps();
+  const versions = createRecent<string, { value: Values["shown"][number]["value"]; over: string | null }>(maxVersions);
+  const shownAt = new Map<string, string | null>();
+  let writes: Values["writes"] = [];
+  return {
+    add(event) {
+      // A full sync does not say which version the site shows afterwards.
+      if (event.kind === "note" && event.holds !== undefined) shownAt.delete(event.site);
+      if (!("key" in event) || event.key !== key) return;
+      if (event.kind === "append" || event.kind === "apply") {
+        if (event.f === "put") versions.set(event.op, { value: event.arg, over: event.over });
+        shownAt.set(event.site, event.shows);
+      } else if (event.kind === "discard" && shownAt.get(event.site) === event.op)
+        shownAt.set(event.site, versions.get(event.op)?.over ?? null);
+      const end = ops.add(event)?.end;
+      if (end?.f !== "put" || end.kind === "unknown" || end.servedBy === null) return;
+      const site = end.site === "edge" ? end.servedBy : end.site;
+      writes = [...writes, { site, value: end.arg, isRejected: end.kind === "fail" }].slice(-maxShownWrites);
+    },
+    read() {
+      const shown = [...shownAt].flatMap(([site, op]) => {
+        const version = versions.get(op ?? "");
+        return version === undefined ? [] : { site, value: version.value };
+      });
+      return { values: { key, writes, shown } };
+    },
+  };
+}
+
+function followWaits(field: "readWaits" | "writeWaits"): LiveMeter {
+  const ops = createClientOps();
+  const latest = new Map<string, number>();
+  return {
+    add(event) {
+      const done = ops.add(event);
+      if (done?.end.kind !== "ok" || isRead(done.end.f) !== (field === "readWaits")) return;
+      const seat = authorOf(done.call.session);
+      if (seat !== null) latest.set(cityOfSeat(seat), Math.round(done.end.atMs - done.call.atMs));
+    },
+    read: () => ({ [field]: [...latest].map(([site, ms]) => ({ site, ms })) }),
+  };
+}
+
+/** A student who has not tried for this long may have a new address without knowing it. */
+const stillTryingMs = 5_000;
+
+function followStranded(): LiveMeter {
+  const clients = new Map<string, { site: string; triedMs: number | null }>();
+  let primary: string | null = null;
+  return {
+    add(event) {
+      if (event.kind === "view") primary = event.primary;
+      if (event.site !== "edge" || (event.kind !== "invoke" && event.kind !== "ok")) return;
+      const seat = authorOf(event.session);
+      if (seat === null || isRead(event.f)) return;
+      const client = clients.get(seat);
+      if (event.kind === "ok") clients.set(seat, { site: event.servedBy, triedMs: null });
+      else if (client !== undefined) client.triedMs = event.atMs;
+    },
+    read(nowMs) {
+      const stranded = [...clients.values()].filter(
+        ({ site, triedMs }) => site !== primary && triedMs !== null && nowMs - triedMs < stillTryingMs,
+      );
+      const [first] = stranded;
+      return primary === null || first === undefined ? {} : { stranded: { site: first.site, clients: stranded.length } };
+    },
+  };
+}
+
+function followFalseFailovers(): LiveMeter {
+  const events: TraceEvent[] = [];
+  let falseFailovers = 0;
+  return {
+    add(event) {
+      if (event.kind === "view" || event.kind === "fault") events.push(event);
+      // A failback replaces a healthy primary too, but not for its silence.
+      if (event.kind !== "view" || event.handover?.cause !== "silent") return;
+      if (failoversOf(events).some(({ atMs, isFalse }) => isFalse && atMs === event.atMs)) falseFailovers += 1;
+    },
+    read: () => ({ falseFailovers }),
+  };
+}
