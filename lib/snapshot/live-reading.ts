@@ -1,5 +1,7 @@
 /** Follows the one thing that an act asks about, for the screens that show it while the act runs. */
 
+import { createLoadMeter } from "../history/act/load";
+import { lagChartOf } from "../history/mechanisms/lag";
 import { createClientOps } from "../history/operations";
 import { failoversOf } from "../history/outages/failovers";
 import { isRead } from "../history/outcomes";
@@ -15,8 +17,12 @@ type LiveMeter = {
 };
 
 /** `key` is the task's. Null if the map already shows the act's subject. */
-export function createLiveMeter({ figures = [], picture }: Pick<ActSnapshot, "figures" | "picture">, key: string): LiveMeter | null {
+export function createLiveMeter(
+  { figures = [], picture }: Pick<ActSnapshot, "figures" | "picture">,
+  key: string,
+): LiveMeter | null {
   if (picture === "rerouting") return followStranded();
+  if (picture === "lag") return followLag();
   for (const figure of figures) {
     if (figure === "values") return followValues(key);
     if (figure === "false-failovers") return followFalseFailovers();
@@ -32,7 +38,9 @@ const maxVersions = 100;
 
 function followValues(key: string): LiveMeter {
   const ops = createClientOps();
-  const versions = createRecent<string, { value: Values["shown"][number]["value"]; over: string | null }>(maxVersions);
+  const versions = createRecent<string, { value: Values["shown"][number]["value"]; over: string | null }>(
+    maxVersions,
+  );
   const shownAt = new Map<string, string | null>();
   let writes: Values["writes"] = [];
   return {
@@ -95,7 +103,9 @@ function followStranded(): LiveMeter {
         ({ site, triedMs }) => site !== primary && triedMs !== null && nowMs - triedMs < stillTryingMs,
       );
       const [first] = stranded;
-      return primary === null || first === undefined ? {} : { stranded: { site: first.site, clients: stranded.length } };
+      return primary === null || first === undefined
+        ? {}
+        : { stranded: { site: first.site, clients: stranded.length } };
     },
   };
 }
@@ -108,8 +118,30 @@ function followFalseFailovers(): LiveMeter {
       if (event.kind === "view" || event.kind === "fault") events.push(event);
       // A failback replaces a healthy primary too, but not for its silence.
       if (event.kind !== "view" || event.handover?.cause !== "silent") return;
-      if (failoversOf(events).some(({ atMs, isFalse }) => isFalse && atMs === event.atMs)) falseFailovers += 1;
+      if (failoversOf(events).some(({ atMs, isFalse }) => isFalse && atMs === event.atMs))
+        falseFailovers += 1;
     },
     read: () => ({ falseFailovers }),
+  };
+}
+
+/** Replicas with nearly the same lag would otherwise take turns on the screen. */
+const clearLeadMs = 1_500;
+
+function followLag(): LiveMeter {
+  const loads = createLoadMeter([], new Map());
+  const sites = new Set<string>();
+  const lagMs = (site: string) => loads.lagsAt(site).at(-1)?.lagMs ?? 0;
+  let shown: string | null = null;
+  return {
+    add(event) {
+      loads.add(event);
+      if (event.kind === "apply") sites.add(event.site);
+    },
+    read() {
+      for (const site of sites) if (shown === null || lagMs(site) > lagMs(shown) + clearLeadMs) shown = site;
+      const lag = shown === null ? null : lagChartOf(shown, loads.lagsAt(shown));
+      return lag === null ? {} : { lag };
+    },
   };
 }

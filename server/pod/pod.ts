@@ -1,9 +1,8 @@
-import { taskOf } from "../../lib/lesson/submissions";
-import { createLiveMeter } from "../../lib/snapshot/live-reading";
 import type { SelfReport } from "../../lib/coordinator/routes/environment";
 import type { CoordinatorSnapshot } from "../../lib/coordinator/types";
 import { offlineForMs } from "../../lib/lesson/by-hand";
 import { watchedUntilMs } from "../../lib/lesson/result";
+import { taskOf } from "../../lib/lesson/submissions";
 import { isCertified, isDecidedBySites } from "../../lib/protocol/deciders";
 import { siteCondition } from "../../lib/protocol/faults";
 import { type OpId, opIdOf, type PodId, type SessionId, type SiteId } from "../../lib/protocol/ids";
@@ -12,6 +11,7 @@ import type { SeatReport } from "../../lib/protocol/lab/wire";
 import { limits } from "../../lib/protocol/limits";
 import type { TraceBody } from "../../lib/protocol/trace";
 import type { View } from "../../lib/protocol/view";
+import { createLiveMeter } from "../../lib/snapshot/live-reading";
 import { isPodOperational, podSnapshotOf, whyNobodyWrites } from "../../lib/snapshot/pod-snapshot";
 import { cityOf } from "../catalogue";
 import type { ServerClock } from "../clock";
@@ -283,7 +283,12 @@ export function createPod(options: PodOptions): Pod {
       const snapshot = podSnapshotOf({ ...sources(), ...evidence.read() });
       const old = hintsAboutOldTabs(connections.all());
       const hints = [...old, ...snapshot.hints];
-      return { ...snapshot, hints, ...(meter && { live: meter.read(snapshot.nowMs) }), ...(act === undefined && { latest: evidence.latestResults() }) };
+      return {
+        ...snapshot,
+        hints,
+        ...(meter && { live: meter.read(snapshot.nowMs) }),
+        ...(act === undefined && { latest: evidence.latestResults() }),
+      };
     },
     async close() {
       for (const part of [availability, reachability, faults, attendance, traffic, edge, relay, coordinator])

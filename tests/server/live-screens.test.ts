@@ -4,15 +4,21 @@ import { storyboard } from "../storyboard/golden";
 async function play(lesson: string, act: string) {
   const { lines } = await storyboard(lesson, "--act", act);
   const textOf = (page: string, screens: RegExp) =>
-    lines.flatMap(({ surface, screen, text }) => (surface === page && screens.test(screen) ? text : [])).join("\n");
+    lines
+      .flatMap(({ surface, screen, text }) => (surface === page && screens.test(screen) ? text : []))
+      .join("\n");
   const live = /connected|partition|outage|live/;
-  return { projector: textOf("projector", live), phones: textOf("phone", live), results: textOf("phone", /result/) };
+  return {
+    projector: textOf("projector", live),
+    phones: textOf("phone", live),
+    results: textOf("phone", /result/),
+  };
 }
 
 test.each([
   ["lecture-1", "nervous", /3 false failovers so far[^\n]*$/, /took over from/],
   ["lecture-2", "bring-a-token", /Reads take \d+ ms to \d\.\d s/, /Your read is waiting/],
-  ["lecture-2", "single-thread-replay", /replicas are [\d.]+ s behind/, /Your replica is \d+ writes behind/],
+  ["lecture-2", "single-thread-replay", /is [\d.]+ s behind/, /Your replica is \d+ writes behind/],
   ["lecture-2", "by-name", /still uses? Mumbai’s address/, /You still use Mumbai’s address/],
   ["lecture-3", "distant-primary", /Writes take \d+ ms to 1\.\d s/, /Saved by Mumbai in 1\.\d s/],
   ["lecture-3", "kept-conflict", /12 is the price.*The price is 14/s, /Your city wrote 1[25]/],

@@ -15,7 +15,10 @@ export function liveLine(view: RunningSeat, nameOf: NameOf): FeedbackLine | null
 
 function staleAddressLine({ podSnapshot, ops }: RunningSeat, nameOf: NameOf): FeedbackLine | null {
   if (podSnapshot?.view.primary == null) return null;
-  const { primary, cluster: { route } } = podSnapshot.view;
+  const {
+    primary,
+    cluster: { route },
+  } = podSnapshot.view;
   if (typeof route !== "object" || !("dnsTtlMs" in route)) return null;
   const since = ops.findIndex(({ outcome }) => outcome?.status === "ok");
   const old = ops[since]?.outcome?.servedBy;
@@ -38,7 +41,11 @@ function readLine({ ops }: RunningSeat): FeedbackLine | null {
 
 function lagLine(view: RunningSeat): FeedbackLine | null {
   if (view.part !== "site" || view.engine.role !== "replica" || !view.engine.lagOps) return null;
-  return { icon: "waiting", text: `Your replica is ${formatCount(view.engine.lagOps, "write")} behind`, detail: null };
+  return {
+    icon: "waiting",
+    text: `Your replica is ${formatCount(view.engine.lagOps, "write")} behind`,
+    detail: null,
+  };
 }
 
 function scriptedWriteLine({ podSnapshot, site }: RunningSeat, nameOf: NameOf): FeedbackLine | null {

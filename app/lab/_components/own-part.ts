@@ -47,6 +47,9 @@ function valuesOf(view: RunningSeat, nameOf: NameOf): readonly Row[] {
   const held = view.engine.keys[key];
   const isTotal = does === "vote" && shownAct(view)?.shows === "merge";
   if (held !== undefined && (isTotal || does === "cart" || does === "none"))
-    rows.push({ label: `Your city’s ${isTotal ? "total" : key} now`, value: formatValueForDisplay(held.value, nameOf, 60) });
+    rows.push({
+      label: `Your city’s ${isTotal ? "total" : key} now`,
+      value: formatValueForDisplay(held.value, nameOf, 60),
+    });
   return rows;
 }

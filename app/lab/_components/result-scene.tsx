@@ -29,7 +29,9 @@ export function ResultScene({ view, sides, nameOf, footer }: Props) {
       header={<CityHeader city={view.city} pod={view.podSnapshot} mark={ownMarkOf(view)} note="Result" />}
       top={
         <>
-          <Headline size="small" markup={<ClassHeadline view={view} />}>Result</Headline>
+          <Headline size="small" markup={<ClassHeadline view={view} />}>
+            Result
+          </Headline>
           {prediction !== null && <Subtext>{prediction}</Subtext>}
         </>
       }
@@ -41,9 +43,19 @@ export function ResultScene({ view, sides, nameOf, footer }: Props) {
         <section aria-label="Your part" className="rounded-2xl bg-surface px-5 py-2 framed:px-3 framed:py-0">
           <dl className="divide-y divide-line">
             {part.map(({ label, value, isLoss }) => (
-              <div key={label} className="flex flex-wrap items-baseline justify-between gap-x-4 py-3 framed:py-1">
+              <div
+                key={label}
+                className="flex flex-wrap items-baseline justify-between gap-x-4 py-3 framed:py-1"
+              >
                 <dt className="text-words">{label}</dt>
-                <dd className={cx("text-title font-strong wrap-anywhere framed:text-words", isLoss && "text-diverged")}>{value}</dd>
+                <dd
+                  className={cx(
+                    "text-title font-strong wrap-anywhere framed:text-words",
+                    isLoss && "text-diverged",
+                  )}
+                >
+                  {value}
+                </dd>
               </div>
             ))}
           </dl>

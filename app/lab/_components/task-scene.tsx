@@ -12,6 +12,7 @@ import { blockerLine, stayAwakeLine } from "./blocker-line";
 import { CityHeader, ownMarkOf } from "./city-header";
 import { feedbackLines } from "./feedback-lines";
 import { LaptopMap } from "./laptop-map";
+import { liveLine } from "./live-line";
 import {
   acceptsWritesOffline,
   comparisonOf,
@@ -21,8 +22,7 @@ import {
   SavedHereOnly,
 } from "./offline";
 import { OwnLoad } from "./own-load";
-import { liveLine } from "./live-line";
-import { isAbout } from "./scene";
+import { shownAct } from "./scene";
 import { describeOthers, type SeatHistory, useSince, useVibrateOnPromotion } from "./seat-history";
 import { type CitySituation, seatPartitionOf, situationOf, toneOf } from "./situation";
 import { PartitionBanner, SituationHeadline } from "./situation-headline";
@@ -115,9 +115,11 @@ export function TaskScene({
             <Headline isAuthored={task.ask !== ""} size={middle === undefined ? "auto" : "column"}>
               {task.ask || "Watch the projector."}
             </Headline>
-{hint !== null && !isStarting && <Subtext className={news === null ? "" : "short:hidden"}>{hint}</Subtext>}
-{newsLine}
-{comparison !== null && <Subtext>{comparison}</Subtext>}
+            {hint !== null && !isStarting && (
+              <Subtext className={news === null ? "" : "short:hidden"}>{hint}</Subtext>
+            )}
+            {newsLine}
+            {comparison !== null && <Subtext>{comparison}</Subtext>}
           </>
         ) : (
           <>
@@ -147,9 +149,10 @@ export function TaskScene({
       beside={situation.is === "primary" ? undefined : beside}
       footer={footer}
     >
-      {view.part === "site" && view.engine.load && !isAbout(view, "lag") && ownMarkOf(view) !== "customer" && (
-        <OwnLoad load={view.engine.load} />
-      )}
+      {view.part === "site" &&
+        view.engine.load &&
+        shownAct(view)?.picture !== "lag" &&
+        ownMarkOf(view) !== "customer" && <OwnLoad load={view.engine.load} />}
       {offline !== null && acceptsWritesOffline(view, task) && view.act?.voting?.is !== "waiting" ? (
         <SavedHereOnly saved={offline.saved} task={task} />
       ) : (

@@ -1,4 +1,3 @@
-import { liveSubjectOf } from "./live-subject";
 import { cascadeSourceOf, currentPrimariesOf, mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import type { MapCity } from "@/app/_shared/map/types";
@@ -25,6 +24,7 @@ import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/l
 import type { Voting } from "@/lib/protocol/lab/voting";
 import { isSiteRunning } from "@/lib/protocol/view";
 import { HowToJoin } from "./joining";
+import { liveSubjectOf } from "./live-subject";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
 import { isAwaitingStudents } from "./scene";
 import { ShrinkToFit } from "./shrink-to-fit";
@@ -49,7 +49,10 @@ export function LiveMap({ lab, pod }: LiveProps) {
   const unit = unitOfTask(lab.lesson?.act?.task.do);
   // Offline phones each have a countdown of their own.
   const votingText = voting && describeVoting(voting, isPartitioned ? now : undefined);
-  const sides = parts.map((side) => ({ ...side, figure: sideValue(side, pod, subject?.byCity) ?? sideFigure(side, unit, pod) }));
+  const sides = parts.map((side) => ({
+    ...side,
+    figure: sideValue(side, pod, subject?.byCity) ?? sideFigure(side, unit, pod),
+  }));
   const durationText =
     isPartitioned && pod.cutSinceMs !== null ? `, partitioned for ${clockTime(now - pod.cutSinceMs)}` : "";
   const showsJoinPanel = useLandscape() && isAwaitingStudents(lab);
@@ -91,14 +94,19 @@ export function LiveMap({ lab, pod }: LiveProps) {
           }}
           head={
             <Headline>
-              {isPartitioned ? partitionHeadline(parts) : (votingText ?? subject?.headline ?? connectedHeadline(pod, lab.cities))}
+              {isPartitioned
+                ? partitionHeadline(parts)
+                : (votingText ?? subject?.headline ?? connectedHeadline(pod, lab.cities))}
             </Headline>
           }
           foot={
             <ActFooter
               lab={lab}
               more={durationText + clientsKey(cities)}
-              right={(!isPartitioned && voting === undefined && subject === null && pod.conflicts[0]?.plain) || footerNote}
+              right={
+                (!isPartitioned && voting === undefined && subject === null && pod.conflicts[0]?.plain) ||
+                footerNote
+              }
             />
           }
         />
@@ -115,7 +123,12 @@ const maxCitiesWithReadings = 12;
 function withReading(city: MapCity, reading: string | undefined, cityCount: number): MapCity {
   if (reading === undefined || (city.state === "customer" && cityCount > maxCitiesWithReadings)) return city;
   // A count of clients after the label would read as part of the figure.
-  return { ...city, clients: 0, label: `${city.name}: ${reading}`, description: `${city.description}, ${reading}` };
+  return {
+    ...city,
+    clients: 0,
+    label: `${city.name}: ${reading}`,
+    description: `${city.description}, ${reading}`,
+  };
 }
 
 /** In an act about one value, what a side's sites show. */
@@ -123,7 +136,9 @@ function sideValue({ cities }: SideSnapshot, { live }: PodSnapshot, byCity?: Rea
   if (live?.values === undefined) return null;
   const shown = new Set(cities.flatMap((city) => byCity?.get(city) ?? []));
   const { key } = live.values;
-  return shown.size === 0 ? { value: "No", unit: `${key} yet` } : { value: [...shown].join(", "), unit: `is the ${key}` };
+  return shown.size === 0
+    ? { value: "No", unit: `${key} yet` }
+    : { value: [...shown].join(", "), unit: `is the ${key}` };
 }
 
 /** Null until the class has been partitioned. Without `nowMs` there is no countdown. */

@@ -31,11 +31,15 @@ export function liveSubjectOf({ live = {}, view }: PodSnapshot, nameOf: NameOf):
 
 const maxValueChars = 16;
 
-function describeValues({ key, writes, shown }: NonNullable<LiveReading["values"]>, nameOf: NameOf): LiveSubject {
+function describeValues(
+  { key, writes, shown }: NonNullable<LiveReading["values"]>,
+  nameOf: NameOf,
+): LiveSubject {
   const textOf = ({ value }: (typeof shown)[number]) => formatValueForDisplay(value, nameOf, maxValueChars);
   const distinct = [...new Set(shown.map(textOf))].sort();
   const rejected = writes.findLast(({ isRejected }) => isRejected);
-  const current = distinct.length === 1 ? `The ${key} is ${distinct[0]}.` : `Is the ${key} ${distinct.join(" or ")}?`;
+  const current =
+    distinct.length === 1 ? `The ${key} is ${distinct[0]}.` : `Is the ${key} ${distinct.join(" or ")}?`;
   return {
     headline: rejected ? `${nameOf(rejected.site)}’s ${textOf(rejected)} was rejected.` : current,
     footer: writes.map((write) => `${nameOf(write.site)} wrote ${textOf(write)}.`).join(" "),

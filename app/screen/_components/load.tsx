@@ -1,10 +1,11 @@
 import type { ReactNode } from "react";
+import { LagChart } from "@/app/_shared/mechanisms/lag";
 import { LoadBars } from "@/app/_shared/mechanisms/load-bars";
 import { liveLoadsOf, loadRowsOf } from "@/app/_shared/mechanisms/load-rows";
 import { describeRejections, liveLoadHeadline } from "@/app/_shared/results/load-text";
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
-import { formatCount } from "@/lib/protocol/format";
+import { formatCount, formatDuration } from "@/lib/protocol/format";
 import type { ActLoad } from "@/lib/protocol/lab/act-load";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { Disruptions } from "./disruptions";
@@ -12,9 +13,21 @@ import { Mistake, PredictionSummary } from "./predictions";
 import { ActFooter, fitFontSize, ProjectorFrame, StaggeredLines, staggerDelay } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
 
-/** Each site's load over the last few seconds, while the act runs. */
+/** Each site's load over the last few seconds, or a replica's lag, while the act runs. */
 export function LiveLoad({ lab, pod }: { readonly lab: LabSnapshot; readonly pod: PodSnapshot }) {
   const nameOf = namesOfClass(lab);
+  const lag = pod.live?.lag;
+  if (lag?.kind === "lag")
+    return (
+      <LoadFrame
+        headline={[`${nameOf(lag.site)} is ${formatDuration(lag.points.at(-1)?.lagMs ?? 0)} behind.`]}
+        footer={<ActFooter lab={lab} right={lab.lesson?.act?.waitingFor} />}
+      >
+        <div className="text-[3.5rem]">
+          <LagChart data={lag} nameOf={nameOf} />
+        </div>
+      </LoadFrame>
+    );
   const sites = liveLoadsOf(pod);
   const { capacity } = pod.view.cluster;
   return (

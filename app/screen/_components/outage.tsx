@@ -1,4 +1,3 @@
-import { liveSubjectOf } from "./live-subject";
 import { useEffect, useRef, useState } from "react";
 import { clientsIn } from "@/app/_shared/lab/attendance";
 import { mapModelOf } from "@/app/_shared/map/map-model";
@@ -16,6 +15,7 @@ import { formatCount, formatSetting, seconds } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
 import { describeSeedWait } from "@/lib/snapshot/hints";
+import { liveSubjectOf } from "./live-subject";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
 
 /** Status text for clusters without automatic failover. */
@@ -150,7 +150,7 @@ export function Outage(props: OutageProps) {
                   describeBalancers(pod) ??
                   describeSeedWait(pod) ??
                   describeRestore(pod) ??
-(pod.live?.stranded && liveSubjectOf(pod, namesOf(pod))?.headline) ??
+                  (pod.live?.stranded && liveSubjectOf(pod, namesOf(pod))?.headline) ??
                   (oldPrimary === undefined ? "" : statusText)
                 }
               />

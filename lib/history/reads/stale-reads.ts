@@ -69,7 +69,9 @@ export function createStaleReads(
     },
     bySeat() {
       const counts: Record<string, number> = {};
-      for (const seat of candidates().filter(isCounted).flatMap(({ op }) => authorOf(op) ?? []))
+      for (const seat of candidates()
+        .filter(isCounted)
+        .flatMap(({ op }) => authorOf(op) ?? []))
         counts[seat] = (counts[seat] ?? 0) + 1;
       return counts;
     },

@@ -1,4 +1,5 @@
 import * as z from "zod/mini";
+import { mechanismSchema } from "./mechanism";
 
 const siteValue = z.object({ site: z.string(), value: z.json() });
 const waits = z.array(z.object({ site: z.string(), ms: z.number() }));
@@ -18,6 +19,8 @@ export const liveReadingSchema = z.object({
   readWaits: z.optional(waits),
   /** The students who keep trying, and whose last success was at this former primary. */
   stranded: z.optional(z.object({ site: z.string(), clients: z.int() })),
+  /** The lag chart of the replica that is furthest behind. */
+  lag: z.optional(mechanismSchema),
   falseFailovers: z.optional(z.int()),
 });
 export type LiveReading = z.infer<typeof liveReadingSchema>;

@@ -1,6 +1,6 @@
-import { liveReadingSchema } from "./live";
 import * as z from "zod/mini";
 import { lessonSnapshotSchema, sideSnapshotSchema } from "./lesson";
+import { liveReadingSchema } from "./live";
 import {
   type LabSnapshot,
   labSnapshotSchema,

@@ -1,4 +1,3 @@
-import { liveReadingSchema } from "./live";
 import * as z from "zod/mini";
 import { faultStateSchema } from "../fault-state";
 import { labCodeSchema, podIdSchema, siteIdSchema } from "../ids";
@@ -12,6 +11,7 @@ import {
   sideSnapshotSchema,
   teacherSnapshotSchema,
 } from "./lesson";
+import { liveReadingSchema } from "./live";
 import { mechanismSchema } from "./mechanism";
 
 /** One direction of a link, as reported by its sender. */
