@@ -52,7 +52,7 @@ export function resultOf(act: Act, run: ActRun, evidence: Evidence): ActResult {
     isSameKind || act.picture === null ? act : { ...act, picture: undefined },
     cluster,
   );
-  return { ...result, ...illustrate(picture, metrics.evidence(), counted) };
+  return { ...result, ...illustrate(picture, metrics.evidence(), counted, cluster) };
 }
 
 /** Quorum sizes follow the class, so in a small one they differ from those in the question. */

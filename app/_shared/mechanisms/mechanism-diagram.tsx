@@ -1,6 +1,7 @@
 import { unreachable } from "@/lib/kernel/assert";
 import type { Mechanism } from "@/lib/protocol/lab/mechanism";
 import { CrdtDiagram } from "./crdt";
+import { ForkDiagram } from "./fork";
 import { HeartbeatsDiagram } from "./heartbeats";
 import { LagDiagram } from "./lag";
 import { LatencyDiagram } from "./latency";
@@ -11,6 +12,7 @@ import type { DiagramProps } from "./parts";
 import { QuorumDiagram } from "./quorum";
 import { QuorumSidesDiagram } from "./quorum-sides";
 import { RaftDiagram } from "./raft";
+import { TimelineDiagram } from "./timeline";
 import { VersionsDiagram } from "./versions";
 
 type Props = DiagramProps<Mechanism["kind"]>;
@@ -18,6 +20,10 @@ type Props = DiagramProps<Mechanism["kind"]>;
 /** Draws a mechanism in the inherited font size. */
 export function MechanismDiagram({ data, ...rest }: Props) {
   switch (data.kind) {
+    case "timeline":
+      return <TimelineDiagram data={data} {...rest} />;
+    case "fork":
+      return <ForkDiagram data={data} {...rest} />;
     case "heartbeats":
       return <HeartbeatsDiagram data={data} {...rest} />;
     case "logs":

@@ -29,6 +29,7 @@ import {
 } from "./by-side";
 import { causeOf, slowClockLosers } from "./causes";
 import { concurrentWritesOf } from "./concurrent-writes";
+import { healthyChangesOf, operatorWaitOf, slowestReadBackOf, twoPrimariesOf } from "./episodes";
 import { fastClockOf, fastSitesOf } from "./fast-clock";
 import type { OpFilter } from "./late-requests";
 import { type LoadMeter, loadMeasuresOf } from "./load";
@@ -124,6 +125,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   // A class is asked about its own requests. Where it made none, it has watched those of the lab's clients.
   const share = (of: (counted: typeof all) => number | null) => of(foreground) ?? of(all);
   const downMs = outage === null ? 0 : lengthOf(outage, endMs);
+  const { plannedFailovers, ...primaryChanges } = primaryChangesOf(evidence);
   const cut = partitions.latest();
   const ahead = fastSitesOf(partitions, evidence.losses);
   const fast = [...ahead.keys()];
@@ -165,6 +167,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       ...(unplannedFailovers.length > 0 && { unplannedFailovers }),
       ...(evidence.failbackMs !== null && { failbackMs: evidence.failbackMs }),
       leaderChanges: failovers,
+      ...primaryChanges,
       customersWaitMs: served.customersWaitMs,
       lostBy: losses.lostBy,
       ...(losses.undeliveredBy.length > 0 && { undelivered: losses.undeliveredBy }),
@@ -182,6 +185,8 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       staleReads,
       reads,
       ...(readsWhileDown > 0 && { readsWhileDown }),
+      ownStaleReads: all.ownStaleReads,
+      ...(all.readWaitMs !== undefined && { readWaitMs: all.readWaitMs }),
       conflicts: all.conflicts,
       foreground,
       writeP50Ms: served.writeP50Ms,
@@ -198,7 +203,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     },
     measures: {
       downMs,
-      failovers: Math.max(0, failovers - unplannedFailovers.length),
+      failovers: plannedFailovers,
       lostShare:
         shareOf(
           ownTotalOf(losses.lostBy),
@@ -227,10 +232,25 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   };
 }
 
+function primaryChangesOf({ mechanisms: { chronicle }, judge, endMs, failovers, attribution }: ActEvidence) {
+  const events = chronicle.events(endMs);
+  const { failbacks, falseFailovers } = healthyChangesOf(events);
+  const plannedFailovers = Math.max(0, failovers - attribution.unplannedFailovers.length - failbacks.length);
+  const operator = operatorWaitOf(events);
+  return {
+    plannedFailovers,
+    falseFailovers: Math.min(plannedFailovers, falseFailovers.length),
+    twoPrimariesMs: twoPrimariesOf(chronicle.requests(), judge)?.ms ?? 0,
+    ...(operator && { operatorMs: operator.toMs - operator.fromMs }),
+  };
+}
+
 function requestCountsOf(evidence: ActEvidence, nowMs: number) {
   const { judge, outage, endMs, isLate } = evidence;
   const stale = evidence.staleReads.count(nowMs);
-  function count(service: Service, staleReads: number, isLeftOut: OpFilter) {
+  function count(service: Service, staleReads: number, ownStaleReads: number, isLeftOut: OpFilter) {
+    const requests = evidence.mechanisms.chronicle.requests().filter(({ id }) => !isLeftOut(id));
+    const readBack = slowestReadBackOf(requests, service.sinceMs());
     const { saved, refused, reads, atOnce } = service.read(endMs);
     return {
       saved,
@@ -238,14 +258,21 @@ function requestCountsOf(evidence: ActEvidence, nowMs: number) {
       atOnce,
       reads,
       staleReads,
+      ownStaleReads,
+      ...(readBack && { readWaitMs: readBack.waitMs }),
       readsWhileDown: outage === null ? 0 : service.readsBetween(outage.lastOkMs, outage.firstOkMs ?? endMs),
       conflicts: judge.counts().silentConflicts - judge.conflicting().filter(isLeftOut).length,
       unknownWrites: evidence.unreported.ops(nowMs).filter((op) => !isLeftOut(op)).length,
     };
   }
   return {
-    all: count(evidence.service, stale.all, isLate),
-    foreground: count(evidence.foregroundService, stale.foreground, (op) => isLate(op) || isBackground(op)),
+    all: count(evidence.service, stale.all, stale.own, isLate),
+    foreground: count(
+      evidence.foregroundService,
+      stale.foreground,
+      stale.ownForeground,
+      (op) => isLate(op) || isBackground(op),
+    ),
   };
 }
 

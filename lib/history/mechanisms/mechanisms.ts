@@ -4,6 +4,7 @@ import type { ActResult } from "../../protocol/lab/lesson";
 import type { Mechanism } from "../../protocol/lab/mechanism";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Attribution } from "../act/attribution";
+import { type Chronicle, createChronicle } from "../act/chronicle";
 import type { ObservedFailover } from "../act/failover-time";
 import type { OpFilter } from "../act/late-requests";
 import type { CompletedOp } from "../operations";
@@ -44,6 +45,7 @@ export type Mechanisms = {
   readonly add: (event: TraceEvent) => void;
   readonly ended: (operation: CompletedOp) => void;
   readonly view: () => View;
+  readonly chronicle: Chronicle;
   readonly quorum: ReturnType<typeof createQuorumTracker>;
   readonly scriptedPuts: ReturnType<typeof createScriptedPuts>;
   /** Every diagram of the run or, given an `attribution`, only those of the faults that its act planned. */
@@ -68,7 +70,8 @@ export function createMechanisms({ judge, isLate, partition, failovers, staleRea
   const quorum = createQuorumTracker();
   const copies = createCopyTracker(judge.write);
   const scriptedPuts = createScriptedPuts();
-  const parts = [scriptedPuts, primaryReplica, raft, quorum, copies];
+  const chronicle = createChronicle();
+  const parts = [chronicle, scriptedPuts, primaryReplica, raft, quorum, copies];
   let view: View = { mode: "", rule: "", primary: null, originMs: 0 };
   let settled: { readonly healedMs: number; readonly diagrams: readonly Mechanism[] } | null = null;
 
@@ -164,10 +167,12 @@ export function createMechanisms({ judge, isLate, partition, failovers, staleRea
       for (const part of parts) part.add(event);
     },
     ended(operation) {
+      chronicle.ended(operation);
       scriptedPuts.ended(operation);
       if (view.mode === "quorum") quorum.ended(operation);
     },
     view: () => view,
+    chronicle,
     quorum,
     scriptedPuts,
     all(nowMs, merges, attribution, isShown = (op) => !isLate(op)) {

@@ -1,3 +1,4 @@
+import type { Cluster } from "../../protocol/cluster";
 import type { Mechanism } from "../../protocol/lab/mechanism";
 import type { ActEvidence } from "../act/act-metrics";
 import type { ClassResult } from "../act/class-result";
@@ -5,6 +6,7 @@ import type { OpFilter } from "../act/late-requests";
 
 /** What a picture is drawn from: the pod's trackers, the act's plan and the result that the class sees. */
 export type RunRecord = ActEvidence & {
+  readonly cluster: Cluster;
   readonly result: ClassResult;
   /** False for the requests that the result leaves out: late ones and, usually, background traffic. */
   readonly isShown: OpFilter;

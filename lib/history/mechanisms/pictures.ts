@@ -1,5 +1,6 @@
 /** Every picture that an act can name. */
 
+import type { Cluster } from "../../protocol/cluster";
 import type { ActResult } from "../../protocol/lab/lesson";
 import type { Mechanism } from "../../protocol/lab/mechanism";
 import type { PictureName } from "../../protocol/lab/pictures";
@@ -7,6 +8,7 @@ import { isBackground } from "../../protocol/seat-name";
 import type { ActEvidence } from "../act/act-metrics";
 import type { ClassResult } from "../act/class-result";
 import type { Period } from "../act/load";
+import { timelinePictures } from "../timelines/pictures";
 import { lagOf } from "./lag";
 import { latenciesOf, latencyOf } from "./latency";
 import type { Picture, RunRecord } from "./picture";
@@ -30,6 +32,7 @@ function faultPeriodOf({ partitions, service, endMs, plan }: RunRecord): Period 
 }
 
 export const pictures: Readonly<Record<PictureName, Picture>> = {
+  ...timelinePictures,
   heartbeats: { label: "Heartbeats before a failover", draw: diagram(({ kind }) => kind === "heartbeats") },
   logs: {
     label: "Logs at a failover",
@@ -68,9 +71,10 @@ export function illustrate(
   name: PictureName | null,
   evidence: ActEvidence,
   result: ClassResult,
+  cluster: Cluster,
 ): Pick<ActResult, "mechanism" | "latencies" | "values"> {
   const isShown = (op: string) => !evidence.isLate(op) && (result.isWatched || !isBackground(op));
-  const run = { ...evidence, result, isShown };
+  const run = { ...evidence, result, cluster, isShown };
   const mechanism = name && pictures[name].draw(run);
   const latencies = latenciesOf(run);
   const values = valuesOf(run);

@@ -3,12 +3,14 @@ import type { ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 import { type Arrival, isRead } from "../outcomes";
 
+type Served = Pick<ReportOp, "epoch" | "servedBy">;
+
 /** Two acknowledgements that prove overlapping primaries. */
-type SplitBrain = {
+type SplitBrain<Op> = {
   /** The first acknowledgement of the newer epoch. */
-  readonly newer: ReportOp;
+  readonly newer: Op;
   /** The last one of the older epoch, later than the other by `ms`. */
-  readonly older: ReportOp;
+  readonly older: Op;
   readonly ms: number;
 };
 
@@ -25,7 +27,7 @@ export function splitBrainMs(events: readonly TraceEvent[], ops: readonly Report
 }
 
 /** A write in a primary-replica cluster, and when the primary acknowledged it. */
-export type Acknowledgement = { readonly op: ReportOp; readonly atMs: number };
+export type Acknowledgement<Op = ReportOp> = { readonly op: Op; readonly atMs: number };
 
 /** All acknowledgements from epochs with a single primary. */
 export function acknowledgements(
@@ -48,8 +50,10 @@ export function acknowledgements(
  * The longest overlap between two primaries, or null. Without a coordinator two may share an epoch; the one that
  * began acknowledging later then counts as newer.
  */
-export function splitBrainOf(acked: readonly Acknowledgement[]): SplitBrain | null {
-  const tenures = new Map<string, { first: Acknowledgement; last: Acknowledgement }>();
+export function splitBrainOf<Op extends Served>(
+  acked: readonly Acknowledgement<Op>[],
+): SplitBrain<Op> | null {
+  const tenures = new Map<string, { first: Acknowledgement<Op>; last: Acknowledgement<Op> }>();
   for (const ack of acked) {
     const name = `${ack.op.epoch} ${ack.op.servedBy}`;
     const { first, last } = tenures.get(name) ?? { first: ack, last: ack };
@@ -58,7 +62,7 @@ export function splitBrainOf(acked: readonly Acknowledgement[]): SplitBrain | nu
       last: ack.atMs > last.atMs ? ack : last,
     });
   }
-  let worst: SplitBrain | null = null;
+  let worst: SplitBrain<Op> | null = null;
   for (const { first: newer } of tenures.values()) {
     for (const { first, last: older } of tenures.values()) {
       // Ignore two tenures of one site: it may repeat a reply from the first during the second.
@@ -70,7 +74,7 @@ export function splitBrainOf(acked: readonly Acknowledgement[]): SplitBrain | nu
   return worst;
 }
 
-function isOlder(a: Acknowledgement, b: Acknowledgement): boolean {
+function isOlder(a: Acknowledgement<Served>, b: Acknowledgement<Served>): boolean {
   const [mine, other] = [a.op.epoch ?? 0, b.op.epoch ?? 0];
   if (mine !== other || a.atMs !== b.atMs) return mine < other || (mine === other && a.atMs < b.atMs);
   return (a.op.servedBy ?? "") < (b.op.servedBy ?? "");

@@ -12,12 +12,15 @@ import { createMissedWriteFinder, type MissedWriteFinder } from "./missed-writes
 /** Tracks reads that missed a write acknowledged, at any site, before they began. */
 export type StaleReads = Pick<MissedWriteFinder, "add" | "saved" | "read"> & {
   /** Counts the stale reads that are decidable at `nowMs`. */
-  readonly count: (nowMs: number) => { readonly all: number; readonly foreground: number };
+  readonly count: (nowMs: number) => StaleCounts;
   /** Counts the retained stale reads by seat name. */
   readonly bySeat: () => Readonly<Record<string, number>>;
   /** The oldest retained stale reads, up to `maxListed`. */
   readonly reads: (isWanted?: OpFilter) => readonly StaleRead[];
 };
+
+/** `own` counts the reads that missed a write of their own session. */
+type StaleCounts = Readonly<Record<"all" | "foreground" | "own" | "ownForeground", number>>;
 
 /** A read and the write that it missed. */
 export type StaleRead = {
@@ -44,11 +47,17 @@ export function createStaleReads(
   sinceMs: () => number,
 ): StaleReads {
   /** Stale reads evicted from `recent`, whose verdict is final. */
-  let settled = { all: 0, foreground: 0 };
-  const plus = ({ all, foreground }: typeof settled, { op }: Candidate) => ({
-    all: all + 1,
-    foreground: foreground + Number(!isBackground(op)),
-  });
+  let settled: StaleCounts = { all: 0, foreground: 0, own: 0, ownForeground: 0 };
+  function plus(counts: StaleCounts, { op, missedWrites }: Candidate): StaleCounts {
+    const session = op.slice(0, op.lastIndexOf(":") + 1);
+    const isOwn = missedWrites.some((write) => write.startsWith(session) && !isLost(write));
+    return {
+      all: counts.all + 1,
+      foreground: counts.foreground + Number(!isBackground(op)),
+      own: counts.own + Number(isOwn),
+      ownForeground: counts.ownForeground + Number(isOwn && !isBackground(op)),
+    };
+  }
   const isCounted = (read: Candidate) => read.calledMs >= sinceMs() && missedBy(read) !== undefined;
   const missedBy = ({ missedWrites }: Candidate) => missedWrites.find((op) => !isLost(op));
   const recent = createRecent<string, Candidate>(maxCandidates, (oldest) => {

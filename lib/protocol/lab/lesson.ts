@@ -3,6 +3,7 @@ import { seatIdSchema, siteIdSchema } from "../ids";
 import { limits } from "../limits";
 import { actLoadSchema } from "./act-load";
 import { concurrentWritesSchema } from "./concurrent-writes";
+import { primaryChangeFields, readBackFields } from "./episodes";
 import { figureNames } from "./figures";
 import { measureNames } from "./measures";
 import { cityLatencySchema, mechanismSchema, writtenValueSchema } from "./mechanism";
@@ -154,6 +155,7 @@ export const actResultSchema = z.object({
       atOnce: z.object({ asked: count, saved: count }),
       reads: count,
       staleReads: count,
+      ...readBackFields,
       readsWhileDown: count,
       conflicts: count,
       unknownWrites: count,
@@ -162,6 +164,8 @@ export const actResultSchema = z.object({
   /** The number of primary changes, and the clients' wait from the fault to their next acknowledged write. */
   leaderChanges: z.optional(count),
   customersWaitMs: z.optional(z.nullable(z.number())),
+  ...primaryChangeFields,
+  ...readBackFields,
   saved: count,
   /** The same, without background traffic. Absent in older results. */
   savedByStudents: z.optional(count),

@@ -16,6 +16,7 @@ export const measureNames = [
   "staleShare",
   /** The share of completed writes that were not acknowledged. */
   "refusedShare",
+  /** Automatic replacements of the primary. Failbacks do not count. */
   "failovers",
   /** Of the writes issued between the first fault and the next step, the share acknowledged within a second. */
   "answeredWithin1sShare",

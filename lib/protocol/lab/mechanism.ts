@@ -13,6 +13,35 @@ const site = z.string();
 const sites = z.array(site);
 const count = z.number();
 
+const spanSchema = z.object({
+  fromMs: z.number(),
+  toMs: z.number(),
+  look: z.enum(["primary", "healthy", "idle", "wait", "lost"]),
+  label: z.string(),
+});
+
+/** Runs from `fromMs` to `atMs`. A lane's spans are in order and do not overlap. */
+const timelineSchema = z.object({
+  kind: z.literal("timeline"),
+  fromMs: z.number(),
+  atMs,
+  lanes: z.array(z.object({ name: z.string(), site: z.optional(site), spans: z.array(spanSchema) })),
+  marks: z.array(z.object({ atMs, label: z.string() })),
+  caption: z.string(),
+});
+
+const branchSchema = z.object({ site, writes: count });
+const forkSchema = z.object({
+  kind: z.literal("fork"),
+  atMs,
+  overlapMs: z.number(),
+  unit: z.enum(["vote", "write"]),
+  /** The acknowledged writes that both histories contain. */
+  shared: count,
+  discarded: branchSchema,
+  kept: branchSchema,
+});
+
 const heartbeatsSchema = z.object({
   kind: z.literal("heartbeats"),
   /** The promotion. */
@@ -197,6 +226,8 @@ const lagSchema = z.object({
 const loadSchema = z.object({ kind: z.literal("load"), atMs, sites: actLoadSchema.shape.sites });
 
 export const mechanismSchema = z.discriminatedUnion("kind", [
+  timelineSchema,
+  forkSchema,
   heartbeatsSchema,
   logsSchema,
   lwwSchema,

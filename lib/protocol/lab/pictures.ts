@@ -1,5 +1,16 @@
 /** The pictures that an act can name. `lib/history/mechanisms/pictures.ts` draws them. */
 export const pictureNames = [
+  "outage",
+  "operator",
+  "flapping",
+  "failback",
+  "reads",
+  "lease",
+  "pause",
+  "waiting-read",
+  "rerouting",
+  "restore",
+  "fork",
   "heartbeats",
   "logs",
   "stale-log",

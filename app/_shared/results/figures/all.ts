@@ -1,4 +1,5 @@
 import type { FigureName } from "@/lib/protocol/lab/figures";
+import { episodeFigures } from "./episodes";
 import type { Figure } from "./figure";
 import { loadFigures } from "./load";
 import { mergeFigures } from "./merges";
@@ -8,6 +9,7 @@ import { writeFigures } from "./writes";
 
 export const figureTable: Readonly<Record<FigureName, Figure>> = {
   ...recoveryFigures,
+  ...episodeFigures,
   ...requestFigures,
   ...writeFigures,
   ...mergeFigures,

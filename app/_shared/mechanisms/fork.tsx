@@ -1,0 +1,86 @@
+import type { ComponentProps } from "react";
+import { formatCount, formatDuration } from "@/lib/protocol/format";
+import { SiteIcon } from "../site/site-mark";
+import { cx } from "../ui/cx";
+import { type DiagramProps, Entry, Figure, Label } from "./parts";
+
+const branches = [
+  { fate: "discarded", role: "old primary", look: "wrong", tint: "bg-sand" },
+  { fate: "kept", role: "new primary", look: "newer", tint: "bg-ice" },
+] as const;
+
+/** One history that splits in two. Each box is one acknowledged write, numbered within its history. */
+export function ForkDiagram({ data, nameOf, own }: DiagramProps<"fork">) {
+  const { shared, unit, overlapMs, discarded } = data;
+  const caption = `For ${formatDuration(overlapMs)} both said “saved”, because nothing told ${nameOf(discarded.site)} to stop.`;
+  return (
+    <Figure kind="fork" caption={caption}>
+      <div className="grid grid-cols-[1.5em_minmax(0,1fr)] items-center gap-y-[0.4em] @[36em]:grid-cols-[auto_3.5em_minmax(0,1fr)]">
+        <div className="@max-[36em]:col-span-2 @[36em]:pb-[1.5em]">
+          <p className="mb-[0.3em] text-muted">
+            {shared === 0 ? "an empty history" : `one history of ${unit}s`}
+          </p>
+          <Entries after={0} count={shared} room={3} look="held" />
+        </div>
+        <div className="relative self-stretch">
+          <svg
+            viewBox="0 0 100 100"
+            preserveAspectRatio="none"
+            aria-hidden="true"
+            className="absolute size-full fill-none stroke-text stroke-[0.1em]"
+          >
+            <path
+              d="M5 50C55 50 45 25 100 25M5 50C55 50 45 75 100 75"
+              vectorEffect="non-scaling-stroke"
+              className="@max-[36em]:hidden"
+            />
+            <path d="M30 0V75H100M30 25H100" vectorEffect="non-scaling-stroke" className="@[36em]:hidden" />
+          </svg>
+        </div>
+        <ul className="grid gap-[0.5em]">
+          {branches.map(({ fate, role, look, tint }) => {
+            const { site, writes } = data[fate];
+            return (
+              <li
+                key={fate}
+                className={cx(
+                  "flex flex-wrap items-center gap-x-[0.8em] gap-y-[0.3em] rounded-[0.4em] p-[0.5em] font-strong",
+                  tint,
+                )}
+              >
+                <p className="flex w-full items-center gap-[0.35em]">
+                  <SiteIcon state="primary" className="size-[1.5em] shrink-0" />
+                  <Label text={`${nameOf(site)}, ${role}`} isOwn={own === site} />
+                </p>
+                <Entries after={shared} count={writes} room={5} look={look} />
+                <p className={cx(fate === "discarded" && "text-diverged")}>
+                  {formatCount(writes, unit)} {fate}
+                </p>
+              </li>
+            );
+          })}
+        </ul>
+      </div>
+    </Figure>
+  );
+}
+
+type EntriesProps = Pick<ComponentProps<typeof Entry>, "look"> & {
+  readonly after: number;
+  readonly count: number;
+  readonly room: number;
+};
+
+function Entries({ after, count, room, look }: EntriesProps) {
+  const first = (length: number) => Array.from({ length }, (_, i) => after + i + 1);
+  const shown = count <= room ? first(count) : [...first(room - 2), "…", after + count];
+  return (
+    <div className="grid auto-cols-[3em] grid-flow-col gap-[0.2em] text-[0.9em]">
+      {shown.map((text) => (
+        <Entry key={text} look={look}>
+          {text}{" "}
+        </Entry>
+      ))}
+    </div>
+  );
+}

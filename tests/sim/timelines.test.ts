@@ -1,0 +1,212 @@
+/** Checks what each timeline, and the fork, claims against the rehearsal's own report. */
+
+import { describe, expect, test } from "vitest";
+import { columns, placeLabel } from "@/app/_shared/mechanisms/timeline-layout";
+import { timelinePictures } from "@/lib/history/timelines/pictures";
+import { must } from "@/lib/kernel/assert";
+import { importableActs } from "@/lib/lesson/bundled/all";
+import type { Act } from "@/lib/lesson/schema";
+import { formatDuration } from "@/lib/protocol/format";
+import { actResultSchema } from "@/lib/protocol/lab/lesson";
+import type { PictureName } from "@/lib/protocol/lab/pictures";
+import { isBackground } from "@/lib/protocol/seat-name";
+import { playAct } from "@/lib/solo/rehearsal/play";
+
+const lessons = importableActs();
+const actNamed = (id: string) =>
+  must(
+    lessons.flatMap(({ acts }) => acts).find((act) => act.id === id),
+    id,
+  );
+
+function rehearse(id: string, change: Partial<Act>, room = { seed: 1, students: 4 }) {
+  const lesson = { ...must(lessons[0], "a lesson"), acts: [{ ...actNamed(id), ...change }] };
+  const played = playAct(lesson, 0, { ...room, isBrief: true });
+  if (!played.ok) throw new Error(played.error);
+  const { report } = played.value;
+  const own = report.ops.filter((op) => !isBackground(op.id) && op.status === "ok");
+  return { ...report, result: actResultSchema.parse(report.result), own };
+}
+
+const lengthOf = ({ fromMs, toMs }: { fromMs: number; toMs: number }) => toMs - fromMs;
+
+describe.each([
+  { seed: 1, students: 4 },
+  { seed: 2, students: 7 },
+  { seed: 3, students: 30 },
+])("seed $seed with $students students", { timeout: 120_000 }, (room) => {
+  function draw(id: string, picture: PictureName, change: Partial<Act> = {}) {
+    const report = rehearse(id, { picture, ...change }, room);
+    const { mechanism } = report.result;
+    if (mechanism?.kind !== "timeline") throw new Error(`${id} has no timeline`);
+    for (const { spans } of mechanism.lanes) {
+      const times = [
+        mechanism.fromMs,
+        ...spans.flatMap(({ fromMs, toMs }) => [fromMs, toMs]),
+        mechanism.atMs,
+      ];
+      expect(times).toEqual(times.toSorted((a, b) => a - b));
+    }
+    const span = (lane: number, text: string) =>
+      must(
+        mechanism.lanes.at(lane)?.spans.find(({ label }) => label.includes(text)),
+        `"${text}" in lane ${lane}`,
+      );
+    /** The span that states this duration, which must also be its length. */
+    function timed(lane: number, ms: number | null | undefined) {
+      const found = span(lane, formatDuration(ms ?? Number.NaN));
+      expect(lengthOf(found)).toBeCloseTo(ms ?? Number.NaN);
+      return found;
+    }
+    return { ...report, ...mechanism, span, timed };
+  }
+
+  test.each(["one-server", "one-balancer", "by-itself"])("no write is saved in the outage of %s", (id) => {
+    const { result, own, span, timed } = draw(id, "outage");
+    const { fromMs, toMs } = timed(-1, result.downMs);
+    expect(own.filter(({ retMs }) => (retMs ?? 0) > fromMs + 1 && (retMs ?? 0) < toMs - 1)).toEqual([]);
+    expect(Math.abs(span(0, "down").fromMs - fromMs)).toBeLessThan(1000);
+  });
+
+  test.each(["two-balancers", "nobody-takes-over"])("writes go on through the crash in %s", (id) => {
+    const { span, fromMs, atMs } = draw(id, "outage");
+    expect(span(-1, "saved")).toMatchObject({ fromMs, toMs: atMs, label: "saved" });
+    expect(span(0, "down").toMs).toBe(atMs);
+  });
+
+  test("the operator's time is part of the downtime, and ends with the promotion", () => {
+    const { result, span, timed } = draw("a-copy-by-hand", "operator");
+    expect(timed(1, result.operatorMs).toMs).toBeCloseTo(span(2, "primary").fromMs, -2);
+    expect(result.operatorMs).toBeLessThan(result.downMs);
+  });
+
+  test.each([
+    ["nervous", 3],
+    ["calm", 0],
+  ])("three heartbeat gaps in %s cause %i false failovers", (id, count) => {
+    const { result, measures, marks, lanes } = draw(id, "flapping");
+    const gaps = lanes[0]?.spans.filter(({ label }) => label === "lost") ?? [];
+    const inGaps = marks.filter(({ atMs }) => gaps.some(({ fromMs, toMs }) => fromMs < atMs && atMs < toMs));
+    expect(gaps).toHaveLength(3);
+    expect([result.falseFailovers, measures.failovers, inGaps.length]).toEqual([count, count, count]);
+  });
+
+  test("a failback is no failover", () => {
+    const { result, measures, timed } = draw("planned-failback", "failback");
+    expect(timed(2, result.failover?.tookMs).toMs).toBeLessThan(timed(2, result.failbackMs).fromMs);
+    expect([measures.failovers, result.falseFailovers]).toEqual([1, 0]);
+  });
+
+  test("the students' reads are served while no write is", () => {
+    const { result, own, span, timed } = draw("reads-during-failover", "reads");
+    const { fromMs, toMs } = timed(1, result.downMs);
+    const crashMs = Math.max(fromMs, span(0, "none").fromMs);
+    const reads = own.filter(
+      ({ f, callMs, retMs }) => f === "get" && callMs >= crashMs && (retMs ?? 0) < toMs,
+    );
+    expect(span(2, " served")).toMatchObject({ fromMs, toMs, label: `${reads.length} served` });
+  });
+
+  test("both primaries of a fork acknowledged writes in overlapping periods", () => {
+    const { result, own, metrics } = rehearse("no-fencing", { picture: "fork" }, room);
+    if (result.mechanism?.kind !== "fork") throw new Error("no fork was drawn");
+    const { shared, discarded, kept, overlapMs } = result.mechanism;
+    const acksAt = (site: string) =>
+      own.filter(({ servedBy }) => servedBy === site).map(({ retMs }) => retMs ?? 0);
+    expect(Math.max(...acksAt(discarded.site)) - Math.min(...acksAt(kept.site))).toBeGreaterThan(5000);
+    expect(acksAt(discarded.site)).toHaveLength(shared + discarded.writes);
+    expect(acksAt(kept.site)).toHaveLength(kept.writes);
+    expect(overlapMs).toBe(result.twoPrimariesMs);
+    expect(overlapMs).toBeCloseTo(metrics.splitBrainMs, -3);
+  });
+
+  test("a lease ends before the successor begins", () => {
+    const { result, own, lanes, span } = draw("fencing-with-a-lease", "lease");
+    const { toMs } = span(1, "left");
+    expect(toMs).toBeLessThan(span(2, "primary").fromMs);
+    expect(own.filter(({ servedBy, callMs }) => servedBy === lanes[0]?.site && callMs > toMs)).toEqual([]);
+    expect(result.twoPrimariesMs).toBe(0);
+  });
+
+  test("a paused primary acknowledges a write after its successor began", () => {
+    const { span, lanes } = draw("paused-primary", "pause");
+    const order = [
+      span(0, "paused"),
+      span(1, "expired"),
+      span(2, "primary"),
+      span(3, "queued"),
+      span(3, "lost"),
+    ];
+    expect(order).toEqual(order.toSorted((a, b) => a.fromMs - b.fromMs));
+    expect(lanes[3]?.name).toBe("Write of 12");
+  });
+
+  test("with a token, a read waits for the reader's own write instead of missing it", () => {
+    const { result, span, timed } = draw("bring-a-token", "waiting-read");
+    expect(timed(2, result.foreground?.readWaitMs).fromMs).toBeLessThan(span(1, "behind").toMs);
+    expect(result.ownStaleReads).toBe(0);
+    expect(rehearse("missing", {}, room).result.foreground?.ownStaleReads).toBeGreaterThan(0);
+  });
+
+  test.each([
+    ["by-name", "DNS cache"],
+    ["by-address", "Virtual IP"],
+    ["by-proxy", "Proxy"],
+    ["open-connection", "Connection"],
+  ])("clients in %s wait beyond the failover", (id, name) => {
+    const { result, lanes, timed } = draw(id, "rerouting");
+    expect(timed(2, result.customersWaitMs).toMs).toBeGreaterThan(timed(0, result.failover?.tookMs).toMs);
+    expect(lanes[1]?.name).toBe(name);
+  });
+
+  test.each([6_000, 24_000])(
+    "a cold standby lacks the votes since the last archive, after %i ms",
+    (afterMs) => {
+      const steps = actNamed("cold-standby").break.map((step) => ({ ...step, afterMs }));
+      const { own, span } = draw("cold-standby", "restore", { break: steps });
+      const { fromMs, toMs, label } = span(0, "lost");
+      const since = own.filter(({ retMs }) => (retMs ?? 0) > fromMs && (retMs ?? 0) < toMs + 100);
+      expect(label).toBe(`${since.length} votes lost`);
+      expect(lengthOf(span(2, "restore"))).toBeGreaterThanOrEqual(8000);
+    },
+  );
+
+  test.each([
+    [1000, "primary answers"],
+    [4000, "replica answers"],
+  ])("a read that a slow replica may hold for %i ms ends when the %s", (heartbeatMs, ending) => {
+    const cluster = { ...actNamed("bring-a-token").cluster, detector: { heartbeatMs, timeoutMs: 12_000 } };
+    expect(draw("bring-a-token", "waiting-read", { cluster }).marks.at(-1)?.label).toBe(ending);
+  });
+
+  test("a warm standby takes over when the timeout ends", () => {
+    const { span } = draw("warm-standby", "restore");
+    expect(span(2, "primary").fromMs).toBeCloseTo(span(1, "timeout").toMs, -2);
+  });
+});
+
+test.each(Object.keys(timelinePictures) as PictureName[])(
+  "a run without a fault has no %s picture",
+  (picture) => {
+    expect(rehearse("by-itself", { picture, break: [] }).result.mechanism).toBeUndefined();
+  },
+);
+
+test.each([
+  ["no-fencing", "lease"],
+  ["fencing-with-a-lease", "fork"],
+  ["missing", "waiting-read"],
+  ["by-itself", "operator"],
+] as const)("%s does not show what the %s picture is about", (id, picture) => {
+  expect(rehearse(id, { picture }).result.mechanism).toBeUndefined();
+});
+
+test.each([0, 0.5, 0.999])(
+  "the label of a very short span at %f moves out of it, and stays on the axis",
+  (from) => {
+    const { isInside, start, span } = placeLabel("Johannesburg’s address", from, from + 0.001, "narrow");
+    expect(isInside).toBe(false);
+    expect(start).toBeGreaterThanOrEqual(0);
+    expect(start + span).toBeLessThanOrEqual(columns);
+  },
+);
