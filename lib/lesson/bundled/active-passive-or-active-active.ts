@@ -7,7 +7,7 @@ const oneServer: ActInput = {
   id: "one-server",
   title: "One server",
   figures: ["downtime"],
-  picture: null,
+  picture: "outage",
   minutes: 5,
   cluster: { preset: "single" },
   task: { ...vote, by: "route" },

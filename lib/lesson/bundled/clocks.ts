@@ -46,7 +46,7 @@ const whichPrice: Question = {
 const oldPrice: ActInput = {
   id: "old-price",
   title: "Two prices",
-  figures: ["clock-skew"],
+  figures: ["values", "clock-skew"],
   picture: "lww",
   minutes: 6,
   cluster: { mode: "active-active", merge: "lww" },
@@ -95,7 +95,7 @@ const hybridClocks: ActInput = {
   ...oldPrice,
   id: "clocks-that-learn",
   title: "Hybrid logical clocks",
-  figures: ["clock-skew"],
+  figures: ["values", "clock-skew"],
   picture: "lww",
   minutes: 6,
   cluster: { mode: "active-active", merge: "lww-hlc" },
@@ -127,7 +127,8 @@ function changePrice(session: string, site: "$few" | "$many", value: number) {
 const versionVectors: ActInput = {
   id: "version-vectors",
   title: "Version vectors",
-  picture: null,
+  figures: ["values"],
+  picture: "versions",
   minutes: 6,
   cluster: { mode: "active-active", merge: "siblings" },
   task: oldPrice.task,

@@ -25,7 +25,8 @@ const howOften: Question = {
 const shortTimeout: ActInput = {
   id: "nervous",
   title: "A two-second timeout",
-  picture: null,
+  figures: ["false-failovers"],
+  picture: "flapping",
   minutes: 6,
   // No PostgreSQL preset, because Patroni does not fail back.
   cluster: {
@@ -63,7 +64,8 @@ const longTimeout: ActInput = {
   ...shortTimeout,
   id: "calm",
   title: "An eight-second timeout",
-  picture: null,
+  figures: ["false-failovers"],
+  picture: "flapping",
   minutes: 5,
   cluster: {
     mode: "active-passive",
@@ -129,7 +131,7 @@ const plannedFailback: ActInput = {
   id: "planned-failback",
   title: "A planned failback",
   figures: ["failback-time", "failover-time"],
-  picture: null,
+  picture: "failback",
   minutes: 5,
   say: {
     predict:

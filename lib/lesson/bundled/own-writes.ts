@@ -14,6 +14,7 @@ const isItThere: Question = {
 const staleReads: ActInput = {
   id: "missing",
   title: "Reading from a replica",
+  figures: ["own-stale-reads", "read-wait"],
   picture: "stale-log",
   minutes: 6,
   cluster: { preset: "postgres-async", readFrom: "local", route: "local" },
@@ -45,6 +46,7 @@ const primaryReads: ActInput = {
   ...staleReads,
   id: "read-the-leader",
   title: "Read from the primary",
+  figures: ["own-stale-reads"],
   picture: null,
   minutes: 5,
   cluster: { preset: "postgres-async", readFrom: "primary", route: "local" },
@@ -68,8 +70,8 @@ const remoteApply: ActInput = {
   ...staleReads,
   id: "copy-everywhere",
   title: "Wait for every replica",
-  figures: ["write-latency"],
-  picture: null,
+  figures: ["write-latency", "own-stale-reads"],
+  picture: "latency",
   minutes: 6,
   cluster: {
     preset: "postgres-async",
@@ -99,7 +101,8 @@ const sessionTokens: ActInput = {
   ...staleReads,
   id: "bring-a-token",
   title: "Session tokens",
-  picture: null,
+  figures: ["own-stale-reads", "read-wait"],
+  picture: "waiting-read",
   minutes: 5,
   cluster: { preset: "postgres-async", readFrom: "token", route: "local" },
   say: {

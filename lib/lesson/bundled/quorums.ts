@@ -74,7 +74,7 @@ const smallerSide: ActInput = {
   id: "the-smaller-side",
   title: "Quorums in a partition",
   figures: ["writable-sides"],
-  picture: null,
+  picture: "quorum-sides",
   minutes: 5,
   cluster: { preset: "cassandra-one", quorum: { n: "all", r: "majority", w: "majority" } },
   cities: 5,

@@ -7,7 +7,7 @@ const dnsFailover: ActInput = {
   id: "by-name",
   title: "DNS failover",
   figures: ["clients-wait", "failover-time"],
-  picture: null,
+  picture: "rerouting",
   minutes: 6,
   cluster: { preset: "postgres-async", route: { dnsTtlMs: 12_000 } },
   cities: 5,
@@ -47,7 +47,7 @@ const virtualIp: ActInput = {
   id: "by-address",
   title: "A virtual IP",
   figures: ["clients-wait", "failover-time"],
-  picture: null,
+  picture: "rerouting",
   minutes: 4,
   cluster: { preset: "postgres-async", route: "primary" },
   say: {
@@ -81,7 +81,7 @@ const byProxy: ActInput = {
   id: "by-proxy",
   title: "A proxy with health checks",
   figures: ["clients-wait", "failover-time"],
-  picture: null,
+  picture: "rerouting",
   minutes: 4,
   cluster: { preset: "postgres-async", route: proxy },
   say: {
@@ -110,7 +110,7 @@ const openConnection: ActInput = {
   id: "open-connection",
   title: "A stale connection",
   figures: ["clients-wait", "failover-time"],
-  picture: null,
+  picture: "rerouting",
   minutes: 5,
   cluster: { preset: "postgres-async", route: { dnsTtlMs: 8000 }, writeAt: "reject" },
   // Most students must connect during the few seconds in which DNS names the old primary.
@@ -153,7 +153,7 @@ const oneBalancer: ActInput = {
   id: "one-balancer",
   title: "One load balancer",
   figures: ["downtime"],
-  picture: null,
+  picture: "outage",
   headlines: [{ when: { downtime: true, crash: false }, text: "No database server failed." }],
   say: {
     predict:
@@ -187,7 +187,7 @@ const twoBalancers: ActInput = {
   id: "two-balancers",
   title: "Two load balancers",
   figures: ["downtime"],
-  picture: null,
+  picture: "outage",
   headlines: [{ when: { failedWrites: false }, text: "The second balancer carried on." }],
   minutes: 3,
   cluster: { preset: "postgres-async", route: { ...proxy, balancers: 2 } },

@@ -21,8 +21,8 @@ const noFencing: ActInput = {
   ...primaryCutOff,
   id: "no-fencing",
   title: "Failover without fencing",
-  figures: ["lost-writes"],
-  picture: null,
+  figures: ["two-primaries", "lost-writes"],
+  picture: "fork",
   cluster: { mode: "active-passive", fencing: [] },
   say: {
     predict:
@@ -53,8 +53,8 @@ const lease: ActInput = {
   ...primaryCutOff,
   id: "fencing-with-a-lease",
   title: "Fencing with a lease",
-  figures: ["lost-writes"],
-  picture: null,
+  figures: ["two-primaries", "lost-writes"],
+  picture: "lease",
   cluster: { preset: "postgres-async" },
   compareWith: noFencing.id,
   say: {
@@ -87,7 +87,7 @@ const leaseAndSync: ActInput = {
   ...primaryCutOff,
   id: "fencing-and-sync",
   title: "Fencing and a sync replica",
-  figures: ["lost-writes"],
+  figures: ["lost-writes", "two-primaries"],
   picture: "logs",
   cluster: { preset: "postgres-sync" },
   // With three sites the primary ends up alone, so its synchronous replica is always on the side that can promote it.

@@ -18,7 +18,7 @@ export const readsDuringFailover: ActInput = {
   id: "reads-during-failover",
   title: "Reads during a failover",
   figures: ["reads-while-down"],
-  picture: null,
+  picture: "reads",
   minutes: 5,
   // A long timeout, so that students have time to try both.
   cluster: {
@@ -56,7 +56,8 @@ export const readsDuringFailover: ActInput = {
 export const pausedPrimary: ActInput = {
   id: "paused-primary",
   title: "A long pause",
-  picture: null,
+  figures: ["values"],
+  picture: "pause",
   minutes: 5,
   cluster: { preset: "postgres-async", ack: "off", fencing: ["lease-tick"] },
   cities: 3,
@@ -135,7 +136,8 @@ const whoIsFast: Omit<Question, "ask"> = {
 export const distantPrimary: ActInput = {
   id: "distant-primary",
   title: "Far from the primary",
-  picture: null,
+  figures: ["latency-by-city"],
+  picture: "latency",
   minutes: 4,
   cluster: { preset: "postgres-async", route: "local" },
   cities: 5,
@@ -162,7 +164,8 @@ export const writeAnywhere: ActInput = {
   ...distantPrimary,
   id: "write-anywhere",
   title: "The same, active-active",
-  picture: null,
+  figures: ["latency-by-city"],
+  picture: "latency",
   compareWith: distantPrimary.id,
   cluster: { mode: "active-active", merge: "crdt", route: "local" },
   say: {
@@ -187,7 +190,8 @@ export const writeAnywhere: ActInput = {
 export const keptConflict: ActInput = {
   id: "kept-conflict",
   title: "A conflict in CouchDB",
-  picture: null,
+  figures: ["values"],
+  picture: "versions",
   minutes: 5,
   cluster: { preset: "couchdb" },
   cities: 5,
@@ -227,7 +231,8 @@ export const keptConflict: ActInput = {
 export const rejectedConflict: ActInput = {
   id: "rejected-conflict",
   title: "A conflict in Galera",
-  picture: null,
+  figures: ["values"],
+  picture: "versions",
   minutes: 5,
   cluster: { preset: "galera" },
   cities: 5,

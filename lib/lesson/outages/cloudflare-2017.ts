@@ -70,6 +70,7 @@ export const cloudflare2017: Outage = {
   act: {
     id: "cloudflare-2017",
     title: "When time runs backwards",
+    figures: ["values"],
     picture: "lww",
     minutes: 7,
     cluster: { preset: "dynamodb-global-tables" },

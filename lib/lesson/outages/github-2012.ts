@@ -82,8 +82,8 @@ export const github2012: Outage = {
   act: {
     id: "github-2012",
     title: "Who is the primary?",
-    figures: ["lost-writes"],
-    picture: null,
+    figures: ["two-primaries", "lost-writes"],
+    picture: "fork",
     minutes: 7,
     cluster: { preset: "keepalived-pair" },
     cities: 2,

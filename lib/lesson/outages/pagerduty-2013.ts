@@ -82,7 +82,7 @@ export const pagerduty2013: Outage = {
     id: "pagerduty-2013",
     title: "A shared network path",
     figures: ["downtime"],
-    picture: null,
+    picture: "outage",
     minutes: 7,
     cluster: { preset: "etcd-raft" },
     cities: 3,

@@ -78,7 +78,7 @@ export const stripe2019: Outage = {
     id: "stripe-2019",
     title: "Two stalled replicas",
     figures: ["downtime"],
-    picture: null,
+    picture: "outage",
     minutes: 7,
     cluster: { preset: "mongodb-replica-set" },
     cities: 5,
