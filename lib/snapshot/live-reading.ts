@@ -6,10 +6,17 @@ import { createClientOps } from "../history/operations";
 import { failoversOf } from "../history/outages/failovers";
 import { isRead } from "../history/outcomes";
 import { createRecent } from "../history/recent";
-import type { ActSnapshot } from "../protocol/lab/lesson";
+import type { Json } from "../kernel/json";
+import type { FigureName } from "../protocol/lab/figures";
 import type { LiveReading } from "../protocol/lab/live";
+import type { PictureName } from "../protocol/lab/pictures";
 import { authorOf, cityOfSeat } from "../protocol/seat-name";
 import type { TraceEvent } from "../protocol/trace";
+
+type Subject = {
+  readonly figures?: readonly FigureName[] | undefined;
+  readonly picture?: PictureName | null | undefined;
+};
 
 type LiveMeter = {
   readonly add: (event: TraceEvent) => void;
@@ -17,10 +24,7 @@ type LiveMeter = {
 };
 
 /** `key` is the task's. Null if the map already shows the act's subject. */
-export function createLiveMeter(
-  { figures = [], picture }: Pick<ActSnapshot, "figures" | "picture">,
-  key: string,
-): LiveMeter | null {
+export function createLiveMeter({ figures = [], picture }: Subject, key: string): LiveMeter | null {
   if (picture === "rerouting") return followStranded();
   if (picture === "lag") return followLag();
   for (const figure of figures) {
@@ -38,9 +42,7 @@ const maxVersions = 100;
 
 function followValues(key: string): LiveMeter {
   const ops = createClientOps();
-  const versions = createRecent<string, { value: Values["shown"][number]["value"]; over: string | null }>(
-    maxVersions,
-  );
+  const versions = createRecent<string, { value: Json; over: string | null }>(maxVersions);
   const shownAt = new Map<string, string | null>();
   let writes: Values["writes"] = [];
   return {

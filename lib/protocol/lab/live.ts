@@ -1,7 +1,8 @@
 import * as z from "zod/mini";
+import { json } from "../trace-stamp";
 import { mechanismSchema } from "./mechanism";
 
-const siteValue = z.object({ site: z.string(), value: z.json() });
+const siteValue = z.object({ site: z.string(), value: json });
 const waits = z.array(z.object({ site: z.string(), ms: z.number() }));
 
 /** The current state of what an act asks about. Only the reading for that act's figures is present. */
