@@ -45,11 +45,13 @@ describe.each([
     return { ...report, data, caption };
   }
 
-  test("only the primary's city is fast, until every site accepts writes", () => {
-    const { data: far, result } = draw("distant-primary", "latency");
-    expect(far.cities).toEqual(result.latencies);
-    expect(far.cities.length).toBeGreaterThanOrEqual(4);
-    expect(far.cities.filter(({ ms }) => ms < 1200).map(({ site }) => site)).toEqual([far.primary]);
+  test("of the sites, only the primary is fast, until every site accepts writes", () => {
+    const { data: far, result, final } = draw("distant-primary", "latency");
+    const times = far.cities.map(({ ms }) => ms);
+    expect(result.latencies?.map(({ ms }) => ms)).toEqual([Math.min(...times), Math.max(...times)]);
+    expect(far.cities).toHaveLength(students);
+    const sites = far.cities.filter(({ site }) => site in final);
+    expect(sites.filter(({ ms }) => ms < 1200).map(({ site }) => site)).toEqual([far.primary]);
     const { data: near } = draw("write-anywhere", "latency");
     expect(near.cities.filter(({ ms }) => ms > 300)).toEqual([]);
     expect(captionOf(besideEarlier(near, far))).toBe(`The round trip to ${far.primary} is gone.`);
@@ -170,7 +172,7 @@ test.each([
   ["kept-conflict", "values", "12 and 15 were both kept."],
   ["rejected-conflict", "values", /^1[25] was saved, and 1[25] was rejected/],
   ["distant-primary", "latency-by-city", /waited \d+ ms, \w+ 1\.\d s/],
-  ["write-anywhere", "latency-by-city", /^Saving took .* ms\.$/],
+  ["write-anywhere", "latency-by-city", /^Every city waited .* ms\.$/],
 ] as const)("the result of %s words the figure %s", (id, name, sentence) => {
   const result = classResultOf({ result: rehearse(id, () => ({})).result, asks: null });
   const reading = figureTable[name].read(result, { unit: "write", whose: "", nameOf: String });

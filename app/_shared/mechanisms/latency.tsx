@@ -1,3 +1,4 @@
+import { extremesOf } from "@/lib/history/mechanisms/latency";
 import { formatDuration } from "@/lib/protocol/format";
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import type { NameOf } from "../site/names";
@@ -9,6 +10,7 @@ type Run = NonNullable<Latency["earlier"]>;
 
 /** The scale is at least this long, so that fast writes have short bars. */
 const slowMs = 1_000;
+const maxRows = 5;
 const noticeableMs = 300;
 const systems: Readonly<Record<string, string>> = {
   "active-passive": "One primary",
@@ -43,7 +45,7 @@ export function LatencyDiagram({ data, nameOf, own }: DiagramProps<"latency">) {
           </thead>
         )}
         <tbody>
-          {data.cities.map(({ site }) => (
+          {rowsOf(runs, own).map((site) => (
             <tr key={site}>
               <th scope="row" className={`${rowHeadClass} w-[6em] @[36em]:w-[7.5em]`}>
                 <Label text={nameOf(site)} isOwn={site === own} />
@@ -75,19 +77,30 @@ export function LatencyDiagram({ data, nameOf, own }: DiagramProps<"latency">) {
   );
 }
 
-/** The primary, if every other city was noticeably slower than its own. */
-function distantPrimaryOf({ primary, cities }: Run): string | null {
-  const near = cities.find(({ site }) => site === primary);
-  const isDistant =
-    near && cities.length > 1 && cities.every((city) => city === near || city.ms >= near.ms + noticeableMs);
-  return isDistant ? primary : null;
+/** A large class is represented by the primary, the reader's city and the extremes that the act's figure gives. */
+function rowsOf(runs: readonly Run[], own: string | undefined): readonly string[] {
+  const all = [...new Set(runs.flatMap(({ cities }) => cities.map(({ site }) => site)))];
+  const wanted = runs.flatMap(({ primary, cities }) => [
+    own,
+    primary,
+    ...extremesOf(cities).map(({ site }) => site),
+  ]);
+  const shown = new Set(all.filter((site) => wanted.includes(site)));
+  for (const site of all) if (shown.size < maxRows) shown.add(site);
+  return all.filter((site) => shown.has(site));
+}
+
+/** The primary, if some city was noticeably slower than its own. */
+function distantPrimaryOf(run: Run): string | null {
+  const near = run.cities.find(({ site }) => site === run.primary);
+  return near && slowestIn(run) >= near.ms + noticeableMs ? near.site : null;
 }
 
 function captionOf(data: Latency, nameOf: NameOf): string {
   const { earlier, cities, mode } = data;
   if (cities.every(({ ms }) => ms > slowMs)) return "Writes took over a second, wherever they were made.";
   const primary = distantPrimaryOf(data);
-  if (primary !== null) return `A write made elsewhere waited for a round trip to ${nameOf(primary)}.`;
+  if (primary !== null) return `Distant cities waited for a round trip to the primary, ${nameOf(primary)}.`;
   if (slowestIn(data) > slowMs) return "How long a write took depended on where it was made.";
   const former = earlier && mode === "active-active" && distantPrimaryOf(earlier);
   return former

@@ -5,7 +5,7 @@ import { loadRowsOf } from "./load-rows";
 import { type DiagramProps, Figure } from "./parts";
 
 /** Replication that takes this much of a site's capacity is worth pointing out. */
-const heavyReplication = 0.3;
+const heavyReplication = 0.2;
 
 export function LoadDiagram({ data: { sites }, nameOf }: DiagramProps<"load">) {
   return (

@@ -69,8 +69,8 @@ export function LwwDiagram({
                 {copy.sides > 1 ? "…" : show(copy)}
               </td>
               <td className={`${cellClass(copy === winner)} rounded-l-none`}>
+                {copy.isAdjusted && "just after "}
                 <span className="font-medium">{copy.sides > 1 ? "earlier" : timestampOf(copy.stampMs)}</span>
-                {copy.isAdjusted && <span className="block text-[0.9em]"> with a higher counter</span>}
                 {copy.skewMs !== undefined && (
                   <span className="block text-[0.9em]">{` clock ${seconds(Math.abs(copy.skewMs))} ${copy.skewMs > 0 ? "fast" : "slow"}`}</span>
                 )}

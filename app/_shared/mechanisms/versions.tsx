@@ -49,7 +49,7 @@ export function VersionsDiagram({ data, nameOf, own }: DiagramProps<"versions">)
         <Connector shape="join" />
         <div className="flex-auto rounded-[0.4em] border-[0.1em] border-text p-[0.35em]">
           <p className="mb-[0.3em] text-[0.9em] text-muted">
-            {hasRejection ? "in the agreed order" : "after the merge"}
+            {hasRejection ? "in the agreed order" : "after replication"}
           </p>
           <div className="flex gap-[0.35em]">
             {tinted

@@ -60,7 +60,13 @@ export function LoadResult({
       headline={accountOf(act, nameOf).headline}
       footer={<ActFooter lab={lab} right={describeRejections(load)} />}
     >
-      <LoadBars rows={loadRowsOf(load.sites, nameOf)} className="text-[2.25rem]" />
+      {act.result.mechanism?.kind === "lag" ? (
+        <div className="text-[2.75rem]">
+          <LagChart data={act.result.mechanism} nameOf={nameOf} />
+        </div>
+      ) : (
+        <LoadBars rows={loadRowsOf(load.sites, nameOf)} className="text-[2.25rem]" />
+      )}
       <div className="in-turn space-y-3" style={staggerDelay(2)}>
         <PredictionSummary act={act} answers={answers} />
         <Mistake act={act} answers={answers} />

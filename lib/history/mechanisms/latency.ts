@@ -4,9 +4,7 @@ import type { CityLatency, Mechanism, MechanismOf } from "../../protocol/lab/mec
 import { quantilesOf } from "../outages/latencies";
 import type { RunRecord } from "./picture";
 
-const maxCities = 5;
-
-/** Medians from the first fault onwards. A large class is represented by its primary and its first sites. */
+/** Medians from the first fault onwards. The primary comes first, then the other sites. */
 export function latenciesOf({ saved, service, cities, isShown, mechanisms }: RunRecord): CityLatency[] {
   const { primary } = mechanisms.view();
   const sites = [...(primary === null ? [] : [primary]), ...cities.map(({ id }) => id)];
@@ -16,11 +14,15 @@ export function latenciesOf({ saved, service, cities, isShown, mechanisms }: Run
     if (!samples.has(by)) samples.set(by, []);
     samples.get(by)?.push(tookMs);
   }
-  const medians = [...samples].flatMap(([site, sample]) => {
+  return [...samples].flatMap(([site, sample]) => {
     const { p50 } = quantilesOf(sample);
     return p50 === null ? [] : { site, ms: Math.round(p50) };
   });
-  return medians.slice(0, maxCities);
+}
+
+/** The fastest city, then the slowest. */
+export function extremesOf(cities: readonly CityLatency[]): CityLatency[] {
+  return cities.toSorted((a, b) => a.ms - b.ms).filter((_, i) => i === 0 || i === cities.length - 1);
 }
 
 export function latencyOf(run: RunRecord): MechanismOf<"latency"> | null {

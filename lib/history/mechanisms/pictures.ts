@@ -10,7 +10,7 @@ import type { ClassResult } from "../act/class-result";
 import type { Period } from "../act/load";
 import { timelinePictures } from "../timelines/pictures";
 import { lagOf } from "./lag";
-import { latenciesOf, latencyOf } from "./latency";
+import { extremesOf, latenciesOf, latencyOf } from "./latency";
 import type { Picture, RunRecord } from "./picture";
 import { hybridClockOf, valuesOf, versionsOf } from "./versions";
 
@@ -76,7 +76,7 @@ export function illustrate(
   const isShown = (op: string) => !evidence.isLate(op) && (result.isWatched || !isBackground(op));
   const run = { ...evidence, result, cluster, isShown };
   const mechanism = name && pictures[name].draw(run);
-  const latencies = latenciesOf(run);
+  const latencies = extremesOf(latenciesOf(run));
   const values = valuesOf(run);
   return {
     ...(mechanism && { mechanism }),

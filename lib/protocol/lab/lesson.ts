@@ -211,7 +211,7 @@ export const actResultSchema = z.object({
   ),
   /** Only where sites have a capacity. */
   load: z.optional(actLoadSchema),
-  /** Write latency in up to five cities, the primary's first. */
+  /** Write latency in the fastest city, then in the slowest. */
   latencies: z.optional(z.array(cityLatencySchema)),
   /** The last few values that the act's script set, oldest first. */
   values: z.optional(z.array(writtenValueSchema)),

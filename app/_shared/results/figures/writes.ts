@@ -10,14 +10,14 @@ const maxValueChars = 16;
 const latencyByCity: Figure = {
   label: "write latency by city",
   read({ latencies = [] }, { nameOf }) {
-    const [fastest, ...others] = latencies.toSorted((a, b) => a.ms - b.ms);
+    const [fastest] = latencies;
     if (fastest === undefined) return null;
-    const slowest = others.at(-1) ?? fastest;
+    const slowest = latencies.at(-1) ?? fastest;
     const [low, high] = [formatDuration(fastest.ms), formatDuration(slowest.ms)];
     const value = low === high ? low : `${low} to ${high}`;
     const sentence =
       slowest.ms - fastest.ms < noticeableMs
-        ? `Saving took ${value}.`
+        ? `Every city waited ${value}.`
         : `${nameOf(fastest.site)} waited ${low}, ${nameOf(slowest.site)} ${high}.`;
     return { sentence, value, amount: slowest.ms };
   },
