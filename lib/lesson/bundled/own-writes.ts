@@ -104,7 +104,13 @@ const sessionTokens: ActInput = {
   figures: ["own-stale-reads", "read-wait"],
   picture: "waiting-read",
   minutes: 5,
-  cluster: { preset: "postgres-async", readFrom: "token", route: "local" },
+  // A replica holds a read for one heartbeat, which has to outlast its lag.
+  cluster: {
+    preset: "postgres-async",
+    readFrom: "token",
+    route: "local",
+    detector: { heartbeatMs: 4000, timeoutMs: 12_000 },
+  },
   say: {
     predict:
       "The usual fix is a session token. Your phone names its latest write, and the replica catches up before it answers.",

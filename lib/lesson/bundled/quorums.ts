@@ -59,7 +59,7 @@ const majorityQuorums: ActInput = {
   predict: {
     ask: "A write needs three of five replicas, which are 0.6 seconds apart. Who sees “saved” within a second?",
     answers: ["Nobody", "Everybody"],
-    whyNot: ["", "The round trip to two other replicas takes 1.2 seconds."],
+    whyNot: ["", "Adding a line takes two round trips: a read, then a write."],
     truth: { metric: "answeredWithin1sShare", upTo: [0.5, 1] },
   },
   takeaway: takeawayFor("quorum"),
