@@ -21,8 +21,8 @@ export function pictureOf(act: Act, { mode, merge }: Cluster): PictureName | nul
 }
 
 const figuresByMetric: Readonly<Record<MeasureName, readonly FigureName[]>> = {
-  lostShare: ["downtime", "lost-writes"],
-  lostBySide: ["downtime", "lost-writes"],
+  lostShare: ["lost-writes", "downtime"],
+  lostBySide: ["lost-writes", "downtime"],
   downMs: ["downtime", "lost-writes"],
   customersWaitMs: ["clients-wait", "failover-time"],
   sidesThatSaved: ["writable-sides", "lost-writes"],

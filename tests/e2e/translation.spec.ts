@@ -85,7 +85,7 @@ test("a translated lesson stays live on the projector, the console and a seat", 
   await shows(teacher, "A REPLICA TOOK OVER.");
   await shows(projector, /\d\.\d\s*S/);
   await next(teacher);
-  await expect(projector.getByRole("table")).toContainText(/DOWN FOR|FAILOVER TOOK/);
+  await expect(projector.getByRole("table")).toContainText("WILL EVERY VOTE COUNT?");
   for (const page of [teacher, seat])
     await expect(page.locator("a[href*='/report/'] font").first()).toBeVisible();
 });

@@ -17,7 +17,7 @@ const inAct = (more: Partial<PodSnapshot>, step?: Partial<NonNullable<LessonSnap
   aLab({ lesson: aLesson(1, step), pods: [aPod(three, more)] });
 const sides = [aSide("North", [london]), aSide("South", [mumbai, lagos])];
 
-test("the scene follows the lesson from lobby to question, result and final comparison", () => {
+test("the scene follows the lesson from lobby to question, result and closing table", () => {
   const question = { ask: "Is every vote still there?", answers: ["Yes", "No"], soon: null };
   expect(sceneOf(aLab({ lesson: aLesson(null) })).show).toBe("lobby");
   expect(sceneOf(inAct({}, { step: "predict", question })).show).toBe("question");

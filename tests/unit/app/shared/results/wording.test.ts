@@ -185,7 +185,7 @@ describe("after a failover", () => {
 
   test("an older result without votes counts the lab's writes", () => {
     expect(summary({ ...background, savedByStudents: 0 }, "lostShare")).toMatchObject({
-      values: ["2.2 s downtime", "2 writes lost"],
+      values: ["2 writes lost", "2.2 s downtime"],
       notes: "",
     });
   });
