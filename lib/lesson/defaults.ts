@@ -42,6 +42,7 @@ const figuresByMetric: Readonly<Record<MeasureName, readonly FigureName[]>> = {
 export function figuresOf(act: Act, withholdsCrdt = false): FigureName[] {
   if (act.figures !== undefined) return act.figures;
   if (act.runs !== undefined) return ["merged-own", "merged-lww", "merged-crdt"];
+  if (act.cluster.merge === "siblings" && act.task.do === "none") return ["values", "lost-writes"];
   if (act.result === "merge" && act.task.do === "vote")
     return withholdsCrdt
       ? ["votes-cast", "votes-kept"]

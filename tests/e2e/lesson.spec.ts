@@ -17,9 +17,12 @@ async function openStudentPage(browser: Browser, address: string, isPhone: boole
 
 /** Each act's title and the result headline expected on the projector. */
 const acts = [
-  { title: "One server", shows: /^Down for 1\d\.\d s\.\s*Every saved vote survived\.$/ },
-  { title: "The primary crashes", shows: /^Down for .*\d+ saved votes are gone\.$/ },
-  { title: "Synchronous replication", shows: /saved within a second\.\s*Every saved vote survived\.$/ },
+  { title: "One server", shows: /^Down for 1\d\.\d s\.$/ },
+  { title: "The primary crashes", shows: /^\d+ saved votes are gone\.\s*Down for/ },
+  {
+    title: "Synchronous replication",
+    shows: /saved within a second\.\s*Every saved vote survived\.\s*Down for/,
+  },
   { title: "A network partition", shows: /votes during the partition\.\s*Last-write-wins kept/ },
   { title: "The same, with a CRDT", shows: /(\d+) votes during the partition\..*The CRDT kept \1\./ },
   { title: "Your own system", shows: /^Only (\w+) could keep writing\.\s*Every saved vote survived\.$/ },

@@ -18,9 +18,9 @@ test("one of two active sites closes its tab, and the survivor is overloaded", {
   await closing?.page.close({ runBeforeUnload: true });
 
   for (const { page } of tabs) await expect(page.getByText(/1\d\d% load, rejecting requests/)).toBeVisible();
-  await expect(projector.getByRole("heading", { level: 1 })).toHaveText(/was at 1\d\d%.*requests failed/);
+  await expect(projector.getByRole("heading", { level: 1 })).toHaveText(/requests failed.*was at 1\d\d%/);
   await expect(projector.getByLabel("Load on each site")).toContainText("down, was at");
 
   await projector.goto(`${server.origin}/report/${lab.code}#${reportToken(lab)}`);
-  await expect(projector.getByText(/was at 1\d\d%.*requests failed/).first()).toBeVisible();
+  await expect(projector.getByText(/requests failed.*was at 1\d\d%/).first()).toBeVisible();
 });

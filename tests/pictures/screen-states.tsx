@@ -56,6 +56,7 @@ const results = [
   { result: aResult({ staleReads: 11 }), shows: "systems" as const },
 ];
 
+const answered = { shows: "failover" as const, expected: [8, 4, 2] };
 const undelivered = [{ site: "lima" as SiteId, count: 24 }];
 const nap = { from: "tokyo" as SiteId, to: primarySite.id, tookMs: 3100, timedOut: true };
 
@@ -308,40 +309,21 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
   "screen-clock-result": aLab({
     lesson: aLesson(3, { step: "explain", question }, [
       ...results.slice(0, 3),
-      {
-        asks: "lostShare",
-        shows: "failover",
-        expected: [8, 4, 2],
-        result: fastClock,
-        figures: ["clock-skew", "lost-writes"],
-      },
+      { ...answered, result: fastClock, figures: ["clock-skew", "lost-writes"] },
     ]),
     pods: [aPod([primarySite, ...replicas])],
   }),
   "screen-majority-result": aLab({
     lesson: aLesson(5, { step: "explain", question }, [
       ...results,
-      {
-        asks: "sidesThatSaved",
-        figures: ["writable-sides", "lost-writes"],
-        shows: "failover",
-        expected: [8, 4, 2],
-        result: oneSide,
-      },
+      { ...answered, figures: ["writable-sides", "lost-writes"], result: oneSide },
     ]),
     pods: [fiveVoters],
   }),
   "screen-quorum-result": aLab({
     lesson: aLesson(5, { step: "explain", question }, [
       ...results,
-      {
-        asks: "answeredWithin1sShare",
-        figures: ["fast-writes", "stale-reads"],
-        picture: "quorum",
-        shows: "failover",
-        expected: [8, 4, 2],
-        result: threeOfFive,
-      },
+      { ...answered, figures: ["fast-writes", "stale-reads"], picture: "quorum", result: threeOfFive },
     ]),
     pods: [aPod(replicas.slice(0, 5), {}, "cassandra-one")].map(({ view, ...pod }) => ({
       ...pod,

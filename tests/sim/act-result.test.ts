@@ -50,7 +50,7 @@ const watching = ({ task }: Act): Partial<Act> => ({ task: { ...task, do: "none"
 test.each(["leader-dies", "no-fencing", "gitlab-2017"])(
   "[L42] the logs of %s hold only the class's votes",
   (id) => {
-    const { result, shown, own } = rehearse(id);
+    const { result, shown, own } = rehearse(id, () => ({ picture: "logs" }));
     const {
       mechanism,
       result: { lostWrites },

@@ -6,7 +6,8 @@ import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import type { NameOf } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
 import { formatCount } from "@/lib/protocol/format";
-import type { LessonSnapshot, TeacherSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
+import type { TeacherSnapshot } from "@/lib/protocol/lab/teacher";
 import type { RunLessonCommand } from "./rerun-warning";
 
 type Props = {

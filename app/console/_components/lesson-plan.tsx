@@ -6,12 +6,8 @@ import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import type { NameOf } from "@/app/_shared/site/names";
 import { AuthoredText, quotable, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
 import { capitalise } from "@/lib/protocol/format";
-import {
-  type ActSnapshot,
-  actSteps,
-  type LessonSnapshot,
-  type TeacherSnapshot,
-} from "@/lib/protocol/lab/lesson";
+import { type ActSnapshot, actSteps, type LessonSnapshot } from "@/lib/protocol/lab/lesson";
+import type { TeacherSnapshot } from "@/lib/protocol/lab/teacher";
 import { MergeFunctionPicker } from "./class-functions";
 
 /** Longer texts get a smaller or wider layout, so that the predictions stay in view. */

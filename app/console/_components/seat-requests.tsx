@@ -5,8 +5,8 @@ import { namesOfClass } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
 import { useSettled } from "@/app/_shared/ui/use-settled";
 import { formatCount } from "@/lib/protocol/format";
-import type { SeatRequest } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { SeatRequest } from "@/lib/protocol/lab/teacher";
 
 type Props = { readonly lab: LabSnapshot; readonly run: RunCommands };
 

@@ -10,7 +10,7 @@ import { formatCount } from "@/lib/protocol/format";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { CityHeader, ownMarkOf } from "./city-header";
-import { ClassFigures } from "./class-figures";
+import { ClassFigures, ClassHeadline } from "./class-figures";
 import { LostScene } from "./lost/lost-scene";
 import { actInTakeaway, isReview, shownAct } from "./scene";
 
@@ -94,7 +94,9 @@ export function ReviewScene({ view, footer }: { readonly view: RunningSeat; read
           <Headline isAuthored className="mt-[min(3.25rem,3dvh)]">
             {act.title}
           </Headline>
-          <Subtext>The class is looking back at this act.</Subtext>
+          <Subtext>
+            The class is looking back at this act. <ClassHeadline view={view} />
+          </Subtext>
         </>
       }
       middle={<ClassFigures view={view} own={view.site} />}

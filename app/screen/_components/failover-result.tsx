@@ -29,7 +29,10 @@ export function FailoverResult({
 }) {
   const nameOf = namesOfClass(lab);
   const { headline, figures, result } = accountOf(act, nameOf);
-  const showsLosses = act.compareWith === undefined && result.lostBy.length > 0 && figures.some(({ name }) => name === "lost-writes");
+  const showsLosses =
+    act.compareWith === undefined &&
+    result.lostBy.length > 0 &&
+    figures.some(({ name }) => name === "lost-writes");
   const explanation = explanationOf(act, result, pod, nameOf);
   const primaryName = pod === null ? null : primaryCityNameOf(pod);
   const answers = lab.lesson?.act?.question?.answers ?? [];

@@ -12,6 +12,7 @@ import { Disruptions } from "./disruptions";
 import { Mistake, PredictionSummary } from "./predictions";
 import { ActFooter, fitFontSize, ProjectorFrame, StaggeredLines, staggerDelay } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
+import { SideBySide } from "./side-by-side";
 
 /** Each site's load over the last few seconds, or a replica's lag, while the act runs. */
 export function LiveLoad({ lab, pod }: { readonly lab: LabSnapshot; readonly pod: PodSnapshot }) {
@@ -67,6 +68,7 @@ export function LoadResult({
       ) : (
         <LoadBars rows={loadRowsOf(load.sites, nameOf)} className="text-[2.25rem]" />
       )}
+      <SideBySide lab={lab} act={act} />
       <div className="in-turn space-y-3" style={staggerDelay(2)}>
         <PredictionSummary act={act} answers={answers} />
         <Mistake act={act} answers={answers} />

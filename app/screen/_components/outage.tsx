@@ -34,7 +34,7 @@ type OutageProps = {
 function useDowntime({ pod, outage }: OutageProps): { readonly value: string; readonly unit: string } {
   const now = useTicking(pod.nowMs, outage.firstOkMs === null);
   const ms = Math.max(0, (outage.firstOkMs ?? now) - outage.lastOkMs);
-  if (ms < 100_000) return { value: (Math.floor(ms / 100) / 10).toFixed(1), unit: "s" };
+  if (ms < 100_000) return { value: (ms / 1000).toFixed(1), unit: "s" };
   return { value: clockTime(ms), unit: "" };
 }
 

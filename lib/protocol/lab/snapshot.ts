@@ -4,15 +4,10 @@ import { labCodeSchema, podIdSchema, siteIdSchema } from "../ids";
 import { siteLoadSchema } from "../load";
 import { positionSchema } from "../position";
 import { roleSchema, statusSchema, viewSchema } from "../view";
-import {
-  actResultSchema,
-  citySnapshotSchema,
-  lessonSnapshotSchema,
-  sideSnapshotSchema,
-  teacherSnapshotSchema,
-} from "./lesson";
+import { actResultSchema, citySnapshotSchema, lessonSnapshotSchema, sideSnapshotSchema } from "./lesson";
 import { liveReadingSchema } from "./live";
 import { mechanismSchema } from "./mechanism";
+import { teacherSnapshotSchema } from "./teacher";
 
 /** One direction of a link, as reported by its sender. */
 export const linkSnapshotSchema = z.object({

@@ -7,7 +7,8 @@ import { LabFullNotice } from "../../../app/console/_components/lab-full-notice"
 import { csvOf } from "../../../app/report/_components/report-csv";
 import { ReportSheet } from "../../../app/report/_components/report-sheet";
 import { requestLines } from "../../../app/screen/_components/manual-step";
-import type { HandStep, TeacherSnapshot } from "../../../lib/protocol/lab/lesson";
+import type { HandStep } from "../../../lib/protocol/lab/lesson";
+import type { TeacherSnapshot } from "../../../lib/protocol/lab/teacher";
 import { labsWith, reportWith } from "../../pictures/class-size-labs";
 import { site } from "../../pictures/seat-fixtures";
 

@@ -4,7 +4,8 @@ import { foldLesson } from "../../../lib/lesson/conductor";
 import { lessonSnapshot, teacherSnapshot } from "../../../lib/lesson/snapshot";
 import { lessonEventSchema, lobby, type Progress } from "../../../lib/lesson/state";
 import type { SeatId, SiteId } from "../../../lib/protocol/ids";
-import { lessonSnapshotSchema, teacherSnapshotSchema } from "../../../lib/protocol/lab/lesson";
+import { lessonSnapshotSchema } from "../../../lib/protocol/lab/lesson";
+import { teacherSnapshotSchema } from "../../../lib/protocol/lab/teacher";
 import { createClass, here, lesson, read, result } from "./two-acts";
 
 const traffic = { do: "traffic", ratePerSec: 5, keys: ["order-$client"] };
