@@ -113,6 +113,8 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
       const frozen = verb.do === "freeze";
       await lab.log.commit({ type: "frozen", frozen });
       for (const pod of lab.pods()) pod.traffic.setFrozen(frozen);
+      // Students cannot vote or obey a request meanwhile, so the act must not run on without them.
+      await lab.conductor?.run({ type: frozen ? "stop" : "go" });
       return broadcastAndConfirm(lab);
     }
     case "lock":

@@ -113,6 +113,28 @@ test("[L31] voting closes for good if the teacher heals the network", () =>
     await expectFiguresToAddUp(room);
   }));
 
+test("[L6] pausing the class keeps the time that was left to vote", () =>
+  inAct("offline-lww", {}, async (room) => {
+    await room.until(() => room.act()?.voting?.is === "open", 60_000);
+    await room.press({ do: "freeze" });
+    await room.time.sleep(30_000);
+    await room.press({ do: "unfreeze" });
+    await room.time.sleep(10_000);
+    expect(room.act()?.voting?.is).toBe("open");
+  }));
+
+test("[L30] a page that is reloaded while cut off keeps its count, and votes on", () =>
+  inAct("offline-lww", { habits: ignoresRequests }, async (room) => {
+    const phone = await firstAsked(room);
+    const savedHere = () => phone.tab()?.view()?.offline?.saved ?? 0;
+    await room.until(() => savedHere() >= 2, 60_000);
+    phone.close(true);
+    await phone.reopen();
+    await room.time.sleep(1000);
+    expect(savedHere()).toBeGreaterThanOrEqual(2);
+    expect(actOn(phone)?.voting?.is).toBe("open");
+  }));
+
 test("[L33] voting opens again for a class that has not voted", () =>
   inAct("offline-lww", { habits: { ...obedient, abstains: 1 } }, async (room) => {
     expect(await room.until(() => room.act()?.voting?.is === "extended", 90_000)).toBe(true);

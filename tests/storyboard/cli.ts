@@ -15,6 +15,7 @@ const options = {
   students: { type: "string", default: "5" },
   seed: { type: "string" },
   act: { type: "string", multiple: true },
+  help: { type: "boolean", default: false },
   text: { type: "boolean", default: false },
 } as const;
 
@@ -33,6 +34,10 @@ async function main(): Promise<number> {
     values: flags,
     positionals: [name, extra],
   } = args.value;
+  if (flags.help) {
+    print(`${usage}\n`);
+    return 0;
+  }
   if (name === undefined || extra !== undefined) return reportInputError(usage);
   const lesson = readLesson(name);
   if (!lesson.ok) return reportInputError(lesson.error.replace(/^--lesson /, ""));

@@ -98,16 +98,12 @@ async function teach(room: Room, { lesson, acts, onWarning }: StoryOptions): Pro
   return boards;
 }
 
-/** Adds the fewest bots with which the act can start, and returns their number. */
+/** Adds the bots that the console would offer for the act, and returns their number. */
 async function addBotsFor(act: Act, { phones, addBot, time }: Room): Promise<number> {
   const before = phones.length;
-  while (
-    phones.length < limits.sitesPerPod &&
-    sitesFor(
-      act,
-      phones.map(({ site }) => site),
-    ) === 0
-  ) {
+  const cities = () => phones.map(({ site }) => site);
+  const isShort = () => phones.length < (act.cities ?? 0) || sitesFor(act, cities()) === 0;
+  while (phones.length < limits.sitesPerPod && isShort()) {
     await addBot();
     await time.sleep(glanceMs);
   }

@@ -15,7 +15,8 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
   traffic:
     "Sets the background traffic: operations per second and the mix of reads and writes. A rate of 0 turns it off.",
   phase: "Sets a label for the current activity, reported in the lab's state.",
-  freeze: "Freezes the class: every site rejects operations and background traffic stops.",
+  freeze:
+    "Freezes the class: every site rejects operations, and background traffic and the lesson clock stop.",
   unfreeze: "Unfreezes the class.",
   reset: "Clears all data and faults. Students stay connected.",
   lock: "Stops new students from joining.",

@@ -34,11 +34,18 @@ export function promptOf(city: SiteId, feed: SeatFeed, assigned: ShownAssignment
 export function offlineOf(feed: SeatFeed, { site, operations }: ShownAssignment): RunningSeat["offline"] {
   const { serverAwaySince } = feed.status();
   const hasPeer = () => feed.isOnline() && site?.process()?.running()?.up().length;
-  const isHandsOn = feed.snapshot()?.lesson?.act?.offlineForMs !== undefined;
+  const act = feed.snapshot()?.lesson?.act;
+  const isHandsOn = act?.offlineForMs !== undefined;
   const sinceMs =
     (isHandsOn ? site?.isolatedSince() : null) ??
     (serverAwaySince === null || hasPeer() ? null : serverAwaySince);
-  return sinceMs === null ? null : { sinceMs, saved: operations.savedSince(sinceMs) };
+  if (sinceMs === null) return null;
+  // A site that votes alone counts from zero, and its total survives a reload.
+  const engine = act?.voting === undefined ? undefined : site?.process()?.snapshot();
+  const isAlone =
+    engine != null && act?.voting?.offline.includes(engine.site) && site?.isolatedSince() != null;
+  const total = isAlone ? engine.keys[act?.task.key ?? ""]?.value : undefined;
+  return { sinceMs, saved: typeof total === "number" ? total : operations.savedSince(sinceMs) };
 }
 
 /** This seat's voting window, if the act has one. `serverMs` is the server's wall clock. */
@@ -54,14 +61,16 @@ export function seatVotingOf(
   const { is, untilMs } = voting;
   const isConnected = feed.status().server === "connected";
   const shut = { is: is === "closed" ? "closed" : "waiting", secondsLeft: null } as const;
-  if (place.part !== "site" || !voting.offline.includes(city)) {
-    const secondsLeft = untilMs === undefined ? null : secondsIn(place.openedAtMs + untilMs - serverMs);
+  const secondsLeft = untilMs === undefined ? null : secondsIn(place.openedAtMs + untilMs - serverMs);
+  if (place.part !== "site" || !voting.offline.includes(city))
     return isConnected ? { is, secondsLeft } : shut;
-  }
   const offline = offlineOf(feed, assigned);
   if (offline === null) return shut;
   if (is === "extended" && isConnected) return { is, secondsLeft: null };
-  return offlineWindowOf(voting, feed.now() - offline.sinceMs);
+  const own = offlineWindowOf(voting, feed.now() - offline.sinceMs);
+  // A reloaded page starts its window again, but cannot vote for longer than the others.
+  const outlastsOthers = own.is === "opening" || (own.secondsLeft ?? 0) > (secondsLeft ?? Infinity);
+  return isConnected && is === "open" && outlastsOthers ? { is, secondsLeft } : own;
 }
 
 function offlineWindowOf({ is, forMs }: Voting, awayMs: number): SeatVoting {

@@ -98,6 +98,12 @@ export function createConductor(options: ConductorOptions): Conductor {
     const pod = currentPod();
     const effects = pod === undefined ? [] : turn.value.commands.map((command) => execute(pod, command));
     options.onChange();
+    // Every button should open and close together with the projector.
+    if (
+      ifPlaying(lessonState.run)?.voting.is !== ifPlaying(turn.value.state.run)?.voting.is &&
+      event.type === "tick"
+    )
+      options.broadcastNow();
     return Promise.all([durable, ...effects]).catch(onError);
   }
 

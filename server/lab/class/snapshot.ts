@@ -79,7 +79,7 @@ function stallOf(
   const { class: classState } = lab;
   const run = classState?.lessonState.run;
   const act = classState?.lesson.acts[run?.index ?? -1];
-  if (run == null || act === undefined || pod.downForMs() < stalledAfterMs) return {};
+  if (run == null || act === undefined || lab.frozen || pod.downForMs() < stalledAfterMs) return {};
   const unreachable = pod.reachability.unreachable();
   const missing = unreachable.filter(
     (site) => !run.steps.some((step) => isDisruptive(step.do) && step.sites.includes(site)),

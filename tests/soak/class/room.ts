@@ -29,7 +29,7 @@ export type RoomOptions = {
 };
 
 export type Button =
-  | { readonly do: "next" | "back" | "skip" | "stop" | "go" | "repair" }
+  | { readonly do: "next" | "back" | "skip" | "stop" | "go" | "repair" | "freeze" | "unfreeze" }
   | { readonly do: "takeaway"; readonly show: boolean }
   | { readonly do: "act"; readonly id: string; readonly step: ActStep };
 

@@ -161,11 +161,11 @@ function Receipt({
         <FeedbackIcon icon="lost" className="size-7 shrink-0" />
         {title}
       </h2>
-      <div className="*:max-h-[max(6rem,17dvh)] wide:*:max-h-48 lg:wide:*:mr-8 lg:wide:*:w-[24vw]">
+      <div className="framed:hidden *:max-h-[max(6rem,17dvh)] wide:*:max-h-48 lg:wide:*:mr-8 lg:wide:*:w-[24vw]">
         {diagram}
       </div>
       <p className="mt-3.5 border-t border-line pt-3.5 text-base leading-[1.4] short:mt-2 short:pt-2 wide:border-0 wide:pt-0 wide:text-lg">
-        <LazyTerms text={children} /> {comparison}
+        <LazyTerms text={children} /> <b className="block font-semibold">{comparison}</b>
       </p>
       {items.length > 1 && (
         <ul

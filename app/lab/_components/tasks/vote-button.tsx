@@ -33,7 +33,7 @@ export function VoteButton({ onVote, ...state }: Props) {
           </span>
         </span>
       ) : (
-        <span id="vote-state" className="text-[max(0.4em,1rem)] leading-tight tracking-normal">
+        <span id="vote-state" className="text-[max(0.4em,1.375rem)] leading-tight tracking-normal">
           {reason} <span className="block text-base font-normal text-muted">{detail}</span>
         </span>
       )}
