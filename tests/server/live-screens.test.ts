@@ -20,7 +20,7 @@ test.each([
   ["lecture-2", "bring-a-token", /Reads take \d+ ms to \d\.\d s/, /Your read is waiting/],
   ["lecture-2", "single-thread-replay", /is [\d.]+ s behind/, /Your replica is \d+ writes behind/],
   ["lecture-2", "by-name", /still uses? Mumbai’s address/, /You still use Mumbai’s address/],
-  ["lecture-3", "distant-primary", /Writes take \d+ ms to 1\.\d s/, /Saved by Mumbai in 1\.\d s/],
+  ["lecture-3", "distant-primary", /Writes take \d+ ms to 1\.\d s/, /(Mumbai in|last one took) 1\.\d s/],
   ["lecture-3", "kept-conflict", /12 is the price.*The price is 14/s, /Your city wrote 1[25]/],
   ["lecture-3", "rejected-conflict", /’s 1[25] was rejected/, /Your city wrote 1[25] It was rejected/],
 ])("%s, %s: the live screens show what was asked about", async (lesson, act, onProjector, onPhone) => {

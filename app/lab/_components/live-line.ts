@@ -9,6 +9,7 @@ export function liveLine(view: RunningSeat, nameOf: NameOf): FeedbackLine | null
   if (view.server !== "connected") return null;
   if (shownAct(view)?.picture === "rerouting") return staleAddressLine(view, nameOf);
   if (isAbout(view, "read-wait")) return readLine(view);
+  if (isAbout(view, "latency-by-city", "fast-writes")) return latencyLine(view);
   if (isAbout(view, "lag")) return lagLine(view);
   return scriptedWriteLine(view, nameOf);
 }
@@ -37,6 +38,19 @@ function readLine({ ops }: RunningSeat): FeedbackLine | null {
   if (read?.outcome === null) return { icon: "waiting", text: "Your read is waiting…", detail: null };
   if (read?.outcome?.status !== "ok" || read.tookMs === null) return null;
   return { icon: "saved", text: `Your read took ${formatDuration(read.tookMs)}`, detail: null };
+}
+
+/** A student who taps faster than the answers arrive would otherwise only ever see "Sending…". */
+function latencyLine({ ops }: RunningSeat): FeedbackLine | null {
+  const [latest, ...earlier] = ops.filter(({ op }) => op.f !== "get");
+  const tookMs = earlier.find(({ outcome }) => outcome?.status === "ok")?.tookMs;
+  if (latest?.outcome !== null || tookMs == null) return null;
+  return {
+    icon: "saved",
+    text: `The last one took ${formatDuration(tookMs)}`,
+    detail: null,
+    isEarlier: true,
+  };
 }
 
 function lagLine(view: RunningSeat): FeedbackLine | null {

@@ -34,7 +34,7 @@ export function SituationHeadline({
   readonly primary: string;
   /** A sentence about the previous primary, if one is known. */
   readonly before: string | null;
-  /** Omits the large hexagon, because the task's controls or a notice need the space. */
+  /** Omits the large hexagon, because the task's controls or a second line of feedback need the space. */
   readonly isTight: boolean;
   readonly nameOf: NameOf;
 }) {

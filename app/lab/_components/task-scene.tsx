@@ -67,8 +67,10 @@ export function TaskScene({
   const notice =
     waitSec > 0 && !isOver && task.do !== "vote"
       ? turnLine(waitSec)
-      : (blockerLine(view) ?? stayAwakeLine(seat, view) ?? liveLine(view, nameOf));
-  const lines = feedbackLines(view, { nameOf, cut, cutSince });
+      : (blockerLine(view) ?? stayAwakeLine(seat, view));
+  const live = liveLine(view, nameOf);
+  const feedback = feedbackLines(view, { nameOf, cut, cutSince });
+  const lines = live === null ? feedback : [live, ...feedback.slice(-1)];
   const { offline } = view;
   const advice = offline && offlineAdvice(view, task);
   const offersReconnect = advice?.text === null && seat.device !== "frame";
@@ -128,7 +130,7 @@ export function TaskScene({
               nameOf={nameOf}
               primary={primaryTerm(view.podSnapshot)}
               before={past.before && `You took over from ${nameOf(past.before)}.`}
-              isTight={task.do !== "vote" || notice !== null}
+              isTight={task.do !== "vote" || live !== null}
             />
             {totalText !== null && <Subtext>{totalText}</Subtext>}
             {newsLine}
