@@ -338,7 +338,7 @@ test.each([
   ["hands-on", ["heartbeats", "heartbeats", "lww", "crdt"]],
   ["taster", ["logs", "lww"]],
   ["consensus", ["raft", "raft", "raft", "raft", "raft"]],
-  ["quorums", ["quorum", "quorum", "quorum", "quorum"]],
+  ["quorums", ["quorum", "quorum", "quorum-sides", "quorum"]],
 ])("each act of %s gets its diagram", (id, kinds) => {
   const lesson = must(lessonNamed(id), "the lesson");
   for (const students of [5, 40]) {
