@@ -71,7 +71,8 @@ function readRoutingLabel(readFrom: Cluster["readFrom"]): string {
 }
 
 function routeLabel(route: Cluster["route"]): string {
-  if (typeof route === "string") return "virtual IP";
+  if (route === "primary") return "virtual IP";
+  if (typeof route === "string") return `${route} routing`;
   if ("dnsTtlMs" in route) return "DNS failover";
   return (route.balancers ?? 1) > 1 ? `${route.balancers} load balancers` : "behind a proxy";
 }

@@ -55,15 +55,18 @@ export function LoadResult({
   readonly load: ActLoad;
 }) {
   const nameOf = namesOfClass(lab);
+  const { headline, mechanism } = accountOf(act, nameOf);
   const answers = lab.lesson?.act?.question?.answers ?? [];
   return (
     <LoadFrame
-      headline={accountOf(act, nameOf).headline}
-      footer={<ActFooter lab={lab} right={describeRejections(load)} />}
+      headline={headline}
+      footer={
+        <ActFooter lab={lab} right={mechanism?.kind === "lag" ? undefined : describeRejections(load)} />
+      }
     >
-      {act.result.mechanism?.kind === "lag" ? (
+      {mechanism?.kind === "lag" ? (
         <div className="text-[2.75rem]">
-          <LagChart data={act.result.mechanism} nameOf={nameOf} />
+          <LagChart data={mechanism} nameOf={nameOf} />
         </div>
       ) : (
         <LoadBars rows={loadRowsOf(load.sites, nameOf)} className="text-[2.25rem]" />

@@ -87,7 +87,8 @@ function Row({
   readonly nth: number;
   readonly nameOf: NameOf;
 }) {
-  const { headline, remark } = accountOf(act, nameOf);
+  const { headline, figures, remark } = accountOf(act, nameOf);
+  const summary = figures.find((figure) => figure.summary)?.summary ?? headline[0];
   const { solution, title, does, result } = act;
   return (
     <tr className="border-t-3 border-line align-top">
@@ -106,7 +107,7 @@ function Row({
             <AuthoredText>{solution.answer}</AuthoredText>
           </b>
         )}{" "}
-        {does === "merge" ? "The report lists your functions." : headline[0]}
+        {does === "merge" ? "The report lists your functions." : summary}
         {remark !== null && <span className="text-muted"> ({remark})</span>}
       </td>
     </tr>

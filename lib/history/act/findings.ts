@@ -7,7 +7,7 @@ import { type ClassResult, classResultOf } from "./class-result";
 export type Findings = {
   /** False if the experiment did not take place. */
   readonly hasFigures: boolean;
-  /** The picture of how it happened. */
+  /** The picture of how it happened. An inconclusive run has none, since it may show something else. */
   readonly mechanism: Mechanism | null;
   readonly result: ClassResult;
 };
@@ -23,7 +23,7 @@ export function findingsOf(
   const isPartial = ["cut-short", "disturbed", "too-few-cities"].includes(inconclusive ?? "");
   const hasFigures = isPartial ? saved + downMs > 0 : inconclusive === undefined;
   const result = classResultOf(act);
-  return { hasFigures, mechanism: hasFigures ? diagramOf(result) : null, result };
+  return { hasFigures, mechanism: inconclusive === undefined ? diagramOf(result) : null, result };
 }
 
 /** The logs of one failover cannot explain a loss that had other causes too. */

@@ -37,6 +37,9 @@ export const episodeFigures = {
   },
   "read-wait": {
     label: "longest wait for a read",
-    read: ({ readWaitMs }) => duration(readWaitMs, (time) => `Reads took up to ${time}.`),
+    read: ({ readWaitMs }) =>
+      duration(readWaitMs, (time) =>
+        readWaitMs === 0 ? "No read had to wait." : `Reads took up to ${time}.`,
+      ),
   },
 } satisfies Record<string, Figure>;

@@ -21,6 +21,8 @@ type Words = {
 export type Reading = {
   /** One line of a headline. */
   readonly sentence: string;
+  /** Stands for the whole result in the closing table, which otherwise has its first sentence. */
+  readonly summary?: string;
   readonly value: string;
   /** Replaces the figure's label. */
   readonly label?: string;

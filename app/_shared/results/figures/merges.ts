@@ -29,9 +29,11 @@ const votesKept = (name: VotesKept, label: string): Figure => ({
     if (result.merges === null) return null;
     const rule = ruleOf(name, result);
     const kept = result.merges[rule];
+    const outcome = `${ruleNames[rule]} ${mergeRuleOf(result).startsWith(rule) ? "kept" : "would keep"} ${kept}`;
     return {
       ...counted(kept),
-      sentence: `${ruleNames[rule]} ${mergeRuleOf(result).startsWith(rule) ? "kept" : "would keep"} ${kept}.`,
+      sentence: `${outcome}.`,
+      summary: `${outcome} of ${formatCount(result.merges.cast, "vote")}.`,
       label: `kept ${withRule[rule]}`,
       isLoss: kept < result.merges.cast,
     };
