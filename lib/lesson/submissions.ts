@@ -19,7 +19,9 @@ export function taskOf({
   if (task.do === "vote" && ownCounter) return { ...task, key: "votes-$city" };
   const mode = modeOf(cluster);
   const key = keyOf(task.do, mode === "active-active");
-  return { ...task, key, ...(task.do === "write" && mode === "quorum" && { isQuorumPage: true }) };
+  if (task.do !== "write" || mode === "active-active") return { ...task, key };
+  if (mode === "quorum") return { ...task, key, readsNeighbour: true, isQuorumPage: true };
+  return { ...task, key, ...(cluster.readFrom === "token" && { readsNeighbour: true }) };
 }
 
 export function modeOf(cluster: ActCluster): ActCluster["mode"] {

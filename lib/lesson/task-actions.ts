@@ -21,7 +21,7 @@ export function taskAt(task: ActTask, seatName: string): ActTask {
 
 /** The page of the next of `sites` in a ring, so that each has a reader. Null if the task has no such read. */
 export function neighbourKeyOf(task: ActTask, seatName: string, sites: readonly string[]): string | null {
-  if (!task.isQuorumPage) return null;
+  if (!task.readsNeighbour) return null;
   const city = cityOfSeat(seatName);
   const others = sites.filter((site) => site !== city).sort();
   const neighbour = others.find((site) => site > city) ?? others[0];
@@ -118,6 +118,8 @@ export function botOperation(
   const { do: kind } = task;
   const { key } = taskAt(task, seatName);
   const isRead = (n % readEvery === 0) !== (kind === "book");
+  // Every other read is of its own page.
+  if (isRead && n % (2 * readEvery) === 0) return { f: "get", key };
   if (isRead || (task.isQuorumPage && isSaving))
     return { f: "get", key: neighbourKeyOf(task, seatName, sites) ?? key };
   return operationOf(botAction(kind, n, draw(), find), key, seatName);

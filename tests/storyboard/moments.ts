@@ -93,7 +93,8 @@ const experiences: readonly ((view: RunningSeat) => boolean)[] = [
   ({ part, site, podSnapshot }) => part === "site" && podSnapshot?.view.primary === site,
   ({ lostCount }) => lostCount > 0,
   ({ site, podSnapshot }) => podSnapshot?.live?.values?.writes.some((write) => write.site === site) === true,
-  ({ site, podSnapshot }) => podSnapshot?.live?.values?.writes.at(-1)?.site === site,
+  ({ site, podSnapshot }) =>
+    podSnapshot?.live?.values?.writes.find((write) => write.isRejected)?.site === site,
   ({ part }) => part === "customer",
   ({ site, podSnapshot }) => podSnapshot?.sides[0]?.cities.includes(site) === true,
 ];

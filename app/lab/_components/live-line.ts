@@ -33,8 +33,8 @@ function staleAddressLine({ podSnapshot, ops }: RunningSeat, nameOf: NameOf): Fe
   };
 }
 
-function readLine({ ops }: RunningSeat): FeedbackLine | null {
-  const read = ops.find(({ op }) => op.f === "get");
+function readLine({ ops, act }: RunningSeat): FeedbackLine | null {
+  const read = ops.find(({ op }) => op.f === "get" && op.key === act?.task.key);
   if (read?.outcome === null) return { icon: "waiting", text: "Your read is waiting…", detail: null };
   if (read?.outcome?.status !== "ok" || read.tookMs === null) return null;
   return { icon: "saved", text: `Your read took ${formatDuration(read.tookMs)}`, detail: null };

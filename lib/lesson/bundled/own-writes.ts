@@ -101,7 +101,8 @@ const sessionTokens: ActInput = {
   ...staleReads,
   id: "bring-a-token",
   title: "Session tokens",
-  figures: ["own-stale-reads", "read-wait"],
+  figures: ["stale-reads", "own-stale-reads", "read-wait"],
+  traffic: undefined,
   picture: "waiting-read",
   minutes: 5,
   // A replica holds a read for one heartbeat, which has to outlast its lag.

@@ -28,10 +28,9 @@ export const actTaskSchema = z.object({
   ask: text,
   key: z.string(),
   by: z.enum(["site", "route"]),
-  /**
-   * A page in a quorum store. Adding a line reads and rewrites the page, so each student sends one at a time. They also
-   * read a neighbour's page, since their own replica always has their own.
-   */
+  /** Students also read a neighbour's page, since their own is rarely or never stale. */
+  readsNeighbour: z.optional(z.literal(true)),
+  /** In a quorum store, adding a line reads and rewrites the page, so each student sends one at a time. */
   isQuorumPage: z.optional(z.literal(true)),
 });
 export type ActTask = z.infer<typeof actTaskSchema>;
