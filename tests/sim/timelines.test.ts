@@ -24,8 +24,9 @@ function rehearse(id: string, change: Partial<Act>, room = { seed: 1, students: 
   const played = playAct(lesson, 0, { ...room, isBrief: true });
   if (!played.ok) throw new Error(played.error);
   const { report } = played.value;
-  const own = report.ops.filter((op) => !isBackground(op.id) && op.status === "ok");
-  return { ...report, result: actResultSchema.parse(report.result), own };
+  const served = report.ops.filter((op) => !isBackground(op.id) && op.status === "ok");
+  const writes = served.filter(({ f }) => f !== "get");
+  return { ...report, result: actResultSchema.parse(report.result), served, writes };
 }
 
 const lengthOf = ({ fromMs, toMs }: { fromMs: number; toMs: number }) => toMs - fromMs;
@@ -62,9 +63,9 @@ describe.each([
   }
 
   test.each(["one-server", "one-balancer", "by-itself"])("no write is saved in the outage of %s", (id) => {
-    const { result, own, span, timed } = draw(id, "outage");
+    const { result, writes, span, timed } = draw(id, "outage");
     const { fromMs, toMs } = timed(-1, result.downMs);
-    expect(own.filter(({ retMs }) => (retMs ?? 0) > fromMs + 1 && (retMs ?? 0) < toMs - 1)).toEqual([]);
+    expect(writes.filter(({ retMs }) => (retMs ?? 0) > fromMs + 1 && (retMs ?? 0) < toMs - 1)).toEqual([]);
     expect(Math.abs(span(0, "down").fromMs - fromMs)).toBeLessThan(1000);
   });
 
@@ -72,6 +73,12 @@ describe.each([
     const { span, fromMs, atMs } = draw(id, "outage");
     expect(span(-1, "saved")).toMatchObject({ fromMs, toMs: atMs, label: "saved" });
     expect(span(0, "down").toMs).toBe(atMs);
+  });
+
+  test("a joint outage shows every site that failed", () => {
+    const { result, span, timed } = draw("pagerduty-2013", "outage");
+    const { fromMs } = timed(2, result.downMs);
+    for (const lane of [0, 1]) expect(Math.abs(span(lane, "offline").fromMs - fromMs)).toBeLessThan(1000);
   });
 
   test("the operator's time is part of the downtime, and ends with the promotion", () => {
@@ -98,33 +105,36 @@ describe.each([
   });
 
   test("the students' reads are served while no write is", () => {
-    const { result, own, span, timed } = draw("reads-during-failover", "reads");
+    const { result, served, span, timed } = draw("reads-during-failover", "reads");
     const { fromMs, toMs } = timed(1, result.downMs);
     const crashMs = Math.max(fromMs, span(0, "none").fromMs);
-    const reads = own.filter(
+    const reads = served.filter(
       ({ f, callMs, retMs }) => f === "get" && callMs >= crashMs && (retMs ?? 0) < toMs,
     );
     expect(span(2, " served")).toMatchObject({ fromMs, toMs, label: `${reads.length} served` });
   });
 
-  test("both primaries of a fork acknowledged writes in overlapping periods", () => {
-    const { result, own, metrics } = rehearse("no-fencing", { picture: "fork" }, room);
-    if (result.mechanism?.kind !== "fork") throw new Error("no fork was drawn");
-    const { shared, discarded, kept, overlapMs } = result.mechanism;
-    const acksAt = (site: string) =>
-      own.filter(({ servedBy }) => servedBy === site).map(({ retMs }) => retMs ?? 0);
-    expect(Math.max(...acksAt(discarded.site)) - Math.min(...acksAt(kept.site))).toBeGreaterThan(5000);
-    expect(acksAt(discarded.site)).toHaveLength(shared + discarded.writes);
-    expect(acksAt(kept.site)).toHaveLength(kept.writes);
-    expect(overlapMs).toBe(result.twoPrimariesMs);
-    expect(overlapMs).toBeCloseTo(metrics.splitBrainMs, -3);
-  });
+  test.each(["no-fencing", "github-2012"])(
+    "both primaries of the fork in %s acknowledged writes at once",
+    (id) => {
+      const { result, writes, metrics } = rehearse(id, { picture: "fork" }, room);
+      if (result.mechanism?.kind !== "fork") throw new Error("no fork was drawn");
+      const { shared, discarded, kept, overlapMs, oldPrimary } = result.mechanism;
+      const acksAt = (site: string) =>
+        writes.filter(({ servedBy }) => servedBy === site).map(({ retMs }) => retMs ?? 0);
+      expect(Math.max(...acksAt(discarded.site)) - Math.min(...acksAt(kept.site))).toBeGreaterThan(5000);
+      for (const branch of [discarded, kept])
+        expect(acksAt(branch.site)).toHaveLength(branch.writes + (branch.site === oldPrimary ? shared : 0));
+      expect(overlapMs).toBe(result.twoPrimariesMs);
+      expect(overlapMs).toBeCloseTo(metrics.splitBrainMs, -3);
+    },
+  );
 
   test("a lease ends before the successor begins", () => {
-    const { result, own, lanes, span } = draw("fencing-with-a-lease", "lease");
+    const { result, writes, lanes, span } = draw("fencing-with-a-lease", "lease");
     const { toMs } = span(1, "left");
     expect(toMs).toBeLessThan(span(2, "primary").fromMs);
-    expect(own.filter(({ servedBy, callMs }) => servedBy === lanes[0]?.site && callMs > toMs)).toEqual([]);
+    expect(writes.filter(({ servedBy, callMs }) => servedBy === lanes[0]?.site && callMs > toMs)).toEqual([]);
     expect(result.twoPrimariesMs).toBe(0);
   });
 
@@ -163,10 +173,13 @@ describe.each([
     "a cold standby lacks the votes since the last archive, after %i ms",
     (afterMs) => {
       const steps = actNamed("cold-standby").break.map((step) => ({ ...step, afterMs }));
-      const { own, span } = draw("cold-standby", "restore", { break: steps });
+      const { writes, span } = draw("cold-standby", "restore", { break: steps });
       const { fromMs, toMs, label } = span(0, "lost");
-      const since = own.filter(({ retMs }) => (retMs ?? 0) > fromMs && (retMs ?? 0) < toMs + 100);
-      expect(label).toBe(`${since.length} votes lost`);
+      const since = writes.filter(({ retMs }) => (retMs ?? 0) > fromMs && (retMs ?? 0) < toMs + 100);
+      // A vote that was in flight during the archiving may be on either side of it.
+      const lost = Number.parseInt(label, 10);
+      expect(lost).toBeLessThanOrEqual(since.length);
+      expect(lost).toBeGreaterThanOrEqual(since.filter(({ callMs }) => callMs > fromMs).length);
       expect(lengthOf(span(2, "restore"))).toBeGreaterThanOrEqual(8000);
     },
   );

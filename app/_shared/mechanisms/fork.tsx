@@ -5,14 +5,14 @@ import { cx } from "../ui/cx";
 import { type DiagramProps, Entry, Figure, Label } from "./parts";
 
 const branches = [
-  { fate: "discarded", role: "old primary", look: "wrong", tint: "bg-sand" },
-  { fate: "kept", role: "new primary", look: "newer", tint: "bg-ice" },
+  { fate: "discarded", look: "wrong", tint: "bg-sand" },
+  { fate: "kept", look: "newer", tint: "bg-ice" },
 ] as const;
 
 /** One history that splits in two. Each box is one acknowledged write, numbered within its history. */
 export function ForkDiagram({ data, nameOf, own }: DiagramProps<"fork">) {
-  const { shared, unit, overlapMs, discarded } = data;
-  const caption = `For ${formatDuration(overlapMs)} both said “saved”, because nothing told ${nameOf(discarded.site)} to stop.`;
+  const { shared, unit, overlapMs, oldPrimary } = data;
+  const caption = `For ${formatDuration(overlapMs)} both said “saved”, because nothing told ${nameOf(oldPrimary)} to stop.`;
   return (
     <Figure kind="fork" caption={caption}>
       <div className="grid grid-cols-[1.5em_minmax(0,1fr)] items-center gap-y-[0.4em] @[36em]:grid-cols-[auto_3.5em_minmax(0,1fr)]">
@@ -38,7 +38,7 @@ export function ForkDiagram({ data, nameOf, own }: DiagramProps<"fork">) {
           </svg>
         </div>
         <ul className="grid gap-[0.5em]">
-          {branches.map(({ fate, role, look, tint }) => {
+          {branches.map(({ fate, look, tint }) => {
             const { site, writes } = data[fate];
             return (
               <li
@@ -50,7 +50,10 @@ export function ForkDiagram({ data, nameOf, own }: DiagramProps<"fork">) {
               >
                 <p className="flex w-full items-center gap-[0.35em]">
                   <SiteIcon state="primary" className="size-[1.5em] shrink-0" />
-                  <Label text={`${nameOf(site)}, ${role}`} isOwn={own === site} />
+                  <Label
+                    text={`${nameOf(site)}, ${site === oldPrimary ? "old" : "new"} primary`}
+                    isOwn={own === site}
+                  />
                 </p>
                 <Entries after={shared} count={writes} room={5} look={look} />
                 <p className={cx(fate === "discarded" && "text-diverged")}>

@@ -135,27 +135,33 @@ export function pauseTimeline(story: Story): Timeline | null {
   });
 }
 
-export function forkOf({ requests, judge, result, unit }: Story): MechanismOf<"fork"> | null {
+export function forkOf({ requests, judge, result, unit, fault }: Story): MechanismOf<"fork"> | null {
   const overlap = twoPrimariesOf(requests, judge);
-  if (overlap === null) return null;
+  if (overlap === null || !fault) return null;
   const { older, newer, ms } = overlap;
   const counted = requests.filter(
     (each) => isAckedWrite(each) && (result.countsBackground || !isBackground(each.id)),
   );
-  const kept = counted.filter(
-    ({ servedBy, epoch }) => servedBy === newer.servedBy && epoch === newer.epoch,
-  ).length;
-  const lost = counted.filter(({ id }) => isLoss(judge.writeOutcomeOf(id)));
-  if (kept === 0 || result.lostWrites === 0 || lost.some(({ servedBy }) => servedBy !== older.servedBy))
-    return null;
-  const later = counted.filter(({ epoch }) => epoch > newer.epoch).length;
+  const losers = new Set(
+    counted.filter(({ id }) => isLoss(judge.writeOutcomeOf(id))).map(({ servedBy }) => servedBy),
+  );
+  // Under VRRP the old primary takes the address back, so it is the new one whose history is discarded.
+  const isOldKept = losers.has(newer.servedBy);
+  const [winner, loser] = isOldKept ? [older, newer] : [newer, older];
+  const since = counted.filter(
+    ({ id, toMs, epoch }) =>
+      (isOldKept ? toMs > fault.atMs : epoch >= newer.epoch) && !isLoss(judge.writeOutcomeOf(id)),
+  );
+  const kept = since.filter(({ servedBy }) => servedBy === winner.servedBy).length;
+  if (kept === 0 || losers.size !== 1 || !losers.has(loser.servedBy)) return null;
   return {
     kind: "fork",
     atMs: older.toMs,
     overlapMs: ms,
     unit,
-    shared: Math.max(0, result.saved - result.lostWrites - kept - later),
-    discarded: { site: older.servedBy ?? "", writes: result.lostWrites },
-    kept: { site: newer.servedBy ?? "", writes: kept },
+    shared: Math.max(0, result.saved - result.lostWrites - since.length),
+    discarded: { site: loser.servedBy ?? "", writes: result.lostWrites },
+    kept: { site: winner.servedBy ?? "", writes: kept },
+    oldPrimary: older.servedBy ?? "",
   };
 }

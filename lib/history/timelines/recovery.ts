@@ -4,6 +4,7 @@ import { runningBalancers } from "../../protocol/balancers";
 import { capitalise, formatCount, formatDuration } from "../../protocol/format";
 import { isArchive } from "../act/chronicle";
 import { operatorWaitOf } from "../act/episodes";
+import type { Period } from "../act/load";
 import {
   cityLane,
   downtimeOf,
@@ -20,6 +21,8 @@ export function outageTimeline(story: Story): Timeline | null {
   const { fault, old, next, result, unit, nameOf, endMs } = story;
   if (fault === undefined) return null;
   const down = downtimeOf(story);
+  const sites = [...new Set(story.faults.flatMap(({ site }) => site ?? []))];
+  if (sites.length > 1) return down && jointOutage(story, sites, down);
   const failed = fault.site ?? old?.site;
   const lastSaved = [...story.saved.values()].findLast(({ atMs, tookMs }) => atMs - tookMs > fault.atMs);
   if (failed === undefined || (down === null && lastSaved === undefined)) return null;
@@ -39,6 +42,21 @@ export function outageTimeline(story: Story): Timeline | null {
     ],
     marks: [fault],
     caption: down === null ? `${capitalise(unit)}s were still saved without ${subject}.` : stopped,
+  });
+}
+
+/** More lanes than this, beside the writes, do not fit on a slide. */
+const maxFailedSites = 4;
+
+function jointOutage(story: Story, sites: readonly string[], down: Period): Timeline | null {
+  const { faults, cities, unit } = story;
+  if (sites.length > maxFailedSites) return null;
+  return timeline(story, {
+    fromMs: Math.min(down.fromMs, ...faults.map(({ atMs }) => atMs)),
+    toMs: down.toMs,
+    lanes: [...sites.map((site) => siteLane(story, site)), writesLane(story)],
+    marks: faults.filter((fault) => faults.find(({ label }) => label === fault.label) === fault),
+    caption: `With ${sites.length} of the ${cities.length} sites out of service, no ${unit} could be saved.`,
   });
 }
 

@@ -12,6 +12,8 @@ export type Story = RunRecord & {
   readonly requests: readonly Request[];
   /** Each time that a site became a primary. */
   readonly promotions: readonly EventOf<"role">[];
+  readonly faults: readonly Fault[];
+  /** The first of them. A cut link counts only if nothing else failed. */
   readonly fault: Fault | undefined;
   /** The promotions of the primary at the time of the fault, and of the site that replaced it. */
   readonly old: EventOf<"role"> | undefined;
@@ -46,7 +48,8 @@ export function fromStory(draw: (story: Story) => Mechanism | null): Picture["dr
     const promotions = events
       .filter((event) => event.kind === "role")
       .filter(({ role }) => role === "primary");
-    const fault = faultOf(run, events);
+    const faults = faultsOf(run, events);
+    const fault = faults.find(({ verb }) => verb !== "cut") ?? faults[0];
     const tenures = everySiteWrites(run.cluster.mode) ? [] : promotions;
     // A closing tab hands over before the lab sees it go, so the timed failover says who the old primary was.
     const from = run.result.failover?.from;
@@ -56,6 +59,7 @@ export function fromStory(draw: (story: Story) => Mechanism | null): Picture["dr
       events,
       requests: chronicle.requests(),
       promotions,
+      faults,
       fault,
       old,
       next: old && tenures.find(({ site, atMs }) => atMs > old.atMs && site !== old.site),
@@ -65,9 +69,9 @@ export function fromStory(draw: (story: Story) => Mechanism | null): Picture["dr
   };
 }
 
-/** The first fault that was injected or asked of a student. A cut link counts only if nothing else failed. */
-function faultOf({ plan }: RunRecord, events: readonly TraceEvent[]): Fault | undefined {
-  const faults = events.flatMap((event) => {
+/** The faults that were injected or asked of a student. */
+function faultsOf({ plan }: RunRecord, events: readonly TraceEvent[]): readonly Fault[] {
+  return events.flatMap((event) => {
     if (event.kind !== "fault") return [];
     const { verb, atMs, cause } = event;
     const site = siteOf(event.fields);
@@ -77,5 +81,4 @@ function faultOf({ plan }: RunRecord, events: readonly TraceEvent[]): Fault | un
     );
     return label !== undefined && (cause !== "accident" || wasAsked) ? { verb, site, atMs, label } : [];
   });
-  return faults.find(({ verb }) => verb !== "cut") ?? faults[0];
 }

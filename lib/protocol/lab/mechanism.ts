@@ -40,6 +40,7 @@ const forkSchema = z.object({
   shared: count,
   discarded: branchSchema,
   kept: branchSchema,
+  oldPrimary: site,
 });
 
 const heartbeatsSchema = z.object({
