@@ -25,7 +25,7 @@ function rehearse(id: string, change: Partial<Act>, room = { seed: 1, students: 
   if (!played.ok) throw new Error(played.error);
   const { report } = played.value;
   const served = report.ops.filter((op) => !isBackground(op.id) && op.status === "ok");
-  const writes = served.filter(({ f }) => f !== "get");
+  const writes = served.filter(({ f, callMs }) => f !== "get" && callMs <= (report.result.untilMs ?? 0));
   return { ...report, result: actResultSchema.parse(report.result), served, writes };
 }
 

@@ -1,6 +1,7 @@
 /** Timelines of an outage and of the ways in which it ends. */
 
 import { runningBalancers } from "../../protocol/balancers";
+import { votersOf } from "../../protocol/deciders";
 import { capitalise, formatCount, formatDuration } from "../../protocol/format";
 import { isArchive } from "../act/chronicle";
 import { operatorWaitOf } from "../act/episodes";
@@ -21,8 +22,10 @@ export function outageTimeline(story: Story): Timeline | null {
   const { fault, old, next, result, unit, nameOf, endMs } = story;
   if (fault === undefined) return null;
   const down = downtimeOf(story);
-  const sites = [...new Set(story.faults.flatMap(({ site }) => site ?? []))];
-  if (sites.length > 1) return down && jointOutage(story, sites, down);
+  // The failure of a learner cannot cause an outage.
+  const voters = votersOf({ members: story.cities.map(({ id }) => id), cluster: story.cluster });
+  const sites = voters.filter((voter) => story.faults.some(({ site }) => site === voter));
+  if (sites.length > 1) return down && jointOutage(story, sites, voters.length, down);
   const failed = fault.site ?? old?.site;
   const lastSaved = [...story.saved.values()].findLast(({ atMs, tookMs }) => atMs - tookMs > fault.atMs);
   if (failed === undefined || (down === null && lastSaved === undefined)) return null;
@@ -48,15 +51,15 @@ export function outageTimeline(story: Story): Timeline | null {
 /** More lanes than this, beside the writes, do not fit on a slide. */
 const maxFailedSites = 4;
 
-function jointOutage(story: Story, sites: readonly string[], down: Period): Timeline | null {
-  const { faults, cities, unit } = story;
+function jointOutage(story: Story, sites: readonly string[], total: number, down: Period): Timeline | null {
+  const { faults, cluster, unit } = story;
   if (sites.length > maxFailedSites) return null;
   return timeline(story, {
     fromMs: Math.min(down.fromMs, ...faults.map(({ atMs }) => atMs)),
     toMs: down.toMs,
     lanes: [...sites.map((site) => siteLane(story, site)), writesLane(story)],
     marks: faults.filter((fault) => faults.find(({ label }) => label === fault.label) === fault),
-    caption: `With ${sites.length} of the ${cities.length} sites out of service, no ${unit} could be saved.`,
+    caption: `With ${sites.length} of the ${total} ${cluster.mode === "consensus" ? "voting sites" : "sites"} out of service, no ${unit} could be saved.`,
   });
 }
 
