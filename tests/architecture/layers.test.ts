@@ -60,6 +60,8 @@ const rules: Readonly<Record<string, { folders: readonly string[]; packages: rea
       "glossary",
       "history/act/act-metrics",
       "history/act/class-result",
+      "history/mechanisms/latency",
+      "history/mechanisms/pictures",
     ],
     packages: ["zod"],
   },
