@@ -62,7 +62,7 @@ describe.each([
     expect(data.sides.map(({ status }) => status === "ok").sort()).toEqual([false, true]);
     for (const { sites, coordinator, acknowledged, status, atMs } of data.sides) {
       expect(sites).toEqual(expect.arrayContaining([coordinator, ...acknowledged]));
-      expect(status === "ok").toBe(sites.length >= data.needed);
+      expect(status === "ok").toBe(sites.length >= must(data.needed, "a quorum"));
       expect(ops.some((op) => op.retMs === atMs && op.status === status && op.f !== "get")).toBe(true);
       const failures = ops.filter(({ error }) => error === "UNAVAILABLE").map(({ callMs }) => callMs);
       expect(atMs).toBeGreaterThanOrEqual(Math.min(...failures));
