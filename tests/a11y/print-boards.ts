@@ -19,16 +19,22 @@ const longestNamedCities = [
 const examples = {
   "heartbeats-released": ["hands-on", "close-the-tab", [5]],
   heartbeats: ["hands-on", "primary-offline", [2, 5, 40]],
-  logs: ["taster", "leader-dies", [2, 5, 40]],
+  logs: ["taster", "leader-dies", [5, 40]],
   "logs-stale": ["own-writes", "missing", [5]],
   lww: ["hands-on", "offline-lww", [2, 5, 40]],
   "lww-skew": ["clocks", "old-price", [5]],
   crdt: ["hands-on", "offline-crdt", [2, 5, 40]],
   "crdt-set": ["carts", "the-tent-stays-out", [5]],
-  raft: ["consensus", "leader-with-the-few", [3, 5, 40]],
+  raft: ["consensus", "leader-with-the-few", [5, 40]],
   "raft-no-majority": ["consensus", "four-lose-two", [5]],
-  quorum: ["quorums", "they-meet", [2, 5, 40]],
+  quorum: ["quorums", "they-meet", [5, 40]],
   "quorum-sloppy": ["quorums", "stand-ins", [5]],
+  "quorum-sides": ["quorums", "the-smaller-side", [5]],
+  timeline: ["split-brain", "fencing-with-a-lease", [5]],
+  fork: ["split-brain", "no-fencing", [5]],
+  latency: ["lecture-3", "distant-primary", [5]],
+  versions: ["lecture-3", "kept-conflict", [5]],
+  lag: ["lecture-2", "single-thread-replay", [5]],
 } as const;
 
 async function print(boards: readonly Board[]): Promise<void> {

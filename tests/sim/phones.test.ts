@@ -12,7 +12,7 @@ function predictedAndActual(lessonId: string, actId: string, students: number) {
   const lesson = importableActs().find(({ id }) => id === lessonId);
   const index = lesson?.acts.findIndex(({ id }) => id === actId) ?? -1;
   const snapshots: PodSnapshot[] = [];
-  const look = (snapshot: () => PodSnapshot) => void snapshots.push(snapshot());
+  const look = (_: unknown, snapshot: () => PodSnapshot) => void snapshots.push(snapshot());
   const played = lesson && playAct(lesson, index, { seed: 3, students, isBrief: true, look });
   if (!played?.ok) throw new Error(`${actId} was not played`);
   const { events } = played.value;

@@ -1,3 +1,4 @@
+import { isTaskOpen } from "@/lib/lesson/task-actions";
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LostWrite } from "@/lib/protocol/lab/seat";
 import type { RunningSeat } from "@/lib/session/view-model";
@@ -89,8 +90,10 @@ function shownLosses(view: RunningSeat, seen: Seen): readonly LostWrite[] {
   return view.act === null && seen.size > 0 ? [] : unseenLosses(view, seen);
 }
 
-/** There is no partition, and any act is past its `break` step. */
+/** There is no partition, and any act is past its `break` step. Conflicts go on for as long as the class writes. */
 function isFaultOver({ act, podSnapshot }: RunningSeat): boolean {
   const isConnected = podSnapshot === null || podSnapshot.sides.length === 0;
-  return isConnected && (act === null || act.step === "see" || act.step === "explain");
+  if (!isConnected || act === null) return isConnected;
+  const mayConflict = podSnapshot?.view.cluster.mode === "active-active" && isTaskOpen(act);
+  return act.step === "explain" || (act.step === "see" && !mayConflict);
 }

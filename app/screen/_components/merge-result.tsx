@@ -84,7 +84,7 @@ function describeHealing({ pods }: LabSnapshot, { result }: ActSnapshot): string
   return isHealed ? "The partition has healed" : undefined;
 }
 
-const maxRows = 3;
+const maxRows = 4;
 
 /** One row per side that voted. Each offline phone is a side, so all but the largest and the winner may share a row. */
 function rowsOf({ bySide }: Merges): Merges["bySide"] {

@@ -181,6 +181,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
         fast,
         slow,
         nameOf,
+        hasReplicas: cities.length > 1,
       }),
       staleReads,
       reads,

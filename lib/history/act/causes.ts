@@ -22,6 +22,7 @@ type LossContext = {
   /** The acknowledging site of each write that lost to an older one because of a slow clock. */
   readonly slow: readonly string[];
   readonly nameOf: (site: string) => string;
+  readonly hasReplicas: boolean;
 };
 
 /** Explains why acknowledged writes were lost, in one sentence without a full stop. Null if none were. */
@@ -33,9 +34,10 @@ export function causeOf(context: LossContext): string | null {
 }
 
 /** Explains writes that were under-replicated when their site failed or was deposed. */
-function describeErasure({ lost, ackSiteOf, nameOf }: LossContext): string {
+function describeErasure({ lost, ackSiteOf, nameOf, hasReplicas }: LossContext): string {
   const author = mostCommon(lost.map(({ op }) => ackSiteOf(op)));
   const them = lost.length === 1 ? "it" : "them";
+  if (!hasReplicas) return `${nameOf(author)} had the only copy`;
   const others = lost.map((write) => copiesOf(write, ackSiteOf(write.op)));
   if (2 * others.filter((sites) => sites.length === 0).length >= lost.length)
     return `${nameOf(author)} had not replicated ${them} yet`;

@@ -215,7 +215,7 @@ const yourOwn: ActInput = {
   id: "your-own-system",
   title: "Your own system",
   figures: ["writable-sides", "lost-writes"],
-  picture: "raft",
+  picture: null,
   minutes: 7,
   cluster: { preset: "etcd-raft" },
   leader: "few",

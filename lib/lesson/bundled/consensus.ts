@@ -157,7 +157,7 @@ const leaderFreezes: ActInput = {
     break: "The leader is paused, as in a long garbage collection. Keep voting.",
     see: "The old leader has resumed. Do we have two leaders now?",
     explain:
-      "It needed a majority to acknowledge a write, and they had moved to a newer epoch. With write concern 1 it would not have waited.",
+      "It needed a majority to acknowledge a write, and they had moved to a newer epoch, which Raft and MongoDB call a term.",
   },
   predict: {
     ask: "A write needs a majority. The old leader resumes after an election. How many saved votes are lost?",

@@ -90,7 +90,7 @@ const remoteApply: ActInput = {
   predict: {
     ask: "Every replica must apply a write before it is saved. Who sees “saved” within a second?",
     answers: ["Nobody", "Everybody"],
-    whyNot: ["", "Every write waits 1.5 seconds for the slowest replica."],
+    whyNot: ["", "Every write waits for the slowest replica."],
     truth: { metric: "answeredWithin1sShare", upTo: [0.5, 1] },
   },
   takeaway: takeawayFor("remote-apply"),
@@ -138,7 +138,7 @@ const lostUpstream: ActInput = {
   id: "lost-upstream",
   title: "A replica loses its upstream",
   figures: ["stale-reads"],
-  picture: "stale-log",
+  picture: null,
   minutes: 5,
   cascade: true,
   say: {

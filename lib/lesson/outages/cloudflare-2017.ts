@@ -71,14 +71,10 @@ export const cloudflare2017: Outage = {
     id: "cloudflare-2017",
     title: "When time runs backwards",
     figures: ["values"],
-    picture: "lww",
+    picture: null,
     minutes: 7,
     cluster: { preset: "dynamodb-global-tables" },
     task: { do: "none", ask: "Watch the address." },
-    headlines: [
-      { when: { lostWrites: true }, text: "The old address wins." },
-      { text: "The new address wins." },
-    ],
     say: {
       predict:
         "Cloudflare, New Year 2017: a leap second sets clocks back. Here, each city timestamps its writes and the last write wins.",
@@ -95,16 +91,16 @@ export const cloudflare2017: Outage = {
     },
     // One writer, because simultaneous writes overwrite each other under any clock.
     break: [
-      setAddress("the old one"),
+      setAddress("old"),
       { afterMs: 2000, when: { saved: 1, byMs: 4000 }, do: "clock", site: "$random", jumpMs: -10_000 },
-      { afterMs: 2000, ...setAddress("the new one") },
+      { afterMs: 2000, ...setAddress("new") },
     ],
     seeMs: 8000,
     result: "merge",
     takeaway: takeawayFor("monotonic-clock"),
     expect: [
       { metric: "lostShare", equals: 0.5 },
-      { key: "address", everywhere: "the old one" },
+      { key: "address", everywhere: "old" },
     ],
   },
 };

@@ -102,7 +102,7 @@ export const github2018: Outage = {
     ],
     seeMs: 12_000,
     result: "failover",
-    takeaway: takeawayFor("network-partition"),
+    takeaway: takeawayFor("async-replication"),
     expect: [
       { metric: "lostShare", atLeast: 0.02, atMost: 0.9 },
       { metric: "failovers", equals: 1 },

@@ -63,7 +63,7 @@ type ClassOptions = {
   readonly delayMs?: number;
   readonly isBrief?: boolean;
   /** Observes the act on every tick, from the prediction to the result. */
-  readonly look?: (snapshot: () => PodSnapshot) => void;
+  readonly look?: (state: LessonState, snapshot: () => PodSnapshot) => void;
 };
 
 /** Deterministically simulates one act with a class of bots. `isBrief` runs only the checks that the act expects. */
@@ -165,13 +165,13 @@ function simulateAct(
   };
   const snapshot = () => simulatedPodSnapshot(world, plan.value.sites, watch.read(), use);
   world.schedule.runUntil(predictMs);
-  look?.(snapshot);
+  look?.(state, snapshot);
   room.begin(taskOf(act));
   dispatch({ type: "next", atMs: atMs(), here });
   while (state.run?.step !== "explain" && atMs() < maxDurationMs) {
     dispatch({ type: "tick", atMs: atMs(), progress: { ...watch.progress(), turnMs } });
     world.schedule.runUntil(atMs() + tickMs);
-    look?.(snapshot);
+    look?.(state, snapshot);
   }
   const run = must(state.run, "the act's run");
   const played = planOfRun(run, atMs(), []);

@@ -3,6 +3,7 @@ import type { Lesson } from "@/lib/lesson/schema";
 import { every } from "@/lib/net/timing";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ActStep } from "@/lib/protocol/lab/lesson";
+import { seatSnapshotOf } from "@/lib/protocol/lab/seat-snapshot";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { classReportOf } from "@/server/lab/class/report";
 import { runCommand } from "@/server/lab/commands";
@@ -70,7 +71,7 @@ export async function inRoom(
 async function seat(around: Surroundings, isBot: boolean, site?: SiteId): Promise<Phone> {
   const claim = await around.server.process()?.lab.seating.claim({ site }, isBot);
   assert(claim?.ok === true, "the class has room");
-  // A bot is sent no snapshots and has no page to follow.
+  // A bot has no page to follow.
   return createPhone({ ...around, isWatched: around.isWatched && !isBot }, claim.value);
 }
 
@@ -116,7 +117,12 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
   async function addBot(): Promise<void> {
     const phone = await seat(around, true);
     phones.push(phone);
-    students.push(studentWith(phone));
+    const glance = studentWith(phone);
+    students.push((projector) => {
+      // The server sends a bot no snapshots, and a bot makes no predictions.
+      phone.tab()?.setSnapshot(seatSnapshotOf(projector));
+      if (projector.lesson?.act?.step !== "predict") glance(projector);
+    });
   }
 
   function audit(): void {

@@ -169,6 +169,7 @@ export function openTab(options: TabOptions) {
     uplink,
     view,
     tap: createTaskPage({ seatName: seatNameOf(claim), isWatched: options.isWatched, timing, view, run }),
+    setSnapshot: feed.handlers.onSnapshot,
     site: () => site,
     pod: () => podOf(place),
     close(isClean: boolean) {
