@@ -143,6 +143,8 @@ function teacherScript(act: Act, run: ActRun): string {
   if (run.step !== "explain") return scriptWhilePlaying(act, run);
   const { result, showsTakeaway } = run;
   if (showsTakeaway && act.takeaway !== undefined) return act.takeaway.text;
+  if (result === null && run.isPlayed)
+    return "The sites are reporting what happened. The result is on its way.";
   if (result?.inconclusive !== undefined)
     return "This run cannot tell us who was right. Shall we run it again?";
   // The script's explanation describes the planned outcome, and must not be read out over another one.

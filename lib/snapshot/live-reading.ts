@@ -31,7 +31,7 @@ export function createLiveMeter({ figures = [], picture }: Subject, key: string)
     if (figure === "values") return followValues(key);
     if (figure === "false-failovers") return followFalseFailovers();
     if (figure === "read-wait") return followWaits("readWaits");
-    if (figure === "latency-by-city" || figure === "fast-writes") return followWaits("writeWaits");
+    if (figure === "latency-by-city") return followWaits("writeWaits");
   }
   return null;
 }

@@ -133,7 +133,7 @@ function lostInMerge(name: string, more: Partial<ActSnapshot> = {}): PageState {
   };
   const snapshot = showingTakeaway(merged);
   const view = siteSeat("tokyo", activeActive, {
-    act: act(),
+    act: act({ step: "explain" }),
     snapshot,
     engine: { merges: { lww: { pizza: 5 }, crdt: { pizza: 8 } } },
     lost: [lost(3, { ...why, kind: "overwritten", aheadMs: 0 }), lost(2, why), lost(1, why)],
@@ -340,7 +340,7 @@ export const seatStates: readonly PageState[] = [
   lostSeat("to-a-rule", { kind: "rule", by: site("lima"), rule: "app" }),
   lostSeat("with-the-disk", { kind: "disk-lost", site: site("mumbai") }),
   healedState("booked-twice", "lima", {
-    act: act({ task: book }),
+    act: act({ task: book, step: "explain" }),
     ops: [op(1, { f: "cas", key: "seat-12", from: null, to: "lima" }, "mumbai")],
     engine: {
       keys: { "seat-12": { value: { siblings: ["tokyo", "lima"] }, type: "value", version: "lima.1:1" } },

@@ -22,11 +22,15 @@ export function comparisonOf(
 ): readonly ComparedAct[] {
   const own = accountOf(act, nameOf).figures;
   const comparesAll = act.shows === "systems" && act.compareWith === undefined;
-  const before = acts.slice(0, acts.findIndex(({ id }) => id === act.id));
+  const before = acts.slice(
+    0,
+    acts.findIndex(({ id }) => id === act.id),
+  );
   const earlier = (comparesAll ? before : chainBefore(acts, act))
     .filter(isPlayed)
     .map((each) => ({ act: each, figures: accountOf(each, nameOf).figures }))
-    .filter(({ figures }) => figures.some(({ name }) => own.some((each) => each.name === name))).slice(-maxEarlier);
+    .filter(({ figures }) => figures.some(({ name }) => own.some((each) => each.name === name)))
+    .slice(-maxEarlier);
   const shared = own.filter(({ name }) =>
     earlier.every(({ figures }) => figures.some((each) => each.name === name)),
   );

@@ -9,7 +9,7 @@ export function liveLine(view: RunningSeat, nameOf: NameOf): FeedbackLine | null
   if (view.server !== "connected") return null;
   if (shownAct(view)?.picture === "rerouting") return staleAddressLine(view, nameOf);
   if (isAbout(view, "read-wait")) return readLine(view);
-  if (isAbout(view, "latency-by-city", "fast-writes")) return latencyLine(view);
+  if (isAbout(view, "latency-by-city")) return latencyLine(view);
   if (isAbout(view, "lag")) return lagLine(view);
   return scriptedWriteLine(view, nameOf);
 }

@@ -50,7 +50,8 @@ const oneServer: ActInput = {
 const partitionThenCrash: ActInput["break"] = [
   { ...afterFirstWrites, do: "partition", groups: [["$leader"]] },
   { afterMs: 6000, do: "crash", site: "$leader", byHand: { withinMs: 20_000 } },
-  { afterMs: 8000, do: "restart", site: "$leader", byHand: { withinMs: 20_000 } },
+  { afterMs: 8000, do: "heal" },
+  { do: "restart", site: "$leader", byHand: { withinMs: 20_000 } },
 ];
 
 export const primaryCrashes: ActInput = {

@@ -38,7 +38,7 @@ const oneFastClock: ActInput = {
 };
 
 const whichPrice: Question = {
-  ask: "A branch whose clock is five seconds fast sets the price to 12. Then another branch sets it to 15. Which price wins?",
+  ask: "A branch whose clock is five seconds fast sets the price to 12. Then another sets it to 15. Which wins?",
   answers: ["15, the newer one", "12, the older one"],
   truth: { metric: "lostShare", upTo: [0, 1] },
 };

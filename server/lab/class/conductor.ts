@@ -98,12 +98,10 @@ export function createConductor(options: ConductorOptions): Conductor {
     const pod = currentPod();
     const effects = pod === undefined ? [] : turn.value.commands.map((command) => execute(pod, command));
     options.onChange();
-    // Every button should open and close together with the projector.
-    if (
-      ifPlaying(lessonState.run)?.voting.is !== ifPlaying(turn.value.state.run)?.voting.is &&
-      event.type === "tick"
-    )
-      options.broadcastNow();
+    // Phones get the result, and open and close their buttons, together with the projector.
+    const hasVotingChanged =
+      ifPlaying(lessonState.run)?.voting.is !== ifPlaying(turn.value.state.run)?.voting.is;
+    if (event.type === "measured" || (event.type === "tick" && hasVotingChanged)) options.broadcastNow();
     return Promise.all([durable, ...effects]).catch(onError);
   }
 
