@@ -31,7 +31,9 @@ export function startRun(
     lesson.acts.findIndex(({ id }) => id === act.compareWith),
   );
   const promoted = compared?.result?.failover?.to;
-  const formed = form(lesson, state, act, start.here, promoted === undefined ? [] : [promoted]);
+  // Latencies can be compared city by city only if the same cities run the sites.
+  const kept = act.picture === "latency" ? (compared?.formation.sites ?? []) : [];
+  const formed = form(lesson, state, act, start.here, promoted === undefined ? kept : [promoted, ...kept]);
   if (!formed.ok) return formed;
   const run = newRun({ index, step, round: state.rounds + 1, formation: formed.value }, start);
   return ok({ ...state, run, rounds: run.round, isOver: false });

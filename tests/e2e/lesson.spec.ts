@@ -21,7 +21,7 @@ const acts = [
   { title: "The primary crashes", shows: /^\d+ saved votes are gone\.\s*Down for/ },
   {
     title: "Synchronous replication",
-    shows: /saved within a second\.\s*Every saved vote survived\.\s*Down for/,
+    shows: /^Down for .*Every saved vote survived\.$/,
   },
   { title: "A network partition", shows: /votes during the partition\.\s*Last-write-wins kept/ },
   { title: "The same, with a CRDT", shows: /(\d+) votes during the partition\..*The CRDT kept \1\./ },

@@ -1,7 +1,7 @@
 import { expect, type Locator } from "@playwright/test";
 import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
-import { gotoHydrated, openClass, pressNext, showTakeaway, until, waitForMesh } from "./tabs";
+import { gotoHydrated, nextButton, openClass, pressNext, showTakeaway, until, waitForMesh } from "./tabs";
 
 /** Presses Tab until the control has focus. */
 async function tabTo(control: Locator): Promise<void> {
@@ -38,6 +38,8 @@ test("a teacher rehearses an act with bots and the space bar, while a student us
   await tabTo(student.getByRole("button", { name: "Vote" }));
   await student.keyboard.press("Enter");
   await expect(student.getByRole("status")).toContainText("Saved");
+  await expect(nextButton(page)).toContainText("Do it for them");
+  await pressNext(page);
   await step("See");
   await expect(page.getByRole("button", { name: /leads to|, primary, epoch 2/ }).first()).toBeVisible();
   // A presenter's clicker sends this.

@@ -38,6 +38,12 @@ test("the act times the tab that it asked to close, not a nap during the predict
     expect(await play(room)).toMatchObject({ truth: 0, failover: { timedOut: false } });
   }));
 
+test("a silent primary's failover is timed from its last answer, so it fits within the outage", () =>
+  inAct("primary-offline", async (room) => {
+    const { failover, downMs } = await play(room);
+    expect(failover?.tookMs).toBeLessThanOrEqual(downMs);
+  }));
+
 test("a phone that returns after the lesson does not make the CRDT lose votes", () =>
   inAct("offline-crdt", async (room) => {
     await room.press({ do: "next" });

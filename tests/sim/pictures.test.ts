@@ -165,8 +165,8 @@ test("a follower whose uncommitted entries are not in the trace is not drawn as 
 
 test.each([
   ["paused-primary", "values", "12 was saved, then lost. 10 remains."],
-  ["old-price", "values", "15 was saved, then lost. 12 remains."],
-  ["clocks-that-learn", "values", "The later value, 15, replaced 12."],
+  ["old-price", "values", "95 was saved, then lost. 80 remains."],
+  ["clocks-that-learn", "values", "The later value, 95, replaced 80."],
   ["cloudflare-2017", "values", /^“[^"]*new[^"]*” was saved, then lost/],
   ["version-vectors", "values", "12 and 15 were both kept."],
   ["kept-conflict", "values", "12 and 15 were both kept."],

@@ -45,7 +45,7 @@ test("C112: losing both load balancers stops writes until the heal", () => {
   expect(pod.isBalancerDown).toBe(true);
   expect(result.downMs).toBeGreaterThan(7500);
   expect(result.downMs).toBeLessThan(9500);
-  expect(result.isStillDown).toBeUndefined();
+  expect(result.isStillDown).toBe(true);
 });
 
 test("a route without a load balancer ignores the fault", () => {

@@ -1,5 +1,5 @@
 import { nearest } from "@/lib/lesson/distance";
-import { everySiteWrites } from "@/lib/protocol/deciders";
+import { everySiteWrites, isServedAcross } from "@/lib/protocol/deciders";
 import { formatCount } from "@/lib/protocol/format";
 import type { CitySnapshot } from "@/lib/protocol/lab/lesson";
 import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
@@ -103,11 +103,13 @@ function undrawnSides({ sides }: MapPod): readonly string[] {
   return smaller.flatMap(({ cities }) => cities);
 }
 
-/** Moves a client whose site is down, or is a standby that serves nobody, to the nearest live site that accepts writes. */
-function rerouteClient(client: CitySnapshot, { sites, view }: MapPod): CitySnapshot {
+/** Moves a client whose site is down, cut off or a standby that serves nobody, to a live site that accepts writes. */
+function rerouteClient(client: CitySnapshot, { sites, view, sides }: MapPod): CitySnapshot {
   const liveSites = sites.filter(isSiteRunning);
   const { mode, standby } = view.cluster;
-  if (mode === "active-passive" && standby !== "hot") return { ...client, servedBy: view.primary };
+  const isAcross = sides.some((side) => side.cities.includes(client.site) && isServedAcross(side));
+  if (mode === "active-passive" && (standby !== "hot" || isAcross))
+    return { ...client, servedBy: view.primary };
   if (liveSites.some(({ id }) => id === client.servedBy)) return client;
   const writableSites = liveSites.filter(
     ({ id }) => everySiteWrites(view.cluster.mode) || id === view.primary,

@@ -1,4 +1,4 @@
-import { formatCount } from "@/lib/protocol/format";
+import { formatCount, formatDuration } from "@/lib/protocol/format";
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import type { NameOf } from "../site/names";
 import { SiteIcon } from "../site/site-mark";
@@ -91,14 +91,15 @@ function RowNote({
   );
 }
 
-function captionOf({ about, logs, missed, unacknowledged }: Logs, nameOf: NameOf): string {
+function captionOf({ about, logs, missed, unacknowledged, lostSpanMs }: Logs, nameOf: NameOf): string {
   const [primary, second] = logs;
   if (primary === undefined || second === undefined) return "";
   const [first, other] = [nameOf(primary.site), nameOf(second.site)];
   if (about === "stale-read")
     return `${first} had acknowledged entry ${primary.lsn}, but ${other} answered a read before applying it.`;
+  const span = lostSpanMs ? `: the last ${formatDuration(lostSpanMs)} of data` : "";
   if (missed > 0)
-    return `${other} was promoted without ${formatCount(missed, "write")} that ${first} had acknowledged.`;
+    return `${other} was promoted without ${formatCount(missed, "write")} that ${first} had acknowledged${span}.`;
   return unacknowledged && unacknowledged === primary.lsn - second.lsn
     ? `${first} had acknowledged none of the entries that ${other} lacked, so no saved write was lost.`
     : `${other} had every write that ${first} had acknowledged.`;

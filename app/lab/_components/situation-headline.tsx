@@ -10,7 +10,8 @@ import { type CitySituation, type SeatPartition, seatPartitionOf, toneOfSide } f
 /** Banner naming the sides that this city cannot reach. */
 export function PartitionBanner({ situation }: { readonly situation: CitySituation }) {
   const cut = seatPartitionOf(situation);
-  if (cut === null) return null;
+  // The partition lies between the sites. Such a client still reaches the primary.
+  if (cut === null || isServedAcross(cut.mine)) return null;
   const [first] = cut.others;
   if (first === undefined) return null;
   const count = cut.others.reduce((sum, { cities }) => sum + cities.length, 0);

@@ -40,7 +40,8 @@ type LiveProps = { readonly lab: LabSnapshot; readonly pod: PodSnapshot };
  */
 export function LiveMap({ lab, pod }: LiveProps) {
   const { cities: places, links } = mapModelOf(lab.cities, pod);
-  const subject = liveSubjectOf(pod, namesOfClass(lab));
+  const isOver = lab.lesson?.act?.step === "explain";
+  const subject = isOver ? null : liveSubjectOf(pod, namesOfClass(lab));
   const cities = places.map((city) => withReading(city, subject?.byCity?.get(city.id), places.length));
   const parts = pod.sides;
   const isPartitioned = parts.length > 0;
@@ -62,6 +63,9 @@ export function LiveMap({ lab, pod }: LiveProps) {
     subject?.footer ??
     describeLiveLosses(lab, pod) ??
     (isPartitioned || showsJoinPanel ? "" : undefined);
+  const headline = isPartitioned
+    ? partitionHeadline(parts)
+    : (votingText ?? subject?.headline ?? connectedHeadline(pod, lab.cities));
   const diagrams = isPartitioned ? [] : recentMechanisms(pod);
   if (diagrams.length > 0)
     return (
@@ -92,13 +96,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
             ...(isPartitioned && { top: 6.3 }),
             ...(showsJoinPanel && { left: joinPanelMargin }),
           }}
-          head={
-            <Headline>
-              {isPartitioned
-                ? partitionHeadline(parts)
-                : (votingText ?? subject?.headline ?? connectedHeadline(pod, lab.cities))}
-            </Headline>
-          }
+          head={<Headline>{isOver ? "The experiment is over." : headline}</Headline>}
           foot={
             <ActFooter
               lab={lab}

@@ -58,6 +58,8 @@ export function sceneOf(lab: LabSnapshot): Scene {
   if (step === "explain" && isPlayed(act)) return resultScene(act, pod);
   if (pod === null) return { show: "lobby" };
   if (second !== undefined) return { show: "pods", pods: occupiedPods };
+  // The repair is under way, and a running clock or chart would overtake the result.
+  if (step === "explain") return mapScene(pod);
   const live = liveActScene(act, pod, lab);
   const { byHand } = lesson.act;
   // A primary that goes offline stops the writes before the lab has noticed that the step is done.
@@ -80,7 +82,9 @@ function isUntouched({ faults, figures, sides }: PodSnapshot): boolean {
 
 /** An act about load shows bars instead of the map. An outage or a partition still takes precedence. */
 function liveActScene(act: ActSnapshot | undefined, pod: PodSnapshot, lab: LabSnapshot): Scene {
-  const scene = liveScene(pod, lab);
+  // An outage is timed from the last saved write, which means nothing if only the script writes.
+  const isIdle = act?.does === "none" && pod.trafficPerSec === 0;
+  const scene = isIdle ? mapScene(pod) : liveScene(pod, lab);
   const hasLoad = act?.shows === "load" && pod.sites.some(({ load }) => load !== undefined);
   return hasLoad && scene.show === "connected" ? { show: "live-load", pod } : scene;
 }
@@ -96,6 +100,10 @@ function liveScene(pod: PodSnapshot, { cities }: LabSnapshot): Scene {
     const hasClients = cities.some(({ part, isHere }) => part === "customer" && isHere);
     return { show: isOneServer && hasClients ? "single-server-outage" : "outage", pod, outage };
   }
+  return mapScene(pod);
+}
+
+function mapScene(pod: PodSnapshot): Scene {
   return { show: pod.sides.length > 0 ? "partition" : "connected", pod };
 }
 

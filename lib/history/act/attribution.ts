@@ -2,7 +2,7 @@
 
 import type { SiteId } from "../../protocol/ids";
 import type { TimedFailover } from "../../protocol/lab/lesson";
-import type { Absence } from "../outages/absences";
+import { type Absence, heartbeatGapMs } from "../outages/absences";
 import type { ObservedFailover } from "./failover-time";
 import type { Period } from "./load";
 
@@ -24,9 +24,6 @@ export type Attribution = {
   readonly hadAccident: boolean;
   readonly awayAtEnd: readonly SiteId[];
 };
-
-/** A silent site is dated from its last heartbeat, which can be this much earlier than its failure. */
-const heartbeatGapMs = 1_500;
 
 /** Without a plan, every fault counts as planned. */
 export function attribute(

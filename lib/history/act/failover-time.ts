@@ -1,7 +1,7 @@
 import type { SiteId } from "../../protocol/ids";
 import type { TimedFailover } from "../../protocol/lab/lesson";
 import type { TraceEvent } from "../../protocol/trace";
-import { faultStartMs } from "../outages/absences";
+import { faultStartMs, heartbeatGapMs } from "../outages/absences";
 import { type EventOf, siteOf } from "../outcomes";
 import type { PrimaryChange } from "./tenures";
 
@@ -40,6 +40,14 @@ export function createFailoverTimer(): FailoverTimer {
   const signals: Signal[] = [];
   const failures: Failure[] = [];
   let primary: SiteId | null = null;
+  const lastAnswerMs = new Map<string | null, number>();
+
+  /** A silent site is dated from its last heartbeat, unless it answered a client before the next one was due. */
+  function failedAtMs(event: EventOf<"fault">): number {
+    const startMs = faultStartMs(event);
+    const answeredMs = Math.min(lastAnswerMs.get(siteOf(event.fields)) ?? 0, event.atMs);
+    return answeredMs > startMs && answeredMs - startMs <= heartbeatGapMs ? answeredMs : startMs;
+  }
 
   function onFault(event: EventOf<"fault">): void {
     const { verb, atMs, cause } = event;
@@ -52,7 +60,7 @@ export function createFailoverTimer(): FailoverTimer {
       for (const each of open) each.toMs = atMs;
     // Isolating a phone that is already offline does not restart the clock.
     else if ((verb === "crash" || verb === "isolate") && open.length === 0)
-      failures.push({ site, fromMs: faultStartMs(event), toMs: null, isPhysical: cause === "accident" });
+      failures.push({ site, fromMs: failedAtMs(event), toMs: null, isPhysical: cause === "accident" });
   }
 
   return {
@@ -60,6 +68,7 @@ export function createFailoverTimer(): FailoverTimer {
       if (signals.length + failures.length >= maxSignals) return;
       const { atMs } = event;
       if (event.kind === "fault") onFault(event);
+      else if (event.kind === "ok" && event.site === "edge") lastAnswerMs.set(event.servedBy, atMs);
       else if (event.kind === "detect" && (event.state === "dead" || event.state === "asleep"))
         signals.push({ kind: "timeout", site: event.target, atMs });
       else if (event.kind === "view") {

@@ -76,8 +76,8 @@ export function createMechanisms({ judge, isLate, partition, failovers, staleRea
   let settled: { readonly healedMs: number; readonly diagrams: readonly Mechanism[] } | null = null;
 
   function writeFacts(isShown?: OpFilter): WriteFacts {
-    const lost = new Set(judge.lost().map(({ op }) => op));
-    return { isLost: (op) => lost.has(op), isShown };
+    const lost = new Map(judge.lost().map(({ op, atMs }) => [op, atMs]));
+    return { lostWriteAtMs: (op) => lost.get(op), isShown };
   }
 
   function failoverOf({ from, to, atMs }: Promotion): ObservedFailover | undefined {

@@ -14,7 +14,8 @@ export type Promotion = Handover & { readonly to: string; readonly epoch: number
 
 /** What became of a write, as the pod's other trackers know it. */
 export type WriteFacts = {
-  readonly isLost: (op: string) => boolean;
+  /** When a write was made, if it was lost. */
+  readonly lostWriteAtMs: (op: string) => number | undefined;
   /** If given, the logs are drawn and numbered as if they held only these writes. */
   readonly isShown: OpFilter | undefined;
 };
@@ -79,12 +80,14 @@ export function createPrimaryReplicaTracker() {
     // A primary whose last reports never arrived still held whatever its replicas had.
     const end = own.reduce((max, { lsn }) => Math.max(max, lsn), Math.max(...logs.map(({ lsn }) => lsn)));
     const dropped = own.filter(({ op, lsn }) => lsn > winner.lsn && facts.isShown?.(op) !== false);
-    const lost = dropped.filter(({ op }) => facts.isLost(op));
+    const lost = dropped.filter(({ op }) => facts.lostWriteAtMs(op) !== undefined);
+    const times = lost.flatMap(({ op }) => facts.lostWriteAtMs(op) ?? []);
     const at = numbering(epoch - 1, facts);
     const primary = at({ site: from, lsn: end });
     if (primary.lsn === 0) return null;
     return {
       ...logsOf({ atMs, about: "failover" }, [primary, at(winner), ...rivals.map(at)], lost.map(at)),
+      ...(times.length > 1 && { lostSpanMs: Math.max(...times) - Math.min(...times) }),
       unacknowledged: dropped.filter(({ op }) => !acknowledged.get(`${from} ${op}`)).length,
     };
   }

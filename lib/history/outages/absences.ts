@@ -47,6 +47,9 @@ function isObserved(event: TraceEvent): event is FaultEvent & { readonly cause: 
   return event.kind === "fault" && event.site === "coordinator" && event.cause === "accident";
 }
 
+/** A silent site is dated from its last heartbeat, which can be this much earlier than its failure. */
+export const heartbeatGapMs = 1_500;
+
 /** When a fault began. A silent site is detected seconds late, so its event carries the real start. */
 export function faultStartMs({ fields, atMs }: FaultEvent): number {
   const { sinceMs } = (fields ?? {}) as { readonly sinceMs?: unknown };

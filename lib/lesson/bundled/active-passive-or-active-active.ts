@@ -97,7 +97,7 @@ export const primaryCrashes: ActInput = {
 const syncReplication: ActInput = {
   id: "copy-first",
   title: "Synchronous replication",
-  figures: ["fast-writes", "lost-writes", "downtime"],
+  figures: ["downtime", "lost-writes"],
   picture: "logs",
   minutes: 7,
   cluster: { preset: "postgres-sync" },

@@ -38,8 +38,8 @@ const oneFastClock: ActInput = {
 };
 
 const whichPrice: Question = {
-  ask: "A branch whose clock is five seconds fast sets the price to 12. Then another sets it to 15. Which wins?",
-  answers: ["15, the newer one", "12, the older one"],
+  ask: "A branch whose clock is five seconds fast sets the price to 80. Then another sets it to 95. Which wins?",
+  answers: ["95, the newer one", "80, the older one"],
   truth: { metric: "lostShare", upTo: [0, 1] },
 };
 
@@ -69,7 +69,7 @@ const oldPrice: ActInput = {
       do: "op",
       session: "first-branch",
       site: "$random",
-      op: { f: "put", key: "price", value: 12 },
+      op: { f: "put", key: "price", value: 80 },
     },
     // The second writer must have seen the first write, which can take a second to commit in a live class.
     {
@@ -78,7 +78,7 @@ const oldPrice: ActInput = {
       do: "op",
       session: "next-branch",
       site: "$leader",
-      op: { f: "put", key: "price", value: 15 },
+      op: { f: "put", key: "price", value: 95 },
     },
   ],
   seeMs: 10_000,
@@ -86,7 +86,7 @@ const oldPrice: ActInput = {
   takeaway: takeawayFor("lww"),
   expect: [
     { metric: "lostShare", atLeast: 0.4, atMost: 0.6 },
-    { key: "price", everywhere: 12 },
+    { key: "price", everywhere: 80 },
   ],
 };
 
@@ -112,7 +112,7 @@ const hybridClocks: ActInput = {
   takeaway: takeawayFor("hybrid-logical-clock"),
   expect: [
     { metric: "lostShare", equals: 0 },
-    { key: "price", everywhere: 15 },
+    { key: "price", everywhere: 95 },
   ],
 };
 

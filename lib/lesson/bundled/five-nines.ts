@@ -62,7 +62,7 @@ const manualFailover: ActInput = {
     break: "The primary has crashed, and the operator has not reacted yet.",
     see: "The operator has promoted a replica. It had the data all along, yet nobody could write.",
     explain:
-      "A replica does not end an outage until somebody promotes it. Your RTO has to allow time to notice and to decide.",
+      "A replica does not end an outage until somebody promotes it. A target for recovery must allow time to notice and to decide.",
   },
   predict: {
     ask: "The primary crashes. There are replicas, but failover is manual. How long is the outage?",

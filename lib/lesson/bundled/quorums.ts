@@ -54,7 +54,7 @@ const majorityQuorums: ActInput = {
     break: "The network delay is the same as before. Keep writing.",
     see: "Write a line, and count the seconds until it says “saved”.",
     explain:
-      "The stale reads are gone, at a price in latency. Every request now waits for a round trip to other cities.",
+      "The stale reads are gone, at a price in latency. Adding a line takes two round trips: a read, then a write.",
   },
   predict: {
     ask: "A write needs three of five replicas, which are 0.6 seconds apart. Who sees “saved” within a second?",
@@ -86,7 +86,7 @@ const smallerSide: ActInput = {
     break: "The partition leaves two cities on one side and three on the other. Keep writing.",
     see: "Who still gets “saved”?",
     explain:
-      "Two of five are no quorum, so they refuse rather than risk a stale answer. Linearizable means acting like a single copy.",
+      "Two of five are no quorum, so they refuse. To be linearizable, acting like a single copy, a system must do at least that.",
   },
   predict: {
     ask: "Two cities are cut off from the other three. How many sides can still write?",

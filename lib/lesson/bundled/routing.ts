@@ -22,7 +22,7 @@ const dnsFailover: ActInput = {
       "The database recovered in seconds, but clients kept using the old address until the TTL expired.",
   },
   predict: {
-    ask: "Failover takes three seconds, but your phone has cached the old address. When can you vote again?",
+    ask: "Failover takes a few seconds, but your phone has cached the old address. When can you vote again?",
     answers: ["At once", "When the DNS cache expires", "Not in this lesson"],
     whyNot: [
       "Your phone still uses the crashed primary’s address.",

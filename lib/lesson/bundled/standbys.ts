@@ -20,7 +20,7 @@ const coldStandby: ActInput = {
       "A cold standby is cheap but slow, and it loses every write since the last archive. A real restore can take hours.",
   },
   predict: {
-    ask: "We detect a crash in three seconds. When does a cold standby take over?",
+    ask: "We detect a crash within three seconds. When does a cold standby take over?",
     answers: ["As soon as we detect it", "Much later"],
     whyNot: ["It must first restore its backup and replay the log.", ""],
     truth: { metric: "failoverMs", upTo: [7000, 3_600_000] },

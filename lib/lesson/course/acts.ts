@@ -178,7 +178,7 @@ export const writeAnywhere: ActInput = {
   predict: {
     ...whoIsFast,
     answers: ["Only one city", "Everybody"],
-    ask: "Cities are still 0.6 seconds apart, but each accepts writes. Who sees “saved” within a second?",
+    ask: "Cities are still 0.6 seconds apart, but every site accepts writes. Who sees “saved” within a second?",
     whyNot: ["Each site answers without waiting for any other.", ""],
   },
   break: [{ ...afterFirstWrites, ...farPrimary }, farReplicas],

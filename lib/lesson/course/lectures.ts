@@ -64,6 +64,7 @@ const outlines: readonly Lecture[] = [
           "leader-dies",
           "Now we count data. Our replication is asynchronous: the primary says “saved” first, and replicates afterwards.",
         ),
+        title: "Asynchronous replication",
         takeaway: takeawayFor("rpo"),
       },
       from(activePassiveOrActiveActive, "copy-first"),

@@ -75,6 +75,8 @@ const logsSchema = z.object({
   missedBackground: count,
   /** The dropped entries that the old primary had not acknowledged. */
   unacknowledged: z.optional(count),
+  /** From the first lost write to the last. */
+  lostSpanMs: z.optional(z.number()),
 });
 
 /** The copy of a key at one side, or at several that are summed up. `name` is null for a single city or a summary. */
