@@ -47,7 +47,6 @@ export function figuresOf(act: Act, withholdsCrdt = false): FigureName[] {
     return withholdsCrdt
       ? ["votes-cast", "votes-kept"]
       : ["votes-cast", "votes-kept", "votes-kept-otherwise"];
-  if (act.cluster.merge === "siblings" && act.task.do === "none") return ["values", "lost-writes"];
   if (act.predict?.truth.metric === "lostShare" && act.break.some((step) => step.do === "clock"))
     return ["clock-skew", "lost-writes"];
   return [...figuresByMetric[act.predict?.truth.metric ?? (act.result === "load" ? "peakLoad" : "downMs")]];

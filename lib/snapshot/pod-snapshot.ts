@@ -319,5 +319,10 @@ function writeBlockerOf(side: SideWrites, leaders: readonly SiteId[], sources: S
   // successful write.
   if (lastMs !== null && nowMs - lastMs < justNowMs + 2 * slowedMs) return null;
   const reasons = leaders.map((site) => refusals.get(site) ?? null);
-  return reasons.includes(null) ? null : (reasons[0] ?? null);
+  if (!reasons.includes(null)) return reasons[0] ?? null;
+  // A primary takes a moment to notice that its synchronous replica is out of reach.
+  const needsReplica = cluster.mode === "active-passive" && cluster.ack === "sync" && cluster.sync.strict;
+  return needsReplica && sites.length === 1 && members.length > 1
+    ? "No replica is reachable to confirm a write."
+    : null;
 }

@@ -63,6 +63,12 @@ test.each(["leader-dies", "no-fencing", "gitlab-2017"])(
   },
 );
 
+test("[L42] stale reads that only the traffic made are shown as the clients'", () => {
+  const { result, shown } = rehearse("monzo-2019");
+  expect(result.truth).toBe(1);
+  expect(shown.headline).toEqual([`${result.staleReads} of ${result.reads} client reads were stale.`]);
+});
+
 test("[L42] Raft's logs hold only the class's votes and each leader's empty entry", () => {
   const {
     result: { mechanism },

@@ -23,10 +23,11 @@ function play(lesson: Lesson, index: number, students: number) {
 
 describe.each([2, 3, 12, 40])("with %i students", (students) => {
   test("a lease limits the writes lost to split brain, and synchronous replication loses none", () => {
+    const headlines = [{ when: { splitBrain: true }, text: "Two primaries at once." }];
     const unfenced = play(splitBrain, 0, students).result;
     const fenced = play(splitBrain, 1, students).result;
-    expect(headlineOf(splitBrain.acts[0] ?? {}, unfenced)).toBe("Two primaries at once.");
-    expect(headlineOf(splitBrain.acts[0] ?? {}, fenced)).toBeUndefined();
+    expect(headlineOf({ headlines }, unfenced)).toBe("Two primaries at once.");
+    expect(headlineOf({ headlines }, fenced)).toBeUndefined();
     expect(unfenced.lostWrites).toBeGreaterThan(2 * fenced.lostWrites);
     expect(play(splitBrain, 2, students).result.lostWrites).toBe(0);
   });

@@ -135,7 +135,7 @@ function whyPreparing(writer: PrimaryReplica): string | null {
   const writes = formatCount(left, "write");
   if (applying.restoredMono !== null && site.now.mono < applying.restoredMono) {
     const took = seconds(coldStandby.restoreMs);
-    return `${me} must restore its backup (${took}) and replay ${writes} before it takes over.`;
+    return `${me} must restore its backup (${took}) and replay the log before it takes over.`;
   }
   if (left === 0 || applyRateOf(writer) === null) return null;
   return `${me} must apply ${writes} before it takes over.`;

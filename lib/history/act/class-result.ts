@@ -26,6 +26,8 @@ function isOnlyWatched({ result, does = "none", asks }: AskedAct): boolean {
     case "lostBySide":
       return foreground.saved === 0;
     case "staleShare":
+      // The answer is marked from all reads, so the headline must not deny that some were stale.
+      return foreground.reads === 0 || (foreground.staleReads === 0 && result.staleReads > 0);
     case "readsWhileDown":
       return foreground.reads === 0;
     case "answeredWithin1sShare":

@@ -101,7 +101,9 @@ export function createPrimaryReplicaTracker() {
         ? { atMs, reader, write }
         : [];
     });
-    const chosen = known.findLast(({ write }) => !isBackground(write.op)) ?? known.at(-1);
+    const own = known.filter(({ write }) => !isBackground(write.op));
+    const fitting = own.findLast(({ reader, write }) => write.lsn - reader.lsn <= entriesAfter);
+    const chosen = fitting ?? own.at(-1) ?? known.at(-1);
     if (chosen === undefined) return null;
     const { atMs, reader, write } = chosen;
     const at = numbering(write.epoch, facts);

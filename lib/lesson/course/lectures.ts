@@ -84,7 +84,7 @@ const outlines: readonly Lecture[] = [
       from(splitBrain, "fencing-with-a-lease"),
       pausedPrimary,
       from(ownWrites, "missing"),
-      { ...from(ownWrites, "bring-a-token"), compareWith: "missing" },
+      from(ownWrites, "bring-a-token"),
       singleThreadReplay,
       from(routing, "by-name"),
       from(standbys, "cold-standby"),

@@ -60,7 +60,7 @@ test("[E93] a cold standby that is promoted restores for 8 s and replays 200 wri
   const unread = world.outcome(world.client("pune", get("x")));
   expect(unread).toMatchObject({ status: "fail", error: "REBUILDING" });
   expect(world.snapshot("pune").cannotWrite).toBe(
-    `Pune must restore its backup (8.0 s) and replay ${lsn} writes before it takes over.`,
+    "Pune must restore its backup (8.0 s) and replay the log before it takes over.",
   );
   while (world.snapshot("pune").role !== "primary" && world.mono() < from + 30_000) world.advance(50);
   const tookMs = world.mono() - from;

@@ -87,7 +87,7 @@ export function explainLostWrite(
       };
     }
     case "rule":
-      return explainRuleChoice(why.by === null ? "Another city" : nameOf(why.by));
+      return explainRuleChoice(why.by === null ? null : nameOf(why.by));
     case "stranded":
       return {
         title: "It was never replicated",
@@ -106,13 +106,16 @@ export function explainLostWrite(
 }
 
 /** A merge rule chose the other of two concurrent writes, for a reason unrelated to clocks. */
-function explainRuleChoice(by: string): LossExplanation {
+/** If its author is unknown, the write that was kept may be another of this student's. */
+function explainRuleChoice(by: string | null): LossExplanation {
+  const text = "These were concurrent writes: neither had seen the other. The merge rule kept only one.";
+  if (by === null) return { title: "Another write was kept", diagram: null, text };
   return {
     title: `${by}’s write was kept`,
     diagram: (
       <SameKeyDiagram by={by} altText={`You and ${by} wrote to the same key. ${by}’s write was kept.`} />
     ),
-    text: "These were concurrent writes: neither had seen the other. The merge rule kept only one.",
+    text,
   };
 }
 
