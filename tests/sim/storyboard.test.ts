@@ -9,7 +9,7 @@ test.each([1, 2, 3, 4])("the projector's text in lecture %i matches its golden f
 
 test("one act is played alone, with bots if the class is too small", async () => {
   const { lines, stderr } = await storyboard("consensus", "--act", "leader-with-the-few", "--students", "2");
-  expect(stderr).toContain("the teacher added a bot");
+  expect(stderr).toContain("the teacher added 3 bots");
   expect(new Set(lines.map(({ act }) => act))).toEqual(new Set(["leader-with-the-few"]));
   expect(lines).toContainEqual(expect.objectContaining({ screen: "takeaway", mechanism: "raft" }));
 });
