@@ -180,11 +180,11 @@ export function act(overrides: Partial<SeatAct> = {}): SeatAct {
 }
 
 /** A lab whose teacher has moved on to this act's takeaway. */
-export function showingTakeaway(finished: ActSnapshot): SeatSnapshot {
+export function showing(slide: "result" | "takeaway", finished: ActSnapshot): SeatSnapshot {
   const current = {
     id: finished.id,
     step: "explain",
-    showsTakeaway: true,
+    showsTakeaway: slide === "takeaway",
     task: vote,
     question: null,
     isForming: false,

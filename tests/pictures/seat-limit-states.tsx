@@ -11,7 +11,7 @@ import {
   lost,
   op,
   pod,
-  showingTakeaway,
+  showing,
   sides,
   siteSeat,
   stubSeat,
@@ -56,7 +56,7 @@ function viewsAtLimit(sample: string): Record<string, RunningSeat> {
     result: aResult({ lostWrites: 3, truth: 1 }),
     whyNot: answers,
   };
-  const explained = lab([cluster], { acts: [finished] });
+  const explained = showing("result", finished);
   const wrong = act({
     ...doing("vote").act,
     step: "explain",
@@ -80,11 +80,11 @@ function viewsAtLimit(sample: string): Record<string, RunningSeat> {
     }),
     "book-as-primary": siteSeat("mumbai", healthy, doing("book")),
     "cart-partitioned": siteSeat("nairobi", partitioned, doing("cart")),
-    wrong: siteSeat("nairobi", explained, { act: wrong }),
-    "wrong-as-primary": siteSeat("mumbai", explained, { act: wrong }),
+    wrong: siteSeat("nairobi", healthy, { snapshot: explained, act: wrong }),
+    "wrong-as-primary": siteSeat("mumbai", healthy, { snapshot: explained, act: wrong }),
     takeaway: siteSeat("nairobi", healthy, {
       act: wrong,
-      snapshot: showingTakeaway({ ...finished, takeaway: { term: title, text } }),
+      snapshot: showing("takeaway", { ...finished, takeaway: { term: title, text } }),
       lost: [lost(1, { kind: "stranded" })],
     }),
     missed: siteSeat("nairobi", healthy, {

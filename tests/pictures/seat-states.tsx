@@ -15,7 +15,7 @@ import {
   op,
   pod,
   rejectedVote,
-  showingTakeaway,
+  showing,
   sides,
   site,
   siteSeat,
@@ -75,23 +75,19 @@ const question = {
   soon: "In a moment we crash the primary.",
 };
 /** A lab whose act has a result. */
-const withResult = lab([pod("postgres-async", "mumbai")], {
-  acts: [
-    {
-      id: "a",
-      title: "The primary crashes",
-      minutes: 8,
-      system: "PostgreSQL",
-      asks: "lostShare",
-      shows: "failover",
-      expected: [8, 4, 2],
-      result: aResult({ lostWrites: 3, truth: 1 }),
-      whyNot: [
-        "The latest votes were only on the primary’s disk.",
-        "",
-        "Votes replicated before the partition survive.",
-      ],
-    },
+const withResult = showing("result", {
+  id: "a",
+  title: "The primary crashes",
+  minutes: 8,
+  system: "PostgreSQL",
+  asks: "lostShare",
+  shows: "failover",
+  expected: [8, 4, 2],
+  result: aResult({ lostWrites: 3, truth: 1 }),
+  whyNot: [
+    "The latest votes were only on the primary’s disk.",
+    "",
+    "Votes replicated before the partition survive.",
   ],
 });
 
@@ -131,7 +127,7 @@ function lostInMerge(name: string, more: Partial<ActSnapshot> = {}): PageState {
     result,
     ...more,
   };
-  const snapshot = showingTakeaway(merged);
+  const snapshot = showing("takeaway", merged);
   const view = siteSeat("tokyo", activeActive, {
     act: act({ step: "explain" }),
     snapshot,
@@ -201,21 +197,27 @@ export const seatStates: readonly PageState[] = [
   ),
   seatState(
     "was-wrong",
-    siteSeat("nairobi", withResult, { act: act({ step: "explain", question, answer: 0 }) }),
+    siteSeat("nairobi", healthy, {
+      snapshot: withResult,
+      act: act({ step: "explain", question, answer: 0 }),
+    }),
   ),
   seatState(
     "was-right",
-    siteSeat("nairobi", withResult, { act: act({ step: "explain", question, answer: 1 }) }),
+    siteSeat("nairobi", healthy, {
+      snapshot: withResult,
+      act: act({ step: "explain", question, answer: 1 }),
+    }),
   ),
   seatState(
     "was-wrong-and-leads",
-    siteSeat("mumbai", withResult, { act: act({ step: "explain", question, answer: 0 }) }),
+    siteSeat("mumbai", healthy, { snapshot: withResult, act: act({ step: "explain", question, answer: 0 }) }),
   ),
   seatState(
     "takeaway",
     siteSeat("nairobi", healthy, {
       act: act({ step: "explain" }),
-      snapshot: showingTakeaway({
+      snapshot: showing("takeaway", {
         id: "a",
         title: "The primary crashes",
         minutes: 8,

@@ -16,7 +16,7 @@ async function play(lesson: string, act: string) {
 }
 
 test.each([
-  ["lecture-1", "nervous", /3 false failovers so far[^\n]*$/, /took over from/],
+  ["lecture-1", "nervous", /3 false failovers so far(?!.*4 false)/s, /took over from/],
   ["lecture-2", "bring-a-token", /Reads take \d+ ms to \d\.\d s/, /Your read is waiting/],
   ["lecture-2", "single-thread-replay", /is [\d.]+ s behind/, /Your replica is \d+ writes behind/],
   ["lecture-2", "by-name", /still uses? Mumbai’s address/, /You still use Mumbai’s address/],
