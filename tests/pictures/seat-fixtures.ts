@@ -179,12 +179,12 @@ export function act(overrides: Partial<SeatAct> = {}): SeatAct {
   };
 }
 
-/** A lab whose teacher has moved on to this act's takeaway. */
+/** A lab whose teacher has moved on to this slide of the act. */
 export function showing(slide: "result" | "takeaway", finished: ActSnapshot): SeatSnapshot {
   const current = {
     id: finished.id,
     step: "explain",
-    showsTakeaway: slide === "takeaway",
+    ...(slide === "takeaway" && { showsTakeaway: true as const }),
     task: vote,
     question: null,
     isForming: false,
