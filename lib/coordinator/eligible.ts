@@ -11,7 +11,7 @@ const obstacles = {
   empty: "has not joined",
   left: "has shut down",
   suspect: "is not responding",
-  dead: "is down",
+  dead: "is unreachable",
   asleep: "is asleep",
   unreported: "has not reported its log position yet",
   rebuilding: "is still copying its data",

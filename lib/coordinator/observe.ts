@@ -46,13 +46,17 @@ function noteComponent(turn: Turn, claims: readonly Member[], highest: number): 
 const noComponent = "No majority of the sites has formed a primary component yet.";
 
 /** What the pod waits for where the sites decide; null while the observed primary is well. */
-export function waitingForClaim({ view, sites }: PodState): string | null {
+export function waitingForClaim(pod: PodState): string | null {
+  const { view, sites } = pod;
   if (isCertified(view.cluster)) return view.epoch === 0 ? noComponent : null;
+  // A claimant with an older epoch never enters the view, but under VRRP or Sentinel it serves all the same.
+  const isServed = viewMembers(pod).some((member) => member.status === "alive" && isClaimant(pod, member));
+  if (isServed && view.cluster.mode !== "consensus") return null;
   if (view.primary === null) return view.epoch === 0 ? nobodyClaims : view.reason;
   const status = sites.get(view.primary)?.status ?? "empty";
   return status === "alive"
     ? null
-    : `${cityOf(view.primary)} is ${status}, and no other site has taken over as primary.`;
+    : `${cityOf(view.primary)} is unreachable, and no other site has reported taking over.`;
 }
 
 function isClaimant({ view }: PodState, { report, left }: Member): boolean {

@@ -381,13 +381,18 @@ function snapshotOf(parts: QuorumParts): ModeSnapshot {
   };
 }
 
-/** Why a write would be refused. Reported only under strict quorums in which every site owns every key. */
+/** Why a write would be refused, whatever its key. */
 function cannotWrite({ site, reach }: QuorumParts): string | null {
   if (site.view === null) return null;
   const { members, cluster } = site.view;
-  if (cluster.quorum.n < members.length || cluster.quorum.sloppy) return null;
+  const { n, w, sloppy, scope } = cluster.quorum;
+  const isSharded = n < members.length;
+  if (sloppy || (isSharded && scope === "each")) return null;
   const up = members.filter(reach.isUp);
-  const needed = quorumRequirementOf(site.view, site.identity.site, members, cluster.quorum.w);
+  const needed = quorumRequirementOf(site.view, site.identity.site, members, w);
   if (needed.isMet(up)) return null;
-  return `A write needs ${needed.description}, but only ${listOf(up.map(cityOf))} can be reached.`;
+  const description = isSharded
+    ? `${w} replicas${scope === "local" ? " in its region" : ""}`
+    : needed.description;
+  return `A write needs ${description}, but only ${listOf(up.map(cityOf))} can be reached.`;
 }

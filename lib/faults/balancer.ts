@@ -9,7 +9,6 @@ export const crashBalancer: Fault<"crashBalancer"> = {
   inject: (faults) => ({ ...faults, crashedBalancers: (faults.crashedBalancers ?? 0) + 1 }),
   actionLabel: () => "Crash a load balancer",
   timelineLabel: () => "load balancer down",
-  describeEffect: (_, pod) => describeBalancers(pod) ?? "No effect: this cluster has no load balancer.",
 };
 
 /** The state of a pod's load balancers, or null unless one has crashed. */

@@ -8,7 +8,6 @@ import {
   siteCondition,
 } from "../protocol/faults";
 import type { NodeId, SiteId } from "../protocol/ids";
-import type { PodSnapshot } from "../protocol/lab/snapshot";
 import type { Verb, VerbOf } from "../protocol/verb";
 
 /** Verbs that inject or repair a fault. A new `Verb` counts as one unless it is excluded here. */
@@ -40,15 +39,13 @@ export type Fault<Name extends FaultName> = {
   ) => string;
   /** Label for the timeline marker, or null for no marker. */
   readonly timelineLabel: (verb: VerbOf<Name>, nameOf: NameOf) => string | null;
-  /** Explains the consequences for the pod in a sentence or two. Null if there is nothing to add. */
-  readonly describeEffect: (verb: VerbOf<Name>, pod: PodSnapshot, nameOf: NameOf) => string | null;
 };
 
 /** A pod's sites and the baseline link conditions that `heal` restores. */
 export type Network = { readonly sites: readonly SiteId[]; readonly baseline: Baseline };
 export type Baseline = (from: NodeId, to: NodeId) => LinkCondition;
 export type Repair = VerbOf<"heal" | "resume" | "clock" | "disk" | "apply" | "restart">;
-export type NameOf = (node: string) => string;
+type NameOf = (node: string) => string;
 
 /** A verb in a lesson, where placeholders such as `$leader` stand for cities. */
 type Planned<V> = V extends unknown

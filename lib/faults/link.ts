@@ -1,8 +1,6 @@
-import { everySiteWrites } from "../protocol/deciders";
-import { type FaultState, isHealthyLink, linkCondition } from "../protocol/faults";
+import { type FaultState, isHealthyLink } from "../protocol/faults";
 import { type NodeId, outsiders } from "../protocol/ids";
 import { type Direction, directions, type Fault, type Network, withLinks } from "./fault";
-import { describeCutEffect, describeMendEffect } from "./sides";
 
 /** Adds latency, a bandwidth limit, loss, duplication or reordering to a link. */
 export const link: Fault<"link"> = {
@@ -16,18 +14,6 @@ export const link: Fault<"link"> = {
   actionLabel: ({ delayMs }) => (delayMs === undefined ? "Degrade the network" : "Add network latency"),
   timelineLabel: ({ from, to, lossPct, delayMs }, nameOf) =>
     `${nameOf(from)}–${nameOf(to)} ${lossPct ? "lossy" : delayMs ? "slow" : "healthy"}`,
-  /** Null if the link has neither latency nor loss. */
-  describeEffect({ from, to }, { view, faults }, nameOf) {
-    const { delayMs, lossPct } = linkCondition(faults, from, to);
-    if (delayMs === 0 && lossPct === 0) return null;
-    const how = lossPct > 0 ? "late, because lost messages must be resent" : `${delayMs / 1000} s later`;
-    const { primary, cluster } = view;
-    if (primary === null || everySiteWrites(cluster.mode))
-      return `Writes sent directly from ${nameOf(from)} reach ${nameOf(to)} ${how}. Another city may relay them sooner.`;
-    if (from !== primary && to !== primary)
-      return `No effect: replication comes from ${nameOf(primary)} and does not use this link.`;
-    return `Writes from ${nameOf(primary)} reach ${nameOf(from === primary ? to : from)} ${how}.`;
-  },
 };
 
 /** Resets every link to its baseline. Site faults remain. */
@@ -42,7 +28,6 @@ export const heal: Fault<"heal"> = {
   }),
   actionLabel: () => "Heal the network",
   timelineLabel: () => "healed",
-  describeEffect: (_, pod) => describeMendEffect(pod),
 };
 
 function baselineLinks({ sites, baseline }: Network): FaultState["links"] {
@@ -62,7 +47,6 @@ export const cut: Fault<"cut"> = {
   inject: (faults, verb) => withCut(faults, directions(verb), true),
   actionLabel: () => "Cut a link",
   timelineLabel: ({ from, to }, nameOf) => `${nameOf(from)}–${nameOf(to)} cut`,
-  describeEffect: (_, pod) => describeCutEffect(pod),
 };
 
 export const mend: Fault<"mend"> = {
@@ -71,7 +55,6 @@ export const mend: Fault<"mend"> = {
   inject: (faults, verb) => withCut(faults, directions(verb), false),
   actionLabel: () => "Restore the link",
   timelineLabel: () => null,
-  describeEffect: (_, pod) => describeMendEffect(pod),
 };
 
 /** Tears down the connection, like pulling a cable. `plug` undoes it; `mend` does not. */
@@ -79,7 +62,6 @@ export const pull: Fault<"pull"> = {
   description: "Closes the connection itself and refuses new ones.",
   effect: "interrupts",
   actionLabel: () => "Cut a link",
-  describeEffect: (_, pod) => describeCutEffect(pod),
   inject: (faults, verb) => withLinks(faults, directions(verb), { pulled: true }),
   timelineLabel: ({ from, to }, nameOf) => `${nameOf(from)}–${nameOf(to)} cut`,
 };
@@ -89,7 +71,6 @@ export const plug: Fault<"plug"> = {
   effect: "repairs",
   actionLabel: () => "Restore the link",
   timelineLabel: () => null,
-  describeEffect: (_, pod) => describeMendEffect(pod),
   inject: (faults, verb) => withLinks(faults, directions(verb), { pulled: false }),
 };
 

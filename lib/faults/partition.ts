@@ -2,7 +2,6 @@ import { linkCondition } from "../protocol/faults";
 import { type NodeId, outsiders, type SiteId } from "../protocol/ids";
 import { type Direction, type Fault, withLinks } from "./fault";
 import { withCut } from "./link";
-import { describeMendEffect, describePartitionEffect } from "./sides";
 
 /** Lesson placeholders for a whole side of a partition. */
 const sidePlaceholders: readonly (string | undefined)[] = ["$few", "$many"];
@@ -24,7 +23,6 @@ export const partition: Fault<"partition"> = {
     const alone = groups.find((group) => group.length === 1)?.[0];
     return alone === undefined ? "split" : `${nameOf(alone)} isolated`;
   },
-  describeEffect: (_, pod) => describePartitionEffect(pod),
 };
 
 /** Cuts all of a site's links. Its local clients still reach it, unless their link was already cut. */
@@ -41,7 +39,6 @@ export const isolate: Fault<"isolate"> = {
   },
   actionLabel: ({ site }, placeName) => `Isolate ${placeName(site)}`,
   timelineLabel: ({ site }, nameOf) => `${nameOf(site)} isolated`,
-  describeEffect: (_, pod) => describePartitionEffect(pod),
 };
 
 export const reconnect: Fault<"reconnect"> = {
@@ -54,7 +51,6 @@ export const reconnect: Fault<"reconnect"> = {
   },
   actionLabel: ({ site }, placeName) => `Reconnect ${placeName(site)}`,
   timelineLabel: ({ site }, nameOf) => `${nameOf(site)} reconnected`,
-  describeEffect: (_, pod) => describeMendEffect(pod),
 };
 
 /** Every direction between members of different groups. */

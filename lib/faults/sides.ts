@@ -1,9 +1,5 @@
-import { isServedAcross } from "../protocol/deciders";
 import { type FaultState, isSevered } from "../protocol/faults";
-import { capitalise, listSides } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
-import type { SideSnapshot } from "../protocol/lab/lesson";
-import type { PodSnapshot } from "../protocol/lab/snapshot";
 
 type City = { readonly id: SiteId; readonly city: string; readonly lat: number; readonly lon: number };
 
@@ -90,46 +86,4 @@ function permutations<Item>(items: readonly Item[], length: number): readonly (r
       length - 1,
     ).map((rest) => [first, ...rest]),
   );
-}
-
-export function describePartitionEffect(pod: PodSnapshot): string {
-  return describeSides(pod) ?? "No effect: all cities can still reach each other.";
-}
-
-/** Describes the effect of cutting one link. */
-export function describeCutEffect(pod: PodSnapshot): string {
-  return describeSides(pod) ?? pod.hints[0] ?? "No effect: this link carries no traffic.";
-}
-
-/**
- * Describes the effect of restoring links. If some remain cut without causing a partition, uses the pod's first hint.
- */
-export function describeMendEffect(pod: PodSnapshot): string {
-  const allLinksUp = !pod.faults.links.some(({ condition }) => condition.cut || condition.pulled);
-  return (
-    describeSides(pod) ??
-    (allLinksUp ? "All cities can reach each other again." : (pod.hints[0] ?? "Other links are still cut."))
-  );
-}
-
-/** "North can write. South and Lima cannot write. No primary is reachable." Null where there are no sides. */
-function describeSides({ sides }: PodSnapshot): string | null {
-  if (sides.length < 2) return null;
-  const nameAll = (some: readonly SideSnapshot[]) => capitalise(listSides(some));
-  const served = sides.filter(isServedAcross);
-  const writing = sides.filter((side) => side.canWrite && !served.includes(side));
-  const unavailable = sides.filter(({ canWrite }) => !canWrite);
-  const reasons = [...new Set(unavailable.map(({ why }) => why))];
-  if (writing.length === sides.length)
-    return `${nameAll(writing)} keep accepting writes, but cannot replicate them to each other.`;
-  return [
-    ...(writing.length > 0 ? [`${nameAll(writing)} can write.`] : []),
-    ...(served.length > 0
-      ? [`${nameAll(served)} cannot replicate; only clients in cities without a site are still served.`]
-      : []),
-    ...reasons.map((reason) => {
-      const alike = unavailable.filter(({ why }) => why === reason);
-      return `${nameAll(alike)} cannot write.${reason === null ? "" : ` ${reason}`}`;
-    }),
-  ].join(" ");
 }

@@ -20,15 +20,6 @@ export const clock: Fault<"clock"> = {
     skewMs !== 0 || driftPpm !== 0 ? { do: "clock", site, skewMs: 0, driftPpm: 0 } : null,
   actionLabel: () => "Skew a clock",
   timelineLabel: ({ site }, nameOf) => `${nameOf(site)}’s clock`,
-  describeEffect({ site }, { view, faults }, nameOf) {
-    const { skewMs } = siteCondition(faults, site);
-    const isByTime = view.cluster.mode !== "active-passive" && view.cluster.merge.startsWith("lww");
-    if (skewMs === 0) return `${nameOf(site)}’s clock is correct again.`;
-    if (!isByTime) return "No effect on the data: this system does not order writes by timestamp.";
-    return skewMs > 0
-      ? `Writes from ${nameOf(site)} look newer than they are, so they win conflicts.`
-      : `Writes from ${nameOf(site)} look older than they are, so they lose conflicts.`;
-  },
 };
 
 /** A slow disk: every commit takes at least `delayMs`. */
@@ -39,10 +30,6 @@ export const disk: Fault<"disk"> = {
   repair: (site, { diskDelayMs }) => (diskDelayMs > 0 ? { do: "disk", site, delayMs: 0 } : null),
   actionLabel: ({ site }, placeName) => `Slow ${placeName(site)} down`,
   timelineLabel: ({ site }, nameOf) => `${nameOf(site)}’s disk`,
-  describeEffect: ({ site }, { view }, nameOf) =>
-    view.primary === site
-      ? `Every write waits for ${nameOf(site)}'s disk.`
-      : `Only writes that wait for ${nameOf(site)} are slower.`,
 };
 
 /** A slow replica: limits the replicated entries applied per second. */
@@ -53,6 +40,4 @@ export const apply: Fault<"apply"> = {
   repair: (site, { applyPerSec }) => (applyPerSec !== null ? { do: "apply", site, opsPerSec: null } : null),
   actionLabel: ({ site }, placeName) => `Slow ${placeName(site)} down`,
   timelineLabel: () => null,
-  describeEffect: ({ site }, _, nameOf) =>
-    `Replication lag grows in ${nameOf(site)}, so reads there stay stale for longer.`,
 };

@@ -1,3 +1,4 @@
+import { isDisruptive } from "../faults/all";
 import type { SiteId } from "../protocol/ids";
 import type { CityLoss } from "../protocol/lab/seat";
 import type { Outage, PodMetrics, PodSnapshot } from "../protocol/lab/snapshot";
@@ -55,6 +56,7 @@ export type PodWatch = {
   readonly outage: (nowMs: number) => Outage | null;
   /** Time of the last acknowledged write. */
   readonly lastSavedMs: () => number | null;
+  readonly lastFaultMs: () => number | null;
   /** The current partition, if any. */
   readonly cut: () => PartitionPeriod | null;
   readonly loads: SiteLoads["current"];
@@ -97,10 +99,12 @@ export function createPodWatch(cities: readonly City[], actEndMs = () => Number.
   const tenures = createTenures();
   const absences = createAbsences();
   let run = watchRun(cities, roles, tenures, absences.all, actEndMs);
+  let lastFaultMs: number | null = null;
   let view: TraceEvent | null = null;
   return {
     add(event) {
       absences.add(event);
+      if (event.kind === "fault" && isDisruptive(event.verb)) lastFaultMs = event.atMs;
       if (event.kind === "view") view = event;
       if (event.kind === "fault" && event.verb === "reset") {
         run = watchRun(cities, roles, tenures, absences.all, actEndMs);
@@ -113,6 +117,7 @@ export function createPodWatch(cities: readonly City[], actEndMs = () => Number.
     conflicts: (count) => run.conflicts(count),
     outage: (nowMs) => run.outage(nowMs),
     lastSavedMs: () => run.lastSavedMs(),
+    lastFaultMs: () => lastFaultMs,
     cut: () => run.cut(),
     loads: (nowMs) => run.loads(nowMs),
     absences: absences.all,
@@ -142,7 +147,7 @@ function watchRun(
   tenures: Tenures,
   absences: Absences["all"],
   actEndMs: () => number,
-): PodWatch {
+): Omit<PodWatch, "lastFaultMs"> {
   const late = createLateRequests(actEndMs);
   const judge = createJudge(settleLosses);
   const conflictTracker = createConflictTracker(judge.write);

@@ -214,7 +214,7 @@ export type LabClient = {
         readonly ok: true;
         readonly tookMs: number;
         readonly unreached: readonly SiteId[];
-        /** A sentence about the command's effect, or why it had none. */
+        /** Always null. Released clients expect the field. */
         readonly follows: string | null;
         readonly outcome?: Outcome;
       }

@@ -6,7 +6,7 @@ import { limits } from "../protocol/limits";
 import type { LinkRate } from "./link-tally";
 
 type ReportInput = {
-  readonly engine: Pick<EngineSnapshot, "lagOps" | "discarded" | "diverged">;
+  readonly engine: Pick<EngineSnapshot, "lagOps" | "diverged">;
   readonly links: readonly LinkInfo[];
   /** Message counts for the last second. */
   readonly rates: ReadonlyMap<SiteId, LinkRate>;
@@ -47,7 +47,7 @@ function reportOf({ engine, links, rates, cannotWrite }: ReportInput): SeatRepor
     })),
     lagOps: engine.lagOps,
     cannotWrite: cannotWrite?.slice(0, 300) ?? null,
-    diverged: engine.discarded.length > 0 || engine.diverged !== null,
+    diverged: engine.diverged !== null,
   };
 }
 

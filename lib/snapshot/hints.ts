@@ -1,4 +1,5 @@
 import { connectedComponents } from "../faults/sides";
+import { isCertified } from "../protocol/deciders";
 import { type FaultState, isSevered } from "../protocol/faults";
 import { listOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
@@ -17,6 +18,8 @@ export function hintsFor(
   live: readonly SiteId[],
   cityOf: (site: SiteId) => string,
 ): string[] {
+  // Certified writes travel through one ordering site, and are not forwarded.
+  if (isCertified(view.cluster)) return [];
   if (view.cluster.mode !== "active-active") return primaryReplicaHints(view, faults, live, cityOf);
   function hintsOn(from: SiteId, to: SiteId): string[] {
     // Report a bidirectional cut once.
@@ -56,7 +59,9 @@ export function describeSeedWait(pod: SyncState): string | null {
 export function describeSeedWaitWithRemedy(pod: SyncState): string | null {
   const seed = awaitedSeed(pod);
   if (seed === undefined) return null;
-  const help = isSiteRunning(seed) ? "has lost its data. Restart the missing sites" : "is down. Restart it";
+  const help = isSiteRunning(seed)
+    ? "has lost its data. Restart the missing sites"
+    : "is not responding. Restart it";
   return `${waitsFor(seed.city)}, which ${help}, or reset the lab.`;
 }
 

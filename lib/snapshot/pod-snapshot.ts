@@ -46,6 +46,8 @@ export type PodObservation = {
   readonly running: ReadonlySet<SiteId>;
   /** Sites whose tabs the lab server cannot reach. A simulated pod has none. */
   readonly unreachable?: readonly SiteId[];
+  /** Sites whose tabs have just fallen silent. A short failure timeout ends before they count as unreachable. */
+  readonly overdue?: readonly SiteId[];
   /** Sites whose tabs have only just become reachable again. */
   readonly returning?: readonly SiteId[];
   /** The act sends students offline. A site that the lab isolates for its student is shown like one that is offline. */
@@ -56,6 +58,8 @@ export type PodObservation = {
   readonly reports: ReadonlyMap<SiteId, SeatReport>;
   /** Time of the last acknowledged write. */
   readonly lastSavedMs: number | null;
+  /** Time of the last fault that can make writes fail. */
+  readonly lastFaultMs: number | null;
   /** The current network partition, if any. */
   readonly cut: PartitionPeriod | null;
   /** Each site's self-reported role, even if the coordinator cannot reach it. */
@@ -98,7 +102,8 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
       const status = statusOf({ isHeld: held.has(site), belief, report, isCutOff, isWorking });
       const load = running.has(site) ? sources.loads.get(site) : undefined;
       const snapshot = { ...siteSnapshot(city, belief, report, status), ...(load && { load }) };
-      if (unreachable.includes(site)) return { ...snapshot, isUnreachable: true };
+      if (unreachable.includes(site) || (status === "dead" && sources.overdue?.includes(site)))
+        return { ...snapshot, isUnreachable: true };
       const isBack = (isWorking && report !== null) || sources.returning?.includes(site);
       return isBack && (status === "dead" || status === "asleep")
         ? { ...snapshot, isReconnecting: true }
@@ -107,7 +112,12 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     links: linksOf(reports),
     faults,
     waitingFor: coordinator.waitingFor,
-    hints: hintsFor(view, faults, live, nameOf),
+    hints: hintsFor(
+      view,
+      faults,
+      live.filter((site) => running.has(site) && !siteCondition(faults, site).paused),
+      nameOf,
+    ),
     trafficPerSec: sources.trafficPerSec,
     outage: sources.outage,
     figures: sources.figures,
@@ -164,14 +174,22 @@ function sidesFrom(now: PodObservation) {
   const refusals = new Map(working.map(([site, { cannotWrite }]) => [site, cannotWrite]));
   // Traced roles override the coordinator's, which are stale for a site it cannot reach.
   const believed = coordinator.sites.map(({ site, role }) => [site as string, role] as const);
+  // A heartbeat reports a promotion up to a second before the site's trace does.
+  const promoted = coordinator.sites
+    .filter(
+      ({ site, role, status }) =>
+        site === coordinator.view.primary && role === "primary" && status === "alive",
+    )
+    .flatMap(({ site, role }) => (roles.get(site) === "fenced" ? [] : [[site, role] as const]));
   const inReach = () => now.cities.flatMap(({ id }) => (isSevered(faults, id, "edge") ? [] : id));
   return {
     view: coordinator.view,
-    roles: new Map([...believed, ...roles]),
+    roles: new Map([...believed, ...roles, ...promoted]),
     refusals,
     customers,
     nowMs,
     reached: isRouted ? new Set(inReach()) : null,
+    lastFaultMs: now.lastFaultMs,
     slowedMs: injectedLatencyMs(faults),
   };
 }
@@ -258,6 +276,7 @@ export type SideSources = {
   readonly reached: ReadonlySet<SiteId> | null;
   /** The response time that injected delays may add. A slow response is not an outage. */
   readonly slowedMs: number;
+  readonly lastFaultMs: number | null;
   readonly nowMs: number;
 };
 
@@ -272,12 +291,21 @@ export function sideSnapshots(sides: readonly SideWrites[], sources: SideSources
 
 /** Whether each side can write and, if not, why. */
 function evaluateSides(sides: readonly SideWrites[], sources: SideSources): SideSnapshot[] {
-  const judged = sides.map((side) => {
-    const { name, sites, saved } = side;
+  const judged = sides.map((side): SideSnapshot => {
+    const { name, sites, saved, lastMs } = side;
     const leaders = leadersOf(side, sources);
     const why = writeBlockerOf(side, leaders, sources);
     const customers = [...sources.customers].flatMap(([city, site]) => (sites.includes(site) ? [city] : []));
-    return { name, cities: [...sites, ...customers], leaders, canWrite: why === null, why, saved };
+    const isUnconfirmed = why === null && (lastMs === null || lastMs < (sources.lastFaultMs ?? 0));
+    return {
+      name,
+      cities: [...sites, ...customers],
+      leaders,
+      canWrite: why === null,
+      why,
+      saved,
+      ...(isUnconfirmed && { isUnconfirmed }),
+    };
   });
   const { reached } = sources;
   if (reached === null) return judged;

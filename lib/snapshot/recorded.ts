@@ -1,8 +1,10 @@
 import type { SiteBelief } from "../coordinator/types";
 import { faultsAfter } from "../faults/intervals";
-import { siteOf } from "../history/outcomes";
+import { isRead, siteOf } from "../history/outcomes";
 import { createPodWatch, type PodWatch } from "../history/pod-watch";
 import type { Cluster } from "../protocol/cluster";
+import { isCertified } from "../protocol/deciders";
+import { isUnavailabilityError } from "../protocol/error-code";
 import { type FaultState, noFaults } from "../protocol/faults";
 import type { PodId, SiteId } from "../protocol/ids";
 import type { PodSnapshot } from "../protocol/lab/snapshot";
@@ -21,7 +23,7 @@ type PodPlayback = {
   readonly watch: PodWatch;
 };
 
-/** A trace records neither a site's lag nor why it rejected writes. */
+/** A trace records neither a site's links nor its lag. */
 const emptyReport: SeatReport = { links: [], lagOps: null, cannotWrite: null, diverged: false };
 const conflictsShown = 5;
 
@@ -32,6 +34,8 @@ export function createPodPlayback(id: PodId, cities: readonly City[], cluster: C
   /** Each site's status according to the coordinator's failure detector. */
   const believed = new Map<string, Status>();
   const epochs = new Map<string, number>();
+  /** Why each site's last write failed, unless it has acknowledged one or changed its role since. */
+  const refusals = new Map<string, string>();
   let faults: FaultState = noFaults;
   let view: View = {
     number: 0,
@@ -66,6 +70,15 @@ export function createPodPlayback(id: PodId, cities: readonly City[], cluster: C
         break;
       case "role":
         epochs.set(event.site, event.epoch);
+        refusals.delete(event.site);
+        break;
+      case "ok":
+        if (!isRead(event.f)) refusals.delete(event.servedBy);
+        break;
+      case "fail":
+      case "unknown":
+        if (!isRead(event.f) && isUnavailabilityError(event.error) && view.cluster.mode === "active-passive")
+          refusals.set(event.servedBy ?? event.site, event.why);
         break;
     }
   }
@@ -105,8 +118,11 @@ export function createPodPlayback(id: PodId, cities: readonly City[], cluster: C
         running,
         nowMs,
         coordinator: { view, syncSet: [], sites: sites.map(beliefOf), waitingFor: null },
-        reports: new Map([...running].map((site) => [site, emptyReport])),
+        reports: new Map(
+          [...running].map((site) => [site, { ...emptyReport, cannotWrite: refusals.get(site) ?? null }]),
+        ),
         lastSavedMs: watch.lastSavedMs(),
+        lastFaultMs: watch.lastFaultMs(),
         cut: watch.cut(),
         roles: watch.roles(),
         figures: watch.figures(),
@@ -117,7 +133,12 @@ export function createPodPlayback(id: PodId, cities: readonly City[], cluster: C
       const shown = snapshot.sites.map((site) =>
         down.has(site.id) ? { ...site, status: "dead" as const } : site,
       );
-      return { ...snapshot, sites: shown };
+      // A trace shows a refusal only if a client tried. Where a site can refuse, a side is lit by its first write.
+      const neverRefuses = view.cluster.mode === "active-active" && !isCertified(view.cluster);
+      const sides = snapshot.sides.map((side) =>
+        side.isUnconfirmed && !neverRefuses ? { ...side, canWrite: false } : side,
+      );
+      return { ...snapshot, sites: shown, sides };
     },
   };
 }

@@ -57,6 +57,7 @@ function observePod(
     running: new Set(up.map(({ site }) => site)),
     reports: new Map(up.map((host) => [host.site, reportOf(world, host)])),
     lastSavedMs: watch.lastSavedMs(),
+    lastFaultMs: watch.lastFaultMs(),
     cut: watch.cut(),
     roles: watch.roles(),
     nowMs: world.schedule.nowMs(),
@@ -64,13 +65,13 @@ function observePod(
 }
 
 function reportOf(world: World, host: SimSite): SeatReport {
-  const { lagOps, cannotWrite, discarded, diverged } = host.snapshot();
+  const { lagOps, cannotWrite, diverged } = host.snapshot();
   const others = world.hosts.filter(({ site }) => site !== host.site);
   return {
     links: others.map(({ site }) => linkOf(site, world.network.condition(host.site, site))),
     lagOps,
     cannotWrite,
-    diverged: discarded.length > 0 || diverged !== null,
+    diverged: diverged !== null,
   };
 }
 

@@ -1,21 +1,19 @@
-import { faultOf, isFault } from "../../lib/faults/all";
 import { nodesNamed } from "../../lib/faults/reducer";
 import { unreachable } from "../../lib/kernel/assert";
 import { ok, type Result } from "../../lib/kernel/result";
 import { citiesWantedBy } from "../../lib/lesson/formation";
 import { isOutsider, type SiteId } from "../../lib/protocol/ids";
 import { type CommandVerb, commandTargetSchema, commandVerbSchema } from "../../lib/protocol/lab/command";
-import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
 import type { ApiError, CommandDone } from "../../lib/protocol/lab/wire";
 import { homeProblem } from "../../lib/scenario/plan";
 import { problemOf } from "../../lib/scenario/problem";
-import { cityOf, formatProblem } from "../catalogue";
+import { formatProblem } from "../catalogue";
 import { pushFaults } from "../pod/connections";
 import type { Pod } from "../pod/pod";
 import type { Lab } from "./lab";
 import { classVerbs, type PodVerb, refuse, runForPod, type VerbAnswer } from "./pod-verbs";
 import { seatsByCity, seatsInCity } from "./seats";
-import { type LabState, podOf, seatAt } from "./state";
+import { type LabState, podOf } from "./state";
 
 type Command =
   | { readonly verb: ClassVerb; readonly pods: null }
@@ -33,24 +31,7 @@ export async function runCommand(lab: Lab, body: unknown): Promise<Result<Comman
   const answer = pods === null ? await runForClass(lab, verb) : await runForPods(lab, pods, verb);
   if (!answer.ok) return answer;
   lab.broadcastNow();
-  const follows =
-    pods === null
-      ? null
-      : consequenceOf(
-          verb,
-          pods.map((pod) => pod.snapshot()),
-          answer.value.unreached.length === 0,
-          pods.flatMap((pod) => disconnectedSites(lab, pod)),
-        );
-  return ok({ tookMs: Math.round(performance.now() - startedAt), ...answer.value, follows });
-}
-
-/** Claimed sites whose tab is disconnected. No verb can bring them back. */
-function disconnectedSites(lab: Lab, { id, connections }: Pod): readonly SiteId[] {
-  const state = lab.state();
-  return podOf(state, id).sites.filter(
-    (site) => seatAt(state, id, site) !== null && connections.at(site) === null,
-  );
+  return ok({ tookMs: Math.round(performance.now() - startedAt), ...answer.value, follows: null });
 }
 
 function parseCommand(lab: Lab, body: unknown): Result<Command, ApiError> {
@@ -182,28 +163,4 @@ async function broadcastAndConfirm(lab: Lab): Promise<VerbAnswer> {
     lab.pods().map((pod) => pushFaults(pod.connections.all(), podOf(lab.state(), pod.id).faults)),
   );
   return ok({ unreached: unreached.flat() });
-}
-
-/** Describes a command's effect for the teacher, or returns null if it is obvious. */
-export function consequenceOf(
-  verb: PodVerb,
-  [pod]: readonly PodSnapshot[],
-  allConfirmed: boolean,
-  closed: readonly SiteId[] = [],
-): string | null {
-  if (pod === undefined) return null;
-  if (isFault(verb)) return faultOf(verb.do).describeEffect(verb, pod, nameOf);
-  if (verb.do !== "repair") return null;
-  const [first, ...more] = closed.map(nameOf);
-  if (first !== undefined)
-    return more.length === 0
-      ? `Healed. ${first} is still unreachable: its tab is closed or offline.`
-      : `Healed. ${closed.length} cities are still unreachable: their tabs are closed or offline.`;
-  return allConfirmed
-    ? "Every city is up and connected, and all clocks are correct."
-    : "Everything else is healed.";
-}
-
-function nameOf(node: string): string {
-  return isOutsider(node) ? `the ${node}` : cityOf(node as SiteId).city;
 }

@@ -51,6 +51,7 @@ export type PodEvidence = {
    */
   readonly now: () => {
     readonly lastSavedMs: number | null;
+    readonly lastFaultMs: number | null;
     readonly cut: PartitionPeriod | null;
     readonly roles: ReadonlyMap<string, Role>;
     readonly nowMs: number;
@@ -193,6 +194,7 @@ export function createPodEvidence(
     },
     now: () => ({
       lastSavedMs: watch.lastSavedMs(),
+      lastFaultMs: watch.lastFaultMs(),
       cut: watch.cut(),
       roles: watch.roles(),
       nowMs: trace.nowMs(),

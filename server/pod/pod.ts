@@ -225,6 +225,7 @@ export function createPod(options: PodOptions): Pod {
     held: new Set(runnersOf(log.state(), id).map(({ site }) => site)),
     running: new Set(awake()),
     unreachable: reachability.unreachable(),
+    overdue: sites.filter(reachability.isOverdue),
     returning: sites.filter(reachability.isReturning),
     reports,
     ...evidence.now(),
@@ -283,8 +284,10 @@ export function createPod(options: PodOptions): Pod {
       const snapshot = podSnapshotOf({ ...sources(), ...evidence.read() });
       const old = hintsAboutOldTabs(connections.all());
       const hints = [...old, ...snapshot.hints];
+      const isUntimed = act === undefined && snapshot.outage === null && evidence.now().lastFaultMs !== null;
       return {
         ...snapshot,
+        ...(isUntimed && availability.isDown() && { isUnwritable: true }),
         hints,
         ...(meter && { live: meter.read(snapshot.nowMs) }),
         ...(act === undefined && { latest: evidence.latestResults() }),

@@ -8,7 +8,7 @@ export function watchWriteAvailability(options: {
   /** False until a site has sent a status report. */
   readonly isKnown: () => boolean;
   readonly record: (body: TraceBody) => void;
-}): { readonly downForMs: () => number; readonly close: () => void } {
+}): { readonly downForMs: () => number; readonly isDown: () => boolean; readonly close: () => void } {
   let downForMs = 0;
   let isKnown = false;
   let canWrite: boolean | null = null;
@@ -29,7 +29,11 @@ export function watchWriteAvailability(options: {
     downForMs = isAvailable ? 0 : downForMs + pollEveryMs;
   }
 
-  return { downForMs: () => downForMs, close: every(options.timing, pollEveryMs, poll) };
+  return {
+    downForMs: () => downForMs,
+    isDown: () => canWrite === false,
+    close: every(options.timing, pollEveryMs, poll),
+  };
 }
 
 const pollEveryMs = 250;

@@ -53,7 +53,7 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
     await beginAct(3);
     const [primary] = await waitForPrompt(phones, "go-offline", 1);
     primary.loseSignal();
-    await expect(projector.getByRole("timer", { name: "Nobody can write" })).toBeVisible();
+    await expect(projector.getByRole("timer", { name: /Nobody can write|Outage lasted/ })).toBeVisible();
     await expect(headline(primary.page())).toHaveText("You’re offline.");
     await expect(headline(projector)).toContainText("Reconnect now.");
     primary.goOnline();

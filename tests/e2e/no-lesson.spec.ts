@@ -50,13 +50,11 @@ test("without a lesson, the projector shows the join code until a fault, then th
     "1 saved write is gone (provisional).",
   );
 
-  // A failover that the console sees after the click would replace the message.
   await expect(console.getByRole("button", { name: /, primary, epoch 2/ })).toBeVisible();
   await expect(console.locator("footer")).toContainText(/\d m?sto fail over to/);
   const status = console.getByRole("status");
   await console.getByRole("button", { name: "Heal everything" }).click();
-  await expect(status).toContainText("Mumbai is still unreachable: its tab is closed or offline.");
-  // A state change replaces the message about the last action.
+  await expect(status).toContainText("Mumbai is unreachable.");
   await tabs.at(-1)?.page.close({ runBeforeUnload: false });
   await expect(status).toContainText("Virginia is unreachable.");
 });
@@ -104,11 +102,12 @@ test("a partition drawn from the heading keeps its colours, and its merge is com
   // The first half is the western one, where Virginia is alone.
   await expect(page.locator("[clip-path*=half0] use")).toHaveClass("fill-sand-land");
   await page.getByRole("button", { name: "Partition", exact: true }).click();
-  await expect(page.getByRole("status")).toContainText("Virginia and the rest keep accepting writes");
+  await expect(page.getByRole("status")).toContainText("The network is partitioned.");
   await expect(page.locator(".rift-part", { has: city("Virginia") }).locator(".rift-land")).toHaveClass(
     /fill-sand-land/,
   );
   for (const tab of tabs.slice(1)) await run(tab, "increment", "votes", 1);
+  await expect(page.getByRole("status")).toContainText("Both accept writes.");
   await page.getByRole("button", { name: "Heal everything" }).click();
   await expect(page.locator("footer")).toContainText("last-write-wins keeps 1 and a CRDT keeps 2.");
   await page.getByRole("button", { name: "Why?" }).click();

@@ -282,7 +282,7 @@ test("a preset switch survives the seed site losing its disk before the full syn
   for (const tab of others) await until(tab, "waits for its copy", ({ role }) => role === "rebuilding");
   await command(server, scene.lab, { do: "crash", site: seed.site, disk: "lost" });
   await command(server, scene.lab, { do: "heal" });
-  await expect(scene.console.locator("body")).toContainText("which is down. Restart it");
+  await expect(scene.console.locator("body")).toContainText("which is not responding. Restart it");
   const projector = await context.newPage();
   await projector.goto(`${server.origin}/screen/${scene.lab.code}`);
   await expect(projector.locator("body")).toContainText("Every site is waiting to copy the data from");

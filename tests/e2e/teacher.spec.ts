@@ -79,7 +79,7 @@ test("the partition line previews both sides, and one button heals links, clocks
   await console.getByRole("button", { name: "Crash" }).click();
   await expect(console.getByRole("button", { name: "Crash" })).toHaveAttribute("aria-pressed", "true");
   await console.getByRole("button", { name: "Heal everything" }).click();
-  await expect(console.getByRole("status")).toContainText("Every city is up and connected");
+  await expect(console.getByRole("status")).toContainText(/Everything is healed|Drag across the map/);
   await waitForMesh(tabs);
   for (const name of ["Clock +4 s", "Crash"])
     await expect(console.getByRole("button", { name })).toHaveAttribute("aria-pressed", "false");

@@ -179,7 +179,7 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
       aPod([{ ...primarySite, status: "dead" }, ...replicas], {
         outage: { lastOkMs: 56_600, firstOkMs: 60_000, failed: 9 },
         nowMs: 60_000,
-        waitingFor: "Detected after 3.1 s. Promoting a replica.",
+        waitingFor: "The coordinator is collecting the replicas' log positions.",
       }),
     ],
   }),

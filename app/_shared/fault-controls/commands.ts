@@ -12,8 +12,6 @@ export type Action = {
   readonly text: string;
   /** `pending` until the affected tabs confirm. `note` then names any that did not, or gives the rejection reason. */
   readonly state: "pending" | "done" | "refused";
-  /** The server's description of the consequence, or of why there is none. */
-  readonly follows: string | null;
   readonly note: string | null;
 };
 
@@ -33,9 +31,7 @@ export function useCommands(
     async (text, ...commands) => {
       lastId.current += 1;
       const id = lastId.current;
-      setActions((old) =>
-        [{ id, text, state: "pending" as const, follows: null, note: null }, ...old].slice(0, maxActions),
-      );
+      setActions((old) => [{ id, text, state: "pending" as const, note: null }, ...old].slice(0, maxActions));
       const responses = await Promise.all(commands.map(client.command));
       const rejection = responses.find((response) => !response.ok);
       const unresponsive = [
@@ -43,8 +39,6 @@ export function useCommands(
       ].map(nameOf);
       const result = {
         state: rejection === undefined ? ("done" as const) : ("refused" as const),
-        follows:
-          responses.flatMap((response) => (response.ok ? (response.follows ?? []) : [])).at(-1) ?? null,
         note:
           rejection?.ok === false
             ? rejection.error.message

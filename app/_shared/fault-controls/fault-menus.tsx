@@ -29,7 +29,7 @@ export const siteFaultActions: readonly SiteFaultAction[] = [
     commands: (_, { id: site }, isActive) => [
       isActive ? { do: "restart", site } : { do: "crash", site, disk: "kept" },
     ],
-    messages: ["has crashed", "is restarting"],
+    messages: ["has crashed", "has restarted"],
   },
   {
     name: "Pause",

@@ -1,11 +1,13 @@
 import { nearest } from "@/lib/lesson/distance";
-import { everySiteWrites, isServedAcross } from "@/lib/protocol/deciders";
+import { everySiteWrites, isDecidedBySites, isServedAcross } from "@/lib/protocol/deciders";
 import { formatCount } from "@/lib/protocol/format";
 import type { CitySnapshot } from "@/lib/protocol/lab/lesson";
 import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
+import { absenceOf } from "../site/absence";
 import { primaryTerm } from "../site/names";
+import { isInOutage } from "../site/outage-reason";
 import { describeSiteLoad, loadPctOf } from "../site/site-load";
 import { describeSite, markVariantOf, siteStateIn } from "../site/site-state";
 import { type MapCity, type MapLink, type MapSide, maxDrawnSides } from "./types";
@@ -41,11 +43,10 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: MapPod | null):
   const hasSinglePrimary = !everySiteWrites(pod.view.cluster.mode);
   // A site that cannot acknowledge writes is not labelled as primary, even if it believes that it is.
   const unwritable = pod.sides.flatMap((side) => (side.canWrite ? [] : side.cities));
-  const isInOutage = pod.outage !== null && pod.outage.firstOkMs === null;
   const cutOff = undrawnSides(pod);
   const hasPrimaryLabel = (site: MapSite) =>
     hasSinglePrimary &&
-    !isInOutage &&
+    !isInOutage(pod) &&
     leaders.includes(site.id) &&
     (site.role === "primary" || pod.sides.length > 0) &&
     // A single site needs no label, but two partitioned sites can each be the primary of their side.
@@ -85,8 +86,26 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: MapPod | null):
 export function currentPrimariesOf(pod: MapPod): readonly string[] {
   const sides = pod.sides;
   if (sides.length > 0) return sides.flatMap(({ leaders }) => leaders);
+  const claimants = selfAppointedIn(pod);
+  if (claimants.length > 0) return claimants;
   if (pod.view.primary !== null) return [pod.view.primary];
   return pod.sites.filter(({ role, status }) => role === "primary" && status !== "empty").map(({ id }) => id);
+}
+
+/** Under Sentinel and VRRP several sites can act as primary, although the view has room for only one. */
+function selfAppointedIn({ view: { cluster }, sites }: MapPod): readonly string[] {
+  if (cluster.mode !== "active-passive" || !isDecidedBySites(cluster)) return [];
+  return sites.flatMap((site) =>
+    site.role === "primary" && isSiteRunning(site) && !site.isUnreachable ? site.id : [],
+  );
+}
+
+/** Null unless there is exactly one primary, which is running and has taken up the role. */
+export function primaryCityNameOf(pod: PodSnapshot): string | null {
+  if (everySiteWrites(pod.view.cluster.mode)) return null;
+  const [primary, ...others] = currentPrimariesOf(pod);
+  const site = pod.sites.find(({ id }) => id === primary);
+  return others.length === 0 && site?.role === "primary" && absenceOf(site, pod) === null ? site.city : null;
 }
 
 /** A deposed primary that rejects writes. The coordinator cannot reach it, so its listed role is out of date. */

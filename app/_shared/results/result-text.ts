@@ -26,6 +26,13 @@ export function partitionHeadline(sides: readonly SeatSide[]): string {
   const all = sides.length === 2 ? "Both" : "All";
   // Matches the outage screen, which is about to appear.
   if (writing.length === 0) return "Nobody can write.";
+  const hasOnePrimaryEach = writing.every(({ leaders }) => leaders.length === 1);
+  if (writing.some(({ isUnconfirmed }) => isUnconfirmed))
+    return unavailable.length > 0
+      ? `${capitalise(listSides(unavailable))} cannot write.`
+      : hasOnePrimaryEach
+        ? `${spellCount(sides.length)} primaries, one on each side.`
+        : "The network is partitioned.";
   if (served.length > 0) {
     const leading = writing.filter((side) => !isServedAcross(side));
     const isAlone = leading.every(({ cities }) => cities.length === 1);
@@ -35,7 +42,6 @@ export function partitionHeadline(sides: readonly SeatSide[]): string {
   }
   if (unavailable.length > 0)
     return `${capitalise(listSides(writing))} can write. ${capitalise(listSides(unavailable))} cannot.`;
-  if (writing.every(({ leaders }) => leaders.length === 1))
-    return `${spellCount(sides.length)} primaries. ${all} accept writes.`;
+  if (hasOnePrimaryEach) return `${spellCount(sides.length)} primaries. ${all} accept writes.`;
   return `${spellCount(sides.length)} sides. ${all} accept writes.`;
 }

@@ -79,11 +79,12 @@ export function describeSite(site: SeatPod["sites"][number], view: View): string
 
 /** Role, epoch and status, without the city's name. */
 export function describeSiteStatus(
-  site: Pick<PodSiteSnapshot, "role" | "status" | "epoch" | "isUnreachable">,
+  site: Pick<PodSiteSnapshot, "role" | "status" | "epoch" | "isUnreachable" | "isReconnecting">,
   mode: ClusterMode,
 ): string {
   if (site.status === "empty") return "nobody here yet";
-  const statusSuffix = site.status === "alive" ? "" : `, ${site.status}`;
+  const statusSuffix =
+    site.status === "alive" ? "" : `, ${site.isReconnecting ? "reconnecting" : site.status}`;
   return `${roleTerm(site.role, mode)}, ${epochTerm(mode)} ${site.epoch}${site.isUnreachable ? ", unreachable" : statusSuffix}`;
 }
 

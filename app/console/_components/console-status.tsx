@@ -2,8 +2,12 @@
 import { useState } from "react";
 import type { Action } from "@/app/_shared/fault-controls/commands";
 import { describeHandStep } from "@/app/_shared/lab/hand-step";
+import { primaryCityNameOf } from "@/app/_shared/map/map-model";
 import { partitionHeadline } from "@/app/_shared/results/result-text";
+import { absenceOf, describeCutLinks } from "@/app/_shared/site/absence";
 import { namesOf, primaryTerm } from "@/app/_shared/site/names";
+import { isInOutage } from "@/app/_shared/site/outage-reason";
+import { describeBalancers } from "@/lib/faults/balancer";
 import { siteCondition } from "@/lib/protocol/faults";
 import type { ActTask, LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -16,52 +20,52 @@ type ConsoleStatusProps = {
   readonly latest: Action | undefined;
 };
 
-/**
- * The status line above the map. Shows the outcome of the teacher's last action until a new primary takes over, and
- * otherwise what is happening in the cluster or the act.
- */
+/** The status line above the map: what is wrong with the cluster now, or else the last action or the act's step. */
 export function ConsoleStatus({ lab, pod, server, latest }: ConsoleStatusProps) {
-  const primary = pod?.sites.find(({ id }) => id === pod.view.primary);
   const { lesson, teacher } = lab;
   const absentCount = lab.cities.filter(({ isHere }) => !isHere).length;
   const at = `${pod?.id} ${lesson?.act?.step} ${teacher?.next} ${absentCount}`;
-  const [atLastAction, setAtLastAction] = useState({ id: latest?.id, leader: primary?.id, at });
-  if (atLastAction.id !== latest?.id) setAtLastAction({ id: latest?.id, leader: primary?.id, at });
-  // The last action is out of date once the lesson advances or injects a fault, or a tab leaves or returns.
-  const isOutdated = atLastAction.at !== at;
-  const hasNewPrimary =
-    !isOutdated && latest?.state === "done" && primary !== undefined && primary.id !== atLastAction.leader;
+  const trouble = pod && describeTrouble(pod, lab.lesson?.act ?? null);
+  const current = { id: latest?.id, at, trouble, isOutdated: false };
+  const [action, setAction] = useState(current);
+  // An action is out of date once the lesson advances, a tab leaves or returns, or the cluster has new trouble.
+  const hasNews =
+    trouble !== null && trouble !== action.trouble && latest?.state === "done" && latest.note === null;
+  if (action.id !== latest?.id) setAction(current);
+  else if (!action.isOutdated && (action.at !== at || hasNews)) setAction({ ...action, isOutdated: true });
   return (
     <p role="status" className="text-[1.625rem] leading-tight font-strong tracking-[-0.03em] text-balance">
-      {hasNewPrimary && server === "connected"
-        ? `${primary.city} is the new ${primaryTerm(pod)}.`
-        : statusText({ lab, pod, server, latest: isOutdated ? undefined : latest })}
+      {statusText({ lab, pod, server, latest: action.isOutdated ? undefined : latest }, trouble)}
     </p>
   );
 }
 
-function statusText({ lab, pod, server, latest }: ConsoleStatusProps): string {
+function statusText({ lab, pod, server, latest }: ConsoleStatusProps, trouble: string | null): string {
   if (server === "away") return "The lab server is unreachable. Reconnecting…";
   if (latest?.state === "refused") return `That did not work. ${latest.note}`;
   if (lab.frozen) return "The class is paused.";
   // Lesson commands have no text, because the lesson plan already shows their effect.
   const hasActionText = latest !== undefined && latest.text !== "";
   if (hasActionText && latest.state === "pending") return `${latest.text}…`;
-  const stuck = pod === null ? null : describeSeedWaitWithRemedy(pod);
-  if (stuck !== null) return stuck;
-  if (hasActionText) return [latest.follows ?? `${latest.text}.`, latest.note].filter(Boolean).join(" ");
+  if (hasActionText) return [trouble ?? `${latest.text}.`, latest.note].filter(Boolean).join(" ");
   if (lab.lesson?.isOver === true) return "The class report is ready.";
   const act = lab.lesson?.act ?? null;
   if (act?.isReview) return "The class is looking at an earlier result.";
   if (pod === null) return act === null ? "Cities light up as students join." : describeStep(act);
   if (pod.sites.every(({ status }) => status === "empty")) return "Nobody is here yet.";
-  if (pod.outage !== null && pod.outage.firstOkMs === null) return "Nobody can write.";
+  return trouble ?? (act === null ? "Drag across the map to partition it" : describeStep(act));
+}
+
+/** Null while all is well. */
+function describeTrouble(pod: PodSnapshot, act: LessonSnapshot["act"]): string | null {
+  const stuck = describeSeedWaitWithRemedy(pod);
+  if (stuck !== null) return stuck;
+  if (isInOutage(pod)) return "Nobody can write.";
   const awaited = act?.byHand && describeHandStep(act.byHand, namesOf(pod));
   if (awaited) return awaited;
   if (pod.sides.length > 0) return partitionHeadline(pod.sides);
   // Sites that are still connecting are not down.
-  const faults = act?.isForming ? null : describeFaults(pod);
-  return faults ?? (act === null ? "Drag across the map to partition it" : describeStep(act));
+  return act?.isForming ? null : (describeFaults(pod) ?? describeCutLinks(pod) ?? describeBalancers(pod));
 }
 
 const taskHeadlines: Readonly<Record<ActTask["do"], string>> = {
@@ -90,14 +94,12 @@ function describeStep({
 /** Beyond this many faults, only the first is described and the rest are counted. */
 const maxDescribedFaults = 2;
 
-/**
- * Describes the active site faults, or returns null. Covers faults that this console did not see being injected:
- * before a reload, from a second console or by the lesson.
- */
+/** Describes the active site faults, or returns null. */
 function describeFaults(pod: PodSnapshot): string | null {
   const sentences = pod.sites.flatMap((site) => describeSiteFault(pod, site) ?? []);
   if (sentences.length === 0) return null;
-  const primary = pod.sites.find(({ id }) => id === pod.view.primary);
+  const primaryName = primaryCityNameOf(pod);
+  const primary = pod.sites.find(({ city }) => city === primaryName);
   // There is space to name the primary too, unless it is the faulty site.
   if (sentences.length === 1 && primary !== undefined && describeSiteFault(pod, primary) === null)
     return `${sentences[0]} ${primary.city} is the ${primaryTerm(pod)}.`;
@@ -106,14 +108,11 @@ function describeFaults(pod: PodSnapshot): string | null {
     : `${sentences[0]} ${sentences.length - 1} more cities have faults.`;
 }
 
-function describeSiteFault(
-  { faults }: PodSnapshot,
-  { id, city, status, isUnreachable }: PodSiteSnapshot,
-): string | null {
-  const { paused, skewMs } = siteCondition(faults, id);
-  if (isUnreachable) return `${city} is unreachable.`;
-  if (status === "dead") return `${city} is down.`;
-  if (paused) return `${city} is paused.`;
+function describeSiteFault(pod: PodSnapshot, site: PodSiteSnapshot): string | null {
+  const { id, city } = site;
+  const absence = absenceOf(site, pod);
+  if (absence !== null) return `${city} is ${absence}.`;
+  const { skewMs } = siteCondition(pod.faults, id);
   if (skewMs === 0) return null;
   return `${city}'s clock is ${Math.abs(skewMs) / 1000} s ${skewMs > 0 ? "fast" : "slow"}.`;
 }

@@ -4,7 +4,7 @@ import { partitionHeadline } from "@/app/_shared/results/result-text";
 import type { NameOf } from "@/app/_shared/site/names";
 import { SiteMark } from "@/app/_shared/site/site-mark";
 import { isServedAcross } from "@/lib/protocol/deciders";
-import { capitalise, formatCount, listSides, sideNameMidSentence } from "@/lib/protocol/format";
+import { capitalise, formatCount, listOf, listSides, sideNameMidSentence } from "@/lib/protocol/format";
 import { type CitySituation, type SeatPartition, seatPartitionOf, toneOfSide } from "./situation";
 
 /** Banner naming the sides that this city cannot reach. */
@@ -77,9 +77,11 @@ export function SituationHeadline({
             {situation.alone ? "You are the server." : `You are the ${primary}.`}
           </Headline>
           <Subtext className="text-[1.3125rem]">
-            {situation.alone
-              ? "You hold all the data. There is no replica."
-              : `${before === null ? "" : `${before} `}Every write now goes through you.`}
+            <span aria-live={situation.outage === null ? undefined : "off"}>
+              {situation.alone
+                ? "You hold all the data. There is no replica."
+                : [before, describeRole(situation, nameOf)].filter(Boolean).join(" ")}
+            </span>
           </Subtext>
         </div>
       );
@@ -99,10 +101,22 @@ export function SituationHeadline({
       return (
         <>
           <Headline size="huge">Nobody can write.</Headline>
-          <Subtext>{`Keep trying. ${describeOutage(situation, primary, nameOf)}`}</Subtext>
+          <Subtext>
+            {/* A reason may count seconds, and a screen reader would announce each change. */}
+            <span aria-live="off">{`Keep trying. ${describeOutage(situation, nameOf)}`}</span>
+          </Subtext>
         </>
       );
   }
+}
+
+function describeRole(
+  { outage, rivals }: Extract<CitySituation, { is: "primary" }>,
+  nameOf: NameOf,
+): string | null {
+  if (outage !== null) return outage.refusal;
+  if (rivals.length === 0) return "Every write now goes through you.";
+  return `${listOf(rivals.map(nameOf))} also ${rivals.length === 1 ? "acts" : "act"} as primary.`;
 }
 
 /** Why this side cannot write. A client-only seat may still be routed to a side that can. */
@@ -115,14 +129,10 @@ function describeBlockedSide({ mine, others, hasSite }: SeatPartition): string {
 
 /** Explains why nobody can write. */
 function describeOutage(
-  { singleServer, next, obstacle, isBalancerDown }: Extract<CitySituation, { is: "dark" }>,
-  primary: string,
+  { singleServer, obstacle, isBalancerDown }: Extract<CitySituation, { is: "dark" }>,
   nameOf: NameOf,
 ): string {
   if (isBalancerDown) return "The load balancer is down, so no request reaches the database.";
   if (singleServer !== null) return `${nameOf(singleServer)} held all the data, and there is no standby.`;
-  if (obstacle !== null) return obstacle;
-  return next === null
-    ? `The cluster needs a working ${primary}.`
-    : `${nameOf(next)} is the ${primary}, but clients have not reached it yet.`;
+  return obstacle ?? "";
 }

@@ -1,6 +1,6 @@
+import { currentPrimariesOf } from "@/app/_shared/map/map-model";
 import type { Tone } from "@/app/_shared/phone/tone";
-import { describeRestore } from "@/app/_shared/site/cold-standby";
-import { describeNoMajority } from "@/app/_shared/site/majority";
+import { isInOutage, outageReasonOf } from "@/app/_shared/site/outage-reason";
 import { isServedAcross } from "@/lib/protocol/deciders";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-snapshot";
@@ -19,18 +19,24 @@ export type SeatPartition = {
 export type CitySituation =
   | { readonly is: "plain" }
   /** This site is primary. `alone`: it is a single server with no replicas. */
-  | { readonly is: "primary"; readonly alone: boolean; readonly cut: SeatPartition | null }
+  | {
+      readonly is: "primary";
+      readonly alone: boolean;
+      readonly cut: SeatPartition | null;
+      /** Other sites that act as primary. */
+      readonly rivals: readonly string[];
+      /** During an outage: why this site refuses writes, if it does. */
+      readonly outage: { readonly refusal: string | null } | null;
+    }
   | { readonly is: "cut"; readonly cut: SeatPartition }
   /**
    * No site can write, on any side.
    * `singleServer`: the server, in single-server mode.
-   * `next`: a new primary that clients have not reached yet.
-   * `obstacle`: why recovery is waiting (no quorum, or a backup being restored), in the projector's wording.
+   * `obstacle`: the reason, in the projector's wording.
    */
   | {
       readonly is: "dark";
       readonly singleServer: string | null;
-      readonly next: string | null;
       readonly obstacle: string | null;
       readonly isBalancerDown?: true;
     };
@@ -45,29 +51,38 @@ export function singleServerOf(pod: SeatPod | null): string | null {
   return pod?.view.cluster.mode === "single" ? (pod.view.members[0] ?? null) : null;
 }
 
-/** `isPrimary` comes from this tab's engine, which learns of a promotion before the server's snapshot does. */
-export function situationOf(pod: SeatPod | null, city: SiteId, isPrimary: boolean): CitySituation {
+/** `isPrimary` and `refusal` come from this tab's engine, which learns of a promotion before the server's snapshot does. */
+export function situationOf(
+  pod: SeatPod | null,
+  city: SiteId,
+  isPrimary: boolean,
+  refusal: string | null = null,
+): CitySituation {
   if (pod === null) return { is: "plain" };
   const { mode } = pod.view.cluster;
   const cut = partitionSeenFrom(pod, city);
   // The primary is healthy, but no write reaches it, so its phone goes dark too.
   if (pod.isBalancerDown && pod.outage?.firstOkMs === null)
-    return { is: "dark", singleServer: null, next: null, obstacle: null, isBalancerDown: true };
+    return { is: "dark", singleServer: null, obstacle: null, isBalancerDown: true };
   // The primary role means nothing when every site accepts writes.
   if (isPrimary && mode !== "active-active" && mode !== "quorum")
-    return { is: "primary", alone: mode === "single", cut };
-  // The projector reports the same outage.
-  if (pod.outage !== null && pod.outage.firstOkMs === null) {
-    const next =
-      cut === null ? pod.sites.find(({ id, status }) => id === pod.view.primary && status === "alive") : null;
     return {
-      is: "dark",
-      singleServer: singleServerOf(pod),
-      next: next?.id ?? null,
-      obstacle: describeNoMajority(pod) ?? describeRestore(pod),
+      is: "primary",
+      alone: mode === "single",
+      cut,
+      rivals: rivalsOf(pod, city),
+      outage: isInOutage(pod) ? { refusal } : null,
     };
-  }
+  // The projector reports the same outage.
+  if (isInOutage(pod))
+    return { is: "dark", singleServer: singleServerOf(pod), obstacle: outageReasonOf(pod) };
   return cut === null ? { is: "plain" } : { is: "cut", cut };
+}
+
+/** A snapshot that does not list this site as a primary is older than its promotion. */
+function rivalsOf(pod: SeatPod, city: SiteId): readonly string[] {
+  const primaries = currentPrimariesOf(pod);
+  return primaries.includes(city) ? primaries.filter((site) => site !== city) : [];
 }
 
 function partitionSeenFrom({ sides, sites }: SeatPod, city: SiteId): SeatPartition | null {

@@ -197,13 +197,13 @@ function podName({ act, snapshot, podSnapshot }: RunningSeat): string | undefine
 
 /** Having no primary while an act's cluster is starting does not count as an outage. */
 function displayedSituation(
-  { podSnapshot, site, offline }: RunningSeat,
+  { podSnapshot, site, offline, cannotWrite }: RunningSeat,
   isPrimary: boolean,
   isStarting: boolean,
 ): CitySituation {
   // An offline phone's last snapshot is stale.
   if (offline !== null) return { is: "plain" };
-  const situation = situationOf(podSnapshot, site, isPrimary);
+  const situation = situationOf(podSnapshot, site, isPrimary, cannotWrite);
   return isStarting && situation.is === "dark" ? { is: "plain" } : situation;
 }
 

@@ -1,3 +1,4 @@
+import { primaryCityNameOf } from "@/app/_shared/map/map-model";
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { type NameOf, namesOfClass, primaryTerm } from "@/app/_shared/site/names";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
@@ -5,7 +6,6 @@ import type { ActResult } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { Disruptions } from "./disruptions";
 import { explanationOf } from "./explanation";
-import { primaryCityNameOf } from "./live-map";
 import { commonMistake, Mistake, Predictions } from "./predictions";
 import { ActFooter, fitFontSize, ProjectorFrame, StaggeredLines, staggerDelay } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";

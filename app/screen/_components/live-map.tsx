@@ -1,4 +1,9 @@
-import { cascadeSourceOf, currentPrimariesOf, mapModelOf } from "@/app/_shared/map/map-model";
+import {
+  cascadeSourceOf,
+  currentPrimariesOf,
+  mapModelOf,
+  primaryCityNameOf,
+} from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import type { MapCity } from "@/app/_shared/map/types";
 import { WorldMap } from "@/app/_shared/map/world-map";
@@ -9,8 +14,10 @@ import {
   spellCount,
   unitOfTask,
 } from "@/app/_shared/results/result-text";
+import { absenceOf, describeCutLinks } from "@/app/_shared/site/absence";
 import { votersAmong } from "@/app/_shared/site/majority";
 import { namesOf, namesOfClass, primaryTerm } from "@/app/_shared/site/names";
+import { outageReasonOf } from "@/app/_shared/site/outage-reason";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useLandscape } from "@/app/_shared/ui/use-size";
 import { useTicking } from "@/app/_shared/ui/use-store";
@@ -59,6 +66,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
   const showsJoinPanel = useLandscape() && isAwaitingStudents(lab);
   const footerNote =
     (isPartitioned ? votingText : null) ??
+    (pod.isUnwritable && outageReasonOf(pod)) ??
     describeSilence(pod) ??
     subject?.footer ??
     describeLiveLosses(lab, pod) ??
@@ -66,7 +74,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
   const headline = isPartitioned
     ? partitionHeadline(parts)
     : (votingText ?? subject?.headline ?? connectedHeadline(pod, lab.cities));
-  const diagrams = isPartitioned ? [] : recentMechanisms(pod);
+  const diagrams = isPartitioned || pod.isUnwritable ? [] : recentMechanisms(pod);
   if (diagrams.length > 0)
     return (
       <ProjectorFrame isLong>
@@ -197,12 +205,13 @@ function describeHiddenFault(pod: PodSnapshot): string | null {
 
 /** The unreachable cities that `connectedHeadline` reports. */
 export function headlinedCities(pod: PodSnapshot): readonly string[] {
-  if (describeHiddenFault(pod) !== null || primaryCityNameOf(pod) !== null) return [];
+  if (pod.isUnwritable || describeHiddenFault(pod) !== null || primaryCityNameOf(pod) !== null) return [];
   return pod.sites.filter(({ isUnreachable }) => isUnreachable).map(({ city }) => city);
 }
 
 /** The headline while there is no partition or outage: the most notable fault, or else who accepts writes. */
 export function connectedHeadline(pod: PodSnapshot, cities: LabSnapshot["cities"] = []): string {
+  if (pod.isUnwritable) return "Nobody can write.";
   const unreachable = headlinedCities(pod);
   if (unreachable.length > 0) return `${describeUnreachable(unreachable)}.`;
   const hiddenFault = describeHiddenFault(pod);
@@ -220,14 +229,26 @@ export function connectedHeadline(pod: PodSnapshot, cities: LabSnapshot["cities"
     return `${primary} is the ${primaryTerm(pod)}.${voterText}`;
   }
   const writers = currentPrimariesOf(pod);
-  if (writers.length === 0) return `There is no ${primaryTerm(pod)}.`;
-  if (pod.view.primary !== null) return `Waiting for a ${primaryTerm(pod)}.`;
+  if (!everySiteWrites(pod.view.cluster.mode)) {
+    if (writers.length === 0) return `There is no ${primaryTerm(pod)}.`;
+    const sites = pod.sites.filter(({ id }) => writers.includes(id));
+    const isSplit = sites.length > 1 && sites.every(({ cannotWrite }) => cannotWrite === null);
+    return (
+      describeAbsent(sites, pod) ??
+      (isSplit ? `${spellCount(sites.length)} primaries at once.` : `Waiting for a ${primaryTerm(pod)}.`)
+    );
+  }
   const latencyMs = injectedLatencyOf(pod);
   if (latencyMs >= noticeableDelayMs) return `Network latency is ${seconds(latencyMs)}.`;
-  const downSites = pod.sites.filter((site) => writers.includes(site.id) && isDown(site));
-  if (downSites.length > 0) return describeDownSites(downSites, writers.length);
+  const joined = pod.sites.filter(({ status }) => status !== "empty");
+  const fault = describeAbsent(joined, pod) ?? describeCutLinks(pod);
+  if (fault !== null) return fault;
+  const refusing = joined.filter(
+    ({ cannotWrite, isReconnecting }) => cannotWrite !== null && !isReconnecting,
+  );
+  if (refusing.length > 0) return `${subjectOf(refusing)} not ready for writes.`;
   const hasClients = cities.some((city) => city.part === "customer" && city.isHere);
-  return hasClients ? `${spellCount(writers.length)} cities take writes.` : "Every city takes writes.";
+  return hasClients ? `${spellCount(joined.length)} cities take writes.` : "Every city takes writes.";
 }
 
 const isDown = (site: PodSiteSnapshot) => !isSiteRunning(site) && !site.isReconnecting;
@@ -243,10 +264,16 @@ function describeLostUpstream({ sites, view }: PodSnapshot): string | null {
 }
 
 /** Without a single primary a crash causes no outage or failover, so the headline has to report it. */
-function describeDownSites([first, ...more]: readonly PodSiteSnapshot[], writers: number): string {
-  if (1 + more.length === writers) return "Every city is down.";
-  const who = more.length === 0 ? `${first?.city} is` : `${spellCount(1 + more.length)} cities are`;
-  return `${who} down. The rest carry on.`;
+function describeAbsent(sites: readonly PodSiteSnapshot[], pod: PodSnapshot): string | null {
+  const absent = sites.filter((site) => !site.isReconnecting && absenceOf(site, pod) !== null);
+  const [kind, ...otherKinds] = new Set(absent.map((site) => absenceOf(site, pod)));
+  if (kind === undefined) return null;
+  const who = absent.length > 1 && absent.length === pod.sites.length ? "Every city is" : subjectOf(absent);
+  return `${who} ${otherKinds.length === 0 ? kind : "not responding"}.`;
+}
+
+function subjectOf(sites: readonly PodSiteSnapshot[]): string {
+  return sites.length === 1 ? `${sites[0]?.city} is` : `${spellCount(sites.length)} cities are`;
 }
 
 /** A delay that students notice, and that therefore deserves the headline. */
@@ -267,14 +294,6 @@ function hasSlowReplicas({ view, faults }: PodSnapshot): boolean {
 
 function isPrimaryCutFromCoordinator({ view, faults }: PodSnapshot): boolean {
   return view.primary !== null && linkCondition(faults, view.primary, "coordinator").cut;
-}
-
-/** Null unless there is exactly one primary, which is reachable and has taken up the role. */
-export function primaryCityNameOf(pod: PodSnapshot): string | null {
-  if (everySiteWrites(pod.view.cluster.mode)) return null;
-  const [primary, ...others] = currentPrimariesOf(pod);
-  const site = pod.sites.find(({ id }) => id === primary);
-  return others.length === 0 && site?.role === "primary" && !site.isUnreachable ? site.city : null;
 }
 
 /** The figure shown on a side: its voter count, the count that stops it writing, or its acknowledged writes. */

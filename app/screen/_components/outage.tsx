@@ -1,28 +1,20 @@
-import { useEffect, useRef, useState } from "react";
+import { useState } from "react";
 import { clientsIn } from "@/app/_shared/lab/attendance";
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import type { MapCity, MapLink } from "@/app/_shared/map/types";
 import { WorldMap } from "@/app/_shared/map/world-map";
-import { describeRestore } from "@/app/_shared/site/cold-standby";
+import { absenceOf } from "@/app/_shared/site/absence";
 import { describeNoMajority } from "@/app/_shared/site/majority";
 import { namesOf, primaryTerm } from "@/app/_shared/site/names";
+import { outageReasonOf } from "@/app/_shared/site/outage-reason";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import { describeBalancers } from "@/lib/faults/balancer";
-import type { Cluster } from "@/lib/protocol/cluster";
 import { formatCount, formatSetting, seconds } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
-import { isSiteRunning } from "@/lib/protocol/view";
-import { describeSeedWait } from "@/lib/snapshot/hints";
 import { liveSubjectOf } from "./live-subject";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
-
-/** Status text for clusters without automatic failover. */
-const noAutoFailoverText: Partial<Readonly<Record<Cluster["failover"], string>>> = {
-  manual: "Waiting for a manual failover.",
-  none: "Failover is turned off.",
-};
 
 type OutageProps = {
   readonly lab: LabSnapshot;
@@ -38,58 +30,42 @@ function useDowntime({ pod, outage }: OutageProps): { readonly value: string; re
   return { value: clockTime(ms), unit: "" };
 }
 
-/** How long the failure took to detect; null unless this page saw the detection happen. */
-function useDetectionMs(isGone: boolean, { pod, outage }: OutageProps): number | null {
-  const sawUndetected = useRef(false);
-  const [detectionMs, setDetectionMs] = useState<number | null>(null);
-  useEffect(() => {
-    if (!isGone) sawUndetected.current = true;
-    else if (sawUndetected.current && detectionMs === null) setDetectionMs(pod.nowMs - outage.lastOkMs);
-  }, [isGone, detectionMs, pod.nowMs, outage.lastOkMs]);
-  return detectionMs;
-}
-
-/** The "Nobody can write" screen: a large downtime counter above a map that follows the failover. */
-export function Outage(props: OutageProps) {
-  const { lab, pod, outage } = props;
-  const { value, unit } = useDowntime(props);
+/** The outage screen's map and status line. */
+export function outageModelOf({ lab, pod, outage }: OutageProps, oldPrimaryId: string | null) {
   const { cities } = mapModelOf(lab.cities, pod);
-  // Captured on mount, because the primary may change before the outage ends. A load balancer outage blames no site.
-  const [oldPrimaryId] = useState(() => (pod.isBalancerDown ? null : lastPrimaryOf(pod)));
   const oldPrimary = cities.find(({ id }) => id === oldPrimaryId);
   const isOver = outage.firstOkMs !== null;
   const newPrimary = cities.find(
     ({ id, state }) => id === pod.view.primary && state !== "dead" && (isOver || id !== oldPrimaryId),
   );
   const failed = pod.sites.find(({ id }) => id === oldPrimaryId);
-  const isGone = failed?.status === "dead" || failed?.status === "asleep";
-  const condition = failed?.isReconnecting ? "reconnecting" : isGone ? "down" : "silent";
-  const detectionMs = useDetectionMs(isGone, props);
-  const detectionText = detectionMs === null ? "" : `Detected after ${seconds(detectionMs)}. `;
   const term = primaryTerm(pod);
   const noMajority = describeNoMajority(pod);
   // If a partition leaves no majority, the leader has not failed: its own side can still reach it.
   const isSplitWithoutMajority = noMajority !== null && pod.sides.length > 0;
   // A primary that is only cut off is still running, and the partition is the cause to show.
   const isCutOff =
-    pod.sides.some(({ cities: side }) => side.some((id) => id === oldPrimaryId)) && failed?.status !== "dead";
+    failed?.status === "partitioned" ||
+    pod.sides.some(({ cities: side }) => side.some((id) => id === oldPrimaryId));
+  // A healthy primary can refuse writes too, for lack of a replica.
+  const isSilent =
+    failed !== undefined &&
+    (absenceOf(failed, pod) !== null || failed.status === "suspect" || pod.countdown !== undefined);
   const shown = cities.map(({ label: _, ...city }): MapCity => {
     if (city.id === newPrimary?.id) return { ...city, label: `${city.name} (${term})`, isHighlighted: true };
-    if (noMajority !== null && city.state === "dead" && city.id !== oldPrimaryId) {
-      const isUnreachable = pod.sites.some((site) => site.id === city.id && site.isUnreachable);
-      return { ...city, label: `${city.name} is ${isUnreachable ? "unreachable" : "down"}` };
-    }
+    const site = pod.sites.find(({ id }) => id === city.id);
+    const absence = site === undefined ? null : absenceOf(site, pod);
+    if (noMajority !== null && absence !== null && city.id !== oldPrimaryId)
+      return { ...city, label: `${city.name} is ${absence}` };
     if (city.id !== oldPrimary?.id || newPrimary !== undefined || isSplitWithoutMajority) return city;
-    if (isCutOff) return { ...city, label: `${city.name} is cut off`, isHighlighted: true };
-    return {
-      ...city,
-      state: "dead",
-      label: `${city.name} is ${failed?.isUnreachable ? "unreachable" : condition}`,
-      isHighlighted: true,
-    };
+    if (absence === null && isCutOff)
+      return { ...city, label: `${city.name} is cut off`, isHighlighted: true };
+    if (!isSilent) return city;
+    return { ...city, state: "dead", label: `${city.name} is ${absence ?? "silent"}`, isHighlighted: true };
   });
   const links = cities.flatMap(({ id, state }): MapLink | [] =>
     oldPrimary === undefined ||
+    !isSilent ||
     newPrimary !== undefined ||
     pod.sides.length > 0 ||
     id === oldPrimary.id ||
@@ -97,35 +73,36 @@ export function Outage(props: OutageProps) {
       ? []
       : { from: id, to: oldPrimary.id, kind: "waiting" },
   );
-  const promoting = pod.sites.some((site) => site.id !== oldPrimaryId && isSiteRunning(site))
-    ? "Promoting a replica."
-    : "No replica is left to promote.";
-  const failoverText =
-    noAutoFailoverText[pod.view.cluster.failover] ??
-    (term === "leader" ? "Electing a new leader." : promoting);
-  const waiting = isGone
-    ? `${detectionText}${failoverText}`
-    : term === "leader"
-      ? "Followers wait for their election timeout."
-      : "No failure detected yet.";
-  const statusText =
-    newPrimary === undefined
-      ? (noMajority ?? waiting)
-      : newPrimary.id === oldPrimaryId
-        ? "Writes have resumed."
-        : `${newPrimary.name} is the new ${term}.`;
+  const promotion =
+    newPrimary !== undefined && oldPrimaryId !== null && newPrimary.id !== oldPrimaryId
+      ? `${newPrimary.name} is the new ${term}.`
+      : null;
+  const statusText = isOver
+    ? (promotion ?? "Writes have resumed.")
+    : (outageReasonOf(pod) ?? promotion ?? "");
+  return { cities, shown, links, failed, isOver, statusText };
+}
+
+/** The "Nobody can write" screen: a large downtime counter above a map that follows the failover. */
+export function Outage(props: OutageProps) {
+  const { lab, pod } = props;
+  const { value, unit } = useDowntime(props);
+  // Captured on mount, because the primary may change before the outage ends. A load balancer outage blames no site.
+  const [oldPrimaryId] = useState(() => (pod.isBalancerDown ? null : lastPrimaryOf(pod)));
+  const { cities, shown, links, failed, isOver, statusText } = outageModelOf(props, oldPrimaryId);
+  const title = isOver ? ["Outage", "lasted"] : ["Nobody", "can write"];
   return (
     <ProjectorFrame>
       <main className="flex min-h-0 flex-1 flex-col">
         <div
           role="timer"
-          aria-label="Nobody can write"
+          aria-label={title.join(" ")}
           className="flex h-108 shrink-0 items-center justify-between gap-8 overflow-hidden bg-outage pr-23 pl-22 text-outage-ink portrait:h-auto portrait:flex-col portrait:items-start portrait:px-10 portrait:py-10"
         >
           <h1 className="text-wall-question leading-[0.92] font-strong whitespace-nowrap uppercase">
-            Nobody
+            {title[0]}
             <br />
-            can write
+            {title[1]}
           </h1>
           <strong
             className={`leading-none font-strong tracking-[-0.045em] whitespace-nowrap ${value.length > 3 ? "text-[17.5rem]" : "text-[25.875rem]"}`}
@@ -148,10 +125,8 @@ export function Outage(props: OutageProps) {
                 lab={lab}
                 right={
                   describeBalancers(pod) ??
-                  describeSeedWait(pod) ??
-                  describeRestore(pod) ??
                   (pod.live?.stranded && liveSubjectOf(pod, namesOf(pod))?.headline) ??
-                  (oldPrimary === undefined ? "" : statusText)
+                  statusText
                 }
               />
             }
@@ -212,7 +187,12 @@ export function SingleServerOutage(props: OutageProps) {
           links={links}
           margins={{ top: 5.6, right: 2.7, bottom: 3, left: 2.7 }}
           mark={0.36}
-          outageMark={{ city: server?.id ?? "", value, unit, label: "nobody can write" }}
+          outageMark={{
+            city: server?.id ?? "",
+            value,
+            unit,
+            label: props.outage.firstOkMs === null ? "nobody can write" : "of downtime",
+          }}
           head={<Headline>{`Everything was in ${server?.city}.`}</Headline>}
           foot={<ActFooter lab={lab} right={`${formatCount(clientCount, "client")}, no replica`} />}
         />

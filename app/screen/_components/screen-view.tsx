@@ -116,7 +116,7 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
 }
 
 /** The screen-reader announcement for a scene. Act results have none, because they are ordinary text on the page. */
-function announcementOf(scene: Scene, lab: LabSnapshot): string {
+export function announcementOf(scene: Scene, lab: LabSnapshot): string {
   switch (scene.show) {
     case "by-hand":
       return requestLines(scene.step, lab).join(" ");

@@ -1,4 +1,5 @@
 import type { Refusal } from "../../merge/typed-value";
+import { hasSyncSet } from "../../protocol/deciders";
 import { cityOf, describeLogPosition, listOf, seconds } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
@@ -120,8 +121,23 @@ function whyPrimaryCannot(writer: PrimaryReplica): string | null {
   if (acknowledgedLsn(writer) === null)
     return "The coordinator has not yet recorded which standbys are synchronous.";
   const oldest = writer.waiting.at(0);
-  if (oldest === undefined || oldest.lsn > writer.log.flushed.lsn) return null;
+  if (oldest === undefined) return whyNextWouldWait(writer);
+  if (oldest.lsn > writer.log.flushed.lsn) return null;
   return whyWaiting(writer, oldest.lsn);
+}
+
+/** With no write pending: the acknowledgements that the next one would need from standbys that are out of reach. */
+function whyNextWouldWait(writer: PrimaryReplica): string | null {
+  const { site, log, replicas } = writer;
+  if (site.view === null || !hasSyncSet(site.view.cluster)) return null;
+  const lsn = endOf(log).lsn + 1;
+  const sinceMono = site.now.mono - site.view.cluster.detector.timeoutMs;
+  const { sites, needed } = pendingAcksOf(writer, lsn);
+  const inReach = sites.filter(
+    (peer) =>
+      site.linkUp.get(peer) !== false && (replicas.get(peer)?.lastContactMono ?? sinceMono) >= sinceMono,
+  );
+  return inReach.length < needed ? whyWaiting(writer, lsn) : null;
 }
 
 /** Describes the replica acknowledgements that the write at `lsn` still needs. */

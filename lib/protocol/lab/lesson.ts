@@ -384,6 +384,8 @@ export const sideSnapshotSchema = z.object({
   canWrite: z.boolean(),
   /** Why no site on this side can acknowledge a write, with counts where they apply. */
   why: z.nullable(text),
+  /** No site here refuses writes, but none has acknowledged one since the last fault. */
+  isUnconfirmed: z.optional(z.literal(true)),
   /** Writes acknowledged on this side since the partition. */
   saved: count,
 });

@@ -13,7 +13,7 @@ import {
 
 // Each mask is shared by the schema and by `seatSnapshotOf`.
 const picked = {
-  pod: { id: true, preset: true, view: true, waitingFor: true, isBalancerDown: true },
+  pod: { id: true, preset: true, view: true, waitingFor: true, isBalancerDown: true, isUnwritable: true },
   outage: { firstOkMs: true },
   figures: { lostWrites: true },
   live: { values: true },

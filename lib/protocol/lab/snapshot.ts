@@ -102,6 +102,8 @@ export const podSnapshotSchema = z.object({
   trafficPerSec: z.number(),
   /** The outage under way or the last one; null before the first. */
   outage: z.nullable(outageSchema),
+  /** A fault has left no site writable. There is no `outage` to time, because no client has written yet. */
+  isUnwritable: z.optional(z.literal(true)),
   figures: podMetricsSchema,
   live: z.optional(liveReadingSchema),
   /** In a lab without a lesson: the last failover, the votes of the last partition once it has healed, and their diagrams. */

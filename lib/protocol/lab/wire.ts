@@ -249,7 +249,7 @@ export type LabClientEvents = {
 export type CommandDone = {
   readonly tookMs: number;
   readonly unreached: readonly SiteId[];
-  /** A sentence about the command's effect, or why it had none. Null if there is nothing to add. */
+  /** Always null. Released clients expect the field. */
   readonly follows: string | null;
   /** Only for `op`. */
   readonly outcome?: Outcome;

@@ -225,6 +225,6 @@ function reportFrom(site: string, pod: readonly string[]) {
         relayReason,
       };
     });
-  const engine = { lagOps: 0, discarded: [], diverged: null };
+  const engine = { lagOps: 0, diverged: null };
   return { engine, links, rates: new Map(), cannotWrite: null };
 }

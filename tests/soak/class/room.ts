@@ -54,7 +54,7 @@ export async function inRoom(
   const time = createTime(isWatched ? 1 : undefined);
   const ledger = createLedger(time, options.onStory);
   async function play(): Promise<void> {
-    const server = await startServer(lesson, time, createDice(seed, "server"), ledger);
+    const server = await startServer({ lesson }, time, createDice(seed, "server"), ledger);
     const around = { time, server, ledger, isWatched, mesh: createMesh(time, seed) };
     const phones: Phone[] = [];
     while (phones.length < options.students)
@@ -68,7 +68,7 @@ export async function inRoom(
   return [...ledger.violations];
 }
 
-async function seat(around: Surroundings, isBot: boolean, site?: SiteId): Promise<Phone> {
+export async function seat(around: Surroundings, isBot: boolean, site?: SiteId): Promise<Phone> {
   const claim = await around.server.process()?.lab.seating.claim({ site }, isBot);
   assert(claim?.ok === true, "the class has room");
   // A bot has no page to follow.

@@ -28,12 +28,19 @@ export type Server = {
 export type ServerFault = { readonly kind: "store outage" | "crash"; readonly forMs: number };
 export type ServerProcess = { readonly lab: Lab; readonly connect: () => Connection };
 
+type LabRequest = { readonly lesson: Lesson } | { readonly preset: string; readonly sites: number };
+
 export const diskFull = Object.assign(new Error("database or disk is full"), { code: "SQLITE_FULL" });
 const code = "BCDFGH" as LabCode;
 const metrics = { ...createMetrics(), count: () => {} };
 const noBots = { send: () => {}, secret: "", close: async () => {} };
 
-export async function startServer(lesson: Lesson, time: Time, dice: Dice, ledger: Ledger): Promise<Server> {
+export async function startServer(
+  request: LabRequest,
+  time: Time,
+  dice: Dice,
+  ledger: Ledger,
+): Promise<Server> {
   const disk = createMemoryStore();
   let running: ServerProcess | null = null;
   let timers = createSuspendable(time);
@@ -86,7 +93,7 @@ export async function startServer(lesson: Lesson, time: Time, dice: Dice, ledger
     running = { lab, connect: () => createConnection({ timing, rooms, isServerAlive, onError }) };
   }
 
-  await disk.append(code, [creationOf(lesson)]);
+  await disk.append(code, [creationOf(request)]);
   await boot();
   return {
     process: () => running,
@@ -98,13 +105,14 @@ export async function startServer(lesson: Lesson, time: Time, dice: Dice, ledger
   };
 }
 
-function creationOf(lesson: Lesson): LabEventOf<"created"> {
-  const setup = planLab({ lesson });
-  assert(setup.ok, "the lesson is valid");
+function creationOf(request: LabRequest): LabEventOf<"created"> {
+  const lesson = "lesson" in request ? request.lesson : null;
+  const setup = planLab(request);
+  assert(setup.ok, "the lab is valid");
   return {
     type: "created",
     code,
-    title: lesson.name,
+    title: lesson?.name ?? "",
     cluster: setup.value.cluster,
     sites: [...setup.value.sites],
     lesson,

@@ -126,7 +126,7 @@ test("[C45] manual failover waits for the operator or the former primary", () =>
   pod.run(10_000);
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 1 });
   expect(pod.snapshot().waitingFor).toBe(
-    "Mumbai is down. Failover is manual, so the operator must promote a replica.",
+    "Mumbai is unreachable. Failover is manual, so the operator must promote a replica.",
   );
   pod.mend("mumbai");
   pod.run(1100);
@@ -155,7 +155,7 @@ test("[C46] with no eligible site the view stays vacant and says why", () => {
   const pod = runningPod();
   for (const site of trio) pod.crash(site);
   pod.run(4000);
-  const why = "No site can be promoted. Mumbai is down. Pune is down. Delhi is down.";
+  const why = "No site can be promoted. Mumbai is unreachable. Pune is unreachable. Delhi is unreachable.";
   expect(pod.view()).toMatchObject({ primary: null, epoch: 1, reason: why });
   expect(pod.snapshot().waitingFor).toBe(why);
   pod.join("delhi");
@@ -211,7 +211,8 @@ test("[C51] [C46] losing all in-sync sites blocks promotion, and the reason stat
   pod.run(3500);
   pod.crash("mumbai");
   pod.run(3500);
-  const why = "No synchronous standby can be promoted. Pune is down. Promoting Delhi could lose writes.";
+  const why =
+    "No synchronous standby can be promoted. Pune is unreachable. Promoting Delhi could lose writes.";
   expect(pod.view()).toMatchObject({ primary: null, epoch: 1, reason: why });
   pod.join("mumbai");
   pod.run(100);
@@ -254,7 +255,7 @@ test("[C52] with an empty sync set only the last primary is eligible", () => {
   expect(pod.view()).toMatchObject({
     primary: null,
     reason:
-      "Only the old primary has every acknowledged write. Mumbai is down. Promoting Pune and Delhi could lose writes.",
+      "Only the old primary has every acknowledged write. Mumbai is unreachable. Promoting Pune and Delhi could lose writes.",
   });
   pod.join("mumbai");
   pod.run(100);

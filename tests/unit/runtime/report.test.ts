@@ -22,7 +22,7 @@ function createRig(others: number) {
       }),
     );
     report(to, {
-      engine: { lagOps: 0, discarded: [], diverged: null },
+      engine: { lagOps: 0, diverged: null },
       links,
       rates: new Map(),
       cannotWrite,

@@ -13,6 +13,7 @@ const all: SideSources = {
   customers: new Map(),
   reached: null,
   slowedMs: 0,
+  lastFaultMs: 5_000,
   nowMs: 10_000,
 };
 
@@ -42,4 +43,10 @@ test("a primary waiting for deliberately slowed disks counts as writable", () =>
   const canWrite = (slowedMs: number, nowMs: number) =>
     sideSnapshots([alone, rest], { ...all, refusals, slowedMs, nowMs })[0]?.canWrite;
   expect([canWrite(0, 11_600), canWrite(1500, 11_600), canWrite(1500, 15_000)]).toEqual([false, true, false]);
+});
+
+test("a side is unconfirmed until it has acknowledged a write since the last fault", () => {
+  const after = (lastFaultMs: number) =>
+    sideSnapshots([alone, rest], { ...all, lastFaultMs })[0]?.isUnconfirmed;
+  expect([after(9_800), after(9_950)]).toEqual([undefined, true]);
 });

@@ -31,7 +31,7 @@ function describeBookings(view: RunningSeat, key: string): string {
 function describeClientRole({ podSnapshot, site, city }: RunningSeat, nameOf: NameOf): string {
   const local = podSnapshot?.sites.find(({ id }) => id === site);
   if (local !== undefined)
-    return `You are a client in ${city}. ${isSiteRunning(local) ? "Someone else runs its data centre in this act." : "Its data centre is down."}`;
+    return `You are a client in ${city}. ${isSiteRunning(local) ? "Someone else runs its data centre in this act." : "Its data centre is not responding."}`;
   const [first, ...others] = podSnapshot?.view.members ?? [];
   if (first === undefined) return "Vote as often as you like.";
   const keepers =

@@ -109,7 +109,6 @@ test("the page's colour reflects the city's state", () => {
   expect(situationOf(pod("postgres-async", "mumbai", { outage }), site("tokyo"), false)).toEqual({
     is: "dark",
     singleServer: null,
-    next: "mumbai",
     obstacle: null,
   });
   // Without a quorum, no failover is announced.

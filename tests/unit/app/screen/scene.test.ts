@@ -117,8 +117,8 @@ test("active-active headlines report writers, failed sites, latency and clock sk
     sites: writers.map((site, i) => (i < count ? { ...site, status: "dead" as const } : site)),
   });
   expect([1, 2, 3].map((count) => connectedHeadline(without(count)))).toEqual([
-    `${writers[0]?.city} is down. The rest carry on.`,
-    "Two cities are down. The rest carry on.",
+    `${writers[0]?.city} is down.`,
+    "Two cities are down.",
     "Every city is down.",
   ]);
   const far = reduceFaults(
@@ -152,6 +152,9 @@ test("a headline gets the largest font size that fits on one line", () => {
 test("the partition headline says which sides accept writes", () => {
   const [north, south] = [aSide("North", [london]), aSide("South", [mumbai, lagos])];
   const silent = { canWrite: false, leaders: [] };
+  expect(partitionHeadline([north, { ...south, isUnconfirmed: true }])).toBe(
+    "Two primaries, one on each side.",
+  );
   expect(partitionHeadline([north, south])).toBe("Two primaries. Both accept writes.");
   expect(partitionHeadline([north, { ...south, ...silent }])).toBe("North can write. South cannot.");
   expect(partitionHeadline([north, { ...south, leaders: [mumbai, lagos] }])).toBe(

@@ -1,0 +1,44 @@
+import { everySiteWrites } from "@/lib/protocol/deciders";
+import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
+import { isSiteRunning } from "@/lib/protocol/view";
+import { describeSeedWait } from "@/lib/snapshot/hints";
+import { describeRestore } from "./cold-standby";
+import { describeNoMajority } from "./majority";
+
+/** True while no site can acknowledge a write. */
+export function isInOutage({ outage, isUnwritable }: Pick<SeatPod, "outage" | "isUnwritable">): boolean {
+  return outage?.firstOkMs === null || isUnwritable === true;
+}
+
+/** Why nobody can write, from the coordinator or the site that refuses. Null if neither has given a reason. */
+export function outageReasonOf(pod: SeatPod): string | null {
+  if (pod.isBalancerDown) return "The load balancer is down.";
+  return (
+    describeSeedWait(pod) ??
+    describeNoMajority(pod) ??
+    describeRestore(pod) ??
+    coordinatorReason(pod) ??
+    siteReason(pod)
+  );
+}
+
+function coordinatorReason({ sites, view, waitingFor }: SeatPod): string | null {
+  const suspect = sites.find(({ id, status }) => id === view.primary && status === "suspect");
+  // The coordinator's own sentence times the silence, and would disagree with the projector's countdown.
+  return suspect === undefined ? waitingFor : `${suspect.city} is not responding.`;
+}
+
+/** Under consensus, a leader without a majority does not explain why the majority cannot write. */
+function siteReason({ sites, view, sides }: SeatPod): string | null {
+  const { mode } = view.cluster;
+  const running = sites.filter((site) => isSiteRunning(site) && !site.isUnreachable);
+  if (running.length === 0) return "No site is responding.";
+  const [largest] = sides.toSorted((a, b) => b.cities.length - a.cities.length);
+  if (mode === "consensus" && largest?.why) return `${largest.name}: ${largest.why}`;
+  for (const { id, city, role, cannotWrite } of running) {
+    const isWriter = everySiteWrites(mode) || (id === view.primary && role !== "replica");
+    if (isWriter && cannotWrite !== null)
+      return cannotWrite.startsWith(city) ? cannotWrite : `${city}: ${cannotWrite}`;
+  }
+  return null;
+}

@@ -1,0 +1,37 @@
+import { expect, test } from "vitest";
+import { presets } from "@/lib/scenario/presets/all";
+import { randomCase } from "../soak/claims/case";
+import { judgeCase } from "../soak/claims/judge";
+
+/** Each of these once made a page say something false. */
+const regressions = [
+  "postgres-async 2 | crash B | 8s | isolate A",
+  "cockroachdb 2 | pause A",
+  "riak 3 | cut AB",
+  "zookeeper 2 quiet | crash B",
+  "etcd-raft 2 | pause B",
+  "mysql-group-replication-multi 2 | crash A",
+  "postgres-sync 2 | partition A",
+  "postgres-async 2 quiet | pause A | 1.5s | crash B",
+  "kafka 2 | cut AB | 8s | close A",
+  "postgres-sync 2 | crash B",
+  "postgres-sync 3 quiet | close C | 8s | cut AB",
+  "cassandra-local-quorum 4 quiet | crash C | 1.5s | isolate B | 1.5s | partition BC",
+  "keepalived-pair 3 | cut AB",
+  "kafka 3 quiet | isolate A",
+  "mysql-group-replication-multi 3 | cut AC",
+  "yjs 3 | pause C | 8s | cut AB",
+  "keepalived-pair 2 | cut AB | 8s | crash B",
+  "postgres-async 3 | partition A | 1.5s | isolate A | 8s | heal",
+];
+
+test.each([...regressions, ...presets.map((_, i) => randomCase(i + 1))])(
+  "the pages tell the truth after %s",
+  async (text) => {
+    const { claims, falseClaims, outage } = await judgeCase(text);
+    expect(falseClaims).toEqual([]);
+    // Silence is no way to pass.
+    expect(claims).not.toEqual([]);
+    expect([null, "explained"]).toContain(outage);
+  },
+);

@@ -1,0 +1,120 @@
+import { createElement, type ReactElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
+import { namesOf, primaryTerm } from "@/app/_shared/site/names";
+import { outageReasonOf } from "@/app/_shared/site/outage-reason";
+import { ConsoleStatus } from "@/app/console/_components/console-status";
+import { situationOf } from "@/app/lab/_components/situation";
+import { SituationHeadline } from "@/app/lab/_components/situation-headline";
+import { lastPrimaryOf, outageModelOf } from "@/app/screen/_components/outage";
+import { type Scene, sceneOf } from "@/app/screen/_components/scene";
+import { announcementOf } from "@/app/screen/_components/screen-view";
+import { must } from "@/lib/kernel/assert";
+import { siteCondition } from "@/lib/protocol/faults";
+import type { OpId } from "@/lib/protocol/ids";
+import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import { newSession } from "@/lib/protocol/session-token";
+import { runCommand } from "@/server/lab/commands";
+import { createLedger } from "../class/ledger";
+import { createMesh } from "../class/mesh";
+import type { Phone } from "../class/phone";
+import { seat } from "../class/room";
+import { startServer } from "../class/server";
+import { createDice, createTime } from "../class/time";
+import { type Case, settleMs, warmUpMs } from "./case";
+import type { Reading, Text } from "./judge";
+import { type Probed, probe } from "./truth";
+
+/** Plays a case in a lab without a lesson, reads its pages, and then probes its sites. */
+export function readLab({ preset, sites, isQuiet, steps }: Case): Promise<Reading> {
+  const time = createTime();
+  const ledger = createLedger(time);
+  async function play(): Promise<Reading> {
+    const server = await startServer({ preset, sites: sites.length }, time, createDice(1, "server"), ledger);
+    const { lab } = must(server.process(), "the server is running");
+    const around = { time, server, ledger, isWatched: false, mesh: createMesh(time, 1) };
+    const phones: Phone[] = [];
+    for (const site of sites) phones.push(await seat(around, false, site));
+    if (!isQuiet) await runCommand(lab, { do: "traffic", ratePerSec: 3, mix: { put: 1, get: 0 } });
+    await time.sleep(warmUpMs);
+    for (const step of steps) {
+      if ("waitMs" in step) {
+        await time.sleep(step.waitMs);
+        continue;
+      }
+      const { verb, byHand } = step;
+      const phone = phones.find(({ site }) => "site" in verb && site === verb.site);
+      if (verb.do === "heal") for (const each of phones) each.setOffline(false);
+      if (byHand === "close") phone?.close(true);
+      else if (byHand === "offline") phone?.setOffline(true);
+      else await runCommand(lab, verb);
+    }
+    await time.sleep(settleMs);
+    const snapshot = lab.snapshot();
+    const pod = must(snapshot.pods[0], "the lab has a pod");
+    const texts = [...teacherTexts(snapshot), ...phones.flatMap(phoneText)];
+    const probed = phones.map((phone) => probedOf(phone, siteCondition(pod.faults, phone.site).paused));
+    const truth = await probe(probed, pod.view.cluster.mode, time.sleep);
+    if (ledger.violations.size > 0) throw new Error([...ledger.violations].join("\n"));
+    return { source: "lab", pod, texts, truth };
+  }
+  return time.run(play());
+}
+
+/** One line for each element. */
+function textOf(page: ReactElement): string {
+  return renderToStaticMarkup(page)
+    .replaceAll("&#x27;", "'")
+    .replace(/(<[^>]+>)+/g, "\n");
+}
+
+function teacherTexts(lab: LabSnapshot): readonly Text[] {
+  const scene = sceneOf(lab);
+  const latest = { id: 1, text: "The last fault was injected", state: "done", note: null } as const;
+  const status = createElement(ConsoleStatus, { lab, pod: lab.pods[0] ?? null, server: "connected", latest });
+  return [
+    { page: "console", text: textOf(status) },
+    { page: "projector", text: announcementOf(scene, lab) },
+    { page: "outage screen", text: outageText(scene, lab) },
+  ];
+}
+
+/** The map draws its labels and footer only in a browser, so this reads what it is given. */
+function outageText(scene: Scene, lab: LabSnapshot): string {
+  if (scene.show !== "outage")
+    return ("pod" in scene && scene.pod?.isUnwritable && outageReasonOf(scene.pod)) || "";
+  const { shown, statusText } = outageModelOf({ lab, ...scene }, lastPrimaryOf(scene.pod));
+  return [...shown.map(({ label }) => label), statusText].join("\n");
+}
+
+function phoneText(phone: Phone): readonly Text[] {
+  const view = phone.tab()?.view();
+  // A stopped, paused or offline phone shows a screen about itself instead.
+  if (view?.part !== "site" || view.state !== "running" || phone.isOffline()) return [];
+  const pod = must(view.podSnapshot, "the phone has a snapshot");
+  const headline = createElement(SituationHeadline, {
+    situation: situationOf(pod, view.site, view.engine.role === "primary", view.cannotWrite),
+    primary: primaryTerm(pod),
+    before: null,
+    isTight: true,
+    nameOf: namesOf(pod),
+  });
+  return [{ page: "phone", reader: view.site, text: textOf(headline) }];
+}
+
+function probedOf(phone: Phone, isPaused: boolean): Probed {
+  const site = phone.tab()?.site();
+  return {
+    id: phone.site,
+    engine: () => site?.runtime()?.snapshot() ?? null,
+    isPaused,
+    isOffline: phone.isOffline(),
+    write(key) {
+      let isAcked = false;
+      const op = { f: "put", key, value: "probe" } as const;
+      site?.operate({ do: "op", session: key, opId: `${key}:1` as OpId, op, token: newSession }, (answer) => {
+        isAcked = answer.ok && answer.value?.status === "ok";
+      });
+      return () => isAcked;
+    },
+  };
+}
