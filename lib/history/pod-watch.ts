@@ -173,30 +173,17 @@ function watchRun(
   const loadMeter = createLoadMeter(sites, roles);
   const saved = createRecent<string, AckedWrite>(maxTrackedWrites);
   const mechanisms = createMechanisms({
+    cities,
+    changes: tenures.changes,
     judge,
     isLate: late.has,
     partition: partitions.latest,
     failovers: () => failoverTimer.all(tenures.changes()),
     staleReads: staleReads.reads,
   });
-  const parts = [
-    late,
-    mechanisms,
-    loadMeter,
-    siteLoads,
-    unreported,
-    judge,
-    conflictTracker,
-    tally,
-    outages,
-    service,
-    foregroundService,
-    steps,
-    partitions,
-    votes,
-    tenures,
-    failoverTimer,
-  ];
+  const writeTrackers = [unreported, judge, conflictTracker, tally, votes];
+  const serviceTrackers = [outages, service, foregroundService, steps, partitions, tenures, failoverTimer];
+  const parts = [late, mechanisms, loadMeter, siteLoads, ...writeTrackers, ...serviceTrackers];
   /** Each session's city, for writes that `saved` has evicted before the judge. */
   const homes = createRecent<string, SiteId>(maxTrackedWrites);
   const allClients = createWriteCounts(lostWithCity, (_, city) => city);
@@ -358,7 +345,8 @@ function watchRun(
         partitionVotes.entries.size > 0 || [...saved.entries.values()].some(({ isVote }) => isVote);
       const hasMerged = hasVotes && partitions.latest()?.healedMs != null;
       const merges = hasMerged ? this.act(nowMs).result.merges : null;
-      return { ...(failover && { failover }), merges, mechanisms: [...mechanisms.latest(nowMs, merges)] };
+      const latest = [...mechanisms.explain(nowMs, merges).latest()];
+      return { ...(failover && { failover }), merges, mechanisms: latest };
     },
     act(nowMs, plan) {
       const endMs = plan?.watched.toMs ?? nowMs;

@@ -56,7 +56,7 @@ export function ForkDiagram({ data, nameOf, own }: DiagramProps<"fork">) {
                   />
                 </p>
                 <Entries after={shared} count={writes} room={5} look={look} />
-                <p className={cx(fate === "discarded" && "text-diverged")}>
+                <p>
                   {formatCount(writes, unit)} {fate}
                 </p>
               </li>

@@ -64,7 +64,11 @@ export function MechanismDiagrams({
       className={`grid grid-cols-[repeat(auto-fit,minmax(min(24em,100%),1fr))] gap-x-[2.5em] gap-y-[1.5em] ${className}`}
     >
       {all.map((data) => (
-        <MechanismDiagram key={`${data.kind} ${data.atMs}`} data={data} {...rest} />
+        <MechanismDiagram
+          key={`${data.kind === "timeline" ? data.caption : data.kind} ${data.atMs}`}
+          data={data}
+          {...rest}
+        />
       ))}
     </section>
   );

@@ -12,6 +12,7 @@ export function RaftDiagram({ data, nameOf, own }: DiagramProps<"raft">) {
   const { voters, oldLeader, newLeader } = data;
   const leader = (newLeader ?? oldLeader).site;
   const rank = ({ site }: Voter) => (site === leader ? 0 : site === oldLeader.site ? 1 : 2);
+  const hasSteppedDown = ({ wasCandidate }: Voter) => newLeader === null && wasCandidate;
   const ordered = voters.toSorted((a, b) => rank(a) - rank(b));
   const sides = [...new Set(ordered.map(({ side }) => side))];
   const columns = Math.max(5, ...voters.map(({ entries, more }) => entries.length + Number(more > 0)));
@@ -40,7 +41,13 @@ export function RaftDiagram({ data, nameOf, own }: DiagramProps<"raft">) {
                   label={
                     <>
                       <SiteIcon
-                        state={voter.isDown ? "dead" : voter.site === leader ? "primary" : "replica"}
+                        state={
+                          voter.isDown
+                            ? "dead"
+                            : voter.site === leader && !hasSteppedDown(voter)
+                              ? "primary"
+                              : "replica"
+                        }
                         variant="raft"
                         className="size-[1.5em] shrink-0"
                       />
@@ -85,13 +92,14 @@ export function RaftDiagram({ data, nameOf, own }: DiagramProps<"raft">) {
 
 /** The voters that are up, on the same side as `voter`. */
 function reachOf(voter: Voter, { voters }: Raft): number {
-  return voters.filter(({ side, isDown }) => side === voter.side && !isDown).length;
+  return voters.filter(({ side, isDown, isSilent }) => side === voter.side && !isDown && !isSilent).length;
 }
 
 /** A follower reports an uncommitted entry only if it discards it, so a stranded leader's follower may hold more. */
 function isPartial(voter: Voter, data: Raft): boolean {
   const leader = data.voters.find(({ site }) => site === data.oldLeader.site);
   if (leader === undefined || leader.isDown || voter.isDown || leader.side !== voter.side) return false;
+  if (leader.isSilent || voter.isSilent) return false;
   const isCommitted = ({ entries }: Voter) => entries.every(({ state }) => state === "committed");
   return reachOf(leader, data) < majorityOf(data) && isCommitted(voter) && !isCommitted(leader);
 }
@@ -102,10 +110,15 @@ function noteOn(voter: Voter, data: Raft, nameOf: NameOf) {
     return (
       <b className="font-strong">{`won term ${newLeader.term} with ${newLeader.votedBy.length} of ${voters.length}`}</b>
     );
-  if (voter.site === oldLeader.site)
-    return `led term ${oldLeader.term}, ${voter.isDown ? "then stopped" : `on a side of ${reachOf(voter, data)}`}`;
+  const fate = voter.isDown ? "stopped" : voter.isSilent ? "went silent" : null;
+  if (voter.site === oldLeader.site) {
+    const led = `led term ${oldLeader.term}`;
+    if (fate !== null) return `${led}, then ${fate}`;
+    if (voter.side !== undefined) return `${led}, on a side of ${reachOf(voter, data)}`;
+    return voter.wasCandidate ? `${led}, then a candidate` : led;
+  }
   if (newLeader?.votedBy.includes(voter.site)) return `voted for ${nameOf(newLeader.site)}`;
-  if (voter.isDown) return "stopped";
+  if (fate !== null) return fate;
   const reach = reachOf(voter, data);
   if (!voter.wasCandidate || reach >= majorityOf(data)) return "";
   return (

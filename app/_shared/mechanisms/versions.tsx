@@ -18,13 +18,15 @@ export function VersionsDiagram({ data, nameOf, own }: DiagramProps<"versions">)
     ...version,
     tint: sideTints[i],
     isRejected: version.outcome === "rejected",
+    isLost: version.outcome === "lost",
   }));
   const hasRejection = tinted.some(({ isRejected }) => isRejected);
-  const other = hasRejection
-    ? "first: saved"
-    : versions.some(({ isShown }) => isShown)
-      ? "hidden"
-      : "sibling";
+  function fateOf({ isRejected, isLost, isShown }: (typeof tinted)[number]): string {
+    if (hasRejection) return isRejected ? "second: rejected" : "first: saved";
+    if (data.decidedBy) return isLost ? "saved, then lost" : "won";
+    if (isShown) return "shown";
+    return versions.some((each) => each.isShown) ? "hidden" : "sibling";
+  }
   const vectorOf = (counts: readonly number[] | undefined, writer?: string) =>
     vectors && counts && <Vector sites={vectors.sites} counts={counts} writer={writer} nameOf={nameOf} />;
   return (
@@ -58,9 +60,12 @@ export function VersionsDiagram({ data, nameOf, own }: DiagramProps<"versions">)
                 <Card
                   key={version.tint}
                   value={show(version)}
-                  className={cx(version.tint, version.isRejected && "*:first:line-through")}
+                  className={cx(
+                    version.tint,
+                    (version.isRejected || version.isLost) && "*:first:line-through",
+                  )}
                 >
-                  {version.isRejected ? "second: rejected" : version.isShown ? "shown" : other}
+                  {fateOf(version)}
                 </Card>
               ))}
           </div>
@@ -78,7 +83,20 @@ export function VersionsDiagram({ data, nameOf, own }: DiagramProps<"versions">)
   );
 }
 
-function captionOf({ versions, resolution, vectors }: Versions, nameOf: NameOf): string {
+const criteria: Readonly<Record<NonNullable<Versions["decidedBy"]>, string>> = {
+  timestamp: "last-write-wins keeps only the value with the latest timestamp",
+  updates: "only one copy is kept, chosen first by its update count",
+  revisions: "only one revision counts as the current one",
+  siblings: "the siblings were resolved by choosing one value",
+  rule: "the merge rule kept only one of the two",
+};
+
+function captionOf({ versions, resolution, vectors, decidedBy }: Versions, nameOf: NameOf): string {
+  const lost = versions.find(({ outcome }) => outcome === "lost");
+  if (decidedBy && typeof lost?.value === "number" && versions.every(({ value }) => value === lost.value))
+    return `Both writes produced ${lost.value}, and one update was lost: ${criteria[decidedBy]}.`;
+  if (lost && decidedBy)
+    return `The winning value did not include ${nameOf(lost.site)}’s write, and ${criteria[decidedBy]}.`;
   const rejected = versions.find(({ outcome }) => outcome === "rejected");
   if (rejected)
     return `${nameOf(rejected.site)}’s write conflicted with the one ordered before it, so its client got an error.`;

@@ -30,10 +30,16 @@ import type { TimeState } from "./time-bar";
 const minSpanMs = 100;
 /** The span shown when the run has no stops. */
 const defaultSpanMs = 4000;
-const noStops: Stops = { losses: [], staleReads: [], primaryChanges: [], mechanisms: [] };
+const noStops: Stops = {
+  losses: [],
+  staleReads: [],
+  primaryChanges: [],
+  mechanisms: [],
+  pictures: { losses: [], primaryChanges: [] },
+};
 
 /** What the diagram shows: a stop, or a point that the user selected (`index` is then null). */
-type DiagramFocus = Pick<Stop, "query" | "caption"> & {
+type DiagramFocus = Pick<Stop, "query" | "caption" | "pictures"> & {
   readonly kind: StopKind;
   readonly index: number | null;
 };
@@ -146,7 +152,7 @@ export function Why({
         </p>
       )}
       <MechanismDiagrams
-        all={nearestOfEachKind(found.mechanisms, query.toMs)}
+        all={focus.pictures ?? nearestOfEachKind(found.mechanisms, query.toMs)}
         nameOf={nameOf}
         className="mt-4 max-w-[100em] rounded-3xl bg-surface p-5 text-label lg:text-words"
       />
@@ -195,7 +201,7 @@ export function Why({
   );
 }
 
-/** A run may have several failovers, and the page explains one at a time. */
+/** For a stop that has no pictures of its own. */
 function nearestOfEachKind(all: readonly Mechanism[], atMs: number): readonly Mechanism[] {
   const distance = (each: Mechanism) => Math.abs(each.atMs - atMs);
   const byDistance = all.toSorted((a, b) => distance(a) - distance(b));

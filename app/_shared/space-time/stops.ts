@@ -3,6 +3,7 @@ import { type Loss, lossAt, type Stops } from "@/lib/history/space-time/losses";
 import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/history/space-time/space-time";
 import { unreachable } from "@/lib/kernel/assert";
 import { formatCount, listSides, seconds } from "@/lib/protocol/format";
+import type { Mechanism } from "@/lib/protocol/lab/mechanism";
 import type { NameOf } from "../site/names";
 
 /**
@@ -11,6 +12,7 @@ import type { NameOf } from "../site/names";
 export type Stop = {
   readonly atMs: number;
   readonly query: SpaceTimeQuery;
+  readonly pictures?: readonly Mechanism[] | undefined;
   readonly caption: (slice: SpaceTimeWindow | null) => readonly string[];
 };
 
@@ -45,9 +47,10 @@ export function groupStopsByKind(
   nameOf: NameOf,
   primary: PrimaryNoun,
 ): StopsByKind {
-  const { losses, staleReads, primaryChanges } = stops;
+  const { losses, staleReads, primaryChanges, pictures } = stops;
   return {
-    losses: losses.map((loss) => ({
+    losses: losses.map((loss, i) => ({
+      pictures: pictures.losses[i],
       atMs: loss.goneAtMs,
       query: { ...withContext(loss.savedAtMs, loss.goneAtMs), ops: [loss.op], areLost: true },
       caption: (slice) => {
@@ -68,7 +71,8 @@ export function groupStopsByKind(
         return [`${who()} read a stale value.`, `${who(missed)}’s write was acknowledged ${before}.`];
       },
     })),
-    primaryChanges: primaryChanges.map(({ site, before, atMs }) => ({
+    primaryChanges: primaryChanges.map(({ site, before, atMs }, i) => ({
+      pictures: pictures.primaryChanges[i],
       atMs,
       query: {
         fromMs: Math.max(0, atMs - electionMs),

@@ -5,7 +5,7 @@ import { Button } from "@/app/_shared/ui/button";
 import { Modal } from "@/app/_shared/ui/modal";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
-/** In a lab without a lesson, opens the diagrams of the last failover or merge, which the projector shows only briefly. */
+/** In a lab without a lesson, opens the diagrams of the last failover, election, merge or lost write. */
 export function MechanismsButton({ pod }: { readonly pod: PodSnapshot }) {
   const [isOpen, setOpen] = useState(false);
   const all = pod.latest?.mechanisms ?? [];

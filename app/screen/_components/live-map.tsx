@@ -164,8 +164,15 @@ function recentMechanisms({ latest, nowMs }: PodSnapshot): readonly Mechanism[] 
     (each) =>
       nowMs - each.atMs >= diagramShownMs.from &&
       nowMs - each.atMs < diagramShownMs.to &&
-      (each.kind !== "logs" || each.missed > 0),
+      replacesMap(each),
   );
+}
+
+/** Ordinary conflicts never stop, and during a failed election the class needs the map to repair the cluster. */
+function replacesMap(diagram: Mechanism): boolean {
+  if (diagram.kind === "versions") return diagram.isAfterHeal === true;
+  if (diagram.kind === "raft") return diagram.newLeader !== null;
+  return diagram.kind !== "logs" || diagram.missed > 0;
 }
 
 /** While nobody is writing there is no outage to show, but the timeout runs all the same. */

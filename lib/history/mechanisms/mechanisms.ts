@@ -1,18 +1,25 @@
 /** Derives the mechanism diagrams from a pod's trace. A trace that lacks the evidence for one yields none. */
 
+import { everySiteWrites } from "../../protocol/deciders";
 import type { ActResult } from "../../protocol/lab/lesson";
 import type { Mechanism } from "../../protocol/lab/mechanism";
 import type { TraceEvent } from "../../protocol/trace";
+import type { City } from "../../scenario/cities";
 import type { Attribution } from "../act/attribution";
 import { type Chronicle, createChronicle } from "../act/chronicle";
 import type { ObservedFailover } from "../act/failover-time";
 import type { OpFilter } from "../act/late-requests";
+import type { PrimaryChange } from "../act/tenures";
 import type { CompletedOp } from "../operations";
 import { type PartitionPeriod, sideOf } from "../outages/partitions";
 import type { StaleRead } from "../reads/stale-reads";
+import type { FreeRun } from "../timelines/free-play";
 import type { Judge } from "../writes/judge";
+import { conditionsOf } from "./conditions";
 import { createCopyTracker } from "./copies";
 import { versionsApart, versionsInConflict } from "./divergence";
+import { createExplanations, type Explanations } from "./explanations";
+import { createLostConflicts } from "./lost-conflict";
 import { crdtOf, lwwOf } from "./merges";
 import {
   createPrimaryReplicaTracker,
@@ -26,6 +33,8 @@ import { createScriptedPuts } from "./scripted-puts";
 
 /** The pod's other trackers. */
 type Sources = {
+  readonly cities: readonly City[];
+  readonly changes: () => readonly PrimaryChange[];
   readonly judge: Judge;
   readonly isLate: OpFilter;
   readonly partition: () => PartitionPeriod | null;
@@ -55,8 +64,7 @@ export type Mechanisms = {
     attribution?: Attribution,
     isShown?: OpFilter,
   ) => readonly Mechanism[];
-  /** Those of the last failover or healed partition. They change rarely, unlike those of reads. */
-  readonly latest: (nowMs: number, merges: ActResult["merges"]) => readonly Mechanism[];
+  readonly explain: (nowMs: number, merges: ActResult["merges"]) => Explanations;
 };
 
 /** A promotion and the new primary's own record of it are at most this far apart, unless it has a backup to restore. */
@@ -64,7 +72,9 @@ const sameFailoverMs = 60_000;
 /** By this long after a heal the sides have merged and reported. */
 const settledMs = 15_000;
 
-export function createMechanisms({ judge, isLate, partition, failovers, staleReads }: Sources): Mechanisms {
+export function createMechanisms(sources: Sources): Mechanisms {
+  const { cities, changes, judge, isLate, partition, failovers, staleReads } = sources;
+  const conflicts = createLostConflicts(judge);
   const primaryReplica = createPrimaryReplicaTracker();
   const raft = createRaftTracker();
   const quorum = createQuorumTracker();
@@ -169,6 +179,7 @@ export function createMechanisms({ judge, isLate, partition, failovers, staleRea
     ended(operation) {
       chronicle.ended(operation);
       scriptedPuts.ended(operation);
+      if (everySiteWrites(view.mode)) conflicts.ended(operation);
       if (view.mode === "quorum") quorum.ended(operation);
     },
     view: () => view,
@@ -177,6 +188,8 @@ export function createMechanisms({ judge, isLate, partition, failovers, staleRea
     scriptedPuts,
     all(nowMs, merges, attribution, isShown = (op) => !isLate(op)) {
       const logFilter = attribution && isShown;
+      const run = freeRunOf(chronicle, cities, nowMs);
+      const failed = attribution ? null : raft.failedElection(run, changes().at(-1)?.atMs ?? 0, nowMs);
       const stale = staleReads(isShown);
       return [
         ...ofPromotions(
@@ -185,17 +198,36 @@ export function createMechanisms({ judge, isLate, partition, failovers, staleRea
         ),
         view.mode === "active-passive" ? primaryReplica.staleReadLogs(stale, writeFacts(logFilter)) : null,
         ...ofMerges(merges, partition()),
-        raft.diagram(partition(), nowMs, attribution !== undefined, isShown),
+        failed ?? raft.diagram(run, partition(), attribution !== undefined, isShown),
         quorum.diagram(stale, isShown),
       ].filter(isDrawn);
     },
-    latest(nowMs, merges) {
-      if (view.mode === "active-active") return ofHeal(nowMs, merges);
-      if (view.mode === "active-passive")
-        return ofPromotions(primaryReplica.promotions().slice(-1)).filter(isDrawn);
-      const election = raft.diagram(partition(), nowMs, false, () => true);
-      return election?.newLeader ? [election] : [];
-    },
+    explain: (nowMs, merges) =>
+      createExplanations({
+        run: freeRunOf(chronicle, cities, nowMs),
+        judge,
+        raft,
+        conflicts,
+        cut: partition(),
+        changes: changes(),
+        promotions: primaryReplica.promotions(),
+        ofPromotion: (promotion) => ofPromotions([promotion]).filter(isDrawn),
+        merged: view.mode === "active-active" ? ofHeal(nowMs, merges) : [],
+      }),
+  };
+}
+
+function freeRunOf(chronicle: Chronicle, cities: readonly City[], endMs: number): FreeRun {
+  const events = chronicle.events(endMs + 1);
+  return {
+    events,
+    endMs,
+    promotions: events.filter((event) => event.kind === "role").filter(({ role }) => role === "primary"),
+    conditions: conditionsOf(
+      events,
+      cities.map(({ id }) => id),
+    ),
+    nameOf: (site) => cities.find(({ id }) => id === site)?.city ?? site,
   };
 }
 

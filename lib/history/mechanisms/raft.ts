@@ -3,8 +3,12 @@
 import type { MechanismOf } from "../../protocol/lab/mechanism";
 import type { Election, TraceEvent } from "../../protocol/trace";
 import type { OpFilter } from "../act/late-requests";
+import type { PrimaryChange } from "../act/tenures";
+import { faultStartMs } from "../outages/absences";
 import type { PartitionPeriod } from "../outages/partitions";
-import { type EventOf, siteOf } from "../outcomes";
+import type { EventOf } from "../outcomes";
+import type { FreeRun } from "../timelines/free-play";
+import { type Condition, conditionAt } from "./conditions";
 
 type Raft = MechanismOf<"raft">;
 type Term = Election & {
@@ -21,42 +25,53 @@ type Sighting = {
   readonly atMs: number;
 };
 /** From a fault until the first repair. */
-type Incident = { readonly fromMs: number; toMs: number | null; readonly down: string[]; isPlanned: boolean };
+type Incident = { readonly fromMs: number; toMs: number | null; readonly isPlanned: boolean };
+type Candidacy = { readonly site: string; readonly atMs: number; toMs: number | null };
+type RaftRecord = {
+  readonly terms: readonly Term[];
+  readonly sightings: ReadonlyMap<string, readonly Sighting[]>;
+  readonly candidacies: readonly Candidacy[];
+};
+/** What a diagram covers: the leader at `fromMs`, and the logs at `untilMs`. */
+type Scene = Omit<Condition, "atMs"> & { readonly fromMs: number; readonly untilMs: number };
 
 const maxSightings = 10_000;
+/** Less than the time between any two events. */
+const instantMs = 0.0001;
 const maxKept = 100;
 const entriesBefore = 3;
 const entriesShown = 7;
-const stops = ["crash", "pause"];
-const cuts = ["partition", "isolate"];
+const failures = ["crash", "pause", "partition", "isolate"];
 const repairs = ["heal", "reconnect", "restart", "resume"];
 
 export function createRaftTracker() {
   const terms: Term[] = [];
   const incidents: Incident[] = [];
   const sightings = new Map<string, Sighting[]>();
-  const candidacies: { readonly site: string; readonly atMs: number }[] = [];
+  const candidacies: Candidacy[] = [];
+  const record = { terms, sightings, candidacies };
   let isActive = false;
 
-  function onFault({ verb, fields, atMs, cause }: EventOf<"fault">): void {
+  function onFault(event: EventOf<"fault">): void {
+    const { verb, atMs, cause } = event;
     const open = incidents.findLast(({ toMs }) => toMs === null);
     const isPlanned = cause === "planned";
     // A phone that wakes up does not end the teacher's fault.
     if (repairs.includes(verb) && open !== undefined && (isPlanned || !open.isPlanned)) open.toMs = atMs;
-    if (!stops.includes(verb) && !cuts.includes(verb)) return;
+    if (!failures.includes(verb)) return;
     if (open !== undefined && isPlanned && !open.isPlanned) open.toMs = atMs;
-    const incident = open?.toMs === null ? open : { fromMs: atMs, toMs: null, down: [], isPlanned };
+    const incident = open?.toMs === null ? open : { fromMs: faultStartMs(event), toMs: null, isPlanned };
     if (incident !== open && incidents.push(incident) > maxKept) incidents.shift();
-    if (stops.includes(verb) && isPlanned === incident.isPlanned) incident.down.push(siteOf(fields) ?? "");
   }
 
   function add(event: TraceEvent): void {
     const { site, atMs } = event;
     if (event.kind === "view") isActive = event.mode === "consensus";
     if (!isActive) return;
+    if (event.kind === "role") for (const each of candidacies) if (each.site === site) each.toMs ??= atMs;
     if (event.kind === "fault") onFault(event);
     else if (event.kind === "role" && event.role === "candidate") {
-      if (candidacies.push({ site, atMs }) > maxKept) candidacies.shift();
+      if (candidacies.push({ site, atMs, toMs: null }) > maxKept) candidacies.shift();
     } else if (event.kind === "role" && event.election) {
       if (terms.some(({ term }) => term === event.epoch)) return;
       terms.push({ ...event.election, site, term: event.epoch, atMs });
@@ -77,55 +92,109 @@ export function createRaftTracker() {
   }
 
   function diagram(
+    { conditions, endMs: nowMs }: FreeRun,
     partition: PartitionPeriod | null,
-    nowMs: number,
     prefersPlanned: boolean,
     isShown: OpFilter,
   ): Raft | null {
     const incident = incidents.findLast(({ isPlanned }) => isPlanned || !prefersPlanned) ?? incidents.at(-1);
     if (!isActive || incident === undefined) return null;
     const untilMs = incident.toMs ?? nowMs;
-    const held = terms.filter(({ atMs }) => atMs <= untilMs).sort((a, b) => a.term - b.term);
-    const before = held.findLast(({ atMs }) => atMs <= incident.fromMs);
-    const latest = held.at(-1);
-    if (before === undefined || latest === undefined) return null;
-    const elected = latest === before ? null : latest;
-    const log = createCommittedLog(sightings, terms, untilMs, isShown);
-    const pivot = elected?.index ?? log.committedIndex + 1;
-    const earlier = log.shownBefore(pivot);
-    const firstIndex = Math.max(
-      earlier.at(-entriesBefore) ?? 1,
-      log.committedIndex === 0 ? before.index + 1 : 0,
-    );
-    const sides =
-      partition !== null && (partition.healedMs ?? nowMs) >= incident.fromMs && partition.sinceMs <= untilMs
-        ? partition.sides
-        : [];
-    const voters = latest.voters.flatMap((site) => {
-      const entries = log.heldBy(site, firstIndex);
-      const side = sides.findIndex(({ sites }) => sites.includes(site));
-      const wasCandidate = candidacies.some(
-        (each) => each.site === site && each.atMs >= incident.fromMs && each.atMs <= untilMs,
-      );
-      const marks = {
-        ...(wasCandidate && { wasCandidate }),
-        ...(side !== -1 && { side }),
-        ...(incident.down.includes(site) && { isDown: true as const }),
-      };
-      return entries === null ? [] : { site, ...marks, ...entries };
-    });
-    if (voters.length < latest.voters.length) return null;
-    return {
-      kind: "raft",
-      atMs: elected?.atMs ?? incident.fromMs,
-      oldLeader: { site: before.site, term: before.term },
-      newLeader: elected && { site: elected.site, term: elected.term, votedBy: elected.votedBy },
-      firstIndex: log.shownBefore(firstIndex).length + 1,
-      voters,
-    };
+    const { fromMs } = incident;
+    const isApart =
+      partition !== null && (partition.healedMs ?? nowMs) >= fromMs && partition.sinceMs <= untilMs;
+    const sides = isApart ? partition.sides.map(({ sites }) => sites) : [];
+    const { stopped } = conditionAt(conditions, untilMs - instantMs);
+    return draw(record, { fromMs, untilMs, sides, stopped }, isShown);
   }
 
-  return { add, diagram };
+  return {
+    add,
+    diagram,
+    election: (run: FreeRun, change: PrimaryChange) => electionOf(record, run, change),
+    failedElection: (run: FreeRun, fromMs: number, toMs: number) =>
+      failedElectionOf(record, run, fromMs, toMs),
+  };
+}
+
+/** The election behind a change of leader, with the logs as they were just before the next fault, repair or election. */
+function electionOf(
+  record: RaftRecord,
+  { conditions, endMs }: FreeRun,
+  { site, before, atMs }: PrimaryChange,
+): Raft | null {
+  const later = [...conditions, ...record.terms].filter((each) => each.atMs > atMs);
+  const untilMs = Math.min(endMs, ...later.map((each) => each.atMs - instantMs));
+  const drawn = draw(record, { ...conditionAt(conditions, atMs), fromMs: atMs - instantMs, untilMs });
+  return drawn?.oldLeader.site === before && drawn.newLeader?.site === site ? drawn : null;
+}
+
+/** The last time between `fromMs` and `toMs` that a site asked for votes while no majority was in reach. */
+function failedElectionOf(
+  record: RaftRecord,
+  { conditions, endMs }: FreeRun,
+  fromMs: number,
+  toMs: number,
+): Raft | null {
+  const scenes = conditions.map((each, i) => ({
+    ...each,
+    fromMs: each.atMs,
+    untilMs: (conditions[i + 1]?.atMs ?? endMs) - instantMs,
+  }));
+  const failed = scenes.findLast((scene) => {
+    const term = record.terms.findLast(({ atMs }) => atMs <= scene.untilMs);
+    if (scene.fromMs < fromMs || scene.fromMs >= toMs || !term || term.atMs > scene.fromMs) return false;
+    const running: readonly string[] = term.voters.filter((site) => !scene.stopped.has(site));
+    const hasMajority = (scene.sides.length > 0 ? scene.sides : [running]).some(
+      (side) => 2 * running.filter((site) => side.includes(site)).length > term.voters.length,
+    );
+    return !hasMajority && running.some((site) => wasCandidateIn(scene, site, record));
+  });
+  return failed ? draw(record, failed) : null;
+}
+
+function wasCandidateIn({ fromMs, untilMs }: Scene, site: string, { candidacies }: RaftRecord): boolean {
+  return candidacies.some(
+    (each) => each.site === site && each.atMs <= untilMs && (each.toMs ?? untilMs) >= fromMs,
+  );
+}
+
+function draw(record: RaftRecord, scene: Scene, isShown: OpFilter = () => true): Raft | null {
+  const { terms, sightings } = record;
+  const { fromMs, untilMs, sides, stopped } = scene;
+  const held = terms.filter(({ atMs }) => atMs <= untilMs).sort((a, b) => a.term - b.term);
+  const before = held.findLast(({ atMs }) => atMs <= fromMs);
+  const latest = held.at(-1);
+  if (before === undefined || latest === undefined) return null;
+  const elected = latest === before ? null : latest;
+  const log = createCommittedLog(sightings, terms, untilMs, isShown);
+  const pivot = elected?.index ?? log.committedIndex + 1;
+  const earlier = log.shownBefore(pivot);
+  const firstIndex = Math.max(
+    earlier.at(-entriesBefore) ?? 1,
+    log.committedIndex === 0 ? before.index + 1 : 0,
+  );
+  const voters = latest.voters.flatMap((site) => {
+    const entries = log.heldBy(site, firstIndex);
+    const side = sides.findIndex((sites) => sites.includes(site));
+    const wasCandidate = wasCandidateIn(scene, site, record);
+    const stoppage = stopped.get(site);
+    const marks = {
+      ...(wasCandidate && { wasCandidate }),
+      ...(side !== -1 && { side }),
+      ...(stoppage && (stoppage === "silent" ? { isSilent: true as const } : { isDown: true as const })),
+    };
+    return entries === null ? [] : { site, ...marks, ...entries };
+  });
+  if (voters.length < latest.voters.length) return null;
+  return {
+    kind: "raft",
+    atMs: elected?.atMs ?? fromMs,
+    oldLeader: { site: before.site, term: before.term },
+    newLeader: elected && { site: elected.site, term: elected.term, votedBy: elected.votedBy },
+    firstIndex: log.shownBefore(firstIndex).length + 1,
+    voters,
+  };
 }
 
 /** The log on which the cluster agreed in the end, and how much of it was committed by `untilMs`. */

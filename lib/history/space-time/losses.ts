@@ -64,10 +64,19 @@ export type Stops = {
   readonly staleReads: readonly StaleRead[];
   readonly primaryChanges: readonly PrimaryChange[];
   readonly mechanisms: readonly Mechanism[];
+  /** The pictures of each loss and each change of primary, by its index above. */
+  readonly pictures: Readonly<Record<"losses" | "primaryChanges", readonly (readonly Mechanism[])[]>>;
 };
 
 export function stopsOf(watch: PodWatch, nowMs: number, { life }: SpaceTime): Stops {
   const losses = groupLosses([...watch.losses(nowMs), ...watch.unlocatedLosses(nowMs)], life);
-  const mechanisms = watch.act(nowMs).mechanisms();
-  return { losses, staleReads: watch.staleReads(), primaryChanges: watch.primaryChanges(), mechanisms };
+  const { mechanisms, evidence, result } = watch.act(nowMs);
+  const { ofLoss, ofChange } = evidence().mechanisms.explain(nowMs, result.merges);
+  const writes = new Map(evidence().judge.lost().map((write) => [write.op, write]));
+  const primaryChanges = watch.primaryChanges();
+  const pictures = {
+    losses: losses.map(({ op }) => writes.get(op)).map((write) => (write ? ofLoss(write) : [])),
+    primaryChanges: primaryChanges.map(ofChange),
+  };
+  return { losses, staleReads: watch.staleReads(), primaryChanges, mechanisms: mechanisms(), pictures };
 }

@@ -3,8 +3,9 @@
 import { formatDuration } from "../../protocol/format";
 import { isAckedWrite } from "../act/chronicle";
 import { type ReadBack, slowestReadBackOf } from "../act/episodes";
-import { downtimeOf, type Lane, type Step, type Timeline, timeline, writesLane } from "./lanes";
+import { downtimeOf, writesLane } from "./lanes";
 import type { Story } from "./story";
+import { type Lane, type Step, type Timeline, timeline } from "./timeline";
 
 function primaryLane({ old, next, nameOf }: Story, failedMs: number, gap: string): Lane {
   const tenure = (of: Story["old"]): Step[] => (of ? [[of.atMs, "primary", nameOf(of.site)]] : []);

@@ -6,8 +6,9 @@ import { isBackground } from "../../protocol/seat-name";
 import { isAckedWrite } from "../act/chronicle";
 import { healthyChangesOf, twoPrimariesOf } from "../act/episodes";
 import { isLoss } from "../writes/key-state";
-import { cityLane, type Step, siteLane, type Timeline, timeline } from "./lanes";
+import { cityLane, siteLane } from "./lanes";
 import type { Story } from "./story";
+import { type Step, type Timeline, timeline } from "./timeline";
 
 export function flappingTimeline(story: Story): Timeline | null {
   const { fault, old, events, promotions, cluster, nameOf } = story;

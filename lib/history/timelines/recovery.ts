@@ -6,17 +6,9 @@ import { capitalise, formatCount, formatDuration } from "../../protocol/format";
 import { isArchive } from "../act/chronicle";
 import { operatorWaitOf } from "../act/episodes";
 import type { Period } from "../act/load";
-import {
-  cityLane,
-  downtimeOf,
-  type Lane,
-  type Step,
-  siteLane,
-  type Timeline,
-  timeline,
-  writesLane,
-} from "./lanes";
+import { cityLane, downtimeOf, siteLane, writesLane } from "./lanes";
 import type { Story } from "./story";
+import { type Lane, type Step, type Timeline, timeline } from "./timeline";
 
 export function outageTimeline(story: Story): Timeline | null {
   const { fault, old, next, result, unit, nameOf, endMs } = story;

@@ -145,6 +145,8 @@ const raftSchema = z.object({
       /** The index of its side of the partition. */
       side: z.optional(count),
       isDown: z.optional(z.literal(true)),
+      /** The lab lost contact with it, and cannot tell whether it was running. */
+      isSilent: z.optional(z.literal(true)),
       /** It asked for votes during the fault. */
       wasCandidate: z.optional(z.literal(true)),
       entries: z.array(z.object({ term: count, state: z.enum(["committed", "pending", "replaced"]) })),
@@ -214,6 +216,10 @@ const versionsSchema = z.object({
       isShown: z.optional(z.literal(true)),
     }),
   ),
+  /** What chose between the versions, if one was lost. */
+  decidedBy: z.optional(z.enum(["timestamp", "updates", "revisions", "siblings", "rule"])),
+  /** The lost version was written during a partition, which healed at `atMs`. */
+  isAfterHeal: z.optional(z.literal(true)),
   resolution: z.optional(writtenValueSchema),
   /** The sites whose counters a `vector` lists, and the version that both writers had seen. */
   vectors: z.optional(z.object({ sites, ancestor: concurrentWritesSchema.shape.ancestor })),

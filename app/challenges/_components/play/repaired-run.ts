@@ -25,7 +25,10 @@ export function repairedRunOf(attempt: Attempt, finished: SoloRun): RepairedRun 
     traffic: traffic.map((client) => ({ ...client, toMs: Math.min(client.toMs ?? endMs, endMs) })),
     timeline: [...timeline, ...repairs.map((verb) => ({ ...verb, atMs: endMs }))],
   };
-  const stops = createSoloRun(scenario, scenario.durationMs).stops();
-  if (Object.values(stops).every(({ length }) => length === 0)) return null;
+  const { losses, staleReads, primaryChanges, mechanisms } = createSoloRun(
+    scenario,
+    scenario.durationMs,
+  ).stops();
+  if ([losses, staleReads, primaryChanges, mechanisms].every(({ length }) => length === 0)) return null;
   return { scenario, focusMs: moveAtMs(attempt.challenge, attempt.moves.length - 1) };
 }
