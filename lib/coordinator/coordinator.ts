@@ -17,6 +17,7 @@ import {
   restartSilenceTimers,
 } from "./detector";
 import { whyIneligible } from "./eligible";
+import { trackEmptyDisks } from "./empty-disks";
 import { replaceSeed, reseedAfterDiskLoss } from "./generation";
 import { withInvariantChecks } from "./invariants";
 import { answerBeat, endLease, onFenced } from "./lease";
@@ -143,6 +144,7 @@ function onHeartbeat(turn: Turn, member: Member, beat: Heartbeat): void {
   }
   noteOnce(turn, `witnesses of ${member.site}`, null);
   member.report = beat;
+  trackEmptyDisks(turn, member, beat);
   if (member.beatsMono.push(now) > maxBeatsKept) member.beatsMono.shift();
   member.countedFrom = now;
   if (beat.viewNumber < pod.view.number) sendView(turn, member.site);
@@ -250,6 +252,7 @@ function onForget(turn: Turn, member: Member): void {
   if (!member.connected) member.status = "empty";
   pod.syncSet = pod.syncSet.filter((site) => site !== member.site);
   if (pod.incumbent?.primary === member.site) pod.incumbent = { ...pod.incumbent, diskLost: true };
+  if (pod.incumbent !== null) pod.emptyDisks.set(member.site, member.incarnation);
   persistMemory(turn);
   note(turn, `${cityOf(member.site)} has lost its data.`);
 }

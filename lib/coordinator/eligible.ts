@@ -3,6 +3,7 @@ import { cityOf, listOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { comparePositions, origin } from "../protocol/position";
 import { promotionQuorumSize } from "../protocol/quorum";
+import { hasEmptyDisk } from "./empty-disks";
 import { hasAppliedView, listCities, type Member, memberOf, type PodState, viewMembers } from "./pod";
 
 const obstacles = {
@@ -16,6 +17,7 @@ const obstacles = {
   unreported: "has not reported its log position yet",
   rebuilding: "is still copying its data",
   outdated: "has data from an older configuration",
+  blank: "has an empty disk and needs a primary to copy from",
   lacking: "may be missing acknowledged writes",
   behind: "is missing the old primary's last writes",
 } as const;
@@ -33,6 +35,7 @@ export function whyIneligible(pod: PodState, { site, report, status, left }: Mem
   if (report === null) return "unreported";
   if (report.role === "rebuilding") return "rebuilding";
   if (report.generation !== pod.view.generation) return "outdated";
+  if (hasEmptyDisk(pod, memberOf(pod, site))) return "blank";
   return holdsEverything(pod, site) ? null : "lacking";
 }
 
@@ -102,6 +105,8 @@ export function furthestAhead(pod: PodState, members: readonly Member[]): Member
 /** Explains why no site is eligible, and what promoting one would risk. */
 export function whyNoCandidate(pod: PodState): string {
   const { view, incumbent, syncSet } = pod;
+  if (viewMembers(pod).every((member) => hasEmptyDisk(pod, member)))
+    return "No site can be promoted, because every disk is empty. Reset the lab to start a new cluster.";
   if (!hasSyncSet(view.cluster) || incumbent === null)
     return `No site can be promoted. ${describeSites(pod, view.members)}`;
   const former = cityOf(incumbent.primary);

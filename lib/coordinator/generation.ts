@@ -101,6 +101,7 @@ function beginGeneration(turn: Turn, change: Partial<View>, reason: string): voi
   const epoch = highestEpoch(pod) + 1;
   const generation = pod.view.generation + 1;
   pod.syncSet = [];
+  pod.emptyDisks.clear();
   pod.requestedPrimary = null;
   issueView(turn, { ...change, epoch, generation, phase: "serving" }, reason);
 }

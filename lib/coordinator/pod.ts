@@ -73,6 +73,8 @@ export type PodState = {
   syncSet: readonly SiteId[];
   /** The current or last primary. Null while there is no acknowledged data. */
   incumbent: Incumbent | null;
+  /** The sites that have yet to copy the data, each with its last incarnation before its disk was empty. */
+  readonly emptyDisks: Map<SiteId, number>;
   /** Number of the view that removed the last primary and polled for positions. */
   vacatedNumber: number;
   vacatedMono: number;

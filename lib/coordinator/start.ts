@@ -33,6 +33,7 @@ function createPod({ mono: now, members, cluster, memory }: Start): PodState {
     view,
     syncSet: memory?.syncSet ?? [],
     incumbent: memory?.reign ?? null,
+    emptyDisks: new Map(memory?.emptyDisks),
     vacatedNumber: view.number,
     vacatedMono: now,
     vacancy: null,

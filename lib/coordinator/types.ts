@@ -13,6 +13,8 @@ export type CoordinatorMemory = {
   readonly syncSet: readonly SiteId[];
   /** The current or last primary; null while there is no data. The field name is part of the stored format. */
   readonly reign: Incumbent | null;
+  /** The entries of `PodState.emptyDisks`. Absent if there are none. */
+  readonly emptyDisks?: readonly (readonly [site: SiteId, incarnation: number])[] | undefined;
   /** How long a restarted coordinator promotes nobody: no lease granted before the restart outlives it. */
   readonly quietMs: number;
 };

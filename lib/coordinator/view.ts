@@ -111,6 +111,7 @@ function memoryOf(pod: PodState, now: number): CoordinatorMemory {
     view,
     syncSet,
     reign: incumbent,
+    ...(pod.emptyDisks.size > 0 && { emptyDisks: [...pod.emptyDisks] }),
     quietMs: Math.max(timeoutMs, pod.quietUntil - now, ...outstanding),
   };
 }

@@ -27,6 +27,10 @@ const memorySchema = z.object({
   syncSet: z.array(siteIdSchema),
   /** The latest primary and its incarnation. */
   reign: z.object({ primary: siteIdSchema, incarnation: z.int().min(0), diskLost: z.boolean() }).nullable(),
+  emptyDisks: z
+    .array(z.tuple([siteIdSchema, z.int().min(0)]).readonly())
+    .readonly()
+    .optional(),
   quietMs: z.number().min(0),
 }) satisfies z.ZodType<CoordinatorMemory>;
 

@@ -66,11 +66,16 @@ export const postgres: readonly Preset[] = [
       ...patroniParameters,
       { name: "synchronous_mode", real: "off", classroom: "ack: async" },
       { name: "synchronous_commit", real: "on, with no synchronous standby", classroom: "local disk only" },
+      {
+        name: "initialize",
+        real: "once this key exists, a member with an empty data directory waits for a leader to copy from",
+        classroom: "a site with an empty disk is not promoted",
+      },
     ],
     leavesOut: patroniLeavesOut,
     sources: [
       { of: "Patroni", version: "4.1.4", pages: "dynamic configuration, replication modes, watchdog" },
-      { of: "Patroni", version: "4.1.4", pages: "patroni/ha.py" },
+      { of: "Patroni", version: "4.1.4", pages: "patroni/ha.py, including Ha.bootstrap" },
     ],
   },
   {

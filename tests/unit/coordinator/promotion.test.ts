@@ -323,3 +323,30 @@ test("[C4] a view that was lost is sent again with the next heartbeat", () => {
   expect(pod.life("mumbai").view).toEqual(pod.view());
   expect(views(pod).at(-1)?.view.reason).toMatch(/^Pune replaced Mumbai/);
 });
+
+test("[C123] a restarted coordinator remembers whose disk is empty", () => {
+  const pod = runningPod({}, ["mumbai", "pune"]);
+  logs(pod, { mumbai: [1, 4] });
+  pod.run(1000);
+  pod.crash("pune");
+  pod.forget("pune");
+  pod.crash("mumbai");
+  pod.stop();
+  pod.start();
+  pod.join("pune");
+  pod.run(8000);
+  expect(pod.view().primary).toBeNull();
+  expect(pod.snapshot().waitingFor).toContain("Pune has an empty disk");
+});
+
+test("[C123] a site that first joins after the data's only holder has failed is not promoted", () => {
+  const pod = createPod({ sites: ["mumbai", "pune"], cluster: cluster() });
+  pod.join("mumbai");
+  logs(pod, { mumbai: [1, 4] });
+  pod.run(2000);
+  pod.crash("mumbai");
+  pod.join("pune");
+  pod.run(8000);
+  expect(pod.view().primary).toBeNull();
+  expect(pod.snapshot().waitingFor).toContain("Pune has an empty disk");
+});
