@@ -206,3 +206,7 @@ test.each([
   expect(violations).toEqual([]);
   expect(verdicts.some(({ inconclusive }) => inconclusive === null)).toBe(true);
 });
+
+test("the diagram does not contradict the result when the winning side also lost votes (seed 78)", async () => {
+  expect((await playClass({ lesson, seed: 78 })).violations).toEqual([]);
+});

@@ -20,7 +20,7 @@ const maxValueChars = 60;
 
 /** Each side's value and timestamp. The latest timestamp replaces the others. */
 export function LwwDiagram({
-  data: { key, copies, didRun, omitsEarlier },
+  data: { key, copies, didRun, omitsEarlier, otherLostVotes },
   nameOf,
   own,
 }: DiagramProps<"lww">) {
@@ -31,10 +31,10 @@ export function LwwDiagram({
   const isNumber = typeof winner.value === "number";
   const realMs = ({ stampMs, skewMs = 0 }: Copy) => stampMs - skewMs;
   const wasOlder = copies.some((copy) => realMs(copy) > realMs(winner));
-  // Only totals that began at zero can be checked against the votes that were lost.
-  const countsVotes = copies.every(
-    (copy) => copy === winner || copy.sides > 1 || copy.value === copy.lostVotes,
-  );
+  // Only totals that began at zero can be checked against the votes that were lost, and only if no others were.
+  const countsVotes =
+    otherLostVotes === undefined &&
+    copies.every((copy) => copy === winner || copy.sides > 1 || copy.value === copy.lostVotes);
   return (
     <Figure
       kind="lww"

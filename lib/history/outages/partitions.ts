@@ -1,5 +1,4 @@
 import { faultsAfter } from "../../faults/intervals";
-import { reduceFaults } from "../../faults/reducer";
 import { type Side, sidesOf } from "../../faults/sides";
 import { type FaultState, injectedLatencyMs, noFaults } from "../../protocol/faults";
 import type { SiteId } from "../../protocol/ids";
@@ -9,6 +8,7 @@ import type { City } from "../../scenario/cities";
 import { type EventOf, siteOf } from "../outcomes";
 import type { Write } from "../writes/write";
 import { type Absence, type Absences, intendedFault } from "./absences";
+import { createContacts, severedBy, wasApart } from "./contacts";
 
 /** The writes that one side acknowledged during a partition. */
 export type SideWrites = Side & {
@@ -26,7 +26,11 @@ export type PartitionPeriod = {
   readonly sinceMs: number;
   readonly healedMs: number | null;
   readonly sides: readonly SideWrites[];
+  /** If later faults changed the sides: what they were before, oldest first. */
+  readonly stages?: readonly Stage[];
 };
+
+type Stage = { readonly untilMs: number; readonly sides: readonly Side[] };
 
 /** Tracks a pod's faults and the writes acknowledged on each side of a partition. */
 export type PartitionTracker = {
@@ -37,7 +41,7 @@ export type PartitionTracker = {
   readonly includes: (atMs: number) => boolean;
   /** The current partition, if any. */
   readonly now: () => PartitionPeriod | null;
-  /** The current or last partition. A site that acknowledged writes while unreachable is a side of its own. */
+  /** The current or last partition. A site that acknowledged writes while unreachable shares a side with those that it still reached. */
   readonly latest: () => PartitionPeriod | null;
   /** Every site whose clock has been ahead, with its maximum skew in ms. */
   readonly fast: () => ReadonlyMap<SiteId, number>;
@@ -53,6 +57,7 @@ type AckCount = { readonly count: number; readonly background: number; readonly 
 
 /** Periods closer than this belong to one partition: a class does not go offline all at once. */
 const sameIncidentMs = 30_000;
+const maxStages = 100;
 const maxAcksPerSite = 5_000;
 
 export function createPartitionTracker(cities: readonly City[], absences: Absences["all"]): PartitionTracker {
@@ -65,6 +70,8 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
   const slow = new Set<SiteId>();
   const gone = new Set<SiteId>();
   let sides: readonly Side[] = [];
+  let stages: readonly Stage[] = [];
+  const contacts = createContacts(ids);
   let acksBySite = new Map<string, AckCount>();
 
   /** The faults behind the last partition, before its sites began to reconnect one by one. */
@@ -91,6 +98,8 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
     const after = sidesOf(faults, cities);
     const wasPartitioned = isPartitioned;
     isPartitioned = after.length > 0;
+    if (isPartitioned && verb !== "reconnect")
+      stages = wasPartitioned ? [...stages.slice(-maxStages), { untilMs: atMs, sides }] : [];
     if (isPartitioned) sides = after;
     if (isPartitioned && verb !== "reconnect") widest = { faults, sides };
     if (isPartitioned === wasPartitioned) return;
@@ -108,7 +117,9 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
   }
 
   const injected = (of: readonly Side[]) =>
-    sinceMs === null ? null : { sinceMs, healedMs, sides: of.map(savedBy) };
+    sinceMs === null
+      ? null
+      : { sinceMs, healedMs, sides: of.map(savedBy), ...(stages.length > 0 && { stages }) };
 
   function acksIn({ fromMs, toMs }: Period, site: SiteId): readonly number[] {
     return (ackTimes.get(site) ?? []).filter((atMs) => atMs > fromMs && (toMs === null || atMs < toMs));
@@ -116,19 +127,23 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
 
   function latest(): PartitionPeriod | null {
     const planned: Period[] = sinceMs === null ? [] : [{ fromMs: sinceMs, toMs: healedMs }];
-    const active = absences().filter((absence) => acksIn(absence, absence.site).length > 0);
+    const writing = absences().filter((absence) => acksIn(absence, absence.site).length > 0);
+    const active = writing.filter((absence) =>
+      wasApart(absence, contacts.during(absence), { sites: ids, absences: absences(), writing }),
+    );
     const periods = lastIncident([...planned, ...active], planned[0]);
     const offline = active.filter((absence) => periods.includes(absence));
     if (offline.length + isolations.size === 0 || ids.length < 2) return injected(widest.sides);
     const whole = spanOf(periods);
-    const severed = offline.reduce(
-      (state, { site }) => reduceFaults(state, { do: "isolate", site }, ids),
-      periods.length > offline.length ? widest.faults : noFaults,
-    );
+    const isInjected = periods.length > offline.length;
+    const groups = offline.map((absence) => [absence.site, ...contacts.during(absence)]);
+    const apart = sidesOf(severedBy(groups, isInjected ? widest.faults : noFaults, ids), cities);
+    if (apart.length === 0) return injected(widest.sides);
     return {
       sinceMs: whole.fromMs,
       healedMs: whole.toMs,
-      sides: sidesOf(severed, cities).map((side) => {
+      ...(stages.length > 0 && isInjected && { stages }),
+      sides: apart.map((side) => {
         const own = side.sites.flatMap((site) => {
           const isolation = isolations.get(site);
           // A site that a `partition` leaves alone is apart throughout, whatever its phone does.
@@ -152,6 +167,7 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
   return {
     includes,
     add(event) {
+      contacts.add(event);
       const intended = intendedFault(event);
       if (intended?.verb === "crash") for (const id of ids) if (id === siteOf(intended.fields)) gone.add(id);
       if (event.kind === "fault") follow(faultsAfter(faults, event, ids), event);
@@ -224,5 +240,11 @@ type WriteOrigin = Pick<Write, "author" | "atMs">;
 export function areAcrossPartition(cut: PartitionPeriod | null, a: WriteOrigin, b: WriteOrigin): boolean {
   const [here, there] = [sideOf(cut, a.author ?? ""), sideOf(cut, b.author ?? "")];
   if (cut === null || here === undefined || there === undefined || here === there) return false;
+  const wereTogether = ({ atMs }: WriteOrigin) => {
+    const stage = cut.stages?.find(({ untilMs }) => atMs < untilMs);
+    const hadLeft = [here, there].some(({ offline }) => offline !== undefined && offline.fromMs <= atMs);
+    return stage !== undefined && !hadLeft && sideOf(stage, a.author ?? "") === sideOf(stage, b.author ?? "");
+  };
+  if (wereTogether(a) && wereTogether(b)) return false;
   return Math.max(a.atMs, b.atMs) >= cut.sinceMs && Math.min(a.atMs, b.atMs) < (cut.healedMs ?? Infinity);
 }

@@ -29,9 +29,17 @@ export type Membership = {
 };
 
 /** The direct links between phones, each through the production fault layer. */
-export type Mesh = { readonly join: (member: Member) => Membership };
+export type Mesh = {
+  readonly join: (member: Member) => Membership;
+  /** The phones that are on a network other than the room's. Links work only within a network. */
+  readonly networks: Map<SiteId, string | undefined>;
+};
 
-type Node = Member & { readonly links: Map<SiteId, Link>; hasLeft: boolean };
+type Node = Member & {
+  readonly links: Map<SiteId, Link>;
+  hasLeft: boolean;
+  readonly network: () => string | undefined;
+};
 type Link = {
   readonly offer: FaultPipe<Envelope>["offer"];
   readonly refresh: () => void;
@@ -41,9 +49,16 @@ type Link = {
 
 export function createMesh(timing: Timing, seed: number): Mesh {
   const pods = new Map<PodId, Map<SiteId, Node>>();
+  const networks: Mesh["networks"] = new Map();
   return {
+    networks,
     join(member) {
-      const node: Node = { ...member, links: new Map(), hasLeft: false };
+      const node: Node = {
+        ...member,
+        links: new Map(),
+        hasLeft: false,
+        network: () => networks.get(member.site),
+      };
       const nodes = pods.get(node.pod) ?? new Map<SiteId, Node>();
       pods.set(node.pod, nodes.set(node.site, node));
       for (const other of nodes.values()) {
@@ -82,7 +97,7 @@ export function createMesh(timing: Timing, seed: number): Mesh {
 }
 
 function expects(node: Node, peer: Node): boolean {
-  if (node.hasLeft || node.radio() === "lost") return false;
+  if (node.hasLeft || node.radio() === "lost" || node.network() !== peer.network()) return false;
   return node.peers().some(({ site, incarnation }) => site === peer.site && incarnation === peer.incarnation);
 }
 

@@ -19,10 +19,12 @@ export function createPhone(around: Surroundings, claim: ClaimedSeat) {
   let radio: Radio = "up";
   let isLocked = false;
   let isOffline = false;
+  let hasServer = true;
   let changedAtMs = 0;
   let claimAgainAtMs = 0;
   let cancelLoss = () => {};
-  const load = (seat: ClaimedSeat) => openTab({ ...around, claim: seat, stored, radio: () => radio });
+  const load = (seat: ClaimedSeat) =>
+    openTab({ ...around, claim: seat, stored, radio: () => radio, hasServer: () => hasServer });
   let tab: Tab | null = load(claim);
 
   function note(what: string): void {
@@ -50,7 +52,8 @@ export function createPhone(around: Surroundings, claim: ClaimedSeat) {
     }
   }
 
-  const connectedAtMs = () => (isLocked || isOffline ? null : (tab?.uplink.connectedAtMs() ?? null));
+  const connectedAtMs = () =>
+    isLocked || isOffline || !hasServer ? null : (tab?.uplink.connectedAtMs() ?? null);
 
   return {
     site,
@@ -78,6 +81,13 @@ export function createPhone(around: Surroundings, claim: ClaimedSeat) {
       note(next ? "goes offline" : "is back online");
       isOffline = next;
       apply();
+    },
+    /** Without a `name`, the phone is on the room's network. */
+    setNetwork(next: { readonly hasServer: boolean; readonly name?: string | undefined }) {
+      note(next.hasServer ? "reaches the server again" : "loses the server");
+      hasServer = next.hasServer;
+      around.mesh.networks.set(site, next.name);
+      setRadio(radio);
     },
     close(isClean: boolean) {
       note(isClean ? "closes its tab" : "closes its tab without pagehide");

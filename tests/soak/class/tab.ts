@@ -32,6 +32,7 @@ export type Surroundings = {
 type TabOptions = Surroundings & {
   readonly claim: ClaimedSeat;
   readonly radio: () => Radio;
+  readonly hasServer: () => boolean;
   /** The browser's storage for each pod that it has not yet settled with the server. */
   readonly stored: Map<PodId, SiteStorage>;
 };
@@ -68,7 +69,8 @@ export function openTab(options: TabOptions) {
     probe: (alive) => alive(),
   } satisfies Partial<LabServerEvents>;
   const { onConnectionChange } = feed.handlers;
-  const uplink = createUplink({ ...options, timing, listeners, onConnectionChange });
+  const radio = () => (options.hasServer() ? options.radio() : "lost");
+  const uplink = createUplink({ ...options, radio, timing, listeners, onConnectionChange });
   let operations = createOperations();
 
   function createOperations() {

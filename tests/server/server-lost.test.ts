@@ -1,0 +1,71 @@
+import { expect, test } from "vitest";
+import { feedbackLines } from "@/app/lab/_components/feedback-lines";
+import { must } from "@/lib/kernel/assert";
+import { lessonNamed } from "@/lib/lesson/bundled/all";
+import type { Phone } from "../soak/class/phone";
+import { inRoom, type Room } from "../soak/class/room";
+import { obedient } from "../soak/class/student";
+import { resultOf } from "./in-act";
+
+/** Four students vote freely under last-write-wins, and the lab injects no fault. */
+async function whileVoting(script: (room: Room) => Promise<void>): Promise<void> {
+  const handsOn = must(lessonNamed("hands-on"), "a bundled lesson");
+  const lww = must(
+    handsOn.acts.find(({ id }) => id === "offline-lww"),
+    "a bundled act",
+  );
+  const act = {
+    ...lww,
+    task: { ...lww.task, apartMs: undefined },
+    predict: null,
+    break: [{ afterMs: 45_000, do: "heal" as const }],
+  };
+  const lesson = { ...handsOn, acts: [act] };
+  const violations = await inRoom({ lesson, seed: 1, students: 4, habits: obedient }, async (room) => {
+    await room.press({ do: "act", id: act.id, step: "break" });
+    await room.time.sleep(8000);
+    await script(room);
+  });
+  expect(violations).toEqual([]);
+}
+
+async function loseServer(room: Room, phones: readonly Phone[], network?: string): Promise<void> {
+  for (const phone of phones) phone.setNetwork({ hasServer: false, name: network });
+  await room.time.sleep(18_000);
+  for (const phone of phones) {
+    const view = must(phone.tab()?.view(), "a running seat");
+    expect(view.offline).toBeNull();
+    const [line] = feedbackLines(view, { nameOf: String, cut: null, cutSince: null });
+    expect(line?.text).toBe("The lab server is unreachable");
+  }
+  for (const phone of phones) phone.setNetwork({ hasServer: true });
+}
+
+test.each([1, 4])("%i of four phones lose only the server, which is no partition", (count) =>
+  whileVoting(async (room) => {
+    await loseServer(room, room.phones.slice(0, count));
+    const { sides = [], merges } = await resultOf(room);
+    expect({ sides, merges }).toEqual({ sides: [], merges: null });
+  }),
+);
+
+test("two phones that reach only each other are one side", () =>
+  whileVoting(async (room) => {
+    const pairs = [room.phones.slice(0, 2), room.phones.slice(2)] as const;
+    await loseServer(room, pairs[0], "hotspot");
+    const { sides = [], merges } = await resultOf(room);
+    expect(new Set(sides.map(({ sites }) => new Set(sites)))).toEqual(
+      new Set(pairs.map((pair) => new Set(pair.map(({ site }) => site)))),
+    );
+    expect(merges?.bySide).toHaveLength(2);
+  }));
+
+test("a phone that is offline while the others have lost the server is the only one apart", () =>
+  whileVoting(async (room) => {
+    const [offline, ...others] = room.phones;
+    offline?.setOffline(true);
+    await loseServer(room, others);
+    offline?.setOffline(false);
+    const { sides = [] } = await resultOf(room);
+    expect(sides).toMatchObject([{ name: "The rest" }, { sites: [offline?.site] }]);
+  }));
