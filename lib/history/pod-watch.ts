@@ -339,7 +339,7 @@ function watchRun(
     served: (steps, nowMs) => waits.served(steps, nowMs, outages.intervals(nowMs)),
     wroteApart: () => wroteApart(partitions.latest(), saved.entries, judge.write),
     latestResults(nowMs) {
-      const { failover } = attribute(undefined, [], failoverTimer.all(tenures.changes().slice(-1)));
+      const { failover } = attribute(undefined, [], failoverTimer.until(nowMs, tenures.changes().slice(-1)));
       // The full analysis is too costly to run when there is nothing to compare.
       const hasVotes =
         partitionVotes.entries.size > 0 || [...saved.entries.values()].some(({ isVote }) => isVote);
@@ -351,7 +351,7 @@ function watchRun(
     act(nowMs, plan) {
       const endMs = plan?.watched.toMs ?? nowMs;
       const changes = tenures.changes().filter(({ atMs }) => plan === undefined || atMs <= endMs);
-      const attribution = attribute(plan, absences(), failoverTimer.all(changes));
+      const attribution = attribute(plan, absences(), failoverTimer.until(endMs, changes));
       const winnerOver = createWinners(judge, partitions.latest());
       return actMetricsOf(
         {

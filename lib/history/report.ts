@@ -75,7 +75,7 @@ export function reportOf(
         events,
         ops,
         failovers,
-        lost,
+        lost: lost.filter((op) => outcomes.get(op) === "erased"),
         isProvisional: run.isProvisional,
       }),
     ],

@@ -3,7 +3,7 @@
 import type { SiteId } from "../../protocol/ids";
 import type { TimedFailover } from "../../protocol/lab/lesson";
 import { type Absence, heartbeatGapMs } from "../outages/absences";
-import type { ObservedFailover } from "./failover-time";
+import type { ActFailovers, ObservedFailover } from "./failover-time";
 import type { Period } from "./load";
 
 /** What an act did, on its pod's clock. */
@@ -29,11 +29,11 @@ export type Attribution = {
 export function attribute(
   plan: ActPlan | undefined,
   absences: readonly Absence[],
-  failovers: readonly ObservedFailover[],
+  { timed: failovers, spontaneous }: ActFailovers,
 ): Attribution {
   const { steps = [], watched } = plan ?? {};
   const endMs = watched?.toMs ?? Number.POSITIVE_INFINITY;
-  const faults = steps.filter((step) => step.do === "crash" || step.do === "isolate");
+  const faults = steps.filter((step) => ["crash", "isolate", "pause"].includes(step.do));
   const wasAsked = (site: SiteId, atMs: number) =>
     plan === undefined || faults.some((step) => step.sites.includes(site) && isAround(step, atMs));
   const accidents = absences.filter(({ site, fromMs }) => !wasAsked(site, fromMs));
@@ -42,7 +42,10 @@ export function attribute(
   const failover = failovers.find((each) => isAsked(each) || (faults.length === 0 && !each.isPhysical));
   return {
     failover: failover === undefined ? null : timed(failover),
-    unplannedFailovers: failovers.filter((each) => each.isPhysical && !isAsked(each)).map(timed),
+    unplannedFailovers: [...failovers, ...spontaneous]
+      .filter((each) => (each.isPhysical || faults.length > 0) && !isAsked(each))
+      .sort((a, b) => a.atMs - b.atMs)
+      .map(timed),
     isPlanned: (outage) =>
       steps.some(({ toMs }) => isAround(outage, toMs)) ||
       !accidents.some(({ fromMs }) => isAround(outage, fromMs) || outage.toMs < (steps[0]?.fromMs ?? 0)),

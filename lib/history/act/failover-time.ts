@@ -2,16 +2,26 @@ import type { SiteId } from "../../protocol/ids";
 import type { TimedFailover } from "../../protocol/lab/lesson";
 import type { TraceEvent } from "../../protocol/trace";
 import { faultStartMs, heartbeatGapMs } from "../outages/absences";
+import { closingMs, unrelatedMs } from "../outages/failovers";
 import { type EventOf, siteOf } from "../outcomes";
+import { createSpontaneousFailovers } from "./spontaneous-failovers";
 import type { PrimaryChange } from "./tenures";
 
 /** `atMs` is the time of the promotion. `isPhysical`: the primary's phone left, rather than the lab failing it. */
 export type ObservedFailover = TimedFailover & { readonly atMs: number; readonly isPhysical: boolean };
 
+/** `timed` failovers follow a known failure. `spontaneous` ones do not, as when heartbeats queue on a slow network. */
+export type ActFailovers = {
+  readonly timed: readonly ObservedFailover[];
+  readonly spontaneous: readonly ObservedFailover[];
+};
+
 /** Times each failover, from the primary's failure to its successor's promotion. Needs no client traffic. */
 type FailoverTimer = {
   readonly add: (event: TraceEvent) => void;
   readonly all: (changes: readonly PrimaryChange[]) => readonly ObservedFailover[];
+  /** The failovers of an act that ended at `endMs`. */
+  readonly until: (endMs: number, changes: readonly PrimaryChange[]) => ActFailovers;
   /** The time from a `failback` command to the promotion of its site. Null without one. */
   readonly failbackMs: (changes: readonly PrimaryChange[]) => number | null;
 };
@@ -22,8 +32,9 @@ type Signal = {
   readonly kind: "timeout" | "vacancy" | "failback";
 };
 
-/** A period in which a site was crashed or isolated. */
+/** A period in which a site was crashed, paused or isolated. */
 type Failure = {
+  readonly verb: string;
   readonly site: string | null;
   readonly fromMs: number;
   toMs: number | null;
@@ -31,14 +42,18 @@ type Failure = {
 };
 
 const maxSignals = 2_000;
-/** A closing tab releases its lease first, so its connection may close up to this long after the promotion. */
-const closingMs = 1_000;
-/** A failure that ended longer than this before its site was deposed is not the reason. */
-const unrelatedMs = 5_000;
+
+/** The faults that silence one site, and what repairs each. */
+const repairs: Readonly<Record<string, readonly string[]>> = {
+  crash: ["restart"],
+  isolate: ["reconnect", "heal"],
+  pause: ["resume", "restart"],
+};
 
 export function createFailoverTimer(): FailoverTimer {
   const signals: Signal[] = [];
   const failures: Failure[] = [];
+  const spontaneous = createSpontaneousFailovers();
   let primary: SiteId | null = null;
   const lastAnswerMs = new Map<string | null, number>();
 
@@ -53,21 +68,30 @@ export function createFailoverTimer(): FailoverTimer {
     const { verb, atMs, cause } = event;
     const site = siteOf(event.fields);
     const open = failures.filter(
-      (each) => each.toMs === null && (verb === "heal" ? !each.isPhysical : each.site === site),
+      (each) => (each.toMs ?? Infinity) > atMs && (verb === "heal" ? !each.isPhysical : each.site === site),
     );
     if (verb === "failback") signals.push({ kind: "failback", site, atMs });
-    else if (verb === "restart" || verb === "reconnect" || verb === "heal")
-      for (const each of open) each.toMs = atMs;
+    for (const each of open) {
+      // The server cannot tell why a phone is away, so any return ends its absence.
+      const repairedBy = each.isPhysical ? ["restart", "reconnect"] : repairs[each.verb];
+      if (repairedBy?.includes(verb)) each.toMs = atMs;
+    }
     // Isolating a phone that is already offline does not restart the clock.
-    else if ((verb === "crash" || verb === "isolate") && open.length === 0)
-      failures.push({ site, fromMs: failedAtMs(event), toMs: null, isPhysical: cause === "accident" });
+    if (!(verb in repairs) || open.length > 0) return;
+    const { forMs } = (event.fields ?? {}) as { readonly forMs?: unknown };
+    const toMs = typeof forMs === "number" ? atMs + forMs : null;
+    failures.push({ verb, site, fromMs: failedAtMs(event), toMs, isPhysical: cause === "accident" });
   }
+
+  const time = (change: PrimaryChange) => timeFailover(change, signals, failures);
 
   return {
     add(event) {
       if (signals.length + failures.length >= maxSignals) return;
       const { atMs } = event;
-      if (event.kind === "fault") onFault(event);
+      spontaneous.add(event);
+      // Fencing follows a failure, so it starts no clock.
+      if (event.kind === "fault" && event.cause !== "reaction") onFault(event);
       else if (event.kind === "ok" && event.site === "edge") lastAnswerMs.set(event.servedBy, atMs);
       else if (event.kind === "detect" && (event.state === "dead" || event.state === "asleep"))
         signals.push({ kind: "timeout", site: event.target, atMs });
@@ -85,18 +109,35 @@ export function createFailoverTimer(): FailoverTimer {
       }
       return null;
     },
-    all: (changes) =>
-      changes.flatMap(({ before: from, site: to, atMs }) => {
-        const last = (kind: Signal["kind"]) =>
-          signals.findLast(
-            (signal) => signal.kind === kind && signal.site === from && signal.atMs <= atMs + closingMs,
-          )?.atMs;
-        const deposedMs = Math.min(last("vacancy") ?? atMs, atMs);
-        const failure = failures.findLast(({ site, fromMs }) => site === from && fromMs <= atMs + closingMs);
-        if (failure === undefined || (failure.toMs ?? atMs) < deposedMs - unrelatedMs) return [];
-        const failedMs = Math.min(failure.fromMs, deposedMs);
-        const timedOut = (last("timeout") ?? -1) >= failedMs;
-        return { from, to, tookMs: atMs - failedMs, timedOut, atMs, isPhysical: failure.isPhysical };
+    all: (changes) => changes.flatMap((change) => time(change) ?? []),
+    until: (endMs, changes) => ({
+      timed: changes.flatMap((change) => time(change) ?? []),
+      spontaneous: spontaneous.all().filter(({ from, to, atMs }) => {
+        const known = time({ before: from, site: to, atMs });
+        // A phone that left before it heard of its promotion is in no change of primary.
+        return (
+          atMs <= endMs &&
+          (known === null || (known.isPhysical && !changes.some(({ before }) => before === from)))
+        );
       }),
+    }),
   };
+}
+
+/** Null if no failure of the old primary explains the change. */
+function timeFailover(
+  { before: from, site: to, atMs }: PrimaryChange,
+  signals: readonly Signal[],
+  failures: readonly Failure[],
+): ObservedFailover | null {
+  const last = (kind: Signal["kind"]) =>
+    signals.findLast(
+      (signal) => signal.kind === kind && signal.site === from && signal.atMs <= atMs + closingMs,
+    )?.atMs;
+  const deposedMs = Math.min(last("vacancy") ?? atMs, atMs);
+  const failure = failures.findLast(({ site, fromMs }) => site === from && fromMs <= atMs + closingMs);
+  if (failure === undefined || (failure.toMs ?? atMs) < deposedMs - unrelatedMs) return null;
+  const failedMs = Math.min(failure.fromMs, deposedMs);
+  const timedOut = (last("timeout") ?? -1) >= failedMs;
+  return { from, to, tookMs: atMs - failedMs, timedOut, atMs, isPhysical: failure.isPhysical };
 }

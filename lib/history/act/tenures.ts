@@ -20,15 +20,18 @@ const maxTenures = 200;
  * do so very late.
  */
 export function createTenures(): Tenures {
-  const tenures: { readonly site: SiteId; readonly sinceMs: number }[] = [];
+  const promotions: { readonly site: SiteId; readonly sinceMs: number }[] = [];
+  let tenures = promotions;
   let isMultiWriter = false;
   return {
     add(event) {
       if (event.kind === "view") isMultiWriter = everySiteWrites(event.mode);
       if (event.kind !== "role" || event.role !== "primary" || isMultiWriter) return;
-      if (tenures.at(-1)?.site === event.site) return;
-      tenures.push({ site: event.site as SiteId, sinceMs: event.atMs });
-      if (tenures.length > maxTenures) tenures.shift();
+      // A slow site may report its promotion after its successor has.
+      const place = promotions.findLastIndex(({ sinceMs }) => sinceMs <= event.atMs) + 1;
+      promotions.splice(place, 0, { site: event.site as SiteId, sinceMs: event.atMs });
+      if (promotions.length > maxTenures) promotions.shift();
+      tenures = promotions.filter(({ site }, i) => site !== promotions[i - 1]?.site);
     },
     after(site, atMs) {
       const own = tenures.findLastIndex((tenure) => tenure.site === site && tenure.sinceMs <= atMs);

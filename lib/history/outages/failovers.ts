@@ -6,6 +6,11 @@ import type { SiteId } from "../../protocol/ids";
 import type { TraceEvent } from "../../protocol/trace";
 import { siteOf } from "../outcomes";
 
+/** A closing tab releases its lease first, so its connection may close up to this long after the promotion. */
+export const closingMs = 1_000;
+/** A failure that ended longer than this before its site was deposed is not the reason. */
+export const unrelatedMs = 5_000;
+
 /** `isFalse` marks a false positive: the deposed primary was healthy. */
 export type JudgedFailover = Failover & { readonly isFalse: boolean };
 

@@ -1,19 +1,18 @@
-import { isDisruptive } from "../../faults/all";
 import type { Incident, ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
-import { type EventOf, isRead, isServed, siteOf } from "../outcomes";
+import { isRead, isServed, siteOf } from "../outcomes";
+import {
+  type BlamedFailover,
+  causeOfFailover,
+  causeOfFailure,
+  faultDuring,
+  type Interruption,
+} from "./blame";
 import type { JudgedFailover } from "./failovers";
+import { type Fault, faultLogOf } from "./fault-log";
 import { stallThresholdMs } from "./outages";
 
-type Fault = EventOf<"fault">;
-/** The point at which a session's writes began to fail or stall: its last success and the next write to end. */
-type Interruption = {
-  readonly session: string;
-  readonly before: ReportOp;
-  readonly first: ReportOp;
-};
-
-/** `lost` holds the ids of the lost acknowledged writes. */
+/** `lost` holds the ids of the acknowledged writes that were erased. One that lost a conflict belongs to no incident. */
 type Evidence = {
   readonly events: readonly TraceEvent[];
   readonly ops: readonly ReportOp[];
@@ -28,18 +27,16 @@ type Evidence = {
  * fault to the first write served after it.
  */
 export function incidentsOf(evidence: Evidence): readonly Incident[] {
-  const faults = evidence.events.filter(
-    (event): event is Fault => event.kind === "fault" && isDisruptive(event.verb),
-  );
+  const log = faultLogOf(evidence.events);
+  if (log.faults.length === 0) return [];
+  const views = evidence.events.filter((event) => event.kind === "view");
+  const failovers = evidence.failovers.map((each) => ({ ...each, cause: causeOfFailover(each, views, log) }));
   const { failures, stalls } = interruptionsOf(evidence.ops);
-  const interruptions = failures.map((each) => ({
-    ...each,
-    cause: causeOf(each, faults),
-  }));
-  const found = faults.map((fault) => ({
+  const interruptions = failures.map((each) => ({ ...each, cause: causeOfFailure(each, failovers, log) }));
+  const found = log.faults.map((fault) => ({
     fault,
     interruptions: interruptions.filter(({ cause }) => cause === fault),
-    failover: evidence.failovers.find(({ atMs }) => lastBefore(faults, atMs) === fault) ?? null,
+    failover: failovers.find(({ cause }) => cause === fault) ?? null,
   }));
   const opened = found.filter(
     ({ fault, interruptions: own, failover }) =>
@@ -48,61 +45,60 @@ export function incidentsOf(evidence: Evidence): readonly Incident[] {
   const lostOps = evidence.ops.filter((op) => evidence.lost.includes(op.id));
   return found.flatMap((each) => {
     if (opened.includes(each)) {
-      const own = lostOps.filter((op) => ownerOf(op, opened) === each);
+      const own = lostOps.filter((op) => ownerOf(op, opened, failovers) === each);
       const recovered = evidence.ops.filter((op) => isRecovery(op, each));
       return [incident(each, recovered, own, evidence)];
     }
     // A stall loses nothing by itself, and ends when the stalled write is acknowledged.
     const stalled = stalls
-      .filter((stall) => faultDuring(stall, faults) === each.fault)
+      .filter((stall) => faultDuring(stall, log) === each.fault)
       .map(({ first }) => first);
     return stalled.length === 0 ? [] : [incident(each, stalled, [], evidence)];
   });
 }
 
-/** Attributes a lost write to the failover that ended its epoch, or else to the incident during which it completed. */
-function ownerOf(op: ReportOp, opened: readonly IncidentCandidate[]): IncidentCandidate | undefined {
-  const byEpoch = opened.find(({ failover }) => failover !== null && failover.epoch > op.epoch);
-  return byEpoch ?? opened.findLast(({ fault }) => fault.atMs <= (op.retMs ?? op.callMs)) ?? opened[0];
+/** Attributes a lost write to the failover that ended its epoch, its site's next crash, or the incident during which it completed. */
+function ownerOf(
+  op: ReportOp,
+  opened: readonly IncidentCandidate[],
+  failovers: readonly BlamedFailover[],
+): IncidentCandidate | undefined {
+  const deposal = failovers.find(({ epoch }) => epoch > op.epoch)?.cause;
+  return (
+    opened.find(({ fault }) => fault === deposal) ??
+    opened.find(
+      ({ fault }) =>
+        fault.verb === "crash" && siteOf(fault.fields) === op.servedBy && fault.atMs >= op.callMs,
+    ) ??
+    opened.findLast(({ fault }) => fault.atMs <= ackedMs(op)) ??
+    opened[0]
+  );
 }
 
+/** Takes writes in the order of their calls, because one may time out long after a later one has ended. */
 function interruptionsOf(ops: readonly ReportOp[]): Record<"failures" | "stalls", readonly Interruption[]> {
   const lastServed = new Map<string, ReportOp>();
   const failures: Interruption[] = [];
   const stalls: Interruption[] = [];
   // An overloaded site is still serving, so its rejections interrupt nothing.
   const ended = ops.filter((op) => !isRead(op.f) && op.retMs !== null && op.error !== "OVERLOADED");
-  for (const op of [...ended].sort((a, b) => (a.retMs ?? 0) - (b.retMs ?? 0))) {
+  for (const op of ended.sort((a, b) => a.callMs - b.callMs)) {
     const before = lastServed.get(op.session);
     if (isServed(op.status, op.error)) {
-      if (before !== undefined && hasStalled(op, before))
-        stalls.push({ session: op.session, before, first: op });
+      if (before !== undefined && hasStalled(op, before)) stalls.push({ before, first: op });
       lastServed.set(op.session, op);
     } else if (before !== undefined) {
-      failures.push({ session: op.session, before, first: op });
+      failures.push({ before, first: op });
       lastServed.delete(op.session);
     }
   }
   return { failures, stalls };
 }
 
-/** True if the write was pending far longer than the one before, while none of its session's writes was served. */
+/** True if the write was pending far longer than the one before, after that one was served. */
 function hasStalled(op: ReportOp, before: ReportOp): boolean {
   const waitedMs = ackedMs(op) - Math.max(op.callMs, ackedMs(before));
   return waitedMs > stallThresholdMs(ackedMs(before) - before.callMs);
-}
-
-/** The first fault since the last write that was served; failing that, the last one before the failure. */
-function causeOf(failure: Interruption, faults: readonly Fault[]): Fault | undefined {
-  return faultDuring(failure, faults) ?? lastBefore(faults, failure.first.callMs);
-}
-
-function faultDuring({ before, first }: Interruption, faults: readonly Fault[]): Fault | undefined {
-  return faults.find(({ atMs }) => atMs > before.callMs && atMs <= (first.retMs ?? first.callMs));
-}
-
-function lastBefore(faults: readonly Fault[], atMs: number): Fault | undefined {
-  return faults.findLast((fault) => fault.atMs <= atMs);
 }
 
 function hadServedWrites(ops: readonly ReportOp[], beforeMs: number): boolean {
@@ -147,7 +143,7 @@ function ackedMs(op: ReportOp): number {
 function isRecovery(op: ReportOp, { fault, interruptions, failover }: IncidentCandidate): boolean {
   if (isRead(op.f) || op.status !== "ok") return false;
   if (failover !== null) return op.epoch >= failover.epoch && ackedMs(op) >= failover.atMs;
-  const own = interruptions.find((each) => each.session === op.session);
+  const own = interruptions.find((each) => each.first.session === op.session);
   return own !== undefined && op.callMs > own.first.callMs && ackedMs(op) > fault.atMs;
 }
 
