@@ -96,9 +96,11 @@ export function createMesh(timing: Timing, seed: number): Mesh {
   };
 }
 
-function expects(node: Node, peer: Node): boolean {
+/** As in a tab, a working link outlasts the server's loss of the peer. */
+function expects(node: Node, peer: Node, isWorking: boolean): boolean {
   if (node.hasLeft || node.radio() === "lost" || node.network() !== peer.network()) return false;
-  return node.peers().some(({ site, incarnation }) => site === peer.site && incarnation === peer.incarnation);
+  const named = node.peers().find(({ site }) => site === peer.site);
+  return named === undefined ? isWorking : named.incarnation === peer.incarnation;
 }
 
 /** One direction. A cut takes effect as soon as either end knows of it. */
@@ -126,7 +128,7 @@ function createLink(from: Node, to: Node, timing: Timing, seed: number): Link {
     },
     refresh() {
       const wasUp = isUp;
-      isOpen = expects(from, to) && expects(to, from) && !isCut(from, to);
+      isOpen = expects(from, to, carries()) && expects(to, from, carries()) && !isCut(from, to);
       isUp = isOpen && !isCut(to, from);
       if (isOpen) pipe.set(linkCondition(from.faults(), from.site, to.site));
       else pipe.clear();
