@@ -1,4 +1,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
+import { createSocket } from "node:dgram";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { text } from "node:stream/consumers";
 import { expect, test } from "@playwright/test";
 import { freePort } from "../free-port";
 import { hasProgram } from "../programs";
@@ -6,15 +10,20 @@ import { createLab, type LabServer, startLabServer } from "./lab-server";
 import { openClass, primaryOf, run, until, waitForMesh } from "./tabs";
 
 const secret = "north by northwest";
+const relayAddress = "127.0.0.1";
+let port: number;
 let turn: ChildProcess;
 let server: LabServer;
 
 test.skip(!hasProgram("turnserver"), "no turnserver on this machine; Debian has it as coturn");
 test.beforeAll(async () => {
-  const port = await freePort();
-  const documentedFlags = ["--use-auth-secret", `--static-auth-secret=${secret}`, "--realm=lab"];
-  const loopbackFlags = ["--listening-ip=127.0.0.1", "--relay-ip=127.0.0.1", "--allow-loopback-peers"];
-  const minimalFlags = ["--no-cli", "--no-tls", "--no-dtls", "--pidfile=/dev/null", "--log-file=stdout"];
+  port = await freePort();
+  const [recipe = ""] = /^turnserver .*?[^\\]$/ms.exec(readFileSync("app/docs/operating.md", "utf8")) ?? [];
+  const documentedFlags = (recipe.match(/--\S+/g) ?? []).map((flag) =>
+    flag.replace("SECRET", secret).replace("ADDRESS", relayAddress),
+  );
+  const loopbackFlags = [`--listening-ip=${relayAddress}`, "--allow-loopback-peers"];
+  const minimalFlags = ["--no-tls", "--no-dtls", "--pidfile=/dev/null", "--log-file=stdout"];
   turn = spawn(
     "turnserver",
     ["-n", `--listening-port=${port}`, ...documentedFlags, ...loopbackFlags, ...minimalFlags],
@@ -43,4 +52,24 @@ test("seats on restrictive networks replicate through a TURN server with shared-
   await waitForMesh(tabs, "turn");
   expect(await run(await primaryOf(tabs), "put", "seat", "A1")).toMatchObject({ status: "ok" });
   for (const tab of tabs) await until(tab, "has it", ({ keys }) => "seat" in keys);
+});
+
+/** Starts a UDP echo server on a loopback address, and sends it a packet through the relay with valid credentials. */
+async function relayTo(address: string) {
+  let received = 0;
+  const peer = createSocket("udp4", (packet, from) => {
+    received += 1;
+    peer.send(packet, from.port, from.address);
+  });
+  await once(peer.bind(0, address), "listening");
+  const flags = `-c -n 1 -u seat -e ${address} -r ${peer.address().port} -p ${port} ${relayAddress}`;
+  const output = await text(spawn("turnutils_uclient", ["-W", secret, ...flags.split(" ")]).stdout);
+  peer.close();
+  return { received, output };
+}
+
+test("the manual's recipe relays only to the TURN server's own address", async () => {
+  test.skip(process.platform !== "linux", "needs a second loopback address");
+  expect((await relayTo(relayAddress)).received).toBeGreaterThan(0);
+  expect(await relayTo("127.0.0.2")).toEqual({ received: 0, output: expect.stringContaining("403") });
 });
