@@ -2,7 +2,7 @@ import { isSevered, siteCondition } from "@/lib/protocol/faults";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
 /** Each completes "Lima is …". Only a site that is known to have stopped is `down`. */
-type Absence = "unreachable" | "paused" | "reconnecting" | "asleep" | "down";
+type Absence = "unreachable" | "paused" | "reconnecting" | "asleep" | "not connected" | "down";
 
 /** Why a site takes no part in the cluster, or null if it does. */
 export function absenceOf(site: PodSiteSnapshot, { faults }: PodSnapshot): Absence | null {
@@ -10,7 +10,8 @@ export function absenceOf(site: PodSiteSnapshot, { faults }: PodSnapshot): Absen
   if (siteCondition(faults, site.id).paused) return "paused";
   if (site.isReconnecting) return "reconnecting";
   if (site.status === "asleep") return "asleep";
-  return site.status === "dead" ? "down" : null;
+  if (site.status !== "dead") return null;
+  return site.incarnation === 0 ? "not connected" : "down";
 }
 
 /** Describes the cut links between sites, or returns null if there are none. */

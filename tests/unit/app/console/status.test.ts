@@ -35,3 +35,20 @@ test("the footer uses the singular for one student, and names a fourth city rath
   expect(footer).toContain("1</b>has voted");
   expect(footer).toContain("London, Tokyo, Lagos and Lima");
 });
+
+test.each<[string, Parameters<typeof aSite>[1]]>([
+  ["down", {}],
+  ["unreachable", { isUnreachable: true }],
+  ["reconnecting", { isReconnecting: true }],
+  ["not connected", { incarnation: 0 }],
+])("a site that the coordinator has declared dead may be %s, whatever the last action was", (word, known) => {
+  const pod = aPod([aSite(site("mumbai"), { status: "dead", ...known })]);
+  const latest = { id: 1, text: "Everything is healed", state: "done", note: null } as const;
+  const status = createElement(ConsoleStatus, {
+    lab: aLab({ pods: [pod] }),
+    pod,
+    server: "connected",
+    latest,
+  });
+  expect(renderToStaticMarkup(status)).toContain(`>Mumbai is ${word}.<`);
+});
