@@ -282,13 +282,11 @@ export function createPod(options: PodOptions): Pod {
     hasCaughtUp: (wallMs) => evidence.hasCaughtUp(runningSites(), wallMs - openedAtMs),
     snapshot() {
       const snapshot = podSnapshotOf({ ...sources(), ...evidence.read() });
-      const old = hintsAboutOldTabs(connections.all());
-      const hints = [...old, ...snapshot.hints];
       const isUntimed = act === undefined && snapshot.outage === null && evidence.now().lastFaultMs !== null;
       return {
         ...snapshot,
         ...(isUntimed && availability.isDown() && { isUnwritable: true }),
-        hints,
+        hints: [...hintsAboutOldTabs(connections.all()), ...snapshot.hints],
         ...(meter && { live: meter.read(snapshot.nowMs) }),
         ...(act === undefined && { latest: evidence.latestResults() }),
       };

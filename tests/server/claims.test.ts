@@ -23,6 +23,9 @@ const regressions = [
   "yjs 3 | pause C | 8s | cut AB",
   "keepalived-pair 2 | cut AB | 8s | crash B",
   "postgres-async 3 | partition A | 1.5s | isolate A | 8s | heal",
+  "cassandra-local-quorum 4 | pause A",
+  "rds-multi-az-cluster 3 | pause C | 1.5s | offline B",
+  "rds-multi-az 3 quiet | crash A | 1.5s | crash B | 8s | cut AC",
 ];
 
 test.each([...regressions, ...presets.map((_, i) => randomCase(i + 1))])(
