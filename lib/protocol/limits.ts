@@ -4,6 +4,8 @@ export const limits = {
   valueBytes: 16 * 1024,
   /** Length of the shared page. Its last-write-wins version must fit in one frame. */
   pageChars: 16 * 1024,
+  /** Changes of author in a text that the console and projector show. */
+  textRuns: 500,
   keysPerSite: 10_000,
   /** Source length of a user-written merge function. */
   codeChars: 4_000,

@@ -4,6 +4,7 @@ import { ok, type Result } from "../../lib/kernel/result";
 import { citiesWantedBy } from "../../lib/lesson/formation";
 import { isOutsider, type SiteId } from "../../lib/protocol/ids";
 import { type CommandVerb, commandTargetSchema, commandVerbSchema } from "../../lib/protocol/lab/command";
+import { cityTextId } from "../../lib/protocol/lab/redaction";
 import type { ApiError, CommandDone } from "../../lib/protocol/lab/wire";
 import { homeProblem } from "../../lib/scenario/plan";
 import { problemOf } from "../../lib/scenario/problem";
@@ -108,7 +109,9 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     case "removeText":
     case "restoreText": {
       const { id } = verb;
-      const isKnown = lab.state().removedText.includes(id) || (await lab.studentText.has(id));
+      const { removedText, sites } = lab.state();
+      const isKnown =
+        [...removedText, ...sites.map(cityTextId)].includes(id) || (await lab.studentText.has(id));
       if (!isKnown) return refuse("id: no student text has this id.");
       await lab.log.commit({ type: "text-moderated", id, isRemoved: verb.do === "removeText" });
       return broadcastAndConfirm(lab);

@@ -41,8 +41,8 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   z.strictObject({ do: z.literal("allowSeat"), id: seatIdSchema }),
   z.strictObject({ do: z.literal("refuseSeat"), id: seatIdSchema }),
   /** Masks something that a student typed, or shows it again. The ids come from `GET …/student-text`. */
-  z.strictObject({ do: z.literal("removeText"), id: z.string().check(z.maxLength(32)) }),
-  z.strictObject({ do: z.literal("restoreText"), id: z.string().check(z.maxLength(32)) }),
+  z.strictObject({ do: z.literal("removeText"), id: z.string().check(z.maxLength(64)) }),
+  z.strictObject({ do: z.literal("restoreText"), id: z.string().check(z.maxLength(64)) }),
   /** "Heal everything": clears link, clock, disk and pause faults, and restarts crashed sites. */
   z.strictObject({ do: z.literal("repair") }),
   /** Adds cities run by the server. Without `count`, as many as the lesson's largest act lacks. */

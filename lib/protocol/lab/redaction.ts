@@ -6,6 +6,11 @@ export function textId(text: string): string {
   return `${hash32(text, 1).toString(36)}-${hash32(text, 2).toString(36)}`;
 }
 
+/** Removing this id masks the `text` of every run whose `author` is the city, including what it types later. */
+export function cityTextId(site: string): string {
+  return `city:${site}`;
+}
+
 /**
  * Masks text that the teacher has removed. Replicas and stored traces keep the original, since deleting it would be a
  * write and change the measurements. Each text has its own placeholder, so sets keep their size.
@@ -42,6 +47,10 @@ export function createRedactor(removedIds: readonly string[]): Redactor {
   }
 
   function field(owner: object, name: string, member: unknown): unknown {
+    if (name === "text" && "author" in owner && typeof member === "string") {
+      const isMasked = placeholders.has(cityTextId(String(owner.author))) || placeholders.has(textId(member));
+      return isMasked ? member.replace(/\S/gu, "•") : member;
+    }
     if (dataFields.has(name) || ("f" in owner && operationFields.has(name))) return value(member as Json);
     return messageFields.has(name) && typeof member === "string" ? message(member) : within(member);
   }

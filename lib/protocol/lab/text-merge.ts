@@ -1,0 +1,33 @@
+import * as z from "zod/mini";
+import { siteIdSchema } from "../ids";
+import { limits } from "../limits";
+
+/** Consecutive characters that one city typed. `author` is null for text that was there from the start. */
+const runSchema = z.object({ text: z.string(), author: z.nullable(siteIdSchema) });
+export type TextRun = z.infer<typeof runSchema>;
+
+export function textOfRuns(runs: readonly TextRun[]): string {
+  return runs.map(({ text }) => text).join("");
+}
+
+const versionSchema = z.object({
+  runs: z.array(runSchema).check(
+    z.maxLength(limits.textRuns),
+    z.refine((runs) => textOfRuns(runs).length <= limits.pageChars, "the text is too long"),
+  ),
+  /** How many edits this version contains. */
+  kept: z.int().check(z.gte(0)),
+});
+
+/** The same edits under both merge rules. `winner` is the city whose copy last-write-wins kept. */
+export const textMergeSchema = z.object({
+  lww: versionSchema,
+  crdt: versionSchema,
+  winner: z.nullable(siteIdSchema),
+});
+export type TextMerge = z.infer<typeof textMergeSchema>;
+
+/** The cities that wrote the runs, in order of appearance. */
+export function authorsOf(runs: readonly TextRun[]): string[] {
+  return [...new Set(runs.flatMap(({ author }) => author ?? []))];
+}
