@@ -5,6 +5,7 @@ import { type Act, type BreakVerb, isByHand, type Lesson, type PlacedVerb } from
 import type { ActRun, LessonState } from "./state";
 import { isTakeawayNext } from "./state";
 import { modeOf } from "./submissions";
+import { tasks } from "./tasks";
 
 /** The label of the teacher's Next button. */
 export function nextButtonLabel(
@@ -59,17 +60,8 @@ export function scriptBeforeFault(
     return `The total is zero, and nobody can vote yet. ${inAMoment(first, cluster)}`;
   // An undelayed fault is about to be injected, and the bookings should come after it.
   const isAtOnce = first.when === undefined && first.afterMs === 0;
-  return `${task.do === "book" && isAtOnce ? "Do not book yet." : taskPrompts[task.do]} ${inAMoment(first, cluster)}`;
+  return `${task.do === "book" && isAtOnce ? "Do not book yet." : tasks[task.do].say} ${inAMoment(first, cluster)}`;
 }
-
-const taskPrompts: Readonly<Record<Act["task"]["do"], string>> = {
-  vote: "Vote, and keep voting.",
-  write: "Write, and keep writing.",
-  book: "Book a seat.",
-  cart: "Fill your cart.",
-  merge: "Write your merge function.",
-  none: "Watch the projector.",
-};
 
 function inAMoment(line: BreakVerb, cluster: Act["cluster"]): string {
   const text = describeStep(line, cluster);

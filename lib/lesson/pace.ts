@@ -2,6 +2,7 @@
 
 import { everySiteWrites } from "../protocol/deciders";
 import type { Act, BreakVerb } from "./schema";
+import { tasks } from "./tasks";
 
 /** Writes a second that one access point and a primary on a slow phone can carry. */
 const classBudget = 60;
@@ -26,7 +27,7 @@ export function turnMsOf(
   const budget =
     writesPerSec ?? (task === "vote" && everySiteWrites(mode) ? concurrentVoteBudget : classBudget);
   const turnMs = Math.round((1000 * students) / budget);
-  return turnMs < minTurnMs || task === "none" || task === "merge" ? undefined : turnMs;
+  return turnMs < minTurnMs || tasks[task].botAction === null ? undefined : turnMs;
 }
 
 /** Lengthens a fault until every student has had a turn during it. */

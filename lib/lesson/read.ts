@@ -6,6 +6,7 @@ import { resolveCluster } from "../scenario/cluster";
 import { jsonPath, type Problem, problemOf, withFoundValue } from "../scenario/problem";
 import { type Act, type BreakVerb, type Lesson, type LessonInput, lessonSchema } from "./schema";
 import { minSitesFor, resolveSizes } from "./sizes";
+import { tasks } from "./tasks";
 import { canVoteApart } from "./voting";
 
 /** The class size against which an act's cluster is validated if the act sets none. */
@@ -88,8 +89,7 @@ function functionProblem(acts: readonly Act[], i: number): Problem | null {
   if (runs === undefined) return null;
   if (!acts.slice(0, i).some(({ id, task: { do: does } }) => id === runs && does === "merge"))
     return { path: "$.runs", expected: "expected the id of an earlier act whose task is merge" };
-  const isOneKey = task?.do === "vote" || task?.do === "write" || task?.do === "cart";
-  if (!isOneKey)
+  if (!tasks[task?.do ?? "none"].allowsMergeFunction)
     return {
       path: "$.task.do",
       expected: "expected vote, write or cart in an act that runs a merge function",

@@ -1,5 +1,4 @@
 import { exercises } from "../exercise/exercises";
-import { unreachable } from "../kernel/assert";
 import type { SeatId } from "../protocol/ids";
 import type { ClassReport } from "../protocol/lab/class-report";
 import type { ActTask, ClassFunction, MergeAttempt } from "../protocol/lab/lesson";
@@ -7,6 +6,7 @@ import { presets } from "../scenario/presets/all";
 import { runsOf } from "./runs";
 import type { Act, ActCluster, Lesson } from "./schema";
 import type { LessonState } from "./state";
+import { tasks } from "./tasks";
 
 /** An act's task and its key. Outside active-active, each seat writes its own page, and `taskAt` fills in `$city`. */
 export function taskOf({
@@ -18,31 +18,14 @@ export function taskOf({
   if (task.do === "none") return { ...task, key: script.find((line) => line.do === "op")?.op.key ?? "" };
   if (task.do === "vote" && ownCounter) return { ...task, key: "votes-$city" };
   const mode = modeOf(cluster);
-  const key = keyOf(task.do, mode === "active-active");
-  if (task.do !== "write" || mode === "active-active") return { ...task, key };
+  if (task.do !== "write" || mode === "active-active") return { ...task, key: tasks[task.do].key };
+  const key = "page-$city";
   if (mode === "quorum") return { ...task, key, readsNeighbour: true, isQuorumPage: true };
   return { ...task, key, ...(cluster.readFrom === "token" && { readsNeighbour: true }) };
 }
 
 export function modeOf(cluster: ActCluster): ActCluster["mode"] {
   return cluster.mode ?? presets.find(({ name }) => name === cluster.preset)?.cluster.mode;
-}
-
-function keyOf(task: Exclude<ActTask["do"], "none">, isMerged: boolean): string {
-  switch (task) {
-    case "vote":
-      return "votes";
-    case "write":
-      return isMerged ? "page" : "page-$city";
-    case "book":
-      return "seat";
-    case "cart":
-      return "cart";
-    case "merge":
-      return "";
-    default:
-      return unreachable(task);
-  }
 }
 
 /** Only this many of the most common functions are listed. */

@@ -1,18 +1,10 @@
-import { unreachable } from "../kernel/assert";
 import type { SiteId } from "../protocol/ids";
 import type { ActQuestion, ActStep, ActTask } from "../protocol/lab/lesson";
 import type { SeatPod } from "../protocol/lab/seat-snapshot";
 import { isVotingOpen, type Voting } from "../protocol/lab/voting";
 import type { Operation, Outcome } from "../protocol/operation";
 import { cityOfSeat } from "../protocol/seat-name";
-
-/** A student's action in an act's task. The task decides how it is routed. */
-export type TaskAction =
-  | { readonly do: "vote" }
-  | { readonly do: "write"; readonly line: string }
-  | { readonly do: "book"; readonly place: string }
-  | { readonly do: "cart"; readonly add: string }
-  | { readonly do: "cart"; readonly remove: string };
+import { exclusiveItems, operationOf, tasks } from "./tasks";
 
 /** Substitutes the seat's name for `$city` in the task's key, so that classmates in one city share no page. */
 export function taskAt(task: ActTask, seatName: string): ActTask {
@@ -36,39 +28,10 @@ export function isSavingLine(
   return task.isQuorumPage === true && ops.some(({ op, outcome }) => op.f === "add" && outcome === null);
 }
 
-/** Translates a student's or bot's action into a database operation. */
-export function operationOf(action: TaskAction, key: string, seatName: string): Operation {
-  switch (action.do) {
-    case "vote":
-      return { f: "increment", key, by: 1 };
-    case "write":
-      // Including the author keeps identical lines from two students distinct.
-      return { f: "add", key, value: { line: action.line, by: seatName } };
-    case "book":
-      // Compare-and-set from null books only a free seat, so the database decides who was first.
-      return { f: "cas", key: `${key}-${action.place}`, from: null, to: seatName };
-    case "cart":
-      return "add" in action
-        ? { f: "add", key, value: action.add }
-        : { f: "remove", key, value: action.remove };
-    default:
-      return unreachable(action);
-  }
-}
-
 /** False if the class only watches or writes a merge function. */
-export function hasActions(task: ActTask): task is ActTask & { readonly do: TaskAction["do"] } {
-  return task.do !== "none" && task.do !== "merge";
+export function hasActions(task: Pick<ActTask, "do">): boolean {
+  return tasks[task.do].botAction !== null;
 }
-
-/** The bookable seats: deliberately fewer than there are students. */
-export const bookableSeats = ["11", "12", "13", "14", "15", "16"] as const;
-export const goods = ["Tent", "Rope", "Stove", "Torch", "Water", "Bread"] as const;
-/**
- * Cart items that only one side of a partition can add. Without them, a dozen students would add every item on both
- * sides, and no merge rule could lose any.
- */
-export const exclusiveItems = ["Skis", "Fins", "Kite", "Drum"] as const;
 
 /** The exclusive item for this site's side, or null if there is no partition. */
 export function exclusiveItemOf(sides: readonly (readonly SiteId[])[], site: SiteId): string | null {
@@ -114,36 +77,15 @@ export function botOperation(
   seatName: string,
   { n, draw, find, sites = [], isSaving }: BotTurn,
 ): Operation | null {
-  if (!hasActions(task)) return null;
-  const { do: kind } = task;
+  const { botAction, isRace = false } = tasks[task.do];
+  if (botAction === null) return null;
   const { key } = taskAt(task, seatName);
-  const isRead = (n % readEvery === 0) !== (kind === "book");
+  const isRead = (n % readEvery === 0) !== isRace;
   // Every other read is of its own page.
   if (isRead && n % (2 * readEvery) === 0) return { f: "get", key };
   if (isRead || (task.isQuorumPage && isSaving))
     return { f: "get", key: neighbourKeyOf(task, seatName, sites) ?? key };
-  return operationOf(botAction(kind, n, draw(), find), key, seatName);
-}
-
-/** `draw` is a random number in [0, 1). */
-function botAction(task: TaskAction["do"], n: number, draw: number, find: string | null): TaskAction {
-  switch (task) {
-    case "vote":
-      return { do: "vote" };
-    case "write":
-      return { do: "write", line: `Line ${n}` };
-    case "book":
-      return { do: "book", place: pick(bookableSeats, draw) };
-    case "cart":
-      if (find !== null && n % 6 === 1) return { do: "cart", add: find };
-      return n % 3 === 0 ? { do: "cart", remove: pick(goods, draw) } : { do: "cart", add: pick(goods, draw) };
-    default:
-      return unreachable(task);
-  }
-}
-
-function pick(choices: readonly [string, ...string[]], draw: number): string {
-  return choices[Math.floor(draw * choices.length)] ?? choices[0];
+  return operationOf(botAction({ n, draw: draw(), find }), key, seatName);
 }
 
 /** Each background client writes its own key, so only the act's faults can lose its writes. */

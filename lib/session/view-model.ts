@@ -1,5 +1,5 @@
 import type { EngineSnapshot } from "../engine/types";
-import type { TaskAction } from "../lesson/task-actions";
+import type { TaskAction } from "../lesson/tasks";
 import type { LinkInfo } from "../net/link";
 import type { PageDocument } from "../net/page";
 import type { PodId, SiteId } from "../protocol/ids";

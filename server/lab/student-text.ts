@@ -1,5 +1,5 @@
 import { runsOf } from "../../lib/lesson/runs";
-import { bookableSeats, exclusiveItems, goods } from "../../lib/lesson/task-actions";
+import { tasks } from "../../lib/lesson/tasks";
 import type { PodId, SeatId, SiteId } from "../../lib/protocol/ids";
 import { textId } from "../../lib/protocol/lab/redaction";
 import type { StudentText, StudentTextEntry } from "../../lib/protocol/lab/student-text";
@@ -155,17 +155,6 @@ const memberNames = ["line", "by", "siblings", "from", "to", "field", "value", "
 /** Strings that the tasks themselves put into operations. Masking one would break the task's page. */
 function builtInWords({ sites }: LabState): ReadonlySet<string> {
   const ownKeys = sites.flatMap((site) => [`page-${site}`, `votes-${site}`]);
-  const bookings = bookableSeats.map((place) => `seat-${place}`);
-  return new Set([
-    "votes",
-    "page",
-    "seat",
-    "cart",
-    ...ownKeys,
-    ...bookings,
-    ...sites,
-    ...goods,
-    ...exclusiveItems,
-    ...memberNames,
-  ]);
+  const ofTasks = Object.values(tasks).flatMap(({ key, builtIn = [] }) => [key, ...builtIn]);
+  return new Set([...ofTasks, ...ownKeys, ...sites, ...memberNames]);
 }

@@ -1,6 +1,7 @@
 import { readSource, updateSource } from "@/lib/formats/lesson/lesson-file";
 import { freeId } from "@/lib/lesson/lesson-repair";
 import type { Act, Lesson } from "@/lib/lesson/schema";
+import { tasks } from "@/lib/lesson/tasks";
 import type { Problem } from "@/lib/scenario/problem";
 
 /** Limits from the lesson schema. */
@@ -142,6 +143,6 @@ function withActs(lesson: Lesson, acts: readonly Act[]): Lesson {
 function dropInvalidRuns(act: Act, at: number, acts: readonly Act[]): Act {
   const { runs, ...unlinked } = act;
   const hasEarlierExercise = acts.slice(0, at).some(({ id, task }) => id === runs && task.do === "merge");
-  const isCompatible = ["vote", "write", "cart"].includes(act.task.do) && act.cluster.merge === "app";
+  const isCompatible = tasks[act.task.do].allowsMergeFunction && act.cluster.merge === "app";
   return runs === undefined || (hasEarlierExercise && isCompatible) ? act : unlinked;
 }

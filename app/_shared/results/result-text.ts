@@ -1,3 +1,4 @@
+import { tasks } from "@/lib/lesson/tasks";
 import { isServedAcross } from "@/lib/protocol/deciders";
 import { capitalise, listOf, listSides } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
@@ -8,8 +9,8 @@ const numberWords = ["No", "One", "Two", "Three", "Four", "Five"] as const;
 export const spellCount = (count: number) => numberWords[count] ?? String(count);
 
 /** The noun for a student's write. */
-export function unitOfTask(does: ActTask["do"] | undefined): "vote" | "booking" | "write" {
-  return does === "vote" ? "vote" : does === "book" ? "booking" : "write";
+export function unitOfTask(does: ActTask["do"] | undefined): string {
+  return tasks[does ?? "none"].unit;
 }
 
 /** "Lima is unreachable", "5 cities are unreachable". */

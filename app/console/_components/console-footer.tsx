@@ -4,9 +4,10 @@ import { isPlayed } from "@/app/_shared/results/wording";
 import { type NameOf, namesOf, namesOfClass } from "@/app/_shared/site/names";
 import { LossMark } from "@/app/_shared/site/site-mark";
 import { findingsOf } from "@/lib/history/act/findings";
+import { tasks } from "@/lib/lesson/tasks";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import { abridge, formatCount, formatDuration, listOf } from "@/lib/protocol/format";
-import type { ActTask, LessonSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
 import { MechanismsButton } from "./mechanisms-button";
@@ -127,14 +128,5 @@ function Count({
 
 /** The current task as a past participle; null if there is no task. */
 function progressLabel({ step, question, task }: NonNullable<LessonSnapshot["act"]>): string | null {
-  return step === "predict" && question !== null ? "answered" : progressLabels[task.do];
+  return step === "predict" && question !== null ? "answered" : tasks[task.do].done;
 }
-
-const progressLabels: Readonly<Record<ActTask["do"], string | null>> = {
-  vote: "voted",
-  write: "written",
-  book: "booked",
-  cart: "filled a cart",
-  merge: "tested a function",
-  none: null,
-};

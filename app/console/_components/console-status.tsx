@@ -8,8 +8,9 @@ import { absenceOf, describeCutLinks } from "@/app/_shared/site/absence";
 import { namesOf, primaryTerm } from "@/app/_shared/site/names";
 import { isInOutage } from "@/app/_shared/site/outage-reason";
 import { describeBalancers } from "@/lib/faults/balancer";
+import { tasks } from "@/lib/lesson/tasks";
 import { siteCondition } from "@/lib/protocol/faults";
-import type { ActTask, LessonSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { describeSeedWaitWithRemedy } from "@/lib/snapshot/hints";
 
@@ -68,15 +69,6 @@ function describeTrouble(pod: PodSnapshot, act: LessonSnapshot["act"]): string |
   return act?.isForming ? null : (describeFaults(pod) ?? describeCutLinks(pod) ?? describeBalancers(pod));
 }
 
-const taskHeadlines: Readonly<Record<ActTask["do"], string>> = {
-  vote: "The class is voting.",
-  write: "The class is writing.",
-  book: "The class is making bookings.",
-  cart: "The class is filling the cart.",
-  merge: "The class is writing merge functions.",
-  none: "The class is watching the cluster.",
-};
-
 function describeStep({
   step,
   task,
@@ -85,10 +77,11 @@ function describeStep({
   showsTakeaway,
 }: NonNullable<LessonSnapshot["act"]>): string {
   if (showsTakeaway) return "The projector shows the takeaway.";
-  if (task.do === "merge") return taskHeadlines.merge;
+  const activity = `The class is ${tasks[task.do].doing}.`;
+  if (task.do === "merge") return activity;
   if (step === "explain") return "The projector shows the result.";
   if (step === "predict" && question !== null) return "The class is predicting the outcome.";
-  return isForming ? "The cluster is starting." : taskHeadlines[task.do];
+  return isForming ? "The cluster is starting." : activity;
 }
 
 /** Beyond this many faults, only the first is described and the rest are counted. */

@@ -2,6 +2,7 @@ import type { FeedbackLine } from "@/app/_shared/phone/feedback";
 import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
 import { shortValue } from "@/app/_shared/ui/format";
 import { graphemeSpan } from "@/lib/kernel/characters";
+import { tasks } from "@/lib/lesson/tasks";
 import type { ErrorCode } from "@/lib/protocol/error-code";
 import { formatDuration, listSides } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
@@ -34,7 +35,7 @@ export function feedbackLines(
   );
   const isAway = view.server === "away" && view.offline === null;
   // The booking and cart grids leave space for only one line, and show earlier results themselves.
-  const isGrid = view.act?.task.do === "book" || view.act?.task.do === "cart";
+  const isGrid = tasks[view.act?.task.do ?? "none"].isGrid === true;
   const recentWrites = writes.slice(0, cut === null || isAway || isGrid ? 1 : 2).reverse();
   const lines = recentWrites.map((line, i) => {
     const isDuringPartition = cut !== null && cutSince !== null && line.startedAt >= cutSince;

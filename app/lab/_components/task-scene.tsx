@@ -6,6 +6,7 @@ import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
+import { tasks } from "@/lib/lesson/tasks";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { blockerLine, stayAwakeLine } from "./blocker-line";
@@ -213,7 +214,7 @@ function displayedSituation(
  */
 function needsPrompt({ do: action, ask }: ActTask, situation: CitySituation): boolean {
   const canWrite = situation.is === "primary" || (situation.is === "cut" && situation.cut.mine.canWrite);
-  return canWrite && ask !== "" && (action === "book" || action === "cart");
+  return canWrite && ask !== "" && tasks[action].isGrid === true;
 }
 
 const voteTask: ActTask = { do: "vote", ask: "Vote, and see which city saves it.", key: "votes", by: "site" };

@@ -2,6 +2,7 @@ import { groupsBy, whoWrites } from "@/app/_shared/presets/grouping";
 import type { Act } from "@/lib/lesson/schema";
 import { minSitesFor } from "@/lib/lesson/sizes";
 import { actSystemLabel } from "@/lib/lesson/system-label";
+import { tasks } from "@/lib/lesson/tasks";
 import { canVoteApart } from "@/lib/lesson/voting";
 import { capitalise } from "@/lib/protocol/format";
 import { limits } from "@/lib/protocol/limits";
@@ -83,14 +84,6 @@ function systemSentence(act: Act): Sentence {
   return [cities, act.cities === undefined ? " runs " : " run ", system, "."];
 }
 
-const tasks: Readonly<Record<Act["task"]["do"], string>> = {
-  vote: "votes",
-  write: "writes",
-  book: "books a seat",
-  cart: "fills a cart",
-  merge: "writes a merge function",
-  none: "watches",
-};
 const routingLabels = { route: "Wherever the application routes them", site: "In their own city" } as const;
 
 function votingControl(act: Act): Control {
@@ -110,7 +103,7 @@ function taskSentence(act: Act): Sentence {
   const { task } = act;
   const action: Phrase = {
     title: "What does everybody do?",
-    text: task.apartMs === undefined ? tasks[task.do] : `${tasks[task.do]} during the partition`,
+    text: task.apartMs === undefined ? tasks[task.do].does : `${tasks[task.do].does} during the partition`,
     controls: [
       {
         kind: "one",
@@ -118,8 +111,8 @@ function taskSentence(act: Act): Sentence {
         options: Object.entries(tasks)
           // A `merge` task names its exercise, which this menu cannot choose.
           .filter(([kind]) => kind !== "merge" || task.do === "merge")
-          .map(([kind, text]) => ({
-            text,
+          .map(([kind, { does }]) => ({
+            text: does,
             isOn: kind === task.do,
             act: customiseAct(act, { task: { ...task, do: kind as Act["task"]["do"] } }),
           })),

@@ -1,4 +1,4 @@
-import { operationOf } from "../../lesson/task-actions";
+import { operationOf } from "../../lesson/tasks";
 import { every } from "../../net/timing";
 import type { SeatAssignment } from "../../protocol/lab/seat";
 import type { ApiError, ClaimReply } from "../../protocol/lab/wire";

@@ -1,6 +1,7 @@
 import { ifPlaying } from "../../../lib/lesson/phases";
 import { lessonSnapshot } from "../../../lib/lesson/snapshot";
 import { isTaskOpen } from "../../../lib/lesson/task-actions";
+import { tasks } from "../../../lib/lesson/tasks";
 import { formatCount } from "../../../lib/protocol/format";
 import type { SeatId } from "../../../lib/protocol/ids";
 import type { ActTask } from "../../../lib/protocol/lab/lesson";
@@ -135,7 +136,7 @@ function taskOf({ class: classState, frozen }: LabState): ActTask | null {
   const { act } = lessonSnapshot(classState.lesson, classState.lessonState, {
     progress: null,
   });
-  const isTooEarly = act?.isForming === true && act.task.do === "book";
+  const isTooEarly = act?.isForming === true && tasks[act.task.do].isRace;
   if (act === null || !isTaskOpen(act) || isTooEarly) return null;
   // In a voting window, the server chooses the site that takes a side's votes.
   return act.voting === undefined ? act.task : { ...act.task, by: "route" };

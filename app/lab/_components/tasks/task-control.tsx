@@ -3,14 +3,10 @@ import { type FormEvent, type ReactNode, useState } from "react";
 import type { NameOf } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { parseValue } from "@/app/_shared/ui/format";
+import { unreachable } from "@/lib/kernel/assert";
 import type { Json } from "@/lib/kernel/json";
-import {
-  bookableSeats,
-  exclusiveItemIn,
-  goods,
-  isSavingLine,
-  type TaskAction,
-} from "@/lib/lesson/task-actions";
+import { exclusiveItemIn, isSavingLine } from "@/lib/lesson/task-actions";
+import { bookableSeats, goods, type TaskAction } from "@/lib/lesson/tasks";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { Operation } from "@/lib/protocol/operation";
 import { siblingValuesOf } from "@/lib/protocol/siblings";
@@ -65,6 +61,8 @@ export function TaskControl({
           onAction={onAction}
         />
       );
+    default:
+      return unreachable(task.do);
   }
 }
 

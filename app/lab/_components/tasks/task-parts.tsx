@@ -3,7 +3,8 @@ import { longHeadlineChars } from "@/app/_shared/phone/frame";
 import { spellCount } from "@/app/_shared/results/result-text";
 import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
 import type { Json } from "@/lib/kernel/json";
-import { bookableSeats, neighbourKeyOf } from "@/lib/lesson/task-actions";
+import { neighbourKeyOf } from "@/lib/lesson/task-actions";
+import { bookableSeats, tasks } from "@/lib/lesson/tasks";
 import { votersOf } from "@/lib/protocol/deciders";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
@@ -81,8 +82,6 @@ export function taskParts(
       };
     case "book":
       return { hint: describeBookings(view, task.key) };
-    case "cart":
-      return { hint: "Select an item to add or remove it." };
     case "write": {
       const both = linesUnderBothRules(view, task.key);
       const shown = inOrder(both ?? [...linesOfOthers(view, task.key), ...linesOf(value)]);
@@ -101,6 +100,8 @@ export function taskParts(
         beside: both === null ? undefined : <PageSheets lines={shown} nameOf={nameOf} sides={sides} />,
       };
     }
+    default:
+      return { hint: tasks[task.do].hint ?? null };
   }
 }
 

@@ -1,3 +1,4 @@
+import { tasks } from "@/lib/lesson/tasks";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { RunningSeat, SeatAct } from "@/lib/session/view-model";
 
@@ -12,7 +13,7 @@ type SeatReadiness = Pick<RunningSeat, "podSnapshot" | "cannotWrite"> & {
  */
 export function isTooEarly({ act, podSnapshot, cannotWrite }: SeatReadiness): boolean {
   if (act?.isForming !== true) return false;
-  if (podSnapshot === null || cannotWrite !== null || act.task.do === "book") return true;
+  if (podSnapshot === null || cannotWrite !== null || tasks[act.task.do].isRace) return true;
   const { sites, view } = podSnapshot;
   const writers = sites.filter(({ role }) => role === "primary" || everySiteWrites(view.cluster.mode));
   return writers.every((site) => site.status !== "alive" || site.cannotWrite !== null);

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useReducer } from "react";
 import { createTurns } from "@/lib/lesson/pace";
-import type { TaskAction } from "@/lib/lesson/task-actions";
+import type { TaskAction } from "@/lib/lesson/tasks";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 
 /**
