@@ -181,6 +181,13 @@ test.each([
   }
 });
 
+test.each([
+  ["a deposed primary that restarts", "redis-sentinel", [on("crash", a), on("restart", a)]],
+  ["a backup that loses the race", "keepalived-pair", [on("crash", a)]],
+])("%s is not drawn as taking over", (_, preset, steps) => {
+  expect(play(preset, 3, steps).stops().pictures.primaryChanges.flat().map(primariesIn)).toEqual([[a, b]]);
+});
+
 test("the console explains a conflict between the very first writes", () => {
   expect(inLab(play("cassandra-one", 2, [on("pause", a)])).latest).toMatchObject([{ kind: "versions" }]);
 });
