@@ -83,7 +83,7 @@ describe.each([
       { atMs: 8_000, do: "crash", site: "mumbai" },
       { atMs: helpMs, do: "restart", site: "mumbai" },
     ]);
-    expect(said.get(lookMs)).toMatch(/from Mumbai, which is down\. Restart it/);
+    expect(said.get(lookMs)).toMatch(/from Mumbai, which is not responding\. Restart it/);
     expect(said.get(writeMs)).toBeNull();
     expect(held).toEqual(["after", "before"]);
   });
