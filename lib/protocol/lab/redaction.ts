@@ -51,6 +51,8 @@ export function createRedactor(removedIds: readonly string[]): Redactor {
       const isMasked = placeholders.has(cityTextId(String(owner.author))) || placeholders.has(textId(member));
       return isMasked ? member.replace(/\S/gu, "•") : member;
     }
+    // In a text merge, `lww` and `crdt` hold runs rather than stored values.
+    if ("winner" in owner && member instanceof Object && "runs" in member) return within(member);
     if (dataFields.has(name) || ("f" in owner && operationFields.has(name))) return value(member as Json);
     return messageFields.has(name) && typeof member === "string" ? message(member) : within(member);
   }
