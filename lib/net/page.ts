@@ -13,6 +13,7 @@ import {
   renewPresence,
 } from "./page-awareness";
 import { createFacade, type FacadeChannel, facadeAnswer } from "./page-facade";
+import { createPageComparer, type LwwValue, mirrorEdit, type PageComparer } from "./page-versions";
 import { awarenessMessage, type PageMessage, parsePageMessage, syncStep1 } from "./page-wire";
 
 /** What an editor binds to. The undo history lives here so that it survives closing the editor. */
@@ -29,7 +30,9 @@ const maxConnectionIdLength = 32;
 const frameTypes = { open: 0, data: 1 } as const;
 
 /** One tab's replica of the pod's collaborative text: stock y-webrtc and Yjs over the lab's links. */
-export type SharedPage = {
+export type SharedPage = PageComparer & {
+  /** Listens for edits. A local one comes with a function that repeats it on the last-write-wins value. */
+  readonly onEdit: (listener: (mirror: ((value: LwwValue) => LwwValue) | null) => void) => void;
   readonly text: () => string;
   /** The full document state, for a replacement page to `merge`. */
   readonly state: () => Uint8Array;
@@ -173,6 +176,9 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
   }
 
   return {
+    ...createPageComparer(doc, text),
+    onEdit: (listener) =>
+      text.observe((event, { local }) => listener(local ? (value) => mirrorEdit(event, value) : null)),
     text: () => text.toString(),
     state: () => Y.encodeStateAsUpdate(doc),
     merge: (state) => Y.applyUpdate(doc, state),

@@ -2,8 +2,10 @@
 export const limits = {
   keyChars: 128,
   valueBytes: 16 * 1024,
-  /** Length of the shared page. Its last-write-wins version must fit in one frame. */
+  /** Length of the shared page. */
   pageChars: 16 * 1024,
+  /** Ranges of character ids in the page's last-write-wins value. Beyond this, its lines are matched by text. */
+  pageSpans: 2_000,
   /** Changes of author in a text that the console and projector show. */
   textRuns: 500,
   keysPerSite: 10_000,

@@ -2,6 +2,7 @@ import type { EngineSnapshot } from "../engine/types";
 import type { TaskAction } from "../lesson/tasks";
 import type { LinkInfo } from "../net/link";
 import type { PageDocument } from "../net/page";
+import type { PageRun } from "../net/page-versions";
 import type { PodId, SiteId } from "../protocol/ids";
 import type { Command } from "../protocol/lab/command";
 import type { ActQuestion, ActStep, ActTask, MergeAttempt } from "../protocol/lab/lesson";
@@ -140,6 +141,8 @@ export type SharedPageView = {
   readonly text: string;
   /** The last-write-wins version of the page. */
   readonly lwwText: string;
+  /** The same, with the edits that it dropped. */
+  readonly lwwRuns: readonly PageRun[];
   /** The other cities that have a cursor on the page. */
   readonly editors: readonly string[];
 };
@@ -183,8 +186,6 @@ export type Seat = {
   readonly openPage: () => void;
   /** Null until the page has loaded, and while it cannot be edited. A reset or restart replaces it. */
   readonly pageDocument: () => PageDocument | null;
-  /** Replaces the whole text of the last-write-wins page. */
-  readonly writeLwwPage: (text: string) => void;
   readonly close: () => void;
 };
 

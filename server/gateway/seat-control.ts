@@ -3,6 +3,7 @@ import { err, type Result } from "../../lib/kernel/result";
 import { linkCondition } from "../../lib/protocol/faults";
 import { opIdSchema, sessionIdSchema, siteIdSchema } from "../../lib/protocol/ids";
 import { mergeAttemptSchema } from "../../lib/protocol/lab/lesson";
+import { pageReportSchema } from "../../lib/protocol/lab/text-merge";
 import { type ApiError, seatReportSchema, signalToSchema } from "../../lib/protocol/lab/wire";
 import { operationSchema, unserved } from "../../lib/protocol/operation";
 import { authorOf, seatNameOf } from "../../lib/protocol/seat-name";
@@ -20,6 +21,7 @@ import { serveTrace } from "./seat-trace";
 
 const noArguments = z.tuple([]);
 const reportMessage = z.compile(z.tuple([seatReportSchema]));
+const pageMessage = z.tuple([pageReportSchema]);
 const assistMessage = z.tuple([z.string().max(16)]);
 const signalMessage = z.tuple([signalToSchema]);
 
@@ -53,6 +55,11 @@ function serveSeat(
   }
 
   guard.on("report", reportMessage, ([report]) => currentPod()?.setReport(site, report));
+  guard.on("page", pageMessage, ([copy]) => {
+    const pod = currentPod();
+    if (pod === null || lab.conductor !== null) guard.drop("NOT_ALLOWED");
+    else lab.pages.report(pod, site, copy);
+  });
   guard.on("signal", signalMessage, ([{ to, toIncarnation, signal }]) => {
     const pod = currentPod();
     const from = pod?.connections.at(site) ?? null;

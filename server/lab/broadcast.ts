@@ -39,8 +39,8 @@ const operatorInterval: ThrottleInterval = { minMs: 200, maxMs: 200 };
 /** Seats are updated less often. At the projector's rate, their snapshots would cost more than all their requests. */
 const seatInterval: ThrottleInterval = { minMs: 500, maxMs: 800 };
 
-/** Strips teacher-only data, which would give the answer away. */
-function withoutTeacherData(snapshot: LabSnapshot): LabSnapshot {
+/** Strips teacher-only data, which would give the answer away or show unread text. */
+function withoutTeacherData({ pagePreviews: _, ...snapshot }: LabSnapshot): LabSnapshot {
   return { ...snapshot, teacher: null };
 }
 

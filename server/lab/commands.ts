@@ -31,6 +31,7 @@ export async function runCommand(lab: Lab, body: unknown): Promise<Result<Comman
   const { verb, pods } = parsed.value;
   const answer = pods === null ? await runForClass(lab, verb) : await runForPods(lab, pods, verb);
   if (!answer.ok) return answer;
+  if (verb.do === "reset") lab.pages.hide();
   lab.broadcastNow();
   return ok({ tookMs: Math.round(performance.now() - startedAt), ...answer.value, follows: null });
 }
@@ -116,6 +117,12 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
       await lab.log.commit({ type: "text-moderated", id, isRemoved: verb.do === "removeText" });
       return broadcastAndConfirm(lab);
     }
+    case "showPage":
+      if (lab.conductor !== null) return refuse("Only a lab without a lesson can project the shared page.");
+      return lab.pages.show(verb.merge) ? ok({ unreached: [] }) : refuse("The shared page is empty.");
+    case "hidePage":
+      lab.pages.hide();
+      return ok({ unreached: [] });
     case "kick":
       return kickSeat(lab, verb);
     case "allowSeat":

@@ -18,6 +18,7 @@ import { classSnapshot } from "./class/snapshot";
 import { redactSnapshot } from "./redact";
 import { createSeatRecovery, type SeatRecovery } from "./seat-recovery";
 import { createSeating, type Seating } from "./seating";
+import { createSharedPages, type SharedPages } from "./shared-pages";
 import { actPod, type LabLog, type LabState } from "./state";
 import { createStudentTextIndex, type StudentTextIndex } from "./student-text";
 
@@ -35,6 +36,7 @@ export type Lab = {
   readonly labBots: LabBots;
   readonly pastActs: PastActs;
   readonly studentText: StudentTextIndex;
+  readonly pages: SharedPages;
   readonly snapshot: () => LabSnapshot;
   /** Subscribes a page to snapshots. */
   readonly subscribe: Broadcast["subscribe"];
@@ -95,6 +97,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
   const recovery = createSeatRecovery({ state, clock, seating, stopWaitingFor, onChange });
 
   const labBots = createLabBots({ ...options, seating, currentPod });
+  const pages = createSharedPages(broadcast.metricsChanged);
   let closing: Promise<unknown> = Promise.resolve();
   const pastActs = createPastActs({ ...options, onChange, closing: () => closing });
   const feedback = createFeedbackTracker({
@@ -151,6 +154,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
       frozen,
       expiresAt,
       ...classSnapshot(state(), seating, currentPod(), recovery.pending()),
+      ...pages.snapshot(),
       pods: allPods().map((pod) => pruneHealthyLinks(pod.snapshot())),
     };
     return redactSnapshot(original, removedText);
@@ -185,6 +189,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     conductor,
     labBots,
     pastActs,
+    pages,
     studentText: createStudentTextIndex(store, state),
     snapshot,
     pods: allPods,

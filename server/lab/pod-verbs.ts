@@ -33,6 +33,8 @@ export const classVerbs = [
   "refuseSeat",
   "removeText",
   "restoreText",
+  "showPage",
+  "hidePage",
   "next",
   "back",
   "skip",

@@ -11,6 +11,8 @@ export function redactSnapshot(snapshot: LabSnapshot, removedText: readonly stri
     ...snapshot,
     removedText: [...removedText],
     lesson: lesson && { ...lesson, acts: within(lesson.acts) },
+    ...(snapshot.pagePreviews && { pagePreviews: within(snapshot.pagePreviews) }),
+    ...(snapshot.projectedPage && { projectedPage: within(snapshot.projectedPage) }),
     pods: pods.map((pod) => ({
       ...pod,
       conflicts: within(pod.conflicts),

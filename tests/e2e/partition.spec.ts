@@ -1,7 +1,7 @@
 import { expect } from "@playwright/test";
 import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
-import { expectText, lwwEditor, mergedEditor, textOf } from "./shared-page";
+import { expectLwwText, expectText, mergedEditor, textOf } from "./shared-page";
 import { openClass, openDetails, openSeparateClass, run, siteOf, state, until, waitForMesh } from "./tabs";
 
 test("a partition of 3|2 with writes on both sides: LWW loses increments, the CRDT keeps them", async ({
@@ -56,12 +56,8 @@ test("the shared page diverges during a partition and Yjs merges both halves aft
   const [a, b, c, d] = tabs;
   if (a === undefined || b === undefined || c === undefined || d === undefined) throw new Error("four tabs");
   await openDetails(...tabs);
-  for (const tab of tabs)
-    await tab.page
-      .getByRole("checkbox", { name: "Copy my typing from the first box to the second" })
-      .uncheck();
   await mergedEditor(a).fill("hello ");
-  for (const tab of tabs) await expectText(mergedEditor(tab), "hello ");
+  for (const tab of tabs) await expectLwwText(tab, "hello ");
   await command(server, lab, {
     do: "partition",
     groups: [
@@ -74,29 +70,26 @@ test("the shared page diverges during a partition and Yjs merges both halves aft
   await mergedEditor(d).press("End");
   await mergedEditor(d).pressSequentially("right");
   // The LWW page is saved after a debounce, which takes longer in a background tab.
-  await lwwEditor(a).fill("all left");
-  await expectText(lwwEditor(b), "all left");
-  await lwwEditor(d).fill("all right");
-  await expectText(lwwEditor(c), "all right");
+  await expectLwwText(b, "hello left");
+  await expectLwwText(c, "hello right");
   await expectText(mergedEditor(b), "hello left");
   await expectText(mergedEditor(c), "hello right");
   await command(server, lab, { do: "heal" });
   await expect.poll(() => textOf(mergedEditor(a))).toMatch(/^hello (leftright|rightleft)$/);
   const text = await textOf(mergedEditor(a));
   for (const tab of tabs) await expectText(mergedEditor(tab), text);
-  for (const tab of tabs) await expectText(lwwEditor(tab), "all right");
+  for (const tab of tabs) await expectLwwText(tab, "hello right");
 
-  // Both editors reject an oversized edit entirely and show the limit.
-  for (const box of [mergedEditor(a), lwwEditor(a)]) {
-    const before = await textOf(box);
-    await box.fill("x".repeat(60_000));
-    await expect(a.page.getByText("limited to 16,384 characters")).toBeVisible();
-    await expectText(box, before);
-    await box.fill("short");
-    await expect(a.page.getByText("limited to 16,384 characters")).toBeHidden();
-  }
+  // The editor rejects an oversized edit entirely and shows the limit.
+  const box = mergedEditor(a);
+  const before = await textOf(box);
+  await box.fill("x".repeat(60_000));
+  await expect(a.page.getByText("limited to 16,384 characters")).toBeVisible();
+  await expectText(box, before);
+  await box.fill("short");
+  await expect(a.page.getByText("limited to 16,384 characters")).toBeHidden();
   for (const tab of tabs) await expectText(mergedEditor(tab), "short");
-  await expectText(lwwEditor(d), "short");
+  await expectLwwText(d, "short");
 });
 
 test("a reload during a partition preserves the partition, the seat and the data", async ({

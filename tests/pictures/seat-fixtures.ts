@@ -285,7 +285,7 @@ export function siteSeat(id: string, snapshot: LabSnapshot, { engine, ...overrid
     links: [],
     timeline: [],
     engine: { ...engineOf(site(id), first), ...engine },
-    page: { ready: true, text: "", lwwText: "", editors: [] },
+    page: { ready: true, text: "", lwwText: "", lwwRuns: [], editors: [] },
     clock: { offsetMs: 0, errMs: 3, skewMs: 0 },
     ...lossFacts(overrides),
     ...overrides,
@@ -341,7 +341,6 @@ export const stubSeat: Seat = {
   dismissMissedAct: () => {},
   dismissDiscarded: () => undefined,
   pageDocument: () => null,
-  writeLwwPage: () => undefined,
   openPage: () => undefined,
   close: () => undefined,
 };

@@ -35,6 +35,8 @@ export function ConsoleFooter({
   const asleep = describeAsleep(lab);
   const pendingSites = lab.teacher === null || done === null ? [] : lab.teacher.quiet;
   const lost = lostWritesOf(lab, pod);
+  const page = lab.pagePreviews?.find((each) => each.pod === pod?.id)?.merge;
+  const dropped = page === undefined ? 0 : page.crdt.kept - page.lww.kept;
   const doneCount = Math.max(0, presentCount - pendingSites.length);
   return (
     <footer className="flex flex-wrap items-baseline gap-x-8.5 gap-y-1 text-base">
@@ -47,7 +49,13 @@ export function ConsoleFooter({
           label={`not yet: ${listPending(pendingSites, namesOfClass(lab))}`}
         />
       )}
-      {lost !== undefined && (
+      {dropped > 0 && (
+        <Count
+          value={dropped}
+          label={`page ${dropped === 1 ? "edit" : "edits"} dropped by last-write-wins`}
+        />
+      )}
+      {lost !== undefined && (lost > 0 || dropped === 0) && (
         <Count
           value={lost}
           label={act !== null ? "lost in this act" : "lost"}

@@ -32,12 +32,15 @@ import { JoinPanel, StudentTabLink, useJoinAddress } from "./join-panel";
 import { LabFullNotice } from "./lab-full-notice";
 import { LessonPlan } from "./lesson-plan";
 import { SeatRequests } from "./seat-requests";
+import { SharedPagePanel } from "./shared-page-panel";
 import { StudentTextButton } from "./student-text";
 
 /** Map margin for the join panel, in label heights. */
 const joinPanelMargin = 26;
 /** Map margin for the lab code and system name in a lab without a lesson, in label heights. */
 const titleMargin = 11;
+/** The same beside the shared page's panel, where the toolbar wraps below the title. */
+const wrappedTitleMargin = 15;
 const botsAtOnce = 10;
 
 type ConsoleLayoutProps = {
@@ -94,9 +97,11 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
     : "";
   const isLobby = lesson !== null && lesson.act === null && !lesson.isOver;
   const isJoining = isLobby || (lesson === null && isEmpty(pod));
+  const preview = lab.pagePreviews?.find((each) => each.pod === pod?.id);
+  const hasPagePanel = (preview ?? lab.projectedPage) !== undefined;
   return (
     <main
-      className={`board fitted min-h-dvh bg-canvas max-lg:pb-26 lg:grid lg:h-dvh ${lesson === null ? "" : "lg:grid-cols-[22rem_minmax(0,1fr)]"}`}
+      className={`board fitted min-h-dvh bg-canvas max-lg:pb-26 lg:grid lg:h-dvh ${lesson === null ? "lg:auto-cols-[24rem] lg:grid-flow-col lg:grid-cols-1" : "lg:grid-cols-[22rem_minmax(0,1fr)]"}`}
     >
       {lesson !== null && (
         <aside
@@ -137,7 +142,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
             onDetails={() => setDetails(chosen?.length === 2 ? "network" : "cities")}
             margins={{
               ...(isJoining && { left: joinPanelMargin }),
-              ...(lesson === null && { top: titleMargin }),
+              ...(lesson === null && { top: hasPagePanel ? wrappedTitleMargin : titleMargin }),
             }}
           />
         </div>
@@ -210,6 +215,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
           </div>
         </div>
       </div>
+      {hasPagePanel && <SharedPagePanel lab={lab} preview={preview} run={run} />}
       <ScreenReaderCities cities={mapModelOf(lab.cities, pod).cities} />
       <Narrator
         sentences={[

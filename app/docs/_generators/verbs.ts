@@ -25,8 +25,12 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
   allowSeat:
     "Grants a student's request for a [forgotten seat](hands-on.md#forgotten-seat). The console supplies the `id`.",
   refuseSeat: "Refuses a request for a forgotten seat.",
-  removeText: "Masks text that a student typed. `GET /api/labs/CODE/student-text` lists the ids.",
+  removeText:
+    "Masks text that a student typed. `GET /api/labs/CODE/student-text` lists the ids, and `city:SITE` masks a city's words in a merged text.",
   restoreText: "Shows removed text again.",
+  showPage:
+    "Projects the [shared page](moderation.md#shared-page) as it is now. The console supplies `merge`, the text that it previewed.",
+  hidePage: "Takes the shared page off the projector.",
   repair: "Clears every link, clock and disk fault, resumes paused sites and restarts crashed ones.",
   addBots:
     "Adds cities that are run by bots on the server. In a lesson, the default is as many as its largest act lacks.",

@@ -23,6 +23,7 @@ import { CurrentScene, type DetailsTopic } from "./current-scene";
 import { DetailsError } from "./details/details-error";
 import { cancelLoadWatchdog } from "./load-watchdog";
 import { ShutDownScene } from "./prompt-scene";
+import { expectsSharedPage, LazyPagePanes } from "./shared-page/lazy-page-panes";
 import { usePreload } from "./use-preload";
 import { useRedacted } from "./use-redacted";
 import { useTabLabel } from "./use-tab-label";
@@ -158,6 +159,7 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
   useEffect(() => (isLessonOver ? undefined : keepAwake()), [isLessonOver]);
   usePreload(Details);
   usePreload(ClientDetails);
+  usePreload(LazyPagePanes, expectsSharedPage(view));
   const [crashedByHand, setCrashedByHand] = useState(false);
   const seatTrackingCrashes = useMemo<Seat>(
     () => ({

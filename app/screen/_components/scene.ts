@@ -3,6 +3,7 @@ import { findingsOf } from "@/lib/history/act/findings";
 import type { ActLoad } from "@/lib/protocol/lab/act-load";
 import type { ActResult, ActSnapshot, HandStep, LessonSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { TextMerge } from "@/lib/protocol/lab/text-merge";
 
 type CurrentAct = NonNullable<LessonSnapshot["act"]>;
 
@@ -28,6 +29,7 @@ export type Scene =
   | { readonly show: "load"; readonly act: PlayedAct; readonly load: ActLoad }
   | { readonly show: "takeaway"; readonly act: ActSnapshot; readonly takeaway: Takeaway }
   | { readonly show: "systems"; readonly acts: readonly PlayedAct[] }
+  | { readonly show: "shared-page"; readonly merge: TextMerge }
   /** Several pods side by side. */
   | { readonly show: "pods"; readonly pods: readonly PodSnapshot[] };
 
@@ -44,6 +46,7 @@ export function sceneOf(lab: LabSnapshot): Scene {
   const { lesson, pods } = lab;
   const occupiedPods = pods.filter(({ sites }) => sites.some(({ status }) => status !== "empty"));
   const [pod = null, second] = occupiedPods;
+  if (lab.projectedPage !== undefined) return { show: "shared-page", merge: lab.projectedPage };
   if (lesson === null) {
     if (pod === null) return { show: "lobby" };
     return second === undefined ? liveScene(pod, lab) : { show: "pods", pods: occupiedPods };

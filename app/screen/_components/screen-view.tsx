@@ -20,6 +20,7 @@ import { Pods } from "./pods";
 import { Question } from "./question";
 import { describeAbsences, Provisional, RejoinBar } from "./rejoin";
 import { type Scene, sceneOf } from "./scene";
+import { SharedPageScreen } from "./shared-page";
 import { closingHeadline, Systems } from "./systems";
 import { TakeawayScreen } from "./takeaway";
 
@@ -108,6 +109,8 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
       return <Systems lab={lab} acts={scene.acts} origin={origin} />;
     case "takeaway":
       return <TakeawayScreen lab={lab} act={scene.act} takeaway={scene.takeaway} />;
+    case "shared-page":
+      return <SharedPageScreen lab={lab} merge={scene.merge} />;
     case "pods":
       return <Pods lab={lab} pods={scene.pods} />;
     default:

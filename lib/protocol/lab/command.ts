@@ -3,6 +3,7 @@ import { type PodId, podIdSchema, seatIdSchema, siteIdSchema } from "../ids";
 import { limits } from "../limits";
 import { verbSchema } from "../verb";
 import { actStepSchema, mergeAttemptSchema } from "./lesson";
+import { textMergeSchema } from "./text-merge";
 
 /** Relative weights of writes and reads in the background traffic. */
 export const trafficMixSchema = z.strictObject({
@@ -43,6 +44,9 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   /** Masks something that a student typed, or shows it again. The ids come from `GET …/student-text`. */
   z.strictObject({ do: z.literal("removeText"), id: z.string().check(z.maxLength(64)) }),
   z.strictObject({ do: z.literal("restoreText"), id: z.string().check(z.maxLength(64)) }),
+  /** The console sends the text that the teacher has read, since students may have typed more by now. */
+  z.strictObject({ do: z.literal("showPage"), merge: z.optional(textMergeSchema) }),
+  z.strictObject({ do: z.literal("hidePage") }),
   /** "Heal everything": clears link, clock, disk and pause faults, and restarts crashed sites. */
   z.strictObject({ do: z.literal("repair") }),
   /** Adds cities run by the server. Without `count`, as many as the lesson's largest act lacks. */

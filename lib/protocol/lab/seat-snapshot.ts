@@ -36,7 +36,7 @@ const picked = {
   },
 } as const;
 const omitted = {
-  lab: { teacher: true, students: true },
+  lab: { teacher: true, students: true, pagePreviews: true, projectedPage: true },
   site: { position: true, lagOps: true, load: true },
   side: { saved: true },
 } as const;

@@ -8,6 +8,7 @@ import { actResultSchema, citySnapshotSchema, lessonSnapshotSchema, sideSnapshot
 import { liveReadingSchema } from "./live";
 import { mechanismSchema } from "./mechanism";
 import { teacherSnapshotSchema } from "./teacher";
+import { textMergeSchema } from "./text-merge";
 
 /** One direction of a link, as reported by its sender. */
 export const linkSnapshotSchema = z.object({
@@ -126,6 +127,10 @@ export const podSnapshotSchema = z.object({
 });
 export type PodSnapshot = z.infer<typeof podSnapshotSchema>;
 
+/** A pod's shared page, as one of its sites has it. */
+const pagePreviewSchema = z.object({ pod: podIdSchema, site: siteIdSchema, merge: textMergeSchema });
+export type PagePreview = z.infer<typeof pagePreviewSchema>;
+
 /** The state from which every lab page renders. Contains no secrets. */
 export const labSnapshotSchema = z.object({
   code: labCodeSchema,
@@ -144,6 +149,10 @@ export const labSnapshotSchema = z.object({
   lesson: z.nullable(lessonSnapshotSchema),
   /** Null on every page but the teacher's. */
   teacher: z.nullable(teacherSnapshotSchema),
+  /** Only the console receives these. */
+  pagePreviews: z.optional(z.array(pagePreviewSchema)),
+  /** The version of the shared page that the teacher has put on the projector. */
+  projectedPage: z.optional(textMergeSchema),
   pods: z.array(podSnapshotSchema),
 });
 export type LabSnapshot = z.infer<typeof labSnapshotSchema>;

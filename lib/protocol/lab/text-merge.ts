@@ -31,3 +31,12 @@ export type TextMerge = z.infer<typeof textMergeSchema>;
 export function authorsOf(runs: readonly TextRun[]): string[] {
   return [...new Set(runs.flatMap(({ author }) => author ?? []))];
 }
+
+/** A site's copy of the shared page. `progress` grows with each edit, and `wall` is the last-write-wins timestamp. */
+export const pageReportSchema = z.object({
+  generation: z.int(),
+  progress: z.int().check(z.gte(0)),
+  wall: z.number(),
+  merge: textMergeSchema,
+});
+export type PageReport = z.infer<typeof pageReportSchema>;

@@ -13,6 +13,7 @@ import type { TraceLine, TraceReply } from "../trace-summary";
 import type { HandStep, MergeAttempt } from "./lesson";
 import { type AssignmentUpdate, type MissedAct, type PrivateSeatState, seatAssignmentSchema } from "./seat";
 import { type LabSnapshot, linkSnapshotSchema } from "./snapshot";
+import type { PageReport } from "./text-merge";
 
 /** Path of every Socket.IO connection; Next serves everything else on the same port. */
 export const socketPath = "/rt";
@@ -224,6 +225,8 @@ export type LabClientEvents = {
   assist: (verb: HandStep["do"]) => void;
   /** Asks the teacher for a site that the seat's private state offers under `recovery`. */
   "request-seat": (site: SiteId) => void;
+  /** The site's copy of the shared page, whenever it has changed. */
+  page: (copy: PageReport) => void;
   /** A fresh incarnation for a restart of the site in the same tab. */
   incarnate: (answer: (incarnation: number) => void) => void;
   /** Requests that this site rejoin and discard its divergent writes. `refused` gives the reason for a denial. */

@@ -14,6 +14,7 @@ import { replicatedOpSchema } from "../../protocol/site/replicated-op";
 import { viewSchema } from "../../protocol/view";
 import type { JournalChange, JournalFailure } from "../../runtime/disk";
 import { createMemoryJournal, type Journal, type JournalContents } from "./journal";
+import { type StoredPages, storedPagesSchema } from "./page-storage";
 
 const epochSchema = z.int().check(z.gte(0));
 const leadershipSchema = z.object({
@@ -71,9 +72,10 @@ type JournalDb = DBSchema & {
   groups: { key: number; value: readonly JournalRecord[] };
   /**
    * `incarnation` is the highest that has opened this disk. `aside …` keys preserve unreadable rows. Array keys are
-   * rows of the trace outbox that were committed with a group.
+   * rows of the trace outbox that were committed with a group. Number keys hold the shared page by incarnation, so
+   * that a superseded tab cannot overwrite it.
    */
-  owner: { key: string | TraceKey; value: unknown };
+  owner: { key: number | string | TraceKey; value: unknown };
 };
 
 export type TraceKey = [pod: PodId, lastEvent: number];
@@ -198,13 +200,36 @@ export async function openIdbJournal(seatId: string, incarnation: number, trace 
   return {
     load: () => withReconnect(load),
     write,
+    loadPages: () => withReconnect(loadPages).catch(() => null),
+    // The next edit saves the whole page again, and `write` reports a disk that stays broken.
+    savePages: (pages) => withReconnect((to) => savePages(to, incarnation, pages)).catch(() => {}),
     wipe: () =>
       withReconnect(async (all) => {
+        await all.delete("owner", pageKeys());
         await all.delete("groups", IDBKeyRange.lowerBound(fenceRow, true));
         await all.delete("groups", IDBKeyRange.upperBound(fenceRow, true));
       }),
     close,
   };
+}
+
+/** Numbers sort before all other keys. */
+const pageKeys = (upTo = Number.POSITIVE_INFINITY) => IDBKeyRange.upperBound(upTo);
+
+async function loadPages(db: IDBPDatabase<JournalDb>): Promise<StoredPages | null> {
+  const rows = await db.getAll("owner", pageKeys());
+  return storedPagesSchema.safeParse(rows.at(-1)).data ?? null;
+}
+
+async function savePages(
+  db: IDBPDatabase<JournalDb>,
+  incarnation: number,
+  pages: StoredPages,
+): Promise<void> {
+  const tx = db.transaction("owner", "readwrite", { durability });
+  const requests = [tx.store.delete(pageKeys(incarnation)), tx.store.put(pages, incarnation)];
+  tx.commit();
+  await Promise.all([...requests, tx.done]);
 }
 
 /** Whether an unconfirmed commit reached the disk. Throws if the database was deleted along with the earlier rows. */
@@ -267,6 +292,7 @@ async function load(db: IDBPDatabase<JournalDb>): Promise<JournalContents> {
   const groups = tx.objectStore("groups");
   await tx.objectStore("owner").put(await groups.getAll(), `aside ${Date.now()}`);
   await groups.clear();
+  await tx.objectStore("owner").delete(pageKeys());
   await tx.done;
   return {
     records: [],
@@ -346,6 +372,7 @@ function withDisklessFallback(
   let failed = false;
   let closed = false;
   return {
+    ...journal,
     load: () => journal.load().catch(() => ({ records: [], lost: unreadable })),
     write: async (changes) => {
       if (failed) return ok(null);

@@ -1,6 +1,7 @@
 import type { JournalRecord } from "../../engine/types";
 import { err, ok, type Result } from "../../kernel/result";
 import { applyJournalChanges, type Disk, type JournalChange, type JournalFailure } from "../../runtime/disk";
+import type { StoredPages } from "./page-storage";
 
 /** The recovered records. `lost` is a user-facing explanation if stored records were lost, otherwise null. */
 export type JournalContents = { readonly records: readonly JournalRecord[]; readonly lost: string | null };
@@ -12,7 +13,10 @@ export type JournalContents = { readonly records: readonly JournalRecord[]; read
 export type Journal = {
   readonly load: () => Promise<JournalContents>;
   readonly write: (changes: readonly JournalChange[]) => Promise<Result<null, JournalFailure>>;
-  /** Deletes all records, simulating a lost disk. */
+  readonly loadPages: () => Promise<StoredPages | null>;
+  /** Replaces the shared page, which is stored beside the log. It may overlap other calls, and never rejects. */
+  readonly savePages: (pages: StoredPages) => Promise<void>;
+  /** Deletes the page and all records, simulating a lost disk. */
   readonly wipe: () => Promise<void>;
   readonly close: () => void;
 };
@@ -20,6 +24,7 @@ export type Journal = {
 /** For tabs whose browser offers no storage: it lives as long as the page. */
 export function createMemoryJournal(): Journal {
   const records: JournalRecord[] = [];
+  let pages: StoredPages | null = null;
   let closed = false;
   return {
     load: async () => ({ records: [...records], lost: null }),
@@ -28,7 +33,12 @@ export function createMemoryJournal(): Journal {
       applyJournalChanges(records, changes);
       return ok(null);
     },
+    loadPages: async () => pages,
+    savePages: async (next) => {
+      pages = next;
+    },
     wipe: async () => {
+      pages = null;
       records.length = 0;
     },
     close: () => {

@@ -3,7 +3,7 @@ import type { SiteClaim } from "./claim";
 import { tabMemory } from "./tab-memory";
 
 /** A tab's state of the shared pages, valid only for this data `generation`. */
-const storedPagesSchema = z.object({
+export const storedPagesSchema = z.object({
   generation: z.int(),
   /** The Yjs state as a binary string, or null if nobody has opened the CRDT page. */
   merged: z.nullable(z.string()),
@@ -16,16 +16,8 @@ const slotOf = (seatId: string) => `pages:${seatId}`;
 /** Stored pages are tied to the site's disk, so each act starts afresh. */
 type PageOwner = Pick<SiteClaim, "seatId" | "disk">;
 
-/**
- * Stores the shared pages across a reload. They exist only in the tabs, and a whole class may reload at once. If
- * storage is full, the text is recovered from peers.
- */
-export function storePages({ seatId, disk }: PageOwner, pages: StoredPages): void {
-  tabMemory.save(slotOf(seatId), JSON.stringify({ disk, pages }));
-}
-
-/** Returns the stored pages and clears them, since they soon become stale. */
-export function takePages({ seatId, disk }: PageOwner): StoredPages | null {
+/** Earlier releases kept the pages in `sessionStorage` across a reload. Returns those and clears them. */
+export function takeLegacyPages({ seatId, disk }: PageOwner): StoredPages | null {
   const stored = slotSchema.safeParse(JSON.parse(tabMemory.find(slotOf(seatId)) ?? "null"));
   clearStoredPages(seatId);
   return stored.success && stored.data.disk === disk ? stored.data.pages : null;

@@ -168,7 +168,6 @@ export function createActiveSeat(
     dismissDiscarded: () => assigned.site?.process()?.running()?.runtime.dismissDiscarded(),
     openPage: () => presenter.editable()?.open(),
     pageDocument: () => presenter.editable()?.document() ?? null,
-    writeLwwPage: (text) => presenter.editable()?.writeLww(text),
     visibility: (hidden) => {
       assigned.site?.process()?.running()?.runtime.visibility(hidden);
       if (!hidden) void connection.syncClock();
@@ -214,6 +213,18 @@ function createSeatPresenter(options: {
   /** Between pods, the previous view is shown until the new site has started. */
   let last: RunningSeat | null = null;
   const report = createReporter(connection.report);
+  let lastPageReport = "";
+
+  /** Only a lab without a lesson shows the page on its console. A seat's snapshot there has just its own pod. */
+  function reportPage(page: PageHost): void {
+    const snapshot = feed.snapshot();
+    const sites = snapshot?.lesson === null ? snapshot.pods[0]?.sites : undefined;
+    const copy = sites && page.report(sites.map(({ id }) => id));
+    if (!copy) return;
+    const fingerprint = JSON.stringify([connection.line(), connection.auth().incarnation, copy]);
+    if (fingerprint !== lastPageReport) connection.reportPage(copy);
+    lastPageReport = fingerprint;
+  }
 
   return {
     view() {
@@ -241,6 +252,7 @@ function createSeatPresenter(options: {
         rates: running.takeRates(),
         cannotWrite: whyNoWrite(feed, running, engine),
       });
+      reportPage(running.page);
       options.onChange();
     },
     editable: () => (stateOf(host()) === "running" && !feed.isFrozen() ? host()?.page : undefined),

@@ -1,10 +1,12 @@
-import * as z from "zod/mini";
 import type { PageDocument, SharedPage } from "../../net/page";
-import { type SiteId, siteIdSchema } from "../../protocol/ids";
-import { limits } from "../../protocol/limits";
+import type { PageVersions } from "../../net/page-versions";
+import type { SiteId } from "../../protocol/ids";
+import type { PageReport } from "../../protocol/lab/text-merge";
 import type { StoredPages } from "../disk/page-storage";
 import { untilLoaded } from "../until-loaded";
 import type { SharedPageView } from "../view-model";
+import { createLwwPage, type LwwPageOptions } from "./lww-page";
+import { textMergeOf } from "./page-report";
 
 /** One incarnation's two shared text pages, CRDT and last-write-wins, synced over the links' `page` port. */
 export type PageHost = {
@@ -19,24 +21,23 @@ export type PageHost = {
   readonly resync: () => void;
   readonly view: () => SharedPageView;
   readonly document: () => PageDocument | null;
-  readonly writeLww: (text: string) => void;
-  /** Serialises both pages for a reload. */
-  readonly state: () => StoredPages;
+  /** Null until the page has loaded. `sites` are the pod's, in order. */
+  readonly report: (sites: readonly SiteId[]) => PageReport | null;
   readonly restore: (pages: StoredPages) => void;
   readonly close: () => void;
 };
 
-type PageHostOptions = {
-  readonly site: SiteId;
+type PageHostOptions = LwwPageOptions & {
   readonly city: string;
   readonly clientId: number;
-  /** The site's wall clock with its injected skew. */
-  readonly wall: () => number;
-  readonly peers: () => readonly SiteId[];
-  readonly send: (to: SiteId, payload: Uint8Array) => void;
-  readonly onChange: () => void;
-  readonly onDropped: (name: string) => void;
+  /** Writes both pages to the site's disk. */
+  readonly save: (pages: StoredPages) => void;
 };
+
+export const loadPageModule = () => untilLoaded(() => import("../../net/page"));
+
+/** How often peers' edits are saved and checked for losses. Longer than the last-write-wins autosave. */
+const tickMs = 1_000;
 
 /** The first byte of a frame selects the page. The second is the low byte of the generation. */
 const tags = { yjs: 0, lww: 1 } as const;
@@ -55,11 +56,38 @@ export function createPageHost(options: PageHostOptions): PageHost {
   let page: SharedPage | null = null;
   /** Incremented on each load, so that a superseded load is discarded. */
   let loadCount = 0;
-  /** State from before the reload, held until the page has loaded. */
+  /** State from the disk, held until the page has loaded. */
   let restored: string | null = null;
+  let versions: PageVersions | null = null;
+  let isSaved = true;
+  let cancelTick = () => {};
+
+  function versionsOf(opened: SharedPage): PageVersions {
+    versions ??= opened.compare(lww.state());
+    return versions;
+  }
+
+  function onEdited(): void {
+    versions = null;
+    isSaved = false;
+    onChange();
+  }
+
+  function save(): void {
+    if (isSaved) return;
+    isSaved = true;
+    options.save({ generation, merged: page === null ? restored : textOf(page.state()), lww: lww.state() });
+  }
+
+  function tick(): void {
+    cancelTick();
+    cancelTick = options.after(tickMs, tick);
+    if (page?.settle()) onEdited();
+    save();
+  }
 
   function openLww() {
-    return createLwwPage({ ...options, send: (to, bytes) => send(tags.lww, to, bytes) });
+    return createLwwPage({ ...options, onChange: onEdited, send: (to, bytes) => send(tags.lww, to, bytes) });
   }
 
   function open(): void {
@@ -74,15 +102,28 @@ export function createPageHost(options: PageHostOptions): PageHost {
     const opened = await loadPage();
     if (closed || thisLoad !== loadCount) return opened.close();
     page = opened;
-    if (restored !== null) page.merge(bytesOf(restored));
+    try {
+      if (restored !== null) page.merge(bytesOf(restored));
+    } catch {
+      // The stored state is corrupt, so the text has to come from peers.
+      onDropped("PAGE");
+    }
     restored = null;
     page.subscribe(onChange);
-    for (const peer of options.peers()) syncWith(peer);
-    onChange();
+    page.onEdit((mirror) => {
+      onEdited();
+      if (mirror === null) return;
+      lww.write(mirror(lww.state()));
+      // No other site may have this edit, and a tab can be killed without warning.
+      queueMicrotask(save);
+    });
+    resync();
+    onEdited();
+    tick();
   }
 
   async function loadPage(): Promise<SharedPage> {
-    const { createSharedPage } = await untilLoaded(() => import("../../net/page"));
+    const { createSharedPage } = await loadPageModule();
     const { city, clientId } = options;
     return createSharedPage({
       site,
@@ -137,9 +178,12 @@ export function createPageHost(options: PageHostOptions): PageHost {
       generation = next;
       if (emptied) {
         restored = null;
+        lww.close();
         lww = openLww();
         if (loadCount > 0) void openPage();
       }
+      if (loadCount > 0) isSaved = false;
+      save();
       resync();
     },
     resync,
@@ -147,15 +191,16 @@ export function createPageHost(options: PageHostOptions): PageHost {
       ready: page !== null,
       text: page?.text() ?? "",
       lwwText: lww.text(),
+      lwwRuns: page === null ? [] : versionsOf(page).lww,
       editors: page?.editors() ?? [],
     }),
     document: () => page?.document ?? null,
-    writeLww: lww.write,
-    state: () => ({
-      generation,
-      merged: page === null ? restored : textOf(page.state()),
-      lww: lww.state(),
-    }),
+    report(sites) {
+      if (page === null) return null;
+      const { wall, site: writer } = lww.state();
+      const merge = textMergeOf(versionsOf(page), wall > 0 ? writer : null, sites);
+      return { generation, progress: page.progress(), wall, merge };
+    },
     restore(stored) {
       if (stored.generation !== generation) return;
       lww.restore(stored.lww);
@@ -163,7 +208,10 @@ export function createPageHost(options: PageHostOptions): PageHost {
       if (restored !== null) open();
     },
     close: () => {
+      save();
       closed = true;
+      cancelTick();
+      lww.close();
       page?.close();
     },
   };
@@ -206,102 +254,4 @@ function createPageInbox(): PageInbox {
     },
     forget: (from) => void stored.delete(from),
   };
-}
-
-const registerSchema = z.object({
-  text: z.string().check(z.maxLength(limits.pageChars)),
-  wall: z.number(),
-  site: siteIdSchema,
-});
-type Register = z.infer<typeof registerSchema>;
-
-/**
- * The shared page as a last-write-wins register: the later wall clock wins, then the larger site id. It uses the same
- * links and faults as the y-webrtc page in every mode, so that the two can be compared after a partition.
- */
-export type LwwPage = {
-  readonly text: () => string;
-  /** Ignores text that exceeds the page limit. */
-  readonly write: (text: string) => void;
-  readonly receive: (from: SiteId, payload: Uint8Array) => void;
-  /** Sends the register to a peer, which replies if its own is newer. Called when a link comes up. */
-  readonly offerTo: (peer: SiteId) => void;
-  /** Serialises the register for `restore`. */
-  readonly state: () => unknown;
-  readonly restore: (state: unknown) => void;
-};
-
-type LwwPageOptions = {
-  readonly site: SiteId;
-  /** The site's wall clock with its injected skew. */
-  readonly wall: () => number;
-  readonly peers: () => readonly SiteId[];
-  readonly send: (to: SiteId, payload: Uint8Array) => void;
-  readonly onChange: () => void;
-  readonly onDropped: (name: string) => void;
-};
-
-/** The timestamp of a page that was never written. */
-const blank = 0;
-const encoder = new TextEncoder();
-const decoder = new TextDecoder();
-/** Beyond any injected skew. A later timestamp is invalid, and would win for ever. */
-const maxAheadMs = 2 * 86_400_000;
-
-export function createLwwPage(options: LwwPageOptions): LwwPage {
-  const { site, wall, send } = options;
-  let register: Register = { text: "", wall: blank, site };
-
-  function adopt(next: Register, from: SiteId | null): void {
-    if (!isLater(next, register)) {
-      // The sender is behind, so reply with our register.
-      if (from !== null && isLater(register, next)) offerTo(from);
-      return;
-    }
-    register = next;
-    for (const peer of options.peers()) if (peer !== from) offerTo(peer);
-    options.onChange();
-  }
-
-  /** Keeps a site's consecutive writes ordered, even within one clock tick. */
-  function stamp(): number {
-    return register.site === site ? Math.max(wall(), register.wall + 0.001) : wall();
-  }
-
-  function offerTo(peer: SiteId): void {
-    send(peer, encoder.encode(JSON.stringify(register)));
-  }
-
-  return {
-    text: () => register.text,
-    write(text) {
-      if (text.length <= limits.pageChars) adopt({ text, wall: stamp(), site }, null);
-    },
-    receive: (from, payload) => {
-      const next = parse(payload);
-      if (next === null || next.wall > wall() + maxAheadMs) options.onDropped("PAGE");
-      else adopt(next, from);
-    },
-    offerTo,
-    state: () => register,
-    restore(state) {
-      const stored = registerSchema.safeParse(state);
-      if (stored.success) adopt(stored.data, null);
-    },
-  };
-}
-
-/** Blank pages are equal, whatever their sites: else forty tabs would gossip about which empty text is the latest. */
-function isLater(a: Register, b: Register): boolean {
-  return a.wall > b.wall || (a.wall === b.wall && a.wall !== blank && a.site > b.site);
-}
-
-function parse(payload: Uint8Array): Register | null {
-  if (payload.length > limits.frameBytesMax) return null;
-  try {
-    const register = registerSchema.safeParse(JSON.parse(decoder.decode(payload)));
-    return register.success ? register.data : null;
-  } catch {
-    return null;
-  }
 }

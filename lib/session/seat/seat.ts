@@ -173,7 +173,6 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
     dismissDiscarded: () => activeSeat()?.dismissDiscarded(),
     openPage: () => activeSeat()?.openPage(),
     pageDocument: () => activeSeat()?.pageDocument() ?? null,
-    writeLwwPage: (text) => activeSeat()?.writeLwwPage(text),
     close: () => {
       closed = true;
       unwatchPage();

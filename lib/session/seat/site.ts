@@ -117,10 +117,10 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
       // has lost.
       await options.reportDiskLost();
     }
-    await loadParts(partsOfJournal(records));
+    const [pages] = await Promise.all([journal.loadPages(), loadParts(partsOfJournal(records))]);
     const { onChange } = options;
     const makePeerConnection = prewarmed?.make ?? null;
-    const parts = { claim, connection, makePeerConnection, recorder, incarnation, journal, records };
+    const parts = { claim, connection, makePeerConnection, recorder, incarnation, journal, records, pages };
     return {
       create: () => createTabSite({ ...parts, onChange, onStopped, onDropped: feed.count }),
       abandon: journal.close,

@@ -12,7 +12,7 @@ import { createLinkTally, kindOf, type LinkRate } from "../../site/link-tally";
 import { createLinkedSite, type LinkedSite } from "../../site/linked-site";
 import type { SiteClaim } from "../disk/claim";
 import { diskOf, type Journal } from "../disk/journal";
-import { storePages, takePages } from "../disk/page-storage";
+import { type StoredPages, takeLegacyPages } from "../disk/page-storage";
 import { createNextTask } from "../next-task";
 import { network } from "../server/plane";
 import type { SeatConnection } from "../server/seat-connection";
@@ -25,6 +25,7 @@ type TabSiteOptions = {
   readonly journal: Journal;
   /** The records recovered from the journal. */
   readonly records: readonly JournalRecord[];
+  readonly pages: StoredPages | null;
   readonly recorder: Recorder;
   readonly connection: SeatConnection;
   /** Null where the browser has no WebRTC. */
@@ -85,6 +86,8 @@ export function createTabSite(options: TabSiteOptions): TabSite {
     onDropped,
     clientId: incarnation * limits.sitesPerPod + index,
     wall: () => clock.now().wall,
+    after: timing.after,
+    save: (pages) => void journal.savePages(pages),
     peers: linked.up,
     send: (to, payload) => {
       tally.count(to, "page");
@@ -105,7 +108,7 @@ export function createTabSite(options: TabSiteOptions): TabSite {
       linked.start(records);
       const { view } = runtime.snapshot();
       if (view !== null) page.enter(view.generation, view.seed === null);
-      const pages = takePages(claim);
+      const pages = takeLegacyPages(claim) ?? options.pages;
       if (pages !== null) page.restore(pages);
       if (document.hidden) runtime.visibility(true);
       connection.openSite();
@@ -116,7 +119,6 @@ export function createTabSite(options: TabSiteOptions): TabSite {
       if (how === "leave") {
         // Some browsers mark a page hidden before closing it, which would make the site look asleep rather than gone.
         runtime.visibility(false);
-        storePages(claim, page.state());
       }
       page.close();
       linked.stop(how);

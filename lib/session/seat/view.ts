@@ -23,7 +23,7 @@ type SeatViewParts = {
   readonly serverMs: number;
 };
 
-const noPage: SharedPageView = { ready: false, text: "", lwwText: "", editors: [] };
+const noPage: SharedPageView = { ready: false, text: "", lwwText: "", lwwRuns: [], editors: [] };
 
 /** Builds the seat page's view model. Null until its site has started. */
 export function seatViewOf(parts: SeatViewParts): RunningSeat | null {

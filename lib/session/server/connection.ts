@@ -99,6 +99,7 @@ export type Connection = {
   readonly coordinate: (message: SiteToCoordinator) => void;
   readonly signal: (signal: SignalTo) => void;
   readonly report: (report: SeatReport) => void;
+  readonly reportPage: LabClientEvents["page"];
   /** The control socket's id, which changes on reconnection. Null while disconnected. */
   readonly line: () => string | null;
   readonly trace: LabClientEvents["trace"];
@@ -229,6 +230,7 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     coordinate: (message) => void (coordination.connected && coordination.emit("message", message)),
     signal: (signal) => void (control.connected && control.emit("signal", signal)),
     report: (report) => void (control.connected && control.emit("report", report)),
+    reportPage: (copy) => void (control.connected && control.emit("page", copy)),
     line: () => control.id ?? null,
     trace: (...batch) => void (control.connected && control.emit("trace", ...batch)),
     fetchLastStoredEvent: (pod) =>

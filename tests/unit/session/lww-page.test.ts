@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { SiteId } from "../../../lib/protocol/ids";
 import { limits } from "../../../lib/protocol/limits";
-import { createLwwPage, type LwwPage } from "../../../lib/session/seat/page-host";
+import { createLwwPage, type LwwPage } from "../../../lib/session/seat/lww-page";
 
 const [mumbai, pune, delhi] = ["mumbai", "pune", "delhi"] as [SiteId, SiteId, SiteId];
 
@@ -23,6 +23,10 @@ function createPod() {
         sent.push(`${site} to ${to}`);
         if (!isCut(site, to)) pages.get(to)?.receive(site, payload);
       },
+      after(_ms, run) {
+        run();
+        return () => {};
+      },
       onChange: () => {},
       onDropped: (name) => bad.push(name),
     });
@@ -39,15 +43,15 @@ test("a blank page is offered to peers but not gossiped further", () => {
   pod.at(mumbai).offerTo(pune);
   pod.at(pune).offerTo(delhi);
   expect(pod.sent).toEqual(["pune to mumbai", "mumbai to pune", "pune to delhi"]);
-  pod.at(mumbai).write("first");
+  pod.at(mumbai).write({ text: "first" });
   expect(pod.texts()).toEqual(["first", "first", "first"]);
 });
 
 test("the last write reaches every site", () => {
   const pod = createPod();
-  pod.at(mumbai).write("first");
+  pod.at(mumbai).write({ text: "first" });
   pod.walls.pune = 2_000;
-  pod.at(pune).write("second");
+  pod.at(pune).write({ text: "second" });
   expect(pod.texts()).toEqual(["second", "second", "second"]);
 });
 
@@ -55,9 +59,9 @@ test("the later timestamp wins after a partition heals", () => {
   const pod = createPod();
   pod.cut.add("mumbai-pune").add("mumbai-delhi");
   pod.walls.mumbai = 3_000;
-  pod.at(mumbai).write("from mumbai");
+  pod.at(mumbai).write({ text: "from mumbai" });
   pod.walls.pune = 2_000;
-  pod.at(pune).write("from pune");
+  pod.at(pune).write({ text: "from pune" });
   expect(pod.texts()).toEqual(["from mumbai", "from pune", "from pune"]);
   pod.cut.clear();
   pod.at(mumbai).offerTo(pune);
@@ -68,7 +72,7 @@ test("the later timestamp wins after a partition heals", () => {
 test("gossip routes around a single cut link", () => {
   const pod = createPod();
   pod.cut.add("mumbai-delhi");
-  pod.at(mumbai).write("round");
+  pod.at(mumbai).write({ text: "round" });
   expect(pod.texts()).toEqual(["round", "round", "round"]);
 });
 
@@ -78,19 +82,20 @@ test("malformed, oversized and far-future updates are dropped and counted", () =
     pod.at(pune).receive(mumbai, new TextEncoder().encode(JSON.stringify(value)));
   pod.at(pune).receive(mumbai, new Uint8Array([1, 2, 3]));
   say({ text: "x".repeat(20_000), wall: 2_000, site: "mumbai" });
+  say({ text: "x", spans: [[1, 1e9]], wall: 2_000, site: "mumbai" });
   say({ text: "for ever", wall: 1e300, site: "mumbai" });
   say({ text: "x", wall: 2_000, site: "NOT A SITE" });
   expect(pod.texts()).toEqual(["", "", ""]);
-  expect(pod.bad).toEqual(["PAGE", "PAGE", "PAGE", "PAGE"]);
+  expect(pod.bad).toEqual(["PAGE", "PAGE", "PAGE", "PAGE", "PAGE"]);
 });
 
 test("oversized text is rejected rather than truncated", () => {
   const pod = createPod();
-  pod.at(pune).write("as it was");
-  pod.at(pune).write("x".repeat(limits.pageChars + 1));
+  pod.at(pune).write({ text: "as it was" });
+  pod.at(pune).write({ text: "x".repeat(limits.pageChars + 1) });
   expect(pod.texts()).toEqual(["as it was", "as it was", "as it was"]);
   // A full page of three-byte characters still fits in one frame.
   const full = "字".repeat(limits.pageChars);
-  pod.at(pune).write(full);
+  pod.at(pune).write({ text: full });
   expect(pod.texts()).toEqual([full, full, full]);
 });

@@ -63,6 +63,12 @@ test("a refresh resumes the same site with its data", async () => {
   await expect.poll(async () => (await stateOf(second)).keys.x).toBe("A");
 });
 
+async function typeOnPage(page: Page, text: string): Promise<void> {
+  await page.evaluate(() => window.seat.openPage());
+  await expect.poll(async () => (await viewOf(page)).page.ready).toBe(true);
+  await page.evaluate((typed) => window.seat.pageDocument()?.text.insert(0, typed), text);
+}
+
 test("seats, acknowledged writes and shared text survive all tabs reloading at once", async () => {
   const { pages, first, second } = await openThree("postgres-sync");
   const sitesBefore = await Promise.all(pages.map(async (page) => (await viewOf(page)).site));
@@ -71,19 +77,19 @@ test("seats, acknowledged writes and shared text survive all tabs reloading at o
   for (const page of pages) await expect.poll(async () => (await viewOf(page)).page.ready).toBe(true);
   await second.evaluate(() => {
     window.seat.pageDocument()?.text.insert(0, "typed together");
-    window.seat.writeLwwPage("typed alone");
   });
   const texts = async (page: Page) => {
     const { text, lwwText } = (await viewOf(page)).page;
     return [text, lwwText];
   };
-  for (const page of pages) await expect.poll(() => texts(page)).toEqual(["typed together", "typed alone"]);
+  for (const page of pages)
+    await expect.poll(() => texts(page)).toEqual(["typed together", "typed together"]);
 
   await Promise.all(pages.map((page) => page.reload().then(() => ready(page))));
   expect(await Promise.all(pages.map(async (page) => (await viewOf(page)).site))).toEqual(sitesBefore);
   for (const page of pages) {
     await expect.poll(async () => (await stateOf(page)).keys.x).toBe("A");
-    await expect.poll(() => texts(page)).toEqual(["typed together", "typed alone"]);
+    await expect.poll(() => texts(page)).toEqual(["typed together", "typed together"]);
   }
 });
 
@@ -116,12 +122,12 @@ test("a partition applies by the time its command returns, survives a reload, an
   const [a, b, c] = [(await viewOf(first)).site, (await viewOf(second)).site, (await viewOf(third)).site];
   const { unreached } = await rig.command(lab, { do: "partition", groups: [[a], [b, c]] });
   expect(unreached).toEqual([]);
-  await first.evaluate(() => window.seat.writeLwwPage("alone"));
+  await typeOnPage(first, "alone");
   await put(first, "x", "alone");
   await second.reload();
   await ready(second);
   await put(second, "y", "together");
-  await second.evaluate(() => window.seat.writeLwwPage("together"));
+  await typeOnPage(second, "together");
   await expect.poll(async () => (await stateOf(third)).keys.y).toBe("together");
   await expect.poll(async () => (await viewOf(third)).page.lwwText).toBe("together");
   expect((await viewOf(second)).links.find(({ to }) => to === a)?.status).toBe("cut");

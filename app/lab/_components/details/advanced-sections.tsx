@@ -70,7 +70,7 @@ export function AdvancedSections({
       </div>
       {view.state === "running" && (
         <div className="wide:col-span-2">
-          <SharedPage seat={seat} page={view.page} isFrozen={view.lab.frozen} />
+          <SharedPage seat={seat} view={view} />
         </div>
       )}
       {view.podSnapshot !== null && <ClusterLine pod={view.podSnapshot} />}

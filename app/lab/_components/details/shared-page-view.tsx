@@ -1,6 +1,6 @@
 import type { Seat, SiteSeat } from "@/lib/session/view-model";
 import { ownMarkOf } from "../city-header";
-import { LazyPagePanes } from "../shared-page/shared-page";
+import { LazyPagePanes } from "../shared-page/lazy-page-panes";
 import { DetailsHead, DetailsTitle, detailsPageClass } from "./details-frame";
 
 /** The shared page on its own, one tap from the task. */
@@ -19,7 +19,7 @@ export function SharedPageView({
       <DetailsTitle>Shared page</DetailsTitle>
       <div className="mt-4">
         {view.state === "running" ? (
-          <LazyPagePanes seat={seat} page={view.page} isFrozen={view.lab.frozen} />
+          <LazyPagePanes seat={seat} view={view} />
         ) : (
           <p className="text-muted">
             The page cannot be edited while your site is {view.state === "paused" ? "paused" : "down"}.

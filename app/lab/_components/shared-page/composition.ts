@@ -1,9 +1,8 @@
-import { Transaction } from "@codemirror/state";
+import type { Transaction } from "@codemirror/state";
 import { ViewPlugin, type ViewUpdate } from "@codemirror/view";
 import { ySyncAnnotation } from "y-codemirror.next";
 
-const isRemote = (change: Transaction) =>
-  change.annotation(ySyncAnnotation) !== undefined || change.annotation(Transaction.remote) === true;
+const isRemote = (change: Transaction) => change.annotation(ySyncAnnotation) !== undefined;
 
 /**
  * CodeMirror redraws a changed text node whole, which makes the browser abandon an input method's composition in it.

@@ -1,108 +1,108 @@
 "use client";
-import { type Ref, useEffect, useEffectEvent, useMemo, useRef, useState, useSyncExternalStore } from "react";
-import { listOf } from "@/lib/protocol/format";
+import { useEffect, useRef, useState, useSyncExternalStore } from "react";
+import { namesOf } from "@/app/_shared/site/names";
+import type { PageRun } from "@/lib/net/page-versions";
+import { abridge, formatCount, listOf } from "@/lib/protocol/format";
 import { limits } from "@/lib/protocol/limits";
-import type { Seat, SharedPageView } from "@/lib/session/view-model";
-import { createLwwEditor, createMergedEditor, editorLabels } from "./editors";
-import { createLwwDraft } from "./lww-draft";
+import { editsIn } from "@/lib/session/seat/page-report";
+import type { Seat, SiteSeat } from "@/lib/session/view-model";
+import { createPageEditor, editorLabel } from "./editor";
 
-/**
- * The shared page twice: merged by Yjs, and stored as one last-write-wins value. By default, typing in the first
- * also edits the second, so that the two differ only by their merge rule.
- */
-export function PagePanes({
-  seat,
-  page,
-  isFrozen,
-}: {
-  readonly seat: Seat;
-  readonly page: SharedPageView;
-  readonly isFrozen: boolean;
-}) {
-  const mergedBox = useRef<HTMLDivElement>(null);
-  const lwwBox = useRef<HTMLDivElement>(null);
-  const [typesInBoth, setTypesInBoth] = useState(true);
+const lwwLabel = "Stored as one value (last-write-wins)";
+const headingClass = "mb-1 text-caption font-medium text-muted";
+const maxListedCities = 3;
+
+/** The shared page's editor, and what last-write-wins made of the same edits. */
+export function PagePanes({ seat, view }: { readonly seat: Seat; readonly view: SiteSeat }) {
+  const { page } = view;
+  const box = useRef<HTMLDivElement>(null);
   const [isTooLong, setTooLong] = useState(false);
-  const isMirrored = useEffectEvent(() => typesInBoth);
-  const draft = useMemo(() => createLwwDraft(seat), [seat]);
   const shared = useSyncExternalStore(seat.store.subscribe, seat.pageDocument);
   // Runs on every render, because a site that has restarted must open its page again.
   useEffect(() => {
     if (!page.ready) seat.openPage();
   });
   useEffect(() => {
-    if (shared === null || mergedBox.current === null || lwwBox.current === null) return;
-    const options = { draft, onLengthCheck: setTooLong };
-    const merged = createMergedEditor(mergedBox.current, { ...options, shared, isMirrored });
-    const lww = createLwwEditor(lwwBox.current, options);
-    return () => {
-      merged.destroy();
-      lww.destroy();
-    };
-  }, [shared, draft]);
+    if (shared === null || box.current === null) return;
+    const editor = createPageEditor(box.current, shared, setTooLong);
+    return () => editor.destroy();
+  }, [shared]);
 
   return (
     <>
-      <label className="mb-2 flex w-fit items-center gap-2 text-note">
-        <input
-          type="checkbox"
-          checked={typesInBoth}
-          onChange={(event) => setTypesInBoth(event.target.checked)}
-          className="size-4 shrink-0 accent-accent"
-        />
-        Copy my typing from the first box to the second
-      </label>
-      <div className="grid gap-4 md:grid-cols-2">
-        <Pane ref={mergedBox} label={editorLabels.merged} readOnlyText={shared === null ? page.text : null}>
-          {isFrozen ? "Read-only while the class is paused." : presenceText(page)}
-        </Pane>
-        <Pane ref={lwwBox} label={editorLabels.lww} readOnlyText={shared === null ? page.lwwText : null}>
-          {page.text === page.lwwText ? "The two versions match." : "The two versions differ."}
-        </Pane>
-      </div>
-      <p role="status" className="text-note font-medium">
-        {isTooLong &&
-          `The page is limited to ${limits.pageChars.toLocaleString("en")} characters, so that edit was not applied.`}
+      <p
+        role="status"
+        className={`mb-2 rounded-lg px-3 py-1.5 text-note ${view.offline ? "bg-text font-medium text-canvas" : "bg-sunken"}`}
+      >
+        {statusOf(view)}
       </p>
+      <div className="grid gap-3 md:grid-cols-2">
+        <div className="min-w-0">
+          <h3 className={headingClass}>{editorLabel}</h3>
+          <div
+            translate="no"
+            className="h-54 resize-y overflow-hidden rounded-lg border border-outline bg-surface text-base leading-8 outline-offset-2 outline-accent focus-within:outline-2"
+          >
+            <div ref={box} className="h-full empty:hidden" />
+            {shared === null && (
+              <textarea
+                readOnly
+                dir="auto"
+                aria-label={`${editorLabel}, read-only`}
+                value={page.text}
+                className="block size-full resize-none px-3 pt-2 text-muted"
+              />
+            )}
+          </div>
+          <p role="status" className="text-note font-medium">
+            {isTooLong &&
+              `The page is limited to ${limits.pageChars.toLocaleString("en")} characters, so that edit was not applied.`}
+          </p>
+        </div>
+        <LwwVersion runs={page.lwwRuns} />
+      </div>
     </>
   );
 }
 
-function Pane({
-  ref,
-  label,
-  readOnlyText,
-  children,
-}: {
-  readonly ref: Ref<HTMLDivElement>;
-  readonly label: string;
-  /** Shown while there is no editor. */
-  readonly readOnlyText: string | null;
-  readonly children: string;
-}) {
+function LwwVersion({ runs }: { readonly runs: readonly PageRun[] }) {
+  const dropped = editsIn(runs).filter(({ isDropped }) => isDropped).length;
+  const mark = ({ text, isDropped }: PageRun, position: number) =>
+    isDropped ? (
+      <del key={position} className="bg-diverged/15 decoration-diverged">
+        {text}
+      </del>
+    ) : (
+      text
+    );
   return (
-    <div className="min-w-0">
-      <h3 className="mb-1 text-caption font-medium text-muted">{label}</h3>
-      <div
-        translate="no"
-        className="h-60 resize-y overflow-hidden rounded-lg border border-outline bg-surface font-mono text-base leading-6 outline-offset-2 outline-accent focus-within:outline-2"
-      >
-        <div ref={ref} className="h-full empty:hidden" />
-        {readOnlyText !== null && (
-          <textarea
-            readOnly
-            aria-label={`${label}, read-only`}
-            value={readOnlyText}
-            className="block size-full resize-none px-3 pt-5 text-muted"
-          />
-        )}
+    <section aria-label={lwwLabel} className="min-w-0">
+      <h3 className={headingClass}>{lwwLabel}</h3>
+      <div className="min-h-20 rounded-lg bg-sunken px-3 py-2 md:min-h-54">
+        <p role="status" className="text-note font-strong">
+          {dropped > 0 && `Last-write-wins dropped ${formatCount(dropped, "edit")}.`}
+        </p>
+        <blockquote
+          translate="no"
+          className="overflow-clip text-base whitespace-pre-wrap wrap-anywhere [unicode-bidi:plaintext]"
+        >
+          {runs.map(mark)}
+        </blockquote>
       </div>
-      <p className="mt-1 min-h-5 text-caption text-muted">{children}</p>
-    </div>
+    </section>
   );
 }
 
-function presenceText({ ready, editors }: SharedPageView): string {
-  if (!ready) return "Connecting…";
-  return editors.length === 0 ? "Nobody else is editing." : `Also editing: ${listOf(editors)}.`;
+function listCities(cities: readonly string[]): string {
+  const { shown, more } = abridge(cities, maxListedCities);
+  return listOf(more > 0 ? [...shown, `${more} more`] : shown);
+}
+
+function statusOf({ lab, offline, page, links, podSnapshot }: SiteSeat): string {
+  if (lab.frozen) return "Read-only while the class is paused.";
+  if (!page.ready) return "Connecting…";
+  if (offline !== null) return "You are offline. Edits merge when you return.";
+  const cutOff = links.filter(({ status }) => status === "cut" || status === "pulled").map(({ to }) => to);
+  if (cutOff.length > 0) return `You are cut off from ${listCities(cutOff.map(namesOf(podSnapshot)))}.`;
+  return page.editors.length === 0 ? "Nobody else is editing." : `Also editing: ${listCities(page.editors)}.`;
 }
