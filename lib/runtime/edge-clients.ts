@@ -163,7 +163,7 @@ function driverStateOf(view: View): DriverState {
 }
 
 function connectionRefused(site: SiteId) {
-  return unserved("fail", "SITE_DOWN", `${cityOf(site)} is down: connection refused.`);
+  return unserved("fail", "SITE_DOWN", `${cityOf(site)} is unreachable: connection refused.`);
 }
 
 /** Tracks the sites that a city's clients avoid after failed attempts. */

@@ -266,5 +266,5 @@ function deliver(
 }
 
 function connectionRefused(site: SiteId): Outcome {
-  return unserved("fail", "SITE_DOWN", `${cityOf(site)} is down: connection refused.`);
+  return unserved("fail", "SITE_DOWN", `${cityOf(site)} is unreachable: connection refused.`);
 }

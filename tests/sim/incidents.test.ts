@@ -188,6 +188,10 @@ function misattributionsIn(seed: number): readonly (string | null)[] {
   });
 }
 
+test("a VRRP split brain belongs to the cut that began it (seed 110)", () => {
+  expect(misattributionsIn(110)).toEqual([null, null]);
+});
+
 const runs = Number(process.env.INCIDENT_RUNS ?? presets.length);
 
 test(`no incident blames the wrong fault in ${runs} random runs`, { timeout: runs * 5000 }, () => {

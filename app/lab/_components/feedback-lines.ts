@@ -166,7 +166,8 @@ function describeFailure(
     const who = singleServer === me ? "your city" : nameOf(singleServer);
     return { icon: "refused", text: `Failed: ${who} is not responding`, detail: consequence };
   }
-  if (error === "SITE_DOWN") return { icon: "refused", text: "Failed: the data centre is down", detail: why };
+  if (error === "SITE_DOWN")
+    return { icon: "refused", text: "Failed: the data centre is unreachable", detail: why };
   if (error === "NOT_PRIMARY" && servedBy !== null && servedBy !== me)
     return { icon: "refused", text: `Rejected: ${nameOf(servedBy)} is a replica`, detail: consequence };
   if (error === "OVERLOADED") {

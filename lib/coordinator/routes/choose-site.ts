@@ -75,7 +75,7 @@ function primaryOf({ vip }: Routing, { cluster, primary }: View): SiteId | null 
 
 function reach({ isConnected }: RoutingEnvironment, site: SiteId | null): Choice {
   if (site === null) return noRoute("NO_PRIMARY", "No site is primary at the moment.");
-  return isConnected(site) ? { site } : noRoute("SITE_DOWN", `The primary, ${cityOf(site)}, is down.`);
+  return isConnected(site) ? { site } : noRoute("SITE_DOWN", `The primary, ${cityOf(site)}, is unreachable.`);
 }
 
 /** Clients that learn only by trying (`isHealthy`) start again with the first site once all have failed. */
@@ -142,5 +142,5 @@ function askMonitors(
   if (site === null) return noRoute("NO_PRIMARY", "No reachable monitor knows of a primary.");
   return isConnected(site)
     ? { site }
-    : noRoute("SITE_DOWN", `The monitors still point to ${cityOf(site)}, which is down.`);
+    : noRoute("SITE_DOWN", `The monitors still point to ${cityOf(site)}, which is unreachable.`);
 }

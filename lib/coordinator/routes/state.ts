@@ -75,7 +75,7 @@ function createDns() {
       const site = resolve(session, answer, ttlMs, nowMs);
       if (site === null) return noRoute("NO_PRIMARY", "There is no primary for the address to point to.");
       if (!isConnected(site))
-        return noRoute("SITE_DOWN", `The address still points to ${cityOf(site)}, which is down.`);
+        return noRoute("SITE_DOWN", `The address still points to ${cityOf(site)}, which is unreachable.`);
       open.set(session, site);
       return { site };
     },

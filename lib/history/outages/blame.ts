@@ -34,10 +34,18 @@ export function causeOfFailover(
   }
 
   const sinceMs = deposedMs - unrelatedMs;
+  const split = log.onsetOf((now) => areSevered(now, from, to), sinceMs, atMs);
+  // Two primaries that cannot hear each other pass the role back and forth, whatever else fails meanwhile.
+  const isSplitBrain =
+    handover === undefined &&
+    mode !== "consensus" &&
+    views.findLast((view, i) => i < lastLed && view.primary !== from)?.primary === to &&
+    log.onsetOf((now) => now.stopped.has(from), sinceMs, deposedMs) === undefined;
   return (
+    (isSplitBrain ? split : undefined) ??
     log.onsetOf(isSilenced, sinceMs, deposedMs) ??
     (handover?.cause === "released" ? log.onsetOf(isSilenced, sinceMs, deposedMs + closingMs) : undefined) ??
-    log.onsetOf((now) => areSevered(now, from, to), sinceMs, atMs) ??
+    split ??
     // A slow link or a wrong clock can depose a primary without silencing it.
     log.faults.findLast((fault) => fault.atMs <= atMs && (fault.verb === "link" || fault.verb === "clock")) ??
     log.faults.findLast((fault) => fault.atMs <= atMs && [from, to, null].includes(siteOf(fault.fields)))

@@ -229,9 +229,9 @@ test("a client's error explains a stale DNS record or a write sent to a replica"
     const asks = act({ task: { ...vote, by: "route" } });
     return feedbackLines(siteSeat("tokyo", healthy, { act: asks, ops }), contextOf(healthy))[0];
   };
-  const why = "The address still points to Mumbai, which is down.";
+  const why = "The address still points to Mumbai, which is unreachable.";
   expect(messageFor({ error: "SITE_DOWN", why })).toMatchObject({
-    text: "Failed: the data centre is down",
+    text: "Failed: the data centre is unreachable",
     detail: why,
   });
   expect(messageFor({ error: "NOT_PRIMARY", servedBy: "mumbai" })?.text).toBe(
