@@ -152,7 +152,7 @@ function siteFacts(site: MapSite, pod: MapPod, isBot: boolean, clients: number |
   // A recording knows only its final configuration, so a reading is enough.
   const hasGauge = (site.load ?? (pod.faults && pod.view.cluster.capacity)) !== undefined && state !== "dead";
   const load = hasGauge && site.load ? `, ${describeSiteLoad(site.load)}` : "";
-  const description = `${describeSite(site, pod.view)}${load}${botSuffix(isBot)}${clients ? `, ${describeClients(clients)}` : ""}`;
+  const description = `${describeSite(site, pod)}${load}${botSuffix(isBot)}${clients ? `, ${describeClients(clients)}` : ""}`;
   return {
     state,
     variant: markVariantOf(pod.view),

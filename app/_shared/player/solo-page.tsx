@@ -1,11 +1,10 @@
 "use client";
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import type { EngineSnapshot } from "@/lib/engine/types";
-import type { ClusterMode } from "@/lib/protocol/cluster";
 import { formatCount, seconds } from "@/lib/protocol/format";
 import type { SessionId } from "@/lib/protocol/ids";
 import type { Command } from "@/lib/protocol/lab/command";
-import type { PodSiteSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { cityName } from "@/lib/scenario/cities";
 import type { ArchivedRun, SoloResult, SoloState } from "@/lib/solo/controller";
 import { firstRun } from "@/lib/solo/first-run";
@@ -212,7 +211,7 @@ function SandboxView({
         {inspectedSite !== undefined && (
           <SiteInspector
             client={client}
-            mode={pod.view.cluster.mode}
+            pod={pod}
             site={inspectedSite}
             inside={site}
             onClose={() => inspect(null)}
@@ -260,11 +259,11 @@ function SiteInspector({
   client,
   site,
   inside,
-  mode,
+  pod,
   onClose,
 }: {
   readonly client: SoloClient;
-  readonly mode: ClusterMode;
+  readonly pod: PodSnapshot;
   readonly site: PodSiteSnapshot;
   readonly inside: EngineSnapshot | null;
   readonly onClose: () => void;
@@ -283,7 +282,7 @@ function SiteInspector({
         </button>
       </div>
       <p className="text-muted">
-        {describeSiteStatus(site, mode)}
+        {describeSiteStatus(site, pod)}
         {inside !== null &&
           `, ${inside.lagOps === null || inside.lagOps === 0 ? "up to date" : `${formatCount(inside.lagOps, "write")} behind`}`}
       </p>

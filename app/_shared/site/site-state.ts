@@ -1,5 +1,5 @@
-import type { ClusterMode } from "@/lib/protocol/cluster";
 import { isLearner } from "@/lib/protocol/deciders";
+import { type FaultState, noFaults, siteCondition } from "@/lib/protocol/faults";
 import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
 import type { PodSiteSnapshot } from "@/lib/protocol/lab/snapshot";
 import { epochTerm, roleTerm } from "@/lib/protocol/primary-term";
@@ -71,20 +71,23 @@ export function siteStateIn(
   return isLearner(site.id, view) ? "learner" : "replica";
 }
 
+type DescribedPod = { readonly view: View; readonly faults?: FaultState | undefined };
+
 /** "Mumbai, primary, epoch 3", followed by the status unless the site is alive. */
-export function describeSite(site: SeatPod["sites"][number], view: View): string {
-  const vote = isLearner(site.id, view) ? ", non-voting" : "";
-  return `${site.city}, ${describeSiteStatus(site, view.cluster.mode)}${vote}`;
+export function describeSite(site: SeatPod["sites"][number], pod: DescribedPod): string {
+  const vote = isLearner(site.id, pod.view) ? ", non-voting" : "";
+  return `${site.city}, ${describeSiteStatus(site, pod)}${vote}`;
 }
 
 /** Role, epoch and status, without the city's name. */
 export function describeSiteStatus(
-  site: Pick<PodSiteSnapshot, "role" | "status" | "epoch" | "isUnreachable" | "isReconnecting">,
-  mode: ClusterMode,
+  site: Pick<PodSiteSnapshot, "id" | "role" | "status" | "epoch" | "isUnreachable" | "isReconnecting">,
+  { view, faults = noFaults }: DescribedPod,
 ): string {
+  const { mode } = view.cluster;
   if (site.status === "empty") return "nobody here yet";
-  const statusSuffix =
-    site.status === "alive" ? "" : `, ${site.isReconnecting ? "reconnecting" : site.status}`;
+  const status = siteCondition(faults, site.id).paused ? "paused" : site.status;
+  const statusSuffix = status === "alive" ? "" : `, ${site.isReconnecting ? "reconnecting" : status}`;
   return `${roleTerm(site.role, mode)}, ${epochTerm(mode)} ${site.epoch}${site.isUnreachable ? ", unreachable" : statusSuffix}`;
 }
 

@@ -31,7 +31,7 @@ export function SiteList({
     <div className="grid items-start gap-3 md:grid-cols-2 2xl:grid-cols-3">
       {ordered.map((site) => (
         <SiteGroup
-          view={pod.view}
+          pod={pod}
           key={site.id}
           site={site}
           className={`min-w-0 rounded-2xl border bg-surface p-4 ${site.id === chosen ? "border-text" : "border-line"}`}
@@ -247,11 +247,11 @@ function NumberForm({
 /** An ARIA group named after the city and headed by the site's role and status. */
 function SiteGroup({
   site,
-  view,
+  pod,
   children,
   className,
 }: {
-  readonly view: PodSnapshot["view"];
+  readonly pod: PodSnapshot;
   readonly site: PodSiteSnapshot;
   readonly children?: ReactNode;
   readonly className?: string;
@@ -260,10 +260,10 @@ function SiteGroup({
     // biome-ignore lint/a11y/useSemanticElements: the group describes a site, not a set of form fields.
     <div role="group" aria-label={site.city} className={className}>
       <div className="flex min-w-0 items-center gap-2">
-        <SiteIcon state={siteStateOf(site)} variant={markVariantOf(view)} />
+        <SiteIcon state={siteStateOf(site)} variant={markVariantOf(pod.view)} />
         <p className="min-w-0 leading-tight">
           <span className="font-medium">{site.city}</span>
-          <span className="text-caption text-muted">, {describeSiteStatus(site, view.cluster.mode)}</span>
+          <span className="text-caption text-muted">, {describeSiteStatus(site, pod)}</span>
         </p>
       </div>
       {children}
