@@ -11,6 +11,9 @@ export const lessonCards = bundledLessons.map(({ id, card, lesson }) => ({
 export type LessonCard = (typeof lessonCards)[number];
 
 /** The lessons on the home page. */
-export const featuredCards = ["hands-on", "taster", "active-passive-or-active-active"].flatMap(
-  (id) => lessonCards.find((card) => card.id === id) ?? [],
-);
+export const featuredCards = [
+  "hands-on",
+  "taster",
+  "active-passive-or-active-active",
+  "offline-text",
+].flatMap((id) => lessonCards.find((card) => card.id === id) ?? []);

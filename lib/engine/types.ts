@@ -193,7 +193,7 @@ export type EngineSnapshot = {
   readonly reigns: readonly Tenure[];
   /** The end of the log, oldest first. Empty in a mode without one. */
   readonly entries: readonly ShownEntry[];
-  /** Under the `crdt` rule, what the Yjs document holds for each counter and set. Otherwise empty. */
+  /** Under the `crdt` rule, what the Yjs document holds for each counter, set and text. Otherwise empty. */
   readonly crdtEntries: readonly CrdtEntry[];
   /** Known distance to the primary's end of log, in entries; null where nothing is known or it means nothing. */
   readonly lagOps: number | null;

@@ -2,6 +2,7 @@
 
 import type { Cluster } from "../protocol/cluster";
 import { isCertified } from "../protocol/deciders";
+import type { SiteId } from "../protocol/ids";
 import type { Blocker } from "../protocol/lab/lesson";
 import { sitesNeededFor } from "./formation";
 import type { Act } from "./schema";
@@ -52,8 +53,11 @@ export function blockerOf(
   const isHealNext = (act.break[run.done]?.do ?? "heal") === "heal";
   if (!phones.needsWrites || !isHealNext) return null;
   // What an offline phone has written is unknown until it reconnects.
+  const isBack = (site: SiteId) => !failed.unreachable.includes(site);
+  // With no side left online, the first phone to return is bound to be the only known writer.
+  const wereAllSent = act.break.some((step) => step.do === "isolate" && step.site === "$all");
   const isKnown =
-    failed.isolated.length === 0 || failed.isolated.some((site) => !failed.unreachable.includes(site));
+    failed.isolated.every(isBack) || failed.isolated.filter(isBack).length > (wereAllSent ? 1 : 0);
   const isLate = run.manualStep !== null || atMs - run.lastMs >= remindAfterMs;
   return isKnown && isLate ? "needs-writes" : null;
 }

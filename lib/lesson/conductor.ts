@@ -55,6 +55,8 @@ function transition(
       return ok(regroup(lesson, state, event));
     case "takeaway":
       return showTakeaway(lesson, state, event.show);
+    case "approveText":
+      return ok({ ...state, approvedText: [...new Set([...(state.approvedText ?? []), ...event.ids])] });
     case "answer":
       return ok(recordPrediction(lesson, state, event));
     case "left":

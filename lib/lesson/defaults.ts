@@ -10,6 +10,7 @@ import type { Act } from "./schema";
 export function pictureOf(act: Act, { mode, merge }: Cluster): PictureName | null {
   if (act.picture !== undefined) return act.picture;
   const asks = act.predict?.truth.metric;
+  if (act.task.do === "edit") return "text";
   if (act.result === "load") return "load";
   if (asks === "customersWaitMs" || asks === "failbackMs") return null;
   if (mode === "consensus") return "raft";
@@ -35,12 +36,14 @@ const figuresByMetric: Readonly<Record<MeasureName, readonly FigureName[]>> = {
   readsWhileDown: ["downtime", "reads-while-down"],
   rejectedShare: ["peak-load", "rejected-requests"],
   peakLoad: ["peak-load", "rejected-requests"],
+  editsKept: ["edits-kept"],
   replicaLagMs: ["peak-load", "lag"],
 };
 
 /** `withholdsCrdt`: a later act asks what a CRDT keeps. */
 export function figuresOf(act: Act, withholdsCrdt = false): FigureName[] {
   if (act.figures !== undefined) return act.figures;
+  if (act.task.do === "edit") return [act.task.typo === undefined ? "edits-kept" : "merged-word"];
   if (act.runs !== undefined) return ["merged-own", "merged-lww", "merged-crdt"];
   if (act.cluster.merge === "siblings" && act.task.do === "none") return ["values", "lost-writes"];
   if (act.result === "merge" && act.task.do === "vote")

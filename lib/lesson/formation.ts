@@ -82,9 +82,14 @@ export function sitesNeededFor({ cluster, cascade }: Pick<Act, "cluster" | "casc
   return minSites !== null && cascade ? Math.max(minSites, minCascadeSites) : minSites;
 }
 
+/** In an `edit` task, `cities` only limits the authors to those whose words fit on a slide. */
+export function citiesMeantFor({ cities = 0, task }: Act): number {
+  return task.do === "edit" ? 0 : cities;
+}
+
 /** The smallest class in which every act runs at the size that it was written for. */
 export function citiesWantedBy({ acts }: Lesson): number {
-  return Math.max(...acts.map((act) => Math.max(act.cities ?? 0, sitesNeededFor(act) ?? 0)));
+  return Math.max(...acts.map((act) => Math.max(citiesMeantFor(act), sitesNeededFor(act) ?? 0)));
 }
 
 function cascadeOf([, upstream, ...downstream]: readonly SiteId[]): Pick<Cluster, "upstream"> {

@@ -56,6 +56,7 @@ export function scriptBeforeFault(
   { step, done }: ActRun,
 ): string | null {
   if (step !== "break" || done > 0 || first === undefined) return null;
+  if (task.do === "edit") return tasks.edit.say;
   if (task.apartMs !== undefined)
     return `The total is zero, and nobody can vote yet. ${inAMoment(first, cluster)}`;
   // An undelayed fault is about to be injected, and the bookings should come after it.
@@ -90,7 +91,9 @@ function describeStep(line: BreakVerb, cluster: Act["cluster"]): string {
       return `Let ${name(line.site)} rejoin`;
     case "resolve":
     case "op":
-      return "Send a client request";
+      return line.do === "op" && line.op.key === tasks.edit.key
+        ? "Write the sentence"
+        : "Send a client request";
     case "configure":
       return "Reconfigure the cluster";
     default:
@@ -109,6 +112,8 @@ function describePlaceholder(place: string | undefined, primary = "the primary")
       return primary;
     case "$replicas":
       return "the replicas";
+    case "$all":
+      return "every site";
     case "$upstream":
       return "the upstream replica";
     case "$random":

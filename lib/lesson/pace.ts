@@ -27,7 +27,9 @@ export function turnMsOf(
   const budget =
     writesPerSec ?? (task === "vote" && everySiteWrites(mode) ? concurrentVoteBudget : classBudget);
   const turnMs = Math.round((1000 * students) / budget);
-  return turnMs < minTurnMs || tasks[task].botAction === null ? undefined : turnMs;
+  return turnMs < minTurnMs || tasks[task].botAction === null || tasks[task].isOncePerSite
+    ? undefined
+    : turnMs;
 }
 
 /** Lengthens a fault until every student has had a turn during it. */

@@ -43,6 +43,7 @@ export function resolvePlaceholders(
   return {
     $leader: leader === undefined ? [] : [leader],
     $replicas: others,
+    $all: all,
     $random: random === undefined ? [] : [random],
     $few: few,
     // A scripted operation goes to the first of them.

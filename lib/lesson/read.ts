@@ -4,6 +4,7 @@ import { canonicalJson, type Json } from "../kernel/json";
 import { err, ok, type Result } from "../kernel/result";
 import { resolveCluster } from "../scenario/cluster";
 import { jsonPath, type Problem, problemOf, withFoundValue } from "../scenario/problem";
+import { correctionOf } from "./edits";
 import { type Act, type BreakVerb, type Lesson, type LessonInput, lessonSchema } from "./schema";
 import { minSitesFor, resolveSizes } from "./sizes";
 import { tasks } from "./tasks";
@@ -43,6 +44,7 @@ function lessonFrom(value: unknown): Result<Lesson, Problem> {
       truthProblem(act) ??
       byHandProblem(act) ??
       votingProblem(act) ??
+      typoProblem(act) ??
       functionProblem(acts, i);
     if (problem !== null) {
       return err({ path: jsonPath(["acts", i]) + problem.path.slice(1), expected: problem.expected });
@@ -72,11 +74,20 @@ function byHandProblem(act: Act): Problem | null {
     : { path: `$.break[${at}].disk`, expected: "expected kept with byHand: a closed tab keeps its disk" };
 }
 
+function typoProblem({ task: { typo, words = [] } }: Act): Problem | null {
+  if (typo === undefined || (words.length > 0 && words.every((word) => correctionOf(typo, word) !== null)))
+    return null;
+  return {
+    path: "$.task.typo",
+    expected: "expected task.words to correct it by adding letters in one place",
+  };
+}
+
 function votingProblem(act: Act): Problem | null {
   if (act.task.apartMs === undefined || canVoteApart(act)) return null;
   return {
     path: "$.task.apartMs",
-    expected: "expected only with a vote by site, in an act that has a partition or isolate step",
+    expected: "expected only with a vote or edit by site, in an act that has a partition or isolate step",
   };
 }
 

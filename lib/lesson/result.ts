@@ -2,6 +2,7 @@
 
 import type { ActMetrics } from "../history/act/act-metrics";
 import { classResultOf } from "../history/act/class-result";
+import { mergedSentenceOf, type StoredSentence } from "../history/act/sentence";
 import { illustrate } from "../history/mechanisms/pictures";
 import { canonicalJson } from "../kernel/json";
 import type { Cluster } from "../protocol/cluster";
@@ -10,6 +11,7 @@ import type { ActResult } from "../protocol/lab/lesson";
 import { pictureOf } from "./defaults";
 import type { Act } from "./schema";
 import type { ActRun } from "./state";
+import { taskOf } from "./submissions";
 import { chosenSystem } from "./system-label";
 import { verdictOf } from "./verdict";
 
@@ -23,6 +25,8 @@ type Evidence = {
   readonly returned?: readonly SiteId[];
   /** What the sites made of the key that the class's own function merges. */
   readonly merged?: ActResult["merged"];
+  /** What the sites made of the sentence of an `edit` task. */
+  readonly sentence?: StoredSentence | undefined;
 };
 
 /** A cold standby receives the log only at each archive interval. */
@@ -33,12 +37,18 @@ export function resultOf(act: Act, run: ActRun, evidence: Evidence): ActResult {
   const shown = returned.length > 0 ? run.result : null;
   const metrics = shown === null ? evidence.metrics : withTimesOf(shown, evidence.metrics);
   const switched = switchedClusterOf(run, cluster);
+  const original = taskOf(act).sentence;
+  const sentence =
+    evidence.sentence && original !== undefined
+      ? mergedSentenceOf(evidence.sentence, original, metrics.evidence())
+      : run.result?.sentence;
   const result = {
     ...metrics.result,
     // An act's expectations apply only to its original system.
     ...verdictOf(switched ? { ...act, expect: [] } : act, run, { ...metrics, cluster }),
     ...(switched && { system: chosenSystem(switched) }),
     ...(merged && { merged }),
+    ...(sentence && { sentence }),
     ...(cluster.standby === "cold" && metrics.result.cause !== null && { cause: notArchived }),
     ...shortfallOf(act, run, cluster),
     ...(missing.length > 0 && { missing: [...missing] }),

@@ -2,15 +2,24 @@ import * as z from "zod/mini";
 import { clusterPatchSchema, clusterSchema } from "../protocol/cluster";
 import { type NodeId, nodeIdSchema, siteIdSchema } from "../protocol/ids";
 import { figureNames, maxFigures } from "../protocol/lab/figures";
-import { actTaskSchema, type HandStep, takeawaySchema } from "../protocol/lab/lesson";
+import { type HandStep, takeawaySchema } from "../protocol/lab/lesson";
 import { measureNames } from "../protocol/lab/measures";
 import { pictureNames } from "../protocol/lab/pictures";
+import { actTaskSchema } from "../protocol/lab/task";
 import { limits } from "../protocol/limits";
 import { type Verb, verbSchema } from "../protocol/verb";
 import { expectSchema } from "../scenario/schema";
 
 /** Placeholders for sites that are unknown until an act runs. See `resolvePlaceholders`. */
-export const placeholderNames = ["$leader", "$replicas", "$random", "$few", "$many", "$upstream"] as const;
+export const placeholderNames = [
+  "$leader",
+  "$replicas",
+  "$random",
+  "$few",
+  "$many",
+  "$upstream",
+  "$all",
+] as const;
 const placeholderSchema = z.enum(placeholderNames);
 export type PlaceholderName = z.infer<typeof placeholderSchema>;
 
@@ -190,8 +199,11 @@ const actSchema = z.strictObject({
     by: z._default(actTaskSchema.shape.by, "site"),
     /** In a `vote` task, each student has a counter that nobody else writes. */
     ownCounter: z.optional(z.boolean()),
-    /** In a `vote` task, students vote only while the class is partitioned, and for this long. */
+    /** In a `vote` or `edit` task, students write only while the class is partitioned, and for this long. */
     apartMs: z.optional(waitMs.check(z.gte(1000))),
+    /** For an `edit` task, whose sentence is the one that the script inserts. */
+    words: actTaskSchema.shape.words,
+    typo: actTaskSchema.shape.typo,
     /** The exercise id, for a `merge` task. */
     exercise: actTaskSchema.shape.exercise,
   }),

@@ -5,10 +5,11 @@ import type { SeatId } from "../protocol/ids";
 import type { ActSnapshot, Blocker, HandStep, LessonSnapshot } from "../protocol/lab/lesson";
 import type { TeacherSnapshot } from "../protocol/lab/teacher";
 import { expectedAnswers } from "./answers";
+import { unapprovedIn, withoutUnapproved } from "./approval";
 import { describeBlocker } from "./blockers";
 import { deadlineOf, heldOffline, offlineForMs } from "./by-hand";
 import { figuresOf } from "./defaults";
-import { citiesIn } from "./formation";
+import { citiesIn, citiesMeantFor } from "./formation";
 import { headlineOf } from "./headline";
 import { describeUpcomingFault, nextButtonLabel, scriptBeforeFault } from "./labels";
 import { ifPlaying } from "./phases";
@@ -126,8 +127,24 @@ export function teacherSnapshot(lesson: Lesson, state: LessonState): Omit<Teache
     ...(run !== null && act !== undefined && isTakeawayNext(act, run) && { isTakeawayNext: true }),
     counts: act === undefined ? [] : countsOf(act, state),
     ...(source !== null && { functions: [...functionsIn(state, source.id)] }),
-    ...(run?.step === "predict" && citiesIn(run.formation) < (act?.cities ?? 0) && { meantFor: act?.cities }),
+    ...(run?.step === "predict" &&
+      citiesIn(run.formation) < (act ? citiesMeantFor(act) : 0) && { meantFor: act?.cities }),
     isStopped: state.stoppedAtMs !== null,
+    ...(run?.step === "explain" && act && previewOf(act, state, run.index)),
+  };
+}
+
+function previewOf(act: Act, state: LessonState, index: number): Partial<TeacherSnapshot> {
+  const result = shownResultOf(state, index)?.result;
+  if (result?.sentence === undefined) return {};
+  const { lww, crdt, winner } = result.sentence;
+  const unapproved = unapprovedIn(act, result, state);
+  return {
+    preview: { merge: { lww, crdt, winner }, unapproved },
+    ...(unapproved.length > 0 && {
+      next: "Show the typed words",
+      say: "Some of you typed your own words. Let me read them first.",
+    }),
   };
 }
 
@@ -172,7 +189,8 @@ function scriptStepOf({ break: lines }: Act, { step, done, voting }: PlayingRun)
 
 function actSnapshot({ acts }: Lesson, act: Act, index: number, state: LessonState): ActSnapshot {
   const shown = shownRun(state);
-  const result = shownResultOf(state, index)?.result ?? null;
+  const measured = shownResultOf(state, index)?.result ?? null;
+  const result = measured && withoutUnapproved(act, measured, state);
   const isExplained = shown?.index === index ? shown.step === "explain" : result !== null;
   const isRevealed = isExplained && result !== null && result.truth !== null;
   const earlier = shownResultOf(

@@ -100,6 +100,7 @@ export const lessonEventSchema = z.discriminatedUnion("type", [
   /** Forms the cluster again from those who are awake. `cluster` is the system that the teacher switched to. */
   z.object({ type: z.literal("regroup"), atMs, here, cluster: z.optional(clusterSchema) }),
   z.object({ type: z.literal("takeaway"), show: z.boolean() }),
+  z.object({ type: z.literal("approveText"), ids: z.array(z.string()) }),
   z.object({ type: z.literal("tick"), atMs, progress: progressSchema }),
   z.object({ type: z.literal("answer"), seat: seatIdSchema, index: count }),
   /** Withdraws a seat's prediction. Only in logs of format 2 and earlier. */
@@ -238,6 +239,8 @@ export type LessonState = {
   readonly written: Readonly<Record<string, Readonly<Record<string, MergeAttempt>>>>;
   /** The teacher's chosen merge function, by the act in which it was written. */
   readonly chosen: Readonly<Record<string, string>>;
+  /** The ids of the typed words that the class may see. */
+  readonly approvedText?: readonly string[];
   /** When the lesson clock was paused, or null while it runs. */
   readonly stoppedAtMs: number | null;
 };

@@ -17,6 +17,13 @@ export function taskOf({
   // A class that only watches looks at the key that the act itself writes.
   if (task.do === "none") return { ...task, key: script.find((line) => line.do === "op")?.op.key ?? "" };
   if (task.do === "vote" && ownCounter) return { ...task, key: "votes-$city" };
+  if (task.do === "edit") {
+    const { typo, ...rest } = task;
+    const [sentence = ""] = script.flatMap((line) =>
+      line.do === "op" && line.op.f === "insert" && line.op.key === tasks.edit.key ? line.op.text : [],
+    );
+    return { ...rest, key: tasks.edit.key, sentence, ...(typo && sentence.includes(typo) && { typo }) };
+  }
   const mode = modeOf(cluster);
   if (task.do !== "write" || mode === "active-active") return { ...task, key: tasks[task.do].key };
   const key = "page-$city";

@@ -4,6 +4,7 @@ import type { SeatPod } from "../protocol/lab/seat-snapshot";
 import { isVotingOpen, type Voting } from "../protocol/lab/voting";
 import type { Operation, Outcome } from "../protocol/operation";
 import { cityOfSeat } from "../protocol/seat-name";
+import { isUnedited } from "./edits";
 import { exclusiveItems, operationOf, tasks } from "./tasks";
 
 /** Substitutes the seat's name for `$city` in the task's key, so that classmates in one city share no page. */
@@ -20,12 +21,13 @@ export function neighbourKeyOf(task: ActTask, seatName: string, sites: readonly 
   return neighbour === undefined ? null : `page-${neighbour}`;
 }
 
-/** True while another line would overwrite the one that this seat is still saving. */
+/** True while another line would overwrite or repeat the one that this seat is still saving. */
 export function isSavingLine(
   task: ActTask,
   ops: readonly { readonly op: Operation; readonly outcome: Outcome | null }[],
 ): boolean {
-  return task.isQuorumPage === true && ops.some(({ op, outcome }) => op.f === "add" && outcome === null);
+  const isOneAtATime = task.isQuorumPage ?? tasks[task.do].isOncePerSite ?? false;
+  return isOneAtATime && ops.some(({ op, outcome }) => op.f !== "get" && outcome === null);
 }
 
 /** False if the class only watches or writes a merge function. */
@@ -69,23 +71,36 @@ type BotTurn = {
   readonly sites?: readonly string[] | undefined;
   /** Its previous write is still unanswered. */
   readonly isSaving?: boolean;
+  /** Reads the task's key at its own site. See `isUnedited`. */
+  readonly held?: () => unknown;
 };
 
-/** A bot's `n`th operation, live or simulated. Null if the task has no actions. */
+/** A bot's `n`th operation, live or simulated. Null if it has nothing to do. */
 export function botOperation(
   task: ActTask,
   seatName: string,
-  { n, draw, find, sites = [], isSaving }: BotTurn,
+  { n, draw, find, sites = [], isSaving, held }: BotTurn,
 ): Operation | null {
-  const { botAction, isRace = false } = tasks[task.do];
+  const { botAction, isRace = false, isOncePerSite } = tasks[task.do];
   if (botAction === null) return null;
   const { key } = taskAt(task, seatName);
+  function write(): Operation | null {
+    const action = botAction?.({
+      n,
+      draw: draw(),
+      find,
+      task,
+      place: Math.max(0, sites.indexOf(cityOfSeat(seatName))),
+    });
+    return action ? operationOf(action, key, seatName) : null;
+  }
+  if (isOncePerSite) return !isSaving && isUnedited(task, held?.()) ? write() : null;
   const isRead = (n % readEvery === 0) !== isRace;
   // Every other read is of its own page.
   if (isRead && n % (2 * readEvery) === 0) return { f: "get", key };
   if (isRead || (task.isQuorumPage && isSaving))
     return { f: "get", key: neighbourKeyOf(task, seatName, sites) ?? key };
-  return operationOf(botAction({ n, draw: draw(), find }), key, seatName);
+  return write();
 }
 
 /** Each background client writes its own key, so only the act's faults can lose its writes. */

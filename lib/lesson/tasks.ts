@@ -2,7 +2,9 @@
 
 import { unreachable } from "../kernel/assert";
 import type { ActTask } from "../protocol/lab/lesson";
+import { sentenceKey } from "../protocol/lab/sentence";
 import type { Operation } from "../protocol/operation";
+import { type Edit, editOf, offeredWords, suggestedGap } from "./edits";
 
 type Task = {
   /** The key that it writes, or the prefix of its keys. */
@@ -27,12 +29,21 @@ type Task = {
   readonly isRace?: true;
   /** Its control is a grid, which is unclear without the prompt and leaves little room for feedback. */
   readonly isGrid?: true;
+  /** Only those who run a site take part, and each writes once. */
+  readonly isOncePerSite?: true;
   /** Null if students send no requests. */
-  readonly botAction: ((turn: BotChoice) => TaskAction) | null;
+  readonly botAction: ((turn: BotChoice) => TaskAction | null) | null;
 };
 
 /** A bot's `n`th turn. `draw` is a random number in [0, 1), and `find` is its side's exclusive item. */
-type BotChoice = { readonly n: number; readonly draw: number; readonly find: string | null };
+type BotChoice = {
+  readonly n: number;
+  readonly draw: number;
+  readonly find: string | null;
+  readonly task: ActTask;
+  /** Its site's place in the pod. */
+  readonly place: number;
+};
 
 /** The bookable seats: deliberately fewer than there are students. */
 export const bookableSeats = ["11", "12", "13", "14", "15", "16"] as const;
@@ -92,6 +103,20 @@ export const tasks: Readonly<Record<ActTask["do"], Task>> = {
       return n % 3 === 0 ? { do: "cart", remove: pick(goods, draw) } : { do: "cart", add: pick(goods, draw) };
     },
   },
+  edit: {
+    key: sentenceKey,
+    unit: "edit",
+    does: "edits a sentence",
+    doing: "editing a sentence",
+    done: null,
+    say: "Every site gets the same sentence.",
+    isOncePerSite: true,
+    botAction({ task, place, draw }) {
+      const [first = "new", ...others] = offeredWords(task, place);
+      const edit = editOf(task, pick([first, ...others], draw), suggestedGap(task, place));
+      return edit && { do: "edit", ...edit };
+    },
+  },
   merge: {
     key: "",
     unit: "write",
@@ -116,6 +141,7 @@ export const tasks: Readonly<Record<ActTask["do"], Task>> = {
 export type TaskAction =
   | { readonly do: "vote" }
   | { readonly do: "write"; readonly line: string }
+  | ({ readonly do: "edit" } & Edit)
   | { readonly do: "book"; readonly place: string }
   | { readonly do: "cart"; readonly add: string }
   | { readonly do: "cart"; readonly remove: string };
@@ -128,6 +154,8 @@ export function operationOf(action: TaskAction, key: string, seatName: string): 
     case "write":
       // Including the author keeps identical lines from two students distinct.
       return { f: "add", key, value: { line: action.line, by: seatName } };
+    case "edit":
+      return { f: "insert", key, at: action.at, text: action.text };
     case "book":
       // Compare-and-set from null books only a free seat, so the database decides who was first.
       return { f: "cas", key: `${key}-${action.place}`, from: null, to: seatName };

@@ -7,7 +7,7 @@ import type { Measures } from "../protocol/lab/measures";
 import { correctAnswerOf, expectedAnswers } from "./answers";
 import { mergesScriptedWrites, mergesSides } from "./blockers";
 import { failsPrimary } from "./by-hand";
-import { citiesIn } from "./formation";
+import { citiesIn, citiesMeantFor } from "./formation";
 import type { Act } from "./schema";
 import type { ActRun } from "./state";
 
@@ -74,6 +74,6 @@ function whyDoubtful(
 ): Inconclusive | null {
   if (truth === null || expectedAnswers(act).includes(truth)) return null;
   if (wasHurried(run)) return "cut-short";
-  if (citiesIn(run.formation) < (act.cities ?? 0)) return "too-few-cities";
+  if (citiesIn(run.formation) < citiesMeantFor(act)) return "too-few-cities";
   return run.deviations.includes("off-script") || hadAccident ? "disturbed" : null;
 }

@@ -18,7 +18,11 @@ function partitionStepOf(act: Pick<Act, "break">): number {
 }
 
 export function canVoteApart(act: Pick<Act, "task" | "break">): boolean {
-  return act.task.do === "vote" && act.task.by === "site" && partitionStepOf(act) !== -1;
+  return (
+    (act.task.do === "vote" || act.task.do === "edit") &&
+    act.task.by === "site" &&
+    partitionStepOf(act) !== -1
+  );
 }
 
 export function trackVoting(

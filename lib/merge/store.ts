@@ -46,7 +46,7 @@ type TransferRequest = Pick<WriteRequest, "session" | "wall"> & {
   readonly amount: number;
 };
 
-/** What one site has put into a key of the Yjs document: its count in a counter, or an element of a set. */
+/** What one site has put into a key of the Yjs document: its count in a counter, an element of a set, or text. */
 export type CrdtEntry = Omit<StoredEntry, "actor"> & { readonly key: string; readonly site: SiteId | null };
 
 /** `value` is returned to the client: a counter's new value, otherwise null. */

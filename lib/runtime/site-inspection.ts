@@ -4,6 +4,7 @@ import { jsonBytes } from "../kernel/json";
 import { ruleFor } from "../merge/rules/app";
 import { isCodeRule, isMergedByFunction, type MergeRule } from "../protocol/cluster";
 import type { FinalState } from "../protocol/final-state";
+import { sentenceKey } from "../protocol/lab/sentence";
 import type { SiteInspection } from "../protocol/lab/wire";
 import { limits } from "../protocol/limits";
 
@@ -19,6 +20,7 @@ export function inspectionOf(engine: EngineSnapshot | null): SiteInspection {
     versions: Object.fromEntries(versions),
     beside: siblingWritesOf(keys),
     ...valuesUnderOtherRules(engine),
+    ...(sentenceKey in keys && sentenceIn(engine)),
   };
   return jsonBytes(inspection) <= limits.frameBytes ? inspection : null;
 }
@@ -32,4 +34,11 @@ function valuesUnderOtherRules({ view, merges }: EngineSnapshot): Pick<NonNullab
     return Object.fromEntries(values) as FinalState["keys"];
   };
   return { under: { lww: valuesOf("lww"), crdt: valuesOf("crdt") } };
+}
+
+function sentenceIn({ crdtEntries, merges }: EngineSnapshot): Pick<NonNullable<SiteInspection>, "sentence"> {
+  const items = crdtEntries.flatMap(({ key, item }) => (key === sentenceKey && item ? item : []));
+  const lww = merges.lww?.[sentenceKey];
+  if (typeof lww !== "string" || items.length === 0 || items.length >= limits.textRuns) return {};
+  return { sentence: { items, lww } };
 }

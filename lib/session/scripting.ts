@@ -9,6 +9,7 @@ import type { LabSnapshot } from "../protocol/lab/snapshot";
 import type { Operation, Outcome } from "../protocol/operation";
 import { origin } from "../protocol/position";
 import type { TraceEvent } from "../protocol/trace";
+import { heldValueOf } from "./held-value";
 import type { LabClient, OpLine, RunningSeat, Seat, SeatAct, SeatView } from "./view-model";
 
 /** An operation's result in the scripting API. */
@@ -158,6 +159,7 @@ function taskOperation(view: SeatView, n: number): Operation | null {
     draw: Math.random,
     find,
     sites: view.podSnapshot?.view.members,
+    held: () => heldValueOf(view),
     isSaving: isSavingLine(view.act.task, view.ops),
   });
 }

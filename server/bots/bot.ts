@@ -113,6 +113,7 @@ export function createBot(options: BotOptions): Bot {
         find,
         sites: peers,
         isSaving: openWrites > 0,
+        held: () => (host === null ? undefined : (host.inspect()?.state.keys[task?.key ?? ""] ?? null)),
       });
     if (task === null || op === null) return;
     const writes = op.f === "get" ? 0 : 1;

@@ -140,6 +140,7 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     case "back":
     case "skip":
     case "takeaway":
+    case "approveText":
     case "act":
     case "choose":
     case "stop":

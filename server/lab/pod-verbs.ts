@@ -39,6 +39,7 @@ export const classVerbs = [
   "back",
   "skip",
   "takeaway",
+  "approveText",
   "act",
   "choose",
   "stop",

@@ -6,10 +6,11 @@ import type { LabSnapshot } from "../../lib/protocol/lab/snapshot";
 export function redactSnapshot(snapshot: LabSnapshot, removedText: readonly string[]): LabSnapshot {
   if (removedText.length === 0) return snapshot;
   const { within } = createRedactor(removedText);
-  const { lesson, pods } = snapshot;
+  const { lesson, pods, teacher } = snapshot;
   return {
     ...snapshot,
     removedText: [...removedText],
+    ...(teacher?.preview && { teacher: { ...teacher, preview: within(teacher.preview) } }),
     lesson: lesson && { ...lesson, acts: within(lesson.acts) },
     ...(snapshot.pagePreviews && { pagePreviews: within(snapshot.pagePreviews) }),
     ...(snapshot.projectedPage && { projectedPage: within(snapshot.projectedPage) }),

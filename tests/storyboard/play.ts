@@ -1,4 +1,5 @@
 import { assert } from "@/lib/kernel/assert";
+import { citiesMeantFor } from "@/lib/lesson/formation";
 import type { Act } from "@/lib/lesson/schema";
 import { limits } from "@/lib/protocol/limits";
 import { openMergeCalls } from "@/lib/sandbox/for-rules";
@@ -102,7 +103,7 @@ async function teach(room: Room, { lesson, acts, onWarning }: StoryOptions): Pro
 async function addBotsFor(act: Act, { phones, addBot, time }: Room): Promise<number> {
   const before = phones.length;
   const cities = () => phones.map(({ site }) => site);
-  const isShort = () => phones.length < (act.cities ?? 0) || sitesFor(act, cities()) === 0;
+  const isShort = () => phones.length < citiesMeantFor(act) || sitesFor(act, cities()) === 0;
   while (phones.length < limits.sitesPerPod && isShort()) {
     await addBot();
     await time.sleep(glanceMs);

@@ -8,12 +8,17 @@ export function useLessonSteps({ lesson, teacher }: LabSnapshot, run: RunCommand
   const { runLessonCommand, warning } = useRerunWarning(lesson, run);
   const act = lesson?.act ?? null;
   const position = teacher?.position;
+  const ids = teacher?.preview?.unapproved ?? [];
   const forward: Step = {
     label: teacher?.next ?? "",
     perform: () =>
       runLessonCommand(
         "",
-        teacher?.isTakeawayNext ? { do: "takeaway", show: true } : { do: "next", position },
+        ids.length > 0
+          ? { do: "approveText", ids }
+          : teacher?.isTakeawayNext
+            ? { do: "takeaway", show: true }
+            : { do: "next", position },
       ),
   };
   const backward = () =>
@@ -21,7 +26,7 @@ export function useLessonSteps({ lesson, teacher }: LabSnapshot, run: RunCommand
       "",
       act?.showsTakeaway ? { do: "takeaway", show: false } : { do: "back", position },
     );
-  const next = useGuardedStep(lesson === null || lesson.isOver ? null : forward, position ?? "");
+  const next = useGuardedStep(lesson === null || lesson.isOver ? null : forward, [position, ...ids].join());
   const back = act !== null || lesson?.isOver ? backward : null;
   return { next, back, runLessonCommand, warning };
 }

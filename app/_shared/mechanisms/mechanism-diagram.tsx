@@ -3,6 +3,7 @@ import type { Mechanism } from "@/lib/protocol/lab/mechanism";
 import { CrdtDiagram } from "./crdt";
 import { ForkDiagram } from "./fork";
 import { HeartbeatsDiagram } from "./heartbeats";
+import { InsertionsDiagram } from "./insertions";
 import { LagDiagram } from "./lag";
 import { LatencyDiagram } from "./latency";
 import { LoadDiagram } from "./load";
@@ -46,6 +47,8 @@ export function MechanismDiagram({ data, ...rest }: Props) {
       return <LagDiagram data={data} {...rest} />;
     case "load":
       return <LoadDiagram data={data} {...rest} />;
+    case "text":
+      return <InsertionsDiagram data={data} {...rest} />;
     default:
       return unreachable(data);
   }

@@ -34,6 +34,7 @@ import { LessonPlan } from "./lesson-plan";
 import { SeatRequests } from "./seat-requests";
 import { SharedPagePanel } from "./shared-page-panel";
 import { StudentTextButton } from "./student-text";
+import { TextPreview } from "./text-preview";
 
 /** Map margin for the join panel, in label heights. */
 const joinPanelMargin = 26;
@@ -111,6 +112,13 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
         >
           <Brand code={lab.code} onCode={() => setDetails("lab")} />
           <LessonPlan
+            preview={
+              lab.teacher?.preview && (
+                <section aria-label="Preview" className="mt-4 text-base">
+                  <TextPreview merge={lab.teacher.preview.merge} lab={lab} run={run} />
+                </section>
+              )
+            }
             nameOf={namesOfClass(lab)}
             lesson={lesson}
             teacher={teacher}

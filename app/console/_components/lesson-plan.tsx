@@ -27,7 +27,10 @@ export function LessonPlan({
   run,
   runLessonCommand,
   back,
+  preview,
 }: {
+  /** The words that students typed, for the teacher to read first. */
+  readonly preview?: React.ReactNode;
   readonly lesson: LessonSnapshot;
   readonly teacher: TeacherSnapshot | null;
   /** Number of connected cities, including bots. */
@@ -76,6 +79,7 @@ export function LessonPlan({
             “{quotable(teacher.say)}”
           </p>
         )}
+        {preview}
         <ActNotices
           lesson={lesson}
           teacher={teacher}

@@ -36,6 +36,8 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
     "Adds cities that are run by bots on the server. In a lesson, the default is as many as its largest act lacks.",
   next: "Advances the lesson to its next step.",
   back: "From a prediction or the lesson's end, shows the previous act's result without changing it. Otherwise restarts the act.",
+  approveText:
+    "Shows the class the words typed in an `edit` task. The teacher's snapshot lists the ids in `preview.unapproved`.",
   takeaway: "Shows the act's takeaway in place of its result, or the result again.",
   skip: "Skips the rest of the current act.",
   act: "Jumps to a step of any act (by default, its first step). For an act that has a result, `explain` shows that result again.",

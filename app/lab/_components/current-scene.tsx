@@ -11,7 +11,7 @@ import { CityHeader, ownMarkOf } from "./city-header";
 import { CrashedScene, LessonOver, Lobby, PausedScene } from "./idle-scenes";
 import { PromptScene } from "./prompt-scene";
 import { Answers, QuestionHeadline } from "./question-scene";
-import { type Seen, sceneOf, unseenDoubleBooking, unseenLosses } from "./scene";
+import { offersDetails, type Seen, sceneOf, unseenDoubleBooking, unseenLosses } from "./scene";
 import { useSeatHistory } from "./seat-history";
 import { ownSiteOf } from "./situation";
 import { FreePlayScene, TaskScene } from "./task-scene";
@@ -27,6 +27,7 @@ const TakeawayScene = lazyComponent(async () => (await import("./takeaway-scene"
 const ReviewScene = lazyComponent(async () => (await import("./takeaway-scene")).ReviewScene);
 /** Loaded lazily, because only merge lessons need the exercise runner. */
 const MergeScene = lazyComponent(async () => (await import("./merge-scene")).MergeScene);
+const EditScene = lazyComponent(async () => (await import("./tasks/edit-scene")).EditScene);
 const SeatOffer = lazyComponent(async () => (await import("./seat-offer")).SeatOffer);
 
 /** What Details opens on instead of its overview: the shared page, or one key under every merge rule. */
@@ -59,7 +60,7 @@ export function CurrentScene({
   const markSeen = (names: readonly string[]) => setSeen(new Set([...seen, ...names]));
   const footer = (
     <>
-      {view.part !== "waiting" && <FooterButton onClick={() => onDetails()}>Details</FooterButton>}
+      {offersDetails(view) && <FooterButton onClick={() => onDetails()}>Details</FooterButton>}
       {view.missedAct !== null && (
         <FooterButton onClick={() => setShowsMissedAct(true)}>What you missed</FooterButton>
       )}
@@ -71,6 +72,7 @@ export function CurrentScene({
   const losses = unseenLosses(view, seen);
   const dismissLosses = () => markSeen(losses.map(({ op }) => op));
   usePreload(LostScene);
+  usePreload(EditScene, view.act?.task.do === "edit", 0);
   usePreload(ResultScene, view.act?.step === "explain");
   usePreload(TakeawayScene, view.act?.step === "explain");
 
@@ -205,6 +207,8 @@ export function CurrentScene({
         </>
       );
       const { act } = view;
+      if (act?.task.do === "edit")
+        return <EditScene key={view.pod} seat={seat} view={view} act={act} nameOf={nameOf} footer={footer} />;
       if (act?.task.do === "merge")
         return (
           <MergeScene

@@ -8,7 +8,27 @@ type Row = { readonly label: string; readonly value: string | number; readonly i
 
 /** The student's own share of the figures that the act names. */
 export function ownPartOf(view: RunningSeat, nameOf: NameOf): readonly Row[] {
+  if (view.act?.task.do === "edit") return editFateOf(view);
   return [...countsOf(view), ...waitsOf(view), ...valuesOf(view, nameOf)];
+}
+
+function editFateOf(view: RunningSeat): readonly Row[] {
+  const { sentence, undelivered } = shownAct(view)?.result ?? {};
+  if (view.part !== "site" || sentence === undefined) return [];
+  const isKeptBy = (rule: "lww" | "crdt") => sentence[rule].runs.some(({ author }) => author === view.site);
+  const yours = view.act?.task.typo === undefined ? "Your word" : "Your fix";
+  if (!isKeptBy("crdt")) {
+    const wasSaved = view.tally?.saved || undelivered?.some(({ site }) => site === view.site);
+    return [{ label: yours, value: wasSaved ? "not merged yet" : "none saved" }];
+  }
+  return [
+    {
+      label: `${yours}, last-write-wins`,
+      value: isKeptBy("lww") ? "kept" : "lost",
+      isLoss: !isKeptBy("lww"),
+    },
+    { label: `${yours}, Yjs`, value: "kept" },
+  ];
 }
 
 function countsOf(view: RunningSeat): readonly Row[] {

@@ -40,7 +40,7 @@ export function PromptScene({
         <Subtext>
           {view.act?.voting === undefined
             ? "The projector will tell you when to reconnect."
-            : "This page will tell you when to vote and when to reconnect."}
+            : `This page will tell you when to ${unitOfTask(view.act.task.do)} and when to reconnect.`}
         </Subtext>
       </>
     ) : device === "touch" ? (

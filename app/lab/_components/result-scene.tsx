@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { TextMergeFigure } from "@/app/_shared/mechanisms/text-merge";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import type { NameOf } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
@@ -8,6 +9,7 @@ import { CityHeader, ownMarkOf } from "./city-header";
 import { ClassHeadline } from "./class-figures";
 import { ownPartOf } from "./own-part";
 import { predictionFeedback } from "./prediction-feedback";
+import { shownAct } from "./scene";
 import { linesUnderBothRules } from "./tasks/lines";
 import { PageSheet, PageSheets } from "./tasks/page-sheets";
 
@@ -21,6 +23,7 @@ type Props = {
 /** The class's result, how the student's prediction fared, and their own part in it. */
 export function ResultScene({ view, sides, nameOf, footer }: Props) {
   const prediction = predictionFeedback(view);
+  const sentence = shownAct(view)?.result?.sentence;
   const part = ownPartOf(view, nameOf);
   const page = view.act?.task.do === "write" ? linesUnderBothRules(view, view.act.task.key) : null;
   return (
@@ -60,6 +63,15 @@ export function ResultScene({ view, sides, nameOf, footer }: Props) {
             ))}
           </dl>
         </section>
+      )}
+      {sentence && (
+        <div className="mt-4 text-base">
+          <TextMergeFigure
+            merge={sentence}
+            nameOf={nameOf}
+            own={view.part === "site" ? view.site : undefined}
+          />
+        </div>
       )}
     </Frame>
   );

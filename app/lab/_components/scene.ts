@@ -52,6 +52,11 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   return shownLosses(view, seen).length > 0 ? "lost" : main;
 }
 
+/** In an `edit` task, Details would show a site's copy of words that the teacher has not approved, or has masked. */
+export function offersDetails({ part, act }: RunningSeat): boolean {
+  return part !== "waiting" && act?.task.do !== "edit";
+}
+
 /** The teacher is showing an earlier result. The seat's pod, prediction and losses belong to another act. */
 export function isReview({ snapshot }: RunningSeat): boolean {
   return snapshot?.lesson?.act?.isReview === true;

@@ -23,6 +23,7 @@ import { CurrentScene, type DetailsTopic } from "./current-scene";
 import { DetailsError } from "./details/details-error";
 import { cancelLoadWatchdog } from "./load-watchdog";
 import { ShutDownScene } from "./prompt-scene";
+import { offersDetails } from "./scene";
 import { expectsSharedPage, LazyPagePanes } from "./shared-page/lazy-page-panes";
 import { usePreload } from "./use-preload";
 import { useRedacted } from "./use-redacted";
@@ -176,7 +177,7 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
     if (!isDown) setCrashedByHand(false);
   }, [isDown]);
   const nameOf = namesOfClass(view.snapshot);
-  const hasDetails = details.isOpen && view.part !== "waiting";
+  const hasDetails = details.isOpen && offersDetails(view);
   const request = requestOf(view);
   const lastRequest = useRef(request);
   const { close } = details;

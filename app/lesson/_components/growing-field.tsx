@@ -25,7 +25,10 @@ export function GrowingField({
   mayBeEmpty,
   onChange,
 }: GrowingFieldProps) {
-  const [blank, setBlank] = useState<string | null>(null);
+  const [typed, setTyped] = useState<string | null>(null);
+  // A list of words drops spare spaces, which the author has to type before the next word.
+  const words = typed?.trim().replace(/ +/g, " ");
+  const shown = typed !== null && (words === value || (words === "" && !mayBeEmpty)) ? typed : value;
   const id = useId();
   return (
     <div className="min-w-0 flex-1">
@@ -34,22 +37,19 @@ export function GrowingField({
         {note !== undefined && <span id={`${id}-note`}>{note}</span>}
       </label>
       <div lang={lang} translate="no" className="grid grid-cols-1">
-        <div
-          data-text={`${blank ?? value} `}
-          className={`${box} invisible after:content-[attr(data-text)]`}
-        />
+        <div data-text={`${shown} `} className={`${box} invisible after:content-[attr(data-text)]`} />
         <textarea
           id={id}
           dir="auto"
           rows={1}
           maxLength={maxLength}
           aria-describedby={note === undefined ? undefined : `${id}-note`}
-          value={blank ?? value}
-          onBlur={() => setBlank(null)}
+          value={shown}
+          onBlur={() => setTyped(null)}
           onChange={({ target }) => {
             const text = target.value.replaceAll("\n", " ");
             const isValid = mayBeEmpty || text.trim() !== "";
-            setBlank(isValid ? null : text);
+            setTyped(text);
             if (isValid) onChange(text);
           }}
           className={`${box} resize-none overflow-hidden rounded-lg border-outline bg-surface`}

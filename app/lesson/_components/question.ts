@@ -346,6 +346,19 @@ export const predictionMetrics: Readonly<Record<MeasureName, PredictionMetric>> 
       truth: { metric: "peakLoad", upTo: [1, 1000] },
     },
   },
+  editsKept: {
+    ...plain,
+    about: "How many edits of a sentence are kept",
+    isSeen: (kept) => kept > 1,
+    isLoss: false,
+    seen: "several edits are kept",
+    unseen: "at most one edit is kept",
+    question: {
+      ask: "How many of the edits survive the merge?",
+      answers: ["One at most", "More than one"],
+      truth: { metric: "editsKept", upTo: [1, 1000] },
+    },
+  },
   replicaLagMs: {
     ...time,
     about: "How far replicas lag under load",

@@ -6,6 +6,7 @@ import { tasks } from "@/lib/lesson/tasks";
 import { canVoteApart } from "@/lib/lesson/voting";
 import { capitalise } from "@/lib/protocol/format";
 import { limits } from "@/lib/protocol/limits";
+import { editControls, withTask } from "./edit-task";
 import { faultSentence } from "./fault-sentence";
 import { loadSentence } from "./load-sentence";
 import {
@@ -114,7 +115,7 @@ function taskSentence(act: Act): Sentence {
           .map(([kind, { does }]) => ({
             text: does,
             isOn: kind === task.do,
-            act: customiseAct(act, { task: { ...task, do: kind as Act["task"]["do"] } }),
+            act: withTask(act, kind as Act["task"]["do"]),
           })),
       },
       {
@@ -126,6 +127,7 @@ function taskSentence(act: Act): Sentence {
           act: customiseAct(act, { task: { ...task, by } }),
         })),
       },
+      ...(task.do === "edit" ? editControls(act) : []),
       ...(canVoteApart(act) ? [votingControl(act)] : []),
     ],
   };

@@ -1,5 +1,6 @@
 import { WithTerms } from "@/app/_shared/glossary/term";
 import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
+import { TextMergeFigure } from "@/app/_shared/mechanisms/text-merge";
 import { accountOf } from "@/app/_shared/results/wording";
 import type { NameOf } from "@/app/_shared/site/names";
 import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
@@ -61,6 +62,11 @@ function Takeaway({
       )}
       {summary.mechanism !== null && (
         <div className="max-w-200 text-label sheet:col-span-2 sheet:col-start-2 sheet:text-words">
+          {act.result.sentence && (
+            <div className="mb-4">
+              <TextMergeFigure merge={act.result.sentence} nameOf={nameOf} own={own} />
+            </div>
+          )}
           <MechanismDiagram data={summary.mechanism} nameOf={nameOf} own={own} />
         </div>
       )}

@@ -33,7 +33,8 @@ export function describeAbsences(lab: LabSnapshot, scene: Scene): string | null 
   const others = lab.locked ? lab.cities.filter(({ isHere, isBot }) => !isHere && !isBot) : [];
   const names = [...new Set([...sites, ...others].map(({ city }) => city))];
   const asleep = describeAsleep(lab);
-  if (asleep !== null || names.length === 0 || scene.show === "by-hand") return asleep;
+  if (asleep !== null || names.length === 0 || scene.show === "by-hand" || scene.show === "editing")
+    return asleep;
   const named = lab.lesson?.act?.voting === undefined ? citiesNamedIn(scene) : [];
   const unnamed = names.filter((name) => !named.includes(name));
   if (unnamed.length > 0) return describeUnreachable(unnamed);

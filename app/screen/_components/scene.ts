@@ -2,6 +2,7 @@ import { isPlayed, type PlayedAct } from "@/app/_shared/results/wording";
 import { findingsOf } from "@/lib/history/act/findings";
 import type { ActLoad } from "@/lib/protocol/lab/act-load";
 import type { ActResult, ActSnapshot, HandStep, LessonSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
+import type { MergedSentence } from "@/lib/protocol/lab/sentence";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { TextMerge } from "@/lib/protocol/lab/text-merge";
 
@@ -24,6 +25,8 @@ export type Scene =
   | { readonly show: "partition"; readonly pod: PodSnapshot }
   | { readonly show: "connected"; readonly pod: PodSnapshot }
   | { readonly show: "failover" | "merge"; readonly act: PlayedAct; readonly pod: PodSnapshot | null }
+  | { readonly show: "editing"; readonly pod: PodSnapshot }
+  | { readonly show: "sentence"; readonly act: PlayedAct; readonly sentence: MergedSentence }
   | { readonly show: "no-result"; readonly act: PlayedAct }
   | { readonly show: "live-load"; readonly pod: PodSnapshot }
   | { readonly show: "load"; readonly act: PlayedAct; readonly load: ActLoad }
@@ -61,10 +64,11 @@ export function sceneOf(lab: LabSnapshot): Scene {
   if (step === "explain" && isPlayed(act)) return resultScene(act, pod);
   if (pod === null) return { show: "lobby" };
   if (second !== undefined) return { show: "pods", pods: occupiedPods };
+  const { byHand } = lesson.act;
+  if (task.do === "edit") return byHand ? { show: "by-hand", step: byHand, pod } : { show: "editing", pod };
   // The repair is under way, and a running clock or chart would overtake the result.
   if (step === "explain") return mapScene(pod);
   const live = liveActScene(act, pod, lab);
-  const { byHand } = lesson.act;
   // A primary that goes offline stops the writes before the lab has noticed that the step is done.
   const isOutage = "outage" in live && byHand?.do === "isolate";
   return byHand === undefined || isOutage ? live : { show: "by-hand", step: byHand, pod };
@@ -113,6 +117,7 @@ function mapScene(pod: PodSnapshot): Scene {
 function resultScene(act: PlayedAct, pod: PodSnapshot | null): Scene {
   const { hasFigures, result } = findingsOf(act);
   if (!hasFigures) return { show: "no-result", act };
+  if (result.sentence !== undefined) return { show: "sentence", act, sentence: result.sentence };
   if (result.merged !== undefined) return { show: "own-merge", act, merged: result.merged };
   if (act.shows === "load" && result.load !== undefined) return { show: "load", act, load: result.load };
   return { show: act.shows === "merge" && result.merges !== null ? "merge" : "failover", act, pod };

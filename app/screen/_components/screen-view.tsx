@@ -20,6 +20,7 @@ import { Pods } from "./pods";
 import { Question } from "./question";
 import { describeAbsences, Provisional, RejoinBar } from "./rejoin";
 import { type Scene, sceneOf } from "./scene";
+import { Editing, editingHeadline, SentenceResult } from "./sentence";
 import { SharedPageScreen } from "./shared-page";
 import { closingHeadline, Systems } from "./systems";
 import { TakeawayScreen } from "./takeaway";
@@ -86,6 +87,10 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
       return <ManualStep lab={lab} step={scene.step} pod={scene.pod} />;
     case "merging":
       return <Merging lab={lab} act={scene.act} />;
+    case "editing":
+      return <Editing lab={lab} pod={scene.pod} />;
+    case "sentence":
+      return <SentenceResult lab={lab} act={scene.act} sentence={scene.sentence} />;
     case "own-merge":
       return <CustomMergeResult lab={lab} act={scene.act} merged={scene.merged} />;
     case "outage":
@@ -128,6 +133,8 @@ export function announcementOf(scene: Scene, lab: LabSnapshot): string {
       return scene.outage.firstOkMs === null ? "Nobody can write." : "Writes have resumed.";
     case "partition":
       return partitionHeadline(scene.pod.sides);
+    case "editing":
+      return editingHeadline(lab);
     case "connected": {
       const voting = lab.lesson?.act?.voting;
       return (voting && describeVoting(voting)) ?? connectedHeadline(scene.pod, lab.cities);

@@ -31,6 +31,22 @@ export const conflictsTerms = [
     example: { scenario: "votes-crdt" },
   },
   {
+    id: "sequence-crdt",
+    name: "Sequence CRDT",
+    definition:
+      "A CRDT for text: every character has an id, and an insertion is attached to its neighbours’ ids.",
+    synonyms: ["text CRDT"],
+    example: { lesson: "offline-text", act: "offline-text" },
+  },
+  {
+    id: "semantic-conflict",
+    name: "Semantic conflict",
+    definition:
+      "Concurrent edits that merge cleanly into a wrong result. Replicas that agree can still be wrong.",
+    synonyms: [],
+    example: { lesson: "offline-text", act: "same-typo" },
+  },
+  {
     id: "version-vector",
     name: "Version vector",
     definition:

@@ -223,6 +223,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       answeredWithin1sShare: share((each) => shareOf(each.atOnce.saved, each.atOnce.asked)),
       readsWhileDown: outage && (foreground.reads > 0 ? foreground : all).readsWhileDown,
       ...loadMeasuresOf(evidence.load),
+      editsKept: editsKeptOf(acked, gone, judge),
     },
     takenOut: removedElementsOf(cut, saved, judge.write),
     undelivered,
@@ -231,6 +232,13 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     mechanisms: () => evidence.mechanisms.all(endMs, merges),
     evidence: () => evidence,
   };
+}
+
+function editsKeptOf(acked: readonly [string, AckedWrite][], lost: ReadonlySet<string>, judge: Judge) {
+  const edits = acked.filter(
+    ([op, { by }]) => by !== null && isStudentWrite(op, by) && judge.write(op)?.f === "insert",
+  );
+  return edits.length === 0 ? null : edits.filter(([op]) => !lost.has(op)).length;
 }
 
 function primaryChangesOf({ mechanisms: { chronicle }, judge, endMs, failovers, attribution }: ActEvidence) {

@@ -60,6 +60,11 @@ export const pictures: Readonly<Record<PictureName, Picture>> = {
   latency: { label: "Write latency by city", draw: latencyOf },
   versions: { label: "Conflicting values", draw: versionsOf },
   lag: { label: "Replication lag over time", draw: lagOf },
+  text: {
+    label: "Insertions and their neighbours in Yjs",
+    draw: ({ result: { sentence }, endMs }) =>
+      sentence?.insertions.length ? { kind: "text", atMs: endMs, insertions: sentence.insertions } : null,
+  },
   load: {
     label: "Load on each site",
     draw: ({ load, endMs }) => load && { kind: "load", atMs: endMs, sites: load.sites },

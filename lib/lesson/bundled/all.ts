@@ -13,6 +13,7 @@ import { consensus } from "./consensus";
 import { detectors } from "./detectors";
 import { fiveNines } from "./five-nines";
 import { handsOn } from "./hands-on";
+import { offlineText } from "./offline-text";
 import { ownMerge } from "./own-merge";
 import { ownWrites } from "./own-writes";
 import { quorums } from "./quorums";
@@ -48,6 +49,7 @@ export const bundledLessons: readonly BundledLesson[] = [
   handsOn,
   taster,
   activePassiveOrActiveActive,
+  offlineText,
   realOutages,
   clocks,
   quorums,

@@ -7,6 +7,7 @@ import { consensus } from "../bundled/consensus";
 import { detectors } from "../bundled/detectors";
 import { fiveNines } from "../bundled/five-nines";
 import { handsOn } from "../bundled/hands-on";
+import { offlineText } from "../bundled/offline-text";
 import { ownWrites } from "../bundled/own-writes";
 import { quorums } from "../bundled/quorums";
 import { routing } from "../bundled/routing";
@@ -108,13 +109,20 @@ const outlines: readonly Lecture[] = [
         "offline-lww",
         "Every site still accepts votes. When two totals conflict, the last write wins.",
       ),
-      from(handsOn, "offline-crdt"),
+      { ...from(handsOn, "offline-crdt"), minutes: 4 },
+      from(
+        offlineText,
+        "offline-text",
+        "A CRDT can merge text too. Up to six of you will edit one sentence offline, using the Yjs library.",
+      ),
+      from(offlineText, "same-typo"),
       {
         ...from(
           clocks,
           "old-price",
           "Back to last-write-wins. One branch of a shop sets a price. A moment later, another branch changes it.",
         ),
+        minutes: 5,
         takeaway: takeawayFor("clock-skew"),
       },
       keptConflict,
@@ -135,6 +143,7 @@ const outlines: readonly Lecture[] = [
         says: "Galera certifies transactions in one global order, and rolls back the later of two that conflict.",
         source: "Galera Cluster documentation: certification-based replication",
       },
+      ...(offlineText.facts ?? []),
       ...(standbys.facts ?? []).filter(({ says }) => says.startsWith("Cassandra")),
     ],
   },

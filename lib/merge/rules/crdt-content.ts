@@ -1,9 +1,10 @@
-import type * as Y from "yjs";
+import * as Y from "yjs";
 import { unreachable } from "../../kernel/assert";
 import { graphemeSpan } from "../../kernel/characters";
 import { canonicalJson, type Json } from "../../kernel/json";
 import { toWellFormedText } from "../../kernel/well-formed-text";
 import type { OpId } from "../../protocol/ids";
+import type { TextItem } from "../../protocol/lab/sentence";
 import type { WriteOperation } from "../../protocol/operation";
 import { type DataType, dataTypeSchema, type TypedValue } from "../../protocol/site/replicated-op";
 import { setOf } from "../typed-value";
@@ -95,10 +96,29 @@ export function readAuthor({ registers, record }: Content, key: string, field: s
   return entryOf(field === null ? registers.get(key) : record(key).get(field)).opId;
 }
 
-/** A counter's slot, with the sign and the part that no reset has cancelled, or an element that an actor added. */
-export type StoredEntry = { readonly actor: number; readonly type: "counter" | "set"; readonly value: Json };
+/** A counter's slot, with the sign and the part that no reset has cancelled, an element of a set, or an item of a text. */
+export type StoredEntry = {
+  readonly actor: number;
+  readonly type: "counter" | "set" | "text";
+  readonly value: Json;
+  readonly item?: TextItem;
+};
 
-export function storedEntries({ counter, set }: Content, key: string): readonly StoredEntry[] {
+function itemsOf(text: Y.Text): readonly StoredEntry[] {
+  const plain = ({ client, clock }: Y.ID) => ({ client, clock });
+  return Y.getTypeChildren(text).flatMap(({ id, content, deleted, origin, rightOrigin }) => {
+    if (deleted || !(content instanceof Y.ContentString)) return [];
+    const item = {
+      id: plain(id),
+      text: content.str,
+      left: origin && plain(origin),
+      right: rightOrigin && plain(rightOrigin),
+    };
+    return { actor: id.client, type: "text", value: item.text, item };
+  });
+}
+
+export function storedEntries({ counter, set, text, hasText }: Content, key: string): readonly StoredEntry[] {
   const slots = counter(key);
   const counts = slots
     .keys()
@@ -113,7 +133,11 @@ export function storedEntries({ counter, set }: Content, key: string): readonly 
       const value = elementOf(name);
       return value === undefined ? [] : { actor: Number(/\d+$/.exec(name)?.[0]), type: "set", value };
     });
-  return [...counts.filter(({ value }) => value !== 0), ...elements];
+  return [
+    ...counts.filter(({ value }) => value !== 0),
+    ...elements,
+    ...(hasText(key) ? itemsOf(text(key)) : []),
+  ];
 }
 
 /** Applies a write inside a transaction of `actor`. Text positions are clamped to the end. */

@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { labCodeSchema, siteIdSchema } from "../ids";
-import { actSnapshotSchema, actTaskSchema, classFunctionSchema } from "./lesson";
+import { actSnapshotSchema, classFunctionSchema } from "./lesson";
+import { actTaskSchema } from "./task";
 
 const count = z.int().check(z.gte(0));
 const text = z.string().check(z.maxLength(300));

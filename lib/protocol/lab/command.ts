@@ -65,6 +65,11 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
     id: z.string().check(z.maxLength(64)),
     step: z._default(actStepSchema, "predict"),
   }),
+  /** Lets the class see typed words. It names them, since more may arrive while the teacher reads. */
+  z.strictObject({
+    do: z.literal("approveText"),
+    ids: z.array(z.string().check(z.maxLength(32))).check(z.maxLength(limits.textRuns)),
+  }),
   /** Selects the merge function that the class runs. */
   z.strictObject({ do: z.literal("choose"), code: mergeAttemptSchema.shape.code }),
   /** Pauses the lesson clock, and with it all scripted faults and repairs. */

@@ -26,6 +26,8 @@ export const figureNames = [
   "merged-own",
   "merged-lww",
   "merged-crdt",
+  "edits-kept",
+  "merged-word",
   "peak-load",
   "rejected-requests",
   "lag",

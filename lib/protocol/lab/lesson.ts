@@ -8,6 +8,8 @@ import { figureNames } from "./figures";
 import { measureNames } from "./measures";
 import { cityLatencySchema, mechanismSchema, writtenValueSchema } from "./mechanism";
 import { pictureNames } from "./pictures";
+import { mergedSentenceSchema } from "./sentence";
+import { actTaskSchema } from "./task";
 import { votingSchema } from "./voting";
 
 /** The steps of every act, in order. */
@@ -18,21 +20,6 @@ export type ActStep = z.infer<typeof actStepSchema>;
 const count = z.int().check(z.gte(0));
 const text = z.string().check(z.maxLength(300));
 
-/**
- * The students' task. `do` is its kind and `ask` is its prompt. `by` sends operations to their own `site` or through
- * the cluster's client `route`. A `merge` task is to write the function for `exercise`.
- */
-export const actTaskSchema = z.object({
-  do: z.enum(["vote", "write", "book", "cart", "merge", "none"]),
-  exercise: z.optional(z.string().check(z.maxLength(64))),
-  ask: text,
-  key: z.string(),
-  by: z.enum(["site", "route"]),
-  /** Students also read a neighbour's page, since their own is rarely or never stale. */
-  readsNeighbour: z.optional(z.literal(true)),
-  /** In a quorum store, adding a line reads and rewrites the page, so each student sends one at a time. */
-  isQuorumPage: z.optional(z.literal(true)),
-});
 export type ActTask = z.infer<typeof actTaskSchema>;
 
 /** The number of test cases that a merge function is run against. */
@@ -239,6 +226,8 @@ export const actResultSchema = z.object({
       takenOut: z.optional(z.array(z.string())),
     }),
   ),
+  /** The outcome of an `edit` task. */
+  sentence: z.optional(mergedSentenceSchema),
   /** The act's picture. Absent if the run lacks what it is meant to show, and in older results. */
   mechanism: z.optional(mechanismSchema),
   /** Index of the correct answer, or null until it is known. */

@@ -32,6 +32,8 @@ export const measureNames = [
   "peakLoad",
   /** The longest time from one site accepting a write until another applied it. Needs a capacity. */
   "replicaLagMs",
+  /** The insertions into a text that students made and the merge kept. */
+  "editsKept",
 ] as const;
 export type MeasureName = (typeof measureNames)[number];
 export type Measures = Readonly<Record<MeasureName, number | null>>;

@@ -7,6 +7,7 @@ import * as z from "zod/mini";
 import { json } from "../trace-stamp";
 import { actLoadSchema } from "./act-load";
 import { concurrentWritesSchema } from "./concurrent-writes";
+import { insertionSchema } from "./sentence";
 
 const atMs = z.number();
 const site = z.string();
@@ -234,6 +235,8 @@ const lagSchema = z.object({
 
 const loadSchema = z.object({ kind: z.literal("load"), atMs, sites: actLoadSchema.shape.sites });
 
+const textSchema = z.object({ kind: z.literal("text"), atMs, insertions: z.array(insertionSchema) });
+
 export const mechanismSchema = z.discriminatedUnion("kind", [
   timelineSchema,
   forkSchema,
@@ -248,6 +251,7 @@ export const mechanismSchema = z.discriminatedUnion("kind", [
   versionsSchema,
   lagSchema,
   loadSchema,
+  textSchema,
 ]);
 export type Mechanism = z.infer<typeof mechanismSchema>;
 export type MechanismOf<Kind extends Mechanism["kind"]> = Extract<Mechanism, { kind: Kind }>;

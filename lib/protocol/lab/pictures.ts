@@ -23,5 +23,6 @@ export const pictureNames = [
   "versions",
   "lag",
   "load",
+  "text",
 ] as const;
 export type PictureName = (typeof pictureNames)[number];

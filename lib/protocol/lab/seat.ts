@@ -3,7 +3,8 @@ import { hash32 } from "../../kernel/random";
 import { opIdSchema, type PodId, podIdSchema, siteIdSchema } from "../ids";
 import { limits } from "../limits";
 import { operationSchema } from "../operation";
-import { actTaskSchema, mergeAttemptSchema } from "./lesson";
+import { mergeAttemptSchema } from "./lesson";
+import { actTaskSchema } from "./task";
 
 /**
  * A seat's assignment: run a site, act as a client of a pod (`customer`), or wait in the lobby. `openedAtMs` is the

@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { seatIdSchema, siteIdSchema } from "../ids";
 import { classFunctionSchema } from "./lesson";
+import { textMergeSchema } from "./text-merge";
 
 const count = z.int().check(z.gte(0));
 const text = z.string().check(z.maxLength(300));
@@ -15,6 +16,8 @@ export const teacherSnapshotSchema = z.object({
   position: z.optional(text),
   /** The Next button should send `takeaway` instead of `next`. */
   isTakeawayNext: z.optional(z.literal(true)),
+  /** The result's sentence. The Next button should send `approveText` while any word is `unapproved`. */
+  preview: z.optional(z.object({ merge: textMergeSchema, unapproved: z.array(z.string()) })),
   /** How many chose each answer so far. */
   counts: z.array(count),
   /** The city of each present student who has not yet done what the act asks. All, before anything is asked. */

@@ -12,6 +12,7 @@ import type { TraceEvent } from "../trace";
 import type { TraceLine, TraceReply } from "../trace-summary";
 import type { HandStep, MergeAttempt } from "./lesson";
 import { type AssignmentUpdate, type MissedAct, type PrivateSeatState, seatAssignmentSchema } from "./seat";
+import { textItemSchema } from "./sentence";
 import { type LabSnapshot, linkSnapshotSchema } from "./snapshot";
 import type { PageReport } from "./text-merge";
 
@@ -166,6 +167,8 @@ export const siteInspectionSchema = z.nullable(
     versions: z.record(z.string(), z.nullable(z.string())),
     /** The write ids of each key that has siblings. */
     beside: z.optional(z.record(z.string(), z.array(z.string()))),
+    /** The sentence of an `edit` task: its Yjs items in order, and its value under last-write-wins. */
+    sentence: z.optional(z.object({ items: z.array(textItemSchema), lww: z.string() })),
     /** For keys merged by a user function: their values under other rules. */
     under: z.optional(
       z.object({ lww: z.record(z.string(), z.json()), crdt: z.record(z.string(), z.json()) }),

@@ -2,6 +2,7 @@ import { repairsOf } from "../../faults/reducer";
 import type { Recording } from "../../formats/export/formats";
 import type { ActMetrics } from "../../history/act/act-metrics";
 import { mergedOf } from "../../history/act/merged";
+import { fullestSentenceOf } from "../../history/act/sentence";
 import { createPodWatch, type PodWatch } from "../../history/pod-watch";
 import { must } from "../../kernel/assert";
 import { err, ok, type Result } from "../../kernel/result";
@@ -95,6 +96,9 @@ export function playAct(
       metrics: figures,
       cluster: world.coordinator.view().cluster,
       merged: merged?.value,
+      ...(act.task.do === "edit" && {
+        sentence: fullestSentenceOf(world.hosts.map((host) => inspectionOf(host.snapshot())?.sentence)),
+      }),
     }),
   };
   return ok({

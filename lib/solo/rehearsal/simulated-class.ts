@@ -1,10 +1,12 @@
 import { connectedComponents } from "../../faults/sides";
 import { must } from "../../kernel/assert";
 import { randomStream } from "../../kernel/random";
+import { isUnedited } from "../../lesson/edits";
 import type { Formation } from "../../lesson/formation";
 import { createTurns } from "../../lesson/pace";
 import type { LessonCommand, LessonEventOf } from "../../lesson/state";
 import { backgroundOperation, botOperation, exclusiveItemOf, hasActions } from "../../lesson/task-actions";
+import { tasks } from "../../lesson/tasks";
 import { createVoteRouter } from "../../lesson/vote-router";
 import type { SessionId, SiteId } from "../../protocol/ids";
 import type { ActTask } from "../../protocol/lab/lesson";
@@ -72,6 +74,8 @@ export function createSimClass(
     const find = () =>
       task.do === "cart" ? exclusiveItemOf(connectedComponents(world.faults(), sites), site) : null;
     let openWrites = 0;
+    const host = number === 1 ? world.hosts.find((each) => each.site === site) : undefined;
+    const held = () => host && (host.snapshot()?.keys[task.key]?.value ?? null);
     // Classmates in one city are out of step, or a class that takes turns would spend a whole round reading.
     const next = (n: number) =>
       must(
@@ -81,10 +85,12 @@ export function createSimClass(
           find: find(),
           sites,
           isSaving: openWrites > 0,
+          held,
         }),
         "a task",
       );
     function send(target: Parameters<typeof clients.invoke>[1]): void {
+      if (tasks[task.do].isOncePerSite && (openWrites > 0 || !isUnedited(task, held()))) return;
       let writes = 0;
       function make(n: number) {
         const op = next(n);

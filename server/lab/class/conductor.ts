@@ -22,7 +22,7 @@ type TeacherCommand =
   | { readonly type: "next" | "back"; readonly position?: string }
   | { readonly type: "skip" | "stop" | "go" }
   | { readonly type: "act"; readonly id: string; readonly step: LessonEventOf<"act">["step"] }
-  | LessonEventOf<"takeaway">
+  | LessonEventOf<"takeaway" | "approveText">
   | { readonly type: "choose"; readonly code: string };
 
 /** Leads a class through its lesson in real time, with real pods. */
@@ -174,6 +174,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     const atMs = clock.wall();
     switch (command.type) {
       case "takeaway":
+      case "approveText":
         return command;
       case "stop":
       case "go":

@@ -139,5 +139,7 @@ function taskOf({ class: classState, frozen }: LabState): ActTask | null {
   const isTooEarly = act?.isForming === true && tasks[act.task.do].isRace;
   if (act === null || !isTaskOpen(act) || isTooEarly) return null;
   // In a voting window, the server chooses the site that takes a side's votes.
-  return act.voting === undefined ? act.task : { ...act.task, by: "route" };
+  return act.voting === undefined || tasks[act.task.do].isOncePerSite
+    ? act.task
+    : { ...act.task, by: "route" };
 }

@@ -1,4 +1,5 @@
 import { mergedOf } from "../../../lib/history/act/merged";
+import { fullestSentenceOf, type StoredSentence } from "../../../lib/history/act/sentence";
 import { resultOf, standingResultOf } from "../../../lib/lesson/result";
 import { plannedAbsences, planOfRun } from "../../../lib/lesson/runs";
 import type { Act } from "../../../lib/lesson/schema";
@@ -43,6 +44,7 @@ type Wait = {
   /** The counts of writes at the last look. */
   counts: string;
   merged: ReturnType<typeof mergedOf>;
+  sentence?: StoredSentence | undefined;
 };
 
 const lookEveryMs = 400;
@@ -88,6 +90,7 @@ export function createResults(options: ResultsOptions): Results {
       missing,
       returned,
       merged: wait?.round === run.round ? wait.merged?.value : undefined,
+      sentence: wait?.round === run.round ? wait.sentence : undefined,
     });
     wait = null;
     options.onMeasured({ type: "measured", act: act.id, round: run.round, result, tallies: talliesOf(pod) });
@@ -109,7 +112,7 @@ export function createResults(options: ResultsOptions): Results {
     };
     if (nowMs - wait.lookedAtMs < lookEveryMs) return;
     const waitedMs = nowMs - wait.sinceMs;
-    const counts = JSON.stringify([pod.lostWrites(), pod.savedByStudents()]);
+    const counts = JSON.stringify([pod.lostWrites(), pod.savedByStudents(), wait.sentence]);
     const needsMerged = act.runs !== undefined && wait.merged?.isAgreed !== true;
     if (counts !== wait.counts || (waitedMs < recoveredByMs && (needsMerged || isRecovering(now))))
       wait.busyAtMs = nowMs;
@@ -117,6 +120,7 @@ export function createResults(options: ResultsOptions): Results {
     wait.lookedAtMs = nowMs;
     if (waitedMs >= maxWaitMs || (waitedMs >= minWaitMs && nowMs - wait.busyAtMs >= quietMs)) measure();
     else if (needsMerged) void queryMergedValue(now, wait).catch(options.onError);
+    else if (act.task.do === "edit") void querySentence(now, wait).catch(options.onError);
   }
 
   return { refresh, measure };
@@ -148,6 +152,16 @@ async function queryMergedValue({ act, run, pod }: Due, wait: Wait): Promise<voi
   const merged = mergedOf(found, taskOf(act).key, pod.act().takenOut);
   if (merged !== null && wait.merged?.isAgreed !== true)
     wait.merged = { ...merged, isAgreed: merged.isAgreed && found.length >= pod.runningSites().length };
+}
+
+/** Nor are the ids of a Yjs document. */
+async function querySentence({ run, pod }: Due, wait: Wait): Promise<void> {
+  const unreachable = pod.reachability.unreachable();
+  const found = await inspectSites(
+    pod,
+    run.formation.sites.filter((site) => !unreachable.includes(site)),
+  );
+  wait.sentence = fullestSentenceOf([wait.sentence, ...found.map(({ sentence }) => sentence)]);
 }
 
 export function talliesOf({ savedBy, savedByStudents }: Pick<Pod, "savedBy" | "savedByStudents">): Tallies {

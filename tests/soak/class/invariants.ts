@@ -107,6 +107,17 @@ const checkCrdt: Check = ({ result: { lostWrites, merges } }, { act }) => {
     : `the CRDT kept ${merges.crdt} of ${merges.cast} votes`;
 };
 
+const checkSentence: Check = ({ result }, { act }) => {
+  if (act.task.do !== "edit" || result.truth === null) return null;
+  if (!expectedAnswers(act).includes(result.truth)) return "an answer is marked that Yjs cannot produce";
+  if (result.sentence === undefined) return null;
+  const { lww, crdt } = result.sentence;
+  const delivered = (result.savedByStudents ?? 0) - sum((result.undelivered ?? []).map(({ own = 0 }) => own));
+  return crdt.kept === delivered && lww.kept === 1
+    ? null
+    : `of ${delivered} edits, Yjs kept ${crdt.kept} and last-write-wins ${lww.kept}`;
+};
+
 const checkFailover: Check = ({ result: { truth, failover } }, { act, pod, askedAtMs }, { ledger }) => {
   if (truth === null || act.predict?.truth.metric !== "failoverMs") return null;
   if (failover === undefined) return "an answer is marked without a failover";
@@ -164,6 +175,7 @@ const checks: readonly (readonly [Invariant, Check])[] = [
   ["counts-balance", checkTotals],
   ["counts-balance", checkLedgers],
   ["crdt-keeps-votes", checkCrdt],
+  ["counts-balance", checkSentence],
   ["experiment-took-place", checkFailover],
   ["experiment-took-place", checkFault],
   ["experiment-took-place", checkSize],
@@ -190,7 +202,11 @@ export function createAuditor(truth: Truth): (report: ClassReport, nowMs: number
     const [was, is] = [before, now].map(
       ({ result, tallies }): Record<string, unknown> => ({ ...result, tallies }),
     );
-    const changed = Object.keys({ ...was, ...is }).filter((key) => !isDeepStrictEqual(was?.[key], is?.[key]));
+    // Approval uncovers the words, and changes nothing else.
+    const uncovered = before.result.sentence?.awaitsApproval ? ["sentence", "mechanism"] : [];
+    const changed = Object.keys({ ...was, ...is }).filter(
+      (key) => !uncovered.includes(key) && !isDeepStrictEqual(was?.[key], is?.[key]),
+    );
     return changed.length === 0 ? null : `${changed.join(", ")} changed although no missing site returned`;
   }
 

@@ -32,6 +32,8 @@ export type RoomOptions = {
 export type Button =
   | { readonly do: "next" | "back" | "skip" | "stop" | "go" | "repair" | "freeze" | "unfreeze" }
   | { readonly do: "takeaway"; readonly show: boolean }
+  | { readonly do: "approveText"; readonly ids: string[] }
+  | { readonly do: "removeText"; readonly id: string }
   | { readonly do: "act"; readonly id: string; readonly step: ActStep };
 
 /** A seated class, whose invariants are checked as time passes and after each button. */

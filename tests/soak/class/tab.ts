@@ -170,6 +170,7 @@ export function openTab(options: TabOptions) {
     timing,
     uplink,
     view,
+    run,
     tap: createTaskPage({ seatName: seatNameOf(claim), isWatched: options.isWatched, timing, view, run }),
     setSnapshot: feed.handlers.onSnapshot,
     site: () => site,

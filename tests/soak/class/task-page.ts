@@ -6,6 +6,7 @@ import { botOperation, isSavingLine, isTaskOpen } from "@/lib/lesson/task-action
 import { every, type Timing } from "@/lib/net/timing";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { Operation } from "@/lib/protocol/operation";
+import { heldValueOf } from "@/lib/session/held-value";
 import type { RunningSeat } from "@/lib/session/view-model";
 
 type TaskPageOptions = {
@@ -71,6 +72,7 @@ export function createTaskPage({ seatName, isWatched, timing, view, run }: TaskP
       draw,
       find,
       sites,
+      held: () => heldValueOf(view()),
       isSaving: isSavingLine(task, ops),
     });
     if (op === null || act == null || !isTaskOpen(act)) return;

@@ -5,6 +5,7 @@ import { loadFigures } from "./load";
 import { mergeFigures } from "./merges";
 import { recoveryFigures } from "./recovery";
 import { requestFigures } from "./requests";
+import { textFigures } from "./text";
 import { writeFigures } from "./writes";
 
 export const figureTable: Readonly<Record<FigureName, Figure>> = {
@@ -14,4 +15,5 @@ export const figureTable: Readonly<Record<FigureName, Figure>> = {
   ...writeFigures,
   ...mergeFigures,
   ...loadFigures,
+  ...textFigures,
 };

@@ -61,7 +61,10 @@ export function Details({
           <div className="mt-4 space-y-4 wide:space-y-6">
             {hasLog && <LogTail showsPositions={showsPositions} engine={engine} nameOf={nameOf} />}
             {cluster?.mode === "active-active" && cluster.merge === "crdt" && (
-              <CrdtContents entries={engine.crdtEntries} nameOf={nameOf} />
+              <CrdtContents
+                entries={engine.crdtEntries.filter(({ type }) => type !== "text")}
+                nameOf={nameOf}
+              />
             )}
             <KeysTable keys={engine.keys} nameOf={nameOf} />
           </div>

@@ -34,6 +34,8 @@ export function TaskControl({
   readonly onAction: (action: TaskAction) => boolean;
 }) {
   switch (task.do) {
+    // The first two fill the page, so they have scenes of their own.
+    case "edit":
     case "merge":
     case "none":
       return null;

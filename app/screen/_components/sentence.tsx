@@ -1,0 +1,83 @@
+import { TextMergeFigure } from "@/app/_shared/mechanisms/text-merge";
+import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
+import { namesOfClass } from "@/app/_shared/site/names";
+import { AuthoredText } from "@/app/_shared/ui/lesson-language";
+import { listOf } from "@/lib/protocol/format";
+import type { MergedSentence } from "@/lib/protocol/lab/sentence";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { Disruptions } from "./disruptions";
+import { PredictionSummary } from "./predictions";
+import { ActFooter, fitFontSize, ProjectorFrame, StaggeredLines } from "./projector-frame";
+import { ShrinkToFit } from "./shrink-to-fit";
+
+export function editingHeadline({ lesson }: LabSnapshot): string {
+  const { voting, step, task } = lesson?.act ?? {};
+  if (step === "break" && voting?.is === "closed") return "Editing has closed.";
+  if (step === "explain" || voting?.is === "closed") return "Merging the edits.";
+  return voting?.is === "waiting"
+    ? "Every site starts with this sentence."
+    : task?.ask || "Edit the sentence.";
+}
+
+/** Shows only the original, since the edits are on offline phones. */
+export function Editing({ lab, pod }: { readonly lab: LabSnapshot; readonly pod: PodSnapshot }) {
+  return (
+    <Slide lab={lab} headline={[editingHeadline(lab)]} note="Each author edits their own copy">
+      <p translate="no" className="rounded-[2rem] bg-sand p-16 text-[5.5rem] leading-tight">
+        <AuthoredText>{lab.lesson?.act?.task.sentence ?? ""}</AuthoredText>
+      </p>
+      <p className="text-wall-says">Authors: {listOf(pod.view.members.map(namesOfClass(lab)))}.</p>
+    </Slide>
+  );
+}
+
+export function SentenceResult({
+  lab,
+  act,
+  sentence,
+}: {
+  readonly lab: LabSnapshot;
+  readonly act: PlayedAct;
+  readonly sentence: MergedSentence;
+}) {
+  const nameOf = namesOfClass(lab);
+  const note = sentence.awaitsApproval ? "The teacher reads typed words first" : "Both ran on your phones";
+  return (
+    <Slide lab={lab} headline={accountOf(act, nameOf).headline} note={note}>
+      <div className="text-[2.4rem]">
+        <TextMergeFigure merge={sentence} nameOf={nameOf} />
+      </div>
+      <PredictionSummary act={act} answers={lab.lesson?.act?.question?.answers ?? []} />
+      <Disruptions lab={lab} act={act} />
+    </Slide>
+  );
+}
+
+function Slide({
+  lab,
+  headline,
+  note,
+  children,
+}: {
+  readonly lab: LabSnapshot;
+  readonly headline: readonly string[];
+  readonly note: string;
+  readonly children: React.ReactNode;
+}) {
+  return (
+    <ProjectorFrame isLong>
+      <main className="flex min-h-0 flex-1 flex-col px-24 pt-16 pb-10 portrait:px-10">
+        <ShrinkToFit className="flex flex-col justify-between gap-8">
+          <h1
+            style={{ fontSize: fitFontSize(headline, 8) }}
+            className="font-strong leading-[1.02] tracking-[-0.045em]"
+          >
+            <StaggeredLines lines={headline} />
+          </h1>
+          {children}
+        </ShrinkToFit>
+      </main>
+      <ActFooter lab={lab} right={note} />
+    </ProjectorFrame>
+  );
+}
