@@ -1,4 +1,4 @@
-import type { ApiError, ApiErrorCode } from "../lib/protocol/lab/wire";
+import type { ApiError, ApiErrorCode } from "../lib/protocol/lab/api-error";
 
 /** HTTP status by error code. */
 export const statusOf: Readonly<Record<ApiErrorCode, number>> = {

@@ -4,13 +4,13 @@ import type { LinkInfo } from "../net/link";
 import type { PageDocument } from "../net/page";
 import type { PageRun } from "../net/page-versions";
 import type { PodId, SiteId } from "../protocol/ids";
+import type { ApiError } from "../protocol/lab/api-error";
 import type { Command } from "../protocol/lab/command";
 import type { ActQuestion, ActStep, ActTask, MergeAttempt } from "../protocol/lab/lesson";
 import type { LossCause, LostWrite, MissedAct, PrivateSeatState } from "../protocol/lab/seat";
 import type { SeatPod, SeatSnapshot } from "../protocol/lab/seat-snapshot";
 import type { LabSnapshot } from "../protocol/lab/snapshot";
 import type { Voting } from "../protocol/lab/voting";
-import type { ApiError } from "../protocol/lab/wire";
 import type { Operation, Outcome } from "../protocol/operation";
 import type { TraceEvent } from "../protocol/trace";
 

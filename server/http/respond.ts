@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { nestsDeeper } from "../../lib/kernel/json";
 import { err, ok, type Result } from "../../lib/kernel/result";
-import type { ApiError } from "../../lib/protocol/lab/wire";
+import type { ApiError } from "../../lib/protocol/lab/api-error";
 import { limits } from "../../lib/protocol/limits";
 import { apiError, statusOf } from "../api-error";
 

@@ -1,4 +1,4 @@
-import type { ApiError } from "../../lib/protocol/lab/wire";
+import type { ApiError } from "../../lib/protocol/lab/api-error";
 import { apiError } from "../api-error";
 import type { RateLimits } from "../rate-limits";
 import { hashSecret, matchesHash } from "../secrets";

@@ -1,6 +1,7 @@
 import { err, ok, type Result } from "../../lib/kernel/result";
 import type { PodId, SeatId, SiteId } from "../../lib/protocol/ids";
-import type { ApiError, ClaimRequest } from "../../lib/protocol/lab/wire";
+import type { ApiError } from "../../lib/protocol/lab/api-error";
+import type { ClaimRequest } from "../../lib/protocol/lab/wire";
 import { limits } from "../../lib/protocol/limits";
 import { seatNameOf } from "../../lib/protocol/seat-name";
 import { apiError } from "../api-error";

@@ -1,5 +1,5 @@
 import type { LabCode } from "../../lib/protocol/ids";
-import type { ApiError } from "../../lib/protocol/lab/wire";
+import type { ApiError } from "../../lib/protocol/lab/api-error";
 import { apiError } from "../api-error";
 import type { Bots } from "../bots/bots";
 import type { NewLabPlan } from "../catalogue";

@@ -1,7 +1,8 @@
 import { err, ok, type Result } from "../../lib/kernel/result";
 import type { PodId, SeatId } from "../../lib/protocol/ids";
+import type { ApiError } from "../../lib/protocol/lab/api-error";
 import type { PrivateSeatState } from "../../lib/protocol/lab/seat";
-import type { ApiError, ClaimReply, ClaimRequest } from "../../lib/protocol/lab/wire";
+import type { ClaimReply, ClaimRequest } from "../../lib/protocol/lab/wire";
 import { apiError } from "../api-error";
 import { cityOf } from "../catalogue";
 import type { ControlSocket } from "../gateway/rooms";

@@ -1,10 +1,7 @@
 import * as z from "zod/mini";
 import { err, ok, type Result } from "@/lib/kernel/result";
 import type { Lesson } from "@/lib/lesson/schema";
-import { type ClassReport, classReportSchema } from "@/lib/protocol/lab/class-report";
-import { type Recordings, recordingsSchema } from "@/lib/protocol/lab/recordings";
-import { type StudentText, studentTextSchema } from "@/lib/protocol/lab/student-text";
-import { type ApiError, apiErrorCodes } from "@/lib/protocol/lab/wire";
+import { type ApiError, apiErrorCodes } from "@/lib/protocol/lab/api-error";
 
 const createdSchema = z.object({
   code: z.string(),
@@ -40,32 +37,10 @@ export function findLab(code: string): Promise<Result<z.infer<typeof publicSchem
   return fetchJson(`/api/labs/${encodeURIComponent(code)}`, {}, publicSchema);
 }
 
-/** Fetches the class report. `token` is the one given to participants. */
-export function readReport(code: string, token: string): Promise<Result<ClassReport, ApiError>> {
-  const headers = { authorization: `Bearer ${token}` };
-  return fetchJson(`/api/labs/${encodeURIComponent(code)}/lesson-report`, { headers }, classReportSchema);
-}
-
-/** What students have typed, filtered by text or city. */
-export function readStudentText(
-  code: string,
-  key: string,
-  query: string,
-): Promise<Result<StudentText, ApiError>> {
-  const path = `/api/labs/${encodeURIComponent(code)}/student-text?${new URLSearchParams({ q: query })}`;
-  return fetchJson(path, { headers: { authorization: `Bearer ${key}` } }, studentTextSchema);
-}
-
 /** Permanently deletes a lab and all its data. */
 export function eraseLab(code: string, key: string): Promise<Result<unknown, ApiError>> {
   const headers = { authorization: `Bearer ${key}` };
   return fetchJson(`/api/labs/${encodeURIComponent(code)}`, { method: "DELETE", headers }, z.unknown());
-}
-
-/** Lists a lab's recordings. `token` must grant replay access. */
-export function readRecordings(code: string, token: string): Promise<Result<Recordings, ApiError>> {
-  const headers = { authorization: `Bearer ${token}` };
-  return fetchJson(`/api/labs/${encodeURIComponent(code)}/recordings`, { headers }, recordingsSchema);
 }
 
 /** Fetches a pod's trace, even while its act is still running. */
@@ -103,7 +78,7 @@ async function fetchPodFile<T>(
   }
 }
 
-async function fetchJson<T>(
+export async function fetchJson<T>(
   path: string,
   init: RequestInit,
   schema: z.ZodMiniType<T>,

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import type { ApiError, ApiErrorCode } from "@/lib/protocol/lab/wire";
+import type { ApiError, ApiErrorCode } from "@/lib/protocol/lab/api-error";
 import { buttonClass } from "../ui/button";
 import { MessagePage } from "../ui/message-page";
 

@@ -1,6 +1,6 @@
 "use client";
 import { useEffect, useState } from "react";
-import { readStudentText } from "@/app/_shared/lab/api";
+import { readStudentText } from "@/app/_shared/lab/records";
 import { ignoreRepeatedClick } from "@/app/_shared/lesson-controls/next";
 import { Button } from "@/app/_shared/ui/button";
 import { ConfirmButton } from "@/app/_shared/ui/confirm";

@@ -13,7 +13,7 @@ import { trimLink } from "@/app/_shared/ui/trim-link";
 import { useStore } from "@/app/_shared/ui/use-store";
 import { Wordmark } from "@/app/_shared/ui/wordmark";
 import { unreachable } from "@/lib/kernel/assert";
-import type { ApiError } from "@/lib/protocol/lab/wire";
+import type { ApiError } from "@/lib/protocol/lab/api-error";
 import { installSeatScript } from "@/lib/session/scripting";
 import { partsFailure } from "@/lib/session/seat/engine-parts";
 import { isFramed } from "@/lib/session/seat/page-lifecycle";

@@ -1,6 +1,7 @@
 "use client";
 import { type DragEvent, useCallback, useEffect, useState } from "react";
-import { readRecordings, readTrace } from "@/app/_shared/lab/api";
+import { readTrace } from "@/app/_shared/lab/api";
+import { readRecordings } from "@/app/_shared/lab/records";
 import { RefusedPage } from "@/app/_shared/lab/refused-page";
 import { type RecordingSource, Recordings } from "@/app/_shared/replay/recordings";
 import { Button, buttonClass } from "@/app/_shared/ui/button";
@@ -9,7 +10,7 @@ import { MessagePage } from "@/app/_shared/ui/message-page";
 import { trimLink } from "@/app/_shared/ui/trim-link";
 import { useHydrated } from "@/app/_shared/ui/use-hydrated";
 import type { Result } from "@/lib/kernel/result";
-import type { ApiError } from "@/lib/protocol/lab/wire";
+import type { ApiError } from "@/lib/protocol/lab/api-error";
 
 type Chosen = { readonly title: string; readonly recordings: readonly RecordingSource[] };
 

@@ -1,6 +1,6 @@
 "use client";
 import { useEffect, useRef, useState } from "react";
-import { readReport } from "@/app/_shared/lab/api";
+import { readReport } from "@/app/_shared/lab/records";
 import { RefusedPage } from "@/app/_shared/lab/refused-page";
 import { Button, buttonClass } from "@/app/_shared/ui/button";
 import { download } from "@/app/_shared/ui/download";
@@ -8,8 +8,8 @@ import { LessonLanguage } from "@/app/_shared/ui/lesson-language";
 import { MessagePage } from "@/app/_shared/ui/message-page";
 import { trimLink } from "@/app/_shared/ui/trim-link";
 import type { SiteId } from "@/lib/protocol/ids";
+import type { ApiError } from "@/lib/protocol/lab/api-error";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
-import type { ApiError } from "@/lib/protocol/lab/wire";
 import { csvOf } from "./report-csv";
 import { ReportSheet } from "./report-sheet";
 

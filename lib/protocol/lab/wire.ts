@@ -10,6 +10,7 @@ import { type Operation, type Outcome, operationSchema } from "../operation";
 import { type SessionToken, sessionTokenSchema } from "../session-token";
 import type { TraceEvent } from "../trace";
 import type { TraceLine, TraceReply } from "../trace-summary";
+import type { ApiError } from "./api-error";
 import type { HandStep, MergeAttempt } from "./lesson";
 import { type AssignmentUpdate, type MissedAct, type PrivateSeatState, seatAssignmentSchema } from "./seat";
 import { textItemSchema } from "./sentence";
@@ -48,29 +49,6 @@ export const socketAuthSchema = z.discriminatedUnion("as", [
   z.object({ as: z.literal("screen"), code: labCodeSchema }),
 ]);
 export type SocketAuth = z.infer<typeof socketAuthSchema>;
-
-/** API error codes. HTTP responses have the shape `{error: {code, message}}`. */
-export const apiErrorCodes = [
-  "LAB_NOT_FOUND",
-  "LAB_FULL",
-  "LAB_LOCKED",
-  "SEAT_EXPIRED",
-  "SEAT_TAKEN",
-  "UNAUTHORIZED",
-  "FORBIDDEN",
-  "BAD_REQUEST",
-  "TOO_MANY_REQUESTS",
-  "TOO_LARGE",
-  "NOT_FOUND",
-  "UNAVAILABLE",
-] as const;
-export type ApiErrorCode = (typeof apiErrorCodes)[number];
-export type ApiError = {
-  readonly code: ApiErrorCode;
-  readonly message: string;
-  /** With `LAB_NOT_FOUND`: the lab existed and has ended. If unset, it may just be unknown to this server. */
-  readonly ended?: boolean;
-};
 
 /** `POST /api/labs/CODE/seats`: take a free site, or resume a seat this browser holds the secret of. */
 export const claimRequestSchema = z.strictObject({

@@ -1,7 +1,8 @@
 import * as z from "zod/mini";
 import { err, ok, type Result } from "../../kernel/result";
+import { type ApiError, apiErrorCodes } from "../../protocol/lab/api-error";
 import type { SeatAssignment } from "../../protocol/lab/seat";
-import { type ApiError, apiErrorCodes, type ClaimReply, claimReplySchema } from "../../protocol/lab/wire";
+import { type ClaimReply, claimReplySchema } from "../../protocol/lab/wire";
 import { limits } from "../../protocol/limits";
 import type { SeatSecret } from "./vault";
 

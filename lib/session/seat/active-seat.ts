@@ -1,7 +1,8 @@
 import { operationOf } from "../../lesson/tasks";
 import { every } from "../../net/timing";
+import type { ApiError } from "../../protocol/lab/api-error";
 import type { SeatAssignment } from "../../protocol/lab/seat";
-import type { ApiError, ClaimReply } from "../../protocol/lab/wire";
+import type { ClaimReply } from "../../protocol/lab/wire";
 import { unserved } from "../../protocol/operation";
 import { seatNameOf } from "../../protocol/seat-name";
 import { createReporter, reportEveryMs } from "../../site/report";

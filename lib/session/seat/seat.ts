@@ -1,5 +1,6 @@
 import { seatIdSchema } from "../../protocol/ids";
-import type { ApiError, ClaimReply } from "../../protocol/lab/wire";
+import type { ApiError } from "../../protocol/lab/api-error";
+import type { ClaimReply } from "../../protocol/lab/wire";
 import { unserved } from "../../protocol/operation";
 import { claimSeat, isRetryableApiError } from "../disk/claim";
 import { eraseEndedLabs, eraseLab, eraseSeat } from "../disk/housekeeping";

@@ -9,6 +9,7 @@ import {
 } from "../../protocol/coordination/message";
 import { type FaultState, faultStateSchema } from "../../protocol/fault-state";
 import { type PodId, podIdSchema, siteIdSchema } from "../../protocol/ids";
+import type { ApiError } from "../../protocol/lab/api-error";
 import type { MergeAttempt } from "../../protocol/lab/lesson";
 import {
   type AssignmentUpdate,
@@ -20,7 +21,6 @@ import {
 } from "../../protocol/lab/seat";
 import { type SeatSnapshot, seatSnapshotSchema } from "../../protocol/lab/seat-snapshot";
 import {
-  type ApiError,
   type CoordinationClientEvents,
   type CoordinationServerEvents,
   type EdgeRequest,

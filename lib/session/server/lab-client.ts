@@ -2,10 +2,10 @@ import * as z from "zod/mini";
 import { createDeltaDecoder } from "../../kernel/changes";
 import { err } from "../../kernel/result";
 import { podIdSchema, siteIdSchema } from "../../protocol/ids";
+import type { ApiError } from "../../protocol/lab/api-error";
 import { labSnapshotSchema } from "../../protocol/lab/snapshot";
 import { createEventLog } from "../../protocol/lab/timeline";
 import {
-  type ApiError,
   type LabClientEvents,
   type LabServerEvents,
   type SocketAuth,
