@@ -1,5 +1,6 @@
 /** Follows the one thing that an act asks about, for the screens that show it while the act runs. */
 
+import type { CoordinatorSnapshot } from "../coordinator/types";
 import { createLoadMeter } from "../history/act/load";
 import { lagChartOf } from "../history/mechanisms/lag";
 import { createClientOps } from "../history/operations";
@@ -7,6 +8,7 @@ import { failoversOf } from "../history/outages/failovers";
 import { isRead } from "../history/outcomes";
 import { createRecent } from "../history/recent";
 import type { Json } from "../kernel/json";
+import { isDecidedBySites } from "../protocol/deciders";
 import type { FigureName } from "../protocol/lab/figures";
 import type { LiveReading } from "../protocol/lab/live";
 import type { PictureName } from "../protocol/lab/pictures";
@@ -34,6 +36,24 @@ export function createLiveMeter({ figures = [], picture }: Subject, key: string)
     if (figure === "latency-by-city") return followWaits("writeWaits");
   }
   return null;
+}
+
+/** Allows for ordinary jitter. */
+const overdueAfterBeats = 1.5;
+
+/** Null unless the act is about failure detection, and the coordinator does the detecting. */
+export function heartbeatsIn(
+  { picture }: Subject,
+  { view: { cluster }, sites }: CoordinatorSnapshot,
+): LiveReading | null {
+  const isAboutDetection = picture === "heartbeats" || picture === "flapping";
+  if (!isAboutDetection || cluster.mode !== "active-passive" || isDecidedBySites(cluster)) return null;
+  const dueMs = overdueAfterBeats * cluster.detector.heartbeatMs;
+  return {
+    heartbeats: sites.flatMap(({ site, silentMs, hasLeft }) =>
+      silentMs === null && !hasLeft ? [] : { site, isOverdue: hasLeft || (silentMs ?? 0) > dueMs },
+    ),
+  };
 }
 
 type Values = NonNullable<LiveReading["values"]>;

@@ -65,6 +65,7 @@ export function withoutCounts(input: MapLayoutInput): MapLayoutInput {
       ...(city.loadPct !== undefined && { loadPct: 0 }),
       ...(city.notes && { notes: city.notes.map((note) => note.replace(/\d/g, "0")) }),
     })),
+    links: input.links.map(({ senders: _, ...link }) => link),
     sides: input.sides.map(({ name, cities, reserved, figure }) => ({
       name,
       cities,

@@ -175,6 +175,7 @@ export function ScreenReaderCities({ cities }: { readonly cities: readonly MapCi
 
 type LinkProps = {
   readonly kind: MapLink["kind"];
+  readonly senders: MapLink["senders"];
   readonly from: CitySpot;
   readonly to: CitySpot;
   readonly em: number;
@@ -215,11 +216,23 @@ export function LinkLine(props: LinkProps) {
   );
 }
 
-function Line({ kind, from, to, em, equator, colour }: LinkProps) {
+function Line({ kind, senders, from, to, em, equator, colour }: LinkProps) {
   switch (kind) {
     case "replication":
       return (
-        <path d={arcPath(from, to, equator)} strokeWidth={em * 0.105} className={`fill-none ${colour}`} />
+        <g className={`fill-none ${colour}`}>
+          <path d={arcPath(from, to, equator)} strokeWidth={em * 0.105} />
+          {senders?.map((sender) => (
+            <path
+              key={sender}
+              d={arcPath(from, to, equator)}
+              pathLength="1"
+              strokeWidth={em * 0.45}
+              className="in-transit"
+              style={{ animationDirection: sender === from.id ? "normal" : "reverse" }}
+            />
+          ))}
+        </g>
       );
     case "client":
       return <path d={straightPath(from, to, 0, 0)} strokeWidth={em * 0.06} className="stroke-outage" />;

@@ -45,7 +45,11 @@ export type MapLink = {
   readonly kind: "replication" | "waiting" | "client" | "cut";
   /** A few characters drawn on the link, such as its delay. */
   readonly badge?: string;
+  /** The ends that are sending data over a replication link. */
+  readonly senders?: readonly string[];
 };
+
+export type MapHeartbeat = { readonly site: string; readonly isOverdue: boolean };
 
 /** One side of a network partition. */
 export type MapSide = {

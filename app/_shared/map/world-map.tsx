@@ -4,6 +4,7 @@ import { untilLoaded } from "@/lib/session/until-loaded";
 import { type Size, useSize } from "../ui/use-size";
 import { AnchoredCard, type Card } from "./anchored-card";
 import { orient } from "./axis";
+import { Coordinator, coordinatorHeight } from "./coordinator";
 import { CutButtons, CutHandle, type CutLine, CutLineDrawing, halvesOf, useCutLine } from "./cut-line";
 import { type Layout, layOut, type MapLayoutInput, withoutCounts } from "./layout";
 import { LinkBadges } from "./link-badges";
@@ -20,7 +21,7 @@ import {
   SideTitle,
   sidePaletteOf,
 } from "./side";
-import type { MapCity, MapLink, MapMargins, MapSide } from "./types";
+import type { MapCity, MapHeartbeat, MapLink, MapMargins, MapSide } from "./types";
 import { useHealAnimation } from "./use-heal-animation";
 
 const Land = lazy(async () => ({ default: (await untilLoaded(() => import("./land"))).Land }));
@@ -38,6 +39,8 @@ type MapProps = {
   readonly links: readonly MapLink[];
   /** The sides of a network partition. With two or more, the map splits along a rift. */
   readonly sides?: readonly MapSide[];
+  /** Adds the coordinator to an unpartitioned map. */
+  readonly heartbeats?: readonly MapHeartbeat[] | undefined;
   /** Margins for text at the edges. */
   readonly margins?: MapMargins;
   /** Radius of a replica's marker in label heights: small on the projector, larger where it is a touch target. */
@@ -82,7 +85,7 @@ export function WorldMap(props: MapProps) {
 }
 
 function Drawing(props: MapProps & Size) {
-  const { cities, sides = [], margins = defaultMargins, width, height, em, head, foot } = props;
+  const { sides = [], margins = defaultMargins, width, height, em, head, foot } = props;
   const id = useId();
   const layout = useLayout(props);
   const hasColumns = layout.parts[0]?.axis === "columns";
@@ -116,16 +119,7 @@ function Drawing(props: MapProps & Size) {
             )}
           </Suspense>
         </defs>
-        {layout.parts.length === 0 && (
-          <>
-            <WholeLand id={id} cut={cut} width={width} height={height} />
-            {props.isLit === true && <CityLights id={id} layout={layout} cities={cities} em={em} />}
-            <Cities {...props} layout={layout} ids={null} palette={defaultPalette} />
-            {props.outageMark !== undefined && (
-              <OutageMark {...props.outageMark} spot={layout.spots.get(props.outageMark.city)} />
-            )}
-          </>
-        )}
+        {layout.parts.length === 0 && <WholeMap {...props} layout={layout} id={id} />}
         {layout.parts.map((part, i) => (
           <SidePiece key={part.side} {...props} layout={layout} part={part} n={i} id={id} />
         ))}
@@ -154,7 +148,10 @@ function Drawing(props: MapProps & Size) {
 function useLayout(props: MapProps & Size): Layout {
   const { cities, links, sides = [], margins = defaultMargins, mark = 0.52, width, height, em } = props;
   const outageMark = props.outageMark?.city ?? null;
-  const key = JSON.stringify(withoutCounts({ cities, links, sides, margins, outageMark }));
+  const bottom = margins.bottom + (props.heartbeats && sides.length < 2 ? coordinatorHeight : 0);
+  const key = JSON.stringify(
+    withoutCounts({ cities, links, sides, margins: { ...margins, bottom }, outageMark }),
+  );
   return useMemo(
     () => layOut(JSON.parse(key) as MapLayoutInput, { width, height, em, mark }),
     [key, width, height, em, mark],
@@ -196,6 +193,27 @@ function WholeLand({ id, cut, ...box }: Box & { readonly id: string; readonly cu
 }
 
 type DrawingProps = MapProps & Box & { readonly em: number; readonly layout: Layout };
+
+function WholeMap(props: DrawingProps & { readonly id: string }) {
+  const { id, layout, cities, heartbeats, outageMark, margins = defaultMargins, width, height, em } = props;
+  return (
+    <>
+      <WholeLand id={id} cut={props.cut ?? null} width={width} height={height} />
+      {props.isLit === true && <CityLights id={id} layout={layout} cities={cities} em={em} />}
+      {heartbeats && (
+        <Coordinator
+          heartbeats={heartbeats}
+          layout={layout}
+          x={width / 2}
+          y={height - (margins.bottom + 0.5) * em}
+          em={em}
+        />
+      )}
+      <Cities {...props} ids={null} palette={defaultPalette} />
+      {outageMark !== undefined && <OutageMark {...outageMark} spot={layout.spots.get(outageMark.city)} />}
+    </>
+  );
+}
 
 /** One side of a partitioned map, offset from its neighbours, with a cliff along its lower or right edge. */
 function SidePiece(
@@ -273,7 +291,7 @@ function Cities({
   return (
     <>
       <g clipPath={within} strokeOpacity={layout.scale ** 2}>
-        {links.map(({ from, to, kind }) => {
+        {links.map(({ from, to, kind, senders }) => {
           const [a, b] = [layout.spots.get(from), layout.spots.get(to)];
           // Links between sides are not drawn.
           if (a === undefined || b === undefined || !isOnThisSide(from) || !isOnThisSide(to)) return null;
@@ -281,6 +299,7 @@ function Cities({
             <LinkLine
               key={`${from} ${to}`}
               kind={kind}
+              senders={senders}
               from={a}
               to={b}
               em={em * layout.scale ** 2}

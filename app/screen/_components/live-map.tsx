@@ -31,6 +31,7 @@ import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/l
 import type { Voting } from "@/lib/protocol/lab/voting";
 import { isSiteRunning } from "@/lib/protocol/view";
 import { HowToJoin } from "./joining";
+import { withTraffic } from "./link-traffic";
 import { liveSubjectOf } from "./live-subject";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
 import { isAwaitingStudents } from "./scene";
@@ -97,7 +98,8 @@ export function LiveMap({ lab, pod }: LiveProps) {
       <main className="min-h-0 flex-1 text-wall-city">
         <WorldMap
           cities={cities}
-          links={links}
+          links={withTraffic(links, pod)}
+          heartbeats={pod.live?.heartbeats}
           sides={sides}
           margins={{
             ...mapMargins,
@@ -162,9 +164,7 @@ const diagramShownMs = { from: 3_000, to: 25_000 };
 function recentMechanisms({ latest, nowMs }: PodSnapshot): readonly Mechanism[] {
   return (latest?.mechanisms ?? []).filter(
     (each) =>
-      nowMs - each.atMs >= diagramShownMs.from &&
-      nowMs - each.atMs < diagramShownMs.to &&
-      replacesMap(each),
+      nowMs - each.atMs >= diagramShownMs.from && nowMs - each.atMs < diagramShownMs.to && replacesMap(each),
   );
 }
 

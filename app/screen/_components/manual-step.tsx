@@ -1,13 +1,16 @@
 import { hasSharedCities } from "@/app/_shared/lab/attendance";
+import { mapModelOf } from "@/app/_shared/map/map-model";
+import { WorldMap } from "@/app/_shared/map/world-map";
 import { namesOfClass } from "@/app/_shared/site/names";
-import { SiteIcon } from "@/app/_shared/site/site-mark";
-import { siteStateOf } from "@/app/_shared/site/site-state";
 import { cx } from "@/app/_shared/ui/cx";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import type { HandStep } from "@/lib/protocol/lab/lesson";
-import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { LabSnapshot, Outage, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { withTraffic } from "./link-traffic";
+import { OutageClock } from "./outage";
 import { ActFooter, fitFontSize, ProjectorFrame } from "./projector-frame";
 import { RejoinCode } from "./rejoin";
+import { ShrinkToFit } from "./shrink-to-fit";
 
 const wording: Readonly<
   Record<
@@ -43,9 +46,12 @@ const wording: Readonly<
 
 /** The two headline lines: who is being asked, and what they should do. */
 export function requestLines(
-  { do: verb, sites: [only, ...others] }: HandStep,
+  { do: verb, sites, done }: HandStep,
   lab: LabSnapshot,
 ): readonly [string, string] {
+  if ((verb === "heal" || verb === "restart") && sites.every((site) => done.includes(site)))
+    return ["Everybody is back.", "Keep your page open."];
+  const [only, ...others] = sites;
   const { who, ask } = wording[verb];
   const city = only === undefined || others.length > 0 ? null : namesOfClass(lab)(only);
   if (!hasSharedCities(lab)) return [city === null ? who : `Are you ${city}?`, ask];
@@ -54,76 +60,49 @@ export function requestLines(
   return [verb === "heal" ? who : "Do you run a listed site?", ask];
 }
 
-/** Asks students to cause or repair a fault for real, such as by closing their tab. Shows progress and the timeout. */
-export function ManualStep({
-  lab,
-  step,
-  pod,
-}: {
+type Props = {
   readonly lab: LabSnapshot;
   readonly step: HandStep;
   readonly pod: PodSnapshot;
-}) {
+  readonly outage: Outage | undefined;
+};
+
+const mapMargins = { top: 0.8, right: 1.5, bottom: 0.8, left: 1.2 };
+
+/** Asks students to act, such as by closing their tab, beside the map on which the class sees the effect. */
+export function ManualStep({ lab, step, pod, outage }: Props) {
   const lines = requestLines(step, lab);
-  const { done, timeout } = wording[step.do];
+  const { timeout } = wording[step.do];
   const nowMs = useTicking(pod.nowMs, true);
   const goesOnMs = lab.lesson?.act?.goesOnMs ?? null;
   const isRepair = step.do === "restart" || step.do === "heal";
-  const sites = pod.sites
-    .filter(({ id }) => step.sites.includes(id))
-    .sort((a, b) => a.city.localeCompare(b.city));
+  const { cities, links, sides } = mapModelOf(lab.cities, pod);
   return (
     <ProjectorFrame isLong>
-      <main className="flex min-h-0 flex-1 flex-col">
+      <main className="mb-7 grid min-h-0 flex-1 grid-cols-[38rem_minmax(0,1fr)_auto] grid-rows-[auto_minmax(0,1fr)] portrait:flex portrait:flex-col">
         <h1
-          style={{ fontSize: fitFontSize(lines, 8.5) }}
-          className="px-24 pt-18 pb-14 font-strong leading-[1.02] tracking-[-0.045em] portrait:px-10"
+          style={{ fontSize: fitFontSize(lines, isRepair ? 5.75 : 7) }}
+          className="col-span-2 pt-14 pb-8 pl-24 font-strong leading-[1.02] tracking-[-0.045em] portrait:px-10"
         >
           <span className="block">{lines[0]} </span>
           {lines[1]}
         </h1>
-        <div className="mb-10 flex min-h-0 flex-1 items-center gap-16 bg-sand px-24 py-6 portrait:flex-col portrait:px-10">
-          <div className="min-w-0 flex-1">
-            <p className="text-wall-says leading-none">
-              <b className="mr-4 font-strong text-[7.5rem] tracking-[-0.045em]">
-                {step.done.length} of {sites.length}
-              </b>{" "}
-              {step.done.length === 1 ? "has" : "have"} {done}
-            </p>
-            <ul
-              className={cx(
-                "mt-10 flex flex-wrap gap-x-[0.9em] font-strong leading-tight tracking-[-0.03em]",
-                sites.length > 8 ? "gap-y-1 text-[2.25rem]" : "gap-y-5 text-[3.4rem]",
-              )}
-            >
-              {sites.map((site) => {
-                const isDone = step.done.includes(site.id);
-                return (
-                  <li
-                    key={site.id}
-                    className={cx(
-                      "flex items-center gap-[0.4em]",
-                      isDone && "text-muted",
-                      isDone && sites.length > maxIcons && "line-through",
-                    )}
-                  >
-                    {sites.length <= maxIcons && (
-                      <SiteIcon
-                        state={
-                          isDone === isRepair ? siteStateOf({ role: site.role, status: "alive" }) : "empty"
-                        }
-                        className="size-[1.5em]"
-                      />
-                    )}
-                    {site.city}
-                    {isDone && <span className="sr-only">, done</span>}
-                  </li>
-                );
-              })}
-            </ul>
-          </div>
-          {isRepair && <RejoinCode className="max-w-130" />}
+        <div className="row-start-2 flex min-h-0 flex-col bg-sand">
+          {outage && <OutageClock lab={lab} pod={pod} outage={outage} />}
+          <Progress lab={lab} step={step} />
         </div>
+        <div className="col-span-2 row-start-2 min-h-0 text-wall-foot portrait:h-180">
+          <WorldMap
+            cities={cities}
+            links={withTraffic(links, pod)}
+            sides={sides}
+            heartbeats={pod.live?.heartbeats}
+            margins={mapMargins}
+          />
+        </div>
+        {isRepair && (
+          <RejoinCode className="col-start-3 row-start-1 px-10 pt-13 landscape:grid landscape:grid-cols-[auto_fit-content(21rem)] landscape:items-center landscape:gap-x-4 landscape:[&>svg]:row-span-2 landscape:[&>svg]:size-72" />
+        )}
       </main>
       <ActFooter
         lab={lab}
@@ -135,5 +114,36 @@ export function ManualStep({
   );
 }
 
-/** With more cities there is room only for their names. */
-const maxIcons = 20;
+function Progress({ lab, step }: Pick<Props, "lab" | "step">) {
+  const nameOf = namesOfClass(lab);
+  const sites = step.sites.toSorted((a, b) => nameOf(a).localeCompare(nameOf(b)));
+  const isCrowded = sites.length > 8;
+  return (
+    <ShrinkToFit className="flex flex-col justify-center py-6 pr-6 pl-24 portrait:pl-10">
+      <p className="text-wall-foot">
+        <b
+          className={cx(
+            "font-strong tracking-[-0.045em]",
+            isCrowded ? "text-wall-says" : "block text-[7.5rem] leading-none",
+          )}
+        >
+          {step.done.length} of {sites.length}
+        </b>{" "}
+        {step.done.length === 1 ? "has" : "have"} {wording[step.do].done}
+      </p>
+      <ul
+        className={cx(
+          "mt-6 flex flex-wrap gap-x-[0.7em] font-strong leading-tight tracking-[-0.03em]",
+          isCrowded ? "text-[2.25rem]" : "text-[3rem]",
+        )}
+      >
+        {sites.map((site) => (
+          <li key={site} className={cx(step.done.includes(site) && "text-muted line-through")}>
+            {nameOf(site)}
+            {step.done.includes(site) && <span className="sr-only">, done</span>}
+          </li>
+        ))}
+      </ul>
+    </ShrinkToFit>
+  );
+}

@@ -118,6 +118,7 @@ export function Outage(props: OutageProps) {
           <WorldMap
             cities={shown}
             links={links}
+            heartbeats={pod.live?.heartbeats}
             sides={pod.sides.map((side) => ({ ...side, canWrite: true }))}
             margins={{ top: 1.2, right: 2.7, bottom: 3.2, left: 2.7 }}
             foot={
@@ -135,6 +136,22 @@ export function Outage(props: OutageProps) {
         </div>
       </main>
     </ProjectorFrame>
+  );
+}
+
+/** The downtime counter, for a screen whose headline is a request. */
+export function OutageClock(props: OutageProps) {
+  const { value, unit } = useDowntime(props);
+  const title = props.outage.firstOkMs === null ? "Nobody can write" : "Outage lasted";
+  return (
+    <p
+      role="timer"
+      aria-label={title}
+      className="shrink-0 bg-outage py-6 pl-24 font-strong text-outage-ink portrait:pl-10"
+    >
+      <span className="block uppercase">{title}</span>
+      <span className="text-[7.5rem] leading-none tracking-[-0.045em] tabular-nums">{`${value} ${unit}`}</span>
+    </p>
   );
 }
 

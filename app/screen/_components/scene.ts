@@ -17,7 +17,7 @@ export type Scene =
   | { readonly show: "own-merge"; readonly act: PlayedAct; readonly merged: Merged }
   | { readonly show: "question"; readonly act: CurrentAct; readonly pod: PodSnapshot | null }
   /** Waiting for students to cause or repair a fault. */
-  | { readonly show: "by-hand"; readonly step: HandStep; readonly pod: PodSnapshot }
+  | { readonly show: "by-hand"; readonly step: HandStep; readonly pod: PodSnapshot; readonly outage?: Outage }
   /** No write succeeds anywhere. */
   | { readonly show: "outage"; readonly pod: PodSnapshot; readonly outage: Outage }
   /** An outage of a single server that has clients. */
@@ -71,7 +71,9 @@ export function sceneOf(lab: LabSnapshot): Scene {
   const live = liveActScene(act, pod, lab);
   // A primary that goes offline stops the writes before the lab has noticed that the step is done.
   const isOutage = "outage" in live && byHand?.do === "isolate";
-  return byHand === undefined || isOutage ? live : { show: "by-hand", step: byHand, pod };
+  return byHand === undefined || isOutage
+    ? live
+    : { show: "by-hand", step: byHand, pod, ...("outage" in live && { outage: live.outage }) };
 }
 
 /**

@@ -84,7 +84,7 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
     case "question":
       return <Question lab={lab} act={scene.act} pod={scene.pod} />;
     case "by-hand":
-      return <ManualStep lab={lab} step={scene.step} pod={scene.pod} />;
+      return <ManualStep lab={lab} step={scene.step} outage={scene.outage} pod={scene.pod} />;
     case "merging":
       return <Merging lab={lab} act={scene.act} />;
     case "editing":

@@ -22,6 +22,8 @@ export const liveReadingSchema = z.object({
   stranded: z.optional(z.object({ site: z.string(), clients: z.int() })),
   /** The lag chart of the replica that is furthest behind. */
   lag: z.optional(mechanismSchema),
+  /** In an act about failure detection: whose heartbeats are reaching the coordinator. */
+  heartbeats: z.optional(z.array(z.object({ site: z.string(), isOverdue: z.boolean() }))),
   falseFailovers: z.optional(z.int()),
 });
 export type LiveReading = z.infer<typeof liveReadingSchema>;
