@@ -10,7 +10,7 @@ const card =
 /** The home page's one-click lessons, followed by a link to the practice page. */
 export function FeaturedLessons({ cards }: { readonly cards: readonly LessonCard[] }) {
   return (
-    <ul className="grid grid-cols-[1fr_1fr_1.2fr_1fr_1fr] gap-3.5 max-md:grid-cols-1 max-md:gap-0">
+    <ul className="grid grid-cols-[1fr_1.05fr_1.35fr_0.9fr_1fr] gap-3.5 max-md:grid-cols-1 max-md:gap-0">
       {cards.map(({ id, title, line, minutes }) => (
         <li key={id} className="max-md:border-t-[1.5px] max-md:border-sand-cliff/40">
           <StartLesson lesson={id} className={`${card} bg-surface max-md:rounded-none max-md:bg-transparent`}>

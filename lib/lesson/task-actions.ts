@@ -73,13 +73,15 @@ type BotTurn = {
   readonly isSaving?: boolean;
   /** Reads the task's key at its own site. See `isUnedited`. */
   readonly held?: () => unknown;
+  /** Its site's place in the pod, if `sites` is not in pod order. */
+  readonly place?: number;
 };
 
 /** A bot's `n`th operation, live or simulated. Null if it has nothing to do. */
 export function botOperation(
   task: ActTask,
   seatName: string,
-  { n, draw, find, sites = [], isSaving, held }: BotTurn,
+  { n, draw, find, sites = [], isSaving, held, place }: BotTurn,
 ): Operation | null {
   const { botAction, isRace = false, isOncePerSite } = tasks[task.do];
   if (botAction === null) return null;
@@ -90,7 +92,7 @@ export function botOperation(
       draw: draw(),
       find,
       task,
-      place: Math.max(0, sites.indexOf(cityOfSeat(seatName))),
+      place: place ?? Math.max(0, sites.indexOf(cityOfSeat(seatName))),
     });
     return action ? operationOf(action, key, seatName) : null;
   }

@@ -112,6 +112,7 @@ export function createBot(options: BotOptions): Bot {
         draw: Math.random,
         find,
         sites: peers,
+        ...(place.part === "site" && { place: place.index }),
         isSaving: openWrites > 0,
         held: () => (host === null ? undefined : (host.inspect()?.state.keys[task?.key ?? ""] ?? null)),
       });

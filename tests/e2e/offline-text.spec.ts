@@ -26,7 +26,6 @@ test("two offline phones and a bot edit one sentence, and the teacher reads the 
   await keyboard.send("Input.imeSetComposition", { text: "ねこ", selectionStart: 2, selectionEnd: 2 });
   await keyboard.send("Input.insertText", { text: "猫" });
   await expect(typist.getByRole("timer")).toContainText(/closes in 1\d s/);
-  await typist.screenshot({ path: "/tmp/text-a.png" });
   await typist.getByRole("button", { name: "Save" }).click();
   await expect(typist.getByText("Saved on this device only.")).toBeVisible();
   for (const phone of phones) phone.goOnline();
@@ -39,7 +38,6 @@ test("two offline phones and a bot edit one sentence, and the teacher reads the 
   await expect(tapper.getByLabel("Your part")).toContainText(/last-write-wins\s*lost.*Yjs\s*kept/);
   await expect(tapper.getByText("猫")).toHaveCount(0);
   await expect(teacher.getByLabel("Preview")).toContainText(typed);
-  await teacher.screenshot({ path: "/tmp/text-b.png" });
   await teacher.getByRole("button", { name: "Show the typed words" }).click();
   await expect(merged).toContainText(typed);
   await expect(projector.locator("[data-rule=lww] blockquote")).toHaveText(

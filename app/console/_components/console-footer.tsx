@@ -78,7 +78,8 @@ export function ConsoleFooter({
 function lostWritesOf({ lesson }: LabSnapshot, pod: PodSnapshot | null): number | undefined {
   if (lesson === null) return pod?.figures.lostWrites;
   const act = lesson.acts[lesson.act?.index ?? -1];
-  return isPlayed(act) ? findingsOf(act).result.lostWrites : undefined;
+  // A sentence has an outcome under each rule, and "0 lost" would deny what last-write-wins dropped.
+  return isPlayed(act) && act.result.sentence === undefined ? findingsOf(act).result.lostWrites : undefined;
 }
 
 /** Stands in for an act's result in a lab without a lesson. */

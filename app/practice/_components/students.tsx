@@ -74,7 +74,10 @@ function useTurns(frames: readonly FrameRef[], isOn: boolean): void {
     const timer = setInterval(() => {
       turn = (turn + 1) % frames.length;
       const frame = frames[turn];
-      if (frame !== undefined) void scriptIn(frame)?.doTask();
+      // A student edits only once, so one whose editor is in use is left to the person at the keyboard.
+      const page = frame?.current?.contentDocument;
+      const isDrafting = page?.hasFocus() && page.querySelector("[data-sentence-editor]") !== null;
+      if (frame !== undefined && !isDrafting) void scriptIn(frame)?.doTask();
     }, turnMs);
     return () => clearInterval(timer);
   }, [frames, isOn]);

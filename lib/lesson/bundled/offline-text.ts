@@ -65,7 +65,7 @@ const sameTypo: ActInput = {
   },
   predict: {
     ask: "Each author corrects “libary” to “library”, offline. What does the CRDT make of it?",
-    answers: ["“libary”: the edits cancel out", "“library”", "“librrary”, or worse"],
+    answers: ["libary: the edits cancel out", "library", "librrary, or worse"],
     truth: { metric: "editsKept", upTo: [0, 1, 1000] },
     whyNot: ["One insertion never undoes another.", "Each “r” has its own id, so none is a duplicate.", ""],
   },

@@ -50,7 +50,11 @@ export function SentenceEditor({ task, author, isOpen, onSave }: Props) {
   }
 
   return (
-    <form onSubmit={submit} className="grid grid-cols-1 gap-2.5 text-xl framed:gap-1 framed:text-base">
+    <form
+      data-sentence-editor
+      onSubmit={submit}
+      className="grid grid-cols-1 gap-2.5 text-xl framed:gap-1 framed:text-base"
+    >
       <p dir="auto" translate="no" className={sentenceClass}>
         {typo ? (
           sentence.replace(typo, () => word)
