@@ -12,7 +12,8 @@ const obstacles = {
   empty: "has not joined",
   left: "has shut down",
   suspect: "is not responding",
-  dead: "is unreachable",
+  // The coordinator cannot tell whether a site is down, paused or unreachable.
+  dead: "is not responding",
   asleep: "is asleep",
   unreported: "has not reported its log position yet",
   rebuilding: "is still copying its data",
@@ -125,10 +126,28 @@ export function whyNoCandidate(pod: PodState): string {
     : `Only the old primary has every acknowledged write. ${describeSites(pod, [incumbent.primary])} ${cost}`;
 }
 
+/** Sites with the same obstacle share a sentence. */
 function describeSites(pod: PodState, sites: readonly SiteId[]): string {
-  const sentences = sites.flatMap((site) => {
+  const groups = new Map<string, readonly string[]>();
+  for (const site of sites) {
     const obstacle = whyIneligible(pod, memberOf(pod, site));
-    return obstacle === null ? [] : `${cityOf(site)} ${obstacles[obstacle]}.`;
-  });
-  return sentences.join(" ");
+    if (obstacle !== null)
+      groups.set(obstacles[obstacle], [...(groups.get(obstacles[obstacle]) ?? []), cityOf(site)]);
+  }
+  return [...groups]
+    .map(([text, cities]) => `${listOf(cities)} ${cities.length > 1 ? pluralOf(text) : text}.`)
+    .join(" ");
 }
+
+const plurals: Readonly<Record<string, string>> = {
+  is: "are",
+  has: "have",
+  its: "their",
+  needs: "need",
+  serves: "serve",
+};
+const pluralOf = (text: string) =>
+  text
+    .split(" ")
+    .map((word) => plurals[word] ?? word)
+    .join(" ");

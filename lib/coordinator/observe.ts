@@ -56,7 +56,7 @@ export function waitingForClaim(pod: PodState): string | null {
   const status = sites.get(view.primary)?.status ?? "empty";
   return status === "alive"
     ? null
-    : `${cityOf(view.primary)} is unreachable, and no other site has reported taking over.`;
+    : `${cityOf(view.primary)} is not responding, and no other site has reported taking over.`;
 }
 
 function isClaimant({ view }: PodState, { report, left }: Member): boolean {

@@ -60,6 +60,7 @@ export type PodWatch = {
   /** The current partition, if any. */
   readonly cut: () => PartitionPeriod | null;
   readonly loads: SiteLoads["current"];
+  readonly poweredOff: Absences["poweredOff"];
   readonly absences: Absences["all"];
   /** Each site's self-reported role, even if the coordinator cannot reach it. */
   readonly roles: () => ReadonlyMap<string, Role>;
@@ -121,6 +122,7 @@ export function createPodWatch(cities: readonly City[], actEndMs = () => Number.
     cut: () => run.cut(),
     loads: (nowMs) => run.loads(nowMs),
     absences: absences.all,
+    poweredOff: absences.poweredOff,
     roles: () => roles,
     losses: (nowMs) => run.losses(nowMs),
     unlocatedLosses: (nowMs) => run.unlocatedLosses(nowMs),
@@ -147,7 +149,7 @@ function watchRun(
   tenures: Tenures,
   absences: Absences["all"],
   actEndMs: () => number,
-): Omit<PodWatch, "lastFaultMs"> {
+): Omit<PodWatch, "lastFaultMs" | "poweredOff"> {
   const late = createLateRequests(actEndMs);
   const judge = createJudge(settleLosses);
   const conflictTracker = createConflictTracker(judge.write);
@@ -346,7 +348,13 @@ function watchRun(
       const hasMerged = hasVotes && partitions.latest()?.healedMs != null;
       const merges = hasMerged ? this.act(nowMs).result.merges : null;
       const latest = [...mechanisms.explain(nowMs, merges).latest()];
-      return { ...(failover && { failover }), merges, mechanisms: latest };
+      const primarySinceMs = tenures.changes().at(-1)?.atMs;
+      return {
+        ...(failover && { failover }),
+        ...(primarySinceMs && { primarySinceMs }),
+        merges,
+        mechanisms: latest,
+      };
     },
     act(nowMs, plan) {
       const endMs = plan?.watched.toMs ?? nowMs;

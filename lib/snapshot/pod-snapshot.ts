@@ -44,6 +44,8 @@ export type PodObservation = {
   readonly isRouted: boolean;
   /** Sites whose engine runs and can be reached from outside the pod's own network. */
   readonly running: ReadonlySet<SiteId>;
+  /** Sites that fencing has stopped. */
+  readonly poweredOff: ReadonlySet<string | null>;
   /** Sites whose tabs the lab server cannot reach. A simulated pod has none. */
   readonly unreachable?: readonly SiteId[];
   /** Sites whose tabs have just fallen silent. A short failure timeout ends before they count as unreachable. */
@@ -86,7 +88,9 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
   const sides = (sources.cut?.sides ?? [])
     .filter((side) => !side.sites.every((site) => offline.includes(site)))
     .map((side) => (sources.isAct ? { ...side, saved: side.saved - (side.background ?? 0) } : side));
-  const conflicts = sources.conflicts.filter(({ isBackground }) => !(sources.isAct && isBackground));
+  const conflicts = sources.conflicts.filter(
+    ({ isBackground, outcome }) => !(isBackground && (sources.isAct || outcome === "refused")),
+  );
   const beliefs = new Map(coordinator.sites.map((belief) => [belief.site, belief]));
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? "somebody";
   return {
@@ -101,7 +105,11 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
       const isWorking = running.has(site) && !siteCondition(faults, site).paused && !offline.includes(site);
       const status = statusOf({ isHeld: held.has(site), belief, report, isCutOff, isWorking });
       const load = running.has(site) ? sources.loads.get(site) : undefined;
-      const snapshot = { ...siteSnapshot(city, belief, report, status), ...(load && { load }) };
+      const snapshot = {
+        ...siteSnapshot(city, belief, report, status),
+        ...(load && { load }),
+        ...stoppageOf(site, sources),
+      };
       if (unreachable.includes(site) || (status === "dead" && sources.overdue?.includes(site)))
         return { ...snapshot, isUnreachable: true };
       const isBack = (isWorking && report !== null) || sources.returning?.includes(site);
@@ -128,6 +136,15 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     cutSinceMs: sources.cut?.sinceMs ?? null,
     nowMs: sources.nowMs,
   };
+}
+
+function stoppageOf(
+  site: SiteId,
+  { running, poweredOff, faults }: PodObservation,
+): Pick<PodSiteSnapshot, "stoppedBy"> {
+  if (running.has(site)) return {};
+  if (poweredOff.has(site)) return { stoppedBy: "fencing" };
+  return siteCondition(faults, site).paused ? { stoppedBy: "crash" } : {};
 }
 
 /** The primary's failure timeout while its heartbeat is overdue, if the coordinator uses a fixed one. */

@@ -123,6 +123,7 @@ export function createPodPlayback(id: PodId, cities: readonly City[], cluster: C
         ),
         lastSavedMs: watch.lastSavedMs(),
         lastFaultMs: watch.lastFaultMs(),
+        poweredOff: watch.poweredOff,
         cut: watch.cut(),
         roles: watch.roles(),
         figures: watch.figures(),

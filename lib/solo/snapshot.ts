@@ -58,6 +58,7 @@ function observePod(
     reports: new Map(up.map((host) => [host.site, reportOf(world, host)])),
     lastSavedMs: watch.lastSavedMs(),
     lastFaultMs: watch.lastFaultMs(),
+    poweredOff: watch.poweredOff,
     cut: watch.cut(),
     roles: watch.roles(),
     nowMs: world.schedule.nowMs(),

@@ -52,6 +52,7 @@ export type PodEvidence = {
   readonly now: () => {
     readonly lastSavedMs: number | null;
     readonly lastFaultMs: number | null;
+    readonly poweredOff: ReadonlySet<string | null>;
     readonly cut: PartitionPeriod | null;
     readonly roles: ReadonlyMap<string, Role>;
     readonly nowMs: number;
@@ -195,6 +196,7 @@ export function createPodEvidence(
     now: () => ({
       lastSavedMs: watch.lastSavedMs(),
       lastFaultMs: watch.lastFaultMs(),
+      poweredOff: watch.poweredOff,
       cut: watch.cut(),
       roles: watch.roles(),
       nowMs: trace.nowMs(),

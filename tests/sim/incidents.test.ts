@@ -60,6 +60,43 @@ test("writes that lose an ordinary conflict belong to no incident", () => {
   expect(incidents).toMatchObject([{ fault: "pause", lostOps: [], rpoOps: 0, rpoMs: 0 }]);
 });
 
+const put = (atMs: number, session: string, site: string) =>
+  ({ atMs, do: "op", session, site, op: { f: "put", key: "seat", value: atMs } }) as const;
+
+test("a former primary's crash is no incident for a client that last wrote before the switchover", () => {
+  const { report } = simulate({
+    durationMs: 20_000,
+    sites: [a, b, c],
+    cluster: { preset: "postgres-async" },
+    timeline: [
+      put(3000, "ann", "route"),
+      { atMs: 4000, do: "promote", site: b },
+      { atMs: 7000, do: "crash", site: a },
+      { atMs: 7500, do: "pause", site: c },
+      { atMs: 8000, do: "crash", site: b },
+      put(8500, "ann", "route"),
+    ],
+  });
+  expect(report.incidents).toMatchObject([{ fault: "crash", site: b }]);
+});
+
+test("a revision conflict during a partition is no incident", () => {
+  const { report } = simulate({
+    durationMs: 10_000,
+    sites: [a, b, c],
+    cluster: { preset: "couchdb" },
+    timeline: [
+      put(3000, "ann", b),
+      { atMs: 4000, do: "partition", groups: [[a]] },
+      { atMs: 4500, do: "op", session: "bob", site: b, op: { f: "get", key: "seat" } },
+      put(5000, "bob", b),
+      put(6000, "ann", b),
+    ],
+  });
+  expect(report.ops.at(-1)?.error).toBe("REVISION_CONFLICT");
+  expect(report.incidents).toEqual([]);
+});
+
 test("cutting a link that is already cut is no incident", () => {
   const { report } = run("postgres-async", 3, [
     { atMs: 5000, do: "isolate", site: b },

@@ -98,7 +98,11 @@ function checkLoss(
       accepted.filter(({ atMs }) => atMs >= span.fromMs && atMs <= span.toMs).map(({ op }) => op),
     );
     expect(ops).toContain(loss.op);
-    expect(span.label).toBe(`${ops.size} saved, then lost`);
+    const roles = events.filter((event) => event.kind === "role");
+    const stillLeads = (site = "") =>
+      roles.findLast((each) => each.site === site)?.role === "primary" && !isCrashed(events, site, Infinity);
+    const isUndecided = picture.lanes.filter(({ site }) => stillLeads(site)).length > 1;
+    expect(span.label).toBe(`${ops.size} saved, ${isUndecided ? "at risk" : "then lost"}`);
     for (const { op, site } of events.filter(isArrival))
       if (ops.has(op)) expect(picture.caption).not.toContain(`never reached ${cityName(site)}`);
   } else if (picture?.kind === "logs") {

@@ -86,10 +86,18 @@ export function HeartbeatsDiagram({ data, nameOf, own }: DiagramProps<"heartbeat
 }
 
 /** The page gives the failover time. A second time, measured from another moment, would seem to contradict it. */
-function captionOf({ cause, timeoutMs }: MechanismOf<"heartbeats">, from: string, to: string): string {
+function captionOf(
+  { cause, timeoutMs, stalledMs }: MechanismOf<"heartbeats">,
+  from: string,
+  to: string,
+): string {
+  const wait = timeoutMs === undefined ? "a timeout" : `the ${formatSetting(timeoutMs)} timeout`;
+  if (stalledMs !== undefined) {
+    const removal = cause === "released" ? "released its lease" : `was declared dead after ${wait}`;
+    return `${from} ${removal}, but no replica could be promoted for another ${seconds(stalledMs)}.`;
+  }
   if (cause === "released")
     return `${from} released its lease as it shut down, so ${to} was promoted without a timeout.`;
-  const wait = timeoutMs === undefined ? "a timeout" : `the ${formatSetting(timeoutMs)} timeout`;
   return `${from} went silent, and ${to} was promoted after ${wait}, which runs from the last heartbeat.`;
 }
 

@@ -1,5 +1,6 @@
 import { unreachable } from "@/lib/kernel/assert";
 import type { Mechanism } from "@/lib/protocol/lab/mechanism";
+import { clockTime } from "../ui/format";
 import { CrdtDiagram } from "./crdt";
 import { ForkDiagram } from "./fork";
 import { HeartbeatsDiagram } from "./heartbeats";
@@ -61,17 +62,18 @@ export function MechanismDiagrams({
   ...rest
 }: Omit<Props, "data"> & { readonly all: readonly Mechanism[]; readonly className: string }) {
   if (all.length === 0) return null;
+  const hasElections = all.filter(({ kind }) => kind === "raft").length > 1;
   return (
     <section
       aria-label="How it happened"
       className={`grid grid-cols-[repeat(auto-fit,minmax(min(24em,100%),1fr))] gap-x-[2.5em] gap-y-[1.5em] ${className}`}
     >
       {all.map((data) => (
-        <MechanismDiagram
-          key={`${data.kind === "timeline" ? data.caption : data.kind} ${data.atMs}`}
-          data={data}
-          {...rest}
-        />
+        <div key={`${data.kind === "timeline" ? data.caption : data.kind} ${data.atMs}`} className="min-w-0">
+          {hasElections && <p className="font-strong">{`At ${clockTime(data.atMs)}`}</p>}
+          {"key" in data && data.key && <p className="truncate font-strong">{`Key “${data.key}”`}</p>}
+          <MechanismDiagram data={data} {...rest} />
+        </div>
       ))}
     </section>
   );

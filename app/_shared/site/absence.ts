@@ -2,11 +2,19 @@ import { isSevered, siteCondition } from "@/lib/protocol/faults";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
 /** Each completes "Lima is …". Only a site that is known to have stopped is `down`. */
-type Absence = "unreachable" | "paused" | "reconnecting" | "asleep" | "not connected" | "down";
+type Absence =
+  | "unreachable"
+  | "paused"
+  | "reconnecting"
+  | "asleep"
+  | "not connected"
+  | "down"
+  | "fenced (powered off)";
 
 /** Why a site takes no part in the cluster, or null if it does. */
 export function absenceOf(site: PodSiteSnapshot, { faults }: PodSnapshot): Absence | null {
   if (site.isUnreachable) return "unreachable";
+  if (site.stoppedBy) return site.stoppedBy === "fencing" ? "fenced (powered off)" : "down";
   if (siteCondition(faults, site.id).paused) return "paused";
   if (site.isReconnecting) return "reconnecting";
   if (site.status === "asleep") return "asleep";

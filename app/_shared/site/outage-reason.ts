@@ -38,7 +38,13 @@ function siteReason({ sites, view, sides }: SeatPod): string | null {
   for (const { id, city, role, cannotWrite } of running) {
     const isWriter = everySiteWrites(mode) || (id === view.primary && role !== "replica");
     if (isWriter && cannotWrite !== null)
-      return cannotWrite.startsWith(city) ? cannotWrite : `${city}: ${cannotWrite}`;
+      return cannotWrite.startsWith(city) ? cannotWrite : `At ${city}, ${midSentence(cannotWrite, sites)}`;
   }
   return null;
+}
+
+function midSentence(sentence: string, sites: SeatPod["sites"]): string {
+  return sites.some(({ city }) => sentence.startsWith(city))
+    ? sentence
+    : sentence.replace(/^[A-Z](?![A-Z])/, (first) => first.toLowerCase());
 }

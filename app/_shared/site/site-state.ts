@@ -81,12 +81,16 @@ export function describeSite(site: SeatPod["sites"][number], pod: DescribedPod):
 
 /** Role, epoch and status, without the city's name. */
 export function describeSiteStatus(
-  site: Pick<PodSiteSnapshot, "id" | "role" | "status" | "epoch" | "isUnreachable" | "isReconnecting">,
+  site: Pick<
+    PodSiteSnapshot,
+    "id" | "role" | "status" | "epoch" | "isUnreachable" | "isReconnecting" | "stoppedBy"
+  >,
   { view, faults = noFaults }: DescribedPod,
 ): string {
   const { mode } = view.cluster;
   if (site.status === "empty") return "nobody here yet";
-  const status = siteCondition(faults, site.id).paused ? "paused" : site.status;
+  const stoppage = site.stoppedBy && (site.stoppedBy === "fencing" ? "fenced (powered off)" : "dead");
+  const status = stoppage ?? (siteCondition(faults, site.id).paused ? "paused" : site.status);
   const statusSuffix = status === "alive" ? "" : `, ${site.isReconnecting ? "reconnecting" : status}`;
   return `${roleTerm(site.role, mode)}, ${epochTerm(mode)} ${site.epoch}${site.isUnreachable ? ", unreachable" : statusSuffix}`;
 }

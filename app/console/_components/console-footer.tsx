@@ -3,6 +3,7 @@ import { describeAsleep } from "@/app/_shared/results/disruption-text";
 import { isPlayed } from "@/app/_shared/results/wording";
 import { type NameOf, namesOf, namesOfClass } from "@/app/_shared/site/names";
 import { LossMark } from "@/app/_shared/site/site-mark";
+import { describeSplitBrain } from "@/app/_shared/site/split-brain";
 import { findingsOf } from "@/lib/history/act/findings";
 import { tasks } from "@/lib/lesson/tasks";
 import { everySiteWrites } from "@/lib/protocol/deciders";
@@ -35,6 +36,7 @@ export function ConsoleFooter({
   const asleep = describeAsleep(lab);
   const pendingSites = lab.teacher === null || done === null ? [] : lab.teacher.quiet;
   const lost = lostWritesOf(lab, pod);
+  const lostLabel = lost && pod && describeSplitBrain(pod) ? "lost or at risk" : "lost";
   const page = lab.pagePreviews?.find((each) => each.pod === pod?.id)?.merge;
   const dropped = page === undefined ? 0 : page.crdt.kept - page.lww.kept;
   const doneCount = Math.max(0, presentCount - pendingSites.length);
@@ -58,7 +60,7 @@ export function ConsoleFooter({
       {lost !== undefined && (lost > 0 || dropped === 0) && (
         <Count
           value={lost}
-          label={act !== null ? "lost in this act" : "lost"}
+          label={act !== null ? "lost in this act" : lostLabel}
           mark={lost > 0 && <LossMark className="mr-1.5 inline size-5 align-baseline" />}
         />
       )}

@@ -6,7 +6,8 @@ import { primaryCityNameOf } from "@/app/_shared/map/map-model";
 import { partitionHeadline } from "@/app/_shared/results/result-text";
 import { absenceOf, describeCutLinks } from "@/app/_shared/site/absence";
 import { namesOf, primaryTerm } from "@/app/_shared/site/names";
-import { isInOutage } from "@/app/_shared/site/outage-reason";
+import { isInOutage, outageReasonOf } from "@/app/_shared/site/outage-reason";
+import { describeSplitBrain } from "@/app/_shared/site/split-brain";
 import { describeBalancers } from "@/lib/faults/balancer";
 import { tasks } from "@/lib/lesson/tasks";
 import { siteCondition } from "@/lib/protocol/faults";
@@ -21,6 +22,8 @@ type ConsoleStatusProps = {
   readonly latest: Action | undefined;
 };
 
+const outageHeadline = "Nobody can write.";
+
 /** The status line above the map: what is wrong with the cluster now, or else the last action or the act's step. */
 export function ConsoleStatus({ lab, pod, server, latest }: ConsoleStatusProps) {
   const { lesson, teacher } = lab;
@@ -34,10 +37,17 @@ export function ConsoleStatus({ lab, pod, server, latest }: ConsoleStatusProps) 
     trouble !== null && trouble !== action.trouble && latest?.state === "done" && latest.note === null;
   if (action.id !== latest?.id) setAction(current);
   else if (!action.isOutdated && (action.at !== at || hasNews)) setAction({ ...action, isOutdated: true });
+  const text = statusText({ lab, pod, server, latest: action.isOutdated ? undefined : latest }, trouble);
   return (
-    <p role="status" className="text-[1.625rem] leading-tight font-strong tracking-[-0.03em] text-balance">
-      {statusText({ lab, pod, server, latest: action.isOutdated ? undefined : latest }, trouble)}
-    </p>
+    <div>
+      <p role="status" className="text-[1.625rem] leading-tight font-strong tracking-[-0.03em] text-balance">
+        {text}
+      </p>
+      {/* Outside the live region, because a reason may count seconds. */}
+      {pod !== null && text.startsWith(outageHeadline) && (
+        <p className="mt-1 text-base">{outageReasonOf(pod)}</p>
+      )}
+    </div>
   );
 }
 
@@ -61,12 +71,14 @@ function statusText({ lab, pod, server, latest }: ConsoleStatusProps, trouble: s
 function describeTrouble(pod: PodSnapshot, act: LessonSnapshot["act"]): string | null {
   const stuck = describeSeedWaitWithRemedy(pod);
   if (stuck !== null) return stuck;
-  if (isInOutage(pod)) return "Nobody can write.";
+  if (isInOutage(pod)) return outageHeadline;
   const awaited = act?.byHand && describeHandStep(act.byHand, namesOf(pod));
   if (awaited) return awaited;
   if (pod.sides.length > 0) return partitionHeadline(pod.sides);
   // Sites that are still connecting are not down.
-  return act?.isForming ? null : (describeFaults(pod) ?? describeCutLinks(pod) ?? describeBalancers(pod));
+  return act?.isForming
+    ? null
+    : (describeSplitBrain(pod) ?? describeFaults(pod) ?? describeCutLinks(pod) ?? describeBalancers(pod));
 }
 
 function describeStep({

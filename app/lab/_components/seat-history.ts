@@ -3,6 +3,7 @@ import { describeHandStep } from "@/app/_shared/lab/hand-step";
 import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import type { RunningSeat } from "@/lib/session/view-model";
+import { situationOf } from "./situation";
 
 /** What a seat remembers about the current act, because server snapshots describe only the present. */
 export type SeatHistory = {
@@ -30,6 +31,15 @@ export function updateSeatHistory(
   return { of, leader, before: leader === known.leader ? known.before : known.leader, sides, wasOffline };
 }
 
+/** Null for a deposed primary that has not yet stepped down. */
+export function describeTakeover(
+  { leader, before }: SeatHistory,
+  { site }: RunningSeat,
+  nameOf: NameOf,
+): string | null {
+  return leader === site && before !== null ? `You took over from ${nameOf(before)}.` : null;
+}
+
 /** What the other cities are doing: who has taken over as primary, and whom the class is waiting for. */
 export function describeOthers(
   { leader, before }: SeatHistory,
@@ -40,11 +50,14 @@ export function describeOthers(
   const step = view.snapshot?.lesson?.act?.byHand;
   const isOwnNews = view.part === "site" && leader === view.site;
   const isRival = view.part === "site" && view.engine.role === "primary";
+  const situation = situationOf(view.podSnapshot, view.site, isRival);
+  const isInHeadline = situation.is === "primary" && situation.cut === null && situation.rivals.length > 0;
   const term = primaryTerm(view.podSnapshot);
   const sentences = [
     leader !== null &&
       before !== null &&
       !isOwnNews &&
+      !isInHeadline &&
       (isRival
         ? `${nameOf(leader)} has become a ${term} too.`
         : `${nameOf(leader)} took over from ${nameOf(before)} as ${term}.`),

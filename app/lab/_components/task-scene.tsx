@@ -24,7 +24,13 @@ import {
 } from "./offline";
 import { OwnLoad } from "./own-load";
 import { shownAct } from "./scene";
-import { describeOthers, type SeatHistory, useSince, useVibrateOnPromotion } from "./seat-history";
+import {
+  describeOthers,
+  describeTakeover,
+  type SeatHistory,
+  useSince,
+  useVibrateOnPromotion,
+} from "./seat-history";
 import { type CitySituation, seatPartitionOf, situationOf, toneOf } from "./situation";
 import { PartitionBanner, SituationHeadline } from "./situation-headline";
 import { KeyValueForm, TaskControl } from "./tasks/task-control";
@@ -130,7 +136,7 @@ export function TaskScene({
               situation={situation}
               nameOf={nameOf}
               primary={primaryTerm(view.podSnapshot)}
-              before={past.before && `You took over from ${nameOf(past.before)}.`}
+              before={describeTakeover(past, view, nameOf)}
               isTight={task.do !== "vote" || live !== null}
             />
             {totalText !== null && <Subtext>{totalText}</Subtext>}

@@ -1,5 +1,6 @@
 /** Picks the copies of a key that show a conflict: one for each side of a partition, or else two concurrent writes. */
 
+import { isBackground } from "../../protocol/seat-name";
 import { type PartitionPeriod, sideOf } from "../outages/partitions";
 import { isInPastOf, type Write } from "../writes/write";
 
@@ -16,7 +17,11 @@ export function versionsApart(partition: PartitionPeriod, all: readonly Write[])
   const sideOfWrite = ({ author }: Write) => sideOf(partition, author ?? "");
   const inOrder = all.toSorted((a, b) => a.atMs - b.atMs);
   const during = inOrder.filter(({ atMs }) => atMs >= sinceMs && atMs <= (healedMs ?? atMs));
-  const key = mostContested(during, (write) => sideOfWrite(write)?.name);
+  // A conflict between people matters more than one in the background traffic.
+  const byPeople = during.filter(({ op }) => !isBackground(op));
+  const chosen = mostContested(byPeople, sideOfWrite);
+  const isContested = new Set(byPeople.filter((each) => each.key === chosen).map(sideOfWrite)).size > 1;
+  const key = isContested ? chosen : mostContested(during, sideOfWrite);
   const [main, ...others] = partition.sides.toSorted((a, b) => b.sites.length - a.sites.length);
   const versionOf = ({ name, sites }: PartitionPeriod["sides"][number], write: Write): Version => ({
     name: sites.length === 1 ? null : name,

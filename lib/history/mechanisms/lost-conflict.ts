@@ -1,8 +1,10 @@
-/** A lost write beside the write that beat it, under any merge rule. */
+/** A lost write beside the write that beat it, under any merge rule, or two siblings of which neither was lost. */
 
 import { type Json, jsonBytes } from "../../kernel/json";
 import type { MechanismOf } from "../../protocol/lab/mechanism";
+import type { TraceEvent } from "../../protocol/trace";
 import type { CompletedOp } from "../operations";
+import { isArrival } from "../outcomes";
 import { createRecent } from "../recent";
 import { type Judge, maxTrackedWrites } from "../writes/judge";
 import { isLoss } from "../writes/key-state";
@@ -15,6 +17,8 @@ const maxValueBytes = 200;
 export function createLostConflicts(judge: Judge) {
   /** The total that each increment returned to its client. */
   const totals = createRecent<string, number>(maxTrackedWrites);
+  /** For a write that arrived as a sibling, the write that readers then saw. */
+  const shown = createRecent<string, string | null>(maxTrackedWrites);
 
   function shownValue({ op, f, arg }: Write): Json {
     if (f === "increment") return totals.get(op) ?? `${Number(arg) < 0 ? "" : "+"}${arg}`;
@@ -38,6 +42,23 @@ export function createLostConflicts(judge: Judge) {
   }
 
   return {
+    add(event: TraceEvent): void {
+      if (isArrival(event) && event.beside) shown.set(event.op, event.shows);
+    },
+    siblings(writes: readonly Write[], healedMs: number): Versions | null {
+      const pair = writes.toSorted((a, b) => a.atMs - b.atMs).slice(-2);
+      const [first, second] = pair;
+      if (!first || !second || pair.some(({ op }) => shown.get(op) === undefined)) return null;
+      const isShown = ({ op, era }: Write) =>
+        era?.rule === "revision-tree" && pair.every((each) => shown.get(each.op) === op);
+      const versions: Versions["versions"] = pair.map((write) => ({
+        site: write.author ?? "",
+        value: shownValue(write),
+        outcome: "sibling",
+        ...(isShown(write) && { isShown: true }),
+      }));
+      return { kind: "versions", atMs: healedMs, key: first.key, versions, isAfterHeal: true };
+    },
     ended({ end }: CompletedOp): void {
       if (end.kind === "ok" && end.f === "increment" && typeof end.value === "number")
         totals.set(end.id, end.value);
@@ -53,6 +74,7 @@ export function createLostConflicts(judge: Judge) {
       return {
         kind: "versions",
         atMs: Math.max(lost.atMs, winner.atMs),
+        key: lost.key,
         versions: lost.atMs <= winner.atMs ? versions : versions.toReversed(),
         decidedBy: criterionOf(lost, winner, isByUpdates),
       };

@@ -81,7 +81,7 @@ export function createMechanisms(sources: Sources): Mechanisms {
   const copies = createCopyTracker(judge.write);
   const scriptedPuts = createScriptedPuts();
   const chronicle = createChronicle();
-  const parts = [chronicle, scriptedPuts, primaryReplica, raft, quorum, copies];
+  const parts = [chronicle, scriptedPuts, primaryReplica, raft, quorum, copies, conflicts];
   let view: View = { mode: "", rule: "", primary: null, originMs: 0 };
   let settled: { readonly healedMs: number; readonly diagrams: readonly Mechanism[] } | null = null;
 
@@ -156,12 +156,20 @@ export function createMechanisms(sources: Sources): Mechanisms {
     ].filter(isDrawn);
   }
 
+  /** A lost write has its own picture, which takes precedence. */
+  function ofSiblings(cut: PartitionPeriod, healedMs: number): readonly Mechanism[] {
+    if (judge.lost().some(({ atMs }) => atMs >= cut.sinceMs)) return [];
+    const writes = versionsApart(cut, copies.all()).map(({ write }) => write);
+    return [conflicts.siblings(writes, healedMs)].filter(isDrawn);
+  }
+
   function ofHeal(nowMs: number, merges: ActResult["merges"]): readonly Mechanism[] {
     const cut = partition();
     const healedMs = cut?.healedMs ?? null;
-    if (healedMs === null) return [];
+    if (cut === null || healedMs === null) return [];
     if (settled?.healedMs === healedMs) return settled.diagrams;
-    const diagrams = ofMerges(merges, cut);
+    const keepsSiblings = view.rule === "revision-tree" || view.rule === "siblings";
+    const diagrams = keepsSiblings ? ofSiblings(cut, healedMs) : ofMerges(merges, cut);
     if (nowMs - healedMs > settledMs) settled = { healedMs, diagrams };
     return diagrams;
   }

@@ -27,6 +27,8 @@ const maxReads = 2_000;
 const entriesBefore = 4;
 const entriesAfter = 4;
 const maxLogs = 4;
+/** Collecting log positions and fencing the old primary normally take less than this. */
+const promptPromotionMs = 2_000;
 
 export function createPrimaryReplicaTracker() {
   const promotions: Promotion[] = [];
@@ -161,6 +163,7 @@ export function heartbeatsOf(
     to,
     cause,
     removedMs: at(promotion.removedMs),
+    ...(promotion.removedMs > promptPromotionMs && { stalledMs: promotion.removedMs }),
     ...(failover && { failedMs: failover.atMs - failover.tookMs }),
     oldBeatsMs: promotion.oldBeatsMs.map(at),
     newBeatsMs: promotion.newBeatsMs.map(at),

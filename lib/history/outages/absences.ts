@@ -18,12 +18,15 @@ export type Absences = {
   readonly add: (event: TraceEvent) => void;
   /** Oldest first. */
   readonly all: () => readonly Absence[];
+  /** The sites that fencing has powered off and nobody has restarted. */
+  readonly poweredOff: ReadonlySet<string | null>;
 };
 
 const maxAbsences = 500;
 
 export function createAbsences(): Absences {
   const all: Absence[] = [];
+  const poweredOff = new Set<string | null>();
 
   function end(site: string | null, atMs: number): void {
     for (const absence of all) if (absence.site === site) absence.toMs ??= atMs;
@@ -33,12 +36,17 @@ export function createAbsences(): Absences {
     add(event) {
       if (event.kind === "note" && event.site === "coordinator" && event.stranded !== undefined)
         end(event.stranded.site, event.atMs);
+      if (event.kind === "fault" && event.verb === "crash" && event.cause === "reaction")
+        poweredOff.add(siteOf(event.fields));
+      else if (event.kind === "fault" && event.verb === "restart") poweredOff.delete(siteOf(event.fields));
+      else if (event.kind === "fault" && event.verb === "reset") poweredOff.clear();
       if (!isObserved(event)) return;
       const site = siteOf(event.fields) as SiteId;
       if (!isDisruptive(event.verb)) end(site, event.atMs);
       else if (all.push({ site, fromMs: faultStartMs(event), toMs: null }) > maxAbsences) all.shift();
     },
     all: () => all,
+    poweredOff,
   };
 }
 

@@ -59,10 +59,19 @@ export function causeOfFailover(
 export function causeOfFailure(
   failure: Interruption,
   failovers: readonly BlamedFailover[],
+  views: readonly View[],
   log: FaultLog,
 ): Fault | undefined {
   const { before, first } = failure;
-  const server = before.servedBy ?? "";
+  // A planned switchover since the client's last write has moved it to the new primary.
+  const switchover = views.findLast(
+    ({ primary, epoch, atMs }) =>
+      primary !== null &&
+      epoch > before.epoch &&
+      atMs <= first.callMs &&
+      !failovers.some((each) => each.epoch > before.epoch && each.epoch <= epoch),
+  );
+  const server = switchover?.primary ?? before.servedBy ?? "";
   const client = first.site === "route" ? "edge" : first.site;
   const dueMs = first.callMs + (before.retMs ?? before.callMs) - before.callMs;
   const inForce = (holds: (now: Conditions) => boolean) => log.onsetOf(holds, before.callMs, dueMs);

@@ -32,7 +32,10 @@ export function incidentsOf(evidence: Evidence): readonly Incident[] {
   const views = evidence.events.filter((event) => event.kind === "view");
   const failovers = evidence.failovers.map((each) => ({ ...each, cause: causeOfFailover(each, views, log) }));
   const { failures, stalls } = interruptionsOf(evidence.ops);
-  const interruptions = failures.map((each) => ({ ...each, cause: causeOfFailure(each, failovers, log) }));
+  const interruptions = failures.map((each) => ({
+    ...each,
+    cause: causeOfFailure(each, failovers, views, log),
+  }));
   const found = log.faults.map((fault) => ({
     fault,
     interruptions: interruptions.filter(({ cause }) => cause === fault),
@@ -75,13 +78,20 @@ function ownerOf(
   );
 }
 
+/** A site that sheds load or rejects a conflicting write is still serving, so these interrupt nothing. */
+const routineRejections = new Set<ReportOp["error"]>([
+  "OVERLOADED",
+  "REVISION_CONFLICT",
+  "CERTIFICATION_FAILED",
+  "TOO_MANY_SIBLINGS",
+]);
+
 /** Takes writes in the order of their calls, because one may time out long after a later one has ended. */
 function interruptionsOf(ops: readonly ReportOp[]): Record<"failures" | "stalls", readonly Interruption[]> {
   const lastServed = new Map<string, ReportOp>();
   const failures: Interruption[] = [];
   const stalls: Interruption[] = [];
-  // An overloaded site is still serving, so its rejections interrupt nothing.
-  const ended = ops.filter((op) => !isRead(op.f) && op.retMs !== null && op.error !== "OVERLOADED");
+  const ended = ops.filter((op) => !isRead(op.f) && op.retMs !== null && !routineRejections.has(op.error));
   for (const op of ended.sort((a, b) => a.callMs - b.callMs)) {
     const before = lastServed.get(op.session);
     if (isServed(op.status, op.error)) {

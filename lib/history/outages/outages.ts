@@ -1,3 +1,4 @@
+import { isDisruptive } from "../../faults/all";
 import { isUnavailabilityError } from "../../protocol/error-code";
 import type { SiteId } from "../../protocol/ids";
 import type { Outage } from "../../protocol/lab/snapshot";
@@ -48,6 +49,9 @@ export function createOutages(
   let savedMs: number | null = null;
   /** Null until the coordinator has reported. */
   let canWrite: boolean | null = null;
+  let savedEpoch = 0;
+  /** When the last fault struck, or 0 if something has been repaired since. */
+  let brokenMs = 0;
   let failed = 0;
   const served = createServedClients(open);
   let latest: Outage | null = null;
@@ -87,8 +91,12 @@ export function createOutages(
   function onAcked(write: CompletedOp): void {
     const {
       call,
-      end: { atMs },
+      end: { atMs, epoch },
     } = write;
+    // A change of synchronous standby releases writes that were replicated before the fault. New ones may still block.
+    if (canWrite === false && call.atMs < brokenMs && epoch === savedEpoch && atMs - brokenMs > hangingMs)
+      return;
+    savedEpoch = epoch;
     savedMs = Math.max(savedMs ?? atMs, atMs);
     if (sinceMs !== null && atMs <= sinceMs) return;
     const tookMs = atMs - call.atMs;
@@ -120,6 +128,7 @@ export function createOutages(
   return {
     add(event) {
       served.add(event);
+      if (event.kind === "fault") brokenMs = isDisruptive(event.verb) ? event.atMs : 0;
       if (event.kind === "view" && event.primary !== null && event.primary !== promotion?.to)
         promotion = { from: promotion?.to, to: event.primary, atMs: event.atMs };
       if (event.kind !== "note" || event.site !== "coordinator" || event.canWrite === undefined) return;

@@ -85,9 +85,15 @@ export function lossTimeline(run: FreeRun, site: string, lost: readonly Write[])
   const rivals = first.era === null ? rivalsOf(run, site, last.atMs) : [];
   const rival = rivals.find((each) => !hasReached(each.site)) ?? rivals[0];
   const unreached = rival && !hasReached(rival.site) ? ` that never reached ${nameOf(rival.site)}` : "";
-  const ending = wipe
-    ? "and then lost its disk"
+  const isUndecided =
+    !wipe &&
+    rival !== undefined &&
+    !lost.some(({ discarded }) => discarded) &&
+    [site, rival.site].every((each) => isPrimaryAt(run, each, run.endMs));
+  const outcome = isUndecided
+    ? "and both are still primaries. The one that steps down loses its writes"
     : `and the cluster continued without ${lost.length === 1 ? "it" : "them"}`;
+  const ending = wipe ? "and then lost its disk" : outcome;
   const marks = [
     ...(wipe ? [{ atMs: wipe.atMs, label: "disk lost" }] : []),
     ...(rival ? [{ atMs: rival.atMs, label: `${nameOf(rival.site)} promoted` }] : []),
@@ -98,7 +104,10 @@ export function lossTimeline(run: FreeRun, site: string, lost: readonly Write[])
       ...(rival ? [stateLane(run, rival.site)] : []),
       {
         name: `Writes at ${nameOf(site)}`,
-        steps: [[first.atMs, "lost", `${lost.length} saved, then lost`], [lastMs]],
+        steps: [
+          [first.atMs, "lost", `${lost.length} saved, ${isUndecided ? "at risk" : "then lost"}`],
+          [lastMs],
+        ],
       },
     ],
     marks,

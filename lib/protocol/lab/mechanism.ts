@@ -53,6 +53,8 @@ const heartbeatsSchema = z.object({
   cause: z.enum(["released", "silent"]),
   /** When the coordinator received the release, or gave up waiting. */
   removedMs: z.number(),
+  /** How long the coordinator then went without a replica that it could promote, if noticeably. */
+  stalledMs: z.optional(z.number()),
   /** When the old primary really failed, if the trace says. */
   failedMs: z.optional(z.number()),
   oldBeatsMs: z.array(z.number()),
@@ -210,6 +212,7 @@ export type WrittenValue = z.infer<typeof writtenValueSchema>;
 const versionsSchema = z.object({
   kind: z.literal("versions"),
   atMs,
+  key: z.optional(z.string()),
   /** Oldest first. `isShown` marks the sibling that readers saw, if the system hides the other. */
   versions: z.array(
     z.extend(writtenValueSchema, {
@@ -219,7 +222,7 @@ const versionsSchema = z.object({
   ),
   /** What chose between the versions, if one was lost. */
   decidedBy: z.optional(z.enum(["timestamp", "updates", "revisions", "siblings", "rule"])),
-  /** The lost version was written during a partition, which healed at `atMs`. */
+  /** The conflict arose during a partition, which healed at `atMs`. */
   isAfterHeal: z.optional(z.literal(true)),
   resolution: z.optional(writtenValueSchema),
   /** The sites whose counters a `vector` lists, and the version that both writers had seen. */

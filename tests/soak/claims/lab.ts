@@ -24,11 +24,20 @@ import { type Case, settleMs, warmUpMs } from "./case";
 import type { Reading, Text } from "./judge";
 import { type Probed, probe } from "./truth";
 
-/** Plays a case in a lab without a lesson, reads its pages, and then probes its sites. */
-export function readLab({ preset, sites, isQuiet, steps }: Case): Promise<Reading> {
+type Room = {
+  readonly lab: Parameters<typeof runCommand>[0];
+  readonly phones: readonly Phone[];
+  readonly time: ReturnType<typeof createTime>;
+};
+
+/** Plays a case in a lab without a lesson, and then hands the running lab to `read`. */
+export function playInLab<T>(
+  { preset, sites, isQuiet, steps }: Case,
+  read: (room: Room) => T | Promise<T>,
+): Promise<T> {
   const time = createTime();
   const ledger = createLedger(time);
-  async function play(): Promise<Reading> {
+  async function play(): Promise<T> {
     const server = await startServer({ preset, sites: sites.length }, time, createDice(1, "server"), ledger);
     const { lab } = must(server.process(), "the server is running");
     const around = { time, server, ledger, isWatched: false, mesh: createMesh(time, 1) };
@@ -48,26 +57,34 @@ export function readLab({ preset, sites, isQuiet, steps }: Case): Promise<Readin
       else if (byHand === "offline") phone?.setOffline(true);
       else await runCommand(lab, verb);
     }
+    const result = await read({ lab, phones, time });
+    if (ledger.violations.size > 0) throw new Error([...ledger.violations].join("\n"));
+    return result;
+  }
+  return time.run(play());
+}
+
+/** Reads the pages once a case has settled, and then probes the sites. */
+export function readLab(played: Case): Promise<Reading> {
+  return playInLab(played, async ({ lab, phones, time }) => {
     await time.sleep(settleMs);
     const snapshot = lab.snapshot();
     const pod = must(snapshot.pods[0], "the lab has a pod");
     const texts = [...teacherTexts(snapshot), ...phones.flatMap(phoneText)];
     const probed = phones.map((phone) => probedOf(phone, siteCondition(pod.faults, phone.site).paused));
     const truth = await probe(probed, pod.view.cluster.mode, time.sleep);
-    if (ledger.violations.size > 0) throw new Error([...ledger.violations].join("\n"));
     return { source: "lab", pod, texts, truth };
-  }
-  return time.run(play());
+  });
 }
 
 /** One line for each element. */
-function textOf(page: ReactElement): string {
+export function textOf(page: ReactElement): string {
   return renderToStaticMarkup(page)
     .replaceAll("&#x27;", "'")
     .replace(/(<[^>]+>)+/g, "\n");
 }
 
-function teacherTexts(lab: LabSnapshot): readonly Text[] {
+export function teacherTexts(lab: LabSnapshot): readonly Text[] {
   const scene = sceneOf(lab);
   const latest = { id: 1, text: "The last fault was injected", state: "done", note: null } as const;
   const status = createElement(ConsoleStatus, { lab, pod: lab.pods[0] ?? null, server: "connected", latest });

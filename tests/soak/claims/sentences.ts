@@ -56,8 +56,8 @@ export const meanings: readonly (readonly [RegExp, (context: Context) => boolean
   [/^Every city is down/, ({ all }) => all.every(isStopped)],
   [/^No site is (running|responding)/, ({ all }) => !all.some(isWorking)],
   [/ cities are down/, ({ all }) => all.filter(isStopped).length > 1],
-  [/ (is down|is dead|has shut down)\b/, ({ named }) => named.every(isStopped)],
-  [/ is paused/, ({ named }) => named.every(({ isPaused }) => isPaused)],
+  [/ (is down|is dead|is fenced|has shut down)\b/, ({ named }) => named.every(isStopped)],
+  [/ is paused/, ({ named }) => named.every((site) => site.isPaused && !isStopped(site))],
   [/ is cut off/, ({ named }) => named.every(isWorking)],
   [
     /no other site has/,
@@ -84,7 +84,7 @@ export const meanings: readonly (readonly [RegExp, (context: Context) => boolean
     ({ named: [a, b], pod }) => a !== undefined && b !== undefined && isSevered(pod.faults, a.id, b.id),
   ],
   [
-    /not ready for writes|: (Writes wait|A write needs)|'s lease expired|has heard from only/,
+    /not ready for writes|[:,] ([Ww]rites wait|[Aa] write needs)|'s lease expired|has heard from only/,
     ({ named }) => mayRefuse(named.slice(0, 1)),
   ],
   // Anything that announces progress must be followed by a write.

@@ -250,7 +250,7 @@ test("[C66] an invalid promotion is refused with a reason", () => {
   expect(refusals).toEqual([
     "Mumbai is already the primary.",
     "Pune cannot be promoted. Only Mumbai is known to have every acknowledged write.",
-    "Delhi cannot be promoted, because it is unreachable.",
+    "Delhi cannot be promoted, because it is not responding.",
   ]);
   const none = runningPod({ failover: "none" });
   none.promote("pune");

@@ -126,7 +126,7 @@ test("[C45] manual failover waits for the operator or the former primary", () =>
   pod.run(10_000);
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 1 });
   expect(pod.snapshot().waitingFor).toBe(
-    "Mumbai is unreachable. Failover is manual, so the operator must promote a replica.",
+    "Mumbai is not responding. Failover is manual, so the operator must promote a replica.",
   );
   pod.mend("mumbai");
   pod.run(1100);
@@ -155,7 +155,7 @@ test("[C46] with no eligible site the view stays vacant and says why", () => {
   const pod = runningPod();
   for (const site of trio) pod.crash(site);
   pod.run(4000);
-  const why = "No site can be promoted. Mumbai is unreachable. Pune is unreachable. Delhi is unreachable.";
+  const why = "No site can be promoted. Mumbai, Pune and Delhi are not responding.";
   expect(pod.view()).toMatchObject({ primary: null, epoch: 1, reason: why });
   expect(pod.snapshot().waitingFor).toBe(why);
   pod.join("delhi");
@@ -212,7 +212,7 @@ test("[C51] [C46] losing all in-sync sites blocks promotion, and the reason stat
   pod.crash("mumbai");
   pod.run(3500);
   const why =
-    "No synchronous standby can be promoted. Pune is unreachable. Promoting Delhi could lose writes.";
+    "No synchronous standby can be promoted. Pune is not responding. Promoting Delhi could lose writes.";
   expect(pod.view()).toMatchObject({ primary: null, epoch: 1, reason: why });
   pod.join("mumbai");
   pod.run(100);
@@ -255,7 +255,7 @@ test("[C52] with an empty sync set only the last primary is eligible", () => {
   expect(pod.view()).toMatchObject({
     primary: null,
     reason:
-      "Only the old primary has every acknowledged write. Mumbai is unreachable. Promoting Pune and Delhi could lose writes.",
+      "Only the old primary has every acknowledged write. Mumbai is not responding. Promoting Pune and Delhi could lose writes.",
   });
   pod.join("mumbai");
   pod.run(100);
