@@ -1,5 +1,6 @@
 import { connectedComponents } from "@/lib/faults/sides";
 import { exclusiveItemOf, hasActions } from "@/lib/lesson/task-actions";
+import { tasks } from "@/lib/lesson/tasks";
 import { type HandStep, type LessonSnapshot, pendingIn } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { Phone } from "./phone";
@@ -158,7 +159,8 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
     if (mood.abstains || !hasActions(act.task)) return;
     // A large class taps slowly only to save CPU, which must not make its phones lock.
     touchedMs = time.now();
-    if (!dice.chance((options.tapsPerSec * glanceMs) / 1000)) return;
+    const tapsPerSec = Math.max(options.tapsPerSec, tasks[act.task.do].isOncePerSite ? 0.5 : 0);
+    if (!dice.chance((tapsPerSec * glanceMs) / 1000)) return;
     const find =
       act.task.do === "cart"
         ? exclusiveItemOf(connectedComponents(pod.faults, pod.view.members), phone.site)
