@@ -4,16 +4,18 @@ import { command, createLab } from "./lab-server";
 
 test("two offline phones and a bot edit one sentence, and the teacher reads the typed word first", {
   tag: "@long",
-}, async ({ classroom: { server, newPhone }, page: projector, context }) => {
+}, async ({ classroom: { server, newPhone }, page: teacher, context }) => {
   const lab = await createLab(server, { lesson: "offline-text" });
   const phones = [await newPhone(), await newPhone()] as const;
   for (const phone of phones) await phone.scan(lab.code);
   const [tapper, typist] = [phones[0].page(), phones[1].page()];
   await command(server, lab, { do: "addBots", count: 1 });
-  const teacher = await context.newPage();
   await teacher.goto(`${server.origin}/console/${lab.code}#key=${lab.key}`);
   await expect(teacher.getByText("here, and 1 bot")).toBeVisible();
-  await projector.goto(`${server.origin}/screen/${lab.code}`);
+  const [projector] = await Promise.all([
+    context.waitForEvent("page"),
+    teacher.getByRole("link", { name: "Open the projector" }).click(),
+  ]);
   await command(server, lab, { do: "act", id: "offline-text", step: "break" });
   for (const phone of await waitForPrompt(phones, "go-offline", 2)) phone.goOffline();
 
@@ -38,6 +40,16 @@ test("two offline phones and a bot edit one sentence, and the teacher reads the 
   await expect(tapper.getByLabel("Your part")).toContainText(/last-write-wins\s*lost.*Yjs\s*kept/);
   await expect(tapper.getByText("猫")).toHaveCount(0);
   await expect(teacher.getByLabel("Preview")).toContainText(typed);
+  // A clicker moves on without showing words that nobody has read.
+  // It ignores a press that comes just after an automatic step.
+  await expect(async () => {
+    await projector.keyboard.press("PageDown");
+    await expect(projector.locator("[data-mechanism=text]")).toContainText(/\d+:9.*•.*\d+:10/, {
+      timeout: 5000,
+    });
+  }).toPass();
+  await projector.keyboard.press("PageUp");
+  await expect(merged).toContainText("•");
   await teacher.getByRole("button", { name: "Show the typed words" }).click();
   await expect(merged).toContainText(typed);
   await expect(projector.locator("[data-rule=lww] blockquote")).toHaveText(

@@ -3,12 +3,16 @@ import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { type Step, useGuardedStep } from "./next";
 import { useRerunWarning } from "./rerun-warning";
 
-/** What Next and Back do now. */
-export function useLessonSteps({ lesson, teacher }: LabSnapshot, run: RunCommands) {
+/** What Next and Back do now. Next approves typed words only where the teacher can have read them. */
+export function useLessonSteps(
+  { lesson, teacher }: LabSnapshot,
+  run: RunCommands,
+  { approvesText = true } = {},
+) {
   const { runLessonCommand, warning } = useRerunWarning(lesson, run);
   const act = lesson?.act ?? null;
   const position = teacher?.position;
-  const ids = teacher?.preview?.unapproved ?? [];
+  const ids = approvesText ? (teacher?.preview?.unapproved ?? []) : [];
   const forward: Step = {
     label: teacher?.next ?? "",
     perform: () =>

@@ -23,7 +23,7 @@ function LessonKeys({ client, lab }: { readonly client: LabClient; readonly lab:
     run,
     actions: [latest],
   } = useCommands(client, String);
-  const { next, back, warning } = useLessonSteps(lab, run);
+  const { next, back, warning } = useLessonSteps(lab, run, { approvesText: false });
   usePresenterKeys(next, back);
   const isOld = useSettled(String(latest?.id), refusalMs);
   const refusal = latest?.state === "refused" && !isOld ? latest.note : null;
