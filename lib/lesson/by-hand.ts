@@ -4,6 +4,7 @@ import type { SiteId } from "../protocol/ids";
 import { type HandStep, pendingIn } from "../protocol/lab/lesson";
 import { afterMsOf, seeMsOf } from "./pace";
 import { ifPlaying, withDeviation } from "./phases";
+import { plannedAbsences } from "./runs";
 import type { Act, BreakVerb, Lesson } from "./schema";
 import type {
   LessonCommand,
@@ -28,7 +29,7 @@ function isOffline(site: SiteId, { failed = noFailures }: Progress): boolean {
 }
 
 /** The server cannot tell a closed tab from an offline phone, so either counts for both. */
-const hasHappened: Readonly<Record<HandStep["do"], typeof isDown>> = {
+const hasHappened: Partial<Record<HandStep["do"], typeof isDown>> = {
   crash: isDown,
   restart: (site, progress) => !isDown(site, progress),
   isolate: (site, progress) => isDown(site, progress) || isOffline(site, progress),
@@ -61,6 +62,17 @@ export function trackPrimary<Run extends PredictingRun | PlayingRun>(
     return playing === null ? run : { ...withDeviation(run, "off-script"), hasLeaderFailed: true };
   const leader = playing?.places?.$leader[0] ?? progress.leader ?? run.leader;
   return leader === run.leader ? run : { ...run, leader };
+}
+
+/** An injected crash has taken effect by then. */
+const crashSettleMs = 2_000;
+
+/** The sites that the script crashed, and that are running again without having been asked back. */
+export function returnedEarly(run: PlayingRun, atMs: number, { phones }: Progress): readonly SiteId[] {
+  if (phones === undefined || run.manualStep?.do === "restart") return [];
+  return run.steps
+    .flatMap((step) => (step.do === "crash" && atMs - (step.toMs ?? atMs) >= crashSettleMs ? step.sites : []))
+    .filter((site) => phones.awake.includes(site) && plannedAbsences(run).includes(site));
 }
 
 /** Who is asked to reconnect. The class does not wait for phones that merely sleep. */
@@ -129,7 +141,7 @@ export function pollManualStep(step: BreakVerb, run: PlayingRun, atMs: number, p
   const released =
     manualStep.do === "heal" && !progress.phones?.needsWrites ? heldOffline(run, progress) : [];
   const noticed = pending.filter(
-    (site) => released.includes(site) || hasHappened[manualStep.do](site, progress),
+    (site) => released.includes(site) || hasHappened[manualStep.do]?.(site, progress),
   );
   // The fault layer follows the phone, so that one which comes back early does not end the partition.
   const isMirrored = manualStep.do === "isolate" || manualStep.do === "heal";
@@ -179,6 +191,12 @@ export function assistStudent(
     !pendingIn(run.manualStep).includes(event.site)
   )
     return ignored;
+  // The lab's choice depends on the pod's status, which the next tick brings.
+  if (run.manualStep.request !== undefined)
+    return {
+      state: { ...state, run: { ...run, manualStep: { ...run.manualStep, isOverdue: true } } },
+      commands: [],
+    };
   if (run.blockedBy === "needs-writes") return queued;
   const manualStep = { ...run.manualStep, done: [...run.manualStep.done, event.site] };
   return { state: { ...state, run: { ...run, manualStep } }, commands: [injection(step, event.site)] };

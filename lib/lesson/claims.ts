@@ -58,9 +58,7 @@ export const claims: readonly Claim[] = [
     says: "With a replica there is no single point of failure.",
     acts: ["a-copy-by-hand"],
     measured: ({ downMs }) =>
-      downMs > 0
-        ? `The replica had all the data, but nobody could write for ${formatDuration(downMs)}.`
-        : null,
+      downMs > 0 ? `There were replicas, but nobody could write for ${formatDuration(downMs)}.` : null,
   },
   {
     says: "A single primary means strong consistency.",

@@ -1,6 +1,7 @@
 import { unreachable } from "../kernel/assert";
 import { err, ok, type Result } from "../kernel/result";
 import { assistStudent } from "./by-hand";
+import { applyDecision } from "./operator";
 import { fastForward, ifPlaying, postpone, startExplaining, startPlaying, withDeviation } from "./phases";
 import { endRun, finishedRunOf, shownRun, updateRun } from "./runs";
 import type { Lesson } from "./schema";
@@ -25,6 +26,7 @@ type Transition = Result<LessonState, string>;
 export function conduct(lesson: Lesson, state: LessonState, event: LessonEvent): Result<LessonTurn, string> {
   if (event.type === "tick") return ok(applyTick(lesson, state, event));
   if (event.type === "assist") return ok(assistStudent(lesson, state, event));
+  if (event.type === "decide") return ok(applyDecision(lesson, state, event));
   const after = transition(lesson, state, event);
   return after.ok ? ok({ state: after.value, commands: [] }) : after;
 }
@@ -32,7 +34,7 @@ export function conduct(lesson: Lesson, state: LessonState, event: LessonEvent):
 function transition(
   lesson: Lesson,
   state: LessonState,
-  event: Exclude<LessonEvent, { type: "tick" | "assist" }>,
+  event: Exclude<LessonEvent, { type: "tick" | "assist" | "decide" }>,
 ): Transition {
   switch (event.type) {
     case "next":

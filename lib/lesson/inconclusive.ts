@@ -5,6 +5,7 @@ const explanations: Readonly<Record<Inconclusive, string>> = {
   "no-failover": "No replica took over from the failed primary, so there was no failover to time.",
   "wrong-fault": "The primary did not fail in the way that the question describes.",
   "nothing-to-merge": "There was nothing to merge: that needs two sides that both write and then reconnect.",
+  "same-value": "The same value was written each time, so we cannot see which write won.",
   "no-requests": "Nobody used the database during the fault, so there was nothing to measure.",
   disturbed: "Sites left or returned outside the plan, which may have changed the outcome.",
   "too-few-cities": "Too few cities took part to answer the question.",

@@ -1,5 +1,7 @@
 import { faultOf, isDisruptive, isFault } from "../faults/all";
 import { unreachable } from "../kernel/assert";
+import type { SessionId } from "../protocol/ids";
+import { isOperatorVerb } from "../protocol/lab/hand-step";
 import type { HandStep } from "../protocol/lab/lesson";
 import { type Act, type BreakVerb, isByHand, type Lesson, type PlacedVerb } from "./schema";
 import type { ActRun, LessonState } from "./state";
@@ -20,7 +22,9 @@ export function nextButtonLabel(
       return act.predict === null ? "Start" : "Close predictions and start";
     case "break":
       if (run.manualStep !== null)
-        return isDisruptive(run.manualStep.do) ? "Do it for them" : "Stop waiting for them";
+        return isDisruptive(run.manualStep.do) || isOperatorVerb(run.manualStep.do)
+          ? "Do it for them"
+          : "Stop waiting for them";
       return breakStepLabel(act, run.done) ?? "Watch";
     case "see":
       return act.heal && act.break.length > 0 ? "Heal and show the result" : "Show the result";
@@ -74,11 +78,15 @@ const requests: Readonly<Record<HandStep["do"], string>> = {
   restart: "reopen the tab",
   isolate: "go offline",
   heal: "reconnect",
+  promote: "promote a replica",
+  op: "send a request",
+  resolve: "resolve the conflict",
 };
 
 function describeStep(line: BreakVerb, cluster: Act["cluster"]): string {
   const primary = modeOf(cluster) === "consensus" ? "the leader" : "the primary";
   const name = (place: string | undefined) => describePlaceholder(place, primary);
+  if (isByHand(line) && isOperatorVerb(line.do)) return `Ask a student to ${requests[line.do]}`;
   if (isByHand(line))
     return `Ask ${"site" in line ? whoIsAsked(line.site, primary) : "everybody"} to ${requests[line.do]}`;
   if (isFault(line)) return faultOf(line.do).actionLabel(line, name);
@@ -173,12 +181,15 @@ export function faultPhraseOf(verb: PlacedVerb): FaultPhrase {
       return phrase(verb.site, "slows down", "slow down");
     case "promote":
     case "failback":
-      return phrase(verb.site, "is promoted", "are promoted");
+      return phrase(verb.site === "$replicas" ? "a replica" : verb.site, "is promoted", "are promoted");
     case "rejoin":
       return phrase(verb.site, "rejoins", "rejoin");
     case "op":
+      return verb.op.f === "put" && verb.site !== "route"
+        ? phrase(verb.site, `sets “${verb.op.key}”`, `set “${verb.op.key}”`)
+        : { subject: "a client", happens: "sends a request" };
     case "resolve":
-      return { subject: "a client", happens: "sends a request" };
+      return { subject: "an operator", happens: `resolves “${verb.key}”` };
     case "configure":
       return { subject: "the cluster", happens: "is reconfigured" };
     default:
@@ -200,7 +211,7 @@ function phrase(place: string | undefined, singular: string, plural: string): Fa
   return { subject: describePlaceholder(place), happens: place === "$replicas" ? plural : singular };
 }
 
-/** The faults that the lesson editor offers. A lesson file can use any verb. */
+/** The steps that the lesson editor offers. A lesson file can use any verb. */
 export const commonFaults: readonly PlacedVerb[] = [
   { do: "partition", groups: [["$leader"]] },
   { do: "crash", site: "$leader", disk: "kept" },
@@ -215,4 +226,8 @@ export const commonFaults: readonly PlacedVerb[] = [
   { do: "clock", site: "$random", skewMs: 5000 },
   { do: "disk", site: "$replicas", delayMs: 1500 },
   { do: "heal" },
+  { do: "promote", site: "$random" },
+  { do: "op", session: "first-branch" as SessionId, site: "$few", op: { f: "put", key: "price", value: 12 } },
+  { do: "op", session: "next-branch" as SessionId, site: "$many", op: { f: "put", key: "price", value: 15 } },
+  { do: "resolve", site: "$random", key: "price", value: 14 },
 ];

@@ -25,6 +25,8 @@ export function resolvePlaceholders(
     readonly chance: string;
     /** Default: every site. */
     readonly awake?: readonly SiteId[] | undefined;
+    /** If set, `$random` is the first of these that qualifies. */
+    readonly preferred?: readonly SiteId[] | undefined;
   },
 ): ResolvedPlaceholders {
   const all = sites.map(({ site }) => site);
@@ -39,7 +41,11 @@ export function resolvePlaceholders(
   const others = all.filter((site) => site !== leader);
   const voters = votersOf({ members: all, cluster: options.cluster }).filter((site) => site !== leader);
   const candidates = voters.filter((site) => awake.includes(site));
-  const random = candidates[hash32(options.chance) % Math.max(1, candidates.length)] ?? voters[0] ?? leader;
+  const random =
+    options.preferred?.find((site) => candidates.includes(site)) ??
+    candidates[hash32(options.chance) % Math.max(1, candidates.length)] ??
+    voters[0] ??
+    leader;
   return {
     $leader: leader === undefined ? [] : [leader],
     $replicas: others,
@@ -162,7 +168,7 @@ export function expandStep(line: BreakVerb, places: ResolvedPlaceholders): reado
 }
 
 function expandVerb(verb: PlacedVerb, places: ResolvedPlaceholders): readonly object[] {
-  const cities = (node: string): readonly string[] => (isPlaceholder(node) ? places[node] : [node]);
+  const cities = (node: string) => sitesAt(node, places);
   if (verb.do === "partition") {
     const groups = verb.groups.map((group) => group.flatMap(cities)).filter((group) => group.length > 0);
     return groups.length === 0 ? [] : [{ ...verb, groups }];
@@ -179,6 +185,10 @@ function expandVerb(verb: PlacedVerb, places: ResolvedPlaceholders): readonly ob
   const sites = cities(verb.site);
   // A client operation goes to a single site.
   return (verb.do === "op" ? sites.slice(0, 1) : sites).map((site) => ({ ...verb, site }));
+}
+
+export function sitesAt(node: string, places: ResolvedPlaceholders): readonly string[] {
+  return isPlaceholder(node) ? places[node] : [node];
 }
 
 function isPlaceholder(node: NodeId | PlaceholderName | string): node is PlaceholderName {

@@ -2,6 +2,7 @@ import * as z from "zod/mini";
 import { clusterPatchSchema, clusterSchema } from "../protocol/cluster";
 import { type NodeId, nodeIdSchema, siteIdSchema } from "../protocol/ids";
 import { figureNames, maxFigures } from "../protocol/lab/figures";
+import { handVerbs } from "../protocol/lab/hand-step";
 import { type HandStep, takeawaySchema } from "../protocol/lab/lesson";
 import { measureNames } from "../protocol/lab/measures";
 import { pictureNames } from "../protocol/lab/pictures";
@@ -77,7 +78,7 @@ export type Gate = z.infer<typeof gateSchema>;
 const byHandSchema = z.strictObject({ withinMs: z.optional(waitMs) });
 
 export function canBeByHand(verb: string | undefined): verb is HandStep["do"] {
-  return verb === "crash" || verb === "restart" || verb === "isolate" || verb === "heal";
+  return handVerbs.some((each) => each === verb);
 }
 
 export type BreakVerb = PlacedVerb & {

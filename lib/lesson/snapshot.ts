@@ -12,6 +12,7 @@ import { figuresOf } from "./defaults";
 import { citiesIn, citiesMeantFor } from "./formation";
 import { headlineOf } from "./headline";
 import { describeUpcomingFault, nextButtonLabel, scriptBeforeFault } from "./labels";
+import { describeDecision } from "./operator";
 import { ifPlaying } from "./phases";
 import { positionOf, shownResultOf, shownRun } from "./runs";
 import { type Act, type Gate, type Lesson, languageOf } from "./schema";
@@ -95,7 +96,12 @@ function handsOn(act: Act, run: PlayingRun, progress: Progress | null, isStopped
   const held = progress === null ? [] : heldOffline(run, progress);
   return {
     ...(manualStep !== null && {
-      byHand: { do: manualStep.do, sites: manualStep.sites, done: manualStep.done },
+      byHand: {
+        do: manualStep.do,
+        sites: manualStep.sites,
+        done: manualStep.done,
+        ...(manualStep.request && { request: manualStep.request }),
+      },
     }),
     ...(dueAtMs !== null && { byHandUntilMs: dueAtMs }),
     ...(held.length > 0 && { heldOffline: held }),
@@ -153,6 +159,9 @@ const requests: Readonly<Record<HandStep["do"], string>> = {
   isolate: "If your phone tells you to go offline, turn off Wi-Fi and mobile data. Keep the page open.",
   restart: "If you closed your tab, scan the code again. You get the same city and the same disk.",
   heal: "If you are offline, reconnect now.",
+  promote: "One of you is on call: look at your phone. Compare the replicas’ logs, and promote one.",
+  op: "If your phone asks you for a value, choose your own, and save it.",
+  resolve: "One of you has to resolve the conflict. Read out the versions on your phone, and decide.",
 };
 
 function teacherScript(act: Act, run: ActRun): string {
@@ -169,7 +178,7 @@ function teacherScript(act: Act, run: ActRun): string {
     return "Nobody can write yet: we are still waiting for a site to come back.";
   if (result?.truth != null && result.system === undefined && !expectedAnswers(act).includes(result.truth))
     return "This run turned out differently from the plan. Look at the figures: what did we do differently?";
-  return act.say.explain;
+  return [describeDecision(run), act.say.explain].filter(Boolean).join(" ");
 }
 
 function scriptWhilePlaying(act: Act, run: PlayingRun): string {

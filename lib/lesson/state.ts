@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { clusterSchema } from "../protocol/cluster";
 import { type PodId, type SiteId, seatIdSchema, siteIdSchema } from "../protocol/ids";
+import { candidatesSchema, type Decision, decisionSchema } from "../protocol/lab/hand-step";
 import {
   type ActResult,
   actResultSchema,
@@ -50,6 +51,10 @@ const progressSchema = z.object({
   savedBy: z.record(z.string(), count),
   /** The time between one student's writes. Absent if the class is not paced. */
   turnMs: z.optional(z.number()),
+  /** Only in an act in which a student promotes a replica. */
+  candidates: z.optional(candidatesSchema),
+  /** Each city's steps by hand in earlier runs. Absent in the simulator and in older logs, which left turns to chance. */
+  timesAsked: z.optional(z.record(z.string(), count)),
   /** Absent in the simulator and in logs of format 2, where no student causes a fault. */
   failed: z.optional(
     z.object({
@@ -107,6 +112,8 @@ export const lessonEventSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("left"), seat: seatIdSchema }),
   /** A student asks the lab to carry out a `byHand` step for them. */
   z.object({ type: z.literal("assist"), site: siteIdSchema, do: z.string() }),
+  /** A student answers the operator request with this id. */
+  z.object({ type: z.literal("decide"), site: siteIdSchema, request: z.string(), choice: decisionSchema }),
   /** A student has run a merge function against all test cases. */
   z.object({ type: z.literal("tried"), seat: seatIdSchema, act: z.string(), tried: mergeAttemptSchema }),
   /** The teacher selects the merge function that the class will run. */
@@ -129,13 +136,15 @@ export type LessonEventOf<Type extends LessonEvent["type"]> = Extract<LessonEven
 /** A step of an act's `break` script, as it was carried out. */
 export type PlayedStep = {
   readonly do: Verb["do"];
-  /** The sites that it names. */
+  /** The sites that it names or, for an operator's step, the one that was asked. */
   readonly sites: readonly SiteId[];
   /** Those of them whose phones really went offline. */
   readonly offline: readonly SiteId[];
   /** When it was asked for or injected, and when it was complete. */
   readonly fromMs: number;
   readonly toMs: number | null;
+  /** What was chosen in an operator's step. `behind` counts the log entries by which a promoted replica trailed the best. */
+  readonly decision?: { readonly choice: Decision; readonly by: "student" | "lab"; readonly behind: number };
 };
 
 /** A way in which a run has departed from its script. */
@@ -144,7 +153,7 @@ export type Deviation =
   | "hurried"
   /** Students failed or restored a site at an unplanned time. */
   | "off-script"
-  /** A step found the site that it should have failed already away. */
+  /** A step found the site that it should have failed already away, or the primary that it should have replaced back. */
   | "missed-target";
 
 /** What a run keeps through all its phases: its pod, what was done to it, and what was measured. */

@@ -3,6 +3,7 @@ import {
   deadlineOf,
   failsPrimary,
   pollManualStep,
+  returnedEarly,
   shouldAskSuccessor,
   sitesToReconnect,
   startManualStep,
@@ -11,6 +12,7 @@ import {
 } from "./by-hand";
 import { citiesIn } from "./formation";
 import { trafficCommands } from "./load";
+import { askOperator, isOperatorStep, pollOperator } from "./operator";
 import { afterMsOf, seeMsOf } from "./pace";
 import { startExplaining, withDeviation } from "./phases";
 import { expandStep, resolvePlaceholders } from "./placeholders";
@@ -26,6 +28,7 @@ import type {
   Progress,
   RunTurn,
 } from "./state";
+import { inTurnOrder } from "./turns";
 import { isHeldForVoting, trackVoting } from "./voting";
 
 /** How long the break step waits for the pod to become ready before it proceeds anyway. */
@@ -65,7 +68,9 @@ function healAtEnd(act: Act, run: ActRun): RunTurn<ActRun> {
 function playScript(act: Act, before: ActRun, atMs: number, progress: Progress): RunTurn<ActRun> {
   if (before.step === "explain") return { run: before, commands: [] };
   if (before.step === "predict") return { run: trackPrimary(act, before, progress), commands: [] };
-  const tracked = trackOfflinePhones(act, trackPrimary(act, before, progress), progress);
+  const checked =
+    returnedEarly(before, atMs, progress).length > 0 ? withDeviation(before, "off-script") : before;
+  const tracked = trackOfflinePhones(act, trackPrimary(act, checked, progress), progress);
   const watched = trackBlocker(act, trackPodReadiness(tracked, atMs, progress), atMs, progress);
   if (watched.readiness !== "ready") return { run: watched, commands: [] };
   const { run: stepped, commands } = runDueSteps(act, watched, atMs, progress);
@@ -123,7 +128,11 @@ function runDueSteps(act: Act, start: PlayingRun, atMs: number, progress: Progre
         break;
       take(beginStep(act, faultStep, run, atMs, progress));
     }
-    take(pollManualStep(faultStep, run, atMs, progress));
+    take(
+      isOperatorStep(faultStep)
+        ? pollOperator(faultStep, run, atMs, progress)
+        : pollManualStep(faultStep, run, atMs, progress),
+    );
     if (run.manualStep !== null) break;
     const steps = run.steps.map((step) => ({ ...step, toMs: step.toMs ?? atMs }));
     run = { ...run, steps, done: run.done + 1, lastMs: atMs, savedBefore: progress.savedBy, blockedBy: null };
@@ -146,6 +155,7 @@ function beginStep(
   atMs: number,
   progress: Progress,
 ): RunTurn {
+  const asksRandom = act.break.some((step) => step.byHand && "site" in step && step.site === "$random");
   const places =
     before.places ??
     resolvePlaceholders(before.sites, {
@@ -154,6 +164,8 @@ function beginStep(
       cluster: before.formation.cluster,
       chance: `${act.id} ${before.round}`,
       awake: progress.phones?.awake,
+      preferred:
+        asksRandom && progress.timesAsked ? inTurnOrder(before, progress).map(({ site }) => site) : undefined,
     });
   const verbs = expandStep(faultStep, places);
   const sites =
@@ -176,6 +188,7 @@ function beginStep(
     hasLeaderFailed: before.hasLeaderFailed && !failsPrimary(faultStep),
   };
   if (isEarly) return { run, commands: sites.map((site) => ({ do: "note", verb: "crash", site })) };
+  if (isOperatorStep(faultStep)) return { run: askOperator(faultStep, run, progress), commands: [] };
   if (isByHand(faultStep)) return startManualStep(faultStep, run, sites, progress);
   return { run, commands: verbs.map((verb) => ({ do: "perform", verb })) };
 }

@@ -8,6 +8,7 @@ import { correctAnswerOf, expectedAnswers } from "./answers";
 import { mergesScriptedWrites, mergesSides } from "./blockers";
 import { failsPrimary } from "./by-hand";
 import { citiesIn, citiesMeantFor } from "./formation";
+import { choseSameValue } from "./operator";
 import type { Act } from "./schema";
 import type { ActRun } from "./state";
 
@@ -46,6 +47,7 @@ function whyNoExperiment(
 ): Inconclusive | null {
   if (act.break.slice(run.done).some((step) => isDisruptive(step.do))) return "cut-short";
   if (run.deviations.includes("missed-target")) return "disturbed";
+  if (choseSameValue(act, run)) return "same-value";
   if (act.heal && (mergesSides(act, cluster) || mergesScriptedWrites(act, cluster)) && !hasMerged)
     return run.step === "explain" ? "nothing-to-merge" : "cut-short";
   const metric = act.predict?.truth.metric;

@@ -4,6 +4,7 @@ import { botOperation, exclusiveItemIn, isSavingLine, isTaskOpen } from "../less
 import type { Receipt } from "../merge/receipts";
 import type { LinkInfo } from "../net/link";
 import type { Command } from "../protocol/lab/command";
+import { isOperatorVerb, type OperatorRequest } from "../protocol/lab/hand-step";
 import type { ActQuestion } from "../protocol/lab/lesson";
 import type { LabSnapshot } from "../protocol/lab/snapshot";
 import type { Operation, Outcome } from "../protocol/operation";
@@ -27,6 +28,7 @@ export type ScriptState = Pick<EngineSnapshot, "epoch" | "primary" | "position" 
   readonly act:
     | (Omit<SeatAct, "answer" | "tried" | "question" | "isForming"> & {
         readonly question: Omit<ActQuestion, "soon"> | null;
+        readonly request?: OperatorRequest;
       })
     | null;
   readonly links: readonly Pick<LinkInfo, "to" | "status" | "via" | "rttMs">[];
@@ -70,6 +72,7 @@ export type SeatScript = {
   readonly shutDown: Seat["shutDown"];
   readonly setConnected: Seat["setConnected"];
   readonly assist: Seat["assist"];
+  readonly decide: Seat["decide"];
   readonly on: <Name extends EventName>(name: Name, f: (event: ScriptEvents[Name]) => void) => () => void;
 };
 
@@ -146,6 +149,7 @@ function createSeatScript(seat: Seat): SeatScript {
     shutDown: seat.shutDown,
     setConnected: seat.setConnected,
     assist: seat.assist,
+    decide: seat.decide,
     on: (name, f) => listen(seat, name, f),
   };
 }
@@ -194,7 +198,7 @@ function whenRunning(seat: Seat): Promise<void> {
 }
 
 function stateOf(view: RunningSeat): ScriptState {
-  const act = scriptAct(view.act);
+  const act = scriptAct(view);
   if (view.part !== "site") {
     const primary = view.podSnapshot?.view.primary ?? null;
     const epoch = view.podSnapshot?.view.epoch ?? 0;
@@ -226,11 +230,12 @@ function stateOf(view: RunningSeat): ScriptState {
   };
 }
 
-function scriptAct(act: SeatAct | null): ScriptState["act"] {
+function scriptAct({ act, snapshot }: RunningSeat): ScriptState["act"] {
   if (act === null) return null;
   const { id, step, task, side, prompt } = act;
   const question = act.question && { ask: act.question.ask, answers: act.question.answers };
-  return { id, step, task, question, side, prompt };
+  const request = isOperatorVerb(prompt) && snapshot?.lesson?.act?.byHand?.request;
+  return { id, step, task, question, side, prompt, ...(request && { request }) };
 }
 
 /** Calls `f` once for each event that appears after subscribing, oldest first. */

@@ -6,6 +6,7 @@ import type { PageRun } from "../net/page-versions";
 import type { PodId, SiteId } from "../protocol/ids";
 import type { ApiError } from "../protocol/lab/api-error";
 import type { Command } from "../protocol/lab/command";
+import type { Decision, OperatorVerb } from "../protocol/lab/hand-step";
 import type { ActQuestion, ActStep, ActTask, MergeAttempt } from "../protocol/lab/lesson";
 import type { LossCause, LostWrite, MissedAct, PrivateSeatState } from "../protocol/lab/seat";
 import type { SeatPod, SeatSnapshot } from "../protocol/lab/seat-snapshot";
@@ -111,7 +112,7 @@ export type SeatAct = {
   /** The cluster is still starting up. */
   readonly isForming: boolean;
   /** What a `byHand` step asks this student to do now. */
-  readonly prompt: "close-tab" | "go-offline" | "reconnect" | null;
+  readonly prompt: "close-tab" | "go-offline" | "reconnect" | OperatorVerb | null;
   readonly voting?: SeatVoting | undefined;
   readonly question: ActQuestion | null;
   /** This seat's prediction, or null. */
@@ -164,6 +165,8 @@ export type Seat = {
   readonly tried: (tried: MergeAttempt) => Promise<boolean>;
   /** Asks the lab to do what `act.prompt` asks of the student. */
   readonly assist: () => void;
+  /** Answers the prompt `promote` with a site, and `op` or `resolve` with a number. False if it was not accepted. */
+  readonly decide: (choice: Decision) => Promise<boolean>;
   /**
    * Decides how the student closes the page or goes offline. A tab closed on a `touch` device often gets no `pagehide`,
    * so its site has to shut down beforehand. A `frame` has controls for both on the practice page.

@@ -3,6 +3,7 @@ import { err, type Result } from "../../lib/kernel/result";
 import { linkCondition } from "../../lib/protocol/faults";
 import { opIdSchema, sessionIdSchema, siteIdSchema } from "../../lib/protocol/ids";
 import type { ApiError } from "../../lib/protocol/lab/api-error";
+import { decisionSchema } from "../../lib/protocol/lab/hand-step";
 import { mergeAttemptSchema } from "../../lib/protocol/lab/lesson";
 import { pageReportSchema } from "../../lib/protocol/lab/text-merge";
 import { seatReportSchema, signalToSchema } from "../../lib/protocol/lab/wire";
@@ -24,6 +25,7 @@ const noArguments = z.tuple([]);
 const reportMessage = z.compile(z.tuple([seatReportSchema]));
 const pageMessage = z.tuple([pageReportSchema]);
 const assistMessage = z.tuple([z.string().max(16)]);
+const decideMessage = z.tuple([z.string().max(32), decisionSchema]);
 const signalMessage = z.tuple([signalToSchema]);
 
 /** Serves the page of one seat. Its site may be in another pod, or in none, from one message to the next. */
@@ -76,6 +78,10 @@ function serveSeat(
   guard.on("assist", assistMessage, ([verb]) => {
     if (currentPod() === null) guard.drop("NOT_ALLOWED");
     else lab.conductor?.assist(site, verb);
+  });
+  guard.on("decide", decideMessage, async ([request, choice], ack) => {
+    const conductor = currentPod() === null ? null : lab.conductor;
+    ack((await conductor?.decide({ type: "decide", site, request, choice })) ?? false);
   });
   serveTrace(lab, seat, guard, currentPod);
   onSite("disk-lost", async (pod, ack) => {

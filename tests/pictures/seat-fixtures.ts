@@ -337,6 +337,7 @@ export const stubSeat: Seat = {
   shutDown: () => {},
   comeBack: async () => {},
   assist: () => {},
+  decide: async () => true,
   requestSeat: () => {},
   dismissMissedAct: () => {},
   dismissDiscarded: () => undefined,

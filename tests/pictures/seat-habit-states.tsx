@@ -2,6 +2,7 @@ import { ShutDownScene } from "@/app/lab/_components/prompt-scene";
 import type { PageState } from "./page-state";
 import { act, aVote, lab, op, pod, site, siteSeat, stubSeat } from "./seat-fixtures";
 import { askedToReconnect, handsOnSeat, missedAct, offlineWith } from "./seat-habits";
+import { operatorViews } from "./seat-operators";
 import { seatState } from "./seat-state";
 
 const heldOffline = [site("nairobi")];
@@ -21,11 +22,12 @@ const views = {
   undelivered: handsOnSeat({}, { act: null, missedAct }),
 };
 
-/** Phones that sleep, return early or late, or close without warning. */
+/** Phones that sleep, return early or late, close without warning, or are asked to decide. */
 export const seatHabitStates: readonly PageState[] = [
   ...Object.entries(views).map(([name, view]) =>
     seatState(`habit-${name}`, view, { ...stubSeat, device: "touch" }),
   ),
+  ...Object.entries(operatorViews).map(([name, view]) => seatState(`operator-${name}`, view)),
   {
     name: "seat-habit-shut-down",
     on: ["phone"],

@@ -11,8 +11,19 @@ export async function inAct(id: string, script: (room: Room) => Promise<void>, s
     importableActs().find(({ acts }) => acts.some((act) => act.id === id)),
     "a bundled act",
   );
-  const played = must(lessonNamed(owner.id), "a bundled lesson");
-  const violations = await inRoom({ lesson: played, seed: 1, students, habits: obedient }, async (room) => {
+  return inActOf(owner.id, id, script, students);
+}
+
+/** The same for one lesson's version of the act. */
+export async function inActOf(
+  lesson: string,
+  id: string,
+  script: (room: Room) => Promise<void>,
+  students = 4,
+  habits = obedient,
+): Promise<void> {
+  const played = must(lessonNamed(lesson), "a bundled lesson");
+  const violations = await inRoom({ lesson: played, seed: 1, students, habits }, async (room) => {
     await room.press({ do: "act", id, step: "predict" });
     await room.time.sleep(5000);
     await script(room);

@@ -1,9 +1,11 @@
+import { isDeepStrictEqual } from "node:util";
 import { beforeAll, expect, test } from "vitest";
 import { lostUnder } from "../../lib/history/act/merged";
 import { must } from "../../lib/kernel/assert";
 import { expectedAnswers } from "../../lib/lesson/answers";
-import { importableActs } from "../../lib/lesson/bundled/all";
+import { importableActs, lessonNamed } from "../../lib/lesson/bundled/all";
 import { claims } from "../../lib/lesson/claims";
+import { lectures } from "../../lib/lesson/course/lectures";
 import { openMergeCalls } from "../../lib/sandbox/for-rules";
 import { playAct } from "../../lib/solo/rehearsal/play";
 
@@ -33,17 +35,30 @@ test.each([
   },
 );
 
-test.each(acts)("%s: a class of bots meets the act's expectations", (_, lesson, index, act) => {
-  const played = playAct(lesson, index, { seed: 7, students: 5, isBrief: true });
-  if (!played.ok) throw new Error(played.error);
-  const { report } = played.value;
-  expect(report.expect.filter(({ ok }) => !ok)).toEqual([]);
-  if (act.predict !== null) expect(expectedAnswers(act)).toEqual([report.result.truth]);
-  expect(report.ledger.unaccounted).toBe(0);
-  // The textbook claims that this act is meant to measure.
-  const claimed = claims.filter(({ acts: [best] }) => best === act.id);
-  expect(claimed.filter(({ measured }) => measured(report.result) === null)).toEqual([]);
+const courseVariants = lectures.flatMap(({ id }) => {
+  const lesson = { id, ...must(lessonNamed(id), "a lecture") };
+  return lesson.acts
+    .map((act, index) => [`${id}, ${act.title}`, lesson, index, act] as const)
+    .filter(
+      ([, , , act]) =>
+        !acts.some(([, , , other]) => other.id === act.id && isDeepStrictEqual(other.break, act.break)),
+    );
 });
+
+test.each([...acts, ...courseVariants])(
+  "%s: a class of bots meets the act's expectations",
+  (_, lesson, index, act) => {
+    const played = playAct(lesson, index, { seed: 7, students: 5, isBrief: true });
+    if (!played.ok) throw new Error(played.error);
+    const { report } = played.value;
+    expect(report.expect.filter(({ ok }) => !ok)).toEqual([]);
+    if (act.predict !== null) expect(expectedAnswers(act)).toEqual([report.result.truth]);
+    expect(report.ledger.unaccounted).toBe(0);
+    // The textbook claims that this act is meant to measure.
+    const claimed = claims.filter(({ acts: [best] }) => best === act.id);
+    expect(claimed.filter(({ measured }) => measured(report.result) === null)).toEqual([]);
+  },
+);
 
 test.each([2, 3, 40])(
   "with %i cities a fast clock costs everybody else's votes, never its own",

@@ -4,6 +4,11 @@ import type { NameOf } from "../site/names";
 
 const maxNamed = 2;
 
+/** What an `op` step asks for, such as "set the price". */
+export function describeWrite(request: HandStep["request"]): string {
+  return request?.fallback === undefined ? "send a request" : `set the ${request.key}`;
+}
+
 /** Says whose turn it is. Null once everybody has done the step. */
 export function describeHandStep(step: HandStep, nameOf: NameOf): string | null {
   const pending = pendingIn(step).map(nameOf);
@@ -14,5 +19,8 @@ export function describeHandStep(step: HandStep, nameOf: NameOf): string | null 
     isolate: `Waiting for ${who} to go offline.`,
     restart: `Waiting for ${who} to come back.`,
     heal: `Waiting for ${who} to reconnect.`,
+    promote: `Waiting for ${who} to promote a replica.`,
+    op: `Waiting for ${who} to ${describeWrite(step.request)}.`,
+    resolve: `Waiting for ${who} to resolve the conflict.`,
   }[step.do];
 }

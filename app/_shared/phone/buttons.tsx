@@ -61,7 +61,7 @@ export function FooterButton({
 }
 
 /** A student who is still tapping Vote needs this long to notice that the page has changed. */
-const noticePromptMs = 1_500;
+export const noticePromptMs = 1_500;
 
 /** Asks the lab to do a step for the student. `isMain` if they have no better way to do it. */
 export function AssistButton({

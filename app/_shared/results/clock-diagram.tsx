@@ -83,12 +83,14 @@ function labelPosition(i: number, count: number, x: number): readonly [number, "
   return i === count - 1 ? [306, "end"] : [x, "middle"];
 }
 
-/** ":05", or ":05.3" where whole seconds would not tell the moments apart. */
+/** ":05", or ":05.3" where whole seconds would not tell the moments apart. Minutes appear if they differ. */
 function formatSeconds(ms: number, all: readonly Moment[]): string {
   const whole = all.map(({ atMs }) => Math.floor(atMs / 1000));
   const areDistinct = new Set(whole).size === all.length;
   const seconds = (ms / 1000) % 60;
+  const spansMinutes = new Set(whole.map((second) => Math.floor(second / 60))).size > 1;
+  const minute = spansMinutes ? Math.floor(ms / 60_000) % 60 : "";
   return areDistinct
-    ? `:${String(Math.floor(seconds)).padStart(2, "0")}`
-    : `:${(Math.floor(seconds * 10) / 10).toFixed(1).padStart(4, "0")}`;
+    ? `${minute}:${String(Math.floor(seconds)).padStart(2, "0")}`
+    : `${minute}:${(Math.floor(seconds * 10) / 10).toFixed(1).padStart(4, "0")}`;
 }

@@ -28,6 +28,7 @@ const ReviewScene = lazyComponent(async () => (await import("./takeaway-scene"))
 /** Loaded lazily, because only merge lessons need the exercise runner. */
 const MergeScene = lazyComponent(async () => (await import("./merge-scene")).MergeScene);
 const EditScene = lazyComponent(async () => (await import("./tasks/edit-scene")).EditScene);
+const OperatorScene = lazyComponent(async () => (await import("./operator-scene")).OperatorScene);
 const SeatOffer = lazyComponent(async () => (await import("./seat-offer")).SeatOffer);
 
 /** What Details opens on instead of its overview: the shared page, or one key under every merge rule. */
@@ -80,6 +81,21 @@ export function CurrentScene({
     case "close-tab":
     case "go-offline":
       return <PromptScene prompt={scene} view={view} footer={footer} seat={seat} />;
+    case "operator": {
+      const request = view.snapshot?.lesson?.act?.byHand?.request;
+      return (
+        request && (
+          <OperatorScene
+            key={request.id}
+            request={request}
+            view={view}
+            seat={seat}
+            nameOf={nameOf}
+            footer={footer}
+          />
+        )
+      );
+    }
     case "missed-act":
       return (
         view.missedAct && (

@@ -1,4 +1,5 @@
 import { isTaskOpen } from "@/lib/lesson/task-actions";
+import { isOperatorVerb } from "@/lib/protocol/lab/hand-step";
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LostWrite } from "@/lib/protocol/lab/seat";
 import type { RunningSeat } from "@/lib/session/view-model";
@@ -9,6 +10,7 @@ type Scene =
   | "missed-act"
   | "close-tab"
   | "go-offline"
+  | "operator"
   | "down"
   | "paused"
   | "frozen"
@@ -38,6 +40,7 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   if (view.lab.frozen) return "frozen";
   const prompt = view.act?.prompt;
   if (prompt === "close-tab" || prompt === "go-offline") return prompt;
+  if (isOperatorVerb(prompt)) return "operator";
   // During an act it is offered in the footer instead. Afterwards, only bad news is worth a screen.
   if ((view.missedAct?.lost || view.missedAct?.undelivered) && view.act === null) return "missed-act";
   if (view.snapshot?.lesson?.isOver === true) return "lesson-over";

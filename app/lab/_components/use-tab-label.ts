@@ -8,6 +8,9 @@ const requests = {
   "close-tab": "Close this tab",
   "go-offline": "Go offline",
   reconnect: "Reconnect",
+  promote: "Promote a replica",
+  op: "Your turn",
+  resolve: "Resolve the conflict",
 } as const;
 
 /** A data URL, because a page that is offline has to show it too. */

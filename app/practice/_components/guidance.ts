@@ -34,5 +34,8 @@ export function instructionFor(lab: LabSnapshot, students: readonly Student[]): 
     isolate: `Turn off Wi-Fi for ${who}${watch}.`,
     restart: `Press “Restart my city” in ${who}.`,
     heal: `Turn Wi-Fi back on for ${who}.`,
+    promote: `${who} is on call. Choose a replica in that tab.`,
+    op: `Enter a value in ${who}, and save it.`,
+    resolve: `Resolve the conflict in ${who}.`,
   }[byHand.do];
 }

@@ -1,9 +1,11 @@
 import { hasSharedCities } from "@/app/_shared/lab/attendance";
+import { describeWrite } from "@/app/_shared/lab/hand-step";
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import { WorldMap } from "@/app/_shared/map/world-map";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { useTicking } from "@/app/_shared/ui/use-store";
+import { capitalise } from "@/lib/protocol/format";
 import type { HandStep } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, Outage, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { withTraffic } from "./link-traffic";
@@ -36,6 +38,24 @@ const wording: Readonly<
     done: "returned, with the same disk",
     timeout: "The lesson continues",
   },
+  promote: {
+    who: "Are you on call?",
+    ask: "Promote a replica.",
+    done: "decided",
+    timeout: "The lab does it for you",
+  },
+  op: {
+    who: "Is it your turn?",
+    ask: "Send a request.",
+    done: "decided",
+    timeout: "The lab does it for you",
+  },
+  resolve: {
+    who: "Is it your turn?",
+    ask: "Resolve the conflict.",
+    done: "decided",
+    timeout: "The lab does it for you",
+  },
   heal: {
     who: "Are you offline?",
     ask: "Reconnect now.",
@@ -46,13 +66,14 @@ const wording: Readonly<
 
 /** The two headline lines: who is being asked, and what they should do. */
 export function requestLines(
-  { do: verb, sites, done }: HandStep,
+  { do: verb, request, sites, done }: HandStep,
   lab: LabSnapshot,
 ): readonly [string, string] {
   if ((verb === "heal" || verb === "restart") && sites.every((site) => done.includes(site)))
     return ["Everybody is back.", "Keep your page open."];
   const [only, ...others] = sites;
-  const { who, ask } = wording[verb];
+  const { who } = wording[verb];
+  const ask = verb === "op" ? `${capitalise(describeWrite(request))}.` : wording[verb].ask;
   const city = only === undefined || others.length > 0 ? null : namesOfClass(lab)(only);
   if (!hasSharedCities(lab)) return [city === null ? who : `Are you ${city}?`, ask];
   // Only the student who runs the site should act, not the clients in the same city.

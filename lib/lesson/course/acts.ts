@@ -2,13 +2,10 @@
 
 import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, afterFirstWrites, type Question } from "../bundled/bundled-lesson";
-import type { PlaceholderName } from "../schema";
+import { byHand, primaryGoesOffline, setPrice } from "./steps";
 
 const vote = { do: "vote", ask: "Pizza on Friday?", by: "site" } as const;
 const watchPrice = { do: "none", ask: "What does it cost?" } as const;
-
-const setPrice = (session: string, site: PlaceholderName, value: number) =>
-  ({ do: "op", session, site, op: { f: "put", key: "price", value } }) as const;
 
 /** A 1.2 s round trip, exaggerated so that students can feel it. */
 const farPrimary = { do: "link", from: "$leader", to: "$replicas", delayMs: 600 } as const;
@@ -26,25 +23,28 @@ export const readsDuringFailover: ActInput = {
     readFrom: "local",
     route: "local",
     detector: { heartbeatMs: 1000, timeoutMs: 10_000 },
+    // Otherwise the offline primary would serve its own city until its lease ran out, and hide the outage.
+    guard: { replicas: 1, maxLagMs: 2000 },
   },
   cities: 5,
   task: { do: "write", ask: "Write a line, and keep reading.", by: "site" },
   traffic: { ratePerSec: 10 },
   say: {
     predict: "Our replicas are hot standbys: you read from the nearest one. Writes still go to the primary.",
-    break: "Write a few lines. The primary is about to crash, and today the failover will take ten seconds.",
-    see: "Until a replica is promoted, can you write a line? Can you still read the others?",
+    break:
+      "The primary is offline, and today the failover takes ten seconds. Can you write a line? Can you still read the others?",
+    see: "What could you still do while there was no primary?",
     explain:
       "Replicas answer reads without the primary, so the service was read-only rather than down. Such reads can be stale.",
   },
   predict: {
-    ask: "You read from the nearest replica, and the primary crashes. What works until the failover is done?",
+    ask: "You read from the nearest replica, and the primary goes offline. What works until the failover is done?",
     answers: ["Nothing", "Reads, but not writes"],
     whyNot: ["A replica answers reads without asking the primary.", ""],
     truth: { metric: "readsWhileDown", upTo: [0, 1_000_000] },
   },
-  break: [{ ...afterFirstWrites, do: "crash", site: "$leader" }],
-  seeMs: 16_000,
+  break: primaryGoesOffline(16_000),
+  seeMs: 4000,
   result: "failover",
   takeaway: takeawayFor("hot-standby"),
   expect: [
@@ -198,10 +198,10 @@ export const keptConflict: ActInput = {
   task: watchPrice,
   say: {
     predict:
-      "Now we run CouchDB. During a partition, one branch will set the price to 12, and another to 15.",
+      "Now we run CouchDB. During a partition, two of you will each set a price. Afterwards, a third has the last word.",
     break:
       "Compare prices with the other side. After the heal, every city shows the same one. Where is the other?",
-    see: "The shop’s manager has read both versions, and settled on 14. Look at your price.",
+    see: "The shop’s manager has decided. Look at your price.",
     explain:
       "CouchDB shows one version and keeps the other as a conflict. It stays hidden until a person or a program resolves it.",
   },
@@ -213,10 +213,10 @@ export const keptConflict: ActInput = {
   },
   break: [
     { afterMs: 2000, do: "partition", groups: [["$few"]] },
-    { afterMs: 2000, ...setPrice("first-branch", "$few", 12) },
-    { afterMs: 2000, ...setPrice("next-branch", "$many", 15) },
+    { afterMs: 2000, ...setPrice("first-branch", "$few", 12), byHand },
+    { afterMs: 2000, ...setPrice("next-branch", "$many", 15), byHand },
     { afterMs: 6000, do: "heal" },
-    { afterMs: 10_000, do: "resolve", site: "$leader", key: "price", value: 14 },
+    { afterMs: 10_000, do: "resolve", site: "$all", key: "price", value: 14, byHand },
   ],
   harmless: true,
   seeMs: 6000,

@@ -24,6 +24,13 @@ import {
   singleThreadReplay,
   writeAnywhere,
 } from "./acts";
+import {
+  withClosedTabs,
+  withOfflineAddress,
+  withOfflinePrimary,
+  withStudentOnCall,
+  withStudentsPrices,
+} from "./by-hand";
 
 /** An act of another lesson. `intro` replaces an opening line that follows on from a different act. */
 function from({ lesson }: BundledLesson, id: string, intro?: string): ActInput {
@@ -50,7 +57,7 @@ const outlines: readonly Lecture[] = [
     ],
     acts: [
       from(activePassiveOrActiveActive, "one-server"),
-      from(fiveNines, "a-copy-by-hand"),
+      withStudentOnCall(from(fiveNines, "a-copy-by-hand")),
       from(
         handsOn,
         "close-the-tab",
@@ -87,8 +94,8 @@ const outlines: readonly Lecture[] = [
       from(ownWrites, "missing"),
       from(ownWrites, "bring-a-token"),
       singleThreadReplay,
-      from(routing, "by-name"),
-      from(standbys, "cold-standby"),
+      withOfflineAddress(from(routing, "by-name")),
+      withOfflinePrimary(from(standbys, "cold-standby")),
       gitlab2017.act,
     ],
   },
@@ -117,11 +124,7 @@ const outlines: readonly Lecture[] = [
       ),
       from(offlineText, "same-typo"),
       {
-        ...from(
-          clocks,
-          "old-price",
-          "Back to last-write-wins. One branch of a shop sets a price. A moment later, another branch changes it.",
-        ),
+        ...withStudentsPrices(from(clocks, "old-price")),
         minutes: 5,
         takeaway: takeawayFor("clock-skew"),
       },
@@ -161,8 +164,8 @@ const outlines: readonly Lecture[] = [
       from(quorums, "they-meet"),
       from(quorums, "the-smaller-side"),
       from(consensus, "leader-with-the-few"),
-      from(consensus, "four-lose-two"),
-      from(consensus, "five-lose-two"),
+      withClosedTabs(from(consensus, "four-lose-two")),
+      withClosedTabs(from(consensus, "five-lose-two")),
       chooseArchitecture,
     ],
   },

@@ -5,6 +5,7 @@ import { actLoadSchema } from "./act-load";
 import { concurrentWritesSchema } from "./concurrent-writes";
 import { primaryChangeFields, readBackFields } from "./episodes";
 import { figureNames } from "./figures";
+import { handVerbs, operatorRequestSchema } from "./hand-step";
 import { measureNames } from "./measures";
 import { cityLatencySchema, mechanismSchema, writtenValueSchema } from "./mechanism";
 import { pictureNames } from "./pictures";
@@ -70,9 +71,10 @@ export type TimedFailover = z.infer<typeof failoverSchema>;
 
 /** A step that waits for students. `done` lists those of `sites` for which it has happened. */
 const handStepSchema = z.object({
-  do: z.enum(["crash", "restart", "isolate", "heal"]),
+  do: z.enum(handVerbs),
   sites: z.array(siteIdSchema),
   done: z.array(siteIdSchema),
+  request: z.optional(operatorRequestSchema),
 });
 export type HandStep = z.infer<typeof handStepSchema>;
 
@@ -90,6 +92,8 @@ const inconclusiveSchema = z.enum([
   "wrong-fault",
   /** No two sides of the partition both wrote and then met again, so there was nothing to merge. */
   "nothing-to-merge",
+  /** The writes that were meant to conflict had the same value. */
+  "same-value",
   /** Nobody made the requests that the question is about. */
   "no-requests",
   /** Sites left or returned outside the plan, which may have changed the outcome. */

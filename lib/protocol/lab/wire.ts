@@ -11,6 +11,7 @@ import { type SessionToken, sessionTokenSchema } from "../session-token";
 import type { TraceEvent } from "../trace";
 import type { TraceLine, TraceReply } from "../trace-summary";
 import type { ApiError } from "./api-error";
+import type { Decision } from "./hand-step";
 import type { HandStep, MergeAttempt } from "./lesson";
 import { type AssignmentUpdate, type MissedAct, type PrivateSeatState, seatAssignmentSchema } from "./seat";
 import { textItemSchema } from "./sentence";
@@ -204,6 +205,8 @@ export type LabClientEvents = {
   "missed-act": (pod: PodId, answer: (reply: { readonly act: MissedAct | null }) => void) => void;
   /** The student cannot carry out the present `byHand` step, and asks the lab to do it. */
   assist: (verb: HandStep["do"]) => void;
+  /** Answers the operator request with this id. */
+  decide: (request: string, choice: Decision, answer: (isAccepted: boolean) => void) => void;
   /** Asks the teacher for a site that the seat's private state offers under `recovery`. */
   "request-seat": (site: SiteId) => void;
   /** The site's copy of the shared page, whenever it has changed. */

@@ -1,6 +1,7 @@
 import { operationOf } from "../../lesson/tasks";
 import { every } from "../../net/timing";
 import type { ApiError } from "../../protocol/lab/api-error";
+import { decisionSchema } from "../../protocol/lab/hand-step";
 import type { SeatAssignment } from "../../protocol/lab/seat";
 import type { ClaimReply } from "../../protocol/lab/wire";
 import { unserved } from "../../protocol/operation";
@@ -149,6 +150,11 @@ export function createActiveSeat(
       // A student who has voted offline may ask to come back while others are still being asked to leave.
       const verb = voting !== undefined && presenter.view()?.offline ? "heal" : byHand?.do;
       if (verb !== undefined) connection.assist(verb);
+    },
+    async decide(choice) {
+      const request = feed.snapshot()?.lesson?.act?.byHand?.request;
+      if (request === undefined || !decisionSchema.safeParse(choice).success) return false;
+      return (await connection.decide(request.id, choice)) ?? false;
     },
     setConnected(isConnected) {
       if (isConnected) connection.open();

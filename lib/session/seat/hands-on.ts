@@ -10,6 +10,9 @@ const prompts = {
   isolate: "go-offline",
   restart: "reconnect",
   heal: "reconnect",
+  promote: "promote",
+  op: "op",
+  resolve: "resolve",
 } as const;
 
 /** The manual step requested of this student. An offline phone gets no messages, so it times the prompt locally. */

@@ -159,6 +159,7 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
     answer: async (index) => (await activeSeat()?.answer(index)) ?? false,
     requestSeat: (site) => activeSeat()?.requestSeat(site),
     tried: async (tried) => (await activeSeat()?.tried(tried)) ?? false,
+    decide: async (choice) => (await activeSeat()?.decide(choice)) ?? false,
     assist: () => activeSeat()?.assist(),
     setConnected: (isConnected) => activeSeat()?.setConnected(isConnected),
     dismissMissedAct: () => activeSeat()?.dismissMissedAct(),

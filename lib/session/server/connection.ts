@@ -10,6 +10,7 @@ import {
 import { type FaultState, faultStateSchema } from "../../protocol/fault-state";
 import { type PodId, podIdSchema, siteIdSchema } from "../../protocol/ids";
 import type { ApiError } from "../../protocol/lab/api-error";
+import type { Decision } from "../../protocol/lab/hand-step";
 import type { MergeAttempt } from "../../protocol/lab/lesson";
 import {
   type AssignmentUpdate,
@@ -110,6 +111,7 @@ export type Connection = {
   readonly missedAct: (pod: PodId) => Promise<{ readonly act: MissedAct | null } | null>;
   /** Asks the lab to carry out the student's hands-on step. */
   readonly assist: LabClientEvents["assist"];
+  readonly decide: (request: string, choice: Decision) => Promise<boolean | null>;
   readonly requestSeat: LabClientEvents["request-seat"];
   /** Obtains a new incarnation number for a restart. */
   readonly incarnate: () => Promise<number | null>;
@@ -239,6 +241,8 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
       call(z.int(), (answer) => control.emit("late-trace", pod, batch.lines, batch.rows, answer)),
     missedAct: (pod) => call(missedReplySchema, (answer) => control.emit("missed-act", pod, answer)),
     assist: (verb) => void (control.connected && control.emit("assist", verb)),
+    decide: (request, choice) =>
+      call(z.boolean(), (answer) => control.emit("decide", request, choice, answer)),
     requestSeat: (site) => void (control.connected && control.emit("request-seat", site)),
     incarnate: () => call(z.int().check(z.gte(1)), (answer) => control.emit("incarnate", answer)),
     rejoin: () => call(rejoinSchema, (answer) => control.emit("rejoin", answer)),

@@ -1,3 +1,4 @@
+import { candidatesIn } from "../../coordinator/candidates";
 import { repairsOf } from "../../faults/reducer";
 import type { Recording } from "../../formats/export/formats";
 import type { ActMetrics } from "../../history/act/act-metrics";
@@ -9,6 +10,7 @@ import { err, ok, type Result } from "../../kernel/result";
 import { offlineForMs } from "../../lesson/by-hand";
 import { conduct } from "../../lesson/conductor";
 import type { Formation } from "../../lesson/formation";
+import { asksToPromote } from "../../lesson/operator";
 import { turnMsOf } from "../../lesson/pace";
 import { resultOf, watchedUntilMs } from "../../lesson/result";
 import { planOfRun } from "../../lesson/runs";
@@ -173,7 +175,8 @@ function simulateAct(
   room.begin(taskOf(act));
   dispatch({ type: "next", atMs: atMs(), here });
   while (state.run?.step !== "explain" && atMs() < maxDurationMs) {
-    dispatch({ type: "tick", atMs: atMs(), progress: { ...watch.progress(), turnMs } });
+    const candidates = asksToPromote(act) ? candidatesIn(world.coordinator.snapshot()) : undefined;
+    dispatch({ type: "tick", atMs: atMs(), progress: { ...watch.progress(), turnMs, candidates } });
     world.schedule.runUntil(atMs() + tickMs);
     look?.(state, snapshot);
   }

@@ -38,6 +38,8 @@ export type Conductor = {
   readonly tried: (seat: SeatId, act: string, tried: MergeAttempt) => Promise<boolean>;
   /** A student asks the lab to carry out the present `byHand` step for their site. */
   readonly assist: (site: SiteId, verb: string) => void;
+  /** Returns whether the operator's decision was accepted. */
+  readonly decide: (event: LessonEventOf<"decide">) => Promise<boolean>;
   /** Resolves once an act that has just ended has its result, so that a report fetched right after Next includes it. */
   readonly measured: () => Promise<void>;
   readonly close: () => void;
@@ -251,6 +253,13 @@ export function createConductor(options: ConductorOptions): Conductor {
     });
   }
 
+  async function decide(event: LessonEventOf<"decide">): Promise<boolean> {
+    if (log.state().frozen || currentPod()?.isComplete() !== true) return false;
+    // The deadline may have passed, or the chosen replica failed, since the last tick.
+    void advance();
+    return (await dispatch(event)) !== null;
+  }
+
   return {
     async run(command) {
       if (isForming(command)) await waitWhile(hasPendingArrivals, arriveByMs);
@@ -264,6 +273,7 @@ export function createConductor(options: ConductorOptions): Conductor {
       (await dispatchIn(act, { type: "tried", seat, act, tried })) &&
       classState().lessonState.written[act]?.[seat] !== undefined,
     assist: (site, verb) => void inTurn(() => dispatch({ type: "assist", site, do: verb })),
+    decide: (event) => inTurn(() => decide(event)),
     measured: () => waitWhile(isResultPending, measuredByMs),
     close() {
       isClosed = true;

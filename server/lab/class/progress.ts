@@ -1,13 +1,17 @@
+import { candidatesIn } from "../../../lib/coordinator/candidates";
 import { mergesSides } from "../../../lib/lesson/blockers";
+import { asksToPromote } from "../../../lib/lesson/operator";
 import { turnMsOf } from "../../../lib/lesson/pace";
 import type { Progress } from "../../../lib/lesson/state";
+import { timesAsked } from "../../../lib/lesson/turns";
 import { everySiteWrites } from "../../../lib/protocol/deciders";
 import type { Pod } from "../../pod/pod";
 import { type LabState, podOf } from "../state";
 
 /** The status of the current run's pod, which the lesson checks before each step. */
 export function progressOf(pod: Pod, lab: LabState): Progress {
-  const { view, sites } = pod.coordinator.snapshot();
+  const coordinator = pod.coordinator.snapshot();
+  const { view, sites } = coordinator;
   const run = lab.class?.lessonState.run;
   const act = lab.class?.lesson.acts[run?.index ?? -1];
   const isUnderWay = act !== undefined && run?.isPlayed === true && run.step !== "explain";
@@ -16,6 +20,8 @@ export function progressOf(pod: Pod, lab: LabState): Progress {
   const turnMs = act && turnMsOf(act, view.cluster.mode, students);
   return {
     ...(turnMs !== undefined && { turnMs }),
+    ...(act && asksToPromote(act) && { candidates: candidatesIn(coordinator) }),
+    ...(lab.class && { timesAsked: timesAsked(lab.class.lesson, lab.class.lessonState) }),
     leader: view.primary,
     isReady: pod.isOperational(),
     // A fault that waits for the class's writes must not be set off by background traffic.

@@ -1,6 +1,7 @@
 import { connectedComponents } from "@/lib/faults/sides";
 import { exclusiveItemOf, hasActions } from "@/lib/lesson/task-actions";
 import { tasks } from "@/lib/lesson/tasks";
+import type { Decision, OperatorRequest } from "@/lib/protocol/lab/hand-step";
 import { type HandStep, type LessonSnapshot, pendingIn } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { Phone } from "./phone";
@@ -22,6 +23,8 @@ export const unruly = {
   jumps: 0.05,
   /** Asked to close the tab or go offline. The others do it within 2 to 10 s. */
   request: { ignore: 0.1, assist: 0.15 },
+  /** Asked to decide: answers after 20 to 45 s, or picks the stalest replica or the price that everybody picks. */
+  decision: { late: 0.1, bad: 0.25 },
   /** The tab dies without shutting its site down. */
   closesUncleanly: 0.15,
   /** After 2 to 8 s, after 1 to 3 minutes, or not at all. The others return when they are asked to. */
@@ -41,6 +44,7 @@ export const obedient: Habits = {
   ignoresBlockers: 0,
   jumps: 0,
   request: { ignore: 0, assist: 0 },
+  decision: { late: 0, bad: 0 },
   closesUncleanly: 0,
   returns: { early: 0, late: 0, never: 0 },
 };
@@ -117,12 +121,25 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
     }
   }
 
-  function obey(request: HandStep["do"]): void {
+  function obey({ do: verb, request }: HandStep): void {
     const response = dice.pick(habits.request);
     if (response === "ignore") return;
     touchedMs = time.now();
-    if (response === null && (request === "crash" || request === "isolate")) leave(request);
-    else phone.tab()?.uplink.emit("assist", [request]);
+    if (response === null && (verb === "crash" || verb === "isolate")) leave(verb);
+    else if (response !== null || request === undefined || !decide(request))
+      phone.tab()?.uplink.emit("assist", [verb]);
+  }
+
+  /** False if there is nothing to choose. */
+  function decide(request: OperatorRequest): boolean {
+    const habit = dice.pick(habits.decision);
+    const choice = choiceFor(request, habit === "bad");
+    if (choice === undefined) return false;
+    const tab = phone.tab();
+    tab?.timing.after(habit === "late" ? dice.seconds(20, 45) : 0, () =>
+      tab.uplink.emit("decide", [request.id, choice]),
+    );
+    return true;
   }
 
   function haveAccidents(): void {
@@ -178,7 +195,7 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
     // Of several students in a city, only the one who runs its site is asked.
     const isClient = phone.presentForMs() > 0 && phone.tab()?.site() === null;
     const request =
-      !isClient && act?.byHand && pendingIn(act.byHand).includes(phone.site) ? act.byHand.do : null;
+      !isClient && act?.byHand && pendingIn(act.byHand).includes(phone.site) ? act.byHand : null;
     const blocker = mood.heedsBlockers ? act?.blockedBy : undefined;
     if (delays.isDue("write", blocker === "needs-writes", 2, 8)) mood.abstains = false;
     const hasTask = act?.step === "predict" ? !mood.hasAnswered : isVoting(act) && !mood.abstains;
@@ -197,6 +214,13 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
     if (screen !== null) work(screen);
     if (phone.tab() !== null) haveAccidents();
   };
+}
+
+const obviousPrice = 10;
+
+function choiceFor({ candidates = [], fallback }: OperatorRequest, isBad: boolean): Decision | undefined {
+  if (fallback !== undefined) return isBad ? obviousPrice : fallback;
+  return candidates.toSorted((a, b) => b.lsn - a.lsn).at(isBad ? -1 : 0)?.site;
 }
 
 /** Reaction times. `isDue` is true once, when its condition has held for a random number of seconds. */

@@ -1,0 +1,121 @@
+/** Turns acts whose steps the lab injects into ones that students carry out, seconds apart. */
+
+import { must } from "../../kernel/assert";
+import { type ActInput, afterFirstWrites } from "../bundled/bundled-lesson";
+import { byHand, primaryGoesOffline, setPrice } from "./steps";
+
+const questionOf = ({ predict }: ActInput) => must(predict, "the act's question");
+
+export function withStudentOnCall(act: ActInput): ActInput {
+  return {
+    ...act,
+    figures: ["downtime", "operator-time", "lost-writes"],
+    say: {
+      predict: "Now we have replicas, but failover is manual. One of you is on call, and has to promote one.",
+      break: "Keep voting. Without a primary, nobody can write until the operator has promoted a replica.",
+      see: "The replicas were running all along. What were we waiting for?",
+      explain:
+        "A replica does not end an outage by itself. A recovery target must allow time to notice and to decide.",
+    },
+    break: [
+      // One replica lags, so that the operator's choice matters. With more delay, late replies would restart the outage clock.
+      { do: "link", from: "$leader", to: "$random", oneWay: true, delayMs: 400 },
+      { ...afterFirstWrites, do: "crash", site: "$leader", byHand },
+      // The alert follows the failure timeout.
+      { afterMs: 3500, do: "promote", site: "$replicas", byHand },
+      { afterMs: 6000, do: "restart", site: "$leader", byHand },
+    ],
+    seeMs: 4000,
+    expect: [{ metric: "downMs", atLeast: 3200 }],
+  };
+}
+
+/** The TTL runs from a client's first request, so it has to outlast the student's deadline and the failover. */
+export function withOfflineAddress(act: ActInput): ActInput {
+  return {
+    ...act,
+    cluster: { ...act.cluster, route: { dnsTtlMs: 30_000 } },
+    say: {
+      ...act.say,
+      predict:
+        "Your phone finds the primary through DNS, and caches the address for 30 seconds. That is the TTL, or time to live.",
+      break:
+        "The primary is offline, and a replica is promoted within seconds. Keep voting: when does your phone find it?",
+      see: "How much longer than the failover did you wait?",
+    },
+    predict: {
+      ...questionOf(act),
+      whyNot: [
+        "Your phone still uses the old primary’s address.",
+        "",
+        "After 30 seconds your phone looks the name up again.",
+      ],
+      truth: { metric: "customersWaitMs", upTo: [5500, 45_000, 3_600_000] },
+    },
+    break: [
+      { afterMs: 4000, do: "isolate", site: "$leader", byHand: { withinMs: 15_000 } },
+      { afterMs: 32_000, do: "heal", byHand },
+    ],
+    seeMs: 3000,
+    expect: [
+      { metric: "customersWaitMs", atLeast: 8000, atMost: 40_000 },
+      { metric: "failovers", equals: 1 },
+    ],
+  };
+}
+
+export function withOfflinePrimary(act: ActInput): ActInput {
+  return {
+    ...act,
+    say: {
+      ...act.say,
+      break: `The primary is offline. ${act.say.see}`,
+      see: "Compare the total with the one before the outage. Is every vote still there?",
+    },
+    predict: {
+      ...questionOf(act),
+      ask: "We detect a failure within three seconds. When does a cold standby take over?",
+    },
+    break: primaryGoesOffline(22_000),
+    seeMs: 4000,
+  };
+}
+
+/** The skew exceeds the time that the second student is given. */
+export function withStudentsPrices(act: ActInput): ActInput {
+  return {
+    ...act,
+    say: {
+      ...act.say,
+      predict:
+        "Back to last-write-wins. Two of you run branches of a shop. One sets a price, and then the other changes it.",
+      break: "The first branch’s clock is 45 seconds fast. Watch the price in your city.",
+    },
+    predict: {
+      ...questionOf(act),
+      ask: "A branch whose clock is 45 seconds fast sets a price. Seconds later, another changes it. Which price wins?",
+      answers: ["The newer one", "The older one"],
+    },
+    break: [
+      { do: "clock", site: "$random", skewMs: 45_000 },
+      { afterMs: 2000, ...setPrice("first-branch", "$random", 80), byHand },
+      { afterMs: 3000, when: { saved: 1, byMs: 8000 }, ...setPrice("next-branch", "$leader", 95), byHand },
+    ],
+  };
+}
+
+/** The follower goes first. Otherwise it could be elected while its student is still reading the request. */
+export function withClosedTabs(act: ActInput): ActInput {
+  return {
+    ...act,
+    say: {
+      ...act.say,
+      break: "One follower is gone, and the leader still has a majority. The leader is next.",
+      explain: `${act.say.explain} Reopen your tabs now.`,
+    },
+    break: [
+      { ...afterFirstWrites, do: "crash", site: "$random", byHand },
+      { afterMs: 4000, do: "crash", site: "$leader", byHand },
+    ],
+  };
+}

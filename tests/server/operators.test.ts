@@ -1,0 +1,129 @@
+import { expect, test } from "vitest";
+import { must } from "@/lib/kernel/assert";
+import type { Decision, OperatorVerb } from "@/lib/protocol/lab/hand-step";
+import type { Phone } from "../soak/class/phone";
+import type { Room } from "../soak/class/room";
+import { obedient } from "../soak/class/student";
+import { askedTo, inActOf, play, resultOf } from "./in-act";
+
+const passive = { ...obedient, request: { ignore: 1, assist: 0 } };
+
+const send = (phone: Phone, request: string, choice: Decision) =>
+  must(phone.tab(), "an open tab").uplink.call<boolean>("decide", request, choice);
+
+/** Starts the act with students who leave every request to the test. */
+function started(lesson: string, id: string, script: (room: Room) => Promise<void>, students = 4) {
+  return inActOf(
+    lesson,
+    id,
+    async (room) => {
+      await room.press({ do: "next" });
+      await script(room);
+    },
+    students,
+    passive,
+  );
+}
+
+async function nextRequest(room: Room, verb: OperatorVerb) {
+  await room.until(() => room.act()?.byHand === undefined, 60_000);
+  const phone = await askedTo(room, verb);
+  const request = must(room.act()?.byHand?.request, "a request");
+  return { ...request, phone, decide: (choice: Decision) => send(phone, request.id, choice) };
+}
+
+test("[L24] [L25] only the asked student decides, once, in time and with a valid value, across a restart", () =>
+  started("lecture-3", "kept-conflict", async (room) => {
+    const firstId = `${room.act()?.round}/1`;
+    for (const phone of room.phones) expect(await send(phone, firstId, 1)).toBe(false);
+    const first = await nextRequest(room, "op");
+    expect(first.id).toBe(firstId);
+    for (const other of room.phones.filter((phone) => phone !== first.phone))
+      expect(await send(other, first.id, 2)).toBe(false);
+    for (const bad of [-1, 10_000, 0.001, "free", "tokyo"]) expect(await first.decide(bad)).toBe(false);
+    expect(await send(first.phone, "0/1", 3)).toBe(false);
+    expect(await Promise.all([first.decide(7.5), first.decide(8)])).toEqual([true, false]);
+
+    const ignored = await nextRequest(room, "op");
+    const third = await nextRequest(room, "resolve");
+    expect(await ignored.decide(9)).toBe(false);
+    room.server.inject({ kind: "crash", forMs: 2000 });
+    await room.time.sleep(8000);
+    expect([await first.decide(8), await third.decide(11)]).toEqual([false, true]);
+    const { truth, mechanism } = await resultOf(room);
+    expect(truth).toBe(0);
+    expect(mechanism).toMatchObject({ versions: [{ value: 7.5 }, { value: 15 }], resolution: { value: 11 } });
+    expect(new Set([first.phone, ignored.phone, third.phone]).size).toBe(3);
+    expect(room.snapshot().teacher?.say).toContain("Our operator settled on 11.");
+  }));
+
+test.each([
+  [20, { truth: null, inconclusive: "same-value" }],
+  [
+    30,
+    {
+      truth: 1,
+      values: [
+        { value: 20, outcome: "kept" },
+        { value: 30, outcome: "lost" },
+      ],
+    },
+  ],
+])("[L27] one student sets the price to 20, and a slow one to %i", (price, expected) =>
+  started("lecture-3", "old-price", async (room) => {
+    await (await nextRequest(room, "op")).decide(20);
+    const second = await nextRequest(room, "op");
+    await room.time.sleep(27_000);
+    await second.decide(price);
+    expect(await resultOf(room)).toMatchObject(expected);
+  }),
+);
+
+test("[L27] a slow operator prolongs the outage, and a stale replica loses writes", () =>
+  started("lecture-1", "a-copy-by-hand", async (room) => {
+    const primary = await askedTo(room, "crash");
+    primary.close(true);
+    const { candidates = [], decide } = await nextRequest(room, "promote");
+    const stalest = must(candidates.toSorted((a, b) => a.lsn - b.lsn)[0], "a replica").site;
+    await room.time.sleep(20_000);
+    expect([await decide(primary.site), await decide(1), await decide(stalest)]).toEqual([
+      false,
+      false,
+      true,
+    ]);
+    await (await askedTo(room, "restart")).reopen();
+    const result = await resultOf(room);
+    expect(result).toMatchObject({ truth: 1, failover: { to: stalest } });
+    expect(result.operatorMs).toBeGreaterThan(20_000);
+    expect(result.lostWrites).toBeGreaterThan(0);
+    expect(room.snapshot().teacher?.say).toMatch(/^Our operator promoted \w+, \d log entr\w+ behind/);
+  }));
+
+test("[L25] for a student who asks for help, the lab promotes the most advanced replica", () =>
+  started("lecture-1", "a-copy-by-hand", async (room) => {
+    (await askedTo(room, "crash")).close(false);
+    (await askedTo(room, "promote")).tab()?.uplink.emit("assist", ["promote"]);
+    await (await askedTo(room, "restart")).reopen();
+    expect((await resultOf(room)).operatorMs).toBeLessThan(5000);
+    expect(room.snapshot().teacher?.say).toMatch(/^The lab promoted \w+\./);
+  }));
+
+test("[L28] a follower that returns early does not show that two of four can elect a leader", () =>
+  started("lecture-4", "four-lose-two", async (room) => {
+    const follower = await askedTo(room, "crash");
+    follower.close(true);
+    await room.until(() => room.act()?.byHand === undefined, 10_000);
+    (await askedTo(room, "crash")).close(true);
+    await follower.reopen();
+    expect(await resultOf(room)).toMatchObject({ truth: null, inconclusive: "disturbed" });
+  }));
+
+test("two students who close their tabs seconds apart cause one election", () =>
+  inActOf(
+    "lecture-4",
+    "five-lose-two",
+    async (room) => {
+      expect(await play(room)).toMatchObject({ truth: 1, leaderChanges: 1 });
+    },
+    5,
+  ));
