@@ -319,6 +319,9 @@ function snapshotOf({ replica: { store, rule }, tombstoneGc, catchUp }: ActiveAc
     get receipts() {
       return store.receipts();
     },
+    get stamps() {
+      return rule === "lww" ? store.stamps() : [];
+    },
     get crdtEntries() {
       return rule === "crdt" ? store.crdtEntries() : [];
     },

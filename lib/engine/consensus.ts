@@ -29,6 +29,7 @@ import { answerPrimary, follow, lostTo, onCopy, onEntries, rejectStaleLeader } f
 import { propose, tickWaiting } from "./consensus/leader";
 import { mayReadHere, read, readHere } from "./consensus/reading";
 import { onEntriesReply, resume, ship, startRound, tickShipping } from "./consensus/shipping";
+import { snapshotOf } from "./consensus/snapshot";
 import {
   baseCopy,
   type Consensus,
@@ -59,10 +60,9 @@ import {
   endOf,
   flushTo,
   restartAt,
-  tailOf,
   truncate,
 } from "./log/log";
-import type { Mode, ModeSnapshot, RoleStatus } from "./mode";
+import type { Mode, RoleStatus } from "./mode";
 import { isFirstIncarnation, isMember, type Site } from "./site";
 import type { JournalRecord, Request } from "./types";
 
@@ -130,7 +130,7 @@ export function createConsensus(site: Site): Mode {
     // Under certification every site is a primary, and the log of one that follows may be behind.
     end: () => (state.stage.kind === "primary" ? endOf(log) : null),
     lostTo: (copy) => lostTo(state, copy),
-    snapshot: () => snapshotOf(state, shown.keys()),
+    snapshot: () => snapshotOf(state, shown.keys(), cannotWrite(state)),
     dataDigest: shown.digest,
     checkInvariants() {
       assertAppliedWithinLog(log);
@@ -321,26 +321,6 @@ function replay(state: Consensus, record: JournalRecord): void {
     default:
       unreachable(record);
   }
-}
-
-function snapshotOf(state: Consensus, keys: ModeSnapshot["keys"]): ModeSnapshot {
-  return {
-    lagOps: lagOf(state),
-    syncSet: [],
-    keys,
-    merges: {},
-    receipts: [],
-    seen: state.site.shadow,
-    cannotWrite: cannotWrite(state),
-    get entries() {
-      return tailOf(state.log);
-    },
-  };
-}
-
-function lagOf({ stage, log }: Consensus): number | null {
-  if (stage.kind === "primary") return 0;
-  return stage.kind === "replica" && stage.end !== null ? Math.max(0, stage.end - log.appliedLsn) : null;
 }
 
 /** The role of a consensus site, and why. */

@@ -2,6 +2,7 @@ import type { Configured, CoordinatorToSite } from "../protocol/coordination/mes
 import { isDecidedBySites } from "../protocol/deciders";
 import type { Mode } from "./mode";
 import { isJournalFlushed, type Site, sendToCoordinator, setTimer } from "./site";
+import type { EngineSnapshot } from "./types";
 
 type BeatReply = Extract<CoordinatorToSite, { type: "beat-reply" }>;
 
@@ -49,6 +50,7 @@ export function onBeatReply(site: Site, mode: Mode, reply: BeatReply): void {
   // The echoed time filters out replies meant for an earlier incarnation.
   if (sentMono !== reply.sentMono || reply.beat <= beats.lastAnswered) return;
   beats.lastAnswered = reply.beat;
+  beats.answeredMono = site.now.mono;
   for (const n of beats.sentMono.keys()) if (n <= reply.beat) beats.sentMono.delete(n);
   if (reply.beat < beats.grantsFrom) return;
   // Where the sites decide, nothing is granted from outside.
@@ -56,6 +58,7 @@ export function onBeatReply(site: Site, mode: Mode, reply: BeatReply): void {
     beats.granted = true;
     beats.challengedBy = null;
     beats.leaseUntil = sentMono + reply.leaseMs;
+    beats.leaseMs = reply.leaseMs;
     checkLeaseOnTick(site);
   }
   mode.onRecorded(reply.beat, reply.syncSet);
@@ -110,4 +113,23 @@ export function checkLeaseOnTick(site: Site): void {
 
 function isLeaseRunning({ beats, now }: Site): boolean {
   return beats.leaseUntil !== null && now.mono < beats.leaseUntil;
+}
+
+/** Allows for jitter, so that a display does not flicker. */
+const overdueAfterMs = 750;
+
+/** For display: whether a peer that was last heard at `mono` is not yet overdue. */
+export function isRecent({ now, view }: Site, mono: number | null): boolean {
+  return mono !== null && now.mono - mono < (view?.cluster.detector.heartbeatMs ?? 0) + overdueAfterMs;
+}
+
+export function heartbeatStatusOf(site: Site): Pick<EngineSnapshot, "lease" | "unansweredSec"> {
+  const { beats, now, view } = site;
+  const { answeredMono, leaseUntil, leaseMs } = beats;
+  if (answeredMono === null) return {};
+  const unansweredSec = isRecent(site, answeredMono) ? 0 : Math.round((now.mono - answeredMono) / 1000);
+  const isLeased = view?.cluster.fencing.some((kind) => kind === "lease-request" || kind === "lease-tick");
+  if (!isLeased || leaseUntil === null) return { unansweredSec };
+  const leftSec = Math.max(0, Math.ceil((leaseUntil - now.mono) / 1000));
+  return { unansweredSec, lease: { leftSec, fullSec: Math.ceil(leaseMs / 1000) } };
 }

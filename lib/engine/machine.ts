@@ -10,7 +10,7 @@ import type { View } from "../protocol/view";
 import { giveUp } from "./answer";
 import { advanceWork, finishWork } from "./capacity";
 import { createDecider, type Decider } from "./failover/decider";
-import { beat, checkLeaseOnTick, onBeatReply } from "./heartbeat";
+import { beat, checkLeaseOnTick, heartbeatStatusOf, onBeatReply } from "./heartbeat";
 import { createInvariantCheck } from "./invariants";
 import { compact } from "./journal";
 import { leadershipAfter, resumesAfterRestart } from "./leadership";
@@ -293,6 +293,15 @@ function snapshotOf(shell: Shell, monitor: EngineSnapshot["monitor"]): EngineSna
     get crdtEntries() {
       return modeSnapshot.crdtEntries ?? [];
     },
+    get classWrites() {
+      return modeSnapshot.classWrites;
+    },
+    get stamps() {
+      return modeSnapshot.stamps;
+    },
+    replication: modeSnapshot.replication,
+    ballot: modeSnapshot.ballot,
+    ...heartbeatStatusOf(site),
     lagOps: modeSnapshot.lagOps,
     leaseUntilMono: role === "primary" || role === "fenced" ? site.beats.leaseUntil : null,
     syncSet: modeSnapshot.syncSet,

@@ -35,7 +35,17 @@ export type ModeSnapshot = Pick<
   Partial<
     Pick<
       EngineSnapshot,
-      "diverged" | "degraded" | "owed" | "tombstones" | "versions" | "entries" | "crdtEntries"
+      | "diverged"
+      | "degraded"
+      | "owed"
+      | "tombstones"
+      | "versions"
+      | "entries"
+      | "crdtEntries"
+      | "replication"
+      | "classWrites"
+      | "ballot"
+      | "stamps"
     >
   >;
 

@@ -3,7 +3,7 @@ import type { SiteId } from "../protocol/ids";
 import { origin, type Position } from "../protocol/position";
 import type { SiteMessage, SiteMessageOf } from "../protocol/site/message";
 import type { View } from "../protocol/view";
-import { beat, isNamedPrimary, leads, voidGrants } from "./heartbeat";
+import { beat, isNamedPrimary, isRecent, leads, voidGrants } from "./heartbeat";
 import { compact } from "./journal";
 import {
   forwardAgain,
@@ -14,7 +14,15 @@ import {
   takeUnanswered,
 } from "./log/forwarding";
 import { memoizeVisibleKeys, storedKeys } from "./log/keys";
-import { applyThrough, assertAppliedWithinLog, endOf, flushTo, restartAt, tailOf } from "./log/log";
+import {
+  applyThrough,
+  assertAppliedWithinLog,
+  classWritesOf,
+  endOf,
+  flushTo,
+  restartAt,
+  tailOf,
+} from "./log/log";
 import type { Mode, ModeSnapshot } from "./mode";
 import { cannotWrite, standing, whyDetached } from "./primary-replica/accepting";
 import { applyFlushed, endPreparing, isDormant, prepareTenure, renewBase } from "./primary-replica/applying";
@@ -55,7 +63,7 @@ import { beginSync, isSync, onRecorded, propose, stageOf, whyDegraded } from "./
 import { archive } from "./primary-replica/tail";
 import { appendWithHistory, rewindTo } from "./primary-replica/tenures";
 import { type Site, send } from "./site";
-import type { JournalRecord, Request } from "./types";
+import type { JournalRecord, Replication, Request } from "./types";
 
 /** The mode of `single` and `active-passive`: one primary appends to a log, replicas follow it. */
 export function createPrimaryReplica(site: Site): Mode {
@@ -301,8 +309,10 @@ function isAcknowledgedAlone({ view }: Site): boolean {
 
 function snapshotOf(writer: PrimaryReplica, keys: ModeSnapshot["keys"]): ModeSnapshot {
   const { site, sync } = writer;
+  const replication = replicationOf(writer);
   return {
     lagOps: lagOf(writer),
+    replication,
     diverged: writer.detachment?.kind === "diverged" ? (whyDetached(writer)?.why ?? null) : null,
     syncSet: sync.recorded ?? [],
     keys,
@@ -311,9 +321,27 @@ function snapshotOf(writer: PrimaryReplica, keys: ModeSnapshot["keys"]): ModeSna
     seen: site.shadow,
     cannotWrite: cannotWrite(writer),
     degraded: whyDegraded(writer),
+    get classWrites() {
+      return classWritesOf(writer.log, replication.settledLsn);
+    },
     get entries() {
       return tailOf(writer.log);
     },
+  };
+}
+
+function replicationOf({ site, log, upstream, replicas, tenureEpoch }: PrimaryReplica): Replication {
+  if (tenureEpoch === null) {
+    const inContact = Number(isRecent(site, upstream.lastContactMono));
+    return { settledLsn: log.appliedLsn, replicas: null, upstream: upstream.site, inContact };
+  }
+  const progress = [...replicas.values()];
+  const inheritedLsn = (site.history.at(-1)?.beginLsn ?? 1) - 1;
+  return {
+    settledLsn: Math.max(inheritedLsn, ...progress.map(({ received }) => received.lsn)),
+    replicas: childrenOf(site).length,
+    upstream: null,
+    inContact: progress.filter(({ lastContactMono }) => isRecent(site, lastContactMono)).length,
   };
 }
 

@@ -29,6 +29,9 @@ type Beats = {
   /** When unanswered heartbeats were sent, by number; bounded. */
   readonly sentMono: Map<number, number>;
   lastAnswered: number;
+  /** When that answer arrived, and the length of the last lease granted. For display only. */
+  answeredMono: number | null;
+  leaseMs: number;
   /** Grants for earlier heartbeats are void: they predate this epoch or a challenge. */
   grantsFrom: number;
   /** True once this incarnation has been granted the current epoch. */
@@ -151,6 +154,8 @@ export function createSite(identity: EngineIdentity): Site {
       number: 0,
       sentMono: new Map(),
       lastAnswered: 0,
+      answeredMono: null,
+      leaseMs: 0,
       grantsFrom: 1,
       granted: false,
       leaseUntil: null,

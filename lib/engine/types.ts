@@ -1,6 +1,6 @@
 import type { Json } from "../kernel/json";
 import type { Receipt } from "../merge/receipts";
-import type { CrdtEntry } from "../merge/store";
+import type { CrdtEntry, KeyStamp } from "../merge/store";
 import type { Refusal } from "../merge/typed-value";
 import type { MergeRule } from "../protocol/cluster";
 import type { CoordinatorToSite, SiteToCoordinator } from "../protocol/coordination/message";
@@ -181,6 +181,21 @@ export type ShownEntry = Position & {
   readonly opId: OpId | null;
   readonly isApplied: boolean;
 };
+
+/** What a site knows of its log's replication. */
+export type Replication = {
+  /** Later entries are uncommitted (Raft), on no replica (at a primary) or not applied (at a replica). */
+  readonly settledLsn: number;
+  /** How many sites a primary ships to. Null at a replica. */
+  readonly replicas: number | null;
+  readonly upstream: SiteId | null;
+  /** How many of those replicas it has heard from lately. A replica counts its upstream. */
+  readonly inContact: number;
+};
+
+/** A log's writes without background traffic. `pending` lie after `settledLsn`. Compaction can make `count` too low. */
+export type ClassWrites = { readonly count: number; readonly pending: number; readonly isExact: boolean };
+
 export type EngineSnapshot = {
   readonly site: SiteId;
   readonly role: Role;
@@ -195,6 +210,16 @@ export type EngineSnapshot = {
   readonly entries: readonly ShownEntry[];
   /** Under the `crdt` rule, what the Yjs document holds for each counter, set and text. Otherwise empty. */
   readonly crdtEntries: readonly CrdtEntry[];
+  /** Both are absent in a mode without a log. */
+  readonly replication?: Replication | undefined;
+  readonly classWrites?: ClassWrites | undefined;
+  readonly ballot?: Ballot | undefined;
+  /** Under the `lww` rule, who wrote each key's value, and when by the writer's clock. */
+  readonly stamps?: readonly KeyStamp[] | undefined;
+  /** A lease that fences this site. In whole seconds, so that a page renders only when they change. */
+  readonly lease?: { readonly leftSec: number; readonly fullSec: number };
+  /** Since the coordinator last answered a heartbeat: 0 until an answer is overdue, and absent before the first. */
+  readonly unansweredSec?: number;
   /** Known distance to the primary's end of log, in entries; null where nothing is known or it means nothing. */
   readonly lagOps: number | null;
   /** When the lease ends, on the site's monotonic clock (primary of a leased mode), else null. */

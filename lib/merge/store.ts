@@ -49,6 +49,9 @@ type TransferRequest = Pick<WriteRequest, "session" | "wall"> & {
 /** What one site has put into a key of the Yjs document: its count in a counter, an element of a set, or text. */
 export type CrdtEntry = Omit<StoredEntry, "actor"> & { readonly key: string; readonly site: SiteId | null };
 
+/** The origin and timestamp of the write that a key shows under `lww`. */
+export type KeyStamp = { readonly key: string; readonly site: string; readonly wallMs: number };
+
 /** `value` is returned to the client: a counter's new value, otherwise null. */
 type Accepted = LoggedOp & { readonly value: Json };
 
@@ -90,6 +93,7 @@ export type MergeStore = {
   readonly values: (rule: MergeRule) => Readonly<Record<string, Json>>;
   readonly digest: (rule: MergeRule) => string;
   readonly crdtEntries: () => readonly CrdtEntry[];
+  readonly stamps: () => readonly KeyStamp[];
   readonly receipts: () => readonly Receipt[];
   /** The number of writes applied from each stream. */
   readonly seen: () => Vector;
@@ -171,6 +175,7 @@ export function createMergeStore(
           site: state.owners.get(podIndexOf(actor)) ?? null,
         })),
       ),
+    stamps: () => stampsOf(state),
     receipts: () => state.receipts?.list() ?? [],
     seen: () => state.seen,
     past: () => ({ ...state.past }),
@@ -377,4 +382,11 @@ function pickVisible(values: readonly LiveSibling[], shown: ShownValue): Pick<Sh
 /** Empty for an agreed key, or if the rule merges its siblings. */
 function unresolvedSiblings({ rules }: State, rule: MergeRule, key: string): readonly LiveSibling[] {
   return rules.by[rule].unresolved?.(key) ?? [];
+}
+
+function stampsOf({ known, rules }: State): readonly KeyStamp[] {
+  return [...known].flatMap(([key, agreed]) => {
+    const write = agreed?.write ?? rules.by.lww.winner?.(key);
+    return write === undefined ? [] : { key, site: write.site, wallMs: write.wallMs };
+  });
 }

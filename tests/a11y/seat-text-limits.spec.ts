@@ -11,7 +11,7 @@ const viewports = [phone, { width: 320, height: 568 }, laptop];
 function unreadable(): string[] {
   const blocks = [
     ...document.querySelectorAll(
-      "h1, header b, [aria-live] p, [role=status], input, button:not([aria-haspopup])",
+      "h1, header b, [data-announced] p, [role=status], input, button:not([aria-haspopup])",
     ),
   ];
   return blocks.flatMap((block, i) => {
@@ -98,5 +98,46 @@ for (const viewport of [laptop, { width: 390, height: 844 }]) {
       await page.evaluate(() => document.fonts.ready);
       expect.soft(await page.evaluate(cutOff), name).toEqual([]);
     }
+  });
+}
+
+for (const viewport of [phone, laptop]) {
+  test(`the Vote button has one place in every situation at ${viewport.width}×${viewport.height} @untimed`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await page.goto(`${gallery.origin}/?state=seat-task`);
+    const button = page.getByRole("button", { name: "Vote", exact: true });
+    const box = await button.boundingBox();
+    for (const name of [
+      "you-lead",
+      "you-lead-south",
+      "cut-off",
+      "cut-off-dark",
+      "nobody-can-write",
+      "hands-on-reconnect-unvoted",
+      "server-away",
+    ]) {
+      await page.goto(`${gallery.origin}/?state=seat-${name}`);
+      await expect.soft(page.locator("[data-site-state] p").first(), name).toBeVisible();
+      expect.soft(await button.boundingBox(), name).toEqual(box);
+    }
+  });
+
+  test(`a larger font enlarges the question and its answers at ${viewport.width}×${viewport.height} @untimed`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await page.goto(`${gallery.origin}/?state=seat-predict`);
+    await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
+    const sizes = () =>
+      page
+        .locator("h1, [aria-pressed]")
+        .evaluateAll((all) => all.map((each) => Number.parseFloat(getComputedStyle(each).fontSize)));
+    const normal = await sizes();
+    const devtools = await page.context().newCDPSession(page);
+    await devtools.send("Page.setFontSizes", { fontSizes: { standard: 32 } });
+    await expect.poll(sizes).toEqual(normal.map((size) => 2 * size));
+    expect(await page.evaluate(unreadable)).toEqual([]);
   });
 }

@@ -144,6 +144,8 @@ test("each phone shows its local total during a partition, and a vote after a re
     [other, 3],
   ] as const) {
     await expect(page.getByRole("heading", { level: 1 })).toContainText("You are cut off");
-    await expect(page.getByText(`Class total, as your city sees it: ${count}.`)).toBeVisible();
+    await expect(
+      page.locator("[data-site-state]").getByText(`total ${count}`, { exact: true }),
+    ).toBeVisible();
   }
 });

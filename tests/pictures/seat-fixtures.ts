@@ -221,6 +221,17 @@ function engineOf(id: SiteId, snapshot: PodSnapshot): EngineSnapshot {
     ],
     lagOps: isPrimary ? 0 : 2,
     leaseUntilMono: null,
+    ...(snapshot.view.primary !== null && {
+      replication: {
+        settledLsn: 1202,
+        replicas: isPrimary ? 13 : null,
+        upstream: snapshot.view.primary,
+        inContact: 1,
+      },
+      classWrites: { count: 23, pending: isPrimary ? 2 : 0, isExact: true },
+      unansweredSec: 0,
+      ...(isPrimary && { lease: { leftSec: 1, fullSec: 3 } }),
+    }),
     syncSet: [],
     merges: {},
     receipts: [],

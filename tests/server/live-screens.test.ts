@@ -18,7 +18,8 @@ async function play(lesson: string, act: string) {
 test.each([
   ["lecture-1", "nervous", /3 false failovers so far(?!.*4 false)/s, /took over from/],
   ["lecture-2", "bring-a-token", /Reads take \d+ ms to \d\.\d s/, /Your read is waiting/],
-  ["lecture-2", "single-thread-replay", /is [\d.]+ s behind/, /Your replica is \d+ writes behind/],
+  ["lecture-2", "single-thread-replay", /is [\d.]+ s behind/, /Your log \d+ writes behind/],
+  ["lecture-2", "fencing-with-a-lease", /\(fenced\)/, /Your lease expires in \d s.*Your lease expired/s],
   ["lecture-2", "by-name", /still uses? Mumbai’s address/, /You still use Mumbai’s address/],
   ["lecture-3", "distant-primary", /Writes take \d+ ms to 1\.\d s/, /(Mumbai in|last one took) 1\.\d s/],
   ["lecture-3", "kept-conflict", /12 is the price.*The price is 14/s, /Your city wrote 1[25]/],

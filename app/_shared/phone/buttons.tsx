@@ -3,9 +3,9 @@ import { cx } from "../ui/cx";
 import { useSettled } from "../ui/use-settled";
 
 const sizes = {
-  /** The task's large tap target. Shrinks to 92 px on a small phone. */
+  /** The task's tap target. Its height depends on the window alone, so that it stays under the student's finger. */
   thumb:
-    "min-h-23 shrink basis-85 rounded-[min(3.5rem,7dvh)] text-[min(5rem,20vw,11dvh)] leading-none tracking-[-0.035em] wide:max-h-[min(21rem,46dvh)] wide:grow-100 wide:basis-23 framed:text-4xl",
+    "h-[clamp(5.75rem,40dvh-10.5rem,10.5rem)] shrink-0 rounded-[2rem] text-[min(3rem,13vw)] leading-none tracking-[-0.035em] wide:h-[clamp(5.75rem,24dvh,10.5rem)] framed:h-14 framed:text-[1.75rem]",
   /** For navigation, such as Continue. */
   plain: "min-h-23 shrink-0 rounded-[2rem] px-4 text-action tracking-[-0.03em]",
 } as const;

@@ -5,7 +5,9 @@ import { type Tone, toneClasses } from "./tone";
 
 /**
  * Layout of a student's page: status at the top and controls at the bottom, or side by side on a laptop. It fills the
- * viewport. The button shrinks first, and the page scrolls only if the text still does not fit.
+ * viewport. The page scrolls only if its text does not fit.
+ *
+ * A seat renders its frames inside one live region. Every part but `top` opts out of it, because their figures tick.
  */
 export function Frame({
   tone = "plain",
@@ -48,25 +50,32 @@ export function Frame({
             : "wide:w-100 wide:px-8 wide:pt-6",
         )}
       >
-        <div className="shrink-0 wide:col-span-2">
+        <div aria-live="off" className="shrink-0 wide:col-span-2">
           {banner}
           <header className="flex items-center gap-2.5 text-words font-medium framed:hidden">{header}</header>
         </div>
         <div className="flex shrink-0 flex-col">
-          <div aria-live="polite" className="flex flex-col">
+          <div data-announced className="flex flex-col">
             {top}
           </div>
-          {map}
+          <div aria-live="off" className="contents">
+            {map}
+          </div>
         </div>
-        <div className="contents wide:flex wide:flex-1 wide:flex-col">
+        <div aria-live="off" className="contents wide:flex wide:flex-1 wide:flex-col">
           {middle ?? <div className="min-h-3 flex-1" />}
           {children}
         </div>
-        <footer className="flex shrink-0 items-center justify-between bg-canvas transition-colors duration-180 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))] text-words font-medium wide:col-span-2 framed:pt-1 framed:pb-3">
+        <footer
+          aria-live="off"
+          className="flex shrink-0 items-center justify-between bg-canvas transition-colors duration-180 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))] text-words font-medium wide:col-span-2 framed:pt-1 framed:pb-3"
+        >
           {footer}
         </footer>
       </div>
-      {beside}
+      <div aria-live="off" className="contents">
+        {beside}
+      </div>
     </main>
   );
 }
@@ -90,8 +99,8 @@ export function Headline({
   readonly isAuthored?: boolean;
   /** The same text with inline elements. The plain text still sets the size. */
   readonly markup?: ReactNode;
-  /** Use `column` when other content shares the space. */
-  readonly size?: "auto" | "huge" | "column" | "lines" | "small";
+  /** Use `column` when other content shares the space, and `compact` above the site panel. */
+  readonly size?: "auto" | "compact" | "question" | "huge" | "column" | "lines" | "small";
   readonly className?: string;
 }) {
   const langProps = useLessonTextAttributes();
@@ -100,8 +109,9 @@ export function Headline({
       {...(isAuthored ? langProps : {})}
       className={cx(
         "font-[650] text-balance framed:mt-0",
-        sizes[size === "auto" ? sizeOf(children) : size === "column" ? columnSizeOf(children) : size],
-        className ?? (children.length > longHeadlineChars ? "mt-[2dvh]" : "mt-[min(3.25rem,5dvh)]"),
+        sizes[resolveSize(size, children)],
+        className ??
+          (children.length > longHeadlineChars ? "mt-[2dvh]" : "mt-[min(3.25rem,5dvh)] short:mt-4"),
       )}
     >
       {markup ?? children}
@@ -123,13 +133,33 @@ const sizes = {
     "framed:text-[1.375rem] text-[min(2.125rem,8.7vw,4.6dvh)] leading-[1.08] tracking-[-0.035em] wide:text-[min(3.25rem,4vw,9dvh)]",
   long: "text-[clamp(1.125rem,min(6.4vw,3dvh),1.75rem)] leading-[1.18] tracking-[-0.02em] wide:text-[clamp(1.125rem,min(2.8vw,5dvh),2.5rem)]",
   longInColumn: "text-[clamp(1.125rem,min(6.4vw,3dvh),1.75rem)] leading-[1.18] tracking-[-0.02em]",
+  // A question is sized in rem alone, with a breakpoint in px, so that it grows with the reader's font size.
+  shortQuestion:
+    "framed:text-[1.75rem] text-[2.5rem] leading-[1.02] tracking-[-0.04em] wrap-anywhere [@media(width>=1100px)]:text-[4.5rem]",
+  question:
+    "framed:text-[1.375rem] text-[1.9375rem] leading-[1.08] tracking-[-0.035em] wrap-anywhere [@media(width>=1100px)]:text-[3.25rem]",
+  longQuestion:
+    "framed:text-lg text-[1.25rem] leading-[1.18] tracking-[-0.02em] wrap-anywhere [@media(width>=1100px)]:text-[2rem]",
 } as const;
 
 /** A longer headline is set like a paragraph. */
 export const longHeadlineChars = 90;
 
-function columnSizeOf(text: string): keyof typeof sizes {
-  return text.length > longHeadlineChars / 2 ? "longInColumn" : "column";
+function resolveSize(size: keyof typeof sizes | "auto" | "compact", text: string): keyof typeof sizes {
+  const fitted = sizeOf(text);
+  switch (size) {
+    case "auto":
+      return fitted;
+    case "compact":
+      return fitted === "large" ? "normal" : fitted;
+    case "column":
+      return text.length > longHeadlineChars / 2 ? "longInColumn" : "column";
+    case "question":
+      if (fitted === "long") return "longQuestion";
+      return fitted === "small" ? "question" : "shortQuestion";
+    default:
+      return size;
+  }
 }
 
 function sizeOf(text: string): keyof typeof sizes {

@@ -16,7 +16,7 @@ export function SideBanner({
 }) {
   return (
     <div
-      className={`relative -mx-6 -mt-5 mb-1 h-[clamp(11.5rem,24dvh,12.5rem)] short:h-32 overflow-hidden wide:h-34 wide:-mx-10 wide:-mt-7 ${toneClasses[tone]}`}
+      className={`relative -mx-6 -mt-5 mb-1 h-[clamp(11.5rem,24dvh,12.5rem)] short:h-32 framed:hidden overflow-hidden wide:h-34 wide:-mx-10 wide:-mt-7 ${toneClasses[tone]}`}
     >
       <svg
         viewBox="0 0 1599 215"

@@ -227,15 +227,17 @@ export function CurrentScene({
         return <EditScene key={view.pod} seat={seat} view={view} act={act} nameOf={nameOf} footer={footer} />;
       if (act?.task.do === "merge")
         return (
-          <MergeScene
-            key={act.id}
-            seat={seat}
-            act={act}
-            seatId={view.seatId}
-            city={view.city}
-            isConnected={view.server === "connected"}
-            onDetails={() => onDetails()}
-          />
+          <div aria-live="off">
+            <MergeScene
+              key={act.id}
+              seat={seat}
+              act={act}
+              seatId={view.seatId}
+              city={view.city}
+              isConnected={view.server === "connected"}
+              onDetails={() => onDetails()}
+            />
+          </div>
         );
       return act === null ? (
         <FreePlayScene seat={seat} view={view} past={past} nameOf={nameOf} footer={taskFooter} />

@@ -1,6 +1,6 @@
 import type { FeedbackLine } from "@/app/_shared/phone/feedback";
 import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
-import { formatCount, formatDuration, formatSetting } from "@/lib/protocol/format";
+import { formatDuration, formatSetting } from "@/lib/protocol/format";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { isAbout, shownAct } from "./scene";
 
@@ -10,7 +10,6 @@ export function liveLine(view: RunningSeat, nameOf: NameOf): FeedbackLine | null
   if (shownAct(view)?.picture === "rerouting") return staleAddressLine(view, nameOf);
   if (isAbout(view, "read-wait")) return readLine(view);
   if (isAbout(view, "latency-by-city")) return latencyLine(view);
-  if (isAbout(view, "lag")) return lagLine(view);
   return scriptedWriteLine(view, nameOf);
 }
 
@@ -50,15 +49,6 @@ function latencyLine({ ops }: RunningSeat): FeedbackLine | null {
     text: `The last one took ${formatDuration(tookMs)}`,
     detail: null,
     isEarlier: true,
-  };
-}
-
-function lagLine(view: RunningSeat): FeedbackLine | null {
-  if (view.part !== "site" || view.engine.role !== "replica" || !view.engine.lagOps) return null;
-  return {
-    icon: "waiting",
-    text: `Your replica is ${formatCount(view.engine.lagOps, "write")} behind`,
-    detail: null,
   };
 }
 

@@ -1,6 +1,5 @@
 import { type ReactNode, useState } from "react";
 import { unitOfTask } from "@/app/_shared/results/result-text";
-import { cx } from "@/app/_shared/ui/cx";
 import { clockTime } from "@/app/_shared/ui/format";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { useTicking } from "@/app/_shared/ui/use-store";
@@ -93,16 +92,7 @@ export function hasNothingToMerge({ offline, podSnapshot, act }: RunningSeat, ta
 export function SavedHereOnly({ saved, task }: Pick<Offline, "saved"> & { readonly task: ActTask }) {
   return (
     <p role="status" className="shrink-0 text-xl leading-tight font-[550]">
-      <b
-        className={cx(
-          "font-[650]",
-          task.do === "vote" &&
-            "block text-[min(6rem,11dvh)] leading-none tracking-[-0.045em] short:inline short:text-xl",
-        )}
-      >
-        {saved}
-      </b>{" "}
-      {unitOfTask(task.do)}
+      <b className="font-[650]">{saved}</b> {unitOfTask(task.do)}
       {saved === 1 ? "" : "s"} saved on this device only
     </p>
   );

@@ -16,7 +16,9 @@ export function QuestionHeadline({
 }) {
   return (
     <>
-      <Headline isAuthored>{question.ask}</Headline>
+      <Headline size="question" isAuthored>
+        {question.ask}
+      </Headline>
       <Subtext className="short:mt-2 short:text-base short:leading-tight framed:hidden">
         {leader !== null && `${leader}. `}
         {question.soon}
@@ -114,10 +116,10 @@ function AnswerButton({
       onClick={onClick}
       {...langProps}
       className={cx(
-        "flex w-full shrink-0 items-center border-2 text-start",
+        "flex w-full shrink-0 flex-wrap content-center items-center border-2 text-start",
         isLong
-          ? "gap-3 rounded-[1.25rem] px-3 py-2.5 text-lg leading-[1.2] font-medium short:py-1.5 short:text-base wide:text-xl"
-          : "max-h-28 min-h-min grow gap-4.5 rounded-[1.75rem] px-5.5 py-1 text-[min(1.5625rem,6.4vw)] leading-tight font-semibold tracking-[-0.02em] short:text-[min(1.3125rem,5.4vw)] short:leading-[1.1]",
+          ? "gap-3 rounded-[1.25rem] px-3 py-2.5 text-lg leading-[1.2] font-medium short:py-1.5 [@media(height<=704px)_and_(width<768px)]:text-base [@media(width>=768px)]:text-xl"
+          : "max-h-28 min-h-min grow gap-x-4.5 rounded-[1.75rem] px-[min(1.375rem,5.6vw)] py-1 text-[1.5625rem] leading-tight font-semibold tracking-[-0.02em] [@media(height<=704px)_and_(width<768px)]:text-[1.3125rem] framed:text-[1.1875rem] short:leading-[1.1]",
         isChosen ? "border-text bg-text text-canvas" : "border-outline bg-surface",
       )}
     >
@@ -133,7 +135,7 @@ function AnswerButton({
       >
         {letter}
       </b>
-      <span className="min-w-0">{text}</span>
+      <span className="min-w-0 grow basis-32">{text}</span>
     </button>
   );
 }

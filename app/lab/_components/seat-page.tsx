@@ -55,7 +55,12 @@ export function SeatEntry({ code }: { readonly code: string }) {
     void partsFailure.then(setFailure);
   }, [code]);
   if (failure !== null) throw failure;
-  return seat === null ? <Joining code={code} /> : <SeatPage seat={seat} code={code} />;
+  // Screen readers ignore a live region that arrives with its text, so this one outlasts the scenes.
+  return (
+    <div aria-live="polite">
+      {seat === null ? <Joining code={code} /> : <SeatPage seat={seat} code={code} />}
+    </div>
+  );
 }
 
 /** Renders the running seat, or a status page while it is joining, refused or over. */
@@ -188,21 +193,23 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
   return (
     <>
       {hasDetails && (
-        <ErrorBoundary fallback={(error) => <DetailsError error={error} onClose={close} />}>
-          {view.part === "site" && details.topic === "shared-page" && (
-            <SharedPageView seat={seat} view={view} onClose={close} />
-          )}
-          {view.part === "site" && details.topic !== "shared-page" && (
-            <Details
-              seat={seatTrackingCrashes}
-              view={view}
-              nameOf={nameOf}
-              comparedKey={details.topic?.comparedKey ?? null}
-              onClose={close}
-            />
-          )}
-          {view.part === "customer" && <ClientDetails view={view} nameOf={nameOf} onClose={close} />}
-        </ErrorBoundary>
+        <div aria-live="off">
+          <ErrorBoundary fallback={(error) => <DetailsError error={error} onClose={close} />}>
+            {view.part === "site" && details.topic === "shared-page" && (
+              <SharedPageView seat={seat} view={view} onClose={close} />
+            )}
+            {view.part === "site" && details.topic !== "shared-page" && (
+              <Details
+                seat={seatTrackingCrashes}
+                view={view}
+                nameOf={nameOf}
+                comparedKey={details.topic?.comparedKey ?? null}
+                onClose={close}
+              />
+            )}
+            {view.part === "customer" && <ClientDetails view={view} nameOf={nameOf} onClose={close} />}
+          </ErrorBoundary>
+        </div>
       )}
       <div hidden={hasDetails}>
         <CurrentScene

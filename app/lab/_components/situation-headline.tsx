@@ -2,7 +2,6 @@ import { Headline, Subtext } from "@/app/_shared/phone/frame";
 import { SideBanner } from "@/app/_shared/phone/side-banner";
 import { partitionHeadline } from "@/app/_shared/results/result-text";
 import type { NameOf } from "@/app/_shared/site/names";
-import { SiteMark } from "@/app/_shared/site/site-mark";
 import { isServedAcross } from "@/lib/protocol/deciders";
 import { capitalise, formatCount, listOf, listSides, sideNameMidSentence } from "@/lib/protocol/format";
 import { type CitySituation, type SeatPartition, seatPartitionOf, toneOfSide } from "./situation";
@@ -27,7 +26,6 @@ export function SituationHeadline({
   situation,
   primary,
   before,
-  isTight,
   nameOf,
 }: {
   readonly situation: CitySituation;
@@ -35,8 +33,6 @@ export function SituationHeadline({
   readonly primary: string;
   /** A sentence about the previous primary, if one is known. */
   readonly before: string | null;
-  /** Omits the large hexagon, because the task's controls or a second line of feedback need the space. */
-  readonly isTight: boolean;
   readonly nameOf: NameOf;
 }) {
   switch (situation.is) {
@@ -63,27 +59,18 @@ export function SituationHeadline({
         );
       }
       return (
-        <div className="text-center wide:text-left framed:text-left">
-          {!isTight && (
-            <svg
-              viewBox="-14 -14 28 28"
-              aria-hidden="true"
-              className="mx-auto mt-[min(2.125rem,3.5dvh)] h-[min(13rem,24dvh)] short:h-[17dvh] [--primary-ink:#00549a] [--primary:#ffffff] wide:hidden framed:hidden"
-            >
-              <SiteMark state="primary" variant={primary === "leader" ? "raft" : undefined} />
-            </svg>
-          )}
-          <Headline className="mt-[min(1.625rem,2.6dvh)]">
+        <>
+          <Headline size="compact">
             {situation.alone ? "You are the server." : `You are the ${primary}.`}
           </Headline>
-          <Subtext className="text-[1.3125rem]">
+          <Subtext>
             <span aria-live={situation.outage === null ? undefined : "off"}>
               {situation.alone
                 ? "You hold all the data. There is no replica."
                 : [before, describeRole(situation, nameOf)].filter(Boolean).join(" ")}
             </span>
           </Subtext>
-        </div>
+        </>
       );
     }
     case "cut": {

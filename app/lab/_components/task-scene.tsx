@@ -22,8 +22,6 @@ import {
   offlineAdvice,
   SavedHereOnly,
 } from "./offline";
-import { OwnLoad } from "./own-load";
-import { shownAct } from "./scene";
 import {
   describeOthers,
   describeTakeover,
@@ -31,6 +29,8 @@ import {
   useSince,
   useVibrateOnPromotion,
 } from "./seat-history";
+import { readingsOf } from "./site-panel/readings";
+import { SitePanel } from "./site-panel/site-panel";
 import { type CitySituation, seatPartitionOf, situationOf, toneOf } from "./situation";
 import { PartitionBanner, SituationHeadline } from "./situation-headline";
 import { KeyValueForm, TaskControl } from "./tasks/task-control";
@@ -83,9 +83,12 @@ export function TaskScene({
   const offersReconnect = advice?.text === null && seat.device !== "frame";
   const mustReconnect = offersReconnect && !hasNothingToMerge(view, task);
   const comparison = view.act === null ? comparisonOf(view, task.key, past.wasOffline) : null;
-  // Lets students on different sides of a partition compare their totals.
+  // Lets students on different sides of a partition compare their totals. A site without a log has it in its panel.
   const totalText =
-    situation.is === "cut" && cut?.mine.canWrite && task.do === "vote"
+    situation.is === "cut" &&
+    cut?.mine.canWrite &&
+    task.do === "vote" &&
+    (view.part !== "site" || view.engine.replication)
       ? describeLocalTotal(view, shown.value)
       : null;
   // An outage has its own explanation.
@@ -121,7 +124,7 @@ export function TaskScene({
           </>
         ) : situation.is === "plain" ? (
           <>
-            <Headline isAuthored={task.ask !== ""} size={middle === undefined ? "auto" : "column"}>
+            <Headline isAuthored={task.ask !== ""} size={middle === undefined ? "compact" : "column"}>
               {task.ask || "Watch the projector."}
             </Headline>
             {hint !== null && !isStarting && (
@@ -137,35 +140,40 @@ export function TaskScene({
               nameOf={nameOf}
               primary={primaryTerm(view.podSnapshot)}
               before={describeTakeover(past, view, nameOf)}
-              isTight={task.do !== "vote" || live !== null}
             />
-            {totalText !== null && <Subtext>{totalText}</Subtext>}
+            {totalText !== null && (
+              <Subtext>
+                <span aria-live="off">{totalText}</span>
+              </Subtext>
+            )}
             {newsLine}
             {needsPrompt(task, situation) && (
-              <Subtext
-                className={
-                  seatPartitionOf(situation) === null ? "text-center wide:text-left framed:text-left" : ""
-                }
-              >
+              <Subtext>
                 <AuthoredText>{task.ask}</AuthoredText>
               </Subtext>
             )}
           </>
         )
       }
-      middle={middle}
+      middle={
+        <>
+          {middle}
+          <SitePanel readings={readingsOf(view, task, nameOf)} fills={middle === undefined} />
+        </>
+      }
       map={beside === undefined && offline === null && <LaptopMap view={view} />}
       beside={situation.is === "primary" ? undefined : beside}
       footer={footer}
     >
-      {view.part === "site" &&
-        view.engine.load &&
-        shownAct(view)?.picture !== "lag" &&
-        ownMarkOf(view) !== "customer" && <OwnLoad load={view.engine.load} />}
       {offline !== null && acceptsWritesOffline(view, task) && view.act?.voting?.is !== "waiting" ? (
         <SavedHereOnly saved={offline.saved} task={task} />
       ) : (
         <Feedback lines={notice === null ? lines : [notice, ...lines.slice(-1)]} />
+      )}
+      {offersReconnect && (
+        <AssistButton isMain={mustReconnect} onClick={seat.assist}>
+          Reconnect me
+        </AssistButton>
       )}
       <fieldset
         disabled={isStarting || isOver}
@@ -182,11 +190,6 @@ export function TaskScene({
           />
         )}
       </fieldset>
-      {offersReconnect && (
-        <AssistButton isMain={mustReconnect} onClick={seat.assist}>
-          Reconnect me
-        </AssistButton>
-      )}
     </Frame>
   );
 }

@@ -31,11 +31,11 @@ import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/l
 import type { Voting } from "@/lib/protocol/lab/voting";
 import { isSiteRunning } from "@/lib/protocol/view";
 import { HowToJoin } from "./joining";
-import { withTraffic } from "./link-traffic";
 import { liveSubjectOf } from "./live-subject";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
 import { isAwaitingStudents } from "./scene";
 import { ShrinkToFit } from "./shrink-to-fit";
+import { useReplicationFlow } from "./use-replication-flow";
 
 const mapMargins = { top: 5.6, right: 2.6, bottom: 3, left: 2.6 };
 /** Left margin that makes space for the QR code, in label heights. */
@@ -48,6 +48,7 @@ type LiveProps = { readonly lab: LabSnapshot; readonly pod: PodSnapshot };
  */
 export function LiveMap({ lab, pod }: LiveProps) {
   const { cities: places, links } = mapModelOf(lab.cities, pod);
+  const flowing = useReplicationFlow(links, pod);
   const isOver = lab.lesson?.act?.step === "explain";
   const subject = isOver ? null : liveSubjectOf(pod, namesOfClass(lab));
   const cities = places.map((city) => withReading(city, subject?.byCity?.get(city.id), places.length));
@@ -98,7 +99,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
       <main className="min-h-0 flex-1 text-wall-city">
         <WorldMap
           cities={cities}
-          links={withTraffic(links, pod)}
+          links={flowing}
           heartbeats={pod.live?.heartbeats}
           sides={sides}
           margins={{

@@ -8,11 +8,11 @@ import { useTicking } from "@/app/_shared/ui/use-store";
 import { capitalise } from "@/lib/protocol/format";
 import type { HandStep } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, Outage, PodSnapshot } from "@/lib/protocol/lab/snapshot";
-import { withTraffic } from "./link-traffic";
 import { OutageClock } from "./outage";
 import { ActFooter, fitFontSize, ProjectorFrame } from "./projector-frame";
 import { RejoinCode } from "./rejoin";
 import { ShrinkToFit } from "./shrink-to-fit";
+import { useReplicationFlow } from "./use-replication-flow";
 
 const wording: Readonly<
   Record<
@@ -98,6 +98,7 @@ export function ManualStep({ lab, step, pod, outage }: Props) {
   const goesOnMs = lab.lesson?.act?.goesOnMs ?? null;
   const isRepair = step.do === "restart" || step.do === "heal";
   const { cities, links, sides } = mapModelOf(lab.cities, pod);
+  const flowing = useReplicationFlow(links, pod);
   return (
     <ProjectorFrame isLong>
       <main className="mb-7 grid min-h-0 flex-1 grid-cols-[38rem_minmax(0,1fr)_auto] grid-rows-[auto_minmax(0,1fr)] portrait:flex portrait:flex-col">
@@ -115,7 +116,7 @@ export function ManualStep({ lab, step, pod, outage }: Props) {
         <div className="col-span-2 row-start-2 min-h-0 text-wall-foot portrait:h-180">
           <WorldMap
             cities={cities}
-            links={withTraffic(links, pod)}
+            links={flowing}
             sides={sides}
             heartbeats={pod.live?.heartbeats}
             margins={mapMargins}

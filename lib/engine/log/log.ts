@@ -8,7 +8,7 @@ import { isBackground } from "../../protocol/seat-name";
 import type { LogEntry, StoredKey } from "../../protocol/site/log-entry";
 import { siteRules } from "../invariants";
 import type { Site } from "../site";
-import type { ShownEntry } from "../types";
+import type { ClassWrites, ShownEntry } from "../types";
 import { applyEntry, cloneKeys, emptyKeys, type Keys, keysFrom } from "./keys";
 
 /** A logged write's position and result. */
@@ -211,4 +211,19 @@ export function tailOf<Entry extends Position>(log: Log<Entry>): readonly ShownE
     const { op = null, opId = null } = log.writeOf(entry) ?? {};
     return { epoch, lsn, op, opId, isApplied: lsn <= log.appliedLsn };
   });
+}
+
+export function classWritesOf<Entry extends Position>(log: Log<Entry>, settledLsn: number): ClassWrites {
+  const writes = log.entries.filter((entry) => {
+    const write = log.writeOf(entry);
+    return write !== null && !isBackground(write.opId);
+  });
+  // Compacted votes can still be counted from their counter. Other compacted writes cannot.
+  const compacted = [...log.baseKeys.live.values()].filter(({ version }) => !isBackground(version ?? ""));
+  const votes = compacted.flatMap(({ typed }) => (typed.type === "counter" ? Math.max(0, typed.value) : []));
+  return {
+    count: votes.reduce((sum, count) => sum + count, writes.length),
+    pending: writes.filter(({ lsn }) => lsn > settledLsn).length,
+    isExact: votes.length === compacted.length,
+  };
 }

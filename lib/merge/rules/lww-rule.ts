@@ -50,6 +50,7 @@ export function createLwwRule(site: RuleHost, rule: LwwRule): Rule {
       const result = agreedResult ?? applyWrite(map.get(op.key)?.value ?? null, op);
       return countsUpdates ? { result, carries: { edits: updateCountOf(site, map, op) } } : { result };
     },
+    winner: (key) => map.get(key)?.write,
     apply: (op, write) => offer(op.op.key, candidateOf(op, write)),
     adopt(key, agreed, knowledge, logged) {
       for (const { op, write } of logged) offer(key, candidateOf(op, write));

@@ -40,6 +40,8 @@ export type Rule = {
   readonly show: (key: string) => ShownValue;
   /** Id of the visible write, if it can be found without computing the value. */
   readonly version?: (key: string) => string | null;
+  /** The visible write under a last-write-wins rule, for display. */
+  readonly winner?: (key: string) => Write | undefined;
   /** The version that a patch overwrites. Undefined if versions are per key. */
   readonly versionOfField?: (op: PatchOperation) => string | null | undefined;
   /** The parts from which the rule computes that value, for display. */

@@ -146,8 +146,10 @@ function actOf({ claim, feed, assigned, serverMs }: SeatViewParts, pod: SeatPod 
 const comparisonOverrides: ReadonlyMap<string, "never" | "by identity"> = new Map([
   // Gauges, which move with every heartbeat.
   ...["clock", "rttMs", "silentMs", "leaseUntilMono"].map((name) => [name, "never"] as const),
-  // Computed lazily. They change only when `seen` does.
-  ...["merges", "receipts", "versions", "entries", "crdtEntries"].map((name) => [name, "never"] as const),
+  // Computed lazily. They change only with `seen` or `replication`.
+  ...["merges", "receipts", "versions", "entries", "crdtEntries", "classWrites", "stamps"].map(
+    (name) => [name, "never"] as const,
+  ),
   // Large, and replaced whenever they change.
   ...["keys", "ops", "timeline"].map((name) => [name, "by identity"] as const),
 ]);

@@ -112,7 +112,6 @@ function phoneText(phone: Phone): readonly Text[] {
     situation: situationOf(pod, view.site, view.engine.role === "primary", view.cannotWrite),
     primary: primaryTerm(pod),
     before: null,
-    isTight: true,
     nameOf: namesOf(pod),
   });
   return [{ page: "phone", reader: view.site, text: textOf(headline) }];

@@ -41,14 +41,14 @@ function describeClientRole({ podSnapshot, site, city }: RunningSeat, nameOf: Na
 }
 
 /** If only some members vote, says whether this site is one of them. */
-function describeVoterRole({ podSnapshot, site }: RunningSeat): string {
-  if (podSnapshot === null) return "";
+function describeVoterRole({ podSnapshot, site }: RunningSeat): string | null {
+  if (podSnapshot === null) return null;
   const voters = votersOf(podSnapshot.view);
-  if (voters.length === podSnapshot.view.members.length) return "";
+  if (voters.length === podSnapshot.view.members.length) return null;
   const voterCount = spellCount(voters.length).toLowerCase();
   return voters.includes(site)
-    ? `You are one of ${voterCount} voting members. `
-    : `You are a learner: you replicate from the ${voterCount} voting members. `;
+    ? `You are one of ${voterCount} voting members.`
+    : `You are a learner: you replicate from the ${voterCount} voting members.`;
 }
 
 /** The local replica's vote total, if it has one. A client knows only the total that its last vote returned. */
@@ -75,11 +75,7 @@ export function taskParts(
       return { hint: null, middle: <LocalKeys held={watchedKeys(view, task, value)} nameOf={nameOf} /> };
     case "vote":
       if (view.part === "customer") return { hint: describeClientRole(view, nameOf) };
-      if (view.act?.voting !== undefined)
-        return { hint: view.act.voting.is === "closed" ? null : describeLocalTotal(view, value ?? 0) };
-      return {
-        hint: `${describeVoterRole(view)}${describeLocalTotal(view, value) ?? "Vote as often as you like."}`,
-      };
+      return { hint: describeVoterRole(view) };
     case "book":
       return { hint: describeBookings(view, task.key) };
     case "write": {

@@ -11,7 +11,7 @@ test.each([
   ["seat-shared-city-predict", "Mumbai is the primary."],
   ["seat-shared-city-vote", "Saved by Mumbai"],
   ["seat-shared-city-book", "Seat 12, Singapore 3"],
-  ["seat-learner", "you replicate from the five voting members. Class total, as your city sees it"],
+  ["seat-learner", "you replicate from the five voting members."],
 ])("a seat refers to a site in the second person only if it runs it: %s", (name, words) => {
   const state = seatStates.find((each) => each.name === name);
   expect(renderToStaticMarkup(createElement(Fragment, null, state?.draw()))).toContain(words);

@@ -1,0 +1,164 @@
+import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
+import { describeSiteLoad, loadPctOf } from "@/app/_shared/site/site-load";
+import type { EngineSnapshot, Replication } from "@/lib/engine/types";
+import { isCertified, isDecidedBySites } from "@/lib/protocol/deciders";
+import { formatCount } from "@/lib/protocol/format";
+import type { ActTask } from "@/lib/protocol/lab/lesson";
+import { isBackground } from "@/lib/protocol/seat-name";
+import type { RunningSeat, SiteSeat } from "@/lib/session/view-model";
+import { isAbout } from "../scene";
+
+export type Cell = { readonly name?: string; readonly value: number | null; readonly isPending?: boolean };
+
+/** One line about the site, with cells or a bar to illustrate it. */
+export type Reading = {
+  readonly label: string;
+  readonly status: string;
+  readonly cells?: readonly Cell[];
+  /** From 0 to 1. */
+  readonly bar?: number;
+};
+
+/** At most two readings. A site's come from its own engine, so they hold offline and say only what it can know. */
+export function readingsOf(view: RunningSeat, task: ActTask, nameOf: NameOf): readonly Reading[] {
+  if (view.part !== "site" || view.engine.view?.members.includes(view.site) === false)
+    return [servingSite(view, nameOf)];
+  const { engine } = view;
+  const { load, replication } = engine;
+  const readings = replication
+    ? [logReading(view, replication, nameOf), leadershipReading(engine, nameOf)]
+    : [valueReading(engine, task, nameOf), timestampReading(engine, task.key, nameOf)];
+  if (load && !isAbout(view, "lag"))
+    readings.unshift({ label: "Your site:", status: describeSiteLoad(load), bar: loadPctOf(load) / 100 });
+  return readings.filter((reading) => reading !== null).slice(0, 2);
+}
+
+/** A client learns where it is routed only from the answers that it gets. */
+function servingSite({ ops }: RunningSeat, nameOf: NameOf): Reading {
+  const answered = ops.filter(({ outcome }) => outcome?.status === "ok");
+  const site = (answered.find(({ op }) => op.f !== "get") ?? answered[0])?.outcome?.servedBy;
+  return { label: "Last served by", status: site == null ? "no site yet" : nameOf(site) };
+}
+
+const logCells = 6;
+
+function logReading(view: SiteSeat, replication: Replication, nameOf: NameOf): Reading {
+  const { engine } = view;
+  const { lsn } = engine.position;
+  // In an act about lag, the simulated clients' writes are the subject.
+  const countsAll = view.act === null || isAbout(view, "lag");
+  const { count, pending, isExact } = (countsAll ? undefined : engine.classWrites) ?? {
+    count: lsn,
+    pending: Math.max(0, lsn - replication.settledLsn),
+    isExact: true,
+  };
+  const length = Math.min(logCells, count);
+  return {
+    label: "Your log",
+    status:
+      countsAll && engine.lagOps && replication.inContact > 0
+        ? `${formatCount(engine.lagOps, "write")} behind`
+        : describeLog(engine, replication, pending, nameOf),
+    cells: Array.from({ length }, (_, i) => ({
+      value: isExact ? count - length + i + 1 : null,
+      isPending: length - i <= pending,
+    })),
+  };
+}
+
+function describeLog(
+  { ballot }: EngineSnapshot,
+  { replicas, upstream, inContact }: Replication,
+  pending: number,
+  nameOf: NameOf,
+): string {
+  if (ballot && pending > 0) return `${pending} not committed`;
+  if (replicas === null) {
+    if (upstream === null) return "following nobody";
+    if (inContact === 0) return `nothing from ${nameOf(upstream)}`;
+    return pending > 0 ? `${pending} not applied` : `following ${nameOf(upstream)}`;
+  }
+  if (ballot) return "committed";
+  if (replicas === 0) return "the only copy";
+  if (pending > 0) return `${pending} not replicated`;
+  return inContact < replicas ? `reaches ${inContact} of ${formatCount(replicas, "replica")}` : "replicated";
+}
+
+function leadershipReading(
+  { view, site, primary, ballot, lease, monitor, unansweredSec }: EngineSnapshot,
+  nameOf: NameOf,
+): Reading | null {
+  if (view === null || view.cluster.mode === "single" || isCertified(view.cluster)) return null;
+  if (ballot) {
+    const { epoch, votedFor } = ballot;
+    const candidate = votedFor && (votedFor === site ? "itself" : nameOf(votedFor));
+    return {
+      label: `Term ${epoch}`,
+      status: candidate ? `your site voted for ${candidate}` : "your site cast no vote",
+    };
+  }
+  if (isDecidedBySites(view.cluster)) {
+    const opinion = monitor?.opinions.find((each) => each.site === primary && each.site !== site);
+    if (opinion === undefined) return null;
+    return {
+      label: `${nameOf(opinion.site)}’s heartbeat`,
+      status: opinion.state === "up" ? "in time" : "timed out",
+    };
+  }
+  if (lease) {
+    const { leftSec, fullSec } = lease;
+    return {
+      label: "Your lease",
+      status: leftSec > 0 ? `expires in ${leftSec} s` : "expired",
+      bar: leftSec / fullSec,
+    };
+  }
+  if (unansweredSec === undefined) return null;
+  return {
+    label: "Your heartbeat",
+    status: unansweredSec > 0 ? `no answer for ${unansweredSec} s` : "answered",
+  };
+}
+
+function valueReading(engine: EngineSnapshot, task: ActTask, nameOf: NameOf): Reading | null {
+  // An act without a task already shows the site's values.
+  if (task.do === "none" && task.key !== "") return null;
+  if (task.do !== "vote") {
+    const { length } = Object.values(engine.keys).filter(({ version }) => !isBackground(version ?? ""));
+    return { label: "Your site stores", status: formatCount(length, "item") };
+  }
+  const status = `total ${formatValueForDisplay(engine.keys[task.key]?.value ?? 0, nameOf, 16)}`;
+  return engine.view?.cluster.merge === "crdt"
+    ? { label: "Your copy of the CRDT", status, cells: crdtCounts(engine, task.key, nameOf) }
+    : { label: "Your copy", status };
+}
+
+/** This site's count, one other city's, and the sum of the rest. */
+function crdtCounts(
+  { crdtEntries, site, view }: EngineSnapshot,
+  key: string,
+  nameOf: NameOf,
+): readonly Cell[] {
+  const [first, ...rest] = view?.members.filter((member) => member !== site) ?? [];
+  const others = rest.length > 1 ? [`${rest.length} others`] : rest.map(nameOf);
+  const names = first === undefined ? ["You"] : ["You", nameOf(first), ...others];
+  const columnOf = (owner: string | null) => (owner === site ? 0 : owner === first ? 1 : names.length - 1);
+  const counts = crdtEntries.filter((entry) => entry.key === key && entry.type === "counter");
+  return names.map((name, column) => ({
+    name,
+    value: counts.reduce(
+      (sum, entry) => sum + (columnOf(entry.site) === column ? Number(entry.value) : 0),
+      0,
+    ),
+  }));
+}
+
+const dayMs = 86_400_000;
+
+function timestampReading({ stamps }: EngineSnapshot, key: string, nameOf: NameOf): Reading | null {
+  const stamp = stamps?.find((each) => each.key === key);
+  if (stamp === undefined) return null;
+  // A peer's clock may be beyond the range of a Date.
+  const time = new Date(stamp.wallMs % dayMs).toISOString().slice(11, 21);
+  return { label: "Timestamp", status: `${time} UTC, ${nameOf(stamp.site)}` };
+}
