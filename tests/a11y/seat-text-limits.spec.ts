@@ -118,7 +118,7 @@ for (const viewport of [phone, laptop]) {
       "hands-on-reconnect-unvoted",
       "server-away",
     ]) {
-      await page.goto(`${gallery.origin}/?state=seat-${name}`);
+      await page.evaluate((state) => Reflect.get(window, "show")(state), `seat-${name}`);
       await expect.soft(page.locator("[data-site-state] p").first(), name).toBeVisible();
       expect.soft(await button.boundingBox(), name).toEqual(box);
     }

@@ -45,7 +45,7 @@ export function SituationHeadline({
         const isAlone = cities.some((city) => nameOf(city) === name);
         return (
           <>
-            <Headline className="mt-4">
+            <Headline size="small" className="mt-4">
               {isAlone ? `You are an isolated ${primary}.` : `You are the ${primary} on your side.`}
             </Headline>
             {isAlone && (

@@ -52,3 +52,10 @@ test("the report attributes a shared city's votes to the city, and sums the citi
   expect(text).toContain(`${own?.city} 252and ${10_800 - 12 * 288 - 252} in 27 other cities`);
   expect(csvOf(report)).toContain(`${own?.city},student,The primary crashes,1120,252,7`);
 });
+
+test("the projector stops asking once everybody has reconnected", () => {
+  const lab = labsWith(40).lobby;
+  const sites = lab.cities.slice(0, 2).map(({ site }) => site);
+  expect(requestLines({ do: "heal", sites, done: sites.slice(1) }, lab)).toContain("Reconnect now.");
+  expect(requestLines({ do: "heal", sites, done: sites }, lab)[0]).toBe("Everybody is back.");
+});

@@ -15,7 +15,7 @@ export function SitePanel({
   return (
     <div
       data-site-state
-      className={cx("min-h-3 [container-type:size]", fills ? "flex-1" : "shrink-1000 basis-16")}
+      className={cx("min-h-3 [container-type:size]", fills ? "flex-1" : "shrink-1000 basis-16 short:basis-7")}
     >
       <div className="flex flex-col gap-[clamp(0rem,12cqh-0.6rem,1.25rem)] pt-[clamp(0.25rem,12cqh-0.5rem,2rem)] text-words leading-5.5 tabular-nums">
         {readings.map(({ label, status, cells, bar }, i) => (
