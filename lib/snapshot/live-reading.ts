@@ -22,11 +22,20 @@ type Subject = {
 
 type LiveMeter = {
   readonly add: (event: TraceEvent) => void;
-  readonly read: (nowMs: number) => LiveReading;
+  readonly read: (nowMs: number, coordinator: CoordinatorSnapshot) => LiveReading;
 };
 
 /** `key` is the task's. Null if the map already shows the act's subject. */
-export function createLiveMeter({ figures = [], picture }: Subject, key: string): LiveMeter | null {
+export function createLiveMeter(subject: Subject, key: string): LiveMeter | null {
+  const meter = followSubject(subject, key);
+  if (subject.picture !== "heartbeats" && subject.picture !== "flapping") return meter;
+  return {
+    add: (event) => meter?.add(event),
+    read: (nowMs, coordinator) => ({ ...meter?.read(nowMs, coordinator), ...heartbeatsAt(coordinator) }),
+  };
+}
+
+function followSubject({ figures = [], picture }: Subject, key: string): LiveMeter | null {
   if (picture === "rerouting") return followStranded();
   if (picture === "lag") return followLag();
   for (const figure of figures) {
@@ -41,13 +50,9 @@ export function createLiveMeter({ figures = [], picture }: Subject, key: string)
 /** Allows for ordinary jitter. */
 const overdueAfterBeats = 1.5;
 
-/** Null unless the act is about failure detection, and the coordinator does the detecting. */
-export function heartbeatsIn(
-  { picture }: Subject,
-  { view: { cluster }, sites }: CoordinatorSnapshot,
-): LiveReading | null {
-  const isAboutDetection = picture === "heartbeats" || picture === "flapping";
-  if (!isAboutDetection || cluster.mode !== "active-passive" || isDecidedBySites(cluster)) return null;
+/** Null unless it is the coordinator that detects failures. */
+function heartbeatsAt({ view: { cluster }, sites }: CoordinatorSnapshot): LiveReading | null {
+  if (cluster.mode !== "active-passive" || isDecidedBySites(cluster)) return null;
   const dueMs = overdueAfterBeats * cluster.detector.heartbeatMs;
   return {
     heartbeats: sites.flatMap(({ site, silentMs, hasLeft }) =>

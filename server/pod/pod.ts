@@ -11,7 +11,7 @@ import type { SeatReport } from "../../lib/protocol/lab/wire";
 import { limits } from "../../lib/protocol/limits";
 import type { TraceBody } from "../../lib/protocol/trace";
 import type { View } from "../../lib/protocol/view";
-import { createLiveMeter, heartbeatsIn } from "../../lib/snapshot/live-reading";
+import { createLiveMeter } from "../../lib/snapshot/live-reading";
 import { isPodOperational, podSnapshotOf, whyNobodyWrites } from "../../lib/snapshot/pod-snapshot";
 import { cityOf } from "../catalogue";
 import type { ServerClock } from "../clock";
@@ -281,15 +281,13 @@ export function createPod(options: PodOptions): Pod {
     runningSites,
     hasCaughtUp: (wallMs) => evidence.hasCaughtUp(runningSites(), wallMs - openedAtMs),
     snapshot() {
-      const observed = sources();
-      const heartbeats = act && heartbeatsIn(act, observed.coordinator);
-      const snapshot = podSnapshotOf({ ...observed, ...evidence.read() });
+      const snapshot = podSnapshotOf({ ...sources(), ...evidence.read() });
       const isUntimed = act === undefined && snapshot.outage === null && evidence.now().lastFaultMs !== null;
       return {
         ...snapshot,
         ...(isUntimed && availability.isDown() && { isUnwritable: true }),
         hints: [...hintsAboutOldTabs(connections.all()), ...snapshot.hints],
-        ...((meter || heartbeats) && { live: { ...meter?.read(snapshot.nowMs), ...heartbeats } }),
+        ...(meter && { live: meter.read(snapshot.nowMs, coordinator.snapshot()) }),
         ...(act === undefined && { latest: evidence.latestResults() }),
       };
     },
