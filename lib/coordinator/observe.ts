@@ -1,5 +1,6 @@
 import { isCertified } from "../protocol/deciders";
 import { cityOf } from "../protocol/format";
+import { primaryTerm } from "../protocol/primary-term";
 import type { View } from "../protocol/view";
 import { listCities, type Member, memberOf, type PodState, type Turn, viewMembers } from "./pod";
 import { issueView, nobodyClaims, noteOnce } from "./view";
@@ -30,7 +31,11 @@ export function observe(turn: Turn): void {
   if (claimant?.site === view.primary && highest === view.epoch) return;
   if (claimant !== null) announceClaim(turn, claimant, highest);
   else if (view.primary !== null && hasWithdrawnClaim(pod, memberOf(pod, view.primary)))
-    issueView(turn, { primary: null }, `${cityOf(view.primary)} is no longer the primary.`);
+    issueView(
+      turn,
+      { primary: null },
+      `${cityOf(view.primary)} is no longer the ${primaryTerm(view.cluster.mode)}.`,
+    );
 }
 
 /** Every site in the primary component is a primary, so the view mirrors their epoch and names none. */

@@ -348,13 +348,8 @@ function watchRun(
       const hasMerged = hasVotes && partitions.latest()?.healedMs != null;
       const merges = hasMerged ? this.act(nowMs).result.merges : null;
       const latest = [...mechanisms.explain(nowMs, merges).latest()];
-      const primarySinceMs = tenures.changes().at(-1)?.atMs;
-      return {
-        ...(failover && { failover }),
-        ...(primarySinceMs && { primarySinceMs }),
-        merges,
-        mechanisms: latest,
-      };
+      const primarySinceMs = tenures.changes().at(-1)?.atMs ?? 0;
+      return { ...(failover && { failover }), primarySinceMs, merges, mechanisms: latest };
     },
     act(nowMs, plan) {
       const endMs = plan?.watched.toMs ?? nowMs;

@@ -18,6 +18,7 @@ import { absenceOf, describeCutLinks } from "@/app/_shared/site/absence";
 import { votersAmong } from "@/app/_shared/site/majority";
 import { namesOf, namesOfClass, primaryTerm } from "@/app/_shared/site/names";
 import { outageReasonOf } from "@/app/_shared/site/outage-reason";
+import { describeSplitBrain } from "@/app/_shared/site/split-brain";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useLandscape } from "@/app/_shared/ui/use-size";
 import { useTicking } from "@/app/_shared/ui/use-store";
@@ -162,10 +163,19 @@ export function describeVoting({ is, untilMs }: Voting, nowMs?: number): string 
 /** Without a lesson there is no takeaway, so a diagram replaces the map during this period after the event. */
 const diagramShownMs = { from: 3_000, to: 25_000 };
 
-function recentMechanisms({ latest, nowMs }: PodSnapshot): readonly Mechanism[] {
+function recentMechanisms({ latest, nowMs, view }: PodSnapshot): readonly Mechanism[] {
+  // The headline names the current primary, so the pictures of an earlier failover would contradict it.
+  const isCurrent = (each: Mechanism) => {
+    if (each.kind === "heartbeats") return each.to === view.primary;
+    if (each.kind === "logs") return each.logs[1]?.site === view.primary;
+    return each.kind !== "timeline" || each.atMs >= (latest?.primarySinceMs ?? 0);
+  };
   return (latest?.mechanisms ?? []).filter(
     (each) =>
-      nowMs - each.atMs >= diagramShownMs.from && nowMs - each.atMs < diagramShownMs.to && replacesMap(each),
+      nowMs - each.atMs >= diagramShownMs.from &&
+      nowMs - each.atMs < diagramShownMs.to &&
+      isCurrent(each) &&
+      replacesMap(each),
   );
 }
 
@@ -194,13 +204,12 @@ function clientsKey(cities: readonly MapCity[]): string {
 }
 
 /** A running count of lost writes for labs without a lesson, which have no result screen. Otherwise null. */
-export function describeLiveLosses(
-  { lesson }: LabSnapshot,
-  { figures: { lostWrites }, sites }: PodSnapshot,
-): string | null {
+export function describeLiveLosses({ lesson }: LabSnapshot, pod: PodSnapshot): string | null {
+  const { lostWrites } = pod.figures;
   if (lesson !== null || lostWrites === 0) return null;
-  const soFar = sites.some(({ isUnreachable }) => isUnreachable) ? " (provisional)" : "";
-  return `${lostWrites === 1 ? "1 saved write is" : `${lostWrites} saved writes are`} gone${soFar}.`;
+  const fate = describeSplitBrain(pod) === null ? "gone" : "lost or at risk";
+  const soFar = pod.sites.some(({ isUnreachable }) => isUnreachable) ? " (provisional)" : "";
+  return `${lostWrites === 1 ? "1 saved write is" : `${lostWrites} saved writes are`} ${fate}${soFar}.`;
 }
 
 /** A fault that nothing else on the projector reveals, and that therefore takes the headline. */
@@ -240,11 +249,7 @@ export function connectedHeadline(pod: PodSnapshot, cities: LabSnapshot["cities"
   if (!everySiteWrites(pod.view.cluster.mode)) {
     if (writers.length === 0) return `There is no ${primaryTerm(pod)}.`;
     const sites = pod.sites.filter(({ id }) => writers.includes(id));
-    const isSplit = sites.length > 1 && sites.every(({ cannotWrite }) => cannotWrite === null);
-    return (
-      describeAbsent(sites, pod) ??
-      (isSplit ? `${spellCount(sites.length)} primaries at once.` : `Waiting for a ${primaryTerm(pod)}.`)
-    );
+    return describeAbsent(sites, pod) ?? describeSplitBrain(pod) ?? `Waiting for a ${primaryTerm(pod)}.`;
   }
   const latencyMs = injectedLatencyOf(pod);
   if (latencyMs >= noticeableDelayMs) return `Network latency is ${seconds(latencyMs)}.`;

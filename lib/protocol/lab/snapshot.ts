@@ -113,7 +113,7 @@ export const podSnapshotSchema = z.object({
   latest: z.optional(
     z.extend(z.pick(actResultSchema, { failover: true, merges: true }), {
       mechanisms: z.optional(z.array(mechanismSchema)),
-      /** When the primary last changed. */
+      /** When the primary last changed, or 0. */
       primarySinceMs: z.optional(z.number()),
     }),
   ),
