@@ -141,7 +141,7 @@ function crdtCounts(
 ): readonly Cell[] {
   const [first, ...rest] = view?.members.filter((member) => member !== site) ?? [];
   const others = rest.length > 1 ? [`${rest.length} others`] : rest.map(nameOf);
-  const names = first === undefined ? ["You"] : ["You", nameOf(first), ...others];
+  const names = first === undefined ? ["Your site"] : ["Your site", nameOf(first), ...others];
   const columnOf = (owner: string | null) => (owner === site ? 0 : owner === first ? 1 : names.length - 1);
   const counts = crdtEntries.filter((entry) => entry.key === key && entry.type === "counter");
   return names.map((name, column) => ({
