@@ -139,11 +139,14 @@ function crdtCounts(
   key: string,
   nameOf: NameOf,
 ): readonly Cell[] {
-  const [first, ...rest] = view?.members.filter((member) => member !== site) ?? [];
+  const counts = crdtEntries.filter((entry) => entry.key === key && entry.type === "counter");
+  const peers = view?.members.filter((member) => member !== site) ?? [];
+  // A side's votes may all go through one of its sites, which is then the one to name.
+  const first = peers.find((peer) => counts.some((entry) => entry.site === peer)) ?? peers[0];
+  const rest = peers.filter((peer) => peer !== first);
   const others = rest.length > 1 ? [`${rest.length} others`] : rest.map(nameOf);
   const names = first === undefined ? ["Your site"] : ["Your site", nameOf(first), ...others];
   const columnOf = (owner: string | null) => (owner === site ? 0 : owner === first ? 1 : names.length - 1);
-  const counts = crdtEntries.filter((entry) => entry.key === key && entry.type === "counter");
   return names.map((name, column) => ({
     name,
     value: counts.reduce(
