@@ -38,13 +38,12 @@ function soloRequestsIn(lesson: Lesson) {
   return [...requests.values()];
 }
 
-test.each(lectures.map(({ id }) => id))(
-  "[L26] %s has two acts by hand, and shares them among eight students",
-  (id) => {
-    const requests = soloRequestsIn(must(lessonNamed(id), "a lecture"));
-    const turns = here.map(({ site }) => requests.filter((each) => each.site === site).length);
-    expect(new Set(requests.map(({ act }) => act)).size).toBeGreaterThanOrEqual(2);
-    expect(Math.max(...turns)).toBeLessThanOrEqual(2);
-    expect(turns.filter((count) => count > 0).length).toBeGreaterThanOrEqual(0.75 * requests.length);
-  },
-);
+const lectureIds = lectures.map(({ id }) => id);
+
+test.each(lectureIds)("[L26] %s has two acts by hand, and shares them among eight students", (id) => {
+  const requests = soloRequestsIn(must(lessonNamed(id), "a lecture"));
+  const turns = here.map(({ site }) => requests.filter((each) => each.site === site).length);
+  expect(new Set(requests.map(({ act }) => act)).size).toBeGreaterThanOrEqual(2);
+  expect(Math.max(...turns)).toBeLessThanOrEqual(2);
+  expect(turns.filter((count) => count > 0).length).toBeGreaterThanOrEqual(0.75 * requests.length);
+});
