@@ -2,7 +2,7 @@
 
 import type { ActResult } from "../protocol/lab/lesson";
 import { createRedactor, textId } from "../protocol/lab/redaction";
-import { editOf } from "./edits";
+import { offeredInsertions } from "./edits";
 import type { Act } from "./schema";
 import type { LessonState } from "./state";
 import { taskOf } from "./submissions";
@@ -14,8 +14,7 @@ export function unapprovedIn(
   { approvedText = [] }: LessonState,
 ): string[] {
   if (sentence === undefined) return [];
-  const task = taskOf(act);
-  const offered = task.words?.map((word) => editOf(task, word, 0)?.text) ?? [];
+  const offered = offeredInsertions(taskOf(act));
   const typed = [...sentence.crdt.runs, ...sentence.lww.runs].filter(
     ({ text, author }) => author !== null && !offered.includes(text),
   );

@@ -32,7 +32,7 @@ export function mergesScriptedWrites({ result, break: steps }: Act, cluster: Clu
   return result === "merge" && isMultiWriter(cluster) && writers.has("$few") && writers.has("$many");
 }
 
-function isMultiWriter(cluster: Cluster): boolean {
+export function isMultiWriter(cluster: Cluster): boolean {
   return cluster.mode === "active-active" && !isCertified(cluster);
 }
 

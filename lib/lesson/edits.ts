@@ -36,6 +36,11 @@ export function editOf({ sentence = "", typo, words }: EditTask, word: string, g
   return correction && { ...correction, at: sentence.indexOf(typo) + correction.at };
 }
 
+/** What the offered words insert. */
+export function offeredInsertions(task: EditTask): string[] {
+  return task.words?.flatMap((word) => editOf(task, word, 0)?.text ?? []) ?? [];
+}
+
 /**
  * A site may edit only the original, which makes all edits concurrent and limits each site to one, even across a
  * reload. `held` is its copy: null if it has none, and undefined for a seat without a site.

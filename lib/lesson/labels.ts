@@ -185,6 +185,7 @@ export function faultPhraseOf(verb: PlacedVerb): FaultPhrase {
     case "rejoin":
       return phrase(verb.site, "rejoins", "rejoin");
     case "op":
+      if (verb.op.f === "insert") return { subject: "a client", happens: `writes “${verb.op.text}”` };
       return verb.op.f === "put" && verb.site !== "route"
         ? phrase(verb.site, `sets “${verb.op.key}”`, `set “${verb.op.key}”`)
         : { subject: "a client", happens: "sends a request" };

@@ -9,6 +9,7 @@ import type { Cluster } from "../protocol/cluster";
 import type { SiteId } from "../protocol/ids";
 import type { ActResult } from "../protocol/lab/lesson";
 import { pictureOf } from "./defaults";
+import { offeredInsertions } from "./edits";
 import type { Act } from "./schema";
 import type { ActRun } from "./state";
 import { taskOf } from "./submissions";
@@ -40,7 +41,7 @@ export function resultOf(act: Act, run: ActRun, evidence: Evidence): ActResult {
   const original = taskOf(act).sentence;
   const sentence =
     evidence.sentence && original !== undefined
-      ? mergedSentenceOf(evidence.sentence, original, metrics.evidence())
+      ? mergedSentenceOf(evidence.sentence, original, offeredInsertions(taskOf(act)), metrics.evidence())
       : run.result?.sentence;
   const result = {
     ...metrics.result,

@@ -88,7 +88,7 @@ const rules: Readonly<Record<string, { folders: readonly string[]; packages: rea
   "lib/runtime": { folders: [...pure, "net/link", "net/timing"], packages: [] },
   "lib/site": { folders: [...pure, "net", "runtime"], packages: [] },
   "lib/session": {
-    folders: [...pure, "net", "runtime", "site", "sandbox"],
+    folders: [...pure, "faults/fault", "net", "runtime", "site", "sandbox"],
     packages: ["idb", "socket.io-client", "zod", "yjs"],
   },
 };

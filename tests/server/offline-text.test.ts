@@ -1,7 +1,15 @@
+import { createElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
+import { accountOf, isPlayed } from "@/app/_shared/results/wording";
+import { ConsoleStatus } from "@/app/console/_components/console-status";
 import { ownPartOf } from "@/app/lab/_components/own-part";
+import { editControls } from "@/app/lesson/_components/edit-task";
+import { ReportSheet } from "@/app/report/_components/report-sheet";
+import { sceneOf } from "@/app/screen/_components/scene";
 import { must } from "@/lib/kernel/assert";
 import { lessonNamed } from "@/lib/lesson/bundled/all";
+import type { Act } from "@/lib/lesson/schema";
 import { cityTextId } from "@/lib/protocol/lab/redaction";
 import { textOfRuns } from "@/lib/protocol/lab/text-merge";
 import { heldValueOf } from "@/lib/session/held-value";
@@ -51,7 +59,7 @@ test.each([
     for (const view of room.phones.map(viewOn).filter(({ part }) => part === "site")) {
       expect(heldValueOf(view)).toBe(textOfRuns(crdt.runs));
       expect(ownPartOf(view, String).map(({ value }) => value)).toEqual([
-        view.site === winner ? "kept" : "lost",
+        view.site === winner ? "kept" : "same fix kept",
         "kept",
       ]);
     }
@@ -98,3 +106,66 @@ test("a rehearsal with 300 students has six authors", () => {
     lww: { kept: 1 },
   });
 });
+
+test("[L23] authors who lose the server but keep their links edit alone, and the console claims no outage", () =>
+  inAct("same-typo", { habits: idle }, async (room) => {
+    await room.until(() => room.phones.every((phone) => viewOn(phone).act?.prompt === "go-offline"), 60_000);
+    for (const phone of room.phones) {
+      phone.setOffline = () => {};
+      phone.setNetwork({ hasServer: false });
+    }
+    await room.time.sleep(18_000);
+    for (const phone of room.phones) {
+      expect(heldValueOf(viewOn(phone))).toBe("Meet me in the libary.");
+      await phone.tab()?.run({ f: "insert", key: "sentence", at: 18, text: "r" });
+      const lab = room.snapshot();
+      const status = createElement(ConsoleStatus, {
+        lab,
+        pod: { ...must(lab.pods[0], "a pod"), isUnwritable: true },
+        server: "connected",
+        latest: undefined,
+      });
+      expect(renderToStaticMarkup(status)).not.toContain("Nobody can write");
+      await room.time.sleep(1000);
+    }
+    for (const phone of room.phones) phone.setNetwork({ hasServer: true });
+    expect(await sentenceIn(room)).toMatchObject({ crdt: { kept: 3 }, lww: { kept: 1 } });
+  }));
+
+test("a masked city’s offered word is shown, and the report compares the two merges", () =>
+  inAct("same-typo", {}, async (room) => {
+    for (const { site } of room.phones) await room.press({ do: "removeText", id: cityTextId(site) });
+    expect(textOfRuns((await sentenceIn(room)).crdt.runs)).toContain("librrrary");
+    const report = must(room.report(), "a report");
+    const sheet = renderToStaticMarkup(
+      createElement(ReportSheet, { report, mine: null, onSelectCity() {}, actions: null }),
+    );
+    expect(sheet).toContain("Last-write-wins kept 1.<br/>Yjs kept 3.");
+    expect(sheet).not.toMatch(/count votes|•/);
+    const act = must(report.acts.find(isPlayed), "a played act");
+    const result = { ...act.result, sentence: undefined, inconclusive: "cut-short" as const };
+    expect(accountOf({ ...act, result }, String).headline).toEqual(["No result this time."]);
+  }));
+
+test("the editor’s question follows the sentence and its typo", () => {
+  function type(act: Act, label: string, text: string): Act {
+    const field = editControls(act)
+      .filter((each) => each.kind === "text")
+      .find((each) => each.label === label);
+    return must(field, label).change(text);
+  }
+  const rewritten = type(must(lesson.acts[1], "the typo act"), "Sentence", "I got a leter.");
+  expect(JSON.stringify(rewritten.predict)).not.toMatch(/libr*ary/);
+  const typos = editControls(type(rewritten, "Words to tap", "letter")).find((each) => each.kind === "one");
+  expect(typos?.options[1]?.act?.predict?.answers[2]).toBe("lettter, or worse");
+});
+
+test("the projector asks for edits, not for reconnection, when the authors return without any", () =>
+  inAct("same-typo", { habits: { ...idle, request: { ignore: 0, assist: 1 } } }, async (room) => {
+    await room.until(
+      () => room.act()?.blockedBy === "needs-writes" && room.act()?.byHand?.do === "heal",
+      120_000,
+    );
+    expect(room.act()?.byHand?.do).toBe("heal");
+    expect(sceneOf(room.snapshot()).show).toBe("editing");
+  }));

@@ -1,6 +1,8 @@
 import type { ReactNode } from "react";
 import type { CharacterId, Insertion } from "@/lib/protocol/lab/sentence";
+import { authorsOf } from "@/lib/protocol/lab/text-merge";
 import { type DiagramProps, Figure, headClass, Label, rowHeadClass, tableClass } from "./parts";
+import { markClass } from "./text-merge";
 
 const maxRows = 3;
 const formatId = ({ client, clock }: CharacterId) => `${client}:${clock}`;
@@ -37,7 +39,10 @@ export function InsertionsDiagram({ data: { insertions }, nameOf, own }: Diagram
                 <Label text={nameOf(author ?? "")} isOwn={author === own} />
               </th>
               <Neighbour piece={left} side="left" />
-              <Cell id={id} className="rounded-[0.35em] bg-sand font-strong">
+              <Cell
+                id={id}
+                className={`font-strong ${markClass(authorsOf(insertions).indexOf(author ?? ""))}`}
+              >
                 {text.trim()}
               </Cell>
               <Neighbour piece={right} side="right" />
@@ -57,7 +62,7 @@ function Neighbour({ piece, side }: { readonly piece: Insertion["left"]; readonl
     <Cell id={piece.id}>
       {characters.slice(0, at).join("")}
       <b className="mx-[0.08em] rounded-[0.2em] border-[0.07em] px-[0.15em] font-strong whitespace-pre">
-        {characters[at]}
+        {characters[at] === " " ? <span className="text-[0.8em] font-normal">space</span> : characters[at]}
       </b>
       {characters.slice(at + 1).join("")}
     </Cell>

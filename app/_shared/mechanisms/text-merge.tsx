@@ -4,7 +4,7 @@ import type { NameOf } from "../site/names";
 import { cx } from "../ui/cx";
 
 const tints = ["bg-sand-land", "bg-ice-land", "bg-replica/25", "bg-heath-land"];
-const markClass = (index: number) =>
+export const markClass = (index: number) =>
   `rounded-[0.2em] box-decoration-clone text-text ${tints[index % tints.length]}`;
 /** The number sits between the lines, so it neither splits a word nor breaks the joins of a cursive script. */
 const numberClass =
@@ -36,7 +36,7 @@ export function TextMergeFigure({
       <div className="grid gap-x-[1.8em] gap-y-[1em] @[30em]:grid-cols-2">
         <Version rule="lww" kept={lww.kept} hasLoss={lww.kept < crdt.kept}>
           <MarkedText runs={lww.runs} authors={authors} nameOf={nameOf} />
-          {winner !== null && <p>{legendOf(winner)} had the latest timestamp, so its copy won.</p>}
+          {winner !== null && <p>{nameOf(winner)} had the latest timestamp, so its copy won.</p>}
         </Version>
         <Version rule="crdt" kept={crdt.kept} hasLoss={false}>
           <MarkedText runs={crdt.runs} authors={authors} nameOf={nameOf} />
@@ -82,10 +82,13 @@ function MarkedText({
   function mark({ text, author }: TextRun, position: number): ReactNode {
     if (author === null || text.trim() === "") return text;
     const index = authors.indexOf(author);
+    // Isolating part of a word would break its joins, and isolating the first word would hide the text's direction.
+    const isWholeWord = /\s$/.test(text) && /[^\S\n]$/.test(runs[position - 1]?.text ?? "");
     return [
       text.slice(0, -text.trimStart().length),
       <mark
         key={position}
+        dir={isWholeWord ? "auto" : undefined}
         title={nameOf(author)}
         data-number={index + 1}
         className={`${markClass(index)} ${numberClass}`}

@@ -12,6 +12,7 @@ import {
   NextButton,
   usePresenterKeys,
 } from "@/app/_shared/lesson-controls/next";
+import { TextPreview } from "@/app/_shared/lesson-controls/text-preview";
 import { useLessonSteps } from "@/app/_shared/lesson-controls/use-lesson-steps";
 import type { CutLine } from "@/app/_shared/map/cut-line";
 import { mapModelOf } from "@/app/_shared/map/map-model";
@@ -34,7 +35,6 @@ import { LessonPlan } from "./lesson-plan";
 import { SeatRequests } from "./seat-requests";
 import { SharedPagePanel } from "./shared-page-panel";
 import { StudentTextButton } from "./student-text";
-import { TextPreview } from "./text-preview";
 
 /** Map margin for the join panel, in label heights. */
 const joinPanelMargin = 26;

@@ -9,6 +9,7 @@ import { namesOf, primaryTerm } from "@/app/_shared/site/names";
 import { isInOutage, outageReasonOf } from "@/app/_shared/site/outage-reason";
 import { describeSplitBrain } from "@/app/_shared/site/split-brain";
 import { describeBalancers } from "@/lib/faults/balancer";
+import { isMultiWriter } from "@/lib/lesson/blockers";
 import { tasks } from "@/lib/lesson/tasks";
 import { siteCondition } from "@/lib/protocol/faults";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
@@ -71,9 +72,14 @@ function statusText({ lab, pod, server, latest }: ConsoleStatusProps, trouble: s
 function describeTrouble(pod: PodSnapshot, act: LessonSnapshot["act"]): string | null {
   const stuck = describeSeedWaitWithRemedy(pod);
   if (stuck !== null) return stuck;
-  if (isInOutage(pod)) return outageHeadline;
+  const mayWriteUnseen =
+    isMultiWriter(pod.view.cluster) &&
+    pod.sites.some(({ id }) => pod.faults.isolated.includes(id) || act?.voting?.offline.includes(id));
+  if (isInOutage(pod) && !mayWriteUnseen) return outageHeadline;
   const awaited = act?.byHand && describeHandStep(act.byHand, namesOf(pod));
   if (awaited) return awaited;
+  const seemsDown = isInOutage(pod) || (pod.sides.length > 0 && pod.sides.every(({ canWrite }) => !canWrite));
+  if (mayWriteUnseen && seemsDown) return "Offline sites may still be accepting writes.";
   if (pod.sides.length > 0) return partitionHeadline(pod.sides);
   // Sites that are still connecting are not down.
   return act?.isForming

@@ -1,9 +1,9 @@
 import { useState } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
+import { TextPreview } from "@/app/_shared/lesson-controls/text-preview";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
 import type { LabSnapshot, PagePreview } from "@/lib/protocol/lab/snapshot";
-import { TextPreview } from "./text-preview";
 
 /** The live shared page. The projector gets exactly the text on display here when the teacher clicks. */
 export function SharedPagePanel({

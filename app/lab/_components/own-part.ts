@@ -1,6 +1,7 @@
 import { unitOfTask } from "@/app/_shared/results/result-text";
 import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
 import { formatDuration } from "@/lib/protocol/format";
+import type { TextRun } from "@/lib/protocol/lab/text-merge";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { isAbout, shownAct } from "./scene";
 
@@ -21,11 +22,14 @@ function editFateOf(view: RunningSeat): readonly Row[] {
     const wasSaved = view.tally?.saved || undelivered?.some(({ site }) => site === view.site);
     return [{ label: yours, value: wasSaved ? "not merged yet" : "none saved" }];
   }
+  const isAlsoInWinner = ({ author, text }: TextRun) =>
+    author === view.site && sentence.lww.runs.some((run) => run.author !== null && run.text === text);
+  const hasSameFix = view.act?.task.typo !== undefined && sentence.crdt.runs.some(isAlsoInWinner);
   return [
     {
       label: `${yours}, last-write-wins`,
-      value: isKeptBy("lww") ? "kept" : "lost",
-      isLoss: !isKeptBy("lww"),
+      value: isKeptBy("lww") ? "kept" : hasSameFix ? "same fix kept" : "lost",
+      isLoss: !isKeptBy("lww") && !hasSameFix,
     },
     { label: `${yours}, Yjs`, value: "kept" },
   ];

@@ -55,6 +55,11 @@ export function GrowingField({
           className={`${box} resize-none overflow-hidden rounded-lg border-outline bg-surface`}
         />
       </div>
+      {words === "" && !mayBeEmpty && (
+        <p role="alert" className="text-note">
+          This cannot be empty.
+        </p>
+      )}
     </div>
   );
 }

@@ -7,6 +7,7 @@ import { quotable } from "@/app/_shared/ui/lesson-language";
 import { minDowntimeMs } from "@/lib/history/act/findings";
 import type { Act } from "@/lib/lesson/schema";
 import { resolveSizes } from "@/lib/lesson/sizes";
+import { tasks } from "@/lib/lesson/tasks";
 import { seconds } from "@/lib/protocol/format";
 import { resolveCluster } from "@/lib/scenario/cluster";
 import { customiseAct } from "./phrase";
@@ -106,7 +107,7 @@ function RunSummary({
           {runs.length === 0 ? "…" : headlineCount}
         </strong>
         {runs.length > 0 &&
-          `${headlineCount === 1 ? "run" : "runs"} in which ${count === 0 ? metricInfo.unseen : metricInfo.seen}`}
+          `${headlineCount === 1 ? "run" : "runs"} in which ${(count === 0 ? metricInfo.unseen : metricInfo.seen).replace("vote", tasks[act.task.do].unit)}`}
       </p>
       <Marks seen={seen} isLoss={metricInfo.isLoss} />
       {runs.length > 0 && <CorrectAnswers act={act} runs={runs} lang={lang} />}

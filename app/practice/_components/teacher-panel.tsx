@@ -11,6 +11,7 @@ import {
   NextButton,
   usePresenterKeys,
 } from "@/app/_shared/lesson-controls/next";
+import { TextPreview } from "@/app/_shared/lesson-controls/text-preview";
 import { useLessonSteps } from "@/app/_shared/lesson-controls/use-lesson-steps";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
@@ -61,6 +62,11 @@ export function TeacherPanel({
           <p aria-live="polite" className="text-says font-strong tracking-[-0.02em]">
             {instruction ?? <AuthoredText>{`“${quotable(lab.teacher?.say ?? "")}”`}</AuthoredText>}
           </p>
+          {lab.teacher?.preview && lab.teacher.preview.unapproved.length > 0 && (
+            <section aria-label="Preview" className="mt-2 text-base">
+              <TextPreview merge={lab.teacher.preview.merge} lab={lab} run={run} />
+            </section>
+          )}
           {latest?.state === "refused" && <p role="alert">That did not work. {latest.note}</p>}
           {act === null && !isOver && (
             <p className="mt-1 text-base text-muted">

@@ -16,11 +16,28 @@ import { ActsTable, MergeFunctionList } from "./tables";
 import { Takeaways } from "./takeaways";
 
 /** Ungraded questions for discussion or written answers. */
-const closingQuestions = [
-  "Which of these systems would you trust with your money?",
-  "Which one would you use to count votes?",
-  "How long would you wait for a write to be safely replicated?",
-] as const;
+function closingQuestions(acts: ClassReport["acts"]): readonly string[] {
+  if (acts.length > 0 && acts.every(({ does }) => does === "edit"))
+    return [
+      "Which merge rule would you choose for a shared document?",
+      "When does last-write-wins give the better result?",
+      "How could an editor warn you about a wrong merge?",
+    ];
+  return [
+    "Which of these systems would you trust with your money?",
+    `Which one would you use ${acts.some(({ does }) => does === "vote") ? "to count votes" : "for a shopping cart"}?`,
+    "How long would you wait for a write to be safely replicated?",
+  ];
+}
+
+function headlineOf(acts: ClassReport["acts"], lost: number): readonly [string, string] {
+  if (lost > 0) return [`We lost ${formatCount(lost, unitOf(acts))}.`, "On purpose."];
+  const kept = (rule: "lww" | "crdt") =>
+    acts.reduce((sum, { result }) => sum + (result?.sentence?.[rule].kept ?? 0), 0);
+  return kept("lww") < kept("crdt")
+    ? [`Last-write-wins kept ${kept("lww")}.`, `Yjs kept ${kept("crdt")}.`]
+    : [`We lost no ${unitOf(acts)}s.`, "We tried."];
+}
 
 /** The noun for the class's writes: "vote" only if every act was a vote. */
 const unitOf = (acts: ClassReport["acts"]) => (acts.every(({ does }) => does === "vote") ? "vote" : "write");
@@ -46,6 +63,7 @@ export function ReportSheet({
   const lost = counted.reduce((sum, { result }) => sum + result.lostWrites, 0);
   const nameOf = (id: string) => report.cities.find(({ site }) => site === id)?.city ?? id;
   const unit = unitOf(acts);
+  const headline = headlineOf(acts, lost);
   const claims = measuredClaims(counted.filter(({ result }) => result.inconclusive === undefined));
   return (
     <main className="paper mx-auto max-w-[85.4rem] overflow-hidden bg-surface box-decoration-clone px-6 pb-10 wrap-break-word sheet:px-[6.4rem] print:pt-12">
@@ -65,9 +83,9 @@ export function ReportSheet({
         {/* The headline's second line is short, which leaves space for the reader's city. */}
         <div className="paper:grid paper:*:col-start-1 paper:*:row-start-1">
           <h1 className="mt-5.5 text-[min(6.5rem,14vw)] leading-[0.94] font-strong tracking-[-0.055em] print:text-[6.5rem]">
-            {lost === 0 ? `We lost no ${unit}s.` : `We lost ${formatCount(lost, unit)}.`}
+            {headline[0]}
             <br />
-            {lost === 0 ? "We tried." : "On purpose."}
+            {headline[1]}
           </h1>
           <OwnCitySummary report={report} mine={mine} onSelectCity={onSelectCity} />
         </div>
@@ -113,7 +131,7 @@ export function ReportSheet({
       )}
       <ReportSection title="Before you go">
         <ol className="grid gap-x-9 gap-y-8 sheet:grid-cols-3">
-          {closingQuestions.map((question) => (
+          {closingQuestions(report.acts).map((question) => (
             <li key={question} className="text-field leading-tight font-semibold tracking-[-0.025em]">
               <span className="block sheet:min-h-[2.5em]">{question}</span>
               {/* Ruled lines for answers on the printed page. */}

@@ -29,7 +29,7 @@ const wording: Readonly<
   isolate: {
     who: "Is your city listed?",
     ask: "Go offline now.",
-    done: "turned off Wi-Fi and mobile data",
+    done: "gone offline",
     timeout: "The lab disconnects the rest",
   },
   restart: {

@@ -65,7 +65,11 @@ export function sceneOf(lab: LabSnapshot): Scene {
   if (pod === null) return { show: "lobby" };
   if (second !== undefined) return { show: "pods", pods: occupiedPods };
   const { byHand } = lesson.act;
-  if (task.do === "edit") return byHand ? { show: "by-hand", step: byHand, pod } : { show: "editing", pod };
+  // Nobody is reconnected until two authors have edited, so asking for it would mislead.
+  if (task.do === "edit")
+    return byHand && lesson.act.blockedBy !== "needs-writes"
+      ? { show: "by-hand", step: byHand, pod }
+      : { show: "editing", pod };
   // The repair is under way, and a running clock or chart would overtake the result.
   if (step === "explain") return mapScene(pod);
   const live = liveActScene(act, pod, lab);

@@ -12,6 +12,7 @@ import { ShrinkToFit } from "./shrink-to-fit";
 
 export function editingHeadline({ lesson }: LabSnapshot): string {
   const { voting, step, task } = lesson?.act ?? {};
+  if (lesson?.act?.blockedBy === "needs-writes") return "Two authors must save an edit.";
   if (step === "break" && voting?.is === "closed") return "Editing has closed.";
   if (step === "explain" || voting?.is === "closed") return "Merging the edits.";
   return voting?.is === "waiting"

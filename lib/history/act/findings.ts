@@ -21,7 +21,8 @@ export function findingsOf(
   const { inconclusive, saved, downMs } = act.result;
   // A short, small or disturbed run still shows its figures, if it has any.
   const isPartial = ["cut-short", "disturbed", "too-few-cities"].includes(inconclusive ?? "");
-  const hasFigures = isPartial ? saved + downMs > 0 : inconclusive === undefined;
+  const lacksEdits = act.does === "edit" && !act.result.sentence?.crdt.kept;
+  const hasFigures = !lacksEdits && (isPartial ? saved + downMs > 0 : inconclusive === undefined);
   const result = classResultOf(act);
   return { hasFigures, mechanism: inconclusive === undefined ? diagramOf(result) : null, result };
 }

@@ -22,10 +22,17 @@ export function fullestSentenceOf(
 export function mergedSentenceOf(
   stored: StoredSentence,
   original: string,
+  offered: readonly string[],
   evidence: ActEvidence,
 ): MergedSentence | undefined {
-  const items = withAuthors(stored.items, original, evidence);
-  const runs = items.map(({ text, author }) => ({ text, author }));
+  const items = withAuthors(stored.items, original, evidence).map(
+    (item): AuthoredItem => (offered.includes(item.text) ? { ...item, isOffered: true } : item),
+  );
+  const runs = items.map(({ text, author, isOffered }) => ({
+    text,
+    author,
+    ...(isOffered && { isOffered }),
+  }));
   const merge = { crdt: versionOf(runs), ...underLww(stored.lww, runs, evidence) };
   if (!textMergeSchema.safeParse(merge).success) return undefined;
   const insertions = items

@@ -48,7 +48,8 @@ export function createRedactor(removedIds: readonly string[]): Redactor {
 
   function field(owner: object, name: string, member: unknown): unknown {
     if (name === "text" && "author" in owner && typeof member === "string") {
-      const isMasked = placeholders.has(cityTextId(String(owner.author))) || placeholders.has(textId(member));
+      const isCityMasked = !("isOffered" in owner) && placeholders.has(cityTextId(String(owner.author)));
+      const isMasked = isCityMasked || placeholders.has(textId(member));
       return isMasked ? member.replace(/\S/gu, "•") : member;
     }
     // In a text merge, `lww` and `crdt` hold runs rather than stored values.

@@ -1,8 +1,7 @@
 /** The sentence of an `edit` task: how a site's Yjs document stores it, and how a result describes it. */
 
 import * as z from "zod/mini";
-import { siteIdSchema } from "../ids";
-import { textMergeSchema } from "./text-merge";
+import { runSchema, textMergeSchema } from "./text-merge";
 
 export const sentenceKey = "sentence";
 /** In UTF-16 code units. A family emoji takes 11. */
@@ -22,7 +21,7 @@ export const textItemSchema = z.object({
 });
 export type TextItem = z.infer<typeof textItemSchema>;
 
-const pieceSchema = z.object({ id: idSchema, text: z.string(), author: z.nullable(siteIdSchema) });
+const pieceSchema = z.extend(runSchema, { id: idSchema });
 
 /** A neighbour's `id` is that of the character next to the insertion, and its `text` includes the rest of the word. */
 export const insertionSchema = z.extend(pieceSchema, {

@@ -3,7 +3,12 @@ import { siteIdSchema } from "../ids";
 import { limits } from "../limits";
 
 /** Consecutive characters that one city typed. `author` is null for text that was there from the start. */
-const runSchema = z.object({ text: z.string(), author: z.nullable(siteIdSchema) });
+export const runSchema = z.object({
+  text: z.string(),
+  author: z.nullable(siteIdSchema),
+  /** The lesson offered this text, so masking its author does not hide it. */
+  isOffered: z.optional(z.literal(true)),
+});
 export type TextRun = z.infer<typeof runSchema>;
 
 export function textOfRuns(runs: readonly TextRun[]): string {
@@ -37,6 +42,11 @@ export const pageReportSchema = z.object({
   generation: z.int(),
   progress: z.int().check(z.gte(0)),
   wall: z.number(),
-  merge: textMergeSchema,
+  merge: textMergeSchema.check(
+    z.refine(
+      ({ lww, crdt }) => ![...lww.runs, ...crdt.runs].some((run) => run.isOffered),
+      "the page offers no words",
+    ),
+  ),
 });
 export type PageReport = z.infer<typeof pageReportSchema>;

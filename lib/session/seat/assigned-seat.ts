@@ -59,6 +59,7 @@ export function createAssignedSeat(options: AssignedSeatOptions): AssignedSeat {
     timing: connection.timing,
     now: feed.now,
     runtime: () => site?.process()?.running()?.runtime ?? null,
+    beforeLocalRun: () => site?.isolateIfAsked(),
     isFrozen: feed.isFrozen,
     remoteRunnerFor: (op) => (place.part !== "site" || isRouted(seat.site, feed, op) ? connection.run : null),
     onChange,

@@ -39,6 +39,8 @@ export function createSeatOperations(options: {
   readonly nextOpId: (session: SessionId) => OpId;
   /** The running site, or null while it is down. */
   readonly runtime: () => Pick<SiteHost<never>, "ask"> | null;
+  /** Called before the student's own operation runs at this tab's site. */
+  readonly beforeLocalRun: () => void;
   readonly timing: Timing;
   /** The page's clock. */
   readonly now: () => number;
@@ -82,6 +84,7 @@ export function createSeatOperations(options: {
         const answer = await runRemotely({ opId, session, op: admitted.value });
         return answer ?? unserved("unknown", "TIMEOUT", "The lab server did not respond.");
       }
+      options.beforeLocalRun();
       const token = { ...tokens.of(session, admitted.value.key), ...(context && { context }) };
       const answer = await runAtSite({ opId, session, op: admitted.value, deadlineMs, token });
       tokens.learn(session, admitted.value, answer);

@@ -17,6 +17,7 @@ import type { SeatConnection } from "../server/seat-connection";
 import { loadParts } from "./engine-parts";
 import type { SeatFeed } from "./feed";
 import { createPeerConnectionFactory } from "./ice-servers";
+import { mustIsolateItself, withPeersCut } from "./self-isolation";
 import { createTabSite, type TabSite } from "./tab-site";
 
 /** The site that a seat runs during one assignment, across crashes and restarts. */
@@ -33,6 +34,7 @@ export type SeatSite = {
   readonly isResponsive: () => boolean;
   /** When an injected fault isolated the site, on the page's clock. Null if it is not isolated. */
   readonly isolatedSince: () => number | null;
+  readonly isolateIfAsked: () => void;
   /** Resolves once all trace events recorded so far are on disk. */
   readonly flushTrace: () => Promise<void>;
   readonly leave: () => void;
@@ -163,6 +165,10 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
     recorder: () => recorder,
     isResponsive: () => isResponsive,
     isolatedSince: () => isolatedSince,
+    isolateIfAsked() {
+      if (mustIsolateItself(claim.site, feed))
+        process?.running()?.setFaults(withPeersCut(faults, claim.site, peers));
+    },
     flushTrace: outbox.flush,
     leave() {
       left = true;

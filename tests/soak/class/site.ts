@@ -18,6 +18,7 @@ import { createSiteHost, reasonOf, type SiteHost, type SiteRequest } from "@/lib
 import { inspectionOf } from "@/lib/runtime/site-inspection";
 import type { ShownSite } from "@/lib/session/seat/assigned-seat";
 import type { SeatFeed } from "@/lib/session/seat/feed";
+import { mustIsolateItself, withPeersCut } from "@/lib/session/seat/self-isolation";
 import { whyNoWrite } from "@/lib/session/seat/view";
 import { createReporter, reportEveryMs } from "@/lib/site/report";
 import type { Ledger } from "./ledger";
@@ -164,6 +165,11 @@ export function createSite(options: SiteOptions) {
     runtime: () => host,
     process: () => ({ snapshot: () => host?.snapshot() ?? beforeStop, running: () => host && shown }),
     isolatedSince: () => isolatedSince,
+    isolateIfAsked() {
+      if (faults === null || !mustIsolateItself(site, feed)) return;
+      faults = withPeersCut(faults, site, peers);
+      links?.refresh();
+    },
     skewMs: () => condition().skewMs,
     operate,
     inspect: () => inspectionOf(host?.snapshot() ?? null),

@@ -80,6 +80,7 @@ export function openTab(options: TabOptions) {
       timing,
       now: feed.now,
       runtime: () => site?.runtime() ?? null,
+      beforeLocalRun: () => site?.isolateIfAsked(),
       isFrozen: feed.isFrozen,
       remoteRunnerFor: () => (isRouted ? runRemotely : null),
       onChange: () => {},

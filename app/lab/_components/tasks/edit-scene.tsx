@@ -117,7 +117,7 @@ function statusOf(
   if (held === null) return ["Nothing to edit.", "Your site was cut off before the sentence reached it."];
   const isWaiting = isConnected && (isOver || view.snapshot?.lesson?.act?.heldOffline?.includes(view.site));
   return [
-    isUnedited(act.task, held) ? "You made no edit." : "Saved on this device only.",
+    isUnedited(act.task, ownCopyOf(view, act)) ? "You made no edit." : "Saved on this device only.",
     isWaiting
       ? "The lab reconnects your site once every author has finished."
       : "This page will tell you when to reconnect.",

@@ -1,4 +1,4 @@
-import { type FormEvent, Fragment, useRef, useState } from "react";
+import { Fragment, type SyntheticEvent, useRef, useState } from "react";
 import { toWellFormedText } from "@/lib/kernel/well-formed-text";
 import { type Edit, editOf, offeredWords, suggestedGap } from "@/lib/lesson/edits";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
@@ -30,13 +30,13 @@ export function SentenceEditor({ task, author, isOpen, onSave }: Props) {
   const word = toWellFormedText(draft).replace(controls, "").trim();
   const { sentence = "", typo } = task;
 
-  async function submit(event: FormEvent): Promise<void> {
+  async function submit(event: SyntheticEvent, chosen = word): Promise<void> {
     event.preventDefault();
     if (!isOpen || isSent.current) return;
-    const edit = editOf(task, word, gap);
+    const edit = editOf(task, chosen, gap);
     if (edit === null)
       return setProblem(typo ? "That is not the right spelling yet." : "Tap or type a word first.");
-    if (word.length > maxWordLength) return setProblem("That is too long. Try a shorter word.");
+    if (chosen.length > maxWordLength) return setProblem("That is too long. Try a shorter word.");
     isSent.current = true;
     const outcome = await onSave(edit);
     if (outcome.status === "ok") return;
@@ -69,7 +69,11 @@ export function SentenceEditor({ task, author, isOpen, onSave }: Props) {
             type="button"
             aria-pressed={each === word}
             className={choiceClass}
-            onClick={() => choose(each)}
+            onClick={(event) => {
+              choose(each);
+              // A correction has no position to choose, so one tap completes it.
+              if (typo) void submit(event, each);
+            }}
           >
             {each}
           </button>
@@ -96,7 +100,7 @@ export function SentenceEditor({ task, author, isOpen, onSave }: Props) {
         </button>
       </div>
       <p role="status" className="text-base">
-        {problem}
+        {problem || (editOf(task, word, gap) && "Not saved yet.")}
       </p>
     </form>
   );

@@ -1,10 +1,10 @@
-import type { RunCommands } from "@/app/_shared/fault-controls/commands";
-import { TextMergeFigure } from "@/app/_shared/mechanisms/text-merge";
-import { namesOfClass } from "@/app/_shared/site/names";
-import { Button } from "@/app/_shared/ui/button";
 import { cityTextId } from "@/lib/protocol/lab/redaction";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { authorsOf, type TextMerge } from "@/lib/protocol/lab/text-merge";
+import type { RunCommands } from "../fault-controls/commands";
+import { TextMergeFigure } from "../mechanisms/text-merge";
+import { namesOfClass } from "../site/names";
+import { Button } from "../ui/button";
 
 /** Shows the teacher a merged text before the class sees it, with a button to mask each city's words. */
 export function TextPreview({
@@ -20,8 +20,7 @@ export function TextPreview({
   const authors = authorsOf([...merge.crdt.runs, ...merge.lww.runs]).sort();
   return (
     <>
-      <TextMergeFigure merge={merge} nameOf={nameOf} />
-      <div className="mt-3 flex flex-wrap gap-2">
+      <div className="mb-3 flex flex-wrap gap-2">
         {authors.map((site) => {
           const id = cityTextId(site);
           const isMasked = lab.removedText?.includes(id);
@@ -35,6 +34,7 @@ export function TextPreview({
           );
         })}
       </div>
+      <TextMergeFigure merge={merge} nameOf={nameOf} />
     </>
   );
 }
