@@ -78,7 +78,7 @@ export function whyTooEarly(pod: PodState, now: number): string | null {
   }
   const holder = [...pod.sites.values()].find((member) => mayHold(pod, member, now));
   if (holder === undefined) return null;
-  const left = seconds((holder.lease?.until ?? now) - now);
+  const left = seconds(Math.max(100, (holder.lease?.until ?? now) - now));
   return `Failover must wait ${left} for ${cityOf(holder.site)}'s lease to expire.`;
 }
 

@@ -22,10 +22,13 @@ export function storyboard(...args: readonly string[]) {
   });
 }
 
+const withoutCountdown = (text: string) => text.replace(/ in \d+ s$/, "");
+
 /** The projector's screens with a sentence on each line, so that a diff points at the sentence. */
 export function projectorText(lines: readonly Line[]): string {
   return lines
     .filter(({ surface }) => surface === "projector")
+    .filter(({ text }, i, all) => withoutCountdown(text) !== withoutCountdown(all[i - 1]?.text ?? ""))
     .map(({ act, screen, mechanism, text }) => {
       const heading = [act, screen, mechanism].filter(Boolean).join(" / ");
       return `# ${heading}\n${text.replace(/([.?!]) /g, "$1\n")}\n`;

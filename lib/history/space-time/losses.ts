@@ -72,7 +72,11 @@ export function stopsOf(watch: PodWatch, nowMs: number, { life }: SpaceTime): St
   const losses = groupLosses([...watch.losses(nowMs), ...watch.unlocatedLosses(nowMs)], life);
   const { mechanisms, evidence, result } = watch.act(nowMs);
   const { ofLoss, ofChange } = evidence().mechanisms.explain(nowMs, result.merges);
-  const writes = new Map(evidence().judge.lost().map((write) => [write.op, write]));
+  const writes = new Map(
+    evidence()
+      .judge.lost()
+      .map((write) => [write.op, write]),
+  );
   const primaryChanges = watch.primaryChanges();
   const pictures = {
     losses: losses.map(({ op }) => writes.get(op)).map((write) => (write ? ofLoss(write) : [])),

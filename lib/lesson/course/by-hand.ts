@@ -105,17 +105,26 @@ export function withStudentsPrices(act: ActInput): ActInput {
 }
 
 /** The follower goes first. Otherwise it could be elected while its student is still reading the request. */
-export function withClosedTabs(act: ActInput): ActInput {
+export function withClosedTabs(act: ActInput, { reopens = false } = {}): ActInput {
+  // Until the tabs are back with their traces, the result would be provisional.
+  const reopening = [
+    { afterMs: 14_000, do: "restart", site: "$leader", byHand },
+    { do: "restart", site: "$random", byHand },
+  ] as const;
   return {
     ...act,
     say: {
       ...act.say,
-      break: "One follower is gone, and the leader still has a majority. The leader is next.",
-      explain: `${act.say.explain} Reopen your tabs now.`,
+      break: "A follower goes first, then the leader. Count the servers that are left: are they a majority?",
+      ...(reopens
+        ? { see: "Did writes resume before the two came back?" }
+        : { explain: `${act.say.explain} Reopen your tabs now.` }),
     },
     break: [
       { ...afterFirstWrites, do: "crash", site: "$random", byHand },
       { afterMs: 4000, do: "crash", site: "$leader", byHand },
+      ...(reopens ? reopening : []),
     ],
+    ...(reopens && { seeMs: 3000 }),
   };
 }

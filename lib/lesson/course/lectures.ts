@@ -165,7 +165,7 @@ const outlines: readonly Lecture[] = [
       from(quorums, "the-smaller-side"),
       from(consensus, "leader-with-the-few"),
       withClosedTabs(from(consensus, "four-lose-two")),
-      withClosedTabs(from(consensus, "five-lose-two")),
+      withClosedTabs(from(consensus, "five-lose-two"), { reopens: true }),
       chooseArchitecture,
     ],
   },
