@@ -7,6 +7,8 @@ export function candidatesIn({ view, sites, syncSet }: CoordinatorSnapshot): Can
   const replicas = sites
     .filter(({ site, status, role }) => status === "alive" && role === "replica" && site !== view.primary)
     .filter(({ site }) => view.members.includes(site) && !isReadOnly(site, view))
+    // Until its first heartbeat, a restarted site has no epoch and its position is unknown.
+    .filter(({ epoch }) => epoch > 0)
     .map(({ site, position }) => ({ site, lsn: position.lsn }));
   if (!hasSyncSet(view.cluster)) return replicas;
   const standbys = replicas.filter(({ site }) => syncSet.includes(site));

@@ -46,31 +46,34 @@ function breakStepLabel(act: Act, from: number): string | null {
 }
 
 /** Announces the act's most severe fault. Shown with the prediction question. */
-export function describeUpcomingFault({ break: lines, cluster }: Act): string | null {
+export function describeUpcomingFault(act: Act): string | null {
+  const lines = act.break;
   const mostSevere =
     lines.find((line) => line.do === "crash") ??
     lines.find((line) => line.do === "pause") ??
     lines.find((line) => line.do !== "op");
-  return mostSevere === undefined ? null : inAMoment(mostSevere, cluster);
+  return mostSevere === undefined ? null : inAMoment(mostSevere, act);
 }
 
 /** The teacher's script between the start of the task and the first fault. Null at any other time. */
-export function scriptBeforeFault(
-  { break: [first], task, cluster }: Act,
-  { step, done }: ActRun,
-): string | null {
+export function scriptBeforeFault(act: Act, { step, done }: ActRun): string | null {
+  const { task } = act;
+  const [first] = act.break;
   if (step !== "break" || done > 0 || first === undefined) return null;
   if (task.do === "edit") return tasks.edit.say;
   if (task.apartMs !== undefined)
-    return `The total is zero, and nobody can vote yet. ${inAMoment(first, cluster)}`;
+    return `The total is zero, and nobody can vote yet. ${inAMoment(first, act)}`;
   // An undelayed fault is about to be injected, and the bookings should come after it.
   const isAtOnce = first.when === undefined && first.afterMs === 0;
-  return `${task.do === "book" && isAtOnce ? "Do not book yet." : tasks[task.do].say} ${inAMoment(first, cluster)}`;
+  return `${task.do === "book" && isAtOnce ? "Do not book yet." : tasks[task.do].say} ${inAMoment(first, act)}`;
 }
 
-function inAMoment(line: BreakVerb, cluster: Act["cluster"]): string {
+function inAMoment(line: BreakVerb, { break: lines, cluster }: Act): string {
   const text = describeStep(line, cluster);
-  return `In a moment we ${text.charAt(0).toLowerCase()}${text.slice(1)}.`;
+  const next = lines[lines.indexOf(line) + 1];
+  const isRepeated = line.do === "crash" && next?.do === "crash" && isByHand(line) && isByHand(next);
+  const then = isRepeated ? `, and then ${whoIsAsked(next.site, primaryIn(cluster))}` : "";
+  return `In a moment we ${text.charAt(0).toLowerCase()}${text.slice(1)}${then}.`;
 }
 
 const requests: Readonly<Record<HandStep["do"], string>> = {
@@ -83,8 +86,12 @@ const requests: Readonly<Record<HandStep["do"], string>> = {
   resolve: "resolve the conflict",
 };
 
+function primaryIn(cluster: Act["cluster"]): string {
+  return modeOf(cluster) === "consensus" ? "the leader" : "the primary";
+}
+
 function describeStep(line: BreakVerb, cluster: Act["cluster"]): string {
-  const primary = modeOf(cluster) === "consensus" ? "the leader" : "the primary";
+  const primary = primaryIn(cluster);
   const name = (place: string | undefined) => describePlaceholder(place, primary);
   if (isByHand(line) && isOperatorVerb(line.do)) return `Ask a student to ${requests[line.do]}`;
   if (isByHand(line))

@@ -131,12 +131,21 @@ type Order = {
 
 function carryOut(step: OperatorStep, run: PlayingRun, order: Order): RunTurn {
   const { choice, by, candidates } = order;
-  const chosen = candidates.find(({ site }) => site === choice);
-  const behind = chosen === undefined ? 0 : Math.max(...candidates.map(({ lsn }) => lsn)) - chosen.lsn;
+  const behind = gapToBest(candidates, choice);
   const steps = run.steps.map((played, i) =>
-    i === run.done && choice !== undefined ? { ...played, decision: { choice, by, behind } } : played,
+    i === run.done && choice !== undefined
+      ? { ...played, decision: { choice, by, ...(behind && { behind }) } }
+      : played,
   );
   return { run: { ...run, steps }, commands: [{ do: "perform", verb: verbOf(step, order) }] };
+}
+
+function gapToBest(candidates: Candidates, choice: Decision | undefined) {
+  const chosen = candidates.find(({ site }) => site === choice);
+  const [best] = candidates.toSorted((a, b) => b.lsn - a.lsn);
+  if (chosen === undefined || best === undefined) return null;
+  const writes = (best.classWrites ?? best.lsn) - (chosen.classWrites ?? chosen.lsn);
+  return writes > 0 ? { site: best.site, writes } : null;
 }
 
 function verbOf(step: OperatorStep, { site, choice }: Order): VerbOf<OperatorVerb> {
@@ -170,6 +179,6 @@ export function describeDecision({ steps }: ActRun): string | null {
   const who = by === "lab" ? "The lab" : "Our operator";
   if (step.do === "resolve") return `${who} settled on ${choice}.`;
   const lag =
-    behind === 0 ? "" : `, ${formatCount(behind, "log entry", "log entries")} behind the best replica`;
+    behind === undefined ? "" : `, ${formatCount(behind.writes, "write")} behind ${cityOf(behind.site)}`;
   return `${who} promoted ${cityOf(choice as SiteId)}${lag}.`;
 }

@@ -6,8 +6,10 @@ import { mergedSentenceOf, type StoredSentence } from "../history/act/sentence";
 import { illustrate } from "../history/mechanisms/pictures";
 import { canonicalJson } from "../kernel/json";
 import type { Cluster } from "../protocol/cluster";
+import { cityOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import type { ActResult } from "../protocol/lab/lesson";
+import { isBackground } from "../protocol/seat-name";
 import { pictureOf } from "./defaults";
 import { offeredInsertions } from "./edits";
 import type { Act } from "./schema";
@@ -63,7 +65,30 @@ export function resultOf(act: Act, run: ActRun, evidence: Evidence): ActResult {
     isSameKind || act.picture === null ? act : { ...act, picture: undefined },
     cluster,
   );
-  return { ...result, ...illustrate(picture, metrics.evidence(), counted, cluster) };
+  return {
+    ...result,
+    ...betterChoiceOf(run, metrics, counted.lostWrites),
+    ...illustrate(picture, metrics.evidence(), counted, cluster),
+  };
+}
+
+/** Blames the operator's choice only for the lost writes that the trace shows on the replica that was passed over. */
+function betterChoiceOf({ steps }: ActRun, metrics: ActMetrics, lostWrites: number) {
+  const best = steps.findLast((step) => step.do === "promote")?.decision?.behind;
+  if (best === undefined) return null;
+  const { length: held } = metrics
+    .evidence()
+    .judge.lost()
+    .filter(
+      ({ op, holders, formerHolders }) =>
+        !isBackground(op) && [...holders, ...formerHolders].includes(best.site),
+    );
+  // Any more than the gap were lost in another failover.
+  if (held === 0 || held > Math.min(best.writes, lostWrites)) return null;
+  const all = held === 1 ? "it" : "them";
+  return {
+    cause: `Promoting ${cityOf(best.site)} would have kept ${held < lostWrites ? `${held} of them` : all}`,
+  };
 }
 
 /** Quorum sizes follow the class, so in a small one they differ from those in the question. */

@@ -143,8 +143,12 @@ export type PlayedStep = {
   /** When it was asked for or injected, and when it was complete. */
   readonly fromMs: number;
   readonly toMs: number | null;
-  /** What was chosen in an operator's step. `behind` counts the log entries by which a promoted replica trailed the best. */
-  readonly decision?: { readonly choice: Decision; readonly by: "student" | "lab"; readonly behind: number };
+  /** What was chosen in an operator's step. `behind` is set if a promoted replica had fewer writes than the best one. */
+  readonly decision?: {
+    readonly choice: Decision;
+    readonly by: "student" | "lab";
+    readonly behind?: { readonly site: SiteId; readonly writes: number };
+  };
 };
 
 /** A way in which a run has departed from its script. */

@@ -6,7 +6,8 @@ import { limits } from "../protocol/limits";
 import type { LinkRate } from "./link-tally";
 
 type ReportInput = {
-  readonly engine: Pick<EngineSnapshot, "lagOps" | "diverged">;
+  readonly engine: Pick<EngineSnapshot, "lagOps" | "diverged"> &
+    Partial<Pick<EngineSnapshot, "view" | "classWrites">>;
   readonly links: readonly LinkInfo[];
   /** Message counts for the last second. */
   readonly rates: ReadonlyMap<SiteId, LinkRate>;
@@ -35,6 +36,8 @@ export function createReporter(send: (report: SeatReport) => void): (to: string,
 
 function reportOf({ engine, links, rates, cannotWrite }: ReportInput): SeatReport {
   const isLarge = links.length >= limits.maxSitesWithAllLinks;
+  // Only an operator needs the count, which would otherwise make every report differ from the last.
+  const writes = engine.view?.cluster.failover === "manual" ? engine.classWrites : undefined;
   return {
     links: (isLarge ? notableLinks(links) : links).map(({ to, status, via, rttMs, relayReason }) => ({
       to,
@@ -46,6 +49,7 @@ function reportOf({ engine, links, rates, cannotWrite }: ReportInput): SeatRepor
       rate: isLarge ? {} : { ...rates.get(to) },
     })),
     lagOps: engine.lagOps,
+    ...(writes?.isExact && { classWrites: writes.count }),
     cannotWrite: cannotWrite?.slice(0, 300) ?? null,
     diverged: engine.diverged !== null,
   };

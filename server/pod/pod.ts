@@ -61,6 +61,7 @@ export type Pod = {
   readonly nextOpId: ReturnType<typeof createOpIdGenerator>;
   /** Stores a seat's latest status report; `null` once its tab is gone. */
   readonly setReport: (site: SiteId, report: SeatReport | null) => void;
+  readonly reports: ReadonlyMap<SiteId, SeatReport>;
   readonly faults: Pick<FaultControl, "inject" | "clear">;
   readonly snapshot: () => PodSnapshot;
   /** Whether every site is running and writes can succeed. */
@@ -115,8 +116,6 @@ export function createPod(options: PodOptions): Pod {
   const connections = createConnections();
   const reports = new Map<SiteId, SeatReport>();
   const lab = log.state().code;
-  const onPrimary = (site: SiteId) => edge.announce(site);
-  const currentTenure = () => assignedTenure(state());
   const act = log.state().class?.lesson.acts.find((each) => each.id === state().act);
   const meter = act && createLiveMeter(act, taskOf(act).key);
   const evidence = createPodEvidence({
@@ -125,8 +124,8 @@ export function createPod(options: PodOptions): Pod {
     pod: id,
     openedAtMs,
     sites,
-    currentTenure,
-    onPrimary,
+    currentTenure: () => assignedTenure(state()),
+    onPrimary: (site) => edge.announce(site),
     onEvent: (event) => meter?.add(event),
     actEndMs: () => watchedUntilMs(log.state().class?.lessonState.run),
   });
@@ -261,6 +260,7 @@ export function createPod(options: PodOptions): Pod {
     faults,
     nextOpId: createOpIdGenerator(ageMs),
     setReport,
+    reports,
     loadStoredTrace: evidence.loadStoredTrace,
     isComplete: evidence.isComplete,
     savedBy: evidence.savedBy,

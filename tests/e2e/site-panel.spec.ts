@@ -25,7 +25,7 @@ test("a primary is asked to go offline, and watches its lease run out above a bu
   const before = await boxes();
   for (const button of buttons) await button.click();
   await expect(replica.locator("[data-site-state]")).toHaveText(
-    "Your log following Mumbai 1 2 Your heartbeat answered",
+    "Your log following Mumbai 1 2 Coordinator answers heartbeats",
   );
   await command(server, lab, { do: "go" });
   await expect.poll(() => region?.textContent(), { timeout: 30_000 }).toContain("Go offline now.");

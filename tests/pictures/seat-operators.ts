@@ -20,7 +20,11 @@ const price = { value: 15, type: "register", version: "b:1", beside: ["a:1"], co
 
 export const operatorViews = {
   promote: askedTo("promote", {
-    candidates: Object.entries(logs).map(([id, lsn]) => ({ site: site(id), lsn })),
+    candidates: Object.entries(logs).map(([id, classWrites]) => ({
+      site: site(id),
+      lsn: 3 * classWrites,
+      classWrites,
+    })),
   }),
   price: askedTo("op", { key: "price", fallback: 12 }),
   send: askedTo("op", { key: "cart" }),

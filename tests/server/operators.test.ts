@@ -1,10 +1,12 @@
 import { expect, test } from "vitest";
+import { classResultOf } from "@/lib/history/act/class-result";
 import { must } from "@/lib/kernel/assert";
+import { cityOf } from "@/lib/protocol/format";
 import type { Decision, OperatorVerb } from "@/lib/protocol/lab/hand-step";
 import type { Phone } from "../soak/class/phone";
 import type { Room } from "../soak/class/room";
 import { obedient } from "../soak/class/student";
-import { askedTo, inActOf, play, resultOf } from "./in-act";
+import { askedTo, inActOf, phoneOf, play, resultOf } from "./in-act";
 
 const passive = { ...obedient, request: { ignore: 1, assist: 0 } };
 
@@ -96,7 +98,54 @@ test("[L27] a slow operator prolongs the outage, and a stale replica loses write
     expect(result).toMatchObject({ truth: 1, failover: { to: stalest } });
     expect(result.operatorMs).toBeGreaterThan(20_000);
     expect(result.lostWrites).toBeGreaterThan(0);
-    expect(room.snapshot().teacher?.say).toMatch(/^Our operator promoted \w+, \d log entr\w+ behind/);
+    expect(room.snapshot().teacher?.say).toMatch(/^Our operator promoted \w+, \d writes? behind/);
+  }));
+
+/** Closes the primary's tab after one replica has missed some votes. */
+async function withLaggingReplica(room: Room) {
+  const primary = await askedTo(room, "crash");
+  const lagging = must(
+    room.phones.find((phone) => phone !== primary),
+    "a replica",
+  );
+  await room.press({ do: "cut", from: primary.site, to: lagging.site, oneWay: false });
+  await room.time.sleep(5000);
+  primary.close(true);
+  return { lagging, ...(await nextRequest(room, "promote")) };
+}
+
+test("[L27] the operator sees the phones' log figures, and their gap is what a bad choice loses", () =>
+  started("lecture-1", "a-copy-by-hand", async (room) => {
+    const { candidates = [], lagging, decide } = await withLaggingReplica(room);
+    const onPhones = candidates.map(({ site }) => {
+      const view = phoneOf(room, site).tab()?.view();
+      return must(view?.part === "site" ? view.engine.classWrites : null, "a log").count;
+    });
+    expect(candidates.map(({ classWrites }) => classWrites)).toEqual(onPhones);
+    await decide(lagging.site);
+    await (await askedTo(room, "restart")).reopen();
+    const result = await resultOf(room);
+    const gap = Math.max(...onPhones) - Math.min(...onPhones);
+    const best = cityOf(must(candidates.toSorted((a, b) => b.lsn - a.lsn)[0], "a replica").site);
+    expect(classResultOf({ result, does: "vote", asks: null }).lostWrites).toBe(gap);
+    expect(result.cause).toBe(`Promoting ${best} would have kept them`);
+    expect(room.snapshot().teacher?.say).toContain(`, ${gap} writes behind ${best}.`);
+  }));
+
+test("a replica that reloads is never offered with an empty log", () =>
+  started("lecture-1", "a-copy-by-hand", async (room) => {
+    const { lagging } = await withLaggingReplica(room);
+    const offered = () => room.act()?.byHand?.request?.candidates?.find(({ site }) => site === lagging.site);
+    const before = must(offered(), "a candidate");
+    // The delay widens the gap between connecting and the first heartbeat.
+    await room.press({ do: "link", from: lagging.site, to: "coordinator", oneWay: false, delayMs: 800 });
+    lagging.close(true);
+    await lagging.reopen();
+    for (let ms = 0; ms < 5000; ms += 50) {
+      await room.time.sleep(50);
+      expect(offered() ?? before).toEqual(before);
+    }
+    expect(offered()).toEqual(before);
   }));
 
 test("[L25] for a student who asks for help, the lab promotes the most advanced replica", () =>

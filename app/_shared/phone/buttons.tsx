@@ -1,6 +1,6 @@
 import type { ButtonHTMLAttributes, ReactNode } from "react";
 import { cx } from "../ui/cx";
-import { useSettled } from "../ui/use-settled";
+import { useTappingPaused } from "./use-tapping-paused";
 
 const sizes = {
   /** The task's tap target. Its height depends on the window alone, so that it stays under the student's finger. */
@@ -60,9 +60,6 @@ export function FooterButton({
   );
 }
 
-/** A student who is still tapping Vote needs this long to notice that the page has changed. */
-export const noticePromptMs = 1_500;
-
 /** Asks the lab to do a step for the student. `isMain` if they have no better way to do it. */
 export function AssistButton({
   isMain = false,
@@ -72,14 +69,17 @@ export function AssistButton({
   readonly children: string;
   readonly onClick: () => void;
 }) {
-  const isReady = useSettled(props.children, noticePromptMs);
-  if (isMain) return <MainButton size="plain" disabled={!isReady} {...props} />;
+  const isReady = useTappingPaused(props.children);
+  if (isMain)
+    return (
+      <MainButton size="plain" className="disabled:pointer-events-none" disabled={!isReady} {...props} />
+    );
   return (
     <button
       type="button"
       disabled={!isReady}
       {...props}
-      className="mt-3 min-h-16 w-full shrink-0 rounded-[1.375rem] border-2 border-text px-4 text-aside font-semibold disabled:opacity-45 short:min-h-13"
+      className="mt-3 min-h-16 w-full shrink-0 rounded-[1.375rem] border-2 border-text px-4 text-aside font-semibold disabled:pointer-events-none disabled:opacity-45 short:min-h-13"
     />
   );
 }

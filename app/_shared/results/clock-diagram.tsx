@@ -1,3 +1,4 @@
+import { seconds } from "@/lib/protocol/format";
 import { textWidth } from "../map/labels";
 
 /** A point on the timeline. */
@@ -23,6 +24,8 @@ export function ClockDiagram({
   readonly altText: string;
 }) {
   const xs = moments.length === 2 ? [18, 288] : [18, 153, 288];
+  // Elapsed times, because a reading of the act's clock would not match the timestamps that phones show.
+  const startMs = Math.min(...moments.map(({ atMs }) => atMs));
   const top = arrowLabel === null ? 0 : 54;
   const size = nameSize(moments.map(({ who }) => who));
   return (
@@ -55,7 +58,7 @@ export function ClockDiagram({
               strokeWidth="2.5"
             />
             <text x={at} y="97" textAnchor={anchor} fontSize="14" className="fill-muted">
-              {formatSeconds(moment.atMs, moments)}
+              {seconds(moment.atMs - startMs)}
             </text>
             <text x={at} y="128" textAnchor={anchor} fontSize={size} className="fill-text font-semibold">
               {moment.who}
@@ -81,16 +84,4 @@ function nameSize(names: readonly string[]): number {
 function labelPosition(i: number, count: number, x: number): readonly [number, "start" | "middle" | "end"] {
   if (i === 0) return [0, "start"];
   return i === count - 1 ? [306, "end"] : [x, "middle"];
-}
-
-/** ":05", or ":05.3" where whole seconds would not tell the moments apart. Minutes appear if they differ. */
-function formatSeconds(ms: number, all: readonly Moment[]): string {
-  const whole = all.map(({ atMs }) => Math.floor(atMs / 1000));
-  const areDistinct = new Set(whole).size === all.length;
-  const seconds = (ms / 1000) % 60;
-  const spansMinutes = new Set(whole.map((second) => Math.floor(second / 60))).size > 1;
-  const minute = spansMinutes ? Math.floor(ms / 60_000) % 60 : "";
-  return areDistinct
-    ? `${minute}:${String(Math.floor(seconds)).padStart(2, "0")}`
-    : `${minute}:${(Math.floor(seconds * 10) / 10).toFixed(1).padStart(4, "0")}`;
 }

@@ -1,10 +1,11 @@
 "use client";
 import { type ReactNode, useState } from "react";
-import { AssistButton, noticePromptMs } from "@/app/_shared/phone/buttons";
+import { AssistButton } from "@/app/_shared/phone/buttons";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
+import { useTappingPaused } from "@/app/_shared/phone/use-tapping-paused";
 import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
 import { isInOutage } from "@/app/_shared/site/outage-reason";
-import { useSettled } from "@/app/_shared/ui/use-settled";
+import type { Json } from "@/lib/kernel/json";
 import { listOf } from "@/lib/protocol/format";
 import { type Decision, isAmount, maxAmount, type OperatorRequest } from "@/lib/protocol/lab/hand-step";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
@@ -24,6 +25,8 @@ type Wording = {
   readonly headline: string;
   readonly situation: string;
   readonly ask: string;
+  /** Writing one of these again would hide which write won. */
+  readonly currentValues?: readonly Json[];
   readonly options: readonly { readonly choice: Decision; readonly name: string; readonly note: string }[];
 };
 
@@ -34,12 +37,16 @@ const controlClass =
 export function OperatorScene(props: Props) {
   const { request, view, seat, footer } = props;
   const isPromotion = request.key === undefined;
-  const { headline, situation, ask, options } = isPromotion ? promotionWording(props) : writeWording(props);
-  const [delivery, setDelivery] = useState<"unsent" | "sent" | "refused">("unsent");
-  const isReady = useSettled(request.id, noticePromptMs);
+  const { headline, situation, ask, options, currentValues } = isPromotion
+    ? promotionWording(props)
+    : writeWording(props);
+  const [delivery, setDelivery] = useState<"unsent" | "sent" | "refused" | "unchanged">("unsent");
+  // The buttons move when an option comes or goes.
+  const isReady = useTappingPaused(options.map(({ choice }) => choice).join());
   const secondsLeft = useSecondsLeft(view);
 
   async function decide(choice: Decision): Promise<void> {
+    if (currentValues?.includes(choice)) return setDelivery("unchanged");
     setDelivery("sent");
     if (!(await seat.decide(choice))) setDelivery("refused");
   }
@@ -56,7 +63,10 @@ export function OperatorScene(props: Props) {
       }
       footer={footer}
     >
-      <fieldset disabled={!isReady || delivery === "sent"} className="grid min-w-0 gap-2.5 framed:gap-1.5">
+      <fieldset
+        disabled={!isReady || delivery === "sent"}
+        className="grid min-w-0 gap-2.5 disabled:pointer-events-none framed:gap-1.5"
+      >
         <legend className="mb-3 text-xl font-[550] framed:mb-1 framed:text-base">{ask}</legend>
         {options.map(({ choice, name, note }) => (
           <button
@@ -75,9 +85,11 @@ export function OperatorScene(props: Props) {
           </AssistButton>
         )}
       </fieldset>
-      {delivery === "refused" && (
+      {(delivery === "refused" || delivery === "unchanged") && (
         <p role="alert" className="mt-3 text-words font-[550]">
-          Your choice was not accepted. Try again.
+          {delivery === "refused"
+            ? "Your choice was not accepted. Try again."
+            : `That is already the ${request.key}. Choose another.`}
         </p>
       )}
       {secondsLeft !== null && (
@@ -93,10 +105,10 @@ function promotionWording({ request: { candidates = [] }, view: { podSnapshot },
     headline: "You are on call.",
     situation: isDown ? "Nobody can write until you promote a replica." : "The cluster needs a new primary.",
     ask: candidates.length === 0 ? "Waiting for a replica to respond…" : "Which replica do you promote?",
-    options: candidates.map(({ site, lsn }) => ({
+    options: candidates.map(({ site, lsn, classWrites }) => ({
       choice: site,
       name: nameOf(site),
-      note: `log ends at ${lsn}`,
+      note: classWrites === undefined ? `LSN ${lsn}` : `log ends at ${classWrites}`,
     })),
   };
 }
@@ -115,13 +127,19 @@ function writeWording({ request: { key = "", fallback }, view, nameOf }: Props):
       ask: "The class is waiting for you.",
       options: [],
     };
-  const situation = versions.length === 0 ? `Your site has no ${key} yet.` : `Your site has ${shown}.`;
+  const situation = versions.length === 0 ? `Your city has no ${key} yet.` : `Your city has ${shown}.`;
   if (!isResolution)
-    return { headline: `Set the ${key}.`, situation, ask: "Choose a number of your own.", options: [] };
+    return {
+      headline: `Set the ${key}.`,
+      situation,
+      ask: "Choose a number of your own.",
+      options: [],
+      currentValues: versions,
+    };
   return {
     headline: versions.length > 1 ? "Resolve the conflict." : `Confirm the ${key}.`,
     situation,
-    ask: `Which ${key} should every site keep?`,
+    ask: `Which ${key} should every city keep?`,
     options: versions.filter(isAmount).map((choice) => ({ choice, name: `Keep ${choice}`, note: "" })),
   };
 }

@@ -130,7 +130,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
 /** On a fuller map, only the sites have room for a reading. */
 const maxCitiesWithReadings = 12;
 
-function withReading(city: MapCity, reading: string | undefined, cityCount: number): MapCity {
+export function withReading(city: MapCity, reading: string | undefined, cityCount: number): MapCity {
   if (reading === undefined || (city.state === "customer" && cityCount > maxCitiesWithReadings)) return city;
   // A count of clients after the label would read as part of the figure.
   return {

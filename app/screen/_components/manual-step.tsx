@@ -8,6 +8,8 @@ import { useTicking } from "@/app/_shared/ui/use-store";
 import { capitalise } from "@/lib/protocol/format";
 import type { HandStep } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, Outage, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { withReading } from "./live-map";
+import { liveSubjectOf } from "./live-subject";
 import { OutageClock } from "./outage";
 import { ActFooter, fitFontSize, ProjectorFrame } from "./projector-frame";
 import { RejoinCode } from "./rejoin";
@@ -98,6 +100,7 @@ export function ManualStep({ lab, step, pod, outage }: Props) {
   const goesOnMs = lab.lesson?.act?.goesOnMs ?? null;
   const isRepair = step.do === "restart" || step.do === "heal";
   const { cities, links, sides } = mapModelOf(lab.cities, pod);
+  const values = pod.live?.values && liveSubjectOf(pod, namesOfClass(lab))?.byCity;
   const flowing = useReplicationFlow(links, pod);
   return (
     <ProjectorFrame isLong>
@@ -115,7 +118,7 @@ export function ManualStep({ lab, step, pod, outage }: Props) {
         </div>
         <div className="col-span-2 row-start-2 min-h-0 text-wall-foot portrait:h-180">
           <WorldMap
-            cities={cities}
+            cities={cities.map((city) => withReading(city, values?.get(city.id), cities.length))}
             links={flowing}
             sides={sides}
             heartbeats={pod.live?.heartbeats}
@@ -140,8 +143,21 @@ function Progress({ lab, step }: Pick<Props, "lab" | "step">) {
   const nameOf = namesOfClass(lab);
   const sites = step.sites.toSorted((a, b) => nameOf(a).localeCompare(nameOf(b)));
   const isCrowded = sites.length > 8;
+  const layout = "flex flex-col justify-center py-6 pr-6 pl-24 portrait:pl-10";
+  if (sites.length === 1)
+    return (
+      <ShrinkToFit className={layout}>
+        <p className="text-wall-foot">
+          {step.done.length === 0 && "Waiting for "}
+          <b className="block font-strong text-[4rem] leading-tight tracking-[-0.03em]">
+            {sites.map(nameOf)}
+          </b>
+          {step.done.length > 0 && ` has ${wording[step.do].done}`}
+        </p>
+      </ShrinkToFit>
+    );
   return (
-    <ShrinkToFit className="flex flex-col justify-center py-6 pr-6 pl-24 portrait:pl-10">
+    <ShrinkToFit className={layout}>
       <p className="text-wall-foot">
         <b
           className={cx(

@@ -11,8 +11,10 @@ export function isOperatorVerb(verb: unknown): verb is OperatorVerb {
 
 export const handVerbs = ["crash", "restart", "isolate", "heal", ...operatorVerbs] as const;
 
-/** The replicas that can be promoted, each with the end of its log. */
-export const candidatesSchema = z.array(z.object({ site: siteIdSchema, lsn: z.int() }));
+/** The replicas that can be promoted, each with the end of its log. `classWrites` is set on all of them or on none. */
+export const candidatesSchema = z.array(
+  z.object({ site: siteIdSchema, lsn: z.int(), classWrites: z.optional(z.int()) }),
+);
 export type Candidates = z.infer<typeof candidatesSchema>;
 
 export const operatorRequestSchema = z.object({

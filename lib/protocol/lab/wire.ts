@@ -116,6 +116,8 @@ export type SignalFrom = { readonly from: SiteId; readonly fromIncarnation: numb
 export const seatReportSchema = z.object({
   links: z.array(z.omit(linkSnapshotSchema, { from: true })).check(z.maxLength(limits.linksPerTab)),
   lagOps: z.nullable(z.int()),
+  /** The length of its log without background traffic, as its phone shows it. */
+  classWrites: z.optional(z.int().check(z.gte(0))),
   cannotWrite: z.nullable(z.string().check(z.maxLength(300))),
   diverged: z.boolean(),
 });

@@ -5,6 +5,7 @@ import { turnMsOf } from "../../../lib/lesson/pace";
 import type { Progress } from "../../../lib/lesson/state";
 import { timesAsked } from "../../../lib/lesson/turns";
 import { everySiteWrites } from "../../../lib/protocol/deciders";
+import type { Candidates } from "../../../lib/protocol/lab/hand-step";
 import type { Pod } from "../../pod/pod";
 import { type LabState, podOf } from "../state";
 
@@ -20,7 +21,7 @@ export function progressOf(pod: Pod, lab: LabState): Progress {
   const turnMs = act && turnMsOf(act, view.cluster.mode, students);
   return {
     ...(turnMs !== undefined && { turnMs }),
-    ...(act && asksToPromote(act) && { candidates: candidatesIn(coordinator) }),
+    ...(act && asksToPromote(act) && { candidates: withClassWrites(candidatesIn(coordinator), pod) }),
     ...(lab.class && { timesAsked: timesAsked(lab.class.lesson, lab.class.lessonState) }),
     leader: view.primary,
     isReady: pod.isOperational(),
@@ -38,4 +39,12 @@ export function progressOf(pod: Pod, lab: LabState): Progress {
       needsWrites: isUnderWay && mergesSides(act, view.cluster) && !pod.wroteApart(),
     },
   };
+}
+
+/** Adds the figure that each replica's own phone shows. A tab that has just opened is offered once it has reported. */
+function withClassWrites(candidates: Candidates, { reports }: Pod): Candidates {
+  const counted = candidates
+    .filter(({ site }) => reports.has(site))
+    .map((each) => ({ ...each, classWrites: reports.get(each.site)?.classWrites }));
+  return counted.every(({ classWrites }) => classWrites !== undefined) ? counted : candidates;
 }

@@ -5,6 +5,7 @@ import type { SiteId } from "@/lib/protocol/ids";
 import type { ActStep } from "@/lib/protocol/lab/lesson";
 import { seatSnapshotOf } from "@/lib/protocol/lab/seat-snapshot";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { VerbOf } from "@/lib/protocol/verb";
 import { classReportOf } from "@/server/lab/class/report";
 import { runCommand } from "@/server/lab/commands";
 import { checkSites, createAuditor } from "./invariants";
@@ -31,6 +32,7 @@ export type RoomOptions = {
 
 export type Button =
   | { readonly do: "next" | "back" | "skip" | "stop" | "go" | "repair" | "freeze" | "unfreeze" }
+  | VerbOf<"cut" | "link">
   | { readonly do: "takeaway"; readonly show: boolean }
   | { readonly do: "approveText"; readonly ids: string[] }
   | { readonly do: "removeText"; readonly id: string }

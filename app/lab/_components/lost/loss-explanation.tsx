@@ -62,7 +62,10 @@ export function explainLostWrite(
               `but it reached only ${why.copies === 1 ? "one replica" : `${why.copies} replicas`}`,
             ];
       return {
-        title: `${oldPrimary} ${title}`,
+        title:
+          why.copies === undefined || by === null
+            ? `${oldPrimary} ${title}`
+            : `${who(by)} ${by === me ? "were" : "was"} promoted without it`,
         diagram: (
           <LogDiagram old={oldPrimary} next={next} altText={`${holdersText}. ${failoverText} without it.`} />
         ),

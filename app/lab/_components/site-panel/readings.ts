@@ -1,6 +1,6 @@
 import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
 import { describeSiteLoad, loadPctOf } from "@/app/_shared/site/site-load";
-import type { EngineSnapshot, Replication } from "@/lib/engine/types";
+import type { ClassWrites, EngineSnapshot, Replication } from "@/lib/engine/types";
 import { isCertified, isDecidedBySites } from "@/lib/protocol/deciders";
 import { formatCount } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
@@ -58,7 +58,7 @@ function logReading(view: SiteSeat, replication: Replication, nameOf: NameOf): R
     status:
       countsAll && engine.lagOps && replication.inContact > 0
         ? `${formatCount(engine.lagOps, "write")} behind`
-        : describeLog(engine, replication, pending, nameOf),
+        : describeLog(engine, replication, { count, pending, isExact }, nameOf),
     cells: Array.from({ length }, (_, i) => ({
       value: isExact ? count - length + i + 1 : null,
       isPending: length - i <= pending,
@@ -69,7 +69,7 @@ function logReading(view: SiteSeat, replication: Replication, nameOf: NameOf): R
 function describeLog(
   { ballot }: EngineSnapshot,
   { replicas, upstream, inContact }: Replication,
-  pending: number,
+  { count, pending, isExact }: ClassWrites,
   nameOf: NameOf,
 ): string {
   if (ballot && pending > 0) return `${pending} not committed`;
@@ -78,6 +78,7 @@ function describeLog(
     if (inContact === 0) return `nothing from ${nameOf(upstream)}`;
     return pending > 0 ? `${pending} not applied` : `following ${nameOf(upstream)}`;
   }
+  if (isExact && count === 0 && (ballot || inContact >= replicas)) return "empty";
   if (ballot) return "committed";
   if (replicas === 0) return "the only copy";
   if (pending > 0) return `${pending} not replicated`;
@@ -115,8 +116,8 @@ function leadershipReading(
   }
   if (unansweredSec === undefined) return null;
   return {
-    label: "Your heartbeat",
-    status: unansweredSec > 0 ? `no answer for ${unansweredSec} s` : "answered",
+    label: "Coordinator",
+    status: unansweredSec > 0 ? `no answer for ${unansweredSec} s` : "answers heartbeats",
   };
 }
 
@@ -163,5 +164,5 @@ function timestampReading({ stamps }: EngineSnapshot, key: string, nameOf: NameO
   if (stamp === undefined) return null;
   // A peer's clock may be beyond the range of a Date.
   const time = new Date(stamp.wallMs % dayMs).toISOString().slice(11, 21);
-  return { label: "Timestamp", status: `${time} UTC, ${nameOf(stamp.site)}` };
+  return { label: `${nameOf(stamp.site)}’s timestamp`, status: `${time} UTC` };
 }

@@ -2,10 +2,12 @@ import { type ReactNode, useEffect, useRef, useState } from "react";
 import { longHeadlineChars } from "@/app/_shared/phone/frame";
 import { spellCount } from "@/app/_shared/results/result-text";
 import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
+import type { KeyState } from "@/lib/engine/types";
 import type { Json } from "@/lib/kernel/json";
 import { neighbourKeyOf } from "@/lib/lesson/task-actions";
 import { bookableSeats, tasks } from "@/lib/lesson/tasks";
 import { votersOf } from "@/lib/protocol/deciders";
+import { listOf } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import { isBackground } from "@/lib/protocol/seat-name";
@@ -101,7 +103,7 @@ export function taskParts(
   }
 }
 
-type KeyValues = readonly (readonly [key: string, { readonly value: Json }])[];
+type KeyValues = readonly (readonly [key: string, Pick<KeyState, "value" | "conflicts">])[];
 
 /** A client stores nothing, so it shows the one key that it polls. */
 function watchedKeys(view: RunningSeat, { key }: ActTask, value: Json): KeyValues {
@@ -121,16 +123,17 @@ function watchedKeys(view: RunningSeat, { key }: ActTask, value: Json): KeyValue
 function LocalKeys({ held, nameOf }: { readonly held: KeyValues; readonly nameOf: NameOf }) {
   return (
     <div className="flex min-h-0 grow basis-0 flex-col flex-wrap content-start justify-center gap-5 overflow-hidden py-4">
-      {held.map(([key, { value }]) => (
+      {held.map(([key, { value, conflicts = [] }]) => (
         <p key={key} className="w-full">
           <span className="block truncate text-aside text-muted">
             Your city’s <span translate="no">{key}</span>
+            {conflicts.length > 0 && ", in conflict"}
           </span>
           <b
             translate="no"
             className="block text-[min(2.5rem,10vw)] leading-[1.1] font-[650] tracking-[-0.03em] break-words"
           >
-            {formatValueForDisplay(value, nameOf, 60)}
+            {listOf([value, ...conflicts].map((each) => formatValueForDisplay(each, nameOf, 60)))}
           </b>
         </p>
       ))}
