@@ -13,3 +13,8 @@ export function describeSplitBrain(pod: PodSnapshot): string | null {
   );
   return length > 1 ? `${spellCount(length)} primaries at once.` : null;
 }
+
+/** While two primaries accept writes, it is not yet known whose will be discarded. */
+export function lostLabelOf(pod: PodSnapshot | null): string {
+  return pod?.figures.lostWrites && describeSplitBrain(pod) ? "lost or at risk" : "lost";
+}

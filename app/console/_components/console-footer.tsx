@@ -3,7 +3,7 @@ import { describeAsleep } from "@/app/_shared/results/disruption-text";
 import { isPlayed } from "@/app/_shared/results/wording";
 import { type NameOf, namesOf, namesOfClass } from "@/app/_shared/site/names";
 import { LossMark } from "@/app/_shared/site/site-mark";
-import { describeSplitBrain } from "@/app/_shared/site/split-brain";
+import { lostLabelOf } from "@/app/_shared/site/split-brain";
 import { findingsOf } from "@/lib/history/act/findings";
 import { tasks } from "@/lib/lesson/tasks";
 import { everySiteWrites } from "@/lib/protocol/deciders";
@@ -36,7 +36,7 @@ export function ConsoleFooter({
   const asleep = describeAsleep(lab);
   const pendingSites = lab.teacher === null || done === null ? [] : lab.teacher.quiet;
   const lost = lostWritesOf(lab, pod);
-  const lostLabel = lost && pod && describeSplitBrain(pod) ? "lost or at risk" : "lost";
+  const lostLabel = lost ? lostLabelOf(pod) : "lost";
   const page = lab.pagePreviews?.find((each) => each.pod === pod?.id)?.merge;
   const dropped = page === undefined ? 0 : page.crdt.kept - page.lww.kept;
   const doneCount = Math.max(0, presentCount - pendingSites.length);

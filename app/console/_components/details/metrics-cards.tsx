@@ -2,6 +2,7 @@
 import { useState } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { LossMark } from "@/app/_shared/site/site-mark";
+import { lostLabelOf } from "@/app/_shared/site/split-brain";
 import { Button } from "@/app/_shared/ui/button";
 import { TextField } from "@/app/_shared/ui/field";
 import { clockTime } from "@/app/_shared/ui/format";
@@ -21,7 +22,7 @@ export function MetricsCard({ pod, isAct }: { readonly pod: PodSnapshot; readonl
         <span className="text-note text-muted">{outageText(outage)}</span>
       </p>
       <dl className="grid grid-cols-[repeat(auto-fill,minmax(6.5rem,1fr))] gap-x-4 gap-y-2">
-        {metricRows(pod.figures, isAct).map(({ name, value, isLoss }) => (
+        {metricRows(pod.figures, isAct, lostLabelOf(pod)).map(({ name, value, isLoss }) => (
           <div key={name} className={isLoss ? "border-l-4 border-diverged pl-2" : ""}>
             <dt className="text-caption text-muted">{name}</dt>
             <dd className="text-lg leading-tight font-semibold">{value}</dd>
@@ -126,13 +127,13 @@ export function TrafficCard({ pod, run }: { readonly pod: PodSnapshot; readonly 
 type MetricRow = { readonly name: string; readonly value: string; readonly isLoss: boolean };
 
 /** Metrics in display order. `isLoss` highlights data loss. An act's writes are counted by its result instead. */
-function metricRows(metrics: PodMetrics, isAct: boolean): readonly MetricRow[] {
+function metricRows(metrics: PodMetrics, isAct: boolean, lostLabel: string): readonly MetricRow[] {
   const { availabilityPct } = metrics;
   const writes = [
     { name: "acknowledged", value: String(metrics.writesOk), isLoss: false },
     { name: "failed", value: String(metrics.writesFailed), isLoss: false },
     { name: "unknown", value: String(metrics.writesUnknown), isLoss: false },
-    { name: "lost", value: String(metrics.lostWrites), isLoss: metrics.lostWrites > 0 },
+    { name: lostLabel, value: String(metrics.lostWrites), isLoss: metrics.lostWrites > 0 },
     { name: "silent conflicts", value: String(metrics.silentConflicts), isLoss: metrics.silentConflicts > 0 },
   ];
   return [
