@@ -1,18 +1,17 @@
 import { expect, test } from "@playwright/test";
-import { serveGallery } from "../pictures/gallery-server";
+import { type Gallery, serveGallery } from "../pictures/gallery-server";
 import { findOverlaps } from "../pictures/overlaps";
 import { type PageState, surfaces } from "../pictures/page-state";
 
-let gallery: Awaited<ReturnType<typeof serveGallery>>;
+let gallery: Gallery;
 test.beforeAll(async () => {
   gallery = await serveGallery();
 });
-test.afterAll(() => gallery.close());
 
 test("the report and the scenes without a map fit small and large classes @untimed", async ({ page }) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto(`${gallery.origin}/?theme=projector`);
+  await gallery.open(page, "theme=projector");
   const all = await page.evaluate(() => Reflect.get(window, "states") as Pick<PageState, "name" | "on">[]);
   const states = all.filter(({ name }) => /^class-\d+-(?!map|lobby|console)/.test(name));
   expect(states.length).toBeGreaterThan(20);

@@ -35,6 +35,7 @@ const examples = {
   latency: ["lecture-3", "distant-primary", [5]],
   versions: ["lecture-3", "kept-conflict", [5]],
   lag: ["lecture-2", "single-thread-replay", [5]],
+  text: ["offline-text", "offline-text", [5]],
 } as const;
 
 async function print(boards: readonly Board[]): Promise<void> {
@@ -48,8 +49,11 @@ const suites: Record<string, () => Promise<void>> = {
   async acts() {
     const played = new Set<string>();
     for (const lesson of bundledLessons.flatMap(({ id }) => lessonNamed(id) ?? []))
-      for (const { id } of lesson.acts.filter((act) => !played.has(act.id))) {
-        played.add(id);
+      for (const { id, break: steps } of lesson.acts) {
+        // A lecture may borrow an act and have students do its steps by hand.
+        const variant = JSON.stringify([id, steps]);
+        if (played.has(variant)) continue;
+        played.add(variant);
         await print(
           await playBoards({ lesson, acts: [id], seed: 7, students: 12, cities: longestNamedCities }),
         );

@@ -1,5 +1,5 @@
 import { expect, type Page, test } from "@playwright/test";
-import { serveGallery } from "../pictures/gallery-server";
+import { type Gallery, serveGallery } from "../pictures/gallery-server";
 import { findOverlaps } from "../pictures/overlaps";
 import type { TeacherTexts } from "../pictures/projector-limits";
 
@@ -75,17 +75,16 @@ async function layoutFaults(page: Page, texts: readonly string[]): Promise<strin
   return [...(await page.evaluate(findOverlaps)), ...(await page.evaluate(unreadable, texts))];
 }
 
-let gallery: Awaited<ReturnType<typeof serveGallery>>;
+let gallery: Gallery;
 test.beforeAll(async () => {
   gallery = await serveGallery();
 });
-test.afterAll(() => gallery.close());
 
 for (const [kind, filler] of Object.entries(fillers)) {
   test(`texts at their limits fit the projector and the report: ${kind} @untimed`, async ({ page }) => {
     const texts = textsOf(filler);
     await page.emulateMedia({ reducedMotion: "reduce" });
-    await page.goto(`${gallery.origin}/?theme=projector`);
+    await gallery.open(page, "theme=projector");
     const faults: string[] = [];
     for (const [name, fields] of Object.entries(shownOn)) {
       await page.evaluate((args) => Reflect.get(window, "showWithTexts")(...args), [name, texts]);

@@ -1,5 +1,5 @@
 import { expect, test } from "@playwright/test";
-import { serveGallery } from "../pictures/gallery-server";
+import { type Gallery, serveGallery } from "../pictures/gallery-server";
 import { findOverlaps } from "../pictures/overlaps";
 import type { PageState } from "../pictures/page-state";
 
@@ -34,11 +34,10 @@ function unreadable(): string[] {
   });
 }
 
-let gallery: Awaited<ReturnType<typeof serveGallery>>;
+let gallery: Gallery;
 test.beforeAll(async () => {
   gallery = await serveGallery();
 });
-test.afterAll(() => gallery.close());
 
 for (const viewport of viewports) {
   test(`a teacher's longest texts are readable on a seat at ${viewport.width}×${viewport.height} @untimed`, async ({
@@ -46,7 +45,7 @@ for (const viewport of viewports) {
   }) => {
     await page.setViewportSize(viewport);
     await page.emulateMedia({ reducedMotion: "reduce" });
-    await page.goto(gallery.origin);
+    await gallery.open(page);
     const states = await page.evaluate(() => Reflect.get(window, "states") as Pick<PageState, "name">[]);
     const names = states.map(({ name }) => name).filter((name) => name.startsWith("long-seat-limit-"));
     expect(names.length).toBeGreaterThan(30);
@@ -65,7 +64,7 @@ test("an exam question with four full-sentence answers fits a phone without scro
   page,
 }) => {
   await page.setViewportSize(phone);
-  await page.goto(`${gallery.origin}/?state=long-seat-exam-question`);
+  await gallery.open(page, "state=long-seat-exam-question");
   await expect(page.getByRole("button", { name: /^D: / })).toBeInViewport({ ratio: 1 });
   expect(await page.evaluate(unreadable)).toEqual([]);
 });
@@ -88,7 +87,7 @@ for (const viewport of [laptop, { width: 390, height: 844 }]) {
   }) => {
     await page.setViewportSize(viewport);
     await page.emulateMedia({ reducedMotion: "reduce" });
-    await page.goto(gallery.origin);
+    await gallery.open(page);
     const states = await page.evaluate(() => Reflect.get(window, "states") as Pick<PageState, "name">[]);
     const names = states.map(({ name }) => name).filter((name) => /^seat-(?!.*details)/.test(name));
     expect(names.length).toBeGreaterThan(30);
@@ -106,7 +105,7 @@ for (const viewport of [phone, laptop]) {
     page,
   }) => {
     await page.setViewportSize(viewport);
-    await page.goto(`${gallery.origin}/?state=seat-task`);
+    await gallery.open(page, "state=seat-task");
     const button = page.getByRole("button", { name: "Vote", exact: true });
     const box = await button.boundingBox();
     for (const name of [
@@ -128,7 +127,7 @@ for (const viewport of [phone, laptop]) {
     page,
   }) => {
     await page.setViewportSize(viewport);
-    await page.goto(`${gallery.origin}/?state=seat-predict`);
+    await gallery.open(page, "state=seat-predict");
     await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
     const sizes = () =>
       page

@@ -28,7 +28,7 @@ test("no gallery state has axe violations, and a seat's buttons are above the fo
 }) => {
   const gallery = await serveGallery();
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto(gallery.origin);
+  await gallery.open(page);
   const states = await page.evaluate(() => Reflect.get(window, "states") as Listed[]);
   expect(states.length).toBeGreaterThan(50);
   const found: Record<string, string[]> = {};
@@ -44,6 +44,5 @@ test("no gallery state has axe violations, and a seat's buttons are above the fo
     ];
     if (faults.length > 0) found[name] = faults;
   }
-  gallery.close();
   expect(found).toEqual({});
 });

@@ -11,7 +11,8 @@ export async function benchScreen(): Promise<void> {
   const [gallery, browser] = [await serveGallery(), await launch()];
   try {
     const page = await browser.newPage({ viewport: surfaces.wall });
-    await page.goto(`${gallery.origin}/?state=screen-forty&theme=projector`, { waitUntil: "networkidle" });
+    await gallery.open(page, "state=screen-forty&theme=projector");
+    await page.waitForLoadState("networkidle");
     const frames = await page.evaluate(async (forMs) => {
       const gaps: number[] = [];
       const pictures = setInterval(() => window.dispatchEvent(new Event("picture")), 200);
@@ -37,6 +38,5 @@ export async function benchScreen(): Promise<void> {
     });
   } finally {
     await browser.close();
-    gallery.close();
   }
 }

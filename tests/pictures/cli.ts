@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser } from "@playwright/test";
 import { launch } from "../bench/launch";
-import { serveGallery } from "./gallery-server";
+import { type Gallery, serveGallery } from "./gallery-server";
 import { type PageState, type Surface, surfaces } from "./page-state";
 
 /**
@@ -15,7 +15,7 @@ type Shot = { readonly state: string; readonly surface: Surface; readonly theme:
 
 async function takeScreenshot(
   browser: Browser,
-  origin: string,
+  gallery: Gallery,
   { state, surface, theme }: Shot,
 ): Promise<string> {
   const { width, height, scale } = surfaces[surface];
@@ -26,7 +26,8 @@ async function takeScreenshot(
     reducedMotion: "reduce",
   });
   page.on("pageerror", (error) => process.stderr.write(`${state}: ${error.message}\n`));
-  await page.goto(`${origin}/?state=${state}&theme=${theme}`, { waitUntil: "networkidle" });
+  await gallery.open(page, `state=${state}&theme=${theme}`);
+  await page.waitForLoadState("networkidle");
   // The land outlines load lazily, after the cities.
   await page.waitForFunction(() =>
     [...document.querySelectorAll("svg[aria-label=Map] > defs")].every((defs) => defs.childElementCount > 0),
@@ -42,7 +43,7 @@ async function main(): Promise<void> {
   const browser = await launch();
   try {
     const page = await browser.newPage();
-    await page.goto(gallery.origin, { waitUntil: "networkidle" });
+    await gallery.open(page);
     const states = await page.evaluate(
       () => (window as unknown as { states: Pick<PageState, "name" | "on">[] }).states,
     );
@@ -53,7 +54,7 @@ async function main(): Promise<void> {
       );
     mkdirSync(folder, { recursive: true });
     const files: string[] = [];
-    for (const shot of shots) files.push(await takeScreenshot(browser, gallery.origin, shot));
+    for (const shot of shots) files.push(await takeScreenshot(browser, gallery, shot));
     const figures = files.map(
       (file) => `<figure><img src="${file}" width="640"><figcaption>${file}</figcaption></figure>`,
     );
@@ -61,7 +62,6 @@ async function main(): Promise<void> {
     process.stdout.write(`${files.length} pictures in ${folder}/, all of them in ${folder}/index.html\n`);
   } finally {
     await browser.close();
-    gallery.close();
   }
 }
 

@@ -1,6 +1,6 @@
-import { createServer } from "node:http";
 import { basename } from "node:path";
 import { build } from "esbuild";
+import type { Page } from "playwright";
 import { inlineFonts, styles } from "../../server/build/bundle";
 
 const gallery = { entry: "tests/pictures/gallery.tsx", splitting: true };
@@ -19,22 +19,29 @@ async function scripts({ entry, splitting }: typeof gallery): Promise<Map<string
   return new Map(outputFiles.map(({ path, contents }) => [`/${basename(path)}`, contents]));
 }
 
-/** Serves the gallery: the product's components and styles, bundled for a browser, without a lab behind them. */
-export async function serveGallery(
-  script = gallery,
-): Promise<{ readonly origin: string; readonly close: () => void }> {
+/** `query` selects a state or a theme, as in `state=screen-rift&theme=dark`. */
+export type Gallery = { readonly open: (page: Page, query?: string) => Promise<void> };
+
+const origin = "http://gallery.localhost";
+
+/**
+ * Serves the gallery: the product's components and styles, bundled for a browser, without a lab behind them. It uses
+ * no socket, because Chromium aborts its requests whenever another test adds or removes a network interface.
+ */
+export async function serveGallery(script = gallery): Promise<Gallery> {
   const [css, files] = [`${await inlineFonts("app/fonts.css")}${await styles()}`, await scripts(script)];
-  const server = createServer((request, response) => {
-    const { pathname, searchParams } = new URL(request.url ?? "/", "http://gallery");
+  function responseTo({ pathname, searchParams }: URL) {
     const file = files.get(pathname);
-    if (file !== undefined) response.setHeader("content-type", "text/javascript").end(file);
-    else if (pathname === "/styles.css") response.setHeader("content-type", "text/css").end(css);
-    else response.setHeader("content-type", "text/html").end(html(searchParams.get("theme")));
-  });
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  const address = server.address();
-  if (address === null || typeof address === "string") throw new Error("no address");
-  return { origin: `http://127.0.0.1:${address.port}`, close: () => server.close() };
+    if (file !== undefined) return { contentType: "text/javascript", body: Buffer.from(file) };
+    if (pathname === "/styles.css") return { contentType: "text/css", body: css };
+    return { contentType: "text/html", body: html(searchParams.get("theme")) };
+  }
+  return {
+    async open(page, query = "") {
+      await page.route(`${origin}/**`, (route) => route.fulfill(responseTo(new URL(route.request().url()))));
+      await page.goto(`${origin}/?${query}`);
+    },
+  };
 }
 
 function html(theme: string | null): string {

@@ -4,9 +4,9 @@ import type { BrowserFrame } from "./board";
 
 /** Loads the player into a page, in one script, so that lazy components need no download. */
 export async function openPlayer(page: Page): Promise<void> {
-  const server = await serveGallery({ entry: "tests/storyboard/page.tsx", splitting: false });
+  const player = await serveGallery({ entry: "tests/storyboard/page.tsx", splitting: false });
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto(server.origin).finally(server.close);
+  await player.open(page);
 }
 
 /** The first frame mounts a new page, and the others update it. Resolves to the page's text. */

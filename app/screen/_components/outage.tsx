@@ -120,7 +120,7 @@ export function Outage(props: OutageProps) {
             links={links}
             heartbeats={pod.live?.heartbeats}
             sides={pod.sides.map((side) => ({ ...side, canWrite: true }))}
-            margins={{ top: 1.2, right: 2.7, bottom: 3.2, left: 2.7 }}
+            margins={{ top: 1.2, right: 2.7, bottom: pod.sides.length > 0 ? 4.2 : 3.2, left: 2.7 }}
             foot={
               <ActFooter
                 lab={lab}
