@@ -15,7 +15,6 @@ import { offersDetails, type Seen, sceneOf, unseenDoubleBooking, unseenLosses } 
 import { useSeatHistory } from "./seat-history";
 import { ownSiteOf } from "./situation";
 import { FreePlayScene, TaskScene } from "./task-scene";
-import { TornSeat } from "./torn-seat";
 import { usePreload } from "./use-preload";
 import { useScopedState } from "./use-scoped-state";
 
@@ -30,6 +29,7 @@ const MergeScene = lazyComponent(async () => (await import("./merge-scene")).Mer
 const EditScene = lazyComponent(async () => (await import("./tasks/edit-scene")).EditScene);
 const OperatorScene = lazyComponent(async () => (await import("./operator-scene")).OperatorScene);
 const SeatOffer = lazyComponent(async () => (await import("./seat-offer")).SeatOffer);
+const TornSeat = lazyComponent(async () => (await import("./torn-seat")).TornSeat);
 
 /** What Details opens on instead of its overview: the shared page, or one key under every merge rule. */
 export type DetailsTopic = "shared-page" | { readonly comparedKey: string | undefined };
