@@ -18,7 +18,7 @@ async function scriptsOn(page: Page): Promise<ReadonlyMap<string, number>> {
 
 const kilobytesOf = (sizes: Iterable<number>) => [...sizes].reduce((sum, size) => sum + size, 0) / 1024;
 
-/** Everything a seat downloads up to its first write: HTML, styles, fonts and scripts. The preload fits the budget too. */
+/** Everything a seat downloads up to its first write: HTML, styles, fonts and scripts. */
 async function weightOfSeat(context: BrowserContext, server: LabServer, preset: string): Promise<number> {
   const lab = await createLab(server, { preset, sites: 1 });
   const seat = await openSeat(context, `${server.origin}/lab/${lab.code}`);

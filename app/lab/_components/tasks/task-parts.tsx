@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useRef, useState } from "react";
 import { longHeadlineChars } from "@/app/_shared/phone/frame";
 import { spellCount } from "@/app/_shared/results/result-text";
 import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
+import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import type { KeyState } from "@/lib/engine/types";
 import type { Json } from "@/lib/kernel/json";
 import { neighbourKeyOf } from "@/lib/lesson/task-actions";
@@ -16,7 +17,10 @@ import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { useRedactor } from "../use-redacted";
 import { bookedBy } from "./bookings";
 import { createArrivalOrder, linesOf, linesOfOthers, linesUnderBothRules, withOwnLinesLast } from "./lines";
-import { PageSheet, PageSheets } from "./page-sheets";
+
+/** Loaded lazily, because only the `write` task shows them. */
+const PageSheet = lazyComponent(async () => (await import("./page-sheets")).PageSheet);
+const PageSheets = lazyComponent(async () => (await import("./page-sheets")).PageSheets);
 
 /** A task's supporting text (`hint`) and its content for the `middle` and `beside` slots of `Frame`. */
 type TaskParts = { readonly hint: string | null; readonly middle?: ReactNode; readonly beside?: ReactNode };
