@@ -48,13 +48,12 @@ test("two offline phones and a bot edit one sentence, and the teacher reads the 
       timeout: 5000,
     });
   }).toPass();
-  await projector.keyboard.press("PageUp");
-  await expect(merged).toContainText("•");
+  await expect(teacher.getByLabel("Preview")).toContainText(typed);
   await teacher.getByRole("button", { name: "Show the typed words" }).click();
+  await expect(projector.locator("[data-mechanism=text]")).toContainText(/\d+:9.*猫.*\d+:10/);
+  await command(server, lab, { do: "takeaway", show: false });
   await expect(merged).toContainText(typed);
   await expect(projector.locator("[data-rule=lww] blockquote")).toHaveText(
     `The ${typed} a pizza in the library.`,
   );
-  await teacher.getByRole("button", { name: "Show the takeaway" }).click();
-  await expect(projector.locator("[data-mechanism=text]")).toContainText(/\d+:9.*猫.*\d+:10/);
 });
