@@ -16,6 +16,7 @@ import { ScreenReaderCities } from "../map/marks";
 import { VersionsKept } from "../results/versions-kept";
 import { describeSiteLoad } from "../site/site-load";
 import { describeSiteStatus } from "../site/site-state";
+import { lostLabelOf } from "../site/split-brain";
 import { shortValue } from "../ui/format";
 import { lazyComponent } from "../ui/lazy-component";
 import { MessagePage } from "../ui/message-page";
@@ -352,7 +353,7 @@ function PreviousRuns({ client, state }: { readonly client: SoloClient; readonly
       </p>
       <AvailabilityStrip served={last.served} className="h-6 w-60" />
       <p>
-        <b className="font-strong">This run:</b> {describeResult(state.result)}.
+        <b className="font-strong">This run:</b> {describeResult(state.result, lostLabelOf(state.snapshot))}.
       </p>
       <button
         type="button"
@@ -385,7 +386,7 @@ function PreviousRuns({ client, state }: { readonly client: SoloClient; readonly
 
 const systemOf = ({ system }: ArchivedRun) => system ?? "Custom settings";
 
-function describeResult({ lostWrites, downMs, rejections }: SoloResult): string {
+function describeResult({ lostWrites, downMs, rejections }: SoloResult, lost = "lost"): string {
   const load = rejections ? `, ${rejections.count} of ${rejections.requests} requests rejected` : "";
-  return `${formatCount(lostWrites, "write")} lost, ${downMs === 0 ? "no downtime" : `down for ${seconds(downMs)}`}${load}`;
+  return `${formatCount(lostWrites, "write")} ${lost}, ${downMs === 0 ? "no downtime" : `down for ${seconds(downMs)}`}${load}`;
 }

@@ -5,6 +5,7 @@ import type { SoloState } from "@/lib/solo/controller";
 import { resample } from "@/lib/solo/resample";
 import { speeds, stripMs } from "@/lib/solo/time";
 import { textWidth } from "../map/labels";
+import { lostLabelOf } from "../site/split-brain";
 import { cx } from "../ui/cx";
 import { clockTime } from "../ui/format";
 import { useDrawnWidth } from "../ui/use-size";
@@ -181,7 +182,7 @@ function Strip({
           <button
             key={atMs}
             type="button"
-            aria-label={`${lost} lost at ${clockTime(atMs)}: why?`}
+            aria-label={`${lost} ${lostLabelOf(state.snapshot)} at ${clockTime(atMs)}: why?`}
             className="absolute top-[6.1rem] h-8 w-20 cursor-pointer rounded-lg"
             style={{ left: `${(x(atMs) - 12) / 16}rem` }}
             onClick={() => onWhy(atMs)}
@@ -204,7 +205,10 @@ function Marks({
     const label = timelineLabelOf(action, nameOf);
     return label === null || action.atMs > state.headMs ? [] : { atMs: action.atMs, label };
   });
-  const lost = state.lossMarkers.map(({ atMs, lost: count }) => ({ atMs, label: `${count} lost` }));
+  const lost = state.lossMarkers.map(({ atMs, lost: count }) => ({
+    atMs,
+    label: `${count} ${lostLabelOf(state.snapshot)}`,
+  }));
   return (
     <>
       {actionMarks.map(({ atMs }) => (
