@@ -13,8 +13,8 @@ import type { Timing } from "./timing";
 const heartbeatMs = 1_000;
 
 /**
- * Grace period for a working direct link to a peer that left the list. The peer may only have lost the server
- * briefly, or the server may be restarting.
+ * A peer that left the list may only have lost the server. A member of the cluster keeps its direct link for as long
+ * as it works, and any other peer for this long.
  */
 const absenceMs = 15_000;
 
@@ -39,6 +39,8 @@ export type MeshOptions = {
   readonly openRelay: OpenRelay;
   /** Makes a peer connection with the lab's ICE servers; null where the browser has no WebRTC. */
   readonly makePeerConnection: (() => RTCPeerConnection) | null;
+  /** True for a member of the cluster. A peer that is removed while it has no server cannot be told to hang up. */
+  readonly isMember?: (site: SiteId) => boolean;
   readonly timing: Timing;
   /** Seed for the fault layer. */
   readonly seed: number;
@@ -95,8 +97,12 @@ export function createMesh(options: MeshOptions): SiteMesh {
     beatAt = timing.now();
     cancelBeat = timing.after(heartbeatMs, beat);
     forEachLink((link) => link.beat(isLate));
-    for (const [site, since] of absent)
-      if (!hasDirectPath(site) || timing.now() - since > absenceMs) drop(site);
+    for (const [site, since] of absent) {
+      // Without the server a closed connection cannot be rebuilt, so a quiet one gets its full timeout.
+      const isWorking = hasDirectPath(site) || links.get(site)?.info().status === "up";
+      const isWanted = timing.now() - since <= absenceMs || options.isMember?.(site);
+      if (!isWorking || !isWanted) drop(site);
+    }
   }
 
   function hasDirectPath(site: SiteId): boolean {
@@ -114,7 +120,8 @@ export function createMesh(options: MeshOptions): SiteMesh {
     const wanted = peers.filter((peer) => peer.site !== self.site).slice(0, limits.linksPerTab);
     for (const [site, link] of links) {
       const named = wanted.find((peer) => peer.site === site);
-      if (named === undefined && hasDirectPath(site)) absent.set(site, absent.get(site) ?? timing.now());
+      if (named === undefined && (absent.has(site) || hasDirectPath(site)))
+        absent.set(site, absent.get(site) ?? timing.now());
       else if (named?.incarnation !== link.incarnation) drop(site);
       else if (absent.delete(site)) link.announce();
     }

@@ -22,7 +22,7 @@ type LinkedSiteOptions = Pick<
   readonly recorder: Recorder;
   /** Applies clock skew and drift. */
   readonly setClock: (condition: SiteCondition) => void;
-  readonly network: Omit<MeshOptions, "self" | "seed" | "events">;
+  readonly network: Omit<MeshOptions, "self" | "seed" | "isMember" | "events">;
   /** The shared page, which uses the same links as the engine. Bots have none. */
   readonly page?: LinkedPage;
 };
@@ -88,6 +88,7 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
     ...options.network,
     self: { site, incarnation },
     seed: identity.index,
+    isMember: (peer) => snapshot().view?.members.includes(peer) === true,
     events: {
       onMessage(from, port, _lane, payload) {
         if (port === "engine") inbound.run(() => runtime.receive(from, payload), payload.length);
@@ -99,6 +100,11 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
       },
     },
   });
+
+  function snapshot(): EngineSnapshot {
+    cachedSnapshot ??= runtime.snapshot();
+    return cachedSnapshot;
+  }
 
   function onLinkChange(peer: SiteId, status: LinkStatus): void {
     const isUp = status === "up";
@@ -133,10 +139,7 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
       mesh.setPeers(peers);
     },
     sendPage: (to, payload) => void mesh.send(to, "stream", "page", payload),
-    snapshot() {
-      cachedSnapshot ??= runtime.snapshot();
-      return cachedSnapshot;
-    },
+    snapshot,
     isPaused: () => condition.paused,
     stop(how) {
       if (how === "crash") runtime.crash();

@@ -6,6 +6,7 @@ export type FakeConnection = {
   /** Emits a local ICE candidate. */
   readonly find: (name: string) => void;
   readonly open: () => void;
+  readonly receive: (frame: Uint8Array) => void;
   readonly breakDown: () => void;
   readonly isClosed: () => boolean;
 };
@@ -20,7 +21,7 @@ function createChannel() {
     onopen: null as (() => void) | null,
     onclose: null as (() => void) | null,
     onerror: null as (() => void) | null,
-    onmessage: null as (() => void) | null,
+    onmessage: null as ((event: { data: ArrayBuffer }) => void) | null,
     onbufferedamountlow: null as (() => void) | null,
     send: () => undefined,
   };
@@ -73,6 +74,7 @@ export function createFakeConnection(): FakeConnection {
       for (const channel of channels) channel.readyState = "open";
       for (const channel of channels) channel.onopen?.();
     },
+    receive: (frame) => channels[0]?.onmessage?.({ data: frame.slice().buffer }),
     breakDown() {
       for (const channel of channels) channel.onclose?.();
     },
