@@ -2,13 +2,14 @@ import { expect, test } from "vitest";
 import { feedbackLines } from "@/app/lab/_components/feedback-lines";
 import { must } from "@/lib/kernel/assert";
 import { lessonNamed } from "@/lib/lesson/bundled/all";
+import type { Act } from "@/lib/lesson/schema";
 import type { Phone } from "../soak/class/phone";
 import { inRoom, type Room } from "../soak/class/room";
 import { obedient } from "../soak/class/student";
 import { resultOf } from "./in-act";
 
-/** Four students vote freely under last-write-wins, and the lab injects no fault. */
-async function whileVoting(script: (room: Room) => Promise<void>): Promise<void> {
+/** Four students vote freely, by default under last-write-wins, and the lab injects no fault. */
+async function whileVoting(script: (room: Room) => Promise<void>, cluster?: Act["cluster"]): Promise<void> {
   const handsOn = must(lessonNamed("hands-on"), "a bundled lesson");
   const lww = must(
     handsOn.acts.find(({ id }) => id === "offline-lww"),
@@ -16,6 +17,7 @@ async function whileVoting(script: (room: Room) => Promise<void>): Promise<void>
   );
   const act = {
     ...lww,
+    cluster: cluster ?? lww.cluster,
     task: { ...lww.task, apartMs: undefined },
     predict: null,
     break: [{ afterMs: 45_000, do: "heal" as const }],
@@ -69,3 +71,22 @@ test("a phone that is offline while the others have lost the server is the only 
     const { sides = [] } = await resultOf(room);
     expect(sides).toMatchObject([{ name: "The rest" }, { sites: [offline?.site] }]);
   }));
+
+const twoReplicas = { mode: "quorum", quorum: { n: 2, r: 1, w: 1, sloppy: true } } as const;
+
+test("with two replicas on four sites, losing only the server is no partition", () =>
+  whileVoting(async (room) => {
+    await loseServer(room, room.phones);
+    const { sides = [] } = await resultOf(room);
+    expect(sides).toEqual([]);
+  }, twoReplicas));
+
+test("with two replicas on four sites, an offline phone is the only one apart", () =>
+  whileVoting(async (room) => {
+    const [offline, ...others] = room.phones;
+    offline?.setOffline(true);
+    await loseServer(room, others);
+    offline?.setOffline(false);
+    const { sides = [] } = await resultOf(room);
+    expect(sides).toMatchObject([{ name: "The rest" }, { sites: [offline?.site] }]);
+  }, twoReplicas));

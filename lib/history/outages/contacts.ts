@@ -11,12 +11,24 @@ import { type Absence, heartbeatGapMs } from "./absences";
 
 type Contacts = {
   readonly add: (event: TraceEvent) => void;
-  /** The sites with which the absent site kept exchanging writes throughout its absence. */
-  readonly during: (absence: Absence) => readonly SiteId[];
+  readonly during: (absence: Absence) => Reach;
+};
+
+/** An absent site's links. */
+type Reach = {
+  /** The peers with which it kept exchanging writes throughout. */
+  readonly reached: readonly SiteId[];
+  /** The peers with which it had nothing to exchange, because they hold other keys. */
+  readonly untested: readonly SiteId[];
+  /** The other peers, each with the part of the absence in which its link is not known to have worked. */
+  readonly gaps: readonly Absence[];
 };
 
 /** When a write reached each site, including its author. Sites are identified by their index. */
-type Spread = { author: number; readonly atMs: number[] };
+type Spread = { author: number; readonly key: string; readonly atMs: number[] };
+
+/** A write that had to cross a link. `arrivedMs` is infinite if it never did. */
+type Delivery = { readonly sentMs: number; readonly arrivedMs: number };
 
 /** A write that took longer than this to arrive had to wait for its link. */
 const promptMs = 2_000;
@@ -24,70 +36,120 @@ const promptMs = 2_000;
 export function createContacts(sites: readonly SiteId[]): Contacts {
   const spreads = createRecent<string, Spread>(maxTrackedWrites);
   /** Answers for absences that have ended. They outlast the writes that prove them. */
-  const known = new Map<Absence, readonly SiteId[]>();
+  const known = new Map<Absence, Reach>();
   let earliestNewsMs = Number.POSITIVE_INFINITY;
+  /** The number of sites that hold each key. Only a quorum cluster can have fewer than all. */
+  let replicas = sites.length;
 
-  function contactsOf({ site, fromMs, toMs }: Absence): readonly SiteId[] {
-    const own = sites.indexOf(site);
-    const endMs = toMs ?? Number.POSITIVE_INFINITY;
-    const reached = new Set<number>();
-    const missed = new Set<number>([own]);
-    for (const { author, atMs } of spreads.entries.values()) {
+  /** The sites that have been sent each key. */
+  const holders = createRecent<string, Set<number>>(maxTrackedWrites);
+
+  /** A write that has all its copies is not owed to a site that once stood in for a replica. */
+  const isOwed = ({ key, atMs }: Spread, site: number) =>
+    replicas >= sites.length || (holders.get(key)?.has(site) && Object.keys(atMs).length < replicas);
+
+  function reachOf(absence: Absence): Reach {
+    const own = sites.indexOf(absence.site);
+    const links = sites.map((site) => ({ site, deliveries: [] as Delivery[] }));
+    for (const spread of spreads.entries.values()) {
+      const { author, atMs } = spread;
       const sentMs = atMs[author];
-      if (sentMs === undefined || sentMs <= fromMs || sentMs >= endMs) continue;
+      if (sentMs === undefined || sentMs <= absence.fromMs || sentMs >= (absence.toMs ?? Infinity)) continue;
       for (const peer of author === own ? sites.keys() : [author]) {
-        const arrivedMs = atMs[author === own ? peer : own];
-        if (arrivedMs === undefined || arrivedMs - sentMs > promptMs) missed.add(peer);
-        // An absence is dated by heartbeats, so a delivery near either end proves nothing.
-        else if (sentMs > fromMs + heartbeatGapMs && arrivedMs < endMs - heartbeatGapMs) reached.add(peer);
+        const receiver = author === own ? peer : own;
+        const arrivedMs = atMs[receiver] ?? Infinity;
+        if (arrivedMs < Infinity || isOwed(spread, receiver))
+          links[peer]?.deliveries.push({ sentMs, arrivedMs });
       }
     }
-    return sites.filter((_, peer) => reached.has(peer) && !missed.has(peer));
+    const reached: SiteId[] = [];
+    const untested: SiteId[] = [];
+    const gaps: Absence[] = [];
+    for (const { site, deliveries } of links) {
+      if (site === absence.site) continue;
+      const gap = gapIn(absence, deliveries);
+      if (gap === null) reached.push(site);
+      else if (replicas >= sites.length || deliveries.some(isLate)) gaps.push({ ...gap, site });
+      else untested.push(site);
+    }
+    return { reached, untested, gaps };
   }
 
   return {
     add(event) {
+      if (event.kind === "ok") replicas = event.quorum?.replicas ?? replicas;
+      if (event.kind === "view" && event.mode !== "quorum") replicas = sites.length;
       if (!isArrival(event)) return;
       const site = sites.indexOf(event.site as SiteId);
       if (site === -1) return;
-      const spread = spreads.get(event.op) ?? { author: -1, atMs: [] };
+      const spread = spreads.get(event.op) ?? { author: -1, key: event.key, atMs: [] };
       if (spread.atMs.length === 0) spreads.set(event.op, spread);
       spread.atMs[site] ??= event.atMs;
       if (event.kind === "append") spread.author = site;
-      earliestNewsMs = Math.min(earliestNewsMs, event.atMs);
+      else if (replicas < sites.length)
+        holders.set(event.key, (holders.get(event.key) ?? new Set<number>()).add(site));
+      earliestNewsMs = Math.min(earliestNewsMs, spread.atMs[spread.author] ?? event.atMs);
     },
     during(absence) {
       for (const each of known.keys()) if (earliestNewsMs <= (each.toMs ?? 0) + promptMs) known.delete(each);
       earliestNewsMs = Number.POSITIVE_INFINITY;
-      const contacts = known.get(absence) ?? contactsOf(absence);
-      if (absence.toMs !== null) known.set(absence, contacts);
-      return contacts;
+      const reach = known.get(absence) ?? reachOf(absence);
+      if (absence.toMs !== null) known.set(absence, reach);
+      return reach;
     },
   };
 }
 
-/** `writing` holds the absences during which their site acknowledged writes. */
-type Attendance = {
-  readonly sites: readonly SiteId[];
-  readonly absences: readonly Absence[];
-  readonly writing: readonly Absence[];
-};
+const isLate = ({ sentMs, arrivedMs }: Delivery) => arrivedMs - sentMs > promptMs;
 
-/** False if the site lost only the server: it still reached a connected site, or every site that showed signs of life. */
-export function wasApart(
+/** From the last prompt delivery before a link's late ones to the first after them. Null if it worked throughout. */
+function gapIn(absence: Absence, deliveries: readonly Delivery[]): Absence | null {
+  let { fromMs, toMs } = absence;
+  // An absence is dated by heartbeats, so a delivery near either end proves nothing.
+  const proofs = deliveries.filter(
+    (each) =>
+      !isLate(each) &&
+      each.sentMs > fromMs + heartbeatGapMs &&
+      each.arrivedMs < (toMs ?? Infinity) - heartbeatGapMs,
+  );
+  const lateMs = deliveries.filter(isLate).map(({ sentMs }) => sentMs);
+  if (lateMs.length === 0) return proofs.length > 0 ? null : absence;
+  const firstMs = Math.min(...lateMs);
+  const lastMs = Math.max(...lateMs);
+  for (const { sentMs, arrivedMs } of proofs) {
+    if (arrivedMs < firstMs) fromMs = Math.max(fromMs, arrivedMs);
+    if (sentMs > lastMs) toMs = Math.min(toMs ?? Infinity, arrivedMs);
+  }
+  return { ...absence, fromMs, toMs };
+}
+
+/** `writing` holds the absences during which their site acknowledged writes. */
+type Attendance = { readonly absences: readonly Absence[]; readonly writing: readonly Absence[] };
+
+/**
+ * The part of an absence in which its site was cut off, together with the sites that it `reached`. Null if it lost
+ * only the server: it still reached a connected site, or every site that showed signs of life.
+ */
+export function separationIn(
   { site, fromMs, toMs }: Absence,
-  contacts: readonly SiteId[],
-  { sites, absences, writing }: Attendance,
-): boolean {
-  if (contacts.length === 0) return true;
+  { reached, untested, gaps }: Reach,
+  { absences, writing }: Attendance,
+): (Absence & Pick<Reach, "reached">) | null {
   const isIn = (list: readonly Absence[], peer: SiteId) =>
     list.some(
       (each) => each.site === peer && each.fromMs < (toMs ?? Infinity) && (each.toMs ?? Infinity) > fromMs,
     );
-  if (contacts.some((peer) => !isIn(absences, peer))) return false;
-  return sites.some(
-    (peer) => peer !== site && !contacts.includes(peer) && (!isIn(absences, peer) || isIn(writing, peer)),
-  );
+  if (reached.some((peer) => !isIn(absences, peer))) return null;
+  const toConnected = gaps.filter((gap) => !isIn(absences, gap.site));
+  if (toConnected.length === 0 && untested.some((peer) => !isIn(absences, peer))) return null;
+  const lost =
+    toConnected.length > 0
+      ? toConnected
+      : gaps.filter((gap) => reached.length === 0 || isIn(writing, gap.site));
+  if (lost.length === 0) return null;
+  const startMs = Math.max(...lost.map((gap) => gap.fromMs));
+  const endMs = Math.min(...lost.map((gap) => gap.toMs ?? Infinity));
+  return startMs < endMs ? { site, fromMs: startMs, toMs: endMs < Infinity ? endMs : null, reached } : null;
 }
 
 /** Cuts each group off from the other sites. Groups that share a site are joined, unless that site was ever alone. */

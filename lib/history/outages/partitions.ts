@@ -8,7 +8,7 @@ import type { City } from "../../scenario/cities";
 import { type EventOf, siteOf } from "../outcomes";
 import type { Write } from "../writes/write";
 import { type Absence, type Absences, intendedFault } from "./absences";
-import { createContacts, severedBy, wasApart } from "./contacts";
+import { createContacts, separationIn, severedBy } from "./contacts";
 
 /** The writes that one side acknowledged during a partition. */
 export type SideWrites = Side & {
@@ -127,16 +127,19 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
 
   function latest(): PartitionPeriod | null {
     const planned: Period[] = sinceMs === null ? [] : [{ fromMs: sinceMs, toMs: healedMs }];
-    const writing = absences().filter((absence) => acksIn(absence, absence.site).length > 0);
-    const active = writing.filter((absence) =>
-      wasApart(absence, contacts.during(absence), { sites: ids, absences: absences(), writing }),
-    );
+    const hasWrites = (absence: Absence) => acksIn(absence, absence.site).length > 0;
+    const writing = absences().filter(hasWrites);
+    const active = writing
+      .flatMap(
+        (absence) => separationIn(absence, contacts.during(absence), { absences: absences(), writing }) ?? [],
+      )
+      .filter(hasWrites);
     const periods = lastIncident([...planned, ...active], planned[0]);
     const offline = active.filter((absence) => periods.includes(absence));
     if (offline.length + isolations.size === 0 || ids.length < 2) return injected(widest.sides);
     const whole = spanOf(periods);
     const isInjected = periods.length > offline.length;
-    const groups = offline.map((absence) => [absence.site, ...contacts.during(absence)]);
+    const groups = offline.map((absence) => [absence.site, ...absence.reached]);
     const apart = sidesOf(severedBy(groups, isInjected ? widest.faults : noFaults, ids), cities);
     if (apart.length === 0) return injected(widest.sides);
     return {
@@ -149,9 +152,7 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
           // A site that a `partition` leaves alone is apart throughout, whatever its phone does.
           const isAlone = sideOf(widest, site)?.sites.length === 1;
           if (isolation === undefined && isAlone) return [];
-          return offline
-            .filter((absence) => absence.site === site)
-            .concat(isolation ? { site, ...isolation } : []);
+          return [...offline.filter((absence) => absence.site === site), ...(isolation ? [isolation] : [])];
         });
         const period = own.length === 0 ? whole : spanOf(own);
         const times = side.sites.flatMap((site) => acksIn(period, site)).sort((a, b) => a - b);
