@@ -229,6 +229,29 @@ test("a VRRP split brain belongs to the cut that began it (seed 110)", () => {
   expect(misattributionsIn(110)).toEqual([null, null]);
 });
 
+const plan = { steps: [], watched: { fromMs: 0, toMs: durationMs }, missing: [] };
+
+test("where the sites decide, no failover that follows from injected faults is called unplanned", () => {
+  for (const name of ["etcd-raft", "redis-sentinel", "keepalived-pair"])
+    for (let seed = 0; seed < 5; seed++) {
+      const { count, timeline } = randomCase(seed);
+      const { result } = watch(run(name, Math.max(3, count), timeline)).act(durationMs, plan);
+      expect(result.unplannedFailovers, `${name} ${seed} ${JSON.stringify(timeline)}`).toBeUndefined();
+    }
+});
+
+test.each(["etcd-raft", "redis-sentinel", "keepalived-pair"])(
+  "%s: a stall that the server misses causes an unplanned failover, even after a planned fault",
+  (name) => {
+    const stalled = run(name, 5, [
+      { atMs: 5000, do: "crash", site: "tokyo" },
+      { atMs: 15_000, do: "pause", site: a },
+    ]);
+    const events = stalled.events.filter((event) => event.kind !== "fault" || event.verb !== "pause");
+    expect(watch({ ...stalled, events }).act(durationMs, plan).result.unplannedFailovers?.[0]?.from).toBe(a);
+  },
+);
+
 const runs = Number(process.env.INCIDENT_RUNS ?? presets.length);
 
 test(`no incident blames the wrong fault in ${runs} random runs`, { timeout: runs * 5000 }, () => {

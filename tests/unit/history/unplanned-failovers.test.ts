@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { createPodWatch } from "@/lib/history/pod-watch";
+import type { SiteId } from "@/lib/protocol/ids";
 import { cities } from "@/lib/scenario/cities";
 import { detect, fault, type Line, role, traceOf, view } from "./events";
 
@@ -49,4 +50,38 @@ test("failovers on a network that the lab has slowed are planned", () => {
   const slowed = fault("link", { from: "*", to: "coordinator", delayMs: 4000 });
   const { result } = watchOf([1000, "coordinator", slowed], ...twoTimeouts).act(20_000, plan);
   expect(result.unplannedFailovers).toBeUndefined();
+});
+
+const elected = (atMs: number, site: string, epoch: number): readonly Line[] => [
+  [atMs, site, role("primary", epoch)],
+  [atMs, "coordinator", view(site, epoch)],
+];
+const injected = (atMs: number, verb: string, site: string): Line => [
+  atMs,
+  "coordinator",
+  fault(verb, { site }),
+];
+
+function unplannedAfterCrash(site: string, ...lines: readonly Line[]) {
+  const steps = [{ do: "crash", sites: [site as SiteId], fromMs: 1000, toMs: 1000 }];
+  const crashPlan = { ...plan, steps, watched: { fromMs: 1000, toMs: 60_000 } };
+  return watchOf(injected(1000, "crash", site), ...lines).act(60_000, crashPlan).result.unplannedFailovers;
+}
+
+test("where the sites decide, a failover long after the act's own is unplanned", () => {
+  expect(unplannedAfterCrash(a, ...elected(3000, b, 2), ...elected(15_000, c, 3))).toMatchObject([
+    { from: b, to: c },
+  ]);
+});
+
+test("a restarted primary that preempts its successor after a long timeout is planned", () => {
+  const lines = [...elected(11_000, b, 2), injected(30_000, "restart", a), ...elected(40_000, a, 3)];
+  expect(unplannedAfterCrash(a, ...lines)).toBeUndefined();
+});
+
+test("an election that waited for crashed followers is planned", () => {
+  const leaderless = [injected(1000, "crash", c), [3000, "coordinator", view(null, 1)]] as const;
+  expect(
+    unplannedAfterCrash(b, ...leaderless, injected(20_000, "restart", b), ...elected(30_000, b, 2)),
+  ).toBeUndefined();
 });
