@@ -164,7 +164,7 @@ function watchRun(
   const queuedLatencyMs = () => Math.max(service.typicalLatencyMs(), siteLoads.longestWaitMs());
   // Injected delays count as usual latency, so that a slow answer is no outage.
   const typicalLatencyMs = () => Math.max(queuedLatencyMs(), partitions.slowedMs());
-  const outages = createOutages(ops.open, typicalLatencyMs);
+  const outages = createOutages(ops.open, typicalLatencyMs, absences);
   const waits = createWaits(sites, ops.open, queuedLatencyMs);
   const steps = createFailoverPhases();
   /** The act's result compares these, however many writes follow them. */

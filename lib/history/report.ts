@@ -13,6 +13,7 @@ import type { TraceEvent } from "../protocol/trace";
 import { checksOf } from "./checks/checks";
 import type { RunEvidence } from "./evidence";
 import { createClientOps, operationsOf } from "./operations";
+import { createAbsences } from "./outages/absences";
 import { failoversOf } from "./outages/failovers";
 import { incidentsOf } from "./outages/incidents";
 import { createLatencies, quantilesOf } from "./outages/latencies";
@@ -205,11 +206,13 @@ function downtimeOf(
   const latencies = createLatencies();
   const loads = createSiteLoads();
   const typicalLatencyMs = () => Math.max(latencies.quantile(0.5) ?? 0, loads.longestWaitMs());
-  const outages = createOutages(ops.open, typicalLatencyMs);
+  const absences = createAbsences();
+  const outages = createOutages(ops.open, typicalLatencyMs, absences.all);
   const waits = createWaits(sites, ops.open, typicalLatencyMs);
   for (const event of events) {
     if (event.atMs > untilMs) continue;
     loads.add(event);
+    absences.add(event);
     outages.add(event);
     const operation = ops.add(event);
     if (operation === null || isRead(operation.end.f)) continue;

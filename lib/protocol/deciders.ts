@@ -57,6 +57,11 @@ export function hasNoLog({ mode, merge }: { readonly mode: string; readonly merg
   return everySiteWrites(mode) && merge !== "certify";
 }
 
+/** True if every site acknowledges writes without contacting another. */
+export function writesOffline(cluster: { readonly mode: string; readonly merge: string }): boolean {
+  return cluster.mode === "active-active" && hasNoLog(cluster);
+}
+
 /** True if a partition side's own sites cannot write, but its clients can reach a primary on another side. */
 export function isServedAcross({ canWrite, why }: Pick<SideSnapshot, "canWrite" | "why">): boolean {
   return canWrite && why !== null;

@@ -3,7 +3,7 @@ import type { CoordinatorSnapshot } from "../../lib/coordinator/types";
 import { offlineForMs } from "../../lib/lesson/by-hand";
 import { watchedUntilMs } from "../../lib/lesson/result";
 import { taskOf } from "../../lib/lesson/submissions";
-import { isCertified, isDecidedBySites } from "../../lib/protocol/deciders";
+import { isDecidedBySites, writesOffline } from "../../lib/protocol/deciders";
 import { siteCondition } from "../../lib/protocol/faults";
 import { type OpId, opIdOf, type PodId, type SessionId, type SiteId } from "../../lib/protocol/ids";
 import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
@@ -231,13 +231,12 @@ export function createPod(options: PodOptions): Pod {
   });
   const availability = watchWriteAvailability({
     timing: clock,
-    whyNobodyWrites() {
-      const now = sources();
-      const { cluster } = now.coordinator.view;
-      // Offline phones still accept writes here, so even a class that is all offline is not down.
-      const writesOffline = cluster.mode === "active-active" && !isCertified(cluster);
-      return writesOffline && sites.some(reachability.isSilent) ? null : whyNobodyWrites(now);
-    },
+    whyNobodyWrites: () => whyNobodyWrites(sources()),
+    mayWriteUnseen: () =>
+      writesOffline(coordinator.snapshot().view.cluster) &&
+      runnersOf(log.state(), id).some(
+        ({ site }) => reachability.mayRunUnseen(site) || reachability.isReturning(site),
+      ),
     isKnown: () => reports.size > 0,
     record: (body) => trace.record("coordinator", body),
   });

@@ -15,8 +15,8 @@ export type Reachability = {
   readonly disconnected: (site: SiteId, reason: string) => void;
   /** A heartbeat is overdue, so what the site last reported may no longer hold. */
   readonly isOverdue: (site: SiteId) => boolean;
-  /** The site stopped answering without closing its connection, so it may still be running. */
-  readonly isSilent: (site: SiteId) => boolean;
+  /** The site fell silent or lost its connection without saying goodbye, so it may still be running. */
+  readonly mayRunUnseen: (site: SiteId) => boolean;
   readonly unreachable: () => readonly SiteId[];
   /** The site has only just come back, so its first heartbeat may still be on its way. */
   readonly isReturning: (site: SiteId) => boolean;
@@ -49,7 +49,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
   const lastContact = new Map<SiteId, { readonly atMs: number; ticks: number }>();
   /** The incarnation that each site last connected with: returning with the same one means that it kept running. */
   const incarnations = new Map(options.seats().map(({ site, incarnation }) => [site, incarnation]));
-  const away = new Map<SiteId, "closed" | "silent">();
+  const away = new Map<SiteId, "left" | "lost">();
   const returningUntilMs = new Map<SiteId, number>();
   /** The seats as they were when this server process opened the pod; null once they have been accounted for. */
   let inherited: readonly SeatState[] | null = options.seats();
@@ -64,7 +64,8 @@ export function createReachability(options: ReachabilityOptions): Reachability {
 
   function markUnreachable(site: SiteId, reason: string, silentSinceMs: number | null): void {
     if (away.has(site)) return;
-    away.set(site, silentSinceMs === null ? "closed" : "silent");
+    // A closing page disconnects its namespace. A transport also closes when a proxy or the network fails.
+    away.set(site, reason.endsWith("namespace disconnect") ? "left" : "lost");
     if (silentSinceMs === null) record("crash", { site, reason });
     else record("isolate", { site, reason, sinceMs: silentSinceMs });
   }
@@ -105,7 +106,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
     for (const { site, incarnation, isBot } of seats) {
       if (away.has(site)) continue;
       if (recorded.some((absence) => absence.site === site && absence.toMs === null)) {
-        away.set(site, "silent");
+        away.set(site, "lost");
         markReachable(site, incarnation);
       } else if (!isBot && connections.at(site) === null)
         markUnreachable(
@@ -137,7 +138,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
       lastContact.delete(site);
     },
     isOverdue,
-    isSilent: (site) => isOverdue(site) || away.get(site) === "silent",
+    mayRunUnseen: (site) => isOverdue(site) || away.get(site) === "lost",
     unreachable: () =>
       away.size === 0 ? [] : options.seats().flatMap(({ site }) => (away.has(site) ? [site] : [])),
     isReturning: (site) => trace.nowMs() < (returningUntilMs.get(site) ?? 0),

@@ -5,6 +5,8 @@ import type { TraceBody } from "../../lib/protocol/trace";
 export function watchWriteAvailability(options: {
   readonly timing: Timing;
   readonly whyNobodyWrites: () => string | null;
+  /** True if a site that the server cannot hear may be accepting writes. That neither begins nor ends an outage. */
+  readonly mayWriteUnseen: () => boolean;
   /** False until a site has sent a status report. */
   readonly isKnown: () => boolean;
   readonly record: (body: TraceBody) => void;
@@ -19,7 +21,7 @@ export function watchWriteAvailability(options: {
     isKnown ||= options.isKnown();
     if (!isKnown) return;
     const why = options.whyNobodyWrites();
-    const isAvailable = why === null;
+    const isAvailable = why === null || (canWrite !== false && options.mayWriteUnseen());
     if (isAvailable === seen && isAvailable !== canWrite) {
       canWrite = isAvailable;
       const text = isAvailable ? "The cluster accepts writes." : `Nobody can write. ${why}`.slice(0, 500);

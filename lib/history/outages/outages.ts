@@ -1,10 +1,12 @@
 import { isDisruptive } from "../../faults/all";
+import { writesOffline } from "../../protocol/deciders";
 import { isUnavailabilityError } from "../../protocol/error-code";
 import type { SiteId } from "../../protocol/ids";
 import type { Outage } from "../../protocol/lab/snapshot";
 import type { TraceEvent } from "../../protocol/trace";
 import type { CompletedOp } from "../operations";
 import { type EventOf, isRead } from "../outcomes";
+import type { Absences } from "./absences";
 import type { Interval } from "./availability";
 import { createServedClients } from "./served-clients";
 
@@ -43,12 +45,15 @@ export function stallThresholdMs(typicalLatencyMs: number): number {
 export function createOutages(
   open: () => Iterable<EventOf<"invoke">>,
   typicalLatencyMs: () => number,
+  absences: Absences["all"],
 ): Outages {
   /** Start of the current gap: the last acknowledged write or, before any, the first failed call. */
   let sinceMs: number | null = null;
   let savedMs: number | null = null;
   /** Null until the coordinator has reported. */
   let canWrite: boolean | null = null;
+  let reportedMs = 0;
+  let sitesWriteOffline = false;
   let savedEpoch = 0;
   /** When the last fault struck, or 0 if something has been repaired since. */
   let brokenMs = 0;
@@ -56,7 +61,7 @@ export function createOutages(
   const served = createServedClients(open);
   let latest: Outage | null = null;
   let restored: Outage | null = null;
-  const past: Outage[] = [];
+  let past: Outage[] = [];
   let promotion:
     | { readonly from: SiteId | undefined; readonly to: SiteId; readonly atMs: number }
     | undefined;
@@ -88,11 +93,24 @@ export function createOutages(
     return outage !== null && canWrite === null && served.someAt(nowMs) ? null : outage;
   }
 
+  /** A write acknowledged out of the server's reach refutes the outage around it, however late its events arrive. */
+  function retractIfUnseen({ end: { site, atMs, errMs } }: CompletedOp): void {
+    const absence = absences().findLast((each) => each.site === site && each.fromMs < atMs - errMs);
+    const backMs = absence?.toMs ?? Infinity;
+    if (absence === undefined || backMs <= atMs + errMs) return;
+    if (canWrite === false && reportedMs <= backMs) canWrite = true;
+    const stands = ({ lastOkMs, firstOkMs }: Outage) => atMs <= lastOkMs || atMs >= (firstOkMs ?? Infinity);
+    past = past.filter(stands);
+    if (restored !== null && !stands(restored)) restored = null;
+    if (latest !== null && !stands(latest)) latest = past.at(-1) ?? restored;
+  }
+
   function onAcked(write: CompletedOp): void {
     const {
       call,
       end: { atMs, epoch },
     } = write;
+    if (sitesWriteOffline) retractIfUnseen(write);
     // A change of synchronous standby releases writes that were replicated before the fault. New ones may still block.
     if (canWrite === false && call.atMs < brokenMs && epoch === savedEpoch && atMs - brokenMs > hangingMs)
       return;
@@ -128,6 +146,7 @@ export function createOutages(
   return {
     add(event) {
       served.add(event);
+      if (event.kind === "view") sitesWriteOffline = writesOffline(event);
       if (event.kind === "fault") brokenMs = isDisruptive(event.verb) ? event.atMs : 0;
       if (event.kind === "view" && event.primary !== null && event.primary !== promotion?.to)
         promotion = { from: promotion?.to, to: event.primary, atMs: event.atMs };
@@ -135,6 +154,7 @@ export function createOutages(
       // An outage also ends when the coordinator reports that writes are possible again, before any client has tried.
       const over = event.canWrite ? inProgress(event.atMs) : null;
       canWrite = event.canWrite;
+      reportedMs = event.atMs;
       if (over !== null) end(over, event.atMs);
     },
     ended(write) {

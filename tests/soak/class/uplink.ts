@@ -116,6 +116,8 @@ export function createUplink({ claim, server, timing, radio, listeners, onConnec
       live()?.connection.setStalled(radio() !== "up");
       noticeChange();
     },
+    /** Ends the transport without a goodbye, as a proxy does, or a browser that has lost its network. */
+    drop: () => session?.connection.close(),
     close() {
       session?.control.close();
       session?.connection.close();

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createPodWatch } from "../../../lib/history/pod-watch";
 import type { SiteId } from "../../../lib/protocol/ids";
-import { done, fault, invoke, type Line, notDone, traceOf } from "./events";
+import { done, fault, invoke, type Line, notDone, traceOf, view } from "./events";
 
 /** The current or latest outage at `nowMs`. */
 function outage(nowMs: number, ...lines: readonly Line[]) {
@@ -111,4 +111,22 @@ test("a client served only after the heal counts as waiting until the heal", () 
   expect(watch.act(11_000).measures.customersWaitMs).toBe(8000);
   for (const event of events.slice(4)) watch.add(event);
   expect(watch.act(13_000).measures.customersWaitMs).toBe(8000);
+});
+
+test("a write that an absent active-active site acknowledged refutes a reported outage", () => {
+  const observed = (verb: string) => ({ ...fault(verb, { site: "a" }), cause: "accident" });
+  const left = [
+    [0, "coordinator", view(null, 1, "active-active")],
+    ...saved("s:1", 0, 10),
+    [1000, "coordinator", observed("crash")],
+    [1500, "coordinator", ability(false)],
+  ] as const;
+  const back = [9000, "coordinator", observed("reconnect")] as const;
+  const over = [9500, "coordinator", ability(true)] as const;
+  const offline = saved("s:2", 5000, 5010);
+  // A replay has the write in order. A live lab gets it once the site is back.
+  expect(outage(10_000, ...left, ...offline, back, over)).toBeNull();
+  expect(outage(10_000, ...left, back, ...offline, over)).toBeNull();
+  expect(outage(10_000, ...left, back, over, ...offline)).toBeNull();
+  expect(outage(10_000, ...left, back, ...saved("s:2", 9200, 9210), over)?.firstOkMs).toBe(9210);
 });
