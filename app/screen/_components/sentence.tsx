@@ -7,8 +7,7 @@ import type { MergedSentence } from "@/lib/protocol/lab/sentence";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { Disruptions } from "./disruptions";
 import { PredictionSummary } from "./predictions";
-import { ActFooter, fitFontSize, ProjectorFrame, StaggeredLines } from "./projector-frame";
-import { ShrinkToFit } from "./shrink-to-fit";
+import { Slide } from "./slide";
 
 export function editingHeadline({ lesson }: LabSnapshot): string {
   const { voting, step, task } = lesson?.act ?? {};
@@ -51,34 +50,5 @@ export function SentenceResult({
       <PredictionSummary act={act} answers={lab.lesson?.act?.question?.answers ?? []} />
       <Disruptions lab={lab} act={act} />
     </Slide>
-  );
-}
-
-function Slide({
-  lab,
-  headline,
-  note,
-  children,
-}: {
-  readonly lab: LabSnapshot;
-  readonly headline: readonly string[];
-  readonly note: string;
-  readonly children: React.ReactNode;
-}) {
-  return (
-    <ProjectorFrame isLong>
-      <main className="flex min-h-0 flex-1 flex-col px-24 pt-16 pb-10 portrait:px-10">
-        <ShrinkToFit className="flex flex-col justify-between gap-8">
-          <h1
-            style={{ fontSize: fitFontSize(headline, 8) }}
-            className="font-strong leading-[1.02] tracking-[-0.045em]"
-          >
-            <StaggeredLines lines={headline} />
-          </h1>
-          {children}
-        </ShrinkToFit>
-      </main>
-      <ActFooter lab={lab} right={note} />
-    </ProjectorFrame>
   );
 }
