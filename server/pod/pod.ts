@@ -3,7 +3,7 @@ import type { CoordinatorSnapshot } from "../../lib/coordinator/types";
 import { offlineForMs } from "../../lib/lesson/by-hand";
 import { watchedUntilMs } from "../../lib/lesson/result";
 import { taskOf } from "../../lib/lesson/submissions";
-import { isDecidedBySites, writesOffline } from "../../lib/protocol/deciders";
+import { isDecidedBySites } from "../../lib/protocol/deciders";
 import { siteCondition } from "../../lib/protocol/faults";
 import { type OpId, opIdOf, type PodId, type SessionId, type SiteId } from "../../lib/protocol/ids";
 import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
@@ -13,6 +13,7 @@ import type { TraceBody } from "../../lib/protocol/trace";
 import type { View } from "../../lib/protocol/view";
 import { createLiveMeter } from "../../lib/snapshot/live-reading";
 import { isPodOperational, podSnapshotOf, whyNobodyWrites } from "../../lib/snapshot/pod-snapshot";
+import { mayWriteUnseen } from "../../lib/snapshot/unseen-writes";
 import { cityOf } from "../catalogue";
 import type { ServerClock } from "../clock";
 import { hintsAboutOldTabs } from "../gateway/first-version";
@@ -232,11 +233,7 @@ export function createPod(options: PodOptions): Pod {
   const availability = watchWriteAvailability({
     timing: clock,
     whyNobodyWrites: () => whyNobodyWrites(sources()),
-    mayWriteUnseen: () =>
-      writesOffline(coordinator.snapshot().view.cluster) &&
-      runnersOf(log.state(), id).some(
-        ({ site }) => reachability.mayRunUnseen(site) || reachability.isReturning(site),
-      ),
+    mayWriteUnseen: () => mayWriteUnseen(sources(), reachability.unseen()),
     isKnown: () => reports.size > 0,
     record: (body) => trace.record("coordinator", body),
   });

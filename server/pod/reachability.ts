@@ -15,8 +15,8 @@ export type Reachability = {
   readonly disconnected: (site: SiteId, reason: string) => void;
   /** A heartbeat is overdue, so what the site last reported may no longer hold. */
   readonly isOverdue: (site: SiteId) => boolean;
-  /** The site fell silent or lost its connection without saying goodbye, so it may still be running. */
-  readonly mayRunUnseen: (site: SiteId) => boolean;
+  /** Sites that may be running unheard: they fell silent, dropped out without a goodbye, or have only just returned. */
+  readonly unseen: () => readonly SiteId[];
   readonly unreachable: () => readonly SiteId[];
   /** The site has only just come back, so its first heartbeat may still be on its way. */
   readonly isReturning: (site: SiteId) => boolean;
@@ -51,6 +51,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
   const incarnations = new Map(options.seats().map(({ site, incarnation }) => [site, incarnation]));
   const away = new Map<SiteId, "left" | "lost">();
   const returningUntilMs = new Map<SiteId, number>();
+  const isReturning = (site: SiteId) => trace.nowMs() < (returningUntilMs.get(site) ?? 0);
   /** The seats as they were when this server process opened the pod; null once they have been accounted for. */
   let inherited: readonly SeatState[] | null = options.seats();
   const isRestart = options.recorded() === null;
@@ -138,10 +139,15 @@ export function createReachability(options: ReachabilityOptions): Reachability {
       lastContact.delete(site);
     },
     isOverdue,
-    mayRunUnseen: (site) => isOverdue(site) || away.get(site) === "lost",
+    unseen: () =>
+      options
+        .seats()
+        .flatMap(({ site }) =>
+          isOverdue(site) || away.get(site) === "lost" || isReturning(site) ? [site] : [],
+        ),
     unreachable: () =>
       away.size === 0 ? [] : options.seats().flatMap(({ site }) => (away.has(site) ? [site] : [])),
-    isReturning: (site) => trace.nowMs() < (returningUntilMs.get(site) ?? 0),
+    isReturning,
     close: stopTicking,
   };
 }

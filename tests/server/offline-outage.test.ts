@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
 import type { Lab } from "@/server/lab/lab";
 import { parseCase } from "../soak/claims/case";
@@ -34,3 +34,26 @@ test.each(["close A | close B", "crash A | crash B | 2s | offline A"])(
       expect(lab.snapshot().pods[0]?.outage).toMatchObject({ firstOkMs: null });
     }),
 );
+
+/** The primary comes first. */
+const losses = { "every site": [0, 1, 2], "both followers": [1, 2], "the leader and a follower": [0, 1] };
+
+describe.each(["etcd-raft", "galera", "redis-sentinel", "riak"])("%s", (preset) => {
+  test.each(Object.entries(losses))("is not called down when the server alone loses %s", (_, lost) =>
+    playInLab(parseCase(`${preset} 3 | 1s`), async ({ lab, phones, time }) => {
+      const before = verdictsIn(lab);
+      const primary = lab.snapshot().pods[0]?.view.primary;
+      const ranked = phones.toSorted((a, b) => Number(b.site === primary) - Number(a.site === primary));
+      for (const index of lost) ranked[index]?.setNetwork({ hasServer: false });
+      await time.sleep(15_000);
+      for (const phone of phones) phone.setNetwork({ hasServer: true });
+      await time.sleep(8000);
+      expect(verdictsIn(lab)).toEqual(before);
+    }),
+  );
+});
+
+test("Raft is down once the only site in reach reports that it has no majority", () =>
+  playInLab(parseCase("etcd-raft 3 | offline A | offline B | 15s"), ({ lab }) => {
+    expect(lab.snapshot().pods[0]?.outage).toMatchObject({ firstOkMs: null });
+  }));
