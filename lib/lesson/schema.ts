@@ -125,15 +125,44 @@ const answer = z.pipe(
   title,
 );
 
-const predictSchema = z.strictObject({
+const questionFields = {
   ask: text,
   answers: z.array(answer).check(z.minLength(2), z.maxLength(4)),
-  /** The correct answer is the first whose bound the measured value does not exceed. */
-  truth: z.strictObject({ metric: z.enum(measureNames), upTo: z.array(z.number()) }),
-  /** Why each answer is wrong, shown with the result. Empty strings are skipped. */
-  whyNot: z.optional(z.array(z.string().check(z.maxLength(100))).check(z.maxLength(4))),
-});
+  /** The answers' indexes in display order. Everything else counts them as they are listed here. */
+  order: z.optional(z.array(z.int())),
+};
+
+const listsEachAnswer = z.refine<{ answers: string[]; order?: number[] | undefined }>(
+  ({ answers, order }) =>
+    order === undefined || (order.length === answers.length && answers.every((_, i) => order.includes(i))),
+  { path: ["order"], error: "expected each answer's index once, counting from 0" },
+);
+
+const predictSchema = z
+  .strictObject({
+    ...questionFields,
+    /** The correct answer is the first whose bound the measured value does not exceed. */
+    truth: z.strictObject({ metric: z.enum(measureNames), upTo: z.array(z.number()) }),
+    /** Why each answer is wrong, shown with the result. Empty strings are skipped. */
+    whyNot: z.optional(z.array(z.string().check(z.maxLength(100))).check(z.maxLength(4))),
+  })
+  .check(listsEachAnswer);
 export type Prediction = z.infer<typeof predictSchema>;
+
+/** A question that applies the act's idea to a new case. `why` explains each answer, including the right one. */
+const checkSchema = z
+  .strictObject({ ...questionFields, right: z.int().check(z.gte(0)), why: z.array(text) })
+  .check(
+    listsEachAnswer,
+    z.refine(({ answers, right }) => right < answers.length, {
+      path: ["right"],
+      error: "expected the index of an answer, counting from 0",
+    }),
+    z.refine(({ answers, why }) => why.length === answers.length, {
+      path: ["why"],
+      error: "expected one explanation for each answer",
+    }),
+  );
 
 const bound = z.optional(z.number());
 const measureExpectation = z.strictObject({
@@ -143,6 +172,35 @@ const measureExpectation = z.strictObject({
   equals: bound,
 });
 export type MeasureExpectation = z.infer<typeof measureExpectation>;
+
+const requirementSchema = z
+  .strictObject({ text: title, metric: z.enum(measureNames), atMost: bound, atLeast: bound })
+  .check(
+    z.refine(({ atMost, atLeast }) => atMost !== undefined || atLeast !== undefined, {
+      path: ["atMost"],
+      error: "expected atMost or atLeast",
+    }),
+    z.refine(({ atMost = Infinity, atLeast = -Infinity }) => atLeast <= atMost, {
+      path: ["atMost"],
+      error: "expected no less than atLeast",
+    }),
+  );
+
+const optionSchema = z.strictObject({
+  label: answer,
+  /** Applied over the act's cluster. See `withOption`. */
+  cluster: actClusterSchema,
+  /** The verdict that the author expects. The opposite one counts only if the run went as planned. */
+  passes: z.optional(z.boolean()),
+});
+
+/** The class votes for a configuration, and its run is measured against the requirements. */
+const choiceSchema = z.strictObject({
+  ask: text,
+  requirements: z.array(requirementSchema).check(z.minLength(1), z.maxLength(3)),
+  options: z.array(optionSchema).check(z.minLength(2), z.maxLength(4)),
+});
+export type Choice = z.infer<typeof choiceSchema>;
 
 export const maxTrafficPerSec = 200;
 export const maxTrafficLoad = 40;
@@ -187,6 +245,10 @@ const actSchema = z.strictObject({
   id,
   title,
   minutes,
+  /** The plan marks it as one to leave out if time is short. */
+  optional: z.optional(z.boolean()),
+  /** Defined on the projector before the question. */
+  terms: z.optional(z.array(takeawaySchema).check(z.maxLength(2))),
   cluster: z._default(actClusterSchema, {}),
   /** How many cities hold data. The rest are clients. Defaults to as many as the system allows. */
   cities: z.optional(z.int().check(z.gte(1), z.lte(limits.sitesPerPod))),
@@ -218,6 +280,7 @@ const actSchema = z.strictObject({
   writesPerSec: z.optional(z.number().check(z.gte(1), z.lte(maxTrafficPerSec))),
   traffic: z._default(z.nullable(trafficSchema), null),
   say: z.strictObject({ predict: text, break: text, see: text, explain: text }),
+  choice: z.optional(choiceSchema),
   predict: z._default(z.nullable(predictSchema), null),
   break: z._default(z.array(breakVerbSchema).check(z.maxLength(100)), []),
   /** The act shows that its fault does no harm, so its answer is the same without the fault. */
@@ -231,6 +294,7 @@ const actSchema = z.strictObject({
   /** The picture on the takeaway, or null for none. Default: see `pictureOf`. */
   picture: z.optional(z.nullable(z.enum(pictureNames))),
   takeaway: z.optional(takeawaySchema),
+  check: z.optional(checkSchema),
   expect: z._default(z.array(z.union([measureExpectation, expectSchema])).check(z.maxLength(100)), []),
 });
 export type Act = z.infer<typeof actSchema>;
@@ -245,6 +309,8 @@ export const lessonSchema = z.strictObject({
   name: title,
   lang: z.optional(lang),
   minutes,
+  /** The question that opens the lecture. A lesson that has one also ends with a recap. */
+  opening: z.optional(text),
   /** The terms under which the catalogue lists the lesson. */
   topics: z.optional(z.array(title).check(z.maxLength(20))),
   /** What students should be able to do afterwards. */

@@ -117,6 +117,7 @@ export type SeatAct = {
   readonly question: ActQuestion | null;
   /** This seat's prediction, or null. */
   readonly answer: number | null;
+  readonly votes?: PrivateSeatState["votes"];
   /** This seat's attempt at the merge exercise, or null. */
   readonly tried: MergeAttempt | null;
   /** This city's side of the partition, or null if there is none. */
@@ -157,8 +158,10 @@ export type Seat = {
   readonly run: (op: Operation, context?: "held") => Promise<Outcome & { readonly tookMs: number }>;
   /** Performs one action of the act's task. Fails if there is no task. */
   readonly perform: (action: TaskAction) => Promise<Outcome & { readonly tookMs: number }>;
-  /** Submits or changes a prediction. False if the question is closed or the server did not reply. */
+  /** Answers the open prediction or check. False if the question is closed or the server did not reply. */
   readonly answer: (index: number) => Promise<boolean>;
+  /** The same for an option of the open choice. */
+  readonly pick: (index: number) => Promise<boolean>;
   /** Asks the teacher for one of the sites in `recovery`. */
   readonly requestSeat: (site: SiteId) => void;
   /** Submits a tested merge function. False if the server did not accept it. */

@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { labCodeSchema, siteIdSchema } from "../ids";
 import { actSnapshotSchema, classFunctionSchema } from "./lesson";
+import { askedFields, checkSolutionFields } from "./poll";
 import { actTaskSchema } from "./task";
 
 const count = z.int().check(z.gte(0));
@@ -29,7 +30,9 @@ export const classReportSchema = z.object({
       number: z.optional(count),
       /** The students' task. */
       does: actTaskSchema.shape.do,
-      question: z.nullable(z.object({ ask: text, answers: z.array(text) })),
+      question: z.nullable(z.object(askedFields)),
+      /** The check question, once it has been asked and is closed. */
+      check: z.optional(z.object({ ...askedFields, ...checkSolutionFields })),
     }),
   ),
   /** Merge exercises, with the number of students who attempted (`tried`) and solved each. `ask` is the prompt. */

@@ -3,6 +3,7 @@ import { type PodId, podIdSchema, seatIdSchema, siteIdSchema } from "../ids";
 import { limits } from "../limits";
 import { verbSchema } from "../verb";
 import { actStepSchema, mergeAttemptSchema } from "./lesson";
+import { slideSchema } from "./poll";
 import { textMergeSchema } from "./text-merge";
 
 /** Relative weights of writes and reads in the background traffic. */
@@ -54,12 +55,20 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
     do: z.literal("addBots"),
     count: z.optional(z.int().check(z.gte(1), z.lte(limits.sitesPerPod))),
   }),
-  /** Lesson navigation. `skip` leaves out the rest of the act. */
-  z.strictObject({ do: z.literal("next"), position }),
+  /** Lesson navigation. `skip` leaves out the rest of the act. With `showTerms`, a new act opens on its terms. */
+  z.strictObject({ do: z.literal("next"), position, showTerms: z.optional(z.boolean()) }),
   z.strictObject({ do: z.literal("back"), position }),
   z.strictObject({ do: z.literal("skip") }),
   /** Switches between an act's result and its takeaway. Separate from `next`, which scripts rely on to take four steps. */
-  z.strictObject({ do: z.literal("takeaway"), show: z._default(z.boolean(), true) }),
+  z.strictObject({ do: z.literal("takeaway"), show: z._default(z.boolean(), true), position }),
+  /** Shows a slide of the current step or, with null, leaves it. */
+  z.strictObject({ do: z.literal("slide"), show: z.nullable(slideSchema), position }),
+  /** Opens the act's check question. The slide `answer` closes it. */
+  z.strictObject({ do: z.literal("check"), position }),
+  /** Stores the first vote on a prediction, and opens a second. */
+  z.strictObject({ do: z.literal("discuss"), position }),
+  /** Settles a choice on `option`, or else on the winner. An act without a prediction then starts. */
+  z.strictObject({ do: z.literal("closeChoice"), option: z.optional(z.int().check(z.gte(0))), position }),
   z.strictObject({
     do: z.literal("act"),
     id: z.string().check(z.maxLength(64)),

@@ -9,6 +9,15 @@ import { handVerbs, operatorRequestSchema } from "./hand-step";
 import { measureNames } from "./measures";
 import { cityLatencySchema, mechanismSchema, writtenValueSchema } from "./mechanism";
 import { pictureNames } from "./pictures";
+import {
+  attemptSchema,
+  checkSchema,
+  choiceSchema,
+  judgedSchema,
+  pollSchema,
+  questionSchema,
+  slideSchema,
+} from "./poll";
 import { mergedSentenceSchema } from "./sentence";
 import { actTaskSchema } from "./task";
 import { votingSchema } from "./voting";
@@ -43,12 +52,6 @@ export const classFunctionSchema = z.object({
 });
 export type ClassFunction = z.infer<typeof classFunctionSchema>;
 
-const questionSchema = z.object({
-  ask: text,
-  answers: z.array(text).check(z.minLength(2), z.maxLength(4)),
-  /** Announces the upcoming fault. Null if there is none. */
-  soon: z.nullable(text),
-});
 export type ActQuestion = z.infer<typeof questionSchema>;
 
 /** `own` counts the students' writes, and is absent in older results. `scripted` counts those of the act's script. */
@@ -236,6 +239,7 @@ export const actResultSchema = z.object({
   mechanism: z.optional(mechanismSchema),
   /** Index of the correct answer, or null until it is known. */
   truth: z.nullable(count),
+  requirements: z.optional(judgedSchema),
   /** A system with quorums ran on fewer sites than the act was written for. */
   shortfall: z.optional(z.object({ sites: count, planned: count })),
   /** Why no answer is marked. */
@@ -283,6 +287,12 @@ export const actSnapshotSchema = z.object({
   result: z.nullable(actResultSchema),
   /** Prediction counts per answer. Null until the correct answer is revealed. */
   expected: z.nullable(z.array(count)),
+  /** The counts before the discussion, if there was one. Sent with `expected`, which is then the second vote. */
+  firstVote: z.optional(z.array(count)),
+  choice: z.optional(choiceSchema),
+  /** Sent with `choice`, oldest first. */
+  attempts: z.optional(z.array(attemptSchema)),
+  optional: z.optional(z.literal(true)),
   /** The question and its correct answer, sent with `expected`. */
   solution: z.optional(z.object({ ask: text, answer: text })),
   /** Why each wrong answer is wrong, sent with `expected`. Empty strings are skipped. */
@@ -299,6 +309,8 @@ export const lessonSnapshotSchema = z.object({
   lang: z.optional(z.string()),
   minutes: z.number(),
   acts: z.array(actSnapshotSchema),
+  opening: z.optional(text),
+  slide: z.optional(slideSchema),
   /** The act under way; null in the lobby and after the last act. */
   act: z.nullable(
     z.object({
@@ -315,7 +327,13 @@ export const lessonSnapshotSchema = z.object({
       sinceMs: z.number(),
       task: actTaskSchema,
       question: z.nullable(questionSchema),
-      /** The number of predictions so far. The choices stay hidden. */
+      poll: z.optional(pollSchema),
+      /** The option that this run uses, once the choice has closed. */
+      option: z.optional(count),
+      /** Each is sent only with its slides. */
+      terms: z.optional(z.array(takeawaySchema)),
+      check: z.optional(checkSchema),
+      /** The number of votes in the open poll, or else of predictions. What they are stays hidden. */
       answered: count,
       /** The number of present students whose function passes. Only in merge exercises. */
       solved: z.optional(count),

@@ -118,8 +118,10 @@ export function isLostToClock(why: LossReason): boolean {
 
 /** The state that the server sends to one seat only. */
 export const privateSeatStateSchema = z.object({
-  /** The seat's prediction for the current act, or null. */
+  /** The seat's prediction for the current act, or null. While a second vote is open, only that vote. */
   answer: z.nullable(z.int().check(z.gte(0))),
+  /** Its other votes in that act. `first` is its prediction before a discussion, which stands unless it votes again. */
+  votes: z.optional(z.partial(z.object({ first: z.int(), pick: z.int(), check: z.int() }))),
   /** The seat's latest attempt at the current merge exercise. */
   tried: z.optional(mergeAttemptSchema),
   lost: z.array(lostWriteSchema).check(z.maxLength(maxReportedLosses)),

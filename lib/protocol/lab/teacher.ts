@@ -1,10 +1,20 @@
 import * as z from "zod/mini";
 import { seatIdSchema, siteIdSchema } from "../ids";
 import { classFunctionSchema } from "./lesson";
+import { slideSchema } from "./poll";
 import { textMergeSchema } from "./text-merge";
 
 const count = z.int().check(z.gte(0));
 const text = z.string().check(z.maxLength(300));
+
+/** A command that a page sends back as it is. */
+const stepCommandSchema = z.union([
+  z.object({ do: z.literal("next"), position: text, showTerms: z.optional(z.boolean()) }),
+  z.object({ do: z.enum(["back", "check", "closeChoice"]), position: text }),
+  z.object({ do: z.literal("takeaway"), position: text, show: z.boolean() }),
+  z.object({ do: z.literal("slide"), position: text, show: z.nullable(slideSchema) }),
+]);
+export type StepCommand = z.infer<typeof stepCommandSchema>;
 
 /** The lesson state that only the teacher's page receives. */
 export const teacherSnapshotSchema = z.object({
@@ -14,11 +24,26 @@ export const teacherSnapshotSchema = z.object({
   next: text,
   /** Names the step on screen, so that `next` and `back` can say which one they mean. */
   position: z.optional(text),
-  /** The Next button should send `takeaway` instead of `next`. */
+  /** What Next and Back send. Each is absent if its button has nothing to do. */
+  forward: z.optional(stepCommandSchema),
+  backward: z.optional(stepCommandSchema),
+  /** The way on, while Next says "Choose again". */
+  moveOn: z.optional(z.object({ label: text, command: stepCommandSchema })),
+  /** Present while `discuss` would open a second vote. It is `suggested` if the class is divided. */
+  discussion: z.optional(z.enum(["possible", "suggested"])),
+  /** The counts before the discussion, if there was one. */
+  firstVote: z.optional(z.array(count)),
+  /** While a choice is open: each option's votes, the one that would run, and those that tie for the lead, if any. */
+  picks: z.optional(z.object({ counts: z.array(count), winner: count, tied: z.array(count) })),
+  /** On the slides `check` and `answer`. */
+  check: z.optional(z.object({ counts: z.array(count), right: count })),
+  /** The act with this index comes next, and needs `bots` more cities to have the `cities` that it was written for. */
+  upcomingShortfall: z.optional(z.object({ index: count, cities: count, bots: count })),
+  /** The takeaway has yet to be shown. */
   isTakeawayNext: z.optional(z.literal(true)),
   /** The result's sentence. The Next button should send `approveText` while any word is `unapproved`. */
   preview: z.optional(z.object({ merge: textMergeSchema, unapproved: z.array(z.string()) })),
-  /** How many chose each answer so far. */
+  /** How many predict each answer so far. A first vote counts until its student votes again. */
   counts: z.array(count),
   /** The city of each present student who has not yet done what the act asks. All, before anything is asked. */
   quiet: z.array(siteIdSchema),

@@ -13,6 +13,7 @@ import type { TraceLine, TraceReply } from "../trace-summary";
 import type { ApiError } from "./api-error";
 import type { Decision } from "./hand-step";
 import type { HandStep, MergeAttempt } from "./lesson";
+import type { Vote } from "./poll";
 import { type AssignmentUpdate, type MissedAct, type PrivateSeatState, seatAssignmentSchema } from "./seat";
 import { textItemSchema } from "./sentence";
 import { type LabSnapshot, linkSnapshotSchema } from "./snapshot";
@@ -221,11 +222,10 @@ export type LabClientEvents = {
   "disk-lost": (ack: () => void) => void;
   /** Runs a client operation, routed as the act's task specifies. */
   run: (request: SeatClientRequest, answer: (outcome: Outcome) => void) => void;
-  /** Submits a prediction. The reply is false if that act's question is not open. */
-  answer: (
-    choice: { readonly act: string; readonly index: number },
-    ack: (isAccepted: boolean) => void,
-  ) => void;
+  /** Answers the open prediction or check question. The reply is false if the vote does not count. */
+  answer: (vote: Vote, ack: (isAccepted: boolean) => void) => void;
+  /** The same for the open choice. */
+  pick: (vote: Vote, ack: (isAccepted: boolean) => void) => void;
   /** Submits a merge function. The reply is false if that act is not the current merge exercise. */
   tried: (
     message: { readonly act: string; readonly tried: MergeAttempt },

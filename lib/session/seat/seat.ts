@@ -156,6 +156,7 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
     currentView: store.fresh,
     run: async (op, context) => activeSeat()?.run(op, context) ?? notJoined,
     perform: async (action) => activeSeat()?.perform(action) ?? notJoined,
+    pick: async (index) => (await activeSeat()?.pick(index)) ?? false,
     answer: async (index) => (await activeSeat()?.answer(index)) ?? false,
     requestSeat: (site) => activeSeat()?.requestSeat(site),
     tried: async (tried) => (await activeSeat()?.tried(tried)) ?? false,
