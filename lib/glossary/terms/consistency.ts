@@ -69,6 +69,14 @@ export const consistencyTerms = [
     example: { scenario: "a16-prevented" },
   },
   {
+    id: "tunable-consistency",
+    name: "Tunable consistency",
+    definition:
+      "Choosing R and W: larger quorums give fresher reads, and smaller ones survive more failures.",
+    synonyms: [],
+    example: { lesson: "quorums", act: "they-meet" },
+  },
+  {
     id: "sloppy-quorum",
     name: "Sloppy quorum",
     definition: "Other servers stand in for unreachable replicas, so writes succeed but reads may miss them.",
@@ -96,6 +104,14 @@ export const consistencyTerms = [
     definition: "More than half of the voting servers, which at most one side of a partition can have.",
     synonyms: [],
     example: { lesson: "consensus", act: "two-halves" },
+  },
+  {
+    id: "raft-term",
+    name: "Raft term",
+    definition:
+      "A numbered period with at most one leader. Each log entry records the term in which it was written.",
+    synonyms: [],
+    example: { lesson: "consensus", act: "leader-with-the-few" },
   },
   {
     id: "leader-election",

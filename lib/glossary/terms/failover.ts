@@ -83,6 +83,14 @@ export const failoverTerms = [
     example: { outage: "gitlab-2017" },
   },
   {
+    id: "coordinator",
+    name: "Coordinator",
+    definition:
+      "The service that chooses the primary. It listens for heartbeats: each server’s regular “I am alive”.",
+    synonyms: [],
+    example: { lesson: "hands-on", act: "primary-offline" },
+  },
+  {
     id: "heartbeat",
     name: "Heartbeat",
     definition: "A small message that a server sends at regular intervals to show that it is alive.",
@@ -94,8 +102,16 @@ export const failoverTerms = [
     name: "Failure detector",
     definition:
       "Declares a server dead when its heartbeats stop for too long, though it may only be slow or cut off.",
-    synonyms: ["failure detection", "failure timeout"],
+    synonyms: ["failure detection"],
     example: { lesson: "detectors", act: "nervous" },
+  },
+  {
+    id: "failure-timeout",
+    name: "Failure timeout",
+    definition:
+      "How long heartbeats may stop before a failover. Too short causes false alarms; too long adds downtime.",
+    synonyms: [],
+    example: { lesson: "detectors", act: "patient" },
   },
   {
     id: "flapping",
@@ -138,7 +154,7 @@ export const failoverTerms = [
     name: "Epoch",
     definition:
       "A number that rises with each new primary, so that messages from an old one can be rejected.",
-    synonyms: ["fencing token", "Raft term"],
+    synonyms: ["fencing token"],
     example: { scenario: "paused-primary" },
   },
   {

@@ -24,6 +24,14 @@ export const replicationTerms = [
     example: { scenario: "healthy-async" },
   },
   {
+    id: "log",
+    name: "Log",
+    definition:
+      "The numbered list of a server’s writes. A replica copies the entries and applies them in order.",
+    synonyms: ["write-ahead log", "WAL"],
+    example: { scenario: "healthy-async" },
+  },
+  {
     id: "active-passive",
     name: "Active-passive",
     definition: "One primary accepts all writes, while the other servers stand by to replace it.",

@@ -12,8 +12,7 @@ const oneServer: ActInput = {
   cluster: { preset: "single" },
   task: { ...vote, by: "route" },
   say: {
-    predict:
-      "One city stores all your votes, with no replica. In a moment its owner will close the tab. What do you expect?",
+    predict: "One city stores all your votes. In a moment its owner will close the tab. What do you expect?",
     break: "The server is down, so nobody can vote. Keep trying. What will it take to bring it back?",
     see: "Somebody had to restart it by hand. Can you vote now?",
     explain:
@@ -21,9 +20,9 @@ const oneServer: ActInput = {
   },
   predict: {
     ask: "The only server crashes. When can you vote again?",
-    answers: ["Soon: another server takes over", "When somebody restarts it", "Never, the data is gone"],
+    answers: ["Within a few seconds", "When somebody restarts it", "Never, the data is gone"],
     whyNot: [
-      "There is no other server: only one city had the data.",
+      "No other server has the data, so none can take over.",
       "",
       "The data was on its disk, and the disk survived.",
     ],

@@ -25,8 +25,12 @@ const leaderInMinority: ActInput = {
       "Without a majority, the old leader could not commit. The other three elected a new leader, and nothing was lost.",
   },
   predict: {
-    ask: "The leader and one follower are cut off from the other three. How many sides can write?",
-    answers: ["Neither", "One", "Both"],
+    ask: "The leader and one follower are cut off from the other three. What happens to new writes?",
+    answers: [
+      "They wait for the network to heal",
+      "A new leader takes them over",
+      "Rival leaders commit them",
+    ],
     whyNot: [
       "Three of five is a majority, which elects a new leader.",
       "",
@@ -88,7 +92,7 @@ const fourLoseTwo: ActInput = {
   minutes: 4,
   cities: 4,
   say: {
-    predict: "Four servers sound safer than three. Let’s crash two of them and find out.",
+    predict: "Now four servers run Raft, and two of them will crash.",
     break: "The leader and one follower have crashed.",
     see: "Two servers are left. Can they elect a leader?",
     explain: "Two of four is not a majority. Four servers tolerate one failure, exactly as three do.",

@@ -51,21 +51,21 @@ const manualRestart: ActInput = {
 const manualFailover: ActInput = {
   ...common,
   id: "a-copy-by-hand",
-  title: "Manual failover",
+  title: "Add replicas",
   figures: ["downtime", "operator-time"],
   picture: "operator",
   minutes: 5,
   cluster: { preset: "postgres-async", failover: "manual" },
   cities: 5,
   say: {
-    predict: "Now we have replicas, but failover is manual: an operator has to promote one.",
+    predict: "Now other cities keep copies of the data. We have added replication, and nothing else.",
     break: "The primary has crashed, and the operator has not reacted yet.",
     see: "The operator has promoted a replica. It had the data all along, yet nobody could write.",
     explain:
       "A replica does not end an outage until somebody promotes it. A target for recovery must allow time to notice and to decide.",
   },
   predict: {
-    ask: "The primary crashes. There are replicas, but failover is manual. How long is the outage?",
+    ask: "We add replicas, and nothing else. The primary crashes. How long is the outage?",
     answers: ["There is none", "Until an operator steps in"],
     whyNot: ["A replica has the data, but does not promote itself.", ""],
     truth: { metric: "downMs", upTo: [3000, 3_600_000] },

@@ -1,5 +1,6 @@
 import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, afterFirstWrites, type BundledLesson, type Question } from "./bundled-lesson";
+import { checks } from "./checks";
 
 const vote = { do: "vote", ask: "Pizza on Friday?" } as const;
 const byHand = { withinMs: 30_000 };
@@ -27,11 +28,12 @@ const closeTab: ActInput = {
   title: "Close the primary’s tab",
   figures: ["failover-time"],
   picture: "heartbeats",
+  terms: [takeawayFor("coordinator"), takeawayFor("lease")],
   say: {
     predict:
       "The blue phone is the primary: every vote goes through it. Other sites are replicas. The primary’s owner will close the tab.",
     break:
-      "Our server is the coordinator. It grants one site a lease: permission to be primary for a few seconds. Whose phone turns blue?",
+      "Our server is the coordinator, and it has to give the lease to another site. Whose phone turns blue?",
     see: "A replica was promoted. An old primary that returns becomes a replica.",
     explain: "That was a failover. A closing tab releases its lease, so a replica could be promoted at once.",
   },
@@ -65,7 +67,7 @@ const primaryOffline: ActInput = {
   say: {
     predict: "Now the new primary loses its network. This time it cannot tell anybody that it is leaving.",
     break:
-      "Has it crashed, or is it only cut off? Nobody can tell. All we know is that its heartbeats stopped.",
+      "The phone is still running, but its heartbeats no longer arrive. What is the coordinator waiting for?",
     see: "Its lease expired while it was offline, so it can only come back as a replica.",
     explain:
       "A silent failure is detected by a timeout. A shorter timeout means faster failover, and more false alarms.",
@@ -84,6 +86,7 @@ const primaryOffline: ActInput = {
     { afterMs: 8000, do: "heal", byHand: comeBack },
   ],
   takeaway: takeawayFor("failure-detector"),
+  check: checks.silence,
   expect: [
     { metric: "failovers", equals: 1 },
     { metric: "failoverMs", atLeast: 2000, atMost: 10_000 },
@@ -124,6 +127,7 @@ const offlineLww: ActInput = {
   seeMs: 3000,
   result: "merge",
   takeaway: takeawayFor("lww"),
+  check: checks.lwwCounter,
   expect: [
     { metric: "lostShare", atLeast: 0.05, atMost: 0.95 },
     { check: "convergence", verdict: "holds" },
@@ -139,9 +143,10 @@ const offlineCrdt: ActInput = {
   cluster: { mode: "active-active", merge: "crdt" },
   say: {
     ...offlineLww.say,
-    predict: "The same partition, but now the total is a CRDT: a data type that merges concurrent updates.",
+    predict:
+      "The same partition, but now the total is a different data type: a CRDT counter, with a separate count for each site.",
     explain:
-      "A CRDT counter keeps one count per site and adds them up, so the order of merging does not matter.",
+      "Merging keeps each site’s highest count, and the total is their sum. No vote is lost or counted twice, in any order.",
   },
   predict: {
     ...howMany,
@@ -150,6 +155,7 @@ const offlineCrdt: ActInput = {
   },
   harmless: true,
   takeaway: takeawayFor("crdt"),
+  check: checks.crdtCounter,
   expect: [
     { metric: "lostShare", equals: 0 },
     { check: "convergence", verdict: "holds" },

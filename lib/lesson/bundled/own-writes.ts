@@ -114,15 +114,15 @@ const sessionTokens: ActInput = {
   },
   say: {
     predict:
-      "The usual fix is a session token. Your phone names its latest write, and the replica catches up before it answers.",
+      "The usual fix is a session token: with every read, your phone sends the log position of its latest write.",
     break: "The replicas are lagging again.",
     see: "Write a line and look for it straight away. How long does your read wait?",
     explain:
       "You wait only for your own writes, so others’ may be stale. Some systems instead pin each client to one server for a while.",
   },
   predict: {
-    ask: "A replica answers only once it has your own writes. Can any lines still be missing?",
-    answers: ["No", "Yes, but never your own"],
+    ask: "You read from a lagging replica with a session token. Can any lines still be missing?",
+    answers: ["No, the page is complete", "Yes, other people’s"],
     whyNot: ["The replica waits for your writes, not other people’s.", ""],
     truth: { metric: "staleShare", upTo: [0, 1] },
   },

@@ -28,7 +28,7 @@ const readOneWriteOne: ActInput = {
       "Reads and writes were fast, but some reads were stale. With R + W ≤ N, a read can miss the latest write.",
   },
   predict: {
-    ask: "With R = 1 and W = 1, a write takes 0.6 seconds to reach the other replicas. Is every read up to date?",
+    ask: "Five replicas are 0.6 seconds apart, with R = 1 and W = 1. Is every read up to date?",
     answers: ["Yes", "No"],
     whyNot: ["For 0.6 seconds, other replicas answer without the new line.", ""],
     truth: { metric: "staleShare", upTo: [0, 1] },

@@ -15,15 +15,15 @@ const dnsFailover: ActInput = {
   traffic: { ratePerSec: 5 },
   say: {
     predict:
-      "Your phone finds the primary through DNS, and caches the address for twelve seconds. That is the TTL, or time to live.",
+      "Your phone finds the primary through DNS. The record has a TTL, or time to live, of twelve seconds.",
     break: "The primary has crashed. Keep voting.",
     see: "A replica is promoted within seconds. Keep voting: when does your phone find it?",
     explain:
-      "The database recovered in seconds, but clients kept using the old address until the TTL expired.",
+      "The database recovered in seconds, but clients had cached the old address, and used it until the TTL expired.",
   },
   predict: {
-    ask: "Failover takes a few seconds, but your phone has cached the old address. When can you vote again?",
-    answers: ["At once", "When the DNS cache expires", "Not in this lesson"],
+    ask: "The primary fails. Three seconds later, DNS points to its successor. How long until everybody can vote?",
+    answers: ["Under 5 seconds", "5 to 20 seconds", "More than 20 seconds"],
     whyNot: [
       "Your phone still uses the crashed primary’s address.",
       "",

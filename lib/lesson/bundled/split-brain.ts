@@ -26,7 +26,7 @@ const noFencing: ActInput = {
   cluster: { mode: "active-passive", fencing: [] },
   say: {
     predict:
-      "We will cut the primary off from the coordinator and half the class. It keeps running, and nothing tells it to stop.",
+      "We will cut the primary off from the coordinator and half the class. The other half can still reach it.",
     break: "The coordinator gets no heartbeats, so it will promote a replica. Keep voting.",
     see: "Count the primaries on the map. Compare your total with somebody on the other side.",
     explain:
@@ -58,8 +58,7 @@ const lease: ActInput = {
   cluster: { preset: "postgres-async" },
   compareWith: noFencing.id,
   say: {
-    predict:
-      "Now the primary needs a three-second lease from the coordinator. Nobody else is promoted until that lease has expired.",
+    predict: "Now the primary needs a three-second lease from the coordinator. Everything else is the same.",
     break: "The same partition. The primary can no longer renew its lease. Keep voting.",
     see: "The old primary’s lease runs out before the new one starts. That is fencing. But what happens to its last votes?",
     explain:
@@ -67,7 +66,7 @@ const lease: ActInput = {
   },
   predict: {
     ...whoWrites,
-    ask: "The primary cannot renew its lease, and a replica is promoted. Which of them accepts votes?",
+    ask: "A primary with a lease is cut off, and a replica is promoted. Which of them accepts votes then?",
     whyNot: [
       "The new primary gets a lease once the old one expires.",
       "",

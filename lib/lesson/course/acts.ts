@@ -13,7 +13,7 @@ const farReplicas = { ...farPrimary, from: "$replicas" } as const;
 
 export const readsDuringFailover: ActInput = {
   id: "reads-during-failover",
-  title: "Reads during a failover",
+  title: "While the primary is away",
   figures: ["reads-while-down"],
   picture: "reads",
   minutes: 5,
@@ -30,7 +30,7 @@ export const readsDuringFailover: ActInput = {
   task: { do: "write", ask: "Write a line, and keep reading.", by: "site" },
   traffic: { ratePerSec: 10 },
   say: {
-    predict: "Our replicas are hot standbys: you read from the nearest one. Writes still go to the primary.",
+    predict: "Each of you now connects to the nearest site, whether it is the primary or a replica.",
     break:
       "The primary is offline, and today the failover takes ten seconds. Can you write a line? Can you still read the others?",
     see: "What could you still do while there was no primary?",
@@ -38,7 +38,7 @@ export const readsDuringFailover: ActInput = {
       "Replicas answer reads without the primary, so the service was read-only rather than down. Such reads can be stale.",
   },
   predict: {
-    ask: "You read from the nearest replica, and the primary goes offline. What works until the failover is done?",
+    ask: "You are connected to a replica, and the primary goes offline. What works until the failover is done?",
     answers: ["Nothing", "Reads, but not writes"],
     whyNot: ["A replica answers reads without asking the primary.", ""],
     truth: { metric: "readsWhileDown", upTo: [0, 1_000_000] },
@@ -63,8 +63,7 @@ export const pausedPrimary: ActInput = {
   cities: 3,
   task: watchPrice,
   say: {
-    predict:
-      "This primary checks its lease on a timer, and trusts it in between. We will pause it for longer than the lease.",
+    predict: "This primary checks its lease on a timer. We will pause it for longer than the lease.",
     break:
       "The primary is paused, as in a long garbage collection. A replica takes over, but one write still goes to the old primary.",
     see: "The old primary has resumed, and found that write in its queue. Did the price change to 12?",
@@ -135,7 +134,7 @@ const whoIsFast: Omit<Question, "ask"> = {
 
 export const distantPrimary: ActInput = {
   id: "distant-primary",
-  title: "Far from the primary",
+  title: "Sites around the world",
   figures: ["latency-by-city"],
   picture: "latency",
   minutes: 4,
@@ -143,7 +142,7 @@ export const distantPrimary: ActInput = {
   cities: 5,
   task: vote,
   say: {
-    predict: "We have sites around the world, but one primary. Your nearest site forwards each vote to it.",
+    predict: "We have sites around the world, but one primary. You send each vote to your nearest site.",
     break: "Messages between cities now take 0.6 seconds. That is exaggerated, so that you can feel it.",
     see: "Vote, and count until it says “saved”. Compare with somebody in the primary’s city.",
     explain: "Every distant write pays a round trip to the primary. A nearby replica only helps with reads.",
@@ -170,7 +169,7 @@ export const writeAnywhere: ActInput = {
   cluster: { mode: "active-active", merge: "crdt", route: "local" },
   say: {
     ...distantPrimary.say,
-    predict: "Now we run active-active: your nearest site saves your vote, and tells the others afterwards.",
+    predict: "Now we run active-active: there is no single primary. Replication is still asynchronous.",
     see: "Vote, and count until it says “saved”. Then compare totals with your neighbour.",
     explain:
       "Nobody waits for a distant city. The price is that sites accept writes without knowing of each other’s.",
@@ -197,8 +196,7 @@ export const keptConflict: ActInput = {
   cities: 5,
   task: watchPrice,
   say: {
-    predict:
-      "Now we run CouchDB. During a partition, two of you will each set a price. Afterwards, a third has the last word.",
+    predict: "Now we run CouchDB. During a partition, two of you will each set a different price.",
     break:
       "Compare prices with the other side. After the heal, every city shows the same one. Where is the other?",
     see: "The shop’s manager has decided. Look at your price.",

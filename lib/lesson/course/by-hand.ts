@@ -11,8 +11,9 @@ export function withStudentOnCall(act: ActInput): ActInput {
     ...act,
     figures: ["downtime", "operator-time", "lost-writes"],
     say: {
-      predict: "Now we have replicas, but failover is manual. One of you is on call, and has to promote one.",
-      break: "Keep voting. Without a primary, nobody can write until the operator has promoted a replica.",
+      ...act.say,
+      break:
+        "Failover is manual. One of you is on call, and nobody can write until that operator promotes a replica.",
       see: "The replicas were running all along. What were we waiting for?",
       explain:
         "A replica does not end an outage by itself. A recovery target must allow time to notice and to decide.",
@@ -38,13 +39,14 @@ export function withOfflineAddress(act: ActInput): ActInput {
     say: {
       ...act.say,
       predict:
-        "Your phone finds the primary through DNS, and caches the address for 30 seconds. That is the TTL, or time to live.",
+        "Your phone finds the primary through DNS. The record has a TTL, or time to live, of 30 seconds.",
       break:
         "The primary is offline, and a replica is promoted within seconds. Keep voting: when does your phone find it?",
       see: "How much longer than the failover did you wait?",
     },
     predict: {
       ...questionOf(act),
+      answers: ["Under 5 seconds", "5 to 45 seconds", "More than 45 seconds"],
       whyNot: [
         "Your phone still uses the old primary’s address.",
         "",

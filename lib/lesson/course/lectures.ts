@@ -1,7 +1,8 @@
-import { takeawayFor } from "../../glossary/glossary";
+import { type TermId, takeawayFor } from "../../glossary/glossary";
 import { must } from "../../kernel/assert";
 import { activePassiveOrActiveActive } from "../bundled/active-passive-or-active-active";
 import type { ActInput, BundledLesson } from "../bundled/bundled-lesson";
+import { checks } from "../bundled/checks";
 import { clocks } from "../bundled/clocks";
 import { consensus } from "../bundled/consensus";
 import { detectors } from "../bundled/detectors";
@@ -14,6 +15,7 @@ import { routing } from "../bundled/routing";
 import { splitBrain } from "../bundled/split-brain";
 import { standbys } from "../bundled/standbys";
 import { gitlab2017 } from "../outages/gitlab-2017";
+import { lessonSchema } from "../schema";
 import {
   chooseArchitecture,
   distantPrimary,
@@ -31,6 +33,7 @@ import {
   withStudentOnCall,
   withStudentsPrices,
 } from "./by-hand";
+import { minutesNeeded } from "./timing";
 
 /** An act of another lesson. `intro` replaces an opening line that follows on from a different act. */
 function from({ lesson }: BundledLesson, id: string, intro?: string): ActInput {
@@ -41,14 +44,27 @@ function from({ lesson }: BundledLesson, id: string, intro?: string): ActInput {
   return { ...act, say: { ...act.say, predict: intro ?? act.say.predict } };
 }
 
+/** Shows the prediction's answers in another order, so that no letter is a good guess. */
+function inOrder(act: ActInput, order: number[]): ActInput {
+  return { ...act, predict: { ...must(act.predict, "the act's question"), order } };
+}
+
+/** Reversing is the only reordering that keeps a scale in order. */
+function reversed(act: ActInput): ActInput {
+  return inOrder(act, [...must(act.predict, "the act's question").answers.keys()].reverse());
+}
+
+const define = (...ids: readonly TermId[]) => ids.map(takeawayFor);
+
 type Lecture = Pick<BundledLesson, "facts"> &
   BundledLesson["card"] &
-  Pick<BundledLesson["lesson"], "topics" | "objectives" | "acts">;
+  Pick<BundledLesson["lesson"], "opening" | "topics" | "objectives" | "acts">;
 
 const outlines: readonly Lecture[] = [
   {
     title: "From one server to failover",
     line: "Replicas, heartbeats, timeouts, RTO and RPO",
+    opening: "Your server dies. How long are you down, and what do you lose?",
     topics: ["Single point of failure", "Active-passive", "Failover", "Heartbeat", "RTO", "RPO"],
     objectives: [
       "Describe how a failover detects a failure and promotes a replica.",
@@ -56,8 +72,8 @@ const outlines: readonly Lecture[] = [
       "Compare asynchronous and synchronous replication against an RTO and an RPO.",
     ],
     acts: [
-      from(activePassiveOrActiveActive, "one-server"),
-      withStudentOnCall(from(fiveNines, "a-copy-by-hand")),
+      { ...from(activePassiveOrActiveActive, "one-server"), terms: define("primary") },
+      { ...reversed(withStudentOnCall(from(fiveNines, "a-copy-by-hand"))), terms: define("replica", "log") },
       from(
         handsOn,
         "close-the-tab",
@@ -65,7 +81,7 @@ const outlines: readonly Lecture[] = [
       ),
       from(handsOn, "primary-offline"),
       from(detectors, "nervous"),
-      readsDuringFailover,
+      reversed(readsDuringFailover),
       {
         ...from(
           activePassiveOrActiveActive,
@@ -74,13 +90,16 @@ const outlines: readonly Lecture[] = [
         ),
         title: "Asynchronous replication",
         takeaway: takeawayFor("rpo"),
+        terms: define("network-partition"),
+        check: checks.lostWrites,
       },
-      from(activePassiveOrActiveActive, "copy-first"),
+      { ...reversed(from(activePassiveOrActiveActive, "copy-first")), check: checks.lostReplica },
     ],
   },
   {
     title: "Active-passive in production",
     line: "Split brain, fencing, replication lag, disaster recovery",
+    opening: "You have replicas and automatic failover. What can still go wrong?",
     topics: ["Split brain", "Fencing", "Lease", "Replication lag", "DNS failover", "Disaster recovery"],
     objectives: [
       "Explain how two primaries arise, and why a lease needs a fencing token as well.",
@@ -88,20 +107,21 @@ const outlines: readonly Lecture[] = [
       "Explain why a promoted replica is not yet a recovered service, and why replication must be monitored.",
     ],
     acts: [
-      from(splitBrain, "no-fencing"),
-      from(splitBrain, "fencing-with-a-lease"),
-      pausedPrimary,
+      { ...from(splitBrain, "no-fencing"), terms: define("coordinator", "log") },
+      { ...from(splitBrain, "fencing-with-a-lease"), terms: define("lease"), check: checks.safePromotion },
+      reversed(pausedPrimary),
       from(ownWrites, "missing"),
-      from(ownWrites, "bring-a-token"),
-      singleThreadReplay,
+      { ...reversed(from(ownWrites, "bring-a-token")), check: checks.missingComment },
+      reversed(singleThreadReplay),
       withOfflineAddress(from(routing, "by-name")),
-      withOfflinePrimary(from(standbys, "cold-standby")),
-      gitlab2017.act,
+      reversed(withOfflinePrimary(from(standbys, "cold-standby"))),
+      { ...gitlab2017.act, check: checks.deletedTable },
     ],
   },
   {
     title: "Active-active",
     line: "Local writes, conflicts, last-write-wins, CRDTs",
+    opening: "Why not let every site accept writes?",
     topics: ["Active-active", "Network partition", "Last-write-wins", "CRDT", "Clock skew", "Write scaling"],
     objectives: [
       "State what active-active gains in latency and availability, and what it does not gain in capacity.",
@@ -111,31 +131,32 @@ const outlines: readonly Lecture[] = [
     acts: [
       distantPrimary,
       writeAnywhere,
-      from(
-        handsOn,
-        "offline-lww",
-        "Every site still accepts votes. When two totals conflict, the last write wins.",
+      reversed(
+        from(
+          handsOn,
+          "offline-lww",
+          "Every site still accepts votes. When two totals conflict, the last write wins.",
+        ),
       ),
-      { ...from(handsOn, "offline-crdt"), minutes: 4 },
+      reversed(from(handsOn, "offline-crdt")),
       from(
         offlineText,
         "offline-text",
-        "A CRDT can merge text too. Up to six of you will edit one sentence offline, using the Yjs library.",
+        "There are CRDTs for text too. Up to six of you will edit one sentence offline, using the Yjs library.",
       ),
       from(offlineText, "same-typo"),
       {
-        ...withStudentsPrices(from(clocks, "old-price")),
-        minutes: 5,
+        ...reversed(withStudentsPrices(from(clocks, "old-price"))),
         takeaway: takeawayFor("clock-skew"),
       },
-      keptConflict,
-      rejectedConflict,
+      reversed(keptConflict),
+      reversed(rejectedConflict),
       from(
         standbys,
         "write-scaling",
         "Do three active sites handle three times the writes? Here, applying another site’s write costs a quarter as much as your own.",
       ),
-      { ...from(standbys, "survivor"), takeaway: takeawayFor("headroom") },
+      { ...from(standbys, "survivor"), takeaway: takeawayFor("headroom"), check: checks.survivorsLoad },
     ],
     facts: [
       {
@@ -153,6 +174,7 @@ const outlines: readonly Lecture[] = [
   {
     title: "Quorums and consensus",
     line: "R + W > N, CAP, Raft, and choosing an architecture",
+    opening: "Can a system never lose a write, and never refuse one?",
     topics: ["Quorum", "CAP theorem", "Consensus", "Raft", "Majority", "RPO"],
     objectives: [
       "Choose R and W so that every read overlaps every acknowledged write.",
@@ -160,25 +182,32 @@ const outlines: readonly Lecture[] = [
       "Choose an architecture for given requirements, and defend the choice.",
     ],
     acts: [
-      from(quorums, "one-is-enough"),
-      from(quorums, "they-meet"),
+      reversed(from(quorums, "one-is-enough")),
+      { ...from(quorums, "they-meet"), check: checks.readQuorum },
       from(quorums, "the-smaller-side"),
-      from(consensus, "leader-with-the-few"),
+      {
+        ...inOrder(from(consensus, "leader-with-the-few"), [2, 0, 1]),
+        terms: define("log", "raft-term"),
+        check: checks.evenSplit,
+      },
       withClosedTabs(from(consensus, "four-lose-two")),
-      withClosedTabs(from(consensus, "five-lose-two"), { reopens: true }),
-      chooseArchitecture,
+      { ...withClosedTabs(from(consensus, "five-lose-two"), { reopens: true }), check: checks.clusterSize },
+      { ...chooseArchitecture, terms: define("coordinator", "lease") },
     ],
   },
 ];
 
-/** A two-week course. Each lecture leaves a few of its 50 minutes for students to join. */
+/** A two-week course. Without its optional acts, each lecture leaves time for two discussions. */
 export const lectures = outlines.map(({ title, line, facts = [], ...lesson }, index): BundledLesson => {
   const name = `${index + 1}. ${title}`;
+  const untimed = { name, minutes: 50, ...lesson };
+  const minutes = lessonSchema.parse(untimed).acts.map(minutesNeeded);
+  const acts = lesson.acts.map((act, i) => ({ ...act, minutes: must(minutes[i], "the act's minutes") }));
   return {
     id: `lecture-${index + 1}`,
     group: "The course: four lectures",
     card: { title: name, line },
-    lesson: { name, minutes: 50, ...lesson },
+    lesson: { ...untimed, acts },
     facts,
   };
 });

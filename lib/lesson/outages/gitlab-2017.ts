@@ -78,7 +78,7 @@ export const gitlab2017: Outage = {
     },
     predict: {
       ask: "Replication stopped a while ago, and now the primary is wiped. Which of your votes survive?",
-      answers: ["All of them", "Those from before it stopped", "None"],
+      answers: ["All of them", "The older ones", "None"],
       whyNot: [
         "The replica received nothing after replication stopped.",
         "",
