@@ -36,6 +36,9 @@ const figuresByMetric: Readonly<Record<MeasureName, readonly FigureName[]>> = {
   readsWhileDown: ["downtime", "reads-while-down"],
   rejectedShare: ["peak-load", "rejected-requests"],
   peakLoad: ["peak-load", "rejected-requests"],
+  falseFailovers: ["false-failovers", "downtime"],
+  servedShare: ["failed-writes", "downtime"],
+  refusedWrites: ["downtime", "lost-writes"],
   editsKept: ["edits-kept"],
   replicaLagMs: ["peak-load", "lag"],
 };

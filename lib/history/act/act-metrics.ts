@@ -223,6 +223,9 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       answeredWithin1sShare: share((each) => shareOf(each.atOnce.saved, each.atOnce.asked)),
       readsWhileDown: outage && (foreground.reads > 0 ? foreground : all).readsWhileDown,
       ...loadMeasuresOf(evidence.load),
+      falseFailovers: primaryChanges.falseFailovers,
+      servedShare: served.servedShare,
+      refusedWrites: refusedWritesOf(evidence),
       editsKept: editsKeptOf(acked, gone, judge),
     },
     takenOut: removedElementsOf(cut, saved, judge.write),
@@ -232,6 +235,12 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     mechanisms: () => evidence.mechanisms.all(endMs, merges),
     evidence: () => evidence,
   };
+}
+
+/** The class's own count comes first, but a class that happened to miss the fault must not hide its effect. */
+function refusedWritesOf({ foregroundService, service, outage, endMs }: ActEvidence): number | null {
+  const [own, all] = [foregroundService, service].map((each) => each.read(endMs).refusedBySites);
+  return own || all || (outage?.failed ?? all ?? null);
 }
 
 function editsKeptOf(acked: readonly [string, AckedWrite][], lost: ReadonlySet<string>, judge: Judge) {

@@ -1,4 +1,5 @@
 import { isDisruptive } from "../../faults/all";
+import { isTransientError } from "../../protocol/error-code";
 import type { TraceEvent } from "../../protocol/trace";
 import type { CompletedOp } from "../operations";
 import { intendedFault } from "../outages/absences";
@@ -22,6 +23,10 @@ export type Service = {
     readonly reads: number;
     readonly writeP50Ms: number | null;
     readonly refused: number;
+    /** Writes since the first fault that a running site could not acknowledge. Null if none was sent. */
+    readonly refusedBySites: number | null;
+    /** See `measureNames`. */
+    readonly servedShare: number | null;
     /** Writes issued between the first fault and the next action, and how many succeeded within a second. */
     readonly atOnce: { readonly asked: number; readonly saved: number };
     /** Median time from the last fault to a client's first served write. */
@@ -52,7 +57,23 @@ export function finalWindowStartOf(faultMs: number, endMs: number): number {
   return Math.max(endMs - finalWindowMs, faultMs + Math.min(faultSpreadMs, (endMs - faultMs) / 2));
 }
 
+/** A request that no running site received was not refused by one. */
+function isRefusedBySite({ end }: CompletedOp): boolean {
+  return (
+    end.kind !== "ok" && end.servedBy !== null && end.error !== "SITE_DOWN" && isTransientError(end.error)
+  );
+}
+
+const noRequests = () => ({ reads: { sent: 0, served: 0 }, writes: { sent: 0, served: 0 } });
+
+function lowerShareOf({ reads, writes }: ReturnType<typeof noRequests>): number | null {
+  const shares = [reads, writes].flatMap(({ served, sent }) => shareOf(served, sent) ?? []);
+  return shares.length === 0 ? null : Math.min(...shares);
+}
+
 export function createService(): Service {
+  let sinceLastFault = noRequests();
+  let refusedBySites: number | null = null;
   const usual = createLatencies();
   let latencies = createLatencies();
   const count = { saved: 0, refused: 0, reads: 0 };
@@ -72,6 +93,7 @@ export function createService(): Service {
     first.fromMs = atMs;
     latencies = createLatencies();
     count.reads = 0;
+    refusedBySites = null;
     timedReads.length = 0;
   }
   const sinceMs = () => (Number.isFinite(first.fromMs) ? first.fromMs : Number.NEGATIVE_INFINITY);
@@ -100,6 +122,17 @@ export function createService(): Service {
     if (timedReads.length < maxTimedReads) timedReads.push({ fromMs: call.atMs, toMs: end.atMs });
   }
 
+  function countOutcome(operation: CompletedOp): void {
+    const { call, end } = operation;
+    if (!isRead(end.f) && call.atMs >= sinceMs())
+      refusedBySites = (refusedBySites ?? 0) + Number(isRefusedBySite(operation));
+    if (brokenMs !== null && call.atMs < brokenMs + faultSpreadMs) return;
+    if (repairedMs !== null && end.atMs >= repairedMs) return;
+    const requests = isRead(end.f) ? sinceLastFault.reads : sinceLastFault.writes;
+    requests.sent += 1;
+    if (end.kind === "ok" || isServed(end.kind, end.error)) requests.served += 1;
+  }
+
   /** A client without a request after the fault did not wait. */
   function trackClientWait(session: string, servedAtMs: number | null): void {
     if (brokenMs === null) return;
@@ -125,8 +158,13 @@ export function createService(): Service {
       repairedMs = null;
       healedMs = Number.POSITIVE_INFINITY;
       waits.clear();
+      sinceLastFault = noRequests();
     },
-    ended: (operation) => (isRead(operation.end.f) ? onRead(operation) : onWrite(operation)),
+    ended(operation) {
+      countOutcome(operation);
+      if (isRead(operation.end.f)) onRead(operation);
+      else onWrite(operation);
+    },
     readsBetween: (fromMs, toMs) =>
       timedReads.filter((read) => read.fromMs >= fromMs && read.toMs < toMs).length,
     typicalLatencyMs: () => usual.quantile(0.5) ?? 0,
@@ -139,6 +177,8 @@ export function createService(): Service {
         reads,
         writeP50Ms: latencies.quantile(0.5),
         refused,
+        refusedBySites,
+        servedShare: lowerShareOf(sinceLastFault),
         atOnce: { asked: first.asked, saved: first.fastAcks },
         isServing: lastMs === null ? null : lastSavedMs >= finalWindowStartOf(lastMs, repairedMs ?? nowMs),
         customersWaitMs:

@@ -34,6 +34,12 @@ export const measureNames = [
   "replicaLagMs",
   /** The insertions into a text that students made and the merge kept. */
   "editsKept",
+  /** Automatic replacements of a primary that was still running. */
+  "falseFailovers",
+  /** During the last fault, the share of reads or the share of writes that was served, whichever is lower. */
+  "servedShare",
+  /** Writes that a running site could not acknowledge or, without any, those that failed during `downMs`. */
+  "refusedWrites",
 ] as const;
 export type MeasureName = (typeof measureNames)[number];
 export type Measures = Readonly<Record<MeasureName, number | null>>;

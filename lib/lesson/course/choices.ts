@@ -1,0 +1,197 @@
+/** The acts in which the class chooses a configuration. Their lines must be true for whichever option runs. */
+
+import { takeawayFor } from "../../glossary/glossary";
+import { type ActInput, afterFirstWrites } from "../bundled/bundled-lesson";
+import { primaryGoesOffline } from "./steps";
+
+const backInTime = { text: "Back within 15 seconds", metric: "downMs", atMost: 15_000 } as const;
+
+const timeoutOf = (seconds: number, passes: boolean) => ({
+  label: `${seconds} seconds`,
+  cluster: { detector: { heartbeatMs: 500, timeoutMs: 1000 * seconds } },
+  passes,
+});
+
+export const chooseTimeout: ActInput = {
+  id: "choose-a-timeout",
+  title: "Choose a timeout",
+  figures: ["false-failovers", "downtime"],
+  picture: null,
+  minutes: 6,
+  // After a false failover, failback makes the site that is about to crash the primary again.
+  cluster: { mode: "active-passive", failback: "preempt" },
+  cities: 3,
+  task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
+  traffic: { ratePerSec: 4 },
+  say: {
+    predict:
+      "Now you set the failure timeout. It has to cope with an unreliable link and with a real crash. Decide in pairs.",
+    break: "The primary is healthy, but its heartbeats drop out for 4.5 seconds. Do we fail over?",
+    see: "This time the primary really has crashed. Count the seconds until you can vote again.",
+    explain:
+      "A timeout must be longer than any harmless gap, and shorter than the downtime that you can accept.",
+  },
+  choice: {
+    ask: "Heartbeats drop out for 4.5 s. Later, the primary crashes. Which failure timeout do you choose?",
+    requirements: [{ text: "No false failover", metric: "falseFailovers", atMost: 0 }, backInTime],
+    options: [timeoutOf(2, false), timeoutOf(8, true), timeoutOf(20, false)],
+  },
+  break: [
+    { ...afterFirstWrites, do: "cut", from: "$leader", to: "coordinator" },
+    { afterMs: 4500, do: "heal" },
+    { afterMs: 8500, do: "crash", site: "$leader" },
+  ],
+  seeMs: 24_000,
+  result: "failover",
+  takeaway: takeawayFor("failure-timeout"),
+  expect: [{ metric: "falseFailovers", atLeast: 1 }],
+};
+
+export const chooseQuorums: ActInput = {
+  id: "choose-quorums",
+  title: "Choose R and W",
+  figures: ["stale-reads"],
+  picture: null,
+  minutes: 6,
+  cluster: { preset: "cassandra-one", quorum: { n: "all" } },
+  cities: 5,
+  task: { do: "write", ask: "Write a line.", by: "route" },
+  // Enough for some read to follow a write closely, even if nobody types.
+  traffic: { ratePerSec: 10 },
+  say: {
+    predict:
+      "Now you set the quorums. Reads must be up to date, and we must survive a crash. Decide in pairs.",
+    break: "Messages between cities now take 0.3 seconds. Keep writing.",
+    see: "One replica has crashed. Can you still write a line? Can you still read?",
+    explain:
+      "R + W > N prevents stale reads. To survive a crash as well, neither reads nor writes may need every replica.",
+  },
+  choice: {
+    ask: "Five replicas are 0.3 seconds apart, and one of them will crash. Which quorums do you choose?",
+    requirements: [
+      { text: "No stale read", metric: "staleShare", atMost: 0 },
+      { text: "Reads and writes keep working", metric: "servedShare", atLeast: 0.5 },
+    ],
+    options: [
+      { label: "R = 1, W = 1", cluster: { quorum: { r: 1, w: 1 } }, passes: false },
+      { label: "R = 1, W = 5", cluster: { quorum: { r: 1, w: "all" } }, passes: false },
+      { label: "R = 5, W = 1", cluster: { quorum: { r: "all", w: 1 } }, passes: false },
+      { label: "R = 3, W = 3", cluster: { quorum: { r: "majority", w: "majority" } }, passes: true },
+    ],
+  },
+  break: [
+    // Adding a line takes two round trips, which must fit in a client's two-second timeout.
+    { ...afterFirstWrites, do: "link", from: "$all", to: "$all", delayMs: 300 },
+    { afterMs: 12_000, do: "crash", site: "$random" },
+  ],
+  seeMs: 15_000,
+  result: "failover",
+  takeaway: takeawayFor("tunable-consistency"),
+  expect: [{ metric: "staleShare", atLeast: 0.01 }],
+};
+
+const asynchronous = {
+  label: "Active-passive, asynchronous",
+  cluster: { preset: "postgres-async" },
+} as const;
+const raft = { label: "Consensus with Raft", cluster: { preset: "etcd-raft" } } as const;
+const crdt = {
+  label: "Active-active with a CRDT",
+  cluster: { mode: "active-active", merge: "crdt" },
+} as const;
+const synchronous = { label: "Active-passive, synchronous", cluster: { preset: "postgres-sync" } } as const;
+
+export const chooseArchitecture: ActInput = {
+  id: "choose-an-architecture",
+  title: "Choose an architecture",
+  figures: ["lost-writes", "downtime"],
+  picture: null,
+  minutes: 7,
+  cluster: asynchronous.cluster,
+  cities: 3,
+  task: { do: "vote", ask: "Vote in the referendum.", by: "route" },
+  traffic: { ratePerSec: 2 },
+  say: {
+    predict:
+      "We count a referendum in three data centres. A short outage is acceptable, but a lost vote is not. Decide in pairs.",
+    break: "One data centre is cut off from the other two, and a postal vote arrives there. Keep voting.",
+    see: "A fire has destroyed that data centre. Is every saved vote still there? Can you vote?",
+    explain:
+      "A vote is safe only if a second site has it before we say “saved”. So a site that is cut off has to refuse votes.",
+  },
+  choice: {
+    ask: "You run an election. One of three data centres is cut off, then burns down. Which system do you choose?",
+    requirements: [{ text: "Lose no saved vote", metric: "lostShare", atMost: 0 }, backInTime],
+    options: [
+      { ...asynchronous, passes: false },
+      { ...raft, passes: true },
+      { ...crdt, passes: false },
+      { ...synchronous, passes: true },
+    ],
+  },
+  predict: {
+    ask: "One data centre is cut off, then burns down. Will the chosen system keep every saved vote?",
+    answers: ["Yes", "No"],
+    whyNot: [
+      "It acknowledged votes that only one data centre had.",
+      "No saved vote depended on that one data centre.",
+    ],
+    truth: { metric: "lostShare", upTo: [0, 1] },
+  },
+  break: [
+    { ...afterFirstWrites, do: "partition", groups: [["$leader"]] },
+    // Otherwise an unsafe system would pass whenever nobody voted at that site in time.
+    {
+      afterMs: 500,
+      do: "op",
+      session: "postal-vote",
+      site: "$leader",
+      op: { f: "increment", key: "votes", by: 1 },
+    },
+    { afterMs: 4500, do: "crash", site: "$leader", disk: "lost" },
+  ],
+  // Long enough for an outage that began with the fire to miss the target.
+  seeMs: 16_000,
+  result: "failover",
+  takeaway: takeawayFor("durability"),
+  expect: [{ metric: "lostShare", atLeast: 0.0001 }],
+};
+
+export const chooseForShop: ActInput = {
+  id: "choose-for-a-shop",
+  title: "Choose for a shop",
+  figures: ["lost-writes"],
+  picture: null,
+  minutes: 6,
+  cluster: { ...asynchronous.cluster, route: "local" },
+  cities: 3,
+  task: { do: "write", ask: "Type an order.", by: "site" },
+  // Orders reach every site during a failover, even if nobody types.
+  traffic: { ratePerSec: 4, readShare: 0 },
+  say: {
+    predict:
+      "The same four systems, but now we run a shop, where every refused order is a lost sale. Decide in pairs.",
+    break: "One of our three sites is offline. Keep ordering, above all on that phone. Is any order refused?",
+    see: "The site is back. Orders that could not reach it time out under any system. But did it take those on its own phone?",
+    explain:
+      "To take every order, a site must say “saved” on its own. The election forbade exactly that: the requirements decide.",
+  },
+  choice: {
+    ask: "You run a shop. One of its three sites goes offline for 15 seconds. Which system do you choose?",
+    requirements: [
+      { text: "No site refuses an order", metric: "refusedWrites", atMost: 0 },
+      { text: "Lose no saved order", metric: "lostShare", atMost: 0 },
+    ],
+    options: [
+      { ...asynchronous, passes: false },
+      { ...raft, passes: false },
+      { ...crdt, passes: true },
+      { ...synchronous, passes: false },
+    ],
+  },
+  break: primaryGoesOffline(15_000),
+  seeMs: 8000,
+  result: "failover",
+  takeaway: takeawayFor("eventual-consistency"),
+  expect: [{ metric: "refusedWrites", atLeast: 1 }],
+};
