@@ -1,0 +1,112 @@
+import { formatDuration } from "@/lib/protocol/format";
+import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
+import type { MeasureName } from "@/lib/protocol/lab/measures";
+import type { ActChoice, Attempt, Judged } from "@/lib/protocol/lab/poll";
+import { cx } from "../ui/cx";
+import { AuthoredText } from "../ui/lesson-language";
+import { formatShare } from "./load-text";
+
+/** A choice's options against its requirements, with one row for each run. It scales with the font size. */
+export function AttemptsTable({
+  choice: { options, requirements },
+  attempts = [],
+  className,
+}: {
+  readonly choice: ActChoice;
+  readonly attempts?: readonly Attempt[] | undefined;
+  readonly className?: string;
+}) {
+  return (
+    <table
+      aria-label="Attempts"
+      className={cx(
+        "w-full text-left leading-[1.15] wrap-anywhere [&_tr>*]:py-[0.45em] [&_tr>*+*]:pl-[0.7em]",
+        className,
+      )}
+    >
+      <thead>
+        <tr className="align-bottom text-muted">
+          <th scope="col" className="w-[46%]">
+            <span className="sr-only">Option</span>
+          </th>
+          {requirements.map(({ text, metric }) => (
+            <th key={text + metric} scope="col" className="font-medium">
+              <AuthoredText>{text}</AuthoredText>
+            </th>
+          ))}
+        </tr>
+      </thead>
+      {displayedAnswers({ answers: options }).map(({ index, letter, text }) => {
+        const runs = [...attempts.entries()].filter(([, { option }]) => option === index);
+        const label = (
+          <th scope="rowgroup" rowSpan={Math.max(1, runs.length)} className="font-strong">
+            <span className="flex items-center gap-[0.55em]">
+              <b
+                translate="no"
+                className={cx(
+                  "grid size-[1.6em] shrink-0 place-items-center rounded-[0.3em]",
+                  runs.length > 0 ? "bg-sunken" : "border-[0.12em] border-text",
+                )}
+              >
+                {letter}
+              </b>{" "}
+              <AuthoredText>{text}</AuthoredText>
+            </span>
+          </th>
+        );
+        return (
+          <tbody key={letter} className="border-t-[0.06em] border-line">
+            {runs.length === 0 && (
+              <tr>
+                {label}
+                <td colSpan={requirements.length} className="text-muted">
+                  not tried
+                </td>
+              </tr>
+            )}
+            {runs.map(([number, run], row) => (
+              <tr key={number}>
+                {row === 0 && label}
+                {requirements.map(({ text, metric }, i) => (
+                  <Verdict key={text + metric} metric={metric} judged={run.requirements[i]} />
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        );
+      })}
+    </table>
+  );
+}
+
+function Verdict({
+  metric,
+  judged,
+}: {
+  readonly metric: MeasureName;
+  readonly judged: Judged[number] | undefined;
+}) {
+  if (judged?.passed == null || judged.value === null) return <td className="text-muted">no result</td>;
+  return (
+    <td className={cx("font-strong", !judged.passed && "text-diverged")}>
+      <span role="img" aria-label={judged.passed ? "Passed:" : "Failed:"}>
+        {judged.passed ? "✓" : "✗"}
+      </span>{" "}
+      {formatMeasure(metric, judged.value)}
+    </td>
+  );
+}
+
+const outcomes: Partial<Record<MeasureName, string>> = {
+  lostShare: "lost",
+  staleShare: "stale",
+  refusedShare: "refused",
+  rejectedShare: "rejected",
+};
+
+function formatMeasure(metric: MeasureName, value: number): string {
+  if (metric === "downMs" && value === 0) return "never down";
+  if (metric.endsWith("Ms")) return formatDuration(value);
+  const amount = metric.endsWith("Share") || metric === "peakLoad" ? formatShare(value) : value;
+  return [value === 0 ? "none" : amount, outcomes[metric]].join(" ").trim();
+}
