@@ -14,6 +14,7 @@ function entryOf({ id, card, lesson }: BundledLesson) {
     id: act.id,
     title: act.title,
     minutes: act.minutes,
+    isOptional: act.optional === true,
     system: systemOf(act),
     concept: act.takeaway?.term ?? null,
   }));

@@ -124,7 +124,7 @@ const fiveLoseTwo: ActInput = {
   picture: "raft",
   cities: 5,
   say: {
-    predict: "Now we have five servers. Again two will crash, including the leader.",
+    predict: "This cluster has five servers. Two will crash, including the leader.",
     break: "The leader and one follower have crashed.",
     see: "Three servers are left. Watch the election.",
     explain:

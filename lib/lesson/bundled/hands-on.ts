@@ -104,7 +104,7 @@ const offlineLww: ActInput = {
   title: "Half the class goes offline",
   figures: ["votes-cast", "votes-kept"],
   picture: "lww",
-  minutes: 6,
+  minutes: 4,
   cluster: { mode: "active-active", merge: "lww" },
   task: { ...vote, by: "site", apartMs: 15_000 },
   say: {

@@ -56,7 +56,7 @@ function reversed(act: ActInput): ActInput {
 
 const define = (...ids: readonly TermId[]) => ids.map(takeawayFor);
 
-type Lecture = Pick<BundledLesson, "facts"> &
+type Lecture = Pick<BundledLesson, "facts"> & { readonly conclusion: string } &
   BundledLesson["card"] &
   Pick<BundledLesson["lesson"], "opening" | "topics" | "objectives" | "acts">;
 
@@ -65,6 +65,7 @@ const outlines: readonly Lecture[] = [
     title: "From one server to failover",
     line: "Replicas, heartbeats, timeouts, RTO and RPO",
     opening: "Your server dies. How long are you down, and what do you lose?",
+conclusion: "You are down until the failure is detected and a replica is promoted, and you lose whatever that replica lacks. Synchronous replication trades that loss for more downtime.",
     topics: ["Single point of failure", "Active-passive", "Failover", "Heartbeat", "RTO", "RPO"],
     objectives: [
       "Describe how a failover detects a failure and promotes a replica.",
@@ -100,6 +101,7 @@ const outlines: readonly Lecture[] = [
     title: "Active-passive in production",
     line: "Split brain, fencing, replication lag, disaster recovery",
     opening: "You have replicas and automatic failover. What can still go wrong?",
+conclusion: "The old primary can keep writing, replicas can fall behind, and clients can keep the old address. You also need fencing, monitoring, fast rerouting and backups.",
     topics: ["Split brain", "Fencing", "Lease", "Replication lag", "DNS failover", "Disaster recovery"],
     objectives: [
       "Explain how two primaries arise, and why a lease needs a fencing token as well.",
@@ -122,6 +124,7 @@ const outlines: readonly Lecture[] = [
     title: "Active-active",
     line: "Local writes, conflicts, last-write-wins, CRDTs",
     opening: "Why not let every site accept writes?",
+conclusion: "You can, and writes become fast and work offline. But conflicts must be discarded, merged, kept or rejected, and every site still has to apply every write.",
     topics: ["Active-active", "Network partition", "Last-write-wins", "CRDT", "Clock skew", "Write scaling"],
     objectives: [
       "State what active-active gains in latency and availability, and what it does not gain in capacity.",
@@ -144,18 +147,18 @@ const outlines: readonly Lecture[] = [
         "offline-text",
         "There are CRDTs for text too. Up to six of you will edit one sentence offline, using the Yjs library.",
       ),
-      from(offlineText, "same-typo"),
+      { ...from(offlineText, "same-typo"), optional: true },
       {
         ...reversed(withStudentsPrices(from(clocks, "old-price"))),
         takeaway: takeawayFor("clock-skew"),
       },
       reversed(keptConflict),
       reversed(rejectedConflict),
-      from(
+      { ...from(
         standbys,
         "write-scaling",
         "Do three active sites handle three times the writes? Here, applying another site’s write costs a quarter as much as your own.",
-      ),
+      ), optional: true },
       { ...from(standbys, "survivor"), takeaway: takeawayFor("headroom"), check: checks.survivorsLoad },
     ],
     facts: [
@@ -175,6 +178,7 @@ const outlines: readonly Lecture[] = [
     title: "Quorums and consensus",
     line: "R + W > N, CAP, Raft, and choosing an architecture",
     opening: "Can a system never lose a write, and never refuse one?",
+conclusion: "No. A site that is cut off must either refuse a write or hold its only copy. The election chose to refuse, and the shop took the risk.",
     topics: ["Quorum", "CAP theorem", "Consensus", "Raft", "Majority", "RPO"],
     objectives: [
       "Choose R and W so that every read overlaps every acknowledged write.",
@@ -190,7 +194,7 @@ const outlines: readonly Lecture[] = [
         terms: define("log", "raft-term"),
         check: checks.evenSplit,
       },
-      withClosedTabs(from(consensus, "four-lose-two")),
+      { ...withClosedTabs(from(consensus, "four-lose-two")), optional: true },
       { ...withClosedTabs(from(consensus, "five-lose-two"), { reopens: true }), check: checks.clusterSize },
       { ...chooseArchitecture, terms: define("coordinator", "lease") },
     ],
@@ -198,7 +202,7 @@ const outlines: readonly Lecture[] = [
 ];
 
 /** A two-week course. Without its optional acts, each lecture leaves time for two discussions. */
-export const lectures = outlines.map(({ title, line, facts = [], ...lesson }, index): BundledLesson => {
+export const lectures = outlines.map(({ title, line, conclusion, facts = [], ...lesson }, index): BundledLesson => {
   const name = `${index + 1}. ${title}`;
   const untimed = { name, minutes: 50, ...lesson };
   const minutes = lessonSchema.parse(untimed).acts.map(minutesNeeded);
@@ -208,6 +212,7 @@ export const lectures = outlines.map(({ title, line, facts = [], ...lesson }, in
     group: "The course: four lectures",
     card: { title: name, line },
     lesson: { ...untimed, acts },
+    conclusion,
     facts,
   };
 });

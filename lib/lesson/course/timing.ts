@@ -63,13 +63,13 @@ export function minutesNeeded(act: Act): number {
   return Math.round(sum(Object.values(estimate(act))) / 60);
 }
 
-/** Divides the acts' minutes, in seconds. Talking absorbs the rounding, and `open` is what no script fills. */
+/** Divides the acts' minutes, in seconds. Talking absorbs the rounding, and `spare` is what no script fills. */
 export function secondsOf(acts: readonly Act[]) {
   const running = sum(acts.map((act) => estimate(act).running));
   const voting = sum(acts.map((act) => estimate(act).voting));
   const filled = 60 * sum(acts.map((act) => Math.min(act.minutes, minutesNeeded(act))));
-  const open = 60 * sum(acts.map(({ minutes }) => minutes)) - filled;
-  return { running, voting, talking: filled - running - voting, open };
+  const spare = 60 * sum(acts.map(({ minutes }) => minutes)) - filled;
+  return { running, voting, talking: filled - running - voting, spare };
 }
 
 /** Divides the lesson's minutes, in seconds, without its optional acts. `spare` is negative if it overruns. */

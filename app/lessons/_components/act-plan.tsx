@@ -1,0 +1,110 @@
+import type { ReactNode } from "react";
+import { clockTime } from "@/app/_shared/ui/format";
+import { expectedAnswers } from "@/lib/lesson/answers";
+import { secondsOf } from "@/lib/lesson/course/timing";
+import type { Act, Choice, Prediction } from "@/lib/lesson/schema";
+import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
+import type { Takeaway } from "@/lib/protocol/lab/lesson";
+import { systemOf } from "./act-system";
+
+export const heading = "mt-7 mb-2 break-after-avoid font-strong text-says tracking-[-0.02em]";
+
+/** One act's script and answers, in the order of its screens. */
+export function ActPlan({ act, number }: { readonly act: Act; readonly number: number }) {
+  const { title, minutes, optional, terms, say, choice, predict, takeaway, check } = act;
+  const times = Object.entries(secondsOf([act])).filter(([, seconds]) => seconds > 0);
+  return (
+    <section className="break-inside-avoid">
+      <h2 className={`${heading} flex items-baseline justify-between gap-4`}>
+        {number}. {title}
+        {optional && " (optional)"}
+        <span className="shrink-0 text-base font-normal tracking-normal text-muted">{minutes} min</span>
+      </h2>
+      <dl>
+        <Step name="Time">{times.map(([use, seconds]) => `${clockTime(1000 * seconds)} ${use}`).join(", ")}</Step>
+        <Step name="System">{systemOf(act)}</Step>
+        {terms?.map((term) => (
+          <Definition key={term.term} name="Define" {...term} />
+        ))}
+        <Step name="Introduce">{say.predict}</Step>
+        {choice && <ChoiceStep {...choice} />}
+        {predict && <PredictionStep act={act} predict={predict} />}
+        <Step name="Break">{say.break}</Step>
+        <Step name="Observe">{say.see}</Step>
+        <Step name="Explain">{say.explain}</Step>
+        {takeaway && <Definition name="Takeaway" {...takeaway} />}
+        {check && (
+          <Step name="Check">
+            <Question {...check} marked={[check.right]} mark="right" />
+          </Step>
+        )}
+      </dl>
+    </section>
+  );
+}
+
+function ChoiceStep({ ask, requirements, options }: Choice) {
+  const passing = options.flatMap(({ passes }, index) => (passes ? [index] : []));
+  return (
+    <>
+      <Step name="Requirements">{requirements.map(({ text }) => `${text}.`).join(" ")}</Step>
+      <Step name="Choose">
+        <Question ask={ask} answers={options.map(({ label }) => label)} marked={passing} mark="passes" why={[]} />
+      </Step>
+    </>
+  );
+}
+
+function PredictionStep({ act, predict }: { readonly act: Act; readonly predict: Prediction }) {
+  const expected = act.choice ? [] : expectedAnswers(act);
+  const why = act.choice ? [] : (predict.whyNot ?? []).map((text, i) => (expected.includes(i) ? "" : text));
+  return (
+    <Step name="Predict">
+      <Question {...predict} marked={expected} mark="expected" why={why} />
+      {act.choice && <p className="text-muted">The answer depends on the class’s choice.</p>}
+    </Step>
+  );
+}
+
+function Question({
+  marked,
+  mark,
+  why,
+  ...question
+}: Pick<Prediction, "ask" | "answers" | "order"> & {
+  readonly marked: readonly number[];
+  readonly mark: string;
+  readonly why: readonly string[];
+}) {
+  return (
+    <>
+      <b className="font-semibold">{question.ask}</b>
+      <ol>
+        {displayedAnswers(question).map(({ index, letter, text }) => (
+          <li key={letter} className="grid grid-cols-[1.5rem_minmax(0,1fr)]">
+            <span>{letter}.</span>{" "}
+            {marked.includes(index) ? <b className="font-semibold">{`${text} (${mark})`}</b> : <span>{text}</span>}{" "}
+            <span className="col-start-2 text-note text-muted">{why[index]}</span>
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}
+
+function Definition({ name, term, text }: Takeaway & { readonly name: string }) {
+  return (
+    <Step name={name}>
+      <b className="font-semibold">{term}.</b> {text}
+    </Step>
+  );
+}
+
+function Step({ name, children }: { readonly name: string; readonly children: ReactNode }) {
+  return (
+    <div className="grid border-t border-line py-1.5 sm:grid-cols-[8rem_minmax(0,1fr)]">
+      <dt className="text-muted">{name}</dt>
+      <dd>{children}</dd>
+    </div>
+  );
+}

@@ -1,0 +1,38 @@
+import { clockTime } from "@/app/_shared/ui/format";
+import { allowances, attemptsPerChoice, scheduleOf, wordsPerMinute } from "@/lib/lesson/course/timing";
+import type { Lesson } from "@/lib/lesson/schema";
+
+/** Where the lesson's minutes go, and what each estimate assumes. */
+export function Schedule({ lesson }: { readonly lesson: Lesson }) {
+  const { joining, framing, running, voting, talking, spare } = scheduleOf(lesson);
+  const { vote, slide, recapPicture, discussion } = allowances;
+  const attempts = lesson.acts.some(({ choice }) => choice) ? `, with ${attemptsPerChoice} attempts at a choice` : "";
+  const rows = [
+    ["Joining", joining, "Students scan the QR code"],
+    ["Running", running, `The acts’ scripts${attempts}`],
+    ["Voting", voting, `${vote} s for each vote`],
+    ["Talking", talking, `${wordsPerMinute} words a minute, and ${slide} s for each result or takeaway`],
+    ["Opening and recap", framing, `The question, and ${recapPicture} s for each picture`],
+    ["Spare", spare, `A discussion and its second vote take about ${clockTime(1000 * discussion)}`],
+    ["Overrun", -spare, "Let students join before you begin"],
+  ] as const;
+  return (
+    <table className="w-full break-inside-avoid text-left">
+      <caption className="pb-2 text-left">
+        Estimates in minutes and seconds
+        {lesson.acts.some(({ optional }) => optional) && ", without the optional acts"}. A large class takes longer.
+      </caption>
+      <tbody>
+        {rows
+          .filter(([, seconds]) => seconds > 0)
+          .map(([name, seconds, basis]) => (
+            <tr key={name} className="border-t border-line align-top *:py-1.5">
+              <th scope="row" className="font-semibold">{name}</th>
+              <td className="px-4 text-right tabular-nums">{clockTime(1000 * seconds)}</td>
+              <td className="text-muted">{basis}</td>
+            </tr>
+          ))}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,50 @@
+import type { ReactNode } from "react";
+import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import type { Takeaway } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import { ActFooter, ProjectorFrame } from "./projector-frame";
+import { ShrinkToFit } from "./shrink-to-fit";
+
+/** The question that the lecture sets out to answer. */
+export function Opening({ lab, question }: { readonly lab: LabSnapshot; readonly question: string }) {
+  const langProps = useLessonTextAttributes();
+  return (
+    <Introduction lab={lab}>
+      <p className={label}>Today’s question</p>
+      <h1 {...langProps} className="my-auto font-strong text-wall-headline text-balance">
+        {question}
+      </h1>
+    </Introduction>
+  );
+}
+
+/** Defines the terms that an act is about to use. */
+export function Terms({ lab, terms }: { readonly lab: LabSnapshot; readonly terms: readonly Takeaway[] }) {
+  const langProps = useLessonTextAttributes();
+  return (
+    <Introduction lab={lab}>
+      <h1 className={label}>Before we start</h1>
+      <dl {...langProps} className="my-auto space-y-14">
+        {terms.map(({ term, text }) => (
+          <div key={term}>
+            <dt className="font-strong text-[7.5rem] leading-[1.08] tracking-[-0.045em]">{term}</dt>
+            <dd className="mt-3 text-[4rem] leading-[1.15] tracking-[-0.02em] text-pretty">{text}</dd>
+          </div>
+        ))}
+      </dl>
+    </Introduction>
+  );
+}
+
+const label = "text-[3.25rem] leading-none text-muted";
+
+function Introduction({ lab, children }: { readonly lab: LabSnapshot; readonly children: ReactNode }) {
+  return (
+    <ProjectorFrame isLong>
+      <main className="flex min-h-0 flex-1 flex-col px-24 pt-19 pb-12 portrait:px-10">
+        <ShrinkToFit className="flex flex-col gap-6">{children}</ShrinkToFit>
+      </main>
+      <ActFooter lab={lab} />
+    </ProjectorFrame>
+  );
+}

@@ -1,0 +1,99 @@
+import { readFileSync } from "node:fs";
+import { createElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
+import { describe, expect, test } from "vitest";
+import { LessonPlan } from "@/app/lessons/_components/lesson-plan";
+import { must } from "@/lib/kernel/assert";
+import { expectedAnswers } from "@/lib/lesson/answers";
+import { bundledLessons, lessonNamed } from "@/lib/lesson/bundled/all";
+import { lectures } from "@/lib/lesson/course/lectures";
+import { allowances, runSeconds, scheduleOf, secondsOf } from "@/lib/lesson/course/timing";
+import { describeUpcomingFault } from "@/lib/lesson/labels";
+import type { Act } from "@/lib/lesson/schema";
+import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
+
+const lessonOf = (id: string) => must(lessonNamed(id), id);
+const lectureIds = lectures.map(({ id }) => id);
+
+function rightAnswers(act: Act, kind: "predict" | "check") {
+  const question = act[kind];
+  const right = kind === "check" ? [act.check?.right] : expectedAnswers(act);
+  return question ? displayedAnswers(question).filter(({ index }) => right.includes(index)) : [];
+}
+
+describe.each([...lectureIds, "hands-on"])("%s", (id) => {
+  const { acts } = lessonOf(id);
+
+  test("no letter is right in more than half of the questions", () => {
+    for (const played of [acts, acts.filter(({ optional }) => !optional)]) {
+      const predictions = played.flatMap((act) => rightAnswers(act, "predict"));
+      for (const right of [predictions, [...predictions, ...played.flatMap((act) => rightAnswers(act, "check"))]])
+        for (const guess of "ABCD")
+          expect(right.filter(({ letter }) => letter === guess).length, guess).toBeLessThanOrEqual(right.length / 2);
+    }
+  });
+
+  test("scales stay in order", () => {
+    // Its answers are different outcomes, not amounts.
+    for (const { predict, check } of acts.filter((act) => act.id !== "leader-with-the-few"))
+      for (const order of [predict?.order, check?.order])
+        expect([order, order?.toReversed()]).toContainEqual(order?.toSorted());
+  });
+
+  test("nothing before a vote echoes a word that only the right answer has", () => {
+    const stems = (text: string) => text.toLowerCase().match(/\b[a-z]{5}/g) ?? [];
+    const echoes = acts.flatMap((act) =>
+      (["predict", "check"] as const).flatMap((kind) => {
+        const before = kind === "predict" ? [act.say.predict, describeUpcomingFault(act)] : [];
+        const heard = new Set(stems([act.title, ...before, act[kind]?.ask].join(" ")));
+        const echoing = act[kind]?.answers.filter((text) => stems(text).some((stem) => heard.has(stem)));
+        return rightAnswers(act, kind).filter(({ text }) => echoing?.length === 1 && echoing[0] === text);
+      }),
+    );
+    expect(echoes).toEqual([]);
+  });
+
+  test.each(["coordinator", "lease", "log", "term"])("“%s” is defined before it is said or projected", (word) => {
+    const golden = readFileSync(new URL(`../../golden/lessons/${id}.txt`, import.meta.url), "utf8");
+    const mention = new RegExp(`\\b${word}s?\\b`, "i");
+    const defined = acts.findIndex(({ terms }) => terms?.some(({ term }) => mention.test(term)));
+    for (const act of defined === -1 ? acts : acts.slice(0, defined)) {
+      const screens = golden.split(/^# /m).filter((screen) => screen.startsWith(`${act.id} /`));
+      const definitions = [act.takeaway, ...(act.terms ?? [])].map((each) => each?.text);
+      const script = JSON.stringify([act.title, act.say, act.choice?.ask, act.predict, act.check, definitions]);
+      expect([script, ...screens.map((screen) => screen.replace(/.*/, ""))].join(" "), act.id).not.toMatch(mention);
+    }
+  });
+
+  test("there are three checks, none of them in an optional act", () => {
+    expect(acts.filter(({ check, optional }) => check && !optional)).toHaveLength(3);
+  });
+});
+
+test.each(lectureIds)("%s fills 35 minutes or more, and leaves time for two discussions", (id) => {
+  const { spare, framing } = scheduleOf(lessonOf(id));
+  expect(framing).toBeGreaterThan(0);
+  expect(spare).toBeGreaterThanOrEqual(2 * allowances.discussion);
+  expect(spare).toBeLessThanOrEqual(15 * 60);
+});
+
+test("every bundled act leaves time to talk after running and voting", () => {
+  for (const act of bundledLessons.flatMap(({ id }) => lessonOf(id).acts))
+    expect(secondsOf([act]).talking, act.id).toBeGreaterThanOrEqual(30);
+});
+
+test.each([
+  ["lecture-2", "no-fencing", 6 + 18],
+  ["hands-on", "offline-lww", 2 + 4 + 15 + 3 + 2 * allowances.byHand],
+  ["taster", "room-splits", 2 + 20],
+])("the running time of %s, %s follows from its script", (lesson, act, seconds) => {
+  expect(lessonOf(lesson).acts.filter(({ id }) => id === act).map(runSeconds)).toEqual([seconds]);
+});
+
+test("the plan explains the answers under the projector's letters", () => {
+  const html = renderToStaticMarkup(createElement(LessonPlan, { bundled: must(lectures[0], "a lecture") }));
+  const text = html.replace(/(<[^>]+>|\s)+/g, " ");
+  expect(text).toContain("A. Until an operator steps in (expected) B. There is none A replica has the data");
+  expect(text).toContain("B. About 200 (right) The lag decides the loss");
+  expect(text).toContain("B. 8 seconds (passes)");
+});
