@@ -21,7 +21,9 @@ export function ActPlan({ act, number }: { readonly act: Act; readonly number: n
         <span className="shrink-0 text-base font-normal tracking-normal text-muted">{minutes} min</span>
       </h2>
       <dl>
-        <Step name="Time">{times.map(([use, seconds]) => `${clockTime(1000 * seconds)} ${use}`).join(", ")}</Step>
+        <Step name="Time">
+          {times.map(([use, seconds]) => `${clockTime(1000 * seconds)} ${use}`).join(", ")}
+        </Step>
         <Step name="System">{systemOf(act)}</Step>
         {terms?.map((term) => (
           <Definition key={term.term} name="Define" {...term} />
@@ -49,7 +51,13 @@ function ChoiceStep({ ask, requirements, options }: Choice) {
     <>
       <Step name="Requirements">{requirements.map(({ text }) => `${text}.`).join(" ")}</Step>
       <Step name="Choose">
-        <Question ask={ask} answers={options.map(({ label }) => label)} marked={passing} mark="passes" why={[]} />
+        <Question
+          ask={ask}
+          answers={options.map(({ label }) => label)}
+          marked={passing}
+          mark="passes"
+          why={[]}
+        />
       </Step>
     </>
   );
@@ -83,7 +91,11 @@ function Question({
         {displayedAnswers(question).map(({ index, letter, text }) => (
           <li key={letter} className="grid grid-cols-[1.5rem_minmax(0,1fr)]">
             <span>{letter}.</span>{" "}
-            {marked.includes(index) ? <b className="font-semibold">{`${text} (${mark})`}</b> : <span>{text}</span>}{" "}
+            {marked.includes(index) ? (
+              <b className="font-semibold">{`${text} (${mark})`}</b>
+            ) : (
+              <span>{text}</span>
+            )}{" "}
             <span className="col-start-2 text-note text-muted">{why[index]}</span>
           </li>
         ))}

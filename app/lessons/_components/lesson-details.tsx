@@ -36,7 +36,10 @@ export function LessonDetails({ entry }: { readonly entry: CatalogueEntry }) {
               <b className="block font-strong text-words tracking-[-0.02em] text-text">{act.title}</b>
               {act.concept === null ? act.system : `${act.concept} · ${act.system}`}
             </span>
-            <span className="shrink-0">{act.isOptional && "optional, "}{act.minutes} min</span>
+            <span className="shrink-0">
+              {act.isOptional && "optional, "}
+              {act.minutes} min
+            </span>
           </li>
         ))}
       </ol>

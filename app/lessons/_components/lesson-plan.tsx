@@ -1,16 +1,15 @@
 import type { BundledLesson } from "@/lib/lesson/bundled/bundled-lesson";
 import { lessonSchema } from "@/lib/lesson/schema";
 import { ActPlan, heading } from "./act-plan";
-import { Schedule } from "./schedule";
 import { homeworkFor } from "./homework";
 import { PrintButton } from "./print-button";
-
+import { Schedule } from "./schedule";
 
 /** The teacher's notes for a whole lesson, laid out for paper. */
 export function LessonPlan({ bundled }: { readonly bundled: BundledLesson }) {
   const { id, lesson, conclusion, facts = [] } = bundled;
-const parsed = lessonSchema.parse(lesson);
-const { acts, opening } = parsed;
+  const parsed = lessonSchema.parse(lesson);
+  const { acts, opening } = parsed;
   const homework = homeworkFor(acts);
   return (
     <main className="lesson-plan mx-auto max-w-3xl px-6 pt-6 pb-16 text-base print:max-w-none print:p-0">
@@ -39,14 +38,18 @@ const { acts, opening } = parsed;
         on the classroom’s network beforehand. In class, start the lesson, open the projector from the console
         and let students scan the QR code. Press Next to move through each act.
       </p>
-<h2 className={heading}>Timing</h2>
-<Schedule lesson={parsed} />
-<Part title="Opening" text={opening}>Take two or three guesses, and leave the question open.</Part>
-{acts.map((act, index) => (
+      <h2 className={heading}>Timing</h2>
+      <Schedule lesson={parsed} />
+      <Part title="Opening" text={opening}>
+        Take two or three guesses, and leave the question open.
+      </Part>
+      {acts.map((act, index) => (
         <ActPlan key={act.id} act={act} number={index + 1} />
       ))}
-      <Part title="Recap" text={conclusion}>Ask a student to explain each picture. Then answer the opening question.</Part>
-<h2 className={heading}>Homework</h2>
+      <Part title="Recap" text={conclusion}>
+        Ask a student to explain each picture. Then answer the opening question.
+      </Part>
+      <h2 className={heading}>Homework</h2>
       <ul className="list-disc pl-5">
         {homework.titles.map((title) => (
           <li key={title}>{title}</li>
@@ -72,11 +75,21 @@ const { acts, opening } = parsed;
   );
 }
 
-function Part({ title, text, children }: { readonly title: string; readonly text: string | undefined; readonly children: string }) {
+function Part({
+  title,
+  text,
+  children,
+}: {
+  readonly title: string;
+  readonly text: string | undefined;
+  readonly children: string;
+}) {
   if (text === undefined) return null;
-  return (<section className="break-inside-avoid">
-<h2 className={heading}>{title}</h2>
-<p>{children}</p>
-<p className="mt-1 font-semibold">{text}</p>
-</section>);
+  return (
+    <section className="break-inside-avoid">
+      <h2 className={heading}>{title}</h2>
+      <p>{children}</p>
+      <p className="mt-1 font-semibold">{text}</p>
+    </section>
+  );
 }

@@ -6,7 +6,9 @@ import type { Lesson } from "@/lib/lesson/schema";
 export function Schedule({ lesson }: { readonly lesson: Lesson }) {
   const { joining, framing, running, voting, talking, spare } = scheduleOf(lesson);
   const { vote, slide, recapPicture, discussion } = allowances;
-  const attempts = lesson.acts.some(({ choice }) => choice) ? `, with ${attemptsPerChoice} attempts at a choice` : "";
+  const attempts = lesson.acts.some(({ choice }) => choice)
+    ? `, with ${attemptsPerChoice} attempts at a choice`
+    : "";
   const rows = [
     ["Joining", joining, "Students scan the QR code"],
     ["Running", running, `The acts’ scripts${attempts}`],
@@ -20,14 +22,17 @@ export function Schedule({ lesson }: { readonly lesson: Lesson }) {
     <table className="w-full break-inside-avoid text-left">
       <caption className="pb-2 text-left">
         Estimates in minutes and seconds
-        {lesson.acts.some(({ optional }) => optional) && ", without the optional acts"}. A large class takes longer.
+        {lesson.acts.some(({ optional }) => optional) && ", without the optional acts"}. A large class takes
+        longer.
       </caption>
       <tbody>
         {rows
           .filter(([, seconds]) => seconds > 0)
           .map(([name, seconds, basis]) => (
             <tr key={name} className="border-t border-line align-top *:py-1.5">
-              <th scope="row" className="font-semibold">{name}</th>
+              <th scope="row" className="font-semibold">
+                {name}
+              </th>
               <td className="px-4 text-right tabular-nums">{clockTime(1000 * seconds)}</td>
               <td className="text-muted">{basis}</td>
             </tr>

@@ -17,7 +17,6 @@ import { standbys } from "../bundled/standbys";
 import { gitlab2017 } from "../outages/gitlab-2017";
 import { lessonSchema } from "../schema";
 import {
-  chooseArchitecture,
   distantPrimary,
   keptConflict,
   pausedPrimary,
@@ -33,6 +32,7 @@ import {
   withStudentOnCall,
   withStudentsPrices,
 } from "./by-hand";
+import { chooseArchitecture, chooseForShop, chooseQuorums, chooseTimeout } from "./choices";
 import { minutesNeeded } from "./timing";
 
 /** An act of another lesson. `intro` replaces an opening line that follows on from a different act. */
@@ -56,8 +56,7 @@ function reversed(act: ActInput): ActInput {
 
 const define = (...ids: readonly TermId[]) => ids.map(takeawayFor);
 
-type Lecture = Pick<BundledLesson, "facts"> & { readonly conclusion: string } &
-  BundledLesson["card"] &
+type Lecture = Pick<BundledLesson, "facts"> & { readonly conclusion: string } & BundledLesson["card"] &
   Pick<BundledLesson["lesson"], "opening" | "topics" | "objectives" | "acts">;
 
 const outlines: readonly Lecture[] = [
@@ -65,7 +64,8 @@ const outlines: readonly Lecture[] = [
     title: "From one server to failover",
     line: "Replicas, heartbeats, timeouts, RTO and RPO",
     opening: "Your server dies. How long are you down, and what do you lose?",
-conclusion: "You are down until the failure is detected and a replica is promoted, and you lose whatever that replica lacks. Synchronous replication trades that loss for more downtime.",
+    conclusion:
+      "You are down until the failure is detected and a replica is promoted, and you lose whatever that replica lacks. Synchronous replication trades that loss for more downtime.",
     topics: ["Single point of failure", "Active-passive", "Failover", "Heartbeat", "RTO", "RPO"],
     objectives: [
       "Describe how a failover detects a failure and promotes a replica.",
@@ -82,6 +82,7 @@ conclusion: "You are down until the failure is detected and a replica is promote
       ),
       from(handsOn, "primary-offline"),
       from(detectors, "nervous"),
+      chooseTimeout,
       reversed(readsDuringFailover),
       {
         ...from(
@@ -101,7 +102,8 @@ conclusion: "You are down until the failure is detected and a replica is promote
     title: "Active-passive in production",
     line: "Split brain, fencing, replication lag, disaster recovery",
     opening: "You have replicas and automatic failover. What can still go wrong?",
-conclusion: "The old primary can keep writing, replicas can fall behind, and clients can keep the old address. You also need fencing, monitoring, fast rerouting and backups.",
+    conclusion:
+      "The old primary can keep writing, replicas can fall behind, and clients can keep the old address. You also need fencing, monitoring, fast rerouting and backups.",
     topics: ["Split brain", "Fencing", "Lease", "Replication lag", "DNS failover", "Disaster recovery"],
     objectives: [
       "Explain how two primaries arise, and why a lease needs a fencing token as well.",
@@ -124,7 +126,8 @@ conclusion: "The old primary can keep writing, replicas can fall behind, and cli
     title: "Active-active",
     line: "Local writes, conflicts, last-write-wins, CRDTs",
     opening: "Why not let every site accept writes?",
-conclusion: "You can, and writes become fast and work offline. But conflicts must be discarded, merged, kept or rejected, and every site still has to apply every write.",
+    conclusion:
+      "You can, and writes become fast and work offline. But conflicts must be discarded, merged, kept or rejected, and every site still has to apply every write.",
     topics: ["Active-active", "Network partition", "Last-write-wins", "CRDT", "Clock skew", "Write scaling"],
     objectives: [
       "State what active-active gains in latency and availability, and what it does not gain in capacity.",
@@ -154,11 +157,14 @@ conclusion: "You can, and writes become fast and work offline. But conflicts mus
       },
       reversed(keptConflict),
       reversed(rejectedConflict),
-      { ...from(
-        standbys,
-        "write-scaling",
-        "Do three active sites handle three times the writes? Here, applying another site’s write costs a quarter as much as your own.",
-      ), optional: true },
+      {
+        ...from(
+          standbys,
+          "write-scaling",
+          "Do three active sites handle three times the writes? Here, applying another site’s write costs a quarter as much as your own.",
+        ),
+        optional: true,
+      },
       { ...from(standbys, "survivor"), takeaway: takeawayFor("headroom"), check: checks.survivorsLoad },
     ],
     facts: [
@@ -178,7 +184,8 @@ conclusion: "You can, and writes become fast and work offline. But conflicts mus
     title: "Quorums and consensus",
     line: "R + W > N, CAP, Raft, and choosing an architecture",
     opening: "Can a system never lose a write, and never refuse one?",
-conclusion: "No. A site that is cut off must either refuse a write or hold its only copy. The election chose to refuse, and the shop took the risk.",
+    conclusion:
+      "No. A site that is cut off must either refuse a write or hold its only copy. The election chose to refuse, and the shop took the risk.",
     topics: ["Quorum", "CAP theorem", "Consensus", "Raft", "Majority", "RPO"],
     objectives: [
       "Choose R and W so that every read overlaps every acknowledged write.",
@@ -188,6 +195,7 @@ conclusion: "No. A site that is cut off must either refuse a write or hold its o
     acts: [
       reversed(from(quorums, "one-is-enough")),
       { ...from(quorums, "they-meet"), check: checks.readQuorum },
+      chooseQuorums,
       from(quorums, "the-smaller-side"),
       {
         ...inOrder(from(consensus, "leader-with-the-few"), [2, 0, 1]),
@@ -197,22 +205,25 @@ conclusion: "No. A site that is cut off must either refuse a write or hold its o
       { ...withClosedTabs(from(consensus, "four-lose-two")), optional: true },
       { ...withClosedTabs(from(consensus, "five-lose-two"), { reopens: true }), check: checks.clusterSize },
       { ...chooseArchitecture, terms: define("coordinator", "lease") },
+      chooseForShop,
     ],
   },
 ];
 
 /** A two-week course. Without its optional acts, each lecture leaves time for two discussions. */
-export const lectures = outlines.map(({ title, line, conclusion, facts = [], ...lesson }, index): BundledLesson => {
-  const name = `${index + 1}. ${title}`;
-  const untimed = { name, minutes: 50, ...lesson };
-  const minutes = lessonSchema.parse(untimed).acts.map(minutesNeeded);
-  const acts = lesson.acts.map((act, i) => ({ ...act, minutes: must(minutes[i], "the act's minutes") }));
-  return {
-    id: `lecture-${index + 1}`,
-    group: "The course: four lectures",
-    card: { title: name, line },
-    lesson: { ...untimed, acts },
-    conclusion,
-    facts,
-  };
-});
+export const lectures = outlines.map(
+  ({ title, line, conclusion, facts = [], ...lesson }, index): BundledLesson => {
+    const name = `${index + 1}. ${title}`;
+    const untimed = { name, minutes: 50, ...lesson };
+    const minutes = lessonSchema.parse(untimed).acts.map(minutesNeeded);
+    const acts = lesson.acts.map((act, i) => ({ ...act, minutes: must(minutes[i], "the act's minutes") }));
+    return {
+      id: `lecture-${index + 1}`,
+      group: "The course: four lectures",
+      card: { title: name, line },
+      lesson: { ...untimed, acts },
+      conclusion,
+      facts,
+    };
+  },
+);

@@ -76,7 +76,7 @@ export function secondsOf(acts: readonly Act[]) {
 export function scheduleOf({ minutes, opening, acts }: Lesson) {
   const core = acts.filter(({ optional }) => !optional);
   const { running, voting, talking } = secondsOf(core);
-  const pictures = core.filter(({ picture }) => picture !== null).length;
+  const pictures = core.filter(({ picture, choice }) => picture !== null || choice).length;
   const framing = opening === undefined ? 0 : allowances.opening + pictures * allowances.recapPicture;
   const parts = { joining: allowances.joining, framing, running, voting, talking };
   return { ...parts, spare: 60 * minutes - sum(Object.values(parts)) };

@@ -27,9 +27,14 @@ describe.each([...lectureIds, "hands-on"])("%s", (id) => {
   test("no letter is right in more than half of the questions", () => {
     for (const played of [acts, acts.filter(({ optional }) => !optional)]) {
       const predictions = played.flatMap((act) => rightAnswers(act, "predict"));
-      for (const right of [predictions, [...predictions, ...played.flatMap((act) => rightAnswers(act, "check"))]])
+      for (const right of [
+        predictions,
+        [...predictions, ...played.flatMap((act) => rightAnswers(act, "check"))],
+      ])
         for (const guess of "ABCD")
-          expect(right.filter(({ letter }) => letter === guess).length, guess).toBeLessThanOrEqual(right.length / 2);
+          expect(right.filter(({ letter }) => letter === guess).length, guess).toBeLessThanOrEqual(
+            right.length / 2,
+          );
     }
   });
 
@@ -53,17 +58,29 @@ describe.each([...lectureIds, "hands-on"])("%s", (id) => {
     expect(echoes).toEqual([]);
   });
 
-  test.each(["coordinator", "lease", "log", "term"])("“%s” is defined before it is said or projected", (word) => {
-    const golden = readFileSync(new URL(`../../golden/lessons/${id}.txt`, import.meta.url), "utf8");
-    const mention = new RegExp(`\\b${word}s?\\b`, "i");
-    const defined = acts.findIndex(({ terms }) => terms?.some(({ term }) => mention.test(term)));
-    for (const act of defined === -1 ? acts : acts.slice(0, defined)) {
-      const screens = golden.split(/^# /m).filter((screen) => screen.startsWith(`${act.id} /`));
-      const definitions = [act.takeaway, ...(act.terms ?? [])].map((each) => each?.text);
-      const script = JSON.stringify([act.title, act.say, act.choice?.ask, act.predict, act.check, definitions]);
-      expect([script, ...screens.map((screen) => screen.replace(/.*/, ""))].join(" "), act.id).not.toMatch(mention);
-    }
-  });
+  test.each(["coordinator", "lease", "log", "term"])(
+    "“%s” is defined before it is said or projected",
+    (word) => {
+      const golden = readFileSync(new URL(`../../golden/lessons/${id}.txt`, import.meta.url), "utf8");
+      const mention = new RegExp(`\\b${word}s?\\b`, "i");
+      const defined = acts.findIndex(({ terms }) => terms?.some(({ term }) => mention.test(term)));
+      for (const act of defined === -1 ? acts : acts.slice(0, defined)) {
+        const screens = golden.split(/^# /m).filter((screen) => screen.startsWith(`${act.id} /`));
+        const definitions = [act.takeaway, ...(act.terms ?? [])].map((each) => each?.text);
+        const script = JSON.stringify([
+          act.title,
+          act.say,
+          act.choice?.ask,
+          act.predict,
+          act.check,
+          definitions,
+        ]);
+        expect([script, ...screens.map((screen) => screen.replace(/.*/, ""))].join(" "), act.id).not.toMatch(
+          mention,
+        );
+      }
+    },
+  );
 
   test("there are three checks, none of them in an optional act", () => {
     expect(acts.filter(({ check, optional }) => check && !optional)).toHaveLength(3);
@@ -87,7 +104,11 @@ test.each([
   ["hands-on", "offline-lww", 2 + 4 + 15 + 3 + 2 * allowances.byHand],
   ["taster", "room-splits", 2 + 20],
 ])("the running time of %s, %s follows from its script", (lesson, act, seconds) => {
-  expect(lessonOf(lesson).acts.filter(({ id }) => id === act).map(runSeconds)).toEqual([seconds]);
+  expect(
+    lessonOf(lesson)
+      .acts.filter(({ id }) => id === act)
+      .map(runSeconds),
+  ).toEqual([seconds]);
 });
 
 test("the plan explains the answers under the projector's letters", () => {
