@@ -28,12 +28,11 @@ const closeTab: ActInput = {
   title: "Close the primary’s tab",
   figures: ["failover-time"],
   picture: "heartbeats",
-  terms: [takeawayFor("coordinator"), takeawayFor("lease")],
   say: {
     predict:
       "The blue phone is the primary: every vote goes through it. Other sites are replicas. The primary’s owner will close the tab.",
     break:
-      "Our server is the coordinator, and it has to give the lease to another site. Whose phone turns blue?",
+      "Our server is the coordinator. It grants one site a lease: permission to be primary for a few seconds. Whose phone turns blue?",
     see: "A replica was promoted. An old primary that returns becomes a replica.",
     explain: "That was a failover. A closing tab releases its lease, so a replica could be promoted at once.",
   },

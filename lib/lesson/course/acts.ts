@@ -128,7 +128,7 @@ export const singleThreadReplay: ActInput = {
 };
 
 const whoIsFast: Omit<Question, "ask"> = {
-  answers: ["Only those near the primary", "Everybody"],
+  answers: ["Only one city", "Everybody"],
   truth: { metric: "answeredWithin1sShare", upTo: [0.9, 1] },
 };
 
@@ -176,8 +176,7 @@ export const writeAnywhere: ActInput = {
   },
   predict: {
     ...whoIsFast,
-    answers: ["Only one city", "Everybody"],
-    ask: "Cities are still 0.6 seconds apart, but every site accepts writes. Who sees “saved” within a second?",
+    ask: "Cities are still 0.6 seconds apart, but all sites accept writes. Who sees “saved” within a second?",
     whyNot: ["Each site answers without waiting for any other.", ""],
   },
   break: [{ ...afterFirstWrites, ...farPrimary }, farReplicas],

@@ -75,11 +75,14 @@ const outlines: readonly Lecture[] = [
     acts: [
       { ...from(activePassiveOrActiveActive, "one-server"), terms: define("primary") },
       { ...reversed(withStudentOnCall(from(fiveNines, "a-copy-by-hand"))), terms: define("replica", "log") },
-      from(
-        handsOn,
-        "close-the-tab",
-        "Now failover is automatic. The blue phone is the primary, and its owner will close the tab.",
-      ),
+      {
+        ...from(
+          handsOn,
+          "close-the-tab",
+          "Now failover is automatic. The blue phone is the primary, and its owner will close the tab.",
+        ),
+        terms: define("coordinator", "lease"),
+      },
       from(handsOn, "primary-offline"),
       from(detectors, "nervous"),
       chooseTimeout,

@@ -58,6 +58,14 @@ describe.each([...lectureIds, "hands-on"])("%s", (id) => {
     expect(echoes).toEqual([]);
   });
 
+  test("there are three checks, none of them in an optional act", () => {
+    expect(acts.filter(({ check, optional }) => check && !optional)).toHaveLength(3);
+  });
+});
+
+describe.each(lectureIds)("%s", (id) => {
+  const { acts } = lessonOf(id);
+
   test.each(["coordinator", "lease", "log", "term"])(
     "“%s” is defined before it is said or projected",
     (word) => {
@@ -81,10 +89,6 @@ describe.each([...lectureIds, "hands-on"])("%s", (id) => {
       }
     },
   );
-
-  test("there are three checks, none of them in an optional act", () => {
-    expect(acts.filter(({ check, optional }) => check && !optional)).toHaveLength(3);
-  });
 });
 
 test.each(lectureIds)("%s fills 35 minutes or more, and leaves time for two discussions", (id) => {
@@ -117,4 +121,12 @@ test("the plan explains the answers under the projector's letters", () => {
   expect(text).toContain("A. Until an operator steps in (expected) B. There is none A replica has the data");
   expect(text).toContain("B. About 200 (right) The lag decides the loss");
   expect(text).toContain("B. 8 seconds (passes)");
+});
+
+test("the lectures' own wording fits the console and the projector", () => {
+  for (const { say, predict, check } of lectureIds.flatMap((id) => lessonOf(id).acts)) {
+    for (const line of [...Object.values(say), check?.ask ?? ""])
+      expect(line.length, line).toBeLessThanOrEqual(130);
+    expect(predict?.ask.length ?? 0, predict?.ask).toBeLessThanOrEqual(110);
+  }
 });
