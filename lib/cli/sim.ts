@@ -11,6 +11,7 @@ import { jsonLinesOf } from "../formats/export/formats";
 import { replayOf } from "../history/writes/replay";
 import { err, ok, type Result } from "../kernel/result";
 import { bundledLessons } from "../lesson/bundled/all";
+import { hasPassed } from "../lesson/choice";
 import { lessonSchema } from "../lesson/schema";
 import type { AppRule } from "../protocol/cluster";
 import { type FullReport, reportSchema } from "../protocol/report";
@@ -22,7 +23,7 @@ import { type Plan, planOf } from "../scenario/plan";
 import { presets } from "../scenario/presets/all";
 import { scenarioSchema } from "../scenario/schema";
 import { runPlan } from "../sim/run";
-import { playAct } from "../solo/rehearsal/play";
+import { playAct, tryAct } from "../solo/rehearsal/play";
 import { type Script, underPreset } from "../solo/scripts";
 import { whatIf } from "../solo/what-if";
 import { withoutFaults } from "../solo/workload";
@@ -136,12 +137,22 @@ async function playLesson(args: Extract<CliArgs, { action: "lesson" }>): Promise
   if (!read.ok) return reportInputError(read.error);
   await openMergeCalls();
   let status = 0;
-  for (const index of read.value.acts.keys()) {
+  for (const [index, { choice }] of read.value.acts.entries()) {
     for (const seed of seeds) {
       const played = playAct(read.value, index, { seed, students });
       if (!played.ok) return reportInputError(`${name}: $.acts[${index}]: ${played.error}`);
       const { report, events } = played.value;
-      const line = { ...report, ...replayOf(events, report.config) };
+      const options = [];
+      for (const [option, { label, passes }] of choice?.options.entries() ?? []) {
+        const tried = tryAct(read.value, index, { seed, students, option });
+        if (!tried.ok)
+          return reportInputError(`${name}: $.acts[${index}].choice.options[${option}]: ${tried.error}`);
+        const requirements = tried.value.attempt?.requirements;
+        const passed = requirements ? hasPassed(requirements) : null;
+        options.push({ option, label, passed, requirements });
+        if (passed !== null && passes === !passed) status = exitFailed;
+      }
+      const line = { ...report, ...replayOf(events, report.config), ...(choice && { options }) };
       print(`${JSON.stringify(line)}\n`);
       if (!report.expect.every((each) => each.ok)) status = exitFailed;
     }

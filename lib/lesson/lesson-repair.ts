@@ -65,7 +65,7 @@ const maxProblems = 50;
 const textLimits = [300, 100];
 const listLimits = [100, 30, 20, 14, 4];
 
-const missing = "(missing)";
+export const missing = "(missing)";
 /** Stand-ins for required fields. None may look like content, or a class could be shown it as the teacher's own. */
 export const blankAct = {
   title: missing,
@@ -148,6 +148,7 @@ function replacementsFor(draft: unknown, steps: readonly PathSegment[]): readonl
   const placeholder = placeholderAt(draft, steps);
   return [
     ...shorter.filter((each) => each !== given && each !== ""),
+    ...pollRepairs(last, given, Object(valueAt(draft, steps.slice(0, -1)))),
     ...respellings(given),
     ...bounds,
     ...shorthands(steps, given),
@@ -155,6 +156,37 @@ function replacementsFor(draft: unknown, steps: readonly PathSegment[]): readonl
     ...(placeholder === undefined ? [] : [placeholder]),
     removal,
   ];
+}
+
+/** Repairs for choices, checks and the order of answers. Which answer is right is never guessed. */
+function pollRepairs(
+  field: PathSegment | undefined,
+  given: unknown,
+  parent: Record<string, unknown>,
+): readonly unknown[] {
+  const answers = Array.isArray(parent.answers) ? parent.answers.map(String) : [];
+  const items: readonly unknown[] = Array.isArray(given) ? given : [];
+  switch (field) {
+    case "right": {
+      const named = answers.indexOf(String(given));
+      // The number of answers could also mean the last one, counted from 1.
+      if (named !== -1) return given === answers.length ? [] : [named];
+      return parent.order === undefined ? [[..."ABCD"].indexOf(String(given).toUpperCase())] : [];
+    }
+    case "why":
+      return [
+        answers.map((_, i) =>
+          typeof given === "string" && i === parent.right ? given : (items[i] ?? missing),
+        ),
+      ];
+    case "order":
+      // Counted from 1.
+      return [items.map((index) => Number(index) - 1)];
+    case "requirements":
+      return [Array.isArray(given) ? given.slice(0, 3) : [given]];
+    default:
+      return [];
+  }
 }
 
 /** The same value in another case or type: `Etcd-Raft`, `"5"` for a number, `1984` for a title. */
@@ -171,8 +203,13 @@ function respellings(given: unknown): readonly unknown[] {
       ];
 }
 
-/** Converts a takeaway, topic or objective written in shorthand, such as a bare string, to the schema's shape. */
+/** Converts a takeaway, term, topic or objective written in shorthand, such as a bare string, to the schema's shape. */
 function shorthands(steps: readonly PathSegment[], given: unknown): readonly unknown[] {
+  if (steps.at(-1) === "optional" && /^(yes|true)$/i.test(String(given))) return [true];
+  if (steps.at(-1) === "terms" && given)
+    return [(typeof given === "string" ? given.split(/\s*,\s*/) : [given].flat()).slice(0, 2)];
+  if (steps.at(-2) === "terms" && typeof given === "string")
+    return [{ term: given, text: findTerm(given)?.definition ?? missing }];
   if (steps.at(-1) === "takeaway" && typeof given === "string") {
     const known = findTerm(given);
     return [known ? { term: given, text: known.definition } : { term: missing, text: given }];
@@ -206,11 +243,19 @@ function placeholderAt(draft: unknown, steps: readonly PathSegment[]): unknown {
       return id;
     case "acts.0.predict.answers":
       return [missing, missing];
+    case "acts.0.terms.0.text":
     case "acts.0.takeaway.text":
       return findTerm(String(valueAt(draft, [...steps.slice(0, -1), "term"])))?.definition ?? missing;
     case "acts.0.takeaway.term":
     case "acts.0.predict.answers.0":
     case "acts.0.predict.ask":
+    case "acts.0.terms.0.term":
+    case "acts.0.check.ask":
+    case "acts.0.check.answers.0":
+    case "acts.0.check.why.0":
+    case "acts.0.choice.ask":
+    case "acts.0.choice.options.0.label":
+    case "acts.0.choice.requirements.0.text":
       return missing;
     default:
       return valueAt(placeholders, shape);

@@ -4,6 +4,7 @@ import { canonicalJson, type Json } from "../kernel/json";
 import { err, ok, type Result } from "../kernel/result";
 import { resolveCluster } from "../scenario/cluster";
 import { jsonPath, type Problem, problemOf, withFoundValue } from "../scenario/problem";
+import { withOption } from "./choice";
 import { correctionOf } from "./edits";
 import { type Act, type BreakVerb, type Lesson, type LessonInput, lessonSchema } from "./schema";
 import { minSitesFor, resolveSizes } from "./sizes";
@@ -41,6 +42,7 @@ function lessonFrom(value: unknown): Result<Lesson, Problem> {
       duplicateIdProblem(acts, i) ??
       clusterProblem(act) ??
       loadProblem(act) ??
+      choiceProblem(act) ??
       truthProblem(act) ??
       byHandProblem(act) ??
       votingProblem(act) ??
@@ -123,6 +125,22 @@ function clusterProblem({ cluster, cities }: Act): Problem | null {
   return cities === undefined || cities >= atLeast
     ? null
     : { path: "$.cities", expected: `expected at least ${atLeast}, the minimum for this system` };
+}
+
+/** Every option must be able to run, since any may win the vote. */
+export function choiceProblem(act: Act): Problem | null {
+  if (act.choice === undefined) return null;
+  if (act.task.do === "merge" || act.runs !== undefined)
+    return { path: "$.choice", expected: "expected no choice in an act that sets or runs a merge exercise" };
+  for (const i of act.choice.options.keys()) {
+    const chosen = withOption(act, i);
+    const problem = clusterProblem(chosen) ?? loadProblem(chosen);
+    if (problem === null) continue;
+    return problem.path.startsWith("$.cluster")
+      ? { ...problem, path: `$.choice.options[${i}]${problem.path.slice(1)}` }
+      : { ...problem, expected: `${problem.expected} (option ${i + 1})` };
+  }
+  return null;
 }
 
 /** Each answer needs a bound greater than the previous one, or it could never be correct. */

@@ -169,6 +169,40 @@ export const aReport: ClassReport = {
   })),
 };
 
+const polls: Readonly<Record<string, Partial<ClassReport["acts"][number]>>> = {
+  "leader-dies": {
+    firstVote: [12, 2, 0],
+    check: {
+      ask: "How many saved writes are lost?",
+      answers: ["None", "About 200", "About 3,000"],
+      order: [2, 1, 0],
+      right: 1,
+      why: [
+        "The replica was behind.",
+        "It lacked two seconds of writes.",
+        "Nothing is saved during the failover.",
+      ],
+      counts: [1, 6, 5],
+    },
+  },
+  "copy-first": {
+    choice: {
+      ask: "Which system runs the election?",
+      requirements: [{ text: "Lose no saved vote", metric: "lostShare" }],
+      options: ["Asynchronous", "Raft", "Synchronous"],
+    },
+    attempts: [
+      { option: 0, passed: false, requirements: [{ value: 0.03, passed: false }], votes: [9, 2, 3] },
+      { option: 2, passed: true, requirements: [{ value: 0, passed: true }], votes: [0, 0, 0] },
+    ],
+  },
+};
+
+export const reportWithPolls: ClassReport = {
+  ...aReport,
+  acts: aReport.acts.map((act) => ({ ...act, ...polls[act.id] })),
+};
+
 const ids = ["laptop00", "phone001", "phone002"];
 
 function room(count: number, path: Omit<PathMeasurement, "to">): Room {
@@ -210,7 +244,7 @@ export const reportStates: readonly PageState[] = [
     on: phoneAndLaptop,
     draw: () => (
       <ReportSheet
-        report={aReport}
+        report={reportWithPolls}
         mine={site("tokyo")}
         onSelectCity={() => undefined}
         actions={

@@ -167,6 +167,25 @@ describe("running a lesson with bots", () => {
     expect(JSON.parse(bad.stdout).expect).toMatchObject([{ ok: false, actual: 0 }]);
   });
 
+  test("judges every option of a choice, and exits with 1 if one contradicts its author", async () => {
+    const choice = {
+      ask: "Which?",
+      requirements: [{ text: "Recover", metric: "failovers", atLeast: 1 }],
+      options: ["lease", "manual"].map((failover) => ({
+        label: failover,
+        cluster: { failover },
+        passes: true,
+      })),
+    };
+    const name = file(
+      "choice.json",
+      lesson({ choice, seeMs: 8000, break: [{ afterMs: 2000, do: "crash", site: "$leader" }] }),
+    );
+    const { status, stdout } = await sim("--lesson", name, "--students", "3");
+    expect(JSON.parse(stdout).options).toMatchObject([{ passed: true }, { passed: false }]);
+    expect(status).toBe(1);
+  });
+
   test("rejects an invalid lesson with a one-line error", async () => {
     const wrong = file("wrong.yaml", JSON.stringify(lesson({ cluster: { preset: "paxos" } })));
     expect(await sim("--lesson", wrong)).toEqual({

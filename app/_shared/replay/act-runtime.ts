@@ -4,5 +4,8 @@ import { loadSandboxIfNeeded, openMergeCalls } from "@/lib/sandbox/for-rules";
 /** Loads the merge function runtime, but only if the act uses its own function or one written by the class. */
 export async function loadRuntimeForAct(act: Act | undefined): Promise<void> {
   if (act?.runs !== undefined) await openMergeCalls();
-  else await loadSandboxIfNeeded(act?.cluster.app?.rules ?? []);
+  else
+    await loadSandboxIfNeeded(
+      [act, ...(act?.choice?.options ?? [])].flatMap((each) => each?.cluster.app?.rules ?? []),
+    );
 }

@@ -5,14 +5,14 @@ import type { Lesson } from "@/lib/lesson/schema";
 import { playAct } from "@/lib/solo/rehearsal/play";
 import { loadRuntimeForAct } from "./act-runtime";
 
-export type RehearseActRequest = { readonly lesson: Lesson; readonly act: number };
+export type RehearseActRequest = { readonly lesson: Lesson; readonly act: number; readonly option: number };
 
 /** Enough to resemble a class, and few enough to simulate in a few seconds. */
 const students = 8;
 
 /** Simulates one act with bots and responds with its trace or an error. */
-serve(async ({ lesson, act }: RehearseActRequest) => {
+serve(async ({ lesson, act, option }: RehearseActRequest) => {
   await loadRuntimeForAct(lesson.acts[act]);
-  const played = playAct(lesson, act, { seed: 1, students });
+  const played = playAct(lesson, act, { seed: 1, students, option });
   return played.ok ? ok(new Blob([exporters.trace(played.value)])) : played;
 });

@@ -41,7 +41,7 @@ export function NamedRehearsal({
   );
 }
 
-/** Simulates a lesson with bots and replays it act by act. */
+/** Simulates a lesson with bots and replays it act by act, with a run for each option of a choice. */
 export function Rehearsal({
   lesson,
   first = 0,
@@ -56,16 +56,25 @@ export function Rehearsal({
 }) {
   const recordings = useMemo(
     () =>
-      lesson.acts.map(({ title, takeaway }, act) => ({
-        name: title,
-        takeaway,
-        read: () => simulateAct({ lesson, act }),
-      })),
+      lesson.acts.flatMap(({ title, takeaway, choice }, act) =>
+        (choice?.options.map(({ label }) => `${title}: ${label}`) ?? [title]).map((name, option) => ({
+          act,
+          name,
+          takeaway,
+          read: () => simulateAct({ lesson, act, option }),
+        })),
+      ),
     [lesson],
   );
   return (
     <LessonLanguage lang={languageOf(lesson)}>
-      <Recordings title={lesson.name} recordings={recordings} first={first} back={back} onClose={onClose} />
+      <Recordings
+        title={lesson.name}
+        recordings={recordings}
+        first={recordings.findIndex(({ act }) => act === first)}
+        back={back}
+        onClose={onClose}
+      />
     </LessonLanguage>
   );
 }

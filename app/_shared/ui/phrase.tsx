@@ -63,7 +63,7 @@ export function PhraseButton({
   );
 }
 
-/** The menu below a phrase. Focuses the checked or first input, and closes on Escape. */
+/** The menu below a phrase. Focuses a leading text field, or else the checked or first input, and closes on Escape. */
 export function PhraseMenuFrame({
   id,
   title,
@@ -80,7 +80,10 @@ export function PhraseMenuFrame({
   useEffect(() => {
     const inputs = menu.current?.querySelectorAll<HTMLElement>("input, textarea");
     const isChosen = (input: HTMLElement) => input instanceof HTMLInputElement && input.checked;
-    const first = [...(inputs ?? [])].find(isChosen) ?? inputs?.[0];
+    const first =
+      inputs?.[0] instanceof HTMLTextAreaElement
+        ? inputs[0]
+        : ([...(inputs ?? [])].find(isChosen) ?? inputs?.[0]);
     first?.focus({ preventScroll: true });
     menu.current?.scrollIntoView({ block: "nearest" });
   }, []);
@@ -88,6 +91,7 @@ export function PhraseMenuFrame({
     <fieldset
       ref={menu}
       id={id}
+      tabIndex={-1}
       onKeyDown={(event) => event.key === "Escape" && onClose()}
       className="mt-2 mb-6 min-w-0 scroll-mb-24 max-w-[43.75rem] rounded-3xl border border-line bg-surface p-2 text-words leading-tight lg:text-aside tracking-normal text-text shadow-[0_10px_30px_rgb(20_24_31/0.1)]"
     >

@@ -112,7 +112,12 @@ function MenuControl({ control, lang, onChange, onDone }: ControlProps) {
               key={text}
               type="button"
               className="min-h-10 text-left font-city underline decoration-outline underline-offset-4 hover:text-accent"
-              onClick={() => onDone(act)}
+              onClick={({ currentTarget }) => {
+                if (!control.staysOpen) return onDone(act);
+                // The change may remove this button, and Escape works only while the menu has the focus.
+                currentTarget.closest("fieldset")?.focus({ preventScroll: true });
+                onChange(act);
+              }}
             >
               {text}
             </button>

@@ -14,6 +14,11 @@ export function customiseAct(act: Act, change: Partial<Act>): Act {
   const predict =
     change.cluster === undefined || act.predict === null ? act.predict : withoutWhy(act.predict);
   const changed = { ...act, predict, ...change, id, expect: [] };
+  if (changed.choice)
+    changed.choice = {
+      ...changed.choice,
+      options: changed.choice.options.map(({ passes: _, ...option }) => option),
+    };
   const { apartMs, ...task } = changed.task;
   return apartMs !== undefined && canVoteApart(changed) ? changed : { ...changed, task };
 }
@@ -53,10 +58,11 @@ export type Control =
       readonly range: readonly [min: number, max: number];
       readonly change: (value: number) => Act;
     }
-  /** Buttons that apply a change and close the menu. */
+  /** Buttons that apply a change and, unless it `staysOpen`, close the menu. */
   | {
       readonly kind: "buttons";
       readonly label?: string;
+      readonly staysOpen?: boolean;
       readonly buttons: readonly { readonly text: string; readonly act: Act }[];
     }
   /** A collapsed group of rarely used controls. */

@@ -1,4 +1,5 @@
 import { groupsBy, whoWrites } from "@/app/_shared/presets/grouping";
+import { withOption } from "@/lib/lesson/choice";
 import type { Act } from "@/lib/lesson/schema";
 import { minSitesFor } from "@/lib/lesson/sizes";
 import { actSystemLabel } from "@/lib/lesson/system-label";
@@ -6,6 +7,8 @@ import { tasks } from "@/lib/lesson/tasks";
 import { canVoteApart } from "@/lib/lesson/voting";
 import { capitalise } from "@/lib/protocol/format";
 import { limits } from "@/lib/protocol/limits";
+import { checkSentence } from "./check-sentence";
+import { choiceSentences, ifPlayable } from "./choice-sentence";
 import { editControls, withTask } from "./edit-task";
 import { faultSentence } from "./fault-sentence";
 import { loadSentence } from "./load-sentence";
@@ -20,13 +23,15 @@ import {
 } from "./phrase";
 import { questionSentence, type Runs } from "./question";
 import { resultSentence } from "./result-sentence";
-import { takeawaySentence } from "./takeaway";
+import { takeawaySentence, termsSentence } from "./takeaway";
 
 /** Describes a whole act as editable sentences. */
 export function sentencesOf(act: Act, runs: Runs): readonly Sentence[] {
   return [
     systemSentence(act),
+    ...choiceSentences(act),
     taskSentence(act),
+    termsSentence(act),
     questionSentence(act, runs),
     faultSentence(act),
     loadSentence(act),
@@ -50,7 +55,7 @@ function systemSentence(act: Act): Sentence {
         const text = actSystemLabel({ preset: name });
         const minSites = minSitesFor({ preset: name }) ?? 1;
         const cities = act.cities === undefined ? undefined : Math.max(act.cities, minSites);
-        return {
+        return ifPlayable({
           text,
           isOn: text === actSystemLabel(act.cluster),
           act: customiseAct(act, {
@@ -58,11 +63,11 @@ function systemSentence(act: Act): Sentence {
             cities,
             picture: undefined,
           }),
-        };
+        });
       }),
     })),
   };
-  if (act.cluster.preset === "single") return ["One city stores all the data: ", system, "."];
+  if (act.cluster.preset === "single" && !act.choice) return ["One city stores all the data: ", system, "."];
   const min = minSitesFor(act.cluster) ?? 1;
   const cityCountLabel = (count: number | undefined) =>
     count === undefined ? "everybody" : `${numbers[count] ?? count} cities`;
@@ -77,12 +82,17 @@ function systemSentence(act: Act): Sentence {
           const option = { text: capitalise(cityCountLabel(count)), isOn: count === act.cities };
           return (count ?? min) < min
             ? { ...option, act: null, why: `This system needs at least ${min}.` }
-            : { ...option, act: customiseAct(act, { cities: count }) };
+            : ifPlayable({ ...option, act: customiseAct(act, { cities: count }) });
         }),
       },
     ],
   };
-  return [cities, act.cities === undefined ? " runs " : " run ", system, "."];
+  const isReplaced = act.choice?.options.every(({ cluster }) => cluster.preset ?? cluster.mode);
+  return [
+    cities,
+    act.cities === undefined ? " runs " : " run ",
+    ...(isReplaced ? ["the system that the class chooses."] : [system, "."]),
+  ];
 }
 
 const routingLabels = { route: "Wherever the application routes them", site: "In their own city" } as const;
@@ -228,6 +238,30 @@ function endSentences(act: Act): readonly Sentence[] {
       },
     ],
   };
+  return [
+    ["After ", pause, " ", heal, ", and the projector shows ", result, "."],
+    resultSentence(act),
+    takeawaySentence(act),
+    checkSentence(act),
+    planSentence(act),
+  ];
+}
+
+function planSentence(act: Act): Sentence {
+  const optional: Phrase = {
+    title: "Can the act be left out?",
+    text: act.optional ? "optional" : "essential",
+    controls: [
+      {
+        kind: "one",
+        label: "In the printed plan, the act is",
+        options: [
+          { text: "essential", isOn: !act.optional, act: { ...act, optional: undefined } },
+          { text: "optional", isOn: act.optional === true, act: { ...act, optional: true } },
+        ],
+      },
+    ],
+  };
   const minutes: Phrase = {
     title: "How long does the act take?",
     text: `${act.minutes} minutes`,
@@ -256,15 +290,12 @@ function endSentences(act: Act): readonly Sentence[] {
       },
     ],
   };
-  return [
-    ["After ", pause, " ", heal, ", and the projector shows ", result, "."],
-    resultSentence(act),
-    takeawaySentence(act),
-    ["“", title, "” takes ", minutes, "."],
-  ];
+  return ["“", title, "” takes ", minutes, " and is ", optional, "."];
 }
 
 /** The number of bots that simulate an act: enough for its cluster, but few enough to run quickly. */
-export function botsFor({ cities, cluster }: Act): number {
-  return Math.min(limits.sitesPerPod, Math.max(5, cities ?? 0, minSitesFor(cluster) ?? 0));
+export function botsFor(act: Act): number {
+  const variants = act.choice?.options.map((_, i) => withOption(act, i)) ?? [act];
+  const needed = variants.map(({ cluster }) => minSitesFor(cluster) ?? 0);
+  return Math.min(limits.sitesPerPod, Math.max(5, act.cities ?? 0, ...needed));
 }

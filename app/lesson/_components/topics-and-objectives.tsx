@@ -31,6 +31,20 @@ type Props = {
 export function TopicsAndObjectives(props: Props) {
   return (
     <div className="grid gap-8 text-words tracking-normal text-text">
+      <section className="grid gap-2">
+        <h2 className="text-lead font-strong">Opening</h2>
+        <p className="text-muted">
+          A lesson that opens with a question also ends with a recap of its pictures.
+        </p>
+        <GrowingField
+          label="Opening question"
+          lang={props.lang}
+          value={props.lesson.opening ?? ""}
+          maxLength={maxTextChars}
+          mayBeEmpty
+          onChange={(text) => props.onChange({ do: "opening", text })}
+        />
+      </section>
       <TextList field="topics" {...props} />
       <TextList field="objectives" {...props} />
     </div>

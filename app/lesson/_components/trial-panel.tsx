@@ -10,8 +10,10 @@ import { resolveSizes } from "@/lib/lesson/sizes";
 import { tasks } from "@/lib/lesson/tasks";
 import { seconds } from "@/lib/protocol/format";
 import { resolveCluster } from "@/lib/scenario/cluster";
+import { predictionMetrics } from "./metrics";
+import { OptionVerdicts } from "./option-verdicts";
 import { customiseAct } from "./phrase";
-import { countCorrectAnswers, predictionMetrics, type Runs } from "./question";
+import { countCorrectAnswers, type Runs } from "./question";
 import { botsFor } from "./sentences";
 import { runsPerTrial, type Trial } from "./use-trial";
 
@@ -47,11 +49,25 @@ export function TrialPanel({
           <p className="mt-2 text-words text-muted">{problem}</p>
         </section>
       ) : (
-        <RunSummary act={act} runs={runs} lang={lang} onChange={onChange} />
+        <section aria-busy={runs.length < runsPerTrial}>
+          <h2 className="text-lead font-strong tracking-[-0.03em]">
+            {runs.length < runsPerTrial
+              ? "Simulating with bots…"
+              : `Simulated ${runsPerTrial} times with bots`}
+          </h2>
+          {act.choice ? (
+            <OptionVerdicts choice={act.choice} runs={runs} lang={lang} />
+          ) : (
+            <RunSummary act={act} runs={runs} lang={lang} onChange={onChange} />
+          )}
+          <FailedExpectations runs={runs} />
+        </section>
       )}
       {shown !== null && facts !== null && problem === null && (
         <section>
-          <h2 className="mb-3.5 text-lead font-strong tracking-[-0.03em]">What the class sees</h2>
+          <h2 className="mb-3.5 text-lead font-strong tracking-[-0.03em]">
+            {act.choice ? "With the first option" : "What the class sees"}
+          </h2>
           <AvailabilityStrip served={shown.served} className="h-11.5 w-full" />
           <p className="mt-1 text-caption text-muted">{availabilityLabel}</p>
           <p className="mt-3 text-words text-muted">
@@ -95,10 +111,7 @@ function RunSummary({
   // If no run showed the effect, the headline counts the runs without it.
   const headlineCount = count === 0 ? runs.length : count;
   return (
-    <section aria-busy={!isOver}>
-      <h2 className="text-lead font-strong tracking-[-0.03em]">
-        {isOver ? `Simulated ${runsPerTrial} times with bots` : "Simulating with bots…"}
-      </h2>
+    <>
       <p
         className="mt-2.5 mb-3 text-2xl leading-tight font-semibold tracking-[-0.02em]"
         aria-live={isOver ? "polite" : "off"}
@@ -123,8 +136,7 @@ function RunSummary({
           </button>
         </p>
       )}
-      <FailedExpectations runs={runs} />
-    </section>
+    </>
   );
 }
 

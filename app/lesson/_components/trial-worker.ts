@@ -31,7 +31,9 @@ serve<TrialRequest, void, TrialResponse>(async ({ lesson, at, students, seeds, i
   let runs: ActTrial[] = [];
   let postedAt = performance.now();
   for (const seed of seeds) {
-    const result = tryAct(lesson, at, { seed, students });
+    // The options of a choice share the runs.
+    const option = seed % (lesson.acts[at]?.choice?.options.length ?? 1);
+    const result = tryAct(lesson, at, { seed, students, option });
     if (!result.ok) return post({ problem: result.error });
     runs.push(result.value);
     if (performance.now() - postedAt < postIntervalMs && seed !== seeds.at(-1)) continue;

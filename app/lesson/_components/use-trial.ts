@@ -81,6 +81,24 @@ function withAnswer(trial: Trial, answer: TrialResponse): Trial {
 
 /** Omits only what cannot affect a run, so editing text triggers no simulation and a new field is covered by default. */
 export function cacheKeyOf(act: Act): string {
-  const { id, title, minutes, say, predict, takeaway, result, task, ...inputs } = act;
-  return canonicalJson(JSON.parse(JSON.stringify({ ...inputs, task: { ...task, ask: "" } })) as Json);
+  const {
+    id,
+    title,
+    minutes,
+    say,
+    predict,
+    takeaway,
+    result,
+    task,
+    check,
+    terms,
+    optional,
+    choice,
+    ...inputs
+  } = act;
+  const options = choice?.options.map(({ label, ...option }) => option);
+  const requirements = choice?.requirements.map(({ text, ...requirement }) => requirement);
+  return canonicalJson(
+    JSON.parse(JSON.stringify({ ...inputs, options, requirements, task: { ...task, ask: "" } })) as Json,
+  );
 }

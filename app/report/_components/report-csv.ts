@@ -4,6 +4,8 @@ import { failoverMsOf, findingsOf } from "@/lib/history/act/findings";
 import { loadTotalsOf } from "@/lib/history/act/load-totals";
 import { csvTable } from "@/lib/kernel/csv";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
+import { verdictWord } from "./attempts";
+import { actsToRepeat, ideaOf, scoresOf } from "./understanding";
 
 /** The most common prediction, or all those that tie. */
 export function topPredictionsOf(
@@ -51,6 +53,34 @@ function loadCellsOf({ load }: PlayedAct["result"]): readonly (number | null)[] 
 
 const laterColumns = ["failover s", "inconclusive", "unplanned failovers", "writes undelivered"];
 
+const pollColumns = [
+  "first vote right %",
+  "second vote right %",
+  "check right %",
+  "check question",
+  "check answers",
+  "idea to repeat",
+  "attempts",
+];
+
+function pollCellsOf(act: ClassReport["acts"][number], acts: ClassReport["acts"]) {
+  const { first, second, check } = scoresOf(act);
+  const attempts = act.attempts?.map(({ option, passed, requirements }) => {
+    const failed = act.choice?.requirements.filter((_, i) => requirements[i]?.passed === false) ?? [];
+    return `${act.choice?.options[option]}: ${verdictWord(passed)}${failed.map(({ text }) => ` (${text})`).join("")}`;
+  });
+  const isWeak = actsToRepeat(acts).weak.some((each) => each.act === act);
+  return [
+    first?.percent,
+    second?.percent,
+    check?.percent,
+    act.check?.ask,
+    check?.all,
+    isWeak ? ideaOf(act) : null,
+    attempts?.join(" / "),
+  ];
+}
+
 /** The report as CSV: one row per act, then one per city and act. Background traffic has rows of its own. */
 export function csvOf({ acts, cities }: ClassReport): string {
   const hasLoad = acts.some(({ result }) => result?.load !== undefined);
@@ -81,6 +111,7 @@ export function csvOf({ acts, cities }: ClassReport): string {
       result.inconclusive,
       result.unplannedFailovers?.length ?? 0,
       totalOf(result.undelivered),
+      ...pollCellsOf(act, acts),
     ];
   });
   const cityRows = cities.flatMap((each) => {
@@ -102,7 +133,7 @@ export function csvOf({ acts, cities }: ClassReport): string {
       ];
     });
   });
-  const header = [...columns, ...(hasLoad ? loadColumns : []), ...laterColumns];
+  const header = [...columns, ...(hasLoad ? loadColumns : []), ...laterColumns, ...pollColumns];
   const lines = [header, ...rows, [], cityColumns, ...cityRows];
   return csvTable(lines);
 }

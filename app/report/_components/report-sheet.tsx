@@ -10,25 +10,13 @@ import { measuredClaims } from "@/lib/lesson/claims";
 import { formatCount } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
+import { Attempts } from "./attempts";
 import { LostWritesByCity } from "./lost-writes";
+import { CheckQuestions, Scores } from "./scores";
 import { SuggestedChallenges } from "./suggested-challenges";
-import { ActsTable, MergeFunctionList } from "./tables";
+import { ActsTable, MergeFunctionList, type ReportAct } from "./tables";
 import { Takeaways } from "./takeaways";
-
-/** Ungraded questions for discussion or written answers. */
-function closingQuestions(acts: ClassReport["acts"]): readonly string[] {
-  if (acts.length > 0 && acts.every(({ does }) => does === "edit"))
-    return [
-      "Which merge rule would you choose for a shared document?",
-      "When does last-write-wins give the better result?",
-      "How could an editor warn you about a wrong merge?",
-    ];
-  return [
-    "Which of these systems would you trust with your money?",
-    `Which one would you use ${acts.some(({ does }) => does === "vote") ? "to count votes" : "for a shopping cart"}?`,
-    "How long would you wait for a write to be safely replicated?",
-  ];
-}
+import { scoresOf } from "./understanding";
 
 function headlineOf(acts: ClassReport["acts"], lost: number): readonly [string, string] {
   if (lost > 0) return [`We lost ${formatCount(lost, unitOf(acts))}.`, "On purpose."];
@@ -99,6 +87,11 @@ export function ReportSheet({
           <ActsTable acts={acts} nameOf={nameOf} />
         </ReportSection>
       )}
+      {report.acts.some(({ attempts }) => attempts?.length) && (
+        <ReportSection title="What the class chose">
+          <Attempts acts={report.acts} />
+        </ReportSection>
+      )}
       {acts.some(({ takeaway }) => takeaway !== undefined) && (
         <ReportSection title="Takeaways">
           <Takeaways acts={acts} nameOf={nameOf} own={mine ?? undefined} />
@@ -129,18 +122,7 @@ export function ReportSheet({
           </ul>
         </ReportSection>
       )}
-      <ReportSection title="Before you go">
-        <ol className="grid gap-x-9 gap-y-8 sheet:grid-cols-3">
-          {closingQuestions(report.acts).map((question) => (
-            <li key={question} className="text-field leading-tight font-semibold tracking-[-0.025em]">
-              <span className="block sheet:min-h-[2.5em]">{question}</span>
-              {/* Ruled lines for answers on the printed page. */}
-              <span aria-hidden="true" className="mt-10 hidden border-b border-outline sheet:block" />
-              <span aria-hidden="true" className="mt-10 hidden border-b border-outline sheet:block" />
-            </li>
-          ))}
-        </ol>
-      </ReportSection>
+      <UnderstandingSections acts={acts} />
       {acts.length > 0 && (
         <ReportSection title="Challenges to try next">
           <SuggestedChallenges acts={acts} />
@@ -150,6 +132,24 @@ export function ReportSheet({
         This page is kept until {formatDate(report.expiresAt)}. Then the lab and everything in it are deleted.
       </p>
     </main>
+  );
+}
+
+function UnderstandingSections({ acts }: { readonly acts: readonly ReportAct[] }) {
+  const scored = acts.filter((act) => Object.values(scoresOf(act)).some((score) => score !== null));
+  return (
+    <>
+      {scored.length > 0 && (
+        <ReportSection title="What the class learnt" aside="share of right answers">
+          <Scores acts={scored} />
+        </ReportSection>
+      )}
+      {acts.some(({ check }) => check) && (
+        <ReportSection title="Check questions">
+          <CheckQuestions acts={acts} />
+        </ReportSection>
+      )}
+    </>
   );
 }
 

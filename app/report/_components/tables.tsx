@@ -4,6 +4,7 @@ import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import type { NameOf } from "@/app/_shared/site/names";
 import { AuthoredText, quotable } from "@/app/_shared/ui/lesson-language";
 import { formatCount } from "@/lib/protocol/format";
+import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { mergeTestCount } from "@/lib/protocol/lab/lesson";
 import { topPredictionsOf } from "./report-csv";
@@ -32,7 +33,7 @@ export function ActsTable({ acts, nameOf }: Props) {
             </span>
             <div>
               <p className="mb-1 text-words">
-                <AuthoredText>{question?.ask}</AuthoredText>
+                <AuthoredText>{question?.ask ?? act.choice?.ask}</AuthoredText>
               </p>
               <TopPrediction act={act} />
             </div>
@@ -63,7 +64,9 @@ export function ActsTable({ acts, nameOf }: Props) {
 function TopPrediction({ act: { question, expected, whyNot = [] } }: { readonly act: ReportAct }) {
   const answers = question?.answers ?? [];
   const top = topPredictionsOf(expected, answers);
-  const wrong = answers.flatMap((answer, i) => (whyNot[i] ? [{ answer, why: whyNot[i] }] : []));
+  const wrong = displayedAnswers({ answers, order: question?.order }).flatMap(({ text: answer, index: i }) =>
+    whyNot[i] ? [{ answer, why: whyNot[i] }] : [],
+  );
   const quote = top.length > 0 && (
     <>
       {top.length > 1 && "A tie: "}

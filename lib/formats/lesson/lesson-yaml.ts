@@ -9,8 +9,9 @@ type LessonYaml = {
   readonly warnings: readonly Problem[];
 };
 
+/** Matches a path without its indexes. */
 const textField =
-  /^\$\.(name|(topics|objectives)\[\d+\]|acts\[\d+\]\.(title|(say|takeaway)\.\w+|(task|predict)\.ask|predict\.(answers|whyNot)\[\d+\]))$/i;
+  /^\$\.(name|opening|(topics|objectives)\[\]|acts\[\]\.(title|(say|takeaway|terms\[\])\.\w+|\w+\.(ask|(answers|whyNot|why)\[\])|choice\.\w+\[\]\.(label|text)))$/i;
 
 /** Parses a lesson's YAML. Text fields keep their spelling: the answers `True` and `1.50` are not `true` and `1.5`. */
 export function parseLessonYaml(text: string): Result<LessonYaml, string> {
@@ -19,7 +20,7 @@ export function parseLessonYaml(text: string): Result<LessonYaml, string> {
   const { document } = parsed.value;
   const warnings: Problem[] = [];
   for (const [path, scalar] of scalarsIn(document.contents, [])) {
-    if (scalar.type !== "PLAIN" || !textField.test(path)) continue;
+    if (scalar.type !== "PLAIN" || !textField.test(path.replaceAll(/\d+/g, ""))) continue;
     if (scalar.source) scalar.value = scalar.source;
     // A deliberate comment usually has a space after its #.
     if (/^\S/.test(scalar.comment ?? ""))

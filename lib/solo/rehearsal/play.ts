@@ -8,6 +8,7 @@ import { createPodWatch, type PodWatch } from "../../history/pod-watch";
 import { must } from "../../kernel/assert";
 import { err, ok, type Result } from "../../kernel/result";
 import { offlineForMs } from "../../lesson/by-hand";
+import { withOption } from "../../lesson/choice";
 import { conduct } from "../../lesson/conductor";
 import type { Formation } from "../../lesson/formation";
 import { asksToPromote } from "../../lesson/operator";
@@ -27,6 +28,7 @@ import { taskOf } from "../../lesson/submissions";
 import { votingOf } from "../../lesson/voting";
 import type { ActResult } from "../../protocol/lab/lesson";
 import { type MeasureName, type Measures, measureNames } from "../../protocol/lab/measures";
+import type { Judged } from "../../protocol/lab/poll";
 import type { PodSnapshot } from "../../protocol/lab/snapshot";
 import type { Report } from "../../protocol/report";
 import { inspectionOf } from "../../runtime/site-inspection";
@@ -64,6 +66,8 @@ type ClassOptions = {
   readonly tapsPerSec?: number;
   /** One-way latency between phones. Default: 2, a quiet classroom LAN. */
   readonly delayMs?: number;
+  /** Which option a choice runs. Default: the first. */
+  readonly option?: number | undefined;
   readonly isBrief?: boolean;
   /** Observes the act on every tick, from the prediction to the result. */
   readonly look?: (state: LessonState, snapshot: () => PodSnapshot) => void;
@@ -75,7 +79,7 @@ export function playAct(
   index: number,
   classOptions: ClassOptions,
 ): Result<PlayedAct, string> {
-  const act = must(lesson.acts[index], "an act of this lesson");
+  const act = actOf(lesson, index, classOptions.option);
   const simulation = simulateAct(lesson, index, classOptions);
   if (!simulation.ok) return simulation;
   const { world, plan, run, figures } = simulation.value;
@@ -114,6 +118,8 @@ export function playAct(
 export type ActTrial = {
   readonly measures: Measures;
   readonly broken: readonly Act["expect"][number][];
+  /** For a choice: the option that ran, and the verdicts that the class would see. */
+  readonly attempt?: { readonly option: number; readonly requirements: Judged };
 };
 
 /** A minimal `playAct`, fast enough for the lesson editor to run a hundred times interactively. */
@@ -122,14 +128,24 @@ export function tryAct(
   index: number,
   classOptions: Omit<ClassOptions, "isBrief">,
 ): Result<ActTrial, string> {
-  const act = must(lesson.acts[index], "an act of this lesson");
+  const act = actOf(lesson, index, classOptions.option);
   const simulation = simulateAct(lesson, index, { ...classOptions, isBrief: true });
   if (!simulation.ok) return simulation;
-  const { world, plan, figures } = simulation.value;
+  const { world, plan, run, figures } = simulation.value;
   const verdicts = judgeAct(act, () => reportOfRun(plan, world, checksIn(act)), figures.measures);
   const broken = act.expect.filter((_, i) => verdicts[i]?.ok === false);
-  return ok({ measures: figures.measures, broken });
+  const { option = 0 } = classOptions;
+  const evidence = { metrics: figures, cluster: world.coordinator.view().cluster };
+  const requirements = act.choice && resultOf({ ...act, picture: null }, run, evidence).requirements;
+  return ok({
+    measures: figures.measures,
+    broken,
+    ...(requirements && { attempt: { option, requirements } }),
+  });
 }
+
+const actOf = ({ acts }: Lesson, index: number, option = 0) =>
+  withOption(must(acts[index], "an act of this lesson"), option);
 
 const checksIn = ({ expect }: Act) => expect.flatMap((each) => ("check" in each ? [each.check] : []));
 
@@ -137,14 +153,21 @@ const checksIn = ({ expect }: Act) => expect.flatMap((each) => ("check" in each 
 function simulateAct(
   lesson: Lesson,
   index: number,
-  { seed, students, tapsPerSec = 1, delayMs = 2, isBrief = false, look }: ClassOptions,
+  { seed, students, tapsPerSec = 1, delayMs = 2, option = 0, isBrief = false, look }: ClassOptions,
 ): Result<
   { readonly world: World; readonly plan: Plan; readonly run: ActRun; readonly figures: ActMetrics },
   string
 > {
-  const act = must(lesson.acts[index], "an act of this lesson");
+  const act = actOf(lesson, index, option);
   const here = seatClass(cities, students);
-  const first = conduct(lesson, lobby, { type: "act", atMs: 0, here, id: act.id, step: "predict" });
+  const first = conduct(lesson, lobby, {
+    type: "act",
+    atMs: 0,
+    here,
+    id: act.id,
+    step: "predict",
+    ...(act.choice && { option }),
+  });
   if (!first.ok) return first;
   const formation = must(first.value.state.run, "an act has begun").formation;
   const plan = planFor(`${lesson.name} ${index + 1}: ${act.title}`, formation, seed, delayMs);

@@ -8,7 +8,7 @@ import { ReportSheet } from "../../../../app/report/_components/report-sheet";
 import { measuredClaims } from "../../../../lib/lesson/claims";
 import type { ActResult } from "../../../../lib/protocol/lab/lesson";
 import { aResult } from "../../../pictures/lab-builders";
-import { aReport } from "../../../pictures/report-states";
+import { aReport, reportWithPolls } from "../../../pictures/report-states";
 import { site } from "../../../pictures/seat-fixtures";
 
 const acts = aReport.acts.filter(isPlayed);
@@ -96,4 +96,40 @@ test("a student's votes are reported separately from background traffic", () => 
   expect(reportText("vote")).not.toMatch(/background/i);
   const csv = csvOf({ ...aReport, cities: aReport.cities.map((city) => ({ ...city, deeds })) });
   expect(csv).toMatch(/Tokyo,student,[^,]*,4,1,1,0\r\nTokyo,background,[^,]*,6,2,1,0/);
+});
+
+function textOf(report: typeof aReport): string {
+  const sheet = createElement(ReportSheet, {
+    report,
+    mine: null,
+    onSelectCity: () => undefined,
+    actions: null,
+  });
+  return renderToStaticMarkup(sheet).replace(/<[^>]+>/g, "");
+}
+
+test("the page and the CSV give each vote's share, the idea to repeat and every attempt", () => {
+  const text = textOf(reportWithPolls);
+  expect(text.match(/Worth repeating: [^.]+/g)).toEqual(["Worth repeating: Asynchronous replication"]);
+  expect(text).toContain("Asynchronous replication14% of 1429% of 1450% of 12");
+  expect(text).toMatch(/A\. About 3,000 \(chosen by 5\).*B\. About 200 \(right, chosen by 6\)/);
+  expect(text).toContain(
+    "Attempt 1: “Asynchronous”, chosen by 9 of 14, failed.Attempt 2: “Synchronous”, passed.",
+  );
+  const [, , checked, chosen] = csvOf(reportWithPolls).split("\r\n");
+  expect(checked).toMatch(/,14,29,50,How many saved writes are lost\?,12,Asynchronous replication,$/);
+  expect(chosen).toMatch(/,43,,,,,,Asynchronous: failed \(Lose no saved vote\) \/ Synchronous: passed$/);
+});
+
+test("predictions decide what to repeat only if nobody answered a check", () => {
+  const withCheck = (counts: number[]) =>
+    textOf({
+      ...aReport,
+      acts: reportWithPolls.acts.map((act) => ({ ...act, check: act.check && { ...act.check, counts } })),
+    });
+  expect(withCheck([1, 7, 2])).toContain("Nothing to repeat");
+  expect(withCheck([0, 0, 0])).toMatch(/Worth repeating: Last-write-wins[^.]*\. 21% predicted it/);
+  expect(
+    textOf({ ...aReport, acts: acts.map((act) => ({ ...act, result: { ...act.result, truth: null } })) }),
+  ).not.toContain("What the class learnt");
 });

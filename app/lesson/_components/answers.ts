@@ -1,0 +1,88 @@
+import type { Act, Prediction } from "@/lib/lesson/schema";
+import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
+import { type Control, maxTextChars, maxTitleChars } from "./phrase";
+
+type Question = Pick<Prediction, "ask" | "answers" | "order">;
+
+const maxAnswers = 4;
+const minAnswers = 2;
+
+/** `apply` also updates whatever else the question keeps for each answer. `removed` is an index in the file. */
+type QuestionEditor = {
+  readonly apply: (question: Question, removed?: number) => Act;
+  /** An answer that cannot be removed. */
+  readonly required?: number;
+  readonly noteOn?: (index: number) => string | undefined;
+};
+
+/** The fields that predictions and checks share. Moving an answer changes only `order`, so indexes keep their meaning. */
+export function questionControls(
+  { ask, answers, order }: Question,
+  { apply, required, noteOn }: QuestionEditor,
+): readonly Control[] {
+  const question = { ask, answers, ...(order && { order }) };
+  const shown = displayedAnswers(question);
+  const moves = shown.slice(1).map(({ index, letter }, above) => ({
+    text: `Move ${letter} up`,
+    act: apply({
+      ...question,
+      order: shown
+        .map((each) => each.index)
+        .toSpliced(above + 1, 1)
+        .toSpliced(above, 0, index),
+    }),
+  }));
+  const removals = shown
+    .filter(({ index }) => index !== required)
+    .map(({ index, letter }) => ({
+      text: `Remove ${letter}`,
+      act: apply(withoutAnswer(question, index), index),
+    }));
+  const addition = {
+    text: "Add an answer",
+    act: apply({
+      ask,
+      answers: [...answers, "Something else"],
+      ...(order && { order: [...order, answers.length] }),
+    }),
+  };
+  return [
+    {
+      kind: "text",
+      label: "Question",
+      value: ask,
+      maxLength: maxTextChars,
+      change: (text) => apply({ ...question, ask: text }),
+    },
+    ...shown.map(
+      ({ index, letter, text }): Control => ({
+        kind: "text",
+        label: `Answer ${letter}`,
+        value: text,
+        maxLength: maxTitleChars,
+        note: noteOn?.(index),
+        change: (typed) => apply({ ...question, answers: answers.with(index, typed) }),
+      }),
+    ),
+    {
+      kind: "buttons",
+      staysOpen: true,
+      buttons: [
+        ...(answers.length < maxAnswers ? [addition] : []),
+        ...moves,
+        ...(answers.length > minAnswers ? removals : []),
+      ],
+    },
+  ];
+}
+
+function withoutAnswer({ ask, answers, order }: Question, removed: number): Question {
+  return {
+    ask,
+    answers: without(answers, removed),
+    ...(order && { order: order.filter((i) => i !== removed).map((i) => (i > removed ? i - 1 : i)) }),
+  };
+}
+
+export const without = <Item>(items: readonly Item[], removed: number | undefined) =>
+  items.filter((_, i) => i !== removed);
