@@ -81,3 +81,8 @@ const texts: Readonly<Record<Blocker, { readonly status: string; readonly say: s
 export function describeBlocker(blocker: Blocker): (typeof texts)[Blocker] {
   return texts[blocker];
 }
+
+/** Nobody is told to vote while a button may be closed. */
+export function shownBlocker({ blockedBy, voting }: PlayingRun): Blocker | null {
+  return voting.is === "waiting" || voting.is === "extended" ? blockedBy : null;
+}

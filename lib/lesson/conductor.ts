@@ -3,9 +3,11 @@ import { err, ok, type Result } from "../kernel/result";
 import { assistStudent } from "./by-hand";
 import { applyDecision } from "./operator";
 import { fastForward, ifPlaying, postpone, startExplaining, startPlaying, withDeviation } from "./phases";
+import { isChoosing, openSecondVote, polledIn, recordVote, withdrawPrediction } from "./polls";
 import { endRun, finishedRunOf, shownRun, updateRun } from "./runs";
 import type { Lesson } from "./schema";
-import { regroup, startRun } from "./start-run";
+import { showSlide, showTakeaway } from "./slides";
+import { regroup, runOption, startRun } from "./start-run";
 import {
   type ActRun,
   type LessonEvent,
@@ -51,7 +53,7 @@ function transition(
     case "review": {
       // An experiment cannot go on behind another act's result.
       const kept = state.run?.step === "predict" ? state : endRun(state);
-      return ok({ ...kept, review: { round: event.round, showsTakeaway: false } });
+      return ok({ ...kept, slide: null, review: { round: event.round, showsTakeaway: false } });
     }
     case "regroup":
       return ok(regroup(lesson, state, event));
@@ -60,7 +62,14 @@ function transition(
     case "approveText":
       return ok({ ...state, approvedText: [...new Set([...(state.approvedText ?? []), ...event.ids])] });
     case "answer":
-      return ok(recordPrediction(lesson, state, event));
+    case "pick":
+      return recordVote(lesson, state, event);
+    case "discuss":
+      return openSecondVote(lesson, state);
+    case "closeChoice":
+      return closeChoice(lesson, resumeClock(state, event.atMs), event);
+    case "slide":
+      return showSlide(lesson, state, event.show);
     case "left":
       return ok(withdrawPrediction(lesson, state, event.seat));
     case "tried":
@@ -92,7 +101,10 @@ export function interpret(lesson: Lesson, state: LessonState, event: LessonEvent
   if (event.type === "next") return { ...event, isExact: true };
   if (event.type === "skip" && isAtEnd) return { ...event, type: "next" };
   if (event.type === "back" && isAtEnd) return reviewOf(lesson.acts.length - 1);
-  if (event.type === "back" && shown?.step === "predict") return reviewOf(shown.index - 1);
+  if (event.type === "back" && shown?.step === "predict" && shown.option === undefined) {
+    const isChoosingAgain = lesson.acts[shown.index]?.choice && finishedRunOf(state, shown.index);
+    return reviewOf(isChoosingAgain ? shown.index : shown.index - 1);
+  }
   if (event.type === "act" && event.step === "explain")
     return reviewOf(lesson.acts.findIndex(({ id }) => id === event.id));
   return event;
@@ -113,7 +125,10 @@ function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">):
   if (run === null) return state.isOver ? ok(state) : nextAct(lesson, state, event);
   const { atMs, isExact } = event;
   if (!isExact && hasJustAdvanced(run, atMs)) return ok(state);
-  const to = (after: ActRun) => ok({ ...state, run: after });
+  const polled = polledIn(lesson, state);
+  if (polled !== null && isChoosing(polled) && !event.isSwitched)
+    return runOption(lesson, polled, { ...event, mayKeepPod: true }, "break");
+  const to = (after: ActRun) => ok({ ...state, run: after, slide: null });
   switch (run.step) {
     case "predict":
       // A merge exercise has no break step, because its test cases contain the faults.
@@ -141,50 +156,28 @@ function hasJustAdvanced(run: ActRun, atMs: number): boolean {
 /** After a review, that may be the act whose prediction is still open. */
 function nextAct(lesson: Lesson, state: LessonState, event: LessonEventOf<"next" | "skip">): Transition {
   const index = (shownRun(state)?.index ?? -1) + 1;
-  return state.run?.index === index
-    ? ok({ ...state, review: null })
-    : startRun(lesson, state, event, index, "predict");
+  if (state.run?.index === index) return ok({ ...state, review: null, slide: null });
+  const started = startRun(lesson, state, event, index, "predict");
+  const showsTerms = event.type === "next" && event.showTerms && lesson.acts[index]?.terms?.length;
+  return started.ok && showsTerms ? showSlide(lesson, started.value, "terms") : started;
 }
 
-function showTakeaway(lesson: Lesson, state: LessonState, showsTakeaway: boolean): Transition {
-  const run = shownRun(state);
-  if (run?.step !== "explain") return err("The takeaway comes after an act's result.");
-  if (lesson.acts[run.index]?.takeaway === undefined) return err("This act has no takeaway.");
-  return state.review === null
-    ? ok({ ...state, run: { ...run, showsTakeaway } })
-    : ok({ ...state, review: { ...state.review, showsTakeaway } });
+/** The teacher can name another option for as long as the class is predicting. */
+function closeChoice(lesson: Lesson, state: LessonState, event: LessonEventOf<"closeChoice">): Transition {
+  const polled = polledIn(lesson, state);
+  if (polled?.run.step !== "predict" || polled.act.choice === undefined) return err("No choice is open.");
+  return runOption(lesson, polled, event, polled.act.predict === null ? "break" : "predict");
 }
 
 function back(lesson: Lesson, state: LessonState, event: LessonEventOf<"back">): Transition {
   const run = shownRun(state);
   if (run === null)
-    return state.isOver ? startRun(lesson, state, event, lesson.acts.length - 1, "explain") : ok(state);
-  if (run.step !== "predict") return startRun(lesson, state, event, run.index, "predict");
+    return state.isOver
+      ? startRun(lesson, state, event, lesson.acts.length - 1, "explain")
+      : showSlide(lesson, state, null);
+  if (run.step !== "predict" || run.option !== undefined)
+    return startRun(lesson, state, event, run.index, "predict");
   return run.index > 0 ? startRun(lesson, state, event, run.index - 1, "explain") : ok(endRun(state));
-}
-
-/** Predictions can be submitted and changed until the break step. */
-function recordPrediction(
-  lesson: Lesson,
-  state: LessonState,
-  { seat, index }: LessonEventOf<"answer">,
-): LessonState {
-  const act = lesson.acts[state.run?.index ?? -1];
-  if (act === undefined || state.run?.step !== "predict") return state;
-  const before = state.answers[act.id] ?? {};
-  const isValidChange = index < (act.predict?.answers.length ?? 0) && before[seat] !== index;
-  return isValidChange
-    ? { ...state, answers: { ...state.answers, [act.id]: { ...before, [seat]: index } } }
-    : state;
-}
-
-/** Replays a `left` event, so that a stored lesson keeps the prediction counts that its class saw. */
-function withdrawPrediction(lesson: Lesson, state: LessonState, seat: string): LessonState {
-  const act = lesson.acts[state.run?.index ?? -1];
-  const before = act === undefined ? undefined : state.answers[act.id];
-  if (act === undefined || state.run?.step !== "predict" || before?.[seat] === undefined) return state;
-  const { [seat]: _, ...others } = before;
-  return { ...state, answers: { ...state.answers, [act.id]: others } };
 }
 
 /** Stores a seat's latest merge function, except that a failing one never replaces a passing one. */

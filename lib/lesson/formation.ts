@@ -3,6 +3,7 @@ import type { Cluster } from "../protocol/cluster";
 import type { SiteId } from "../protocol/ids";
 import { resolveCluster } from "../scenario/cluster";
 import { membershipProblem } from "../scenario/combinations";
+import { withOption } from "./choice";
 import { type GlobePoint, nearest, spreadOut } from "./distance";
 import type { Act, Lesson } from "./schema";
 import { maxSitesFor, minSitesFor, resolveSizes } from "./sizes";
@@ -89,7 +90,13 @@ export function citiesMeantFor({ cities = 0, task }: Act): number {
 
 /** The smallest class in which every act runs at the size that it was written for. */
 export function citiesWantedBy({ acts }: Lesson): number {
-  return Math.max(...acts.map((act) => Math.max(citiesMeantFor(act), sitesNeededFor(act) ?? 0)));
+  return Math.max(...acts.map(citiesWantedFor));
+}
+
+/** The same for one act, whichever option the class chooses. */
+export function citiesWantedFor(act: Act): number {
+  const variants = [act, ...(act.choice?.options ?? []).map((_, option) => withOption(act, option))];
+  return Math.max(citiesMeantFor(act), ...variants.map((each) => sitesNeededFor(each) ?? 0));
 }
 
 function cascadeOf([, upstream, ...downstream]: readonly SiteId[]): Pick<Cluster, "upstream"> {

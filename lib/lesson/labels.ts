@@ -3,18 +3,18 @@ import { unreachable } from "../kernel/assert";
 import type { SessionId } from "../protocol/ids";
 import { isOperatorVerb } from "../protocol/lab/hand-step";
 import type { HandStep } from "../protocol/lab/lesson";
+import { actOf } from "./runs";
 import { type Act, type BreakVerb, isByHand, type Lesson, type PlacedVerb } from "./schema";
 import type { ActRun, LessonState } from "./state";
-import { isTakeawayNext } from "./state";
 import { modeOf } from "./submissions";
 import { tasks } from "./tasks";
 
-/** The label of the teacher's Next button. */
+/** Says what `next` will do. */
 export function nextButtonLabel(
   lesson: Lesson,
   { run, isOver }: Pick<LessonState, "run" | "isOver">,
 ): string {
-  const act = lesson.acts[run?.index ?? -1];
+  const act = actOf(lesson, run);
   if (run === null || act === undefined) return isOver ? "The lesson is over" : startActLabel(lesson, 0);
   switch (run.step) {
     case "predict":
@@ -29,7 +29,7 @@ export function nextButtonLabel(
     case "see":
       return act.heal && act.break.length > 0 ? "Heal and show the result" : "Show the result";
     case "explain":
-      return isTakeawayNext(act, run) ? "Show the takeaway" : startActLabel(lesson, run.index + 1);
+      return startActLabel(lesson, run.index + 1);
     default:
       return unreachable(run);
   }

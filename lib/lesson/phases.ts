@@ -57,6 +57,7 @@ export function startExplaining(run: ActRun, atMs: number): ExplainingRun {
   return {
     ...setting,
     ...outcome,
+    option: run.option,
     step: "explain",
     sinceMs: atMs,
     autoAdvancedAtMs: null,

@@ -10,6 +10,7 @@ import { cityOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import type { ActResult } from "../protocol/lab/lesson";
 import { isBackground } from "../protocol/seat-name";
+import { withOption } from "./choice";
 import { pictureOf } from "./defaults";
 import { offeredInsertions } from "./edits";
 import type { Act } from "./schema";
@@ -35,7 +36,8 @@ type Evidence = {
 /** A cold standby receives the log only at each archive interval. */
 const notArchived = "Saved after the last log archive";
 
-export function resultOf(act: Act, run: ActRun, evidence: Evidence): ActResult {
+export function resultOf(written: Act, run: ActRun, evidence: Evidence): ActResult {
+  const act = withOption(written, run.option);
   const { cluster, missing = [], returned = [], merged = run.result?.merged } = evidence;
   const shown = returned.length > 0 ? run.result : null;
   const metrics = shown === null ? evidence.metrics : withTimesOf(shown, evidence.metrics);
@@ -48,7 +50,10 @@ export function resultOf(act: Act, run: ActRun, evidence: Evidence): ActResult {
   const result = {
     ...metrics.result,
     // An act's expectations apply only to its original system.
-    ...verdictOf(switched ? { ...act, expect: [] } : act, run, { ...metrics, cluster }),
+    ...verdictOf(switched ? { ...act, expect: [] } : act, switched ? { ...run, option: undefined } : run, {
+      ...metrics,
+      cluster,
+    }),
     ...(switched && { system: chosenSystem(switched) }),
     ...(merged && { merged }),
     ...(sentence && { sentence }),

@@ -1,8 +1,9 @@
 /** Finds and updates the records of a lesson's runs. */
 
 import type { PodId, SiteId } from "../protocol/ids";
+import { withOption } from "./choice";
 import { startExplaining } from "./phases";
-import type { Lesson } from "./schema";
+import type { Act, Lesson } from "./schema";
 import type { ActRun, LessonState, PlayedStep } from "./state";
 
 /** Every run, oldest first. */
@@ -32,17 +33,14 @@ export function shownRun({ run, past, review }: LessonState): ActRun | null {
   return reviewed === undefined ? run : { ...startExplaining(reviewed, reviewed.sinceMs), ...review };
 }
 
-/** Names the step on screen. The name changes whenever Next would do something else. */
-export function positionOf({ acts }: Lesson, state: LessonState): string {
-  const run = shownRun(state);
-  if (run === null) return state.isOver ? "end" : "lobby";
-  const position = `${acts[run.index]?.id}/${run.step}`;
-  if (run.step === "break") return `${position}/${run.done}${run.manualStep === null ? "" : "/asked"}`;
-  return run.step === "explain" && run.showsTakeaway ? `${position}/takeaway` : position;
+/** A run's act, with the option that it runs. */
+export function actOf({ acts }: Lesson, run: ActRun | null | undefined): Act | undefined {
+  const act = run ? acts[run.index] : undefined;
+  return act && withOption(act, run?.option);
 }
 
 export function endRun(state: LessonState): LessonState {
-  return { ...state, run: null, past: runsOf(state), review: null };
+  return { ...state, run: null, past: runsOf(state), review: null, slide: null };
 }
 
 export function updateRun(state: LessonState, round: number, change: (run: ActRun) => ActRun): LessonState {

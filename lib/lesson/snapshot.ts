@@ -2,22 +2,20 @@ import { besideEarlier } from "../history/mechanisms/latency";
 import type { Cluster } from "../protocol/cluster";
 import { formatCount } from "../protocol/format";
 import type { SeatId } from "../protocol/ids";
-import type { ActSnapshot, Blocker, HandStep, LessonSnapshot } from "../protocol/lab/lesson";
-import type { TeacherSnapshot } from "../protocol/lab/teacher";
-import { expectedAnswers } from "./answers";
-import { unapprovedIn, withoutUnapproved } from "./approval";
-import { describeBlocker } from "./blockers";
+import type { ActSnapshot, LessonSnapshot } from "../protocol/lab/lesson";
+import { withoutUnapproved } from "./approval";
+import { describeBlocker, shownBlocker } from "./blockers";
 import { deadlineOf, heldOffline, offlineForMs } from "./by-hand";
+import { withOption } from "./choice";
 import { figuresOf } from "./defaults";
-import { citiesIn, citiesMeantFor } from "./formation";
 import { headlineOf } from "./headline";
-import { describeUpcomingFault, nextButtonLabel, scriptBeforeFault } from "./labels";
-import { describeDecision } from "./operator";
 import { ifPlaying } from "./phases";
-import { positionOf, shownResultOf, shownRun } from "./runs";
+import { publicChoice, publicPolls } from "./poll-snapshot";
+import { countsIn, firstVoteIn } from "./polls";
+import { actOf, shownResultOf, shownRun } from "./runs";
 import { type Act, type Gate, type Lesson, languageOf } from "./schema";
-import { type ActRun, isTakeawayNext, type LessonState, type PlayingRun, type Progress } from "./state";
-import { exerciseActFor, functionsIn, solvedBy, taskOf } from "./submissions";
+import type { ActRun, LessonState, PlayingRun, Progress } from "./state";
+import { solvedBy, taskOf } from "./submissions";
 import { actSystemLabel, chosenSystem } from "./system-label";
 import { isGateUnreachable, nextTransitionAt, writesSinceLastStep } from "./tick";
 import { votingOf } from "./voting";
@@ -34,7 +32,7 @@ export function lessonSnapshot(
   },
 ): LessonSnapshot {
   const run = shownRun(state);
-  const act = lesson.acts[run?.index ?? -1];
+  const act = actOf(lesson, run);
   const lang = languageOf(lesson);
   const playing = ifPlaying(run);
   const isStopped = state.stoppedAtMs !== null;
@@ -45,6 +43,8 @@ export function lessonSnapshot(
     name: lesson.name,
     ...(lang !== undefined && { lang }),
     minutes: lesson.minutes,
+    ...(lesson.opening !== undefined && { opening: lesson.opening }),
+    ...(state.slide !== null && { slide: state.slide }),
     acts: lesson.acts.map((each, index) => ({
       ...actSnapshot(lesson, each, index, state),
       ...(now.switched && index === state.run?.index && { system: chosenSystem(now.switched).words }),
@@ -59,14 +59,12 @@ export function lessonSnapshot(
             round: run.round,
             ...(state.review !== null && { isReview: true }),
             sinceMs: Math.max(0, run.sinceMs - run.startedAtMs),
-            ...(run.step === "explain" && run.showsTakeaway && { showsTakeaway: true }),
+            ...(run.step === "explain" &&
+              run.showsTakeaway &&
+              state.slide === null && { showsTakeaway: true }),
             task: taskOf(act),
-            question: act.predict && {
-              ask: act.predict.ask,
-              answers: [...act.predict.answers],
-              soon: describeUpcomingFault(act),
-            },
-            answered: Object.keys(state.answers[act.id] ?? {}).length,
+            ...publicPolls({ state, act, run }),
+            ...(state.slide === "terms" && { terms: act.terms }),
             ...(act.task.do === "merge" && {
               solved: solvedBy(state, act.id).filter((seat) => now.isHere?.(seat) ?? true).length,
             }),
@@ -81,11 +79,6 @@ export function lessonSnapshot(
           },
     isOver: state.isOver && run === null,
   };
-}
-
-/** Nobody is told to vote while a button may be closed. */
-function shownBlocker({ blockedBy, voting }: PlayingRun): Blocker | null {
-  return voting.is === "waiting" || voting.is === "extended" ? blockedBy : null;
 }
 
 /** The snapshot fields for faults that students cause themselves, by closing their tab or going offline. */
@@ -114,94 +107,14 @@ function goesOnMs(act: Act, run: PlayingRun, progress: Progress | null): number 
   return atMs === null ? null : atMs - run.startedAtMs;
 }
 
-/**
- * The teacher-only state. It includes the prediction counts, which the class sees only after the result. The caller
- * adds the inactive students.
- */
-export function teacherSnapshot(lesson: Lesson, state: LessonState): Omit<TeacherSnapshot, "quiet"> {
-  const { isOver } = state;
-  const run = shownRun(state);
-  const act = lesson.acts[run?.index ?? -1];
-  const source = exerciseActFor(lesson, act);
-  const lobbyScript = isOver
-    ? "That is all for today. You can open the report from your phone."
-    : "Open the address on the projector. Your phone becomes a city.";
-  return {
-    say: run === null || act === undefined ? lobbyScript : teacherScript(act, run),
-    next: nextButtonLabel(lesson, { run, isOver }),
-    position: positionOf(lesson, state),
-    ...(run !== null && act !== undefined && isTakeawayNext(act, run) && { isTakeawayNext: true }),
-    counts: act === undefined ? [] : countsOf(act, state),
-    ...(source !== null && { functions: [...functionsIn(state, source.id)] }),
-    ...(run?.step === "predict" &&
-      citiesIn(run.formation) < (act ? citiesMeantFor(act) : 0) && { meantFor: act?.cities }),
-    isStopped: state.stoppedAtMs !== null,
-    ...(run?.step === "explain" && act && previewOf(act, state, run.index)),
-  };
-}
-
-function previewOf(act: Act, state: LessonState, index: number): Partial<TeacherSnapshot> {
-  const result = shownResultOf(state, index)?.result;
-  if (result?.sentence === undefined) return {};
-  const { lww, crdt, winner } = result.sentence;
-  const unapproved = unapprovedIn(act, result, state);
-  return {
-    preview: { merge: { lww, crdt, winner }, unapproved },
-    ...(unapproved.length > 0 && {
-      next: "Show the typed words",
-      say: "Some of you typed your own words. Let me read them first.",
-    }),
-  };
-}
-
-const requests: Readonly<Record<HandStep["do"], string>> = {
-  crash: "If your phone tells you to close the tab, close it now. Everybody else, keep yours open.",
-  isolate: "If your phone tells you to go offline, turn off Wi-Fi and mobile data. Keep the page open.",
-  restart: "If you closed your tab, scan the code again. You get the same city and the same disk.",
-  heal: "If you are offline, reconnect now.",
-  promote: "One of you is on call: look at your phone. Compare the replicas’ logs, and promote one.",
-  op: "If your phone asks you for a value, choose your own, and save it.",
-  resolve: "One of you has to resolve the conflict. Read out the versions on your phone, and decide.",
-};
-
-function teacherScript(act: Act, run: ActRun): string {
-  if (run.step === "predict") return act.say.predict;
-  if (run.step !== "explain") return scriptWhilePlaying(act, run);
-  const { result, showsTakeaway } = run;
-  if (showsTakeaway && act.takeaway !== undefined) return act.takeaway.text;
-  if (result === null && run.isPlayed)
-    return "The sites are reporting what happened. The result is on its way.";
-  if (result?.inconclusive !== undefined)
-    return "This run cannot tell us who was right. Shall we run it again?";
-  // The script's explanation describes the planned outcome, and must not be read out over another one.
-  if (result?.isStillDown === true && result.missing !== undefined)
-    return "Nobody can write yet: we are still waiting for a site to come back.";
-  if (result?.truth != null && result.system === undefined && !expectedAnswers(act).includes(result.truth))
-    return "This run turned out differently from the plan. Look at the figures: what did we do differently?";
-  return [describeDecision(run), act.say.explain].filter(Boolean).join(" ");
-}
-
-function scriptWhilePlaying(act: Act, run: PlayingRun): string {
-  const blocker = shownBlocker(run);
-  if (blocker !== null) return describeBlocker(blocker).say;
-  if (run.manualStep !== null) return requests[run.manualStep.do];
-  return scriptBeforeFault(act, run) ?? act.say[scriptStepOf(act, run)];
-}
-
-/**
- * The step whose script applies. The `see` script assumes that every fault has been injected, so the `break` script
- * stays until then, even if the teacher has moved on.
- */
-function scriptStepOf({ break: lines }: Act, { step, done, voting }: PlayingRun): ActRun["step"] {
-  return done < lines.length || voting.is === "opening" ? "break" : step;
-}
-
-function actSnapshot({ acts }: Lesson, act: Act, index: number, state: LessonState): ActSnapshot {
+function actSnapshot({ acts }: Lesson, written: Act, index: number, state: LessonState): ActSnapshot {
   const shown = shownRun(state);
-  const measured = shownResultOf(state, index)?.result ?? null;
+  const run = shownResultOf(state, index);
+  const act = withOption(written, run?.option);
+  const measured = run?.result ?? null;
   const result = measured && withoutUnapproved(act, measured, state);
   const isExplained = shown?.index === index ? shown.step === "explain" : result !== null;
-  const isRevealed = isExplained && result !== null && result.truth !== null;
+  const isRevealed = run !== undefined && isExplained && result !== null && result.truth !== null;
   const earlier = shownResultOf(
     state,
     acts.findIndex(({ id }) => id === act.compareWith),
@@ -214,7 +127,11 @@ function actSnapshot({ acts }: Lesson, act: Act, index: number, state: LessonSta
     id: act.id,
     title: act.title,
     minutes: act.minutes,
-    system: result?.system?.words ?? actSystemLabel(act.cluster, act.runs),
+    system:
+      result?.system?.words ??
+      (act.choice && run?.option === undefined
+        ? "Chosen by the class"
+        : actSystemLabel(act.cluster, act.runs)),
     shows: act.result,
     ...(act.picture && { picture: act.picture }),
     asks: act.predict?.truth.metric ?? null,
@@ -224,7 +141,10 @@ function actSnapshot({ acts }: Lesson, act: Act, index: number, state: LessonSta
     result: result?.mechanism ? { ...result, mechanism: besideEarlier(result.mechanism, earlier) } : result,
     ...(headline && { headline }),
     ...(withholdsCrdt && { withholdsCrdt }),
-    expected: isRevealed ? countsOf(act, state) : null,
+    expected: isRevealed ? countsIn({ state, act, run }, "revote") : null,
+    ...(isRevealed && firstVoteIn({ state, act, run })),
+    ...publicChoice(state, act, index),
+    ...(act.optional && { optional: true }),
     ...(act.predict && answer !== undefined && { solution: { ask: act.predict.ask, answer } }),
     ...(whyNot !== null && { whyNot }),
     ...(isExplained && act.takeaway !== undefined && { takeaway: act.takeaway }),
@@ -240,11 +160,6 @@ function reasonsIn({ predict }: Act, truth: number | null): string[] | null {
   if (whyNot === undefined || truth === null) return null;
   if (whyNot[truth] && whyNot.includes("")) return null;
   return whyNot.map((why, answer) => (answer === truth ? "" : why));
-}
-
-export function countsOf({ id, predict }: Act, { answers }: LessonState): number[] {
-  const given = Object.values(answers[id] ?? {});
-  return (predict?.answers ?? []).map((_, index) => given.filter((each) => each === index).length);
 }
 
 function isForming(run: ActRun, progress: Progress | null): boolean {

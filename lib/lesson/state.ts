@@ -11,6 +11,7 @@ import {
   type MergeAttempt,
   mergeAttemptSchema,
 } from "../protocol/lab/lesson";
+import { type Slide, slideSchema } from "../protocol/lab/poll";
 import type { Verb } from "../protocol/verb";
 import type { Formation } from "./formation";
 import type { ResolvedPlaceholders } from "./placeholders";
@@ -87,6 +88,9 @@ const cityCounts = z.record(z.string(), count);
 const talliesSchema = z.object({ savedBy: cityCounts, savedByStudents: cityCounts });
 export type Tallies = z.infer<typeof talliesSchema>;
 
+/** A vote that names an `act` or a `poll` counts only there. */
+const vote = { seat: seatIdSchema, index: count, act: z.optional(z.string()), poll: z.optional(z.string()) };
+
 /**
  * The lesson state is a pure fold of these events. `atMs` is on a clock that survives restarts. Events that change
  * nothing, such as most ticks, need not be stored. Stored logs are replayed, so an event must keep its meaning: new
@@ -94,12 +98,30 @@ export type Tallies = z.infer<typeof talliesSchema>;
  */
 export const lessonEventSchema = z.discriminatedUnion("type", [
   /** Logs up to format 4 may lack `isExact`. Such a Next is ignored just after an automatic step. */
-  z.object({ type: z.literal("next"), atMs, here, isExact: z.optional(z.literal(true)) }),
+  z.object({
+    type: z.literal("next"),
+    atMs,
+    here,
+    isExact: z.optional(z.literal(true)),
+    showTerms: z.optional(z.boolean()),
+    /** The teacher has switched the pod's system, which overrules an open choice. */
+    isSwitched: z.optional(z.literal(true)),
+  }),
   /** Returns to this act's prediction step or, from there, to the end of the previous act. */
   z.object({ type: z.literal("back"), atMs, here }),
   /** Skips the rest of this act. */
   z.object({ type: z.literal("skip"), atMs, here }),
-  z.object({ type: z.literal("act"), atMs, here, id: z.string(), step: actStepSchema }),
+  z.object({
+    type: z.literal("act"),
+    atMs,
+    here,
+    id: z.string(),
+    step: actStepSchema,
+    option: z.optional(count),
+  }),
+  z.object({ type: z.literal("closeChoice"), atMs, here, option: z.optional(count) }),
+  z.object({ type: z.literal("discuss") }),
+  z.object({ type: z.literal("slide"), show: z.nullable(slideSchema) }),
   /** Shows the result of a finished run again. */
   z.object({ type: z.literal("review"), round: count }),
   /** Forms the cluster again from those who are awake. `cluster` is the system that the teacher switched to. */
@@ -107,7 +129,8 @@ export const lessonEventSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("takeaway"), show: z.boolean() }),
   z.object({ type: z.literal("approveText"), ids: z.array(z.string()) }),
   z.object({ type: z.literal("tick"), atMs, progress: progressSchema }),
-  z.object({ type: z.literal("answer"), seat: seatIdSchema, index: count }),
+  z.object({ type: z.literal("answer"), ...vote }),
+  z.object({ type: z.literal("pick"), ...vote }),
   /** Withdraws a seat's prediction. Only in logs of format 2 and earlier. */
   z.object({ type: z.literal("left"), seat: seatIdSchema }),
   /** A student asks the lab to carry out a `byHand` step for them. */
@@ -175,6 +198,8 @@ export type RunRecord = {
   readonly formation: Formation;
   /** The formation has the teacher's choice of system in place of the act's. */
   readonly isSwitched: boolean;
+  /** The option of the act's choice that it runs. */
+  readonly option?: number | undefined;
   readonly sites: ClassCities;
   readonly hasTraffic: boolean;
   /** The steps of the script that have begun, and how many of them are complete. */
@@ -236,6 +261,9 @@ export type ExplainingRun = RunRecord & {
 /** One run of an act. `phases.ts` has the transitions, and `SPEC.md` their rules. */
 export type ActRun = PredictingRun | PlayingRun | ExplainingRun;
 
+/** The chosen index, by seat. */
+export type Votes = Readonly<Record<string, number>>;
+
 /** A class's progress through a lesson, as plain data. */
 export type LessonState = {
   /** The only run whose pod is open. Null in the lobby and after the last act. */
@@ -246,8 +274,12 @@ export type LessonState = {
   readonly review: Pick<ExplainingRun, "round" | "showsTakeaway"> | null;
   readonly isOver: boolean;
   readonly rounds: number;
-  /** The predicted answer's index, by act and seat. */
-  readonly answers: Readonly<Record<string, Readonly<Record<string, number>>>>;
+  /** The slide that covers the current step's own screen. */
+  readonly slide: Slide | null;
+  /** `polls.ts` makes the keys. */
+  readonly polls: Readonly<Record<string, Votes | undefined>>;
+  /** The acts whose check question has been answered and revealed. */
+  readonly finalChecks: readonly string[];
   /** The latest passing merge function, or else the latest attempt, by act and seat. */
   readonly written: Readonly<Record<string, Readonly<Record<string, MergeAttempt>>>>;
   /** The teacher's chosen merge function, by the act in which it was written. */
@@ -265,7 +297,9 @@ export const lobby: LessonState = {
   review: null,
   isOver: false,
   rounds: 0,
-  answers: {},
+  slide: null,
+  polls: {},
+  finalChecks: [],
   written: {},
   chosen: {},
   stoppedAtMs: null,

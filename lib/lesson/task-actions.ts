@@ -1,5 +1,6 @@
 import type { SiteId } from "../protocol/ids";
 import type { ActQuestion, ActStep, ActTask } from "../protocol/lab/lesson";
+import type { Poll } from "../protocol/lab/poll";
 import type { SeatPod } from "../protocol/lab/seat-snapshot";
 import { isVotingOpen, type Voting } from "../protocol/lab/voting";
 import type { Operation, Outcome } from "../protocol/operation";
@@ -50,14 +51,15 @@ export function exclusiveItemIn(pod: Pick<SeatPod, "sides" | "sites"> | null, si
   return exclusiveItemOf(pod?.sides.map(({ cities }) => cities.filter(isSite)) ?? [], site);
 }
 
-/** The task is closed during a prediction, outside a voting window and once the experiment is over. */
+/** The task is closed during a choice or a prediction, outside a voting window and once the experiment is over. */
 export function isTaskOpen(act: {
   readonly step: ActStep;
   readonly question: ActQuestion | null;
+  readonly poll?: Poll | undefined;
   readonly voting?: Pick<Voting, "is"> | undefined;
 }): boolean {
   if (act.voting !== undefined) return isVotingOpen(act.voting);
-  return act.step !== "explain" && (act.step !== "predict" || act.question === null);
+  return act.step !== "explain" && (act.step !== "predict" || !(act.question || act.poll));
 }
 
 /** One in this many bot operations is a read. Booking inverts the ratio, so that free seats last for a while. */

@@ -16,7 +16,7 @@ import { askOperator, isOperatorStep, pollOperator } from "./operator";
 import { afterMsOf, seeMsOf } from "./pace";
 import { startExplaining, withDeviation } from "./phases";
 import { expandStep, resolvePlaceholders } from "./placeholders";
-import { plannedAbsences } from "./runs";
+import { actOf, plannedAbsences } from "./runs";
 import { type Act, type BreakVerb, type Gate, isByHand, type Lesson } from "./schema";
 import type {
   ActRun,
@@ -43,7 +43,7 @@ export function applyTick(
   state: LessonState,
   { atMs, progress }: LessonEventOf<"tick">,
 ): LessonTurn {
-  const act = lesson.acts[state.run?.index ?? -1];
+  const act = actOf(lesson, state.run);
   if (state.run === null || act === undefined || state.stoppedAtMs !== null) return { state, commands: [] };
   const started = startTraffic(act, state.run);
   const played = playScript(act, started.run, atMs, progress);
@@ -56,7 +56,8 @@ export function applyTick(
 
 /** Background traffic starts when the students do. Starting earlier would distort the act's metrics. */
 function startTraffic(act: Act, run: ActRun): RunTurn<ActRun> {
-  if (run.hasTraffic || (run.step === "predict" && act.predict !== null)) return { run, commands: [] };
+  if (run.hasTraffic || (run.step === "predict" && (act.predict !== null || act.choice !== undefined)))
+    return { run, commands: [] };
   return { run: { ...run, hasTraffic: true }, commands: trafficCommands(act, run.formation.cluster) };
 }
 

@@ -7,6 +7,7 @@ import type { Measures } from "../protocol/lab/measures";
 import { correctAnswerOf, expectedAnswers } from "./answers";
 import { mergesScriptedWrites, mergesSides } from "./blockers";
 import { failsPrimary } from "./by-hand";
+import { hasPassed, judgeRequirements } from "./choice";
 import { citiesIn, citiesMeantFor } from "./formation";
 import { choseSameValue } from "./operator";
 import type { Act } from "./schema";
@@ -15,7 +16,7 @@ import type { ActRun } from "./state";
 /** What the trace says about a run. */
 type Observed = {
   readonly cluster: Cluster;
-  readonly result: Pick<ActResult, "failover">;
+  readonly result: Pick<ActResult, "failover" | "isStillDown">;
   readonly measures: Measures;
   /** Some site has received writes from two sides of the partition. */
   readonly hasMerged: boolean;
@@ -23,17 +24,29 @@ type Observed = {
   readonly hadAccident: boolean;
 };
 
-/** The answer to announce as correct, or the reason why there is none. */
+/** The answer to announce as correct and the requirements that were met, or the reason why the run cannot tell. */
 export function verdictOf(
   act: Act,
   run: ActRun,
   observed: Observed,
-): Pick<ActResult, "truth" | "inconclusive" | "isTooShort"> {
-  if (act.predict === null) return { truth: null };
-  const truth = correctAnswerOf(act.predict, observed.measures);
-  const inconclusive = whyNoExperiment(act, run, observed) ?? whyDoubtful(act, run, observed, truth);
-  if (inconclusive === null) return { truth };
-  return { truth: null, inconclusive, ...(inconclusive === "cut-short" && { isTooShort: true }) };
+): Pick<ActResult, "truth" | "requirements" | "inconclusive" | "isTooShort"> {
+  const { predict, choice } = act;
+  if (predict === null && choice === undefined) return { truth: null };
+  const truth = predict && correctAnswerOf(predict, observed.measures);
+  const requirements = choice && judgeRequirements(choice, observed.measures, observed.result.isStillDown);
+  const passes = run.option === undefined ? undefined : choice?.options[run.option]?.passes;
+  const isUnexpected =
+    (truth !== null && !expectedAnswers(act).includes(truth)) ||
+    (passes !== undefined && hasPassed(requirements ?? []) !== passes);
+  const inconclusive =
+    whyNoExperiment(act, run, observed) ?? (isUnexpected ? whyDoubtful(act, run, observed) : null);
+  if (inconclusive === null) return { truth, ...(requirements && { requirements }) };
+  return {
+    truth: null,
+    ...(requirements && { requirements: requirements.map(({ value }) => ({ value, passed: null })) }),
+    inconclusive,
+    ...(inconclusive === "cut-short" && { isTooShort: true }),
+  };
 }
 
 function wasHurried({ step, deviations }: ActRun): boolean {
@@ -68,13 +81,7 @@ function whyNoExperiment(
  * An unexpected answer counts only if the act ran as planned: restarting a server after two seconds does not show that
  * "another server takes over".
  */
-function whyDoubtful(
-  act: Act,
-  run: ActRun,
-  { hadAccident }: Observed,
-  truth: number | null,
-): Inconclusive | null {
-  if (truth === null || expectedAnswers(act).includes(truth)) return null;
+function whyDoubtful(act: Act, run: ActRun, { hadAccident }: Observed): Inconclusive | null {
   if (wasHurried(run)) return "cut-short";
   if (citiesIn(run.formation) < citiesMeantFor(act)) return "too-few-cities";
   return run.deviations.includes("off-script") || hadAccident ? "disturbed" : null;

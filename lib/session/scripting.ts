@@ -6,6 +6,7 @@ import type { LinkInfo } from "../net/link";
 import type { Command } from "../protocol/lab/command";
 import { isOperatorVerb, type OperatorRequest } from "../protocol/lab/hand-step";
 import type { ActQuestion } from "../protocol/lab/lesson";
+import type { ActChoice } from "../protocol/lab/poll";
 import type { LabSnapshot } from "../protocol/lab/snapshot";
 import type { Operation, Outcome } from "../protocol/operation";
 import { origin } from "../protocol/position";
@@ -26,8 +27,9 @@ export type ScriptResult = {
 export type ScriptState = Pick<EngineSnapshot, "epoch" | "primary" | "position" | "lagOps" | "merges"> & {
   readonly role: EngineSnapshot["role"] | "customer" | "waiting";
   readonly act:
-    | (Omit<SeatAct, "answer" | "tried" | "question" | "isForming"> & {
+    | (Omit<SeatAct, "answer" | "votes" | "poll" | "tried" | "question" | "isForming"> & {
         readonly question: Omit<ActQuestion, "soon"> | null;
+        readonly choice?: ActChoice;
         readonly request?: OperatorRequest;
       })
     | null;
@@ -63,8 +65,8 @@ export type SeatScript = {
   readonly insert: (key: string, at: number, text: string) => Promise<ScriptResult>;
   readonly erase: (key: string, at: number, length: number) => Promise<ScriptResult>;
   readonly reserve: (key: string, amount: number) => Promise<ScriptResult>;
-  /** Submits a prediction for the current act. False if no question is open. */
-  readonly answer: (index: number) => Promise<boolean>;
+  readonly answer: Seat["answer"];
+  readonly pick: Seat["pick"];
   readonly state: () => ScriptState;
   /** Makes one request of the act's task, as a bot would. Null if there is nothing to do now. */
   readonly doTask: () => Promise<ScriptResult | null>;
@@ -138,6 +140,7 @@ function createSeatScript(seat: Seat): SeatScript {
     erase: (key, at, length) => run({ f: "erase", key, at, length }),
     reserve: (key, amount) => run({ f: "reserve", key, amount }),
     answer: seat.answer,
+    pick: seat.pick,
     state: () => stateOf(running(seat)),
     async doTask() {
       const op = taskOperation(seat.currentView(), tasksDone + 1);
@@ -233,9 +236,11 @@ function stateOf(view: RunningSeat): ScriptState {
 function scriptAct({ act, snapshot }: RunningSeat): ScriptState["act"] {
   if (act === null) return null;
   const { id, step, task, side, prompt } = act;
-  const question = act.question && { ask: act.question.ask, answers: act.question.answers };
+  const asked = snapshot?.lesson?.act?.check ?? act.question;
+  const question = asked && { ask: asked.ask, answers: asked.answers };
+  const choice = act.poll?.kind === "choice" && snapshot?.lesson?.acts.find((each) => each.id === id)?.choice;
   const request = isOperatorVerb(prompt) && snapshot?.lesson?.act?.byHand?.request;
-  return { id, step, task, question, side, prompt, ...(request && { request }) };
+  return { id, step, task, question, side, prompt, ...(choice && { choice }), ...(request && { request }) };
 }
 
 /** Calls `f` once for each event that appears after subscribing, oldest first. */

@@ -8,6 +8,7 @@ import type { ApiError } from "../protocol/lab/api-error";
 import type { Command } from "../protocol/lab/command";
 import type { Decision, OperatorVerb } from "../protocol/lab/hand-step";
 import type { ActQuestion, ActStep, ActTask, MergeAttempt } from "../protocol/lab/lesson";
+import type { Poll } from "../protocol/lab/poll";
 import type { LossCause, LostWrite, MissedAct, PrivateSeatState } from "../protocol/lab/seat";
 import type { SeatPod, SeatSnapshot } from "../protocol/lab/seat-snapshot";
 import type { LabSnapshot } from "../protocol/lab/snapshot";
@@ -115,6 +116,7 @@ export type SeatAct = {
   readonly prompt: "close-tab" | "go-offline" | "reconnect" | OperatorVerb | null;
   readonly voting?: SeatVoting | undefined;
   readonly question: ActQuestion | null;
+  readonly poll?: Poll | undefined;
   /** This seat's prediction, or null. */
   readonly answer: number | null;
   readonly votes?: PrivateSeatState["votes"];

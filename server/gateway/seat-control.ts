@@ -101,17 +101,20 @@ function serveSeat(
 const requestMessage = z.tuple([
   z.object({ opId: opIdSchema, session: sessionIdSchema, op: operationSchema }),
 ]);
-const choiceMessage = z.tuple([z.object({ act: z.string().max(64), index: z.int().min(0).max(10) })]);
+const voteMessage = z.tuple([
+  z.object({ act: z.string().max(64), index: z.int().min(0).max(10), poll: z.string().max(100).optional() }),
+]);
 const siteMessage = z.tuple([siteIdSchema]);
 const triedMessage = z.tuple([z.object({ act: z.string().max(64), tried: mergeAttemptSchema })]);
 
 /** Handles events open to any seat, with or without a site: lesson answers and client requests. */
 function serveClass(lab: Lab, { seatId, site, number }: SeatState, guard: Guard): void {
-  guard.on("answer", choiceMessage, async ([{ act, index }], ack) => {
-    const isAccepted = (await lab.conductor?.answer(seatId, act, index)) ?? false;
-    if (isAccepted) lab.seating.sendFeedback(seatId);
-    ack(isAccepted);
-  });
+  for (const type of ["answer", "pick"] as const)
+    guard.on(type, voteMessage, async ([vote], ack) => {
+      const isAccepted = (await lab.conductor?.vote({ type, seat: seatId, ...vote })) ?? false;
+      if (isAccepted) lab.seating.sendFeedback(seatId);
+      ack(isAccepted);
+    });
   guard.on("tried", triedMessage, async ([{ act, tried }], ack) => {
     const isAccepted = (await lab.conductor?.tried(seatId, act, tried)) ?? false;
     if (isAccepted) lab.seating.sendFeedback(seatId);

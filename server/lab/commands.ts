@@ -141,6 +141,10 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     case "back":
     case "skip":
     case "takeaway":
+    case "slide":
+    case "check":
+    case "discuss":
+    case "closeChoice":
     case "approveText":
     case "act":
     case "choose":

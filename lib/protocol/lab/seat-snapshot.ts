@@ -40,7 +40,7 @@ const picked = {
   },
 } as const;
 const omitted = {
-  lab: { teacher: true, students: true, pagePreviews: true, projectedPage: true },
+  lab: { students: true, pagePreviews: true, projectedPage: true },
   site: { position: true, lagOps: true, load: true },
   side: { saved: true },
 } as const;
@@ -71,9 +71,9 @@ export type SeatSnapshot = z.infer<typeof seatSnapshotSchema>;
 
 /** Equivalent to parsing with the schema, but faster: the server runs it twice a second for each class. */
 export function seatSnapshotOf(lab: LabSnapshot): SeatSnapshot {
-  const { lesson, pods } = lab;
+  const { lesson, pods, teacher: _, ...shared } = lab;
   return {
-    ...omit(lab, omitted.lab),
+    ...omit(shared, omitted.lab),
     lesson: lesson && { ...lesson, act: lesson.act && pick(lesson.act, picked.act) },
     pods: pods.map(seatPodOf),
   };

@@ -7,7 +7,7 @@ import { roleSchema, statusSchema, viewSchema } from "../view";
 import { actResultSchema, citySnapshotSchema, lessonSnapshotSchema, sideSnapshotSchema } from "./lesson";
 import { liveReadingSchema } from "./live";
 import { mechanismSchema } from "./mechanism";
-import { teacherSnapshotSchema } from "./teacher";
+import type { TeacherSnapshot } from "./teacher";
 import { textMergeSchema } from "./text-merge";
 
 /** One direction of a link, as reported by its sender. */
@@ -135,7 +135,7 @@ export type PodSnapshot = z.infer<typeof podSnapshotSchema>;
 const pagePreviewSchema = z.object({ pod: podIdSchema, site: siteIdSchema, merge: textMergeSchema });
 export type PagePreview = z.infer<typeof pagePreviewSchema>;
 
-/** The state from which every lab page renders. Contains no secrets. */
+/** The state from which every lab page renders. `teacher` is added by the pages that read it, to keep its schema off phones. */
 export const labSnapshotSchema = z.object({
   code: labCodeSchema,
   title: z.string(),
@@ -151,12 +151,13 @@ export const labSnapshotSchema = z.object({
   students: z.optional(z.object({ here: z.int(), joined: z.int(), asleep: z.optional(z.int()) })),
   /** Null in a lab without a lesson. */
   lesson: z.nullable(lessonSnapshotSchema),
-  /** Null on every page but the teacher's. */
-  teacher: z.nullable(teacherSnapshotSchema),
   /** Only the console receives these. */
   pagePreviews: z.optional(z.array(pagePreviewSchema)),
   /** The version of the shared page that the teacher has put on the projector. */
   projectedPage: z.optional(textMergeSchema),
   pods: z.array(podSnapshotSchema),
 });
-export type LabSnapshot = z.infer<typeof labSnapshotSchema>;
+export type LabSnapshot = z.infer<typeof labSnapshotSchema> & {
+  /** Null on every page but the teacher's. */
+  teacher: TeacherSnapshot | null;
+};

@@ -18,6 +18,7 @@ import { createMissedActs, type MissedActs, type UnsettledStore } from "./missed
 import { createOpIds } from "./operations";
 import type { PageHost } from "./page-host";
 import { seatViewOf, stateOf, whileStarting, whyNoWrite } from "./view";
+import { createVoter } from "./votes";
 
 /** A claimed seat, active until it is revoked or the page closes. */
 export type ActiveSeat = Omit<
@@ -42,7 +43,6 @@ type ActiveSeatEvents = {
 /** After a server upgrade, a pod's sites reload one at a time, this far apart. */
 const reloadStaggerMs = 2_000;
 const countdownEveryMs = 250;
-const answerRetryMs = 8_000;
 
 /** Connects a claimed seat and follows the server's assignments. */
 export function createActiveSeat(
@@ -54,7 +54,6 @@ export function createActiveSeat(
   const feed = createSeatFeed(onChange);
   const nextOpId = createOpIds();
   let left = false;
-  let latestAnswer = 0;
 
   const handlers: ConnectionEvents = {
     ...feed.handlers,
@@ -129,22 +128,8 @@ export function createActiveSeat(
         return { ...unserved("fail", "BAD_OPERATION", "There is no task right now."), tookMs: 0 };
       return assigned.operations.run(operationOf(action, task.key, seatNameOf(claim)));
     },
-    async answer(index) {
-      const openQuestion = () => {
-        const act = feed.snapshot()?.lesson?.act;
-        return act?.question && act.step === "predict" ? act.id : null;
-      };
-      const act = openQuestion();
-      if (act === null) return false;
-      latestAnswer = index;
-      // A phone that has just woken up may still be reconnecting.
-      const giveUpAt = connection.timing.now() + answerRetryMs;
-      return connection.retryUntilAnswered(async () =>
-        openQuestion() === act && connection.timing.now() < giveUpAt
-          ? connection.answer(act, latestAnswer)
-          : false,
-      );
-    },
+    answer: createVoter("answer", feed, connection),
+    pick: createVoter("pick", feed, connection),
     assist() {
       const { byHand, voting } = feed.snapshot()?.lesson?.act ?? {};
       // A student who has voted offline may ask to come back while others are still being asked to leave.

@@ -123,10 +123,10 @@ export function whyNoWrite(
 
 /** The current act as it applies to this seat, or null. */
 function actOf({ claim, feed, assigned, serverMs }: SeatViewParts, pod: SeatPod | null): SeatAct | null {
-  const { answer, tried } = feed.privateState();
+  const { answer, votes, tried } = feed.privateState();
   const act = feed.snapshot()?.lesson?.act ?? null;
   if (act === null) return null;
-  const { id, step, question, isForming } = act;
+  const { id, step, question, poll, isForming } = act;
   const side = pod?.sides.find(({ cities }) => cities.includes(claim.site)) ?? null;
   return {
     id,
@@ -134,7 +134,9 @@ function actOf({ claim, feed, assigned, serverMs }: SeatViewParts, pod: SeatPod 
     task: taskAt(act.task, seatNameOf(claim)),
     isForming,
     question,
+    poll,
     answer,
+    votes,
     tried: tried ?? null,
     prompt: assigned.place.part === "site" ? promptOf(claim.site, feed, assigned) : null,
     voting: seatVotingOf(claim.site, feed, assigned, serverMs),

@@ -12,6 +12,7 @@ import { type PodId, podIdSchema, siteIdSchema } from "../../protocol/ids";
 import type { ApiError } from "../../protocol/lab/api-error";
 import type { Decision } from "../../protocol/lab/hand-step";
 import type { MergeAttempt } from "../../protocol/lab/lesson";
+import type { Vote } from "../../protocol/lab/poll";
 import {
   type AssignmentUpdate,
   assignmentUpdateSchema,
@@ -121,8 +122,7 @@ export type Connection = {
   readonly reportDiskLost: () => Promise<true | null>;
   /** Runs a client operation through the server. */
   readonly run: (request: SeatClientRequest) => Promise<Outcome | null>;
-  /** Submits a prediction. */
-  readonly answer: (act: string, index: number) => Promise<boolean | null>;
+  readonly vote: (kind: "answer" | "pick", vote: Vote) => Promise<boolean | null>;
   /** Submits a merge function with its test result. */
   readonly tried: (act: string, tried: MergeAttempt) => Promise<boolean | null>;
   readonly fetchServerTime: () => Promise<number | null>;
@@ -255,7 +255,7 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
             runMs,
           )
         : unserved("fail", "UNREACHABLE", "This page cannot reach the lab server."),
-    answer: (act, index) => call(z.boolean(), (answer) => control.emit("answer", { act, index }, answer)),
+    vote: (kind, vote) => call(z.boolean(), (answer) => control.emit(kind, vote, answer)),
     tried: (act, tried) => call(z.boolean(), (answer) => control.emit("tried", { act, tried }, answer)),
     fetchServerTime: () => call(z.number(), (answer) => control.emit("clock", answer)),
     connected: () => control.connected,

@@ -4,6 +4,7 @@ import { err } from "../../kernel/result";
 import { podIdSchema, siteIdSchema } from "../../protocol/ids";
 import type { ApiError } from "../../protocol/lab/api-error";
 import { labSnapshotSchema } from "../../protocol/lab/snapshot";
+import { teacherSnapshotSchema } from "../../protocol/lab/teacher";
 import { createEventLog } from "../../protocol/lab/timeline";
 import {
   type LabClientEvents,
@@ -18,6 +19,8 @@ import { createPacedStore } from "../paced-store";
 import type { LabClient, LabView } from "../view-model";
 import { openManager, openPlane, refusalOf, withValidated } from "./plane";
 import { followUpgrade } from "./upgrade";
+
+const snapshotSchema = z.extend(labSnapshotSchema, { teacher: z.nullable(teacherSnapshotSchema) });
 
 /** The server normally replies within 2 s. */
 const commandTimeoutMs = 5_000;
@@ -83,7 +86,7 @@ export function createLabClient(options: { readonly code: string; readonly key?:
     close(ended ? { phase: "over", why: "lab-ended" } : { phase: "refused", error: refusal });
   });
   control.on("picture", (changes: unknown) =>
-    withValidated(labSnapshotSchema, decodeDelta(changes), ignore, (snapshot) =>
+    withValidated(snapshotSchema, decodeDelta(changes), ignore, (snapshot) =>
       setView({ phase: "open", server: "connected", snapshot, timeline }),
     ),
   );

@@ -1,9 +1,18 @@
 import { must } from "../../../lib/kernel/assert";
+import { positionOf } from "../../../lib/lesson/buttons";
 import { conduct, interpret } from "../../../lib/lesson/conductor";
 import { ifPlaying } from "../../../lib/lesson/phases";
+import { openQuestionIn, polledIn, recordVote } from "../../../lib/lesson/polls";
 import { switchedClusterOf } from "../../../lib/lesson/result";
-import { positionOf, shownRun } from "../../../lib/lesson/runs";
-import type { ActRun, LessonCommand, LessonEvent, LessonEventOf } from "../../../lib/lesson/state";
+import { shownRun } from "../../../lib/lesson/runs";
+import type { Lesson } from "../../../lib/lesson/schema";
+import type {
+  ActRun,
+  LessonCommand,
+  LessonEvent,
+  LessonEventOf,
+  LessonState,
+} from "../../../lib/lesson/state";
 import type { PodId, SeatId, SiteId } from "../../../lib/protocol/ids";
 import type { MergeAttempt } from "../../../lib/protocol/lab/lesson";
 import { cityOf } from "../../catalogue";
@@ -18,12 +27,14 @@ import { createResults } from "./results";
 import { classCities, displacedBots, presenceIn } from "./rotation";
 
 /** A teacher's lesson command. */
-type TeacherCommand =
-  | { readonly type: "next" | "back"; readonly position?: string }
-  | { readonly type: "skip" | "stop" | "go" }
+type TeacherCommand = { readonly position?: string } & (
+  | { readonly type: "next"; readonly showTerms?: boolean }
+  | { readonly type: "back" | "skip" | "stop" | "go" | "check" }
+  | { readonly type: "closeChoice"; readonly option?: number }
   | { readonly type: "act"; readonly id: string; readonly step: LessonEventOf<"act">["step"] }
-  | LessonEventOf<"takeaway" | "approveText">
-  | { readonly type: "choose"; readonly code: string };
+  | LessonEventOf<"takeaway" | "approveText" | "slide" | "discuss">
+  | { readonly type: "choose"; readonly code: string }
+);
 
 /** Leads a class through its lesson in real time, with real pods. */
 export type Conductor = {
@@ -32,8 +43,8 @@ export type Conductor = {
    * nothing, if it could not be stored.
    */
   readonly run: (command: TeacherCommand) => Promise<string | null>;
-  /** Returns whether the answer was accepted. */
-  readonly answer: (seat: SeatId, act: string, index: number) => Promise<boolean>;
+  /** Returns whether the vote counts. */
+  readonly vote: (event: LessonEventOf<"answer" | "pick">) => Promise<boolean>;
   /** Records a seat's merge function attempt. Returns whether it was accepted. */
   readonly tried: (seat: SeatId, act: string, tried: MergeAttempt) => Promise<boolean>;
   /** A student asks the lab to carry out the present `byHand` step for their site. */
@@ -164,17 +175,33 @@ export function createConductor(options: ConductorOptions): Conductor {
     return classCities(log.state(), presenceIn(log.state(), seating, currentPod()), incumbents);
   }
 
-  function regrouping(): LessonEvent[] {
-    const [{ run }, pod] = [classState().lessonState, currentPod()];
-    if (run === null || pod === undefined) return [];
+  /** The class as it is seated in the current pod, and the system that the teacher has switched that to. */
+  function seated() {
+    const { run } = classState().lessonState;
+    const pod = currentPod();
+    if (run === null || pod === undefined) return { here: here() };
     const cluster = switchedClusterOf(run, pod.coordinator.snapshot().view.cluster);
-    const { runners } = podOf(log.state(), pod.id);
-    return [{ type: "regroup", atMs: clock.wall(), here: here(runners), ...(cluster && { cluster }) }];
+    return { here: here(podOf(log.state(), pod.id).runners), ...(cluster && { cluster }) };
   }
 
-  function eventOf(command: TeacherCommand): LessonEvent {
+  function regrouping(): LessonEvent[] {
+    return currentPod() === undefined ? [] : [{ type: "regroup", atMs: clock.wall(), ...seated() }];
+  }
+
+  function eventOf({ position: _, ...command }: TeacherCommand): LessonEvent {
     const atMs = clock.wall();
     switch (command.type) {
+      case "next": {
+        if (shownRun(classState().lessonState)?.step !== "predict") return { ...command, atMs, here: here() };
+        const now = seated();
+        return { ...command, atMs, here: now.here, ...("cluster" in now && { isSwitched: true }) };
+      }
+      case "closeChoice":
+        return { ...command, atMs, here: seated().here };
+      case "check":
+        return { type: "slide", show: "check" };
+      case "slide":
+      case "discuss":
       case "takeaway":
       case "approveText":
         return command;
@@ -211,12 +238,17 @@ export function createConductor(options: ConductorOptions): Conductor {
   /** Whether the command may form a new pod from the students present. */
   function isForming({ type }: TeacherCommand): boolean {
     const step = classState().lessonState.run?.step;
-    return type === "act" || type === "skip" || (type === "next" && step !== "break" && step !== "see");
+    return (
+      type === "act" ||
+      type === "skip" ||
+      type === "closeChoice" ||
+      (type === "next" && step !== "break" && step !== "see")
+    );
   }
 
   async function runCommand(command: TeacherCommand): Promise<string | null> {
     const { lesson, lessonState: before } = classState();
-    const meant = "position" in command ? command.position : undefined;
+    const meant = command.position;
     if (meant !== undefined && meant !== positionOf(lesson, before)) return null;
     const pressed = eventOf(command);
     const trial = conduct(lesson, before, interpret(lesson, before, pressed));
@@ -235,8 +267,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     }
     const effects = advance();
     options.onChange();
-    // A seat's private state has its prediction for the act on screen.
-    if (before.review?.round !== classState().lessonState.review?.round)
+    if (votesOnScreen(lesson, before) !== votesOnScreen(lesson, classState().lessonState))
       for (const { seatId } of log.state().seats) seating.sendFeedback(seatId);
     options.broadcastNow();
     await effects;
@@ -266,9 +297,12 @@ export function createConductor(options: ConductorOptions): Conductor {
       await currentPod()?.loadStoredTrace();
       return inTurn(() => runCommand(command));
     },
-    answer: async (seat, act, index) =>
-      (await dispatchIn(act, { type: "answer", seat, index })) &&
-      classState().lessonState.answers[act]?.[seat] === index,
+    vote: (event) =>
+      inTurn(() => {
+        const { lesson, lessonState } = classState();
+        void dispatch(event);
+        return !isClosed && recordVote(lesson, lessonState, event).ok;
+      }),
     tried: async (seat, act, tried) =>
       (await dispatchIn(act, { type: "tried", seat, act, tried })) &&
       classState().lessonState.written[act]?.[seat] !== undefined,
@@ -280,4 +314,10 @@ export function createConductor(options: ConductorOptions): Conductor {
       cancel();
     },
   };
+}
+
+/** Changes when seats need other votes in their private state, and no new pod sends it to them. */
+function votesOnScreen(lesson: Lesson, state: LessonState): string {
+  const polled = polledIn(lesson, state);
+  return [state.review?.round, polled !== null && openQuestionIn(polled) === "revote"].join();
 }

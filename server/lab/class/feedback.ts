@@ -1,7 +1,7 @@
 import { noReceipts, type Receipts } from "../../../lib/history/act/receipts";
+import { polledIn, votesOfSeat } from "../../../lib/lesson/polls";
 import { shownRun } from "../../../lib/lesson/runs";
 import type { Act } from "../../../lib/lesson/schema";
-import { lobby } from "../../../lib/lesson/state";
 import type { PodId, SeatId } from "../../../lib/protocol/ids";
 import { maxReportedLosses, type PrivateSeatState } from "../../../lib/protocol/lab/seat";
 import { isBackground, seatNameOf } from "../../../lib/protocol/seat-name";
@@ -70,11 +70,11 @@ export function createFeedbackTracker(options: {
 
   return {
     of({ seatId, pod }) {
-      const { answers, written } = state().class?.lessonState ?? lobby;
-      const act = currentAct()?.id ?? "";
-      const tried = written[act]?.[seatId];
+      const classState = state().class;
+      const polled = classState && polledIn(classState.lesson, classState.lessonState);
+      const tried = polled?.state.written[polled.act.id]?.[seatId];
       return {
-        answer: answers[act]?.[seatId] ?? null,
+        ...votesOfSeat(polled, seatId),
         ...(tried && { tried }),
         ...(lost.get(pod ?? actPod(state())?.id)?.get(seatId) ?? noLosses),
       };

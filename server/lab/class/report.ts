@@ -1,6 +1,9 @@
 import { createHmac } from "node:crypto";
-import { finishedRunOf } from "../../../lib/lesson/runs";
-import { countsOf, lessonSnapshot } from "../../../lib/lesson/snapshot";
+import { must } from "../../../lib/kernel/assert";
+import { reportedPolls } from "../../../lib/lesson/poll-snapshot";
+import { polledIn } from "../../../lib/lesson/polls";
+import { actOf, finishedRunOf, shownRun } from "../../../lib/lesson/runs";
+import { lessonSnapshot } from "../../../lib/lesson/snapshot";
 import { submissionsIn } from "../../../lib/lesson/submissions";
 import type { ClassReport } from "../../../lib/protocol/lab/class-report";
 import { cityOf } from "../../catalogue";
@@ -22,9 +25,7 @@ export function reportTokenOf({ keyHash, code }: Pick<LabState, "keyHash" | "cod
 export function classReportOf(lab: LabState): ClassReport | null {
   const { class: classState, code, title } = lab;
   if (classState === null) return null;
-  const { acts, name, lang } = lessonSnapshot(classState.lesson, classState.lessonState, {
-    progress: null,
-  });
+  const { acts, name, lang } = reportedSnapshot(classState);
   const played = acts.filter(({ result }) => result !== null);
   const saved = new Map(
     acts.map(({ id }, index) => [id, finishedRunOf(classState.lessonState, index)?.tallies]),
@@ -43,15 +44,7 @@ export function classReportOf(lab: LabState): ClassReport | null {
     bots: lab.seats.filter(({ isBot }) => isBot).length,
     acts: played.map((act) => {
       const index = classState.lesson.acts.findIndex(({ id }) => id === act.id);
-      const { predict = null, task } = classState.lesson.acts[index] ?? {};
-      const question = predict && { ask: predict.ask, answers: [...predict.answers] };
-      return {
-        ...act,
-        number: index + 1,
-        expected: predictionsIn(classState, act.id),
-        does: task?.do ?? "none",
-        question,
-      };
+      return { ...act, number: index + 1, does: act.does ?? "none", ...pollsOf(classState, index) };
     }),
     written: submissionsIn(classState.lesson, classState.lessonState),
     cities: [...sites].map((site) => {
@@ -81,24 +74,33 @@ export function classReportOf(lab: LabState): ClassReport | null {
   };
 }
 
-/** The report has every prediction, also for an act that ended before it could show which answer was right. */
-function predictionsIn({ lesson, lessonState }: ClassState, id: string): number[] | null {
-  const act = lesson.acts.find((each) => each.id === id);
-  return act?.predict ? countsOf(act, lessonState) : null;
+/** A choice keeps its attempts in the report while the class makes another. */
+function reportedSnapshot({ lesson, lessonState }: ClassState) {
+  const { run } = lessonState;
+  const isAttempting = actOf(lesson, run)?.choice !== undefined && run?.result === null;
+  return lessonSnapshot(lesson, isAttempting ? { ...lessonState, run: null } : lessonState, {
+    progress: null,
+  });
+}
+
+function pollsOf({ lesson, lessonState }: ClassState, index: number) {
+  const polled = polledIn(lesson, lessonState, finishedRunOf(lessonState, index) ?? null);
+  return reportedPolls(must(polled, "a played act's run"), shownRun(lessonState)?.index === index);
 }
 
 /** One row of the lab report for each act played. */
 export function actRowsOf({ class: classState }: LabState) {
   if (classState === null) return null;
   const { lesson, lessonState } = classState;
-  const { acts } = lessonSnapshot(lesson, lessonState, { progress: null });
-  return acts.flatMap(({ id, title, result }) => {
+  const { acts } = reportedSnapshot(classState);
+  return acts.flatMap(({ id, title, result, attempts }, index) => {
     if (result === null) return [];
     const { downMs, worstMs = downMs, lostWrites, staleReads, conflicts, truth } = result;
-    const { preset = null } = result.system ?? lesson.acts.find((act) => act.id === id)?.cluster ?? {};
+    const { preset = null } =
+      result.system ?? actOf(lesson, finishedRunOf(lessonState, index))?.cluster ?? {};
     const { cast, lww, crdt, siblings } = result.merges ?? { cast: null };
     const merges = cast === null ? null : { cast, lww, crdt, siblings };
-    const predictions = { counts: predictionsIn(classState, id) ?? [], truth };
+    const predictions = { counts: pollsOf(classState, index).expected ?? [], truth };
     return [
       {
         id,
@@ -111,6 +113,7 @@ export function actRowsOf({ class: classState }: LabState) {
         conflicts,
         merges,
         predictions,
+        ...(attempts && { attempts: attempts.map(({ option, passed }) => ({ option, passed })) }),
         ...(result.load && { load: result.load }),
         ...(result.undelivered && { undelivered: result.undelivered }),
         ...(result.inconclusive && { inconclusive: result.inconclusive }),

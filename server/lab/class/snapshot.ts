@@ -1,10 +1,12 @@
 import { isDisruptive } from "../../../lib/faults/all";
 import type { SeatCounts } from "../../../lib/history/act/by-city";
+import { openPollIn, polledIn, votesIn } from "../../../lib/lesson/polls";
 import { switchedClusterOf } from "../../../lib/lesson/result";
-import { plannedAbsences, runsOf } from "../../../lib/lesson/runs";
+import { actOf, plannedAbsences, runsOf } from "../../../lib/lesson/runs";
 import { minSitesFor } from "../../../lib/lesson/sizes";
-import { lessonSnapshot, teacherSnapshot } from "../../../lib/lesson/snapshot";
+import { lessonSnapshot } from "../../../lib/lesson/snapshot";
 import type { LessonState } from "../../../lib/lesson/state";
+import { teacherSnapshot } from "../../../lib/lesson/teacher-snapshot";
 import type { SiteId } from "../../../lib/protocol/ids";
 import type { CitySnapshot } from "../../../lib/protocol/lab/lesson";
 import type { LabSnapshot } from "../../../lib/protocol/lab/snapshot";
@@ -30,6 +32,7 @@ export function classSnapshot(
   const students = lab.seats.filter(({ isBot }) => !isBot);
   const asleep = classState === null ? 0 : students.filter(isAsleepIn(lab, seating, pod)).length;
   const run = classState?.lessonState.run;
+  const switched = run && pod ? switchedClusterOf(run, pod.coordinator.snapshot().view.cluster) : null;
   const refusedJoins = seating.refusedJoins();
   // Without a lesson, each pod has its own city of the same name.
   const cities = classState === null ? lab.seats.map((seat) => [seat]) : [...seatsByCity(lab).values()];
@@ -44,12 +47,15 @@ export function classSnapshot(
       ...lessonSnapshot(classState.lesson, classState.lessonState, {
         progress: pod === undefined ? null : progressOf(pod, lab),
         isHere: seating.isHere,
-        switched: run && pod ? switchedClusterOf(run, pod.coordinator.snapshot().view.cluster) : null,
+        switched,
       }),
       ...(hasReport(classState.lessonState) && { reportToken: reportTokenOf(lab) }),
     },
     teacher: classState && {
-      ...teacherSnapshot(classState.lesson, classState.lessonState),
+      ...teacherSnapshot(classState.lesson, classState.lessonState, {
+        cities: citiesAwake(lab, seating, pod),
+        isSwitched: switched !== null,
+      }),
       quiet: inactiveStudents(lab, seating, pod?.savedBySeat() ?? {}),
       ...(seatRequests.length > 0 && { seatRequests }),
       ...(refusedJoins > 0 && { refusedJoins }),
@@ -67,6 +73,10 @@ function isAsleepIn(lab: LabState, seating: Pick<Seating, "isHere">, pod: Pod | 
     !isPresent(seat) && !(asked.includes(seat.site) && placeOf(lab, seat).part === "site");
 }
 
+function citiesAwake(lab: LabState, seating: Pick<Seating, "isHere">, pod: Pod | undefined): number {
+  return classCities(lab, presenceIn(lab, seating, pod)).filter(({ isAsleep }) => !isAsleep).length;
+}
+
 /** Longer than a failover takes. */
 const stalledAfterMs = 5_000;
 
@@ -78,15 +88,19 @@ function stallOf(
 ): Pick<TeacherSnapshot, "stalled"> {
   const { class: classState } = lab;
   const run = classState?.lessonState.run;
-  const act = classState?.lesson.acts[run?.index ?? -1];
+  const act = classState ? actOf(classState.lesson, run) : undefined;
   if (run == null || act === undefined || lab.frozen || pod.downForMs() < stalledAfterMs) return {};
   const unreachable = pod.reachability.unreachable();
   const missing = unreachable.filter(
     (site) => !run.steps.some((step) => isDisruptive(step.do) && step.sites.includes(site)),
   );
   if (missing.length === 0) return {};
-  const present = classCities(lab, presenceIn(lab, seating, pod)).filter(({ isAsleep }) => !isAsleep);
-  return { stalled: { missing, botsNeeded: Math.max(0, (minSitesFor(act.cluster) ?? 0) - present.length) } };
+  return {
+    stalled: {
+      missing,
+      botsNeeded: Math.max(0, (minSitesFor(act.cluster) ?? 0) - citiesAwake(lab, seating, pod)),
+    },
+  };
 }
 
 /** Connected students who have not yet answered or have no acknowledged write. */
@@ -97,13 +111,14 @@ function inactiveStudents(
 ): SiteId[] {
   const run = classState?.lessonState.run ?? null;
   const act = classState?.lesson.acts[run?.index ?? -1];
-  const isPredicting = run?.step === "predict" && act?.predict !== null;
-  const answers = (act && classState?.lessonState.answers[act.id]) ?? {};
+  const polled = classState && polledIn(classState.lesson, classState.lessonState);
+  const poll = polled && openPollIn(polled);
+  const votes = polled && poll && (votesIn(polled, poll.kind) ?? {});
   const tried = act?.task.do === "merge" ? (classState?.lessonState.written[act.id] ?? {}) : null;
   const isDone = ({ seatId, site, number }: SeatState) => {
-    if (tried !== null) return tried[seatId] !== undefined;
-    return isPredicting
-      ? answers[seatId] !== undefined
+    if (tried !== null && poll?.kind !== "check") return tried[seatId] !== undefined;
+    return votes !== null
+      ? votes[seatId] !== undefined
       : (savedBySeat[seatNameOf({ site, number })] ?? 0) > 0;
   };
   return seats.filter((seat) => !seat.isBot && isHere(seat.seatId) && !isDone(seat)).map(({ site }) => site);

@@ -4,9 +4,9 @@ import { must } from "../../../lib/kernel/assert";
 import { lessonNamed } from "../../../lib/lesson/bundled/all";
 import { conduct, foldLesson } from "../../../lib/lesson/conductor";
 import { lessonOf } from "../../../lib/lesson/read";
-import { teacherSnapshot } from "../../../lib/lesson/snapshot";
 import { type LessonEvent, lessonEventSchema, lobby } from "../../../lib/lesson/state";
 import { submissionsIn } from "../../../lib/lesson/submissions";
+import { teacherSnapshot } from "../../../lib/lesson/teacher-snapshot";
 import type { SeatId } from "../../../lib/protocol/ids";
 import { cities } from "../../../lib/scenario/cities";
 
