@@ -311,6 +311,8 @@ export const lessonSnapshotSchema = z.object({
   acts: z.array(actSnapshotSchema),
   opening: z.optional(text),
   slide: z.optional(slideSchema),
+  /** The act whose picture the slide `recap` shows. Absent if no act left one. */
+  recap: z.optional(z.object({ act: text, page: count, pages: count })),
   /** The act under way; null in the lobby and after the last act. */
   act: z.nullable(
     z.object({
