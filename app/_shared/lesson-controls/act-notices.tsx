@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useState, useTransition } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { blockerTexts } from "@/app/_shared/results/disruption-text";
 import { describeUnreachable } from "@/app/_shared/results/result-text";
@@ -33,7 +33,7 @@ export function ActNotices({
   isBrief = false,
 }: Props) {
   if (act === null) return null;
-  const { meantFor, stalled } = teacher ?? {};
+  const { meantFor, stalled, upcomingShortfall } = teacher ?? {};
   const shown = acts[act.index];
   const { result, headline, notes } =
     act.step === "explain" && isPlayed(shown) ? accountOf(shown, nameOf) : {};
@@ -75,6 +75,7 @@ export function ActNotices({
           label={meantFor > here ? `Add ${formatCount(meantFor - here, "bot")}` : "Restart with everyone"}
         />
       )}
+{upcomingShortfall && <BotsForNextAct {...upcomingShortfall} run={run} />}
       {stalled !== undefined && !act.isReview && (
         <RestartAct
           {...restart}
@@ -87,6 +88,17 @@ export function ActNotices({
       )}
     </>
   );
+}
+
+function BotsForNextAct({ index, cities, bots, run }: NonNullable<TeacherSnapshot["upcomingShortfall"]> & Pick<Props, "run">) {
+const [isAdding, startAdding] = useTransition();
+const add = async () => void (await run("", { do: "addBots", count: bots }));
+return (
+<div className="mt-3 flex flex-wrap items-center justify-between gap-3">
+<p className="text-muted">{`Act ${index + 1} needs ${cities} cities.`}</p>
+<Button disabled={isAdding} onClick={() => startAdding(add)}>Add {formatCount(bots, "bot")}</Button>
+</div>
+);
 }
 
 /** Offers to restart an act, after adding `bots` bots. */

@@ -1,4 +1,5 @@
 "use client";
+import { cx } from "@/app/_shared/ui/cx";
 import { type ReactNode, type UIEvent, useEffect, useRef, useState } from "react";
 import { shownPods } from "@/app/_shared/lab/shown-pods";
 import { useTicking } from "@/app/_shared/ui/use-store";
@@ -11,12 +12,12 @@ export function NextButton({
   children,
 }: {
   readonly step: Step | null;
-  readonly className: string;
+  readonly className?: string;
   /** Rendered below the step's label. */
   readonly children?: ReactNode;
 }) {
   return (
-    <div className={`flex ${className}`}>
+    <div className={cx("flex", className)}>
       <button
         type="button"
         disabled={step === null}
@@ -44,6 +45,21 @@ export function NextButton({
   );
 }
 
+/** A step that the teacher may take instead of Next. It is suggested if it has a `reason`. */
+export type Alternative = Step & { readonly reason?: string };
+
+export function AlternativeButton({ step, className }: { readonly step: Alternative | undefined; readonly className?: string }) {
+if (step === undefined) return null;
+return (
+<button type="button" title="B, or the clicker’s blank-screen button"
+className={cx("min-h-11 shrink-0 rounded-[0.875rem] border px-4 py-1.5 text-base leading-tight font-city wrap-anywhere", step.reason ? "border-text bg-sand" : "border-outline bg-surface hover:bg-sunken", className)}
+onClick={() => void step.perform()}>
+{step.reason && <span className="block text-note font-normal">{step.reason} </span>}
+{step.label}
+</button>
+);
+}
+
 /** Time left until the lesson advances automatically. */
 export function AutoAdvanceCountdown({ lab }: { readonly lab: LabSnapshot }) {
   const [pod] = shownPods(lab);
@@ -56,7 +72,7 @@ export function AutoAdvanceCountdown({ lab }: { readonly lab: LabSnapshot }) {
 }
 
 /** The label and handler of the Next button. */
-export type Step = {
+type Step = {
   readonly label: string;
   readonly perform: () => Promise<unknown>;
   /** Presses are ignored for the moment. */
@@ -103,6 +119,8 @@ export function ignoreRepeatedClick(event: UIEvent): void {
   event.stopPropagation();
 }
 
+/** A clicker's third button sends one of these, depending on its make. */
+const blankScreenKeys = ["b", "B", "."];
 const textInputSelector = "input, select, textarea, [contenteditable]";
 const controlSelector = `${textInputSelector}, button, a, summary, [role=button]`;
 
@@ -110,9 +128,9 @@ const controlSelector = `${textInputSelector}, button, a, summary, [role=button]
  * Binds Space and a presenter clicker's keys to Next and Back. A control with keyboard focus keeps Space. A clicked
  * control is blurred, so that Space after crashing a city advances the lesson instead of restarting the city.
  */
-export function usePresenterKeys(next: Step | null, back: (() => void) | null): void {
-  const steps = useRef({ next, back });
-  steps.current = { next, back };
+export function usePresenterKeys(next: Step | null, back: (() => void) | null, alternative?: Step): void {
+  const steps = useRef({ next, back, alternative });
+  steps.current = { next, back, alternative };
   useEffect(() => {
     function onKey(event: KeyboardEvent): void {
       const target = event.target instanceof Element ? event.target : null;
@@ -122,6 +140,7 @@ export function usePresenterKeys(next: Step | null, back: (() => void) | null): 
       // Holding Enter would click the focused button again and again.
       if (event.repeat && event.key === "Enter") event.preventDefault();
       if (target?.closest("dialog") || document.querySelector("dialog[open]")) return;
+if (blankScreenKeys.includes(event.key) && !event.repeat) void steps.current.alternative?.perform();
       const isForward = event.key === "PageDown" || event.key === "ArrowRight";
       const isBack = event.key === "PageUp" || event.key === "ArrowLeft";
       const isSpace = event.key === " " && target?.closest(controlSelector) === null;

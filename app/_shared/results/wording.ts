@@ -1,5 +1,6 @@
 /** The words for an act's findings, on the phone, the projector, the console and the report. */
 
+import { verdictOf } from "./attempts";
 import { type ClassResult, totalOf } from "@/lib/history/act/class-result";
 import { type Findings, findingsOf } from "@/lib/history/act/findings";
 import { describeInconclusive } from "@/lib/lesson/inconclusive";
@@ -47,9 +48,10 @@ export function accountOf(act: PlayedAct, nameOf: NameOf): ActAccount {
   const figures = named.length > 0 ? named : read(fallback);
   // A fast clock decides which side wins a merge, even if the act did not plan one.
   const skew = act.shows === "merge" && !act.figures?.includes("clock-skew") ? read(["clock-skew"]) : [];
+const verdict = verdictOf(act);
   return {
     ...account,
-    headline: figures.map(({ sentence }) => sentence).concat(act.headline ?? []),
+    headline: (verdict === null ? figures.map(({ sentence }) => sentence) : [verdict]).concat(act.headline ?? []),
     figures,
     notes: [...skew.map(({ sentence }) => sentence), account.notes].join(" ").trim(),
   };

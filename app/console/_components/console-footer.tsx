@@ -138,6 +138,7 @@ function Count({
 }
 
 /** The current task as a past participle; null if there is no task. */
-function progressLabel({ step, question, task }: NonNullable<LessonSnapshot["act"]>): string | null {
-  return step === "predict" && question !== null ? "answered" : tasks[task.do].done;
+function progressLabel({ poll, check, terms, task }: NonNullable<LessonSnapshot["act"]>): string | null {
+if (poll) return poll.kind === "choice" ? "chosen" : "answered";
+return check || terms ? null : tasks[task.do].done;
 }

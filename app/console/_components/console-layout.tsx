@@ -7,7 +7,7 @@ import { FaultMap, type MapSelection } from "@/app/_shared/fault-controls/fault-
 import { hasSharedCities } from "@/app/_shared/lab/attendance";
 import { shownPods } from "@/app/_shared/lab/shown-pods";
 import {
-  AutoAdvanceCountdown,
+AlternativeButton,  AutoAdvanceCountdown,
   ignoreRepeatedClick,
   NextButton,
   usePresenterKeys,
@@ -75,8 +75,8 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
   useEffect(() => setLine(null), [pod?.id]);
 
   const { lesson, teacher } = lab;
-  const { next, back, runLessonCommand, warning } = useLessonSteps(lab, run);
-  usePresenterKeys(details === null ? next : null, details === null ? back : null);
+  const { next, back, alternative, runLessonCommand, warning } = useLessonSteps(lab, run);
+  usePresenterKeys(details === null ? next : null, details === null ? back : null, details === null ? alternative : undefined);
 
   const events = pod === null ? [] : (timeline[pod.id] ?? []);
   const statusLine = <ConsoleStatus pod={pod} lab={lab} server={server} latest={actions[0]} />;
@@ -128,6 +128,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
             runLessonCommand={runLessonCommand}
             back={back}
           />
+<AlternativeButton step={alternative} className="mt-3" />
           <NextButton
             step={next}
             className="max-lg:fixed max-lg:right-4 max-lg:bottom-4 max-lg:left-32 max-lg:z-20 lg:mt-3"

@@ -1,3 +1,5 @@
+import { optionsThat } from "@/app/_shared/results/attempts";
+import { PollCounts } from "./poll-counts";
 import { useEffect, useRef } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { ActNotices } from "@/app/_shared/lesson-controls/act-notices";
@@ -13,7 +15,6 @@ import { MergeFunctionPicker } from "./class-functions";
 /** Longer texts get a smaller or wider layout, so that the predictions stay in view. */
 const longTitleChars = 40;
 const longScriptChars = 140;
-const longAnswerChars = 36;
 
 type Jump = (act: ActSnapshot) => void;
 
@@ -45,7 +46,7 @@ export function LessonPlan({
   const langProps = useLessonTextAttributes();
   const onJump: Jump = ({ id }) => void runLessonCommand("", { do: "act", id });
   const currentIndex = lesson.isOver ? acts.length : (act?.index ?? -1);
-  const current = useScrollToAct(currentIndex, act?.step);
+  const current = useScrollToAct(currentIndex, lesson.slide ?? act?.step);
   const title = act === null ? lesson.name : (acts[act.index]?.title ?? "");
   return (
     <div className="-mx-2 mt-4.5 flex min-h-0 flex-1 flex-col px-2 wrap-anywhere lg:overflow-y-auto">
@@ -88,13 +89,7 @@ export function LessonPlan({
           run={run}
           runLessonCommand={runLessonCommand}
         />
-        {act?.question && teacher !== null && (
-          <PredictionCounts
-            answers={act.question.answers}
-            counts={teacher.counts}
-            className={act.step === "predict" ? "" : "max-lg:hidden"}
-          />
-        )}
+{teacher !== null && <PollCounts lesson={lesson} teacher={teacher} runLessonCommand={runLessonCommand} />}
         {teacher?.functions !== undefined && act !== null && (
           <MergeFunctionPicker
             functions={teacher.functions}
@@ -244,46 +239,11 @@ function Steps({ now }: { readonly now: (typeof actSteps)[number] }) {
   );
 }
 
-/** Live prediction counts, which the projector does not show. */
-function PredictionCounts({
-  answers,
-  counts,
-  className,
-}: {
-  readonly answers: readonly string[];
-  readonly counts: readonly number[];
-  readonly className: string;
-}) {
-  const maxCount = Math.max(1, ...counts);
-  const isLong = answers.some(({ length }) => length > longAnswerChars);
-  const layout = isLong ? "grid-cols-[minmax(0,1fr)_4rem] py-1 text-note" : "grid-cols-[9rem_1fr] py-0.5";
-  return (
-    <div className={`mt-5.5 ${className}`}>
-      <p className="text-muted">Predictions (only you can see these)</p>
-      <dl>
-        {answers.map((answer, i) => (
-          <div key={answer} className={`grid min-h-7 items-center gap-x-2 ${layout}`}>
-            <dt className="leading-tight">
-              <AuthoredText>{answer}</AuthoredText>
-            </dt>
-            <dd className="flex items-center gap-2 font-semibold whitespace-nowrap">
-              <span
-                aria-hidden="true"
-                className="h-3.5 rounded bg-outline"
-                style={{ width: `${((counts[i] ?? 0) / maxCount) * (isLong ? 2 : 6.5)}rem` }}
-              />
-              {counts[i] ?? 0}
-            </dd>
-          </div>
-        ))}
-      </dl>
-    </div>
-  );
-}
-
 /** The act's loss, or else its first figure, such as "3 votes lost". */
 function summariseResult(act: ActSnapshot): string | undefined {
-  if (!isPlayed(act) || act.does === "merge") return undefined;
+if (act.attempts?.length) return optionsThat(true, act).length > 0 ? "solved" : "not solved";
+if (!isPlayed(act)) return act.optional && "optional";
+if (act.does === "merge") return undefined;
   const { remark, figures } = accountOf(act, String);
   const shown = figures.find(({ isLoss }) => isLoss) ?? figures[0];
   return remark ?? (shown && `${shown.value} ${shown.label}`);

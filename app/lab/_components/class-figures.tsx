@@ -1,3 +1,4 @@
+import { AttemptsTable } from "@/app/_shared/results/attempts-table";
 import { WithTerms } from "@/app/_shared/glossary/term";
 import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
 import { accountOf, describeUpdate, isPlayed } from "@/app/_shared/results/wording";
@@ -9,7 +10,7 @@ type Props = { readonly view: Pick<RunningSeat, "snapshot"> };
 
 function accountIn({ snapshot }: Props["view"]) {
   const act = snapshot?.lesson?.acts.find(({ id }) => id === snapshot.lesson?.act?.id);
-  return isPlayed(act) && act.does !== "merge" ? accountOf(act, namesOfClass(snapshot)) : null;
+  return isPlayed(act) && act.does !== "merge" ? { ...accountOf(act, namesOfClass(snapshot)), act } : null;
 }
 
 /** The projector's headline. */
@@ -21,11 +22,12 @@ export function ClassHeadline({ view }: Props) {
   return [...headline, update, result.missing && "This is provisional."].filter(Boolean).join(" ");
 }
 
-/** The act's picture, or else its figures. `own` is the student's city, which the diagram marks. */
+/** The act's picture, or else its attempts or figures. `own` is the student's city, which the diagram marks. */
 export function ClassFigures({ view, own }: Props & { readonly own?: string }) {
   const account = accountIn(view);
   if (account === null) return null;
-  const { figures, hasFigures, notes, result, mechanism } = account;
+  const { act, figures, hasFigures, notes, result, mechanism } = account;
+const choice = result.requirements && act.choice;
   return (
     <section className="mt-5 grow space-y-3 border-t border-line pt-3 text-base leading-snug wide:mt-9 wide:space-y-5 wide:text-aside">
       <h2 className="font-medium text-muted">Your class’s results</h2>
@@ -34,7 +36,8 @@ export function ClassFigures({ view, own }: Props & { readonly own?: string }) {
           <MechanismDiagram data={mechanism} nameOf={namesOfClass(view.snapshot)} own={own} />
         </div>
       )}
-      {mechanism === null &&
+{mechanism === null && choice && <AttemptsTable choice={choice} attempts={act.attempts} className="text-note" />}
+{mechanism === null && !choice &&
         figures.map(({ name, value, label, isLoss }) => (
           <p key={name}>
             <b className={cx("block text-title font-strong wide:text-[2.5rem]", isLoss && "text-diverged")}>

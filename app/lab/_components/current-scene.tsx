@@ -1,7 +1,7 @@
 "use client";
 import { FooterButton, MainButton } from "@/app/_shared/phone/buttons";
 import { Frame, Headline } from "@/app/_shared/phone/frame";
-import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
+import type { NameOf } from "@/app/_shared/site/names";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { useSettled } from "@/app/_shared/ui/use-settled";
 import { unreachable } from "@/lib/kernel/assert";
@@ -9,11 +9,8 @@ import { cityOfSeat } from "@/lib/protocol/seat-name";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { CityHeader, ownMarkOf } from "./city-header";
 import { CrashedScene, LessonOver, Lobby, PausedScene } from "./idle-scenes";
-import { PromptScene } from "./prompt-scene";
-import { Answers, QuestionHeadline } from "./question-scene";
 import { offersDetails, type Seen, sceneOf, unseenDoubleBooking, unseenLosses } from "./scene";
 import { useSeatHistory } from "./seat-history";
-import { ownSiteOf } from "./situation";
 import { FreePlayScene, TaskScene } from "./task-scene";
 import { usePreload } from "./use-preload";
 import { useScopedState } from "./use-scoped-state";
@@ -24,6 +21,11 @@ const MissedActScene = lazyComponent(async () => (await import("./preloaded-view
 const ResultScene = lazyComponent(async () => (await import("./result-scene")).ResultScene);
 const TakeawayScene = lazyComponent(async () => (await import("./takeaway-scene")).TakeawayScene);
 const ReviewScene = lazyComponent(async () => (await import("./takeaway-scene")).ReviewScene);
+/** Only a lesson needs these, and it preloads them in its lobby. */
+const QuestionScene = lazyComponent(async () => (await import("./question-scene")).QuestionScene);
+const CheckAnswerScene = lazyComponent(async () => (await import("./question-scene")).CheckAnswerScene);
+const TermsScene = lazyComponent(async () => (await import("./question-scene")).TermsScene);
+const PromptScene = lazyComponent(async () => (await import("./prompt-scene")).PromptScene);
 /** Loaded lazily, because only merge lessons need the exercise runner. */
 const MergeScene = lazyComponent(async () => (await import("./merge-scene")).MergeScene);
 const EditScene = lazyComponent(async () => (await import("./tasks/edit-scene")).EditScene);
@@ -52,7 +54,7 @@ export function CurrentScene({
   const current = sceneOf(view, seen);
   // Even a notice that the student opened gives way as soon as the lesson moves on.
   const [showsMissedAct, setShowsMissedAct] = useScopedState(
-    [view.missedAct?.pod, view.pod, view.act?.step, view.act?.prompt, current].join(),
+    [view.missedAct?.pod, view.pod, view.act?.step, view.act?.prompt, view.snapshot?.lesson?.act?.poll?.id, current].join(),
     false,
   );
   const scene = showsMissedAct ? "missed-act" : current;
@@ -72,6 +74,9 @@ export function CurrentScene({
   );
   const losses = unseenLosses(view, seen);
   const dismissLosses = () => markSeen(losses.map(({ op }) => op));
+const hasLesson = view.snapshot?.lesson != null;
+usePreload(QuestionScene, hasLesson, 0);
+usePreload(PromptScene, hasLesson, 0);
   usePreload(LostScene);
   usePreload(EditScene, view.act?.task.do === "edit", 0);
   usePreload(ResultScene, view.act?.step === "explain");
@@ -131,32 +136,9 @@ export function CurrentScene({
       return <Lobby view={view} />;
     case "lesson-over":
       return <LessonOver view={view} />;
-    case "question": {
-      const question = view.act?.question;
-      if (question === null || question === undefined) return null;
-      const primary = view.podSnapshot?.view.primary ?? null;
-      const isPrimary = primary !== null && primary === ownSiteOf(view);
-      const primaryText =
-        primary && `${isPrimary ? "You are" : `${nameOf(primary)} is`} the ${primaryTerm(view.podSnapshot)}`;
-      return (
-        <Frame
-          grows
-          tone={isPrimary ? "primary" : "plain"}
-          header={
-            <CityHeader city={view.city} pod={view.podSnapshot} mark={isPrimary ? null : ownMarkOf(view)} />
-          }
-          top={<QuestionHeadline question={question} leader={primaryText} />}
-          footer={footer}
-        >
-          <Answers
-            question={question}
-            answer={view.act?.answer ?? null}
-            isAway={view.server === "away"}
-            onAnswer={seat.answer}
-          />
-        </Frame>
-      );
-    }
+case "question": return <QuestionScene view={view} seat={seat} footer={footer} />;
+case "answer": return <CheckAnswerScene view={view} footer={footer} />;
+case "terms": return <TermsScene view={view} footer={footer} />;
     case "booked-twice": {
       const booking = unseenDoubleBooking(view, seen);
       if (booking === null) return null;

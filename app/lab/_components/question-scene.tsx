@@ -1,141 +1,134 @@
-"use client";
-import { useEffect, useState } from "react";
-import { Headline, Subtext } from "@/app/_shared/phone/frame";
-import { cx } from "@/app/_shared/ui/cx";
-import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
-import type { ActQuestion } from "@/lib/protocol/lab/lesson";
+import type { ReactNode } from "react";
+import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
+import { invitationAfter } from "@/app/_shared/results/attempts";
+import { namesOfClass, primaryTerm } from "@/app/_shared/site/names";
+import { AuthoredText, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
+import type { RunningSeat, Seat } from "@/lib/session/view-model";
+import { Answers, type Ballot } from "./answers";
+import { CityHeader, ownMarkOf } from "./city-header";
+import { shownAct } from "./scene";
+import { ownSiteOf } from "./situation";
 
-/** The prediction question, asked before the fault is injected. */
-export function QuestionHeadline({
-  question,
-  leader,
-}: {
-  readonly question: ActQuestion;
-  /** "Mumbai is the primary"; null if there is none. */
-  readonly leader: string | null;
-}) {
+type Props = { readonly view: RunningSeat; readonly footer: ReactNode };
+
+/** The open choice, prediction or check question. */
+export function QuestionScene({ view, seat, footer }: Props & { readonly seat: Seat }) {
+  const poll = view.snapshot?.lesson?.act?.poll;
+  const ballot = ballotOf(view);
+  if (ballot === null) return null;
+  // Only a prediction is about the cluster that is running.
+  const isPrediction = ballot.verb === "predict";
+  const isPrimary = isPrediction && isOwnPrimary(view);
   return (
-    <>
-      <Headline size="question" isAuthored>
-        {question.ask}
-      </Headline>
-      <Subtext className="short:mt-2 short:text-base short:leading-tight framed:hidden">
-        {leader !== null && `${leader}. `}
-        {question.soon}
-      </Subtext>
-    </>
+    <Frame
+      grows
+      tone={isPrimary ? "primary" : "plain"}
+      header={<CityHeader city={view.city} pod={view.podSnapshot} mark={isPrediction && !isPrimary ? ownMarkOf(view) : null} />}
+      top={
+        <>
+          <Headline size="question" isAuthored>{ballot.question.ask}</Headline>
+          <Subtext className="short:mt-2 short:text-base short:leading-tight framed:hidden">{ballot.context}</Subtext>
+        </>
+      }
+      footer={footer}
+    >
+      <Answers key={poll?.id} ballot={ballot} isAway={view.server === "away"} onAnswer={poll?.kind === "choice" ? seat.pick : seat.answer} />
+    </Frame>
   );
 }
 
-const letters = ["A", "B", "C", "D"];
+function isOwnPrimary(view: RunningSeat): boolean {
+  const primary = view.podSnapshot?.view.primary;
+  return primary != null && primary === ownSiteOf(view);
+}
 
-/**
- * Two to four answer buttons. A choice is shown optimistically and can be changed until the fault is injected. If the
- * server does not receive it, it is reverted with a message.
- */
-export function Answers({
-  question,
-  answer,
-  isAway,
-  onAnswer,
-}: {
-  readonly question: ActQuestion;
-  /** The answer that the server has recorded. */
-  readonly answer: number | null;
-  /** The lab server is unreachable, so the question may already have closed. */
-  readonly isAway: boolean;
-  readonly onAnswer: (index: number) => Promise<boolean>;
-}) {
-  const [chosen, setChosen] = useState(answer);
-  const [isDelivered, setDelivered] = useState(true);
-  const isLong = question.answers.some((text) => text.length > 40);
-  useEffect(() => setChosen(answer), [answer]);
+function ballotOf(view: RunningSeat): Ballot | null {
+  const { poll, check } = view.snapshot?.lesson?.act ?? {};
+  const { choice, attempts } = shownAct(view) ?? {};
+  const { question, answer = null, votes } = view.act ?? {};
+  if (check)
+    return { question: check, verb: "answer", recorded: votes?.check ?? null, context: "Check your understanding.", hint: "You can change it until the answer is shown." };
+  if (choice && poll?.kind === "choice")
+    return {
+      question: { ask: choice.ask, answers: choice.options },
+      verb: "choose",
+      recorded: votes?.pick ?? null,
+      context: <>Requirements: <AuthoredText>{choice.requirements.map(({ text }) => text).join(" · ")}</AuthoredText></>,
+      invitation: invitationAfter(attempts),
+      hint: "You can change it until voting closes.",
+    };
+  if (!question) return null;
+  const first = displayedAnswers(question).find(({ index }) => index === votes?.first);
+  return {
+    question,
+    verb: "predict",
+    recorded: answer,
+    context: [describeCluster(view), question.soon].join(" ").trim(),
+    ...(poll?.kind === "revote" && { invitation: "Discuss, then vote again." }),
+    hint: first ? `Your first vote was ${first.letter}.` : "You can change it until we start.",
+  };
+}
 
-  async function choose(index: number): Promise<void> {
-    setChosen(index);
-    const delivered = await onAnswer(index);
-    setDelivered(delivered);
-    if (!delivered) setChosen(answer);
-  }
+function describeCluster(view: RunningSeat): string {
+  const chosen = shownAct(view)?.choice?.options[view.snapshot?.lesson?.act?.option ?? -1];
+  if (chosen !== undefined) return `We run “${chosen}”.`;
+  const primary = view.podSnapshot?.view.primary;
+  if (primary == null) return "";
+  return `${isOwnPrimary(view) ? "You are" : `${namesOfClass(view.snapshot)(primary)} is`} the ${primaryTerm(view.podSnapshot)}.`;
+}
 
+/** The check's right answer and the student's own, each with its explanation. */
+export function CheckAnswerScene({ view, footer }: Props) {
+  const check = view.snapshot?.lesson?.act?.check;
+  if (check?.solution === undefined) return null;
+  const { right, why } = check.solution;
+  const own = view.act?.votes?.check;
+  const answers = displayedAnswers(check);
+  const shown = [...new Set([right, own])].flatMap((each) => answers.filter(({ index }) => index === each));
   return (
-    <div className="flex shrink-0 grow-1000 flex-col justify-end gap-3 short:gap-2">
-      <p
-        role="status"
-        className="min-h-12 shrink-0 text-xl leading-tight font-[550] framed:min-h-0 framed:text-base"
-      >
-        {isDelivered
-          ? chosen === null
-            ? `Choose one of ${question.answers.length} answers.`
-            : `You predict ${letters[chosen]}.`
-          : "Your answer was not received."}
-        <small className="block text-base font-normal text-muted framed:hidden">
-          {isAway
-            ? "No connection to the lab. Reconnecting…"
-            : isDelivered
-              ? "You can change it until we start."
-              : "Try again."}
-        </small>
-      </p>
-      {question.answers.map((text, index) => (
-        <AnswerButton
-          key={letters[index]}
-          letter={letters[index] ?? ""}
-          text={text}
-          isLong={isLong}
-          isChosen={chosen === index}
-          onClick={() => void choose(index)}
-        />
-      ))}
-    </div>
+    <Explanations
+      view={view}
+      footer={footer}
+      entries={shown.map(({ index, letter, text }) => ({ label: `${index === right ? "Right answer" : "Your answer"}: ${letter}`, term: text, text: why[index] }))}
+    >
+      <Headline size="compact">{own === right ? "You were right." : `The answer is ${shown[0]?.letter}.`}</Headline>
+      <Subtext className="framed:hidden"><AuthoredText>{check.ask}</AuthoredText></Subtext>
+    </Explanations>
   );
 }
 
-/** Grows into spare room, and is never shorter than its text. */
-function AnswerButton({
-  letter,
-  text,
-  isLong,
-  isChosen,
-  onClick,
-}: {
-  readonly letter: string;
-  readonly text: string;
-  /** Applies to all answers of a question, so that size favours none of them. */
-  readonly isLong: boolean;
-  readonly isChosen: boolean;
-  readonly onClick: () => void;
+/** The definitions that the projector shows before the question. */
+export function TermsScene({ view, footer }: Props) {
+  return (
+    <Explanations view={view} footer={footer} entries={view.snapshot?.lesson?.act?.terms ?? []}>
+      <Headline size="compact">Before we start.</Headline>
+    </Explanations>
+  );
+}
+
+function Explanations({ view, footer, entries, children }: Props & {
+  readonly entries: readonly { readonly label?: string; readonly term: string; readonly text: string | undefined }[];
+  readonly children: ReactNode;
 }) {
   const langProps = useLessonTextAttributes();
   return (
-    <button
-      type="button"
-      // Without it Firefox joins the two: "AYes".
-      aria-label={`${letter}: ${text}`}
-      aria-pressed={isChosen}
-      onClick={onClick}
-      {...langProps}
-      className={cx(
-        "flex w-full shrink-0 flex-wrap content-center items-center border-2 text-start",
-        isLong
-          ? "gap-3 rounded-[1.25rem] px-3 py-2.5 text-lg leading-[1.2] font-medium short:py-1.5 [@media(height<=704px)_and_(width<768px)]:text-base [@media(width>=768px)]:text-xl"
-          : "max-h-28 min-h-min grow gap-x-4.5 rounded-[1.75rem] px-[min(1.375rem,5.6vw)] py-1 text-[1.5625rem] leading-tight font-semibold tracking-[-0.02em] [@media(height<=704px)_and_(width<768px)]:text-[1.3125rem] framed:text-[1.1875rem] short:leading-[1.1]",
-        isChosen ? "border-text bg-text text-canvas" : "border-outline bg-surface",
-      )}
-    >
-      <b
-        translate="no"
-        className={cx(
-          "grid shrink-0 place-items-center border-[2.5px] font-[650]",
-          isLong
-            ? "size-9 rounded-[0.625rem] text-xl"
-            : "size-13 rounded-[0.875rem] text-action short:size-10 framed:size-8 framed:text-xl",
-          isChosen ? "border-canvas bg-canvas text-text" : "border-text",
-        )}
-      >
-        {letter}
-      </b>
-      <span className="min-w-0 grow basis-32">{text}</span>
-    </button>
+    <Frame
+      grows
+      header={<CityHeader city={view.city} mark={null} />}
+      top={children}
+      middle={
+        <div className="mt-6 grow space-y-3 wrap-anywhere framed:mt-2">
+          {entries.map(({ label, term, text }) => (
+            <section key={label ?? term} className="rounded-2xl bg-surface px-5 py-4 framed:px-3 framed:py-2">
+              {label && <p className="text-base text-muted">{label}</p>}
+              <h2 {...langProps} className="text-title leading-tight font-strong framed:text-words">{term}</h2>
+              <p {...langProps} className="mt-1 text-words leading-snug framed:text-base">{text}</p>
+            </section>
+          ))}
+        </div>
+      }
+      footer={footer}
+    />
   );
 }

@@ -15,7 +15,7 @@ type Scene =
   | "paused"
   | "frozen"
   | "lobby"
-  | "question"
+  | "terms" | "question" | "answer"
   | "takeaway"
   | "review"
   | "lesson-over"
@@ -32,7 +32,9 @@ export type Seen = ReadonlySet<string>;
  * that they do not distract from it.
  */
 export function sceneOf(view: RunningSeat, seen: Seen): Scene {
-  // The student whose city the act crashed needs the takeaway too.
+const { slide, act: shared } = view.snapshot?.lesson ?? {};
+  // The student whose city the act crashed needs the check and the takeaway too.
+if (shared?.check && !mustReconnect(view)) return slide === "answer" ? "answer" : "question";
   if (actInTakeaway(view) !== undefined) return "takeaway";
   if (isReview(view)) return "review";
   if (view.part === "site" && view.state === "crashed") return "down";
@@ -46,7 +48,8 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   if (view.snapshot?.lesson?.isOver === true) return "lesson-over";
   if (view.part === "waiting") return "lobby";
   const { act } = view;
-  if (act !== null && act.step === "predict" && act.question !== null) return "question";
+if (slide === "terms") return "terms";
+  if (act?.step === "predict" && (act.question || shared?.poll)) return "question";
   if (view.offline !== null) return "task";
   const hasResult = act?.step === "explain" && act.task.do !== "merge" && shownAct(view)?.result != null;
   const main = hasResult ? "result" : "task";
@@ -75,9 +78,11 @@ export function isAbout(view: RunningSeat, ...figures: NonNullable<ActSnapshot["
   return figures.some((figure) => shownAct(view)?.figures?.includes(figure));
 }
 
+const mustReconnect = ({ act, offline }: RunningSeat) => Boolean(act?.prompt || offline);
+
 /** The act whose takeaway the class is reading, unless this student must first reconnect. */
 export function actInTakeaway(view: RunningSeat): ActSnapshot | undefined {
-  if (!view.snapshot?.lesson?.act?.showsTakeaway || view.act?.prompt || view.offline !== null)
+  if (!view.snapshot?.lesson?.act?.showsTakeaway || mustReconnect(view))
     return undefined;
   const act = shownAct(view);
   return act?.takeaway === undefined ? undefined : act;

@@ -22,7 +22,6 @@ import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { CurrentScene, type DetailsTopic } from "./current-scene";
 import { DetailsError } from "./details/details-error";
 import { cancelLoadWatchdog } from "./load-watchdog";
-import { ShutDownScene } from "./prompt-scene";
 import { offersDetails } from "./scene";
 import { expectsSharedPage, LazyPagePanes } from "./shared-page/lazy-page-panes";
 import { usePreload } from "./use-preload";
@@ -154,6 +153,7 @@ function OverPage({ why, code }: { readonly why: keyof typeof endMessages; reado
   );
 }
 
+const ShutDownScene = lazyComponent(async () => (await import("./prompt-scene")).ShutDownScene);
 const Details = lazyComponent(async () => (await import("./preloaded-views")).Details);
 const SharedPageView = lazyComponent(async () => (await import("./preloaded-views")).SharedPageView);
 const ClientDetails = lazyComponent(async () => (await import("./preloaded-views")).ClientDetails);
@@ -163,6 +163,7 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
   const details = useDetails();
   const isLessonOver = view.snapshot?.lesson?.isOver === true;
   useEffect(() => (isLessonOver ? undefined : keepAwake()), [isLessonOver]);
+usePreload(ShutDownScene, view.act?.prompt === "close-tab", 0);
   usePreload(Details);
   usePreload(ClientDetails);
   usePreload(LazyPagePanes, expectsSharedPage(view));
@@ -226,8 +227,8 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
 
 /** Identifies a prompt that needs the student's attention. A new one closes Details. */
 function requestOf({ act, snapshot }: RunningSeat): string | null {
-  if (act?.step === "predict" && act.question !== null) return "question";
-  return act?.prompt ?? (snapshot?.lesson?.act?.showsTakeaway ? "takeaway" : null);
+const { poll, showsTakeaway } = snapshot?.lesson?.act ?? {};
+return act?.prompt ?? poll?.id ?? snapshot?.lesson?.slide ?? (showsTakeaway ? "takeaway" : null);
 }
 
 type Details = {

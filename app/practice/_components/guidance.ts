@@ -7,7 +7,7 @@ import { classSize, type Student } from "./roster";
 /** What to press now, where the teacher's script would speak of phones. Null if the script will do. */
 export function instructionFor(lab: LabSnapshot, students: readonly Student[]): string | null {
   const { lesson, pods } = lab;
-  if (lesson === null) return null;
+  if (lesson === null || lesson.slide !== undefined) return null;
   if (lesson.isOver) return "The lesson is over.";
   if (lesson.act === null)
     return students.length < classSize

@@ -6,7 +6,7 @@ import { Address, QrCode } from "@/app/_shared/join/qr-code";
 import { consolePath } from "@/app/_shared/lab/console-link";
 import { ActNotices } from "@/app/_shared/lesson-controls/act-notices";
 import {
-  AutoAdvanceCountdown,
+AlternativeButton,  AutoAdvanceCountdown,
   ignoreRepeatedClick,
   NextButton,
   usePresenterKeys,
@@ -45,9 +45,9 @@ export function TeacherPanel({
   readonly latest: Action | undefined;
 }) {
   const steps = useLessonSteps(lab, run);
-  const { back, runLessonCommand, warning } = steps;
+  const { back, alternative, runLessonCommand, warning } = steps;
   const next = isReady ? steps.next : null;
-  usePresenterKeys(next, back);
+  usePresenterKeys(next, back, alternative);
   const [showsCode, setShowsCode] = useState(false);
   const { act, acts, isOver, reportToken } = lesson;
   const instruction = instructionFor(lab, roster.students);
@@ -93,9 +93,9 @@ export function TeacherPanel({
             isBrief
           />
         </div>
-        <NextButton step={next} className="shrink-0 self-start max-sm:w-full sm:w-76">
+        <div className="flex shrink-0 flex-col gap-1 sm:w-76"><NextButton step={next}>
           <AutoAdvanceCountdown lab={lab} />
-        </NextButton>
+        </NextButton><AlternativeButton step={alternative} /></div>
       </div>
       <div className="flex flex-wrap gap-2.5">
         <button type="button" disabled={back === null} className={controlClass} onClick={back ?? undefined}>

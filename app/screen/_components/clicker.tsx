@@ -23,8 +23,8 @@ function LessonKeys({ client, lab }: { readonly client: LabClient; readonly lab:
     run,
     actions: [latest],
   } = useCommands(client, String);
-  const { next, back, warning } = useLessonSteps(lab, run, { approvesText: false });
-  usePresenterKeys(next, back);
+  const { next, back, alternative, warning } = useLessonSteps(lab, run, { approvesText: false });
+  usePresenterKeys(next, back, alternative);
   const isOld = useSettled(String(latest?.id), refusalMs);
   const refusal = latest?.state === "refused" && !isOld ? latest.note : null;
   return (

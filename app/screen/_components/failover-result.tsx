@@ -35,7 +35,6 @@ export function FailoverResult({
     figures.some(({ name }) => name === "lost-writes");
   const explanation = explanationOf(act, result, pod, nameOf);
   const primaryName = pod === null ? null : primaryCityNameOf(pod);
-  const answers = lab.lesson?.act?.question?.answers ?? [];
   return (
     <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col px-24 pt-12 pb-8 portrait:px-10">
@@ -55,9 +54,9 @@ export function FailoverResult({
           <SideBySide lab={lab} act={act} />
           <div className="in-turn flex gap-20 portrait:flex-col" style={staggerDelay(3)}>
             {explanation ?? (showsLosses && <LostWrites nameOf={nameOf} result={result} />)}
-            <Predictions answers={answers} act={act} isWide={explanation === null && !showsLosses} />
+            <Predictions lab={lab} act={act} isWide={explanation === null && !showsLosses} />
           </div>
-          <Mistake act={act} answers={answers} />
+          <Mistake act={act} lab={lab} />
           <Disruptions lab={lab} act={act} />
         </ShrinkToFit>
       </main>

@@ -53,7 +53,6 @@ export function LoadResult({
 }) {
   const nameOf = namesOfClass(lab);
   const { headline, mechanism } = accountOf(act, nameOf);
-  const answers = lab.lesson?.act?.question?.answers ?? [];
   return (
     <Slide
       lab={lab}
@@ -69,8 +68,8 @@ export function LoadResult({
       )}
       <SideBySide lab={lab} act={act} />
       <div className="in-turn space-y-3" style={staggerDelay(2)}>
-        <PredictionSummary act={act} answers={answers} />
-        <Mistake act={act} answers={answers} />
+        <PredictionSummary act={act} lab={lab} />
+        <Mistake act={act} lab={lab} />
         <Disruptions lab={lab} act={act} />
       </div>
     </Slide>

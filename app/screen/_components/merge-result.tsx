@@ -50,7 +50,7 @@ export function MergeResult({ lab, act }: Props) {
         ))}
       </section>
       <div className="in-turn" style={staggerDelay(4)}>
-        <PredictionSummary act={act} answers={lab.lesson?.act?.question?.answers ?? []} />
+        <PredictionSummary act={act} lab={lab} />
       </div>
     </MergeFrame>
   );

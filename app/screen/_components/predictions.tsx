@@ -1,16 +1,25 @@
+import { type LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import { textWidth } from "@/app/_shared/map/labels";
 import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText, quotable, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import { staggerDelay } from "./projector-frame";
 
-type Props = { readonly act: ActSnapshot; readonly answers: readonly string[] };
+type Props = { readonly lab: LabSnapshot; readonly act: ActSnapshot };
 
-export const answerLetters = "ABCD";
+/** The answers in display order, with their votes. */
+function rowsOf({ lesson }: LabSnapshot, { expected, firstVote, result }: ActSnapshot) {
+const question = lesson?.act?.question;
+if (!question || expected === null) return [];
+return displayedAnswers(question).map(({ index, letter, text }) => ({
+index, letter, answer: text, count: expected[index] ?? 0, before: firstVote?.[index], isRight: index === result?.truth }));
+}
+type Row = ReturnType<typeof rowsOf>[number];
 
 /** If an answer is wider than this, in em, a lettered list replaces the bar chart. */
 const maxShortWidth = 28;
-const areLong = (answers: readonly string[]) => answers.some((answer) => textWidth(answer) > maxShortWidth);
+const areLong = (rows: readonly Row[]) => rows.some(({ answer }) => textWidth(answer) > maxShortWidth);
 
 /** The index of the most popular wrong answer for which the lesson has an explanation. */
 export function commonMistake({ expected, whyNot = [] }: ActSnapshot): number | null {
@@ -20,48 +29,44 @@ export function commonMistake({ expected, whyNot = [] }: ActSnapshot): number | 
 }
 
 /** Explains the class's most common wrong prediction. */
-export function Mistake({ act, answers }: Props) {
+export function Mistake({ lab, act }: Props) {
   const langProps = useLessonTextAttributes();
-  const index = commonMistake(act) ?? -1;
-  const answer = answers[index];
-  if (answer === undefined) return null;
+const rows = rowsOf(lab, act);
+const row = rows.find(({ index }) => index === commonMistake(act));
+if (row === undefined) return null;
+const { index, letter, answer } = row;
   return (
     <p {...langProps} className="in-turn text-wall-foot leading-tight" style={staggerDelay(4)}>
-      {areLong(answers) ? <b translate="no">{answerLetters[index]}?</b> : `“${quotable(answer)}”?`}{" "}
+      {areLong(rows) ? <b translate="no">{letter}?</b> : `“${quotable(answer)}”?`}{" "}
       <span className="text-muted">{act.whyNot?.[index]}</span>
     </p>
   );
 }
 
 /** How many students chose each answer, with the right one in bold. `isWide`: nothing is shown beside it. */
-export function Predictions({ act, answers, isWide }: Props & { readonly isWide: boolean }) {
-  const { expected, result } = act;
-  if (expected === null || answers.length === 0) return null;
-  if (expected.every((count) => count === 0)) return <RightAnswer answer={answers[result?.truth ?? -1]} />;
-  const rows = answers.map((answer, i) => ({
-    letter: answerLetters.charAt(i),
-    answer,
-    count: expected[i] ?? 0,
-    isRight: i === result?.truth,
-  }));
-  const isLong = areLong(answers);
+export function Predictions({ lab, act, isWide }: Props & { readonly isWide: boolean }) {
+const rows = rowsOf(lab, act);
+if (rows.every(({ count }) => count === 0)) return <RightAnswer answer={rows.find(({ isRight }) => isRight)?.answer} />;
+  const isLong = areLong(rows);
   return (
     <section className={cx("min-w-0", isLong ? "landscape:flex-2" : "flex-1")}>
-      <h2 className="mb-4 text-muted">What you predicted</h2>
+      <h2 className="mb-4 text-muted">{act.firstVote ? "Before and after you discussed it" : "What you predicted"}</h2>
       {isLong ? <LetteredList rows={rows} /> : <BarChart rows={rows} isWide={isWide} />}
     </section>
   );
 }
 
 /** The right answer and how many chose it, in one line, for a result that needs the rest of the screen. */
-export function PredictionSummary({ act: { expected, result }, answers }: Props) {
-  const truth = result?.truth ?? -1;
-  const answer = answers[truth];
-  if (expected === null || answer === undefined) return null;
-  const all = expected.reduce((sum, count) => sum + count, 0);
+export function PredictionSummary({ lab, act }: Props) {
+const rows = rowsOf(lab, act);
+const right = rows.find(({ isRight }) => isRight);
+if (right === undefined) return null;
+const { answer, count, before } = right;
+const all = rows.reduce((sum, row) => sum + row.count, 0);
+const earlier = before === undefined ? "" : ` (${before} before the discussion)`;
   return (
     <p className="text-[3.5rem] leading-[1.1] tracking-[-0.02em]">
-      {all === 0 ? "The answer:" : `${expected[truth]} of ${all} predicted correctly:`}{" "}
+      {all === 0 ? "The answer:" : `${count} of ${all} predicted correctly${earlier}:`}{" "}
       <b className="font-strong">
         <AuthoredText>{answer}</AuthoredText>
       </b>
@@ -69,16 +74,10 @@ export function PredictionSummary({ act: { expected, result }, answers }: Props)
   );
 }
 
-type Row = {
-  readonly letter: string;
-  readonly answer: string;
-  readonly count: number;
-  readonly isRight: boolean;
-};
-
-function Count({ row: { count, isRight } }: { readonly row: Row }) {
+function Count({ row: { count, before, isRight } }: { readonly row: Row }) {
   return (
     <em className="font-strong leading-none whitespace-nowrap not-italic">
+{before !== undefined && <span className="font-medium text-muted">{before} → </span>}
       {count}
       {isRight && (count === 1 ? " was right" : " were right")}
     </em>
@@ -122,8 +121,8 @@ function BarChart({ rows, isWide }: { readonly rows: readonly Row[]; readonly is
             {row.count > 0 && (
               <i
                 aria-hidden="true"
-                // The longest bar leaves room for "300 were right".
-                style={{ width: `calc(min(62%, 100% - 7.6em) * ${row.count / largest})` }}
+                // The longest bar leaves room for "300 were right", and for the first vote.
+                style={{ width: `calc(min(62%, 100% - ${row.before === undefined ? 7.6 : 11}em) * ${row.count / largest})` }}
                 className={cx(
                   "border-4",
                   classes.bar,

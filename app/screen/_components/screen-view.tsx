@@ -1,4 +1,7 @@
 "use client";
+import { Recap } from "./recap";
+import { Opening, Terms } from "./opening";
+import { ChoiceResult, OpenChoice } from "./choice";
 import { shownPods } from "@/app/_shared/lab/shown-pods";
 import { blockerTexts } from "@/app/_shared/results/disruption-text";
 import { partitionHeadline } from "@/app/_shared/results/result-text";
@@ -74,6 +77,7 @@ function bannerOf({ frozen, lesson }: LabSnapshot, server: ScreenProps["server"]
 function missingFrom(scene: Scene): readonly string[] {
   if (scene.show === "systems")
     return [...new Set(scene.acts.flatMap(({ result }) => result?.missing ?? []))];
+if (scene.show === "choice") return [];
   return "act" in scene && "result" in scene.act ? (scene.act.result?.missing ?? []) : [];
 }
 
@@ -81,7 +85,12 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
   switch (scene.show) {
     case "lobby":
       return <Lobby lab={lab} />;
-    case "question":
+case "opening": return <Opening lab={lab} question={scene.question} />;
+case "terms": return <Terms lab={lab} terms={scene.terms} />;
+case "recap": return <Recap lab={lab} />;
+case "choice": return <OpenChoice lab={lab} act={scene.act} choice={scene.choice} />;
+case "attempts": return <ChoiceResult lab={lab} act={scene.act} choice={scene.choice} />;
+case "question": case "check": case "answer":
       return <Question lab={lab} act={scene.act} pod={scene.pod} />;
     case "by-hand":
       return <ManualStep lab={lab} step={scene.step} outage={scene.outage} pod={scene.pod} />;

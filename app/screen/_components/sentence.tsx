@@ -47,7 +47,7 @@ export function SentenceResult({
       <div className="text-[2.4rem]">
         <TextMergeFigure merge={sentence} nameOf={nameOf} />
       </div>
-      <PredictionSummary act={act} answers={lab.lesson?.act?.question?.answers ?? []} />
+      <PredictionSummary act={act} lab={lab} />
       <Disruptions lab={lab} act={act} />
     </Slide>
   );

@@ -1,3 +1,4 @@
+import { optionsThat } from "@/app/_shared/results/attempts";
 import { QrCode } from "@/app/_shared/join/qr-code";
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { type NameOf, namesOfClass } from "@/app/_shared/site/names";
@@ -78,6 +79,17 @@ function ReportCode({ url }: { readonly url: string }) {
   );
 }
 
+function rowOf(act: PlayedAct, nameOf: NameOf) {
+const { solution, title, choice, result } = act;
+const passed = optionsThat(true, act).join(" · ");
+const failed = optionsThat(false, act).join(" · ");
+if (choice && (passed || failed))
+return { ask: choice.ask, answer: passed, summary: failed ? `Failed: ${failed}.` : "Met every requirement." };
+const { headline, figures, remark } = accountOf(act, nameOf);
+const summary = figures.find((figure) => figure.summary)?.summary ?? headline[0];
+return { ask: solution?.ask ?? title, system: result.system?.words, answer: solution?.answer, summary, remark };
+}
+
 function Row({
   act,
   nth,
@@ -87,28 +99,26 @@ function Row({
   readonly nth: number;
   readonly nameOf: NameOf;
 }) {
-  const { headline, figures, remark } = accountOf(act, nameOf);
-  const summary = figures.find((figure) => figure.summary)?.summary ?? headline[0];
-  const { solution, title, does, result } = act;
+const { ask, system, answer, summary, remark } = rowOf(act, nameOf);
   return (
     <tr className="border-t-3 border-line align-top">
       <th scope="row" className="w-[58%] pr-10 font-medium">
         <span className="flex">
           <span className="w-15 shrink-0 text-muted">{nth}</span>{" "}
           <span>
-            <AuthoredText>{solution?.ask ?? title}</AuthoredText>
-            {result.system && ` (${result.system.words})`}
+            <AuthoredText>{ask}</AuthoredText>
+            {system && ` (${system})`}
           </span>
         </span>
       </th>
       <td>
-        {solution && (
+        {answer && (
           <b className="block font-strong">
-            <AuthoredText>{solution.answer}</AuthoredText>
+            <AuthoredText>{answer}</AuthoredText>
           </b>
         )}{" "}
-        {does === "merge" ? "The report lists your functions." : summary}
-        {remark !== null && <span className="text-muted"> ({remark})</span>}
+        {act.does === "merge" ? "The report lists your functions." : summary}
+        {remark && <span className="text-muted"> ({remark})</span>}
       </td>
     </tr>
   );

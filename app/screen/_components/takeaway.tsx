@@ -1,3 +1,5 @@
+import { attemptsClass } from "./choice";
+import { AttemptsTable } from "@/app/_shared/results/attempts-table";
 import { studentsHere } from "@/app/_shared/lab/attendance";
 import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
 import { accountOf, isPlayed, type PlayedAct, type ShownFigure } from "@/app/_shared/results/wording";
@@ -47,7 +49,7 @@ export function TakeawayScreen({
           </div>
         </ShrinkToFit>
       </main>
-      <ActFooter lab={lab} right={act.does === "merge" ? undefined : act.system} />
+      <ActFooter lab={lab} right={act.does === "merge" || act.result?.requirements ? undefined : act.system} />
     </ProjectorFrame>
   );
 }
@@ -60,6 +62,7 @@ function Measurements({ act, nameOf }: { readonly act: PlayedAct; readonly nameO
         <MechanismDiagram data={mechanism} nameOf={nameOf} />
       </div>
     );
+if (act.choice && act.result.requirements) return <AttemptsTable choice={act.choice} attempts={act.attempts} className={attemptsClass} />;
   return (
     <div className="flex gap-12 portrait:flex-col">
       {figures.map((figure) => (
