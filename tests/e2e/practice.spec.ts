@@ -3,7 +3,7 @@ import { must } from "../../lib/kernel/assert";
 import { axeViolations } from "../a11y/axe-violations";
 import { test } from "./fixtures";
 import { createLab, type LabServer, startLabServer } from "./lab-server";
-import { nextButton, openSeat, pressNext, showTakeaway } from "./tabs";
+import { nextButton, openSeat, pressNext, showCheckAnswer, showTakeaway } from "./tabs";
 
 const projector = (page: Page) => page.frameLocator("[title=Projector]");
 const seat = (page: Page, city: string) => page.frameLocator(`[title="${city}’s tab"]`);
@@ -69,13 +69,13 @@ test("a newcomer sees a failover in four clicks, and finishes the lesson in one 
   ]);
 
   for (const result of [/Last-write-wins kept/, /^(\d+) votes during the partition\.\s*The CRDT kept \1\./]) {
-    await showTakeaway(page, "PageDown");
+    await showCheckAnswer(page, "PageDown");
     await startVoting(page);
     expect(await obey(page, "Turn off Wi-Fi", cities)).toHaveLength(2);
     await obey(page, "Turn Wi-Fi back on", cities);
     await expect(projector(page).getByRole("heading", { name: result })).toBeVisible();
   }
-  await showTakeaway(page, "PageDown");
+  await showCheckAnswer(page, "PageDown");
   await pressNext(page, "PageDown");
   const report = await page.getByRole("link", { name: "Open the class report" }).getAttribute("href");
   expect(context.pages()).toHaveLength(1);

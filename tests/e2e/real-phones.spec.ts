@@ -2,7 +2,7 @@ import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { type Phone, stateOf, test, waitForPrompt } from "./classroom";
 import { type CreatedLab, createLab, type LabServer, lessonReport, reportToken } from "./lab-server";
-import { advanceTo, nextButton, pressNext, primaryOf, showTakeaway, siteOf } from "./tabs";
+import { advanceTo, nextButton, pressNext, primaryOf, showCheckAnswer, showTakeaway, siteOf } from "./tabs";
 
 type Room = {
   readonly server: LabServer;
@@ -145,7 +145,7 @@ async function lookBack(room: Room): Promise<void> {
   await button(teacher, "Back").click();
   await expect(headline(projector)).toContainText("5 votes during the partition.");
   expect(await lessonReport(server, lab)).toEqual(before);
-  await showTakeaway(teacher);
+  await showCheckAnswer(teacher);
   await pressNext(teacher);
   await expect(projector.getByText("4of 4 have answered")).toBeVisible();
 }
@@ -173,7 +173,7 @@ async function returnLate(room: Room): Promise<void> {
   await pressNext(teacher);
   await expect(projector.getByRole("heading", { name: "Provisional" })).toBeVisible();
   await expect(button(late.page(), "Vote")).toBeDisabled();
-  await showTakeaway(teacher);
+  await showCheckAnswer(teacher);
   await pressNext(teacher);
   await expect(headline(teacher)).toHaveText("The lesson is over");
 

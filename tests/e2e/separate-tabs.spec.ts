@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { test } from "./fixtures";
-import { openSeat, pressNext, showTakeaway, siteOf } from "./tabs";
+import { openSeat, pressNext, showCheckAnswer, showTakeaway, siteOf } from "./tabs";
 
 /** The manual's numbered steps for playing the first lesson in separate tabs. */
 const steps = (/\n(1\. .*?)\n\n/s.exec(readFileSync("app/docs/practice.md", "utf8"))?.[1] ?? "").split("\n");
@@ -96,13 +96,13 @@ test("the first lesson works in separate tabs, as the manual describes", { tag: 
     /offline \d+\.\d s failover time/,
   ]);
 
-  await showTakeaway(page, "PageDown");
+  await showCheckAnswer(page, "PageDown");
   await beginAct("Half the class goes offline");
   await voteUntil(tabs, shows(/Last-write-wins kept/));
   const hasReceipt = (tab: Page) => tab.getByText(/saved, then lost/).isVisible();
   await expect.poll(async () => Promise.all(tabs.map(hasReceipt))).toContain(true);
 
-  await showTakeaway(page, "PageDown");
+  await showCheckAnswer(page, "PageDown");
   await beginAct("with a CRDT");
   await voteUntil(tabs, shows(/^(\d+) votes during the partition\.\s*The CRDT kept \1\./));
 });

@@ -197,3 +197,13 @@ export async function showTakeaway(teacher: Page, key = "Space"): Promise<void> 
   await pressNext(teacher, key);
   await expect(nextButton(teacher)).not.toContainText("Show the takeaway");
 }
+
+/** Goes from an act's result through its takeaway and check question to the answer. */
+export async function showCheckAnswer(teacher: Page, key = "Space"): Promise<void> {
+  await showTakeaway(teacher, key);
+  await expect(nextButton(teacher)).toContainText("check question");
+  await pressNext(teacher, key);
+  await expect(nextButton(teacher)).toContainText("Show the answer");
+  await pressNext(teacher, key);
+  await expect(nextButton(teacher)).not.toContainText("Show the answer");
+}

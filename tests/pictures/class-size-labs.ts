@@ -110,6 +110,8 @@ function labOf(students: number, lesson: LessonSnapshot, pod?: PodSnapshot): Lab
       quiet: seating
         .flatMap(({ id, seats }) => Array.from({ length: seats }, () => id))
         .slice(0, students / 5),
+      forward: { do: "next", position: "" },
+      backward: { do: "back", position: "" },
       isStopped: false,
     },
   });

@@ -93,7 +93,9 @@ const inAct = aLab({
     say: "This is a network partition: the two halves cannot reach each other. Keep voting.",
     next: "Partition the network",
     counts: [9, 3, 2],
+    backward: { do: "back", position: "" },
     quiet: [site("lima"), site("sydney")],
+    forward: { do: "next", position: "" },
     isStopped: false,
   },
 });
@@ -135,6 +137,7 @@ const lobby = aLab({
     next: "Start act 1: One server",
     counts: [],
     quiet: [],
+    forward: { do: "next", position: "" },
     isStopped: false,
   },
 });

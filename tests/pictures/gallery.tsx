@@ -8,6 +8,7 @@ import { consoleStates } from "./console-states";
 import { homeStates } from "./home-states";
 import { mapStates } from "./map-states";
 import type { PageState } from "./page-state";
+import { pollStates } from "./poll-states";
 import { pagesWith, type TeacherTexts } from "./projector-limits";
 import { reportStates } from "./report-states";
 import { screenStates } from "./screen-states";
@@ -22,6 +23,7 @@ const states: readonly PageState[] = [
   ...screenStates,
   ...takeawayStates,
   ...seatStates,
+  ...pollStates,
   ...reportStates,
   ...classSizeStates,
 ];

@@ -1,3 +1,4 @@
+import { minDowntimeMs } from "@/lib/history/act/findings";
 import { formatDuration } from "@/lib/protocol/format";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { MeasureName } from "@/lib/protocol/lab/measures";
@@ -101,11 +102,13 @@ const outcomes: Partial<Record<MeasureName, string>> = {
   lostShare: "lost",
   staleShare: "stale",
   refusedShare: "refused",
+  refusedWrites: "refused",
+  servedShare: "served",
   rejectedShare: "rejected",
 };
 
 function formatMeasure(metric: MeasureName, value: number): string {
-  if (metric === "downMs" && value === 0) return "never down";
+  if (metric === "downMs" && value < minDowntimeMs) return "never down";
   if (metric.endsWith("Ms")) return formatDuration(value);
   const amount = metric.endsWith("Share") || metric === "peakLoad" ? formatShare(value) : value;
   return [value === 0 ? "none" : amount, outcomes[metric]].join(" ").trim();

@@ -1,5 +1,6 @@
+import { text } from "node:stream/consumers";
 import { createElement, Fragment } from "react";
-import { renderToStaticMarkup } from "react-dom/server";
+import { prerenderToNodeStream } from "react-dom/static";
 import { expect, test } from "vitest";
 import { seatStates } from "../../../pictures/seat-states";
 
@@ -12,7 +13,8 @@ test.each([
   ["seat-shared-city-vote", "Saved by Mumbai"],
   ["seat-shared-city-book", "Seat 12, Singapore 3"],
   ["seat-learner", "you replicate from the five voting members."],
-])("a seat refers to a site in the second person only if it runs it: %s", (name, words) => {
+])("a seat refers to a site in the second person only if it runs it: %s", async (name, words) => {
   const state = seatStates.find((each) => each.name === name);
-  expect(renderToStaticMarkup(createElement(Fragment, null, state?.draw()))).toContain(words);
+  const { prelude } = await prerenderToNodeStream(createElement(Fragment, null, state?.draw()));
+  expect((await text(prelude)).replaceAll("<!-- -->", "")).toContain(words);
 });

@@ -1,0 +1,106 @@
+import { ScreenView } from "@/app/screen/_components/screen-view";
+import { takeawayFor } from "@/lib/glossary/glossary";
+import { checks } from "@/lib/lesson/bundled/checks";
+import type { ActSnapshot, LessonSnapshot } from "@/lib/protocol/lab/lesson";
+import type { Attempt } from "@/lib/protocol/lab/poll";
+import type { TeacherSnapshot } from "@/lib/protocol/lab/teacher";
+import { Console } from "./console-states";
+import { aLab, aLesson, aResult } from "./lab-builders";
+import type { PageState } from "./page-state";
+import { act, pod, siteSeat } from "./seat-fixtures";
+import { seatState } from "./seat-state";
+
+const attempt = (option: number, lostShare: number, downMs: number): Attempt => ({
+  option,
+  passed: lostShare === 0,
+  votes: [5, 3, 5, 1],
+  requirements: [
+    { value: lostShare, passed: lostShare === 0 },
+    { value: downMs, passed: true },
+  ],
+});
+const failures = [attempt(0, 0.09, 2800), attempt(2, 0.31, 0)];
+const success = attempt(1, 0, 4700);
+
+const election = {
+  title: "Choose an architecture",
+  attempts: failures,
+  choice: {
+    ask: "You run an election. One of three data centres is cut off, then burns down. Which system do you choose?",
+    requirements: [
+      { text: "Lose no saved vote", metric: "lostShare" },
+      { text: "Back within 15 s", metric: "downMs" },
+    ],
+    options: ["Asynchronous replicas", "Raft", "Active-active with a CRDT", "Synchronous replicas"],
+  },
+} satisfies Partial<ActSnapshot>;
+
+const question = { ask: "Will every saved vote survive?", answers: ["Yes", "No"], order: [1, 0], soon: null };
+const discussed = { firstVote: [6, 8], expected: [11, 3], result: aResult({ truth: 0, downMs: 4700 }) };
+const { right, why, ...check } = checks.lostWrites;
+
+const lessons = {
+  terms: {
+    ...aLesson(0, { step: "predict", terms: [takeawayFor("coordinator"), takeawayFor("lease")] }),
+    slide: "terms",
+  },
+  choice: aLesson(0, { step: "predict", answered: 12, poll: { id: "1", kind: "choice" } }, [election]),
+  attempts: aLesson(0, { step: "explain", question }, [
+    {
+      ...election,
+      ...discussed,
+      attempts: [...failures, success],
+      result: { ...discussed.result, requirements: success.requirements },
+    },
+  ]),
+  revote: aLesson(0, { step: "predict", question, answered: 5, poll: { id: "2", kind: "revote" } }),
+  moved: aLesson(0, { step: "explain", question }, [discussed]),
+  answer: {
+    ...aLesson(0, { step: "explain", check: { ...check, solution: { right, why, counts: [1, 9, 4] } } }),
+    slide: "answer",
+  },
+} satisfies Record<string, LessonSnapshot>;
+
+const labOf = (lesson: LessonSnapshot) => aLab({ lesson, pods: [pod("postgres-async", "mumbai")] });
+
+function consoleState(name: string, lesson: LessonSnapshot, extra: Partial<TeacherSnapshot>): PageState {
+  const teacher: TeacherSnapshot = {
+    say: "Decide in pairs.",
+    next: "Close the vote",
+    forward: { do: "next", position: "" },
+    counts: [6, 8],
+    quiet: [],
+    isStopped: false,
+    ...extra,
+  };
+  return {
+    name: `console-poll-${name}`,
+    on: ["window"],
+    draw: () => <Console lab={{ ...labOf(lesson), teacher }} />,
+  };
+}
+
+export const pollStates: readonly PageState[] = [
+  ...Object.entries(lessons).flatMap(([name, lesson]): PageState[] => [
+    {
+      name: `screen-poll-${name}`,
+      on: ["wall"],
+      draw: () => <ScreenView lab={labOf(lesson)} server="connected" origin="http://lab.example.edu" />,
+    },
+    seatState(
+      `poll-${name}`,
+      siteSeat("tokyo", labOf(lesson), {
+        act: act({
+          id: "one-server",
+          step: lesson.act?.step ?? "see",
+          question,
+          votes: { first: 0, check: 2 },
+        }),
+      }),
+    ),
+  ]),
+  consoleState("tie", lessons.choice, { picks: { counts: [1, 5, 1, 5], winner: 1, tied: [1, 3] } }),
+  consoleState("divided", aLesson(0, { step: "predict", question, poll: { id: "3", kind: "prediction" } }), {
+    discussion: "suggested",
+  }),
+];
