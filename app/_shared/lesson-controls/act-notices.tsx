@@ -75,7 +75,7 @@ export function ActNotices({
           label={meantFor > here ? `Add ${formatCount(meantFor - here, "bot")}` : "Restart with everyone"}
         />
       )}
-{upcomingShortfall && <BotsForNextAct {...upcomingShortfall} run={run} />}
+      {upcomingShortfall && <BotsForNextAct {...upcomingShortfall} run={run} />}
       {stalled !== undefined && !act.isReview && (
         <RestartAct
           {...restart}
@@ -90,15 +90,22 @@ export function ActNotices({
   );
 }
 
-function BotsForNextAct({ index, cities, bots, run }: NonNullable<TeacherSnapshot["upcomingShortfall"]> & Pick<Props, "run">) {
-const [isAdding, startAdding] = useTransition();
-const add = async () => void (await run("", { do: "addBots", count: bots }));
-return (
-<div className="mt-3 flex flex-wrap items-center justify-between gap-3">
-<p className="text-muted">{`Act ${index + 1} needs ${cities} cities.`}</p>
-<Button disabled={isAdding} onClick={() => startAdding(add)}>Add {formatCount(bots, "bot")}</Button>
-</div>
-);
+function BotsForNextAct({
+  index,
+  cities,
+  bots,
+  run,
+}: NonNullable<TeacherSnapshot["upcomingShortfall"]> & Pick<Props, "run">) {
+  const [isAdding, startAdding] = useTransition();
+  const add = async () => void (await run("", { do: "addBots", count: bots }));
+  return (
+    <div className="mt-3 flex flex-wrap items-center justify-between gap-3">
+      <p className="text-muted">{`Act ${index + 1} needs ${cities} cities.`}</p>
+      <Button disabled={isAdding} onClick={() => startAdding(add)}>
+        Add {formatCount(bots, "bot")}
+      </Button>
+    </div>
+  );
 }
 
 /** Offers to restart an act, after adding `bots` bots. */

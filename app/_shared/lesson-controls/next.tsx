@@ -1,7 +1,7 @@
 "use client";
-import { cx } from "@/app/_shared/ui/cx";
 import { type ReactNode, type UIEvent, useEffect, useRef, useState } from "react";
 import { shownPods } from "@/app/_shared/lab/shown-pods";
+import { cx } from "@/app/_shared/ui/cx";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 
@@ -48,16 +48,29 @@ export function NextButton({
 /** A step that the teacher may take instead of Next. It is suggested if it has a `reason`. */
 export type Alternative = Step & { readonly reason?: string };
 
-export function AlternativeButton({ step, className }: { readonly step: Alternative | undefined; readonly className?: string }) {
-if (step === undefined) return null;
-return (
-<button type="button" title="B, or the clicker’s blank-screen button"
-className={cx("min-h-11 shrink-0 rounded-[0.875rem] border px-4 py-1.5 text-base leading-tight font-city wrap-anywhere", step.reason ? "border-text bg-sand" : "border-outline bg-surface hover:bg-sunken", className)}
-onClick={() => void step.perform()}>
-{step.reason && <span className="block text-note font-normal">{step.reason} </span>}
-{step.label}
-</button>
-);
+export function AlternativeButton({
+  step,
+  className,
+}: {
+  readonly step: Alternative | undefined;
+  readonly className?: string;
+}) {
+  if (step === undefined) return null;
+  return (
+    <button
+      type="button"
+      title="B, or the clicker’s blank-screen button"
+      className={cx(
+        "min-h-11 shrink-0 rounded-[0.875rem] border px-4 py-1.5 text-base leading-tight font-city wrap-anywhere",
+        step.reason ? "border-text bg-sand" : "border-outline bg-surface hover:bg-sunken",
+        className,
+      )}
+      onClick={() => void step.perform()}
+    >
+      {step.reason && <span className="block text-note font-normal">{step.reason} </span>}
+      {step.label}
+    </button>
+  );
 }
 
 /** Time left until the lesson advances automatically. */
@@ -140,7 +153,7 @@ export function usePresenterKeys(next: Step | null, back: (() => void) | null, a
       // Holding Enter would click the focused button again and again.
       if (event.repeat && event.key === "Enter") event.preventDefault();
       if (target?.closest("dialog") || document.querySelector("dialog[open]")) return;
-if (blankScreenKeys.includes(event.key) && !event.repeat) void steps.current.alternative?.perform();
+      if (blankScreenKeys.includes(event.key) && !event.repeat) void steps.current.alternative?.perform();
       const isForward = event.key === "PageDown" || event.key === "ArrowRight";
       const isBack = event.key === "PageUp" || event.key === "ArrowLeft";
       const isSpace = event.key === " " && target?.closest(controlSelector) === null;

@@ -16,8 +16,8 @@ export function rerunBy(command: Command, lesson: LessonSnapshot): Rerun | null 
   // A merge exercise measures nothing, and the students' functions survive a restart.
   if (target === undefined || target.does === "merge") return null;
   const step = lesson.act?.index === index ? lesson.act.step : null;
-// Choosing again keeps the attempt.
-if (command.do === "back" && step === "explain" && target.result?.requirements) return null;
+  // Choosing again keeps the attempt.
+  if (command.do === "back" && step === "explain" && target.result?.requirements) return null;
   const hasResult = target.result !== null || step === "explain";
   if (!hasResult && (step === null || step === "predict")) return null;
   return { id: target.id, number: index + 1, isCurrent: step !== null, hasResult };

@@ -18,5 +18,7 @@ export function invitationAfter(attempts: readonly Attempt[] = []): string {
 
 /** The labels of the options that had this verdict in some run. */
 export function optionsThat(passed: boolean, { choice, attempts }: ActSnapshot): readonly string[] {
-  return choice?.options.filter((_, i) => attempts?.some((run) => run.option === i && run.passed === passed)) ?? [];
+  return (
+    choice?.options.filter((_, i) => attempts?.some((run) => run.option === i && run.passed === passed)) ?? []
+  );
 }

@@ -1,6 +1,5 @@
 /** The words for an act's findings, on the phone, the projector, the console and the report. */
 
-import { verdictOf } from "./attempts";
 import { type ClassResult, totalOf } from "@/lib/history/act/class-result";
 import { type Findings, findingsOf } from "@/lib/history/act/findings";
 import { describeInconclusive } from "@/lib/lesson/inconclusive";
@@ -8,6 +7,7 @@ import { formatCount, listOf } from "@/lib/protocol/format";
 import type { FigureName } from "@/lib/protocol/lab/figures";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { NameOf } from "../site/names";
+import { verdictOf } from "./attempts";
 import { figureTable } from "./figures/all";
 import type { Reading } from "./figures/figure";
 import { unitOfTask } from "./result-text";
@@ -48,10 +48,12 @@ export function accountOf(act: PlayedAct, nameOf: NameOf): ActAccount {
   const figures = named.length > 0 ? named : read(fallback);
   // A fast clock decides which side wins a merge, even if the act did not plan one.
   const skew = act.shows === "merge" && !act.figures?.includes("clock-skew") ? read(["clock-skew"]) : [];
-const verdict = verdictOf(act);
+  const verdict = verdictOf(act);
   return {
     ...account,
-    headline: (verdict === null ? figures.map(({ sentence }) => sentence) : [verdict]).concat(act.headline ?? []),
+    headline: (verdict === null ? figures.map(({ sentence }) => sentence) : [verdict]).concat(
+      act.headline ?? [],
+    ),
     figures,
     notes: [...skew.map(({ sentence }) => sentence), account.notes].join(" ").trim(),
   };

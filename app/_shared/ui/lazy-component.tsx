@@ -10,16 +10,19 @@ export function lazyComponent<Props extends object>(
   fallback: ReactNode = null,
 ): ComponentType<Props> & { readonly preload: () => void } {
   let loading: Promise<ComponentType<Props>> | null = null;
-let loaded: ComponentType<Props> | undefined;
+  let loaded: ComponentType<Props> | undefined;
   function loadOnce(): Promise<ComponentType<Props>> {
-    loading ??= untilLoaded(load).then((component) => { loaded = component; return component; });
+    loading ??= untilLoaded(load).then((component) => {
+      loaded = component;
+      return component;
+    });
     return loading;
   }
   const LazyComponent = lazy(async () => ({ default: await loadOnce() }));
-function Loader(props: Props) {
-// React's `lazy` suspends once even after a preload, which would blank the page for a moment.
-const [component] = useState<ComponentType<Props>>(() => loaded ?? LazyComponent);
-return <Suspense fallback={fallback}>{createElement(component, props)}</Suspense>;
-}
-return Object.assign(Loader, { preload: () => void loadOnce() });
+  function Loader(props: Props) {
+    // React's `lazy` suspends once even after a preload, which would blank the page for a moment.
+    const [component] = useState<ComponentType<Props>>(() => loaded ?? LazyComponent);
+    return <Suspense fallback={fallback}>{createElement(component, props)}</Suspense>;
+  }
+  return Object.assign(Loader, { preload: () => void loadOnce() });
 }

@@ -139,6 +139,6 @@ function Count({
 
 /** The current task as a past participle; null if there is no task. */
 function progressLabel({ poll, check, terms, task }: NonNullable<LessonSnapshot["act"]>): string | null {
-if (poll) return poll.kind === "choice" ? "chosen" : "answered";
-return check || terms ? null : tasks[task.do].done;
+  if (poll) return poll.kind === "choice" ? "chosen" : "answered";
+  return check || terms ? null : tasks[task.do].done;
 }

@@ -7,7 +7,8 @@ import { FaultMap, type MapSelection } from "@/app/_shared/fault-controls/fault-
 import { hasSharedCities } from "@/app/_shared/lab/attendance";
 import { shownPods } from "@/app/_shared/lab/shown-pods";
 import {
-AlternativeButton,  AutoAdvanceCountdown,
+  AlternativeButton,
+  AutoAdvanceCountdown,
   ignoreRepeatedClick,
   NextButton,
   usePresenterKeys,
@@ -76,7 +77,11 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
 
   const { lesson, teacher } = lab;
   const { next, back, alternative, runLessonCommand, warning } = useLessonSteps(lab, run);
-  usePresenterKeys(details === null ? next : null, details === null ? back : null, details === null ? alternative : undefined);
+  usePresenterKeys(
+    details === null ? next : null,
+    details === null ? back : null,
+    details === null ? alternative : undefined,
+  );
 
   const events = pod === null ? [] : (timeline[pod.id] ?? []);
   const statusLine = <ConsoleStatus pod={pod} lab={lab} server={server} latest={actions[0]} />;
@@ -128,7 +133,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
             runLessonCommand={runLessonCommand}
             back={back}
           />
-<AlternativeButton step={alternative} className="mt-3" />
+          <AlternativeButton step={alternative} className="mt-3" />
           <NextButton
             step={next}
             className="max-lg:fixed max-lg:right-4 max-lg:bottom-4 max-lg:left-32 max-lg:z-20 lg:mt-3"

@@ -24,11 +24,11 @@ type ConsoleStatusProps = {
 };
 
 const slideTexts = {
-opening: "The projector shows today’s question.",
-terms: "The projector defines the terms for this act.",
-check: "The class is answering the check question.",
-answer: "The projector explains the answer.",
-recap: "The projector shows the recap.",
+  opening: "The projector shows today’s question.",
+  terms: "The projector defines the terms for this act.",
+  check: "The class is answering the check question.",
+  answer: "The projector explains the answer.",
+  recap: "The projector shows the recap.",
 };
 const outageHeadline = "Nobody can write.";
 
@@ -67,7 +67,7 @@ function statusText({ lab, pod, server, latest }: ConsoleStatusProps, trouble: s
   const hasActionText = latest !== undefined && latest.text !== "";
   if (hasActionText && latest.state === "pending") return `${latest.text}…`;
   if (hasActionText) return [trouble ?? `${latest.text}.`, latest.note].filter(Boolean).join(" ");
-if (lab.lesson?.slide) return slideTexts[lab.lesson.slide];
+  if (lab.lesson?.slide) return slideTexts[lab.lesson.slide];
   if (lab.lesson?.isOver === true) return "The class report is ready.";
   const act = lab.lesson?.act ?? null;
   if (act?.isReview) return "The class is looking at an earlier result.";
@@ -98,13 +98,14 @@ function describeTrouble(pod: PodSnapshot, act: LessonSnapshot["act"]): string |
 function describeStep({
   step,
   task,
-  question, poll,
+  question,
+  poll,
   isForming,
   showsTakeaway,
 }: NonNullable<LessonSnapshot["act"]>): string {
   if (showsTakeaway) return "The projector shows the takeaway.";
-if (poll?.kind === "choice") return "The class is choosing.";
-if (poll?.kind === "revote") return "The class is discussing, and voting again.";
+  if (poll?.kind === "choice") return "The class is choosing.";
+  if (poll?.kind === "revote") return "The class is discussing, and voting again.";
   const activity = `The class is ${tasks[task.do].doing}.`;
   if (task.do === "merge") return activity;
   if (step === "explain") return "The projector shows the result.";

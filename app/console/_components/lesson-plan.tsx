@@ -1,9 +1,8 @@
-import { optionsThat } from "@/app/_shared/results/attempts";
-import { PollCounts } from "./poll-counts";
 import { useEffect, useRef } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { ActNotices } from "@/app/_shared/lesson-controls/act-notices";
 import type { RunLessonCommand } from "@/app/_shared/lesson-controls/rerun-warning";
+import { optionsThat } from "@/app/_shared/results/attempts";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import type { NameOf } from "@/app/_shared/site/names";
 import { AuthoredText, quotable, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
@@ -11,6 +10,7 @@ import { capitalise } from "@/lib/protocol/format";
 import { type ActSnapshot, actSteps, type LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { TeacherSnapshot } from "@/lib/protocol/lab/teacher";
 import { MergeFunctionPicker } from "./class-functions";
+import { PollCounts } from "./poll-counts";
 
 /** Longer texts get a smaller or wider layout, so that the predictions stay in view. */
 const longTitleChars = 40;
@@ -89,7 +89,9 @@ export function LessonPlan({
           run={run}
           runLessonCommand={runLessonCommand}
         />
-{teacher !== null && <PollCounts lesson={lesson} teacher={teacher} runLessonCommand={runLessonCommand} />}
+        {teacher !== null && (
+          <PollCounts lesson={lesson} teacher={teacher} runLessonCommand={runLessonCommand} />
+        )}
         {teacher?.functions !== undefined && act !== null && (
           <MergeFunctionPicker
             functions={teacher.functions}
@@ -241,9 +243,9 @@ function Steps({ now }: { readonly now: (typeof actSteps)[number] }) {
 
 /** The act's loss, or else its first figure, such as "3 votes lost". */
 function summariseResult(act: ActSnapshot): string | undefined {
-if (act.attempts?.length) return optionsThat(true, act).length > 0 ? "solved" : "not solved";
-if (!isPlayed(act)) return act.optional && "optional";
-if (act.does === "merge") return undefined;
+  if (act.attempts?.length) return optionsThat(true, act).length > 0 ? "solved" : "not solved";
+  if (!isPlayed(act)) return act.optional && "optional";
+  if (act.does === "merge") return undefined;
   const { remark, figures } = accountOf(act, String);
   const shown = figures.find(({ isLoss }) => isLoss) ?? figures[0];
   return remark ?? (shown && `${shown.value} ${shown.label}`);

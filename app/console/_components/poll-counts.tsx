@@ -14,7 +14,11 @@ type Answer = ReturnType<typeof displayedAnswers>[number];
 const longAnswerChars = 36;
 
 /** The live counts of the choice, the check or the prediction, which the projector does not show. */
-export function PollCounts({ lesson: { act, acts, slide }, teacher: { picks, check, counts, firstVote, position }, runLessonCommand }: {
+export function PollCounts({
+  lesson: { act, acts, slide },
+  teacher: { picks, check, counts, firstVote, position },
+  runLessonCommand,
+}: {
   readonly lesson: LessonSnapshot;
   readonly teacher: TeacherSnapshot;
   readonly runLessonCommand: RunLessonCommand;
@@ -32,25 +36,48 @@ export function PollCounts({ lesson: { act, acts, slide }, teacher: { picks, che
         marked={picks.winner}
         noteOn={({ index }) => attempts?.some(({ option }) => option === index) && "tried"}
         actionOn={({ index, letter }) => (
-          <Button size="small" onClick={() => void runLessonCommand("", { do: "closeChoice", option: index, position })}>Use {letter}</Button>
+          <Button
+            size="small"
+            onClick={() => void runLessonCommand("", { do: "closeChoice", option: index, position })}
+          >
+            Use {letter}
+          </Button>
         )}
       />
     );
   }
   if (check && act.check)
     return (
-      <Counts title="Answers to the check question" answers={displayedAnswers(act.check)} counts={check.counts} marked={check.right} noteOn={({ index }) => index === check.right && "right"} />
+      <Counts
+        title="Answers to the check question"
+        answers={displayedAnswers(act.check)}
+        counts={check.counts}
+        marked={check.right}
+        noteOn={({ index }) => index === check.right && "right"}
+      />
     );
   return (
     act.question && (
       <div className={act.step === "predict" ? "" : "max-lg:hidden"}>
-        <Counts title="Predictions (only you can see these)" answers={displayedAnswers(act.question)} counts={counts} noteOn={({ index }) => firstVote && `${firstVote[index]} at first`} />
+        <Counts
+          title="Predictions (only you can see these)"
+          answers={displayedAnswers(act.question)}
+          counts={counts}
+          noteOn={({ index }) => firstVote && `${firstVote[index]} at first`}
+        />
       </div>
     )
   );
 }
 
-function Counts({ title, answers, counts, marked, noteOn, actionOn }: {
+function Counts({
+  title,
+  answers,
+  counts,
+  marked,
+  noteOn,
+  actionOn,
+}: {
   readonly title: string;
   readonly answers: readonly Answer[];
   readonly counts: readonly number[];
@@ -68,13 +95,30 @@ function Counts({ title, answers, counts, marked, noteOn, actionOn }: {
           const count = counts[answer.index] ?? 0;
           const note = noteOn(answer);
           return (
-            <div key={answer.letter} className={cx("flex min-h-7 items-center gap-x-2 py-0.5", isLong && "text-note")}>
-              <dt className={cx("flex min-w-0 flex-1 gap-2 leading-tight", answer.index === marked && "font-strong")}>
-                <b translate="no" className="w-3 shrink-0">{answer.letter}</b>{" "}
-                <span><AuthoredText>{answer.text}</AuthoredText>{note && <span className="font-normal text-muted"> ({note})</span>}</span>
+            <div
+              key={answer.letter}
+              className={cx("flex min-h-7 items-center gap-x-2 py-0.5", isLong && "text-note")}
+            >
+              <dt
+                className={cx(
+                  "flex min-w-0 flex-1 gap-2 leading-tight",
+                  answer.index === marked && "font-strong",
+                )}
+              >
+                <b translate="no" className="w-3 shrink-0">
+                  {answer.letter}
+                </b>{" "}
+                <span>
+                  <AuthoredText>{answer.text}</AuthoredText>
+                  {note && <span className="font-normal text-muted"> ({note})</span>}
+                </span>
               </dt>
               <dd className="flex min-w-17 shrink-0 items-center gap-2 font-semibold whitespace-nowrap">
-                <span aria-hidden="true" className="h-3.5 rounded bg-outline" style={{ width: `${(2 * count) / maxCount}rem` }} />
+                <span
+                  aria-hidden="true"
+                  className="h-3.5 rounded bg-outline"
+                  style={{ width: `${(2 * count) / maxCount}rem` }}
+                />
                 {count}
                 {actionOn?.(answer)}
               </dd>

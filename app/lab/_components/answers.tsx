@@ -1,21 +1,21 @@
 "use client";
-import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import { type ReactNode, useEffect, useState } from "react";
 import { cx } from "@/app/_shared/ui/cx";
 import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { ActQuestion } from "@/lib/protocol/lab/lesson";
 
 /** A question as one student sees it. */
 export type Ballot = {
-readonly question: Omit<ActQuestion, "soon">;
-readonly context: ReactNode;
-/** As in "You predict B." */
-readonly verb: "predict" | "choose" | "answer";
-/** The vote that the server has recorded. */
-readonly recorded: number | null;
-/** Shown until the student has voted. */
-readonly invitation?: string;
-readonly hint: string;
+  readonly question: Omit<ActQuestion, "soon">;
+  readonly context: ReactNode;
+  /** As in "You predict B." */
+  readonly verb: "predict" | "choose" | "answer";
+  /** The vote that the server has recorded. */
+  readonly recorded: number | null;
+  /** Shown until the student has voted. */
+  readonly invitation?: string;
+  readonly hint: string;
 };
 
 /**
@@ -23,18 +23,18 @@ readonly hint: string;
  * server does not receive it, it is reverted with a message.
  */
 export function Answers({
-ballot: { question, verb, recorded, invitation, hint },
+  ballot: { question, verb, recorded, invitation, hint },
   isAway,
   onAnswer,
 }: {
-readonly ballot: Ballot;
+  readonly ballot: Ballot;
   /** The lab server is unreachable, so the question may already have closed. */
   readonly isAway: boolean;
   readonly onAnswer: (index: number) => Promise<boolean>;
 }) {
   const [chosen, setChosen] = useState(recorded);
   const [isDelivered, setDelivered] = useState(true);
-const answers = displayedAnswers(question);
+  const answers = displayedAnswers(question);
   const isLong = question.answers.some((text) => text.length > 40);
   useEffect(() => setChosen(recorded), [recorded]);
 
@@ -53,15 +53,11 @@ const answers = displayedAnswers(question);
       >
         {isDelivered
           ? chosen === null
-            ? invitation ?? `Choose one of ${answers.length} answers.`
+            ? (invitation ?? `Choose one of ${answers.length} answers.`)
             : `You ${verb} ${answers.find(({ index }) => index === chosen)?.letter}.`
           : "Your answer was not received."}
         <small className="block text-base font-normal text-muted framed:hidden">
-          {isAway
-            ? "No connection to the lab. Reconnecting…"
-            : isDelivered
-              ? hint
-              : "Try again."}
+          {isAway ? "No connection to the lab. Reconnecting…" : isDelivered ? hint : "Try again."}
         </small>
       </p>
       {answers.map(({ index, letter, text }) => (

@@ -1,6 +1,6 @@
-import { AttemptsTable } from "@/app/_shared/results/attempts-table";
 import { WithTerms } from "@/app/_shared/glossary/term";
 import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
+import { AttemptsTable } from "@/app/_shared/results/attempts-table";
 import { accountOf, describeUpdate, isPlayed } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
@@ -27,7 +27,7 @@ export function ClassFigures({ view, own }: Props & { readonly own?: string }) {
   const account = accountIn(view);
   if (account === null) return null;
   const { act, figures, hasFigures, notes, result, mechanism } = account;
-const choice = result.requirements && act.choice;
+  const choice = result.requirements && act.choice;
   return (
     <section className="mt-5 grow space-y-3 border-t border-line pt-3 text-base leading-snug wide:mt-9 wide:space-y-5 wide:text-aside">
       <h2 className="font-medium text-muted">Your class’s results</h2>
@@ -36,8 +36,11 @@ const choice = result.requirements && act.choice;
           <MechanismDiagram data={mechanism} nameOf={namesOfClass(view.snapshot)} own={own} />
         </div>
       )}
-{mechanism === null && choice && <AttemptsTable choice={choice} attempts={act.attempts} className="text-note" />}
-{mechanism === null && !choice &&
+      {mechanism === null && choice && (
+        <AttemptsTable choice={choice} attempts={act.attempts} className="text-note" />
+      )}
+      {mechanism === null &&
+        !choice &&
         figures.map(({ name, value, label, isLoss }) => (
           <p key={name}>
             <b className={cx("block text-title font-strong wide:text-[2.5rem]", isLoss && "text-diverged")}>

@@ -54,7 +54,14 @@ export function CurrentScene({
   const current = sceneOf(view, seen);
   // Even a notice that the student opened gives way as soon as the lesson moves on.
   const [showsMissedAct, setShowsMissedAct] = useScopedState(
-    [view.missedAct?.pod, view.pod, view.act?.step, view.act?.prompt, view.snapshot?.lesson?.act?.poll?.id, current].join(),
+    [
+      view.missedAct?.pod,
+      view.pod,
+      view.act?.step,
+      view.act?.prompt,
+      view.snapshot?.lesson?.act?.poll?.id,
+      current,
+    ].join(),
     false,
   );
   const scene = showsMissedAct ? "missed-act" : current;
@@ -74,9 +81,9 @@ export function CurrentScene({
   );
   const losses = unseenLosses(view, seen);
   const dismissLosses = () => markSeen(losses.map(({ op }) => op));
-const hasLesson = view.snapshot?.lesson != null;
-usePreload(QuestionScene, hasLesson, 0);
-usePreload(PromptScene, hasLesson, 0);
+  const hasLesson = view.snapshot?.lesson != null;
+  usePreload(QuestionScene, hasLesson, 0);
+  usePreload(PromptScene, hasLesson, 0);
   usePreload(LostScene);
   usePreload(EditScene, view.act?.task.do === "edit", 0);
   usePreload(ResultScene, view.act?.step === "explain");
@@ -136,9 +143,12 @@ usePreload(PromptScene, hasLesson, 0);
       return <Lobby view={view} />;
     case "lesson-over":
       return <LessonOver view={view} />;
-case "question": return <QuestionScene view={view} seat={seat} footer={footer} />;
-case "answer": return <CheckAnswerScene view={view} footer={footer} />;
-case "terms": return <TermsScene view={view} footer={footer} />;
+    case "question":
+      return <QuestionScene view={view} seat={seat} footer={footer} />;
+    case "answer":
+      return <CheckAnswerScene view={view} footer={footer} />;
+    case "terms":
+      return <TermsScene view={view} footer={footer} />;
     case "booked-twice": {
       const booking = unseenDoubleBooking(view, seen);
       if (booking === null) return null;

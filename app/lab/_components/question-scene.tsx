@@ -24,16 +24,31 @@ export function QuestionScene({ view, seat, footer }: Props & { readonly seat: S
     <Frame
       grows
       tone={isPrimary ? "primary" : "plain"}
-      header={<CityHeader city={view.city} pod={view.podSnapshot} mark={isPrediction && !isPrimary ? ownMarkOf(view) : null} />}
+      header={
+        <CityHeader
+          city={view.city}
+          pod={view.podSnapshot}
+          mark={isPrediction && !isPrimary ? ownMarkOf(view) : null}
+        />
+      }
       top={
         <>
-          <Headline size="question" isAuthored>{ballot.question.ask}</Headline>
-          <Subtext className="short:mt-2 short:text-base short:leading-tight framed:hidden">{ballot.context}</Subtext>
+          <Headline size="question" isAuthored>
+            {ballot.question.ask}
+          </Headline>
+          <Subtext className="short:mt-2 short:text-base short:leading-tight framed:hidden">
+            {ballot.context}
+          </Subtext>
         </>
       }
       footer={footer}
     >
-      <Answers key={poll?.id} ballot={ballot} isAway={view.server === "away"} onAnswer={poll?.kind === "choice" ? seat.pick : seat.answer} />
+      <Answers
+        key={poll?.id}
+        ballot={ballot}
+        isAway={view.server === "away"}
+        onAnswer={poll?.kind === "choice" ? seat.pick : seat.answer}
+      />
     </Frame>
   );
 }
@@ -48,13 +63,23 @@ function ballotOf(view: RunningSeat): Ballot | null {
   const { choice, attempts } = shownAct(view) ?? {};
   const { question, answer = null, votes } = view.act ?? {};
   if (check)
-    return { question: check, verb: "answer", recorded: votes?.check ?? null, context: "Check your understanding.", hint: "You can change it until the answer is shown." };
+    return {
+      question: check,
+      verb: "answer",
+      recorded: votes?.check ?? null,
+      context: "Check your understanding.",
+      hint: "You can change it until the answer is shown.",
+    };
   if (choice && poll?.kind === "choice")
     return {
       question: { ask: choice.ask, answers: choice.options },
       verb: "choose",
       recorded: votes?.pick ?? null,
-      context: <>Requirements: <AuthoredText>{choice.requirements.map(({ text }) => text).join(" · ")}</AuthoredText></>,
+      context: (
+        <>
+          Requirements: <AuthoredText>{choice.requirements.map(({ text }) => text).join(" · ")}</AuthoredText>
+        </>
+      ),
       invitation: invitationAfter(attempts),
       hint: "You can change it until voting closes.",
     };
@@ -90,10 +115,18 @@ export function CheckAnswerScene({ view, footer }: Props) {
     <Explanations
       view={view}
       footer={footer}
-      entries={shown.map(({ index, letter, text }) => ({ label: `${index === right ? "Right answer" : "Your answer"}: ${letter}`, term: text, text: why[index] }))}
+      entries={shown.map(({ index, letter, text }) => ({
+        label: `${index === right ? "Right answer" : "Your answer"}: ${letter}`,
+        term: text,
+        text: why[index],
+      }))}
     >
-      <Headline size="compact">{own === right ? "You were right." : `The answer is ${shown[0]?.letter}.`}</Headline>
-      <Subtext className="framed:hidden"><AuthoredText>{check.ask}</AuthoredText></Subtext>
+      <Headline size="compact">
+        {own === right ? "You were right." : `The answer is ${shown[0]?.letter}.`}
+      </Headline>
+      <Subtext className="framed:hidden">
+        <AuthoredText>{check.ask}</AuthoredText>
+      </Subtext>
     </Explanations>
   );
 }
@@ -107,8 +140,17 @@ export function TermsScene({ view, footer }: Props) {
   );
 }
 
-function Explanations({ view, footer, entries, children }: Props & {
-  readonly entries: readonly { readonly label?: string; readonly term: string; readonly text: string | undefined }[];
+function Explanations({
+  view,
+  footer,
+  entries,
+  children,
+}: Props & {
+  readonly entries: readonly {
+    readonly label?: string;
+    readonly term: string;
+    readonly text: string | undefined;
+  }[];
   readonly children: ReactNode;
 }) {
   const langProps = useLessonTextAttributes();
@@ -122,8 +164,12 @@ function Explanations({ view, footer, entries, children }: Props & {
           {entries.map(({ label, term, text }) => (
             <section key={label ?? term} className="rounded-2xl bg-surface px-5 py-4 framed:px-3 framed:py-2">
               {label && <p className="text-base text-muted">{label}</p>}
-              <h2 {...langProps} className="text-title leading-tight font-strong framed:text-words">{term}</h2>
-              <p {...langProps} className="mt-1 text-words leading-snug framed:text-base">{text}</p>
+              <h2 {...langProps} className="text-title leading-tight font-strong framed:text-words">
+                {term}
+              </h2>
+              <p {...langProps} className="mt-1 text-words leading-snug framed:text-base">
+                {text}
+              </p>
             </section>
           ))}
         </div>

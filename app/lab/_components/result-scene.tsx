@@ -1,7 +1,7 @@
-import { AttemptsTable } from "@/app/_shared/results/attempts-table";
 import type { ReactNode } from "react";
 import { TextMergeFigure } from "@/app/_shared/mechanisms/text-merge";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
+import { AttemptsTable } from "@/app/_shared/results/attempts-table";
 import type { NameOf } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
@@ -24,8 +24,8 @@ type Props = {
 /** The class's result, how the student's prediction fared, and their own part in it. */
 export function ResultScene({ view, sides, nameOf, footer }: Props) {
   const prediction = predictionFeedback(view);
-const { result, choice, attempts } = shownAct(view) ?? {};
-const sentence = result?.sentence;
+  const { result, choice, attempts } = shownAct(view) ?? {};
+  const sentence = result?.sentence;
   const part = ownPartOf(view, nameOf);
   const page = view.act?.task.do === "write" && !choice ? linesUnderBothRules(view, view.act.task.key) : null;
   return (
@@ -44,7 +44,9 @@ const sentence = result?.sentence;
       beside={page === null ? undefined : <PageSheets lines={page} nameOf={nameOf} sides={sides} />}
       footer={footer}
     >
-{choice && <AttemptsTable choice={choice} attempts={attempts} className="mb-3 text-note framed:hidden" />}
+      {choice && (
+        <AttemptsTable choice={choice} attempts={attempts} className="mb-3 text-note framed:hidden" />
+      )}
       {part.length > 0 && (
         <section aria-label="Your part" className="rounded-2xl bg-surface px-5 py-2 framed:px-3 framed:py-0">
           <dl className="divide-y divide-line">

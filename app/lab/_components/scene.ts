@@ -15,7 +15,9 @@ type Scene =
   | "paused"
   | "frozen"
   | "lobby"
-  | "terms" | "question" | "answer"
+  | "terms"
+  | "question"
+  | "answer"
   | "takeaway"
   | "review"
   | "lesson-over"
@@ -32,9 +34,9 @@ export type Seen = ReadonlySet<string>;
  * that they do not distract from it.
  */
 export function sceneOf(view: RunningSeat, seen: Seen): Scene {
-const { slide, act: shared } = view.snapshot?.lesson ?? {};
+  const { slide, act: shared } = view.snapshot?.lesson ?? {};
   // The student whose city the act crashed needs the check and the takeaway too.
-if (shared?.check && !mustReconnect(view)) return slide === "answer" ? "answer" : "question";
+  if (shared?.check && !mustReconnect(view)) return slide === "answer" ? "answer" : "question";
   if (actInTakeaway(view) !== undefined) return "takeaway";
   if (isReview(view)) return "review";
   if (view.part === "site" && view.state === "crashed") return "down";
@@ -48,7 +50,7 @@ if (shared?.check && !mustReconnect(view)) return slide === "answer" ? "answer" 
   if (view.snapshot?.lesson?.isOver === true) return "lesson-over";
   if (view.part === "waiting") return "lobby";
   const { act } = view;
-if (slide === "terms") return "terms";
+  if (slide === "terms") return "terms";
   if (act?.step === "predict" && (act.question || shared?.poll)) return "question";
   if (view.offline !== null) return "task";
   const hasResult = act?.step === "explain" && act.task.do !== "merge" && shownAct(view)?.result != null;
@@ -82,8 +84,7 @@ const mustReconnect = ({ act, offline }: RunningSeat) => Boolean(act?.prompt || 
 
 /** The act whose takeaway the class is reading, unless this student must first reconnect. */
 export function actInTakeaway(view: RunningSeat): ActSnapshot | undefined {
-  if (!view.snapshot?.lesson?.act?.showsTakeaway || mustReconnect(view))
-    return undefined;
+  if (!view.snapshot?.lesson?.act?.showsTakeaway || mustReconnect(view)) return undefined;
   const act = shownAct(view);
   return act?.takeaway === undefined ? undefined : act;
 }

@@ -163,7 +163,7 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
   const details = useDetails();
   const isLessonOver = view.snapshot?.lesson?.isOver === true;
   useEffect(() => (isLessonOver ? undefined : keepAwake()), [isLessonOver]);
-usePreload(ShutDownScene, view.act?.prompt === "close-tab", 0);
+  usePreload(ShutDownScene, view.act?.prompt === "close-tab", 0);
   usePreload(Details);
   usePreload(ClientDetails);
   usePreload(LazyPagePanes, expectsSharedPage(view));
@@ -227,8 +227,8 @@ usePreload(ShutDownScene, view.act?.prompt === "close-tab", 0);
 
 /** Identifies a prompt that needs the student's attention. A new one closes Details. */
 function requestOf({ act, snapshot }: RunningSeat): string | null {
-const { poll, showsTakeaway } = snapshot?.lesson?.act ?? {};
-return act?.prompt ?? poll?.id ?? snapshot?.lesson?.slide ?? (showsTakeaway ? "takeaway" : null);
+  const { poll, showsTakeaway } = snapshot?.lesson?.act ?? {};
+  return act?.prompt ?? poll?.id ?? snapshot?.lesson?.slide ?? (showsTakeaway ? "takeaway" : null);
 }
 
 type Details = {

@@ -6,7 +6,8 @@ import { Address, QrCode } from "@/app/_shared/join/qr-code";
 import { consolePath } from "@/app/_shared/lab/console-link";
 import { ActNotices } from "@/app/_shared/lesson-controls/act-notices";
 import {
-AlternativeButton,  AutoAdvanceCountdown,
+  AlternativeButton,
+  AutoAdvanceCountdown,
   ignoreRepeatedClick,
   NextButton,
   usePresenterKeys,
@@ -93,9 +94,12 @@ export function TeacherPanel({
             isBrief
           />
         </div>
-        <div className="flex shrink-0 flex-col gap-1 sm:w-76"><NextButton step={next}>
-          <AutoAdvanceCountdown lab={lab} />
-        </NextButton><AlternativeButton step={alternative} /></div>
+        <div className="flex shrink-0 flex-col gap-1 sm:w-76">
+          <NextButton step={next}>
+            <AutoAdvanceCountdown lab={lab} />
+          </NextButton>
+          <AlternativeButton step={alternative} />
+        </div>
       </div>
       <div className="flex flex-wrap gap-2.5">
         <button type="button" disabled={back === null} className={controlClass} onClick={back ?? undefined}>

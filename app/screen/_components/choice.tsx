@@ -23,7 +23,9 @@ export function OpenChoice({ lab, act: { attempts }, choice }: Props<ActSnapshot
   const note = here > 0 ? `${answered} of ${here} ${answered === 1 ? "has" : "have"} chosen` : undefined;
   return (
     <Slide lab={lab} headline={[invitationAfter(attempts)]} note={note}>
-      <p {...langProps} className="mb-auto text-[3.25rem] leading-[1.15] tracking-[-0.02em] text-pretty">{choice.ask}</p>
+      <p {...langProps} className="mb-auto text-[3.25rem] leading-[1.15] tracking-[-0.02em] text-pretty">
+        {choice.ask}
+      </p>
       <AttemptsTable choice={choice} attempts={attempts} className={`mb-auto ${attemptsClass}`} />
     </Slide>
   );

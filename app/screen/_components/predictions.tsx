@@ -1,19 +1,25 @@
-import { type LabSnapshot } from "@/lib/protocol/lab/snapshot";
-import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import { textWidth } from "@/app/_shared/map/labels";
 import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText, quotable, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { staggerDelay } from "./projector-frame";
 
 type Props = { readonly lab: LabSnapshot; readonly act: ActSnapshot };
 
 /** The answers in display order, with their votes. */
 function rowsOf({ lesson }: LabSnapshot, { expected, firstVote, result }: ActSnapshot) {
-const question = lesson?.act?.question;
-if (!question || expected === null) return [];
-return displayedAnswers(question).map(({ index, letter, text }) => ({
-index, letter, answer: text, count: expected[index] ?? 0, before: firstVote?.[index], isRight: index === result?.truth }));
+  const question = lesson?.act?.question;
+  if (!question || expected === null) return [];
+  return displayedAnswers(question).map(({ index, letter, text }) => ({
+    index,
+    letter,
+    answer: text,
+    count: expected[index] ?? 0,
+    before: firstVote?.[index],
+    isRight: index === result?.truth,
+  }));
 }
 type Row = ReturnType<typeof rowsOf>[number];
 
@@ -31,10 +37,10 @@ export function commonMistake({ expected, whyNot = [] }: ActSnapshot): number | 
 /** Explains the class's most common wrong prediction. */
 export function Mistake({ lab, act }: Props) {
   const langProps = useLessonTextAttributes();
-const rows = rowsOf(lab, act);
-const row = rows.find(({ index }) => index === commonMistake(act));
-if (row === undefined) return null;
-const { index, letter, answer } = row;
+  const rows = rowsOf(lab, act);
+  const row = rows.find(({ index }) => index === commonMistake(act));
+  if (row === undefined) return null;
+  const { index, letter, answer } = row;
   return (
     <p {...langProps} className="in-turn text-wall-foot leading-tight" style={staggerDelay(4)}>
       {areLong(rows) ? <b translate="no">{letter}?</b> : `“${quotable(answer)}”?`}{" "}
@@ -45,12 +51,15 @@ const { index, letter, answer } = row;
 
 /** How many students chose each answer, with the right one in bold. `isWide`: nothing is shown beside it. */
 export function Predictions({ lab, act, isWide }: Props & { readonly isWide: boolean }) {
-const rows = rowsOf(lab, act);
-if (rows.every(({ count }) => count === 0)) return <RightAnswer answer={rows.find(({ isRight }) => isRight)?.answer} />;
+  const rows = rowsOf(lab, act);
+  if (rows.every(({ count }) => count === 0))
+    return <RightAnswer answer={rows.find(({ isRight }) => isRight)?.answer} />;
   const isLong = areLong(rows);
   return (
     <section className={cx("min-w-0", isLong ? "landscape:flex-2" : "flex-1")}>
-      <h2 className="mb-4 text-muted">{act.firstVote ? "Before and after you discussed it" : "What you predicted"}</h2>
+      <h2 className="mb-4 text-muted">
+        {act.firstVote ? "Before and after you discussed it" : "What you predicted"}
+      </h2>
       {isLong ? <LetteredList rows={rows} /> : <BarChart rows={rows} isWide={isWide} />}
     </section>
   );
@@ -58,12 +67,12 @@ if (rows.every(({ count }) => count === 0)) return <RightAnswer answer={rows.fin
 
 /** The right answer and how many chose it, in one line, for a result that needs the rest of the screen. */
 export function PredictionSummary({ lab, act }: Props) {
-const rows = rowsOf(lab, act);
-const right = rows.find(({ isRight }) => isRight);
-if (right === undefined) return null;
-const { answer, count, before } = right;
-const all = rows.reduce((sum, row) => sum + row.count, 0);
-const earlier = before === undefined ? "" : ` (${before} before the discussion)`;
+  const rows = rowsOf(lab, act);
+  const right = rows.find(({ isRight }) => isRight);
+  if (right === undefined) return null;
+  const { answer, count, before } = right;
+  const all = rows.reduce((sum, row) => sum + row.count, 0);
+  const earlier = before === undefined ? "" : ` (${before} before the discussion)`;
   return (
     <p className="text-[3.5rem] leading-[1.1] tracking-[-0.02em]">
       {all === 0 ? "The answer:" : `${count} of ${all} predicted correctly${earlier}:`}{" "}
@@ -77,7 +86,7 @@ const earlier = before === undefined ? "" : ` (${before} before the discussion)`
 function Count({ row: { count, before, isRight } }: { readonly row: Row }) {
   return (
     <em className="font-strong leading-none whitespace-nowrap not-italic">
-{before !== undefined && <span className="font-medium text-muted">{before} → </span>}
+      {before !== undefined && <span className="font-medium text-muted">{before} → </span>}
       {count}
       {isRight && (count === 1 ? " was right" : " were right")}
     </em>
@@ -122,7 +131,9 @@ function BarChart({ rows, isWide }: { readonly rows: readonly Row[]; readonly is
               <i
                 aria-hidden="true"
                 // The longest bar leaves room for "300 were right", and for the first vote.
-                style={{ width: `calc(min(62%, 100% - ${row.before === undefined ? 7.6 : 11}em) * ${row.count / largest})` }}
+                style={{
+                  width: `calc(min(62%, 100% - ${row.before === undefined ? 7.6 : 11}em) * ${row.count / largest})`,
+                }}
                 className={cx(
                   "border-4",
                   classes.bar,

@@ -1,8 +1,8 @@
-import { type ActChoice } from "@/lib/protocol/lab/poll";
 import { isPlayed, type PlayedAct } from "@/app/_shared/results/wording";
 import { findingsOf } from "@/lib/history/act/findings";
 import type { ActLoad } from "@/lib/protocol/lab/act-load";
 import type { ActResult, ActSnapshot, HandStep, LessonSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
+import type { ActChoice } from "@/lib/protocol/lab/poll";
 import type { MergedSentence } from "@/lib/protocol/lab/sentence";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { TextMerge } from "@/lib/protocol/lab/text-merge";
@@ -12,15 +12,19 @@ type CurrentAct = NonNullable<LessonSnapshot["act"]>;
 /** The screen that the projector shows, with the data that it needs. */
 export type Scene =
   | { readonly show: "lobby" | "recap" }
-| { readonly show: "opening"; readonly question: string }
-| { readonly show: "terms"; readonly terms: readonly Takeaway[] }
-| { readonly show: "choice"; readonly act: ActSnapshot; readonly choice: ActChoice }
-| { readonly show: "attempts"; readonly act: PlayedAct; readonly choice: ActChoice }
+  | { readonly show: "opening"; readonly question: string }
+  | { readonly show: "terms"; readonly terms: readonly Takeaway[] }
+  | { readonly show: "choice"; readonly act: ActSnapshot; readonly choice: ActChoice }
+  | { readonly show: "attempts"; readonly act: PlayedAct; readonly choice: ActChoice }
   /** Students are writing merge functions. */
   | { readonly show: "merging"; readonly act: CurrentAct }
   /** The result of running the class's merge function. */
   | { readonly show: "own-merge"; readonly act: PlayedAct; readonly merged: Merged }
-  | { readonly show: "question" | "check" | "answer"; readonly act: CurrentAct; readonly pod: PodSnapshot | null }
+  | {
+      readonly show: "question" | "check" | "answer";
+      readonly act: CurrentAct;
+      readonly pod: PodSnapshot | null;
+    }
   /** Waiting for students to cause or repair a fault. */
   | { readonly show: "by-hand"; readonly step: HandStep; readonly pod: PodSnapshot; readonly outage?: Outage }
   /** No write succeeds anywhere. */
@@ -59,8 +63,8 @@ export function sceneOf(lab: LabSnapshot): Scene {
     if (pod === null) return { show: "lobby" };
     return second === undefined ? liveScene(pod, lab) : { show: "pods", pods: occupiedPods };
   }
-const slide = slideScene(lesson);
-if (slide !== null) return slide;
+  const slide = slideScene(lesson);
+  if (slide !== null) return slide;
   if (lesson.isOver) return { show: "systems", acts: lesson.acts.filter(isPlayed) };
   if (lesson.act === null) return { show: "lobby" };
   const { index, step, question, task, showsTakeaway } = lesson.act;
@@ -89,13 +93,15 @@ if (slide !== null) return slide;
 
 /** The screens that need no pod. */
 function slideScene({ slide, opening, act, acts }: LessonSnapshot): Scene | null {
-if (slide === "opening" && opening !== undefined) return { show: slide, question: opening };
-if (slide === "recap") return { show: slide };
-if (act === null) return null;
-if (slide === "terms") return { show: slide, terms: act.terms ?? [] };
-if (slide === "check" || slide === "answer") return { show: slide, act, pod: null };
-const shown = acts[act.index];
-return act.poll?.kind === "choice" && shown?.choice ? { show: "choice", act: shown, choice: shown.choice } : null;
+  if (slide === "opening" && opening !== undefined) return { show: slide, question: opening };
+  if (slide === "recap") return { show: slide };
+  if (act === null) return null;
+  if (slide === "terms") return { show: slide, terms: act.terms ?? [] };
+  if (slide === "check" || slide === "answer") return { show: slide, act, pod: null };
+  const shown = acts[act.index];
+  return act.poll?.kind === "choice" && shown?.choice
+    ? { show: "choice", act: shown, choice: shown.choice }
+    : null;
 }
 
 /**
@@ -141,7 +147,7 @@ function mapScene(pod: PodSnapshot): Scene {
 function resultScene(act: PlayedAct, pod: PodSnapshot | null): Scene {
   const { hasFigures, result } = findingsOf(act);
   if (!hasFigures) return { show: "no-result", act };
-if (act.choice && result.requirements) return { show: "attempts", act, choice: act.choice };
+  if (act.choice && result.requirements) return { show: "attempts", act, choice: act.choice };
   if (result.sentence !== undefined) return { show: "sentence", act, sentence: result.sentence };
   if (result.merged !== undefined) return { show: "own-merge", act, merged: result.merged };
   if (act.shows === "load" && result.load !== undefined) return { show: "load", act, load: result.load };

@@ -1,7 +1,4 @@
 "use client";
-import { Recap } from "./recap";
-import { Opening, Terms } from "./opening";
-import { ChoiceResult, OpenChoice } from "./choice";
 import { shownPods } from "@/app/_shared/lab/shown-pods";
 import { blockerTexts } from "@/app/_shared/results/disruption-text";
 import { partitionHeadline } from "@/app/_shared/results/result-text";
@@ -10,6 +7,7 @@ import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { Narrator } from "@/app/_shared/ui/narrator";
 import { unreachable } from "@/lib/kernel/assert";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import { ChoiceResult, OpenChoice } from "./choice";
 import { NoResult } from "./disruptions";
 import { FailoverResult } from "./failover-result";
 import { JoinContext } from "./joining";
@@ -18,9 +16,11 @@ import { LiveLoad, LoadResult } from "./load";
 import { Lobby } from "./lobby";
 import { ManualStep, requestLines } from "./manual-step";
 import { CustomMergeResult, MergeResult } from "./merge-result";
+import { Opening, Terms } from "./opening";
 import { Outage, SingleServerOutage } from "./outage";
 import { Pods } from "./pods";
 import { Question } from "./question";
+import { Recap } from "./recap";
 import { describeAbsences, Provisional, RejoinBar } from "./rejoin";
 import { type Scene, sceneOf } from "./scene";
 import { Editing, editingHeadline, SentenceResult } from "./sentence";
@@ -77,7 +77,7 @@ function bannerOf({ frozen, lesson }: LabSnapshot, server: ScreenProps["server"]
 function missingFrom(scene: Scene): readonly string[] {
   if (scene.show === "systems")
     return [...new Set(scene.acts.flatMap(({ result }) => result?.missing ?? []))];
-if (scene.show === "choice") return [];
+  if (scene.show === "choice") return [];
   return "act" in scene && "result" in scene.act ? (scene.act.result?.missing ?? []) : [];
 }
 
@@ -85,12 +85,19 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
   switch (scene.show) {
     case "lobby":
       return <Lobby lab={lab} />;
-case "opening": return <Opening lab={lab} question={scene.question} />;
-case "terms": return <Terms lab={lab} terms={scene.terms} />;
-case "recap": return <Recap lab={lab} />;
-case "choice": return <OpenChoice lab={lab} act={scene.act} choice={scene.choice} />;
-case "attempts": return <ChoiceResult lab={lab} act={scene.act} choice={scene.choice} />;
-case "question": case "check": case "answer":
+    case "opening":
+      return <Opening lab={lab} question={scene.question} />;
+    case "terms":
+      return <Terms lab={lab} terms={scene.terms} />;
+    case "recap":
+      return <Recap lab={lab} />;
+    case "choice":
+      return <OpenChoice lab={lab} act={scene.act} choice={scene.choice} />;
+    case "attempts":
+      return <ChoiceResult lab={lab} act={scene.act} choice={scene.choice} />;
+    case "question":
+    case "check":
+    case "answer":
       return <Question lab={lab} act={scene.act} pod={scene.pod} />;
     case "by-hand":
       return <ManualStep lab={lab} step={scene.step} outage={scene.outage} pod={scene.pod} />;

@@ -1,5 +1,5 @@
-import { optionsThat } from "@/app/_shared/results/attempts";
 import { QrCode } from "@/app/_shared/join/qr-code";
+import { optionsThat } from "@/app/_shared/results/attempts";
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { type NameOf, namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
@@ -80,14 +80,24 @@ function ReportCode({ url }: { readonly url: string }) {
 }
 
 function rowOf(act: PlayedAct, nameOf: NameOf) {
-const { solution, title, choice, result } = act;
-const passed = optionsThat(true, act).join(" · ");
-const failed = optionsThat(false, act).join(" · ");
-if (choice && (passed || failed))
-return { ask: choice.ask, answer: passed, summary: failed ? `Failed: ${failed}.` : "Met every requirement." };
-const { headline, figures, remark } = accountOf(act, nameOf);
-const summary = figures.find((figure) => figure.summary)?.summary ?? headline[0];
-return { ask: solution?.ask ?? title, system: result.system?.words, answer: solution?.answer, summary, remark };
+  const { solution, title, choice, result } = act;
+  const passed = optionsThat(true, act).join(" · ");
+  const failed = optionsThat(false, act).join(" · ");
+  if (choice && (passed || failed))
+    return {
+      ask: choice.ask,
+      answer: passed,
+      summary: failed ? `Failed: ${failed}.` : "Met every requirement.",
+    };
+  const { headline, figures, remark } = accountOf(act, nameOf);
+  const summary = figures.find((figure) => figure.summary)?.summary ?? headline[0];
+  return {
+    ask: solution?.ask ?? title,
+    system: result.system?.words,
+    answer: solution?.answer,
+    summary,
+    remark,
+  };
 }
 
 function Row({
@@ -99,7 +109,7 @@ function Row({
   readonly nth: number;
   readonly nameOf: NameOf;
 }) {
-const { ask, system, answer, summary, remark } = rowOf(act, nameOf);
+  const { ask, system, answer, summary, remark } = rowOf(act, nameOf);
   return (
     <tr className="border-t-3 border-line align-top">
       <th scope="row" className="w-[58%] pr-10 font-medium">

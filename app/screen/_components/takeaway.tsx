@@ -1,7 +1,6 @@
-import { attemptsClass } from "./choice";
-import { AttemptsTable } from "@/app/_shared/results/attempts-table";
 import { studentsHere } from "@/app/_shared/lab/attendance";
 import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
+import { AttemptsTable } from "@/app/_shared/results/attempts-table";
 import { accountOf, isPlayed, type PlayedAct, type ShownFigure } from "@/app/_shared/results/wording";
 import { type NameOf, namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
@@ -9,6 +8,7 @@ import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
 import { formatCount } from "@/lib/protocol/format";
 import type { ActSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import { attemptsClass } from "./choice";
 import { ActFooter, fitFontSize, ProjectorFrame, staggerDelay } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
 
@@ -49,7 +49,10 @@ export function TakeawayScreen({
           </div>
         </ShrinkToFit>
       </main>
-      <ActFooter lab={lab} right={act.does === "merge" || act.result?.requirements ? undefined : act.system} />
+      <ActFooter
+        lab={lab}
+        right={act.does === "merge" || act.result?.requirements ? undefined : act.system}
+      />
     </ProjectorFrame>
   );
 }
@@ -62,7 +65,8 @@ function Measurements({ act, nameOf }: { readonly act: PlayedAct; readonly nameO
         <MechanismDiagram data={mechanism} nameOf={nameOf} />
       </div>
     );
-if (act.choice && act.result.requirements) return <AttemptsTable choice={act.choice} attempts={act.attempts} className={attemptsClass} />;
+  if (act.choice && act.result.requirements)
+    return <AttemptsTable choice={act.choice} attempts={act.attempts} className={attemptsClass} />;
   return (
     <div className="flex gap-12 portrait:flex-col">
       {figures.map((figure) => (
