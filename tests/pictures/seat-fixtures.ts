@@ -338,6 +338,7 @@ export const stubSeat: Seat = {
   currentView: () => ({ phase: "joining", retryingAfter: null }),
   run: async () => refused,
   perform: async () => refused,
+  pick: async () => true,
   answer: async () => true,
   tried: async () => true,
   crash: async () => undefined,

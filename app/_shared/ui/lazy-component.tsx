@@ -19,6 +19,7 @@ export function lazyComponent<Props extends object>(
     return loading;
   }
   const LazyComponent = lazy(async () => ({ default: await loadOnce() }));
+  // biome-ignore lint/correctness/noComponentHookFactories: it is called once, at module level.
   function Loader(props: Props) {
     // React's `lazy` suspends once even after a preload, which would blank the page for a moment.
     const [component] = useState<ComponentType<Props>>(() => loaded ?? LazyComponent);
