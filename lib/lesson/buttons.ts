@@ -5,6 +5,7 @@ import type { StepCommand, TeacherSnapshot } from "../protocol/lab/teacher";
 import { picksIn, shouldChooseAgain } from "./attempts";
 import { nextButtonLabel } from "./labels";
 import { isChoosing, openPollIn, type Polled, polledIn } from "./polls";
+import { recapOf } from "./recap";
 import { finishedRunOf, shownRun } from "./runs";
 import type { Lesson } from "./schema";
 import { isTakeawayNext, type LessonState } from "./state";
@@ -14,6 +15,8 @@ type Button = { readonly label: string; readonly command: StepCommand };
 /** Names the screen. The name changes whenever the same command would do something else. */
 export function positionOf(lesson: Lesson, state: LessonState): string {
   const polled = polledIn(lesson, state);
+  const recap = recapOf(lesson, state);
+  if (recap !== null && recap.page > 0) return `recap/${recap.page}`;
   if (polled === null) return state.slide ?? (state.isOver ? "end" : "lobby");
   const { act, run } = polled;
   const position = `${act.id}/${run.step}`;
@@ -31,7 +34,7 @@ export function buttonsOf(
 ): Pick<TeacherSnapshot, "next" | "position" | "forward" | "backward" | "moveOn"> {
   const position = positionOf(lesson, state);
   const polled = polledIn(lesson, state);
-  const backward = backwardOf(state, polled, position);
+  const backward = turnRecap(lesson, state, -1) ?? backwardOf(state, polled, position);
   const common = { position, ...(backward && { backward }) };
   const within =
     polled === null ? outsideActs(lesson, state, position) : withinStep(polled, position, isSwitched);
@@ -48,9 +51,20 @@ function slideButton(label: string, show: Slide | null, position: string): Butto
   return { label, command: { do: "slide", show, position } };
 }
 
-function outsideActs({ opening }: Lesson, { slide, isOver }: LessonState, position: string): Button | null {
-  if (opening === undefined || slide !== null) return null;
-  return isOver
+/** Null unless the recap is on screen and has a page in that direction. */
+function turnRecap(lesson: Lesson, state: LessonState, by: 1 | -1): StepCommand | null {
+  const recap = recapOf(lesson, state);
+  if (recap === null) return null;
+  const page = recap.page + by;
+  if (page < 0 || page >= recap.pages) return null;
+  return { do: "slide", show: "recap", page, position: positionOf(lesson, state) };
+}
+
+function outsideActs(lesson: Lesson, state: LessonState, position: string): Button | null {
+  const command = turnRecap(lesson, state, 1);
+  if (command !== null) return { label: "Show the next picture", command };
+  if (lesson.opening === undefined || state.slide !== null) return null;
+  return state.isOver
     ? slideButton("Show the recap", "recap", position)
     : slideButton("Show today’s question", "opening", position);
 }

@@ -69,7 +69,7 @@ function transition(
     case "closeChoice":
       return closeChoice(lesson, resumeClock(state, event.atMs), event);
     case "slide":
-      return showSlide(lesson, state, event.show);
+      return showSlide(lesson, state, event.show, event.page);
     case "left":
       return ok(withdrawPrediction(lesson, state, event.seat));
     case "tried":

@@ -18,7 +18,12 @@ export function showTakeaway(lesson: Lesson, state: LessonState, showsTakeaway: 
     : ok({ ...state, slide: null, review: { ...state.review, showsTakeaway } });
 }
 
-export function showSlide(lesson: Lesson, state: LessonState, slide: Slide | null): Transition {
+export function showSlide(
+  lesson: Lesson,
+  state: LessonState,
+  slide: Slide | null,
+  recapPage = 0,
+): Transition {
   const polled = polledIn(lesson, state);
   if (slide === "check" || slide === "answer") return showCheck(polled, slide);
   if (slide === "terms" && !(polled?.run.step === "predict" && polled.act.terms?.length))
@@ -28,7 +33,7 @@ export function showSlide(lesson: Lesson, state: LessonState, slide: Slide | nul
     if (polled !== null || state.isOver !== (slide === "recap"))
       return err("The opening comes before the first act, and the recap after the last.");
   }
-  return ok({ ...state, slide });
+  return ok({ ...state, slide, recapPage });
 }
 
 /** Votes are final once the class has seen the answer. A check that nobody answered can be asked again. */

@@ -12,6 +12,7 @@ import { headlineOf } from "./headline";
 import { ifPlaying } from "./phases";
 import { publicChoice, publicPolls } from "./poll-snapshot";
 import { countsIn, firstVoteIn } from "./polls";
+import { recapOf } from "./recap";
 import { actOf, shownResultOf, shownRun } from "./runs";
 import { type Act, type Gate, type Lesson, languageOf } from "./schema";
 import type { ActRun, LessonState, PlayingRun, Progress } from "./state";
@@ -39,12 +40,14 @@ export function lessonSnapshot(
   const voting = run && act && votingOf(act, run, { turnMs: now.progress?.turnMs, isStopped });
   const blockedBy = playing && shownBlocker(playing);
   const forMs = act ? offlineForMs(act, now.progress?.turnMs) : null;
+  const recap = recapOf(lesson, state);
   return {
     name: lesson.name,
     ...(lang !== undefined && { lang }),
     minutes: lesson.minutes,
     ...(lesson.opening !== undefined && { opening: lesson.opening }),
     ...(state.slide !== null && { slide: state.slide }),
+    ...(recap && { recap }),
     acts: lesson.acts.map((each, index) => ({
       ...actSnapshot(lesson, each, index, state),
       ...(now.switched && index === state.run?.index && { system: chosenSystem(now.switched).words }),

@@ -121,7 +121,7 @@ export const lessonEventSchema = z.discriminatedUnion("type", [
   }),
   z.object({ type: z.literal("closeChoice"), atMs, here, option: z.optional(count) }),
   z.object({ type: z.literal("discuss") }),
-  z.object({ type: z.literal("slide"), show: z.nullable(slideSchema) }),
+  z.object({ type: z.literal("slide"), show: z.nullable(slideSchema), page: z.optional(count) }),
   /** Shows the result of a finished run again. */
   z.object({ type: z.literal("review"), round: count }),
   /** Forms the cluster again from those who are awake. `cluster` is the system that the teacher switched to. */
@@ -276,6 +276,8 @@ export type LessonState = {
   readonly rounds: number;
   /** The slide that covers the current step's own screen. */
   readonly slide: Slide | null;
+  /** Counts from 0. See `recapOf`. */
+  readonly recapPage: number;
   /** `polls.ts` makes the keys. */
   readonly polls: Readonly<Record<string, Votes | undefined>>;
   /** The acts whose check question has been answered and revealed. */
@@ -298,6 +300,7 @@ export const lobby: LessonState = {
   isOver: false,
   rounds: 0,
   slide: null,
+  recapPage: 0,
   polls: {},
   finalChecks: [],
   written: {},

@@ -88,8 +88,7 @@ const requests: Readonly<Record<HandStep["do"], string>> = {
 
 function scriptOutsideActs({ opening }: Lesson, { slide, isOver }: LessonState): string {
   if (slide === "opening" && opening !== undefined) return opening;
-  if (slide === "recap")
-    return "Here is today’s question again. Use these pictures to answer it with your neighbour.";
+  if (slide === "recap") return "Here is today’s question again. What did our experiments tell us about it?";
   return isOver
     ? "That is all for today. You can open the report from your phone."
     : "Open the address on the projector. Your phone becomes a city.";

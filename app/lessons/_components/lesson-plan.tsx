@@ -47,7 +47,8 @@ export function LessonPlan({ bundled }: { readonly bundled: BundledLesson }) {
         <ActPlan key={act.id} act={act} number={index + 1} />
       ))}
       <Part title="Recap" text={conclusion}>
-        Ask a student to explain each picture. Then answer the opening question.
+        The projector shows the class’s pictures again. Sum each up in a sentence. Then answer the opening
+        question.
       </Part>
       <h2 className={heading}>Homework</h2>
       <ul className="list-disc pl-5">

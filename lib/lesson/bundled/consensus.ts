@@ -27,8 +27,8 @@ const leaderInMinority: ActInput = {
   predict: {
     ask: "The leader and one follower are cut off from the other three. What happens to new writes?",
     answers: [
-      "They wait for the network to heal",
-      "A new leader takes them over",
+      "All fail until the network heals",
+      "Only a new leader commits them",
       "Rival leaders commit them",
     ],
     whyNot: [

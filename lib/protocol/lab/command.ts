@@ -62,7 +62,12 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   /** Switches between an act's result and its takeaway. Separate from `next`, which scripts rely on to take four steps. */
   z.strictObject({ do: z.literal("takeaway"), show: z._default(z.boolean(), true), position }),
   /** Shows a slide of the current step or, with null, leaves it. */
-  z.strictObject({ do: z.literal("slide"), show: z.nullable(slideSchema), position }),
+  z.strictObject({
+    do: z.literal("slide"),
+    show: z.nullable(slideSchema),
+    page: z.optional(z.int().check(z.gte(0))),
+    position,
+  }),
   /** Opens the act's check question. The slide `answer` closes it. */
   z.strictObject({ do: z.literal("check"), position }),
   /** Stores the first vote on a prediction, and opens a second. */

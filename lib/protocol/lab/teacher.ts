@@ -12,7 +12,12 @@ const stepCommandSchema = z.union([
   z.object({ do: z.literal("next"), position: text, showTerms: z.optional(z.boolean()) }),
   z.object({ do: z.enum(["back", "check", "closeChoice"]), position: text }),
   z.object({ do: z.literal("takeaway"), position: text, show: z.boolean() }),
-  z.object({ do: z.literal("slide"), position: text, show: z.nullable(slideSchema) }),
+  z.object({
+    do: z.literal("slide"),
+    position: text,
+    show: z.nullable(slideSchema),
+    page: z.optional(z.int().check(z.gte(0))),
+  }),
 ]);
 export type StepCommand = z.infer<typeof stepCommandSchema>;
 

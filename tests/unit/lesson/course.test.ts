@@ -7,6 +7,7 @@ import { must } from "@/lib/kernel/assert";
 import { expectedAnswers } from "@/lib/lesson/answers";
 import { bundledLessons, lessonNamed } from "@/lib/lesson/bundled/all";
 import { lectures } from "@/lib/lesson/course/lectures";
+import { optionNotes } from "@/lib/lesson/course/option-notes";
 import { allowances, runSeconds, scheduleOf, secondsOf } from "@/lib/lesson/course/timing";
 import { describeUpcomingFault } from "@/lib/lesson/labels";
 import type { Act } from "@/lib/lesson/schema";
@@ -56,6 +57,10 @@ describe.each([...lectureIds, "hands-on"])("%s", (id) => {
       }),
     );
     expect(echoes).toEqual([]);
+  });
+
+  test("every option of a choice is explained", () => {
+    for (const act of acts) expect(optionNotes[act.id]?.length, act.id).toBe(act.choice?.options.length);
   });
 
   test("there are three checks, none of them in an optional act", () => {
@@ -120,7 +125,7 @@ test("the plan explains the answers under the projector's letters", () => {
   const text = html.replace(/(<[^>]+>|\s)+/g, " ");
   expect(text).toContain("A. Until an operator steps in (expected) B. There is none A replica has the data");
   expect(text).toContain("B. About 200 (right) The lag decides the loss");
-  expect(text).toContain("B. 8 seconds (passes)");
+  expect(text).toContain("B. 8 seconds (passes) It rides out the gap");
 });
 
 test("the lectures' own wording fits the console and the projector", () => {
