@@ -1,3 +1,4 @@
+import { findingsOf } from "../history/act/findings";
 import { finishedRunOf } from "./runs";
 import type { Lesson } from "./schema";
 import type { LessonState } from "./state";
@@ -8,9 +9,11 @@ import type { LessonState } from "./state";
  */
 export function recapOf({ acts }: Lesson, state: LessonState) {
   if (state.slide !== "recap") return null;
-  const pictured = acts.filter((_, index) => {
+  const pictured = acts.filter(({ predict, task }, index) => {
     const result = finishedRunOf(state, index)?.result;
-    return result?.mechanism !== undefined || result?.requirements !== undefined;
+    if (result == null) return false;
+    const { mechanism } = findingsOf({ asks: predict?.truth.metric ?? null, does: task.do, result });
+    return mechanism !== null || result.requirements !== undefined;
   });
   const page = Math.min(state.recapPage, pictured.length - 1);
   const act = pictured[page];

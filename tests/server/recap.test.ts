@@ -31,8 +31,11 @@ test("the recap turns through the pictures of the acts that were played", () =>
     expect(await click(room, "backward")).toBeUndefined();
   }));
 
-test("if every act was skipped, the recap has only the question", () =>
-  inActOf("lecture-2", "no-fencing", async (room) => {
+test("the recap leaves out skipped acts and the picture of an inconclusive run", () =>
+  inActOf("lecture-2", "single-thread-replay", async (room) => {
+    await room.press({ do: "next" });
+    await room.time.sleep(7000);
+    expect(await play(room)).toMatchObject({ inconclusive: "cut-short", mechanism: { kind: "lag" } });
     await endLesson(room);
     expect(await click(room, "forward")).toBeUndefined();
     expect(room.snapshot().lesson?.slide).toBe("recap");
