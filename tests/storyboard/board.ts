@@ -4,7 +4,7 @@ import type { RunningSeat } from "@/lib/session/view-model";
 /** What the pages hold at one moment. */
 export type Moment = {
   readonly atMs: number;
-  /** `lobby`, `question`, `result`, `takeaway`, `closing` or the projector's live scene. */
+  /** `lobby`, `choice`, `question`, `discuss`, `result`, `takeaway`, `closing`, a slide or the projector's live scene. */
   readonly screen: string;
   readonly lab: LabSnapshot;
   /** By seat name. Null while the tab is closed. */

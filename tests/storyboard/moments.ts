@@ -26,6 +26,10 @@ function viewOf(phone: Phone): RunningSeat | null {
 }
 
 function screenOf(lab: LabSnapshot): string {
+  const { slide, act } = lab.lesson ?? {};
+  if (slide !== undefined) return slide;
+  if (act?.poll?.kind === "choice") return "choice";
+  if (act?.poll?.kind === "revote") return "discuss";
   if (lab.lesson?.isOver) return "closing";
   const { show } = sceneOf(lab);
   const isSolution = show === "merging" && lab.lesson?.act?.step === "explain";
@@ -52,7 +56,9 @@ export function selectMoments(samples: readonly Moment[]): Pick<Board, "seats" |
 
 /** Changes with the situation, but not with its running counts. */
 function keyOf({ screen, lab, phones }: Moment, seats: readonly string[]): string {
-  if (["question", "takeaway", "closing"].includes(screen)) return screen;
+  const isStill = lab.lesson?.slide !== undefined || lab.lesson?.act?.poll !== undefined;
+  if (isStill || ["question", "takeaway", "closing"].includes(screen))
+    return `${screen} ${lab.teacher?.forward?.position}`;
   const { step, byHand, blockedBy } = lab.lesson?.act ?? {};
   const [pod] = lab.pods;
   const prompts = seats.map((seat) => {

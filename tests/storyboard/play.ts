@@ -1,4 +1,4 @@
-import { assert } from "@/lib/kernel/assert";
+import { assert, must } from "@/lib/kernel/assert";
 import { citiesMeantFor } from "@/lib/lesson/formation";
 import type { Act } from "@/lib/lesson/schema";
 import { limits } from "@/lib/protocol/limits";
@@ -42,6 +42,7 @@ async function teach(room: Room, { lesson, acts, onWarning }: StoryOptions): Pro
   const students = [...room.phones];
   const boards: Board[] = [];
   const samples: Moment[] = [];
+  let hasDiscussed = false;
   const endBoard = (act: string | null, title: string) =>
     boards.push({ act, title, ...selectMoments(samples.splice(0)) });
 
@@ -57,12 +58,52 @@ async function teach(room: Room, { lesson, acts, onWarning }: StoryOptions): Pro
     assert(error === null, `${button.do} failed: ${error}`);
   }
 
-  async function play(act: Act): Promise<void> {
-    if (room.act()?.step === "predict") {
-      await room.time.sleep(predictMs);
-      await watch(glanceMs);
-      await press({ do: "next" });
+  const teacher = () => must(room.snapshot().teacher, "the teacher's snapshot");
+
+  async function show(): Promise<void> {
+    const hasPoll = room.act()?.poll !== undefined || room.act()?.step === "predict";
+    if (hasPoll) await room.time.sleep(predictMs);
+    await watch(hasPoll ? glanceMs : deliveryMs);
+  }
+
+  /** Clicks through the screens that come before the next act. */
+  async function showSlides(): Promise<void> {
+    for (;;) {
+      const { forward, moveOn } = teacher();
+      const command = moveOn?.command ?? forward;
+      if (command === undefined || command.do === "next") return;
+      await press(command);
+      await show();
     }
+  }
+
+  /** Only the first divided vote is discussed. `option` overrules the class, whose picks are random. */
+  async function ask(option?: number): Promise<void> {
+    while (room.act()?.step === "predict") {
+      await show();
+      const { forward = { do: "next" } as const, discussion, picks } = teacher();
+      if (discussion === "suggested" && !hasDiscussed) {
+        hasDiscussed = true;
+        await press({ do: "discuss" });
+      } else await press(picks && option !== undefined ? { do: "closeChoice", option } : forward);
+    }
+  }
+
+  /** After a failed attempt, the class chooses once more. */
+  async function play(act: Act): Promise<void> {
+    await ask();
+    await run(act);
+    const { forward, moveOn } = teacher();
+    if (forward !== undefined && moveOn !== undefined) {
+      const passing = act.choice?.options.findIndex(({ passes }) => passes) ?? -1;
+      await press(forward);
+      await ask(passing === -1 ? undefined : passing);
+      await run(act);
+    }
+    await showSlides();
+  }
+
+  async function run(act: Act): Promise<void> {
     while (isVoting(room.act())) {
       const isWaiting = () => room.act()?.blockedBy !== undefined || act.task.do === "merge";
       await watch(maxActMs, () => isVoting(room.act()) && !isWaiting());
@@ -74,13 +115,11 @@ async function teach(room: Room, { lesson, acts, onWarning }: StoryOptions): Pro
     }
     await watch(patienceMs, () => room.result() === null && act.task.do !== "merge");
     await watch(resultMs);
-    if (!room.snapshot().teacher?.isTakeawayNext) return;
-    await press({ do: "takeaway", show: true });
-    await watch(deliveryMs);
   }
 
   if (acts === undefined) {
     await watch(glanceMs);
+    await showSlides();
     endBoard(null, "Lobby");
   }
   for (const act of lesson.acts.filter(({ id }) => acts?.includes(id) ?? true)) {
@@ -88,12 +127,15 @@ async function teach(room: Room, { lesson, acts, onWarning }: StoryOptions): Pro
     if (bots > 0)
       onWarning?.(`${act.id}: too few cities, so the teacher added ${bots === 1 ? "a bot" : `${bots} bots`}`);
     await press(acts === undefined ? { do: "next" } : { do: "act", id: act.id, step: "predict" });
+    if (act.terms?.length)
+      await press({ do: "slide", show: "terms", position: must(teacher().forward, "a way on").position });
     await play(act);
     endBoard(act.id, act.title);
   }
   if (acts === undefined) {
     await press({ do: "next" });
     await watch(deliveryMs);
+    await showSlides();
     endBoard(null, "Closing screen");
   }
   return boards;

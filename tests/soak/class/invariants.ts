@@ -101,6 +101,8 @@ const checkLedgers: Check = ({ result, tallies }, run, { ledger, phones }) => {
 
 const checkCrdt: Check = ({ result: { lostWrites, merges } }, { act }) => {
   if (act.cluster.merge !== "crdt" || act.task.do !== "vote") return null;
+  // No merge can keep a vote whose only copy was destroyed.
+  if (act.break.some((step) => step.do === "crash" && step.disk === "lost")) return null;
   if (lostWrites > 0) return `the CRDT lost ${lostWrites} votes`;
   return merges === null || merges.crdt === merges.cast
     ? null

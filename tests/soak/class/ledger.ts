@@ -12,6 +12,14 @@ export type Write = {
   status: Outcome["status"];
 };
 
+/** A student's vote in a poll. `isAccepted` stays null unless the phone gets an answer. */
+export type Ballot = {
+  readonly seat: string;
+  readonly poll: string;
+  readonly index: number;
+  isAccepted: boolean | null;
+};
+
 type Moment = { readonly site: SiteId; readonly atMs: number };
 
 /** What really happened to the sites of one pod. */
@@ -34,6 +42,9 @@ export type Invariant =
   | "result-is-final"
   | "crdt-keeps-votes"
   | "experiment-took-place"
+  | "votes-count"
+  | "votes-are-secret"
+  | "attempts-stay"
   | "no-exception";
 
 export type Ledger = ReturnType<typeof createLedger>;
@@ -42,6 +53,7 @@ export type Ledger = ReturnType<typeof createLedger>;
 export function createLedger(time: Timing, onStory: (line: string) => void = () => {}) {
   const pods = new Map<PodId, PodFacts>();
   const writes: Write[] = [];
+  const ballots: Ballot[] = [];
   const serverFaults: { readonly kind: string; readonly fromMs: number; readonly toMs: number }[] = [];
   const violations = new Set<string>();
   const tell = (line: string) => onStory(`${(time.now() / 1000).toFixed(2).padStart(8)}  ${line}`);
@@ -54,6 +66,7 @@ export function createLedger(time: Timing, onStory: (line: string) => void = () 
 
   return {
     writes,
+    ballots,
     serverFaults,
     violations,
     tell,

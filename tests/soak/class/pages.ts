@@ -26,7 +26,7 @@ export function checkPages(lab: LabSnapshot, report: ClassReport): string | null
   const { lesson, teacher } = lab;
   const act = report.acts.find(({ id }) => id === lesson?.act?.id);
   if (lesson?.act?.step !== "explain" || lesson.act.showsTakeaway || !isPlayed(act)) return null;
-  if (act.does === "merge") return null;
+  if (act.does === "merge" || lesson.slide !== undefined) return null;
   const projector = renderToStaticMarkup(
     createElement(ScreenView, { lab, server: "connected", origin: "http://lab.test" }),
   );

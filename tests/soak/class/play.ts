@@ -1,3 +1,4 @@
+import { withOption } from "@/lib/lesson/choice";
 import type { Lesson } from "@/lib/lesson/schema";
 import { limits } from "@/lib/protocol/limits";
 import { openMergeCalls } from "@/lib/sandbox/for-rules";
@@ -19,8 +20,10 @@ export const maxStudents = limits.sitesPerPod;
 /** The smallest class that can play every act without bots. */
 export function minStudentsFor({ acts }: Lesson): number {
   const sites = cities.map(({ id }) => id);
+  const variants = acts.flatMap((act) => act.choice?.options.map((_, i) => withOption(act, i)) ?? act);
   let count = 2;
-  while (count < maxStudents && acts.some((act) => sitesFor(act, sites.slice(0, count)) === 0)) count += 1;
+  while (count < maxStudents && variants.some((act) => sitesFor(act, sites.slice(0, count)) === 0))
+    count += 1;
   return count;
 }
 

@@ -5,6 +5,7 @@ import type { SiteId } from "@/lib/protocol/ids";
 import type { ActStep } from "@/lib/protocol/lab/lesson";
 import { seatSnapshotOf } from "@/lib/protocol/lab/seat-snapshot";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { StepCommand } from "@/lib/protocol/lab/teacher";
 import type { VerbOf } from "@/lib/protocol/verb";
 import { classReportOf } from "@/server/lab/class/report";
 import { runCommand } from "@/server/lab/commands";
@@ -13,6 +14,7 @@ import { createLedger } from "./ledger";
 import { createMesh } from "./mesh";
 import { checkPages } from "./pages";
 import { createPhone, type Phone } from "./phone";
+import { checkCounts, checkSecrecy, checkWinner, createAttemptAuditor } from "./polls";
 import { observe, type SeenRun } from "./runs";
 import { diskFull, startServer } from "./server";
 import { createStudent, glanceMs, type Habits, isVoting } from "./student";
@@ -31,7 +33,9 @@ export type RoomOptions = {
 };
 
 export type Button =
-  | { readonly do: "next" | "back" | "skip" | "stop" | "go" | "repair" | "freeze" | "unfreeze" }
+  | { readonly do: "next" | "back" | "skip" | "stop" | "go" | "repair" | "freeze" | "unfreeze" | "discuss" | "check" | "closeChoice" }
+  | StepCommand
+  | { readonly do: "closeChoice"; readonly option: number }
   | VerbOf<"cut" | "link">
   | { readonly do: "takeaway"; readonly show: boolean }
   | { readonly do: "approveText"; readonly ids: string[] }
@@ -48,6 +52,9 @@ const commandTimeoutMs = 20_000;
 /** The whole class taps at most this often a second, since every write costs CPU at every site. */
 const maxClassTapsPerSec = 3;
 const maxWatchedTapsPerSec = 15;
+
+/** These buttons are refused at the wrong moment, unless the console itself offered them. */
+const situational: readonly Button["do"][] = ["takeaway", "repair", "discuss", "check", "closeChoice"];
 
 /** Seats a class, lets `teach` lead it, and returns the invariants that were broken. */
 export async function inRoom(
@@ -83,6 +90,7 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
   const { time, server, ledger } = around;
   const runs: SeenRun[] = [];
   const auditor = createAuditor({ ledger, phones, runs });
+  const checkAttempts = createAttemptAuditor();
   const tapsPerSec = Math.min(
     1,
     (around.isWatched ? maxWatchedTapsPerSec : maxClassTapsPerSec) / phones.length,
@@ -90,6 +98,7 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
   const studentWith = (phone: Phone) =>
     createStudent({
       phone,
+      ledger,
       time,
       habits,
       tapsPerSec,
@@ -123,14 +132,24 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
     phones.push(phone);
     const glance = studentWith(phone);
     students.push((projector) => {
-      // The server sends a bot no snapshots, and a bot makes no predictions.
+      // The server sends a bot no snapshots, and a bot votes in no poll.
       phone.tab()?.setSnapshot(seatSnapshotOf(projector));
-      if (projector.lesson?.act?.step !== "predict") glance(projector);
+      if (projector.lesson?.act?.step !== "predict" && !projector.lesson?.act?.poll) glance(projector);
     });
   }
 
   function audit(): void {
     if (server.process() !== null && !isPressing) auditor(report(), time.now());
+  }
+
+  function checkScreen(): void {
+    const problems = [
+      ["pages-agree", checkPages(snapshot, report())],
+      ["votes-count", checkCounts(snapshot, ledger.ballots)],
+      ["votes-are-secret", checkSecrecy(snapshot)],
+      ["attempts-stay", checkAttempts(snapshot, report())],
+    ] as const;
+    for (const [invariant, problem] of problems) if (problem !== null) ledger.broke(invariant, problem);
   }
 
   /** Resolves to whether the condition came to hold in time. */
@@ -144,8 +163,7 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
   async function press(button: Button): Promise<string | null> {
     await until(() => server.process() !== null, commandTimeoutMs);
     look();
-    const disagreement = checkPages(snapshot, report());
-    if (disagreement !== null) ledger.broke("pages-agree", disagreement);
+    checkScreen();
     const [before, pressedMs, process] = [snapshot, time.now(), server.process()];
     ledger.tell(`teacher: ${Object.values(button).join(" ")}`);
     isPressing = true;
@@ -161,13 +179,18 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
     observe(runs, lesson, snapshot, time.now());
     if (error !== null) ledger.tell(`teacher: sees "${error}"`);
     const isHealthy = server.lastFaultMs() < pressedMs;
-    const mayBeRefused = !isHealthy || button.do === "takeaway" || button.do === "repair";
+    const mayBeRefused = !isHealthy || (!("position" in button) && situational.includes(button.do));
     if (error !== null && !mayBeRefused) ledger.broke("continues", `${button.do} failed: ${error}`);
     if (error !== null && server.process() === process && placeOf(before) !== placeOf(snapshot))
       ledger.broke("continues", `${button.do} failed, yet the class moved to ${placeOf(snapshot)}`);
     const mustMove = button.do === "next" && before.lesson?.act?.step === "predict";
     if (error === null && mustMove && placeOf(before) === placeOf(snapshot))
       ledger.broke("continues", `next succeeded, yet the class stayed at ${placeOf(snapshot)}`);
+    const wrong =
+      error === null && (button.do === "next" || button.do === "closeChoice")
+        ? checkWinner(before, snapshot, "option" in button ? button.option : undefined)
+        : null;
+    if (wrong !== null) ledger.broke("votes-count", wrong);
     checkAct(before, isHealthy ? time.now() - pressedMs : null);
     audit();
     return error;
@@ -237,6 +260,8 @@ function captionOf(snapshot: LabSnapshot): string {
     pod && `${pod.id} of ${pod.sites.length}`,
     pod?.view.primary && `primary ${pod.view.primary}`,
     pod?.faults.isolated.length && `isolated ${pod.faults.isolated}`,
+    lesson.slide,
+    lesson.act.option !== undefined && `option ${lesson.act.option}`,
     blockedBy,
     byHand && `asks ${byHand.sites} to ${byHand.do} (${byHand.done.length} done)`,
     result && `answer ${result.inconclusive ?? result.truth}, ${result.lostWrites} lost`,

@@ -1,3 +1,4 @@
+import { withOption } from "@/lib/lesson/choice";
 import type { Act, Lesson } from "@/lib/lesson/schema";
 import type { PodId, SiteId } from "@/lib/protocol/ids";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -5,7 +6,8 @@ import { isVoting } from "./student";
 
 /** One run of an act, as the class saw it on the projector. */
 export type SeenRun = {
-  readonly act: Act;
+  /** With the option that the class chose, if any. */
+  act: Act;
   readonly pod: PodId;
   readonly siteCount: number;
   readonly openedMs: number;
@@ -38,7 +40,8 @@ export function observe(runs: SeenRun[], lesson: Lesson, snapshot: LabSnapshot, 
     askedAtMs: new Map(),
   };
   if (!runs.includes(run)) runs.push(run);
-  if (run.act !== act) return;
+  if (run.act.id !== act.id) return;
+  run.act = withOption(act, shown.option);
   run.lastSeenMs = nowMs;
   run.hasVoted ||= isVoting(shown);
   run.hasInjectedFault ||= isVoting(shown) && pod.faults.version > 0;

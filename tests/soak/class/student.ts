@@ -3,7 +3,9 @@ import { exclusiveItemOf, hasActions } from "@/lib/lesson/task-actions";
 import { tasks } from "@/lib/lesson/tasks";
 import type { Decision, OperatorRequest } from "@/lib/protocol/lab/hand-step";
 import { type HandStep, type LessonSnapshot, pendingIn } from "@/lib/protocol/lab/lesson";
+import type { Poll } from "@/lib/protocol/lab/poll";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { Ballot, Ledger } from "./ledger";
 import type { Phone } from "./phone";
 import type { Dice, Time } from "./time";
 
@@ -55,6 +57,7 @@ export const glanceMs = 500;
 type CurrentAct = NonNullable<LessonSnapshot["act"]>;
 type StudentOptions = {
   readonly phone: Phone;
+  readonly ledger: Ledger;
   readonly time: Time;
   readonly dice: Dice;
   readonly habits: Habits;
@@ -73,7 +76,7 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
     abstains: dice.chance(habits.abstains),
     heedsBlockers: !dice.chance(habits.ignoresBlockers),
     jumps: dice.chance(habits.jumps),
-    hasAnswered: false,
+    votedIn: "",
   });
   const delays = createDelays(time, dice, habits);
   let mood = drawMood();
@@ -155,10 +158,12 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
   function work({ lesson, pods: [pod] }: LabSnapshot): void {
     const act = lesson?.act;
     if (act == null || pod === undefined) return;
-    const question = act.step === "predict" && !mood.hasAnswered ? act.question : null;
-    if (delays.isDue("answer", question !== null, 2, 15) && question !== null) {
-      phone.tab()?.uplink.emit("answer", [{ act: act.id, index: dice.below(question.answers.length) }]);
-      mood.hasAnswered = true;
+    const poll = act.poll?.id === mood.votedIn ? undefined : act.poll;
+    if (delays.isDue(`vote ${poll?.id} ${run}`, poll !== undefined, 2, 15) && poll !== undefined) {
+      const { options: choices } = lesson?.acts[act.index]?.choice ?? {};
+      const answers = poll.kind === "choice" ? choices : (act.check ?? act.question)?.answers;
+      vote(options, act.id, poll, dice.below(answers?.length ?? 1));
+      mood.votedIn = poll.id;
       touchedMs = time.now();
     }
     if (!isVoting(act)) return;
@@ -198,7 +203,8 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
       !isClient && act?.byHand && pendingIn(act.byHand).includes(phone.site) ? act.byHand : null;
     const blocker = mood.heedsBlockers ? act?.blockedBy : undefined;
     if (delays.isDue("write", blocker === "needs-writes", 2, 8)) mood.abstains = false;
-    const hasTask = act?.step === "predict" ? !mood.hasAnswered : isVoting(act) && !mood.abstains;
+    const hasTask =
+      act?.step === "predict" || act?.poll ? act.poll?.id !== mood.votedIn : isVoting(act) && !mood.abstains;
     const isCalled = blocker !== undefined || request !== null;
     const wakes =
       napUntilMs !== null && (isCalled || ((hasTask || act === null) && time.now() >= napUntilMs));
@@ -214,6 +220,21 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
     if (screen !== null) work(screen);
     if (phone.tab() !== null) haveAccidents();
   };
+}
+
+function vote({ phone, ledger }: StudentOptions, act: string, { id, kind }: Poll, index: number): void {
+  const ballot: Ballot = { seat: phone.name, poll: id, index, isAccepted: null };
+  ledger.ballots.push(ballot);
+  ledger.tell(`${phone.name}: votes for ${index} in the ${kind}`);
+  phone
+    .tab()
+    ?.uplink.emit(
+      kind === "choice" ? "pick" : "answer",
+      [{ act, index, poll: id }],
+      (isAccepted: boolean) => {
+        ballot.isAccepted = isAccepted;
+      },
+    );
 }
 
 const obviousPrice = 10;

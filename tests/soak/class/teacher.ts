@@ -1,17 +1,19 @@
 import { must } from "@/lib/kernel/assert";
 import { expectedAnswers } from "@/lib/lesson/answers";
-import { actSteps } from "@/lib/protocol/lab/lesson";
+import { hasPassed } from "@/lib/lesson/choice";
+import type { Act } from "@/lib/lesson/schema";
+import { type ActResult, actSteps } from "@/lib/protocol/lab/lesson";
 import type { Button, Room } from "./room";
 import type { ServerFault } from "./server";
 import { isVoting } from "./student";
 import type { Dice } from "./time";
 
-/** How a run of an act with a question ended. */
+/** How a run of an act with a question or a choice ended. */
 export type Verdict = {
   readonly act: string;
   /** Why no answer was marked, or null if one was. */
   readonly inconclusive: string | null;
-  /** The marked answer is not the one that the lesson's author expects. */
+  /** The marked answer or verdict is not the one that the lesson's author expects. */
   readonly isSurprising: boolean;
   /** The teacher pressed a stray button during the run. */
   readonly hasSlip: boolean;
@@ -22,6 +24,11 @@ export type Verdict = {
 const slipChance = 0.06;
 /** The chance of going back from a prediction to show the last result again. */
 const reviewChance = 0.08;
+/** The chance of a bare `next`, as a script sends it, in place of the console's button. */
+const bareNextChance = 0.15;
+const discussChance = { suggested: 0.5, possible: 0.1 };
+const overruleChance = 0.2;
+const maxAttempts = 3;
 /** With server faults on: the chance of one during each command, and again in the half minute after it. */
 const serverFaultChance = 0.15;
 /** How long the teacher waits for sleepers before overriding the wait with Next. */
@@ -56,23 +63,38 @@ export async function teach(room: Room, dice: Dice, hasServerFaults: boolean): P
   async function explain(index: number): Promise<void> {
     const act = must(lesson.acts[index], "an act of this lesson");
     const pod = room.snapshot().pods[0]?.id;
-    const isNew = act.predict !== null && !room.act()?.isReview && !judged.has(pod);
+    const isNew = (act.predict ?? act.choice) !== undefined && !room.act()?.isReview && !judged.has(pod);
     judged.add(pod);
     if (isNew && !(await room.until(() => room.result() !== null, 60_000)) && !hasSlip)
       ledger.broke("continues", `${act.id} shows no result`);
     await time.sleep(dice.seconds(5, 20));
     const result = room.result();
     if (isNew && result !== null) {
-      const { truth } = result;
       const failures = verdicts.filter((each) => each.act === act.id && each.inconclusive !== null).length;
-      const inconclusive = truth === null ? (result.inconclusive ?? "unexplained") : null;
-      const isSurprising = truth !== null && !expectedAnswers(act).includes(truth);
+      const { inconclusive, isSurprising } = outcomeOf(act, room.act()?.option, result);
       verdicts.push({ act: act.id, inconclusive, isSurprising, hasSlip, isRerun: failures > 0 });
-      if (truth === null && failures < maxReruns) return press({ do: "act", id: act.id, step: "predict" });
+      if (inconclusive !== null && failures < maxReruns)
+        return press({ do: "act", id: act.id, step: "predict" });
     }
-    if (room.snapshot().teacher?.isTakeawayNext) await press({ do: "takeaway", show: true });
-    await time.sleep(dice.seconds(2, 15));
-    await press({ do: "next" });
+    const { forward, moveOn } = room.snapshot().teacher ?? {};
+    const attempts = verdicts.filter((each) => each.act === act.id).length;
+    await goOn(moveOn !== undefined && attempts >= maxAttempts ? moveOn.command : forward);
+  }
+
+  async function goOn(offered: Button | undefined): Promise<void> {
+    await press(offered === undefined || dice.chance(bareNextChance) ? { do: "next" } : offered);
+  }
+
+  async function ask(): Promise<void> {
+    await time.sleep(dice.seconds(10, 35));
+    const { lesson: shown, teacher } = room.snapshot();
+    const hasEarlierResult = shown?.acts[(room.act()?.index ?? 0) - 1]?.result != null;
+    if (hasEarlierResult && dice.chance(reviewChance)) return press({ do: "back" });
+    if (teacher?.discussion && dice.chance(discussChance[teacher.discussion]))
+      return press({ do: "discuss" });
+    if (teacher?.picks && dice.chance(overruleChance))
+      return press({ do: "closeChoice", option: dice.below(teacher.picks.counts.length) });
+    await goOn(teacher?.forward);
   }
 
   for (let steps = 0; steps < maxStepsPerAct * lesson.acts.length; steps += 1) {
@@ -88,20 +110,40 @@ export async function teach(room: Room, dice: Dice, hasServerFaults: boolean): P
     } else if (act === null && room.snapshot().lesson?.isOver) {
       await room.until(() => room.phones.every((phone) => phone.isSettled()), 200_000);
       return verdicts;
-    } else if (act === null || act.step === "predict") {
-      await time.sleep(dice.seconds(10, 35));
-      const hasEarlierResult = room.snapshot().lesson?.acts[(act?.index ?? 0) - 1]?.result != null;
-      await press({ do: hasEarlierResult && dice.chance(reviewChance) ? "back" : "next" });
-    } else if (act.step === "explain") await explain(act.index);
+    } else if (act === null || act.step === "predict") await ask();
+    else if (act.step === "explain") await explain(act.index);
     else await watch(act.id);
   }
   ledger.broke("continues", "the lesson never ends");
   return verdicts;
 }
 
+function outcomeOf(act: Act, option: number | undefined, { truth, requirements, inconclusive }: ActResult) {
+  const outcome = requirements === undefined ? truth : hasPassed(requirements);
+  if (outcome === null) return { inconclusive: inconclusive ?? "unexplained", isSurprising: false };
+  const isSurprising =
+    typeof outcome === "number"
+      ? !expectedAnswers(act).includes(outcome)
+      : act.choice?.options[option ?? 0]?.passes === !outcome;
+  return { inconclusive: null, isSurprising };
+}
+
 function anyButton({ lesson: { acts } }: Room, dice: Dice): Button {
   const oneOf = <T>(choices: readonly T[]) => must(choices[dice.below(choices.length)], "a choice");
-  const verb = oneOf(["next", "next", "back", "back", "skip", "stop", "repair", "takeaway", "act"] as const);
+  const verb = oneOf([
+    "next",
+    "next",
+    "back",
+    "back",
+    "skip",
+    "stop",
+    "repair",
+    "takeaway",
+    "act",
+    "discuss",
+    "check",
+    "closeChoice",
+  ] as const);
   if (verb === "act") return { do: verb, id: oneOf(acts).id, step: oneOf(actSteps) };
   return verb === "takeaway" ? { do: verb, show: dice.chance(0.5) } : { do: verb };
 }
