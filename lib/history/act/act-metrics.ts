@@ -238,9 +238,14 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
 }
 
 /** The class's own count comes first, but a class that happened to miss the fault must not hide its effect. */
-function refusedWritesOf({ foregroundService, service, outage, endMs }: ActEvidence): number | null {
+function refusedWritesOf(evidence: ActEvidence): number | null {
+  const { foregroundService, service, outage, endMs, mechanisms } = evidence;
   const [own, all] = [foregroundService, service].map((each) => each.read(endMs).refusedBySites);
-  return own || all || (outage?.failed ?? all ?? null);
+  if (own || all || outage === null) return own || (all ?? null);
+  // No site could take these when they were sent, although a client's retry may have succeeded later.
+  return mechanisms.chronicle
+    .requests()
+    .filter(({ isRead, fromMs }) => !isRead && fromMs > outage.lastOkMs && fromMs < (outage.firstOkMs ?? endMs)).length;
 }
 
 function editsKeptOf(acked: readonly [string, AckedWrite][], lost: ReadonlySet<string>, judge: Judge) {

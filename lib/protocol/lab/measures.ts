@@ -38,7 +38,7 @@ export const measureNames = [
   "falseFailovers",
   /** During the last fault, the share of reads or the share of writes that was served, whichever is lower. */
   "servedShare",
-  /** Writes that a running site could not acknowledge or, without any, those that failed during `downMs`. */
+  /** Writes that a running site could not acknowledge or, without any, those sent while no primary could. */
   "refusedWrites",
 ] as const;
 export type MeasureName = (typeof measureNames)[number];
