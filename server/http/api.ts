@@ -1,12 +1,9 @@
 import { pipeline } from "node:stream/promises";
 import { z } from "zod";
 import { err, ok, type Result } from "../../lib/kernel/result";
-import { runWithPod } from "../../lib/lesson/runs";
-import { languageOf } from "../../lib/lesson/schema";
 import { labCodeSchema, type PodId, podIdSchema } from "../../lib/protocol/ids";
 import type { ApiError } from "../../lib/protocol/lab/api-error";
 import type { LessonSnapshot } from "../../lib/protocol/lab/lesson";
-import type { Recordings } from "../../lib/protocol/lab/recordings";
 import { type SeatAssignment, seedOf } from "../../lib/protocol/lab/seat";
 import type { LabSnapshot } from "../../lib/protocol/lab/snapshot";
 import { claimRequestSchema } from "../../lib/protocol/lab/wire";
@@ -31,6 +28,7 @@ import { hashSecret, matchesHash } from "../secrets";
 import { type LabStore, traceLines } from "../store/lab-store";
 import { iceServersOf } from "../stun";
 import { turnServers } from "../turn";
+import { recordingsOf } from "./recordings";
 import { bodyBytesMax, readJson, sendError, sendJson, sendRawJson } from "./respond";
 import type { Exchange, Route } from "./router";
 import { bearerTokenOf, checkServerKey } from "./server-key";
@@ -323,25 +321,6 @@ function lessonState({ name, acts, act }: LessonSnapshot) {
 function canReadRecordings(lab: LabState, secret: string): boolean {
   const hashes = [lab.keyHash, lab.replayTokenHash, hashSecret(reportTokenOf(lab))];
   return hashes.some((hash) => matchesHash(secret, hash));
-}
-
-/** All recorded runs, oldest first, including finished acts. */
-function recordingsOf({ title, code, pods, class: classState }: LabState): Recordings {
-  const acts = new Map(classState?.lesson.acts.map((act) => [act.id, act.title]));
-  const lang = classState === null ? undefined : languageOf(classState.lesson);
-  return {
-    title: title || classState?.lesson.name || code,
-    ...(lang !== undefined && { lang }),
-    // A pod that was replaced as voting started belongs to no run.
-    runs: pods
-      .filter(({ id }) => classState === null || runWithPod(classState.lessonState, id))
-      .map(({ id, act, openedAtMs, isClosed }) => ({
-        pod: id,
-        name: acts.get(act ?? "") ?? id,
-        beganAt: new Date(openedAtMs).toISOString(),
-        isOpen: !isClosed,
-      })),
-  };
 }
 
 /** The recorded pod named by `?pod=`. Defaults to the only live pod, or else the only recorded one. */
