@@ -1,3 +1,4 @@
+import { isAttempt } from "@/app/_shared/results/attempts";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 
@@ -17,7 +18,7 @@ export function rerunBy(command: Command, lesson: LessonSnapshot): Rerun | null 
   if (target === undefined || target.does === "merge") return null;
   const step = lesson.act?.index === index ? lesson.act.step : null;
   // Choosing again keeps the attempt.
-  if (command.do === "back" && step === "explain" && target.result?.requirements) return null;
+  if (command.do === "back" && step === "explain" && isAttempt(target)) return null;
   const hasResult = target.result !== null || step === "explain";
   if (!hasResult && (step === null || step === "predict")) return null;
   return { id: target.id, number: index + 1, isCurrent: step !== null, hasResult };

@@ -1,12 +1,17 @@
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
-import type { Attempt } from "@/lib/protocol/lab/poll";
+import type { ActChoice, Attempt } from "@/lib/protocol/lab/poll";
 
-/** The verdict on a choice's latest run. Null for any other result, as when the teacher switched the system. */
-export function verdictOf({ choice, attempts, result }: ActSnapshot): string | null {
-  const latest = attempts?.at(-1);
-  if (latest === undefined || result?.requirements === undefined) return null;
+/** Whether the act's result is that of one of its options. A system that the teacher switched to is not one. */
+export function isAttempt(act: ActSnapshot): act is ActSnapshot & { readonly choice: ActChoice } {
+  return act.choice !== undefined && act.result?.requirements !== undefined && !act.result.system;
+}
+
+/** The verdict on a choice's latest run. Null for any other result. */
+export function verdictOf(act: ActSnapshot): string | null {
+  const latest = act.attempts?.at(-1);
+  if (latest === undefined || !isAttempt(act)) return null;
   const outcome = latest.passed === null ? "has no verdict" : latest.passed ? "passed" : "failed";
-  return `“${choice?.options[latest.option]}” ${outcome}.`;
+  return `“${act.choice.options[latest.option]}” ${outcome}.`;
 }
 
 /** Invites the class to vote on a choice. */

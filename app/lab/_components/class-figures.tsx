@@ -1,5 +1,6 @@
 import { WithTerms } from "@/app/_shared/glossary/term";
 import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
+import { isAttempt } from "@/app/_shared/results/attempts";
 import { AttemptsTable } from "@/app/_shared/results/attempts-table";
 import { accountOf, describeUpdate, isPlayed } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
@@ -27,7 +28,7 @@ export function ClassFigures({ view, own }: Props & { readonly own?: string }) {
   const account = accountIn(view);
   if (account === null) return null;
   const { act, figures, hasFigures, notes, result, mechanism } = account;
-  const choice = result.requirements && act.choice;
+  const choice = isAttempt(act) && act.choice;
   return (
     <section className="mt-5 grow space-y-3 border-t border-line pt-3 text-base leading-snug wide:mt-9 wide:space-y-5 wide:text-aside">
       <h2 className="font-medium text-muted">Your class’s results</h2>

@@ -1,4 +1,5 @@
 import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
+import { isAttempt } from "@/app/_shared/results/attempts";
 import { AttemptsTable } from "@/app/_shared/results/attempts-table";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { AuthoredText, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
@@ -25,7 +26,7 @@ export function Recap({ lab }: { readonly lab: LabSnapshot }) {
             {act.takeaway?.term ?? act.title}
           </h1>
           <div className="my-auto pt-10 text-[2.75rem]">
-            {act.choice && act.result?.requirements ? (
+            {isAttempt(act) ? (
               <AttemptsTable choice={act.choice} attempts={act.attempts} />
             ) : (
               mechanism && <MechanismDiagram data={mechanism} nameOf={namesOfClass(lab)} />

@@ -1,3 +1,4 @@
+import { isAttempt } from "@/app/_shared/results/attempts";
 import { isPlayed, type PlayedAct } from "@/app/_shared/results/wording";
 import { findingsOf } from "@/lib/history/act/findings";
 import type { ActLoad } from "@/lib/protocol/lab/act-load";
@@ -147,7 +148,7 @@ function mapScene(pod: PodSnapshot): Scene {
 function resultScene(act: PlayedAct, pod: PodSnapshot | null): Scene {
   const { hasFigures, result } = findingsOf(act);
   if (!hasFigures) return { show: "no-result", act };
-  if (act.choice && result.requirements) return { show: "attempts", act, choice: act.choice };
+  if (isAttempt(act)) return { show: "attempts", act, choice: act.choice };
   if (result.sentence !== undefined) return { show: "sentence", act, sentence: result.sentence };
   if (result.merged !== undefined) return { show: "own-merge", act, merged: result.merged };
   if (act.shows === "load" && result.load !== undefined) return { show: "load", act, load: result.load };

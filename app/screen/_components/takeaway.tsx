@@ -1,5 +1,6 @@
 import { studentsHere } from "@/app/_shared/lab/attendance";
 import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
+import { isAttempt } from "@/app/_shared/results/attempts";
 import { AttemptsTable } from "@/app/_shared/results/attempts-table";
 import { accountOf, isPlayed, type PlayedAct, type ShownFigure } from "@/app/_shared/results/wording";
 import { type NameOf, namesOfClass } from "@/app/_shared/site/names";
@@ -49,10 +50,7 @@ export function TakeawayScreen({
           </div>
         </ShrinkToFit>
       </main>
-      <ActFooter
-        lab={lab}
-        right={act.does === "merge" || act.result?.requirements ? undefined : act.system}
-      />
+      <ActFooter lab={lab} right={act.does === "merge" || isAttempt(act) ? undefined : act.system} />
     </ProjectorFrame>
   );
 }
@@ -65,7 +63,7 @@ function Measurements({ act, nameOf }: { readonly act: PlayedAct; readonly nameO
         <MechanismDiagram data={mechanism} nameOf={nameOf} />
       </div>
     );
-  if (act.choice && act.result.requirements)
+  if (isAttempt(act))
     return <AttemptsTable choice={act.choice} attempts={act.attempts} className={attemptsClass} />;
   return (
     <div className="flex gap-12 portrait:flex-col">

@@ -29,3 +29,12 @@ test("moving on from a review warns before it replaces the following act's resul
     rerunBy({ do: "next" }, aLesson(0, { step: "explain", isReview: true }, [played, played]))?.number,
   ).toBe(2);
 });
+
+test("choosing again warns only if the teacher switched the system, since that run is no attempt", () => {
+  const choice = { ask: "Which?", requirements: [], options: ["One", "Other"] };
+  const result = aResult({ requirements: [] });
+  const backFrom = (shown: typeof result) =>
+    rerunBy({ do: "back" }, aLesson(0, { step: "explain" }, [{ choice, result: shown }]));
+  expect(backFrom(result)).toBeNull();
+  expect(backFrom({ ...result, system: { preset: "yjs", words: "Yjs" } })?.number).toBe(1);
+});
