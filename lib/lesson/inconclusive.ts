@@ -1,4 +1,4 @@
-import type { Inconclusive } from "../protocol/lab/lesson";
+import type { Inconclusive } from "../protocol/lab/inconclusive";
 
 const explanations: Readonly<Record<Inconclusive, string>> = {
   "cut-short": "That was too short to tell who was right.",

@@ -2,7 +2,8 @@
 
 import { isDisruptive } from "../faults/all";
 import type { Cluster } from "../protocol/cluster";
-import type { ActResult, Inconclusive } from "../protocol/lab/lesson";
+import type { Inconclusive } from "../protocol/lab/inconclusive";
+import type { ActResult } from "../protocol/lab/lesson";
 import type { Measures } from "../protocol/lab/measures";
 import { correctAnswerOf, expectedAnswers } from "./answers";
 import { mergesScriptedWrites, mergesSides } from "./blockers";

@@ -6,6 +6,7 @@ import { concurrentWritesSchema } from "./concurrent-writes";
 import { primaryChangeFields, readBackFields } from "./episodes";
 import { figureNames } from "./figures";
 import { handVerbs, operatorRequestSchema } from "./hand-step";
+import { inconclusiveSchema } from "./inconclusive";
 import { measureNames } from "./measures";
 import { cityLatencySchema, mechanismSchema, writtenValueSchema } from "./mechanism";
 import { pictureNames } from "./pictures";
@@ -84,27 +85,6 @@ export type HandStep = z.infer<typeof handStepSchema>;
 export function pendingIn({ sites, done }: HandStep): HandStep["sites"] {
   return sites.filter((site) => !done.includes(site));
 }
-
-/** Why a run cannot answer its act's question. */
-const inconclusiveSchema = z.enum([
-  /** The teacher moved on before the experiment was complete. */
-  "cut-short",
-  /** The planned fault led to no failover that could be timed. */
-  "no-failover",
-  /** The primary went silent instead of shutting down cleanly, or the reverse. */
-  "wrong-fault",
-  /** No two sides of the partition both wrote and then met again, so there was nothing to merge. */
-  "nothing-to-merge",
-  /** The writes that were meant to conflict had the same value. */
-  "same-value",
-  /** Nobody made the requests that the question is about. */
-  "no-requests",
-  /** Sites left or returned outside the plan, which may have changed the outcome. */
-  "disturbed",
-  /** The act ran with fewer cities than its question is about. */
-  "too-few-cities",
-]);
-export type Inconclusive = z.infer<typeof inconclusiveSchema>;
 
 /** What keeps an act from its next step, and needs somebody in the room to fix it. */
 const blockerSchema = z.enum([

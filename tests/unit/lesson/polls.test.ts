@@ -1,0 +1,201 @@
+import { expect, test } from "vitest";
+import { must } from "@/lib/kernel/assert";
+import { foldLesson } from "@/lib/lesson/conductor";
+import { lessonOf } from "@/lib/lesson/read";
+import { lessonSnapshot } from "@/lib/lesson/snapshot";
+import { type Deviation, lessonEventSchema, lobby } from "@/lib/lesson/state";
+import { teacherSnapshot } from "@/lib/lesson/teacher-snapshot";
+import { verdictOf } from "@/lib/lesson/verdict";
+import type { SeatId } from "@/lib/protocol/ids";
+import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
+import type { Measures } from "@/lib/protocol/lab/measures";
+import { polledAct, polledLesson } from "./polled-lesson";
+import { createClass, here, read, result } from "./two-acts";
+
+const lesson = read(polledLesson);
+const now = { atMs: 1000, here };
+
+function atChoice(of = lesson) {
+  const room = createClass(of);
+  const run = () => must(room.state().run, "a run");
+  room.press("next");
+  return {
+    ...room,
+    run,
+    shown: () => lessonSnapshot(of, room.state(), { progress: null }),
+    teacher: () => teacherSnapshot(of, room.state()),
+    vote(type: "answer" | "pick", ...indexes: number[]) {
+      for (const [n, index] of indexes.entries())
+        room.send({ type, seat: "abcdef".charAt(n).repeat(8) as SeatId, index });
+    },
+    play(passed: boolean) {
+      room.press("next");
+      for (const atMs of [2000, 30_000, 60_000]) room.tick(atMs);
+      room.send({
+        type: "measured",
+        act: "pick",
+        round: run().round,
+        result: { ...result, requirements: [{ value: 0, passed }] },
+      });
+    },
+  };
+}
+
+test("[L50] a bare next takes four steps, and closes the choice with its prediction", () => {
+  const room = atChoice();
+  expect(room.shown().slide).toBeUndefined();
+  room.vote("pick", 2, 1, 2);
+  room.vote("answer", 1);
+  room.press("next");
+  expect(room.run()).toMatchObject({
+    step: "break",
+    option: 2,
+    pod: "pod-2",
+    formation: { cluster: { mode: "active-active" } },
+  });
+  expect(room.teacher().counts).toEqual([0, 1, 0]);
+  for (const step of ["see", "explain", null]) {
+    room.press("next");
+    expect(room.step()).toBe(step);
+  }
+});
+
+test("[L51] the teacher breaks a tie, and regrouping keeps the option", () => {
+  const room = atChoice(read({ ...polledLesson, acts: [{ ...polledAct, predict: null }] }));
+  room.vote("pick", 2, 1, 3);
+  expect(room.teacher().picks).toEqual({ counts: [0, 1, 1], winner: 1, tied: [1, 2] });
+  expect(room.send({ type: "closeChoice", ...now, option: 3 })).toBe("This act has no option 3.");
+  room.send({ type: "closeChoice", ...now, option: 2 });
+  room.send({ type: "regroup", ...now, here: here.slice(1) });
+  expect(room.run()).toMatchObject({
+    step: "break",
+    round: 3,
+    option: 2,
+    formation: { cluster: { merge: "crdt" } },
+  });
+});
+
+test("[L52] with no votes each option runs in turn, and Next moves on once all have failed", () => {
+  const room = atChoice();
+  room.vote("pick", 1);
+  for (const next of ["Choose again", "Choose again", "Show the takeaway"]) {
+    room.vote("answer", 0);
+    room.play(false);
+    expect(room.teacher().next).toBe(next);
+    room.press("back");
+    expect(room.teacher()).toMatchObject({ counts: [0, 0, 0], picks: { counts: [0, 0, 0] } });
+  }
+  expect(room.shown().acts[0]?.attempts).toMatchObject([
+    { option: 1, passed: false, votes: [0, 1, 0] },
+    { option: 0 },
+    { option: 2 },
+  ]);
+  room.press("back");
+  expect(room.shown().act).toMatchObject({ isReview: true, option: 2 });
+  expect(room.shown().acts[0]?.expected).toEqual([1, 0, 0]);
+  expect(
+    foldLesson(
+      lesson,
+      room.kept.map((event) => lessonEventSchema.parse(event)),
+    ),
+  ).toEqual(room.state());
+});
+
+test("[L52] overruling or reopening a choice drops its predictions, and keeps its picks", () => {
+  const room = atChoice();
+  room.vote("pick", 1);
+  room.send({ type: "closeChoice", ...now });
+  room.vote("answer", 0);
+  room.send({ type: "closeChoice", ...now, option: 2 });
+  expect(room.teacher().counts).toEqual([0, 0, 0]);
+  room.vote("answer", 0);
+  room.press("back");
+  expect(room.teacher()).toMatchObject({ counts: [0, 0, 0], picks: { counts: [0, 1, 0] } });
+  room.send({ type: "act", ...now, id: "pick", step: "break" });
+  expect(room.run().option).toBe(1);
+});
+
+test.each<[Partial<Measures>, Deviation[], boolean, (boolean | null)[]]>([
+  [{ lostShare: 0, downMs: 15_000 }, [], false, [true, true]],
+  [{ lostShare: 0, downMs: 15_000 }, ["hurried"], false, [null, null]],
+  [{ lostShare: 0.1, downMs: null }, ["hurried"], false, [false, null]],
+  [{ lostShare: 0, downMs: 3000 }, [], true, [true, null]],
+  [{ lostShare: 0, downMs: 15_001 }, [], true, [true, false]],
+])(
+  "[L53] an option that should fail measures %o (%o, still down: %s)",
+  (measures, deviations, isStillDown, passed) => {
+    const room = atChoice();
+    room.play(false);
+    const { requirements } = verdictOf(
+      must(lesson.acts[0], "the act"),
+      { ...room.run(), deviations },
+      {
+        cluster: room.run().formation.cluster,
+        result: isStillDown ? { isStillDown } : {},
+        measures: measures as Measures,
+        hasMerged: false,
+        hadAccident: false,
+      },
+    );
+    expect(requirements?.map((each) => each.passed)).toEqual(passed);
+  },
+);
+
+test("[L54] a divided class votes twice, and sees both votes only with the result", () => {
+  const room = atChoice();
+  room.send({ type: "closeChoice", ...now });
+  room.vote("answer", 0, 0, 0, 1);
+  expect(room.teacher().discussion).toBe("possible");
+  room.vote("answer", 0, 0, 1, 1);
+  expect(room.teacher().discussion).toBe("suggested");
+  room.send({ type: "discuss" });
+  room.vote("answer", 1);
+  room.send({ type: "discuss" });
+  expect(room.shown()).toMatchObject({
+    act: { answered: 1, poll: { kind: "revote" } },
+    acts: [{ expected: null }],
+  });
+  expect(room.shown().acts[0]?.firstVote).toBeUndefined();
+  room.play(true);
+  expect(room.shown().acts[0]).toMatchObject({ firstVote: [2, 2, 0], expected: [1, 3, 0] });
+  expect(room.send({ type: "discuss" })).toBe("There is no open prediction to discuss.");
+});
+
+test("[L55] a check, even in a review, hides its answer until the votes are final", () => {
+  const room = atChoice();
+  expect(room.send({ type: "slide", show: "check" })).toMatch(/after an act's result/);
+  room.play(true);
+  room.press("next");
+  room.press("back");
+  room.send({ type: "slide", show: "check" });
+  room.vote("answer", 0, 1, 1);
+  expect(JSON.stringify(room.shown())).not.toMatch(/"right"|A majority/);
+  room.send({ type: "slide", show: "answer" });
+  room.send({ type: "slide", show: "check" });
+  room.vote("answer", 1);
+  const check = must(room.shown().act?.check, "the check");
+  expect(check.solution).toMatchObject({ right: 1, counts: [1, 2] });
+  expect(displayedAnswers(check)[0]).toEqual({ index: 1, letter: "A", text: "2" });
+});
+
+test("[L57] the lobby knows that Raft will need a third city", () => {
+  expect([2, 3].map((cities) => teacherSnapshot(lesson, lobby, { cities }).upcomingShortfall)).toEqual([
+    { index: 0, cities: 3, bots: 1 },
+    undefined,
+  ]);
+});
+
+test.each([
+  ["check.order", { check: { ...polledAct.check, order: [1, 1] } }],
+  ["check.right", { check: { ...polledAct.check, right: 2 } }],
+  ["check.why", { check: { ...polledAct.check, why: ["One."] } }],
+  ["predict.order", { predict: { ...polledAct.predict, order: [0, 1] } }],
+  [
+    "choice.requirements[0].atMost",
+    { choice: { ...polledAct.choice, requirements: [{ text: "Fast", metric: "downMs" }] } },
+  ],
+])("a lesson with a bad %s is refused", (path, change) => {
+  expect(lessonOf({ ...polledLesson, acts: [{ ...polledAct, ...change }] })).toMatchObject({
+    error: { path: `$.acts[0].${path}` },
+  });
+});
