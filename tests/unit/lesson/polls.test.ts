@@ -115,13 +115,15 @@ test("[L52] overruling or reopening a choice drops its predictions, and keeps it
   expect(room.run().option).toBe(1);
 });
 
-test.each<[Partial<Measures>, Deviation[], boolean, (boolean | null)[]]>([
+const verdicts: [Partial<Measures>, Deviation[], boolean, (boolean | null)[]][] = [
   [{ lostShare: 0, downMs: 15_000 }, [], false, [true, true]],
   [{ lostShare: 0, downMs: 15_000 }, ["hurried"], false, [null, null]],
   [{ lostShare: 0.1, downMs: null }, ["hurried"], false, [false, null]],
   [{ lostShare: 0, downMs: 3000 }, [], true, [true, null]],
   [{ lostShare: 0, downMs: 15_001 }, [], true, [true, false]],
-])(
+];
+
+test.each(verdicts)(
   "[L53] an option that should fail measures %o (%o, still down: %s)",
   (measures, deviations, isStillDown, passed) => {
     const room = atChoice();
