@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { expect, type Page, test } from "@playwright/test";
+import { must } from "../../lib/kernel/assert";
 import { findOverlaps } from "../pictures/overlaps";
 import { type Surface, surfaces } from "../pictures/page-state";
 import { root } from "../root";
@@ -82,17 +83,21 @@ test("no labels or markers overlap in any act of any lesson, on a projector, lap
 });
 
 test("the diagrams fit small and large classes, and have no axe violations @untimed", async ({ page }) => {
-  for await (const { act, seats, moments } of boardsOf("diagrams"))
-    for (const takeaway of moments.slice(-1))
-      for (const surface of ["wall", "phone"] as const) {
-        const size = takeaway.lab.cities.length;
-        const name = `${act} with ${size} cities on a ${surface}`;
-        await showAlone(page, surface, frameOf(takeaway, surface === "phone" ? seats[0] : undefined));
-        expect.soft(await page.locator("[data-mechanism]").count(), name).toBe(1);
-        expect.soft(await overlapsIn(page), name).toEqual([]);
-        // The other sizes repeat the same markup.
-        if (size === 5) expect.soft(await axeViolations(page), name).toEqual([]);
-      }
+  for await (const { act, seats, moments } of boardsOf("diagrams")) {
+    const takeaway = must(
+      moments.findLast(({ screen }) => screen === "takeaway"),
+      "a takeaway",
+    );
+    for (const surface of ["wall", "phone"] as const) {
+      const size = takeaway.lab.cities.length;
+      const name = `${act} with ${size} cities on a ${surface}`;
+      await showAlone(page, surface, frameOf(takeaway, surface === "phone" ? seats[0] : undefined));
+      expect.soft(await page.locator("[data-mechanism]").count(), name).toBe(1);
+      expect.soft(await overlapsIn(page), name).toEqual([]);
+      // The other sizes repeat the same markup.
+      if (size === 5) expect.soft(await axeViolations(page), name).toEqual([]);
+    }
+  }
 });
 
 test("the screens and the report about load have no axe violations @untimed", async ({ page }) => {

@@ -138,7 +138,7 @@ export function labsWith(students: number) {
   const played = aLesson(null, {}, [failover, failover, majority, merge, merge]);
   return {
     lobby: labOf(students, aLesson(null)),
-    predict: during({ step: "predict", answered: most }),
+    predict: during({ step: "predict", poll: { id: "1", kind: "prediction" }, answered: most }),
     "map-calm": during({}),
     "map-outage": during({}, {}, aPod(crashed, { outage })),
     "map-one-server": during({}, {}, aPod(crashed.slice(0, 1), { outage })),
