@@ -60,6 +60,7 @@ const rules: Readonly<Record<string, { folders: readonly string[]; packages: rea
       "glossary",
       "history/act/act-metrics",
       "history/act/class-result",
+      "history/act/findings",
       "history/act/sentence",
       "history/mechanisms/latency",
       "history/mechanisms/pictures",
