@@ -87,6 +87,7 @@ const requests: Readonly<Record<HandStep["do"], string>> = {
 };
 
 function primaryIn(cluster: Act["cluster"]): string {
+  if (modeOf(cluster) === "active-active") return "one site";
   return modeOf(cluster) === "consensus" ? "the leader" : "the primary";
 }
 

@@ -40,10 +40,12 @@ export function attribute(
   const isAsked = ({ from, atMs, tookMs }: ObservedFailover) => wasAsked(from, atMs - tookMs);
   // In an act that fails no site itself, the teacher may.
   const failover = failovers.find((each) => isAsked(each) || (faults.length === 0 && !each.isPhysical));
+  const followsPartition = ({ atMs }: ObservedFailover) =>
+    steps.some((step) => step.do === "partition" && step.fromMs <= atMs);
   return {
     failover: failover === undefined ? null : timed(failover),
     unplannedFailovers: [...failovers, ...spontaneous]
-      .filter((each) => (each.isPhysical || faults.length > 0) && !isAsked(each))
+      .filter((each) => (each.isPhysical || (faults.length > 0 && !followsPartition(each))) && !isAsked(each))
       .sort((a, b) => a.atMs - b.atMs)
       .map(timed),
     isPlanned: (outage) =>

@@ -71,7 +71,12 @@ export function cityWritesOf({ site, deeds }: ClassReport["cities"][number], act
     if (act?.result == null) return [];
     const counted = classResultOf({ ...act, result: act.result });
     const countsBackground = counted.countsBackground || act.does === "none";
-    const { saved, lost } = countsBackground ? all : (own ?? all);
+    // The result counts a lost write of the script with those of the class.
+    const scripted = act.result.lostBy.find((each) => each.site === site)?.scripted ?? 0;
+    const { saved, lost } =
+      countsBackground || own === undefined
+        ? all
+        : { saved: own.saved + scripted, lost: own.lost + scripted };
     const undelivered = atCity(counted.undelivered);
     const background = {
       saved: all.saved - saved,

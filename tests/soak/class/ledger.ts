@@ -16,6 +16,7 @@ export type Write = {
 export type Ballot = {
   readonly seat: string;
   readonly poll: string;
+  readonly pod: string;
   readonly index: number;
   isAccepted: boolean | null;
 };

@@ -5,7 +5,10 @@ import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { Ballot } from "./ledger";
 
 /** Every confirmed vote counts once, and no vote from another poll does. */
-export function checkCounts({ lesson, teacher }: LabSnapshot, ballots: readonly Ballot[]): string | null {
+export function checkCounts(
+  { lesson, teacher, pods }: LabSnapshot,
+  ballots: readonly Ballot[],
+): string | null {
   const { id, poll } = lesson?.act ?? {};
   if (poll === undefined || teacher === null) return null;
   const { picks, check, counts: predicted, firstVote } = teacher;
@@ -14,7 +17,9 @@ export function checkCounts({ lesson, teacher }: LabSnapshot, ballots: readonly 
   ];
   if (counts == null) return `${id}: the teacher sees no counts for the ${poll.kind}`;
   const cast = ballots.filter((each) => each.poll === poll.id && each.isAccepted !== false);
-  const latest = [...new Map(cast.map((each) => [each.seat, each])).values()];
+  // Running an act again may clear its votes.
+  const current = cast.filter(({ pod }) => pod === pods[0]?.id);
+  const latest = [...new Map(current.map((each) => [each.seat, each])).values()];
   for (const [index, count] of counts.entries()) {
     const least = latest.filter((each) => each.index === index && each.isAccepted).length;
     // A first vote stands until its student votes again.

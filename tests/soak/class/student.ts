@@ -162,7 +162,7 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
     if (delays.isDue(`vote ${poll?.id} ${run}`, poll !== undefined, 2, 15) && poll !== undefined) {
       const { options: choices } = lesson?.acts[act.index]?.choice ?? {};
       const answers = poll.kind === "choice" ? choices : (act.check ?? act.question)?.answers;
-      vote(options, act.id, poll, dice.below(answers?.length ?? 1));
+      vote(options, act.id, pod.id, poll, dice.below(answers?.length ?? 1));
       mood.votedIn = poll.id;
       touchedMs = time.now();
     }
@@ -222,8 +222,14 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
   };
 }
 
-function vote({ phone, ledger }: StudentOptions, act: string, { id, kind }: Poll, index: number): void {
-  const ballot: Ballot = { seat: phone.name, poll: id, index, isAccepted: null };
+function vote(
+  { phone, ledger }: StudentOptions,
+  act: string,
+  pod: string,
+  { id, kind }: Poll,
+  index: number,
+): void {
+  const ballot: Ballot = { seat: phone.name, poll: id, pod, index, isAccepted: null };
   ledger.ballots.push(ballot);
   ledger.tell(`${phone.name}: votes for ${index} in the ${kind}`);
   phone

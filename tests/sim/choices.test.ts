@@ -1,0 +1,72 @@
+import { expect, test } from "vitest";
+import { must } from "@/lib/kernel/assert";
+import { chooseArchitecture, chooseForShop, chooseQuorums, chooseTimeout } from "@/lib/lesson/course/choices";
+import { lessonSchema } from "@/lib/lesson/schema";
+import { resultOf } from "../server/in-act";
+import { playClass } from "../soak/class/play";
+import { inRoom } from "../soak/class/room";
+import { obedient } from "../soak/class/student";
+
+const acts = [chooseTimeout, chooseQuorums, chooseArchitecture, chooseForShop];
+const lesson = lessonSchema.parse({ name: "Choices", minutes: 50, acts });
+
+/** For each option, the requirements that it must fail. */
+const failures: Readonly<Record<string, readonly (readonly string[])[]>> = {
+  "choose-a-timeout": [["falseFailovers"], [], ["downMs"]],
+  "choose-quorums": [["staleShare"], ["servedShare"], ["servedShare"], []],
+  "choose-an-architecture": [["lostShare"], [], ["lostShare"], []],
+  "choose-for-a-shop": [["refusedWrites"], ["refusedWrites"], [], ["refusedWrites"]],
+};
+
+type Class = { name: string; students: number; abstains?: number; bots?: number };
+const slowClasses: readonly Class[] = [
+  { name: "30 students", students: 30 },
+  { name: "300 students", students: 300 },
+  { name: "only bots", students: 0, bots: 5 },
+];
+const classes: readonly Class[] = [
+  { name: "4 students", students: 4 },
+  { name: "nobody tapping", students: 5, abstains: 1 },
+  ...(process.env.FAULTLINE_ALL_CLASSES ? slowClasses : []),
+];
+
+const cases = classes.flatMap((room) =>
+  lesson.acts.flatMap(({ id, choice }) =>
+    must(choice, "a choice").options.map((each, option) => ({ ...room, ...each, id, option, choice })),
+  ),
+);
+
+test.each(cases)(
+  "with $name, $id: $label",
+  async ({ id, option, passes, choice, students, abstains = 0, bots = 0 }) => {
+    const habits = { ...obedient, abstains };
+    const violations = await inRoom({ lesson, seed: 1 + option, students, habits }, async (room) => {
+      for (let n = 0; n < bots; n += 1) await room.addBot();
+      await room.time.sleep(1000);
+      await room.press({ do: "act", id, step: "predict" });
+      await room.press({ do: "closeChoice", option });
+      if (room.act()?.step === "predict") await room.press({ do: "next" });
+      const { requirements, unplannedFailovers } = await resultOf(room);
+      expect(unplannedFailovers).toBeUndefined();
+      const failed = choice?.requirements.filter((_, i) => requirements?.[i]?.passed === false);
+      expect(failed?.map(({ metric }) => metric)).toEqual(
+        expect.arrayContaining([...must(failures[id]?.[option], id)]),
+      );
+      expect(room.report().acts.find((act) => act.id === id)?.attempts).toMatchObject([
+        { option, passed: passes },
+      ]);
+    });
+    expect(violations).toEqual([]);
+  },
+);
+
+test("an unruly class picks, chooses again, discusses and answers checks while the server fails", async () => {
+  const check = { ask: "Why?", answers: ["This", "That"], right: 1, why: ["Not this.", "That."] };
+  const checked = { ...lesson, acts: lesson.acts.map((act) => ({ ...act, check })) };
+  const story: string[] = [];
+  const onStory = (line: string) => story.push(line);
+  const played = await playClass({ lesson: checked, seed: 1, students: 5, hasServerFaults: true, onStory });
+  expect(played.violations).toEqual([]);
+  expect(played.verdicts.length).toBeGreaterThan(acts.length);
+  for (const kind of ["choice", "revote", "check"]) expect(story.join()).toContain(`in the ${kind}`);
+});
