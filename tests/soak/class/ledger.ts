@@ -17,6 +17,7 @@ export type Ballot = {
   readonly seat: string;
   readonly poll: string;
   readonly pod: string;
+  readonly atMs: number;
   readonly index: number;
   isAccepted: boolean | null;
 };

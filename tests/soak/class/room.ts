@@ -33,7 +33,20 @@ export type RoomOptions = {
 };
 
 export type Button =
-  | { readonly do: "next" | "back" | "skip" | "stop" | "go" | "repair" | "freeze" | "unfreeze" | "discuss" | "check" | "closeChoice" }
+  | {
+      readonly do:
+        | "next"
+        | "back"
+        | "skip"
+        | "stop"
+        | "go"
+        | "repair"
+        | "freeze"
+        | "unfreeze"
+        | "discuss"
+        | "check"
+        | "closeChoice";
+    }
   | StepCommand
   | { readonly do: "closeChoice"; readonly option: number }
   | VerbOf<"cut" | "link">
@@ -145,7 +158,7 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
   function checkScreen(): void {
     const problems = [
       ["pages-agree", checkPages(snapshot, report())],
-      ["votes-count", checkCounts(snapshot, ledger.ballots)],
+      ["votes-count", checkCounts(snapshot, ledger)],
       ["votes-are-secret", checkSecrecy(snapshot)],
       ["attempts-stay", checkAttempts(snapshot, report())],
     ] as const;
