@@ -87,15 +87,14 @@ export function createActiveActive(site: Site): Mode {
     kind: "merge",
     onRequest: (request) => onRequest(parts, request),
     onMessage: (from, message) => onMessage(parts, from, message),
-    onLink(peer, up) {
-      if (up) repair.onLinkUp(peer);
-    },
+    onLink: repair.onLink,
     onTimer(id) {
       if (id === "anti-entropy") antiEntropy(parts);
       if (id !== "resend") return;
       parts.rights.tick();
       parts.sessions.tick();
       parts.intake.tick();
+      repair.fillGaps();
       if (parts.intake.hasGaps()) repair.round();
     },
     onView() {
@@ -247,6 +246,8 @@ function onMessage(parts: ActiveActiveParts, from: SiteId, message: SiteMessage)
   const { site, repair, intake, rights, offset, catchUp } = parts;
   if (!("generation" in message) || message.generation !== site.generation) return;
   if (message.type === "ops") intake.receive(from, message.ops);
+  if (message.type === "ops" && message.remaining !== undefined)
+    repair.onAuthorBatch(from, message.remaining);
   if (message.type === "clock-ahead") offset.onWarning(from, message.byMs);
   if (message.type === "digest") repair.onDigest(from, message);
   if (message.type === "rights") rights.onRequest(message);

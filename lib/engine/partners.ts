@@ -16,8 +16,6 @@ export function roundsForAll(site: Site): number {
 type Partners = {
   /** The next round's partners, in even rotation. */
   readonly next: () => readonly SiteId[];
-  /** Whether to sync at once over a new link. Sampled in large pods. */
-  readonly syncsOnConnect: () => boolean;
 };
 
 export function createPartners(site: Site): Partners {
@@ -31,6 +29,5 @@ export function createPartners(site: Site): Partners {
       const ring = peers.map((_, i) => peers[(first + i) % peers.length] as SiteId);
       return ring.slice(0, fanOut);
     },
-    syncsOnConnect: () => roundsForAll(site) === 1 || site.random.below(peersOf(site).length) < fanOut,
   };
 }

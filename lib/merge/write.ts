@@ -15,6 +15,11 @@ export function streamOf(origin: SiteId, actor: number): string {
   return incarnation === 1 ? origin : `${origin}#${incarnation}`;
 }
 
+/** The site that writes, or wrote, a stream. */
+export function authorOf(stream: string): SiteId {
+  return stream.replace(/#\d+$/, "") as SiteId;
+}
+
 /** The metadata that rules and receipts retain for an applied write. */
 export function writeOf(op: ReplicatedOp): Write {
   const { opId, seq, origin: site, wallMs, hlc, shadow, edits } = op;

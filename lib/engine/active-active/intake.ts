@@ -7,7 +7,7 @@ import { capacityOf, isQueued, queueApply } from "../capacity";
 import { note, persist, type Site } from "../site";
 import type { ClockOffsetGuard } from "./offset";
 import type { Repair } from "./repair";
-import { type ReplicaState, withWriteTrace, writeKey } from "./state";
+import { maxBufferedOps, type ReplicaState, withWriteTrace, writeKey } from "./state";
 
 /** Receives replicated writes into the store. */
 export type Intake = {
@@ -133,9 +133,6 @@ type Inbox = {
   readonly has: (key: string) => boolean;
   readonly isEmpty: () => boolean;
 };
-
-/** Writes beyond this are dropped; anti-entropy resends them. */
-const maxBufferedOps = 256;
 
 /** An empty inbox; `isDue` says that a write has nothing left to wait for. */
 function createInbox(isDue: (op: ReplicatedOp) => boolean): Inbox {

@@ -6,6 +6,7 @@ import type { Vector } from "../../protocol/vector";
 import { isQueued } from "../capacity";
 import { createPartners, roundsForAll } from "../partners";
 import { type Site, send, whenDurable } from "../site";
+import { authorsShare, createHeal } from "./heal";
 import type { ClockOffsetGuard } from "./offset";
 import { batchesOf, type Outbox, opsOf } from "./outbox";
 import { type ReplicaState, writeKey } from "./state";
@@ -15,8 +16,12 @@ import { dataDigestOf, type TombstoneGc } from "./tombstone-gc";
 export type Repair = {
   /** Sends a digest that requests missing writes. Rate-limited. */
   readonly requestMissing: (peer: SiteId) => void;
-  /** The link to a peer has come up. */
-  readonly onLinkUp: (peer: SiteId) => void;
+  /** Asks a peer for its own writes when its link comes up. */
+  readonly onLink: (peer: SiteId, up: boolean) => void;
+  /** Call after the batch has been applied. */
+  readonly onAuthorBatch: (from: SiteId, remaining: number) => void;
+  /** During a heal, asks the next peer unless an answer is still expected. */
+  readonly fillGaps: () => void;
   /** Sends digests to this round's partners, ignoring the rate limit. */
   readonly round: () => void;
   readonly onDigest: (from: SiteId, message: SiteMessageOf<"digest">) => void;
@@ -24,9 +29,12 @@ export type Repair = {
   readonly onAnswer: () => void;
 };
 
+/** What a digest asks its receiver for. */
+const requests = { all: {}, own: { asks: false, own: true }, nothing: { asks: false } } as const;
+
 /** Minimum gap between requests, so that a burst of reordered datagrams triggers only one. */
 const askEveryMs = 100;
-/** In a large pod every peer would send the same writes, so another is asked only after this long without a reply. */
+/** In a large pod or a heal, peers would send the same writes, so another is asked only after this much silence. */
 const answerMs = 500;
 /** Minimum gap between snapshots to one peer. Its next digest requests whatever it still lacks. */
 const copyEveryMs = 2_000;
@@ -42,8 +50,10 @@ export function createRepair(
   const requestedMono = new Map<SiteId, number>();
   const copiedMono = new Map<SiteId, number>();
   const partners = createPartners(site);
+  const heal = createHeal(site, replica);
   let answeredMono = Number.NEGATIVE_INFINITY;
   const isLarge = () => roundsForAll(site) > 1;
+  const isAnswerOver = () => site.now.mono - answeredMono >= answerMs;
 
   /** True at most once per `everyMs` for each peer. */
   function isDue(last: Map<SiteId, number>, peer: SiteId, everyMs: number): boolean {
@@ -57,8 +67,7 @@ export function createRepair(
     whenDurable(site, () => send(site, peer, message, lane));
   }
 
-  /** In a large pod periodic digests only advertise; a site that is behind pulls from one sender. */
-  function sendDigest(peer: SiteId, asks: boolean): void {
+  function sendDigest(peer: SiteId, wanted: keyof typeof requests): void {
     requestedMono.set(peer, site.now.mono);
     const { generation } = site;
     sendDurable(
@@ -71,9 +80,9 @@ export function createRepair(
         wallMs: site.now.wall,
         stream: replica.store.stream,
         ...tombstoneGc.digestFields(),
-        ...(!asks && { asks }),
+        ...requests[wanted],
       },
-      "replication",
+      wanted === "own" ? "stream" : "replication",
     );
   }
 
@@ -95,6 +104,17 @@ export function createRepair(
     }
   }
 
+  /** An empty batch tells the peer to stop waiting for this author. */
+  function answerAsAuthor(peer: SiteId, seen: Vector): void {
+    const { generation, identity } = site;
+    const share = authorsShare(identity.site, replica.store.missingFor(seen));
+    const batches = share === null ? [[]] : batchesOf(share);
+    for (const [index, batch] of batches.entries()) {
+      const remaining = batches.length - 1 - index;
+      sendDurable(peer, { type: "ops", generation, ops: opsOf(batch), remaining }, "stream");
+    }
+  }
+
   /**
    * The writes a peer lacks. While it is keeping up with this site's stream, that stream is left out: the latest
    * writes are in flight, and the next message reveals any gap.
@@ -106,29 +126,49 @@ export function createRepair(
     return missingFor(isFlowing ? { ...seen, [stream]: ours()[stream] ?? 0 } : seen);
   }
 
-  function requestMissing(peer: SiteId): void {
-    const isDueNow = isLarge()
-      ? site.now.mono - answeredMono >= answerMs
-      : isDue(requestedMono, peer, askEveryMs);
-    if (!isDueNow) return;
+  function requestAll(peer: SiteId): void {
     answeredMono = site.now.mono;
-    sendDigest(peer, true);
+    sendDigest(peer, "all");
+  }
+
+  function requestMissing(peer: SiteId): void {
+    if (heal.isActive()) heal.addSource(peer);
+    else if (isLarge() ? isAnswerOver() : isDue(requestedMono, peer, askEveryMs)) requestAll(peer);
+  }
+
+  /** True if the peer has writes that this site lacks, or needs a digest to catch up after losing its disk. */
+  function isWorthAsking(peer: SiteId): boolean {
+    const digest = replica.peerDigests.get(peer);
+    return digest !== undefined && (digest.isNew || !isOnlyLagging(site, replica.store.seen(), digest.seen));
+  }
+
+  function fillGaps(): void {
+    const source = heal.isActive() && isAnswerOver() ? heal.takeSource(isWorthAsking) : undefined;
+    if (source !== undefined) requestAll(source);
   }
 
   return {
     requestMissing,
-    onLinkUp(peer) {
-      if (partners.syncsOnConnect()) sendDigest(peer, !isLarge());
+    fillGaps,
+    onLink(peer, up) {
+      if (up) {
+        heal.expectAuthor(peer);
+        sendDigest(peer, "own");
+      } else heal.forgetAuthor(peer);
+    },
+    onAuthorBatch(from, remaining) {
+      heal.onBatch(from, remaining);
+      fillGaps();
     },
     round() {
-      for (const peer of partners.next()) sendDigest(peer, !isLarge());
+      for (const peer of partners.next()) sendDigest(peer, isLarge() || heal.isActive() ? "nothing" : "all");
     },
     onAnswer() {
       answeredMono = site.now.mono;
     },
     onDigest(from, message) {
-      const { seen, wallMs, stream, stampsFrom, isNew, data } = message;
-      const missing = missingAt(from, seen);
+      const { seen, wallMs, stream, stampsFrom, isNew } = message;
+      const missing = message.asks === false ? [] : missingAt(from, seen);
       replica.peerDigests.set(from, {
         stream: stream ?? from,
         seen,
@@ -137,16 +177,22 @@ export function createRepair(
       });
       if (wallMs !== undefined) offset.compare(from, wallMs);
       tombstoneGc.onDigest(message);
-      if (message.asks !== false) answer(from, missing);
-      const ours = replica.store.seen();
-      if (isNew === true) requestMissing(from);
-      else if (!covers(ours, seen)) {
-        if (!isOnlyLagging(site, ours, seen)) requestMissing(from);
-      }
-      // Same writes but different data: one site purged a tombstone that the other never saw.
-      else if (data !== undefined && covers(seen, ours) && data !== dataDigestOf(replica)) sendSnapshot(from);
+      if (message.own === true) answerAsAuthor(from, seen);
+      else answer(from, missing);
+      // The peer noticed the link first, and this site's own request is about to follow.
+      if (message.own === true && site.linkUp.get(from) === false) heal.expectAuthor(from);
+      else heal.onDigest(from, seen);
+      if (isWorthAsking(from)) requestMissing(from);
+      else if (hasDiverged(replica, message)) sendSnapshot(from);
+      fillGaps();
     },
   };
+}
+
+/** Same writes but different data: one site purged a tombstone that the other never saw. */
+function hasDiverged(replica: ReplicaState, { seen, data }: SiteMessageOf<"digest">): boolean {
+  const ours = replica.store.seen();
+  return data !== undefined && covers(ours, seen) && covers(seen, ours) && data !== dataDigestOf(replica);
 }
 
 /** True if the latest writes that a peer has seen are applied or queued here, so that asking would only repeat them. */

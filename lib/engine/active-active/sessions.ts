@@ -1,8 +1,8 @@
 import { covers, mergeVectors } from "../../clock/vector";
 import { unreachable } from "../../kernel/assert";
+import { authorOf } from "../../merge/write";
 import { isMergedByFunction } from "../../protocol/cluster";
 import { cityOf } from "../../protocol/format";
-import type { SiteId } from "../../protocol/ids";
 import type { SessionMark } from "../../protocol/operation";
 import type { Vector } from "../../protocol/vector";
 import { fail, finish, isOpen } from "../answer";
@@ -66,11 +66,6 @@ export function createSessions(site: Site, replica: ReplicaState): Sessions {
   function lackingIn(need: Vector): string | null {
     const seen = replica.store.seen();
     return Object.keys(need).find((stream) => (seen[stream] ?? 0) < (need[stream] ?? 0)) ?? null;
-  }
-
-  /** The site that writes, or wrote, a stream. */
-  function authorOf(stream: string): SiteId {
-    return stream.replace(/#\d+$/, "") as SiteId;
   }
 
   /** True if the required writes are lost for good: their origin lost its disk and no other member has them. */

@@ -101,6 +101,9 @@ function unresolvedWritesOf(store: MergeStore, rule: MergeRule, key: string): st
   return conflicts === null ? [] : [...beside];
 }
 
+/** Early writes beyond this are dropped from the inbox; anti-entropy resends them. */
+export const maxBufferedOps = 256;
+
 /** Names a write in the inbox and the work queue. */
 export function writeKey(stream: string, seq: number): string {
   return `${stream} ${seq}`;

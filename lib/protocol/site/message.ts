@@ -94,6 +94,8 @@ const ops = z.object({
   type: z.literal("ops"),
   generation,
   ops: z.array(replicatedOpSchema).check(z.maxLength(limits.entriesPerMessage)),
+  /** In the answer to a digest with `own`: how many more messages follow. */
+  remaining: z.optional(z.int().check(z.gte(0))),
 });
 
 /** Active-active anti-entropy: the sender's version vector. The receiver replies with the missing writes. */
@@ -113,6 +115,8 @@ const digest = z.object({
   data: z.optional(z.string().check(z.maxLength(64))),
   /** False if no reply is wanted. */
   asks: z.optional(z.boolean()),
+  /** Requests only the receiver's own writes. Sent with `asks: false`, so that earlier releases do not send everything. */
+  own: z.optional(z.boolean()),
   /** The sender has lost its disk, and does not yet know which tombstones the others have collected. */
   isNew: z.optional(z.boolean()),
 });

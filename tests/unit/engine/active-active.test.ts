@@ -150,6 +150,7 @@ test("[M14] a site behind the retained log gets a snapshot and keeps its own wri
   pod.partition(["mumbai"], ["pune"]);
   const own = pod.op("pune", put("mine", "kept"));
   for (let n = 0; n < limits.logEntries + 10; n += 1) pod.op("mumbai", increment);
+  pod.deliver();
   pod.heal();
   pod.advance(3000);
   expect(pod.sent.some(({ message }) => message.type === "copy")).toBe(true);
