@@ -18,7 +18,7 @@ import { benchServers } from "./servers";
 import { benchSim } from "./sim";
 import { benchSolo } from "./solo";
 import { benchVerdict } from "./verdict";
-import { benchWifi } from "./wifi";
+import { benchHeal, benchWifi } from "./wifi";
 
 type Bench = {
   readonly run: () => Promise<void>;
@@ -37,6 +37,7 @@ const benches: Readonly<Record<string, Bench>> = {
   sim: { run: benchSim },
   engine: { run: benchEngine },
   wifi: { run: benchWifi },
+  heal: { run: benchHeal },
   memory: { run: benchMemory },
   merge: { run: benchMerge },
   growth: { run: benchGrowth },

@@ -2,6 +2,7 @@ import { createEngine } from "../../lib/engine/all-parts";
 import type { Engine, EngineInput } from "../../lib/engine/types";
 import { must } from "../../lib/kernel/assert";
 import { ok } from "../../lib/kernel/result";
+import type { Lane } from "../../lib/net/link";
 import type { ClusterPatch } from "../../lib/protocol/cluster";
 import type { OpId, SessionId, SiteId } from "../../lib/protocol/ids";
 import type { Operation, Outcome } from "../../lib/protocol/operation";
@@ -35,11 +36,14 @@ export type LoopPod = {
 const session = "bench" as SessionId;
 const noop = () => undefined;
 
-/** Optional overrides for the scheduler, network and trace. */
+/** Optional overrides for the scheduler, sites, network and trace. */
 type LoopOverrides = {
   readonly schedule: Schedule;
+  readonly incarnation: number;
+  /** The wall clock at the start. */
+  readonly wallMs: number;
   /** Calls `arrive` to deliver the message, or drops it. */
-  readonly wire: (from: SiteId, to: SiteId, message: SiteMessage, arrive: () => void) => void;
+  readonly wire: (from: SiteId, to: SiteId, message: SiteMessage, arrive: () => void, lane: Lane) => void;
   readonly record: (site: SiteId, event: TraceBody) => void;
 };
 
@@ -52,7 +56,7 @@ export function createLoopPod(
 ): LoopPod {
   const cluster = resolveCluster(patch);
   if (!cluster.ok) throw new Error(cluster.error.expected);
-  const { schedule = createSchedule(), record = noop } = overrides;
+  const { schedule = createSchedule(), record = noop, incarnation = 1, wallMs = 0 } = overrides;
   const { nowMs, after, runUntil } = schedule;
   const wire: LoopOverrides["wire"] =
     overrides.wire ?? ((_from, _to, _message, arrive) => void after(0, arrive));
@@ -65,7 +69,7 @@ export function createLoopPod(
   const hostAt = (site: SiteId) => must(hosts.get(site), "every site has a host");
 
   function createCountingEngine(site: SiteId, index: number): Engine {
-    const engine = createEngine({ site, index, seed: 1, incarnation: 1 });
+    const engine = createEngine({ site, index, seed: 1, incarnation });
     function step(input: EngineInput) {
       steps += 1;
       return engine.step(input);
@@ -76,11 +80,12 @@ export function createLoopPod(
   function hostOf(site: SiteId): SiteHost<Envelope> {
     const codec: Codec<Envelope> = { ...sharingCodec, encode: ({ m, t }) => ok({ m: transport(m), t }) };
     return createSiteHost(engineAt(site), {
-      now: () => ({ mono: nowMs(), wall: nowMs() }),
+      now: () => ({ mono: nowMs(), wall: wallMs + nowMs() }),
       after,
       codec,
       disk: createMemoryDisk(after),
-      send: (to, _lane, envelope) => wire(site, to, envelope.m, () => hostAt(to).receive(site, envelope)),
+      send: (to, lane, envelope) =>
+        wire(site, to, envelope.m, () => hostAt(to).receive(site, envelope), lane),
       coordinate: (message) =>
         after(0, () => coordinator.input((mono) => ({ type: "message", mono, from: site, message }))),
       trace: {
@@ -109,7 +114,7 @@ export function createLoopPod(
     },
   );
   for (const site of sites) hostAt(site).start([]);
-  for (const site of sites) coordinator.input((mono) => ({ type: "connected", mono, site, incarnation: 1 }));
+  for (const site of sites) coordinator.input((mono) => ({ type: "connected", mono, site, incarnation }));
   runUntil(0);
 
   return {

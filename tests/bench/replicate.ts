@@ -7,7 +7,7 @@ import { launch } from "./launch";
 import { emit, peer, quantile, round } from "./results";
 
 /** Machine speed drifts by 20% within a minute, so each ratio is the median of this many paired runs. */
-const rounds = 3;
+const rounds = 6;
 const roundTrips = 300;
 const warmRoundTrips = 1_000;
 const writes = 10_000;
@@ -192,14 +192,33 @@ async function productRoundTrip(server: LabServer, browser: Browser): Promise<nu
   return median(samples);
 }
 
-/** Takes each measurement once, back to back with its baseline. */
-async function measureRound(server: LabServer, pages: BenchPages, browser: Browser) {
-  const ours = await productRoundTrip(server, browser);
-  const bare = await measureLowerBounds(pages, browser);
-  const lww = await productThroughput(server, browser, "dynamodb-global-tables");
-  const stock = await stockThroughput(pages, browser);
-  const crdt = await productThroughput(server, browser, "yjs");
-  return { ours, ...bare, lww, stock, crdt };
+/** Runs the jobs one at a time, starting with the job at `turn` and wrapping round. */
+async function inRotation<T extends object>(
+  jobs: { [K in keyof T]: () => Promise<T[K]> },
+  turn: number,
+): Promise<T> {
+  const names = Object.keys(jobs) as (keyof T)[];
+  const first = turn % names.length;
+  const results: Partial<T> = {};
+  for (const name of [...names.slice(first), ...names.slice(0, first)]) results[name] = await jobs[name]();
+  return results as T;
+}
+
+/** Takes each measurement once, beside its baseline. Over six rounds, each takes every position equally often. */
+async function measureRound(server: LabServer, pages: BenchPages, browser: Browser, turn: number) {
+  const { ours, bare } = await inRotation(
+    { ours: () => productRoundTrip(server, browser), bare: () => measureLowerBounds(pages, browser) },
+    turn,
+  );
+  const floods = await inRotation(
+    {
+      lww: () => productThroughput(server, browser, "dynamodb-global-tables"),
+      stock: () => stockThroughput(pages, browser),
+      crdt: () => productThroughput(server, browser, "yjs"),
+    },
+    turn,
+  );
+  return { ours, ...bare, ...floods };
 }
 type Round = Awaited<ReturnType<typeof measureRound>>;
 type Metric = (round: Round) => number;
@@ -234,6 +253,7 @@ function report(all: readonly Round[]): void {
   });
   const floods = { bench: "replicate", unit: "ops/s", n: rounds * writes } as const;
   for (const rule of ["lww", "crdt"] as const) {
+    const ratios = all.map((each) => round(each[rule].replicated / each.stock, 2));
     emit({
       ...floods,
       metric: `acknowledged writes, ${rule}`,
@@ -248,7 +268,7 @@ function report(all: readonly Round[]): void {
         0,
       ),
       peer: peer("y-webrtc"),
-      notes: "baseline: stock y-webrtc, one transaction per write, no journal",
+      notes: `baseline: stock y-webrtc, one transaction per write, no journal; ratio by round: ${ratios.join(", ")}`,
     });
   }
 }
@@ -261,7 +281,7 @@ export async function benchReplicate(): Promise<void> {
   ];
   try {
     const all: Round[] = [];
-    while (all.length < rounds) all.push(await measureRound(server, pages, browser));
+    while (all.length < rounds) all.push(await measureRound(server, pages, browser, all.length));
     report(all);
   } finally {
     await browser.close();
