@@ -30,6 +30,8 @@ export const limits = {
   /** JSON nesting in a message to the server: 32 levels for a value, plus its envelope. */
   messageDepth: 48,
   streamMessageBytes: 16 * 1024 * 1024,
+  /** The most that a compressed message between sites may inflate to. A longer one travels uncompressed. */
+  inflatedFrameBytes: 1024 * 1024,
   /** Log entries retained for catch-up. A peer that is further behind gets a full sync. */
   logEntries: 5_000,
   /** The size limit of the same log. */

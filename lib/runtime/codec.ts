@@ -1,6 +1,7 @@
 import { err, ok, type Result } from "../kernel/result";
 import { limits } from "../protocol/limits";
 import { type CausalStamp, type SiteMessage, siteFrameSchema } from "../protocol/site/message";
+import { compress, decompress, inflatedSize } from "./compression";
 import { packVectors, unpackVectors } from "./vector-rows";
 
 /** A site-to-site message (`m`) with the sender's causal trace stamp (`t`). */
@@ -20,21 +21,31 @@ export type Codec<Frame> = {
 const encoder = new TextEncoder();
 const decoder = new TextDecoder("utf-8", { fatal: true });
 
-/** UTF-8 JSON, as used between tabs. Decoding always validates and strips unknown members. */
+/** A broadcast encodes the same envelope for every peer, and is compressed only once. Frames are never mutated. */
+let latest: { readonly text: string; readonly frame: Uint8Array } | null = null;
+
+/** Compressed UTF-8 JSON, as used between tabs. Decoding always validates and strips unknown members. */
 export const byteCodec: Codec<Uint8Array> = {
   encode({ m, t }) {
-    const bytes = encoder.encode(JSON.stringify({ m: packVectors(m), t }));
-    return bytes.length > limits.streamMessageBytes ? err("TOO_LARGE") : ok(bytes);
+    const text = JSON.stringify({ m: packVectors(m), t });
+    if (text === latest?.text) return ok(latest.frame);
+    const plain = encoder.encode(text);
+    if (plain.length > limits.streamMessageBytes) return err("TOO_LARGE");
+    const frame = compress(plain);
+    if (frame !== plain) latest = { text, frame };
+    return ok(frame);
   },
   decode(bytes) {
     if (bytes.length > limits.streamMessageBytes) return err("TOO_LARGE");
-    const json = parse(bytes);
+    const plain = decompress(bytes);
+    if (!plain.ok) return plain;
+    const json = parse(plain.value);
     if (!json.ok) return json;
     unpackVectors(json.value);
     const envelope = siteFrameSchema.safeParse(json.value);
     return envelope.success ? ok(envelope.data) : err("MALFORMED");
   },
-  sizeOf: (bytes) => bytes.length,
+  sizeOf: (bytes) => Math.max(bytes.length, Math.min(inflatedSize(bytes), limits.inflatedFrameBytes)),
 };
 
 /**

@@ -86,7 +86,7 @@ const rules: Readonly<Record<string, { folders: readonly string[]; packages: rea
     folders: ["kernel", "protocol"],
     packages: ["socket.io-client", "socket.io-parser", "yjs", "y-webrtc", "y-protocols", "lib0"],
   },
-  "lib/runtime": { folders: [...pure, "net/link", "net/timing"], packages: [] },
+  "lib/runtime": { folders: [...pure, "net/link", "net/timing"], packages: ["fflate"] },
   "lib/site": { folders: [...pure, "net", "runtime"], packages: [] },
   "lib/session": {
     folders: [...pure, "faults/fault", "net", "runtime", "site", "sandbox"],

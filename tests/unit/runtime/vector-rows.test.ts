@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { byteCodec, type Envelope } from "@/lib/runtime/codec";
+import { decompress } from "@/lib/runtime/compression";
 import { cities } from "@/lib/scenario/cities";
 
 const hlc = { l: 1, c: 0 };
@@ -11,8 +12,9 @@ const countsOf = (sites: number) =>
   Object.fromEntries(cities.slice(2, 2 + sites).map(({ id }, n) => [id, n]));
 
 function textOf(envelope: Envelope): string {
-  const bytes = byteCodec.encode(envelope);
-  return bytes.ok ? new TextDecoder().decode(bytes.value) : bytes.error;
+  const frame = byteCodec.encode(envelope);
+  const plain = frame.ok ? decompress(frame.value) : frame;
+  return plain.ok ? new TextDecoder().decode(plain.value) : plain.error;
 }
 const decode = (text: string) => byteCodec.decode(new TextEncoder().encode(text));
 
@@ -22,7 +24,7 @@ test("a long version vector travels without its cities' names, and arrives whole
   expect(decode(textOf(sent))).toEqual({ ok: true, value: sent });
 });
 
-test("a small pod's messages are plain JSON, as in earlier releases", () => {
+test("a small pod's vectors keep their names", () => {
   expect(JSON.parse(textOf(digestOf(countsOf(12))))).toEqual(digestOf(countsOf(12)));
 });
 
