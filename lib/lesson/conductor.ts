@@ -48,8 +48,12 @@ function transition(
     case "act": {
       const index = lesson.acts.findIndex(({ id }) => id === event.id);
       if (index === -1) return err(`This lesson has no act ${event.id}.`);
-      return startRun(lesson, resumeClock(state, event.atMs), event, index, event.step);
+      const { maxSites } = event;
+      const limited = maxSites ? { ...state, maxSites: { ...state.maxSites, [index]: maxSites } } : state;
+      return startRun(lesson, resumeClock(limited, event.atMs), event, index, event.step);
     }
+    case "congested":
+      return ok(recordSlowSite(state, event));
     case "review": {
       // An experiment cannot go on behind another act's result.
       const kept = state.run?.step === "predict" ? state : endRun(state);
@@ -201,6 +205,13 @@ function choose(lesson: Lesson, state: LessonState, event: LessonEventOf<"choose
   if (act === undefined || source === null) return err("This act does not use a merge function.");
   const next = { ...state, chosen: { ...state.chosen, [source.id]: event.code } };
   return act === source ? ok(next) : startRun(lesson, next, event, index, "predict");
+}
+
+/** Once the experiment is over, the network can no longer spoil it. */
+function recordSlowSite(state: LessonState, { site }: LessonEventOf<"congested">): LessonState {
+  const { run } = state;
+  if (run === null || run.step === "explain" || run.slowSites?.includes(site)) return state;
+  return { ...state, run: { ...run, slowSites: [...(run.slowSites ?? []), site] } };
 }
 
 /** A run that was left before its experiment began gets no result. */

@@ -33,11 +33,13 @@ export function citiesIn({ sites, customers }: Formation): number {
 
 /**
  * Chooses the cities that hold data and makes each of the others a client of the nearest one. The system caps the
- * size: one for a single server, two for a pair, five voters plus learners for consensus. Errors are user-facing.
+ * size: one for a single server, two for a pair, five voters plus learners for consensus. So does `maxSites`,
+ * down to what the system needs. Errors are user-facing.
  */
 export function formationOf(
   { cluster: patch, cities, cascade }: Pick<Act, "cluster" | "cities" | "cascade">,
   joined: readonly PresentCity[],
+  maxSites = joined.length,
 ): Result<Formation, string> {
   const atLeast = sitesNeededFor({ cluster: patch, cascade });
   if (atLeast === null) return err(invalidClusterText(patch));
@@ -52,11 +54,12 @@ export function formationOf(
   if (!whole.ok) return err(whole.error.expected);
   const count = clusterSize(
     whole.value,
-    Math.min(cities ?? here.length, here.length, maxSitesFor(patch, whole.value)),
+    Math.min(cities ?? here.length, here.length, maxSites, maxSitesFor(patch, whole.value)),
     cities,
   );
   const chosen = chooseSites(here, Math.max(atLeast, count), whole.value);
-  const learners = whole.value.mode === "consensus" ? here.filter((city) => !chosen.includes(city)) : [];
+  const maxLearners = whole.value.mode === "consensus" ? Math.max(0, maxSites - chosen.length) : 0;
+  const learners = here.filter((city) => !chosen.includes(city)).slice(0, maxLearners);
   const sites = [...chosen, ...learners].map(({ site }) => site);
   const voting = learners.length === 0 ? {} : { raft: { ...patch.raft, voters: chosen.length } };
   const cluster = resolveCluster({

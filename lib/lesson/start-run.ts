@@ -138,7 +138,8 @@ function form(
   });
   const classSize = here.reduce((sum, { students = 1, isAsleep }) => sum + (isAsleep ? 0 : students), 0);
   const cluster = scaleCapacity(clusterOf(lesson, state, act), act.capacityPerStudent, classSize);
-  return formationOf({ ...act, cluster }, ranked);
+  const maxSites = state.maxSites?.[lesson.acts.findIndex(({ id }) => id === act.id)];
+  return formationOf({ ...act, cluster }, ranked, maxSites);
 }
 
 function newRun(

@@ -118,7 +118,10 @@ export const lessonEventSchema = z.discriminatedUnion("type", [
     id: z.string(),
     step: actStepSchema,
     option: z.optional(count),
+    maxSites: z.optional(count),
   }),
+  /** The server has observed that this site's network is too slow for the current run. */
+  z.object({ type: z.literal("congested"), site: siteIdSchema }),
   z.object({ type: z.literal("closeChoice"), atMs, here, option: z.optional(count) }),
   z.object({ type: z.literal("discuss") }),
   z.object({ type: z.literal("slide"), show: z.nullable(slideSchema), page: z.optional(count) }),
@@ -201,6 +204,8 @@ export type RunRecord = {
   /** The option of the act's choice that it runs. */
   readonly option?: number | undefined;
   readonly sites: ClassCities;
+  /** The sites whose real network was too slow. */
+  readonly slowSites?: readonly SiteId[];
   readonly hasTraffic: boolean;
   /** The steps of the script that have begun, and how many of them are complete. */
   readonly steps: readonly PlayedStep[];
@@ -286,6 +291,8 @@ export type LessonState = {
   readonly written: Readonly<Record<string, Readonly<Record<string, MergeAttempt>>>>;
   /** The teacher's chosen merge function, by the act in which it was written. */
   readonly chosen: Readonly<Record<string, string>>;
+  /** The most sites that the teacher allows, by the act's index. */
+  readonly maxSites?: Readonly<Record<number, number>>;
   /** The ids of the typed words that the class may see. */
   readonly approvedText?: readonly string[];
   /** When the lesson clock was paused, or null while it runs. */

@@ -47,9 +47,21 @@ export function teacherSnapshot(
     ...(state.slide === null && isTakeawayNext(act, run) && { isTakeawayNext: true }),
     ...(source !== null && { functions: [...functionsIn(state, source.id)] }),
     ...(citiesIn(run.formation) < meantFor && { meantFor }),
+    ...(state.review === null && slowNetworkOf(polled)),
     ...(run.step === "explain" && shortfallOf(lesson, run.index + 1, now.cities)),
     ...(run.step === "explain" && previewOf(act, state, run.index)),
   };
+}
+
+/** Halving a large cluster may not help, because one of up to 12 sites does not batch its messages. */
+const smallerSizes = [5, 3];
+
+function slowNetworkOf({ act, run }: Polled): Pick<TeacherSnapshot, "slowNetwork"> {
+  if (run.slowSites === undefined) return {};
+  const maxSites = smallerSizes
+    .map((size) => Math.max(size, citiesWantedFor(act)))
+    .find((size) => size < run.sites.length);
+  return { slowNetwork: { sites: [...run.slowSites], ...(maxSites !== undefined && { maxSites }) } };
 }
 
 function shortfallOf(

@@ -54,7 +54,7 @@ export type Bundler = {
 
 /** `soon` schedules the flush of a new batch. A full batch is sent at once. */
 export function createBundler(
-  send: (frames: readonly RelayedFrame[]) => void,
+  send: (frames: readonly RelayedFrame[], bytes: number) => void,
   soon: (run: () => void) => unknown,
 ): Bundler {
   let frames: RelayedFrame[] = [];
@@ -62,9 +62,10 @@ export function createBundler(
 
   function flush(): void {
     const batch = frames;
+    const size = bytes;
     frames = [];
     bytes = 0;
-    if (batch.length > 0) send(batch);
+    if (batch.length > 0) send(batch, size);
   }
 
   return {
@@ -80,6 +81,15 @@ export function createBundler(
 
 function sizeOf({ site, bytes }: RelayedFrame): number {
   return headerBytes + site.length + bytes.length;
+}
+
+/** About the size of a seat's batch on the wire, where a repeated payload is sent once. */
+export function uploadBytes(frames: readonly RelayedFrame[]): number {
+  return frames.reduce(
+    (sum, frame, n) =>
+      sum + (repeats(frame.bytes, frames[n - 1]?.bytes) ? 2 * frameHeaderBytes : sizeOf(frame)),
+    0,
+  );
 }
 
 function repeats(bytes: Uint8Array, before: Uint8Array | undefined): boolean {

@@ -1,9 +1,9 @@
 import type { Socket } from "socket.io-client";
-import { planes, type RelayWireEvents, type SocketAuth } from "../protocol/lab/wire";
-import { limits } from "../protocol/limits";
+import { planes, type RelayWireEvents, receiptTimeoutMs, type SocketAuth } from "../protocol/lab/wire";
 import type { Lane, Peer } from "./link";
 import { createManager, type Network } from "./manager";
-import { createBundler, relayParser } from "./relay-parser";
+import { createBundler, relayParser, uploadBytes } from "./relay-parser";
+import { createSendQueue } from "./send-queue";
 import type { Timing } from "./timing";
 
 export type RelayEvents = {
@@ -17,9 +17,9 @@ export type RelayEvents = {
 /** Fallback for peers without a direct path: the lab server forwards their frames without parsing them. */
 export type Relay = {
   readonly isReachable: () => boolean;
-  /** Returns false if the socket is full or disconnected. `onDrain` or `onReachable` follows. */
+  /** Returns false if the queue is full or the socket disconnected. `onDrain` or `onReachable` follows. */
   readonly send: (to: Peer, lane: Lane, frame: Uint8Array<ArrayBuffer>) => boolean;
-  /** True if the send buffer is empty. */
+  /** True if nothing is held up on the way to the server. */
   readonly isIdle: () => boolean;
   readonly close: () => void;
 };
@@ -29,8 +29,8 @@ export type OpenRelay = (events: RelayEvents, timing: Timing) => Relay;
 const refusedRetryMs = 1_000;
 
 /**
- * A relay over the `/relay` namespace at the origin `url`. It has its own connection so that bulk data cannot delay
- * heartbeats. `auth` is called on each connection attempt.
+ * A relay over the `/relay` namespace at the origin `url`. It has its own connection and send queue, so that
+ * heartbeats do not wait behind bulk data. `auth` is called on each connection attempt.
  */
 export function relayOverSocket(
   url: string,
@@ -43,14 +43,15 @@ export function relayOverSocket(
     const socket: Socket<RelayWireEvents> = manager.socket(planes.relay, {
       auth: (callback: (credentials: object) => void) => callback(auth()),
     });
-    /** Bytes written since the socket last drained. */
-    let queuedBytes = 0;
+    const requestReceipt = (onReceipt: () => void) =>
+      socket.connected && socket.timeout(receiptTimeoutMs).emit("receipt", onReceipt);
+    const openQueue = () => createSendQueue(timing.now, requestReceipt, events.onDrain);
+    let queue = openQueue();
+    socket.on("receipt", (confirm) => confirm());
     socket.on("connect", () => {
-      queuedBytes = 0;
-      socket.io.engine.on("drain", () => {
-        queuedBytes = 0;
-        events.onDrain();
-      });
+      queue = openQueue();
+      // Tells the server that this page sends receipts.
+      requestReceipt(events.onDrain);
       events.onReachable(true);
     });
     socket.on("disconnect", () => {
@@ -66,22 +67,23 @@ export function relayOverSocket(
     socket.on("frames", (frames) => {
       for (const { site, incarnation, bytes } of frames) events.onFrame({ site, incarnation }, bytes);
     });
-    const bundler = createBundler((frames) => socket.emit("frames", frames), queueMicrotask);
+    const bundler = createBundler(
+      (frames) => queue.push(uploadBytes(frames), () => socket.connected && socket.emit("frames", frames)),
+      queueMicrotask,
+    );
     socket.connect();
     return {
       isReachable: () => socket.connected,
       send(to, lane, frame) {
         // A disconnected socket would buffer frames without bound and send them when they are stale.
-        if (!socket.connected || queuedBytes > limits.linkQueueBytes) return false;
-        // Datagrams give way to streams.
-        if (lane === "replication" && queuedBytes > limits.linkQueueBytes / 2) return false;
-        queuedBytes += frame.length;
+        if (!socket.connected || !queue.admits(lane, frame.length)) return false;
         bundler.add({ site: to.site, incarnation: to.incarnation, bytes: frame });
         return true;
       },
-      isIdle: () => queuedBytes === 0,
+      isIdle: () => queue.bufferedBytes() === 0,
       close() {
         bundler.flush();
+        queue.flush();
         socket.off("disconnect");
         cancelRetry?.();
         socket.disconnect();

@@ -1,7 +1,8 @@
 import { unreachable } from "../kernel/assert";
 import type { Signal } from "../protocol/lab/wire";
-import { limits } from "../protocol/limits";
+import { frameHeaderBytes } from "./frame";
 import type { Lane } from "./link";
+import { createSendQueue } from "./send-queue";
 import type { Timing } from "./timing";
 
 /** Events of a connection attempt. `onDead` fires at most once and is final. */
@@ -38,11 +39,10 @@ const gatherMs = 60;
 export function createAttempt(
   number: number,
   pc: RTCPeerConnection,
-  after: Timing["after"],
+  { now, after }: Timing,
   events: AttemptEvents,
 ): Attempt {
-  const { onOpen, onFrame, onDrain } = events;
-  const channels = openChannels(pc, { onOpen, onDead: fail, onFrame, onDrain });
+  const channels = openChannels(pc, now, { ...events, onDead: fail });
   const remote = createRemote(pc, () => isClosed);
   const sent: Signal[] = [];
   let finishGathering = () => {};
@@ -68,7 +68,7 @@ export function createAttempt(
     isClosed = true;
     pc.onicecandidate = null;
     pc.onconnectionstatechange = null;
-    channels.removeHandlers();
+    channels.close();
     pc.close();
   }
 
@@ -195,20 +195,30 @@ function createRemote(pc: RTCPeerConnection, isClosed: () => boolean): Remote {
   };
 }
 
-/** `onDrain` fires when a channel's buffer falls to this size. */
-const lowWaterBytes = limits.linkQueueBytes / 4;
+/** The only text messages. They travel on the reliable, ordered channel, so receipts need no numbers. */
+const receiptRequest = "?";
+const receipt = "!";
 
-/** The two data channels of a peer connection, one per lane. */
+/** The two data channels of a peer connection, one per lane, behind one send queue. */
 type Channels = {
   /** False when the channel cannot take it now; `onDrain` follows. */
   readonly send: (lane: Lane, frame: Uint8Array<ArrayBuffer>) => boolean;
   readonly bufferedBytes: () => number;
-  readonly removeHandlers: () => void;
+  readonly close: () => void;
 };
+
+function transmit<Data>(channel: { send(data: NoInfer<Data>): void }, data: Data): void {
+  try {
+    channel.send(data);
+  } catch {
+    // The channel is closing. The carrier then resends over the relay.
+  }
+}
 
 /** Opens pre-negotiated channels, so neither side waits for an in-band announcement. */
 function openChannels(
   pc: RTCPeerConnection,
+  now: Timing["now"],
   events: {
     /** Both are open; called once. */
     readonly onOpen: () => void;
@@ -228,17 +238,24 @@ function openChannels(
     }),
   };
   const both = [channels.stream, channels.replication];
+  const awaitingReceipt: (() => void)[] = [];
+  const queue = createSendQueue(now, requestReceipt, events.onDrain);
   let isOpen = false;
+
+  function requestReceipt(onReceipt: () => void): void {
+    awaitingReceipt.push(onReceipt);
+    transmit(channels.stream, receiptRequest);
+  }
 
   for (const channel of both) {
     channel.binaryType = "arraybuffer";
-    channel.bufferedAmountLowThreshold = lowWaterBytes;
-    channel.onbufferedamountlow = events.onDrain;
     channel.onclose = () => events.onDead("the direct connection was closed");
     channel.onerror = () => events.onDead("the direct connection reported an error");
     channel.onmessage = ({ data }) => {
-      // Text is invalid. Pass an empty frame so that the decoder counts the error.
-      events.onFrame(data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(0));
+      if (data === receiptRequest) transmit(channel, receipt);
+      else if (data === receipt) awaitingReceipt.shift()?.();
+      // Other text is invalid. Pass an empty frame so that the decoder counts the error.
+      else events.onFrame(data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(0));
     };
     channel.onopen = () => {
       if (isOpen || both.some((each) => each.readyState !== "open")) return;
@@ -250,24 +267,20 @@ function openChannels(
   return {
     send(lane, frame) {
       const channel = channels[lane];
-      const isFull = channel.bufferedAmount + frame.length > limits.linkQueueBytes;
-      if (isFull || channel.readyState !== "open") return false;
-      try {
-        channel.send(frame);
-        return true;
-      } catch {
-        // The channel is closing or its queue is full.
-        return false;
-      }
+      if (channel.readyState !== "open" || !queue.admits(lane, frame.length)) return false;
+      // A bare header is the link's heartbeat or acknowledgement, which must not wait.
+      if (frame.length <= frameHeaderBytes) transmit(channel, frame);
+      else queue.push(frame.length, () => transmit(channel, frame));
+      return true;
     },
-    bufferedBytes: () => channels.stream.bufferedAmount + channels.replication.bufferedAmount,
-    removeHandlers() {
+    bufferedBytes: queue.bufferedBytes,
+    close() {
+      queue.flush();
       for (const channel of both) {
         channel.onopen = null;
         channel.onclose = null;
         channel.onerror = null;
         channel.onmessage = null;
-        channel.onbufferedamountlow = null;
       }
     },
   };

@@ -162,7 +162,7 @@ function build(path: Path, number: () => number, retry: (path: Path) => void): A
   }
   stopPath(path);
   try {
-    const attempt = createAttempt(number(), make(), timing.after, attemptEvents(path));
+    const attempt = createAttempt(number(), make(), timing, attemptEvents(path));
     const timeoutMs = connectTimeoutMs(path.failures);
     const giveUp = () => fail(path, `could not connect directly within ${timeoutMs / 1000} s`);
     path.state = { name: "building", attempt, cancel: timing.after(timeoutMs, giveUp) };

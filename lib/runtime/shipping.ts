@@ -44,6 +44,8 @@ const maxUrgentPerTick = 20;
 const authorLeadMs = 200;
 /** Retry timeout for an unacknowledged batch. */
 const resendMs = 2_000;
+/** Behind a batch that has been in flight for this long, another would only lengthen the queue that heartbeats share. */
+const congestedMs = 500;
 const maxBacklog = 20_000;
 /** More events per tick than this imply a script. Urgent shipping then stops, leaving the CPU for writes. */
 const floodEvents = 2_000;
@@ -55,7 +57,7 @@ export function createShipping(
   { timing, ship: send, line, unsent = [] }: ShippingOptions,
   summarises: () => boolean,
 ): Shipping {
-  let backlog: (RecordedEvent & { readonly addedAt?: number })[] = [...unsent];
+  let backlog: (RecordedEvent & { readonly addedAt?: number; sentAt?: number })[] = [...unsent];
   /** The numbers of the `apply` events whose writes the server may not know. */
   let inFull = new Set<number>();
   let shippedUpTo = 0;
@@ -65,8 +67,8 @@ export function createShipping(
    * accepts a first batch after a gap, and would then discard the gap's events as duplicates.
    */
   let ackedConnection = line();
-  /** The last batch could not hold the whole backlog. */
-  let wasFull = false;
+  /** The last batch could not hold the whole backlog, or an urgent one had to wait. */
+  let isMoreDue = false;
   let isUrgentScheduled = false;
   let sinceTick = 0;
   let urgentCount = 0;
@@ -110,11 +112,13 @@ export function createShipping(
       backlog.slice(start, Math.min(end, start + maxBatchEvents)),
       (apply) => summarises() && !inFull.has(apply.e),
     );
-    if (events === 0) return;
+    const first = backlog[start];
+    if (events === 0 || first === undefined) return;
+    first.sentAt ??= timing.now();
     // A pipelined batch does not reset the retry timeout of an earlier one.
     if (e === firstE) shippedAt = timing.now();
     shippedUpTo = firstE + start + events - 1;
-    wasFull = start + events < end;
+    isMoreDue = start + events < end;
     send(lines, elideRepeats(rows));
   }
 
@@ -136,6 +140,7 @@ export function createShipping(
       isUrgentScheduled = false;
       const isWaiting = shippedUpTo >= (backlog[0]?.event.e ?? 1);
       if (!isWaiting) ship();
+      else if (timing.now() - (backlog[0]?.sentAt ?? shippedAt) > congestedMs) isMoreDue = true;
       else if (ackedConnection === line()) shipFrom(shippedUpTo + 1);
     });
   }
@@ -158,7 +163,7 @@ export function createShipping(
     else {
       // Progress restarts the retry timeout, or a site that always has a batch in flight would keep resending.
       shippedAt = timing.now();
-      if (wasFull || backlog.length >= maxBatchEvents / 2) ship();
+      if (isMoreDue || backlog.length >= maxBatchEvents / 2) ship();
     }
   }
 

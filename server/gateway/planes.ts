@@ -1,7 +1,6 @@
 import type { Server, Socket } from "socket.io";
 import { z } from "zod";
 import { err, ok, type Result } from "../../lib/kernel/result";
-import { type Bundler, createBundler } from "../../lib/net/relay-parser";
 import { siteToCoordinatorSchema } from "../../lib/protocol/coordination/message";
 import { type LabCode, siteIdSchema } from "../../lib/protocol/ids";
 import type { ApiError } from "../../lib/protocol/lab/api-error";
@@ -18,6 +17,7 @@ import type { Pod } from "../pod/pod";
 import type { RateLimits } from "../rate-limits";
 import { isFirstReleaseClient, scheduleReload } from "./first-version";
 import { authenticate, type Guard, guardSocket, type SocketIdentity } from "./guard";
+import { openRelayOutlet, pingBrowser, type RelayOutlet } from "./relay-outlet";
 import type { ControlSocket } from "./rooms";
 import { serveControl } from "./seat-control";
 
@@ -197,6 +197,7 @@ export function serveCoordination(
   guard.on("message", siteMessage, ([message]) => {
     if (message.incarnation !== incarnation) return guard.drop("WRONG_PEER");
     pod.reachability.recordContact(site);
+    if (message.type === "heartbeat") pod.congestion.recordHeartbeat(site, message.hidden);
     pod.coordinator.receive(site, message);
   });
 }
@@ -219,17 +220,13 @@ const framesMessage = z.compile(
  */
 const maxFanOutFactor = 10;
 
-/** The outgoing frame batcher of each relay socket. */
-const outgoing = new WeakMap<PlaneSocket<"relay">, Bundler>();
+const outgoing = new WeakMap<PlaneSocket<"relay">, RelayOutlet>();
 
 /** Forwards opaque frames within a pod. The sender is always the socket's authenticated identity. */
 function serveRelay(socket: PlaneSocket<"relay">, { pod, seat, guard }: SeatOnPlane, metrics: Metrics): void {
   const { site, incarnation } = seat;
-  const bundler = createBundler((frames) => {
-    metrics.count("faultline_relay_frames_total", {}, frames.length);
-    socket.emit("frames", frames);
-  }, pod.relay.schedule);
-  outgoing.set(socket, bundler);
+  outgoing.set(socket, openRelayOutlet(socket, guard, pod.relay.schedule, metrics));
+  if (!seat.isBot) guard.onClose(pod.congestion.watch(site, (onPong) => pingBrowser(socket, onPong)));
   pod.attendance.attach("relay", seat, socket);
   guard.onClose((reason) => pod.attendance.detach("relay", site, socket.id, reason));
 
@@ -239,7 +236,9 @@ function serveRelay(socket: PlaneSocket<"relay">, { pod, seat, guard }: SeatOnPl
       const relay = peer?.incarnation === toIncarnation ? peer.sockets.relay : undefined;
       return relay === undefined ? undefined : outgoing.get(relay);
     };
-    const deliver = () => open()?.add({ site, incarnation, bytes });
+    const deliver = () => {
+      if (open()?.({ site, incarnation, bytes }) === false) guard.drop("RELAY_BACKLOG");
+    };
     const isThere = to !== site && open() !== undefined;
     const dropped = isThere ? pod.relay.forward(site, to, bytes.byteLength, deliver) : "WRONG_PEER";
     if (dropped !== null) guard.drop(dropped);

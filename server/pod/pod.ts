@@ -30,6 +30,7 @@ import {
 import type { Metrics } from "../metrics";
 import type { LabStore, TraceSummary } from "../store/lab-store";
 import { type Attendance, createAttendance } from "./attendance";
+import { type Congestion, createCongestion } from "./congestion";
 import { type Connections, createConnections, createIdleCheck } from "./connections";
 import { type CoordinatorHost, createCoordinatorHost } from "./coordinator-host";
 import { createEdge, type Edge } from "./edge";
@@ -50,6 +51,7 @@ export type Pod = {
   readonly connections: Connections;
   readonly attendance: Attendance;
   readonly reachability: Reachability;
+  readonly congestion: Congestion;
   readonly coordinator: CoordinatorHost;
   readonly edge: Edge;
   readonly relay: FrameRelay;
@@ -249,6 +251,7 @@ export function createPod(options: PodOptions): Pod {
     coordinator,
     edge,
     relay,
+    congestion: createCongestion(clock),
     admitsWrite: createWriteThrottle(clock.now),
     trace,
     timeline,

@@ -15,7 +15,8 @@ type RelayDrop = "RELAY_CUT" | "RELAY_BACKLOG";
 
 const bytesPerSec = 4 * 1024 * 1024;
 const burstBytes = 1024 * 1024;
-const backlogBytes = 8 * 1024 * 1024;
+/** The most that may wait for one pair's bandwidth limit, or for one slow recipient. */
+export const backlogBytes = 8 * 1024 * 1024;
 
 type Lane = {
   readonly bucket: TokenBucket;

@@ -16,6 +16,7 @@ import { benchScreen } from "./screen";
 import { benchCutClass, benchSchool, benchServer } from "./server";
 import { benchServers } from "./servers";
 import { benchSim } from "./sim";
+import { benchFewerSites, benchSlowPrimary } from "./slow-primary";
 import { benchSolo } from "./solo";
 import { benchVerdict } from "./verdict";
 import { benchHeal, benchWifi } from "./wifi";
@@ -38,6 +39,8 @@ const benches: Readonly<Record<string, Bench>> = {
   engine: { run: benchEngine },
   wifi: { run: benchWifi },
   heal: { run: benchHeal },
+  "slow-primary:kept": { run: benchSlowPrimary, needsBuild: true },
+  "slow-primary:fewer": { run: benchFewerSites, needsBuild: true },
   memory: { run: benchMemory },
   merge: { run: benchMerge },
   growth: { run: benchGrowth },

@@ -37,6 +37,7 @@ export async function startRelayServer(
   io.of("/relay").on("connection", (socket) => {
     const { seatId: site, incarnation } = socket.handshake.auth;
     void socket.join(room(site, incarnation));
+    socket.on("receipt", (confirm: () => void) => confirm());
     socket.on("frames", (frames: readonly RelayedFrame[]) => {
       for (const { bytes, ...to } of frames)
         io.of("/relay").to(room(to.site, to.incarnation)).emit("frames", [{ site, incarnation, bytes }]);

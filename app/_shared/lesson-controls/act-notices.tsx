@@ -33,7 +33,7 @@ export function ActNotices({
   isBrief = false,
 }: Props) {
   if (act === null) return null;
-  const { meantFor, stalled, upcomingShortfall } = teacher ?? {};
+  const { meantFor, slowNetwork, stalled, upcomingShortfall } = teacher ?? {};
   const shown = acts[act.index];
   const { result, headline, notes } =
     act.step === "explain" && isPlayed(shown) ? accountOf(shown, nameOf) : {};
@@ -57,7 +57,15 @@ export function ActNotices({
           {status}
         </p>
       )}
-      {result?.inconclusive !== undefined && (
+      {slowNetwork && (
+        <SlowNetwork
+          {...restart}
+          {...slowNetwork}
+          nameOf={nameOf}
+          runLessonCommand={result && !result.inconclusive ? runLessonCommand : run}
+        />
+      )}
+      {result?.inconclusive !== undefined && slowNetwork?.maxSites === undefined && (
         <RestartAct
           {...restart}
           bots={0}
@@ -90,6 +98,30 @@ export function ActNotices({
   );
 }
 
+function SlowNetwork({
+  sites,
+  nameOf,
+  ...restart
+}: NonNullable<TeacherSnapshot["slowNetwork"]> &
+  Pick<Props, "nameOf" | "run" | "runLessonCommand"> & { readonly act: string }) {
+  const who = sites.length > 2 ? `${sites.length} sites` : sites.map(nameOf).join(" and ");
+  const problem = `The network has been too slow for ${who} in this run.`;
+  if (restart.maxSites === undefined)
+    return (
+      <p role="status" className="mt-3 text-muted">
+        {problem} Try moving closer to the access point, or use another network.
+      </p>
+    );
+  return (
+    <RestartAct
+      {...restart}
+      bots={0}
+      why={`${problem} Fewer sites send less, and the other students take part as clients.`}
+      label={`Run again with ${restart.maxSites} sites`}
+    />
+  );
+}
+
 function BotsForNextAct({
   index,
   cities,
@@ -112,6 +144,7 @@ function BotsForNextAct({
 function RestartAct({
   act,
   bots,
+  maxSites,
   why,
   label,
   run,
@@ -119,6 +152,7 @@ function RestartAct({
 }: {
   readonly act: string;
   readonly bots: number;
+  readonly maxSites?: number | undefined;
   readonly why: string;
   readonly label: string;
   readonly run: RunCommands;
@@ -128,7 +162,7 @@ function RestartAct({
   async function restart(): Promise<void> {
     setRestarting(true);
     if (bots <= 0 || (await run("", { do: "addBots", count: bots })))
-      await runLessonCommand("", { do: "act", id: act });
+      await runLessonCommand("", { do: "act", id: act, ...(maxSites && { maxSites }) });
     setRestarting(false);
   }
   return (

@@ -27,8 +27,9 @@ export function useRerunWarning(
 
   function close({ rerun: { id }, text, command }: Pending, choice: string): void {
     setPending(null);
+    const size = command.do === "act" && command.maxSites ? { maxSites: command.maxSites } : {};
     // Name the act: the lesson may have moved on while the dialog was open.
-    if (choice === "rerun") void run(text, command.do === "choose" ? command : { do: "act", id });
+    if (choice === "rerun") void run(text, command.do === "choose" ? command : { do: "act", id, ...size });
     if (choice === "result") void run("", { do: "act", id, step: "explain" });
   }
 

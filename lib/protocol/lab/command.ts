@@ -78,6 +78,8 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
     do: z.literal("act"),
     id: z.string().check(z.maxLength(64)),
     step: z._default(actStepSchema, "predict"),
+    /** Holds for later runs of this act too. The other cities are clients. */
+    maxSites: z.optional(z.int().check(z.gte(1), z.lte(limits.sitesPerPod))),
   }),
   /** Lets the class see typed words. It names them, since more may arrive while the teacher reads. */
   z.strictObject({

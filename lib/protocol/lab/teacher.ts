@@ -62,6 +62,8 @@ export const teacherSnapshotSchema = z.object({
   meantFor: z.optional(count),
   /** Nobody can write because these sites are unreachable; restarting without them takes `botsNeeded` more bots. */
   stalled: z.optional(z.object({ missing: z.array(siteIdSchema), botsNeeded: count })),
+  /** These sites' network was too slow in this run. `maxSites` is a smaller size for the act, if it has one. */
+  slowNetwork: z.optional(z.object({ sites: z.array(siteIdSchema), maxSites: z.optional(count) })),
   /** The lesson clock is paused. */
   isStopped: z.boolean(),
 });

@@ -269,4 +269,11 @@ export type RelayedFrame = {
 };
 
 /** Relay, both ways: frames between the seats of one pod; the server applies cuts and limits. */
-export type RelayWireEvents = { frames: (frames: readonly RelayedFrame[]) => void };
+export type RelayWireEvents = {
+  frames: (frames: readonly RelayedFrame[]) => void;
+  /** Answered at once, which confirms that the frames before it have left the network. */
+  receipt: (confirm: () => void) => void;
+};
+
+/** The server drops messages over its rate limit, so a sender does not wait for a receipt for ever. */
+export const receiptTimeoutMs = 5_000;

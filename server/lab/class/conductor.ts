@@ -31,7 +31,7 @@ type TeacherCommand = { readonly position?: string } & (
   | { readonly type: "next"; readonly showTerms?: boolean }
   | { readonly type: "back" | "skip" | "stop" | "go" | "check" }
   | { readonly type: "closeChoice"; readonly option?: number }
-  | { readonly type: "act"; readonly id: string; readonly step: LessonEventOf<"act">["step"] }
+  | Pick<LessonEventOf<"act">, "type" | "id" | "step" | "maxSites">
   | LessonEventOf<"takeaway" | "approveText" | "slide" | "discuss">
   | { readonly type: "choose"; readonly code: string }
 );
@@ -148,6 +148,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     cancel = clock.after(tickMs, onTimer);
     if (storing !== null) return;
     if (needsOtherSites()) for (const event of regrouping()) void dispatch(event);
+    for (const site of currentPod()?.congestion.slowSites() ?? []) void dispatch({ type: "congested", site });
     void advance();
   }
 

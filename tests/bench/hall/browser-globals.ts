@@ -3,15 +3,14 @@ import { countDirect } from "./air-meter";
 /** An in-memory data channel. Frames arrive in a later task, as they do in a browser. */
 class Channel {
   readyState = "connecting";
-  readonly bufferedAmount = 0;
   remote: Channel | undefined;
   onopen: (() => void) | null = null;
   onclose: (() => void) | null = null;
-  onmessage: ((event: { data: ArrayBuffer }) => void) | null = null;
+  onmessage: ((event: { data: ArrayBuffer | string }) => void) | null = null;
 
-  send(frame: Uint8Array): void {
-    countDirect(frame);
-    const data = new Uint8Array(frame).buffer;
+  send(frame: Uint8Array | string): void {
+    countDirect(typeof frame === "string" ? Buffer.from(frame) : frame);
+    const data = typeof frame === "string" ? frame : new Uint8Array(frame).buffer;
     setImmediate(() => this.remote?.onmessage?.({ data }));
   }
 }

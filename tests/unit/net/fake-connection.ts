@@ -16,13 +16,10 @@ function createChannel() {
   return {
     readyState: "connecting",
     binaryType: "",
-    bufferedAmount: 0,
-    bufferedAmountLowThreshold: 0,
     onopen: null as (() => void) | null,
     onclose: null as (() => void) | null,
     onerror: null as (() => void) | null,
     onmessage: null as ((event: { data: ArrayBuffer }) => void) | null,
-    onbufferedamountlow: null as (() => void) | null,
     send: () => undefined,
   };
 }

@@ -72,6 +72,17 @@ test("a batch is resent until it is acknowledged", () => {
   expect(shipped).toHaveLength(before);
 });
 
+test("votes wait behind a batch that is slow to be acknowledged, and then go together", () => {
+  const { recorder, timing, shipped } = createRig();
+  const vote = { kind: "ok", session: "s", f: "increment", key: "votes", arg: 1, value: 1 } as const;
+  for (const n of [1, 2, 3, 4]) {
+    recorder.record({ ...vote, id: `mumbai.1:${n}` as OpId, version: null, servedBy: mumbai, epoch: 1 });
+    timing.advance(300);
+  }
+  recorder.stored(2);
+  expect(shipped.map((batch) => batch.map(({ e }) => e))).toEqual([[1], [2], [3, 4]]);
+});
+
 test("a student's own vote is pipelined past an unacknowledged batch, but only on the same connection", () => {
   const { recorder, timing, shipped, connection } = createRig();
   const acknowledged = (id: string) =>

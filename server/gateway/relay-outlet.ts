@@ -1,0 +1,67 @@
+import type { EventEmitter } from "node:events";
+import { z } from "zod";
+import { decodeFrame } from "../../lib/net/frame";
+import { createBundler } from "../../lib/net/relay-parser";
+import { createSendQueue } from "../../lib/net/send-queue";
+import { type RelayedFrame, receiptTimeoutMs } from "../../lib/protocol/lab/wire";
+import type { Metrics } from "../metrics";
+import type { PlaneSocket } from "../pod/connections";
+import { backlogBytes, type FrameRelay } from "../pod/relay";
+import type { Guard } from "./guard";
+
+/** Queues a frame for one seat. Returns false if it was dropped, because the seat is too far behind. */
+export type RelayOutlet = (frame: RelayedFrame) => boolean;
+
+const noArguments = z.tuple([]);
+
+/** Sends a seat its relayed frames in batches, no faster than it confirms them. */
+export function openRelayOutlet(
+  socket: PlaneSocket<"relay">,
+  guard: Guard,
+  schedule: FrameRelay["schedule"],
+  metrics: Metrics,
+): RelayOutlet {
+  /** A page of an earlier release neither requests receipts nor sends them. */
+  let sendsReceipts = false;
+  guard.on("receipt", noArguments, (_, answer) => {
+    sendsReceipts = true;
+    answer();
+  });
+  const queue = createSendQueue(guard.now, (onReceipt) => {
+    if (socket.connected) socket.timeout(receiptTimeoutMs).emit("receipt", onReceipt);
+  });
+  const bundler = createBundler((frames, bytes) => {
+    function send(): void {
+      metrics.count("faultline_relay_frames_total", {}, frames.length);
+      if (socket.connected) socket.emit("frames", frames);
+    }
+    if (sendsReceipts) queue.push(bytes, send);
+    else send();
+  }, schedule);
+
+  return (frame) => {
+    // A stream's sender cannot be told to wait, and would resend its whole window after a loss.
+    const hasRoom =
+      queue.admits("replication", frame.bytes.length) ||
+      (isOfStream(frame) && queue.bufferedBytes() < backlogBytes);
+    if (hasRoom) bundler.add(frame);
+    return hasRoom;
+  };
+}
+
+function isOfStream({ bytes }: RelayedFrame): boolean {
+  const frame = decodeFrame(bytes);
+  return frame.ok && frame.value.kind !== "datagram";
+}
+
+/**
+ * Sends a WebSocket ping, which the browser answers however busy the page is. Long polling has no such ping, so it
+ * counts as prompt.
+ */
+export function pingBrowser({ conn }: PlaneSocket<"relay">, onPong: () => void): void {
+  if (conn.transport.name === "websocket") {
+    // Engine.IO has no public name for its WebSocket.
+    const webSocket: EventEmitter & { ping: () => void } = Reflect.get(conn.transport, "socket");
+    webSocket.once("pong", onPong).ping();
+  } else onPong();
+}
