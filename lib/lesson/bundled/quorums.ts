@@ -4,10 +4,10 @@ import { type ActInput, afterFirstWrites, type BundledLesson } from "./bundled-l
 const line = { do: "write", ask: "Write a line.", by: "site" } as const;
 const traffic = { ratePerSec: 4 } as const;
 
-/** A 1.2 s round trip, exaggerated so that students can feel the latency of a quorum. */
+/** Slow enough to feel. Adding a line takes two round trips, which must fit in a client's two-second timeout. */
 const slowLinks: ActInput["break"] = [
-  { ...afterFirstWrites, do: "link", from: "$leader", to: "$replicas", delayMs: 600 },
-  { do: "link", from: "$replicas", to: "$replicas", delayMs: 600 },
+  { ...afterFirstWrites, do: "link", from: "$leader", to: "$replicas", delayMs: 300 },
+  { do: "link", from: "$replicas", to: "$replicas", delayMs: 300 },
 ];
 
 const readOneWriteOne: ActInput = {
@@ -22,15 +22,15 @@ const readOneWriteOne: ActInput = {
   say: {
     predict:
       "Every line has five replicas, so N = 5. A read or a write waits for just one of them: R = 1 and W = 1.",
-    break: "Messages between cities now take 0.6 seconds. That is exaggerated, so that you can feel it.",
+    break: "Messages between cities now take 0.3 seconds. That is exaggerated, so that you can feel it.",
     see: "Your phone also reads another city’s page. Do its lines appear at once?",
     explain:
       "Reads and writes were fast, but some reads were stale. With R + W ≤ N, a read can miss the latest write.",
   },
   predict: {
-    ask: "Five replicas are 0.6 seconds apart, with R = 1 and W = 1. Is every read up to date?",
+    ask: "Five replicas are 0.3 seconds apart, with R = 1 and W = 1. Is every read up to date?",
     answers: ["Yes", "No"],
-    whyNot: ["For 0.6 seconds, other replicas answer without the new line.", ""],
+    whyNot: ["For 0.3 seconds, other replicas answer without the new line.", ""],
     truth: { metric: "staleShare", upTo: [0, 1] },
   },
   break: slowLinks,
@@ -57,7 +57,7 @@ const majorityQuorums: ActInput = {
       "The stale reads are gone, at a price in latency. Adding a line takes two round trips: a read, then a write.",
   },
   predict: {
-    ask: "A write needs three of five replicas, which are 0.6 seconds apart. Who sees “saved” within a second?",
+    ask: "A write needs three of five replicas, which are 0.3 seconds apart. Who sees “saved” within a second?",
     answers: ["Nobody", "Everybody"],
     whyNot: ["", "Adding a line takes two round trips: a read, then a write."],
     truth: { metric: "answeredWithin1sShare", upTo: [0.5, 1] },
