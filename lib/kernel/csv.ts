@@ -2,7 +2,7 @@
 type Cell = string | number | null | undefined;
 
 /** Without it Excel reads a file in the local 8-bit encoding, not in UTF-8. */
-const byteOrderMark = "\ufeff";
+export const byteOrderMark = "\ufeff";
 
 /** Formats rows as CSV (RFC 4180), escaping formulas to prevent CSV injection. */
 export function csvTable(rows: readonly (readonly Cell[])[]): string {
@@ -17,9 +17,13 @@ const formula = /^[=+\-@\t\r＝＋－＠]/;
 const formulaWithin = /([;\t\r\n]["\s]*)(?=[=+\-@＝＋－＠])/g;
 const number = /^[+-]?\d+(\.\d+)?$/;
 
+export function escapeFormula(text: string): string {
+  return `${formula.test(text) ? "'" : ""}${text.replace(formulaWithin, "$1'")}`;
+}
+
 function field(value: Cell): string {
   if (value === null || value === undefined) return "";
   if (typeof value === "number" || number.test(value)) return String(value);
-  const text = `${formula.test(value) ? "'" : ""}${value.replace(formulaWithin, "$1'")}`;
+  const text = escapeFormula(value);
   return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

@@ -47,6 +47,40 @@ test("homework is set, moved to a phone, handed in and reviewed", async ({ page,
   expect(readFileSync(await download.path(), "utf8")).toMatch(/\n'=<b>Ada<\/b>,.*,2,0,2,Solved,Solved,/);
 });
 
+test("a form's marks are filled into Canvas's gradebook, by the column that the teacher chooses", async ({
+  page,
+  server,
+}) => {
+  const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
+  const gradebookWith = (mark: string) =>
+    [
+      "\ufeffStudent,ID,SIS Login ID,Section,Essay (7),Faultline (8)",
+      "Points Possible,,,,10.00,15.00",
+      '"Lee, Ann",31,al1,A,9.00,',
+      `"Lee, Ann",32,al2,A,8.00,${mark}\r\n`,
+    ].join("\r\n");
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto(`${server.origin}/challenges/review?set=async-data-loss,trip`);
+  await expect(page.getByRole("link", { name: "Back to the homework set" })).toBeVisible();
+  const link = await linkWith({ challenges: { "async-data-loss": dataLossSolution } });
+  await page.getByLabel("Students’ links").fill(`Name,Account,Link\nAnn Lee,al2,${link}`);
+  await press("Review");
+  await expect(page.locator("tbody tr")).toHaveText([/Ann Lee1 of 2/]);
+
+  const gradebook = page.getByRole("region", { name: "Gradebook" });
+  await gradebook
+    .locator("input[type=file]")
+    .setInputFiles({ name: "grades.csv", mimeType: "text/csv", buffer: Buffer.from(gradebookWith("")) });
+  await page.getByLabel("Column to fill in").selectOption({ label: "Faultline (8), out of 15" });
+  await expect(gradebook).toContainText("Matches Lee, Ann (31) and Lee, Ann (32).");
+  await page.getByLabel("Student ID").selectOption({ label: "Account" });
+  await expect(gradebook.getByRole("listitem")).toHaveText(["Lee, Ann (31): No hand-in was matched."]);
+  const [download] = await Promise.all([page.waitForEvent("download"), press("Download for Canvas")]);
+  expect(readFileSync(await download.path(), "utf8")).toBe(gradebookWith("7.5"));
+  expect(await axeViolations(page)).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+});
+
 test("on a phone, the set follows the student to the hand-in, and Start again forgets the answer", async ({
   page,
   server,

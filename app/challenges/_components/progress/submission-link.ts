@@ -22,7 +22,14 @@ export type Received = {
 };
 
 /** Who handed it in, according to the school's system. Unknown fields are empty. */
-export type Sender = { readonly name: string; readonly email: string; readonly id: string };
+export type Sender = {
+  readonly name: string;
+  readonly email: string;
+  readonly id: string;
+  /** Set if `id` is that platform's own number, taken from a file name. */
+  readonly platform?: Platform;
+};
+export type Platform = "Moodle" | "Canvas";
 
 const checksumChars = 8;
 const checksumOf = (data: string) => (hash32(data) >>> 0).toString(16).padStart(checksumChars, "0");

@@ -3,11 +3,17 @@
 import { unzipSync } from "fflate";
 import { err, ok, type Result } from "@/lib/kernel/result";
 import { maxFileBytes, submissionsInFile, tooLarge } from "../progress/submission-file";
-import type { Received, Sender } from "../progress/submission-link";
+import type { Sender } from "../progress/submission-link";
+import type { HandIn } from "./identity";
 import { handInsInText, oneHandIn } from "./sheet";
 
 /** A file and its path within an archive or folder. Null if it is too large to unpack. */
-type Entry = { readonly path: string; readonly file: File | null };
+type Entry = {
+  readonly path: string;
+  readonly file: File | null;
+  /** Added by itself, not in an archive or folder. */
+  readonly isLoose: boolean;
+};
 
 const maxUnpackedMb = 100;
 const maxUnpackedBytes = maxUnpackedMb * 1024 * 1024;
@@ -20,46 +26,43 @@ export async function readHandIns(
   text: string,
   files: readonly File[],
   limit: number,
-): Promise<readonly Received[]> {
-  const found = [...(await handInsInText(text, limit))];
+): Promise<readonly HandIn[]> {
+  const found = [...(await handInsInText(text, limit, "the pasted text"))];
   const entries: Entry[] = [];
   for (const file of files) {
     const opened = await entriesOf(file);
     if (opened.ok) entries.push(...opened.value);
     else found.push({ source: file.name, submission: opened });
   }
-  const students = new Map<string, { readonly sender: Sender; readonly entries: Entry[] }>();
-  for (const entry of entries.filter(({ path }) => !clutter.test(path))) {
-    const sender = senderOf(entry.path);
-    if (sender !== null) {
-      const student = students.get(sender.id) ?? { sender, entries: [] };
-      students.set(sender.id, student);
-      student.entries.push(entry);
-    } else if (found.length < limit) found.push(...(await read(entry, limit)));
-  }
-  for (const { sender, entries: own } of [...students.values()].slice(0, limit)) {
-    const all = (await Promise.all(own.map((entry) => read(entry, limit)))).flat();
-    const source = own.map(({ path }) => path).join(", ");
-    found.push(
-      ...oneHandIn(all, "Nothing was handed in.").map((submission) => ({ source, sender, submission })),
-    );
-  }
+  for (const entry of entries)
+    if (!clutter.test(entry.path) && found.length < limit) found.push(...(await read(entry, limit)));
   return found;
 }
 
-async function read({ path, file }: Entry, limit: number): Promise<readonly Received[]> {
-  return file === null
-    ? [{ source: path, submission: err(tooLarge) }]
-    : submissionsInFile(file, limit, handInsInText);
+async function read({ path, file, isLoose }: Entry, limit: number): Promise<readonly HandIn[]> {
+  const found: readonly HandIn[] =
+    file === null
+      ? [{ source: path, submission: err(tooLarge) }]
+      : await submissionsInFile(file, limit, (text) => handInsInText(text, limit, path));
+  const sender = senderInPath(path);
+  // The teacher's own sheet or list may have any name. One in a platform's archive belongs to a student.
+  const isList = !path.endsWith(".html") && (found.length > 1 || found[0]?.original !== undefined);
+  if (sender === null || (isLoose && isList)) return found;
+  return oneHandIn(found, "Nothing was handed in.").map((submission) => ({
+    source: path,
+    sender,
+    submission,
+  }));
 }
 
 /** A zip archive's files, or else the file itself. Sizes are checked before anything is unpacked. */
 async function entriesOf(file: File): Promise<Result<readonly Entry[], string>> {
   const path = file.webkitRelativePath || file.name;
+  const isLoose = path === file.name;
   try {
     const isZip = (await file.slice(0, 4).text()) === "PK\u0003\u0004";
     // A zip that a student handed in is not unpacked, so that its error appears in that student's row.
-    if (!isZip || senderOf(path) !== null) return ok([{ path, file }]);
+    if (!isZip || (!isLoose && senderInPath(path) !== null)) return ok([{ path, file, isLoose }]);
     if (file.size > maxUnpackedBytes) return err(archiveTooLarge);
     const bytes = new Uint8Array(await file.arrayBuffer());
     const sizes = new Map<string, number>();
@@ -81,8 +84,9 @@ async function entriesOf(file: File): Promise<Result<readonly Entry[], string>> 
     const unpacked = unzipSync(bytes, { filter: ({ originalSize }) => originalSize <= maxFileBytes });
     return ok(
       [...sizes.keys()].map((name) => ({
-        path: name,
-        file: unpacked[name] ? new File([unpacked[name]], name) : null,
+        path: decodeName(name),
+        isLoose: false,
+        file: unpacked[name] ? new File([unpacked[name]], decodeName(name)) : null,
       })),
     );
   } catch {
@@ -90,11 +94,29 @@ async function entriesOf(file: File): Promise<Result<readonly Entry[], string>> 
   }
 }
 
-/** Moodle: `Full Name_701_assignsubmission_…`. Canvas: `familygiven_701_text.html` or `familygiven_LATE_701_9001_FILE`. */
-function senderOf(path: string): Sender | null {
-  const [, name, id] =
-    /(?:^|\/)([^/]+?)_(\d+)_assignsubmission_/.exec(path) ??
-    /(?:^|\/)([\p{Ll}\p{Lo}-]+)_(?:LATE_)?(\d+)_(?:(?:text|link)\.html$|\d+_[^/]+$)/u.exec(path) ??
-    [];
-  return name === undefined || id === undefined ? null : { name, email: "", id };
+/** Many archivers write UTF-8 names without setting the flag, and fflate then reads them as Latin-1. */
+function decodeName(name: string): string {
+  const codes = Array.from(name, (character) => character.charCodeAt(0));
+  const decoded = new TextDecoder().decode(Uint8Array.from(codes));
+  return codes.some((code) => code > 0xff) || decoded.includes("\ufffd") ? name : decoded;
+}
+
+const fileNames = [
+  // Full Name_701_assignsubmission_…
+  ["Moodle", /(?:^|\/)([^/]+?)_(\d+)_assignsubmission_/],
+  // Anonymous grading: anon_aB3x9_text.html
+  ["Canvas", /(?:^|\/)(?:LATE_)?((anon_[A-Za-z\d]{5}))_(?:(?:text|link)\.html|\d+_[^/]+)$/],
+  // familygiven_701_text.html, or familygiven_LATE_701_9001_FILE
+  ["Canvas", /(?:^|\/)([^/\s\p{Lu}]+?)_(?:LATE_)?(\d+)_(?:(?:text|link)\.html|\d+_[^/]+)$/u],
+] as const;
+/** As in responses_2026_12_20.csv or responses_20_12_2026.csv. */
+const datedName = /(?:^|\/)[^/\d]+_(?:20\d\d_\d\d?_\d\d?|\d\d?_\d\d?_20\d\d)[^/]*$/;
+
+function senderInPath(path: string): Sender | null {
+  for (const [platform, pattern] of fileNames) {
+    const [, name, id] = pattern.exec(path) ?? [];
+    if (name === undefined || id === undefined) continue;
+    return platform === "Canvas" && datedName.test(path) ? null : { name, email: "", id, platform };
+  }
+  return null;
 }

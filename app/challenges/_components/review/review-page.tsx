@@ -1,15 +1,15 @@
 "use client";
 import { useState } from "react";
 import { listHref } from "@/app/_shared/homework/links";
-import type { Received } from "../progress/submission-link";
 import { useHomeworkSet } from "../progress/use-course";
+import type { HandIn } from "./identity";
 import { ReviewResults } from "./review-results";
 import { SubmissionForm } from "./submission-form";
 
 /** Replays a class's submissions in the teacher's browser. */
 export function ReviewPage() {
   const { ids, items } = useHomeworkSet();
-  const [received, setReceived] = useState<readonly Received[]>([]);
+  const [received, setReceived] = useState<readonly HandIn[]>([]);
   return (
     <main className="board px-6 pt-3 pb-12 text-base lg:px-10">
       <a href={listHref(ids)} className="inline-block py-2.5 text-muted underline underline-offset-4">

@@ -3,21 +3,24 @@ import { Button } from "@/app/_shared/ui/button";
 import { download } from "@/app/_shared/ui/download";
 import type { CourseItem } from "@/lib/challenge/homework/course";
 import { ProgressBar } from "../progress/progress-bar";
-import type { Received } from "../progress/submission-link";
+import { GradebookPanel } from "./gradebook-panel";
+import type { HandIn, Identities } from "./identity";
+import { IdentityColumns } from "./identity-columns";
 import { ReviewTable } from "./review-table";
 import { countOutcome, isMarked, type Marks, type Row, reviewCsv, rowsOf } from "./rows";
 import { SubmissionDetails } from "./submission-details";
 import { useMarks } from "./use-marks";
 
 type Props = {
-  readonly received: readonly Received[];
+  readonly received: readonly HandIn[];
   readonly items: readonly CourseItem[];
   /** Without a set, items that nobody started get no column. */
   readonly isHomeworkSet: boolean;
 };
 
 export function ReviewResults({ received, items, isHomeworkSet }: Props) {
-  const rows = useMemo(() => rowsOf(received, items), [received, items]);
+  const [identities, setIdentities] = useState<Identities>(new Map());
+  const rows = useMemo(() => rowsOf(received, items, identities), [received, items, identities]);
   const columns = useMemo(
     () => items.filter(({ id }) => isHomeworkSet || rows.some(({ answers }) => answers.has(id))),
     [rows, items, isHomeworkSet],
@@ -29,6 +32,7 @@ export function ReviewResults({ received, items, isHomeworkSet }: Props) {
   const isDone = marked === rows.length;
   return (
     <div className="mt-8">
+      <IdentityColumns received={received} chosen={identities} onChange={setIdentities} />
       <div className="flex flex-wrap items-end justify-between gap-x-6 gap-y-2">
         <div>
           <h2 className="font-strong text-title">{`${marked} of ${rows.length} reviewed`}</h2>
@@ -53,6 +57,7 @@ export function ReviewResults({ received, items, isHomeworkSet }: Props) {
       )}
       <ProgressBar label="Reviewed" value={marked} max={rows.length} />
       <ReviewTable rows={rows} items={columns} marks={marks} total={total} onOpen={setOpened} />
+      {total !== null && <GradebookPanel rows={rows} marks={marks} total={total} />}
       {opened !== null && (
         <SubmissionDetails row={opened} items={columns} marks={marks} onClose={() => setOpened(null)} />
       )}

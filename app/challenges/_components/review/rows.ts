@@ -2,7 +2,8 @@ import { type Answer, answerTo, type Mark, outcomeLabels } from "@/lib/challenge
 import type { CourseItem } from "@/lib/challenge/homework/course";
 import { csvTable } from "@/lib/kernel/csv";
 import { abridge, listOf } from "@/lib/protocol/format";
-import type { Received, Sender } from "../progress/submission-link";
+import type { Sender } from "../progress/submission-link";
+import { type HandIn, type Identities, normalised, senderOf } from "./identity";
 
 /** Equal answers have equal keys, and are replayed only once. */
 type KeyedAnswer = readonly [key: string, answer: Answer];
@@ -12,6 +13,7 @@ export type Row = {
   readonly number: number;
   readonly source: string;
   readonly sender: Sender | undefined;
+  readonly original: HandIn["original"];
   /** The name that the student typed. */
   readonly name: string;
   readonly createdAt: string | null;
@@ -23,64 +25,57 @@ export type Row = {
 };
 
 const maxNamed = 3;
-const folded = (text: string) => text.normalize("NFKC").toLowerCase().replace(/\s+/g, " ");
 
-/** Who the school's system, or else the text beside the link, says it came from. Empty if neither does. */
-const senderKeyOf = ({ sender, label = "" }: Received) =>
-  folded(sender === undefined ? label : sender.email || `${sender.name} ${sender.id}`);
-
-/**
- * One row per hand-in, in the order received. Only a repeat from the same sender, or from none, is folded into one.
- * Names are not unique, so rows are never merged by name.
- */
-export function rowsOf(received: readonly Received[], items: readonly CourseItem[]): readonly Row[] {
-  const groups = new Map<string, Received & { copies: number; work: string; who: string }>();
-  for (const [index, each] of received.entries()) {
-    const work = JSON.stringify(each.submission.ok ? each.submission.value : index);
-    const key = `${senderKeyOf(each)} ${work}`;
-    const typed = each.submission.ok ? each.submission.value.name : "";
-    const group = groups.get(key) ?? {
-      ...each,
-      copies: 0,
-      work,
-      who: each.sender ? senderKeyOf(each) : folded(typed),
-    };
-    groups.set(key, { ...group, copies: group.copies + 1 });
-  }
-  const all = [...groups.values()];
+/** Keeps every hand-in, in the order received. Duplicates get a note, and are never merged. */
+export function rowsOf(
+  received: readonly HandIn[],
+  items: readonly CourseItem[],
+  identities: Identities = new Map(),
+): readonly Row[] {
+  const all = received.map((handIn) => {
+    const sender = senderOf(handIn, identities);
+    const value = handIn.submission.ok ? handIn.submission.value : null;
+    const who = normalised(sender?.email || sender?.id || sender?.name || value?.name || "");
+    return { ...handIn, sender, who, work: JSON.stringify(value) };
+  });
   return all.map((own, index) => {
-    const { source, submission, sender, copies, who } = own;
+    const { source, submission, sender, original, who } = own;
     const answers = new Map<string, KeyedAnswer>();
-    const row = { number: index + 1, source, sender, answers };
+    const row = { number: index + 1, source, sender, original, answers };
     if (!submission.ok) return { ...row, name: "", createdAt: null, error: submission.error, note: "" };
     for (const item of items) {
       const answer = answerTo(item, submission.value);
       if (answer !== null) answers.set(item.id, [JSON.stringify(answer), answer]);
     }
     const { name, createdAt } = submission.value;
-    const hasLater =
-      who !== "" &&
-      all.some(
-        (other) => other.who === who && other.submission.ok && other.submission.value.createdAt > createdAt,
-      );
+    const alike = all.filter((other) => who !== "" && other.who === who);
+    const hasLater = alike.some(
+      (other) => other.submission.ok && other.submission.value.createdAt > createdAt,
+    );
+    const shared = sender?.email || sender?.id ? "sender" : "name";
     const sharers = all.filter((other) => other !== own && other.work === own.work);
     const { shown, more } = abridge(
       sharers.map((other) => other.sender?.name || other.label || other.source),
       maxNamed,
     );
     const notes = [
-      copies > 1 && `Received ${copies} times.`,
+      alike.length > 1 && `One of ${alike.length} hand-ins with this ${shared}.`,
       sharers.length > 0 &&
         `Sent the same link as ${listOf(more > 0 ? [...shown, `${more} others`] : shown)}.`,
-      hasLater && `A later submission has the same ${sender === undefined ? "name" : "sender"}.`,
-      sender?.name && name !== "" && folded(name) !== folded(sender.name) && `The link is signed “${name}”.`,
+      hasLater && `A later submission has the same ${shared}.`,
+      sender?.name &&
+        name !== "" &&
+        normalised(name) !== normalised(sender.name) &&
+        `The link is signed “${name}”.`,
     ];
     return { ...row, name, createdAt, error: null, note: notes.filter(Boolean).join(" ") };
   });
 }
 
 export function nameOf({ name, source, sender, error }: Row): string {
-  return sender?.name || sender?.email || name || (error === null ? `No name (${source})` : source);
+  return (
+    sender?.name || sender?.email || name || sender?.id || (error === null ? `No name (${source})` : source)
+  );
 }
 
 /** Undefined if the item was not started, or is still being replayed. */
@@ -94,6 +89,23 @@ export const isMarked = ({ answers }: Row, marks: Marks) =>
 
 export function countOutcome({ answers }: Row, outcome: Mark["outcome"], marks: Marks): number {
   return [...answers.values()].filter(([key]) => marks.get(key)?.outcome === outcome).length;
+}
+
+/** From 0 to 1. Null if the submission could not be read or checked. */
+export function shareSolved(row: Row, marks: Marks, total: number): number | null {
+  const isKnown = row.error === null && countOutcome(row, "unchecked", marks) === 0;
+  return isKnown ? countOutcome(row, "solved", marks) / total : null;
+}
+
+/** A row's original cells, under titles that differ from each other and from the review's own. */
+function originalCells({ original }: Row): ReadonlyMap<string, string | undefined> {
+  const cells = new Map<string, string | undefined>();
+  for (const [column, title] of original?.sheet.titles.entries() ?? []) {
+    let unique = `Sheet: ${title}`;
+    while (cells.has(unique)) unique += ` (${column + 1})`;
+    cells.set(unique, original?.cells[column]);
+  }
+  return cells;
 }
 
 export const labelOf = ({ outcome, remark }: Mark) =>
@@ -123,19 +135,23 @@ export function reviewCsv(
     const sender = [row.name, row.sender?.email, row.sender?.id];
     // Empty cells, because a zero would read as a grade.
     if (row.error !== null) return [...header.map((_, column) => identity[column]), ...sender, null];
-    const solved = countOutcome(row, "solved", marks);
-    const hasMark = total !== null && countOutcome(row, "unchecked", marks) === 0;
+    const share = total === null ? null : shareSolved(row, marks, total);
     const rowMarks = items.map(({ id }) => markOf(row, id, marks));
     return [
       ...identity,
-      solved,
+      countOutcome(row, "solved", marks),
       countOutcome(row, "revealed", marks),
       total,
       ...rowMarks.map((mark) => (mark === undefined ? "Not started" : outcomeLabels[mark.outcome])),
       ...rowMarks.map((mark) => mark?.detail),
       ...sender,
-      hasMark ? Math.round((100 * solved) / total) : null,
+      share === null ? null : Math.round(100 * share),
     ];
   });
-  return csvTable([[...header, "Name typed", "Email", "ID", "Mark (%)"], ...lines]);
+  const originals = rows.map(originalCells);
+  const carried = [...new Set(originals.flatMap((cells) => [...cells.keys()]))];
+  return csvTable([
+    [...header, "Name typed", "Email", "ID", "Mark (%)", ...carried],
+    ...lines.map((line, index) => [...line, ...carried.map((title) => originals[index]?.get(title))]),
+  ]);
 }

@@ -1,89 +1,89 @@
 /** Reads hand-ins from a form's export, a pasted spreadsheet, or a list with one student on each line. */
 
-import Papa from "papaparse";
 import { err } from "@/lib/kernel/result";
-import {
-  noProgress,
-  originOf,
-  type Received,
-  type Sender,
-  submissionsInText,
-} from "../progress/submission-link";
+import { noProgress, originOf, type Received, submissionsInText } from "../progress/submission-link";
+import { type HandIn, isEmail, suggestIdentity } from "./identity";
+import { countFilled, delimiters, parseTable, type Table } from "./table";
 
-type Table = readonly (readonly string[])[];
+type Layout = {
+  readonly table: Table;
+  readonly linkColumn: number;
+  /** -1 if there is no header. */
+  readonly headerRow: number;
+  readonly width: number;
+};
 
 const noLink = "No link was handed in.";
 const hasUrl = (text = "") => /https?:\/\/|progress\.\d/.test(text);
-const isEmail = (text = "") => /^\S+@\S+$/.test(text);
+const hasProgress = (text = "") => /progress\.\d/.test(text);
 
-export async function handInsInText(text: string, limit: number): Promise<readonly Received[]> {
-  const { data } = Papa.parse<string[]>(text, {
-    skipEmptyLines: "greedy",
-    delimitersToGuess: [",", ";", "\t"],
+export function handInsInText(text: string, limit: number, name: string): Promise<readonly HandIn[]> {
+  const layouts = delimiters.flatMap((delimiter) => {
+    // Pasted cells may contain quotation marks that are not CSV quoting.
+    const table = parseTable(text, delimiter) ?? text.split(/\r\n?|\n/).map((line) => line.split(delimiter));
+    return layoutOf(table.map((row) => row.map((cell) => cell.trim()))) ?? [];
   });
-  const table = data.map((row) => row.map((cell) => cell.trim()));
-  const [first = []] = table;
-  const linksIn = (column: number) => table.filter((row) => /progress\.\d/.test(row[column] ?? "")).length;
-  const [linkColumn = 0] = [...first.keys()].sort((a, b) => linksIn(b) - linksIn(a));
-  const isRegular =
-    table.length > 1 && first.length > 1 && table.every(({ length }) => length === first.length);
-  return isRegular && linksIn(linkColumn) > 0
-    ? handInsInTable(table, linkColumn, limit)
-    : handInsInList(text, limit);
+  const [layout] = layouts.sort((a, b) => b.width - a.width);
+  return layout === undefined ? handInsInList(text, limit) : handInsInTable(layout, limit, name);
 }
 
-async function handInsInTable(table: Table, linkColumn: number, limit: number): Promise<readonly Received[]> {
-  const corner = table[0]?.[linkColumn] ?? "";
-  const firstRow = corner === "" || hasUrl(corner) ? 0 : 1;
-  const rows = table.slice(firstRow, firstRow + limit);
-  const senderOf = senderReader(firstRow === 0 ? [] : (table[0] ?? []), rows, linkColumn);
-  const found: Received[] = [];
-  for (const [index, row] of rows.entries()) {
+/** Null if the text is not a sheet, such as a message that happens to contain commas. */
+function layoutOf(table: Table): Layout | null {
+  const linked = table.filter((row) => row.some(hasProgress));
+  const [first] = linked;
+  if (first === undefined || first.length < 2) return null;
+  const linksIn = (column: number) => linked.filter((row) => hasProgress(row[column])).length;
+  const [linkColumn = 0] = [...first.keys()].sort((a, b) => linksIn(b) - linksIn(a));
+  const candidates = table
+    .slice(0, table.indexOf(first))
+    .map((row) => (row[linkColumn] && !hasUrl(row[linkColumn]) && !row.some(isEmail) ? row : []));
+  // Only below familiar titles may rows differ in length, or a heading be skipped.
+  const familiar = candidates.findIndex(
+    (row) =>
+      2 * countFilled(row) > countFilled(first) &&
+      row.some((cell) => /name\b|mail\b|\b(link|url)\b/i.test(cell)),
+  );
+  const top = familiar >= 0 ? familiar : table.findIndex((row) => countFilled(row) > 0);
+  const rows = table.slice(top).filter((row) => countFilled(row) > 0);
+  const isRegular =
+    familiar >= 0
+      ? 3 * rows.filter(({ length }) => length > 1).length > 2 * rows.length
+      : rows.every(({ length }) => length === first.length);
+  if (rows.length < 2 || !isRegular) return null;
+  const width = rows.reduce((widest, { length }) => Math.max(widest, length), 0);
+  return { table, linkColumn, headerRow: candidates[top]?.length ? top : -1, width };
+}
+
+async function handInsInTable(
+  { table, linkColumn, headerRow, width }: Layout,
+  limit: number,
+  name: string,
+): Promise<readonly HandIn[]> {
+  const titles = Array.from(
+    { length: width },
+    (_, column) => table[headerRow]?.[column] || `Column ${column + 1}`,
+  );
+  const rows = [...table.entries()]
+    .filter(([index, cells]) => index > headerRow && countFilled(cells) > 0)
+    .slice(0, limit);
+  const body = rows.map(([, cells]) => cells);
+  const sheet = { name, titles, suggested: suggestIdentity(titles, body, linkColumn) };
+  const found: HandIn[] = [];
+  for (const [index, cells] of rows) {
     // A student may have pasted the link into another field.
-    const links = await submissionsInText(row.join("\n"), limit);
-    const submissions = oneHandIn(links, row[linkColumn] === "" ? noLink : noProgress);
-    const origin = { source: `Row ${firstRow + index + 1}`, sender: senderOf(row) };
-    found.push(...submissions.map((submission) => ({ ...origin, submission })));
+    const links = await submissionsInText(cells.join("\n"), limit);
+    for (const submission of oneHandIn(links, cells[linkColumn] ? noProgress : noLink))
+      found.push({ source: `Row ${index + 1}`, original: { sheet, cells }, submission });
   }
   return found;
 }
 
-/** What one student handed in: their distinct readable submissions, or else one error. */
+/** What one row or file holds: its distinct readable submissions, or else one error. */
 export function oneHandIn(found: readonly Received[], whyNone: string): readonly Received["submission"][] {
   const readable = found.flatMap(({ submission }) =>
     submission.ok ? [[JSON.stringify(submission), submission] as const] : [],
   );
   return readable.length > 0 ? [...new Map(readable).values()] : [found[0]?.submission ?? err(whyNone)];
-}
-
-/** Finds the sender's columns by their headings or, in another language or without any, by what they hold. */
-function senderReader(
-  header: readonly string[],
-  rows: Table,
-  linkColumn: number,
-): (row: readonly string[]) => Sender {
-  const others = [...(rows[0] ?? []).keys()].filter((column) => column !== linkColumn);
-  const headed = (pattern: RegExp) => others.find((column) => pattern.test(header[column] ?? ""));
-  const holding = (test: (cell: string) => boolean) =>
-    others.find((column) => 2 * rows.filter((row) => test(row[column] ?? "")).length > rows.length);
-  const email = holding(isEmail) ?? headed(/e-?mail/i);
-  // In Microsoft Forms, "ID" only numbers the responses.
-  const isNumbered = headed(/^completion time$/i) !== undefined;
-  const id =
-    headed(/(student|matric\w*|sis)\b.*\b(id|number|no)\b|id number/i) ??
-    headed(isNumbered ? /^user ?name$/i : /^(id|identifier|user ?name)$/i);
-  const [given, family] = [headed(/^(first|given) ?name/i), headed(/^((last|family) ?name|surname)/i)];
-  const whole = headed(/\bname\b/i) ?? holding((cell) => /^\p{L}[^\d@]*$/u.test(cell));
-  const name = given !== undefined && family !== undefined ? [given, family] : [whole];
-  return (row) => {
-    const cells = (...columns: (number | undefined)[]) =>
-      columns
-        .map((column) => row[column ?? -1])
-        .join(" ")
-        .trim()
-        .slice(0, 200);
-    return { name: cells(...name), email: cells(email), id: cells(id) };
-  };
 }
 
 /** In a list of links, a line with some other link is a hand-in too. In a mail thread it is only a link. */

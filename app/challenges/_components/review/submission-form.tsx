@@ -2,8 +2,8 @@ import { startTransition, useEffect, useId, useRef, useState } from "react";
 import { Button } from "@/app/_shared/ui/button";
 import { useHydrated } from "@/app/_shared/ui/use-hydrated";
 import { FileButton } from "../progress/file-button";
-import type { Received } from "../progress/submission-link";
 import { readHandIns } from "./hand-ins";
+import type { HandIn } from "./identity";
 
 const maxSubmissions = 1000;
 
@@ -15,11 +15,7 @@ function problemWith(count: number): string {
   return count > maxSubmissions ? `Only the first ${maxSubmissions} submissions are reviewed.` : "";
 }
 
-export function SubmissionForm({
-  onReceive,
-}: {
-  readonly onReceive: (received: readonly Received[]) => void;
-}) {
+export function SubmissionForm({ onReceive }: { readonly onReceive: (received: readonly HandIn[]) => void }) {
   const id = useId();
   const isHydrated = useHydrated();
   const field = useRef<HTMLTextAreaElement>(null);

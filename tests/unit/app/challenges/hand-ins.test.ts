@@ -2,18 +2,20 @@ import { strToU8, zipSync } from "fflate";
 import { expect, test } from "vitest";
 import { isLocalUrl } from "@/app/_shared/homework/links";
 import { readHandIns } from "@/app/challenges/_components/review/hand-ins";
+import { sheetKey } from "@/app/challenges/_components/review/identity";
 import { nameOf, reviewCsv, rowsOf } from "@/app/challenges/_components/review/rows";
 import { markAnswer } from "@/lib/challenge/homework/mark";
 import { exercises } from "@/lib/exercise/exercises";
+import { must } from "@/lib/kernel/assert";
 import { linkWith, submissionWith } from "../../../submissions";
 
 const link = await linkWith({ name: "" });
 const other = await linkWith({ name: "", createdAt: "2026-12-02T10:00:00.000Z" });
 const fileOf = (text: string, name = "hand-in.txt") => new File([text], name);
-const zipOf = (files: Record<string, string>) =>
+const zipOf = (files: Record<string, string>, name = "all.zip") =>
   new File(
     [zipSync(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)])))],
-    "all.zip",
+    name,
   );
 const rowsIn = async (...files: File[]) => rowsOf(await readHandIns("", files, 100), []);
 const linesIn = async (...files: File[]) =>
@@ -51,11 +53,11 @@ test("a form's name, email and ID reach the CSV in their own columns, with a mar
   const form = `ID,Start time,Email,Name,Your link\n7,12/20/26 10:01,b@school.example,"B, Student",${link}`;
   const rows = await rowsIn(fileOf(form));
   const lineWith = (total: number | null) => reviewCsv(rows, [], new Map(), total).split("\r\n")[1];
-  expect(lineWith(3)).toMatch(/^"B, Student",.*,0,0,3,,b@school.example,7,0$/);
-  expect(lineWith(null)).toMatch(/,0,0,,,b@school.example,7,$/);
+  expect(lineWith(3)).toMatch(/^"B, Student",.*,0,0,3,,b@school.example,7,0,7,12/);
+  expect(lineWith(null)).toMatch(/,0,0,,,b@school.example,7,,7,12/);
 });
 
-test("Moodle's and Canvas's archives give one row for each student", async () => {
+test("Moodle's and Canvas's archives give one row for each file", async () => {
   const rows = await rowsIn(
     zipOf({
       "Student A_701_assignsubmission_onlinetext/onlinetext.html": `<p><a href="${link}">${link}</a></p>`,
@@ -68,6 +70,7 @@ test("Moodle's and Canvas's archives give one row for each student", async () =>
   );
   expect(rows.map(({ sender, error }) => [sender?.name, sender?.id, error === null])).toEqual([
     ["Student A", "701", true],
+    ["Student A", "701", false],
     ["Student B", "702", false],
     ["cstudent", "31", true],
     ["dstudent", "32", true],
@@ -83,6 +86,63 @@ test.each([
   ],
 ])("%s is one hand-in", async (_, text) => {
   expect(await rowsIn(fileOf(text))).toMatchObject([{ error: null, note: "" }]);
+});
+
+const namesIn = async (file: File) => (await rowsIn(file)).map(nameOf);
+
+test("an anonymous form is named by its own question", async () => {
+  const names = ["A", "B", "C", "D"];
+  const lines = names.map((name, index) => `${index},10:00,10:01,anonymous,,${name},${link}`);
+  const form = ["ID,Start time,Completion time,Email,Name,Your name,Your link", ...lines].join("\n");
+  expect((await rowsIn(fileOf(form))).map(({ sender }) => sender)).toEqual(
+    names.map((name) => ({ name, email: "", id: "" })),
+  );
+});
+
+test("the teacher's choice of columns names the rows, and every column reaches the CSV", async () => {
+  const form = `Vorname,Nachname,Matrikelnummer,Link,Text,Text\nAnna,Alt,01,${link},=1+1,x\nAnna,Neu,02,${link},,`;
+  const received = await readHandIns(form, [], 10);
+  expect(rowsOf(received, []).map(nameOf)).toEqual(["Anna Alt", "Anna Neu"]);
+  const { sheet } = must(received[0]?.original, "a sheet");
+  const rows = rowsOf(
+    received,
+    [],
+    new Map([[sheetKey(sheet), { name: 0, familyName: -1, email: -1, id: -1 }]]),
+  );
+  expect(rows.map(nameOf)).toEqual(["Anna", "Anna"]);
+  expect(reviewCsv(rows, [], new Map(), 1)).toContain(`,Anna,Alt,01,${link},'=1+1,x\r\n`);
+});
+
+test.each([
+  ["a heading", `Week 3\n\nName;Link\nA;\nB;${link}\nC;${link}`],
+  ["uneven rows", `Name,Link,Comment\nA\nB,${link}\nC,${link},Hello`],
+  ["mixed line endings", `Name,Link\r\nA,\nB,${link}\r\nC,${link}`],
+  ["an unclosed quote", `Name\tLink\nA\t"sorry\nB\t${link}\nC\t${link}`],
+  ["no header", `A,\nB,${link}\nC,${link}`],
+])("a sheet with %s keeps every student", async (_, text) => {
+  expect(await namesIn(fileOf(text))).toEqual(["A", "B", "C"]);
+});
+
+test("a date in a file's name is not a Canvas student", async () => {
+  const sheet = `Name,Link\nA,${link}\nB,${link}`;
+  for (const file of [
+    fileOf(sheet, "responses_2026_12_20.csv"),
+    fileOf(sheet, "cs_101_3_final.csv"),
+    zipOf({ "responses_2026_12_20.csv": sheet }, "submissions_2026_12_20.zip"),
+  ])
+    expect(await namesIn(file)).toEqual(["A", "B"]);
+});
+
+test("Canvas's group, anonymous and non-Latin file names keep their senders", async () => {
+  const files = ["group1_31", "LATE_anon_aB3x9", "佐々木太郎_35"].map((name) => [`${name}_text.html`, link]);
+  expect(await namesIn(zipOf(Object.fromEntries(files)))).toEqual(["group1", "anon_aB3x9", "佐々木太郎"]);
+});
+
+test("UTF-8 names are read with or without the zip's flag", async () => {
+  const zip = zipOf({ "Zoë_701_assignsubmission_file/a.txt": link });
+  const unflagged = Buffer.from(await zip.arrayBuffer());
+  unflagged.writeUInt16LE(0, unflagged.lastIndexOf("PK\u0001\u0002") + 8);
+  for (const file of [zip, new File([unflagged], "all.zip")]) expect(await namesIn(file)).toEqual(["Zoë"]);
 });
 
 test("a workbook, a damaged archive and one that unpacks to too much each say so", async () => {

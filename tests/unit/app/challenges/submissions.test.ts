@@ -64,12 +64,13 @@ test("a file holds one submission or a list of links", async () => {
   expect(await inFile('{"format":')).toEqual([damaged]);
 });
 
-test("a repeated link is one row, and a resubmission is another", async () => {
+test("a repeated link and a resubmission keep their rows, and are flagged", async () => {
   const later = await linkWith({ name: "ADA", createdAt: "2026-12-02T10:00:00.000Z" });
   const rows = rowsOf(await submissionsInText(`${ada}\n${ada}\n${later}`, 10), []);
   expect(rows.map(({ note }) => note)).toEqual([
-    "Received 2 times. A later submission has the same name.",
-    "",
+    "One of 3 hand-ins with this name. Sent the same link as Line 2. A later submission has the same name.",
+    "One of 3 hand-ins with this name. Sent the same link as Line 1. A later submission has the same name.",
+    "One of 3 hand-ins with this name.",
   ]);
 });
 

@@ -1,0 +1,167 @@
+/** Reads and writes Moodle's grading worksheet and Canvas's gradebook export. */
+
+import Papa from "papaparse";
+import { byteOrderMark, escapeFormula } from "@/lib/kernel/csv";
+import { err, ok, type Result } from "@/lib/kernel/result";
+import type { Platform } from "../progress/submission-link";
+import { countFilled, delimiters, parseTable, type Table } from "./table";
+
+export type Student = {
+  /** The index of the student's row in the table. */
+  readonly line: number;
+  readonly name: string;
+  /** The number in the platform's file names: Moodle's participant number, or Canvas's user ID. */
+  readonly platformId: string;
+  /** What a form might know the student by: email address, student number, login. */
+  readonly identifiers: readonly string[];
+};
+
+export type Assignment = {
+  readonly column: number;
+  readonly title: string;
+  readonly maximum: number;
+  readonly decimalSeparator: string;
+};
+
+export type Gradebook = {
+  readonly platform: Platform;
+  readonly delimiter: string;
+  /** Starts with the header. */
+  readonly table: Table;
+  readonly students: readonly Student[];
+  readonly assignments: readonly Assignment[];
+};
+
+/** NaN unless the cell is a number. As in Canvas's importer, the last separator is the decimal one. */
+export function numberIn(cell = ""): number {
+  const text = cell.replace(/\s/g, "");
+  return /^-?\d[\d.,]*$/.test(text)
+    ? Number(text.replace(/[.,](?=\d*[.,])/g, "").replace(",", "."))
+    : Number.NaN;
+}
+
+export function readGradebook(text: string): Result<Gradebook, string> {
+  for (const delimiter of delimiters) {
+    const rows = (parseTable(text, delimiter) ?? []).filter((row) => countFilled(row) > 0);
+    // Both importers need the header first, so a title or Excel's `sep=` line is left out.
+    const table = rows.slice(rows.findIndex((row) => countFilled(row) > 3));
+    const book = readCanvas(table, delimiter) ?? readMoodle(table);
+    if (book === null) continue;
+    const width = table[0]?.length ?? 0;
+    const uneven = table.find((row) => row.length !== width);
+    if (uneven !== undefined)
+      return err(
+        `The row “${uneven[0]?.trim()}” has ${uneven.length} cells, but the header has ${width}. Download the file again.`,
+      );
+    return book.assignments.length > 0
+      ? ok(book)
+      : err(
+          `This file has no assignment with a maximum grade. Grade the assignment in points in ${book.platform}, and download the file again.`,
+        );
+  }
+  return err(
+    "This is neither Moodle’s grading worksheet nor Canvas’s gradebook export. Add the CSV file as you downloaded it.",
+  );
+}
+
+/** Every column that has a positive number in the row `maxima`, `offset` cells to its right. */
+function assignmentsIn(
+  header: readonly string[],
+  maxima: readonly string[],
+  offset: number,
+): readonly Assignment[] {
+  return header.flatMap((title, column) => {
+    const cell = maxima[column + offset]?.trim() ?? "";
+    const maximum = numberIn(cell);
+    return maximum > 0 ? [{ column, title, maximum, decimalSeparator: /,\d+$/.test(cell) ? "," : "." }] : [];
+  });
+}
+
+/** Canvas does not translate the student columns or "Points Possible". */
+function readCanvas(table: Table, delimiter: string): Gradebook | null {
+  const header = (table[0] ?? []).map((title) => title.trim());
+  const id = header.indexOf("ID");
+  const section = header.indexOf("Section");
+  if (section < id || !/^(Student|LastName,FirstName),ID$/.test(header.slice(0, id + 1).join())) return null;
+  const maxima = table.find(([first]) => first?.includes("Points Possible")) ?? [];
+  const students = table.map((row, line) => ({
+    line,
+    name: row.slice(0, id).join(", "),
+    platformId: row[id]?.trim() ?? "",
+    identifiers: row.slice(id + 1, section),
+  }));
+  return {
+    platform: "Canvas",
+    delimiter: delimiter === ";" ? ";" : ",",
+    table,
+    students: students.filter(({ platformId }) => /^\d+$/.test(platformId)),
+    assignments: assignmentsIn(header, maxima, 0),
+  };
+}
+
+/**
+ * Moodle translates every title, so columns are found by their order: "Participant 701", the name and identity fields
+ * unless marking is anonymous, the status, any group and marker, the grade, its maximum, and at least two more.
+ */
+function readMoodle(table: Table): Gradebook | null {
+  const [header = [], ...rows] = table;
+  const participants = rows.map(([first = ""]) => /^(\D+)(\d+)$/.exec(first.trim()));
+  const [sample] = rows;
+  if (sample === undefined || header.length < 6) return null;
+  if (!participants.every((match) => match !== null && match[1] === participants[0]?.[1])) return null;
+  const grade = assignmentsIn(header.slice(0, -3), sample, 1).findLast(({ column, maximum }) =>
+    rows.every(
+      (row) =>
+        numberIn(row[column + 1]) === maximum && (!row[column]?.trim() || numberIn(row[column]) <= maximum),
+    ),
+  );
+  const status = header.includes("Status") ? header.indexOf("Status") : (grade?.column ?? 0) - 1;
+  const students = rows.map((row, index) => {
+    const [participant = "", name = participant, ...fields] = row.slice(0, status);
+    return {
+      line: index + 1,
+      name,
+      platformId: participants[index]?.[2] ?? "",
+      identifiers: [participant, ...fields],
+    };
+  });
+  // Older versions of Moodle import only comma-separated files.
+  return {
+    platform: "Moodle",
+    delimiter: ",",
+    table,
+    students,
+    assignments: grade === undefined ? [] : [grade],
+  };
+}
+
+/** Negative marks and Moodle's "-" for a missing date are not formulas. */
+function safeCell(cell: string, delimiter: string): string {
+  if (/^-[\d.,]*$/.test(cell)) return cell;
+  const escaped = escapeFormula(cell);
+  // An English spreadsheet program splits a semicolon-separated file at its commas.
+  return delimiter === ";" ? escaped.replace(/,["\s]*(?=[=+\-@＝＋－＠])/g, "$&'") : escaped;
+}
+
+/** The titles of the columns in which `gradebookCsv` has to escape some text. */
+export function escapedColumns({ table, delimiter }: Gradebook): readonly string[] {
+  const isEscaped = (cell = "") => safeCell(cell, delimiter) !== cell;
+  return (table[0] ?? []).filter((_, column) => table.some((row) => isEscaped(row[column])));
+}
+
+/** `points` is keyed by `Student.line`. */
+export function gradebookCsv(
+  { table, delimiter }: Gradebook,
+  assignment: Assignment,
+  points: ReadonlyMap<number, number>,
+): string {
+  const filled = table.map((row, line) => {
+    const mark = points.get(line)?.toString().replace(".", assignment.decimalSeparator);
+    return row.map((cell, column) =>
+      column === assignment.column && mark !== undefined ? mark : safeCell(cell, delimiter),
+    );
+  });
+  // Canvas compares "LastName" exactly, so a byte order mark would hide it.
+  const start = table[0]?.[0] === "LastName" ? "" : byteOrderMark;
+  return `${start}${Papa.unparse(filled, { delimiter })}\r\n`;
+}

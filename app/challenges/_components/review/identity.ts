@@ -1,0 +1,60 @@
+/** Which columns of a sheet identify the student. The page suggests them, and the teacher decides. */
+
+import type { Received, Sender } from "../progress/submission-link";
+import type { Table } from "./table";
+
+/** Column indexes, or -1 for none. */
+export type Identity = Readonly<Record<"name" | "familyName" | "email" | "id", number>>;
+
+export type Sheet = {
+  readonly name: string;
+  readonly titles: readonly string[];
+  readonly suggested: Identity;
+};
+
+export type HandIn = Received & {
+  /** The sheet's row that it came from. */
+  readonly original?: { readonly sheet: Sheet; readonly cells: readonly string[] };
+};
+
+/** The teacher's choices, by `sheetKey`. */
+export type Identities = ReadonlyMap<string, Identity>;
+
+const maxFieldChars = 200;
+
+/** Stays the same when the files are read again. */
+export const sheetKey = ({ name, titles }: Sheet) => JSON.stringify([name, titles]);
+export const identityOf = (sheet: Sheet, chosen: Identities) =>
+  chosen.get(sheetKey(sheet)) ?? sheet.suggested;
+export const isEmail = (text: string) => /^[^\s@]+@[^\s@]+$/.test(text);
+export const normalised = (text: string) => text.normalize("NFKC").toLowerCase().replace(/\s+/g, " ").trim();
+
+export function senderOf({ original, sender }: HandIn, chosen: Identities): Sender | undefined {
+  if (original === undefined) return sender;
+  const { name, familyName, email, id } = identityOf(original.sheet, chosen);
+  const cell = (column: number) => (original.cells[column] ?? "").slice(0, maxFieldChars);
+  return { name: `${cell(name)} ${cell(familyName)}`.trim(), email: cell(email), id: cell(id) };
+}
+
+export function suggestIdentity(titles: readonly string[], rows: Table, linkColumn: number): Identity {
+  const used = [...titles.keys()].filter(
+    (column) => column !== linkColumn && rows.some((row) => row[column]),
+  );
+  const titled = (pattern: RegExp) =>
+    used.find((column) => pattern.test(normalised(titles[column] ?? "").replaceAll("_", " ")));
+  const holding = (test: (cell: string) => boolean) =>
+    used.find((column) => 2 * rows.filter((row) => test(row[column] ?? "")).length >= rows.length);
+  const given = titled(/^((first|given) ?name|vorname|prénom|nombre)/);
+  const family = titled(/^((last|family) ?name|surname|nachname|nom\b|apellido)/);
+  // In Microsoft Forms, "ID" only numbers the responses.
+  const isNumbered = titled(/^completion time$/) !== undefined;
+  const id =
+    titled(/(student|matric\w*|sis)\b.*\b(id|number|no)\b|id number|matrikel/) ??
+    titled(isNumbered ? /^user ?name$/ : /^(id|identifier|user ?name)$/);
+  return {
+    name: given ?? titled(/\bname\b/) ?? holding((cell) => /^(?!anonymous$)\p{L}[^\d@]*$/u.test(cell)) ?? -1,
+    familyName: given === undefined ? -1 : (family ?? -1),
+    email: holding(isEmail) ?? -1,
+    id: id ?? -1,
+  };
+}

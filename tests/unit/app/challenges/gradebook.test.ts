@@ -1,0 +1,133 @@
+import { expect, test } from "vitest";
+import type { Sender } from "@/app/challenges/_components/progress/submission-link";
+import { escapedColumns, gradebookCsv, readGradebook } from "@/app/challenges/_components/review/gradebook";
+import { type FillOptions, fillMarks } from "@/app/challenges/_components/review/gradebook-marks";
+import { rowsOf } from "@/app/challenges/_components/review/rows";
+import { must } from "@/lib/kernel/assert";
+import { err, ok } from "@/lib/kernel/result";
+import { submissionWith } from "../../../submissions";
+
+type Given = Partial<Sender> & { readonly share: number | null; readonly isDamaged?: true };
+
+const csv = (...lines: string[]) => `\ufeff${lines.join("\r\n")}\r\n`;
+const moodle = (first = "", second = "") =>
+  csv(
+    "Identifier,Full name,Email address,Status,Grade,Maximum Grade,Grade can be changed,Last modified (grade),Feedback comments",
+    `Participant 701,Ann Lee,a@school.example,Submitted,${first},20.00,Yes,-,"Good,\r\nthanks"`,
+    `Participant 702,Ann Lee,b@school.example,Submitted,${second},20.00,Yes,-,`,
+  );
+const canvas = (first = "", second = "") =>
+  csv(
+    "Student;ID;SIS User ID;SIS Login ID;Section;Essay (7);Faultline (8);Current Score",
+    ";;;;;Manual Posting;;",
+    '"    Points Possible";;;;;1.000,00;10,00;(schreibgeschützt)',
+    `Müller, Bo;31;32;bo;A;-1,50;${first};0,00`,
+    `Ito, Cy;32;0099;cy;A;EX;${second};0,00`,
+  );
+
+function fill(text: string, given: readonly Given[], options: Partial<FillOptions> = {}) {
+  const read = readGradebook(text);
+  if (!read.ok) throw new Error(read.error);
+  const book = read.value;
+  const assignment = must(book.assignments.at(-1), "an assignment");
+  const received = given.map((each) => ({
+    source: "Form",
+    sender: { name: "", email: "", id: "", ...each },
+    submission: each.isDamaged ? err("Damaged.") : ok(submissionWith({})),
+  }));
+  const filled = fillMarks(
+    book,
+    assignment,
+    rowsOf(received, []),
+    ({ number }) => given[number - 1]?.share ?? null,
+    { matchesNames: false, replacesMarks: false, ...options },
+  );
+  return { ...filled, book, text: gradebookCsv(book, assignment, filled.points) };
+}
+
+test("Moodle's worksheet gets scaled marks by participant number or email, and nothing else changes", () => {
+  const { text } = fill(moodle(), [
+    { platform: "Moodle", id: "702", share: 2 / 3 },
+    { email: "A@School.example", share: 0 },
+  ]);
+  expect(text).toBe(moodle("0", "13.33"));
+});
+
+test("a translated, anonymous worksheet keeps its titles and decimal comma", () => {
+  const sheet = (mark: string) =>
+    csv(
+      "ID,Stand,Bewertung,Bestwertung,Änderbar,Zuletzt geändert",
+      `Teilnehmer/in701,Abgegeben,${mark},"5,00",Ja,-`,
+    );
+  expect(fill(sheet(""), [{ platform: "Moodle", id: "701", share: 0.5 }]).text).toBe(sheet('"2,5"'));
+});
+
+test("Canvas's export offers each assignment, and its user IDs are not student numbers", () => {
+  const { text, book, unmatched } = fill(canvas(), [
+    { id: "32", share: 0.25 },
+    { platform: "Canvas", id: "32", share: 0.5 },
+    { platform: "Moodle", id: "32", share: 1 },
+    { id: "31", share: 1 },
+  ]);
+  expect(book.assignments.map(({ maximum }) => maximum)).toEqual([1000, 10]);
+  expect(text).toBe(canvas("2,5", "5"));
+  expect(unmatched).toHaveLength(2);
+});
+
+test("Canvas's export with separate names loses its byte order mark", () => {
+  const sheet = (mark: string) =>
+    csv(
+      "LastName,FirstName,ID,SIS Login ID,Section,Lab (1)",
+      "Points Possible,,,,,4",
+      `Ito,Cy,32,cy,A,${mark}`,
+    );
+  expect(fill(sheet(""), [{ id: "cy", share: 1 }]).text).toBe(sheet("4").slice(1));
+});
+
+test("namesakes and contradictory identifiers are listed, not marked", () => {
+  const namesakes = fill(moodle(), [{ name: "Ann Lee", share: 1 }], { matchesNames: true });
+  expect(namesakes.text).toBe(moodle());
+  expect(namesakes.unmatched).toEqual(["Ann Lee (Form), mark 20: Matches Ann Lee (701) and Ann Lee (702)."]);
+  expect(fill(canvas(), [{ email: "bo", id: "0099", share: 1 }]).text).toBe(canvas());
+});
+
+test("a name matches only on request, and only if its hand-ins agree", () => {
+  const bo = { name: "bo müller", share: 1 };
+  expect(fill(canvas(), [bo]).text).toBe(canvas());
+  expect(fill(canvas(), [bo], { matchesNames: true })).toMatchObject({
+    text: canvas("10"),
+    toCheck: ["Müller, Bo (31): Matched by name only."],
+  });
+  expect(fill(canvas(), [bo, { ...bo, share: 0 }], { matchesNames: true }).text).toBe(canvas());
+});
+
+test("the highest hand-in counts, and a damaged or unchecked one is never a zero", () => {
+  const damaged = { id: "bo", share: null, isDamaged: true } as const;
+  const tries = [0.2, 0.8, 0.5].map((share) => ({ id: "bo", share }));
+  expect(fill(canvas(), [...tries, damaged]).text).toBe(canvas("8"));
+  expect(fill(canvas(), [damaged, { id: "cy", share: null }, { id: "cy", share: 0 }]).unchanged).toEqual([
+    "Müller, Bo (31): The hand-in could not be read.",
+    "Ito, Cy (32): Some answers could not be checked.",
+  ]);
+});
+
+test("an existing mark is replaced only on request, and an excusal never", () => {
+  const given = ["bo", "cy"].map((id) => ({ id, share: 1 }));
+  expect(fill(canvas("3,00", "EX"), given).text).toBe(canvas("3,00", "EX"));
+  expect(fill(canvas("3,00", "EX"), given, { replacesMarks: true }).text).toBe(canvas("10", "EX"));
+});
+
+test("a student's text never becomes a formula", () => {
+  const { text, book } = fill(canvas().replace("Ito, Cy", "=1+1,@A1"), []);
+  expect(text).toContain("\n'=1+1,'@A1;32;");
+  expect(escapedColumns(book)).toEqual(["Student"]);
+});
+
+test.each([
+  ["neither Moodle", ""],
+  ["neither Moodle", "Name,Link\nA,B"],
+  ["in points", moodle().replaceAll("20.00", '"Fail\nPass"')],
+  ["“Ito, Cy” has 7 cells", canvas().replace("0099;", "")],
+])("an unusable file is refused: %s", (reason, text) => {
+  expect(readGradebook(text)).toEqual(err(expect.stringContaining(reason)));
+});
