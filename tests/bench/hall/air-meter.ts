@@ -1,28 +1,50 @@
 import { WebSocket } from "ws";
 import { decodeFrame } from "../../../lib/net/frame";
 
-/** Messages and payload bytes, by kind. */
-export type AirCounts = Record<string, { messages: number; bytes: number }>;
+/** Messages and payload bytes, by kind. `primaryBytes` is what the primary uploaded. */
+export type AirCounts = Record<string, { messages: number; bytes: number; primaryBytes: number }>;
 
 /** One entry for each tenth of a second since the meter started. */
 let slots: AirCounts[] | null = null;
 let startedMs = 0;
 export const airSlotMs = 100;
 
-function count(kind: string, bytes: number, hops = 1): void {
+/** A WebSocket, or a peer connection's SDP. */
+type Sender = WebSocket | string;
+const seats = new Map<Sender | null, string | undefined>();
+const primaries = new Set<string | undefined>();
+
+/** All seats share this process, so their handshakes, signals and heartbeats tell who sends what. */
+function identify(socket: WebSocket, text: string): void {
+  const field = (name: string) => new RegExp(`"${name}":"([^"]+)"`).exec(text)?.[1];
+  if (text.startsWith("40")) seats.set(socket, field("seatId"));
+  const seat = seats.get(socket);
+  if (seat === undefined) return;
+  if (text.includes('"sdp"')) seats.set(field("sdp") ?? "", seat);
+  if (!text.includes('"type":"heartbeat"')) return;
+  if (field("role") === "primary") primaries.add(seat);
+  else primaries.delete(seat);
+}
+
+/** `sender` is null for a download. */
+function count(kind: string, bytes: number, sender: Sender | null, hops = 1): void {
   if (slots === null) return;
   const index = Math.floor((Date.now() - startedMs) / airSlotMs);
   while (slots.length <= index) slots.push({});
   const slot = slots[index] ?? {};
-  const before = slot[kind] ?? { messages: 0, bytes: 0 };
-  slot[kind] = { messages: before.messages + hops, bytes: before.bytes + hops * bytes };
+  const before = slot[kind] ?? { messages: 0, bytes: 0, primaryBytes: 0 };
+  slot[kind] = {
+    messages: before.messages + hops,
+    bytes: before.bytes + hops * bytes,
+    primaryBytes: before.primaryBytes + (primaries.has(seats.get(sender)) ? bytes : 0),
+  };
 }
 
 /** A frame between two phones crosses the air twice: up to the access point, and down again. */
-export function countDirect(bytes: Uint8Array): void {
+export function countDirect(bytes: Uint8Array, sdp: string): void {
   const frame = decodeFrame(bytes);
   const isData = frame.ok && frame.value.kind !== "ack" && frame.value.port !== "link";
-  count(isData ? "direct data" : "direct keepalive", bytes.length, 2);
+  count(isData ? "direct data" : "direct keepalive", bytes.length, sdp, 2);
 }
 
 /** Names a Socket.IO message after its event, or after its namespace if it is a reply. */
@@ -39,13 +61,14 @@ function kindOf(text: string): string {
 export function meterWebSockets(): void {
   const { send, emit } = WebSocket.prototype;
   WebSocket.prototype.send = function (this: WebSocket, data: string | Uint8Array, ...rest: unknown[]) {
-    count(typeof data === "string" ? kindOf(data) : "relay up", Buffer.byteLength(data));
+    if (typeof data === "string") identify(this, data);
+    count(typeof data === "string" ? kindOf(data) : "relay up", Buffer.byteLength(data), this);
     Reflect.apply(send, this, [data, ...rest]);
   };
   WebSocket.prototype.emit = function (this: WebSocket, event: string, ...args: unknown[]) {
     const [data, isBinary] = args as [Buffer, boolean];
     if (event === "message")
-      count(isBinary ? "relay down" : kindOf(data.toString("utf8", 0, 60)), data.byteLength);
+      count(isBinary ? "relay down" : kindOf(data.toString("utf8", 0, 60)), data.byteLength, null);
     return emit.call(this, event, ...args);
   };
 }

@@ -3,13 +3,14 @@ import { countDirect } from "./air-meter";
 /** An in-memory data channel. Frames arrive in a later task, as they do in a browser. */
 class Channel {
   readyState = "connecting";
+  sdp = "";
   remote: Channel | undefined;
   onopen: (() => void) | null = null;
   onclose: (() => void) | null = null;
   onmessage: ((event: { data: ArrayBuffer | string }) => void) | null = null;
 
   send(frame: Uint8Array | string): void {
-    countDirect(typeof frame === "string" ? Buffer.from(frame) : frame);
+    countDirect(typeof frame === "string" ? Buffer.from(frame) : frame, this.sdp);
     const data = typeof frame === "string" ? frame : new Uint8Array(frame).buffer;
     setImmediate(() => this.remote?.onmessage?.({ data }));
   }
@@ -25,6 +26,7 @@ class PeerConnection {
 
   createDataChannel(): Channel {
     const channel = new Channel();
+    channel.sdp = this.localDescription.sdp;
     this.channels.push(channel);
     return channel;
   }
