@@ -14,7 +14,11 @@ const integration = [
 const realTime = ["tests/{server,contract,unit/session}/**/*.test.ts", "tests/unit/net/page.test.ts"];
 const failover = "tests/server/failover.test.ts";
 /** These replace modules, so they cannot share them with other files. */
-const mocked = ["tests/sim/rules.test.ts", "tests/server/banner.test.ts"];
+const mocked = [
+  "tests/sim/rules.test.ts",
+  "tests/server/banner.test.ts",
+  "tests/unit/runtime/compression.test.ts",
+];
 const corpus = "tests/unit/corpus.test.ts";
 
 function inNode(
@@ -49,7 +53,7 @@ export default defineConfig({
       inNode("architecture", { include: ["tests/architecture/**/*.test.ts"] }),
       inNode("unit", {
         include: ["tests/{unit,golden}/**/*.test.ts", "tests/sim/invariants-*.test.ts"],
-        exclude: [...realTime, corpus],
+        exclude: [...realTime, ...mocked, corpus],
         env: { FAULTLINE_SEEDS: process.env.FAULTLINE_SEEDS ?? "3" },
       }),
       inNode("server", { include: realTime, exclude: [...integration, ...mocked, failover] }),
@@ -68,6 +72,7 @@ export default defineConfig({
             "socket.io-client",
             "zod",
             "idb",
+            "fflate",
             "fast-check",
             "react",
             "react-dom",

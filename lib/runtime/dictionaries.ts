@@ -27,3 +27,12 @@ export const frameDictionary = dictionaryOf([
   '"flushed":{"epoch":1,"lsn":1},"flushedBy":"mumbai","appliedLsn":',
   '}]},"t":{"vc":{},"row":[],"hlc":{"l":1,"c":0}}}',
 ]);
+
+export const traceDictionary = dictionaryOf([
+  '"kind":"persist","kind":"send","kind":"recv","from":"","to":"","msg":"ack","size":1},"kind":"apply","stream":"',
+  '"kind":"invoke","id":"","session":"","f":"increment","key":"votes","arg":1},{"site":"',
+  '"kind":"append","op":"","key":"votes","position":{"epoch":1,"lsn":1},"shadow":{"mumbai":1},',
+  '"f":"increment","arg":1,"epoch":1,"over":"","shows":"',
+  '"kind":"ok","id":"","value":1,"version":"","servedBy":"mumbai","epoch":1}],["',
+  '[[{"site":"","e":1,"vc":{},"atMs":1,"errMs":1,"wallMs":1,"hlc":[1,0],"kind":"applied","writes":[["',
+]);

@@ -1,9 +1,12 @@
+import { deflateSync } from "fflate";
 import type { Arrival } from "../history/outcomes";
 import { summaryOf } from "../history/summaries/summarise";
+import { encodeBase64 } from "../kernel/base64";
 import { jsonBytes } from "../kernel/json";
 import { limits } from "../protocol/limits";
 import type { TraceEvent } from "../protocol/trace";
 import type { TraceLine } from "../protocol/trace-summary";
+import { traceDictionary } from "./dictionaries";
 
 /** An event and its encoded vector clock. */
 export type RecordedEvent = { readonly event: TraceEvent; readonly row: string };
@@ -33,6 +36,12 @@ export function packBatch(
     else return { lines: [oversizeNote(next.event, size)], rows: [next.row], events: 1 };
   }
   return batch;
+}
+
+/** A batch as a tab uploads it. Base64, because Socket.IO would send bytes as a second message. */
+export function deflateBatch(lines: readonly TraceLine[], rows: readonly string[]): string {
+  const plain = new TextEncoder().encode(JSON.stringify([lines, rows]));
+  return encodeBase64(deflateSync(plain, { level: 3, mem: 0, dictionary: traceDictionary }));
 }
 
 function leadingApplies(

@@ -8,15 +8,23 @@ import type { Pod } from "../pod/pod";
 import type { PodTrace } from "../pod/pod-trace";
 import { createTokenBucket } from "../rate-limits";
 import type { Guard } from "./guard";
+import { inflateBatch } from "./inflate-batch";
 
 const traceBatchSchema = z.array(traceLineSchema).max(500);
-const traceMessage = z.compile(
+const plainMessage = z.compile(
   z.union([
     z.tuple([podIdSchema, traceBatchSchema, z.array(rowTextSchema).optional()]),
     // First-release tabs never changed pod, so they omit it.
     z.tuple([traceBatchSchema]).transform(([events]) => [null, events, undefined] as const),
   ]),
 );
+/** Tabs deflate their batches. Bots and the tabs of earlier releases do not. */
+const traceMessage = z.preprocess((args: readonly unknown[]) => {
+  const [pod, text] = args;
+  if (args.length !== 2 || typeof text !== "string") return args;
+  const batch = inflateBatch(text);
+  return Array.isArray(batch) ? [pod, batch[0], batch[1]] : null;
+}, plainMessage);
 /** How far a timestamp may lie outside the pod's lifetime, since clock offsets are estimates. */
 const clockErrorMs = 10_000;
 

@@ -9,7 +9,7 @@ import { limits } from "../limits";
 import { type Operation, type Outcome, operationSchema } from "../operation";
 import { type SessionToken, sessionTokenSchema } from "../session-token";
 import type { TraceEvent } from "../trace";
-import type { TraceLine, TraceReply } from "../trace-summary";
+import type { TraceReply } from "../trace-summary";
 import type { ApiError } from "./api-error";
 import type { Decision } from "./hand-step";
 import type { HandStep, MergeAttempt } from "./lesson";
@@ -195,13 +195,8 @@ export type LabClientEvents = {
   clock: (answer: (wallMs: number) => void) => void;
   signal: (signal: SignalTo) => void;
   report: (report: SeatReport) => void;
-  /** Uploads this site's trace events, each with its vector clock row. A closed pod accepts none. */
-  trace: (
-    pod: PodId,
-    lines: readonly TraceLine[],
-    rows: readonly string[],
-    stored: (reply: TraceReply) => void,
-  ) => void;
+  /** Uploads this site's trace events and their vector clock rows (`deflateBatch`). A closed pod accepts none. */
+  trace: (pod: PodId, batch: string, stored: (reply: TraceReply) => void) => void;
   /** The same for an act that ended while this seat was away. */
   "late-trace": LabClientEvents["trace"];
   /** Sent after the last `late-trace`: corrects that act's result. `act` is null if the student saved nothing in it. */

@@ -43,7 +43,8 @@ import { limits } from "../../protocol/limits";
 import { type Outcome, outcomeSchema, unserved } from "../../protocol/operation";
 import type { TraceEvent } from "../../protocol/trace";
 import { faultEventSchema } from "../../protocol/trace-stamp";
-import type { Batch } from "../../runtime/trace-batch";
+import type { TraceLine, TraceReply } from "../../protocol/trace-summary";
+import { type Batch, deflateBatch } from "../../runtime/trace-batch";
 import { isRetryableApiError } from "../disk/claim";
 import { openManager, openPlane, refusalOf, withValidated } from "./plane";
 
@@ -104,7 +105,12 @@ export type Connection = {
   readonly reportPage: LabClientEvents["page"];
   /** The control socket's id, which changes on reconnection. Null while disconnected. */
   readonly line: () => string | null;
-  readonly trace: LabClientEvents["trace"];
+  readonly trace: (
+    pod: PodId,
+    lines: readonly TraceLine[],
+    rows: readonly string[],
+    stored: (reply: TraceReply) => void,
+  ) => void;
   /** The number of this site's last trace event that the server has stored. */
   readonly fetchLastStoredEvent: (pod: PodId) => Promise<number | null>;
   /** Uploads events of a finished act; resolves to the last number that the server has. */
@@ -234,11 +240,14 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     report: (report) => void (control.connected && control.emit("report", report)),
     reportPage: (copy) => void (control.connected && control.emit("page", copy)),
     line: () => control.id ?? null,
-    trace: (...batch) => void (control.connected && control.emit("trace", ...batch)),
+    trace: (pod, lines, rows, stored) =>
+      void (control.connected && control.emit("trace", pod, deflateBatch(lines, rows), stored)),
     fetchLastStoredEvent: (pod) =>
-      call(z.int().check(z.gte(0)), (answer) => control.emit("trace", pod, [], [], answer)),
+      call(z.int().check(z.gte(0)), (answer) => control.emit("trace", pod, deflateBatch([], []), answer)),
     lateTrace: (pod, batch) =>
-      call(z.int(), (answer) => control.emit("late-trace", pod, batch.lines, batch.rows, answer)),
+      call(z.int(), (answer) =>
+        control.emit("late-trace", pod, deflateBatch(batch.lines, batch.rows), answer),
+      ),
     missedAct: (pod) => call(missedReplySchema, (answer) => control.emit("missed-act", pod, answer)),
     assist: (verb) => void (control.connected && control.emit("assist", verb)),
     decide: (request, choice) =>

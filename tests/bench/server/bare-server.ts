@@ -4,6 +4,7 @@ import { monitorEventLoopDelay } from "node:perf_hooks";
 import { Server, type Socket } from "socket.io";
 import { relayParser } from "../../../lib/net/relay-parser";
 import { planes, type RelayedFrame, socketPath } from "../../../lib/protocol/lab/wire";
+import { inflateBatch } from "../../../server/gateway/inflate-batch";
 
 // Baseline Socket.IO server without application logic. It answers the same messages as the lab server, relays frames
 // and broadcasts updates at the given rate and size. It runs in its own process to isolate its CPU time.
@@ -43,7 +44,10 @@ control.on("connection", (socket: Socket) => {
   labs.add(code);
   void socket.join(code);
   socket.on("report", () => undefined);
-  socket.on("trace", (_pod, events, _rows, answer) => answer(events.at(-1)?.e ?? 0));
+  socket.on("trace", (_pod, batch, answer) => {
+    const [events] = inflateBatch(batch) as [{ e: number }[]];
+    answer(events.at(-1)?.e ?? 0);
+  });
 });
 io.of(planes.edge);
 io.of(planes.relay).on("connection", (socket) => {

@@ -8,6 +8,7 @@ import { planes, type RelayedFrame } from "../../../lib/protocol/lab/wire";
 import type { Outcome } from "../../../lib/protocol/operation";
 import { origin as beginning } from "../../../lib/protocol/position";
 import type { View } from "../../../lib/protocol/view";
+import { deflateBatch } from "../../../lib/runtime/trace-batch";
 import { createReporter, reportEveryMs } from "../../../lib/site/report";
 import { whyRelayed } from "../../../server/pod/pod";
 import { createFakeReplication, type FakeReplication, messageSizes, writeEveryMs } from "./fake-replication";
@@ -108,8 +109,8 @@ export async function openTab(
     }
   }
 
-  function ship(...batch: readonly unknown[]): void {
-    send(`42${planes.control},1${JSON.stringify(["trace", "pod-1", ...batch])}`);
+  function ship(...batch: Parameters<typeof deflateBatch>): void {
+    send(`42${planes.control},1${JSON.stringify(["trace", "pod-1", deflateBatch(...batch)])}`);
   }
 
   /** The first acknowledgement gives the event number at which the trace resumes. */

@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { randomStream } from "@/lib/kernel/random";
+import { siteMessageSchema } from "@/lib/protocol/site/message";
 import { byteCodec, type Envelope } from "@/lib/runtime/codec";
 import { decompress } from "@/lib/runtime/compression";
 import { cities } from "@/lib/scenario/cities";
@@ -24,11 +26,45 @@ test("a long version vector travels without its cities' names, and arrives whole
   expect(decode(textOf(sent))).toEqual({ ok: true, value: sent });
 });
 
+test("any mix of incarnations, repeated cities and other names arrives whole", () => {
+  const random = randomStream(1, "streams");
+  const suffixes = ["", "", "#3", "#3", "#12", "#03", "#", "#3#4", "#1,2", "-east"];
+  const stream = () => `${cities[random.below(cities.length)]?.id}${suffixes[random.below(suffixes.length)]}`;
+  for (let run = 0; run < 200; run += 1) {
+    const sent = digestOf(Object.fromEntries(Array.from({ length: 30 }, () => [stream(), random.below(20)])));
+    expect(decode(textOf(sent))).toEqual({ ok: true, value: sent });
+  }
+});
+
+test("a quorum write's vectors travel by position too", () => {
+  const shadow = countsOf(40);
+  const version = {
+    key: "k",
+    opId: "lima.a:1",
+    op: null,
+    stamp: 1,
+    site: "lima",
+    stream: "lima",
+    shadow,
+    context: shadow,
+  };
+  const m = siteMessageSchema.parse({
+    type: "quorum-write",
+    generation: 0,
+    request: 1,
+    owed: null,
+    versions: [version],
+  });
+  const sent = { ...digestOf({}), m };
+  expect(textOf(sent)).not.toContain("tokyo");
+  expect(decode(textOf(sent))).toEqual({ ok: true, value: sent });
+});
+
 test("a small pod's vectors keep their names", () => {
   expect(JSON.parse(textOf(digestOf(countsOf(12))))).toEqual(digestOf(countsOf(12)));
 });
 
-test.each(['["1,x",{}]', '["1,-2",{}]', '["1"]', '["1",{"__proto__":1}]'])(
+test.each(['["1,x",{}]', '["1,-2",{}]', '["#3",{}]', '["1#x",{}]', '["1"]', '["1",{"__proto__":1}]'])(
   "the row %s is malformed",
   (row) => {
     const text = textOf(digestOf({})).replace('"seen":{}', `"seen":${row}`);
