@@ -19,16 +19,18 @@ function createQueue(kbitPerSec: () => number) {
     const now = performance.now();
     const size = 8 * (bytes + headerBytes);
     const dueAt = Math.max(now, packets.at(-1)?.dueAt ?? 0) + size / kbitPerSec();
-    if (Number.isFinite(kbitPerSec())) {
-      bits += size;
-      waitsMs.push(dueAt - now);
-    }
+    bits += size;
+    waitsMs.push(dueAt - now);
     if (packets.push({ dueAt, deliver }) === 1) deliverDue();
   }
 
   return {
     /** What has entered the queue since the limit was set. */
     usage: () => ({ bits, waitsMs }),
+    reset(): void {
+      bits = 0;
+      waitsMs.length = 0;
+    },
     carry(from: Socket, to: Socket): void {
       from.on("data", (chunk) => {
         for (let at = 0; at < chunk.length; at += payloadBytes) {
@@ -45,6 +47,7 @@ function createQueue(kbitPerSec: () => number) {
 /** A TCP proxy to a local port that stands for a weak Wi-Fi link. It reads at once, so no sender sees its queues. */
 export async function startSlowProxy(port: number) {
   let rate = Number.POSITIVE_INFINITY;
+  let limitedAt = 0;
   const up = createQueue(() => rate);
   const down = createQueue(() => rate);
   const sockets: Socket[] = [];
@@ -59,8 +62,13 @@ export async function startSlowProxy(port: number) {
     origin: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`,
     up: up.usage,
     down: down.usage,
+    limitedForMs: () => performance.now() - limitedAt,
+    /** Also restarts the counts. */
     limit(kbitPerSec: number): void {
       rate = kbitPerSec;
+      limitedAt = performance.now();
+      up.reset();
+      down.reset();
     },
     close(): void {
       for (const socket of sockets) socket.destroy();

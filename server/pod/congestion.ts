@@ -16,19 +16,22 @@ const tickMs = 50;
 const slowTicks = 6;
 const pauseMs = 1_000;
 /** An outage of any length delays one ping, and the burst after a heal one or two. */
-const slowPings = 4;
+const slowPings = 3;
 const recentPings = 6;
-/** A locked phone's radio may go on answering, slowly, so a ping counts only this soon after a visible page's heartbeat. */
-const awakeMs = 3_000;
 
 export function createCongestion(timing: Timing): Congestion {
-  const awakeUntil = new Map<SiteId, number>();
+  /** Whether each site's latest ping was late, until that is counted. */
+  const latest = new Map<SiteId, boolean>();
   const recent = new Map<SiteId, readonly boolean[]>();
   const slow = new Set<SiteId>();
 
-  function record(site: SiteId, isLate: boolean): void {
-    const isAwake = timing.now() < (awakeUntil.get(site) ?? 0);
-    const pings = [...(recent.get(site) ?? []), isLate && isAwake].slice(-recentPings);
+  /** A locked phone's radio may go on answering, slowly, so a ping counts only with a heartbeat from a visible page. */
+  function recordHeartbeat(site: SiteId, isHidden: boolean): void {
+    const isLate = latest.get(site);
+    latest.delete(site);
+    if (isHidden) recent.delete(site);
+    if (isHidden || isLate === undefined) return;
+    const pings = [...(recent.get(site) ?? []), isLate].slice(-recentPings);
     recent.set(site, pings);
     if (pings.filter(Boolean).length >= slowPings) slow.add(site);
   }
@@ -50,7 +53,7 @@ export function createCongestion(timing: Timing): Congestion {
         ping(() => {
           if (!isWatching) return;
           cancel();
-          record(site, ticks >= slowTicks);
+          latest.set(site, ticks >= slowTicks);
           cancel = timing.after(pauseMs, measure);
         });
       }
@@ -60,7 +63,7 @@ export function createCongestion(timing: Timing): Congestion {
         cancel();
       };
     },
-    recordHeartbeat: (site, isHidden) => void awakeUntil.set(site, isHidden ? 0 : timing.now() + awakeMs),
+    recordHeartbeat,
     slowSites: () => [...slow],
   };
 }

@@ -46,10 +46,9 @@ async function openRoom(browser: Browser, kbitPerSec: number, cleanUps: (() => u
   await command(server, lab, { do: "addBots", count: bots });
   await expect.poll(() => snapshot().cities.filter(({ isHere }) => isHere).length, patience).toBe(bots + 1);
   proxy.limit(kbitPerSec);
-  const limitedAt = performance.now();
   const next = () => command(server, lab, { do: "next" });
   await next();
-  return { browser, kbitPerSec, limitedAt, lab, proxy, snapshot, next };
+  return { browser, kbitPerSec, lab, proxy, snapshot, next };
 }
 
 async function inRoom(kbitPerSec: number, work: (room: Room) => Promise<void>): Promise<void> {
@@ -68,13 +67,13 @@ async function startVoting({ snapshot, next }: Room, sites: number): Promise<voi
   await next();
 }
 
-function report({ snapshot, proxy, kbitPerSec, limitedAt }: Room, period: string): void {
+function report({ snapshot, proxy, kbitPerSec }: Room, period: string): void {
   const { pods, teacher, cities } = snapshot();
   const { view, figures } = must(pods[0], "the act's pod");
   const queues = (["up", "down"] as const).map((direction) => {
     const { bits, waitsMs } = proxy[direction]();
     const [median, longest] = [0.5, 1].map((q) => round(quantile(waitsMs, q), 0));
-    return `${direction} ${round(bits / (performance.now() - limitedAt), 0)} kbit/s, queue median ${median} ms, longest ${longest} ms`;
+    return `${direction} ${round(bits / proxy.limitedForMs(), 0)} kbit/s, queue median ${median} ms, longest ${longest} ms`;
   });
   const isKept = view.epoch === 1 && cities.some(({ site, isBot }) => site === view.primary && !isBot);
   emit({
@@ -113,6 +112,7 @@ export function benchFewerSites(): Promise<void> {
     await offer.click();
     await offer.waitFor({ state: "hidden" });
     await teacher.close();
+    room.proxy.limit(room.kbitPerSec);
     await playAct(room, 5);
   });
 }

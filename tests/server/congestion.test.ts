@@ -20,6 +20,8 @@ function slowSitesUnder({ roundTripMs, page = "visible", turnMs = 0 }: Condition
     every({ now, after }, 1_000, () => congestion.recordHeartbeat(site, page === "hidden"));
   congestion.watch(site, (onPong) => after(roundTripMs(now()) + 2 * turnMs, onPong));
   advance(60_000);
+  // The phone wakes up.
+  congestion.recordHeartbeat(site, false);
   return congestion.slowSites();
 }
 
