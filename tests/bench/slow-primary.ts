@@ -105,10 +105,10 @@ export function benchSlowPrimary(): Promise<void> {
 export function benchFewerSites(): Promise<void> {
   return inRoom(200, async (room) => {
     const teacher = await room.browser.newPage({ reducedMotion: "reduce" });
-    await teacher.goto(room.lab.consoleUrl);
+    await teacher.goto(room.lab.consoleUrl, patience);
     await startVoting(room, bots + 1);
     const offer = teacher.getByRole("button", { name: "Run again with 5 sites" });
-    await offer.waitFor().finally(() => report(room, "until the console warns"));
+    await offer.waitFor(patience).finally(() => report(room, "until the console warns"));
     await offer.click();
     await offer.waitFor({ state: "hidden" });
     await teacher.close();
