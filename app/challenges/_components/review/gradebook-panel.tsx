@@ -50,7 +50,8 @@ function GradebookForm({
   marks,
   total,
 }: Props & { readonly book: Gradebook; readonly fileName: string }) {
-  const [chosen, setChosen] = useState(book.assignments.length === 1 ? 0 : -1);
+  // Moodle's worksheet belongs to one assignment. Canvas's only usable column may be some other homework.
+  const [chosen, setChosen] = useState(book.platform === "Moodle" ? 0 : -1);
   const [options, setOptions] = useState<FillOptions>({ matchesNames: false, replacesMarks: false });
   const assignment = book.assignments[chosen];
   const isDone = rows.every((row) => isMarked(row, marks));

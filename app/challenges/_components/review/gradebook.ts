@@ -56,7 +56,7 @@ export function readGradebook(text: string): Result<Gradebook, string> {
     return book.assignments.length > 0
       ? ok(book)
       : err(
-          `This file has no assignment with a maximum grade. Grade the assignment in points in ${book.platform}, and download the file again.`,
+          `No column has numeric grades and ${book.platform === "Canvas" ? "a number under “Points Possible”" : "one maximum grade"}. Grade the assignment in points, and add a fresh, unedited download.`,
         );
   }
   return err(
@@ -87,7 +87,7 @@ function readCanvas(table: Table, delimiter: string): Gradebook | null {
   const students = table.map((row, line) => ({
     line,
     name: row.slice(0, id).join(", "),
-    platformId: row[id]?.trim() ?? "",
+    platformId: row[id]?.trim().replace(/\.0$/, "") ?? "",
     identifiers: row.slice(id + 1, section),
   }));
   return {
