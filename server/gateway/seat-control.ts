@@ -111,7 +111,10 @@ const triedMessage = z.tuple([z.object({ act: z.string().max(64), tried: mergeAt
 function serveClass(lab: Lab, { seatId, site, number }: SeatState, guard: Guard): void {
   for (const type of ["answer", "pick"] as const)
     guard.on(type, voteMessage, async ([vote], ack) => {
-      const isAccepted = (await lab.conductor?.vote({ type, seat: seatId, ...vote })) ?? false;
+      const isAccepted =
+        lab.conductor !== null && (await lab.conductor.vote({ type, seat: seatId, ...vote }));
+      // Without an answer, the phone sends its vote again.
+      if (isAccepted === null) return;
       if (isAccepted) lab.seating.sendFeedback(seatId);
       ack(isAccepted);
     });

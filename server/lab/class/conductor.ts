@@ -43,8 +43,8 @@ export type Conductor = {
    * nothing, if it could not be stored.
    */
   readonly run: (command: TeacherCommand) => Promise<string | null>;
-  /** Returns whether the vote counts. */
-  readonly vote: (event: LessonEventOf<"answer" | "pick">) => Promise<boolean>;
+  /** Resolves to true once the vote is stored, to false if it does not count, and to null if the store failed. */
+  readonly vote: (event: LessonEventOf<"answer" | "pick">) => Promise<boolean | null>;
   /** Records a seat's merge function attempt. Returns whether it was accepted. */
   readonly tried: (seat: SeatId, act: string, tried: MergeAttempt) => Promise<boolean>;
   /** A student asks the lab to carry out the present `byHand` step for their site. */
@@ -299,10 +299,15 @@ export function createConductor(options: ConductorOptions): Conductor {
       return inTurn(() => runCommand(command));
     },
     vote: (event) =>
-      inTurn(() => {
+      inTurn<boolean | null>(() => {
         const { lesson, lessonState } = classState();
         void dispatch(event);
-        return !isClosed && recordVote(lesson, lessonState, event).ok;
+        if (isClosed || !recordVote(lesson, lessonState, event).ok) return false;
+        // A repeated vote adds no event, but its original may not be stored yet.
+        return log.commit().then(
+          () => true,
+          () => null,
+        );
       }),
     tried: async (seat, act, tried) =>
       (await dispatchIn(act, { type: "tried", seat, act, tried })) &&

@@ -17,7 +17,6 @@ export type Ballot = {
   readonly seat: string;
   readonly poll: string;
   readonly pod: string;
-  readonly atMs: number;
   readonly index: number;
   isAccepted: boolean | null;
 };

@@ -2,12 +2,12 @@
 import { isDeepStrictEqual } from "node:util";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
-import type { Ballot, Ledger } from "./ledger";
+import type { Ballot } from "./ledger";
 
 /** Every confirmed vote counts once, and no vote from another poll does. */
 export function checkCounts(
   { lesson, teacher, pods }: LabSnapshot,
-  { ballots, serverFaults }: Ledger,
+  ballots: readonly Ballot[],
 ): string | null {
   const { id, poll } = lesson?.act ?? {};
   if (poll === undefined || teacher === null) return null;
@@ -20,11 +20,8 @@ export function checkCounts(
   // Running an act again may clear its votes.
   const current = cast.filter(({ pod }) => pod === pods[0]?.id);
   const latest = [...new Map(current.map((each) => [each.seat, each])).values()];
-  // The server confirms a vote before it is stored, so a crash can lose the latest.
-  const isSafe = ({ atMs, isAccepted }: Ballot) =>
-    isAccepted && !serverFaults.some(({ fromMs, toMs }) => atMs > fromMs - 1000 && atMs < toMs + 1000);
   for (const [index, count] of counts.entries()) {
-    const least = latest.filter((each) => each.index === index && isSafe(each)).length;
+    const least = latest.filter((each) => each.index === index && each.isAccepted).length;
     // A first vote stands until its student votes again.
     const standing = poll.kind === "revote" ? (firstVote?.[index] ?? 0) : 0;
     const most = standing + new Set(cast.filter((each) => each.index === index).map(({ seat }) => seat)).size;

@@ -158,7 +158,7 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
   function checkScreen(): void {
     const problems = [
       ["pages-agree", checkPages(snapshot, report())],
-      ["votes-count", checkCounts(snapshot, ledger)],
+      ["votes-count", checkCounts(snapshot, ledger.ballots)],
       ["votes-are-secret", checkSecrecy(snapshot)],
       ["attempts-stay", checkAttempts(snapshot, report())],
     ] as const;

@@ -223,13 +223,13 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
 }
 
 function vote(
-  { phone, ledger, time }: StudentOptions,
+  { phone, ledger }: StudentOptions,
   act: string,
   pod: string,
   { id, kind }: Poll,
   index: number,
 ): void {
-  const ballot: Ballot = { seat: phone.name, poll: id, pod, atMs: time.now(), index, isAccepted: null };
+  const ballot: Ballot = { seat: phone.name, poll: id, pod, index, isAccepted: null };
   ledger.ballots.push(ballot);
   ledger.tell(`${phone.name}: votes for ${index} in the ${kind}`);
   phone
