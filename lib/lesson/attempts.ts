@@ -1,20 +1,46 @@
 /** The options that a class has tried, and the one that it runs next. */
 
-import type { Attempt } from "../protocol/lab/poll";
+import { classResultOf } from "../history/act/class-result";
+import { must } from "../kernel/assert";
+import type { ActResult } from "../protocol/lab/lesson";
+import type { Attempt, Judged } from "../protocol/lab/poll";
 import type { TeacherSnapshot } from "../protocol/lab/teacher";
 import { hasPassed } from "./choice";
 import { countsIn, type Polled } from "./polls";
 import { runsOf } from "./runs";
 import type { Act } from "./schema";
-import type { LessonState } from "./state";
+import type { ActRun, LessonState } from "./state";
 
 /** Oldest first. A run whose system the teacher switched says nothing about its option. */
+export function attemptedRuns(state: LessonState, index: number): readonly ActRun[] {
+  return runsOf(state).filter(
+    (run) =>
+      run.index === index &&
+      run.option !== undefined &&
+      run.result?.requirements !== undefined &&
+      !run.result.system,
+  );
+}
+
 export function attemptsAt(state: LessonState, act: Act, index: number): Attempt[] {
-  return runsOf(state).flatMap((run) => {
-    const { requirements, system } = run.result ?? {};
-    if (run.index !== index || run.option === undefined || requirements === undefined || system) return [];
+  return attemptedRuns(state, index).map((run) => {
+    const requirements = withLossCounts(act, must(run.result, "an attempt's result"));
     const votes = countsIn({ state, act, run }, "choice");
-    return { option: run.option, passed: hasPassed(requirements), requirements, votes };
+    return {
+      option: must(run.option, "an attempt's option"),
+      passed: hasPassed(requirements),
+      requirements,
+      votes,
+    };
+  });
+}
+
+/** Where no loss is allowed, the number says more than the share. Any other limit is itself a share. */
+function withLossCounts({ choice, task }: Act, result: ActResult): Judged {
+  return (result.requirements ?? []).map((judged, i) => {
+    const { metric, atMost } = choice?.requirements[i] ?? {};
+    if (metric !== "lostShare" || atMost !== 0) return judged;
+    return { ...judged, count: classResultOf({ result, does: task.do, asks: metric }).lostWrites };
   });
 }
 

@@ -175,9 +175,7 @@ function pollRepairs(
     }
     case "why":
       return [
-        answers.map((_, i) =>
-          typeof given === "string" && i === parent.right ? given : (items[i] ?? missing),
-        ),
+        answers.map((_, i) => (typeof given === "string" && i === parent.right ? given : (items[i] ?? ""))),
       ];
     case "order":
       // Counted from 1.

@@ -151,7 +151,11 @@ export type Prediction = z.infer<typeof predictSchema>;
 
 /** A question that applies the act's idea to a new case. `why` explains each answer, including the right one. */
 const checkSchema = z
-  .strictObject({ ...questionFields, right: z.int().check(z.gte(0)), why: z.array(text) })
+  .strictObject({
+    ...questionFields,
+    right: z.int().check(z.gte(0)),
+    why: z.array(z.string().check(z.maxLength(300))),
+  })
   .check(
     listsEachAnswer,
     z.refine(({ answers, right }) => right < answers.length, {

@@ -102,7 +102,7 @@ function scriptOutsideActs({ opening }: Lesson, { slide, isOver }: LessonState):
   if (slide === "opening" && opening !== undefined) return opening;
   if (slide === "recap") return "Here is today’s question again. What did our experiments tell us about it?";
   return isOver
-    ? "That is all for today. You can open the report from your phone."
+    ? `${opening === undefined ? "That is all for today" : "Here is what we measured"}. You can open the report from your phone.`
     : "Open the address on the projector. Your phone becomes a city.";
 }
 
@@ -110,7 +110,9 @@ function slideScript({ state: { slide }, act: { terms = [], check } }: Polled): 
   if (slide === "terms")
     return `First, ${terms.length === 1 ? "a term" : "two terms"} that we will need: ${terms.map(({ term }) => `“${term}”`).join(" and ")}.`;
   if (slide === "check") return "Here is the same idea in a new case. Answer on your own.";
-  return slide === "answer" ? check?.why[check.right] : undefined;
+  return slide === "answer"
+    ? check?.why[check.right] || "Who can explain why this answer is right?"
+    : undefined;
 }
 
 function scriptWhileVoting(polled: Polled): string {
@@ -129,13 +131,14 @@ function teacherScript(polled: Polled): string {
   if (run.step === "predict") return scriptWhileVoting(polled);
   if (run.step !== "explain") return scriptWhilePlaying(act, run);
   const { result, showsTakeaway } = run;
-  if (showsTakeaway && act.takeaway !== undefined) return act.takeaway.text;
+  // The explanation of a choice gives its solution away, so after a failure it waits until the class moves on.
+  const passed = hasPassed(result?.requirements ?? []);
+  if (showsTakeaway && act.takeaway !== undefined)
+    return passed === false ? act.say.explain : act.takeaway.text;
   if (result === null && run.isPlayed)
     return "The sites are reporting what happened. The result is on its way.";
   if (result?.inconclusive !== undefined)
     return "This run cannot tell us who was right. Shall we run it again?";
-  // The explanation of a choice gives its solution away.
-  const passed = hasPassed(result?.requirements ?? []);
   if (passed === null) return "This run did not measure every requirement. Shall we run it again?";
   if (!passed)
     return `That choice does not meet our requirements. Why not?${shouldChooseAgain(polled) ? " Talk it over, and we will choose again." : ""}`;

@@ -15,7 +15,7 @@ const attempt = (option: number, lostShare: number, downMs: number): Attempt => 
   passed: lostShare === 0,
   votes: [5, 3, 5, 1],
   requirements: [
-    { value: lostShare, passed: lostShare === 0 },
+    { value: lostShare, count: Math.round(100 * lostShare), passed: lostShare === 0 },
     { value: downMs, passed: true },
   ],
 });
@@ -34,6 +34,16 @@ const election = {
     options: ["Asynchronous replicas", "Raft", "Active-active with a CRDT", "Synchronous replicas"],
   },
 } satisfies Partial<ActSnapshot>;
+
+/** A choice with the most requirements, worded like its options, each of which has failed. */
+export function choiceWith(ask: string, options: string[]): Pick<ActSnapshot, "choice" | "attempts"> {
+  const metrics = ["lostShare", "staleShare", "refusedShare"] as const;
+  const requirements = metrics.map(() => ({ value: 0.25, passed: false }));
+  return {
+    choice: { ask, options, requirements: metrics.map((metric, i) => ({ metric, text: options[i] ?? "" })) },
+    attempts: options.map((_, option) => ({ option, passed: false, votes: [], requirements })),
+  };
+}
 
 const question = { ask: "Will every saved vote survive?", answers: ["Yes", "No"], order: [1, 0], soon: null };
 const discussed = { firstVote: [6, 8], expected: [11, 3], result: aResult({ truth: 0, downMs: 4700 }) };

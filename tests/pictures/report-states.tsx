@@ -192,7 +192,12 @@ const polls: Readonly<Record<string, Partial<ClassReport["acts"][number]>>> = {
       options: ["Asynchronous", "Raft", "Synchronous"],
     },
     attempts: [
-      { option: 0, passed: false, requirements: [{ value: 0.03, passed: false }], votes: [9, 2, 3] },
+      {
+        option: 0,
+        passed: false,
+        requirements: [{ value: 0.03, count: 3, passed: false }],
+        votes: [9, 2, 3],
+      },
       { option: 2, passed: true, requirements: [{ value: 0, passed: true }], votes: [0, 0, 0] },
     ],
   },

@@ -340,7 +340,14 @@ export const seatStates: readonly PageState[] = [
   lostInMerge("to-the-other-side"),
   lostInMerge("before-the-crdt-act", { withholdsCrdt: true }),
   lostSeat("to-a-rule", { kind: "rule", by: site("lima"), rule: "app" }),
-  lostSeat("with-the-disk", { kind: "disk-lost", site: site("mumbai") }),
+  seatState(
+    "lost-with-the-disk",
+    siteSeat("tokyo", healthy, {
+      act: act(),
+      engine: { merges: { crdt: {} } },
+      lost: [lost(0, { kind: "disk-lost", site: site("mumbai") })],
+    }),
+  ),
   healedState("booked-twice", "lima", {
     act: act({ task: book, step: "explain" }),
     ops: [op(1, { f: "cas", key: "seat-12", from: null, to: "lima" }, "mumbai")],

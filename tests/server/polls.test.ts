@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
+import { classReportSchema } from "@/lib/protocol/lab/class-report";
 import type { PrivateSeatState } from "@/lib/protocol/lab/seat";
 import { runCommand } from "@/server/lab/commands";
 import { inRoom } from "../soak/class/room";
@@ -12,8 +13,7 @@ import { resultOf } from "./in-act";
 import { createMemoryStore } from "./memory-store";
 
 /** Three pages without engines and a console, on real sockets. The first page votes. */
-async function openClass() {
-  const store = createMemoryStore();
+async function openClass(store = createMemoryStore()) {
   let server = await startServer({ store });
   const lab = await createLab(server, { lesson: polledLesson });
   const claims = await Promise.all([1, 2, 3].map(() => claimSeat(server, lab.code)));
@@ -107,6 +107,21 @@ test("[L56] each poll survives a restart, and refuses a vote that was meant for 
   expect(await room.own()).toEqual({ answer: null, votes: { check: 1 }, lost: [] });
 });
 
+test("[L56] a vote, even a repeated one, is confirmed only once it is stored", async () => {
+  const store = createMemoryStore();
+  let disk = Promise.resolve();
+  let release = () => {};
+  const room = await openClass({ ...store, append: (...args) => disk.then(() => store.append(...args)) });
+  await room.press({ do: "next" });
+  disk = new Promise((resolve) => {
+    release = resolve;
+  });
+  const votes = [room.vote("pick", 1), room.vote("pick", 1)];
+  const first = await Promise.race([...votes, room.own().then(() => "a later request")]);
+  release();
+  expect([first, ...(await Promise.all(votes))]).toEqual(["a later request", true, true]);
+});
+
 test("[L51] switching the system overrules the vote", async () => {
   const room = await openClass();
   await room.press({ do: "next" });
@@ -130,6 +145,10 @@ test("[L52] [L55] the report keeps measured attempts during the next one, and wi
       await resultOf(room);
       await room.press({ do: "back" });
       expect(room.report().acts[0]?.attempts).toMatchObject([{ option: 0, passed: false }]);
+      const {
+        acts: [failed],
+        cities,
+      } = room.report();
       await room.press({ do: "next" });
       await resultOf(room);
       await send({ do: "check" });
@@ -142,6 +161,17 @@ test("[L52] [L55] the report keeps measured attempts during the next one, and wi
           { option: 1, passed: true, requirements: [{ value: 0 }, { passed: true }] },
         ],
       });
+      const report = classReportSchema.parse(room.report());
+      expect(report.earlierAttempts).toMatchObject([
+        { id: "pick/1", result: failed?.result, expected: failed?.expected },
+      ]);
+      expect(report.earlierAttempts?.[0]?.check).toBeUndefined();
+      expect(report.cities.map(({ deeds }) => deeds[1])).toEqual(
+        cities.map(({ deeds }) => ({ ...deeds[0], act: "pick/1" })),
+      );
+      expect(failed?.attempts?.[0]?.requirements[0]?.count).toBe(
+        cities.reduce((sum, { deeds }) => sum + (deeds[0]?.own?.lost ?? 0), 0),
+      );
     },
   );
   expect(violations).toEqual([]);

@@ -93,7 +93,7 @@ function Verdict({
       <span role="img" aria-label={judged.passed ? "Passed:" : "Failed:"}>
         {judged.passed ? "✓" : "✗"}
       </span>{" "}
-      {formatMeasure(metric, judged.value)}
+      {formatMeasure(metric, judged.value, judged.count)}
     </td>
   );
 }
@@ -107,9 +107,9 @@ const outcomes: Partial<Record<MeasureName, string>> = {
   rejectedShare: "rejected",
 };
 
-function formatMeasure(metric: MeasureName, value: number): string {
+function formatMeasure(metric: MeasureName, value: number, count?: number): string {
   if (metric === "downMs" && value < minDowntimeMs) return "never down";
   if (metric.endsWith("Ms")) return formatDuration(value);
   const amount = metric.endsWith("Share") || metric === "peakLoad" ? formatShare(value) : value;
-  return [value === 0 ? "none" : amount, outcomes[metric]].join(" ").trim();
+  return [value === 0 ? "none" : count || amount, outcomes[metric]].join(" ").trim();
 }

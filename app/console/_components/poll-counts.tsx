@@ -113,7 +113,7 @@ function Counts({
                   {note && <span className="font-normal text-muted"> ({note})</span>}
                 </span>
               </dt>
-              <dd className="flex min-w-17 shrink-0 items-center gap-2 font-semibold whitespace-nowrap">
+              <dd className="flex min-w-17 shrink-0 items-center justify-end gap-2 font-semibold whitespace-nowrap">
                 <span
                   aria-hidden="true"
                   className="h-3.5 rounded bg-outline"

@@ -3,6 +3,7 @@ import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { invitationAfter } from "@/app/_shared/results/attempts";
 import { namesOfClass, primaryTerm } from "@/app/_shared/site/names";
 import { AuthoredText, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import { listOf } from "@/lib/protocol/format";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { Answers, type Ballot } from "./answers";
@@ -70,6 +71,9 @@ function ballotOf(view: RunningSeat): Ballot | null {
       context: "Check your understanding.",
       hint: "You can change it until the answer is shown.",
     };
+  const tried = displayedAnswers({ answers: choice?.options ?? [] })
+    .filter(({ index }) => attempts?.some(({ option }) => option === index))
+    .map(({ letter }) => letter);
   if (choice && poll?.kind === "choice")
     return {
       question: { ask: choice.ask, answers: choice.options },
@@ -81,7 +85,7 @@ function ballotOf(view: RunningSeat): Ballot | null {
         </>
       ),
       invitation: invitationAfter(attempts),
-      hint: "You can change it until voting closes.",
+      hint: tried.length > 0 ? `Already tried: ${listOf(tried)}.` : "You can change it until voting closes.",
     };
   if (!question) return null;
   const first = displayedAnswers(question).find(({ index }) => index === votes?.first);

@@ -1,4 +1,3 @@
-import { missing } from "@/lib/lesson/lesson-repair";
 import type { Act } from "@/lib/lesson/schema";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import { questionControls, without } from "./answers";
@@ -6,7 +5,7 @@ import { type Control, maxTextChars, type Sentence } from "./phrase";
 
 type Check = NonNullable<Act["check"]>;
 
-const newCheck: Check = { ask: missing, answers: ["Yes", "No"], right: 0, why: [missing, missing] };
+const newCheck = { answers: ["Yes", "No"], right: 0, why: ["", ""] };
 
 /** The question after the takeaway. */
 export function checkSentence(act: Act): Sentence {
@@ -40,7 +39,7 @@ function controlsOf({ check: _, ...act }: Act, check: Check): readonly Control[]
         withCheck({
           ...question,
           right: removed !== undefined && removed < right ? right - 1 : right,
-          why: question.answers.map((_, i) => without(why, removed)[i] ?? missing),
+          why: question.answers.map((_, i) => without(why, removed)[i] ?? ""),
         }),
     }),
     {
@@ -58,6 +57,7 @@ function controlsOf({ check: _, ...act }: Act, check: Check): readonly Control[]
         label: `Why ${letter} is ${index === right ? "right" : "wrong"}`,
         value: why[index] ?? "",
         maxLength: maxTextChars,
+        mayBeEmpty: true,
         change: (text) => withCheck({ why: why.with(index, text) }),
       }),
     ),

@@ -74,6 +74,9 @@ export function TeacherPanel({
               Each of the four tabs is a real data centre, with its own engine and disk.
             </p>
           )}
+          {act?.poll && act.poll.kind !== "prediction" && lesson.slide !== "terms" && (
+            <p className="mt-1 text-base text-muted">This vote is yours: answer in any student’s tab.</p>
+          )}
           {isOver && (
             <p className="mt-2 flex flex-wrap gap-x-5 text-base font-city underline">
               {reportToken !== undefined && (

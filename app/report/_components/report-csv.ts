@@ -81,8 +81,9 @@ function pollCellsOf(act: ClassReport["acts"][number], acts: ClassReport["acts"]
   ];
 }
 
-/** The report as CSV: one row per act, then one per city and act. Background traffic has rows of its own. */
-export function csvOf({ acts, cities }: ClassReport): string {
+/** The report as CSV: a row per act and earlier attempt, then the same by city. Background traffic has rows of its own. */
+export function csvOf({ acts: latest, earlierAttempts = [], cities }: ClassReport): string {
+  const acts = [...latest, ...earlierAttempts];
   const hasLoad = acts.some(({ result }) => result?.load !== undefined);
   const rows = acts.filter(isPlayed).map((act) => {
     const { title, system, question, expected } = act;
@@ -93,7 +94,7 @@ export function csvOf({ acts, cities }: ClassReport): string {
     return [
       title,
       system,
-      question?.ask,
+      question?.ask ?? act.choice?.ask,
       topPredictionsOf(expected, answers).join(" / ") || null,
       truth === null ? null : answers[truth],
       truth === null ? null : expected?.[truth],

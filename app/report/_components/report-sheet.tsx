@@ -27,6 +27,11 @@ function headlineOf(acts: ClassReport["acts"], lost: number): readonly [string, 
     : [`We lost no ${unitOf(acts)}s.`, "We tried."];
 }
 
+/** Every act, preceded by its earlier attempts. */
+function runsIn({ acts, earlierAttempts = [] }: ClassReport): ReportAct[] {
+  return [...earlierAttempts, ...acts].filter(isPlayed).sort((a, b) => (a.number ?? 0) - (b.number ?? 0));
+}
+
 /** The noun for the class's writes: "vote" only if every act was a vote. */
 const unitOf = (acts: ClassReport["acts"]) => (acts.every(({ does }) => does === "vote") ? "vote" : "write");
 
@@ -47,7 +52,8 @@ export function ReportSheet({
   readonly actions: ReactNode;
 }) {
   const acts = report.acts.filter(isPlayed);
-  const counted = acts.map((act) => ({ ...act, result: classResultOf(act) }));
+  const runs = runsIn(report);
+  const counted = runs.map((act) => ({ ...act, result: classResultOf(act) }));
   const lost = counted.reduce((sum, { result }) => sum + result.lostWrites, 0);
   const nameOf = (id: string) => report.cities.find(({ site }) => site === id)?.city ?? id;
   const unit = unitOf(acts);
@@ -84,7 +90,7 @@ export function ReportSheet({
       )}
       {acts.length > 0 && (
         <ReportSection title="What most predicted, and what happened" aside="who was right">
-          <ActsTable acts={acts} nameOf={nameOf} />
+          <ActsTable acts={runs} nameOf={nameOf} />
         </ReportSection>
       )}
       {report.acts.some(({ attempts }) => attempts?.length) && (
@@ -122,7 +128,7 @@ export function ReportSheet({
           </ul>
         </ReportSection>
       )}
-      <UnderstandingSections acts={acts} />
+      <UnderstandingSections acts={runs} />
       {acts.length > 0 && (
         <ReportSection title="Challenges to try next">
           <SuggestedChallenges acts={acts} />
@@ -195,7 +201,7 @@ function OwnCitySummary({
   const tallies =
     city === undefined
       ? []
-      : cityWritesOf(city, report.acts).filter(({ countsBackground }) => !countsBackground);
+      : cityWritesOf(city, runsIn(report)).filter(({ countsBackground }) => !countsBackground);
   const saved = tallies.reduce((sum, tally) => sum + tally.saved, 0);
   const lost = tallies.reduce((sum, tally) => sum + tally.lost, 0);
   const undelivered = tallies.reduce((sum, tally) => sum + tally.undelivered, 0);

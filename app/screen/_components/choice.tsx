@@ -35,7 +35,7 @@ export function ChoiceResult({ lab, act, choice }: Props<PlayedAct>) {
   return (
     <Slide lab={lab} headline={accountOf(act, namesOfClass(lab)).headline}>
       <AttemptsTable choice={choice} attempts={act.attempts} className={`my-auto ${attemptsClass}`} />
-      <PredictionSummary lab={lab} act={act} />
+      {act.expected?.some(Boolean) && <PredictionSummary lab={lab} act={act} />}
       <Disruptions lab={lab} act={act} />
     </Slide>
   );

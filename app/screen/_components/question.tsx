@@ -99,7 +99,7 @@ function Answers({ question }: { readonly question: Asked }) {
           <b
             translate="no"
             className={cx(
-              "grid shrink-0 place-items-center border-6 font-strong",
+              "grid shrink-0 place-items-center border-[0.375rem] font-strong",
               isCompact ? "size-20 rounded-2xl text-[3rem]" : "size-25 rounded-3xl text-[3.75rem]",
               index === solution?.right ? "border-text bg-text text-canvas" : "border-current",
             )}

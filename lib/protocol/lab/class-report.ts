@@ -12,6 +12,16 @@ const writes = { saved: count, lost: count };
 /** A city's writes in one act. `own` excludes background traffic, and is absent in older reports. */
 const actWritesSchema = z.object({ act: z.string(), ...writes, own: z.optional(z.object(writes)) });
 
+const reportedActSchema = z.extend(actSnapshotSchema, {
+  /** Its place in the lesson, from 1, counting skipped acts. Absent in older reports. */
+  number: z.optional(count),
+  /** The students' task. */
+  does: actTaskSchema.shape.do,
+  question: z.nullable(z.object(askedFields)),
+  /** The check question, once it has been asked and is closed. */
+  check: z.optional(z.object({ ...askedFields, ...checkSolutionFields })),
+});
+
 /** `GET /api/labs/CODE/lesson-report`: the class's predictions and results, for all participants. */
 export const classReportSchema = z.object({
   code: labCodeSchema,
@@ -24,17 +34,9 @@ export const classReportSchema = z.object({
   students: count,
   bots: count,
   /** The acts played, in lesson order. */
-  acts: z.array(
-    z.extend(actSnapshotSchema, {
-      /** Its place in the lesson, from 1, counting skipped acts. Absent in older reports. */
-      number: z.optional(count),
-      /** The students' task. */
-      does: actTaskSchema.shape.do,
-      question: z.nullable(z.object(askedFields)),
-      /** The check question, once it has been asked and is closed. */
-      check: z.optional(z.object({ ...askedFields, ...checkSolutionFields })),
-    }),
-  ),
+  acts: z.array(reportedActSchema),
+  /** `acts` has the last run of a choice. These came before it, and their ids are `ACT/1`, `ACT/2` and so on. */
+  earlierAttempts: z.optional(z.array(reportedActSchema)),
   /** Merge exercises, with the number of students who attempted (`tried`) and solved each. `ask` is the prompt. */
   written: z.optional(
     z.array(
@@ -57,7 +59,7 @@ export const classReportSchema = z.object({
       isBot: z.boolean(),
       /** How many students shared the city. Absent if it had only one seat. */
       students: z.optional(count),
-      /** The city's writes in each act played. */
+      /** The city's writes in each act played, then in each earlier attempt. */
       deeds: z.array(actWritesSchema),
     }),
   ),

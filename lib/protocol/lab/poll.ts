@@ -50,8 +50,10 @@ export const checkSchema = z.object({
 /** Null if the requirement was not measured, or the run was inconclusive. */
 const passed = z.nullable(z.boolean());
 
-/** One entry for each of the choice's requirements, in their order. */
-export const judgedSchema = z.array(z.object({ value: z.nullable(z.number()), passed }));
+/** One entry for each of the choice's requirements, in their order. `count` is the number of writes behind a share. */
+export const judgedSchema = z.array(
+  z.object({ value: z.nullable(z.number()), count: z.optional(count), passed }),
+);
 export type Judged = z.infer<typeof judgedSchema>;
 
 /** A run of one option. `votes` counts the picks of each option that led to it. */

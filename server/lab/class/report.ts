@@ -1,11 +1,13 @@
 import { createHmac } from "node:crypto";
 import { must } from "../../../lib/kernel/assert";
+import { attemptedRuns } from "../../../lib/lesson/attempts";
 import { reportedPolls } from "../../../lib/lesson/poll-snapshot";
 import { polledIn } from "../../../lib/lesson/polls";
-import { actOf, finishedRunOf, shownRun } from "../../../lib/lesson/runs";
+import { actOf, endRun, finishedRunOf, shownRun } from "../../../lib/lesson/runs";
 import { lessonSnapshot } from "../../../lib/lesson/snapshot";
 import { submissionsIn } from "../../../lib/lesson/submissions";
 import type { ClassReport } from "../../../lib/protocol/lab/class-report";
+import type { ActSnapshot } from "../../../lib/protocol/lab/lesson";
 import { cityOf } from "../../catalogue";
 import { seatsByCity, seatsInCity } from "../seats";
 import type { ClassState, LabState } from "../state";
@@ -26,12 +28,13 @@ export function classReportOf(lab: LabState): ClassReport | null {
   const { class: classState, code, title } = lab;
   if (classState === null) return null;
   const { acts, name, lang } = reportedSnapshot(classState);
-  const played = acts.filter(({ result }) => result !== null);
-  const saved = new Map(
-    acts.map(({ id }, index) => [id, finishedRunOf(classState.lessonState, index)?.tallies]),
+  const latest = acts.flatMap((act, index) =>
+    act.result === null ? [] : reportedRun(classState, act, index),
   );
+  const earlier = acts.flatMap((_, index) => earlierAttemptsAt(classState, index));
+  const played = [...latest, ...earlier];
   // A city keeps its row after its last seat has gone, so that the rows add up.
-  const writers = [...saved.values()].flatMap((tallies) => Object.keys(tallies?.savedBy ?? {}));
+  const writers = played.flatMap(({ tallies }) => Object.keys(tallies?.savedBy ?? {}));
   const sites = new Set([...seatsByCity(lab).keys(), ...lab.sites.filter((site) => writers.includes(site))]);
   return {
     code,
@@ -42,18 +45,16 @@ export function classReportOf(lab: LabState): ClassReport | null {
     expiresAt: new Date(lab.expiresAtMs).toISOString(),
     students: lab.seats.filter(({ isBot }) => !isBot).length,
     bots: lab.seats.filter(({ isBot }) => isBot).length,
-    acts: played.map((act) => {
-      const index = classState.lesson.acts.findIndex(({ id }) => id === act.id);
-      return { ...act, number: index + 1, does: act.does ?? "none", ...pollsOf(classState, index) };
-    }),
+    acts: latest.map(({ act }) => act),
+    ...(earlier.length > 0 && { earlierAttempts: earlier.map(({ act }) => act) }),
     written: submissionsIn(classState.lesson, classState.lessonState),
     cities: [...sites].map((site) => {
       const seats = seatsInCity(lab, site);
       const students = seats.filter(({ isBot }) => !isBot).length;
       const { city, lat, lon } = cityOf(site);
-      const deeds = played.map(({ id, result }) => {
+      const deeds = played.map(({ act: { id, result }, tallies }) => {
         const { count: lost = 0, own = lost } = result?.lostBy.find((each) => each.site === site) ?? {};
-        const { savedBy = {}, savedByStudents = {} } = saved.get(id) ?? {};
+        const { savedBy = {}, savedByStudents = {} } = tallies ?? {};
         return {
           act: id,
           saved: savedBy[site] ?? 0,
@@ -72,6 +73,31 @@ export function classReportOf(lab: LabState): ClassReport | null {
       };
     }),
   };
+}
+
+function reportedRun(classState: ClassState, act: ActSnapshot, index: number) {
+  return {
+    act: { ...act, number: index + 1, does: act.does ?? "none", ...pollsOf(classState, index) },
+    tallies: finishedRunOf(classState.lessonState, index)?.tallies,
+  };
+}
+
+/** Each is reported as if the lesson had ended with it. The takeaway and the check belong to the last run. */
+function earlierAttemptsAt(classState: ClassState, index: number) {
+  const { lessonState } = classState;
+  return attemptedRuns(lessonState, index)
+    .filter((run) => run !== finishedRunOf(lessonState, index))
+    .map(({ round }, i) => {
+      const past = lessonState.past.filter((run) => run.round <= round);
+      const ended = { ...classState, lessonState: { ...endRun(lessonState), past } };
+      const { act, tallies } = reportedRun(
+        ended,
+        must(reportedSnapshot(ended).acts[index], "an attempt's act"),
+        index,
+      );
+      const { takeaway: _takeaway, check: _check, id, title, ...rest } = act;
+      return { act: { ...rest, id: `${id}/${i + 1}`, title: `${title} (attempt ${i + 1})` }, tallies };
+    });
 }
 
 /** A choice keeps its attempts in the report while the class makes another. */

@@ -2,13 +2,16 @@ import { text } from "node:stream/consumers";
 import { createElement, Fragment } from "react";
 import { prerenderToNodeStream } from "react-dom/static";
 import { expect, test } from "vitest";
+import { pollStates } from "../../pictures/poll-states";
 import { reportStates } from "../../pictures/report-states";
 import { screenStates } from "../../pictures/screen-states";
 import { seatStates } from "../../pictures/seat-states";
 
 /** The text of the named page state, once lazy components have loaded. */
 async function textOf(name: string): Promise<string> {
-  const state = [...seatStates, ...screenStates, ...reportStates].find((each) => each.name === name);
+  const state = [...seatStates, ...screenStates, ...reportStates, ...pollStates].find(
+    (each) => each.name === name,
+  );
   if (state === undefined) throw new Error(name);
   const { prelude } = await prerenderToNodeStream(createElement(Fragment, null, state.draw()));
   const page = await text(prelude);
@@ -48,4 +51,12 @@ test("with no predictions, the projector shows the answer without a count", asyn
   const projector = await textOf("screen-failover-unanswered");
   expect(projector).toContain("The answerNo, a few are lost");
   expect(projector).not.toContain("were right");
+});
+
+test("a phone names the options that have been tried", async () => {
+  expect(await textOf("seat-poll-choice")).toContain("Already tried: A and C.");
+});
+
+test("a receipt does not suggest that a CRDT would survive a lost disk", async () => {
+  expect(await textOf("seat-lost-with-the-disk")).toMatch(/lost its disk.*Continue/);
 });

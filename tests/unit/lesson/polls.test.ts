@@ -201,3 +201,17 @@ test.each([
     error: { path: `$.acts[0].${path}` },
   });
 });
+
+test("the teacher has a line for an unsolved choice, an unexplained answer and the table before the recap", () => {
+  const room = atChoice(
+    read({ ...polledLesson, acts: [{ ...polledAct, check: { ...polledAct.check, why: ["", ""] } }] }),
+  );
+  room.play(false);
+  room.send({ type: "takeaway", show: true });
+  expect(room.teacher().say).toBe(lesson.acts[0]?.say.explain);
+  room.send({ type: "slide", show: "check" });
+  room.send({ type: "slide", show: "answer" });
+  expect(room.teacher().say).toBe("Who can explain why this answer is right?");
+  room.press("next");
+  expect(room.teacher().say).toMatch(/^Here is what we measured/);
+});

@@ -55,7 +55,9 @@ export function LostScene({
     causes.every(({ why }) => why.kind === "other-side" || why.kind === "overwritten");
   const comparison = comparisonOf(view, newest.what.key, view.act === null);
   const hasCrdt = view.part === "site" && view.engine.merges.crdt !== undefined;
-  const canCompare = onCompare !== undefined && hasCrdt && !shownAct(view)?.withholdsCrdt;
+  // No merge rule keeps a write whose only copy is gone.
+  const isMergeable = largest.why.kind !== "disk-lost";
+  const canCompare = onCompare !== undefined && hasCrdt && isMergeable && !shownAct(view)?.withholdsCrdt;
   return (
     <Frame
       grows

@@ -54,7 +54,7 @@ test("a check's right answer and explanations follow their answers", () => {
     answers: ["7", "10", "4"],
     order: [1, 0, 2],
     right: 0,
-    why: ["seven", "sum", missing],
+    why: ["seven", "sum", ""],
   });
 });
 
@@ -140,8 +140,8 @@ test.each([
   ["check", `{ ${explained} }`, undefined],
   ["check", `{ ${explained}, right: 1, order: [3, 2, 1] }`, { ...check, order: [2, 1, 0] }],
   ["check", `{ ${explained}, right: 1, order: [0, 0] }`, check],
-  ["check", `{ ${asked}, right: 1, why: ["", 7.0] }`, { ...check, why: [missing, "7.0", missing] }],
-  ["check", `{ ${asked}, right: 1, why: seven }`, { ...check, why: [missing, "seven", missing] }],
+  ["check", `{ ${asked}, right: 1, why: ["", 7.0] }`, { ...check, why: ["", "7.0", ""] }],
+  ["check", `{ ${asked}, right: 1, why: seven }`, { ...check, why: ["", "seven", ""] }],
   [
     "terms",
     "CRDT, Luck, Lease",

@@ -114,8 +114,9 @@ test("the page and the CSV give each vote's share, the idea to repeat and every 
   expect(text).toContain("Asynchronous replication14% of 1429% of 1450% of 12");
   expect(text).toMatch(/A\. About 3,000 \(chosen by 5\).*B\. About 200 \(right, chosen by 6\)/);
   expect(text).toContain(
-    "Attempt 1: “Asynchronous”, chosen by 9 of 14, failed.Attempt 2: “Synchronous”, passed.",
+    "Attempt 1: “Asynchronous”, with 9 of 14 votes, failed.Attempt 2: “Synchronous”, passed.",
   );
+  expect(text).toContain("✗ 3 lost");
   const [, , checked, chosen] = csvOf(reportWithPolls).split("\r\n");
   expect(checked).toMatch(/,14,29,50,How many saved writes are lost\?,12,Asynchronous replication,$/);
   expect(chosen).toMatch(/,43,,,,,,Asynchronous: failed \(Lose no saved vote\) \/ Synchronous: passed$/);
@@ -132,4 +133,12 @@ test("predictions decide what to repeat only if nobody answered a check", () => 
   expect(
     textOf({ ...aReport, acts: acts.map((act) => ({ ...act, result: { ...act.result, truth: null } })) }),
   ).not.toContain("What the class learnt");
+});
+
+test("the losses and predictions of a failed attempt still count after one that passed", () => {
+  const report = { ...aReport, acts: acts.slice(2, 3), earlierAttempts: acts.slice(1, 2) };
+  expect(textOf(report)).toMatch(
+    /We lost 3 votes\..*3 saved votes are gone.*Whose votes were lost.*29% of 14/,
+  );
+  expect(csvOf(report).split("\r\n")[2]).toContain(acts[1]?.title);
 });
