@@ -87,3 +87,25 @@ test("a repeated payload is refused without an original, and beyond the number o
   expect(decoded(withCopies(limits.linksPerTab))).toHaveLength(limits.linksPerTab + 1);
   expect(decoded(withCopies(limits.linksPerTab + 1))).toEqual([]);
 });
+
+test("Socket.IO limits an event's arguments, but not our long lists or deepest messages", () => {
+  function roundTrip(data: unknown[]): unknown {
+    let received: unknown;
+    const decoder = new RelayDecoder().on("decoded", (packet) => {
+      received = packet.data;
+    });
+    for (const piece of new RelayEncoder().encode({ type: PacketType.EVENT, nsp: planes.control, data }))
+      decoder.add(piece);
+    return received;
+  }
+  const deepest = JSON.parse("[".repeat(limits.messageDepth) + "]".repeat(limits.messageDepth));
+  const list = Array.from({ length: 1_000 }, (_, e) => ({ e }));
+  const frames = broadcast(200);
+  for (const data of [
+    ["picture", deepest],
+    ["trace", "pod-1", list],
+    ["frames", frames],
+  ])
+    expect(JSON.stringify(roundTrip(data))).toBe(JSON.stringify(data));
+  expect(() => roundTrip(["trace", ...list])).toThrow("invalid payload");
+});
