@@ -330,7 +330,8 @@ export function createJournalOpener(
   trace: TraceCarrier,
 ): JournalOpener {
   const memory = createMemoryJournal();
-  const erase = () => trace.unload().then(() => eraseJournal(seatId));
+  // A deletion that times out stays queued ahead of the next opening.
+  const erase = () => trace.unload().then(() => withOpenTimeout(openTimeoutMs, eraseJournal(seatId)));
   return {
     open: async (incarnation) => {
       try {

@@ -1,6 +1,7 @@
 import { type DBSchema, type IDBPDatabase, openDB } from "idb";
 import * as z from "zod/mini";
 import { labCodeSchema, podIdSchema, seatIdSchema } from "../../protocol/ids";
+import { withOpenTimeout } from "./journal-idb";
 
 const seatSecretSchema = z.object({
   seatId: seatIdSchema,
@@ -25,30 +26,46 @@ export type Vault = {
   readonly all: () => Promise<readonly SeatSecret[]>;
 };
 
+/** In some private modes, IndexedDB never answers. A seat that the link names is worth a longer wait. */
+const timeoutMs = 5_000;
+const findTimeoutMs = 15_000;
+
+type Work<T> = (db: IDBPDatabase<VaultDb>) => Promise<T>;
+
 export function createVault(): Vault {
-  async function withDb<T>(fallback: T, work: (db: IDBPDatabase<VaultDb>) => Promise<T>): Promise<T> {
-    try {
-      const db = await openDB<VaultDb>("faultline-seats", 1, {
-        upgrade: (fresh) => {
-          fresh.createObjectStore("seats", { keyPath: "seatId" });
-        },
-      });
-      try {
-        return await work(db);
-      } finally {
-        db.close();
-      }
-    } catch {
+  /** After a timeout, requests are still made, but nobody waits for them until IndexedDB answers again. */
+  let isSilent = false;
+
+  async function run<T>(work: Work<T>): Promise<T> {
+    const db = await openDB<VaultDb>("faultline-seats", 1, {
+      upgrade: (fresh) => {
+        fresh.createObjectStore("seats", { keyPath: "seatId" });
+      },
+    });
+    isSilent = false;
+    return work(db).finally(() => db.close());
+  }
+
+  function withDb<T>(fallback: T, work: Work<T>, ms = timeoutMs): Promise<T> {
+    return withOpenTimeout(
+      isSilent ? 0 : ms,
+      run(work).catch(() => fallback),
+    ).catch(() => {
+      isSilent = true;
       return fallback;
-    }
+    });
   }
 
   return {
     find: (seatId) =>
-      withDb<SeatSecret | null>(null, async (db) => {
-        const seat = seatSecretSchema.safeParse(await db.get("seats", seatId));
-        return seat.success ? seat.data : null;
-      }),
+      withDb<SeatSecret | null>(
+        null,
+        async (db) => {
+          const seat = seatSecretSchema.safeParse(await db.get("seats", seatId));
+          return seat.success ? seat.data : null;
+        },
+        findTimeoutMs,
+      ),
     save: (seat) => withDb(undefined, async (db) => void (await db.put("seats", seat))),
     forget: (seatId) => withDb(undefined, (db) => db.delete("seats", seatId)),
     all: () =>

@@ -184,10 +184,8 @@ export function createWorkerTiming(now: () => number): WorkerTiming {
 function startWorker(): Worker | null {
   if (typeof Worker === "undefined") return null;
   try {
-    const url = URL.createObjectURL(new Blob([workerSource], { type: "text/javascript" }));
-    const worker = new Worker(url);
-    URL.revokeObjectURL(url);
-    return worker;
+    // The URL is never revoked, because WebKit may fetch it after the constructor has returned.
+    return new Worker(URL.createObjectURL(new Blob([workerSource], { type: "text/javascript" })));
   } catch {
     return null;
   }
