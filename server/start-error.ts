@@ -64,6 +64,8 @@ export function explainStoreError(error: unknown, dataDir: string): string {
     return `The data folder ${dataDir} was written by a newer Faultline: ${message}. Run that version, or restore the backup from before the upgrade: ${commands.restore} ${migrationBackupsIn(dataDir)[0] ?? "YOUR-BACKUP"}`;
   if (code === "DATA_GONE")
     return `The data folder ${dataDir} was deleted or moved while Faultline was running: nothing more can be stored. Put it back or restart Faultline.`;
+  if (code === "REDIS_CLUSTER")
+    return "The Redis database at REDIS_URL is in cluster mode, which cannot run Faultline's multi-key scripts. Use one with cluster mode disabled.";
   if (code === "REDIS_NEWER")
     return `The Redis database at REDIS_URL was written by a newer Faultline: ${message}. Run that version, or restore a Redis backup from before the upgrade.`;
   if (code.startsWith("REDIS"))

@@ -13,7 +13,8 @@ import { trustForwarded, type Visitor, visitorOf } from "../http/visitor";
 import type { Labs } from "../lab/labs";
 import type { Metrics } from "../metrics";
 import { newSecret } from "../secrets";
-import { keys, probeWritable } from "../store/redis";
+import { codeOf } from "../start-error";
+import { isClustered, keys, probeWritable } from "../store/redis";
 import { createRedisStore, type RedisStore, withRedisTimeout } from "../store/redis-store";
 import { checkVersion, storeVersion } from "../store/version";
 import { leaseMs } from "./lease";
@@ -47,7 +48,7 @@ function isDemoted({ message }: Error): boolean {
   return message.includes("READONLY");
 }
 
-/** Connects to Redis. Rejects if it is unreachable or not writable. */
+/** Connects to Redis. Rejects if it is unreachable, not writable or in cluster mode. */
 export async function openPeers(redisUrl: string): Promise<Peers> {
   let ownership: Ownership | null = null;
   let lastError: Error = new Error("Redis is not responding");
@@ -67,8 +68,9 @@ export async function openPeers(redisUrl: string): Promise<Peers> {
   redis.on("error", (error: Error) => {
     lastError = error;
   });
-  await withRedisTimeout(connectTimeoutMs, probeWritable(redis)).catch(() => {
+  await withRedisTimeout(connectTimeoutMs, ensureUsable(redis)).catch((error: unknown) => {
     redis.disconnect();
+    if (codeOf(error) === "REDIS_CLUSTER") throw error;
     throw Object.assign(new Error(lastError.message), { code: "REDIS_GONE" });
   });
   await ensureStoreVersion(redis).catch((error: unknown) => {
@@ -115,6 +117,12 @@ export async function openPeers(redisUrl: string): Promise<Peers> {
   }
 
   return { store, join };
+}
+
+async function ensureUsable(redis: Redis): Promise<void> {
+  if (await isClustered(redis))
+    throw Object.assign(new Error("Redis is in cluster mode"), { code: "REDIS_CLUSTER" });
+  await probeWritable(redis);
 }
 
 /** Checks the store's format version. In a rolling upgrade, the first newer server raises it. */

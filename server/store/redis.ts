@@ -22,6 +22,17 @@ export async function probeWritable(redis: Redis): Promise<void> {
   await redis.set("faultline:check", 1, "PX", 1_000);
 }
 
+/**
+ * Whether Redis refuses a command whose keys are in different hash slots, as our scripts' keys are. Unlike `INFO`,
+ * this needs no further permission. Any other failure is left to `probeWritable`.
+ */
+export function isClustered(redis: Redis): Promise<boolean> {
+  return redis.exists(keys.version, keys.codes).then(
+    () => false,
+    (error: unknown) => ["CROSSSLOT", "CLUSTERDOWN"].some((prefix) => isRefusal(error, prefix)),
+  );
+}
+
 type Script = (
   redis: Redis,
   keys: readonly string[],

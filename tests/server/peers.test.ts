@@ -1,6 +1,8 @@
 import { Redis } from "ioredis";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { openPeers } from "../../server/peers/peers";
+import { explainStoreError } from "../../server/start-error";
+import { freePort } from "../free-port";
 import { join } from "./fake-seat";
 import {
   type Created,
@@ -128,4 +130,22 @@ test.skipIf(!hasRedis)(`refuses to start on a read-only Redis${whyNoRedis}`, asy
   await expect(openPeers(`redis://127.0.0.1:${redis.port}`)).rejects.toThrow("READONLY");
   client.disconnect();
   await redis.remove();
+});
+
+test.skipIf(!hasRedis)(`Redis in cluster mode is refused with the reason${whyNoRedis}`, async () => {
+  const node = await startRedis(["--cluster-enabled", "yes", "--cluster-port", String(await freePort())]);
+  const url = `redis://127.0.0.1:${node.port}`;
+  const admin = new Redis(url);
+  onTestFinished(() => admin.quit().then(node.remove));
+  const refusal = () =>
+    openPeers(url).then(
+      () => "accepted",
+      (error) => explainStoreError(error, ""),
+    );
+  const withoutSlots = await refusal();
+  // A node that holds every slot accepts any command with one key.
+  await admin.call("CLUSTER", "ADDSLOTSRANGE", 0, 16_383);
+  await until("the cluster is up", async () => (await admin.cluster("INFO")).includes("cluster_state:ok"));
+  expect(await refusal()).toContain("is in cluster mode");
+  expect(withoutSlots).toContain("is in cluster mode");
 });

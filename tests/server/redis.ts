@@ -23,7 +23,7 @@ export type TestRedis = {
   readonly remove: () => Promise<void>;
 };
 
-export async function startRedis(): Promise<TestRedis> {
+export async function startRedis(flags: readonly string[] = []): Promise<TestRedis> {
   const port = await freePort();
   const folder = mkdtempSync(join(tmpdir(), "faultline-redis-"));
   const places = ["--port", String(port), "--bind", "127.0.0.1", "--dir", folder];
@@ -31,7 +31,9 @@ export async function startRedis(): Promise<TestRedis> {
   let redis: ChildProcess | null = null;
 
   async function start(): Promise<void> {
-    const child = spawn("redis-server", [...places, ...durability], { stdio: ["ignore", "pipe", "inherit"] });
+    const child = spawn("redis-server", [...places, ...durability, ...flags], {
+      stdio: ["ignore", "pipe", "inherit"],
+    });
     redis = child;
     for await (const line of createInterface(child.stdout))
       if (line.includes("Ready to accept connections")) return void child.stdout.resume();
