@@ -118,7 +118,7 @@ export function originsOf(config: Config, visitor: RequestHost): readonly string
   const machine = protocol === "https:" || !isWildcardHost(config.host) ? [] : lanAddresses();
   const lan = machine.map(({ address }) => `http://${address}${port === "" ? "" : `:${port}`}`);
   const listed = config.publicUrl === null ? [] : [config.publicUrl.origin];
-  return [...new Set(isLoopback ? [...listed, ...lan, requestOrigin] : [requestOrigin, ...listed, ...lan])];
+  return [...new Set(isLoopback ? [...listed, ...lan, requestOrigin] : [...listed, requestOrigin, ...lan])];
 }
 
 /** The request's origin. The scheme comes from `PUBLIC_URL` or a trusted proxy, and defaults to http. */

@@ -136,7 +136,7 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
         port,
         lessonNamed: options.lessonNamed ?? lessonNamed,
       }),
-      ...healthRoutes({ version, config, metrics, store, rateLimits, notReady }),
+      ...healthRoutes({ version, config, hosts, metrics, store, rateLimits, notReady }),
       oneFileRoute,
       previewImageRoute,
     ]),

@@ -32,13 +32,13 @@ export function stunHost(config: Config): string {
 }
 
 /**
- * ICE servers for tabs: the built-in STUN responder on the page's host, plus any configured ones. If the proxy may be
- * on another machine, the responder is also listed under this machine's address.
+ * ICE servers for tabs: the built-in STUN responder on the page's host, plus any configured ones. Behind a proxy or
+ * tunnel, that host may be another machine, so the responder is also listed under this machine's address.
  */
 export function iceServersOf(config: Config, port: number): ClaimReply["iceServers"] {
-  const isElsewhere = config.trustProxy > 0 && !isBehindOwnProxy(config);
-  const behind = { urls: `stun:${new URL(ownOrigin(config, port)).hostname}:${port}` };
-  return [{ urls: `stun::${port}` }, ...(isElsewhere ? [behind] : []), ...config.iceServers];
+  const { hostname } = new URL(ownOrigin({ peerUrl: config.peerUrl, host: stunHost(config) }, port));
+  const direct = config.trustProxy > 0 ? [{ urls: `stun:${hostname}:${port}` }] : [];
+  return [{ urls: `stun::${port}` }, ...direct, ...config.iceServers];
 }
 
 /**

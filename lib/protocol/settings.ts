@@ -7,26 +7,25 @@ export const settingTexts = {
   HOST: "Address to listen on. Default 0.0.0.0 (all interfaces). 127.0.0.1 accepts local connections only; behind a local proxy, the STUN responder still listens on all interfaces.",
   DATA_DIR: "Folder for the database. Default .data. Deleting it deletes all labs.",
   REDIS_URL:
-    "Shared store for running several servers, e.g. `redis://:PASSWORD@10.0.0.2:6379` (Redis 7 or Valkey). By default, a single server stores its labs in DATA_DIR.",
+    "Shared store for running several servers, e.g. `redis://:PASSWORD@10.0.0.2:6379` (Redis 7 or Valkey, not in cluster mode). Replaces DATA_DIR.",
   PEER_URL:
     "With REDIS_URL: the URL at which other servers reach this one, e.g. `http://10.0.0.5:3000`. Default: its first LAN address.",
   PUBLIC_URL:
-    "The URL that students use, if it differs from this machine's addresses, e.g. `https://lab.school.example`.",
+    "The URL in students' links, e.g. `https://lab.school.example`. Default: the console's address, or a LAN address in place of localhost.",
   ALLOWED_HOSTS:
     "Additional host names to accept, separated by commas. IP addresses, localhost, this machine's name and local domains (.local, .lan …) are always accepted.",
   TRUST_PROXY:
     "Number of reverse proxies in front of the server. Rate limits and links then use X-Forwarded-For and X-Forwarded-Proto. Default 0, which ignores those headers.",
   ICE_SERVERS:
     'Additional STUN or TURN servers, as JSON: `[{"urls":"turn:192.0.2.7:3478","username":"…","credential":"…"}]`. Invalid entries are skipped with a warning at startup. Default none.',
-  TURN_URL:
-    "A TURN server for students on restrictive networks, e.g. `turn:turn.school.example:3478`; separate several with commas. Default none.",
+  TURN_URL: "TURN servers, separated by commas, e.g. `turn:turn.school.example:3478`. Default none.",
   TURN_SECRET:
     "The TURN server's shared secret (coturn: use-auth-secret and static-auth-secret). Each seat gets credentials that expire within a day.",
-  LAB_TTL_HOURS: "Hours from a lab's creation until it expires and its data is deleted. Default 72.",
+  LAB_TTL_HOURS: "Hours from a lab's creation until its deletion. Default 72.",
   CREATE_KEY:
     "If set, creating a lab requires this key. The page prompts for it; scripts send it as `Authorization: Bearer KEY`. By default, anyone can create labs.",
   METRICS_KEY: "If set, /metrics requires `Authorization: Bearer KEY`. By default, it is public.",
-  LABS_PER_HOUR: "Maximum number of labs that one IP address can create per hour. Default 120.",
+  LABS_PER_HOUR: "How many labs one IP address can create per hour. Default 120.",
   LOG_LEVEL: "Log level (JSON lines on stderr): silent, error, warn, info, debug. Default warn.",
 } as const;
 

@@ -42,12 +42,17 @@ export function createRequestDispatcher(options: {
 
   async function dispatch(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { method = "GET", headers } = request;
+    const isMutation = method !== "GET" && method !== "HEAD";
     if (!hosts.isOurs(headers.host)) {
+      // Hosting platforms check readiness under a host name of their own.
+      if (!isMutation && request.url === "/readyz") {
+        if (!(await api?.(request, response))) sendError(response, apiError("UNAVAILABLE"));
+        return;
+      }
       const why = "This host name is not allowed. Add it to PUBLIC_URL or ALLOWED_HOSTS.";
       return sendError(response, apiError("FORBIDDEN", why));
     }
     const nonce = setSecurityHeaders(request, response, options);
-    const isMutation = method !== "GET" && method !== "HEAD";
     if (isMutation && !hosts.isSameOrigin(headers.origin, headers.host)) {
       return sendError(response, apiError("FORBIDDEN", "Cross-origin requests are not allowed."));
     }

@@ -1,4 +1,5 @@
 import { monitorEventLoopDelay } from "node:perf_hooks";
+import type { HostPolicy } from "../addresses";
 import type { Config } from "../config";
 import type { Metrics } from "../metrics";
 import type { RateLimits } from "../rate-limits";
@@ -15,6 +16,7 @@ const loopEveryMs = 10;
 export function healthRoutes(options: {
   readonly version: string;
   readonly config: Pick<Config, "metricsKey">;
+  readonly hosts: HostPolicy;
   readonly metrics: Metrics;
   readonly store: Pick<LabStore, "space">;
   readonly rateLimits: RateLimits;
@@ -35,13 +37,14 @@ export function healthRoutes(options: {
     {
       method: "GET",
       path: "/readyz",
-      handle: async ({ response }) => {
+      handle: async ({ request, response }) => {
         const reason = await options.notReady();
-        sendJson(
-          response,
-          reason === null ? 200 : 503,
-          reason === null ? { status: "ready" } : { status: "not ready", reason },
-        );
+        if (reason === null) return sendJson(response, 200, { status: "ready" });
+        // Any host name reaches this route, so a page that uses DNS rebinding can read the response.
+        sendJson(response, 503, {
+          status: "not ready",
+          ...(options.hosts.isOurs(request.headers.host) && { reason }),
+        });
       },
     },
     {

@@ -1,11 +1,16 @@
+import { once } from "node:events";
 import { request } from "node:http";
+import { json } from "node:stream/consumers";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { taster } from "../../lib/lesson/bundled/active-passive-or-active-active";
 import { codeAlphabet } from "../../lib/protocol/ids";
 import { recordingsSchema } from "../../lib/protocol/lab/recordings";
 import { limits } from "../../lib/protocol/limits";
 import { traceHeaderSchema } from "../../lib/protocol/trace";
+import { originsOf } from "../../server/addresses";
+import { readConfig } from "../../server/config";
 import { claimSeat, command, createLab, post, startServer, type TestServer } from "./harness";
+import { createMemoryStore } from "./memory-store";
 
 let server: TestServer;
 beforeAll(async () => {
@@ -152,6 +157,32 @@ test("rejects cross-origin POSTs and socket handshakes", async () => {
   const handshake = "/rt/?EIO=4&transport=polling";
   expect(await raw(handshake, "GET", { ...evil, Host: `127.0.0.1:${server.port}` })).toBe(403);
   expect(await raw(handshake, "GET", own)).toBe(200);
+});
+
+test("a hosting platform may ask for readiness under any host name, and for nothing else", async () => {
+  const headers = { Host: "healthcheck.platform.example" };
+  for (const method of ["GET", "HEAD"]) expect(await raw("/readyz", method, headers)).toBe(200);
+  expect(await raw("/readyz", "POST", headers)).toBe(403);
+  for (const path of ["/", "/healthz", "/metrics", "/readyz/../metrics", "/metrics?/readyz"])
+    expect(await raw(path, "GET", headers), path).toBe(403);
+});
+
+test("an unknown host name is not told why the server is not ready", async () => {
+  const broken = await startServer({
+    store: { ...createMemoryStore(), check: () => Promise.reject(new Error()) },
+  });
+  const call = request(`${broken.origin}/readyz`, { headers: { Host: "healthcheck.platform.example" } });
+  const [response] = await once(call.end(), "response");
+  expect([response.statusCode, await json(response)]).toEqual([503, { status: "not ready" }]);
+  await broken.close();
+});
+
+test("PUBLIC_URL is the first join link, wherever the teacher is", () => {
+  const config = readConfig({ PUBLIC_URL: "https://lab.school.example", HOST: "10.0.0.5" });
+  expect(config.ok && originsOf(config.value, { host: "10.0.0.5:3000", isSecure: false })).toEqual([
+    "https://lab.school.example",
+    "http://10.0.0.5:3000",
+  ]);
 });
 
 test("rejects DNS-rebinding host names and accepts local ones", async () => {

@@ -5,6 +5,11 @@ import { iceServersOf, type Stun, startStun, stunHost } from "@/server/stun";
 import { canBind } from "../loopback";
 import { until } from "./harness";
 
+vi.mock("node:os", async (original) => ({
+  ...(await original<object>()),
+  networkInterfaces: () => ({ wlan0: [{ family: "IPv4", internal: false, address: "192.168.1.20" }] }),
+}));
+
 let stun: Stun | null = null;
 afterEach(async () => {
   await stun?.close();
@@ -121,8 +126,11 @@ test("the responder is reachable in every proxy layout", () => {
   // No proxy: loopback only, then all interfaces.
   expect(stunAddressesOf({ HOST: "127.0.0.1" })).toEqual({ listens: "127.0.0.1", asked: [page] });
   expect(stunAddressesOf({})).toEqual({ listens: "0.0.0.0", asked: [page] });
-  // Behind a proxy on the same machine, and on another one.
-  expect(stunAddressesOf({ ...one, HOST: "127.0.0.1" })).toEqual({ listens: "0.0.0.0", asked: [page] });
+  // Behind a tunnel or a proxy on the same machine, and behind a proxy on another one.
+  expect(stunAddressesOf({ ...one, HOST: "127.0.0.1" })).toEqual({
+    listens: "0.0.0.0",
+    asked: [page, "stun:192.168.1.20:3000"],
+  });
   const own = { listens: "10.0.0.5", asked: [page, "stun:10.0.0.5:3000"] };
   expect(stunAddressesOf({ ...one, HOST: "10.0.0.5" })).toEqual(own);
   expect(stunAddressesOf({ ...one, ...redis, PEER_URL: "http://10.0.0.5:3000" }).asked).toEqual(own.asked);

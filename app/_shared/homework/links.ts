@@ -27,10 +27,25 @@ export function shareableUrl(href: string): string {
   return new URL(href, document.documentElement.dataset.publicOrigin || location.href).href;
 }
 
+const privateHost =
+  /^(0\.|10\.|127\.|169\.254\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.)[\d.]+$|^\[(::1|f[cde])|\.(localhost|local|lan|home|home\.arpa|internal|intranet)$/;
+const tunnelHost =
+  /\.(trycloudflare\.com|app\.github\.dev|devtunnels\.ms|ngrok(-free)?\.(app|dev|io)|loca\.lt|lhr\.life)$/;
+
 /** True for this computer, a file, and addresses that exist only on a local network. */
 export function isLocalUrl(url: string): boolean {
   const { hostname } = new URL(url);
-  const isPrivate =
-    /^(10\.|127\.|169\.254\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.)[\d.]+$|^\[(::1|f[cde])|\.(local|lan|internal)$/;
-  return isPrivate.test(hostname) || !/[.:]/.test(hostname);
+  return privateHost.test(hostname) || !/[.:]/.test(hostname);
+}
+
+/** Why students may be unable to open a link from home in the coming days; null if nothing suggests that. */
+export function linkWarning(url: string): string | null {
+  const { hostname } = new URL(url);
+  if (isLocalUrl(url))
+    return "This link will not open from home: it works only on this computer or its network.";
+  if (tunnelHost.test(hostname))
+    return "This link uses a tunnel’s temporary address, so it stops working when the tunnel closes.";
+  return /^[\d.]+$|^\[/.test(hostname)
+    ? "This link uses an IP address, which may change or be unreachable from home."
+    : null;
 }

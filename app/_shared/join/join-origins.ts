@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { findLab } from "../lab/api";
-import { isLoopback, originOf } from "./join-url";
+import { originOf, reachableOrigin } from "./join-url";
 
 /** The server's origins, best first, and every origin it has reported since this page opened. */
 type JoinOrigins = { readonly current: readonly string[]; readonly seen: readonly string[] };
@@ -34,6 +34,5 @@ export function useJoinOrigins(code: string): JoinOrigins {
 /** The teacher's choice, unless the server has since lost that address; otherwise one that other devices can reach. */
 export function joinOrigin({ current, seen }: JoinOrigins, chosen: string | null): string {
   if (chosen !== null && (current.includes(chosen) || !seen.includes(chosen))) return chosen;
-  const here = location.origin;
-  return (isLoopback(here) ? current.find((origin) => !isLoopback(origin)) : null) ?? here;
+  return reachableOrigin(current);
 }

@@ -34,10 +34,20 @@ export function displayUrl(url: string): string {
 /** True for loopback or unparsable URLs, which other devices cannot reach. */
 export function isLoopback(url: string): boolean {
   try {
-    return /^(localhost|127\.|\[::1\])/.test(new URL(url).hostname);
+    return /^((.+\.)?localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/.test(new URL(url).hostname);
   } catch {
     return true;
   }
+}
+
+/**
+ * Where other devices should join: `PUBLIC_URL`, or else the first address that is not local. This page's own comes
+ * before the server's list, because a proxy may hide it from the server.
+ */
+export function reachableOrigin(serverOrigins: readonly string[]): string {
+  const here = location.origin;
+  const { publicOrigin } = document.documentElement.dataset;
+  return publicOrigin || ([here, ...serverOrigins].find((origin) => !isLoopback(origin)) ?? here);
 }
 
 /** The origin of an untrusted http(s) URL; null for anything else. */

@@ -1,6 +1,6 @@
 "use client";
 import { useEffect, useState } from "react";
-import { isLoopback } from "@/app/_shared/join/join-url";
+import { isLoopback, reachableOrigin } from "@/app/_shared/join/join-url";
 import { Address, QrCode } from "@/app/_shared/join/qr-code";
 import { MainLink } from "@/app/_shared/phone/buttons";
 import { FeedbackIcon } from "@/app/_shared/phone/feedback";
@@ -83,8 +83,7 @@ function Header({ devices }: { readonly devices: number | null }) {
 
 /** The verdict, the measurements and the recommended action. */
 export function RoomCheckResult({ room, isOverdue }: { readonly room: Room; readonly isOverdue: boolean }) {
-  const here = location.origin;
-  const origin = (isLoopback(here) ? room.origins.find((each) => !isLoopback(each)) : null) ?? here;
+  const origin = reachableOrigin(room.origins);
   const { headline, rows, advice, detail, hasGuide, direct, phonesNeeded } = verdictOf(room, {
     origin,
     isOverdue,

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { isLocalUrl, listHref, shareableUrl } from "@/app/_shared/homework/links";
+import { linkWarning, listHref, shareableUrl } from "@/app/_shared/homework/links";
 import { Button } from "@/app/_shared/ui/button";
 import { Modal } from "@/app/_shared/ui/modal";
 import { useHydrated } from "@/app/_shared/ui/use-hydrated";
@@ -53,12 +53,7 @@ export function SetHomework({ setIds }: { readonly setIds: readonly string[] }) 
             label={`Homework link (${chosen.length} selected)`}
             link={chosen.length === 0 ? "" : shareableUrl(listHref(chosen))}
           />
-          {isLocalUrl(shareableUrl(listHref([]))) && (
-            <p className="mb-3 text-note font-medium">
-              This link will not open from home: it works only on this computer or its network. Make it at an
-              address that your students can reach.
-            </p>
-          )}
+          <AddressWarning />
           <form method="dialog" className="flex items-center justify-between gap-4">
             <p className="text-note text-muted">
               To mark this set later, open the link and choose “Review homework”.
@@ -68,5 +63,15 @@ export function SetHomework({ setIds }: { readonly setIds: readonly string[] }) 
         </Modal>
       )}
     </>
+  );
+}
+
+function AddressWarning() {
+  const warning = linkWarning(shareableUrl(listHref([])));
+  if (warning === null) return null;
+  return (
+    <p className="mb-3 text-note font-medium">
+      {warning} Make it at a permanent address that your students can reach.
+    </p>
   );
 }
