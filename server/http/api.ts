@@ -1,5 +1,4 @@
 import { pipeline } from "node:stream/promises";
-import { z } from "zod";
 import { err, ok, type Result } from "../../lib/kernel/result";
 import { labCodeSchema, type PodId, podIdSchema } from "../../lib/protocol/ids";
 import type { ApiError } from "../../lib/protocol/lab/api-error";
@@ -7,57 +6,37 @@ import type { LessonSnapshot } from "../../lib/protocol/lab/lesson";
 import { type SeatAssignment, seedOf } from "../../lib/protocol/lab/seat";
 import type { LabSnapshot } from "../../lib/protocol/lab/snapshot";
 import { claimRequestSchema } from "../../lib/protocol/lab/wire";
-import { limits } from "../../lib/protocol/limits";
 import type { TraceHeader } from "../../lib/protocol/trace";
 import { problemOf } from "../../lib/scenario/problem";
-import { joinUrls, labUrls } from "../addresses";
+import { joinUrls } from "../addresses";
 import { apiError } from "../api-error";
-import { formatProblem, type LessonLookup, planLab } from "../catalogue";
-import type { Config } from "../config";
+import { formatProblem } from "../catalogue";
 import { actRowsOf, classReportOf, reportTokenOf } from "../lab/class/report";
 import { runCommand } from "../lab/commands";
 import type { Lab } from "../lab/lab";
-import type { Labs } from "../lab/labs";
 import { redactReport, redactTrace } from "../lab/redact";
 import { type LabState, podOf } from "../lab/state";
-import type { Metrics } from "../metrics";
 import type { Pod } from "../pod/pod";
-import type { RateLimits } from "../rate-limits";
 import { createLiveReports } from "../report/live-report";
 import { hashSecret, matchesHash } from "../secrets";
 import { type LabStore, traceLines } from "../store/lab-store";
 import { iceServersOf } from "../stun";
 import { turnServers } from "../turn";
+import { type CreationOptions, createLab, teachAgain } from "./create-lab";
 import { recordingsOf } from "./recordings";
-import { bodyBytesMax, readJson, sendError, sendJson, sendRawJson } from "./respond";
+import { readJson, sendError, sendJson, sendRawJson } from "./respond";
 import type { Exchange, Route } from "./router";
-import { bearerTokenOf, checkServerKey } from "./server-key";
+import { bearerTokenOf } from "./server-key";
 
 /** A whole hall may share the address, so this may be the student's first attempt. The class's own code still works. */
 const tooManyWrongCodes =
   "Too many wrong codes from this network. Check the code on the projector, or wait a minute.";
 
-type ApiOptions = {
-  readonly config: Config;
-  readonly labs: Labs;
+type ApiOptions = CreationOptions & {
   readonly store: LabStore;
-  readonly rateLimits: RateLimits;
-  readonly metrics: Metrics;
   /** Port that this server listens on, for the built-in STUN responder. */
   readonly port: number;
-  readonly lessonNamed: LessonLookup;
 };
-
-const newLabSchema = z.strictObject({
-  title: z.string().trim().max(80).default(""),
-  preset: z.string().max(64).optional(),
-  scenario: z.string().max(128).optional(),
-  /** A bundled lesson's name, or a complete custom lesson. */
-  lesson: z.union([z.string().max(64), z.looseObject({})]).optional(),
-  /** False: the lesson waits for students to cause their faults, however long they take. */
-  deadlines: z.boolean().default(true),
-  sites: z.int().min(1).max(limits.sitesPerPod).optional(),
-});
 
 /** The public HTTP API for labs. */
 export function labRoutes(options: ApiOptions): readonly Route[] {
@@ -135,6 +114,11 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
       path: "/api/labs/:code/seats",
       handle: (exchange) => claim(options, (hasSeat) => findLab(exchange, hasSeat), exchange),
     },
+    {
+      method: "POST",
+      path: "/api/labs/:code/again",
+      handle: withKey((lab, each) => teachAgain(options, lab, each)),
+    },
     { method: "POST", path: "/api/labs/:code/command", handle: withKey(command) },
     { method: "GET", path: "/api/labs/:code/student-text", handle: withKey(sendStudentText) },
     {
@@ -176,41 +160,6 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
     },
   ];
 }
-
-async function createLab(options: ApiOptions, exchange: Exchange): Promise<void> {
-  const { config, labs, metrics, rateLimits } = options;
-  const { request, response, visitor } = exchange;
-  const refusal = await checkServerKey(config.createKey, exchange, rateLimits);
-  if (refusal !== null) return sendError(response, refusal);
-  const body = await readJson(request, bodyBytesMax + limits.lessonBytes);
-  if (!body.ok) return sendError(response, body.error);
-  const tooLarge = tooLargeFor(body.value);
-  if (tooLarge !== null) return sendError(response, tooLarge);
-  const parsed = newLabSchema.safeParse(body.value);
-  if (!parsed.success)
-    return sendError(response, apiError("BAD_REQUEST", formatProblem(problemOf(parsed.error))));
-  const plan = planLab(parsed.data, options.lessonNamed);
-  if (!plan.ok) return sendError(response, apiError("BAD_REQUEST", plan.error));
-  if (!(await rateLimits.mayCreate(visitor.address)))
-    return sendError(response, apiError("TOO_MANY_REQUESTS"));
-  const title = parsed.data.title || (plan.value.lesson?.name ?? parsed.data.scenario ?? "");
-  const { code, key, replayToken } = await labs.create({ ...plan.value, title });
-  metrics.count("faultline_labs_created_total");
-  rateLimits.recordSuccess(visitor.address, code);
-  const urls = labUrls(config, visitor, code, key);
-  sendJson(response, 201, { code, key, replayToken, ...urls });
-}
-
-/** A custom lesson has its own size limit. The rest of the body has the default limit. */
-function tooLargeFor(body: unknown): ApiError | null {
-  const { lesson, ...rest } = Object(body) as { readonly lesson?: unknown };
-  if (bytesOf(rest) > bodyBytesMax) return apiError("TOO_LARGE");
-  return bytesOf(lesson ?? null) > limits.lessonBytes
-    ? apiError("TOO_LARGE", `$.lesson: expected at most ${limits.lessonBytes / 1024} KB.`)
-    : null;
-}
-
-const bytesOf = (value: unknown) => Buffer.byteLength(JSON.stringify(value));
 
 async function claim(
   options: ApiOptions,

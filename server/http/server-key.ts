@@ -17,9 +17,9 @@ export async function checkServerKey(
   key: string | null,
   exchange: Exchange,
   rateLimits: RateLimits,
+  given = bearerTokenOf(exchange),
 ): Promise<ApiError | null> {
   if (key === null) return null;
-  const given = bearerTokenOf(exchange);
   if (given === null) return apiError("UNAUTHORIZED", "This request requires the server's key.");
   const { address } = exchange.visitor;
   if (!(await rateLimits.mayLookUp(address, null))) return apiError("TOO_MANY_REQUESTS");

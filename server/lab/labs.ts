@@ -39,7 +39,7 @@ export type Labs = {
   readonly drop: (code: LabCode) => Promise<void>;
   readonly close: () => Promise<void>;
 };
-type NewLab = NewLabPlan & { readonly title: string };
+export type NewLab = NewLabPlan & { readonly title: string };
 type CreatedLab = { readonly code: LabCode; readonly key: string; readonly replayToken: string };
 
 export type LabsOptions = {

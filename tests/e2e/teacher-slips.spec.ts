@@ -311,3 +311,33 @@ test("a lesson's text at its limits fits the console", async ({ page, server }) 
   await expect(now.getByRole("heading")).toBeInViewport();
   await expectFit();
 });
+
+test("a double click on Teach it again opens one new lab, which links to the first report", async ({
+  page,
+  server,
+}) => {
+  const lab = await openWithBots(page, server);
+  await command(server, lab, { do: "act", id: "second", step: "break" });
+  await expect(step(page)).toHaveText("See");
+  await pressNext(page);
+  await expect(step(page)).toHaveText("Explain");
+  await command(server, lab, { do: "next" });
+  await expect(page.getByRole("link", { name: "Open the class report" })).toBeVisible();
+  const heading = page.getByRole("region", { name: "Now" }).getByRole("heading");
+  await expect(heading).toHaveText("The lesson is over");
+  await expect(button(page, "Teach it again")).toBeVisible();
+  await button(page, lab.code).click();
+  await expect(button(page, "Delete the lab")).toBeVisible();
+  await expect(button(page, "Reset the lab")).toHaveCount(0);
+
+  const requests: string[] = [];
+  page.on("request", (request) => requests.push(request.url()));
+  await button(page, "Teach it again").dblclick();
+  await expect(heading).toHaveText(lesson.name);
+  expect(page.url()).not.toContain(lab.code);
+  expect(requests.filter((url) => url.endsWith("/again"))).toHaveLength(1);
+  await expect(page.getByRole("link", { name: "Open the previous class’s report" })).toHaveAttribute(
+    "href",
+    `/report/${lab.code}#${reportToken(lab)}`,
+  );
+});

@@ -56,7 +56,7 @@ type CreateLabState = {
   readonly keyField: ReactNode;
 };
 
-function openConsole({ code, key }: CreatedLab): void {
+export function openConsole({ code, key }: CreatedLab): void {
   location.assign(consolePath(code, key));
 }
 

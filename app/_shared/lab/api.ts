@@ -18,16 +18,26 @@ const errorResponseSchema = z.object({
 });
 const unavailableError: ApiError = { code: "UNAVAILABLE", message: "The lab server cannot be reached." };
 
-/** A lab runs either a lesson or a preset on its own. */
+/** A lab runs either a lesson or a preset on its own. `again` is the code of a lab whose lesson to reuse. */
 export type NewLabRequest =
   | { readonly lesson: string | Lesson; readonly deadlines?: false }
+  | { readonly again: string; readonly labKey: string }
   | { readonly title?: string; readonly preset: string; readonly sites: number };
 
 /** `serverKey` is needed only if the operator has restricted lab creation. */
 export function createLab(request: NewLabRequest, serverKey: string): Promise<Result<CreatedLab, ApiError>> {
-  const key = serverKey.trim() === "" ? {} : { authorization: `Bearer ${serverKey.trim()}` };
-  const headers = { "content-type": "application/json", ...key };
-  return fetchJson("/api/labs", { method: "POST", headers, body: JSON.stringify(request) }, createdSchema);
+  const createKey = serverKey.trim();
+  return "again" in request
+    ? postLab(`/api/labs/${request.again}/again`, request.labKey, { createKey })
+    : postLab("/api/labs", createKey, request);
+}
+
+function postLab(path: string, key: string, body: object): Promise<Result<CreatedLab, ApiError>> {
+  const headers = {
+    "content-type": "application/json",
+    ...(key !== "" && { authorization: `Bearer ${key}` }),
+  };
+  return fetchJson(path, { method: "POST", headers, body: JSON.stringify(body) }, createdSchema);
 }
 
 const publicSchema = z.object({ code: z.string(), joinUrls: z.optional(z.array(z.string())) });

@@ -36,6 +36,7 @@ import { LessonPlan } from "./lesson-plan";
 import { SeatRequests } from "./seat-requests";
 import { SharedPagePanel } from "./shared-page-panel";
 import { StudentTextButton } from "./student-text";
+import { PreviousReportLink, TeachAgain } from "./teach-again";
 
 /** Map margin for the join panel, in label heights. */
 const joinPanelMargin = 26;
@@ -132,7 +133,10 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
             run={run}
             runLessonCommand={runLessonCommand}
             back={back}
-          />
+          >
+            {lesson.act === null && <PreviousReportLink code={lab.code} />}
+            {lesson.isOver && <TeachAgain lab={lab} labKey={labKey} />}
+          </LessonPlan>
           <AlternativeButton step={alternative} className="mt-3" />
           <NextButton
             step={next}

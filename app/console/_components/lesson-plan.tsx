@@ -29,7 +29,10 @@ export function LessonPlan({
   runLessonCommand,
   back,
   preview,
+  children,
 }: {
+  /** Shown below the link to the report. */
+  readonly children: React.ReactNode;
   /** The words that students typed, for the teacher to read first. */
   readonly preview?: React.ReactNode;
   readonly lesson: LessonSnapshot;
@@ -109,6 +112,7 @@ export function LessonPlan({
             Open the class report
           </a>
         )}
+        {children}
         <ActControls
           act={act}
           teacher={teacher}

@@ -8,6 +8,7 @@ import { download } from "@/app/_shared/ui/download";
 import { TextField } from "@/app/_shared/ui/field";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { type JoinAddress, JoinPanel } from "../join-panel";
+import { TeachAgain } from "../teach-again";
 
 /** Lab administration: joining, locking, downloads, reset and deletion. */
 export function LabSection({
@@ -51,23 +52,8 @@ export function LabSection({
             isOnly={lab.pods.length === 1}
           />
         ))}
-        <Row
-          title="Clear all data and faults. Students stay connected."
-          action={
-            <ConfirmButton
-              text="Reset the lab"
-              question="Reset the lab?"
-              explain="This clears all data and faults. Students keep their cities."
-              confirm="Reset"
-              onConfirm={() =>
-                void run(
-                  "The lab has been reset",
-                  ...lab.pods.map(({ id }) => ({ do: "reset", pod: id }) as const),
-                )
-              }
-            />
-          }
-        />
+        {lab.pods.length > 0 && <ResetRow run={run} />}
+        {lab.lesson !== null && <TeachAgain lab={lab} labKey={labKey} />}
         <Row
           title={`The server keeps this lab until ${new Date(lab.expiresAt).toLocaleString([], { dateStyle: "medium", timeStyle: "short" })}.`}
           action={
@@ -87,6 +73,23 @@ export function LabSection({
         <p role="alert">{problem}</p>
       </div>
     </div>
+  );
+}
+
+function ResetRow({ run }: { readonly run: RunCommands }) {
+  return (
+    <Row
+      title="Clear all data and faults. Students stay connected."
+      action={
+        <ConfirmButton
+          text="Reset the lab"
+          question="Reset the lab?"
+          explain="This clears all data and faults. Students keep their cities."
+          confirm="Reset"
+          onConfirm={() => void run("The lab has been reset", { do: "reset" })}
+        />
+      }
+    />
   );
 }
 

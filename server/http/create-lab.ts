@@ -1,0 +1,99 @@
+import { z } from "zod";
+import type { ApiError } from "../../lib/protocol/lab/api-error";
+import { limits } from "../../lib/protocol/limits";
+import { problemOf } from "../../lib/scenario/problem";
+import { labUrls } from "../addresses";
+import { apiError } from "../api-error";
+import { formatProblem, type LessonLookup, planLab } from "../catalogue";
+import type { Config } from "../config";
+import type { Lab } from "../lab/lab";
+import type { Labs, NewLab } from "../lab/labs";
+import type { Metrics } from "../metrics";
+import type { RateLimits } from "../rate-limits";
+import { bodyBytesMax, readJson, sendError, sendJson } from "./respond";
+import type { Exchange } from "./router";
+import { checkServerKey } from "./server-key";
+
+export type CreationOptions = {
+  readonly config: Config;
+  readonly labs: Labs;
+  readonly rateLimits: RateLimits;
+  readonly metrics: Metrics;
+  readonly lessonNamed: LessonLookup;
+};
+
+const newLabSchema = z.strictObject({
+  title: z.string().trim().max(80).default(""),
+  preset: z.string().max(64).optional(),
+  scenario: z.string().max(128).optional(),
+  /** A bundled lesson's name, or a complete custom lesson. */
+  lesson: z.union([z.string().max(64), z.looseObject({})]).optional(),
+  /** False: the lesson waits for students to cause their faults, however long they take. */
+  deadlines: z.boolean().default(true),
+  sites: z.int().min(1).max(limits.sitesPerPod).optional(),
+});
+
+export async function createLab(options: CreationOptions, exchange: Exchange): Promise<void> {
+  const { config, rateLimits } = options;
+  const { request, response } = exchange;
+  const refusal = await checkServerKey(config.createKey, exchange, rateLimits);
+  if (refusal !== null) return sendError(response, refusal);
+  const body = await readJson(request, bodyBytesMax + limits.lessonBytes);
+  if (!body.ok) return sendError(response, body.error);
+  const tooLarge = tooLargeFor(body.value);
+  if (tooLarge !== null) return sendError(response, tooLarge);
+  const parsed = newLabSchema.safeParse(body.value);
+  if (!parsed.success)
+    return sendError(response, apiError("BAD_REQUEST", formatProblem(problemOf(parsed.error))));
+  const plan = planLab(parsed.data, options.lessonNamed);
+  if (!plan.ok) return sendError(response, apiError("BAD_REQUEST", plan.error));
+  const title = parsed.data.title || (plan.value.lesson?.name ?? parsed.data.scenario ?? "");
+  await sendNewLab(options, exchange, { ...plan.value, title });
+}
+
+const againSchema = z.strictObject({ createKey: z.string().optional() });
+
+/**
+ * Creates a lab with the lesson that `lab` has stored. The lab's key does not replace `CREATE_KEY`: otherwise one
+ * console link would create labs for ever.
+ */
+export async function teachAgain(options: CreationOptions, lab: Lab, exchange: Exchange): Promise<void> {
+  const { config, rateLimits } = options;
+  const { request, response } = exchange;
+  const body = await readJson(request);
+  if (!body.ok) return sendError(response, body.error);
+  const parsed = againSchema.safeParse(body.value);
+  if (!parsed.success)
+    return sendError(response, apiError("BAD_REQUEST", formatProblem(problemOf(parsed.error))));
+  const refusal = await checkServerKey(config.createKey, exchange, rateLimits, parsed.data.createKey || null);
+  if (refusal !== null) return sendError(response, refusal);
+  const { title, cluster, sites, class: taught } = lab.state();
+  if (taught === null) return sendError(response, apiError("BAD_REQUEST", "This lab has no lesson."));
+  await sendNewLab(options, exchange, { title, cluster, sites, lesson: taught.lesson });
+}
+
+async function sendNewLab(
+  options: CreationOptions,
+  { response, visitor }: Exchange,
+  plan: NewLab,
+): Promise<void> {
+  const { config, labs, metrics, rateLimits } = options;
+  if (!(await rateLimits.mayCreate(visitor.address)))
+    return sendError(response, apiError("TOO_MANY_REQUESTS"));
+  const { code, key, replayToken } = await labs.create(plan);
+  metrics.count("faultline_labs_created_total");
+  rateLimits.recordSuccess(visitor.address, code);
+  const urls = labUrls(config, visitor, code, key);
+  sendJson(response, 201, { code, key, replayToken, ...urls });
+}
+
+/** A custom lesson has its own size limit. The rest of the body has the default limit. */
+function tooLargeFor(body: unknown): ApiError | null {
+  const { lesson, ...rest } = Object(body) as { readonly lesson?: unknown };
+  if (bytesOf(rest) > bodyBytesMax) return apiError("TOO_LARGE");
+  return bytesOf(lesson ?? null) > limits.lessonBytes
+    ? apiError("TOO_LARGE", `$.lesson: expected at most ${limits.lessonBytes / 1024} KB.`)
+    : null;
+}
+
+const bytesOf = (value: unknown) => Buffer.byteLength(JSON.stringify(value));
