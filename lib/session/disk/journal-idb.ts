@@ -14,6 +14,7 @@ import { replicatedOpSchema } from "../../protocol/site/replicated-op";
 import { viewSchema } from "../../protocol/view";
 import type { JournalChange, JournalFailure } from "../../runtime/disk";
 import { createMemoryJournal, type Journal, type JournalContents } from "./journal";
+import { withOpenTimeout } from "./open-timeout";
 import { type StoredPages, storedPagesSchema } from "./page-storage";
 
 const epochSchema = z.int().check(z.gte(0));
@@ -352,13 +353,6 @@ export function createJournalOpener(
       await erase().catch(() => {});
     },
   };
-}
-
-export function withOpenTimeout<T>(ms: number, opening: Promise<T>): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new Error("the database did not open")), ms);
-    opening.then(resolve, reject).finally(() => clearTimeout(timer));
-  });
 }
 
 /**

@@ -2,7 +2,8 @@ import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from "idb";
 import { must } from "../../kernel/assert";
 import type { PodId } from "../../protocol/ids";
 import type { RecordedEvent } from "../../runtime/trace-batch";
-import { type TraceCarrier, type TraceKey, takeCarriedTrace, withOpenTimeout } from "./journal-idb";
+import { type TraceCarrier, type TraceKey, takeCarriedTrace } from "./journal-idb";
+import { withOpenTimeout } from "./open-timeout";
 
 /**
  * A site's trace events that the server has not stored yet, kept in IndexedDB so that the record of a write survives

@@ -1,7 +1,7 @@
 import { type DBSchema, type IDBPDatabase, openDB } from "idb";
 import * as z from "zod/mini";
 import { labCodeSchema, podIdSchema, seatIdSchema } from "../../protocol/ids";
-import { withOpenTimeout } from "./journal-idb";
+import { withOpenTimeout } from "./open-timeout";
 
 const seatSecretSchema = z.object({
   seatId: seatIdSchema,
