@@ -1,14 +1,10 @@
 import { createSocket } from "node:dgram";
 import { afterEach, expect, test, vi } from "vitest";
+import { lanAddresses } from "@/server/addresses";
 import { readConfig } from "@/server/config";
 import { iceServersOf, type Stun, startStun, stunHost } from "@/server/stun";
 import { canBind } from "../loopback";
 import { until } from "./harness";
-
-vi.mock("node:os", async (original) => ({
-  ...(await original<object>()),
-  networkInterfaces: () => ({ wlan0: [{ family: "IPv4", internal: false, address: "192.168.1.20" }] }),
-}));
 
 let stun: Stun | null = null;
 afterEach(async () => {
@@ -129,7 +125,7 @@ test("the responder is reachable in every proxy layout", () => {
   // Behind a tunnel or a proxy on the same machine, and behind a proxy on another one.
   expect(stunAddressesOf({ ...one, HOST: "127.0.0.1" })).toEqual({
     listens: "0.0.0.0",
-    asked: [page, "stun:192.168.1.20:3000"],
+    asked: [page, `stun:${lanAddresses()[0]?.address ?? "127.0.0.1"}:3000`],
   });
   const own = { listens: "10.0.0.5", asked: [page, "stun:10.0.0.5:3000"] };
   expect(stunAddressesOf({ ...one, HOST: "10.0.0.5" })).toEqual(own);

@@ -1,10 +1,19 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
-import { taster } from "@/lib/lesson/bundled/active-passive-or-active-active";
 import type { LabCode } from "@/lib/protocol/ids";
-import { reportTokenOf } from "@/server/lab/class/report";
-import { type Created, command, createLab, post, startServer, type TestServer } from "./harness";
+import { type Created, command, createLab, post, startServer, type TestServer, until } from "./harness";
 
+const act = {
+  id: "only",
+  title: "Write",
+  minutes: 5,
+  cluster: { preset: "postgres-async" },
+  task: { do: "write", ask: "Write a line" },
+  traffic: null,
+  say: { predict: "Predict.", break: "Break.", see: "See.", explain: "Explain." },
+  seeMs: 600_000,
+  result: "failover",
+};
 const createKey = "for-teachers-only";
 let server: TestServer;
 beforeAll(async () => {
@@ -20,16 +29,17 @@ const again = ({ code, key }: Created, body: unknown = { createKey }, { origin }
 const labOf = ({ code }: Created) => must(server.labs.get(code as LabCode), "the lab");
 
 test("a teacher's own lesson starts afresh in a new lab, and the first lab keeps its report", async () => {
-  const first = await create({
-    lesson: { ...(taster.lesson as object), name: "My own" },
-    title: "Databases",
-  });
-  await command(server, first, { do: "addBots" });
+  const first = await create({ lesson: { name: "My own", minutes: 5, acts: [act] }, title: "Databases" });
+  await command(server, first, { do: "addBots", count: 2 });
   await command(server, first, { do: "next" });
   expect((await command(server, first, { do: "reset" })).status).toBe(200);
-  for (const verb of ["next", "next", "next", "skip", "skip"]) await command(server, first, { do: verb });
+  await command(server, first, { do: "act", id: act.id, step: "break" });
+  for (const step of ["see", "explain"]) {
+    await until(step, () => labOf(first).snapshot().lesson?.act?.step === step);
+    await command(server, first, { do: "next" });
+  }
   expect((await command(server, first, { do: "reset" })).body.error.message).toContain("No act is running");
-  const headers = bearer(reportTokenOf(labOf(first).state()));
+  const headers = bearer(must(labOf(first).snapshot().lesson?.reportToken, "a report"));
   const readReport = async () =>
     (await fetch(`${server.origin}/api/labs/${first.code}/lesson-report`, { headers })).json();
   const report = await readReport();
