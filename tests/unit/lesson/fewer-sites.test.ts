@@ -34,7 +34,7 @@ function replay(fields: object, ...events: readonly object[]) {
 }
 
 test.each(["postgres-async", "etcd-raft", "yjs", "cassandra-one"])(
-  "L58 a slow run of %s can be repeated with five sites",
+  "[L58] a slow run of %s can be repeated with five sites",
   (preset) => {
     const act = { cluster: { preset } };
     expect(replay(act, start, congested, congested).notice).toEqual({ sites: ["mumbai"], maxSites: 5 });
@@ -46,7 +46,7 @@ test.each(["postgres-async", "etcd-raft", "yjs", "cassandra-one"])(
   },
 );
 
-test("L58 no offer is below the size that the act was written for, and no limit below what its system needs", () => {
+test("[L58] no offer is below the size that the act was written for, and no limit below what its system needs", () => {
   const cluster = { preset: "etcd-raft" };
   expect(replay({ cluster, cities: 5 }, { ...start, maxSites: 5 }, congested).notice).toEqual({
     sites: ["mumbai"],
