@@ -9,9 +9,11 @@ export function glossaryTables(): string {
 }
 
 function termRow(term: Term): string[] {
-  const synonyms = term.synonyms.length > 0 ? `See also: ${escapeMarkdown(term.synonyms.join(", "))}. ` : "";
+  const synonyms =
+    term.synonyms.length > 0 ? ` <small>See also: ${escapeMarkdown(term.synonyms.join(", "))}.</small>` : "";
+  const example = exampleUrl(term, "/solo", (id) => `/news/${id}`);
   return [
-    `<a id="${term.id}"></a>${escapeMarkdown(term.name)}`,
-    `${escapeMarkdown([term.definition, term.note].join(" ").trim())} <small>${synonyms}[Watch an example](${exampleUrl(term, "/solo", (id) => `/news/${id}`)})</small>`,
+    `<a id="${term.id}"></a>[${escapeMarkdown(term.name)}](${example})`,
+    `${escapeMarkdown([term.definition, term.note].join(" ").trim())}${synonyms}`,
   ];
 }

@@ -38,10 +38,10 @@ const tables = {
   presets: comparisonTable,
   lessons: () =>
     table(
-      ["Lesson", "Topics", "Minutes"],
-      bundledLessons.map(({ id, lesson: { name, topics = [], minutes } }) => [
-        `${escapeMarkdown(name)}<br>${code(id)}`,
-        escapeMarkdown(topics.join(", ")),
+      ["Lesson", "Id", "Minutes"],
+      bundledLessons.map(({ id, lesson: { name, minutes } }) => [
+        escapeMarkdown(name),
+        code(id),
         String(minutes),
       ]),
     ),

@@ -90,5 +90,6 @@ export function verbTable(): string {
 
 function allowedValues({ enum: names, minimum, maximum }: Field): string {
   if (names !== undefined) return ` (${names.map((name) => `"${name}"`).join(", ")})`;
-  return minimum === undefined || maximum === undefined ? "" : ` (${minimum} to ${maximum})`;
+  if (minimum === undefined || maximum === undefined) return "";
+  return maximum === Number.MAX_SAFE_INTEGER ? ` (from ${minimum})` : ` (${minimum} to ${maximum})`;
 }
