@@ -11,7 +11,7 @@ import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 import { replayMergeTest, runMergeTest, shrinkMergeTest } from "../../lib/solo/exercise-judge";
 
-const count = process.env.FAULTLINE_SEEDS === undefined ? 200 : Number(process.env.FAULTLINE_SEEDS);
+const count = process.env.FAULTLINE_SEEDS === undefined ? 1000 : Number(process.env.FAULTLINE_SEEDS);
 const seeds = Array.from({ length: count }, (_, n) => n + 1);
 beforeAll(() => loadSandboxIfNeeded([{ key: "*", rule: "code", code: "" }]));
 

@@ -4,7 +4,7 @@ import type { Outage } from "../../lib/lesson/outages/outage";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 
-const seeds = Array.from({ length: Number(process.env.FAULTLINE_SEEDS ?? 25) }, (_, i) => i + 1);
+const seeds = Array.from({ length: Number(process.env.FAULTLINE_SEEDS ?? 100) }, (_, i) => i + 1);
 
 /** Runs only the checks that the scenario's expectations need. */
 function runWithSeed(scenario: Outage["incident"], seed: number) {
@@ -15,7 +15,7 @@ function runWithSeed(scenario: Outage["incident"], seed: number) {
 }
 
 test.each(outages.map((outage) => [outage.id, outage] as const))(
-  "%s: the incident reproduces and the fix prevents it, with any seed",
+  `%s: the incident reproduces and the fix prevents it, with ${seeds.length} seeds`,
   (_, { incident, remedy, measured }) => {
     for (const seed of seeds) {
       const [report, remedied] = [runWithSeed(incident, seed), runWithSeed(remedy.scenario, seed)];

@@ -6,7 +6,7 @@ import { guaranteeRows } from "../../lib/verify/guarantees";
 import { swarmScenario } from "../../lib/verify/swarm/swarm";
 import { liveMetricsOf, reportMetricsOf } from "./live-metrics";
 
-const seeds = [1, 2];
+const seeds = [1, 2, 3, 4];
 
 function planFor(row: (typeof guaranteeRows)[number], seed: number) {
   const plan = planOf(swarmScenario(row.swarm, seed));
