@@ -1,8 +1,9 @@
-import { readdirSync, readFileSync, rmSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { build, type Plugin } from "esbuild";
 import { root } from "../place";
 import { ensureBuilt } from "./ensure-built";
+import { replaceScripts } from "./replace-scripts";
 
 /**
  * Builds what `npm pack` packs: the Next.js build in `.next`, and the server as plain JavaScript in `dist`.
@@ -34,11 +35,11 @@ const plainThreads: Plugin = {
 };
 
 if (!ensureBuilt()) process.exit(1);
-for (const name of readdirSync(folder)) if (name.endsWith(".js")) rmSync(join(folder, name));
-await build({
+const { outputFiles } = await build({
   absWorkingDir: root,
   entryPoints,
   outdir: folder,
+  write: false,
   bundle: true,
   splitting: true,
   format: "esm",
@@ -53,3 +54,4 @@ await build({
     js: 'import { createRequire as requireOf } from "node:module"; const require = requireOf(import.meta.url);',
   },
 });
+replaceScripts(folder, outputFiles);
