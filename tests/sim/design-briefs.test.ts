@@ -6,7 +6,7 @@ import { markAnswer } from "@/lib/challenge/homework/mark";
 import { planOf } from "@/lib/scenario/plan";
 import { runPlan } from "@/lib/sim/run";
 import { createSoloRun } from "@/lib/solo/solo";
-// The designs and their expected verdicts are model-labelled from theory.
+// The designs and their expected verdicts are model-labelled from theory. `misses` was recorded from the judge.
 import labelled from "./labelled-designs.json" with { type: "json" };
 
 /** Set it to 5 after changing the judge or a brief. */
@@ -20,11 +20,14 @@ function judge(id: string, value: unknown, seed = 1) {
   return judgeDesign(brief, design.value, { seed });
 }
 
-test.each(labelled)("$brief: $name is judged $expected", ({ brief, design, expected }) => {
+test.each(labelled)("$brief: $name is judged $expected", ({ brief, design, expected, misses = [] }) => {
   for (const seed of seeds) {
     const { passed, results, counterexample } = judge(brief, design, seed);
     expect(passed ? "pass" : "fail", `seed ${seed}: ${counterexample?.headline}`).toBe(expected);
-    expect(results.some(({ status }) => status === "failed")).toBe(!passed);
+    const failed = results.filter(({ status }) => status === "failed").map(({ id }) => id);
+    expect(failed.length > 0).toBe(!passed);
+    // The search stops at its first counterexample, which may differ with another seed.
+    if (seed === 1) expect(failed).toEqual(misses);
     expect(passed ? [undefined] : [2, 3]).toContain(counterexample?.steps.length);
     expect(JSON.stringify(counterexample?.steps) ?? "").not.toMatch(/null|undefined|NaN/);
   }
@@ -54,6 +57,14 @@ test("a counterexample loses as many payments in `sim` and in the sandbox as its
   const { lostWrites } = runPlan(plan.value, { checks: [] }).report.metrics;
   expect(headline).toBe(`This attack loses ${lostWrites} payments.`);
   expect(createSoloRun(scenario, scenario.durationMs + 10_000).result().lostWrites).toBe(lostWrites);
+});
+
+test("a slow recovery is confirmed with another seed even if the run also loses orders", () => {
+  // The run without faults, the first attack and its repetition.
+  expect(judge("disaster-recovery", designNamed("cold-standby"))).toMatchObject({
+    attacksSurvived: 0,
+    runs: 3,
+  });
 });
 
 test("a cart that rejects writes says that nobody resolves its siblings", () => {

@@ -72,7 +72,7 @@ export function judgeDesign(
       const ops = trial.report.ops.filter(({ home }) => home === (requirement.home ?? home));
       const reading = measures[requirement.measure].of({ ...trial, report: { ...trial.report, ops } });
       const isMiss = reading !== null && reading.value > requirement.atMost;
-      if (reading === null || (isMiss && story === null && isFluke(requirement, trial))) continue;
+      if (reading === null || (isMiss && isFluke(requirement, trial))) continue;
       worst.set(requirement, Math.max(worst.get(requirement) ?? 0, reading.value));
       if (isMiss) story ??= storyOf(brief, requirement, trial, reading);
     }

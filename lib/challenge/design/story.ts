@@ -126,7 +126,7 @@ export function storyOf(
     }
     case "divergence":
       return tell(
-        `${subject} leaves different carts.`,
+        `${subject} leaves different ${brief.shoppers.length > 0 ? "carts" : brief.unit[1]}.`,
         atEnd(`The copies still differ ${convergeMs / 1000} s after the last write`),
       );
     case "staleReads":
