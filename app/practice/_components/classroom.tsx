@@ -1,7 +1,7 @@
-import { useEffect, useState } from "react";
+import { useCallback, useEffect, useState } from "react";
 import { useCommands } from "@/app/_shared/fault-controls/commands";
 import { namesOfClass } from "@/app/_shared/site/names";
-import { buttonClass } from "@/app/_shared/ui/button";
+import { Button, buttonClass } from "@/app/_shared/ui/button";
 import { LessonLanguage } from "@/app/_shared/ui/lesson-language";
 import { MessagePage } from "@/app/_shared/ui/message-page";
 import { useStore } from "@/app/_shared/ui/use-store";
@@ -53,11 +53,15 @@ function OpenClassroom({
   const roster = useRoster(code);
   const { run, actions } = useCommands(client, namesOfClass(lab));
   const isSeated = roster.students.length === classSize;
-  const [hasBots, setHasBots] = useState(false);
+  const [bots, setBots] = useState<Awaited<ReturnType<LabClient["command"]>> | null>(null);
+  const addBots = useCallback(() => {
+    setBots(null);
+    void client.command({ do: "addBots" }).then(setBots);
+  }, [client]);
   // Bots come last, so that the students get the first cities.
   useEffect(() => {
-    if (isSeated) void client.command({ do: "addBots" }).then(() => setHasBots(true));
-  }, [isSeated, client]);
+    if (isSeated) addBots();
+  }, [isSeated, addBots]);
   if (lab.lesson === null) return null;
   return (
     <LessonLanguage lang={lab.lesson.lang}>
@@ -70,12 +74,18 @@ function OpenClassroom({
             tabIndex={-1}
             className="pointer-events-none min-h-0 w-full rounded-2xl border-2 border-text max-lg:aspect-video lg:flex-1"
           />
+          {bots?.ok === false && (
+            <p role="alert" className="flex items-center justify-between gap-4">
+              The bots could not join. {bots.error.message}
+              <Button onClick={addBots}>Try again</Button>
+            </p>
+          )}
           <TeacherPanel
             lab={lab}
             lesson={lab.lesson}
             labKey={key}
             roster={roster}
-            isReady={hasBots && server === "connected"}
+            isReady={bots?.ok === true && server === "connected"}
             run={run}
             latest={actions[0]}
           />
