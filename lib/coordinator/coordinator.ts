@@ -8,8 +8,8 @@ import { configure } from "./configure";
 import { decideFailover, waitingFor } from "./decider";
 import {
   createArrivalWindow,
+  type Diagnosis,
   discountLocalDelay,
-  type Finding,
   findSilence,
   isLateTick,
   latenessOf,
@@ -140,7 +140,7 @@ function onHeartbeat(turn: Turn, member: Member, beat: Heartbeat): void {
   recordArrival(member, pod.view.cluster.detector, now);
   if (member.status !== "alive") {
     const silence = `after ${seconds(now - (member.beatsMono.at(-1) ?? member.countedFrom))} of silence`;
-    recordFinding(turn, member, { state: "alive", evidence: `A heartbeat arrived ${silence}.` });
+    recordDiagnosis(turn, member, { state: "alive", evidence: `A heartbeat arrived ${silence}.` });
   }
   noteOnce(turn, `witnesses of ${member.site}`, null);
   member.report = beat;
@@ -175,7 +175,7 @@ function onConnected(turn: Turn, member: Member, incarnation: number): void {
     member.countedFrom = now;
     member.arrivals = createArrivalWindow(pod.view.cluster.detector.heartbeatMs);
     if (member.status !== "alive") {
-      recordFinding(turn, member, {
+      recordDiagnosis(turn, member, {
         state: "alive",
         evidence: "It has connected.",
       });
@@ -192,10 +192,10 @@ function onDisconnected(turn: Turn, member: Member): void {
 }
 
 function markSuspect(turn: Turn, member: Member, evidence: string): void {
-  if (member.status === "alive") recordFinding(turn, member, { state: "suspect", evidence });
+  if (member.status === "alive") recordDiagnosis(turn, member, { state: "suspect", evidence });
 }
 
-function recordFinding({ outputs }: Turn, member: Member, { state, evidence }: Finding): void {
+function recordDiagnosis({ outputs }: Turn, member: Member, { state, evidence }: Diagnosis): void {
   member.status = state;
   outputs.push({ type: "record", event: { kind: "detect", target: member.site, state, evidence } });
 }
@@ -212,8 +212,8 @@ function onTick(turn: Turn): void {
   }
   allowForLateness(turn, latenessOf(gapMs, tickMs));
   for (const member of pod.sites.values()) {
-    const finding = findingOn(turn, member);
-    if (finding !== null) recordFinding(turn, member, finding);
+    const diagnosis = diagnose(turn, member);
+    if (diagnosis !== null) recordDiagnosis(turn, member, diagnosis);
   }
 }
 
@@ -230,15 +230,15 @@ function allowForLateness(turn: Turn, lateMs: number): void {
     noteOnce(turn, "lateness", "The lab server is running slowly, so failure timeouts are extended.");
 }
 
-/** The detector's finding for a site. Where witnesses are required, silence alone does not make it dead. */
-function findingOn(turn: Turn, member: Member): Finding | null {
+/** The detector's diagnosis for a site. Where witnesses are required, silence alone does not make it dead. */
+function diagnose(turn: Turn, member: Member): Diagnosis | null {
   const { pod, now } = turn;
   const { cluster } = pod.view;
   const silence = findSilence(member, cluster.detector, now, member.report?.hidden ?? false);
   const isJudged = member.status === "alive" || member.status === "suspect";
   if (!isJudged || !needsWitnesses(cluster)) return silence;
   const witnesses = witnessVerdictOf(pod, member, now, silence);
-  if (witnesses.verdict === "gone") return witnesses.finding;
+  if (witnesses.verdict === "gone") return witnesses.diagnosis;
   if (witnesses.verdict === "none" || silence === null || silence.state === "suspect") return silence;
   const spared = `The coordinator cannot reach ${cityOf(member.site)}. ${witnesses.why}`;
   noteOnce(turn, `witnesses of ${member.site}`, spared);

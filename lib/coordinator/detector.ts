@@ -116,7 +116,7 @@ export type DetectorState = {
 type DetectorStatus = "empty" | "alive" | "suspect" | "dead" | "asleep";
 
 /** A status change with user-facing evidence. */
-export type Finding = { readonly state: Exclude<DetectorStatus, "empty">; readonly evidence: string };
+export type Diagnosis = { readonly state: Exclude<DetectorStatus, "empty">; readonly evidence: string };
 
 type Rule = Cluster["detector"];
 
@@ -134,7 +134,7 @@ export function findSilence(
   rule: Rule,
   now: number,
   hidden: boolean,
-): Finding | null {
+): Diagnosis | null {
   if (watched.status !== "alive" && watched.status !== "suspect") return null;
   const found = gauge(watched, rule, now);
   if (found === null) return null;

@@ -1,11 +1,11 @@
 import type { Cluster } from "../protocol/cluster";
 import type { SiteId } from "../protocol/ids";
-import { type Finding, suspectAfterMs } from "./detector";
+import { type Diagnosis, suspectAfterMs } from "./detector";
 import { listCities, type Member, type PodState, viewMembers } from "./pod";
 
 /** The other sites' verdict: failure confirmed (`gone`), not confirmed (`there`), or no witnesses (`none`). */
 type WitnessVerdict =
-  | { readonly verdict: "gone"; readonly finding: Finding }
+  | { readonly verdict: "gone"; readonly diagnosis: Diagnosis }
   | { readonly verdict: "there"; readonly why: string }
   | { readonly verdict: "none" };
 
@@ -23,7 +23,7 @@ export function witnessVerdictOf(
   pod: PodState,
   member: Member,
   now: number,
-  silence: Finding | null,
+  silence: Diagnosis | null,
 ): WitnessVerdict {
   const { detector, monitors } = pod.view.cluster;
   if (detector.kind === "swim") return byPeerReports(pod, member, now, 1);
@@ -58,7 +58,7 @@ function byReplicas(pod: PodState, { site }: Member): WitnessVerdict {
   if (broken.length === 0 || broken.length < reachable.length)
     return { verdict: "there", why: "Its replicas have not confirmed the failure." };
   const evidence = `The coordinator and its reachable replicas (${listCities(broken)}) have all lost contact with it.`;
-  return { verdict: "gone", finding: { state: "dead", evidence } };
+  return { verdict: "gone", diagnosis: { state: "dead", evidence } };
 }
 
 /** A site is dead if enough peers report it dead and its heartbeat is overdue here too. */
@@ -73,5 +73,5 @@ function byPeerReports(pod: PodState, member: Member, now: number, enough: numbe
   const count = `Failure reports from other sites: ${accusers.length}, with ${enough} needed.`;
   if (accusers.length < enough || !isOverdue) return { verdict: "there", why: count };
   const evidence = `Its heartbeat is overdue, and ${listCities(accusers)} reported it dead.`;
-  return { verdict: "gone", finding: { state: "dead", evidence } };
+  return { verdict: "gone", diagnosis: { state: "dead", evidence } };
 }
