@@ -1,8 +1,11 @@
 import { expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
 import { lessonNamed } from "@/lib/lesson/bundled/all";
+import { checkPages } from "../soak/class/pages";
+import type { Phone } from "../soak/class/phone";
 import { playClass } from "../soak/class/play";
-import { askedTo, inAct, phoneOf, play, resultOf } from "./in-act";
+import { obedient } from "../soak/class/student";
+import { askedTo, inAct, inActOf, phoneOf, play, resultOf } from "./in-act";
 
 const lesson = must(lessonNamed("hands-on"), "a bundled lesson");
 
@@ -207,6 +210,29 @@ test.each([
   expect(verdicts.some(({ inconclusive }) => inconclusive === null)).toBe(true);
 });
 
-test("the diagram does not contradict the result when the winning side also lost votes (seed 78)", async () => {
-  expect((await playClass({ lesson, seed: 78 })).violations).toEqual([]);
-});
+test("the diagram does not contradict the result when the winning side also lost votes", () =>
+  inActOf(
+    "hands-on",
+    "offline-lww",
+    async (room) => {
+      await room.press({ do: "next" });
+      await askedTo(room, "isolate");
+      const { task, byHand } = must(room.act(), "the act");
+      const offline = room.phones.filter(({ site }) => byHand?.sites.includes(site));
+      const others = room.phones.filter((phone) => !offline.includes(phone));
+      async function voteWhen(is: "open" | "closed", phones: readonly Phone[]): Promise<void> {
+        await room.until(() => phones.every((phone) => phone.tab()?.view()?.act?.voting?.is === is), 60_000);
+        await Promise.all(phones.map((phone) => phone.tab()?.run({ f: "increment", key: task.key, by: 1 })));
+      }
+      await Promise.all(offline.map((phone) => voteWhen("open", [phone])));
+      // Votes that just miss the window no longer go through one site, so these two overwrite each other.
+      await voteWhen("closed", others);
+      expect(await resultOf(room)).toMatchObject({
+        lostWrites: 3,
+        mechanism: { kind: "lww", otherLostVotes: 1 },
+      });
+      expect(checkPages(room.snapshot(), room.report())).toBeNull();
+    },
+    4,
+    { ...obedient, abstains: 1, ignoresBlockers: 1 },
+  ));

@@ -46,7 +46,10 @@ test.each(controls)(
     const report = play(lesson, control, students);
     const answer = act.predict && correctAnswerOf(act.predict, report.measures);
     const isSameAnswer = answer !== null && expectedAnswers(act).includes(answer);
-    if (act.harmless) return expect(isSameAnswer || answer === null).toBe(true);
+    // Without a partition there are no sides, so the loss is measured for the whole class.
+    if (act.harmless && act.predict?.truth.metric === "lostBySide")
+      return expect(report.measures.lostShare).toBe(0);
+    if (act.harmless) return expect(expectedAnswers(act)).toContain(answer);
     const broken = report.expect.filter(({ ok }) => !ok);
     expect(broken).not.toEqual([]);
     // These answers name a final value or a number of sides, and a connected network counts as one side.
