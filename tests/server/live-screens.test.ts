@@ -21,6 +21,8 @@ test.each([
   ["lecture-2", "single-thread-replay", /is [\d.]+ s behind/, /Your log \d+ writes behind/],
   ["lecture-2", "fencing-with-a-lease", /\(fenced\)/, /Your lease expires in \d s.*Your lease expired/s],
   ["lecture-2", "by-name", /still uses? Mumbai’s address/, /You still use Mumbai’s address/],
+  ["standbys", "cold-standby", /is restoring its backup\./, /is restoring its backup\./],
+  ["standbys", "survivor", /is at 140%/, /1\d\d% load, rejecting requests/],
   ["lecture-3", "distant-primary", /Writes take \d+ ms to 1\.\d s/, /(Mumbai in|last one took) 1\.\d s/],
   ["lecture-3", "kept-conflict", /12 is the price.*The price is 14/s, /Your city wrote 1[25]/],
   ["lecture-3", "rejected-conflict", /’s 1[25] was rejected/, /Your city wrote 1[25] It was rejected/],

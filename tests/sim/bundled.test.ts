@@ -23,8 +23,8 @@ describe.each(bundledScenarios.map(({ id }) => id))("scenario %s", (id) => {
   });
 
   test("is deterministic for a given seed", () => {
-    expect(runPlan(bundledPlan(id)).report.digest).toBe(report.digest);
-    const otherSeed = runPlan({ ...bundledPlan(id), seed: report.seed + 1 }).report.digest;
+    expect(runPlan(bundledPlan(id), { checks: [] }).report.digest).toBe(report.digest);
+    const otherSeed = runPlan({ ...bundledPlan(id), seed: report.seed + 1 }, { checks: [] }).report.digest;
     expect(otherSeed).not.toBe(report.digest);
   });
 
@@ -46,8 +46,8 @@ describe.each(bundledScenarios.map(({ id }) => id))("scenario %s", (id) => {
       traceEventSchema.parse(event);
       const e = (counts.get(event.site) ?? 0) + 1;
       counts.set(event.site, e);
-      expect([event.e, event.vc[event.site]]).toEqual([e, e]);
-      expect(event.atMs).toBeGreaterThanOrEqual(lastMs);
+      if (event.e !== e || event.vc[event.site] !== e || event.atMs < lastMs)
+        expect.fail(`expected event ${e}, at ${lastMs} ms or later: ${JSON.stringify(event)}`);
       lastMs = event.atMs;
     }
   });

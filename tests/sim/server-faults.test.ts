@@ -5,14 +5,24 @@ import { playClass } from "../soak/class/play";
 
 const lesson = must(lessonNamed("hands-on"), "a bundled lesson");
 
-test.each([8, 10])("unruly class %i survives store failures and restarts", async (seed) => {
-  expect((await playClass({ lesson, seed, hasServerFaults: true })).violations).toEqual([]);
+async function play(seed: number) {
+  const story: string[] = [];
+  const { violations } = await playClass({
+    lesson,
+    seed,
+    hasServerFaults: true,
+    onStory: (line) => story.push(line),
+  });
+  return { violations, story };
+}
+
+test("unruly class 8 survives store failures and restarts", async () => {
+  expect((await play(8)).violations).toEqual([]);
 });
 
-test("a seed always tells the same story", async () => {
-  const stories: string[][] = [[], []];
-  for (const story of stories)
-    await playClass({ lesson, seed: 2, hasServerFaults: true, onStory: (line) => story.push(line) });
-  expect(stories[0]).toEqual(stories[1]);
-  expect(stories[0]?.join()).toContain("server: crash");
+test("unruly class 10 survives them too, and always tells the same story", async () => {
+  const { violations, story } = await play(10);
+  expect(violations).toEqual([]);
+  expect(story.join()).toContain("server: crash");
+  expect((await play(10)).story).toEqual(story);
 });
