@@ -58,6 +58,7 @@ export function startExplaining(run: ActRun, atMs: number): ExplainingRun {
     ...setting,
     ...outcome,
     option: run.option,
+    ...(run.slowSites && { slowSites: run.slowSites }),
     step: "explain",
     sinceMs: atMs,
     autoAdvancedAtMs: null,

@@ -53,3 +53,9 @@ test("[L58] no offer is below the size that the act was written for, and no limi
   });
   expect(replay({ cluster }, { ...start, maxSites: 1 }).sites).toBe(3);
 });
+
+test("[L58] the offer stays beside the result", () => {
+  const next = { type: "next", atMs: 0, here, isExact: true };
+  const { notice } = replay({ cluster: { preset: "postgres-async" } }, start, congested, next, next, next);
+  expect(notice).toEqual({ sites: ["mumbai"], maxSites: 5 });
+});
