@@ -11,7 +11,8 @@ export function replaceScripts(folder: string, scripts: readonly Script[]): void
   for (const { path, contents } of scripts) {
     if (existsSync(path) && readFileSync(path).equals(contents)) continue;
     const draft = `${path}.${process.pid}`;
-    writeFileSync(draft, contents);
+    const isExecutable = Buffer.from(contents.subarray(0, 2)).toString() === "#!";
+    writeFileSync(draft, contents, { mode: isExecutable ? 0o777 : 0o666 });
     renameSync(draft, path);
   }
   const current = new Set(scripts.map(({ path }) => basename(path)));

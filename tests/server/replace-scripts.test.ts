@@ -1,4 +1,14 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs";
+import {
+  accessSync,
+  constants,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -12,9 +22,10 @@ test("a build touches only the scripts that have changed", () => {
   utimesSync(join(folder, "same.js"), 1, 1);
   const script = (name: string, text: string) => ({ path: join(folder, name), contents: Buffer.from(text) });
 
-  replaceScripts(folder, [script("same.js", "old"), script("changed.js", "new"), script("added.js", "new")]);
+  replaceScripts(folder, [script("same.js", "old"), script("changed.js", "new"), script("added.js", "#!")]);
 
   expect(readdirSync(folder).sort()).toEqual(["added.js", "changed.js", "pages.json", "same.js"]);
   expect(statSync(join(folder, "same.js")).mtimeMs).toBe(1000);
   expect(readFileSync(join(folder, "changed.js"), "utf8")).toBe("new");
+  expect(() => accessSync(join(folder, "added.js"), constants.X_OK)).not.toThrow();
 });
