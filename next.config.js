@@ -22,5 +22,6 @@ export default {
     root: fileURLToPath(new URL(".", import.meta.url)),
     // Node's Buffer, 7 KB of gzip, would come along for branches of lib0 that no browser takes.
     resolveAlias: { "next/dist/compiled/buffer": { browser: "./app/no-buffer.ts" } },
+    rules: { "**/fflate/esm/browser.js": { loaders: ["./server/build/trim-fflate.cjs"] } },
   },
 };

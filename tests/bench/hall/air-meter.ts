@@ -33,10 +33,12 @@ function count(kind: string, bytes: number, sender: Sender | null, hops = 1): vo
   while (slots.length <= index) slots.push({});
   const slot = slots[index] ?? {};
   const before = slot[kind] ?? { messages: 0, bytes: 0, primaryBytes: 0 };
+  // Active-active sites all report themselves as primaries.
+  const isFromPrimary = primaries.size === 1 && primaries.has(seats.get(sender));
   slot[kind] = {
     messages: before.messages + hops,
     bytes: before.bytes + hops * bytes,
-    primaryBytes: before.primaryBytes + (primaries.has(seats.get(sender)) ? bytes : 0),
+    primaryBytes: before.primaryBytes + (isFromPrimary ? bytes : 0),
   };
 }
 
