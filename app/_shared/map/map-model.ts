@@ -1,5 +1,5 @@
 import { nearest } from "@/lib/lesson/distance";
-import { everySiteWrites, isDecidedBySites, isServedAcross } from "@/lib/protocol/deciders";
+import { everySiteWrites, isServedAcross } from "@/lib/protocol/deciders";
 import { formatCount } from "@/lib/protocol/format";
 import type { CitySnapshot } from "@/lib/protocol/lab/lesson";
 import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
@@ -8,6 +8,7 @@ import { isSiteRunning } from "@/lib/protocol/view";
 import { absenceOf } from "../site/absence";
 import { primaryTerm } from "../site/names";
 import { isInOutage } from "../site/outage-reason";
+import { currentPrimariesOf } from "../site/primaries";
 import { describeSiteLoad, loadPctOf } from "../site/site-load";
 import { describeSite, markVariantOf, siteStateIn } from "../site/site-state";
 import { type MapCity, type MapLink, type MapSide, maxDrawnSides } from "./types";
@@ -77,27 +78,6 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: MapPod | null):
     ],
     sides: pod.sides,
   };
-}
-
-/**
- * The current primaries: those of each side during a partition, otherwise the one in the coordinator's view. The
- * sites' own roles are the last resort, because an isolated site may still believe that it is primary.
- */
-export function currentPrimariesOf(pod: MapPod): readonly string[] {
-  const sides = pod.sides;
-  if (sides.length > 0) return sides.flatMap(({ leaders }) => leaders);
-  const claimants = selfAppointedIn(pod);
-  if (claimants.length > 0) return claimants;
-  if (pod.view.primary !== null) return [pod.view.primary];
-  return pod.sites.filter(({ role, status }) => role === "primary" && status !== "empty").map(({ id }) => id);
-}
-
-/** Under Sentinel and VRRP several sites can act as primary, although the view has room for only one. */
-function selfAppointedIn({ view: { cluster }, sites }: MapPod): readonly string[] {
-  if (cluster.mode !== "active-passive" || !isDecidedBySites(cluster)) return [];
-  return sites.flatMap((site) =>
-    site.role === "primary" && isSiteRunning(site) && !site.isUnreachable ? site.id : [],
-  );
 }
 
 /** Null unless there is exactly one primary, which is running and has taken up the role. */

@@ -1,8 +1,8 @@
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
-import { currentPrimariesOf } from "../map/map-model";
 import { spellCount } from "../results/result-text";
 import { absenceOf } from "./absence";
+import { currentPrimariesOf } from "./primaries";
 
 /** Null unless several primaries accept writes. Until one gives way, it is not known whose writes will be lost. */
 export function describeSplitBrain(pod: PodSnapshot): string | null {

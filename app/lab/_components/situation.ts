@@ -1,6 +1,6 @@
-import { currentPrimariesOf } from "@/app/_shared/map/map-model";
 import type { Tone } from "@/app/_shared/phone/tone";
 import { isInOutage, outageReasonOf } from "@/app/_shared/site/outage-reason";
+import { currentPrimariesOf } from "@/app/_shared/site/primaries";
 import { isServedAcross } from "@/lib/protocol/deciders";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-snapshot";

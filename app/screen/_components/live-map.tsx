@@ -1,9 +1,4 @@
-import {
-  cascadeSourceOf,
-  currentPrimariesOf,
-  mapModelOf,
-  primaryCityNameOf,
-} from "@/app/_shared/map/map-model";
+import { cascadeSourceOf, mapModelOf, primaryCityNameOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import type { MapCity } from "@/app/_shared/map/types";
 import { WorldMap } from "@/app/_shared/map/world-map";
@@ -18,6 +13,7 @@ import { absenceOf, describeCutLinks } from "@/app/_shared/site/absence";
 import { votersAmong } from "@/app/_shared/site/majority";
 import { namesOf, namesOfClass, primaryTerm } from "@/app/_shared/site/names";
 import { outageReasonOf } from "@/app/_shared/site/outage-reason";
+import { currentPrimariesOf } from "@/app/_shared/site/primaries";
 import { describeSplitBrain } from "@/app/_shared/site/split-brain";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useLandscape } from "@/app/_shared/ui/use-size";

@@ -1,7 +1,7 @@
 import { studentsHere } from "@/app/_shared/lab/attendance";
-import { currentPrimariesOf } from "@/app/_shared/map/map-model";
 import { Tally } from "@/app/_shared/results/tally";
 import { primaryTerm } from "@/app/_shared/site/names";
+import { currentPrimariesOf } from "@/app/_shared/site/primaries";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { markVariantOf } from "@/app/_shared/site/site-state";
 import { cx } from "@/app/_shared/ui/cx";
