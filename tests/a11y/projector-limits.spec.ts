@@ -34,6 +34,10 @@ function textsOf(filler: string): TeacherTexts {
 const shownOn: Readonly<Record<string, readonly (keyof TeacherTexts)[]>> = {
   lobby: ["name"],
   question: ["title", "ask", "answers"],
+  choice: ["ask", "answers"],
+  "second vote": ["ask", "answers"],
+  attempts: ["answers"],
+  "check answer": ["ask", "answers", "definition"],
   map: ["title"],
   result: ["title", "answers", "whyNot"],
   "result without losses": ["title", "answers", "whyNot"],

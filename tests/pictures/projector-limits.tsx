@@ -3,6 +3,7 @@ import { ReportSheet } from "@/app/report/_components/report-sheet";
 import { ScreenView } from "@/app/screen/_components/screen-view";
 import type { ActSnapshot, LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import { aLab, aLesson, aPod, aResult, aSite, fourteenSites } from "./lab-builders";
+import { choiceWith } from "./poll-states";
 import { aReport } from "./report-states";
 import { site } from "./seat-fixtures";
 import { takeawayActs } from "./takeaway-states";
@@ -54,7 +55,14 @@ export function pagesWith(texts: TeacherTexts): Readonly<Record<string, ReactNod
   const thirtyActs = Array.from({ length: 6 }, () => acts)
     .flat()
     .map((act, i) => ({ ...act, id: `act-${i}` }));
+  const choosing = choiceWith(ask, answers);
+  const solution = { right: 1, why: answers.map(() => texts.definition), counts: written.expected };
+  const check = { ask, answers, solution };
   return {
+    choice: during({ step: "predict", poll: { id: "1", kind: "choice" } }, choosing),
+    "second vote": during({ step: "predict", option: 0, poll: { id: "2", kind: "revote" } }, choosing),
+    attempts: during({}, { ...choosing, result: { ...failover, requirements: [] } }),
+    "check answer": screen({ ...aLesson(0, { step: "explain", check }, [written]), slide: "answer" }),
     lobby: screen(aLesson(null)),
     question: during({ step: "predict", answered: 12 }),
     map: during({ step: "see" }),
@@ -67,7 +75,14 @@ export function pagesWith(texts: TeacherTexts): Readonly<Record<string, ReactNod
     summary: screen({ ...aLesson(null), acts: thirtyActs, isOver: true, reportToken: "abcdefghijkl" }),
     report: (
       <ReportSheet
-        report={{ ...aReport, title: "", lesson: name, acts }}
+        report={{
+          ...aReport,
+          title: "",
+          lesson: name,
+          acts: acts.map((act, i) =>
+            i === 0 ? { ...act, ...choosing, check: { ask, answers, ...solution } } : act,
+          ),
+        }}
         mine={site("tokyo")}
         onSelectCity={() => undefined}
         actions={null}

@@ -1,9 +1,10 @@
 import { namesOfClass } from "@/app/_shared/site/names";
 import { CurrentScene } from "@/app/lab/_components/current-scene";
-import type { ActSnapshot, ActTask } from "@/lib/protocol/lab/lesson";
+import type { ActSnapshot, ActTask, LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { RunningSeat } from "@/lib/session/view-model";
-import { aResult } from "./lab-builders";
+import { aLesson, aResult } from "./lab-builders";
 import type { PageState } from "./page-state";
+import { choiceWith } from "./poll-states";
 import {
   act,
   aVote,
@@ -35,6 +36,24 @@ function predicting(ask: string, answers: string[]): RunningSeat {
   return siteSeat("nairobi", healthy, { act: act({ step: "predict", question, answer: 1 }) });
 }
 
+function pollViews(ask: string, answers: string[]): Record<string, RunningSeat> {
+  const choosing = choiceWith(ask, answers);
+  const check = { ask, answers, solution: { right: 1, why: answers.map(() => ask), counts: [] } };
+  const seatIn = (lesson: LessonSnapshot) =>
+    siteSeat(
+      "nairobi",
+      { ...healthy, lesson },
+      { act: act({ id: "one-server", step: lesson.act?.step ?? "see", votes: { check: 2 } }) },
+    );
+  return {
+    choice: seatIn(aLesson(0, { step: "predict", poll: { id: "1", kind: "choice" } }, [choosing])),
+    attempts: seatIn(
+      aLesson(0, { step: "explain" }, [{ ...choosing, result: aResult({ requirements: [] }) }]),
+    ),
+    "check-answer": seatIn({ ...aLesson(0, { step: "explain", check }), slide: "answer" }),
+  };
+}
+
 /** Every scene that shows a teacher's text, with that text as long as the lesson schema allows. */
 function viewsAtLimit(sample: string): Record<string, RunningSeat> {
   // The test looks for the final § to see that the text was not shortened.
@@ -64,6 +83,7 @@ function viewsAtLimit(sample: string): Record<string, RunningSeat> {
     answer: 0,
   });
   return {
+    ...pollViews(text, answers),
     lobby: waitingSeat("nairobi", { ...lab([]), title }),
     question: predicting(text, answers),
     "question-in-large-type": predicting(
