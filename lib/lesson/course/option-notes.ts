@@ -18,7 +18,7 @@ export const optionNotes: Readonly<Record<string, readonly string[]>> = {
     "A replica has every saved vote, and is promoted.",
   ],
   "choose-for-a-shop": [
-    "Orders are refused during the failover, and the old primary’s last ones are discarded.",
+    "Orders are refused during the failover, and any that the old primary took offline are discarded.",
     "The offline site has no majority, so it cannot take orders.",
     "Every site takes orders, and they merge when it returns.",
     "The offline site cannot reach a replica, so it cannot take orders.",

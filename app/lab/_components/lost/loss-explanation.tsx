@@ -95,13 +95,13 @@ export function explainLostWrite(
       return {
         title: "It was never replicated",
         diagram: null,
-        text: "It was saved on one device only, and the act ended before that device reconnected.",
+        text: "Your write was saved on one device only, and the act ended before that device reconnected.",
       };
     case "disk-lost":
       return {
         title: `${who(why.site)} lost ${why.site === me ? "your" : "its"} disk`,
         diagram: <DiskDiagram owner={who(why.site)} altText="Your write was on a disk that was lost." />,
-        text: `It was saved by ${savedBy === me ? "you" : nameOf(savedBy)}, and ${why.copies === undefined ? "no replica had it" : "the copies on its replicas were lost too"}.`,
+        text: `Your write was saved by ${savedBy === me ? "you" : nameOf(savedBy)}, and ${why.copies === undefined ? "no replica had it" : "the copies on its replicas were lost too"}.`,
       };
     default:
       return unreachable(why);
