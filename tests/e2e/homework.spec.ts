@@ -70,10 +70,15 @@ test("a form's marks are filled into Canvas's gradebook, by the column that the 
   const gradebook = page.getByRole("region", { name: "Gradebook" });
   await gradebook
     .locator("input[type=file]")
+    .setInputFiles({ name: "grades.xlsx", mimeType: "application/zip", buffer: Buffer.from("PK") });
+  await expect(gradebook.getByRole("alert")).toContainText("This is a workbook.");
+  await gradebook
+    .locator("input[type=file]")
     .setInputFiles({ name: "grades.csv", mimeType: "text/csv", buffer: Buffer.from(gradebookWith("")) });
   await page.getByLabel("Column to fill in").selectOption({ label: "Faultline (8), out of 15" });
   await expect(gradebook).toContainText("Matches Lee, Ann (31) and Lee, Ann (32).");
   await page.getByLabel("Student ID").selectOption({ label: "Account" });
+  await expect(page.getByRole("rowheader")).toContainText(/al2/i);
   await expect(gradebook.getByRole("listitem")).toHaveText(["Lee, Ann (31): No hand-in was matched."]);
   const [download] = await Promise.all([page.waitForEvent("download"), press("Download for Canvas")]);
   expect(readFileSync(await download.path(), "utf8")).toBe(gradebookWith("7.5"));

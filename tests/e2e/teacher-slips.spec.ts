@@ -336,6 +336,7 @@ test("a double click on Teach it again opens one new lab, which links to the fir
   await expect(heading).toHaveText(lesson.name);
   expect(page.url()).not.toContain(lab.code);
   expect(requests.filter((url) => url.endsWith("/again"))).toHaveLength(1);
+  await expect(page.getByText("Open the projector again")).toBeVisible();
   await expect(page.getByRole("link", { name: "Open the previous class’s report" })).toHaveAttribute(
     "href",
     `/report/${lab.code}#${reportToken(lab)}`,

@@ -134,7 +134,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
             runLessonCommand={runLessonCommand}
             back={back}
           >
-            {lesson.act === null && <PreviousReportLink code={lab.code} />}
+            {lesson.act === null && !lesson.isOver && <PreviousReportLink code={lab.code} />}
             {lesson.isOver && <TeachAgain lab={lab} labKey={labKey} />}
           </LessonPlan>
           <AlternativeButton step={alternative} className="mt-3" />

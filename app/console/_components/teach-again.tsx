@@ -45,8 +45,13 @@ export function PreviousReportLink({ code }: { readonly code: string }) {
   const href = tabMemory.find(memoryName(code));
   if (href === null) return null;
   return (
-    <a href={href} target="_blank" rel="noreferrer" className="mt-4 block w-fit text-note underline">
-      Open the previous class’s report
-    </a>
+    <>
+      <p className="mt-4 text-note text-muted">
+        Open the projector again: its old window still shows the previous class’s answers.
+      </p>
+      <a href={href} target="_blank" rel="noreferrer" className="mt-4 block w-fit text-note underline">
+        Open the previous class’s report
+      </a>
+    </>
   );
 }

@@ -6,7 +6,7 @@ import { readFileText } from "@/app/_shared/ui/file-text";
 import { err, type Result } from "@/lib/kernel/result";
 import { FileButton } from "../progress/file-button";
 import { maxFileBytes } from "../progress/submission-file";
-import { escapedColumns, type Gradebook, gradebookCsv, readGradebook } from "./gradebook";
+import { escapedColumns, type Gradebook, gradebookCsv, readGradebook, unusableColumns } from "./gradebook";
 import { type FillOptions, fillMarks } from "./gradebook-marks";
 import { isMarked, type Marks, type Row, shareSolved } from "./rows";
 
@@ -18,16 +18,24 @@ const optionLabels = [
   ["replacesMarks", "Replace existing marks"],
 ] as const;
 
+async function gradebookIn(file: File): Promise<Added["book"]> {
+  if (/\.(xlsx?|ods|numbers)$/i.test(file.name))
+    return err("This is a workbook. Add the CSV file as you downloaded it.");
+  if (/\.zip$/i.test(file.name))
+    return err("This is a zip archive. If it holds hand-ins, use “Add files” above.");
+  const text = await readFileText(file, maxFileBytes, "This file is too large to be a gradebook.").catch(() =>
+    err("This file cannot be read."),
+  );
+  return text.ok ? readGradebook(text.value) : text;
+}
+
 export function GradebookPanel(props: Props) {
   const [added, setAdded] = useState<Added | null>(null);
   async function add([file]: readonly File[]): Promise<void> {
     if (file === undefined) return;
     // Unmounts the form, so that the choices made for one file never apply to the next.
     setAdded(null);
-    const text = await readFileText(file, maxFileBytes, "This file is too large to be a gradebook.").catch(
-      () => err("This file cannot be read."),
-    );
-    setAdded({ fileName: file.name, book: text.ok ? readGradebook(text.value) : text });
+    setAdded({ fileName: file.name, book: await gradebookIn(file) });
   }
   return (
     <section aria-label="Gradebook" className="mt-8 max-w-4xl space-y-3 wrap-anywhere print:hidden">
@@ -72,6 +80,10 @@ function GradebookForm({
           text,
         }))}
         onChange={({ target }) => setChosen(Number(target.value))}
+      />
+      <Findings
+        title="Columns that cannot be filled in until they have points in Canvas"
+        lines={unusableColumns(book)}
       />
       {optionLabels.map(([option, label]) => (
         <label key={option} className="flex min-h-8 items-center gap-2">

@@ -135,30 +135,54 @@ function readMoodle(table: Table): Gradebook | null {
   };
 }
 
+/** The titles of Canvas's assignments that have no maximum to scale marks to. Each ends in the assignment's ID. */
+export function unusableColumns({ platform, table, assignments }: Gradebook): readonly string[] {
+  if (platform !== "Canvas") return [];
+  return (table[0] ?? []).filter(
+    (title, column) => /\(\d+\)\s*$/.test(title) && !assignments.some((each) => each.column === column),
+  );
+}
+
+/**
+ * Moodle imports feedback, so an apostrophe before a bullet would reach the student. Feedback can quote a student's
+ * text, however, so anything that could call a function or refer to another file is not plain.
+ */
+function isPlainFeedback(
+  { platform, table: [header = []] }: Gradebook,
+  column: number,
+  cell: string,
+): boolean {
+  const isFeedback = column === header.length - 1 && /feedback|[ck]omm?ent/i.test(header[column] ?? "");
+  return platform === "Moodle" && isFeedback && !/[=@|([\\]|[!#]\S/.test(cell.normalize("NFKC"));
+}
+
 /** Negative marks and Moodle's "-" for a missing date are not formulas. */
-function safeCell(cell: string, delimiter: string): string {
-  if (/^-[\d.,]*$/.test(cell)) return cell;
+function safeCell(book: Gradebook, column: number, cell: string): string {
+  if (/^-[\d.,]*$/.test(cell) || isPlainFeedback(book, column, cell)) return cell;
   const escaped = escapeFormula(cell);
   // An English spreadsheet program splits a semicolon-separated file at its commas.
-  return delimiter === ";" ? escaped.replace(/,["\s]*(?=[=+\-@＝＋－＠])/g, "$&'") : escaped;
+  return book.delimiter === ";" ? escaped.replace(/,["\s]*(?=[=+\-@＝＋－＠])/g, "$&'") : escaped;
 }
 
 /** The titles of the columns in which `gradebookCsv` has to escape some text. */
-export function escapedColumns({ table, delimiter }: Gradebook): readonly string[] {
-  const isEscaped = (cell = "") => safeCell(cell, delimiter) !== cell;
-  return (table[0] ?? []).filter((_, column) => table.some((row) => isEscaped(row[column])));
+export function escapedColumns(book: Gradebook): readonly string[] {
+  const isEscaped = (column: number, cell = "") => safeCell(book, column, cell) !== cell;
+  return (book.table[0] ?? []).filter((_, column) =>
+    book.table.some((row) => isEscaped(column, row[column])),
+  );
 }
 
 /** `points` is keyed by `Student.line`. */
 export function gradebookCsv(
-  { table, delimiter }: Gradebook,
+  book: Gradebook,
   assignment: Assignment,
   points: ReadonlyMap<number, number>,
 ): string {
+  const { table, delimiter } = book;
   const filled = table.map((row, line) => {
     const mark = points.get(line)?.toString().replace(".", assignment.decimalSeparator);
     return row.map((cell, column) =>
-      column === assignment.column && mark !== undefined ? mark : safeCell(cell, delimiter),
+      column === assignment.column && mark !== undefined ? mark : safeCell(book, column, cell),
     );
   });
   // Canvas compares "LastName" exactly, so a byte order mark would hide it.

@@ -4,6 +4,7 @@ import { unzipSync } from "fflate";
 import { err, ok, type Result } from "@/lib/kernel/result";
 import { maxFileBytes, submissionsInFile, tooLarge } from "../progress/submission-file";
 import type { Sender } from "../progress/submission-link";
+import { readGradebook } from "./gradebook";
 import type { HandIn } from "./identity";
 import { handInsInText, oneHandIn } from "./sheet";
 
@@ -18,6 +19,8 @@ type Entry = {
 const maxUnpackedMb = 100;
 const maxUnpackedBytes = maxUnpackedMb * 1024 * 1024;
 const archiveTooLarge = `This archive unpacks to more than ${maxUnpackedMb} MB. Download only the hand-ins that hold progress links or files.`;
+const misplacedGradebook =
+  "This is a gradebook. Add the hand-ins here, then use “Add a gradebook” below the results.";
 /** Folders, and what operating systems leave in them. */
 const clutter = /\/$|(^|\/)(__MACOSX\/|\.[^/]*$|Thumbs\.db$|desktop\.ini$)/;
 
@@ -43,7 +46,7 @@ async function read({ path, file, isLoose }: Entry, limit: number): Promise<read
   const found: readonly HandIn[] =
     file === null
       ? [{ source: path, submission: err(tooLarge) }]
-      : await submissionsInFile(file, limit, (text) => handInsInText(text, limit, path));
+      : await submissionsInFile(file, limit, (text) => handInsInFileText(text, limit, path));
   const sender = senderInPath(path);
   // The teacher's own sheet or list may have any name. One in a platform's archive belongs to a student.
   const isList = !path.endsWith(".html") && (found.length > 1 || found[0]?.original !== undefined);
@@ -53,6 +56,13 @@ async function read({ path, file, isLoose }: Entry, limit: number): Promise<read
     sender,
     submission,
   }));
+}
+
+/** Moodle's worksheet can hold the students' links, so only a gradebook without any is misplaced. */
+async function handInsInFileText(text: string, limit: number, path: string): Promise<readonly HandIn[]> {
+  const found = await handInsInText(text, limit, path);
+  if (found.length > 0 || !readGradebook(text).ok) return found;
+  return [{ source: "Gradebook", submission: err(misplacedGradebook) }];
 }
 
 /** A zip archive's files, or else the file itself. Sizes are checked before anything is unpacked. */

@@ -1,4 +1,5 @@
 import { SelectField } from "@/app/_shared/ui/field";
+import { listOf } from "@/lib/protocol/format";
 import { type HandIn, type Identities, identityOf, sheetKey } from "./identity";
 
 type Props = {
@@ -37,6 +38,9 @@ export function IdentityColumns({ received, chosen, onChange }: Props) {
             }
           />
         ))}
+        {sheet.headings.length > 0 && (
+          <p className="col-span-full text-caption text-muted wrap-anywhere">{`Read as headings, not hand-ins: ${listOf(sheet.headings)}.`}</p>
+        )}
       </fieldset>
     );
   });

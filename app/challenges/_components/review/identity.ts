@@ -9,6 +9,8 @@ export type Identity = Readonly<Record<"name" | "familyName" | "email" | "id", n
 export type Sheet = {
   readonly name: string;
   readonly titles: readonly string[];
+  /** Describes each row that was not counted as a hand-in. */
+  readonly headings: readonly string[];
   readonly suggested: Identity;
 };
 

@@ -67,6 +67,7 @@ function StudentRow({ row, items, marks, total, onOpen }: Props & { readonly row
       <tr className="border-t border-line">
         <th scope="row" className={cx(nameCell, "font-normal")}>
           <bdi translate="no">{nameOf(row)}</bdi>
+          <Identifiers row={row} />
         </th>
         <td colSpan={items.length + 1} className="py-2.5">
           <p className="max-sm:max-w-[calc(100vw-11rem)]">{row.error}</p>
@@ -83,6 +84,7 @@ function StudentRow({ row, items, marks, total, onOpen }: Props & { readonly row
         >
           <bdi translate="no">{nameOf(row)}</bdi>
         </button>
+        <Identifiers row={row} />
         {row.note !== "" && <p className="text-caption text-muted">{row.note}</p>}
       </th>
       <td className="font-strong">
@@ -93,6 +95,17 @@ function StudentRow({ row, items, marks, total, onOpen }: Props & { readonly row
         <MarkCell key={id} isStarted={row.answers.has(id)} mark={markOf(row, id, marks)} />
       ))}
     </tr>
+  );
+}
+
+/** Tells namesakes apart. */
+function Identifiers({ row }: { readonly row: Row }) {
+  const known = [row.sender?.email, row.sender?.id].filter((text) => text && text !== nameOf(row));
+  if (known.length === 0) return null;
+  return (
+    <p translate="no" className="text-caption text-muted">
+      {known.join(" · ")}
+    </p>
   );
 }
 

@@ -8,12 +8,17 @@ import { countFilled, delimiters, parseTable, type Table } from "./table";
 type Layout = {
   readonly table: Table;
   readonly linkColumn: number;
-  /** -1 if there is no header. */
+  /** The row most likely to be the header, or -1 for none. */
   readonly headerRow: number;
   readonly width: number;
 };
 
 const noLink = "No link was handed in.";
+const noLinkOrHeader = "No link was handed in, or this row holds the column titles.";
+const maxExcerptChars = 40;
+const commonTitle =
+  /^((your|full|first|last|user|student|progress|homework|vor|nach)[ _]?)*(name|e-?mail( address)?|id|link|url|student|nom|nombre)\W*$/i;
+const excerpt = (text = "") => (text.length > maxExcerptChars ? `${text.slice(0, maxExcerptChars)}…` : text);
 const hasUrl = (text = "") => /https?:\/\/|progress\.\d/.test(text);
 const hasProgress = (text = "") => /progress\.\d/.test(text);
 
@@ -54,25 +59,48 @@ function layoutOf(table: Table): Layout | null {
   return { table, linkColumn, headerRow: candidates[top]?.length ? top : -1, width };
 }
 
+/**
+ * A student who typed prose instead of a link looks much like a header. A header must therefore have a common title,
+ * or words above a column of dates, numbers or email addresses.
+ */
+function isHeader(row: readonly string[], table: Table, linkColumn: number): boolean {
+  const linked = table.filter((cells) => cells.some(hasProgress));
+  const isData = (cell = "") => /\d/.test(cell) || isEmail(cell);
+  const above = row.filter(
+    (_, column) => column !== linkColumn && linked.every((cells) => isData(cells[column])),
+  );
+  return (
+    row.some((cell) => commonTitle.test(cell)) ||
+    (above.length > 0 && above.every((cell) => cell !== "" && !isData(cell)))
+  );
+}
+
 async function handInsInTable(
   { table, linkColumn, headerRow, width }: Layout,
   limit: number,
   name: string,
 ): Promise<readonly HandIn[]> {
-  const titles = Array.from(
-    { length: width },
-    (_, column) => table[headerRow]?.[column] || `Column ${column + 1}`,
-  );
-  const rows = [...table.entries()]
-    .filter(([index, cells]) => index > headerRow && countFilled(cells) > 0)
-    .slice(0, limit);
+  const header = Array.from({ length: width }, (_, column) => table[headerRow]?.[column] ?? "");
+  const hasHeader = isHeader(header, table, linkColumn);
+  const titles = header.map((cell, column) => {
+    if (cell === "") return `Column ${column + 1}`;
+    return hasHeader ? cell : `Column ${column + 1} (${excerpt(cell)})`;
+  });
+  const filled = [...table.entries()].filter(([, cells]) => countFilled(cells) > 0);
+  const isHeading = ([index, cells]: (typeof filled)[number]) =>
+    hasHeader && (index === headerRow || (index < headerRow && countFilled(cells) === 1));
+  const headings = filled
+    .filter(isHeading)
+    .map(([index, cells]) => `row ${index + 1} (“${excerpt(cells.find(Boolean))}”)`);
+  const rows = filled.filter((row) => !isHeading(row)).slice(0, limit);
   const body = rows.map(([, cells]) => cells);
-  const sheet = { name, titles, suggested: suggestIdentity(titles, body, linkColumn) };
+  const sheet = { name, titles, headings, suggested: suggestIdentity(header, body, linkColumn) };
   const found: HandIn[] = [];
   for (const [index, cells] of rows) {
     // A student may have pasted the link into another field.
     const links = await submissionsInText(cells.join("\n"), limit);
-    for (const submission of oneHandIn(links, cells[linkColumn] ? noProgress : noLink))
+    const whyNone = hasUrl(cells[linkColumn]) ? noProgress : noLink;
+    for (const submission of oneHandIn(links, index === headerRow ? noLinkOrHeader : whyNone))
       found.push({ source: `Row ${index + 1}`, original: { sheet, cells }, submission });
   }
   return found;

@@ -1,6 +1,11 @@
 import { expect, test } from "vitest";
 import type { Sender } from "@/app/challenges/_components/progress/submission-link";
-import { escapedColumns, gradebookCsv, readGradebook } from "@/app/challenges/_components/review/gradebook";
+import {
+  escapedColumns,
+  gradebookCsv,
+  readGradebook,
+  unusableColumns,
+} from "@/app/challenges/_components/review/gradebook";
 import { type FillOptions, fillMarks } from "@/app/challenges/_components/review/gradebook-marks";
 import { rowsOf } from "@/app/challenges/_components/review/rows";
 import { must } from "@/lib/kernel/assert";
@@ -121,6 +126,20 @@ test("a student's text never becomes a formula", () => {
   const { text, book } = fill(canvas().replace("Ito, Cy", "=1+1,@A1"), []);
   expect(text).toContain("\n'=1+1,'@A1;32;");
   expect(escapedColumns(book)).toEqual(["Student"]);
+});
+
+test("a teacher's bulleted feedback is unchanged, unless it could run as a formula", () => {
+  const withFeedback = (text: string) => moodle().replace("Good,\r\nthanks", text);
+  const bullets = withFeedback("- good start!\r\n-2 for lateness\r\n+ clear");
+  expect(fill(bullets, []).text).toBe(bullets);
+  expect(escapedColumns(fill(bullets, []).book)).toEqual([]);
+  expect(fill(bullets.replace("Feedback comments", "Online text"), []).text).toContain("'- good");
+  for (const formula of ["- SUM (A1)", "-a|b", "=A1", "-Sheet2!A1"])
+    expect(fill(withFeedback(formula), []).text).toContain(`'${formula}`);
+});
+
+test.each(["", "0,00", "ten"])("a Canvas assignment out of %j is listed as unusable", (maximum) => {
+  expect(unusableColumns(fill(canvas().replace("1.000,00", maximum), []).book)).toEqual(["Essay (7)"]);
 });
 
 test.each([

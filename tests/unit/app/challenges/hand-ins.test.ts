@@ -119,8 +119,31 @@ test.each([
   ["mixed line endings", `Name,Link\r\nA,\nB,${link}\r\nC,${link}`],
   ["an unclosed quote", `Name\tLink\nA\t"sorry\nB\t${link}\nC\t${link}`],
   ["no header", `A,\nB,${link}\nC,${link}`],
+  ["prose in its first row", `A,sorry\nB,${link}\nC,${link}`],
+  ["prose about a link", `A,\nB,I will send my link tomorrow\nC,${link}`],
+  ["prose in a comment", `A,no link,sent by email\nB,${link},\nC,${link},`],
+  ["its header sorted into the middle", `A,sorry\nName,Link\nB,${link}\nC,${link}`],
+  ["unfamiliar titles above numbers", `氏名,番号,提出\nA,1,\nB,2,${link}\nC,3,${link}`],
 ])("a sheet with %s keeps every student", async (_, text) => {
   expect(await namesIn(fileOf(text))).toEqual(["A", "B", "C"]);
+});
+
+test("a row that may be a header or a student is kept", async () => {
+  const rows = await rowsIn(fileOf(`Ismail,forgot\nB,${link}`));
+  expect(rows.map(nameOf)).toEqual(["Ismail", "B"]);
+  expect(rows[0]?.error).toBe("No link was handed in, or this row holds the column titles.");
+  expect(rows[0]?.original?.sheet.titles).toEqual(["Column 1 (Ismail)", "Column 2 (forgot)"]);
+});
+
+test("skipped headings are listed, and prose is not called a link", async () => {
+  const [row] = await rowsIn(fileOf(`Week 3\n\nName,Link\nA,forgot\nB,${link}`));
+  expect(row?.original?.sheet.headings).toEqual(["row 1 (“Week 3”)", "row 3 (“Name”)"]);
+  expect(row?.error).toBe("No link was handed in.");
+});
+
+test("a gradebook among the hand-ins says where it belongs", async () => {
+  const book = "Student,ID,Section,Lab (1)\nPoints Possible,,,4\nCy,32,A,";
+  expect(await linesIn(fileOf(book))).toEqual([expect.stringContaining("“Add a gradebook”")]);
 });
 
 test("a date in a file's name is not a Canvas student", async () => {
