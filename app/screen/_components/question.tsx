@@ -34,7 +34,7 @@ export function Question({ lab, act, pod }: Props) {
               Convince your neighbour, then vote again.
             </p>
           )}
-          <p className="flex items-center gap-5 text-[3.25rem] leading-none">
+          <p className="flex items-center gap-5 text-[3.25rem] leading-none wrap-anywhere">
             {act.check ? describeCheck(act.check) : <Situation lab={lab} act={act} pod={pod} />}
           </p>
           <h1
