@@ -11,7 +11,7 @@ import {
   trackPrimary,
 } from "./by-hand";
 import { citiesIn } from "./formation";
-import { trafficCommands } from "./load";
+import { rateLimitOf, trafficCommands } from "./load";
 import { askOperator, isOperatorStep, pollOperator } from "./operator";
 import { afterMsOf, seeMsOf } from "./pace";
 import { startExplaining, withDeviation } from "./phases";
@@ -45,7 +45,7 @@ export function applyTick(
 ): LessonTurn {
   const act = actOf(lesson, state.run);
   if (state.run === null || act === undefined || state.stoppedAtMs !== null) return { state, commands: [] };
-  const started = startTraffic(act, state.run);
+  const started = startTraffic(act, state.run, rateLimitOf(act, state));
   const played = playScript(act, started.run, atMs, progress);
   const { run, commands } = healAtEnd(act, played.run);
   return {
@@ -55,10 +55,13 @@ export function applyTick(
 }
 
 /** Background traffic starts when the students do. Starting earlier would distort the act's metrics. */
-function startTraffic(act: Act, run: ActRun): RunTurn<ActRun> {
+function startTraffic(act: Act, run: ActRun, maxPerSec: number | undefined): RunTurn<ActRun> {
   if (run.hasTraffic || (run.step === "predict" && (act.predict !== null || act.choice !== undefined)))
     return { run, commands: [] };
-  return { run: { ...run, hasTraffic: true }, commands: trafficCommands(act, run.formation.cluster) };
+  return {
+    run: { ...run, hasTraffic: true },
+    commands: trafficCommands(act, run.formation.cluster, maxPerSec),
+  };
 }
 
 function healAtEnd(act: Act, run: ActRun): RunTurn<ActRun> {

@@ -1,20 +1,21 @@
 import { Manager } from "socket.io-client";
 import { connectedComponents } from "../../lib/faults/sides";
+import { createTurns } from "../../lib/lesson/pace";
 import { botOperation, exclusiveItemOf } from "../../lib/lesson/task-actions";
 import { type FaultState, noFaults } from "../../lib/protocol/faults";
 import { isOutsider, opIdOf, type SiteId } from "../../lib/protocol/ids";
-import type { ActTask } from "../../lib/protocol/lab/lesson";
 import { type AssignmentUpdate, type SeatAssignment, seedOf } from "../../lib/protocol/lab/seat";
 import { type ClaimReply, planes, type SeatCommand, socketPath } from "../../lib/protocol/lab/wire";
 import type { Operation, Outcome } from "../../lib/protocol/operation";
 import { sessionOf } from "../../lib/protocol/seat-name";
 import type { BotTime } from "./bot-clock";
 import { type BotHost, type BotHub, createBotHost } from "./bot-host";
+import type { BotTask } from "./bots";
 
 /** A server-run city. It uses the same sockets and protocol as a student's tab. */
 export type Bot = {
   /** Sets the act's current task; null to idle. */
-  readonly setTask: (task: ActTask | null) => void;
+  readonly setTask: (task: BotTask | null) => void;
   readonly leave: () => void;
 };
 
@@ -36,7 +37,8 @@ export function createBot(options: BotOptions): Bot {
   let incarnation = claim.incarnation;
   let place: SeatAssignment = claim.place;
   let host: BotHost | null = null;
-  let task: ActTask | null = null;
+  let task: BotTask | null = null;
+  let turns = createTurns(time.now(), 0);
   let faults = noFaults;
   let openWrites = 0;
   let peers: readonly SiteId[] = [];
@@ -103,6 +105,7 @@ export function createBot(options: BotOptions): Bot {
       minVoteIntervalMs + Math.random() * (maxVoteIntervalMs - minVoteIntervalMs),
       vote,
     );
+    if (!turns.take(time.now(), { turnMs: task?.turnMs, isCutOff: faults.isolated.includes(site) })) return;
     const find =
       task?.do === "cart" ? exclusiveItemOf(connectedComponents(faults, sitesIn(faults, peers)), site) : null;
     const op =
@@ -150,6 +153,7 @@ export function createBot(options: BotOptions): Bot {
   control.connect();
   return {
     setTask(next) {
+      if (task === null) turns = createTurns(time.now(), Math.random());
       task = next;
     },
     leave,

@@ -55,9 +55,12 @@ export function createBots(options: {
 /** The bot thread's `workerData`. */
 export type BotThreadData = { readonly origin: string; readonly clock: ClockReading };
 
+/** With `turnMs`, bots take turns as students do. */
+export type BotTask = ActTask & { readonly turnMs: number | undefined };
+
 /** A message from the server to the bot thread. */
 export type BotCommand =
   | { readonly do: "join"; readonly claim: ClaimedSeat }
   | { readonly do: "leave"; readonly seat: SeatId }
   /** The task of the lab's present bots, so it must follow each `join`; null to idle. */
-  | { readonly do: "task"; readonly lab: LabCode; readonly task: ActTask | null };
+  | { readonly do: "task"; readonly lab: LabCode; readonly task: BotTask | null };

@@ -122,6 +122,13 @@ const blocked: LabSnapshot = {
   students: { here: 11, joined: 14, asleep: 3 },
   lesson: aLesson(3, { step: "break", blockedBy: "needs-writes" }),
 };
+const slowNetwork: LabSnapshot = {
+  ...inAct,
+  teacher: inAct.teacher && {
+    ...inAct.teacher,
+    slowNetwork: { sites: [site("london"), site("sydney")], maxSites: 5 },
+  },
+};
 const inconclusive: LabSnapshot = {
   ...inAct,
   lesson: aLesson(0, { step: "explain", isReview: true }, [
@@ -163,6 +170,7 @@ export const consoleStates: readonly PageState[] = [
   { name: "console-leader-alone", on: ["window", "phone"], draw: () => <Console lab={isolatedPrimary} /> },
   { name: "console-disrupted-blocked", on: ["window", "phone"], draw: () => <Console lab={blocked} /> },
   { name: "console-disrupted-review", on: ["window"], draw: () => <Console lab={inconclusive} /> },
+  { name: "console-slow-network", on: ["window", "phone"], draw: () => <Console lab={slowNetwork} /> },
   { name: "console-lobby", on: ["window", "phone"], draw: () => <Console lab={lobby} /> },
   {
     name: "console-plain-cut",

@@ -1,4 +1,4 @@
-import { useState, useTransition } from "react";
+import { type ReactNode, useState, useTransition } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { blockerTexts } from "@/app/_shared/results/disruption-text";
 import { describeUnreachable } from "@/app/_shared/results/result-text";
@@ -105,7 +105,9 @@ function SlowNetwork({
 }: NonNullable<TeacherSnapshot["slowNetwork"]> &
   Pick<Props, "nameOf" | "run" | "runLessonCommand"> & { readonly act: string }) {
   const who = sites.length > 2 ? `${sites.length} sites` : sites.map(nameOf).join(" and ");
-  const problem = `The network has been too slow for ${who} in this run.`;
+  const problem = (
+    <b className="font-strong text-text">The network has been too slow for {who} in this run.</b>
+  );
   if (restart.maxSites === undefined)
     return (
       <p role="status" className="mt-3 text-muted">
@@ -116,7 +118,7 @@ function SlowNetwork({
     <RestartAct
       {...restart}
       bots={0}
-      why={`${problem} Fewer sites send less, and the other students take part as clients.`}
+      why={<>{problem} With fewer sites, the other students are clients, and the class may take turns.</>}
       label={`Run again with ${restart.maxSites} sites`}
     />
   );
@@ -153,7 +155,7 @@ function RestartAct({
   readonly act: string;
   readonly bots: number;
   readonly maxSites?: number | undefined;
-  readonly why: string;
+  readonly why: ReactNode;
   readonly label: string;
   readonly run: RunCommands;
   readonly runLessonCommand: RunLessonCommand;

@@ -4,13 +4,13 @@ import { isTaskOpen } from "../../../lib/lesson/task-actions";
 import { tasks } from "../../../lib/lesson/tasks";
 import { formatCount } from "../../../lib/protocol/format";
 import type { SeatId } from "../../../lib/protocol/ids";
-import type { ActTask } from "../../../lib/protocol/lab/lesson";
-import type { Bots } from "../../bots/bots";
+import type { Bots, BotTask } from "../../bots/bots";
 import type { ServerClock } from "../../clock";
 import type { Pod } from "../../pod/pod";
 import type { ClaimedSeat, Seating } from "../seating";
 import { seatById } from "../seats";
 import type { LabLog, LabState, SeatState } from "../state";
+import { limitedTurnMsIn } from "./progress";
 
 /** The bots of one lab. They take only empty cities, and never run an absent student's site. */
 export type LabBots = {
@@ -76,7 +76,7 @@ export function createLabBots(options: {
     return run.round !== operationalRound;
   }
 
-  function sendTask(task: ActTask | null): void {
+  function sendTask(task: BotTask | null): void {
     lastSentTask = JSON.stringify(task);
     bots.send({ do: "task", lab: code, task });
   }
@@ -131,15 +131,15 @@ function isSameStep({ class: a }: LabState, { class: b }: LabState): boolean {
 }
 
 /** The bots' task. They also idle while the lab is frozen and before booking opens. */
-function taskOf({ class: classState, frozen }: LabState): ActTask | null {
+function taskOf(lab: LabState): BotTask | null {
+  const { class: classState, frozen } = lab;
   if (classState === null || frozen) return null;
   const { act } = lessonSnapshot(classState.lesson, classState.lessonState, {
     progress: null,
   });
   const isTooEarly = act?.isForming === true && tasks[act.task.do].isRace;
   if (act === null || !isTaskOpen(act) || isTooEarly) return null;
+  const task = { ...act.task, turnMs: limitedTurnMsIn(lab) };
   // In a voting window, the server chooses the site that takes a side's votes.
-  return act.voting === undefined || tasks[act.task.do].isOncePerSite
-    ? act.task
-    : { ...act.task, by: "route" };
+  return act.voting === undefined || tasks[act.task.do].isOncePerSite ? task : { ...task, by: "route" };
 }

@@ -1,7 +1,9 @@
 import { candidatesIn } from "../../../lib/coordinator/candidates";
 import { mergesSides } from "../../../lib/lesson/blockers";
+import { limitedTurnMsOf } from "../../../lib/lesson/load";
 import { asksToPromote } from "../../../lib/lesson/operator";
 import { turnMsOf } from "../../../lib/lesson/pace";
+import { actOf } from "../../../lib/lesson/runs";
 import type { Progress } from "../../../lib/lesson/state";
 import { timesAsked } from "../../../lib/lesson/turns";
 import { everySiteWrites } from "../../../lib/protocol/deciders";
@@ -18,7 +20,7 @@ export function progressOf(pod: Pod, lab: LabState): Progress {
   const isUnderWay = act !== undefined && run?.isPlayed === true && run.step !== "explain";
   const awake = [...pod.awake()];
   const students = lab.seats.filter(({ isBot }) => !isBot).length;
-  const turnMs = act && turnMsOf(act, view.cluster.mode, students);
+  const turnMs = limitedTurnMsIn(lab) ?? (act && turnMsOf(act, view.cluster.mode, students));
   return {
     ...(turnMs !== undefined && { turnMs }),
     ...(act && asksToPromote(act) && { candidates: withClassWrites(candidatesIn(coordinator), pod) }),
@@ -39,6 +41,14 @@ export function progressOf(pod: Pod, lab: LabState): Progress {
       needsWrites: isUnderWay && mergesSides(act, view.cluster) && !pod.wroteApart(),
     },
   };
+}
+
+/** The pace of students and bots alike, if the teacher has limited the current act to fewer sites. */
+export function limitedTurnMsIn({ class: classState, seats }: LabState): number | undefined {
+  if (classState === null) return undefined;
+  const { lesson, lessonState } = classState;
+  const act = actOf(lesson, lessonState.run);
+  return act && limitedTurnMsOf(act, lessonState, seats.length);
 }
 
 /** Adds the figure that each replica's own phone shows. A tab that has just opened is offered once it has reported. */

@@ -1,8 +1,12 @@
 import { expect, test } from "vitest";
+import { must } from "@/lib/kernel/assert";
 import { foldLesson } from "@/lib/lesson/conductor";
+import { limitedTurnMsOf } from "@/lib/lesson/load";
+import { actOf } from "@/lib/lesson/runs";
 import { lessonSchema } from "@/lib/lesson/schema";
 import { lessonEventSchema } from "@/lib/lesson/state";
 import { teacherSnapshot } from "@/lib/lesson/teacher-snapshot";
+import { applyTick } from "@/lib/lesson/tick";
 import { cities } from "@/lib/scenario/cities";
 
 const here = cities.slice(0, 20).map(({ id, lat, lon }) => ({ site: id, lat, lon, isBot: false }));
@@ -10,7 +14,7 @@ const start = { type: "act", id: "first", step: "predict", atMs: 0, here };
 const congested = { type: "congested", site: "mumbai" };
 
 /** Reads the events as a restarted server does. */
-function replay(fields: object, ...events: readonly object[]) {
+function fold(fields: object, ...events: readonly object[]) {
   const say = { predict: "Guess.", break: "Vote.", see: "Watch.", explain: "Discuss." };
   const acts = ["first", "second"].map((id) => ({
     id,
@@ -25,6 +29,11 @@ function replay(fields: object, ...events: readonly object[]) {
     lesson,
     events.map((event) => lessonEventSchema.parse(event)),
   );
+  return { lesson, state };
+}
+
+function replay(fields: object, ...events: readonly object[]) {
+  const { lesson, state } = fold(fields, ...events);
   const { sites, customers } = state.run?.formation ?? {};
   return {
     sites: sites?.length,
@@ -52,6 +61,25 @@ test("[L58] no offer is below the size that the act was written for, and no limi
     sites: ["mumbai"],
   });
   expect(replay({ cluster }, { ...start, maxSites: 1 }).sites).toBe(3);
+});
+
+const limited = { ...start, maxSites: 5 };
+
+test.each([
+  { name: "five sites", events: [limited], turnMs: 4000, ratePerSec: 5 },
+  { name: "three sites", events: [{ ...start, maxSites: 3 }], turnMs: 6667, ratePerSec: 3 },
+  { name: "five sites in a hall", events: [limited], seats: 300, turnMs: 20_000, ratePerSec: 5 },
+  { name: "a lifted limit", events: [limited, { ...start, maxSites: 20 }] },
+  { name: "the next act", events: [limited, { ...start, id: "second" }] },
+  { name: "an act with its own budget", events: [limited], fields: { writesPerSec: 150 } },
+  { name: "an act about capacity", events: [limited], fields: { cluster: { capacity: { opsPerSec: 10 } } } },
+])("[L58] the load of $name", ({ events, fields, seats = 20, turnMs, ratePerSec = 10 }) => {
+  const act = { cluster: { preset: "postgres-async" }, traffic: { ratePerSec: 10 }, ...fields };
+  const { lesson, state } = fold(act, ...events);
+  expect(limitedTurnMsOf(must(actOf(lesson, state.run), "an act"), state, seats)).toBe(turnMs);
+  const progress = { leader: null, isReady: true, savedBy: {} };
+  const { commands } = applyTick(lesson, state, { type: "tick", atMs: 0, progress });
+  expect(commands).toMatchObject([{ do: "traffic", ratePerSec }]);
 });
 
 test("[L58] the offer stays beside the result", () => {
