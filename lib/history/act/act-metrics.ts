@@ -245,7 +245,9 @@ function refusedWritesOf(evidence: ActEvidence): number | null {
   // No site could take these when they were sent, although a client's retry may have succeeded later.
   return mechanisms.chronicle
     .requests()
-    .filter(({ isRead, fromMs }) => !isRead && fromMs > outage.lastOkMs && fromMs < (outage.firstOkMs ?? endMs)).length;
+    .filter(
+      ({ isRead, fromMs }) => !isRead && fromMs > outage.lastOkMs && fromMs < (outage.firstOkMs ?? endMs),
+    ).length;
 }
 
 function editsKeptOf(acked: readonly [string, AckedWrite][], lost: ReadonlySet<string>, judge: Judge) {
