@@ -22,9 +22,16 @@ export function isolatedSideOf(sides: readonly MapSide[]): MapSide | null {
   return sides.length === 2 && more.length === 0 && isPlain ? (isolated ?? null) : null;
 }
 
-/** Includes the crack. Capped so that the other cities still fit on a small map. */
-export const islandRadius = ({ figure }: MapSide, em: number, { width }: Box) =>
-  Math.min(em * (figure === undefined ? 4.8 : 6), width * 0.13);
+/** The smallest label, in label heights, and the widest, in radii. `labelWidth` overestimates. */
+const minLabelSize = 0.9;
+const maxLabelWidth = 1.6;
+const radiusFor = (name: MapLabel) => (labelWidth(name) * minLabelSize) / maxLabelWidth;
+
+/** Includes the crack. Grows with a long label, but is capped so that the other cities still fit on a small map. */
+export function islandRadius({ figure }: MapSide, name: MapLabel, em: number, { width }: Box): number {
+  const wanted = figure === undefined ? Math.max(4.8, radiusFor(name)) : Infinity;
+  return Math.min(em * Math.min(6, wanted), width * 0.13);
+}
 
 /** A jagged outline around the unit circle. */
 const kinks: readonly (readonly [x: number, y: number])[] = [
@@ -40,8 +47,8 @@ const kinks: readonly (readonly [x: number, y: number])[] = [
   [0.08, 0.98],
   [-0.08, 0.86],
   [-0.56, 0.8],
-  [-0.86, 0.46],
-  [-0.8, 0.22],
+  [-0.9, 0.42],
+  [-0.88, 0.22],
   [-0.97, 0.04],
   [-0.86, -0.48],
   [-0.54, -0.62],
@@ -55,9 +62,9 @@ export function islandOf(place: CitySpot, side: MapSide, name: MapLabel, r: numb
   const around = (radius: number) => kinks.map(([dx, dy]) => ({ x: x + dx * radius, y: y + dy * radius }));
   const hasFigure = side.figure !== undefined;
   const width = place.r * 1.5;
-  const minSize = em * 0.9;
+  const minSize = em * minLabelSize;
   // A phone has space only for the city's name. A long name may overflow the island rather than become unreadable.
-  const isCramped = labelWidth(name) * minSize > place.r * 2 && label.includes(side.name);
+  const isCramped = em * radiusFor(name) > place.r && label.includes(side.name);
   const text = isCramped ? side.name : label;
   const length = labelWidth({ ...name, text });
   const height = Math.min(size, Math.max(minSize, width / length));

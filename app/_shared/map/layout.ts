@@ -182,15 +182,16 @@ function arrangeIsland(contents: MapContents, canvas: Canvas): Arrangement | nul
   const { marks, sides, labels } = contents;
   const side = isolatedSideOf(sides);
   const mark = marks.find(({ id }) => id === side?.cities[0]);
-  if (side === null || mark === undefined) return null;
-  const r = islandRadius(side, canvas.unit, canvas.box);
+  const label = labels.get(mark?.id ?? "");
+  if (side === null || mark === undefined || label === undefined) return null;
+  const r = islandRadius(side, label, canvas.unit, canvas.box);
   const widened = marks.map((each) => (each === mark ? { ...mark, r } : each));
   // The island's figure is on the island, so only the mainland's caption needs room.
   const { figure: _, ...uncaptioned } = side;
   const mainland = { ...contents, sides: sides.map((each) => (each === side ? uncaptioned : each)) };
   const whole = project(widened, citiesFrame(mainland, "rows", canvas), canvas);
-  const [place, label] = [whole.spots.find(({ id }) => id === mark.id), labels.get(mark.id)];
-  if (place === undefined || label === undefined) return null;
+  const place = whole.spots.find(({ id }) => id === mark.id);
+  if (place === undefined) return null;
   const island = islandOf(place, side, label, mark.r, canvas.unit);
   return { ...whole, parts: islandPieces(island, mark.side, mainland.sides, canvas) };
 }
