@@ -197,3 +197,20 @@ test("a clicker works only in the projector window that the teacher opened", asy
   await own.keyboard.press("PageUp");
   await expect(copy.getByText("10 cities are here")).toBeVisible();
 });
+
+test("Next waits while the server refuses the bots", async ({ page, server }) => {
+  let count = 0;
+  await page.routeWebSocket(/transport=websocket/, (socket) => {
+    const upstream = socket.connectToServer();
+    // The server refuses a count of zero.
+    socket.onMessage((data) =>
+      upstream.send(typeof data === "string" ? data.replace('"do":"addBots"', `$&,"count":${count}`) : data),
+    );
+  });
+  await page.goto(`${server.origin}/practice`);
+  await expect(page.getByText("The bots could not join.")).toBeVisible();
+  await expect(nextButton(page)).toBeDisabled();
+  count = 1;
+  await page.getByRole("button", { name: "Try again" }).click();
+  await expect(nextButton(page)).toBeEnabled();
+});
