@@ -68,7 +68,10 @@ export function StaggeredLines({ lines }: { readonly lines: readonly ReactNode[]
   ));
 }
 
-/** Footer with the act's number and title. `right` defaults to the joining hint unless the lab is locked. */
+/**
+ * Footer with the act's number and its title or, while a choice runs, the option. `right` defaults to the joining hint
+ * unless the lab is locked.
+ */
 export function ActFooter({
   lab,
   more,
@@ -82,6 +85,8 @@ export function ActFooter({
   const { lesson } = lab;
   const { hasRejoinNotice } = useContext(JoinContext);
   const act = lesson?.act == null ? undefined : lesson.acts[lesson.act.index];
+  const isPlaying = lesson?.act?.step === "break" || lesson?.act?.step === "see";
+  const option = isPlaying ? act?.choice?.options[lesson.act?.option ?? -1] : undefined;
   const name =
     act === undefined ? (
       <b className="font-strong">
@@ -91,7 +96,8 @@ export function ActFooter({
       <>
         Act {(lesson?.act?.index ?? 0) + 1}{" "}
         <b className="ml-3 font-strong">
-          <AuthoredText>{act.title}</AuthoredText>
+          {option !== undefined && "Trying: "}
+          <AuthoredText>{option ?? act.title}</AuthoredText>
         </b>
       </>
     );
