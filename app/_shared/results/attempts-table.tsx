@@ -89,7 +89,7 @@ function Verdict({
 }) {
   if (judged?.passed == null || judged.value === null) return <td className="text-muted">no result</td>;
   return (
-    <td className={cx("font-strong", !judged.passed && "text-diverged")}>
+    <td className={cx("font-strong", !judged.passed && "text-diverged dark:text-text")}>
       <span role="img" aria-label={judged.passed ? "Passed:" : "Failed:"}>
         {judged.passed ? "✓" : "✗"}
       </span>{" "}
