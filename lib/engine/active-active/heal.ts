@@ -11,6 +11,8 @@ import { maxBufferedOps, type ReplicaState } from "./state";
  */
 type Heal = {
   readonly isActive: () => boolean;
+  /** Stays true just after the last answer, since links come up one by one and gaps have yet to be filled. */
+  readonly expectsAnswers: () => boolean;
   readonly expectAuthor: (author: SiteId) => void;
   readonly forgetAuthor: (author: SiteId) => void;
   /** One batch of an author's answer has arrived, and `remaining` will follow. */
@@ -29,11 +31,12 @@ const authorTimeoutMs = 1_000;
 export function createHeal(site: Site, replica: ReplicaState): Heal {
   const authors = new Set<SiteId>();
   const sources = new Set<SiteId>();
-  let progressMono = 0;
+  let progressMono = Number.NEGATIVE_INFINITY;
   let isActive = false;
 
   return {
     isActive: () => isActive,
+    expectsAnswers: () => authors.size > 0 || site.now.mono - progressMono < authorTimeoutMs,
     expectAuthor(author) {
       if (authors.size === 0) progressMono = site.now.mono;
       authors.add(author);

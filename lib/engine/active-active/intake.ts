@@ -1,3 +1,4 @@
+import { covers } from "../../clock/vector";
 import type { ApplyRefusal } from "../../merge/store";
 import { actorOf, streamOf } from "../../merge/write";
 import { cityOf } from "../../protocol/format";
@@ -14,7 +15,7 @@ export type Intake = {
   readonly receive: (from: SiteId, ops: readonly ReplicatedOp[]) => void;
   /** True while writes wait for others of their stream. */
   readonly hasGaps: () => boolean;
-  /** Applies writes that were waiting for the local clock. */
+  /** Applies writes that were waiting for the local clock, or for a heal's authors. */
   readonly tick: () => void;
 };
 
@@ -29,8 +30,17 @@ export function createIntake(
   offset: ClockOffsetGuard,
   onDequeued: () => void,
 ): Intake {
-  const inbox = createInbox((op) => replica.store.isDue(op) && offset.isNear(op.hlc));
+  const inbox = createInbox((op) => replica.store.isDue(op) && offset.isNear(op.hlc) && !hasOvertaken(op));
   const refused = new Map<string, number>();
+
+  /**
+   * Authors answer a heal in any order. Yjs would hide a write until its predecessors arrived, and the trace would
+   * record it as beaten.
+   */
+  function hasOvertaken({ origin, actor, shadow }: ReplicatedOp): boolean {
+    if (!repair.expectsAnswers() || site.view?.cluster.merge !== "crdt") return false;
+    return !covers(replica.store.seen(), { ...shadow, [streamOf(origin, actor)]: 0 });
+  }
 
   /** Traces the first refusal and every hundredth, so that bad writes cannot flood the trace. */
   function countRefusal(op: ReplicatedOp, refusal: ApplyRefusal): void {
@@ -55,6 +65,7 @@ export function createIntake(
       offset.holdBack(op);
       return "early";
     }
+    if (hasOvertaken(op)) return "early";
     withWriteTrace(site, replica, "apply", op.op, () => {
       const applied = replica.store.apply(op, site.now.wall);
       if (applied.kind === "early") outcome = "early";

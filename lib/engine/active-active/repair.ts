@@ -18,6 +18,7 @@ export type Repair = {
   readonly requestMissing: (peer: SiteId) => void;
   /** Asks a peer for its own writes when its link comes up. */
   readonly onLink: (peer: SiteId, up: boolean) => void;
+  readonly expectsAnswers: () => boolean;
   /** Call after the batch has been applied. */
   readonly onAuthorBatch: (from: SiteId, remaining: number) => void;
   /** During a heal, asks the next peer unless an answer is still expected. */
@@ -150,6 +151,7 @@ export function createRepair(
   return {
     requestMissing,
     fillGaps,
+    expectsAnswers: heal.expectsAnswers,
     onLink(peer, up) {
       if (up) {
         heal.expectAuthor(peer);
