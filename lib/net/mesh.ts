@@ -2,7 +2,7 @@ import { type FaultState, noFaults } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
 import type { Signal } from "../protocol/lab/wire";
 import { limits } from "../protocol/limits";
-import type { Mesh, MeshEvents, Peer } from "./link";
+import type { LinkInfo, Mesh, MeshEvents, Peer } from "./link";
 import { createPermits } from "./permits";
 import type { OpenRelay, RelayEvents } from "./relay";
 import { createDirectPath } from "./rtc";
@@ -110,10 +110,22 @@ export function createMesh(options: MeshOptions): SiteMesh {
     return via !== "relay";
   }
 
+  /** The relay cannot reach a peer that the server has lost. */
+  function isOutOfReach(site: SiteId): boolean {
+    return absent.has(site) && !hasDirectPath(site);
+  }
+
+  function reportDown(info: LinkInfo): void {
+    options.events.onChange({ ...info, status: "connecting", rttMs: null });
+  }
+
   function drop(site: SiteId): void {
-    links.get(site)?.close();
+    const link = links.get(site);
+    if (link === undefined) return;
+    link.close();
     links.delete(site);
     absent.delete(site);
+    reportDown(link.info());
   }
 
   function setPeers(peers: readonly Peer[]): void {
@@ -147,9 +159,7 @@ export function createMesh(options: MeshOptions): SiteMesh {
       count,
       events: {
         onMessage: options.events.onMessage,
-        onChange(info) {
-          if (!absent.has(info.to)) options.events.onChange(info);
-        },
+        onChange: (info) => (isOutOfReach(info.to) ? reportDown(info) : options.events.onChange(info)),
       },
     });
     links.set(peer.site, link);
@@ -164,7 +174,7 @@ export function createMesh(options: MeshOptions): SiteMesh {
       if (link === undefined) count("link-unknown-site");
       else link.send(lane, port, payload);
     },
-    links: () => [...links].filter(([site]) => !absent.has(site)).map(([, link]) => link.info()),
+    links: () => [...links].filter(([site]) => !isOutOfReach(site)).map(([, link]) => link.info()),
     setFaults(next) {
       if (next.version < faults.version) return;
       faults = next;
@@ -175,7 +185,8 @@ export function createMesh(options: MeshOptions): SiteMesh {
     dropped: () => dropped,
     close() {
       cancelBeat();
-      for (const site of [...links.keys()]) drop(site);
+      forEachLink((link) => link.close());
+      links.clear();
       relay.close();
     },
   };

@@ -59,7 +59,6 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
   const { identity, recorder, page, onChange } = options;
   const { site, incarnation } = identity;
   const up = new Set<SiteId>();
-  let currentPeers: readonly Peer[] = [];
   let condition: SiteCondition = healthySite;
   let cachedSnapshot: EngineSnapshot | null = null;
 
@@ -130,14 +129,7 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
       if (wasPaused && !condition.paused) page?.onResumed();
       onChange();
     },
-    /** Marks the link to a departed or restarted peer as down. */
-    setPeers(peers) {
-      const isSameIncarnation = (peer: SiteId) =>
-        incarnationOf(peers, peer) === incarnationOf(currentPeers, peer);
-      for (const peer of [...up]) if (!isSameIncarnation(peer)) onLinkChange(peer, "connecting");
-      currentPeers = peers;
-      mesh.setPeers(peers);
-    },
+    setPeers: mesh.setPeers,
     sendPage: (to, payload) => void mesh.send(to, "stream", "page", payload),
     snapshot,
     isPaused: () => condition.paused,
@@ -149,8 +141,4 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
       inbound.close();
     },
   };
-}
-
-function incarnationOf(peers: readonly Peer[], site: SiteId): number | null {
-  return peers.find((peer) => peer.site === site)?.incarnation ?? null;
 }

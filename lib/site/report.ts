@@ -7,7 +7,7 @@ import type { LinkRate } from "./link-tally";
 
 type ReportInput = {
   readonly engine: Pick<EngineSnapshot, "lagOps" | "diverged"> &
-    Partial<Pick<EngineSnapshot, "view" | "classWrites">>;
+    Partial<Pick<EngineSnapshot, "view" | "primary" | "classWrites">>;
   readonly links: readonly LinkInfo[];
   /** Message counts for the last second. */
   readonly rates: ReadonlyMap<SiteId, LinkRate>;
@@ -39,15 +39,17 @@ function reportOf({ engine, links, rates, cannotWrite }: ReportInput): SeatRepor
   // Only an operator needs the count, which would otherwise make every report differ from the last.
   const writes = engine.view?.cluster.failover === "manual" ? engine.classWrites : undefined;
   return {
-    links: (isLarge ? notableLinks(links) : links).map(({ to, status, via, rttMs, relayReason }) => ({
-      to,
-      status,
-      via,
-      // The UI does not draw per-link traffic for large pods.
-      rttMs: isLarge ? null : rttMs,
-      relayReason: relayReason?.slice(0, 200) ?? null,
-      rate: isLarge ? {} : { ...rates.get(to) },
-    })),
+    links: (isLarge ? notableLinks(links, engine.primary) : links).map(
+      ({ to, status, via, rttMs, relayReason }) => ({
+        to,
+        status,
+        via,
+        // The UI does not draw per-link traffic for large pods.
+        rttMs: isLarge ? null : rttMs,
+        relayReason: relayReason?.slice(0, 200) ?? null,
+        rate: isLarge ? {} : { ...rates.get(to) },
+      }),
+    ),
     lagOps: engine.lagOps,
     ...(writes?.isExact && { classWrites: writes.count }),
     cannotWrite: cannotWrite?.slice(0, 300) ?? null,
@@ -57,9 +59,9 @@ function reportOf({ engine, links, rates, cannotWrite }: ReportInput): SeatRepor
 
 const worstFirst = ["relay", "turn", "direct", "memory"] as const;
 
-/** In a large pod a site reports only its links that are not up, and of the others the one with the worst path. */
-function notableLinks(links: readonly LinkInfo[]): readonly LinkInfo[] {
+/** In a large pod a site reports only its links that are not up, its link to the primary and the one with the worst path. */
+function notableLinks(links: readonly LinkInfo[], primary?: SiteId | null): readonly LinkInfo[] {
   const up = links.filter(({ status }) => status === "up");
   const [worst] = worstFirst.flatMap((path) => up.filter(({ via }) => via === path));
-  return links.filter((link) => link.status !== "up" || link === worst);
+  return links.filter((link) => link.status !== "up" || link.to === primary || link === worst);
 }

@@ -1,4 +1,4 @@
-import { votersOf, writesOffline } from "../protocol/deciders";
+import { isDecidedBySites, votersOf, writesOffline } from "../protocol/deciders";
 import { siteCondition } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
 import type { PodObservation } from "./pod-snapshot";
@@ -18,6 +18,14 @@ export function mayWriteUnseen(
   const unseen = silent.filter(isSound);
   const witnesses = [...running].filter((site) => isSound(site) && !unseen.includes(site));
   if (witnesses.length === 0) return unseen.length > 1;
+  // The relay cannot reach an unseen site, so only a direct link shows that it is still there.
+  const isHeard = (site: SiteId) =>
+    witnesses.some((witness) =>
+      reports
+        .get(witness)
+        ?.links.some(({ to, status, via }) => to === site && status === "up" && via !== "relay"),
+    );
+  if (isDecidedBySites(cluster) && unseen.some((site) => site === primary && isHeard(site))) return true;
   const voters = votersOf(view);
   const unseenShare = unseen.filter((site) => voters.includes(site)).length / voters.length;
   if (cluster.mode === "active-passive")

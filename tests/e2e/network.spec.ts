@@ -1,4 +1,6 @@
 import { expect } from "@playwright/test";
+import { must } from "../../lib/kernel/assert";
+import { startSlowProxy } from "../slow-proxy";
 import { test } from "./fixtures";
 import { createLab } from "./lab-server";
 import { openClass, openDetails, openSeat, primaryOf, putUntilOk, run, until, waitForMesh } from "./tabs";
@@ -12,6 +14,39 @@ test("a class on a plain-http LAN origin replicates over direct WebRTC", async (
   await waitForMesh(tabs, "direct");
   await putUntilOk(await primaryOf(tabs), "x", "over the air");
   for (const tab of tabs) await until(tab, "has x", ({ keys }) => keys.x === "over the air");
+});
+
+test("a Raft leader that loses only the server still commits its followers' writes", async ({
+  context,
+  page,
+  server,
+}) => {
+  const lab = await createLab(server, { preset: "etcd-raft", sites: 3 });
+  const proxies = await Promise.all([1, 2, 3].map(() => startSlowProxy(server.port)));
+  try {
+    const tabs = [];
+    for (const { origin } of proxies) tabs.push(await openSeat(context, `${origin}/lab/${lab.code}`));
+    await page.goto(lab.consoleUrl);
+    await waitForMesh(tabs, "direct");
+    const leader = await primaryOf(tabs);
+    const follower = must(
+      tabs.find((tab) => tab !== leader),
+      "a follower",
+    );
+    await putUntilOk(follower, "x", "before");
+    proxies[tabs.indexOf(leader)]?.close();
+    const status = page.getByRole("status").filter({ hasText: /is unreachable\./ });
+    await expect(status).toBeVisible();
+    await putUntilOk(follower, "x", "after");
+    await until(
+      leader,
+      "has x, and still leads",
+      ({ keys, role }) => keys.x === "after" && role === "primary",
+    );
+    await expect(status).toBeVisible();
+  } finally {
+    for (const proxy of proxies) proxy.close();
+  }
 });
 
 test("without WebRTC the relay carries everything, and the seat says so", async ({ context, server }) => {

@@ -36,9 +36,14 @@ test.each(["close A | close B", "crash A | crash B | 2s | offline A"])(
 );
 
 /** The primary comes first. */
-const losses = { "every site": [0, 1, 2], "both followers": [1, 2], "the leader and a follower": [0, 1] };
+const losses = {
+  "every site": [0, 1, 2],
+  "both followers": [1, 2],
+  "the leader and a follower": [0, 1],
+  "the leader": [0],
+};
 
-describe.each(["etcd-raft", "galera", "redis-sentinel", "riak"])("%s", (preset) => {
+describe.each(["etcd-raft", "galera", "redis-sentinel", "keepalived-pair", "riak"])("%s", (preset) => {
   test.each(Object.entries(losses))("is not called down when the server alone loses %s", (_, lost) =>
     playInLab(parseCase(`${preset} 3 | 1s`), async ({ lab, phones, time }) => {
       const before = verdictsIn(lab);
@@ -57,3 +62,11 @@ test("Raft is down once the only site in reach reports that it has no majority",
   playInLab(parseCase("etcd-raft 3 | offline A | offline B | 15s"), ({ lab }) => {
     expect(lab.snapshot().pods[0]?.outage).toMatchObject({ firstOkMs: null });
   }));
+
+test.each(["etcd-raft", "redis-sentinel"])(
+  "%s is down while it replaces a primary that is offline",
+  (preset) =>
+    playInLab(parseCase(`${preset} 3 | offline A | 15s`), ({ lab }) => {
+      expect(verdictsIn(lab).slice(-2)).toEqual([false, true]);
+    }),
+);

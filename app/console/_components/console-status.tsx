@@ -125,9 +125,11 @@ function describeFaults(pod: PodSnapshot): string | null {
   // There is space to name the primary too, unless it is the faulty site.
   if (sentences.length === 1 && primary !== undefined && describeSiteFault(pod, primary) === null)
     return `${sentences[0]} ${primary.city} is the ${primaryTerm(pod)}.`;
-  return sentences.length <= maxDescribedFaults
-    ? sentences.join(" ")
-    : `${sentences[0]} ${sentences.length - 1} more cities have faults.`;
+  if (sentences.length <= maxDescribedFaults) return sentences.join(" ");
+  // The server cannot tell whether the fault is theirs or its own.
+  if (pod.sites.filter(({ isUnreachable }) => isUnreachable).length === sentences.length)
+    return `${sentences.length} cities are unreachable.`;
+  return `${sentences[0]} ${sentences.length - 1} more cities have faults.`;
 }
 
 function describeSiteFault(pod: PodSnapshot, site: PodSiteSnapshot): string | null {

@@ -76,17 +76,16 @@ export function createMesh(timing: Timing, seed: number): Mesh {
         send: (to, lane, frame) => void node.links.get(to)?.offer(lane, 0, frame),
         refresh,
         unreachable: () => [...node.links].flatMap(([site, link]) => (link.carries() ? [] : [site])),
-        info: () =>
-          node
-            .peers()
-            .filter(({ site }) => site !== node.site)
-            .map(({ site }) => ({
-              to: site,
-              status: node.links.get(site)?.status() ?? "connecting",
-              via: "direct",
-              rttMs: null,
-              relayReason: null,
-            })),
+        info() {
+          const working = [...node.links].flatMap(([site, link]) => (link.carries() ? [site] : []));
+          const named = node.peers().flatMap(({ site }) => (site === node.site ? [] : [site]));
+          return [...new Set([...named, ...working])].map((site) => {
+            const status = node.links.get(site)?.status() ?? "connecting";
+            // As in a tab, a silent direct path falls back to the relay before the link counts as down.
+            const via = status === "up" && !working.includes(site) ? "relay" : "direct";
+            return { to: site, status, via, rttMs: null, relayReason: null };
+          });
+        },
         leave() {
           node.hasLeft = true;
           refresh();

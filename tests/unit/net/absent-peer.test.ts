@@ -21,6 +21,8 @@ function withAbsentPeer() {
   const unused = [connection];
   const members = new Set([pune]);
   let received = 0;
+  /** Each change of the link's status that the site is told of. */
+  const told: string[] = [];
   const mesh = createMesh({
     self: { site: "lima" as SiteId, incarnation: 1 },
     sendSignal() {},
@@ -29,10 +31,17 @@ function withAbsentPeer() {
     isMember: (site) => members.has(site),
     timing,
     seed: 1,
-    events: { onMessage: () => received++, onChange() {} },
+    events: {
+      onMessage: () => received++,
+      onChange({ status }) {
+        if (told.at(-1) !== status) told.push(status);
+      },
+    },
   });
   mesh.setPeers([{ site: pune, incarnation: 1 }]);
   connection.open();
+  connection.receive(frame);
+  told.splice(0, told.length - 1);
   mesh.setPeers([]);
 
   /** Pune sends four messages a second. Returns the share that was delivered. */
@@ -44,11 +53,21 @@ function withAbsentPeer() {
     }
     return received / (4 * seconds);
   }
-  return { mesh, timing, connection, members, talk };
+  return { mesh, timing, connection, members, talk, told };
 }
 
 test("a member that the server has lost keeps its direct link", () => {
   expect(withAbsentPeer().talk(120)).toBe(1);
+});
+
+test("its link is reported as up for as long as the direct path answers", () => {
+  const { mesh, talk, timing, told } = withAbsentPeer();
+  talk(30);
+  expect(mesh.links()).toMatchObject([{ to: pune, status: "up" }]);
+  timing.advance(1000);
+  expect(mesh.links()).toEqual([]);
+  talk(1);
+  expect(told).toEqual(["up", "connecting", "up"]);
 });
 
 test("the link survives a brief silence", () => {
@@ -69,6 +88,7 @@ test.each<[string, (world: ReturnType<typeof withAbsentPeer>) => void]>([
   happen(world);
   world.talk(1);
   expect(world.connection.isClosed()).toBe(true);
+  expect(world.told.at(-1)).toBe("connecting");
   world.mesh.send(pune, "replication", "engine", Uint8Array.of(1));
   expect(world.mesh.dropped()["link-unknown-site"]).toBe(1);
 });
