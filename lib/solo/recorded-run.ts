@@ -2,7 +2,7 @@ import type { RecordedPod } from "../formats/histories/read-histories";
 import { inCausalOrder } from "../history/causal-order";
 import { checksOf } from "../history/checks/checks";
 import { operationsOf, recordedOperation } from "../history/operations";
-import { withAbsencesResolved } from "../history/outages/absences";
+import { withAbsencesResolved } from "../history/outages/resolved-absences";
 import { type Stops, stopsOf } from "../history/space-time/losses";
 import { createSpaceTime, type SpaceTime } from "../history/space-time/space-time";
 import { must } from "../kernel/assert";

@@ -1,6 +1,6 @@
 import { inCausalOrder } from "../../lib/history/causal-order";
 import type { RunEvidence } from "../../lib/history/evidence";
-import { withAbsencesResolved } from "../../lib/history/outages/absences";
+import { withAbsencesResolved } from "../../lib/history/outages/resolved-absences";
 import { isCompletion } from "../../lib/history/outcomes";
 import { reportOf } from "../../lib/history/report";
 import { createTraceExpander } from "../../lib/history/summaries/expand";

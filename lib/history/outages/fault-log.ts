@@ -50,7 +50,7 @@ export function faultLogOf(events: readonly TraceEvent[]): FaultLog {
 }
 
 /** Includes the spares, which no view names. */
-function sitesIn(events: readonly TraceEvent[]): readonly SiteId[] {
+export function sitesIn(events: readonly TraceEvent[]): readonly SiteId[] {
   const sites = new Set<SiteId>();
   for (const event of events) {
     if (event.kind === "view") for (const site of event.members) sites.add(site);
