@@ -173,6 +173,13 @@ export function whyNobodyWrites(sources: PodObservation): string | null {
   return sides.map(({ name, why }) => (name === "" ? `${why}` : `${name}: ${why}`)).join(" ");
 }
 
+/** True while several sites that the server can hear accept writes to a log that should have one primary. */
+export function isSplitBrain(sources: PodObservation): boolean {
+  const { view, roles, refusals } = sidesFrom(sources);
+  const writers = [...refusals].filter(([site, why]) => why === null && roles.get(site) === "primary");
+  return !everySiteWrites(view.cluster.mode) && writers.length > 1;
+}
+
 /** True if every reachable site is alive and has reported, and every site that should accept writes does. */
 export function isPodOperational(sources: PodObservation): boolean {
   const { coordinator, reports } = sources;

@@ -12,7 +12,12 @@ import { limits } from "../../lib/protocol/limits";
 import type { TraceBody } from "../../lib/protocol/trace";
 import type { View } from "../../lib/protocol/view";
 import { createLiveMeter } from "../../lib/snapshot/live-reading";
-import { isPodOperational, podSnapshotOf, whyNobodyWrites } from "../../lib/snapshot/pod-snapshot";
+import {
+  isPodOperational,
+  isSplitBrain,
+  podSnapshotOf,
+  whyNobodyWrites,
+} from "../../lib/snapshot/pod-snapshot";
 import { mayWriteUnseen } from "../../lib/snapshot/unseen-writes";
 import { cityOf } from "../catalogue";
 import type { ServerClock } from "../clock";
@@ -69,6 +74,7 @@ export type Pod = {
   readonly snapshot: () => PodSnapshot;
   /** Whether every site is running and writes can succeed. */
   readonly isOperational: () => boolean;
+  readonly isSplitBrain: () => boolean;
   /** How long writes have been unavailable; 0 while they are available. */
   readonly downForMs: () => number;
   /** Sites whose record is incomplete: they are unreachable, or have only just returned. */
@@ -272,6 +278,7 @@ export function createPod(options: PodOptions): Pod {
     wroteApart: evidence.wroteApart,
     awake,
     isOperational: () => isPodOperational(sources()),
+    isSplitBrain: () => isSplitBrain(sources()),
     reachability,
     downForMs: availability.downForMs,
     missing: () => [...new Set([...reachability.unreachable(), ...evidence.uploading()])],

@@ -110,6 +110,7 @@ export function createWriteLog(): WriteLog {
     }
     if (write.era === null && (known === undefined || kind === "append"))
       write.place = { epoch: position.epoch, lsn: position.lsn, generation: eras.of(position.epoch).number };
+    write.absent ||= isAfterDeposal(write);
     recordConflict(write, event);
     replace(write, event);
   }
@@ -282,6 +283,14 @@ export function createWriteLog(): WriteLog {
       write.absent = isAbsent;
       write.discarded &&= !isKept;
     }
+  }
+
+  /** True for a write of an earlier epoch that is not in the current primary's log, as in a split brain. */
+  function isAfterDeposal(write: Write): boolean {
+    const { place } = write;
+    const start = epochStarts.get(epoch);
+    if (start === undefined || place?.generation !== eras.now().number || place.epoch >= epoch) return false;
+    return !isWithin(place, start) && !isWithPrimary(write);
   }
 
   /** True if a log ending at `end` contains the position. Each earlier epoch is truncated where the next began. */

@@ -45,10 +45,13 @@ export function createFeedbackTracker(options: {
 
   function lossesIn(pod: Pod): ReadonlyMap<SeatId, Losses> {
     const seats = seatsOf(state(), pod.id);
-    if (!seats.some(({ seatId }) => options.isHere(seatId))) return lost.get(pod.id) ?? new Map();
+    const isOver = state().class?.lessonState.run?.step === "explain";
+    // Until one of two primaries steps down, their writes are only at risk.
+    const isUndecided = !isOver && pod.isSplitBrain();
+    if (isUndecided || !seats.some(({ seatId }) => options.isHere(seatId)))
+      return lost.get(pod.id) ?? new Map();
     const { bySeat, byCity, causesOf } = pod.receipts();
     const onlyWatches = currentAct()?.task.do === "none";
-    const isOver = state().class?.lessonState.run?.step === "explain";
     const [saved, stale] = isOver ? [pod.savedBySeat(), pod.staleBySeat()] : [];
     return new Map(
       seats.map((seat) => {
