@@ -76,7 +76,7 @@ test("a form's marks are filled into Canvas's gradebook, by the column that the 
     .locator("input[type=file]")
     .setInputFiles({ name: "grades.csv", mimeType: "text/csv", buffer: Buffer.from(gradebookWith("")) });
   await page.getByLabel("Column to fill in").selectOption({ label: "Faultline (8), out of 15" });
-  await expect(gradebook).toContainText("Matches Lee, Ann (31) and Lee, Ann (32).");
+  await expect(gradebook).toContainText("Could be Lee, Ann (31) or Lee, Ann (32).");
   await page.getByLabel("Student ID").selectOption({ label: "Account" });
   await expect(page.getByRole("rowheader")).toContainText(/al2/i);
   await expect(gradebook.getByRole("listitem")).toHaveText(["Lee, Ann (31): No hand-in was matched."]);

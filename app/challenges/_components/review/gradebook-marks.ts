@@ -23,6 +23,8 @@ type Match = { readonly student: Student; readonly isByName: boolean };
 type Attempt = { readonly row: Row; readonly points: number | null; readonly isByName: boolean };
 
 const labelOf = ({ name, platformId }: Student) => `${name} (${platformId})`;
+const describeRow = (row: Row) =>
+  nameOf(row).includes(row.source) ? nameOf(row) : `${nameOf(row)} (${row.source})`;
 /** Ignores the order of words, because Canvas puts the family name first. */
 const nameKey = (name: string) => normalised(name.replaceAll(",", " ")).split(" ").sort().join(" ");
 
@@ -45,14 +47,14 @@ export function fillMarks(
     if (found.ok) attempts.get(found.value.student)?.push({ row, points, isByName: found.value.isByName });
     else
       unmatched.push(
-        `${nameOf(row)} (${row.source}), ${points === null ? "no mark" : `mark ${points}`}: ${found.error}`,
+        `${describeRow(row)}, ${points === null ? "no mark" : `mark ${points}`}: ${found.error}`,
       );
   }
   const points = new Map<number, number>();
   const unchanged: string[] = [];
   const toCheck: string[] = [];
   for (const [student, own] of attempts) {
-    const mark = chooseMark(own, book.table[student.line]?.[column]?.trim() ?? "", options);
+    const mark = chooseMark(student, own, book.table[student.line]?.[column]?.trim() ?? "", options);
     if (!mark.ok) unchanged.push(`${labelOf(student)}: ${mark.error}`);
     else {
       points.set(student.line, mark.value.points);
@@ -77,8 +79,8 @@ function createMatcher(
   const byName = indexBy(({ name }) => [nameKey(name)]);
   function only(found: readonly Student[], isByName: boolean): Result<Match, string> {
     const [student] = found;
-    if (student === undefined) return err("Not found in this file.");
-    if (found.length > 1) return err(`Matches ${listOf(found.map(labelOf))}.`);
+    if (student === undefined) return err("Not found in the gradebook.");
+    if (found.length > 1) return err(`Could be ${found.map(labelOf).join(" or ")}.`);
     return isByName && !matchesNames
       ? err(`Only the name matches ${labelOf(student)}.`)
       : ok({ student, isByName });
@@ -88,11 +90,31 @@ function createMatcher(
     // A platform's own numbers may equal somebody else's student number, so the two are never compared.
     const isFromSheet = sender !== undefined && sender.platform === undefined;
     const found = isFromSheet ? byIdentifier(normalised(sender.email), normalised(sender.id)) : [];
-    return found.length > 0 ? only(found, false) : only(byName(nameKey(sender?.name || name)), true);
+    const named = byName(nameKey(sender?.name || name));
+    if (found.length === 0) return only(named, true);
+    // A mistyped ID, or a partner's email address, would give the mark to somebody else.
+    if (named.length > 0 && !named.some((student) => found.includes(student)))
+      return err(
+        `The ID or email matches ${listOf(found.map(labelOf))}, but the name matches ${listOf(named.map(labelOf))}.`,
+      );
+    return only(found, false);
   };
 }
 
+/** The names on a student's hand-ins that share no word with the name in the gradebook. */
+function strangersIn(attempts: readonly Attempt[], student: Student): readonly string[] {
+  const words = nameKey(student.name).split(" ");
+  const isStrange = (name: string) =>
+    !nameKey(name)
+      .split(" ")
+      .some((word) => words.includes(word));
+  // A platform knows who handed a file in.
+  const typed = attempts.flatMap(({ row: { sender } }) => (sender?.platform ? [] : sender?.name || []));
+  return [...new Set(typed.filter(isStrange))];
+}
+
 function chooseMark(
+  student: Student,
   attempts: readonly Attempt[],
   existing: string,
   { replacesMarks }: FillOptions,
@@ -112,6 +134,7 @@ function chooseMark(
   if (differs && !replacesMarks) return err(`Already marked ${existing}. The hand-in earns ${points}.`);
   const notes = [
     isByName && "Matched by name only.",
+    ...strangersIn(readable, student).map((name) => `Handed in as “${name}”.`),
     marks.length > 1 && `The highest of ${allMarks} counts.`,
     readable.length < attempts.length && "Another hand-in could not be read.",
     differs && `${points} replaces ${existing}.`,

@@ -23,6 +23,8 @@ export type HandIn = Received & {
 export type Identities = ReadonlyMap<string, Identity>;
 
 const maxFieldChars = 200;
+/** A form may also ask for somebody else's name or address. */
+const aboutOthers = /\b(partner|tutor|teacher|lecturer|instructor|supervisor|group|team)/i;
 
 /** Stays the same when the files are read again. */
 export const sheetKey = ({ name, titles }: Sheet) => JSON.stringify([name, titles]);
@@ -40,7 +42,8 @@ export function senderOf({ original, sender }: HandIn, chosen: Identities): Send
 
 export function suggestIdentity(titles: readonly string[], rows: Table, linkColumn: number): Identity {
   const used = [...titles.keys()].filter(
-    (column) => column !== linkColumn && rows.some((row) => row[column]),
+    (column) =>
+      column !== linkColumn && !aboutOthers.test(titles[column] ?? "") && rows.some((row) => row[column]),
   );
   const titled = (pattern: RegExp) =>
     used.find((column) => pattern.test(normalised(titles[column] ?? "").replaceAll("_", " ")));

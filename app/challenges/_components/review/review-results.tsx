@@ -70,7 +70,7 @@ function summaryOf(rows: readonly Row[], marks: Marks): string {
   const hasUnchecked = rows.some((row) => countOutcome(row, "unchecked", marks) > 0);
   return [
     "Finished.",
-    unreadable > 0 && `${unreadable} could not be read.`,
+    unreadable > 0 && `${unreadable} had no readable link or file.`,
     hasUnchecked && "Some answers could not be checked: choose Review to try them again.",
     unreadable < rows.length && "Select a name to see the work.",
   ]

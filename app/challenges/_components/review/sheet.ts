@@ -97,8 +97,9 @@ async function handInsInTable(
   const sheet = { name, titles, headings, suggested: suggestIdentity(header, body, linkColumn) };
   const found: HandIn[] = [];
   for (const [index, cells] of rows) {
-    // A student may have pasted the link into another field.
-    const links = await submissionsInText(cells.join("\n"), limit);
+    // A student may have pasted the link into another field, or quoted somebody else's in a comment.
+    const own = cells[linkColumn] ?? "";
+    const links = await submissionsInText(hasProgress(own) ? own : cells.join("\n"), limit);
     const whyNone = hasUrl(cells[linkColumn]) ? noProgress : noLink;
     for (const submission of oneHandIn(links, index === headerRow ? noLinkOrHeader : whyNone))
       found.push({ source: `Row ${index + 1}`, original: { sheet, cells }, submission });

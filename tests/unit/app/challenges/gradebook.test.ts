@@ -92,7 +92,7 @@ test("Canvas's export with separate names loses its byte order mark", () => {
 test("namesakes and contradictory identifiers are listed, not marked", () => {
   const namesakes = fill(moodle(), [{ name: "Ann Lee", share: 1 }], { matchesNames: true });
   expect(namesakes.text).toBe(moodle());
-  expect(namesakes.unmatched).toEqual(["Ann Lee (Form), mark 20: Matches Ann Lee (701) and Ann Lee (702)."]);
+  expect(namesakes.unmatched).toEqual(["Ann Lee (Form), mark 20: Could be Ann Lee (701) or Ann Lee (702)."]);
   expect(fill(canvas(), [{ email: "bo", id: "0099", share: 1 }]).text).toBe(canvas());
 });
 
@@ -149,4 +149,20 @@ test.each([
   ["“Ito, Cy” has 7 cells", canvas().replace("0099;", "")],
 ])("an unusable file is refused: %s", (reason, text) => {
   expect(readGradebook(text)).toEqual(err(expect.stringContaining(reason)));
+});
+
+test("a mistyped ID does not give the mark to another student", () => {
+  const { points, unmatched } = fill(canvas(), [{ name: "Bo Müller", id: "0099", share: 1 }]);
+  expect(points.size).toBe(0);
+  expect(unmatched).toEqual([
+    "Bo Müller (Form), mark 10: The ID or email matches Ito, Cy (32), but the name matches Müller, Bo (31).",
+  ]);
+});
+
+test("a mark that was handed in under an unknown name is listed for checking", () => {
+  const { toCheck } = fill(canvas(), [
+    { name: "Bo", id: "bo", share: 1 },
+    { name: "Dee", id: "0099", share: 1 },
+  ]);
+  expect(toCheck).toEqual(["Ito, Cy (32): Handed in as “Dee”."]);
 });

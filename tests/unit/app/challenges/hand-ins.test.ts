@@ -204,3 +204,15 @@ test("only a public address counts as reachable from home", () => {
     "172.32.0.1",
   ]);
 });
+
+test("a partner's details and a link quoted in a comment are not taken for the student's", async () => {
+  const sheet = [
+    "Tutor name,Name,Lab partner's email,Email,Link,Comment",
+    `Dr X,Ann,bo@school.example,ann@school.example,${link},Compare ${other}`,
+    `Dr X,Bo,ann@school.example,bo@school.example,${other},`,
+  ];
+  expect(await rowsIn(fileOf(sheet.join("\n")))).toMatchObject([
+    { sender: { name: "Ann", email: "ann@school.example" }, note: "" },
+    { sender: { name: "Bo", email: "bo@school.example" }, note: "" },
+  ]);
+});
