@@ -5,6 +5,7 @@ import type { Cluster } from "../protocol/cluster";
 import type { Inconclusive } from "../protocol/lab/inconclusive";
 import type { ActResult } from "../protocol/lab/lesson";
 import type { Measures } from "../protocol/lab/measures";
+import type { Judged } from "../protocol/lab/poll";
 import { correctAnswerOf, expectedAnswers } from "./answers";
 import { mergesScriptedWrites, mergesSides } from "./blockers";
 import { failsPrimary } from "./by-hand";
@@ -19,6 +20,7 @@ type Observed = {
   readonly cluster: Cluster;
   readonly result: Pick<ActResult, "failover" | "isStillDown">;
   readonly measures: Measures;
+  readonly leastServed?: Judged[number]["of"];
   /** Some site has received writes from two sides of the partition. */
   readonly hasMerged: boolean;
   /** A site was away without being asked. */
@@ -34,7 +36,8 @@ export function verdictOf(
   const { predict, choice } = act;
   if (predict === null && choice === undefined) return { truth: null };
   const truth = predict && correctAnswerOf(predict, observed.measures);
-  const requirements = choice && judgeRequirements(choice, observed.measures, observed.result.isStillDown);
+  const requirements =
+    choice && judgeRequirements(choice, observed.measures, observed.result.isStillDown, observed.leastServed);
   const passes = run.option === undefined ? undefined : choice?.options[run.option]?.passes;
   const isUnexpected =
     (truth !== null && !expectedAnswers(act).includes(truth)) ||

@@ -52,6 +52,8 @@ test.each(cases)(
       expect(failed?.map(({ metric }) => metric)).toEqual(
         expect.arrayContaining([...must(failures[id]?.[option], id)]),
       );
+      if (id === "choose-quorums" && !passes && option > 0)
+        expect(requirements?.[1]?.of).toBe(option === 1 ? "writes" : "reads");
       expect(room.report().acts.find((act) => act.id === id)?.attempts).toMatchObject([
         { option, passed: passes },
       ]);

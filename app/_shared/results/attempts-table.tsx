@@ -93,7 +93,7 @@ function Verdict({
       <span role="img" aria-label={judged.passed ? "Passed:" : "Failed:"}>
         {judged.passed ? "✓" : "✗"}
       </span>{" "}
-      {formatMeasure(metric, judged.value, judged.count)}
+      {formatMeasure(metric, judged.value, judged)}
     </td>
   );
 }
@@ -107,9 +107,10 @@ const outcomes: Partial<Record<MeasureName, string>> = {
   rejectedShare: "rejected",
 };
 
-function formatMeasure(metric: MeasureName, value: number, count?: number): string {
+function formatMeasure(metric: MeasureName, value: number, { count, of }: Judged[number]): string {
   if (metric === "downMs" && value < minDowntimeMs) return "never down";
   if (metric.endsWith("Ms")) return formatDuration(value);
   const amount = metric.endsWith("Share") || metric === "peakLoad" ? formatShare(value) : value;
+  if (of !== undefined) return value === 0 ? `no ${of}` : `${amount} of ${of}`;
   return [value === 0 ? "none" : count || amount, outcomes[metric]].join(" ").trim();
 }

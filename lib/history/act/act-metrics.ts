@@ -49,6 +49,8 @@ export type ActMetrics = {
   /** Some site has received concurrent writes from two sides of the partition. */
   readonly hasMerged: boolean;
   readonly hadAccident: boolean;
+  /** The requests that `measures.servedShare` is a share of. Undefined if it holds for both. */
+  readonly leastServed: "reads" | "writes" | undefined;
   /** The diagrams of how it happened. Computed on demand, and only valid until the trace grows. */
   readonly mechanisms: () => readonly Mechanism[];
   /** What an act's picture is drawn from. Valid for as long. */
@@ -232,6 +234,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     undelivered,
     hasMerged: wroteApart(cut, saved, judge.write, haveMet),
     hadAccident,
+    leastServed: served.leastServed,
     mechanisms: () => evidence.mechanisms.all(endMs, merges),
     evidence: () => evidence,
   };

@@ -27,6 +27,8 @@ export type Service = {
     readonly refusedBySites: number | null;
     /** See `measureNames`. */
     readonly servedShare: number | null;
+    /** The requests that `servedShare` is a share of. Undefined if it holds for both. */
+    readonly leastServed: "reads" | "writes" | undefined;
     /** Writes issued between the first fault and the next action, and how many succeeded within a second. */
     readonly atOnce: { readonly asked: number; readonly saved: number };
     /** Median time from the last fault to a client's first served write. */
@@ -66,9 +68,12 @@ function isRefusedBySite({ end }: CompletedOp): boolean {
 
 const noRequests = () => ({ reads: { sent: 0, served: 0 }, writes: { sent: 0, served: 0 } });
 
-function lowerShareOf({ reads, writes }: ReturnType<typeof noRequests>): number | null {
-  const shares = [reads, writes].flatMap(({ served, sent }) => shareOf(served, sent) ?? []);
-  return shares.length === 0 ? null : Math.min(...shares);
+function leastServedOf(requests: ReturnType<typeof noRequests>) {
+  const [reads, writes] = [requests.reads, requests.writes].map(({ served, sent }) => shareOf(served, sent));
+  if (reads === writes) return { servedShare: reads ?? null, leastServed: undefined };
+  return (reads ?? Infinity) < (writes ?? Infinity)
+    ? ({ servedShare: reads ?? null, leastServed: "reads" } as const)
+    : ({ servedShare: writes ?? null, leastServed: "writes" } as const);
 }
 
 export function createService(): Service {
@@ -178,7 +183,7 @@ export function createService(): Service {
         writeP50Ms: latencies.quantile(0.5),
         refused,
         refusedBySites,
-        servedShare: lowerShareOf(sinceLastFault),
+        ...leastServedOf(sinceLastFault),
         atOnce: { asked: first.asked, saved: first.fastAcks },
         isServing: lastMs === null ? null : lastSavedMs >= finalWindowStartOf(lastMs, repairedMs ?? nowMs),
         customersWaitMs:

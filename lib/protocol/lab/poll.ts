@@ -50,9 +50,16 @@ export const checkSchema = z.object({
 /** Null if the requirement was not measured, or the run was inconclusive. */
 const passed = z.nullable(z.boolean());
 
-/** One entry for each of the choice's requirements, in their order. `count` is the number of writes behind a share. */
+/** One entry for each of the choice's requirements, in their order. */
 export const judgedSchema = z.array(
-  z.object({ value: z.nullable(z.number()), count: z.optional(count), passed }),
+  z.object({
+    value: z.nullable(z.number()),
+    /** The number of writes behind a share. */
+    count: z.optional(count),
+    /** Set if a share is of only these requests. */
+    of: z.optional(z.enum(["reads", "writes"])),
+    passed,
+  }),
 );
 export type Judged = z.infer<typeof judgedSchema>;
 
