@@ -111,6 +111,13 @@ test("Back returns from the takeaway to the result, and asks before replacing it
   await page.keyboard.press("PageUp");
   await button(page, "Run it again").click();
   await expect(step(page)).toHaveText("Predict");
+
+  await command(server, lab, { do: "act", id: "first", step: "break" });
+  await expect(step(page)).toHaveText("See");
+  await button(page, "Back").click();
+  await expect(warning).toBeVisible();
+  await command(server, lab, { do: "skip" });
+  await expect(warning).toBeHidden();
 });
 
 test("the home page lists this browser's running labs and can forget them", async ({ page, server }) => {

@@ -10,7 +10,13 @@ import { type Rerun, rerunBy } from "./rerun";
 /** Like `RunCommands`, but asks first if the command would replace a result. */
 export type RunLessonCommand = (text: string, command: Command) => Promise<unknown>;
 
-type Pending = { readonly rerun: Rerun; readonly text: string; readonly command: Command };
+type Pending = {
+  readonly rerun: Rerun;
+  readonly text: string;
+  readonly command: Command;
+  /** The act on screen when the question was asked. */
+  readonly shownIndex: number | undefined;
+};
 
 /** Returns `runLessonCommand`, which sends a lesson command, and the confirmation dialog that it may open. */
 export function useRerunWarning(
@@ -18,11 +24,14 @@ export function useRerunWarning(
   run: RunCommands,
 ): { readonly runLessonCommand: RunLessonCommand; readonly warning: ReactNode } {
   const [pending, setPending] = useState<Pending | null>(null);
+  const shownIndex = lesson?.act?.index;
+  // Another window has moved the lesson on, and the dialog would cover the new act.
+  if (pending !== null && pending.shownIndex !== shownIndex) setPending(null);
 
   async function runLessonCommand(text: string, command: Command): Promise<void> {
     const rerun = lesson && rerunBy(command, lesson);
     if (rerun === null) await run(text, command);
-    else setPending({ rerun, text, command });
+    else setPending({ rerun, text, command, shownIndex });
   }
 
   function close({ rerun: { id }, text, command }: Pending, choice: string): void {
