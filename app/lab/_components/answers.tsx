@@ -10,7 +10,7 @@ export type Ballot = {
   readonly question: Omit<ActQuestion, "soon">;
   readonly context: ReactNode;
   /** As in "You predict B." */
-  readonly verb: "predict" | "choose" | "answer";
+  readonly verb: "predict" | "chose" | "answered";
   /** The vote that the server has recorded. */
   readonly recorded: number | null;
   /** Shown until the student has voted. */

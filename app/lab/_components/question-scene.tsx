@@ -66,7 +66,7 @@ function ballotOf(view: RunningSeat): Ballot | null {
   if (check)
     return {
       question: check,
-      verb: "answer",
+      verb: "answered",
       recorded: votes?.check ?? null,
       context: "Check your understanding.",
       hint: "You can change it until the answer is shown.",
@@ -77,7 +77,7 @@ function ballotOf(view: RunningSeat): Ballot | null {
   if (choice && poll?.kind === "choice")
     return {
       question: { ask: choice.ask, answers: choice.options },
-      verb: "choose",
+      verb: "chose",
       recorded: votes?.pick ?? null,
       context: (
         <>

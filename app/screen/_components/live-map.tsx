@@ -277,8 +277,9 @@ function describeAbsent(sites: readonly PodSiteSnapshot[], pod: PodSnapshot): st
   const absent = sites.filter((site) => !site.isReconnecting && absenceOf(site, pod) !== null);
   const [kind, ...otherKinds] = new Set(absent.map((site) => absenceOf(site, pod)));
   if (kind === undefined) return null;
-  const who = absent.length > 1 && absent.length === pod.sites.length ? "Every city is" : subjectOf(absent);
-  return `${who} ${otherKinds.length === 0 ? kind : "not responding"}.`;
+  const state = (otherKinds.length === 0 && kind) || "not responding";
+  if (absent.length === 1 || absent.length < pod.sites.length) return `${subjectOf(absent)} ${state}.`;
+  return state.startsWith("not ") ? `No city is ${state.slice(4)}.` : `Every city is ${state}.`;
 }
 
 function subjectOf(sites: readonly PodSiteSnapshot[]): string {

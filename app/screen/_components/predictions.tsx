@@ -72,13 +72,13 @@ export function PredictionSummary({ lab, act }: Props) {
   if (right === undefined) return null;
   const { answer, count, before } = right;
   const all = rows.reduce((sum, row) => sum + row.count, 0);
-  const earlier = before === undefined ? "" : ` (${before} before the discussion)`;
   return (
     <p className="text-[3.5rem] leading-[1.1] tracking-[-0.02em]">
-      {all === 0 ? "The answer:" : `${count} of ${all} predicted correctly${earlier}:`}{" "}
+      {all === 0 ? "The answer:" : `${count} of ${all} correctly predicted`}{" "}
       <b className="font-strong">
-        <AuthoredText>{answer}</AuthoredText>
+        “<AuthoredText>{answer}</AuthoredText>”
       </b>
+      {all > 0 && before !== undefined && ` (${before} before the discussion)`}
     </p>
   );
 }

@@ -73,8 +73,8 @@ const outlines: readonly Lecture[] = [
       "Compare asynchronous and synchronous replication against an RTO and an RPO.",
     ],
     acts: [
-      { ...from(activePassiveOrActiveActive, "one-server"), terms: define("primary") },
-      { ...reversed(withStudentOnCall(from(fiveNines, "a-copy-by-hand"))), terms: define("replica", "log") },
+      { ...from(activePassiveOrActiveActive, "one-server"), terms: define("primary", "log") },
+      { ...reversed(withStudentOnCall(from(fiveNines, "a-copy-by-hand"))), terms: define("replica") },
       {
         ...from(
           handsOn,
