@@ -5,7 +5,7 @@ import { citiesIn } from "./formation";
 import { turnMsOf } from "./pace";
 import { type Act, type ActCluster, maxTrafficPerSec } from "./schema";
 import type { LessonCommand, LessonState } from "./state";
-import { backgroundKeys } from "./task-actions";
+import { backgroundKeys, orderKeys } from "./task-actions";
 
 /** The cluster's own `opsPerSec` is the minimum, so that a request in a tiny class still finishes before it times out. */
 export function scaleCapacity(
@@ -52,5 +52,7 @@ export function trafficCommands(
   const ratePerSec = Math.min(maxPerSec, fixedRate ?? load * (capacity?.opsPerSec ?? 0));
   if (ratePerSec === 0) return [];
   const mix = readShare !== undefined && { put: 100 * (1 - readShare), get: 100 * readShare };
-  return [{ do: "traffic", ratePerSec, keys: backgroundKeys, ...(mix && { mix }) }];
+  // Reads need keys that exist, and a load needs no more than a few.
+  const keys = readShare === 0 && fixedRate !== undefined ? orderKeys : backgroundKeys;
+  return [{ do: "traffic", ratePerSec, keys, ...(mix && { mix }) }];
 }

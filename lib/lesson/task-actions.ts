@@ -109,6 +109,10 @@ export function botOperation(
 
 /** Each background client writes its own key, so only the act's faults can lose its writes. */
 export const backgroundKeys = ["order-$client"] as const;
+/** A key for each write. A client that moves to another site would otherwise conflict with its own last write. */
+export const orderKeys = ["order-$client-$n"] as const;
+/** Bounds the number of such keys. */
+const ordersPerClient = 200;
 
 /** The next operation of a background client. `draw` returns random numbers in [0, 1). */
 export function backgroundOperation(
@@ -119,16 +123,19 @@ export function backgroundOperation(
   {
     client,
     clients,
+    n,
     value,
     draw,
   }: {
     readonly client: number;
     readonly clients: number;
+    /** Counts this client's operations. */
+    readonly n: number;
     readonly value: string;
     readonly draw: () => number;
   },
 ): Operation {
-  const name = keys[Math.floor(draw() * keys.length)] ?? "x";
+  const name = (keys[Math.floor(draw() * keys.length)] ?? "x").replace("$n", String(n % ordersPerClient));
   const isPut = draw() * (mix.put + mix.get) < mix.put;
   if (isPut) return { f: "put", key: name.replace("$client", String(client)), value };
   // Reads target any client's key.

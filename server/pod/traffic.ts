@@ -59,13 +59,14 @@ export function createTraffic(options: {
     const client = (issued % clients) + 1;
     const session = `edge-${client}` as SessionId;
     const opId = opIdOf(session, options.firstNumber + issued);
+    const n = Math.floor(issued / clients);
     issued += 1;
     inFlight += 1;
     const done = (): void => {
       inFlight -= 1;
     };
     const value = opId.replace(":", "-");
-    const op = backgroundOperation(traffic, { client, clients, value, draw: options.draw });
+    const op = backgroundOperation(traffic, { client, clients, n, value, draw: options.draw });
     options.run({ session, opId, op }, options.sites[client - 1] ?? null).then(done, done);
   }
 

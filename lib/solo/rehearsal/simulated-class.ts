@@ -138,7 +138,8 @@ export function createSimClass(
           turn += 1;
           const options = { client, clients: sites.length, draw: random.unit };
           const session = `edge-${client}`;
-          const make = (n: number) => backgroundOperation(traffic, { ...options, value: `${session}-${n}` });
+          const make = (n: number) =>
+            backgroundOperation(traffic, { ...options, n, value: `${session}-${n}` });
           clients.invoke(session as SessionId, { site: "route", home: sites[client - 1] }, make);
         },
       );
