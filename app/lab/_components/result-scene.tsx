@@ -27,7 +27,7 @@ export function ResultScene({ view, sides, nameOf, footer }: Props) {
   const { result, choice, attempts } = shownAct(view) ?? {};
   const sentence = result?.sentence;
   const part = ownPartOf(view, nameOf);
-  const page = view.act?.task.do === "write" && !choice ? linesUnderBothRules(view, view.act.task.key) : null;
+  const page = view.act?.task.do === "write" ? linesUnderBothRules(view, view.act.task.key) : null;
   return (
     <Frame
       grows

@@ -196,7 +196,7 @@ export function TaskScene({
 
 /** The Vote button shows its own countdown. */
 function turnLine(waitSec: number): FeedbackLine {
-  return { icon: "waiting", text: `Your turn in ${waitSec} s`, detail: "A large class takes turns." };
+  return { icon: "waiting", text: `Your turn in ${waitSec} s`, detail: "The class takes turns." };
 }
 
 /** With several pods, city names repeat, so show the pod id that the projector uses. */

@@ -174,7 +174,7 @@ export const chooseForShop: ActInput = {
     break: "One of our three sites is offline. Keep ordering, above all on that phone. Is any order refused?",
     see: "The site is back. Orders that could not reach it time out under any system. But did it take those on its own phone?",
     explain:
-      "To take every order, a site must say “saved” on its own. The election forbade exactly that: the requirements decide.",
+      "To take every order, a site must say “saved” on its own. The referendum forbade exactly that: the requirements decide.",
   },
   choice: {
     ask: "You run a shop. One of its three sites goes offline for 15 seconds. Which system do you choose?",

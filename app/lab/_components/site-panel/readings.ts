@@ -126,7 +126,7 @@ function valueReading(engine: EngineSnapshot, task: ActTask, nameOf: NameOf): Re
   if (task.do === "none" && task.key !== "") return null;
   if (task.do !== "vote") {
     const { length } = Object.values(engine.keys).filter(({ version }) => !isBackground(version ?? ""));
-    return { label: "Your site stores", status: formatCount(length, "item") };
+    return { label: "Your site stores", status: formatCount(length, "key") };
   }
   const status = `total ${formatValueForDisplay(engine.keys[task.key]?.value ?? 0, nameOf, 16)}`;
   return engine.view?.cluster.merge === "crdt"

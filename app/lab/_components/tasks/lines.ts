@@ -11,9 +11,12 @@ export type Line = {
   readonly isMissing?: boolean;
 };
 
-/** Every line that the CRDT kept, marking those that last-write-wins lost. Null unless this site tracks both rules. */
+/**
+ * Every line that the CRDT kept, marking those that last-write-wins lost. Null unless this site tracks both rules,
+ * and in a choice, which is about the one system that the class chose.
+ */
 export function linesUnderBothRules(view: RunningSeat, key: string): readonly Line[] | null {
-  if (view.part !== "site") return null;
+  if (view.part !== "site" || view.snapshot?.lesson?.act?.option !== undefined) return null;
   const { crdt, lww } = view.engine.merges;
   if (crdt === undefined || lww === undefined) return null;
   const kept = new Set(elementsOf(lww[key] ?? null).map(canonicalJson));

@@ -48,7 +48,7 @@ export function TaskControl({
         <LineForm
           label="Your line"
           placeholder="Type a line"
-          button={view.part === "site" && view.engine.merges.lww !== undefined ? "Write to both" : "Write"}
+          button="Write"
           isSaving={isSavingLine(task, view.ops)}
           onWrite={(line) => onAction({ do: "write", line })}
         />

@@ -44,7 +44,7 @@ export function VoteButton({ onVote, ...state }: Props) {
 function whyClosed({ view, total, waitSec }: Omit<Props, "onVote">): readonly string[] | null {
   const { act, part, server } = view;
   if (act === null || isTaskOpen(act))
-    return waitSec === 0 ? null : [`Your turn in ${waitSec} s`, "A large class takes turns."];
+    return waitSec === 0 ? null : [`Your turn in ${waitSec} s`, "The class takes turns."];
   if (act.voting?.is === "waiting")
     return server === "connected"
       ? ["Not yet", "Voting opens during the partition."]
