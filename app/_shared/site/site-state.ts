@@ -92,7 +92,8 @@ export function describeSiteStatus(
   const stoppage = site.stoppedBy && (site.stoppedBy === "fencing" ? "fenced (powered off)" : "dead");
   const status = stoppage ?? (siteCondition(faults, site.id).paused ? "paused" : site.status);
   const statusSuffix = status === "alive" ? "" : `, ${site.isReconnecting ? "reconnecting" : status}`;
-  return `${roleTerm(site.role, mode)}, ${epochTerm(mode)} ${site.epoch}${site.isUnreachable ? ", unreachable" : statusSuffix}`;
+  const role = mode === "quorum" && site.role === "primary" ? "replica" : site.role;
+  return `${roleTerm(role, mode)}, ${epochTerm(mode)} ${site.epoch}${site.isUnreachable ? ", unreachable" : statusSuffix}`;
 }
 
 /** CSS classes for each state; `ink` is for the glyph. */

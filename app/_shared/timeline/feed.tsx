@@ -64,6 +64,8 @@ function describeEvent(event: TraceEvent, nameOf: NameOf, mode: ClusterMode | un
   const site = nameOf(event.site);
   switch (event.kind) {
     case "role":
+      // A leaderless site that accepts requests has the role `primary`, but is one replica among equals.
+      if (mode === "quorum" && event.role === "primary") return `${site} is a replica, and accepts requests.`;
       return `${site} is ${(mode === "consensus" && raftRoleLabels[event.role]) || roleLabels[event.role]} in ${epochTerm(mode)} ${event.epoch}. ${event.reason}`;
     case "view":
       return event.reason === "" ? null : event.reason;
