@@ -16,6 +16,7 @@ test("a seat is notified of a lost write at once, again when the winner is known
     ({ city, op: "lima.1:1", what: { f: "increment", key: "x", by: 1 }, savedBy: city, why }) as CityLoss;
   const pod = {
     id: "p",
+    isSplitBrain: () => false,
     receipts: () => receiptsOf(Array.from({ length: count }, loss), { lima: count }, {}, []),
   } as unknown as Pod;
   const seat = { seatId: "s" as SeatId, site: city, pod: "p" };
