@@ -8,7 +8,6 @@ import { siteCondition } from "../../lib/protocol/faults";
 import { type OpId, opIdOf, type PodId, type SessionId, type SiteId } from "../../lib/protocol/ids";
 import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
 import type { SeatReport } from "../../lib/protocol/lab/wire";
-import { limits } from "../../lib/protocol/limits";
 import type { TraceBody } from "../../lib/protocol/trace";
 import type { View } from "../../lib/protocol/view";
 import { createLiveMeter } from "../../lib/snapshot/live-reading";
@@ -38,6 +37,7 @@ import { type Attendance, createAttendance } from "./attendance";
 import { type Congestion, createCongestion } from "./congestion";
 import { type Connections, createConnections, createIdleCheck } from "./connections";
 import { type CoordinatorHost, createCoordinatorHost } from "./coordinator-host";
+import { whyRelayed } from "./direct-paths";
 import { createEdge, type Edge } from "./edge";
 import { createPodEvidence, type PodEvidence } from "./evidence";
 import { createFaultControl, type FaultControl } from "./fault-control";
@@ -370,24 +370,6 @@ function selfReportOf({ sites, view }: CoordinatorSnapshot, site: SiteId): SelfR
   if (belief === undefined || (belief.silentMs ?? Number.POSITIVE_INFINITY) > 1.5 * heartbeatMs) return null;
   const { role, epoch, configured } = belief;
   return { role, epoch, configured };
-}
-
-/**
- * Why two sites must use the relay, or null if they may connect directly. In a large pod, a site connects directly
- * only to its ring neighbours. They hold the other replicas of its keys, and any primary gets a dozen fast replicas.
- * Symmetric in `a` and `b`.
- */
-export function whyRelayed(
-  a: SiteId,
-  b: SiteId,
-  { members, bots }: { readonly members: readonly SiteId[]; readonly bots: ReadonlySet<SiteId> },
-): string | null {
-  if (bots.has(a) || bots.has(b)) return "one of the two is a bot running on the lab server";
-  const students = members.filter((site) => !bots.has(site));
-  const apart = Math.abs(students.indexOf(a) - students.indexOf(b));
-  const steps = Math.min(apart, students.length - apart);
-  if (steps <= limits.directPathsPerTab / 2) return null;
-  return `a tab keeps at most ${limits.directPathsPerTab} direct connections, and the server relays the rest`;
 }
 
 /**

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { SiteId } from "../../lib/protocol/ids";
 import { cities } from "../../lib/scenario/cities";
-import { whyRelayed } from "../../server/pod/pod";
+import { whyRelayed } from "../../server/pod/direct-paths";
 
 const nobody = new Set<SiteId>();
 const membersOf = (count: number) => cities.slice(0, count).map(({ id }) => id);

@@ -10,7 +10,7 @@ import { origin as beginning } from "../../../lib/protocol/position";
 import type { View } from "../../../lib/protocol/view";
 import { deflateBatch } from "../../../lib/runtime/trace-batch";
 import { createReporter, reportEveryMs } from "../../../lib/site/report";
-import { whyRelayed } from "../../../server/pod/pod";
+import { whyRelayed } from "../../../server/pod/direct-paths";
 import { createFakeReplication, type FakeReplication, messageSizes, writeEveryMs } from "./fake-replication";
 import { openPlainSocket } from "./plain-socket";
 
