@@ -46,8 +46,8 @@ export type Peer = {
 /** All links of one site. The engine and the shared page see only this. */
 export type Mesh = {
   /**
-   * Sets the peers that are currently present. Other links are closed and unlisted without an event. A returning peer
-   * is reported as new.
+   * Sets the peers that are currently present. Any other link is reported as down and unlisted, unless its direct
+   * path still works. A returning peer is reported as new.
    */
   readonly setPeers: (peers: readonly Peer[]) => void;
   readonly send: (to: SiteId, lane: Lane, port: Port, payload: Uint8Array) => void;

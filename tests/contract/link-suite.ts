@@ -278,7 +278,7 @@ export function linkContract(name: string, openWorld: () => Promise<LinkWorld>):
       await flush(a, b, "one");
       await flush(b, a, "one");
       a.mesh.setPeers([a.self]);
-      expect(a.mesh.links()).toEqual([]);
+      expect(a.mesh.links().filter(({ via }) => via !== "direct")).toEqual([]);
       a.mesh.setPeers([a.self, b.self]);
       await until("both are up", () => statusAt(a) === "up" && statusAt(b) === "up");
       await until("messages flow again", () => {

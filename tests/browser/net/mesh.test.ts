@@ -172,7 +172,7 @@ test("a peer briefly missing from the peer list keeps its connection and is repo
   const made = page.connections.length;
   const before = a.statuses.length;
   a.mesh.setPeers([]);
-  expect(a.mesh.links()).toEqual([]);
+  expect(a.mesh.links()).toMatchObject([{ status: "up", via: "direct" }]);
   a.mesh.setPeers([b.self]);
   expect(a.statuses.slice(before)).toEqual(["up"]);
   expect(isDirect(a)).toBe(true);
