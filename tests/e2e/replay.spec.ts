@@ -31,7 +31,7 @@ test("a class's replay link opens the recording, its consistency checks and What
   await page.getByRole("button", { name: "What if?" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toContainText("Your class lost");
   await page.getByRole("row", { name: /^etcd/ }).getByRole("button").click();
-  await expect(page.getByLabel("System")).toHaveValue("etcd-raft");
+  await expect(page.getByRole("combobox", { name: "System" })).toHaveValue("etcd-raft");
   await page.getByRole("button", { name: "Back", exact: true }).click();
 
   await page.goto(`${server.origin}/replay/${lab.code}#wrong`);
