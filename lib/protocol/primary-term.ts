@@ -6,8 +6,10 @@ export function primaryTerm(mode: ClusterMode): "leader" | "primary" {
   return mode === "consensus" ? "leader" : "primary";
 }
 
-export function roleTerm(role: Role, mode: ClusterMode): string {
-  if (role === "primary") return primaryTerm(mode);
+/** A leaderless site that accepts requests has the role `primary`, but is one replica among equals. */
+export function roleTerm(role: Role, mode: ClusterMode | undefined): Role | "leader" | "follower" {
+  if (role === "primary" && mode === "quorum") return "replica";
+  if (role === "primary" && mode !== undefined) return primaryTerm(mode);
   return role === "replica" && mode === "consensus" ? "follower" : role;
 }
 

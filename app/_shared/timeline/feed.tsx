@@ -4,9 +4,8 @@ import type { Json } from "@/lib/kernel/json";
 import { presetLabel } from "@/lib/lesson/system-label";
 import type { ClusterMode } from "@/lib/protocol/cluster";
 import { describeWrite, formatCount, listOf } from "@/lib/protocol/format";
-import { epochTerm } from "@/lib/protocol/primary-term";
+import { epochTerm, roleTerm } from "@/lib/protocol/primary-term";
 import type { TraceEvent } from "@/lib/protocol/trace";
-import type { Role } from "@/lib/protocol/view";
 import type { NameOf } from "../site/names";
 import { clockTime } from "../ui/format";
 
@@ -64,9 +63,7 @@ function describeEvent(event: TraceEvent, nameOf: NameOf, mode: ClusterMode | un
   const site = nameOf(event.site);
   switch (event.kind) {
     case "role":
-      // A leaderless site that accepts requests has the role `primary`, but is one replica among equals.
-      if (mode === "quorum" && event.role === "primary") return `${site} is a replica, and accepts requests.`;
-      return `${site} is ${(mode === "consensus" && raftRoleLabels[event.role]) || roleLabels[event.role]} in ${epochTerm(mode)} ${event.epoch}. ${event.reason}`;
+      return `${site} is ${roleLabels[roleTerm(event.role, mode)]} in ${epochTerm(mode)} ${event.epoch}. ${event.reason}`;
     case "view":
       return event.reason === "" ? null : event.reason;
     case "detect":
@@ -95,10 +92,11 @@ function describeEvent(event: TraceEvent, nameOf: NameOf, mode: ClusterMode | un
   }
 }
 
-const raftRoleLabels: Partial<Record<Role, string>> = { primary: "the leader", replica: "a follower" };
 const roleLabels = {
   primary: "primary",
   replica: "a replica",
+  leader: "the leader",
+  follower: "a follower",
   candidate: "a candidate",
   fenced: "fenced",
   rebuilding: "rebuilding",
