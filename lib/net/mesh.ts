@@ -116,7 +116,7 @@ export function createMesh(options: MeshOptions): SiteMesh {
   }
 
   function reportDown(info: LinkInfo): void {
-    options.events.onChange({ ...info, status: "connecting", rttMs: null });
+    options.events.onChange({ ...info, status: "connecting", via: "relay", rttMs: null });
   }
 
   function drop(site: SiteId): void {

@@ -181,6 +181,8 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     counted: z.optional(traceTotalsSchema),
     /** The version vector of a full sync, whose writes get no `apply` events. */
     holds: z.optional(z.record(z.string(), z.int())),
+    /** From a site whose direct links have changed: the peers that it now hears without the server. */
+    direct: z.optional(podSitesSchema),
     /** From a seed site: the generation that starts with exactly the writes in `holds`. */
     begins: z.optional(z.int()),
     /** From the coordinator: a student carried out this step of the lesson, so the fault was intended. */

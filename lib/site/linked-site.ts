@@ -9,6 +9,7 @@ import type { SiteMessage } from "../protocol/site/message";
 import { byteCodec } from "../runtime/codec";
 import type { Recorder } from "../runtime/recorder";
 import { createSiteHost, type SiteHost, type SitePorts } from "../runtime/site-host";
+import { createDirectLinkLog } from "./direct-link-log";
 import { createTimeSlicer } from "./time-slicer";
 
 /** The dependencies of a live site, supplied by a tab or, for a bot, by the server. */
@@ -83,6 +84,7 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
     },
   });
   const inbound = createTimeSlicer(options.network.timing);
+  const logDirectLink = createDirectLinkLog(recorder.record);
   const mesh = createMesh({
     ...options.network,
     self: { site, incarnation },
@@ -93,7 +95,8 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
         if (port === "engine") inbound.run(() => runtime.receive(from, payload), payload.length);
         else if (!condition.paused) page?.onMessage(from, payload);
       },
-      onChange({ to, status }) {
+      onChange({ to, status, via }) {
+        logDirectLink({ to, via });
         if (up.has(to) !== (status === "up")) onLinkChange(to, status);
         onChange();
       },

@@ -1,4 +1,4 @@
-import { createEventLog, timelineKinds } from "../../lib/protocol/lab/timeline";
+import { createEventLog, isListed } from "../../lib/protocol/lab/timeline";
 import type { TraceEvent } from "../../lib/protocol/trace";
 
 /** Recipients of the timeline. Each group is updated at its own rate. */
@@ -25,14 +25,14 @@ export function createTimeline(): Timeline {
   const unsent = { operators: createEventLog(), seats: createEventLog() };
 
   function addTo(logs: readonly (typeof kept)[], event: TraceEvent): void {
-    if (!timelineKinds.includes(event.kind) || JSON.stringify(event).length > maxEventChars) return;
+    if (!isListed(event) || JSON.stringify(event).length > maxEventChars) return;
     for (const log of logs) log.add(event);
   }
 
   return {
     add(events) {
       for (const event of events) addTo([kept, unsent.operators, unsent.seats], event);
-      return events.some(({ kind }) => timelineKinds.includes(kind));
+      return events.some(isListed);
     },
     restore: (event) => addTo([kept, unsent.operators], event),
     take(audience) {

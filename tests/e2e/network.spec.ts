@@ -1,4 +1,6 @@
 import { expect } from "@playwright/test";
+import { inCausalOrder } from "../../lib/history/causal-order";
+import { withAbsencesResolved } from "../../lib/history/outages/resolved-absences";
 import { must } from "../../lib/kernel/assert";
 import { startSlowProxy } from "../slow-proxy";
 import { test } from "./fixtures";
@@ -46,6 +48,38 @@ test("a Raft leader that loses only the server still commits its followers' writ
     await expect(status).toBeVisible();
   } finally {
     for (const proxy of proxies) proxy.close();
+  }
+});
+
+test("with nobody writing, the trace tells a site that lost the server from one that closed", async ({
+  context,
+  server,
+}) => {
+  const lab = await createLab(server, { preset: "yjs", sites: 3 });
+  const proxy = await startSlowProxy(server.port);
+  try {
+    const cutOff = await openSeat(context, `${proxy.origin}/lab/${lab.code}`);
+    const [closing, staying] = [await openSeat(context, lab.seatUrl), await openSeat(context, lab.seatUrl)];
+    await waitForMesh([cutOff, closing, staying], "direct");
+    proxy.close();
+    await closing.page.close();
+    async function faults(): Promise<readonly string[]> {
+      // The server's trace ends at its last event, so the clock must leave a mark.
+      await run(staying, "get", "x");
+      const trace = await fetch(`${server.origin}/api/labs/${lab.code}/trace`, {
+        headers: { authorization: `Bearer ${lab.key}` },
+      });
+      const [, ...events] = (await trace.text()).trim().split("\n");
+      return withAbsencesResolved(inCausalOrder(events.map((line) => JSON.parse(line)))).flatMap((event) =>
+        event.kind === "fault" ? [[event.verb, ...Object.values(event.fields ?? {})].join(" ")] : [],
+      );
+    }
+    await expect
+      .poll(faults)
+      .toEqual(expect.arrayContaining([`cut ${cutOff.site} coordinator`, `crash ${closing.site}`]));
+    expect((await faults()).join()).not.toMatch(new RegExp(`isolate|crash ${cutOff.site}|${staying.site}`));
+  } finally {
+    proxy.close();
   }
 });
 

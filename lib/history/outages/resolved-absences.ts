@@ -5,30 +5,41 @@ import type { Json } from "../../kernel/json";
 import type { SiteId } from "../../protocol/ids";
 import type { TraceEvent } from "../../protocol/trace";
 import { type EventOf, siteOf } from "../outcomes";
-import { type Absence, createAbsences, faultStartMs, isObserved } from "./absences";
-import { createContacts, separationIn } from "./contacts";
+import { faultStartMs, isObserved } from "./absences";
+import { directLinkGapsIn, type Span } from "./direct-links";
 import { sitesIn } from "./fault-log";
 
 type FaultEvent = EventOf<"fault">;
 
+/** The event that began an absence, and the one that ended it. */
+type Absence = Span & { readonly left: FaultEvent; readonly back: FaultEvent | undefined };
+
+/** The periods of an absence in which the site's direct link to a peer was down. */
+type LinkGaps = { readonly peer: SiteId; readonly gaps: readonly Span[] };
+
 /** A site that recorded events for this long after it was last heard was still running. */
 const stillRunningMs = 1_000;
+/** An idle link of a large pod is noticed to be down this late, and a phone may regain it this long before the server. */
+const linkLagMs = 7_000;
 
 /**
  * Rewrites each absence in a causally ordered trace as the ordinary faults that it turned out to be: cut links for as
- * long as the site kept running, and a crash if it then stopped or never returned.
+ * long as the site kept running, and a crash if it then stopped.
  */
 export function withAbsencesResolved(events: readonly TraceEvent[]): readonly TraceEvent[] {
-  const observed = events.filter(isObserved);
-  if (!observed.some(({ verb }) => verb === "isolate" || verb === "reconnect")) return events;
-  const lostNodesOf = findLostNodes(events);
-  const resolved = observed
-    .flatMap((left, i) => {
-      const back = observed.slice(i + 1).find(({ fields }) => siteOf(fields) === siteOf(left.fields));
-      if (!isDisruptive(left.verb)) return [];
-      if (back?.verb !== "reconnect") return stopOf(left, back, events);
-      return cutsOf(left, back.atMs, lostNodesOf(left));
+  const absences = absencesIn(events);
+  if (absences.length === 0) return events;
+  const sites = sitesIn(events);
+  const gapsBetween = directLinkGapsIn(events);
+  const resolved = absences
+    .flatMap((absence) => {
+      const site = siteOf(absence.left.fields) as SiteId;
+      const peers = sites.filter((peer) => peer !== site);
+      const links = peers.map((peer) => ({ peer, gaps: gapsBetween(site, peer, absence) }));
+      if (absence.back?.verb === "reconnect") return cutsOf(absence, links);
+      return stopOf(absence, links, lastHeardMs(absence, links, absences), events);
     })
+    .filter(({ atMs }) => Number.isFinite(atMs))
     .sort((a, b) => a.atMs - b.atMs);
   const merged: TraceEvent[] = [];
   for (const event of events) {
@@ -38,52 +49,70 @@ export function withAbsencesResolved(events: readonly TraceEvent[]): readonly Tr
   return withOverlapsKept([...merged, ...resolved]);
 }
 
-/** Returns a lookup of the nodes that an absent site lost. Null if it is not known to have reached any. */
-function findLostNodes(events: readonly TraceEvent[]): (left: FaultEvent) => readonly string[] | null {
-  const sites = sitesIn(events);
-  const contacts = createContacts(sites);
-  const tracker = createAbsences();
-  for (const event of events) for (const part of [contacts, tracker]) part.add(event);
-  const absences = tracker.all();
-  const appends = events.filter((event) => event.kind === "append");
-  const writing = absences.filter(({ site, fromMs, toMs }) =>
-    appends.some((each) => each.site === site && each.atMs > fromMs && each.atMs < (toMs ?? Infinity)),
-  );
-  return (left) => {
-    const isOwn = ({ site, fromMs }: Absence) =>
-      site === siteOf(left.fields) && fromMs === faultStartMs(left);
-    const absence = absences.find(isOwn);
-    if (absence === undefined) return null;
-    const reach = contacts.during(absence);
-    if (reach.reached.length === 0) return null;
-    const isApart = separationIn(absence, reach, { absences, writing }) !== null;
-    return ["coordinator", ...(isApart ? reach.gaps.map(({ site }) => site) : [])];
-  };
+function absencesIn(events: readonly TraceEvent[]): readonly Absence[] {
+  const observed = events.filter(isObserved);
+  return observed.flatMap((left, i) => {
+    if (!isDisruptive(left.verb)) return [];
+    const back = observed.slice(i + 1).find(({ fields }) => siteOf(fields) === siteOf(left.fields));
+    return { left, back, fromMs: faultStartMs(left), toMs: back?.atMs ?? Number.POSITIVE_INFINITY };
+  });
 }
 
-function cutsOf(left: FaultEvent, backMs: number, lostNodes: readonly string[] | null): FaultEvent[] {
-  const site = siteOf(left.fields) as SiteId;
-  const during = (verb: string, repair: string, fields: Json): FaultEvent[] => [
-    { ...left, verb, fields, atMs: faultStartMs(left) },
-    { ...left, verb: repair, fields, atMs: backMs },
-  ];
-  if (lostNodes === null) return during("isolate", "reconnect", { site });
-  return lostNodes.flatMap((to) => during("cut", "mend", { from: site, to }));
-}
-
-function stopOf(left: FaultEvent, back: FaultEvent | undefined, events: readonly TraceEvent[]): FaultEvent[] {
+/** Isolation if the site lost every peer for the whole absence. Otherwise, a cut for each link that it lost. */
+function cutsOf({ left, fromMs, toMs }: Absence, links: readonly LinkGaps[]): FaultEvent[] {
   const site = siteOf(left.fields);
-  const fault = (verb: string, atMs: number): FaultEvent => ({ ...left, verb, fields: { site }, atMs });
-  const fromMs = faultStartMs(left);
-  const toMs = back?.atMs ?? Number.POSITIVE_INFINITY;
-  const lastMs =
-    events.findLast((event) => event.site === site && event.atMs + event.errMs < toMs)?.atMs ?? 0;
-  const restart = back === undefined ? [] : [back];
-  if (lastMs - fromMs < stillRunningMs) return [fault("crash", fromMs), ...restart];
-  return [fault("isolate", fromMs), fault("crash", lastMs), fault("reconnect", lastMs), ...restart];
+  const during = (span: Span, verb: string, repair: string, fields: Json): FaultEvent[] => [
+    { ...left, verb, fields, atMs: span.fromMs },
+    { ...left, verb: repair, fields, atMs: span.toMs },
+  ];
+  const whole = { fromMs, toMs };
+  const isWhole = (gap: Span) => gap.fromMs - fromMs < linkLagMs && gap.toMs >= toMs - linkLagMs;
+  if (links.every(({ gaps }) => gaps.some(isWhole))) return during(whole, "isolate", "reconnect", { site });
+  return [{ peer: "coordinator", gaps: [whole] }, ...links].flatMap(({ peer, gaps }) =>
+    (gaps.some(isWhole) ? [whole] : gaps).flatMap((gap) =>
+      during(gap, "cut", "mend", { from: site, to: peer }),
+    ),
+  );
 }
 
-/** Healing the injected faults does not bring a phone online, and a phone coming online heals no injected fault. */
+/** Until when some peer heard the absent site. A peer that has itself left for good no longer vouches for it. */
+function lastHeardMs({ toMs, fromMs }: Absence, links: readonly LinkGaps[], all: readonly Absence[]): number {
+  const heardMs = links.map(({ peer, gaps }) => {
+    const gone = all.find(({ left, back }) => back === undefined && siteOf(left.fields) === peer);
+    const lost = gaps.find((gap) => gap.toMs >= toMs - linkLagMs);
+    return Math.min(lost?.fromMs ?? toMs, gone?.fromMs ?? toMs);
+  });
+  return Math.max(fromMs, ...heardMs);
+}
+
+/** The faults of a site that restarted or never returned. It may have kept running for a while without the server. */
+function stopOf(
+  absence: Absence,
+  links: readonly LinkGaps[],
+  heardMs: number,
+  events: readonly TraceEvent[],
+): FaultEvent[] {
+  const { left, back, fromMs, toMs } = absence;
+  const site = siteOf(left.fields);
+  const crashAt = (atMs: number) => [{ ...left, verb: "crash", fields: { site }, atMs }, back ?? []].flat();
+  const ownMs = events.findLast((event) => event.site === site && event.atMs + event.errMs < toMs)?.atMs ?? 0;
+  const wasHeard = Math.min(heardMs, events.at(-1)?.atMs ?? 0) - fromMs >= linkLagMs;
+  if (!wasHeard && ownMs - fromMs < stillRunningMs) return crashAt(fromMs);
+  const stopMs = Math.max(ownMs, wasHeard ? heardMs : 0);
+  const whileRunning = links.map(({ peer, gaps }) => ({
+    peer,
+    // The peers lose a site when it stops, which is the crash and not a cut.
+    gaps: gaps.flatMap((gap) =>
+      gap.fromMs < stopMs - stillRunningMs ? { ...gap, toMs: Math.min(gap.toMs, stopMs) } : [],
+    ),
+  }));
+  return [...crashAt(stopMs), ...cutsOf({ ...absence, toMs: stopMs }, whileRunning)];
+}
+
+/**
+ * Repeats the faults that a repair would undo although they last. Healing the injected faults does not bring a phone
+ * online, and a phone that comes online neither heals an injected fault nor reaches a phone that is still away.
+ */
 function withOverlapsKept(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const physical = new Map<string, FaultEvent>();
   let injected: FaultEvent[] = [];
@@ -94,9 +123,19 @@ function withOverlapsKept(events: readonly TraceEvent[]): readonly TraceEvent[] 
     else if (isDisruptive(verb)) physical.set(JSON.stringify(fields), event);
     else physical.delete(JSON.stringify(fields));
     if (isDisruptive(verb)) return [event];
-    const lasting = cause === "accident" ? injected : [...physical.values()];
+    const away = [...physical.values()];
+    const lasting =
+      cause === "accident" ? [...injected, ...away.filter((each) => undoes(event, each))] : away;
     return [event, ...lasting.map((fault) => ({ ...fault, atMs }))];
   });
+}
+
+/** True if a repair restores a link that another site's physical fault still cuts. */
+function undoes(repair: FaultEvent, fault: FaultEvent): boolean {
+  type Ends = { readonly site?: string; readonly from?: string; readonly to?: string };
+  const [mended, cut] = [repair.fields, fault.fields] as [Ends, Ends];
+  if (mended.site !== undefined) return cut.to === mended.site;
+  return cut.site === mended.to || (cut.from === mended.to && cut.to === mended.from);
 }
 
 const linkVerbs = new Set(["partition", "isolate", "cut", "mend", "reconnect", "heal", "reset"]);

@@ -1,8 +1,12 @@
 import { isOutsider } from "../ids";
 import type { TraceEvent, TraceKind } from "../trace";
 
-/** The events that pages list. Operations and messages appear only in the trace. */
-export const timelineKinds: readonly TraceKind[] = ["role", "view", "detect", "fault", "discard", "note"];
+const listedKinds: readonly TraceKind[] = ["role", "view", "detect", "fault", "discard", "note"];
+
+/** True for the events that pages list. Operations, messages and direct links appear only in the trace. */
+export function isListed(event: TraceEvent): boolean {
+  return listedKinds.includes(event.kind) && !(event.kind === "note" && event.direct !== undefined);
+}
 
 /** The console draws each site's history from these. One site's suspicion of another is not among them. */
 export function isStateChange({ kind, site }: TraceEvent): boolean {

@@ -1,6 +1,6 @@
 import type { PrivateSeatState } from "../../protocol/lab/seat";
 import type { SeatSnapshot } from "../../protocol/lab/seat-snapshot";
-import { timelineKinds } from "../../protocol/lab/timeline";
+import { isListed } from "../../protocol/lab/timeline";
 import type { TraceEvent } from "../../protocol/trace";
 import type { ConnectionEvents } from "../server/connection";
 import type { SiteSeat } from "../view-model";
@@ -102,7 +102,7 @@ const maxEvents = 200;
 /** A site's notable events, newest first, without operations or messages. */
 type Timeline = {
   readonly events: () => readonly TraceEvent[];
-  /** Ignores kinds that are not in `timelineKinds`. */
+  /** Ignores events that pages do not list. */
   readonly add: (event: TraceEvent) => void;
 };
 
@@ -111,7 +111,7 @@ function createTimeline(): Timeline {
   return {
     events: () => events,
     add: (event) => {
-      if (!timelineKinds.includes(event.kind)) return;
+      if (!isListed(event)) return;
       const later = events.findIndex((known) => known.atMs <= event.atMs);
       const at = later < 0 ? events.length : later;
       events = [...events.slice(0, at), event, ...events.slice(at)].slice(0, maxEvents);

@@ -17,6 +17,7 @@ type Member = Peer & {
   readonly radio: () => Radio;
   readonly peers: () => readonly Peer[];
   readonly faults: () => FaultState;
+  readonly onPath: (path: Pick<LinkInfo, "to" | "via">) => void;
 };
 
 export type Membership = {
@@ -132,6 +133,7 @@ function createLink(from: Node, to: Node, timing: Timing, seed: number): Link {
       if (isOpen) pipe.set(linkCondition(from.faults(), from.site, to.site));
       else pipe.clear();
       for (const frame of held.splice(0)) deliver(frame);
+      if (!from.hasLeft) from.onPath({ to: to.site, via: carries() ? "direct" : "relay" });
       if (isUp !== wasUp) from.host.link(to.site, isUp);
     },
   };

@@ -20,6 +20,7 @@ import type { ShownSite } from "@/lib/session/seat/assigned-seat";
 import type { SeatFeed } from "@/lib/session/seat/feed";
 import { mustIsolateItself, withPeersCut } from "@/lib/session/seat/self-isolation";
 import { whyNoWrite } from "@/lib/session/seat/view";
+import { createDirectLinkLog } from "@/lib/site/direct-link-log";
 import { createReporter, reportEveryMs } from "@/lib/site/report";
 import type { Ledger } from "./ledger";
 import type { Membership, Mesh, Radio } from "./mesh";
@@ -110,6 +111,7 @@ export function createSite(options: SiteOptions) {
       radio,
       peers: () => peers,
       faults: () => faults ?? noFaults,
+      onPath: createDirectLinkLog(recorder.record),
     });
     links.refresh();
     uplink.setSite({ message: host.coordination, request: ask });

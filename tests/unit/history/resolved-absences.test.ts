@@ -1,47 +1,107 @@
 import { expect, test } from "vitest";
+import { faultsAfter } from "@/lib/faults/intervals";
 import { withAbsencesResolved } from "@/lib/history/outages/resolved-absences";
-import { arrival, fault, type Line, traceOf, view } from "./events";
+import { isSevered, noFaults } from "@/lib/protocol/faults";
+import type { SiteId } from "@/lib/protocol/ids";
+import { fault, type Line, traceOf, view } from "./events";
 
-const sites = ["lima", "oslo", "pune"];
-const observed = (verb: string, site: string) => ({ ...fault(verb, { site }), cause: "accident" });
+const sites = ["lima", "oslo", "pune"] as SiteId[];
+const observed = (atMs: number, verb: string, site: string): Line => [
+  atMs,
+  "coordinator",
+  { ...fault(verb, { site }), cause: "accident" },
+];
+const hears = (atMs: number, site: string, ...direct: string[]): Line => [
+  atMs,
+  site,
+  { kind: "note", text: "", direct },
+];
+const hearsAll = (atMs: number, site: string) => hears(atMs, site, ...sites.filter((peer) => peer !== site));
+/** The server loses the site from 1 s to 21 s. */
+const away = (site: string) => [observed(1000, "isolate", site), observed(21_000, "reconnect", site)];
 
-/** The server loses `away` for 20 s. Every site writes meanwhile, and reaches only its own group until then. */
-function faultsOf(away: readonly string[], groups: readonly (readonly string[])[]) {
-  const writes = groups.flatMap((group) =>
-    group.flatMap((author) =>
-      sites.map((site): Line => {
-        const event = arrival(site === author ? "append" : "apply", `${author}:1`, { [author]: 1 }, null);
-        return [site === author ? 10_000 : group.includes(site) ? 10_020 : 22_000, site, event];
-      }),
-    ),
-  );
-  const lines: Line[] = [
+/** A minute in which nobody writes. At first, every site hears every other directly. */
+function resolve(...lines: readonly Line[]) {
+  const all: Line[] = [
     [0, "coordinator", { ...view(null, 1, "active-active"), members: sites }],
-    ...away.map((site): Line => [1000, "coordinator", observed("isolate", site)]),
-    ...away.map((site): Line => [21_000, "coordinator", observed("reconnect", site)]),
-    ...writes,
+    ...sites.map((site) => hearsAll(0, site)),
+    ...lines,
+    [60_000, "coordinator", { kind: "note", text: "The end." }],
   ];
-  return withAbsencesResolved(traceOf(...lines.sort(([a], [b]) => a - b))).flatMap((event) =>
-    event.kind === "fault" && event.atMs === 1000
-      ? [[event.verb, ...Object.values(event.fields ?? {})].join(" ")]
-      : [],
-  );
+  const events = withAbsencesResolved(traceOf(...all.sort(([a], [b]) => a - b)));
+  return events.filter((event) => event.kind === "fault");
 }
 
+const faultsOf = (...lines: readonly Line[]) =>
+  resolve(...lines).map(({ atMs, verb, fields }) =>
+    [atMs / 1000, verb, ...Object.values(fields ?? {})].join(" "),
+  );
+
 test("sites that lost only the server are not isolated in the report or the replay", () => {
-  expect(faultsOf(["lima"], [sites])).toEqual(["cut lima coordinator"]);
-  expect(faultsOf(sites, [sites])).toEqual(sites.map((site) => `cut ${site} coordinator`));
+  expect(faultsOf(...away("lima"))).toEqual(["1 cut lima coordinator", "21 mend lima coordinator"]);
+  expect(faultsOf(...sites.flatMap(away)).slice(0, 3)).toEqual(
+    sites.map((site) => `1 cut ${site} coordinator`),
+  );
 });
 
 test("a site that reached nobody is isolated", () => {
-  expect(faultsOf(["lima"], [["lima"], ["oslo", "pune"]])).toEqual(["isolate lima"]);
+  const offline = [hears(2000, "lima"), hearsAll(20_000, "lima")];
+  expect(faultsOf(...away("lima"), ...offline)).toEqual(["1 isolate lima", "21 reconnect lima"]);
+});
+
+test("a sleeping phone records nothing, but its peers notice", () => {
+  const noticed = [hears(2000, "oslo", "pune"), hears(2000, "pune", "oslo")];
+  expect(faultsOf(...away("lima"), ...noticed)).toEqual(["1 isolate lima", "21 reconnect lima"]);
 });
 
 test("two sites that reached only each other keep their link", () => {
-  expect(faultsOf(["lima", "oslo"], [["lima", "oslo"], ["pune"]])).toEqual([
-    "cut lima coordinator",
-    "cut lima pune",
-    "cut oslo coordinator",
-    "cut oslo pune",
+  expect(faultsOf(...away("lima"), ...away("oslo"), hears(2000, "pune")).slice(0, 4)).toEqual([
+    "1 cut lima coordinator",
+    "1 cut lima pune",
+    "1 cut oslo coordinator",
+    "1 cut oslo pune",
   ]);
+});
+
+test("a link that failed later is cut from then on, and one that missed an answer is not cut", () => {
+  const changes = [hears(5000, "lima", "oslo"), hearsAll(5400, "lima"), hears(12_000, "oslo", "pune")];
+  expect(faultsOf(...away("lima"), ...changes)).toEqual([
+    "1 cut lima coordinator",
+    "12 cut lima oslo",
+    "21 mend lima coordinator",
+    "21 mend lima oslo",
+  ]);
+});
+
+test("a site that lost the server and then closed its tab crashes when its peers lose it", () => {
+  const noticed = [hears(15_000, "oslo", "pune"), hears(15_000, "pune", "oslo")];
+  expect(faultsOf(observed(1000, "crash", "lima"), ...noticed)).toEqual([
+    "1 cut lima coordinator",
+    "15 crash lima",
+    "15 mend lima coordinator",
+  ]);
+});
+
+test("a site that its peers still hear has not crashed", () => {
+  expect(faultsOf(observed(1000, "crash", "lima"))).toEqual(["1 cut lima coordinator"]);
+});
+
+test("a closed tab crashes when the server lost it", () => {
+  const noticed = [hears(2000, "oslo", "pune"), hears(2000, "pune", "oslo")];
+  const closed = [observed(1000, "crash", "lima"), observed(30_000, "restart", "lima")];
+  expect(faultsOf(...closed, ...noticed)).toEqual(["1 crash lima", "30 restart lima"]);
+});
+
+test("tabs that close together do not vouch for each other", () => {
+  const closed = sites.map((site) => observed(1000, "crash", site));
+  expect(faultsOf(...closed)).toEqual(sites.map((site) => `1 crash ${site}`));
+});
+
+test("a site that returns does not reach one that is still offline", () => {
+  const offline = [observed(1000, "isolate", "oslo"), observed(40_000, "reconnect", "oslo")];
+  const state = resolve(...away("lima"), ...offline, hears(2000, "oslo"))
+    .filter(({ atMs }) => atMs < 30_000)
+    .reduce((faults, event) => faultsAfter(faults, event, sites), noFaults);
+  expect(isSevered(state, "lima" as SiteId, "oslo" as SiteId)).toBe(true);
+  expect(isSevered(state, "lima" as SiteId, "coordinator")).toBe(false);
 });

@@ -1,0 +1,41 @@
+/** When the direct links between sites worked, according to the sites' own traces. */
+
+import type { SiteId } from "../../protocol/ids";
+import type { TraceEvent } from "../../protocol/trace";
+
+export type Span = { readonly fromMs: number; readonly toMs: number };
+
+type Change = { readonly site: string; readonly atMs: number; readonly direct: readonly SiteId[] };
+
+/** A busy link misses an answer now and then. */
+const minGapMs = 1_000;
+
+/** Returns a lookup of the parts of a span in which either of two sites did not hear the other. */
+export function directLinkGapsIn(events: readonly TraceEvent[]) {
+  const changes = new Map<string, Change[]>();
+  for (const event of events) {
+    if (event.kind !== "note" || event.direct === undefined) continue;
+    const own = changes.get(event.site) ?? [];
+    own.push({ site: event.site, atMs: event.atMs, direct: event.direct });
+    changes.set(event.site, own);
+  }
+  return (a: SiteId, b: SiteId, { fromMs, toMs }: Span): readonly Span[] => {
+    const both = [a, b].flatMap((site) => changes.get(site) ?? []).sort((x, y) => x.atMs - y.atMs);
+    const hearing = new Set<string>();
+    const gaps: Span[] = [];
+    let downMs: number | null = Number.NEGATIVE_INFINITY;
+    for (const { site, atMs, direct } of both) {
+      if (direct.includes(site === a ? b : a)) hearing.add(site);
+      else hearing.delete(site);
+      if (hearing.size < 2) downMs ??= atMs;
+      else if (downMs !== null) {
+        gaps.push({ fromMs: downMs, toMs: atMs });
+        downMs = null;
+      }
+    }
+    if (downMs !== null) gaps.push({ fromMs: downMs, toMs: Number.POSITIVE_INFINITY });
+    return gaps
+      .filter((gap) => gap.toMs - gap.fromMs >= minGapMs && gap.fromMs < toMs && gap.toMs > fromMs)
+      .map((gap) => ({ fromMs: Math.max(fromMs, gap.fromMs), toMs: Math.min(toMs, gap.toMs) }));
+  };
+}
