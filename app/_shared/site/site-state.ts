@@ -30,7 +30,7 @@ export function markVariantOf({
   return mode === "active-passive" && standby === "cold" ? "cold" : undefined;
 }
 
-const byRole: Record<Role, SiteState> = {
+export const stateByRole: Record<Role, SiteState> = {
   primary: "primary",
   replica: "replica",
   candidate: "syncing",
@@ -49,9 +49,9 @@ export function siteStateOf({
 }: Pick<PodSiteSnapshot, "role" | "status" | "isUnreachable">): SiteState {
   if (isUnreachable) return "dead";
   const byStatus: Record<Status, SiteState> = {
-    alive: byRole[role],
-    partitioned: byRole[role],
-    diverged: byRole[role],
+    alive: stateByRole[role],
+    partitioned: stateByRole[role],
+    diverged: stateByRole[role],
     suspect: role === "primary" ? "primary" : "suspect",
     asleep: "dead",
     dead: "dead",
@@ -92,8 +92,7 @@ export function describeSiteStatus(
   const stoppage = site.stoppedBy && (site.stoppedBy === "fencing" ? "fenced (powered off)" : "dead");
   const status = stoppage ?? (siteCondition(faults, site.id).paused ? "paused" : site.status);
   const statusSuffix = status === "alive" ? "" : `, ${site.isReconnecting ? "reconnecting" : status}`;
-  const role = mode === "quorum" && site.role === "primary" ? "replica" : site.role;
-  return `${roleTerm(role, mode)}, ${epochTerm(mode)} ${site.epoch}${site.isUnreachable ? ", unreachable" : statusSuffix}`;
+  return `${roleTerm(site.role, mode)}, ${epochTerm(mode)} ${site.epoch}${site.isUnreachable ? ", unreachable" : statusSuffix}`;
 }
 
 /** CSS classes for each state; `ink` is for the glyph. */

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
-import { markVariantOf, type SiteState } from "@/app/_shared/site/site-state";
+import { markVariantOf, type SiteState, stateByRole } from "@/app/_shared/site/site-state";
 import { isLearner } from "@/lib/protocol/deciders";
 import type { RunningSeat } from "@/lib/session/view-model";
 
@@ -37,7 +37,7 @@ export function CityHeader({
 }
 
 /** The icon for the student's own city, matching the map. The red `diverged` icon is used only if writes were lost. */
-export function ownMarkOf(view: RunningSeat): "primary" | "replica" | "learner" | "diverged" | "customer" {
+export function ownMarkOf(view: RunningSeat): SiteState {
   if (view.part === "customer") return "customer";
   const ownSite = view.podSnapshot?.sites.find(({ id }) => id === view.site);
   const hasLost = (view.podSnapshot?.figures.lostWrites ?? 0) > 0;
@@ -45,6 +45,9 @@ export function ownMarkOf(view: RunningSeat): "primary" | "replica" | "learner" 
   if (view.part === "site" && view.engine.role === "primary") return "primary";
   // With a single server, the other sites are its clients and not cluster members.
   if (view.podSnapshot?.view.members.includes(view.site) === false) return "customer";
+  // A restarted site calls itself a replica until the coordinator has told it more.
+  if (view.part === "site" && view.engine.view === null) return "syncing";
+  if (view.part === "site" && view.engine.role !== "replica") return stateByRole[view.engine.role];
   return isNonVoting(view) ? "learner" : "replica";
 }
 

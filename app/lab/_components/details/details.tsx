@@ -2,7 +2,7 @@
 import { Power, RotateCcw } from "lucide-react";
 import { useState } from "react";
 import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
-import { siteStateIn, siteStateOf } from "@/app/_shared/site/site-state";
+import { siteStateIn } from "@/app/_shared/site/site-state";
 import { Button } from "@/app/_shared/ui/button";
 import { Choice } from "@/app/_shared/ui/choice";
 import { download } from "@/app/_shared/ui/download";
@@ -49,7 +49,7 @@ export function Details({
   const hasLog = cluster?.mode !== "active-active" && cluster?.mode !== "quorum";
   const ownSite = view.podSnapshot?.sites.find(({ id }) => id === view.site);
   const shown = { id: view.site, role: engine.role, status: ownSite?.status ?? "alive" } as const;
-  const mark = isDown ? "dead" : engine.view === null ? siteStateOf(shown) : siteStateIn(shown, engine.view);
+  const mark = isDown ? "dead" : engine.view === null ? "syncing" : siteStateIn(shown, engine.view);
   return (
     <main className={detailsPageClass}>
       <DetailsHead view={view} mark={mark} onClose={onClose} />
@@ -96,12 +96,13 @@ function describeRole({ engine, state, podSnapshot }: SiteSeat, nameOf: NameOf):
   if (state === "crashed") return "Down";
   if (state === "paused") return "Paused";
   if (engine.diverged !== null) return "Diverged from the cluster";
-  const mode = engine.view?.cluster.mode;
+  if (engine.view === null) return "Waiting for the coordinator";
+  const { mode } = engine.view.cluster;
   switch (engine.role) {
     case "rebuilding":
       return "Replica, rebuilding";
     case "candidate":
-      return "Candidate in an election";
+      return mode === "consensus" ? "Candidate in an election" : "Becoming primary";
     case "fenced":
       return "Stopped by fencing";
     case "primary":
@@ -113,7 +114,7 @@ function describeRole({ engine, state, podSnapshot }: SiteSeat, nameOf: NameOf):
       if (engine.primary === null) return `Replica with no ${primaryTerm(podSnapshot)}`;
       const primary = nameOf(engine.primary);
       if (mode === "single") return `Client of ${primary}`;
-      const isNonVoting = engine.view !== null && isLearner(engine.site, engine.view);
+      const isNonVoting = isLearner(engine.site, engine.view);
       const role = `${isNonVoting ? "Non-voting replica" : mode === "consensus" ? "Follower" : "Replica"} of ${primary}`;
       if (engine.lagOps === null) return role;
       return `${role}, ${formatCount(engine.lagOps, "write")} behind`;

@@ -67,11 +67,13 @@ function logReading(view: SiteSeat, replication: Replication, nameOf: NameOf): R
 }
 
 function describeLog(
-  { ballot }: EngineSnapshot,
+  { ballot, view }: EngineSnapshot,
   { replicas, upstream, inContact }: Replication,
   { count, pending, isExact }: ClassWrites,
   nameOf: NameOf,
 ): string {
+  if (view === null) return "waiting for the coordinator";
+  if (view.cluster.mode === "single" && replicas === null) return "the only copy";
   if (ballot && pending > 0) return `${pending} not committed`;
   if (replicas === null) {
     if (upstream === null) return "following nobody";

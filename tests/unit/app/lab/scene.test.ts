@@ -212,6 +212,13 @@ test("with a single server, other cities are marked as clients, even without a l
   expect(ownMarkOf(siteSeat("tokyo", healthy))).toBe("replica");
 });
 
+test("a single server that is starting again is not marked as a replica", () => {
+  const seat = siteSeat("mumbai", lab([pod("single", "mumbai")]));
+  const markOf = (engine: object) => ownMarkOf({ ...seat, engine: { ...seat.engine, ...engine } });
+  expect(markOf({ role: "replica", view: null })).toBe("syncing");
+  expect(markOf({ role: "candidate" })).toBe("syncing");
+});
+
 test("a single server's client sees which server is not responding", () => {
   const view = { ...viewOf("single", null), members: [site("mumbai")] };
   const one = lab([pod("single", null, { view })]);
