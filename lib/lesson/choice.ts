@@ -23,18 +23,19 @@ function overlay(base: ActCluster, option: ActCluster): ActCluster {
   };
 }
 
-/** An outage that has not ended may yet exceed its limit, so it can fail but cannot pass. `of` qualifies `servedShare`. */
+/** An outage that has not ended may yet exceed its limit, so it can fail but cannot pass. */
 export function judgeRequirements(
   { requirements }: Choice,
   measures: Measures,
   isStillDown = false,
-  of?: Judged[number]["of"],
+  leastServed?: Judged[number]["requests"],
 ): Judged {
   return requirements.map(({ metric, atLeast = -Infinity, atMost = Infinity }) => {
     const value = measures[metric];
     if (value === null) return { value, passed: null };
     const passed = atLeast <= value && value <= atMost;
-    if (metric === "servedShare" && of !== undefined) return { value, of, passed };
+    if (metric === "servedShare" && leastServed !== undefined)
+      return { value, requests: leastServed, passed };
     return { value, passed: passed && isStillDown && metric === "downMs" ? null : passed };
   });
 }

@@ -37,7 +37,7 @@ export function citiesIn({ sites, customers }: Formation): number {
  * down to what the system needs. Errors are user-facing.
  */
 export function formationOf(
-  { cluster: patch, cities, cascade }: Pick<Act, "cluster" | "cities" | "cascade">,
+  { cluster: patch, cities, cascade, choice }: Pick<Act, "cluster" | "cities" | "cascade" | "choice">,
   joined: readonly PresentCity[],
   maxSites = joined.length,
 ): Result<Formation, string> {
@@ -58,7 +58,9 @@ export function formationOf(
     cities,
   );
   const chosen = chooseSites(here, Math.max(atLeast, count), whole.value);
-  const maxLearners = whole.value.mode === "consensus" ? Math.max(0, maxSites - chosen.length) : 0;
+  // The options of a choice are comparable only if they run on the same sites.
+  const hasLearners = whole.value.mode === "consensus" && (choice === undefined || cities === undefined);
+  const maxLearners = hasLearners ? Math.max(0, maxSites - chosen.length) : 0;
   const learners = here.filter((city) => !chosen.includes(city)).slice(0, maxLearners);
   const sites = [...chosen, ...learners].map(({ site }) => site);
   const voting = learners.length === 0 ? {} : { raft: { ...patch.raft, voters: chosen.length } };

@@ -20,7 +20,7 @@ type Observed = {
   readonly cluster: Cluster;
   readonly result: Pick<ActResult, "failover" | "isStillDown">;
   readonly measures: Measures;
-  readonly leastServed?: Judged[number]["of"];
+  readonly leastServed?: Judged[number]["requests"];
   /** Some site has received writes from two sides of the partition. */
   readonly hasMerged: boolean;
   /** A site was away without being asked. */

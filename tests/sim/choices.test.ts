@@ -48,12 +48,13 @@ test.each(cases)(
       if (room.act()?.step === "predict") await room.press({ do: "next" });
       const { requirements, unplannedFailovers } = await resultOf(room);
       expect(unplannedFailovers).toBeUndefined();
+      if (id !== "choose-quorums") expect(room.snapshot().pods[0]?.sites).toHaveLength(3);
       const failed = choice?.requirements.filter((_, i) => requirements?.[i]?.passed === false);
       expect(failed?.map(({ metric }) => metric)).toEqual(
         expect.arrayContaining([...must(failures[id]?.[option], id)]),
       );
       if (id === "choose-quorums" && !passes && option > 0)
-        expect(requirements?.[1]?.of).toBe(option === 1 ? "writes" : "reads");
+        expect(requirements?.[1]?.requests).toBe(option === 1 ? "writes" : "reads");
       expect(room.report().acts.find((act) => act.id === id)?.attempts).toMatchObject([
         { option, passed: passes },
       ]);

@@ -107,10 +107,10 @@ const outcomes: Partial<Record<MeasureName, string>> = {
   rejectedShare: "rejected",
 };
 
-function formatMeasure(metric: MeasureName, value: number, { count, of }: Judged[number]): string {
+function formatMeasure(metric: MeasureName, value: number, { count, requests }: Judged[number]): string {
   if (metric === "downMs" && value < minDowntimeMs) return "never down";
   if (metric.endsWith("Ms")) return formatDuration(value);
   const amount = metric.endsWith("Share") || metric === "peakLoad" ? formatShare(value) : value;
-  if (of !== undefined) return value === 0 ? `no ${of}` : `${amount} of ${of}`;
+  if (requests !== undefined) return value === 0 ? `no ${requests}` : `${amount} of ${requests}`;
   return [value === 0 ? "none" : count || amount, outcomes[metric]].join(" ").trim();
 }

@@ -57,7 +57,7 @@ export const judgedSchema = z.array(
     /** The number of writes behind a share. */
     count: z.optional(count),
     /** Set if a share is of only these requests. */
-    of: z.optional(z.enum(["reads", "writes"])),
+    requests: z.optional(z.enum(["reads", "writes"])),
     passed,
   }),
 );
