@@ -52,7 +52,7 @@ export function trafficCommands(
   const ratePerSec = Math.min(maxPerSec, fixedRate ?? load * (capacity?.opsPerSec ?? 0));
   if (ratePerSec === 0) return [];
   const mix = readShare !== undefined && { put: 100 * (1 - readShare), get: 100 * readShare };
-  // Reads need keys that exist, and a load needs no more than a few.
+  // Reads need keys that already exist. An act about load would fill its sites with a key for each write.
   const keys = readShare === 0 && fixedRate !== undefined ? orderKeys : backgroundKeys;
   return [{ do: "traffic", ratePerSec, keys, ...(mix && { mix }) }];
 }

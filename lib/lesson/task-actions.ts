@@ -109,8 +109,8 @@ export function botOperation(
 
 /** Each background client writes its own key, so only the act's faults can lose its writes. */
 export const backgroundKeys = ["order-$client"] as const;
-/** A key for each write. A client that moves to another site would otherwise conflict with its own last write. */
-export const orderKeys = ["order-$client-$n"] as const;
+/** A key for each write, so that a client that moves to another site cannot conflict with its own last write. */
+export const orderKeys = ["order-$client-$sequence"] as const;
 /** Bounds the number of such keys. */
 const ordersPerClient = 200;
 
@@ -135,7 +135,8 @@ export function backgroundOperation(
     readonly draw: () => number;
   },
 ): Operation {
-  const name = (keys[Math.floor(draw() * keys.length)] ?? "x").replace("$n", String(n % ordersPerClient));
+  const template = keys[Math.floor(draw() * keys.length)] ?? "x";
+  const name = template.replace("$sequence", String(n % ordersPerClient));
   const isPut = draw() * (mix.put + mix.get) < mix.put;
   if (isPut) return { f: "put", key: name.replace("$client", String(client)), value };
   // Reads target any client's key.
