@@ -50,7 +50,8 @@ function transition(
       if (index === -1) return err(`This lesson has no act ${event.id}.`);
       const { maxSites } = event;
       const limited = maxSites ? { ...state, maxSites: { ...state.maxSites, [index]: maxSites } } : state;
-      return startRun(lesson, resumeClock(limited, event.atMs), event, index, event.step);
+      const started = startRun(lesson, resumeClock(limited, event.atMs), event, index, event.step);
+      return event.showTerms ? withTermsShown(lesson, started) : started;
     }
     case "congested":
       return ok(recordSlowSite(state, event));
@@ -162,8 +163,13 @@ function nextAct(lesson: Lesson, state: LessonState, event: LessonEventOf<"next"
   const index = (shownRun(state)?.index ?? -1) + 1;
   if (state.run?.index === index) return ok({ ...state, review: null, slide: null });
   const started = startRun(lesson, state, event, index, "predict");
-  const showsTerms = event.type === "next" && event.showTerms && lesson.acts[index]?.terms?.length;
-  return started.ok && showsTerms ? showSlide(lesson, started.value, "terms") : started;
+  return event.type === "next" && event.showTerms ? withTermsShown(lesson, started) : started;
+}
+
+/** Opens the terms of the act that has just started, if it has any. */
+function withTermsShown(lesson: Lesson, started: Transition): Transition {
+  const shown = started.ok ? showSlide(lesson, started.value, "terms") : started;
+  return shown.ok ? shown : started;
 }
 
 /** The teacher can name another option for as long as the class is predicting. */

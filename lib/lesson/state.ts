@@ -119,6 +119,7 @@ export const lessonEventSchema = z.discriminatedUnion("type", [
     step: actStepSchema,
     option: z.optional(count),
     maxSites: z.optional(count),
+    showTerms: z.optional(z.boolean()),
   }),
   /** The server has observed that this site's network is too slow for the current run. */
   z.object({ type: z.literal("congested"), site: siteIdSchema }),

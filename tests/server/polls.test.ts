@@ -84,6 +84,12 @@ test("[L50] Next visits every screen once, even if each press arrives twice", as
   ]);
 });
 
+test("a jump from the plan opens the act on its terms, and a bare one passes over them", async () => {
+  const room = await openClass();
+  expect((await room.press({ do: "act", id: "pick", showTerms: true })).lesson?.slide).toBe("terms");
+  expect((await room.press({ do: "act", id: "pick" })).lesson?.slide).toBeUndefined();
+});
+
 test("[L56] each poll survives a restart, and refuses a vote that was meant for the one before", async () => {
   const room = await openClass();
   await room.press({ do: "next" });

@@ -7,7 +7,7 @@ import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import type { NameOf } from "@/app/_shared/site/names";
 import { AuthoredText, quotable, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
 import { capitalise } from "@/lib/protocol/format";
-import { type ActSnapshot, actSteps, type LessonSnapshot } from "@/lib/protocol/lab/lesson";
+import { type ActSnapshot, type ActStep, actSteps, type LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { TeacherSnapshot } from "@/lib/protocol/lab/teacher";
 import { MergeFunctionPicker } from "./class-functions";
 import { PollCounts } from "./poll-counts";
@@ -47,7 +47,7 @@ export function LessonPlan({
 }) {
   const { acts, act } = lesson;
   const langProps = useLessonTextAttributes();
-  const onJump: Jump = ({ id }) => void runLessonCommand("", { do: "act", id });
+  const onJump: Jump = ({ id }) => void runLessonCommand("", { do: "act", id, showTerms: true });
   const currentIndex = lesson.isOver ? acts.length : (act?.index ?? -1);
   const current = useScrollToAct(currentIndex, lesson.slide ?? act?.step);
   const title = act === null ? lesson.name : (acts[act.index]?.title ?? "");
@@ -74,7 +74,9 @@ export function LessonPlan({
             <AuthoredText>{title}</AuthoredText>
           )}
         </h1>
-        {act !== null && act.task.do !== "merge" && <Steps now={act.step} />}
+        {act !== null && act.task.do !== "merge" && (
+          <Steps now={act.step} isChoice={acts[act.index]?.choice !== undefined} />
+        )}
         {teacher !== null && teacher.say !== "" && (
           <p
             {...langProps}
@@ -228,7 +230,7 @@ function ActControls({
   );
 }
 
-function Steps({ now }: { readonly now: (typeof actSteps)[number] }) {
+function Steps({ now, isChoice }: { readonly now: ActStep; readonly isChoice: boolean }) {
   const at = actSteps.indexOf(now);
   return (
     <ol aria-label="Steps of this act" className="mt-3.5 grid grid-cols-4 gap-1 text-note">
@@ -238,7 +240,7 @@ function Steps({ now }: { readonly now: (typeof actSteps)[number] }) {
           aria-current={step === now ? "step" : undefined}
           className={`border-t-[5px] pt-1.5 ${i <= at ? "border-text" : "border-line"} ${step === now ? "font-strong" : "text-muted"}`}
         >
-          {capitalise(step)}
+          {isChoice && step === "predict" ? "Choose" : capitalise(step)}
         </li>
       ))}
     </ol>

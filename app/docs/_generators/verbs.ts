@@ -47,7 +47,7 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
   closeChoice:
     "Closes a choice with `option`, or else with the winner. The class then predicts or, if the act has no prediction, it starts.",
   skip: "Skips the rest of the current act.",
-  act: "Jumps to a step of any act (by default, its first step). For an act that has a result, `explain` shows that result again. `maxSites` limits the sites in this and later runs of the act, down to what its system needs.",
+  act: "Jumps to a step of any act (by default, its first step). For an act that has a result, `explain` shows that result again. `maxSites` limits the sites in this and later runs of the act, down to what its system needs. `showTerms` opens the act on its terms.",
   choose: "Selects which of the students' merge functions the class runs. `code` is its source.",
   stop: "Pauses the lesson timer, so no faults are injected or healed automatically.",
   go: "Resumes the lesson timer.",

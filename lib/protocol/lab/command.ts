@@ -80,6 +80,7 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
     step: z._default(actStepSchema, "predict"),
     /** Holds for later runs of this act too. The other cities are clients. */
     maxSites: z.optional(z.int().check(z.gte(1), z.lte(limits.sitesPerPod))),
+    showTerms: z.optional(z.boolean()),
   }),
   /** Lets the class see typed words. It names them, since more may arrive while the teacher reads. */
   z.strictObject({

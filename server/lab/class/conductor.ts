@@ -31,7 +31,7 @@ type TeacherCommand = { readonly position?: string } & (
   | { readonly type: "next"; readonly showTerms?: boolean }
   | { readonly type: "back" | "skip" | "stop" | "go" | "check" }
   | { readonly type: "closeChoice"; readonly option?: number }
-  | Pick<LessonEventOf<"act">, "type" | "id" | "step" | "maxSites">
+  | Pick<LessonEventOf<"act">, "type" | "id" | "step" | "maxSites" | "showTerms">
   | LessonEventOf<"takeaway" | "approveText" | "slide" | "discuss">
   | { readonly type: "choose"; readonly code: string }
 );
