@@ -83,7 +83,7 @@ function pollCellsOf(act: ClassReport["acts"][number], acts: ClassReport["acts"]
 
 /** The report as CSV: a row per act and earlier attempt, then the same by city. Background traffic has rows of its own. */
 export function csvOf({ acts: latest, earlierAttempts = [], cities }: ClassReport): string {
-  const acts = [...latest, ...earlierAttempts];
+  const acts = [...earlierAttempts, ...latest].sort((a, b) => (a.number ?? 0) - (b.number ?? 0));
   const hasLoad = acts.some(({ result }) => result?.load !== undefined);
   const rows = acts.filter(isPlayed).map((act) => {
     const { title, system, question, expected } = act;

@@ -140,5 +140,5 @@ test("the losses and predictions of a failed attempt still count after one that 
   expect(textOf(report)).toMatch(
     /We lost 3 votes\..*3 saved votes are gone.*Whose votes were lost.*29% of 14/,
   );
-  expect(csvOf(report).split("\r\n")[2]).toContain(acts[1]?.title);
+  expect(csvOf(report).split("\r\n")[1]).toContain(acts[1]?.title);
 });
