@@ -180,8 +180,11 @@ export function faultPhraseOf(verb: PlacedVerb): FaultPhrase {
       return { subject: "the network", happens: "heals" };
     case "crashBalancer":
       return { subject: "a load balancer", happens: "crashes" };
-    case "link":
-      return { subject: "the network", happens: "slows down" };
+    case "link": {
+      const ends = [...new Set([verb.from, verb.to])].map((end) => describePlaceholder(end));
+      const where = verb.from === "$all" && verb.to === "$all" ? "" : ` between ${ends.join(" and ")}`;
+      return { subject: `the network${where}`, happens: "slows down" };
+    }
     case "clock":
       return phrase(verb.site, `gets ${describeClockFault(verb)}`, `get ${describeClockFault(verb)}`);
     case "disk":

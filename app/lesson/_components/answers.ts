@@ -60,7 +60,7 @@ export function questionControls(
         label: `Answer ${letter}`,
         value: text,
         maxLength: maxTitleChars,
-        note: noteOn?.(index),
+        note: duplicateNote(text, answers) ?? noteOn?.(index),
         change: (typed) => apply({ ...question, answers: answers.with(index, typed) }),
       }),
     ),
@@ -74,6 +74,12 @@ export function questionControls(
       ],
     },
   ];
+}
+
+/** Students cannot tell two equal answers apart. */
+export function duplicateNote(text: string, all: readonly string[]): string | undefined {
+  const plain = (each: string) => each.trim().toLowerCase();
+  return all.filter((each) => plain(each) === plain(text)).length > 1 ? "Appears twice" : undefined;
 }
 
 function withoutAnswer({ ask, answers, order }: Question, removed: number): Question {

@@ -7,6 +7,7 @@ import { actSystemLabel } from "@/lib/lesson/system-label";
 import { formatCount, formatSetting } from "@/lib/protocol/format";
 import { measureNames } from "@/lib/protocol/lab/measures";
 import { resolveCluster } from "@/lib/scenario/cluster";
+import { duplicateNote } from "./answers";
 import { predictionMetrics, round } from "./metrics";
 import {
   type Control,
@@ -156,6 +157,10 @@ function optionPhrase(act: Act, choice: Choice, option: ChoiceOption, at: number
         kind: "text",
         label: `Label of option ${at + 1}`,
         value: option.label,
+        note: duplicateNote(
+          option.label,
+          options.map(({ label }) => label),
+        ),
         maxLength: maxTitleChars,
         change: (label) => ({
           ...act,
