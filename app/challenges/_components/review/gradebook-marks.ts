@@ -102,15 +102,15 @@ function createMatcher(
 }
 
 /** The names on a student's hand-ins that share no word with the name in the gradebook. */
-function strangersIn(attempts: readonly Attempt[], student: Student): readonly string[] {
+function mismatchedNamesIn(attempts: readonly Attempt[], student: Student): readonly string[] {
   const words = nameKey(student.name).split(" ");
-  const isStrange = (name: string) =>
+  const isMismatched = (name: string) =>
     !nameKey(name)
       .split(" ")
       .some((word) => words.includes(word));
   // A platform knows who handed a file in.
   const typed = attempts.flatMap(({ row: { sender } }) => (sender?.platform ? [] : sender?.name || []));
-  return [...new Set(typed.filter(isStrange))];
+  return [...new Set(typed.filter(isMismatched))];
 }
 
 function chooseMark(
@@ -134,7 +134,7 @@ function chooseMark(
   if (differs && !replacesMarks) return err(`Already marked ${existing}. The hand-in earns ${points}.`);
   const notes = [
     isByName && "Matched by name only.",
-    ...strangersIn(readable, student).map((name) => `Handed in as “${name}”.`),
+    ...mismatchedNamesIn(readable, student).map((name) => `Handed in as “${name}”.`),
     marks.length > 1 && `The highest of ${allMarks} counts.`,
     readable.length < attempts.length && "Another hand-in could not be read.",
     differs && `${points} replaces ${existing}.`,

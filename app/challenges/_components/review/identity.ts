@@ -24,7 +24,7 @@ export type Identities = ReadonlyMap<string, Identity>;
 
 const maxFieldChars = 200;
 /** A form may also ask for somebody else's name or address. */
-const aboutOthers = /\b(partner|tutor|teacher|lecturer|instructor|supervisor|group|team)/i;
+const otherPersonTitle = /\b(partner|tutor|teacher|lecturer|instructor|supervisor|group|team)/i;
 
 /** Stays the same when the files are read again. */
 export const sheetKey = ({ name, titles }: Sheet) => JSON.stringify([name, titles]);
@@ -43,7 +43,9 @@ export function senderOf({ original, sender }: HandIn, chosen: Identities): Send
 export function suggestIdentity(titles: readonly string[], rows: Table, linkColumn: number): Identity {
   const used = [...titles.keys()].filter(
     (column) =>
-      column !== linkColumn && !aboutOthers.test(titles[column] ?? "") && rows.some((row) => row[column]),
+      column !== linkColumn &&
+      !otherPersonTitle.test(titles[column] ?? "") &&
+      rows.some((row) => row[column]),
   );
   const titled = (pattern: RegExp) =>
     used.find((column) => pattern.test(normalised(titles[column] ?? "").replaceAll("_", " ")));
