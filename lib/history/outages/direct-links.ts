@@ -10,7 +10,7 @@ type Change = { readonly site: string; readonly atMs: number; readonly direct: r
 /** A busy link misses an answer now and then. */
 const minGapMs = 1_000;
 
-/** Returns a lookup of the parts of a span in which either of two sites did not hear the other. */
+/** Returns a lookup of the parts of a site's absence in which it did not hear a peer, or the peer did not hear it. */
 export function directLinkGapsIn(events: readonly TraceEvent[]) {
   const changes = new Map<string, Change[]>();
   for (const event of events) {
@@ -19,13 +19,15 @@ export function directLinkGapsIn(events: readonly TraceEvent[]) {
     own.push({ site: event.site, atMs: event.atMs, direct: event.direct });
     changes.set(event.site, own);
   }
-  return (a: SiteId, b: SiteId, { fromMs, toMs }: Span): readonly Span[] => {
-    const both = [a, b].flatMap((site) => changes.get(site) ?? []).sort((x, y) => x.atMs - y.atMs);
-    const hearing = new Set<string>();
+  return (absent: SiteId, peer: SiteId, { fromMs, toMs }: Span): readonly Span[] => {
+    // The absent site's last changes may never have been uploaded, so the peer decides how the absence began.
+    const own = (changes.get(absent) ?? []).filter(({ atMs }) => atMs >= fromMs);
+    const both = [...own, ...(changes.get(peer) ?? [])].sort((a, b) => a.atMs - b.atMs);
+    const hearing = new Set<string>([absent]);
     const gaps: Span[] = [];
     let downMs: number | null = Number.NEGATIVE_INFINITY;
     for (const { site, atMs, direct } of both) {
-      if (direct.includes(site === a ? b : a)) hearing.add(site);
+      if (direct.includes(site === absent ? peer : absent)) hearing.add(site);
       else hearing.delete(site);
       if (hearing.size < 2) downMs ??= atMs;
       else if (downMs !== null) {

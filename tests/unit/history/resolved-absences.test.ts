@@ -86,6 +86,11 @@ test("a site that its peers still hear has not crashed", () => {
   expect(faultsOf(observed(1000, "crash", "lima"))).toEqual(["1 cut lima coordinator"]);
 });
 
+test("a link counts although the absent site never uploaded that it was up again", () => {
+  const flap = [hears(100, "lima"), observed(1000, "crash", "lima")];
+  expect(faultsOf(...flap)).toEqual(["1 cut lima coordinator"]);
+});
+
 test("a closed tab crashes when the server lost it", () => {
   const noticed = [hears(2000, "oslo", "pune"), hears(2000, "pune", "oslo")];
   const closed = [observed(1000, "crash", "lima"), observed(30_000, "restart", "lima")];
