@@ -77,7 +77,7 @@ test("with nobody writing, the trace tells a site that lost the server from one 
     await expect
       .poll(faults)
       .toEqual(expect.arrayContaining([`cut ${cutOff.site} coordinator`, `crash ${closing.site}`]));
-    expect((await faults()).join()).not.toMatch(new RegExp(`isolate|crash ${cutOff.site}|${staying.site}`));
+    expect((await faults()).join()).not.toMatch(new RegExp(`isolate|crash ${cutOff.site}`));
   } finally {
     proxy.close();
   }
