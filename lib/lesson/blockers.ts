@@ -68,7 +68,7 @@ const texts: Readonly<Record<Blocker, { readonly status: string; readonly say: s
     say: "Too few phones are awake for this act. Unlock your phone, and keep the page open.",
   },
   "primary-asleep": {
-    status: "Waiting for the primary to wake up or be replaced.",
+    status: "Waiting for a working primary.",
     say: "We have lost the primary too early. Unlock your phone, and keep the page open.",
   },
   "needs-writes": {

@@ -154,6 +154,9 @@ function scriptWhilePlaying(act: Act, run: PlayingRun): string {
   const blocker = shownBlocker(run);
   if (blocker !== null) return describeBlocker(blocker).say;
   if (run.manualStep !== null) return requests[run.manualStep.do];
+  // The script describes the planned state of the sites, such as a server that is still down.
+  if (run.deviations.includes("off-script"))
+    return "A site left or came back at an unplanned time. Watch what the cluster does about it.";
   return scriptBeforeFault(act, run) ?? act.say[scriptStepOf(act, run)];
 }
 

@@ -17,7 +17,8 @@ export function mayWriteUnseen(
   const isSound = (site: SiteId) => !siteCondition(faults, site).paused && !faults.isolated.includes(site);
   const unseen = silent.filter(isSound);
   const witnesses = [...running].filter((site) => isSound(site) && !unseen.includes(site));
-  if (witnesses.length === 0) return unseen.length > 1;
+  const needsLease = !isDecidedBySites(cluster) && cluster.fencing.some((each) => each.startsWith("lease"));
+  if (witnesses.length === 0) return unseen.length > 1 && !(needsLease && cluster.mode === "active-passive");
   // The relay cannot reach an unseen site, so only a direct link shows that it is still there.
   const isHeard = (site: SiteId) =>
     witnesses.some((witness) =>

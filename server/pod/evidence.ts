@@ -189,7 +189,7 @@ export function createPodEvidence(
       return {
         figures: { ...figures, ...watch.tally() },
         conflicts,
-        outage: watch.outage(trace.nowMs()),
+        outage: buffered === null ? watch.outage(trace.nowMs()) : null,
         loads: watch.loads(trace.nowMs()),
       };
     },
@@ -197,7 +197,8 @@ export function createPodEvidence(
       lastSavedMs: watch.lastSavedMs(),
       lastFaultMs: watch.lastFaultMs(),
       poweredOff: watch.poweredOff,
-      cut: watch.cut(),
+      // Halfway through the stored trace, the watch still describes the past.
+      cut: buffered === null ? watch.cut() : null,
       roles: watch.roles(),
       nowMs: trace.nowMs(),
     }),

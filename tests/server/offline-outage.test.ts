@@ -70,3 +70,31 @@ test.each(["etcd-raft", "redis-sentinel"])(
       expect(verdictsIn(lab).slice(-2)).toEqual([false, true]);
     }),
 );
+
+test("a primary that needs a lease is down while every site has lost the server", () =>
+  playInLab(parseCase("postgres-async 3 | 1s"), async ({ lab, phones, time }) => {
+    for (const phone of phones) phone.setNetwork({ hasServer: false });
+    await time.sleep(15_000);
+    expect(lab.snapshot().pods[0]?.outage).toMatchObject({ firstOkMs: null });
+  }));
+
+test("an outage does not include the idle time before it", () =>
+  playInLab(parseCase("etcd-raft 3 quiet | 1s"), async ({ lab, phones, time }) => {
+    const leader = phones.find(({ site }) => site === lab.snapshot().pods[0]?.view.primary);
+    await leader?.tab()?.run({ f: "put", key: "x", value: 1 });
+    await time.sleep(30_000);
+    const failedMs = must(lab.snapshot().pods[0], "a pod").nowMs;
+    leader?.setOffline(true);
+    await time.sleep(15_000);
+    expect(lab.snapshot().pods[0]?.outage?.lastOkMs).toBeGreaterThanOrEqual(failedMs);
+  }));
+
+test("a failover is timed from when the sites lose their leader, not from when the server does", () =>
+  playInLab(parseCase("etcd-raft 3 | 1s"), async ({ lab, phones, time }) => {
+    const leader = phones.find(({ site }) => site === lab.snapshot().pods[0]?.view.primary);
+    leader?.setNetwork({ hasServer: false });
+    await time.sleep(30_000);
+    leader?.setOffline(true);
+    await time.sleep(20_000);
+    expect(lab.snapshot().pods[0]?.latest?.failover?.tookMs).toBeLessThan(15_000);
+  }));

@@ -178,7 +178,7 @@ function Strip({
         }}
       />
       {onWhy !== null &&
-        withoutOverlaps(state.lossMarkers, x, () => lossLabelGapPx).map(({ atMs, lost }) => (
+        mergedLosses(state.lossMarkers, x).map(({ atMs, lost }) => (
           <button
             key={atMs}
             type="button"
@@ -205,7 +205,7 @@ function Marks({
     const label = timelineLabelOf(action, nameOf);
     return label === null || action.atMs > state.headMs ? [] : { atMs: action.atMs, label };
   });
-  const lost = state.lossMarkers.map(({ atMs, lost: count }) => ({
+  const lost = mergedLosses(state.lossMarkers, x).map(({ atMs, lost: count }) => ({
     atMs,
     label: `${count} ${lostLabelOf(state.snapshot)}`,
   }));
@@ -221,7 +221,7 @@ function Marks({
           </text>
         ),
       )}
-      {withoutOverlaps(lost, x, () => lossLabelGapPx).map(({ atMs, label }) => (
+      {lost.map(({ atMs, label }) => (
         <g key={atMs} transform={`translate(${x(atMs)} 111)`}>
           <path d="M0-8 8 0 0 8-8 0Z" className="fill-diverged" />
           <path d="M-3-1.4H3M-3 1.4H3M1.8-3.4-1.8 3.4" className="stroke-diverged-ink" strokeWidth="1.1" />
@@ -232,6 +232,18 @@ function Marks({
       ))}
     </>
   );
+}
+
+/** Losses too close for a label each share the first one's. */
+function mergedLosses(
+  markers: TimeState["lossMarkers"],
+  x: (ms: number) => number,
+): TimeState["lossMarkers"] {
+  const shown = withoutOverlaps(markers, x, () => lossLabelGapPx);
+  return shown.map(({ atMs }, i) => {
+    const own = markers.filter((each) => each.atMs >= atMs && each.atMs < (shown[i + 1]?.atMs ?? Infinity));
+    return { atMs, lost: own.reduce((sum, { lost }) => sum + lost, 0) };
+  });
 }
 
 /** Drops marks whose labels would overlap. */

@@ -17,9 +17,9 @@ export const blockerTexts: Readonly<Record<Blocker, Record<"problem" | "remedy" 
     request: "Too few phones are awake. Unlock yours now.",
   },
   "primary-asleep": {
-    problem: "The primary’s phone is asleep or offline.",
-    remedy: "Ask everybody to unlock their phone. The act continues once it has a primary again.",
-    request: "The primary is not responding. Unlock your phone now.",
+    problem: "The cluster has no working primary.",
+    remedy: "A phone may be asleep or offline. The act continues once it has a primary again.",
+    request: "We are waiting for a primary. Unlock your phone now.",
   },
   "needs-writes": {
     problem: "There is nothing to merge yet.",

@@ -1,5 +1,5 @@
 import { isLearner } from "@/lib/protocol/deciders";
-import { type FaultState, noFaults, siteCondition } from "@/lib/protocol/faults";
+import { type FaultState, isSevered, noFaults, siteCondition } from "@/lib/protocol/faults";
 import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
 import type { PodSiteSnapshot } from "@/lib/protocol/lab/snapshot";
 import { epochTerm, roleTerm } from "@/lib/protocol/primary-term";
@@ -90,7 +90,11 @@ export function describeSiteStatus(
   const { mode } = view.cluster;
   if (site.status === "empty") return "nobody here yet";
   const stoppage = site.stoppedBy && (site.stoppedBy === "fencing" ? "fenced (powered off)" : "dead");
-  const status = stoppage ?? (siteCondition(faults, site.id).paused ? "paused" : site.status);
+  const reachesPeers = view.members.every((peer) => !isSevered(faults, site.id, peer));
+  const hasLostOnlyCoordinator =
+    site.status === "partitioned" && reachesPeers && isSevered(faults, site.id, "coordinator");
+  const reach = hasLostOnlyCoordinator ? "cut off from the coordinator" : site.status;
+  const status = stoppage ?? (siteCondition(faults, site.id).paused ? "paused" : reach);
   const statusSuffix = status === "alive" ? "" : `, ${site.isReconnecting ? "reconnecting" : status}`;
   return `${roleTerm(site.role, mode)}, ${epochTerm(mode)} ${site.epoch}${site.isUnreachable ? ", unreachable" : statusSuffix}`;
 }

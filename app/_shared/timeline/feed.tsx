@@ -67,7 +67,7 @@ function describeEvent(event: TraceEvent, nameOf: NameOf, mode: ClusterMode | un
     case "view":
       return event.reason === "" ? null : event.reason;
     case "detect":
-      return `${nameOf(event.target)} is ${detectionLabels[event.state]}. ${event.evidence}`;
+      return `${event.site === "coordinator" ? "The coordinator" : site} ${verdictOn(nameOf(event.target))[event.state]}. ${event.evidence}`;
     case "fault":
       return `${faultSentence(event.verb, event.fields, nameOf)}${event.cause === "reaction" ? " (powered off by fencing)" : ""}`;
     case "discard":
@@ -102,12 +102,13 @@ const roleLabels = {
   rebuilding: "rebuilding",
 } as const;
 
-const detectionLabels = {
-  alive: "responding",
-  suspect: "suspected to be down",
-  dead: "declared dead",
-  asleep: "asleep",
-} as const;
+/** A detector's verdict is its own opinion, which may be wrong. */
+const verdictOn = (target: string) => ({
+  alive: `hears from ${target}`,
+  suspect: `suspects that ${target} is down`,
+  dead: `declares ${target} dead`,
+  asleep: `marks ${target} as asleep`,
+});
 
 type Fields = { readonly [key: string]: Json };
 

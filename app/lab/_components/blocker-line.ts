@@ -10,7 +10,10 @@ export function blockerLine({ snapshot, server, act }: RunningSeat): FeedbackLin
   if (blocker === "needs-writes" && act?.task.do === "none") return null;
   const lines: Record<Blocker, Omit<FeedbackLine, "icon">> = {
     "too-few-awake": { text: "Too few phones are awake", detail: "Ask your neighbours to unlock theirs." },
-    "primary-asleep": { text: "The primary is asleep", detail: "Its owner needs to unlock their phone." },
+    "primary-asleep": {
+      text: "Waiting for a primary",
+      detail: "Ask your neighbours to unlock their phones.",
+    },
     "needs-writes":
       act?.task.do === "vote"
         ? { text: "Vote now", detail: "The lab needs votes from two sides." }

@@ -46,7 +46,7 @@ export function ownMarkOf(view: RunningSeat): SiteState {
   // With a single server, the other sites are its clients and not cluster members.
   if (view.podSnapshot?.view.members.includes(view.site) === false) return "customer";
   // A restarted site calls itself a replica until the coordinator has told it more.
-  if (view.part === "site" && view.engine.view === null) return "syncing";
+  if (view.part === "site" && (view.engine.view?.cluster.mode ?? "single") === "single") return "syncing";
   if (view.part === "site" && view.engine.role !== "replica") return stateByRole[view.engine.role];
   return isNonVoting(view) ? "learner" : "replica";
 }

@@ -51,7 +51,8 @@ export function describeOthers(
   const isOwnNews = view.part === "site" && leader === view.site;
   const isRival = view.part === "site" && view.engine.role === "primary";
   const situation = situationOf(view.podSnapshot, view.site, isRival);
-  const isInHeadline = situation.is === "primary" && situation.cut === null && situation.rivals.length > 0;
+  const isInHeadline =
+    situation.is === "primary" && situation.cut === null && Boolean(situation.rivals?.length);
   const term = primaryTerm(view.podSnapshot);
   const sentences = [
     leader !== null &&

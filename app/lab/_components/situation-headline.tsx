@@ -13,10 +13,9 @@ export function PartitionBanner({ situation }: { readonly situation: CitySituati
   if (cut === null || isServedAcross(cut.mine)) return null;
   const [first] = cut.others;
   if (first === undefined) return null;
-  const count = cut.others.reduce((sum, { cities }) => sum + cities.length, 0);
   return (
     <SideBanner name={capitalise(listSides(cut.others))} tone={toneOfSide(cut.sides, first)}>
-      {`${formatCount(count, "city", "cities")} unreachable`}
+      {`${formatCount(cut.unreachable, "city", "cities")} unreachable`}
     </SideBanner>
   );
 }
@@ -102,6 +101,7 @@ function describeRole(
   nameOf: NameOf,
 ): string | null {
   if (outage !== null) return outage.refusal;
+  if (rivals === null) return null;
   if (rivals.length === 0) return "Every write now goes through you.";
   return `${listOf(rivals.map(nameOf))} also ${rivals.length === 1 ? "acts" : "act"} as primary.`;
 }

@@ -13,6 +13,8 @@ export type SeatPartition = {
   readonly others: readonly SeatSide[];
   /** A city with a site is limited to that site's links. A client-only city may be routed to any side. */
   readonly hasSite: boolean;
+  /** The number of cities on the other sides, without the clients that are routed across the partition. */
+  readonly unreachable: number;
 };
 
 /** A city's situation in its cluster, which determines the phone's colour and headline. */
@@ -23,8 +25,8 @@ export type CitySituation =
       readonly is: "primary";
       readonly alone: boolean;
       readonly cut: SeatPartition | null;
-      /** Other sites that act as primary. */
-      readonly rivals: readonly string[];
+      /** Other sites that act as primary. Null if this phone cannot know. */
+      readonly rivals: readonly string[] | null;
       /** During an outage: why this site refuses writes, if it does. */
       readonly outage: { readonly refusal: string | null } | null;
     }
@@ -79,6 +81,12 @@ export function situationOf(
   return cut === null ? { is: "plain" } : { is: "cut", cut };
 }
 
+/** What still holds once the lab server is out of reach. The site keeps applying the faults that it last heard of. */
+export function withoutServer(situation: CitySituation): CitySituation {
+  if (situation.is === "dark") return { is: "plain" };
+  return situation.is === "primary" ? { ...situation, rivals: null, outage: null } : situation;
+}
+
 /** A snapshot that does not list this site as a primary is older than its promotion. */
 function rivalsOf(pod: SeatPod, city: SiteId): readonly string[] {
   const primaries = currentPrimariesOf(pod);
@@ -90,7 +98,11 @@ function partitionSeenFrom({ sides, sites }: SeatPod, city: SiteId): SeatPartiti
   if (side === undefined) return null;
   const hasSite = sites.some(({ id }) => id === city);
   const mine = hasSite && isServedAcross(side) ? { ...side, canWrite: false } : side;
-  return { sides, mine, others: sides.filter((other) => other !== side), hasSite };
+  const others = sides.filter((other) => other !== side);
+  const beyond = others.flatMap((other) =>
+    isServedAcross(other) ? other.cities.filter((each) => sites.some(({ id }) => id === each)) : other.cities,
+  );
+  return { sides, mine, others, hasSite, unreachable: beyond.length };
 }
 
 /** Null without a partition, and during a total outage. */

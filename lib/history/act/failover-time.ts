@@ -29,7 +29,9 @@ type FailoverTimer = {
 type Signal = {
   readonly site: string | null;
   readonly atMs: number;
-  readonly kind: "timeout" | "vacancy" | "failback";
+  /** `handover`: the coordinator replaced the site. `unheard`: the peer `by` lost its direct link to the absent site. */
+  readonly kind: "timeout" | "vacancy" | "failback" | "handover" | "unheard";
+  readonly by?: string;
 };
 
 /** A period in which a site was crashed, paused or isolated. */
@@ -42,6 +44,8 @@ type Failure = {
 };
 
 const maxSignals = 2_000;
+/** A link that outlasted the server's connection by this long did not fail together with it. */
+const separateFailureMs = 3_000;
 
 /** The faults that silence one site, and what repairs each. */
 const repairs: Readonly<Record<string, readonly string[]>> = {
@@ -83,6 +87,16 @@ export function createFailoverTimer(): FailoverTimer {
     failures.push({ verb, site, fromMs: failedAtMs(event), toMs, isPhysical: cause === "accident" });
   }
 
+  const directPeers = new Map<string, readonly string[]>();
+
+  function onDirectLinks(by: string, direct: readonly string[], atMs: number): void {
+    for (const { site, toMs, isPhysical } of failures) {
+      const isLost = site !== null && directPeers.get(by)?.includes(site) && !direct.includes(site);
+      if (isLost && isPhysical && toMs === null) signals.push({ kind: "unheard", site, by, atMs });
+    }
+    directPeers.set(by, direct);
+  }
+
   const time = (change: PrimaryChange) => timeFailover(change, signals, failures);
 
   return {
@@ -95,7 +109,9 @@ export function createFailoverTimer(): FailoverTimer {
       else if (event.kind === "ok" && event.site === "edge") lastAnswerMs.set(event.servedBy, atMs);
       else if (event.kind === "detect" && (event.state === "dead" || event.state === "asleep"))
         signals.push({ kind: "timeout", site: event.target, atMs });
+      else if (event.kind === "note" && event.direct) onDirectLinks(event.site, event.direct, atMs);
       else if (event.kind === "view") {
+        if (event.handover) signals.push({ kind: "handover", site: event.handover.from, atMs });
         if (event.primary !== primary) signals.push({ kind: "vacancy", site: primary, atMs });
         primary = event.primary;
       }
@@ -137,7 +153,13 @@ function timeFailover(
   const deposedMs = Math.min(last("vacancy") ?? atMs, atMs);
   const failure = failures.findLast(({ site, fromMs }) => site === from && fromMs <= atMs + closingMs);
   if (failure === undefined || (failure.toMs ?? atMs) < deposedMs - unrelatedMs) return null;
-  const failedMs = Math.min(failure.fromMs, deposedMs);
+  // Where the sites elect, a primary that has lost only the server leads until they lose it too.
+  const unheardMs = signals.findLast(
+    (signal) => signal.kind === "unheard" && signal.site === from && signal.by === to && signal.atMs <= atMs,
+  )?.atMs;
+  const ledOn = unheardMs !== undefined && unheardMs - failure.fromMs > separateFailureMs;
+  const isElected = (last("handover") ?? -1) < failure.fromMs;
+  const failedMs = Math.min(ledOn && isElected ? unheardMs : failure.fromMs, deposedMs);
   const timedOut = (last("timeout") ?? -1) >= failedMs;
   return { from, to, tookMs: atMs - failedMs, timedOut, atMs, isPhysical: failure.isPhysical };
 }

@@ -132,7 +132,7 @@ function incident(
   const before = lostOps.filter((op) => ackedMs(op) <= atMs);
   return {
     fault: fault.verb,
-    site: siteOf(fault.fields),
+    site: siteOf(fault.fields) ?? absentSiteOf(fault),
     atMs,
     ...phases(events, fault, failover),
     firstSuccessMs,
@@ -143,6 +143,11 @@ function incident(
     zombieOps: lostOps.length - before.length,
     provisional: isProvisional,
   };
+}
+
+/** The site whose phone lost a link, as opposed to one that the teacher cut. */
+function absentSiteOf({ cause, fields }: Fault): string | null {
+  return cause === "accident" ? ((fields as { readonly from?: string }).from ?? null) : null;
 }
 
 function ackedMs(op: ReportOp): number {

@@ -32,6 +32,9 @@ export const noticeableMs = 500;
 /** A write pending this long beyond the usual latency counts as failed, since a paused site sends no errors. */
 const hangingMs = 1000;
 
+/** After this long without a write, the last one no longer tells when an outage began. */
+const idleMs = 3_000;
+
 /** How long a write may be pending before it counts as stalled. */
 export function stallThresholdMs(typicalLatencyMs: number): number {
   return hangingMs + 2 * typicalLatencyMs;
@@ -58,6 +61,8 @@ export function createOutages(
   /** When the last fault struck, or 0 if something has been repaired since. */
   let brokenMs = 0;
   let failed = 0;
+  /** Until a cluster has worked or been broken, it is only starting. */
+  let isStarting = true;
   const served = createServedClients(open);
   let latest: Outage | null = null;
   let restored: Outage | null = null;
@@ -79,12 +84,20 @@ export function createOutages(
   }
 
   function end(over: Outage | null, atMs: number): void {
-    if (over !== null) {
+    if (over !== null && !(isStarting && canWrite !== null)) {
       latest = { ...over, firstOkMs: atMs };
       past.push(latest);
     }
     sinceMs = atMs;
     failed = 0;
+    isStarting = false;
+  }
+
+  /** The cluster has stopped accepting writes. If nobody was writing, the outage begins only now, or with its fault. */
+  function skipIdleTime(atMs: number): void {
+    if (sinceMs === null || atMs - sinceMs < idleMs || failed > 0) return;
+    for (const { f } of open()) if (!isRead(f)) return;
+    sinceMs = atMs - brokenMs < idleMs ? brokenMs : atMs;
   }
 
   /** An outage that has not ended, unless some client is only pausing between two writes. */
@@ -148,14 +161,17 @@ export function createOutages(
       served.add(event);
       if (event.kind === "view") sitesWriteOffline = writesOffline(event);
       if (event.kind === "fault") brokenMs = isDisruptive(event.verb) ? event.atMs : 0;
+      if (event.kind === "fault") isStarting = false;
       if (event.kind === "view" && event.primary !== null && event.primary !== promotion?.to)
         promotion = { from: promotion?.to, to: event.primary, atMs: event.atMs };
       if (event.kind !== "note" || event.site !== "coordinator" || event.canWrite === undefined) return;
       // An outage also ends when the coordinator reports that writes are possible again, before any client has tried.
       const over = event.canWrite ? inProgress(event.atMs) : null;
+      if (canWrite === true && !event.canWrite) skipIdleTime(event.atMs);
       canWrite = event.canWrite;
       reportedMs = event.atMs;
       if (over !== null) end(over, event.atMs);
+      if (canWrite) isStarting = false;
     },
     ended(write) {
       if (write.end.kind === "ok") onAcked(write);

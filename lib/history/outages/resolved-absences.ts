@@ -36,7 +36,9 @@ export function withAbsencesResolved(events: readonly TraceEvent[]): readonly Tr
       const site = siteOf(absence.left.fields) as SiteId;
       const peers = sites.filter((peer) => peer !== site);
       const links = peers.map((peer) => ({ peer, gaps: gapsBetween(site, peer, absence) }));
-      if (absence.back?.verb === "reconnect") return cutsOf(absence, links);
+      // A site that fell silent may be asleep or offline. Only a closed connection or a restart shows a crash.
+      const { verb } = absence.back ?? absence.left;
+      if (verb === "reconnect" || verb === "isolate") return cutsOf(absence, links);
       return stopOf(absence, links, lastHeardMs(absence, links, absences), events);
     })
     .filter(({ atMs }) => Number.isFinite(atMs))
@@ -85,7 +87,7 @@ function lastHeardMs({ toMs, fromMs }: Absence, links: readonly LinkGaps[], all:
   return Math.max(fromMs, ...heardMs);
 }
 
-/** The faults of a site that restarted or never returned. It may have kept running for a while without the server. */
+/** The faults of a site that restarted, or whose connection closed for good. It may have kept running for a while without the server. */
 function stopOf(
   absence: Absence,
   links: readonly LinkGaps[],

@@ -14,7 +14,7 @@ export const checks = {
     ],
   },
   lostWrites: {
-    ask: "A primary saving 100 writes a second burns. Its replica lags 2 s; failover takes 30 s. How many saved writes are lost?",
+    ask: "A primary saves 100 writes a second, then burns. Its replica lags 2 s; failover takes 30 s. How many saved writes are lost?",
     answers: ["None", "About 200", "About 3,000"],
     right: 1,
     why: [

@@ -54,6 +54,11 @@ test("a sleeping phone records nothing, but its peers notice", () => {
   expect(faultsOf(...away("lima"), ...noticed)).toEqual(["1 isolate lima", "21 reconnect lima"]);
 });
 
+test("a phone that is still silent is not said to have crashed", () => {
+  const noticed = [hears(2000, "oslo", "pune"), hears(2000, "pune", "oslo")];
+  expect(faultsOf(observed(1000, "isolate", "lima"), ...noticed)).toEqual(["1 isolate lima"]);
+});
+
 test("two sites that reached only each other keep their link", () => {
   expect(faultsOf(...away("lima"), ...away("oslo"), hears(2000, "pune")).slice(0, 4)).toEqual([
     "1 cut lima coordinator",
