@@ -9,6 +9,7 @@ import { absenceOf } from "../site/absence";
 import { primaryTerm } from "../site/names";
 import { isInOutage } from "../site/outage-reason";
 import { currentPrimariesOf } from "../site/primaries";
+import { sidesAsServed } from "../site/routed-sides";
 import { describeSiteLoad, loadPctOf } from "../site/site-load";
 import { describeSite, markVariantOf, siteStateIn } from "../site/site-state";
 import { type MapCity, type MapLink, type MapSide, maxDrawnSides } from "./types";
@@ -76,27 +77,8 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: MapPod | null):
       ...(hasSinglePrimary ? replicationLinks(members, leaders, pod) : peerLinks(members, pod)),
       ...clientLinks(clients, pod),
     ],
-    sides: withClientsBesideTheirSite(pod.sides, clients),
+    sides: sidesAsServed(pod.sides, pod.sites),
   };
-}
-
-/** A routed client is drawn on the side that serves it, since the partition does not lie between them. */
-function withClientsBesideTheirSite(
-  sides: MapPod["sides"],
-  clients: readonly CitySnapshot[],
-): MapPod["sides"] {
-  const sideOf = (city: string | null) => sides.find(({ cities }) => cities.some((each) => each === city));
-  const moved = clients.filter(({ site, servedBy }) => {
-    const own = sideOf(site);
-    return own !== undefined && isServedAcross(own) && sideOf(servedBy) !== undefined;
-  });
-  return sides.map((side) => ({
-    ...side,
-    cities: [
-      ...side.cities.filter((city) => !moved.some(({ site }) => site === city)),
-      ...moved.flatMap(({ site, servedBy }) => (sideOf(servedBy) === side ? site : [])),
-    ],
-  }));
 }
 
 /** Null unless there is exactly one primary, which is running and has taken up the role. */

@@ -1,21 +1,19 @@
 import { Headline, Subtext } from "@/app/_shared/phone/frame";
 import { SideBanner } from "@/app/_shared/phone/side-banner";
-import { partitionHeadline } from "@/app/_shared/results/result-text";
 import type { NameOf } from "@/app/_shared/site/names";
-import { isServedAcross } from "@/lib/protocol/deciders";
 import { capitalise, formatCount, listOf, listSides, sideNameMidSentence } from "@/lib/protocol/format";
 import { type CitySituation, type SeatPartition, seatPartitionOf, toneOfSide } from "./situation";
 
 /** Banner naming the sides that this city cannot reach. */
 export function PartitionBanner({ situation }: { readonly situation: CitySituation }) {
   const cut = seatPartitionOf(situation);
-  // The partition lies between the sites. Such a client still reaches the primary.
-  if (cut === null || isServedAcross(cut.mine)) return null;
+  if (cut === null) return null;
   const [first] = cut.others;
   if (first === undefined) return null;
+  const count = cut.others.reduce((sum, { cities }) => sum + cities.length, 0);
   return (
     <SideBanner name={capitalise(listSides(cut.others))} tone={toneOfSide(cut.sides, first)}>
-      {`${formatCount(cut.unreachable, "city", "cities")} unreachable`}
+      {`${formatCount(count, "city", "cities")} unreachable`}
     </SideBanner>
   );
 }
@@ -73,8 +71,7 @@ export function SituationHeadline({
       );
     }
     case "cut": {
-      const { sides, mine, others } = situation.cut;
-      if (isServedAcross(mine)) return <Headline className="mt-4">{partitionHeadline(sides)}</Headline>;
+      const { mine, others } = situation.cut;
       const otherSides = listSides(others);
       return (
         <>

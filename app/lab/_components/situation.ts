@@ -1,6 +1,7 @@
 import type { Tone } from "@/app/_shared/phone/tone";
 import { isInOutage, outageReasonOf } from "@/app/_shared/site/outage-reason";
 import { currentPrimariesOf } from "@/app/_shared/site/primaries";
+import { sidesAsServed } from "@/app/_shared/site/routed-sides";
 import { isServedAcross } from "@/lib/protocol/deciders";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-snapshot";
@@ -13,8 +14,6 @@ export type SeatPartition = {
   readonly others: readonly SeatSide[];
   /** A city with a site is limited to that site's links. A client-only city may be routed to any side. */
   readonly hasSite: boolean;
-  /** The number of cities on the other sides, without the clients that are routed across the partition. */
-  readonly unreachable: number;
 };
 
 /** A city's situation in its cluster, which determines the phone's colour and headline. */
@@ -93,16 +92,14 @@ function rivalsOf(pod: SeatPod, city: SiteId): readonly string[] {
   return primaries.includes(city) ? primaries.filter((site) => site !== city) : [];
 }
 
-function partitionSeenFrom({ sides, sites }: SeatPod, city: SiteId): SeatPartition | null {
+function partitionSeenFrom(pod: SeatPod, city: SiteId): SeatPartition | null {
+  const { sites } = pod;
+  const sides = sidesAsServed(pod.sides, sites);
   const side = findSide(sides, city);
   if (side === undefined) return null;
   const hasSite = sites.some(({ id }) => id === city);
-  const mine = hasSite && isServedAcross(side) ? { ...side, canWrite: false } : side;
-  const others = sides.filter((other) => other !== side);
-  const beyond = others.flatMap((other) =>
-    isServedAcross(other) ? other.cities.filter((each) => sites.some(({ id }) => id === each)) : other.cities,
-  );
-  return { sides, mine, others, hasSite, unreachable: beyond.length };
+  const mine = isServedAcross(side) ? { ...side, canWrite: false } : side;
+  return { sides, mine, others: sides.filter((other) => other !== side), hasSite };
 }
 
 /** Null without a partition, and during a total outage. */

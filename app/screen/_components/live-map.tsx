@@ -14,6 +14,7 @@ import { votersAmong } from "@/app/_shared/site/majority";
 import { namesOf, namesOfClass, primaryTerm } from "@/app/_shared/site/names";
 import { outageReasonOf } from "@/app/_shared/site/outage-reason";
 import { currentPrimariesOf } from "@/app/_shared/site/primaries";
+import { sidesAsServed } from "@/app/_shared/site/routed-sides";
 import { describeSplitBrain } from "@/app/_shared/site/split-brain";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useLandscape } from "@/app/_shared/ui/use-size";
@@ -56,7 +57,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
   const unit = unitOfTask(lab.lesson?.act?.task.do);
   // Offline phones each have a countdown of their own.
   const votingText = voting && describeVoting(voting, isPartitioned ? now : undefined);
-  const sides = parts.map((side) => ({
+  const sides = sidesAsServed(parts, pod.sites).map((side) => ({
     ...side,
     figure: sideValue(side, pod, subject?.byCity) ?? sideFigure(side, unit, pod),
   }));
