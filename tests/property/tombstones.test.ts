@@ -109,36 +109,61 @@ function resurrectedAt(pod: Pod, id: Name): readonly string[] {
   });
 }
 
+/** Plays the events on a lossy network. Sites with the same writes must agree, and every tombstone must go. */
+function expectSafeCollection(order: LwwOrder, events: readonly Event[], seed: number): void {
+  const pod = podOf("stable", order, seed);
+  const data = new Map<string, string>();
+  const check = () => {
+    for (const id of siteNames) {
+      const { seen, dataDigest } = pod.snapshot(id);
+      const known = data.get(canonicalJson(seen)) ?? dataDigest;
+      data.set(canonicalJson(seen), known);
+      expect(dataDigest, `${id} at ${canonicalJson(seen)}`).toBe(known);
+      expect(resurrectedAt(pod, id)).toEqual([]);
+    }
+  };
+  pod.weather({ lossPct: 20, duplicatePct: 20, reorder: true });
+  play(pod, events, check);
+  pod.weather({ lossPct: 0 });
+  pod.heal();
+  for (let round = 0; round < 5; round += 1) {
+    pod.advance(1000);
+    check();
+  }
+  const snapshots = siteNames.map((id) => pod.snapshot(id));
+  expect(new Set(snapshots.map(({ dataDigest }) => dataDigest)).size).toBe(1);
+  expect(snapshots.map(({ tombstones }) => tombstones)).toEqual([0, 0, 0]);
+}
+
 describe.each(["time", "couchbase", "cosmos", "active-directory"] as const)("lww by %s", (order) => {
   test("[M80][M81][M83] collecting stable tombstones never resurrects or changes data under partitions, crashes and lost disks", () => {
     fc.assert(
-      fc.property(script, fc.nat(), (events, seed) => {
-        const pod = podOf("stable", order, seed);
-        const data = new Map<string, string>();
-        const check = () => {
-          for (const id of siteNames) {
-            const { seen, dataDigest } = pod.snapshot(id);
-            const known = data.get(canonicalJson(seen)) ?? dataDigest;
-            data.set(canonicalJson(seen), known);
-            expect(dataDigest, `${id} at ${canonicalJson(seen)}`).toBe(known);
-            expect(resurrectedAt(pod, id)).toEqual([]);
-          }
-        };
-        pod.weather({ lossPct: 20, duplicatePct: 20, reorder: true });
-        play(pod, events, check);
-        pod.weather({ lossPct: 0 });
-        pod.heal();
-        for (let round = 0; round < 5; round += 1) {
-          pod.advance(1000);
-          check();
-        }
-        const snapshots = siteNames.map((id) => pod.snapshot(id));
-        expect(new Set(snapshots.map(({ dataDigest }) => dataDigest)).size).toBe(1);
-        expect(snapshots.map(({ tombstones }) => tombstones)).toEqual([0, 0, 0]);
-      }),
+      fc.property(script, fc.nat(), (events, seed) => expectSafeCollection(order, events, seed)),
       { numRuns: Number(process.env.RUNS ?? 40) },
     );
   });
+});
+
+test("[M80] a tombstone outlasts a lost disk's write that waits at a peer for its predecessor (seed 379917485)", () => {
+  const at = (site: Name, op: Operation): Event => ({ do: "op", site, op });
+  const put = at("delhi", { f: "put", key: "x", value: 0 });
+  const patch = at("pune", { f: "patch", key: "r", value: 0, field: "a" });
+  const add = at("delhi", { f: "add", key: "s", value: 0 });
+  const events: readonly Event[] = [
+    put,
+    put,
+    { do: "advance", ms: 700 },
+    put,
+    { do: "skew", site: "pune", ms: -1 },
+    { do: "advance", ms: 200 },
+    at("delhi", { f: "delete", key: "r" }),
+    patch,
+    patch,
+    add,
+    { do: "restart", site: "pune", disk: "lost" },
+    add,
+  ];
+  expectSafeCollection("couchbase", events, 379917485);
 });
 
 /** A site is offline for less than the grace period while writes continue, then has time to catch up. */

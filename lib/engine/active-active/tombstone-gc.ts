@@ -5,7 +5,7 @@ import { mergeRules } from "../../protocol/cluster";
 import type { SiteMessageOf } from "../../protocol/site/message";
 import { peersOf, persist, type Site, whenDurable } from "../site";
 import type { JournalRecord, KeptVersions } from "../types";
-import type { PeerDigest, ReplicaState } from "./state";
+import { type PeerDigest, type ReplicaState, streamsOf } from "./state";
 
 /** Garbage collection of tombstones (`repair.tombstoneMs`) and old versions. */
 export type TombstoneGc = {
@@ -49,11 +49,23 @@ export function createTombstoneGc(site: Site, replica: ReplicaState, stamps: Sta
     const digests = peersOf(site).map((peer) => replica.peerDigests.get(peer));
     const seen = replica.store.seen();
     if (mine === null || !digests.every((one) => hasReportedFloor(one) && covers(seen, one.seen))) return [];
+    if (!areOrphansShared(digests)) return [];
     const all = [{ seen, stampsFrom: mine }, ...digests.filter(hasReportedFloor)];
     return tombstones.filter(({ writes }) =>
       writes.every(({ stream, seq, wallMs }) =>
         all.every((one) => (one.seen[stream] ?? 0) >= seq && one.stampsFrom > wallMs),
       ),
+    );
+  }
+
+  /**
+   * No author vouches for the end of a lost disk's stream. A peer that lacks one of its writes may hold later ones,
+   * which it applies and announces only once the gap is filled.
+   */
+  function areOrphansShared(digests: readonly (PeerDigest | undefined)[]): boolean {
+    const current = streamsOf(site, replica);
+    return Object.entries(replica.store.seen()).every(
+      ([stream, seq]) => current.includes(stream) || digests.every((one) => (one?.seen[stream] ?? 0) >= seq),
     );
   }
 
