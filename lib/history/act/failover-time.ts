@@ -45,7 +45,7 @@ type Failure = {
 
 const maxSignals = 2_000;
 /** A link that outlasted the server's connection by this long did not fail together with it. */
-const separateFailureMs = 3_000;
+const separateFailureMs = 5_000;
 
 /** The faults that silence one site, and what repairs each. */
 const repairs: Readonly<Record<string, readonly string[]>> = {

@@ -4,6 +4,7 @@ import { conduct } from "../../../lib/lesson/conductor";
 import { ifPlaying } from "../../../lib/lesson/phases";
 import { lessonOf } from "../../../lib/lesson/read";
 import { type LessonEvent, lobby, type Progress } from "../../../lib/lesson/state";
+import { teacherSnapshot } from "../../../lib/lesson/teacher-snapshot";
 import type { SiteId } from "../../../lib/protocol/ids";
 import { cities } from "../../../lib/scenario/cities";
 
@@ -44,6 +45,7 @@ function play(lines: readonly object[], { isBot = false, step = "break" as "brea
   return {
     send,
     run: () => must(ifPlaying(state.run), "an act under way"),
+    say: () => teacherSnapshot(lesson, state).say,
     next: (atMs: number) => send({ type: "next", atMs, here }),
     tick: (
       atMs: number,
@@ -82,6 +84,15 @@ test("[L20] the act waits for the student, and injects nothing once the tab is c
   expect(act.run().manualStep).toMatchObject({ do: "crash", sites: [mumbai], done: [] });
   expect(act.tick(5_000, { unreachable: [mumbai] })).toEqual([]);
   expect(act.run()).toMatchObject({ step: "see", manualStep: null, deviations: [] });
+});
+
+test("the teacher's line stops describing a closed tab once its owner has come back unasked", () => {
+  const act = play([closeTab]);
+  act.tick(0);
+  act.tick(1_000, { unreachable: [mumbai] });
+  expect(act.say()).toBe(say.see);
+  act.tick(6_000);
+  expect(act.say()).toContain("came back at an unplanned time");
 });
 
 test("[L21] the lab injects the step at the timeout, which does not run while the clock is stopped", () => {

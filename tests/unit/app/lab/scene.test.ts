@@ -4,7 +4,13 @@ import { ownMarkOf } from "../../../../app/lab/_components/city-header";
 import { feedbackLines } from "../../../../app/lab/_components/feedback-lines";
 import { sceneOf } from "../../../../app/lab/_components/scene";
 import { updateSeatHistory } from "../../../../app/lab/_components/seat-history";
-import { seatPartitionOf, sideOf, situationOf, toneOf } from "../../../../app/lab/_components/situation";
+import {
+  seatPartitionOf,
+  sideOf,
+  situationOf,
+  toneOf,
+  withoutServer,
+} from "../../../../app/lab/_components/situation";
 import { bookedBy } from "../../../../app/lab/_components/tasks/bookings";
 import { isTooEarly } from "../../../../app/lab/_components/tasks/too-early";
 import type { ActTask } from "../../../../lib/protocol/lab/lesson";
@@ -217,6 +223,12 @@ test("a single server that is starting again is not marked as a replica", () => 
   const markOf = (engine: object) => ownMarkOf({ ...seat, engine: { ...seat.engine, ...engine } });
   expect(markOf({ role: "replica", view: null })).toBe("syncing");
   expect(markOf({ role: "candidate" })).toBe("syncing");
+});
+
+test("a phone without the server no longer vouches for other primaries or an outage", () => {
+  const primary = { is: "primary", alone: false, cut: null, rivals: ["tokyo"], outage: null } as const;
+  expect(withoutServer(primary)).toMatchObject({ is: "primary", rivals: null });
+  expect(withoutServer({ is: "dark", singleServer: null, obstacle: null })).toEqual({ is: "plain" });
 });
 
 test("a single server's client sees which server is not responding", () => {
