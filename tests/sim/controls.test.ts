@@ -23,13 +23,15 @@ function withoutFaults(act: Act): Act | null {
   return { ...act, break: steps };
 }
 
+const classSizes = process.env.FAULTLINE_ALL_CLASSES ? [4, 30, 300] : [4, 30];
+
 const controls = importableActs()
   .flatMap((lesson) => lesson.acts.map((act) => ({ lesson, act, control: withoutFaults(act) })))
   .filter(({ act }, i, all) => all.findIndex((other) => other.act.id === act.id) === i)
   .flatMap(({ lesson, act, control }) =>
     control === null || act.predict === null
       ? []
-      : [4, 30, 300].map((students) => [act.id, students, lesson, act, control] as const),
+      : classSizes.map((students) => [act.id, students, lesson, act, control] as const),
   );
 
 function play(lesson: Lesson, act: Act, students: number) {
