@@ -15,29 +15,33 @@ export type SeatHistory = {
   /** The sides of the latest partition, retained after it heals. */
   readonly sides: readonly SeatSide[];
   readonly wasOffline: boolean;
+  /** This site has been something other than a primary. One that outlasts a rival has taken nothing over. */
+  readonly hasFollowed: boolean;
 };
 
 /** Returns the same object if nothing has changed. */
-export function updateSeatHistory(
-  past: SeatHistory | null,
-  { act, podSnapshot, offline }: RunningSeat,
-): SeatHistory {
+export function updateSeatHistory(past: SeatHistory | null, view: RunningSeat): SeatHistory {
+  const { act, podSnapshot, offline } = view;
   const of = `${act?.id} ${podSnapshot?.id} ${podSnapshot?.view.cluster.mode}`;
-  const known = past?.of === of ? past : { of, leader: null, before: null, sides: [], wasOffline: false };
+  const fresh = { of, leader: null, before: null, sides: [], wasOffline: false, hasFollowed: false };
+  const known = past?.of === of ? past : fresh;
+  const hasFollowed = known.hasFollowed || view.part !== "site" || view.engine.role !== "primary";
   const wasOffline = known.wasOffline || offline !== null;
   const leader = podSnapshot?.view.primary ?? known.leader;
   const sides = podSnapshot === null || podSnapshot.sides.length === 0 ? known.sides : podSnapshot.sides;
-  if (leader === known.leader && sides === known.sides && wasOffline === known.wasOffline) return known;
-  return { of, leader, before: leader === known.leader ? known.before : known.leader, sides, wasOffline };
+  const isSame = wasOffline === known.wasOffline && hasFollowed === known.hasFollowed;
+  if (isSame && leader === known.leader && sides === known.sides) return known;
+  const before = leader === known.leader ? known.before : known.leader;
+  return { of, leader, before, sides, wasOffline, hasFollowed };
 }
 
 /** Null for a deposed primary that has not yet stepped down. */
 export function describeTakeover(
-  { leader, before }: SeatHistory,
+  { leader, before, hasFollowed }: SeatHistory,
   { site }: RunningSeat,
   nameOf: NameOf,
 ): string | null {
-  return leader === site && before !== null ? `You took over from ${nameOf(before)}.` : null;
+  return leader === site && before !== null && hasFollowed ? `You took over from ${nameOf(before)}.` : null;
 }
 
 /** What the other cities are doing: who has taken over as primary, and whom the class is waiting for. */

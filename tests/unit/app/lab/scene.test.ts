@@ -3,7 +3,7 @@ import { namesOfClass } from "../../../../app/_shared/site/names";
 import { ownMarkOf } from "../../../../app/lab/_components/city-header";
 import { feedbackLines } from "../../../../app/lab/_components/feedback-lines";
 import { sceneOf } from "../../../../app/lab/_components/scene";
-import { updateSeatHistory } from "../../../../app/lab/_components/seat-history";
+import { describeTakeover, updateSeatHistory } from "../../../../app/lab/_components/seat-history";
 import {
   seatPartitionOf,
   sideOf,
@@ -229,6 +229,21 @@ test("a phone without the server no longer vouches for other primaries or an out
   const primary = { is: "primary", alone: false, cut: null, rivals: ["tokyo"], outage: null } as const;
   expect(withoutServer(primary)).toMatchObject({ is: "primary", rivals: null });
   expect(withoutServer({ is: "dark", singleServer: null, obstacle: null })).toEqual({ is: "plain" });
+});
+
+test("a primary that outlasted a rival is not told that it took over", () => {
+  function takeoverAfter(role: "primary" | "replica") {
+    const seatUnder = (primary: string, own: typeof role) =>
+      siteSeat("mumbai", lab([pod("keepalived-pair", primary)]), { engine: { role: own } });
+    const now = seatUnder("mumbai", "primary");
+    return describeTakeover(
+      updateSeatHistory(updateSeatHistory(null, seatUnder("tokyo", role)), now),
+      now,
+      String,
+    );
+  }
+  expect(takeoverAfter("replica")).toBe("You took over from tokyo.");
+  expect(takeoverAfter("primary")).toBeNull();
 });
 
 test("a single server's client sees which server is not responding", () => {
