@@ -15,7 +15,7 @@ export type SeatHistory = {
   /** The sides of the latest partition, retained after it heals. */
   readonly sides: readonly SeatSide[];
   readonly wasOffline: boolean;
-  /** This site has been something other than a primary. One that outlasts a rival has taken nothing over. */
+  /** False if this site has stayed a primary since another was promoted, as in a split brain. */
   readonly hasFollowed: boolean;
 };
 
@@ -25,10 +25,12 @@ export function updateSeatHistory(past: SeatHistory | null, view: RunningSeat): 
   const of = `${act?.id} ${podSnapshot?.id} ${podSnapshot?.view.cluster.mode}`;
   const fresh = { of, leader: null, before: null, sides: [], wasOffline: false, hasFollowed: false };
   const known = past?.of === of ? past : fresh;
-  const hasFollowed = known.hasFollowed || view.part !== "site" || view.engine.role !== "primary";
   const wasOffline = known.wasOffline || offline !== null;
   const leader = podSnapshot?.view.primary ?? known.leader;
   const sides = podSnapshot === null || podSnapshot.sides.length === 0 ? known.sides : podSnapshot.sides;
+  const isJustReplaced = known.leader === view.site && leader !== view.site;
+  const isPrimary = view.part === "site" && view.engine.role === "primary";
+  const hasFollowed = !isPrimary || (known.hasFollowed && !isJustReplaced);
   const isSame = wasOffline === known.wasOffline && hasFollowed === known.hasFollowed;
   if (isSame && leader === known.leader && sides === known.sides) return known;
   const before = leader === known.leader ? known.before : known.leader;

@@ -246,6 +246,15 @@ test("a primary that outlasted a rival is not told that it took over", () => {
   expect(takeoverAfter("primary")).toBeNull();
 });
 
+test("a primary that began as a replica and outlasted a rival is not told that it took over", () => {
+  const seatUnder = (primary: string, role: "primary" | "replica") =>
+    siteSeat("mumbai", lab([pod("keepalived-pair", primary)]), { engine: { role } });
+  const now = seatUnder("mumbai", "primary");
+  let past = updateSeatHistory(null, seatUnder("mumbai", "replica"));
+  for (const seat of [now, seatUnder("tokyo", "primary"), now]) past = updateSeatHistory(past, seat);
+  expect(describeTakeover(past, now, String)).toBeNull();
+});
+
 test("a single server's client sees which server is not responding", () => {
   const view = { ...viewOf("single", null), members: [site("mumbai")] };
   const one = lab([pod("single", null, { view })]);
