@@ -1,5 +1,5 @@
 import type { Configured, CoordinatorToSite } from "../protocol/coordination/message";
-import { isDecidedBySites } from "../protocol/deciders";
+import { isDecidedBySites, usesLeases } from "../protocol/deciders";
 import type { Mode } from "./mode";
 import { isJournalFlushed, type Site, sendToCoordinator, setTimer } from "./site";
 import type { EngineSnapshot } from "./types";
@@ -128,7 +128,7 @@ export function heartbeatStatusOf(site: Site): Pick<EngineSnapshot, "lease" | "u
   const { answeredMono, leaseUntil, leaseMs } = beats;
   if (answeredMono === null) return {};
   const unansweredSec = isRecent(site, answeredMono) ? 0 : Math.round((now.mono - answeredMono) / 1000);
-  const isLeased = view?.cluster.fencing.some((kind) => kind === "lease-request" || kind === "lease-tick");
+  const isLeased = view !== null && usesLeases(view.cluster);
   if (!isLeased || leaseUntil === null) return { unansweredSec };
   const leftSec = Math.max(0, Math.ceil((leaseUntil - now.mono) / 1000));
   return { unansweredSec, lease: { leftSec, fullSec: Math.ceil(leaseMs / 1000) } };

@@ -57,6 +57,11 @@ export function hasNoLog({ mode, merge }: { readonly mode: string; readonly merg
   return everySiteWrites(mode) && merge !== "certify";
 }
 
+/** True if a primary needs a lease from the coordinator. */
+export function usesLeases({ fencing }: Pick<Cluster, "fencing">): boolean {
+  return fencing.includes("lease-request") || fencing.includes("lease-tick");
+}
+
 /** True if every site acknowledges writes without contacting another. */
 export function writesOffline(cluster: { readonly mode: string; readonly merge: string }): boolean {
   return cluster.mode === "active-active" && hasNoLog(cluster);

@@ -1,4 +1,5 @@
 import { type Cluster, type ClusterMode, type ClusterPatch, leaseMarginMs } from "../protocol/cluster";
+import { usesLeases } from "../protocol/deciders";
 import type { SiteId } from "../protocol/ids";
 import { jsonPath, type Problem } from "./problem";
 
@@ -240,7 +241,7 @@ const rules: readonly Rule[] = [
   {
     axes: ["detector"],
     validate({ mode, fencing, detector: { heartbeatMs, timeoutMs } }) {
-      const isLeased = fencing.includes("lease-request") || fencing.includes("lease-tick");
+      const isLeased = usesLeases({ fencing });
       if (
         mode === "active-active" ||
         mode === "quorum" ||

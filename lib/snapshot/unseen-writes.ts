@@ -1,4 +1,4 @@
-import { isDecidedBySites, votersOf, writesOffline } from "../protocol/deciders";
+import { isDecidedBySites, usesLeases, votersOf, writesOffline } from "../protocol/deciders";
 import { siteCondition } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
 import type { PodObservation } from "./pod-snapshot";
@@ -17,8 +17,8 @@ export function mayWriteUnseen(
   const isSound = (site: SiteId) => !siteCondition(faults, site).paused && !faults.isolated.includes(site);
   const unseen = silent.filter(isSound);
   const witnesses = [...running].filter((site) => isSound(site) && !unseen.includes(site));
-  const needsLease = !isDecidedBySites(cluster) && cluster.fencing.some((each) => each.startsWith("lease"));
-  if (witnesses.length === 0) return unseen.length > 1 && !(needsLease && cluster.mode === "active-passive");
+  const needsLease = cluster.mode === "active-passive" && !isDecidedBySites(cluster) && usesLeases(cluster);
+  if (witnesses.length === 0) return unseen.length > 1 && !needsLease;
   // The relay cannot reach an unseen site, so only a direct link shows that it is still there.
   const isHeard = (site: SiteId) =>
     witnesses.some((witness) =>

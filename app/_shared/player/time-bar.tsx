@@ -234,7 +234,7 @@ function Marks({
   );
 }
 
-/** Losses too close for a label each share the first one's. */
+/** Adds up losses whose labels would overlap. */
 function mergedLosses(
   markers: TimeState["lossMarkers"],
   x: (ms: number) => number,

@@ -45,9 +45,12 @@ export function ownMarkOf(view: RunningSeat): SiteState {
   if (view.part === "site" && view.engine.role === "primary") return "primary";
   // With a single server, the other sites are its clients and not cluster members.
   if (view.podSnapshot?.view.members.includes(view.site) === false) return "customer";
-  // A restarted site calls itself a replica until the coordinator has told it more.
-  if (view.part === "site" && (view.engine.view?.cluster.mode ?? "single") === "single") return "syncing";
-  if (view.part === "site" && view.engine.role !== "replica") return stateByRole[view.engine.role];
+  if (view.part === "site") {
+    const { role, view: known } = view.engine;
+    // A restarted site has the role `replica` until it hears from the coordinator, even if it is the only server.
+    if (known === null || known.cluster.mode === "single") return "syncing";
+    if (role !== "replica") return stateByRole[role];
+  }
   return isNonVoting(view) ? "learner" : "replica";
 }
 

@@ -5,6 +5,7 @@ import { loadTotalsOf } from "@/lib/history/act/load-totals";
 import { csvTable } from "@/lib/kernel/csv";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { verdictWord } from "./attempts";
+import { runsInOrder } from "./runs";
 import { actsToRepeat, ideaOf, scoresOf } from "./understanding";
 
 /** The most common prediction, or all those that tie. */
@@ -82,8 +83,8 @@ function pollCellsOf(act: ClassReport["acts"][number], acts: ClassReport["acts"]
 }
 
 /** The report as CSV: a row per act and earlier attempt, then the same by city. Background traffic has rows of its own. */
-export function csvOf({ acts: latest, earlierAttempts = [], cities }: ClassReport): string {
-  const acts = [...earlierAttempts, ...latest].sort((a, b) => (a.number ?? 0) - (b.number ?? 0));
+export function csvOf(report: ClassReport): string {
+  const acts = runsInOrder(report);
   const hasLoad = acts.some(({ result }) => result?.load !== undefined);
   const rows = acts.filter(isPlayed).map((act) => {
     const { title, system, question, expected } = act;
@@ -115,7 +116,7 @@ export function csvOf({ acts: latest, earlierAttempts = [], cities }: ClassRepor
       ...pollCellsOf(act, acts),
     ];
   });
-  const cityRows = cities.flatMap((each) => {
+  const cityRows = report.cities.flatMap((each) => {
     const { city, isBot, students = isBot ? 0 : 1 } = each;
     return cityWritesOf(each, acts).flatMap(({ act, background, countsBackground, ...counted }) => {
       const rowOf = (who: string, { saved, lost, undelivered }: typeof counted) => [

@@ -12,6 +12,7 @@ import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { Attempts } from "./attempts";
 import { LostWritesByCity } from "./lost-writes";
+import { runsInOrder } from "./runs";
 import { CheckQuestions, Scores } from "./scores";
 import { SuggestedChallenges } from "./suggested-challenges";
 import { ActsTable, MergeFunctionList, type ReportAct } from "./tables";
@@ -28,8 +29,8 @@ function headlineOf(acts: ClassReport["acts"], lost: number): readonly [string, 
 }
 
 /** Every act, preceded by its earlier attempts. */
-function runsIn({ acts, earlierAttempts = [] }: ClassReport): ReportAct[] {
-  return [...earlierAttempts, ...acts].filter(isPlayed).sort((a, b) => (a.number ?? 0) - (b.number ?? 0));
+function runsIn(report: ClassReport): ReportAct[] {
+  return runsInOrder(report).filter(isPlayed);
 }
 
 /** The noun for the class's writes: "vote" only if every act was a vote. */

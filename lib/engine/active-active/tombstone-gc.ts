@@ -49,7 +49,7 @@ export function createTombstoneGc(site: Site, replica: ReplicaState, stamps: Sta
     const digests = peersOf(site).map((peer) => replica.peerDigests.get(peer));
     const seen = replica.store.seen();
     if (mine === null || !digests.every((one) => hasReportedFloor(one) && covers(seen, one.seen))) return [];
-    if (!areOrphansShared(digests)) return [];
+    if (!haveSameLostDiskWrites(digests)) return [];
     const all = [{ seen, stampsFrom: mine }, ...digests.filter(hasReportedFloor)];
     return tombstones.filter(({ writes }) =>
       writes.every(({ stream, seq, wallMs }) =>
@@ -59,10 +59,10 @@ export function createTombstoneGc(site: Site, replica: ReplicaState, stamps: Sta
   }
 
   /**
-   * No author vouches for the end of a lost disk's stream. A peer that lacks one of its writes may hold later ones,
-   * which it applies and announces only once the gap is filled.
+   * After a disk is lost, nobody knows how many writes its site had made. A peer that lacks one of them may have
+   * buffered later ones, which it applies and announces only once the gap is filled.
    */
-  function areOrphansShared(digests: readonly (PeerDigest | undefined)[]): boolean {
+  function haveSameLostDiskWrites(digests: readonly (PeerDigest | undefined)[]): boolean {
     const current = streamsOf(site, replica);
     return Object.entries(replica.store.seen()).every(
       ([stream, seq]) => current.includes(stream) || digests.every((one) => (one?.seen[stream] ?? 0) >= seq),

@@ -2,8 +2,7 @@
 
 import type { SiteId } from "../../protocol/ids";
 import type { TraceEvent } from "../../protocol/trace";
-
-export type Span = { readonly fromMs: number; readonly toMs: number };
+import type { Interval } from "./availability";
 
 type Change = { readonly site: string; readonly atMs: number; readonly direct: readonly SiteId[] };
 
@@ -19,12 +18,12 @@ export function directLinkGapsIn(events: readonly TraceEvent[]) {
     own.push({ site: event.site, atMs: event.atMs, direct: event.direct });
     changes.set(event.site, own);
   }
-  return (absent: SiteId, peer: SiteId, { fromMs, toMs }: Span): readonly Span[] => {
+  return (absent: SiteId, peer: SiteId, { fromMs, toMs }: Interval): readonly Interval[] => {
     // The absent site's last changes may never have been uploaded, so the peer decides how the absence began.
     const own = (changes.get(absent) ?? []).filter(({ atMs }) => atMs >= fromMs);
     const both = [...own, ...(changes.get(peer) ?? [])].sort((a, b) => a.atMs - b.atMs);
     const hearing = new Set<string>([absent]);
-    const gaps: Span[] = [];
+    const gaps: Interval[] = [];
     let downMs: number | null = Number.NEGATIVE_INFINITY;
     for (const { site, atMs, direct } of both) {
       if (direct.includes(site === absent ? peer : absent)) hearing.add(site);

@@ -6,20 +6,21 @@ import type { SiteId } from "../../protocol/ids";
 import type { TraceEvent } from "../../protocol/trace";
 import { type EventOf, siteOf } from "../outcomes";
 import { faultStartMs, isObserved } from "./absences";
-import { directLinkGapsIn, type Span } from "./direct-links";
+import type { Interval } from "./availability";
+import { directLinkGapsIn } from "./direct-links";
 import { sitesIn } from "./fault-log";
 
 type FaultEvent = EventOf<"fault">;
 
 /** The event that began an absence, and the one that ended it. */
-type Absence = Span & { readonly left: FaultEvent; readonly back: FaultEvent | undefined };
+type Absence = Interval & { readonly left: FaultEvent; readonly back: FaultEvent | undefined };
 
 /** The periods of an absence in which the site's direct link to a peer was down. */
-type LinkGaps = { readonly peer: SiteId; readonly gaps: readonly Span[] };
+type LinkGaps = { readonly peer: SiteId; readonly gaps: readonly Interval[] };
 
 /** A site that recorded events for this long after it was last heard was still running. */
 const stillRunningMs = 1_000;
-/** An idle link of a large pod is noticed to be down this late, and a phone may regain it this long before the server. */
+/** How far a link's traced failure or recovery may lie from the start or end of the absence that it belongs to. */
 const linkLagMs = 7_000;
 
 /**
@@ -63,12 +64,12 @@ function absencesIn(events: readonly TraceEvent[]): readonly Absence[] {
 /** Isolation if the site lost every peer for the whole absence. Otherwise, a cut for each link that it lost. */
 function cutsOf({ left, fromMs, toMs }: Absence, links: readonly LinkGaps[]): FaultEvent[] {
   const site = siteOf(left.fields);
-  const during = (span: Span, verb: string, repair: string, fields: Json): FaultEvent[] => [
-    { ...left, verb, fields, atMs: span.fromMs },
-    { ...left, verb: repair, fields, atMs: span.toMs },
+  const during = (period: Interval, verb: string, repair: string, fields: Json): FaultEvent[] => [
+    { ...left, verb, fields, atMs: period.fromMs },
+    { ...left, verb: repair, fields, atMs: period.toMs },
   ];
   const whole = { fromMs, toMs };
-  const isWhole = (gap: Span) => gap.fromMs - fromMs < linkLagMs && gap.toMs >= toMs - linkLagMs;
+  const isWhole = (gap: Interval) => gap.fromMs - fromMs < linkLagMs && gap.toMs >= toMs - linkLagMs;
   if (links.every(({ gaps }) => gaps.some(isWhole))) return during(whole, "isolate", "reconnect", { site });
   return [{ peer: "coordinator", gaps: [whole] }, ...links].flatMap(({ peer, gaps }) =>
     (gaps.some(isWhole) ? [whole] : gaps).flatMap((gap) =>
@@ -77,7 +78,7 @@ function cutsOf({ left, fromMs, toMs }: Absence, links: readonly LinkGaps[]): Fa
   );
 }
 
-/** Until when some peer heard the absent site. A peer that has itself left for good no longer vouches for it. */
+/** The last time that any peer heard the absent site. A peer counts only until it leaves for good. */
 function lastHeardMs({ toMs, fromMs }: Absence, links: readonly LinkGaps[], all: readonly Absence[]): number {
   const heardMs = links.map(({ peer, gaps }) => {
     const gone = all.find(({ left, back }) => back === undefined && siteOf(left.fields) === peer);
