@@ -47,7 +47,8 @@ export function reportOf(
   const siteIds = run.sites.map(({ site }) => site as SiteId);
   const statuses = new Map(ops.map((op) => [op.id, op.status]));
   const metrics: Metrics = {
-    ...availabilityOf(ops),
+    // While the run goes on, a request without an answer has not failed.
+    ...availabilityOf(run.isProvisional ? ops.filter(({ retMs }) => retMs !== null) : ops),
     lostWrites: ledger.silentlyLost + ledger.erased,
     ...conflictsOf(events, writes, outcomes, (op) => statuses.get(op)),
     staleReads: staleReads(outcomes),

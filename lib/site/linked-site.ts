@@ -40,6 +40,7 @@ type LinkedPage = {
 
 /** One incarnation of a live site: its engine, mesh and trace. It starts and stops once. */
 export type LinkedSite = Pick<SiteMesh, "signal" | "dropped"> & {
+  readonly incarnation: number;
   /** `records` is the recovered journal. Set faults and peers first, so that no request bypasses them. */
   readonly start: (records: readonly JournalRecord[]) => void;
   readonly setFaults: (faults: FaultState) => void;
@@ -117,6 +118,7 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
   }
 
   return {
+    incarnation,
     runtime,
     start: runtime.start,
     signal: mesh.signal,

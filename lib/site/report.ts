@@ -19,8 +19,8 @@ export const reportEveryMs = 1_000;
 const repeatEvery = 10;
 
 /**
- * Sends a seat's status for the console and projector when it changes. `to` identifies the connection and pod; a
- * change of either forces a resend, because the server discards its copy.
+ * Sends a seat's status for the console and projector when it changes. `to` identifies the connection, pod and
+ * incarnation; a change of any forces a resend, because the server discards its copy.
  */
 export function createReporter(send: (report: SeatReport) => void): (to: string, input: ReportInput) => void {
   let last = "";
@@ -51,6 +51,7 @@ function reportOf({ engine, links, rates, cannotWrite }: ReportInput): SeatRepor
       }),
     ),
     lagOps: engine.lagOps,
+    ...(engine.primary && { primary: engine.primary }),
     ...(writes?.isExact && { classWrites: writes.count }),
     cannotWrite: cannotWrite?.slice(0, 300) ?? null,
     diverged: engine.diverged !== null,

@@ -6,7 +6,8 @@ import type { SeatReport } from "../protocol/lab/wire";
 import type { City } from "../scenario/cities";
 import type { SimSite } from "../sim/site";
 import type { World } from "../sim/world";
-import { type PodObservation, podSnapshotOf } from "../snapshot/pod-snapshot";
+import type { PodObservation } from "../snapshot/observation";
+import { podSnapshotOf } from "../snapshot/pod-snapshot";
 
 const pod = "pod-1" as PodId;
 

@@ -156,7 +156,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
     const site = process.running();
     if (site === null || !control.connected) return;
     const engine = site.snapshot();
-    sendReport(`${control.id} ${pod}`, {
+    sendReport(`${control.id} ${pod} ${site.incarnation}`, {
       engine,
       cannotWrite: engine.cannotWrite,
       links: site.links().map((link) => ({ ...link, relayReason: null })),

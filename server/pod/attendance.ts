@@ -46,6 +46,7 @@ type AttendanceOptions = {
   readonly reachability: Reachability;
   /** The tab is gone, so what it reported no longer holds. */
   readonly onGone: (site: SiteId) => void;
+  readonly onRestart: (site: SiteId) => void;
   readonly onChange: () => void;
 };
 
@@ -132,6 +133,7 @@ export function createAttendance(options: AttendanceOptions): Attendance {
     reincarnate(site, incarnation) {
       const older = connections.reincarnate(site, incarnation);
       if (older !== null) dismiss(older, null);
+      options.onRestart(site);
       changed();
     },
     crashed: () => crashed,

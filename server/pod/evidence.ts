@@ -2,7 +2,7 @@ import type { ActMetrics } from "../../lib/history/act/act-metrics";
 import type { ActPlan } from "../../lib/history/act/attribution";
 import { createFailoverWatch } from "../../lib/history/outages/failovers";
 import type { PartitionPeriod } from "../../lib/history/outages/partitions";
-import { isRead, lowLevelKinds } from "../../lib/history/outcomes";
+import { isRead, lowLevelKinds, siteOf } from "../../lib/history/outcomes";
 import { createPodWatch, type PodWatch } from "../../lib/history/pod-watch";
 import { createTraceExpander } from "../../lib/history/summaries/expand";
 import type { WriteConflict } from "../../lib/history/writes/conflicts";
@@ -55,6 +55,7 @@ export type PodEvidence = {
     readonly poweredOff: ReadonlySet<string | null>;
     readonly cut: PartitionPeriod | null;
     readonly roles: ReadonlyMap<string, Role>;
+    readonly directLinks: ReadonlyMap<string, readonly SiteId[]>;
     readonly nowMs: number;
   };
   /** Acknowledged writes that were lost, each with its cause. */
@@ -105,6 +106,7 @@ export function createPodEvidence(
   });
 
   let cacheVersion = 0;
+  const directLinks = new Map<string, readonly SiteId[]>();
   /** Per site: the time of its latest event, and when that arrived. */
   const latest = new Map<string, { readonly atMs: number; readonly arrivedMs: number }>();
 
@@ -126,6 +128,8 @@ export function createPodEvidence(
 
   function analyse(event: TraceEvent): void {
     watch.add(event);
+    if (event.kind === "note" && event.direct !== undefined) directLinks.set(event.site, event.direct);
+    if (event.kind === "fault" && event.verb === "restart") directLinks.delete(siteOf(event.fields) ?? "");
     options.onEvent?.(event);
   }
 
@@ -200,6 +204,7 @@ export function createPodEvidence(
       // Halfway through the stored trace, the watch still describes the past.
       cut: buffered === null ? watch.cut() : null,
       roles: watch.roles(),
+      directLinks,
       nowMs: trace.nowMs(),
     }),
     receipts: withVerdictCache(() => watch.receipts(trace.nowMs())),

@@ -11,13 +11,8 @@ import type { SeatReport } from "../../lib/protocol/lab/wire";
 import type { TraceBody } from "../../lib/protocol/trace";
 import type { View } from "../../lib/protocol/view";
 import { createLiveMeter } from "../../lib/snapshot/live-reading";
-import {
-  isPodOperational,
-  isSplitBrain,
-  podSnapshotOf,
-  whyNobodyWrites,
-} from "../../lib/snapshot/pod-snapshot";
-import { mayWriteUnseen } from "../../lib/snapshot/unseen-writes";
+import { podSnapshotOf } from "../../lib/snapshot/pod-snapshot";
+import { isPodOperational, isSplitBrain } from "../../lib/snapshot/sides";
 import { cityOf } from "../catalogue";
 import type { ServerClock } from "../clock";
 import { hintsAboutOldTabs } from "../gateway/first-version";
@@ -215,6 +210,10 @@ export function createPod(options: PodOptions): Pod {
     },
     reachability,
     onGone: (site) => setReport(site, null),
+    onRestart(site) {
+      const stale = reports.get(site);
+      if (stale) setReport(site, { ...stale, cannotWrite: `${cityOf(site).city} is starting.` });
+    },
   });
   const cities = sites.map(cityOf);
   const awake = () =>
@@ -235,15 +234,15 @@ export function createPod(options: PodOptions): Pod {
     unreachable: reachability.unreachable(),
     overdue: sites.filter(reachability.isOverdue),
     returning: sites.filter(reachability.isReturning),
+    unseen: reachability.unseen(),
     reports,
     ...evidence.now(),
   });
   const availability = watchWriteAvailability({
     timing: clock,
-    whyNobodyWrites: () => whyNobodyWrites(sources()),
-    mayWriteUnseen: () => mayWriteUnseen(sources(), reachability.unseen()),
+    trace,
+    observe: sources,
     isKnown: () => reports.size > 0,
-    record: (body) => trace.record("coordinator", body),
   });
   faults.begin();
   edge.setView(coordinator.snapshot().view);
@@ -292,6 +291,7 @@ export function createPod(options: PodOptions): Pod {
       return {
         ...snapshot,
         ...(isUntimed && availability.isDown() && { isUnwritable: true }),
+        ...(availability.isEndUnconfirmed() && { outage: null }),
         hints: [...hintsAboutOldTabs(connections.all()), ...snapshot.hints],
         ...(meter && { live: meter.read(snapshot.nowMs, coordinator.snapshot()) }),
         ...(act === undefined && { latest: evidence.latestResults() }),

@@ -15,7 +15,7 @@ export type Reachability = {
   readonly disconnected: (site: SiteId, reason: string) => void;
   /** A heartbeat is overdue, so what the site last reported may no longer hold. */
   readonly isOverdue: (site: SiteId) => boolean;
-  /** Sites that may be running unheard: they fell silent, dropped out without a goodbye, or have only just returned. */
+  /** Sites that may be running unheard: they fell silent, dropped out without a goodbye, or have only just reconnected. */
   readonly unseen: () => readonly SiteId[];
   readonly unreachable: () => readonly SiteId[];
   /** The site has only just come back, so its first heartbeat may still be on its way. */
@@ -50,8 +50,9 @@ export function createReachability(options: ReachabilityOptions): Reachability {
   /** The incarnation that each site last connected with: returning with the same one means that it kept running. */
   const incarnations = new Map(options.seats().map(({ site, incarnation }) => [site, incarnation]));
   const away = new Map<SiteId, "left" | "lost">();
-  const returningUntilMs = new Map<SiteId, number>();
-  const isReturning = (site: SiteId) => trace.nowMs() < (returningUntilMs.get(site) ?? 0);
+  const returns = new Map<SiteId, { readonly untilMs: number; readonly keptRunning: boolean }>();
+  const isReturning = (site: SiteId) => trace.nowMs() < (returns.get(site)?.untilMs ?? 0);
+  const isReconnecting = (site: SiteId) => isReturning(site) && returns.get(site)?.keptRunning === true;
   /** The seats as they were when this server process opened the pod; null once they have been accounted for. */
   let inherited: readonly SeatState[] | null = options.seats();
   const isRestart = options.recorded() === null;
@@ -76,8 +77,12 @@ export function createReachability(options: ReachabilityOptions): Reachability {
     if (tab?.sockets.control === undefined) return;
     incarnations.set(site, tab.incarnation);
     if (!away.delete(site)) return;
-    returningUntilMs.set(site, trace.nowMs() + unreachableHeartbeats * options.heartbeatMs());
-    if (tab.incarnation === before) record("reconnect", { site, reason: "contact restored" });
+    const keptRunning = tab.incarnation === before;
+    returns.set(site, {
+      untilMs: trace.nowMs() + unreachableHeartbeats * options.heartbeatMs(),
+      keptRunning,
+    });
+    if (keptRunning) record("reconnect", { site, reason: "contact restored" });
     else record("restart", { site });
   }
 
@@ -143,7 +148,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
       options
         .seats()
         .flatMap(({ site }) =>
-          isOverdue(site) || away.get(site) === "lost" || isReturning(site) ? [site] : [],
+          isOverdue(site) || away.get(site) === "lost" || isReconnecting(site) ? [site] : [],
         ),
     unreachable: () =>
       away.size === 0 ? [] : options.seats().flatMap(({ site }) => (away.has(site) ? [site] : [])),

@@ -26,6 +26,15 @@ const regressions = [
   "cassandra-local-quorum 4 | pause A",
   "rds-multi-az-cluster 3 | pause C | 1.5s | offline B",
   "rds-multi-az 3 quiet | crash A | 1.5s | crash B | 8s | cut AC",
+  "single 4 quiet | lose-server A",
+  "mysql-semisync 3 | lose-server A",
+  "zookeeper 3 | lose-server A | 8s | partition C",
+  "mysql-group-replication-multi 3 quiet | pause B | 8s | lose-server A",
+  "keepalived-pair 5 | offline A | 1.5s | lose-server E | 1.5s | lose-server B",
+  "redis-sentinel 5 | offline E | 8s | lose-server C | 8s | crash A",
+  "rds-multi-az 4 | lose-server A | lose-server B | 8s | partition CA",
+  "cassandra-local-quorum 5 | lose-server B | 8s | partition EA | 1.5s | pause C",
+  "mongodb-replica-set 3 | lose-server B | 8s | cut CA | 1.5s | lose-server A",
 ];
 
 test.each([...regressions, ...presets.map((_, i) => randomCase(i + 1))])(

@@ -9,7 +9,7 @@ export function votersAmong(cities: readonly string[], { view, sites }: SeatPod)
   if (view.cluster.mode !== "consensus" && !isCertified(view.cluster)) return null;
   const voters = votersOf(view);
   const reachable = sites.filter(
-    (site) => isSiteRunning(site) && cities.includes(site.id) && voters.includes(site.id),
+    (site) => (isSiteRunning(site) || site.isLinked) && cities.includes(site.id) && voters.includes(site.id),
   );
   return { reachable: reachable.length, total: voters.length };
 }
@@ -25,5 +25,5 @@ export function describeNoMajority(pod: SeatPod): string | null {
   const { reachable, total } = largest;
   return sides.length > 0
     ? `No quorum: no side has more than ${reachable} of the ${total} voters.`
-    : `No quorum: ${reachable} of the ${total} voters ${reachable === 1 ? "is" : "are"} left.`;
+    : `No quorum: ${reachable} of the ${total} voters ${reachable === 1 ? "is" : "are"} responding.`;
 }

@@ -20,7 +20,10 @@ export function currentPrimariesOf(pod: Pod): readonly string[] {
 /** Under Sentinel and VRRP several sites can act as primary, although the view has room for only one. */
 function selfAppointedIn({ view: { cluster }, sites }: Pod): readonly string[] {
   if (cluster.mode !== "active-passive" || !isDecidedBySites(cluster)) return [];
-  return sites.flatMap((site) =>
-    site.role === "primary" && isSiteRunning(site) && !site.isUnreachable ? site.id : [],
+  const claimants = sites.filter(
+    (site) => site.role === "primary" && isSiteRunning(site) && !site.isUnreachable,
   );
+  // A crashed primary stays `suspect`, with its last role, until enough monitors confirm the failure.
+  const heard = claimants.filter(({ status }) => status !== "suspect");
+  return (heard.length > 0 ? heard : claimants).map(({ id }) => id);
 }

@@ -32,6 +32,9 @@ export const noticeableMs = 500;
 /** A write pending this long beyond the usual latency counts as failed, since a paused site sends no errors. */
 const hangingMs = 1000;
 
+/** The coordinator may take this long to report that writes have resumed. */
+const reportLagMs = 2_000;
+
 /** After this long without a write, the last one no longer tells when an outage began. */
 const idleMs = 3_000;
 
@@ -79,6 +82,8 @@ export function createOutages(
 
   function inProgress(nowMs: number): Outage | null {
     if (sinceMs === null || nowMs - sinceMs < noticeableMs || canWrite === true) return null;
+    const isReportOutdated = canWrite === false && savedMs !== null && sinceMs > reportedMs;
+    if (isReportOutdated && nowMs - sinceMs < reportLagMs) return null;
     const isOut = canWrite === false || failed > 0 || hasHangingWrite(nowMs);
     return isOut ? { lastOkMs: sinceMs, firstOkMs: null, failed } : null;
   }
@@ -98,6 +103,16 @@ export function createOutages(
     if (sinceMs === null || atMs - sinceMs < idleMs || failed > 0) return;
     for (const { f } of open()) if (!isRead(f)) return;
     sinceMs = atMs - brokenMs < idleMs ? brokenMs : atMs;
+  }
+
+  /** Continues the last outage if it has only just been reported over, and no write has succeeded since. */
+  function reopen(atMs: number): void {
+    if (latest === null || latest !== past.at(-1) || sinceMs === null || latest.firstOkMs !== sinceMs) return;
+    if (atMs - sinceMs >= idleMs || (savedMs ?? 0) > latest.lastOkMs) return;
+    sinceMs = latest.lastOkMs;
+    failed += latest.failed;
+    past.pop();
+    latest = past.at(-1) ?? restored;
   }
 
   /** An outage that has not ended, unless some client is only pausing between two writes. */
@@ -167,7 +182,10 @@ export function createOutages(
       if (event.kind !== "note" || event.site !== "coordinator" || event.canWrite === undefined) return;
       // An outage also ends when the coordinator reports that writes are possible again, before any client has tried.
       const over = event.canWrite ? inProgress(event.atMs) : null;
-      if (canWrite === true && !event.canWrite) skipIdleTime(event.atMs);
+      if (canWrite === true && !event.canWrite) {
+        skipIdleTime(event.atMs);
+        reopen(event.atMs);
+      }
       canWrite = event.canWrite;
       reportedMs = event.atMs;
       if (over !== null) end(over, event.atMs);

@@ -46,6 +46,8 @@ export const podSiteSnapshotSchema = z.object({
   cannotWrite: z.nullable(z.string()),
   /** The lab server cannot reach its tab, and cannot tell whether it has crashed or is partitioned. */
   isUnreachable: z.optional(z.literal(true)),
+  /** The lab server cannot hear it, but other sites can. */
+  isLinked: z.optional(z.literal(true)),
   /** Why its process has stopped. `crash` is given only for a paused site, whose pause stays in `faults`. */
   stoppedBy: z.optional(z.enum(["fencing", "crash"])),
   /** The site is back, but the coordinator has not had a heartbeat from it yet. */

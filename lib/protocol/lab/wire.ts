@@ -117,6 +117,8 @@ export type SignalFrom = { readonly from: SiteId; readonly fromIncarnation: numb
 export const seatReportSchema = z.object({
   links: z.array(z.omit(linkSnapshotSchema, { from: true })).check(z.maxLength(limits.linksPerTab)),
   lagOps: z.nullable(z.int()),
+  /** The primary that it follows, which may be one that the server cannot hear. */
+  primary: z.optional(siteIdSchema),
   /** The length of its log without background traffic, as its phone shows it. */
   classWrites: z.optional(z.int().check(z.gte(0))),
   cannotWrite: z.nullable(z.string().check(z.maxLength(300))),

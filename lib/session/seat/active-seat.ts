@@ -238,7 +238,7 @@ function createSeatPresenter(options: {
       // once.
       if (running === null || options.assigned().site?.isResponsive() !== true) return;
       const engine = running.snapshot();
-      report(JSON.stringify([connection.line(), options.assigned().place]), {
+      report(JSON.stringify([connection.line(), connection.auth().incarnation, options.assigned().place]), {
         engine,
         links: running.links(),
         rates: running.takeRates(),

@@ -5,10 +5,10 @@ import { presets } from "@/lib/scenario/presets/all";
 import { planLab } from "@/server/catalogue";
 import { createDice } from "../class/time";
 
-/** `close` and `offline` are things that a student does to a phone. */
+/** `byHand` happens to a phone. After `lose-server`, it still has its direct links. */
 export type Step =
   | { readonly waitMs: number }
-  | { readonly verb: Verb; readonly byHand?: "close" | "offline" };
+  | { readonly verb: Verb; readonly byHand?: "close" | "offline" | "lose-server" };
 
 export type Case = {
   readonly preset: string;
@@ -45,11 +45,12 @@ function stepOf(name: string, named: readonly SiteId[]): Step {
   if (/^[\d.]+s$/.test(name)) return { waitMs: 1000 * Number.parseFloat(name) };
   if (name === "close") return { ...step({ do: "crash", site, graceful: true }), byHand: name };
   if (name === "offline") return { ...step({ do: "isolate", site }), byHand: name };
+  if (name === "lose-server") return { ...step({ do: "cut", from: site, to: "coordinator" }), byHand: name };
   if (name === "partition") return step({ do: name, groups: [named] });
   return step(name === "cut" ? { do: name, from: site, to } : { do: name, ...(site && { site }) });
 }
 
-const faults = ["crash", "close", "pause", "isolate", "partition", "cut", "offline"];
+const faults = ["crash", "close", "pause", "isolate", "partition", "cut", "offline", "lose-server"];
 const repairs: Readonly<Record<string, string>> = { crash: "restart", pause: "resume" };
 
 /** Consecutive seeds take the presets in turn, and every other run of a preset is quiet. */

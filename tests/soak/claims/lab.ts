@@ -9,7 +9,7 @@ import { lastPrimaryOf, outageModelOf } from "@/app/screen/_components/outage";
 import { type Scene, sceneOf } from "@/app/screen/_components/scene";
 import { announcementOf } from "@/app/screen/_components/screen-view";
 import { must } from "@/lib/kernel/assert";
-import { siteCondition } from "@/lib/protocol/faults";
+import { type FaultState, isSevered, siteCondition } from "@/lib/protocol/faults";
 import type { OpId } from "@/lib/protocol/ids";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { newSession } from "@/lib/protocol/session-token";
@@ -24,7 +24,7 @@ import { type Case, settleMs, warmUpMs } from "./case";
 import type { Reading, Text } from "./judge";
 import { type Probed, probe } from "./truth";
 
-type Room = {
+export type Room = {
   readonly lab: Parameters<typeof runCommand>[0];
   readonly phones: readonly Phone[];
   readonly time: ReturnType<typeof createTime>;
@@ -51,10 +51,12 @@ export function playInLab<T>(
         continue;
       }
       const { verb, byHand } = step;
-      const phone = phones.find(({ site }) => "site" in verb && site === verb.site);
-      if (verb.do === "heal") for (const each of phones) each.setOffline(false);
+      const target = verb.do === "cut" ? verb.from : "site" in verb && verb.site;
+      const phone = phones.find(({ site }) => site === target);
+      if (verb.do === "heal") for (const each of phones) reconnect(each);
       if (byHand === "close") phone?.close(true);
       else if (byHand === "offline") phone?.setOffline(true);
+      else if (byHand === "lose-server") phone?.setNetwork({ hasServer: false });
       else await runCommand(lab, verb);
     }
     const result = await read({ lab, phones, time });
@@ -64,6 +66,11 @@ export function playInLab<T>(
   return time.run(play());
 }
 
+function reconnect(phone: Phone): void {
+  phone.setOffline(false);
+  if (!phone.hasServer()) phone.setNetwork({ hasServer: true });
+}
+
 /** Reads the pages once a case has settled, and then probes the sites. */
 export function readLab(played: Case): Promise<Reading> {
   return playInLab(played, async ({ lab, phones, time }) => {
@@ -71,7 +78,7 @@ export function readLab(played: Case): Promise<Reading> {
     const snapshot = lab.snapshot();
     const pod = must(snapshot.pods[0], "the lab has a pod");
     const texts = [...teacherTexts(snapshot), ...phones.flatMap(phoneText)];
-    const probed = phones.map((phone) => probedOf(phone, siteCondition(pod.faults, phone.site).paused));
+    const probed = phones.map((phone) => probedOf(phone, phones, pod.faults));
     const truth = await probe(probed, pod.view.cluster.mode, time.sleep);
     return { source: "lab", pod, texts, truth };
   });
@@ -105,8 +112,8 @@ function outageText(scene: Scene, lab: LabSnapshot): string {
 
 function phoneText(phone: Phone): readonly Text[] {
   const view = phone.tab()?.view();
-  // A stopped, paused or offline phone shows a screen about itself instead.
-  if (view?.part !== "site" || view.state !== "running" || phone.isOffline()) return [];
+  // A stopped, paused or disconnected phone shows a screen about itself instead.
+  if (view?.part !== "site" || view.state !== "running" || phone.isOffline() || !phone.hasServer()) return [];
   const pod = must(view.podSnapshot, "the phone has a snapshot");
   const headline = createElement(SituationHeadline, {
     situation: situationOf(pod, view.site, view.engine.role === "primary", view.cannotWrite),
@@ -117,20 +124,35 @@ function phoneText(phone: Phone): readonly Text[] {
   return [{ page: "phone", reader: view.site, text: textOf(headline) }];
 }
 
-function probedOf(phone: Phone, isPaused: boolean): Probed {
+/** True if a phone has no network, or reaches neither the server nor another running site. */
+function isAlone(phone: Phone, phones: readonly Phone[], faults: FaultState): boolean {
+  const reaches = (peer: Phone) =>
+    peer !== phone &&
+    !peer.isOffline() &&
+    peer.tab()?.site()?.runtime() != null &&
+    !isSevered(faults, phone.site, peer.site);
+  return phone.isOffline() || !(phone.hasServer() || phones.some(reaches));
+}
+
+function probedOf(phone: Phone, phones: readonly Phone[], faults: FaultState): Probed {
   const site = phone.tab()?.site();
   return {
     id: phone.site,
     engine: () => site?.runtime()?.snapshot() ?? null,
-    isPaused,
-    isOffline: phone.isOffline(),
-    write(key) {
-      let isAcked = false;
-      const op = { f: "put", key, value: "probe" } as const;
-      site?.operate({ do: "op", session: key, opId: `${key}:1` as OpId, op, token: newSession }, (answer) => {
-        isAcked = answer.ok && answer.value?.status === "ok";
-      });
-      return () => isAcked;
-    },
+    isPaused: siteCondition(faults, phone.site).paused,
+    isOffline: isAlone(phone, phones, faults),
+    hasServer: phone.hasServer(),
+    write: (key) => writeAt(phone, key),
   };
+}
+
+/** Starts a write at a phone's site, and returns a function that tells whether it has been acknowledged. */
+export function writeAt(phone: Phone, key: string): () => boolean {
+  let isAcked = false;
+  const site = phone.tab()?.site();
+  const op = { f: "put", key, value: "probe" } as const;
+  site?.operate({ do: "op", session: key, opId: `${key}:1` as OpId, op, token: newSession }, (answer) => {
+    isAcked = answer.ok && answer.value?.status === "ok";
+  });
+  return () => isAcked;
 }

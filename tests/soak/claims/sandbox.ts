@@ -43,6 +43,7 @@ export async function readSandbox({ preset, sites, isQuiet, steps }: Case): Prom
       engine: () => (host.isUp() ? host.snapshot() : null),
       isPaused: host.isPaused(),
       isOffline: false,
+      hasServer: true,
       write(key) {
         put(host.site, key);
         return () => trace.events().some((event) => event.kind === "ok" && event.id.startsWith(`${key}:`));

@@ -26,7 +26,7 @@ const isPrimary = (site: SiteTruth) => isWorking(site) && site.engine?.role === 
 const isStopped = ({ engine }: SiteTruth) => engine === null;
 const hasReceived = (to?: SiteTruth, from?: SiteTruth) => to?.received.some((id) => id === from?.id) === true;
 const isOutOfReach = (site: SiteTruth, { faults }: PodSnapshot) =>
-  !isWorking(site) || site.isOffline || isSevered(faults, site.id, "coordinator");
+  !isWorking(site) || site.isOffline || !site.hasServer || isSevered(faults, site.id, "coordinator");
 const votersIn = (sites: Sites, { view }: PodSnapshot) =>
   sites.filter((site) => isWorking(site) && votersOf(view).includes(site.id)).length;
 
@@ -66,6 +66,14 @@ export const meanings: readonly (readonly [RegExp, (context: Context) => boolean
   [
     / (is|are) (unreachable|silent|not responding)|^The coordinator cannot reach/,
     ({ named, pod }) => named.every((site) => isOutOfReach(site, pod)),
+  ],
+  [
+    /^No quorum: 0/,
+    ({ all, pod }) =>
+      votersIn(
+        all.filter(({ hasServer }) => hasServer),
+        pod,
+      ) === 0,
   ],
   [/^No quorum: \d/, ({ all, pod, numbers }) => votersIn(all, pod) === numbers[0]],
   [

@@ -8,13 +8,14 @@ export type Probed = {
   /** Null while its process is stopped. */
   readonly engine: () => EngineSnapshot | null;
   readonly isPaused: boolean;
-  /** Its phone has no network, so the lab cannot observe it. */
+  /** Its phone reaches nobody, so the lab cannot tell it from one that has crashed. */
   readonly isOffline: boolean;
+  readonly hasServer: boolean;
   /** Starts a write, and returns a function that tells whether it has been acknowledged. */
   readonly write: (key: string) => () => boolean;
 };
 
-export type SiteTruth = Pick<Probed, "id" | "isPaused" | "isOffline"> & {
+export type SiteTruth = Pick<Probed, "id" | "isPaused" | "isOffline" | "hasServer"> & {
   readonly city: string;
   /** Its state when the pages were read. */
   readonly engine: EngineSnapshot | null;

@@ -61,6 +61,7 @@ export function createPhone(around: Surroundings, claim: ClaimedSeat) {
     tab: () => tab,
     isLocked: () => isLocked,
     isOffline: () => isOffline,
+    hasServer: () => hasServer,
     /** How long it has been awake and connected; 0 if it is not. */
     presentForMs: () => time.now() - Math.max(changedAtMs, connectedAtMs() ?? time.now()),
     awayForMs: () => (isLocked || isOffline || tab === null ? time.now() - changedAtMs : 0),

@@ -135,7 +135,7 @@ export function createSite(options: SiteOptions) {
     if (host === null || radio() !== "up") return;
     const engine = host.snapshot();
     const cannotWrite = whyNoWrite(feed, shown, engine);
-    sendReport(String(uplink.connectedAtMs()), {
+    sendReport(`${uplink.connectedAtMs()} ${uplink.incarnation()}`, {
       engine,
       cannotWrite,
       links: shown.links(),

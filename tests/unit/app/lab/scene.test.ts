@@ -121,7 +121,7 @@ test("the page's colour reflects the city's state", () => {
   const raftPod = pod("etcd-raft", null, { outage });
   const sites = raftPod.sites.map((each, i) => (i === 0 ? each : { ...each, status: "dead" as const }));
   expect(situationOf({ ...raftPod, sites }, site("tokyo"), false)).toMatchObject({
-    obstacle: expect.stringMatching(/^No quorum: 1 of the \d+ voters is left\.$/),
+    obstacle: expect.stringMatching(/^No quorum: 1 of the \d+ voters is responding\.$/),
   });
   // Active-active mode has no primary.
   expect(colour(pod("dynamodb-global-tables", null), "tokyo", true)).toBe("plain");

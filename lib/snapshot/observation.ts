@@ -1,0 +1,52 @@
+import type { CoordinatorSnapshot } from "../coordinator/types";
+import type { PartitionPeriod } from "../history/outages/partitions";
+import type { FaultState } from "../protocol/faults";
+import type { PodId, SiteId } from "../protocol/ids";
+import type { SeatReport } from "../protocol/lab/wire";
+import type { Role } from "../protocol/view";
+import type { City } from "../scenario/cities";
+
+/** A pod's current state as plain data, whether it is live, simulated or recorded. */
+export type PodObservation = {
+  readonly id: PodId;
+  /** Its sites, in pod order. */
+  readonly cities: readonly City[];
+  readonly faults: FaultState;
+  readonly trafficPerSec: number;
+  readonly coordinator: CoordinatorSnapshot;
+  /** Sites assigned to a seat, whether or not its tab is open. */
+  readonly held: ReadonlySet<SiteId>;
+  /** Client-only cities, and the site that each uses. */
+  readonly customers: ReadonlyMap<SiteId, SiteId>;
+  /** All writes are routed through the edge, so a partition blocks only the cities that host sites. */
+  readonly isRouted: boolean;
+  /** Sites whose engine runs and can be reached from outside the pod's own network. */
+  readonly running: ReadonlySet<SiteId>;
+  /** Sites that fencing has stopped. */
+  readonly poweredOff: ReadonlySet<string | null>;
+  /** Sites whose tabs the lab server cannot reach. A simulated pod has none. */
+  readonly unreachable?: readonly SiteId[];
+  /** Sites whose tabs have just fallen silent. A short failure timeout ends before they count as unreachable. */
+  readonly overdue?: readonly SiteId[];
+  /** Sites whose tabs have only just become reachable again. */
+  readonly returning?: readonly SiteId[];
+  /** Sites that may be running although the lab server has no current report from them. */
+  readonly unseen?: readonly SiteId[];
+  /** The peers that each site last said it heard without the lab server. */
+  readonly directLinks?: ReadonlyMap<string, readonly SiteId[]>;
+  /** The act sends students offline. A site that the lab isolates for its student is shown like one that is offline. */
+  readonly isHandsOn?: boolean;
+  /** In an act, the sides' writes and the conflicts leave out background traffic. */
+  readonly isAct?: boolean;
+  /** The latest report from each connected seat. */
+  readonly reports: ReadonlyMap<SiteId, SeatReport>;
+  /** Time of the last acknowledged write. */
+  readonly lastSavedMs: number | null;
+  /** Time of the last fault that can make writes fail. */
+  readonly lastFaultMs: number | null;
+  /** The current network partition, if any. */
+  readonly cut: PartitionPeriod | null;
+  /** Each site's self-reported role, even if the coordinator cannot reach it. */
+  readonly roles: ReadonlyMap<string, Role>;
+  readonly nowMs: number;
+};

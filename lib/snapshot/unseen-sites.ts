@@ -1,0 +1,115 @@
+/**
+ * A site that loses the lab server keeps its direct links, so its silence alone proves no outage. This module infers
+ * what it can still do from what its peers report.
+ */
+
+import { leaseMarginMs } from "../protocol/cluster";
+import {
+  everySiteWrites,
+  hasSyncSet,
+  isDecidedBySites,
+  usesLeases,
+  votersOf,
+  writesOffline,
+} from "../protocol/deciders";
+import { isSevered, siteCondition } from "../protocol/faults";
+import type { SiteId } from "../protocol/ids";
+import { regionOf } from "../protocol/ring";
+import type { PodObservation } from "./observation";
+
+/** The unseen sites that are known to be running, because the sites in contact with the server still hear them. */
+export function linkedSitesOf(pod: PodObservation): readonly SiteId[] {
+  return unseenIn(pod).filter((site) => {
+    const witnesses = peersOf(site, pod).filter((peer) => isInContact(peer, pod));
+    const hearing = witnesses.filter((witness) => peersOf(witness, pod).includes(site));
+    // One witness is not enough in a large pod, which takes seconds to notice that an idle link has failed.
+    return hearing.length > 0 && 2 * hearing.length >= witnesses.length;
+  });
+}
+
+/** True if one of the `linked` sites can still acknowledge writes as the primary, as far as the server can tell. */
+export function leadsUnseen(site: SiteId, linked: readonly SiteId[], pod: PodObservation): boolean {
+  const { view, syncSet, sites } = pod.coordinator;
+  const { cluster } = view;
+  const follows = (peer: SiteId) => isWorking(peer, pod) && pod.reports.get(peer)?.primary === site;
+  const peers = peersOf(site, pod);
+  if (isDecidedBySites(cluster)) return peers.some(follows);
+  // Routed clients reach the primary only through the server.
+  if (pod.isRouted || pod.roles.get(site) !== "primary") return false;
+  const silentMs = sites.find((belief) => belief.site === site)?.silentMs ?? Number.POSITIVE_INFINITY;
+  const hasLease = site === view.primary && silentMs < cluster.detector.timeoutMs - leaseMarginMs;
+  if (usesLeases(cluster) && !hasLease) return false;
+  if (!hasSyncSet(cluster) || syncSet.length === 0) return true;
+  return peers.some((peer) => syncSet.includes(peer) && (linked.includes(peer) || follows(peer)));
+}
+
+/** Why one of the `linked` sites cannot write where a quorum counts only its own region, or null. */
+export function whyNoLocalQuorum(
+  site: SiteId,
+  linked: readonly SiteId[],
+  pod: PodObservation,
+): string | null {
+  const { members, cluster } = pod.coordinator.view;
+  const { scope, w } = cluster.quorum;
+  if (cluster.mode !== "quorum" || scope !== "local") return null;
+  const near = [site, ...peersOf(site, pod)].filter(
+    (each) =>
+      regionOf(members, each) === regionOf(members, site) && (linked.includes(each) || isWorking(each, pod)),
+  );
+  return near.length < w ? `A write needs ${w} replicas in one region.` : null;
+}
+
+/** True if sites that lost the server together, leaving no witness, are enough to accept writes among themselves. */
+export function mayWriteUnwitnessed(pod: PodObservation): boolean {
+  const { view } = pod.coordinator;
+  const { cluster } = view;
+  const unseen = unseenIn(pod);
+  const partnersOf = (site: SiteId) =>
+    peersOf(site, pod).filter((peer) => unseen.includes(peer) && peersOf(peer, pod).includes(site));
+  const unwitnessed = unseen.filter(
+    (site) => !peersOf(site, pod).some((peer) => isInContact(peer, pod)) && partnersOf(site).length > 0,
+  );
+  const group = [...new Set([...unwitnessed, ...unwitnessed.flatMap(partnersOf)])];
+  if (group.length === 0) return false;
+  if (!isDecidedBySites(cluster))
+    return everySiteWrites(cluster.mode) || group.some((site) => leadsUnseen(site, group, pod));
+  const voters = votersOf(view);
+  const hasMajority = 2 * group.filter((site) => voters.includes(site)).length > voters.length;
+  return hasMajority || cluster.mode === "active-passive";
+}
+
+/** True if an unseen site would need no other site to acknowledge a write. */
+export function mayWriteOffline({ coordinator, unseen = [] }: PodObservation): boolean {
+  return unseen.length > 0 && writesOffline(coordinator.view.cluster);
+}
+
+/** True if two of the `linked` sites may still reach each other across an injected cut. */
+export function mayBridgeCut(linked: readonly SiteId[], pod: PodObservation): boolean {
+  return linked.some((site) =>
+    peersOf(site, pod).some((peer) => linked.includes(peer) && isSevered(pod.faults, peer, site)),
+  );
+}
+
+function unseenIn(pod: PodObservation): readonly SiteId[] {
+  const { unseen = [], faults } = pod;
+  return unseen.filter((site) => !isInContact(site, pod) && !siteCondition(faults, site).paused);
+}
+
+function isInContact(site: SiteId, { running, reports }: PodObservation): boolean {
+  return running.has(site) && reports.has(site);
+}
+
+function isWorking(site: SiteId, pod: PodObservation): boolean {
+  return isInContact(site, pod) && !siteCondition(pod.faults, site).paused;
+}
+
+/**
+ * The peers that a site last said it heard directly, except those behind an injected cut. Tabs apply cuts themselves,
+ * so one between two unseen sites may never have arrived.
+ */
+function peersOf(site: SiteId, { directLinks, faults, unseen = [] }: PodObservation): readonly SiteId[] {
+  const mayMissCuts = (each: SiteId) => unseen.includes(each) && !faults.isolated.includes(each);
+  return (directLinks?.get(site) ?? []).filter(
+    (peer) => !isSevered(faults, peer, site) || (mayMissCuts(site) && mayMissCuts(peer)),
+  );
+}

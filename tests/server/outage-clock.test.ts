@@ -1,0 +1,64 @@
+import { expect, test } from "vitest";
+import { isInOutage } from "@/app/_shared/site/outage-reason";
+import { lengthOf } from "@/lib/history/outages/outages";
+import { must } from "@/lib/kernel/assert";
+import { runCommand } from "@/server/lab/commands";
+import { parseCase } from "../soak/claims/case";
+import { playInLab, type Room, writeAt } from "../soak/claims/lab";
+
+const sampleMs = 250;
+const podIn = ({ lab }: Room) => must(lab.snapshot().pods[0], "a pod");
+
+/** Reads the status four times a second, and each time tests it with a write at every site. */
+async function sample(room: Room, forMs: number) {
+  const samples: { saysDown: boolean; isDown: boolean }[] = [];
+  for (let ms = 0; ms < forMs; ms += sampleMs) {
+    const saysDown = isInOutage(podIn(room));
+    const writes = room.phones.map((phone) => writeAt(phone, `${phone.site}-${ms}`));
+    await room.time.sleep(sampleMs);
+    samples.push({ saysDown, isDown: !writes.some((isAcked) => isAcked()) });
+  }
+  return samples;
+}
+
+test.each([1, 3])("an outage begins when the lease ends, not when %i of 3 sites lose the server", (count) =>
+  playInLab(parseCase("postgres-async 3 | 1s"), async (room) => {
+    const lost = room.phones.slice(0, count);
+    for (const phone of lost) phone.tab()?.uplink.drop();
+    await room.time.sleep(10);
+    for (const phone of lost) phone.setNetwork({ hasServer: false });
+    const samples = await sample(room, 5000);
+    const began = samples.findIndex(({ isDown }) => isDown);
+    expect(began * sampleMs).toBeGreaterThan(1000);
+    expect([began, began + 1]).toContain(samples.findIndex(({ saysDown }) => saysDown));
+  }),
+);
+
+test.each(["rds-multi-az 3 | isolate A", "mysql-semisync 3 | pause A | pause B", "galera 3 | crash A"])(
+  "the last outage is as long as writes failed after %s",
+  (steps) =>
+    playInLab(parseCase(steps), async (room) => {
+      const downMs = sampleMs * (await sample(room, 10_000)).filter(({ isDown }) => isDown).length;
+      const { outage, nowMs } = podIn(room);
+      expect(downMs).toBeGreaterThan(2000);
+      expect(Math.abs(lengthOf(must(outage, "an outage"), nowMs) - downMs)).toBeLessThan(1000);
+    }),
+);
+
+test.each(["etcd-raft", "galera"])("%s stays down until its restarted sites have a leader", (preset) =>
+  playInLab(parseCase(`${preset} 3 | 1s | crash A | crash B | 14s`), async (room) => {
+    for (const { site } of room.phones.slice(0, 2)) await runCommand(room.lab, { do: "restart", site });
+    const samples = await sample(room, 8000);
+    expect(samples.filter(({ isDown, saysDown }) => isDown && !saysDown)).toEqual([]);
+    expect(samples.at(-1)).toEqual({ saysDown: false, isDown: false });
+  }),
+);
+
+test("an outage that can no longer be confirmed is shown neither as running nor as over", () =>
+  playInLab(parseCase("etcd-raft 3 | crash A | 1s"), async (room) => {
+    expect(isInOutage(podIn(room))).toBe(true);
+    for (const phone of room.phones) phone.setNetwork({ hasServer: false });
+    await room.time.sleep(5000);
+    expect(podIn(room).outage).toBeNull();
+    expect(isInOutage(podIn(room))).toBe(false);
+  }));
