@@ -259,3 +259,26 @@ test(`no incident blames the wrong fault in ${runs} random runs`, { timeout: run
   expect(verdicts.length).toBeGreaterThan(runs / 2);
   expect(verdicts.filter(Boolean), `of ${verdicts.length} incidents`).toEqual([]);
 });
+
+const quietIncidents = (preset: string, timeline: Timeline) =>
+  simulate({ durationMs, sites: [a, b], cluster: { preset }, timeline }).report.incidents;
+
+test("a failover before the first write is an incident, and owns its losses", () => {
+  const timeline = [{ atMs: 6000, do: "isolate", site: a }, put(12_000, "ann", a), put(12_100, "bob", b)];
+  expect(quietIncidents("keepalived-pair", timeline)).toMatchObject([{ fault: "isolate", zombieOps: 1 }]);
+});
+
+test("losing the only copy of a write with a disk is an incident", () => {
+  const wipe = { atMs: 8000, do: "crash", site: a, disk: "lost" };
+  const timeline = [{ atMs: 6000, do: "isolate", site: a }, put(7000, "ann", a), wipe];
+  expect(quietIncidents("couchdb", timeline)).toMatchObject([{ fault: "crash", site: a, rpoOps: 1 }]);
+});
+
+test("writes that time out on a slow disk are not blamed on a fault that was healed", () => {
+  const { report } = run("postgres-async", 3, [
+    { atMs: 5000, do: "cut", from: b, to: c },
+    { atMs: 8000, do: "heal" },
+    { atMs: 12_000, do: "disk", site: a, delayMs: 8000 },
+  ]);
+  expect(report.incidents).toMatchObject([{ fault: "disk", site: a }]);
+});

@@ -3,7 +3,7 @@
 import type { ReportOp } from "../../protocol/report";
 import { type EventOf, siteOf } from "../outcomes";
 import { closingMs, type JudgedFailover, unrelatedMs } from "./failovers";
-import { areSevered, type Conditions, type Fault, type FaultLog } from "./fault-log";
+import { areSevered, type Conditions, type Fault, type FaultLog, hasSlowDisk } from "./fault-log";
 
 type View = EventOf<"view">;
 
@@ -80,6 +80,7 @@ export function causeOfFailure(
     inForce((now) => now.stopped.has(server) || now.stopped.has(client) || areSevered(now, client, server)) ??
     (deposal !== undefined && deposal.atMs <= dueMs ? deposal : undefined) ??
     (first.error === "NO_LEASE" ? inForce((now) => areSevered(now, server, "coordinator")) : undefined) ??
+    inForce((now) => hasSlowDisk(now, server)) ??
     faultDuring(failure, log) ??
     log.faults.findLast(({ atMs }) => atMs <= first.callMs)
   );

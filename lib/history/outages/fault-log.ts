@@ -2,10 +2,11 @@
 
 import { isDisruptive } from "../../faults/all";
 import { faultsAfter } from "../../faults/intervals";
-import { type FaultState, isSevered, noFaults } from "../../protocol/faults";
+import { type FaultState, isSevered, noFaults, siteCondition } from "../../protocol/faults";
 import type { NodeId, SiteId } from "../../protocol/ids";
 import type { TraceEvent } from "../../protocol/trace";
 import { type EventOf, siteOf } from "../outcomes";
+import { stallThresholdMs } from "./outages";
 
 export type Fault = EventOf<"fault">;
 
@@ -28,6 +29,7 @@ export function faultLogOf(events: readonly TraceEvent[]): FaultLog {
     const before = steps.at(-1)?.after ?? { faults: noFaults, stopped: new Map() };
     const after = { faults: faultsAfter(before.faults, event, sites), stopped: stoppedAfter(before, event) };
     steps.push({ event, after });
+    if (hasSlowDisk(after, siteOf(event.fields)) && event.verb === "disk") faults.push(event);
     // A trace that names no members does not show which links a fault cuts.
     if (isDisruptive(event.verb) && (sites.length === 0 || !isRedundant(event, before, after)))
       faults.push(event);
@@ -75,6 +77,11 @@ function isRedundant({ verb, fields }: Fault, before: Conditions, after: Conditi
   return after.faults.links.every(
     ({ from, to, condition }) => !condition.cut || isSevered(before.faults, from, to),
   );
+}
+
+/** True if the site's disk is slow enough to stall a write. */
+export function hasSlowDisk({ faults }: Pick<Conditions, "faults">, site: string | null): boolean {
+  return siteCondition(faults, site as SiteId).diskDelayMs >= stallThresholdMs(0);
 }
 
 /** True if the link between two nodes is cut in either direction. */

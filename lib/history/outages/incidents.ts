@@ -1,6 +1,6 @@
 import type { Incident, ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
-import { isRead, isServed, siteOf } from "../outcomes";
+import { isDiskLoss, isRead, isServed, siteOf } from "../outcomes";
 import {
   type BlamedFailover,
   causeOfFailover,
@@ -23,7 +23,7 @@ type Evidence = {
 };
 
 /**
- * Lists the faults that made writes fail or stall, or caused a failover while clients were writing. RTO runs from the
+ * Lists the faults that made writes fail or stall, caused a failover or lost writes with a disk. RTO runs from the
  * fault to the first write served after it.
  */
 export function incidentsOf(evidence: Evidence): readonly Incident[] {
@@ -41,11 +41,13 @@ export function incidentsOf(evidence: Evidence): readonly Incident[] {
     interruptions: interruptions.filter(({ cause }) => cause === fault),
     failover: failovers.find(({ cause }) => cause === fault) ?? null,
   }));
+  const lostOps = evidence.ops.filter((op) => evidence.lost.includes(op.id));
   const opened = found.filter(
     ({ fault, interruptions: own, failover }) =>
-      own.length > 0 || (failover !== null && hadServedWrites(evidence.ops, fault.atMs)),
+      own.length > 0 ||
+      failover !== null ||
+      lostOps.some((op) => wipeOf(op, log.faults, failovers) === fault),
   );
-  const lostOps = evidence.ops.filter((op) => evidence.lost.includes(op.id));
   return found.flatMap((each) => {
     if (opened.includes(each)) {
       const own = lostOps.filter((op) => ownerOf(op, opened, failovers) === each);
@@ -111,8 +113,16 @@ function hasStalled(op: ReportOp, before: ReportOp): boolean {
   return waitedMs > stallThresholdMs(ackedMs(before) - before.callMs);
 }
 
-function hadServedWrites(ops: readonly ReportOp[], beforeMs: number): boolean {
-  return ops.some((op) => !isRead(op.f) && op.status === "ok" && (op.retMs ?? beforeMs) < beforeMs);
+/** The disk loss that took a write with it, unless a failover accounts for the write. */
+function wipeOf(
+  op: ReportOp,
+  faults: readonly Fault[],
+  failovers: readonly BlamedFailover[],
+): Fault | undefined {
+  if (failovers.some(({ epoch }) => epoch > op.epoch)) return undefined;
+  return faults.find(
+    (fault) => isDiskLoss(fault) && siteOf(fault.fields) === op.servedBy && fault.atMs >= op.callMs,
+  );
 }
 
 type IncidentCandidate = {
@@ -158,6 +168,7 @@ function ackedMs(op: ReportOp): number {
 function isRecovery(op: ReportOp, { fault, interruptions, failover }: IncidentCandidate): boolean {
   if (isRead(op.f) || op.status !== "ok") return false;
   if (failover !== null) return op.epoch >= failover.epoch && ackedMs(op) >= failover.atMs;
+  if (interruptions.length === 0) return op.callMs > fault.atMs;
   const own = interruptions.find((each) => each.first.session === op.session);
   return own !== undefined && op.callMs > own.first.callMs && ackedMs(op) > fault.atMs;
 }

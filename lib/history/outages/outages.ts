@@ -37,6 +37,8 @@ const reportLagMs = 2_000;
 
 /** After this long without a write, the last one no longer tells when an outage began. */
 const idleMs = 3_000;
+/** The same, if the cluster was reported writable until a fault whose time is known. */
+const idleBeforeFaultMs = 1_000;
 
 /** How long a write may be pending before it counts as stalled. */
 export function stallThresholdMs(typicalLatencyMs: number): number {
@@ -98,11 +100,17 @@ export function createOutages(
     isStarting = false;
   }
 
-  /** The cluster has stopped accepting writes. If nobody was writing, the outage begins only now, or with its fault. */
+  /** Writes stopped working by `atMs`. If nobody was writing before, the outage begins only then, or with its fault. */
   function skipIdleTime(atMs: number): void {
-    if (sinceMs === null || atMs - sinceMs < idleMs || failed > 0) return;
-    for (const { f } of open()) if (!isRead(f)) return;
-    sinceMs = atMs - brokenMs < idleMs ? brokenMs : atMs;
+    if (sinceMs === null || failed > 0) return;
+    const minIdleMs = canWrite === true && brokenMs > sinceMs ? idleBeforeFaultMs : idleMs;
+    if (atMs - sinceMs < minIdleMs) return;
+    let triedMs = atMs;
+    for (const call of open()) if (!isRead(call.f)) triedMs = Math.min(triedMs, call.atMs);
+    if (triedMs - sinceMs < minIdleMs) return;
+    // Without the coordinator's reports, nothing shows that the cluster worked after its last fault.
+    const isCause = canWrite === null || triedMs - brokenMs < idleMs;
+    sinceMs = isCause ? Math.max(sinceMs, Math.min(brokenMs, triedMs)) : triedMs;
   }
 
   /** Continues the last outage if it has only just been reported over, and no write has succeeded since. */
@@ -162,6 +170,7 @@ export function createOutages(
 
   function onRefused({ call }: CompletedOp): void {
     sinceMs ??= call.atMs;
+    if (canWrite !== false) skipIdleTime(call.atMs);
     if (call.atMs >= sinceMs) failed += 1;
     // A call made during the outage counts towards it even if it times out afterwards.
     else if (latest !== null && latest.firstOkMs === sinceMs && call.atMs >= latest.lastOkMs) {
@@ -174,6 +183,7 @@ export function createOutages(
   return {
     add(event) {
       served.add(event);
+      if (event.kind === "invoke" && !isRead(event.f) && canWrite === null) skipIdleTime(event.atMs);
       if (event.kind === "view") sitesWriteOffline = writesOffline(event);
       if (event.kind === "fault") brokenMs = isDisruptive(event.verb) ? event.atMs : 0;
       if (event.kind === "fault") isStarting = false;

@@ -27,6 +27,13 @@ function incidents(events: readonly TraceEvent[], lost: readonly string[] = []) 
   return incidentsOf({ events, ops, failovers: failoversOf(events), lost, isProvisional: false });
 }
 
+function provisionalMetrics(events: readonly TraceEvent[]) {
+  const cluster = resolveCluster({});
+  if (!cluster.ok) throw new Error(cluster.error.expected);
+  const known = { scenario: "", seed: 1, config: cluster.value, digest: "", virtualMs: 20, sites: [] };
+  return reportOf({ ...known, events, authority: null, isProvisional: true }, []).metrics;
+}
+
 test("quantiles use the nearest rank, and are null without samples", () => {
   expect(quantilesOf([5, 1, 9, 3])).toEqual({ p50: 3, p95: 9, max: 9, n: 4 });
   expect(quantilesOf([])).toEqual({ p50: null, p95: null, max: null, n: 0 });
@@ -244,11 +251,12 @@ test("negative replication lag caused by clock skew is clamped to 0", () => {
     [10, "a", arrival("append", "s:1", { a: 1 }, null)],
     [8, "b", arrival("apply", "s:1", { a: 1 }, null)],
   );
-  const cluster = resolveCluster({});
-  if (!cluster.ok) throw new Error(cluster.error.expected);
-  const known = { scenario: "", seed: 1, config: cluster.value, digest: "", virtualMs: 20, sites: [] };
-  const { metrics } = reportOf({ ...known, events, authority: null, isProvisional: true }, []);
-  expect(metrics.replicationLagMs).toMatchObject({ p50: 0, n: 1 });
+  expect(provisionalMetrics(events).replicationLagMs).toMatchObject({ p50: 0, n: 1 });
+});
+
+test("a write that is still in flight does not lower a provisional report's availability", () => {
+  const events = traceOf([1, "a", invoke("s:1")], [2, "a", done("s:1", "a")], [19, "a", invoke("s:2")]);
+  expect(provisionalMetrics(events).availabilityWrites).toBe(1);
 });
 
 test("reads in a partition miss the other side's acknowledged writes", () => {

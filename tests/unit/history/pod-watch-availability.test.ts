@@ -130,3 +130,18 @@ test("a write that an absent active-active site acknowledged refutes a reported 
   expect(outage(10_000, ...left, back, over, ...offline)).toBeNull();
   expect(outage(10_000, ...left, back, ...saved("s:2", 9200, 9210), over)?.firstOkMs).toBe(9210);
 });
+
+test("idle time before a fault is no downtime, even if a write fails before the outage is reported", () => {
+  const crash = [10_000, "coordinator", fault("crash", { site: "a" })] as const;
+  const attempt = refused("s:2", 10_100, 10_110, "b");
+  const reported = (...lines: readonly Line[]) =>
+    outage(12_000, [0, "coordinator", ability(true)], ...saved("s:1", 0, 10), ...lines, [
+      10_300,
+      "coordinator",
+      ability(false),
+    ]);
+  expect(reported(crash, ...attempt)?.lastOkMs).toBe(10_000);
+  expect(reported(...saved("t:1", 8000, 8010), crash)?.lastOkMs).toBe(10_000);
+  expect(reported(...attempt)?.lastOkMs).toBe(10_100);
+  expect(outage(12_000, ...saved("s:1", 0, 10), crash, ...attempt)?.lastOkMs).toBe(10_000);
+});
