@@ -98,6 +98,8 @@ export function createRecorder(options: RecorderOptions): Recorder {
     shipping.add(event, rowText);
     options.onEvent(event, rowText);
     if (isCompletion(event) && event.id.startsWith(`${site}.`)) shipping.shipSoon();
+    // A change of role decides which writes are lost, and the next heartbeat is about to announce it.
+    if (event.kind === "role") shipping.shipUrgent();
   }
 
   function linkEvent(

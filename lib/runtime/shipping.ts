@@ -13,6 +13,8 @@ export type Shipping = {
   readonly add: (event: TraceEvent, row: string) => void;
   /** Ships the latest event without waiting for the next tick. */
   readonly shipSoon: () => void;
+  /** The same for a rare event, which is exempt from the limits on `shipSoon`. */
+  readonly shipUrgent: () => void;
   /** Handles the server's reply to a batch. */
   readonly stored: (reply: TraceReply) => void;
   /** Ships unsent events without waiting for an acknowledgement, on page unload. */
@@ -25,7 +27,7 @@ export type ShippingOptions = {
   /** Sends a batch that fits one frame. Retried until `stored` acknowledges it. */
   readonly ship: (lines: readonly TraceLine[], rows: readonly string[]) => void;
   /**
-   * Id of the current connection. Null while disconnected, or if no batch is ever urgent. A batch in flight may be
+   * Id of the current connection. Null while disconnected, or to turn `shipSoon` off. A batch in flight may be
    * lost with its connection.
    */
   readonly line: () => string | null;
@@ -182,6 +184,7 @@ export function createShipping(
       if (event.kind === "append" && summarises()) scheduleUrgent();
     },
     shipSoon,
+    shipUrgent: scheduleUrgent,
     stored: (reply) => (typeof reply === "number" ? stored(reply) : resendInFull(reply)),
     flush,
     close: stop,

@@ -21,6 +21,8 @@ type LinkedSiteOptions = Pick<
   readonly parts: Parts;
   /** Outlives the incarnation, so event numbers continue across restarts. */
   readonly recorder: Recorder;
+  /** Its role has changed or its pause has ended, so its last status report is out of date. */
+  readonly onReportDue: () => void;
   /** Applies clock skew and drift. */
   readonly setClock: (condition: SiteCondition) => void;
   readonly network: Omit<MeshOptions, "self" | "seed" | "isMember" | "events">;
@@ -73,7 +75,14 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
     gather,
     onStopped,
     onDropped,
-    trace: recorder,
+    trace: {
+      ...recorder,
+      record(body) {
+        recorder.record(body);
+        // Deferred until the engine has finished its step.
+        if (body.kind === "role") after(0, options.onReportDue);
+      },
+    },
     codec: byteCodec,
     send(to, lane, frame, message) {
       page?.onSent(to, message);
@@ -131,7 +140,10 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
       options.setClock(condition);
       mesh.setFaults(faults);
       runtime.setCondition(condition);
-      if (wasPaused && !condition.paused) page?.onResumed();
+      if (wasPaused && !condition.paused) {
+        page?.onResumed();
+        options.onReportDue();
+      }
       onChange();
     },
     setPeers: mesh.setPeers,

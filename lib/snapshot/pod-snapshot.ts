@@ -74,7 +74,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
       if (unreachable.includes(site) || (status === "dead" && sources.overdue?.includes(site)))
         return { ...snapshot, isUnreachable: true };
       const isBack = (isWorking && report !== null) || sources.returning?.includes(site);
-      return isBack && (status === "dead" || status === "asleep")
+      return isBack && (status === "dead" || status === "asleep" || report === null)
         ? { ...snapshot, isReconnecting: true }
         : snapshot;
     }),

@@ -101,6 +101,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
       setClock: clock.set,
       coordinate: (message) => void (coordination.connected && coordination.emit("message", message)),
       onChange: () => {},
+      onReportDue: report,
       onDropped: () => {},
       onStopped: () => void process.crash("kept"),
       network: {
@@ -143,8 +144,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
         return { atMs: wallMs - options.openedAtMs, errMs: 1, wallMs };
       },
       ship: (...batch) => void (control.connected && control.emit("trace", pod, ...batch, created.stored)),
-      // Bot trace batches are never urgent: nobody is waiting to see a bot's vote on the projector.
-      // A null connection id (`line`) turns urgent uploads off.
+      // Without a connection id, outcomes wait for the next batch. Nobody is watching for a bot's vote.
       line: () => null,
       onEvent: () => {},
       onSkipped: () => {},

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isInOutage } from "@/app/_shared/site/outage-reason";
+import { isInOutage, outageReasonOf } from "@/app/_shared/site/outage-reason";
 import { lengthOf } from "@/lib/history/outages/outages";
 import { must } from "@/lib/kernel/assert";
 import { runCommand } from "@/server/lab/commands";
@@ -62,3 +62,12 @@ test("an outage that can no longer be confirmed is shown neither as running nor 
     expect(podIn(room).outage).toBeNull();
     expect(isInOutage(podIn(room))).toBe(false);
   }));
+
+test.each(["etcd-raft", "redis-sentinel"])("a new %s primary is not quoted as a replica", (preset) =>
+  playInLab(parseCase(`${preset} 3 quiet | crash A`), async (room) => {
+    const old = podIn(room).view.primary;
+    while ([old, null].includes(podIn(room).view.primary)) await room.time.sleep(50);
+    await room.time.sleep(50);
+    expect(outageReasonOf(podIn(room))).toBeNull();
+  }),
+);

@@ -21,3 +21,18 @@ test("every write of a replaced primary is at risk, but its author gets no recei
     await time.sleep(20_000);
     expect(counts()).toEqual({ class: 3, own: 3 });
   }));
+
+test.each([9, 9.4, 9.8])("the primary that wins a split brain of %s s never gets a receipt", (seconds) =>
+  playInLab(parseCase(`keepalived-pair 2 quiet | isolate A | ${seconds}s`), async ({ lab, phones, time }) => {
+    for (const phone of phones) await phone.tab()?.run({ f: "put", key: phone.site, value: 1 });
+    await time.sleep(2000);
+    await runCommand(lab, { do: "heal" });
+    const receipts = () => phones.map((phone) => phone.tab()?.view()?.lost.length);
+    for (let ms = 0; ms < 6000; ms += 100) {
+      await time.sleep(100);
+      expect(receipts()[0]).toBe(0);
+      expect(lab.snapshot().pods[0]?.figures.lostWrites).toBe(1);
+    }
+    expect(receipts()).toEqual([0, 1]);
+  }),
+);

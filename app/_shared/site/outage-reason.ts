@@ -1,5 +1,5 @@
 import { everySiteWrites } from "@/lib/protocol/deciders";
-import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
+import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
 import { describeSeedWait } from "@/lib/snapshot/hints";
 import { describeRestore } from "./cold-standby";
@@ -33,7 +33,8 @@ function siteReason({ sites, view, sides }: SeatPod): string | null {
   const { mode } = view.cluster;
   const running = sites.filter((site) => isSiteRunning(site) && !site.isUnreachable);
   if (running.length === 0) return "No site is responding.";
-  const [largest] = sides.toSorted((a, b) => b.cities.length - a.cities.length);
+  const sizeOf = ({ cities }: SeatSide) => running.filter(({ id }) => cities.includes(id)).length;
+  const [largest] = sides.toSorted((a, b) => sizeOf(b) - sizeOf(a));
   if (mode === "consensus" && largest?.why) return `${largest.name}: ${largest.why}`;
   for (const { id, city, role, cannotWrite } of running) {
     const isWriter = everySiteWrites(mode) || (id === view.primary && role !== "replica");

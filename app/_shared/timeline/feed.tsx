@@ -123,7 +123,7 @@ export function faultSentence(verb: string, raw: Json, nameOf: NameOf): string {
       `${name("site")} crashed${fields.disk === "lost" ? " and lost its disk" : " with its disk intact"}`,
     restart: () => `${name("site")} restarted`,
     pause: () => `${name("site")} is paused`,
-    resume: () => `${name("site")} resumed`,
+    resume: () => `${name("site")} is no longer paused`,
     partition: () => `The network is partitioned: ${describeGroups(fields.groups, nameOf)}`,
     cut: () => `Link cut: ${pair()}`,
     mend: () => `Link restored: ${pair()}`,

@@ -136,7 +136,8 @@ function describeSiteFault(pod: PodSnapshot, site: PodSiteSnapshot): string | nu
   const { id, city } = site;
   const absence = absenceOf(site, pod);
   if (absence !== null) return `${city} is ${absence}.`;
-  const { skewMs } = siteCondition(pod.faults, id);
+  const { skewMs, diskDelayMs } = siteCondition(pod.faults, id);
+  if (diskDelayMs >= 1000) return `${city}'s disk takes ${diskDelayMs / 1000} s per commit.`;
   if (skewMs === 0) return null;
   return `${city}'s clock is ${Math.abs(skewMs) / 1000} s ${skewMs > 0 ? "fast" : "slow"}.`;
 }

@@ -25,6 +25,9 @@ export function CrashedScene({
   readonly footer: ReactNode;
   readonly onRestart: () => void;
 }) {
+  const isFenced = view.podSnapshot?.sites.some(
+    ({ id, stoppedBy }) => id === view.site && stoppedBy === "fencing",
+  );
   const mustWaitForAct =
     !byHand && view.act?.prompt !== "reconnect" && (view.act?.step === "break" || view.act?.step === "see");
   return (
@@ -34,10 +37,10 @@ export function CrashedScene({
         <>
           <Headline>Your city is down.</Headline>
           <Subtext>
+            {isFenced && "The coordinator powered it off before a failover (fencing). "}
             {singleServerOf(view.podSnapshot) === null
-              ? "Watch how the cluster copes without it. "
-              : "It held all the data, and there is no replica. "}
-            {!mustWaitForAct && "It will restart with the data on its disk."}
+              ? "Watch how the cluster copes without it."
+              : "It held all the data, and there is no replica."}
           </Subtext>
         </>
       }

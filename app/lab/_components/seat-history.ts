@@ -48,14 +48,15 @@ export function describeTakeover(
 
 /** What the other cities are doing: who has taken over as primary, and whom the class is waiting for. */
 export function describeOthers(
-  { leader, before }: SeatHistory,
+  { leader, before, hasFollowed }: SeatHistory,
   view: RunningSeat,
   nameOf: NameOf,
 ): string | null {
   if (view.server !== "connected") return null;
   const step = view.snapshot?.lesson?.act?.byHand;
-  const isOwnNews = view.part === "site" && leader === view.site;
   const isRival = view.part === "site" && view.engine.role === "primary";
+  // A site knows of its own promotion before the server does.
+  const isOwnNews = (view.part === "site" && leader === view.site) || (isRival && hasFollowed);
   const situation = situationOf(view.podSnapshot, view.site, isRival);
   const isInHeadline =
     situation.is === "primary" && situation.cut === null && Boolean(situation.rivals?.length);

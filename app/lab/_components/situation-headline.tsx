@@ -37,7 +37,7 @@ export function SituationHeadline({
       return null;
     case "primary": {
       if (situation.cut !== null) {
-        const { cities, name, canWrite } = situation.cut.mine;
+        const { cities, name, canWrite, leaders } = situation.cut.mine;
         // A side with one site is named after that city, however many clients it has.
         const isAlone = cities.some((city) => nameOf(city) === name);
         return (
@@ -45,7 +45,8 @@ export function SituationHeadline({
             <Headline size="small" className="mt-4">
               {isAlone ? `You are an isolated ${primary}.` : `You are the ${primary} on your side.`}
             </Headline>
-            {isAlone && (
+            {/* A side without a primary was judged before this site's promotion. */}
+            {isAlone && leaders.length > 0 && (
               <Subtext>
                 {canWrite
                   ? "Your writes are not being replicated."

@@ -77,9 +77,7 @@ export function outageModelOf({ lab, pod, outage }: OutageProps, oldPrimaryId: s
     newPrimary !== undefined && oldPrimaryId !== null && newPrimary.id !== oldPrimaryId
       ? `${newPrimary.name} is the new ${term}.`
       : null;
-  const statusText = isOver
-    ? (promotion ?? "Writes have resumed.")
-    : (outageReasonOf(pod) ?? promotion ?? "");
+  const statusText = isOver ? (promotion ?? "The outage is over.") : (outageReasonOf(pod) ?? promotion ?? "");
   return { cities, shown, links, failed, isOver, statusText };
 }
 

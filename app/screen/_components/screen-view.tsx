@@ -146,7 +146,7 @@ export function announcementOf(scene: Scene, lab: LabSnapshot): string {
       return requestLines(scene.step, lab).join(" ");
     case "outage":
     case "single-server-outage":
-      return scene.outage.firstOkMs === null ? "Nobody can write." : "Writes have resumed.";
+      return scene.outage.firstOkMs === null ? "Nobody can write." : "The outage is over.";
     case "partition":
       return partitionHeadline(scene.pod.sides);
     case "editing":

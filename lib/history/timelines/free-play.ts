@@ -54,12 +54,14 @@ export function takeoverTimeline(run: FreeRun, { before, site, atMs }: PrimaryCh
   const fault = faults.findLast(
     (each) => each.atMs <= decidedMs && [before, site, null].some((named) => named === siteOf(each.fields)),
   );
-  return draw(run, fault?.atMs ?? decidedMs, atMs, {
+  const lastLed = old.steps.findLastIndex(([ms, state]) => ms <= atMs && state === "primary");
+  const vacatedMs = Math.max(old.steps[lastLed + 1]?.[0] ?? atMs, atMs - maxLeadMs);
+  return draw(run, Math.min(fault?.atMs ?? decidedMs, vacatedMs), atMs, {
     lanes: [old, stateLane(run, site)],
     marks: [
       ...(fault?.verb === "cut" ? [{ atMs: fault.atMs, label: "link cut" }] : []),
       ...(verdict ? [{ atMs: verdict.atMs, label: "declared dead" }] : []),
-      { atMs, label: "promoted" },
+      { atMs, label: `${to} ${wasPrimary ? "takes over" : "promoted"}` },
     ],
     caption: `${cause()}.${isPrimaryAt(run, before, atMs) && !wasPrimary ? ` ${from} had not stepped down, so there were two primaries.` : ""}`,
   });

@@ -105,7 +105,7 @@ export function createActiveSeat(
 
   function enterAssignment(place: SeatAssignment): AssignedSeat {
     const { openDisk } = events;
-    const onResponsive = () => presenter.report();
+    const onReportDue = () => presenter.report();
     return createAssignedSeat({
       seat: claim,
       nextOpId,
@@ -114,7 +114,7 @@ export function createActiveSeat(
       feed,
       openDisk,
       onOver,
-      onResponsive,
+      onReportDue,
       onChange,
     });
   }

@@ -85,14 +85,14 @@ function startSite(
   claim: SiteClaim,
   operations: SeatOperations,
 ): NonNullable<AssignedSeat["site"]> {
-  const { connection, feed, openDisk, onOver, onResponsive, onChange } = options;
+  const { connection, feed, openDisk, onOver, onReportDue, onChange } = options;
   const site = createSeatSite({
     claim,
     connection,
     feed,
     openDisk,
     onOver,
-    onResponsive,
+    onReportDue,
     onChange,
     reportDiskLost: () => controls.reportDiskLost(),
   });

@@ -49,8 +49,8 @@ export type SeatSiteOptions = {
   /** Switches to the disk with this id, calling `wipe` if the browser holds a different one. */
   readonly openDisk: (disk: string, wipe: () => Promise<void>) => Promise<void>;
   readonly onOver: (why: OverReason) => void;
-  /** The site has started and the page is responsive. */
-  readonly onResponsive: () => void;
+  /** The site has started and the page is responsive, or its last status report is out of date. */
+  readonly onReportDue: () => void;
   readonly onChange: () => void;
 };
 
@@ -102,7 +102,7 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
     if (left) return;
     stopWatching = whenResponsive(connection.timing, () => {
       isResponsive = true;
-      options.onResponsive();
+      options.onReportDue();
     });
   }
 
@@ -120,11 +120,11 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
       await options.reportDiskLost();
     }
     const [pages] = await Promise.all([journal.loadPages(), loadParts(partsOfJournal(records))]);
-    const { onChange } = options;
+    const { onChange, onReportDue } = options;
     const makePeerConnection = prewarmed?.make ?? null;
     const parts = { claim, connection, makePeerConnection, recorder, incarnation, journal, records, pages };
     return {
-      create: () => createTabSite({ ...parts, onChange, onStopped, onDropped: feed.count }),
+      create: () => createTabSite({ ...parts, onChange, onReportDue, onStopped, onDropped: feed.count }),
       abandon: journal.close,
     };
   }

@@ -31,6 +31,7 @@ type TabSiteOptions = {
   /** Null where the browser has no WebRTC. */
   readonly makePeerConnection: MakePeerConnection | null;
   readonly onChange: () => void;
+  readonly onReportDue: () => void;
   readonly onStopped: (why: SiteStop) => void;
   readonly onDropped: (name: string) => void;
 };
@@ -47,7 +48,7 @@ export type TabSite = Omit<LinkedSite, "start"> & {
 /** Wires one incarnation to the browser's disk, clock and network. Nothing runs before `start`. */
 export function createTabSite(options: TabSiteOptions): TabSite {
   const { claim, connection, incarnation, journal, makePeerConnection, records, recorder } = options;
-  const { onChange, onDropped, onStopped } = options;
+  const { onChange, onReportDue, onDropped, onStopped } = options;
   const { clock, timing } = connection;
   const { site, city, index, firstLife } = claim;
   const tally = createLinkTally();
@@ -63,6 +64,7 @@ export function createTabSite(options: TabSiteOptions): TabSite {
     setClock: clock.setCondition,
     coordinate: connection.coordinate,
     onChange,
+    onReportDue,
     onStopped,
     onDropped,
     network: {

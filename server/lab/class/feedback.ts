@@ -32,6 +32,8 @@ export function createFeedbackTracker(options: {
   const { state, clock } = options;
   /** By pod, so that a seat does not carry one act's losses into the next. */
   let lost: ReadonlyMap<PodId | undefined, ReadonlyMap<SeatId, Losses>> = new Map();
+  /** The pods that had two primaries at the last poll. */
+  const split = new Set<PodId>();
   let cancel = clock.after(pollEveryMs, poll);
 
   function poll(): void {
@@ -46,8 +48,10 @@ export function createFeedbackTracker(options: {
   function lossesIn(pod: Pod): ReadonlyMap<SeatId, Losses> {
     const seats = seatsOf(state(), pod.id);
     const isOver = state().class?.lessonState.run?.step === "explain";
-    // Until one of two primaries steps down, their writes are only at risk.
-    const isUndecided = !isOver && pod.isSplitBrain();
+    // Until one of two primaries steps down, their writes are only at risk. The winner's trace arrives a moment later.
+    const wasSplit = split.delete(pod.id);
+    if (pod.isSplitBrain()) split.add(pod.id);
+    const isUndecided = !isOver && (wasSplit || split.has(pod.id));
     if (isUndecided || !seats.some(({ seatId }) => options.isHere(seatId)))
       return lost.get(pod.id) ?? new Map();
     const { bySeat, byCity, causesOf } = pod.receipts();

@@ -97,7 +97,7 @@ export const meanings: readonly (readonly [RegExp, (context: Context) => boolean
   ],
   // Anything that announces progress must be followed by a write.
   [
-    /^(Promoting a|Electing|Writes have resumed|Failover must wait)| is (restoring|collecting|reconnecting)/,
+    /^(Promoting a|Electing|The outage is over|Failover must wait)| is (restoring|collecting|reconnecting)/,
     ({ all }) => mayWrite(all),
   ],
 ];

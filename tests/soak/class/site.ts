@@ -83,6 +83,7 @@ export function createSite(options: SiteOptions) {
       for (const peer of links?.unreachable() ?? [])
         facts.wroteWithout.set(site, (facts.wroteWithout.get(site) ?? new Set<SiteId>()).add(peer));
     recorder.record(body);
+    if (body.kind === "role") timing.after(0, report);
   }
 
   function start(): void {
@@ -183,6 +184,7 @@ export function createSite(options: SiteOptions) {
     },
     setFaults(next: FaultState) {
       const isFirst = faults === null;
+      const wasPaused = condition().paused;
       faults = next;
       const awayMs = feed.lastAwaySince() ?? -1;
       const sinceMs = awayMs >= faultsAtMs ? awayMs : timing.now();
@@ -192,6 +194,7 @@ export function createSite(options: SiteOptions) {
       if (isFirst) start();
       host?.setCondition(condition());
       links?.refresh();
+      if (wasPaused && !condition().paused) report();
     },
     close(isClean: boolean) {
       stop(isClean);
@@ -229,7 +232,8 @@ function createRecorder({ site, place, storage, timing, uplink }: SiteOptions, w
         hlc: [0, 0],
         ...body,
       });
-      if (body.kind === "ok" && body.id.startsWith(`${site}.`)) timing.after(30, upload);
+      if (body.kind === "role" || (body.kind === "ok" && body.id.startsWith(`${site}.`)))
+        timing.after(30, upload);
     },
   };
 }

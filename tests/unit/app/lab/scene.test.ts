@@ -3,7 +3,11 @@ import { namesOfClass } from "../../../../app/_shared/site/names";
 import { ownMarkOf } from "../../../../app/lab/_components/city-header";
 import { feedbackLines } from "../../../../app/lab/_components/feedback-lines";
 import { sceneOf } from "../../../../app/lab/_components/scene";
-import { describeTakeover, updateSeatHistory } from "../../../../app/lab/_components/seat-history";
+import {
+  describeOthers,
+  describeTakeover,
+  updateSeatHistory,
+} from "../../../../app/lab/_components/seat-history";
 import {
   seatPartitionOf,
   sideOf,
@@ -292,4 +296,14 @@ test("a student whose vote is rejected learns which site is overloaded", () => {
     { text: "Rejected: Mumbai is overloaded", detail: "Its queue is full. This vote was not counted." },
   ]);
   expect(linesIn("mumbai")).toMatchObject([{ text: "Rejected: your site is overloaded" }]);
+});
+
+test("a site that knows of its promotion before the server does is told of no rival", () => {
+  const seatUnder = (primary: string, role: "primary" | "replica") =>
+    siteSeat("mumbai", lab([pod("keepalived-pair", primary)]), { engine: { role } });
+  const now = seatUnder("tokyo", "primary");
+  const first = updateSeatHistory(null, seatUnder("mumbai", "primary"));
+  const followed = updateSeatHistory(first, seatUnder("tokyo", "replica"));
+  expect(describeOthers(updateSeatHistory(followed, now), now, String)).toBeNull();
+  expect(describeOthers(updateSeatHistory(first, now), now, String)).toBe("tokyo has become a primary too.");
 });
