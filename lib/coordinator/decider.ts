@@ -247,6 +247,7 @@ function chooseRequested(turn: Turn): Choice | null {
 function whyWaiting({ view, incumbent }: PodState): string {
   const former = incumbent === null ? "The primary" : cityOf(incumbent.primary);
   const loss = incumbent?.diskLost ? `${former} has lost its disk.` : `${former} is not responding.`;
+  if (view.cluster.mode === "single") return `${loss} There is no replica.`;
   return view.cluster.failover === "manual"
     ? `${loss} Failover is manual, so the operator must promote a replica.`
     : `${loss} Failover is turned off, so no replica will be promoted.`;

@@ -177,6 +177,8 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     text: z.string().check(z.maxLength(500)),
     /** From the coordinator: the cluster became writable or unwritable. */
     canWrite: z.optional(z.boolean()),
+    /** With `canWrite: false`: until now, sites may have acknowledged writes that the server has not heard of. */
+    wasUnseen: z.optional(z.literal(true)),
     /** From the coordinator, when earlier events have been dropped. */
     counted: z.optional(traceTotalsSchema),
     /** The version vector of a full sync, whose writes get no `apply` events. */

@@ -110,6 +110,8 @@ export type SideSources = {
 
 /** A side that acknowledged a write this recently counts as writable. */
 const justNowMs = 1_000;
+/** Clients give up on a slower response. */
+const maxSlowedMs = 5_000;
 
 /** The sides to show. There are none while sites that have lost the server could make the picture false. */
 export function knownSides(
@@ -184,7 +186,7 @@ function writeBlockerOf(side: SideWrites, leaders: readonly SiteId[], sources: S
   if (leaders.length === 0) return `No ${cluster.mode === "consensus" ? "leader" : "primary"} is reachable.`;
   // Every write briefly waits for its replicas, which the site reports as a blocker. Ignore that just after a
   // successful write.
-  if (lastMs !== null && nowMs - lastMs < justNowMs + 2 * slowedMs) return null;
+  if (lastMs !== null && nowMs - lastMs < justNowMs + Math.min(2 * slowedMs, maxSlowedMs)) return null;
   const reasons = leaders.map((site) => refusals.get(site) ?? null);
   if (!reasons.includes(null)) return reasons[0] ?? null;
   // A primary takes a moment to notice that its synchronous replica is out of reach.

@@ -7,6 +7,7 @@ import { leaseMarginMs } from "../protocol/cluster";
 import {
   everySiteWrites,
   hasSyncSet,
+  isCertified,
   isDecidedBySites,
   usesLeases,
   votersOf,
@@ -59,23 +60,25 @@ export function whyNoLocalQuorum(
   return near.length < w ? `A write needs ${w} replicas in one region.` : null;
 }
 
-/** True if sites that lost the server together, leaving no witness, are enough to accept writes among themselves. */
+/** True if sites that have lost the server are enough to accept writes among themselves, unknown to the rest. */
 export function mayWriteUnwitnessed(pod: PodObservation): boolean {
   const { view } = pod.coordinator;
   const { cluster } = view;
   const unseen = unseenIn(pod);
   const partnersOf = (site: SiteId) =>
     peersOf(site, pod).filter((peer) => unseen.includes(peer) && peersOf(peer, pod).includes(site));
+  const groupOf = (site: SiteId) => [site, ...partnersOf(site)];
   const unwitnessed = unseen.filter(
     (site) => !peersOf(site, pod).some((peer) => isInContact(peer, pod)) && partnersOf(site).length > 0,
   );
-  const group = [...new Set([...unwitnessed, ...unwitnessed.flatMap(partnersOf)])];
-  if (group.length === 0) return false;
-  if (!isDecidedBySites(cluster))
-    return everySiteWrites(cluster.mode) || group.some((site) => leadsUnseen(site, group, pod));
-  const voters = votersOf(view);
-  const hasMajority = 2 * group.filter((site) => voters.includes(site)).length > voters.length;
-  return hasMajority || cluster.mode === "active-passive";
+  if (cluster.mode === "consensus" || isCertified(cluster)) {
+    const voters = votersOf(view);
+    const running = [...unwitnessed, ...linkedSitesOf(pod)];
+    const canVote = (site: SiteId) => voters.includes(site) && running.includes(site);
+    return running.some((site) => 2 * groupOf(site).filter(canVote).length > voters.length);
+  }
+  if (everySiteWrites(cluster.mode) || isDecidedBySites(cluster)) return unwitnessed.length > 0;
+  return unwitnessed.some((site) => leadsUnseen(site, groupOf(site), pod));
 }
 
 /** True if an unseen site would need no other site to acknowledge a write. */

@@ -141,6 +141,8 @@ async function restart(lab: VerbContext, pod: Pod, site: SiteId): Promise<VerbAn
   const seat = seatAt(lab.log.state(), pod.id, site);
   if (seat === null || pod.connections.at(site) === null || pod.reachability.unreachable().includes(site))
     return ok({ unreached: [site] });
+  // The tab would refuse too, but by then its new incarnation would have stopped the site.
+  if (!seat.isBot && pod.connections.at(site)?.sockets.coordination) return refuse("The site is running.");
   traceCommand(pod.trace, "restart", { site });
   const incarnation = await lab.seating.incarnate(seat.seatId);
   if (incarnation === null) return ok({ unreached: [site] });

@@ -39,6 +39,7 @@ import { createFaultControl, type FaultControl } from "./fault-control";
 import type { PodTrace } from "./pod-trace";
 import { createReachability, type Reachability } from "./reachability";
 import { createRelay, type FrameRelay } from "./relay";
+import { withSlowDisks } from "./slow-disks";
 import { createStonith } from "./stonith";
 import type { Timeline } from "./timeline";
 import { createTraffic, type TrafficSource } from "./traffic";
@@ -116,6 +117,7 @@ export type PodOptions = {
 export function createPod(options: PodOptions): Pod {
   const { log, id, clock, onChange, onError } = options;
   const state = () => podOf(log.state(), id);
+  const cluster = () => (state().memory?.view ?? state()).cluster;
   const { sites, openedAtMs, memory } = state();
   const connections = createConnections();
   const reports = new Map<SiteId, SeatReport>();
@@ -144,7 +146,9 @@ export function createPod(options: PodOptions): Pod {
     isTaskLocal: () => act?.task.by === "site",
   });
   const relay = createRelay({ faults: state().faults, timing: clock });
-  const coordinator = startCoordinator(options, { connections, trace, edge });
+  const coordinator = startCoordinator(options, { connections, trace, edge }, (site) =>
+    reachability.unseen().includes(site),
+  );
   const ageMs = memory === null ? 0 : trace.nowMs();
   const firstNumber = Math.floor(ageMs) + 1;
   const traffic = createTraffic({
@@ -192,7 +196,7 @@ export function createPod(options: PodOptions): Pod {
     trace,
     onChange,
     seats: () => runnersOf(log.state(), id),
-    heartbeatMs: () => (state().memory?.view ?? state()).cluster.detector.heartbeatMs,
+    heartbeatMs: () => cluster().detector.heartbeatMs,
     isPaused: (site) => siteCondition(state().faults, site).paused,
     recorded: () => (evidence.isComplete() ? evidence.absences() : null),
     isSettling: options.isSettling,
@@ -235,7 +239,7 @@ export function createPod(options: PodOptions): Pod {
     overdue: sites.filter(reachability.isOverdue),
     returning: sites.filter(reachability.isReturning),
     unseen: reachability.unseen(),
-    reports,
+    reports: withSlowDisks(reports, state().faults, cluster()),
     ...evidence.now(),
   });
   const availability = watchWriteAvailability({
@@ -326,6 +330,7 @@ function clientCitiesOf(lab: LabState, id: PodId): ReadonlyMap<SiteId, SiteId> {
 function startCoordinator(
   { log, id, clock, onChange, onError, isSettling }: PodOptions,
   { connections, trace, edge }: Pick<Pod, "connections" | "trace" | "edge">,
+  isUnseen: (site: SiteId) => boolean,
 ): CoordinatorHost {
   const state = () => podOf(log.state(), id);
   const { sites, cluster, memory } = state();
@@ -349,6 +354,7 @@ function startCoordinator(
       connections,
       timing: clock,
       record,
+      isUnseen,
       faults: () => state().faults,
       cluster: () => coordinator.snapshot().view.cluster,
     }),

@@ -11,6 +11,8 @@ type StonithOptions = {
   readonly timing: Timing;
   readonly faults: () => FaultState;
   readonly cluster: () => Cluster;
+  /** The tab is silent, or has only just been heard again. */
+  readonly isUnseen: (site: SiteId) => boolean;
   readonly record: (body: TraceBody) => void;
 };
 
@@ -22,7 +24,7 @@ const confirmation = z.object({ ok: z.literal(true) });
  * be harmless once it has been gone for longer than a lease lasts. Behind an injected cut the site cannot be reached
  * either, except by a cloud provider (`managed`), which does not use its customers' network.
  */
-export function createStonith({ connections, timing, faults, cluster, record }: StonithOptions) {
+export function createStonith({ connections, timing, faults, cluster, isUnseen, record }: StonithOptions) {
   const goneSince = new Map<string, number>();
 
   async function crash(site: SiteId): Promise<boolean> {
@@ -54,6 +56,8 @@ export function createStonith({ connections, timing, faults, cluster, record }: 
     if (seat !== null && seat.incarnation > incarnation) return true;
     if (seat === null) return hasLeaseExpired(incarnationKey);
     goneSince.delete(incarnationKey);
+    // An order would arrive only with the tab's return, when the site steps down by itself and may be promoted again.
+    if (isUnseen(site)) return false;
     return await crash(site);
   };
 }

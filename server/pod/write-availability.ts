@@ -13,6 +13,8 @@ type WriteAvailability = {
 };
 
 const pollEveryMs = 250;
+/** Peers report the loss of a site within this time. One that stays unseen for longer was really running. */
+const witnessLagMs = 3_000;
 const unseenText = "Sites that have lost the lab server may be accepting writes.";
 
 /** Polls whether any site can accept a write, and traces each change. This drives the downtime stopwatch. */
@@ -24,6 +26,7 @@ export function watchWriteAvailability(options: {
   readonly trace: Pick<PodTrace, "record">;
 }): WriteAvailability {
   let downForMs = 0;
+  let unseenForMs = 0;
   let isKnown = false;
   let canWrite: boolean | null = null;
   /** The last reading. A change counts only after two equal readings, so that a passing state is not traced. */
@@ -47,10 +50,16 @@ export function watchWriteAvailability(options: {
         unseen: unseenText,
         down: `Nobody can write. ${why}`,
       };
-      options.trace.record("coordinator", { kind: "note", text: texts[reading].slice(0, 500), canWrite });
+      options.trace.record("coordinator", {
+        kind: "note",
+        text: texts[reading].slice(0, 500),
+        canWrite,
+        ...(!canWrite && unseenForMs > witnessLagMs && { wasUnseen: true }),
+      });
     }
     if (reading === "up" || (pod.lastSavedMs ?? 0) > (unconfirmedSinceMs ?? 0)) unconfirmedSinceMs = null;
     last = reading;
+    unseenForMs = reading === "unseen" ? unseenForMs + pollEveryMs : 0;
     downForMs = isAvailable ? 0 : downForMs + pollEveryMs;
   }
 

@@ -128,3 +128,15 @@ test("two elections are shown with their times", async () => {
     /At 0:\d\d .*could be elected.*At 0:\d\d /,
   );
 });
+
+test("a primary that the order to power off cannot reach is not called fenced, and serves after its return", () =>
+  playInLab(parseCase("rds-multi-az 2 | lose-server A | lose-server B | 10s | heal | 8s"), ({ lab }) => {
+    const events = lab.pods().flatMap(({ timeline }) => timeline.recent("operators"));
+    expect(events.filter((event) => event.kind === "fault" && event.cause === "reaction")).toEqual([]);
+    expect(pageOf(lab.snapshot(), "projector")).toMatch(/is the primary/);
+  }));
+
+test("a refused restart leaves the site running", () =>
+  playInLab(parseCase("postgres-async 2 | restart A | 5s"), ({ lab }) => {
+    expect(podOf(lab.snapshot())).toMatchObject({ view: { epoch: 1 }, outage: null });
+  }));

@@ -71,3 +71,22 @@ test.each(["etcd-raft", "redis-sentinel"])("a new %s primary is not quoted as a 
     expect(outageReasonOf(podIn(room))).toBeNull();
   }),
 );
+
+test("the time for which a primary served without the server is no part of a later outage", () =>
+  playInLab(parseCase("single 3 | lose-server A | 30s | offline A | 5s"), (room) => {
+    const { outage, nowMs } = podIn(room);
+    expect(lengthOf(must(outage, "an outage"), nowMs)).toBeLessThanOrEqual(5000);
+  }));
+
+test.each(["postgres-async", "redis-sentinel", "single"])(
+  "%s is down while its primary's disk outlasts the clients",
+  (preset) =>
+    playInLab(parseCase(`${preset} 3 | 1s`), async (room) => {
+      const primary = must(room.phones[0], "a primary");
+      await runCommand(room.lab, { do: "disk", site: primary.site, delayMs: 6000 });
+      const isAcked = writeAt(primary, "x");
+      await room.time.sleep(10_000);
+      expect([isAcked(), isInOutage(podIn(room))]).toEqual([false, true]);
+      expect(outageReasonOf(podIn(room))).toMatch(/^Mumbai's disk takes 6.0 s/);
+    }),
+);

@@ -159,10 +159,12 @@ test("a tab that refuses a restart is sent its new incarnation and can connect w
   seat.control.on("placed", ({ incarnation }) => numbers.push(incarnation));
   seat.control.off("operate");
   seat.control.on("operate", (_, done) => done({ ok: false, error: "The site is running." }));
-  await command(server, lab, { do: "restart", site: seat.claim.site });
-  const received = await until("it is notified", () =>
-    numbers.find((number) => number > seat.claim.incarnation),
-  );
+  seat.coordination.close();
+  const received = await until("it is notified", async () => {
+    if (numbers.every((number) => number <= seat.claim.incarnation))
+      await command(server, lab, { do: "restart", site: seat.claim.site });
+    return numbers.findLast((number) => number > seat.claim.incarnation);
+  });
   const auth = { ...authOf(seat.claim), incarnation: received };
   (await connect(server, "coordination", auth)).close();
   seat.close();

@@ -34,6 +34,7 @@ function setUp(failover: "lease" | "managed" = "lease") {
     timing: { now: () => state.now } as unknown as Timing,
     faults: () => state.faults,
     cluster: () => ({ ...cluster.value, fencing: ["lease-request", "stonith"] }),
+    isUnseen: () => false,
     record: () => {},
   });
   return { state, tab, fence };

@@ -38,9 +38,9 @@ export function CrashedScene({
           <Headline>Your city is down.</Headline>
           <Subtext>
             {isFenced && "The coordinator powered it off before a failover (fencing). "}
-            {singleServerOf(view.podSnapshot) === null
-              ? "Watch how the cluster copes without it."
-              : "It held all the data, and there is no replica."}
+            {singleServerOf(view.podSnapshot) === view.site
+              ? "It held all the data, and there is no replica."
+              : "Watch how the cluster copes without it."}
           </Subtext>
         </>
       }

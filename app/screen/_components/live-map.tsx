@@ -246,6 +246,7 @@ export function connectedHeadline(pod: PodSnapshot, cities: LabSnapshot["cities"
   if (!everySiteWrites(pod.view.cluster.mode)) {
     if (writers.length === 0) return `There is no ${primaryTerm(pod)}.`;
     const sites = pod.sites.filter(({ id }) => writers.includes(id));
+    if (sites.every(({ isReconnecting }) => isReconnecting)) return `${subjectOf(sites)} reconnecting.`;
     return describeAbsent(sites, pod) ?? describeSplitBrain(pod) ?? `Waiting for a ${primaryTerm(pod)}.`;
   }
   const latencyMs = injectedLatencyOf(pod);

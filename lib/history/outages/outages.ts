@@ -192,7 +192,8 @@ export function createOutages(
       if (event.kind !== "note" || event.site !== "coordinator" || event.canWrite === undefined) return;
       // An outage also ends when the coordinator reports that writes are possible again, before any client has tried.
       const over = event.canWrite ? inProgress(event.atMs) : null;
-      if (canWrite === true && !event.canWrite) {
+      if (event.wasUnseen && sinceMs !== null) end(null, event.atMs);
+      else if (canWrite === true && !event.canWrite) {
         skipIdleTime(event.atMs);
         reopen(event.atMs);
       }

@@ -37,11 +37,15 @@ export function acknowledgements(
   const isMultiWriter = multiWriterEpochs(events);
   const sentMs = replyTimesOf(events);
   const acceptedMs = appendTimesOf(events);
+  const promotions = events.filter((event) => event.kind === "role").filter(({ role }) => role === "primary");
+  /** A new primary answers a retry from its log without appending it, but not before its promotion. */
+  const earliestMs = ({ servedBy, epoch, callMs }: ReportOp) =>
+    Math.max(callMs, promotions.find((each) => each.site === servedBy && each.epoch === epoch)?.atMs ?? 0);
   return ops.flatMap((op) => {
     if (op.status !== "ok" || isRead(op.f) || isMultiWriter(op.epoch ?? 0)) return [];
     const name = `${op.servedBy} ${op.id}`;
     const atMs =
-      sentMs.get(name) ?? (op.site === op.servedBy ? op.retMs : (acceptedMs.get(name) ?? op.callMs));
+      sentMs.get(name) ?? (op.site === op.servedBy ? op.retMs : (acceptedMs.get(name) ?? earliestMs(op)));
     return atMs === null ? [] : [{ op, atMs }];
   });
 }

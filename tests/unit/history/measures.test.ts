@@ -293,3 +293,15 @@ test("convergence is timed from the last repair to the last write that had waite
   expect(convergeMs(events, false)).toBeNull();
   expect(convergeMs(events.slice(0, 1), true)).toBeNull();
 });
+
+test("a retry that the new primary answers from its log is no split brain", () => {
+  const events = traceOf(
+    [0, "coordinator", view("a", 1)],
+    [10, "edge", invoke("s:1")],
+    [20, "a", invoke("t:1")],
+    [21, "a", done("t:1", "a", 1)],
+    [30, "b", role("primary", 2)],
+    [40, "edge", done("s:1", "b", 2)],
+  );
+  expect(splitBrainMs(events, operationsOf(events))).toBe(0);
+});
