@@ -71,7 +71,7 @@ function sidesFrom(now: PodObservation, linked: readonly SiteId[] = []): SideSou
   );
   // Traced roles override the coordinator's, which are stale for a site it cannot reach.
   const believed = coordinator.sites.map(({ site, role }) => [site as string, role] as const);
-  // A heartbeat reports a promotion up to a second before the site's trace does.
+  // A heartbeat reports a promotion a moment before the site's trace does.
   const promoted = coordinator.sites
     .filter(
       ({ site, role, status }) =>

@@ -94,8 +94,7 @@ export function mayBridgeCut(linked: readonly SiteId[], pod: PodObservation): bo
 }
 
 function unseenIn(pod: PodObservation): readonly SiteId[] {
-  const { unseen = [], faults } = pod;
-  return unseen.filter((site) => !isInContact(site, pod) && !siteCondition(faults, site).paused);
+  return (pod.unseen ?? []).filter((site) => !isInContact(site, pod));
 }
 
 function isInContact(site: SiteId, { running, reports }: PodObservation): boolean {

@@ -26,6 +26,8 @@ type FaultControlOptions = {
   readonly connections: Connections;
   /** Server-side transports that enforce faults. */
   readonly carriers: readonly { readonly setFaults: (faults: FaultState) => void }[];
+  /** Called when a pause is sent, and again if its tab confirms it. */
+  readonly onPause: (site: SiteId, isConfirmed: boolean) => void;
   readonly onChange: () => void;
   readonly onError: (error: unknown) => void;
 };
@@ -37,11 +39,17 @@ export function createFaultControl(options: FaultControlOptions): FaultControl {
   const resumes = new Map<SiteId, () => void>();
 
   /** Applies the current faults on the server and pushes them to the tabs. */
-  function enforce(): Promise<readonly SiteId[]> {
+  async function enforce(pausing?: SiteId): Promise<readonly SiteId[]> {
     const { faults } = state();
     for (const carrier of carriers) carrier.setFaults(faults);
     options.onChange();
-    return pushFaults(connections.all(), faults);
+    if (pausing !== undefined) options.onPause(pausing, false);
+    const pushes = connections.all().map(async (tab) => {
+      const unreached = await pushFaults([tab], faults);
+      if (tab.site === pausing && unreached.length === 0) options.onPause(pausing, true);
+      return unreached;
+    });
+    return (await Promise.all(pushes)).flat();
   }
 
   async function inject(verb: FaultVerb): Promise<readonly SiteId[]> {
@@ -50,7 +58,7 @@ export function createFaultControl(options: FaultControlOptions): FaultControl {
     const { do: name, ...fields } = verb;
     traceCommand(trace, name, fields);
     if (verb.do === "pause" || verb.do === "resume") scheduleResume(verb.site, resumeAtMs);
-    const [unreached] = await Promise.all([enforce(), durable]);
+    const [unreached] = await Promise.all([enforce(verb.do === "pause" ? verb.site : undefined), durable]);
     return unreached;
   }
 

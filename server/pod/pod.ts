@@ -5,7 +5,7 @@ import { watchedUntilMs } from "../../lib/lesson/result";
 import { taskOf } from "../../lib/lesson/submissions";
 import { isDecidedBySites } from "../../lib/protocol/deciders";
 import { siteCondition } from "../../lib/protocol/faults";
-import { type OpId, opIdOf, type PodId, type SessionId, type SiteId } from "../../lib/protocol/ids";
+import type { PodId, SiteId } from "../../lib/protocol/ids";
 import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
 import type { SeatReport } from "../../lib/protocol/lab/wire";
 import type { TraceBody } from "../../lib/protocol/trace";
@@ -36,6 +36,7 @@ import { whyRelayed } from "./direct-paths";
 import { createEdge, type Edge } from "./edge";
 import { createPodEvidence, type PodEvidence } from "./evidence";
 import { createFaultControl, type FaultControl } from "./fault-control";
+import { createOpIdGenerator } from "./op-ids";
 import type { PodTrace } from "./pod-trace";
 import { createReachability, type Reachability } from "./reachability";
 import { createRelay, type FrameRelay } from "./relay";
@@ -160,7 +161,17 @@ export function createPod(options: PodOptions): Pod {
     isIdle: createIdleCheck(connections, clock.now),
   });
   const carriers = [coordinator, edge, relay];
-  const faults = createFaultControl({ id, log, clock, trace, connections, carriers, onChange, onError });
+  const faults = createFaultControl({
+    id,
+    log,
+    clock,
+    trace,
+    connections,
+    carriers,
+    onChange,
+    onError,
+    onPause: (site, isConfirmed) => reachability.recordPause(site, isConfirmed),
+  });
 
   function setReport(site: SiteId, report: SeatReport | null): void {
     if (report === null) reports.delete(site);
@@ -376,18 +387,4 @@ function selfReportOf({ sites, view }: CoordinatorSnapshot, site: SiteId): SelfR
   if (belief === undefined || (belief.silentMs ?? Number.POSITIVE_INFINITY) > 1.5 * heartbeatMs) return null;
   const { role, epoch, configured } = belief;
   return { role, epoch, configured };
-}
-
-/**
- * Generates operation ids for server-side sessions. Ids must stay unique across restarts, so numbering starts at the
- * pod's age in ms: no session issues more than one operation per ms.
- */
-function createOpIdGenerator(podAgeMs: number): (session: SessionId) => OpId {
-  const first = Math.floor(podAgeMs);
-  const counts = new Map<SessionId, number>();
-  return (session) => {
-    const n = (counts.get(session) ?? first) + 1;
-    counts.set(session, n);
-    return opIdOf(session, n);
-  };
 }

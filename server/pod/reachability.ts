@@ -10,6 +10,7 @@ import type { PodTrace } from "./pod-trace";
 export type Reachability = {
   /** A heartbeat or a trace batch arrived from the site. */
   readonly recordContact: (site: SiteId) => void;
+  readonly recordPause: (site: SiteId, isConfirmed: boolean) => void;
   readonly connected: (site: SiteId) => void;
   /** `reason` is Socket.IO's. */
   readonly disconnected: (site: SiteId, reason: string) => void;
@@ -49,10 +50,13 @@ export function createReachability(options: ReachabilityOptions): Reachability {
   const lastContact = new Map<SiteId, { readonly atMs: number; ticks: number }>();
   /** The incarnation that each site last connected with: returning with the same one means that it kept running. */
   const incarnations = new Map(options.seats().map(({ site, incarnation }) => [site, incarnation]));
-  const away = new Map<SiteId, "left" | "lost">();
+  const away = new Map<SiteId, "stopped" | "lost">();
   const returns = new Map<SiteId, { readonly untilMs: number; readonly keptRunning: boolean }>();
   const isReturning = (site: SiteId) => trace.nowMs() < (returns.get(site)?.untilMs ?? 0);
   const isReconnecting = (site: SiteId) => isReturning(site) && returns.get(site)?.keptRunning === true;
+  /** A pause explains a tab's silence only if the tab received it. */
+  const unconfirmedPauses = new Set<SiteId>();
+  const isPaused = (site: SiteId) => options.isPaused(site) && !unconfirmedPauses.has(site);
   /** The seats as they were when this server process opened the pod; null once they have been accounted for. */
   let inherited: readonly SeatState[] | null = options.seats();
   const isRestart = options.recorded() === null;
@@ -67,12 +71,13 @@ export function createReachability(options: ReachabilityOptions): Reachability {
   function markUnreachable(site: SiteId, reason: string, silentSinceMs: number | null): void {
     if (away.has(site)) return;
     // A closing page disconnects its namespace. A transport also closes when a proxy or the network fails.
-    away.set(site, reason.endsWith("namespace disconnect") ? "left" : "lost");
+    away.set(site, reason.endsWith("namespace disconnect") || isPaused(site) ? "stopped" : "lost");
     if (silentSinceMs === null) record("crash", { site, reason });
     else record("isolate", { site, reason, sinceMs: silentSinceMs });
   }
 
   function markReachable(site: SiteId, before = incarnations.get(site)): void {
+    unconfirmedPauses.delete(site);
     const tab = connections.at(site);
     if (tab?.sockets.control === undefined) return;
     incarnations.set(site, tab.incarnation);
@@ -95,8 +100,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
 
   function tick(): void {
     for (const [site, contact] of lastContact) {
-      const sendsHeartbeats =
-        connections.at(site)?.sockets.coordination !== undefined && !options.isPaused(site);
+      const sendsHeartbeats = connections.at(site)?.sockets.coordination !== undefined && !isPaused(site);
       contact.ticks = sendsHeartbeats ? contact.ticks + 1 : 0;
       if (missedHeartbeats(site) >= unreachableHeartbeats)
         markUnreachable(site, "no heartbeat", contact.atMs);
@@ -127,6 +131,10 @@ export function createReachability(options: ReachabilityOptions): Reachability {
     recordContact(site) {
       lastContact.set(site, { atMs: trace.nowMs(), ticks: 0 });
       markReachable(site);
+    },
+    recordPause(site, isConfirmed) {
+      if (isConfirmed) unconfirmedPauses.delete(site);
+      else unconfirmedPauses.add(site);
     },
     connected(site) {
       const contact = lastContact.get(site);

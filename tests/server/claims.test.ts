@@ -35,6 +35,8 @@ const regressions = [
   "rds-multi-az 4 | lose-server A | lose-server B | 8s | partition CA",
   "cassandra-local-quorum 5 | lose-server B | 8s | partition EA | 1.5s | pause C",
   "mongodb-replica-set 3 | lose-server B | 8s | cut CA | 1.5s | lose-server A",
+  "mysql-group-replication 4 quiet | lose-server A | 8s | close B | 1.5s | pause A",
+  "single 3 | lose-server A | 1.5s | pause A",
 ];
 
 test.each([...regressions, ...presets.map((_, i) => randomCase(i + 1))])(

@@ -130,7 +130,10 @@ test("crash and restart reach the tab, and restart carries a new incarnation", a
   expect((await command(server, lab, { do: "crash", site: "mumbai", disk: "lost" })).body.unreached).toEqual(
     [],
   );
-  expect((await command(server, lab, { do: "restart", site: "mumbai" })).body.unreached).toEqual([]);
+  // A real tab does this as it crashes. Until the server notices, it refuses the restart.
+  a.coordination.close();
+  const restart = async () => (await command(server, lab, { do: "restart", site: "mumbai" })).body.unreached;
+  expect(await until("the restart is accepted", restart)).toEqual([]);
   expect(a.received.orders).toEqual([
     { do: "crash", disk: "lost" },
     { do: "restart", incarnation: a.claim.incarnation + 1 },

@@ -9,7 +9,7 @@ import { lastPrimaryOf, outageModelOf } from "@/app/screen/_components/outage";
 import { type Scene, sceneOf } from "@/app/screen/_components/scene";
 import { announcementOf } from "@/app/screen/_components/screen-view";
 import { must } from "@/lib/kernel/assert";
-import { type FaultState, isSevered, siteCondition } from "@/lib/protocol/faults";
+import { type FaultState, isSevered } from "@/lib/protocol/faults";
 import type { OpId } from "@/lib/protocol/ids";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { newSession } from "@/lib/protocol/session-token";
@@ -139,7 +139,7 @@ function probedOf(phone: Phone, phones: readonly Phone[], faults: FaultState): P
   return {
     id: phone.site,
     engine: () => site?.runtime()?.snapshot() ?? null,
-    isPaused: siteCondition(faults, phone.site).paused,
+    isPaused: site?.process().running()?.isPaused() === true,
     isOffline: isAlone(phone, phones, faults),
     hasServer: phone.hasServer(),
     write: (key) => writeAt(phone, key),

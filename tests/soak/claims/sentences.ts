@@ -27,6 +27,13 @@ const isStopped = ({ engine }: SiteTruth) => engine === null;
 const hasReceived = (to?: SiteTruth, from?: SiteTruth) => to?.received.some((id) => id === from?.id) === true;
 const isOutOfReach = (site: SiteTruth, { faults }: PodSnapshot) =>
   !isWorking(site) || site.isOffline || !site.hasServer || isSevered(faults, site.id, "coordinator");
+/** The sites that answer the server, or a site that does. */
+const respondingIn = (sites: Sites, { faults }: PodSnapshot) =>
+  sites.filter((site) =>
+    sites.some(
+      (peer) => peer.hasServer && !isStopped(peer) && (peer === site || !isSevered(faults, site.id, peer.id)),
+    ),
+  );
 const votersIn = (sites: Sites, { view }: PodSnapshot) =>
   sites.filter((site) => isWorking(site) && votersOf(view).includes(site.id)).length;
 
@@ -67,15 +74,7 @@ export const meanings: readonly (readonly [RegExp, (context: Context) => boolean
     / (is|are) (unreachable|silent|not responding)|^The coordinator cannot reach/,
     ({ named, pod }) => named.every((site) => isOutOfReach(site, pod)),
   ],
-  [
-    /^No quorum: 0/,
-    ({ all, pod }) =>
-      votersIn(
-        all.filter(({ hasServer }) => hasServer),
-        pod,
-      ) === 0,
-  ],
-  [/^No quorum: \d/, ({ all, pod, numbers }) => votersIn(all, pod) === numbers[0]],
+  [/^No quorum: \d/, ({ all, pod, numbers }) => votersIn(respondingIn(all, pod), pod) === numbers[0]],
   [
     /^No quorum: no side/,
     ({ sides, pod, numbers }) => Math.max(...sides.map((side) => votersIn(side, pod))) === numbers[0],
