@@ -65,7 +65,7 @@ export function explainLostWrite(
         title:
           why.copies === undefined || by === null
             ? `${oldPrimary} ${title}`
-            : `${who(by)} ${by === me ? "were" : "was"} promoted without it`,
+            : `${who(by)} took over without it`,
         diagram: (
           <LogDiagram old={oldPrimary} next={next} altText={`${holdersText}. ${failoverText} without it.`} />
         ),
