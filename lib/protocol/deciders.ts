@@ -10,7 +10,7 @@ import type { View } from "./view";
  */
 export function isDecidedBySites(cluster: Pick<Cluster, "mode" | "merge" | "failover">): boolean {
   const { mode, failover } = cluster;
-  if (mode === "consensus" || isCertified(cluster)) return true;
+  if (usesConsensus(cluster)) return true;
   return mode === "active-passive" && (failover === "votes" || failover === "peer");
 }
 
@@ -19,11 +19,15 @@ export function isCertified({ mode, merge }: Pick<Cluster, "mode" | "merge">): b
   return mode === "active-active" && merge === "certify";
 }
 
+/** True if a majority of the voters must commit each write. */
+export function usesConsensus(cluster: Pick<Cluster, "mode" | "merge">): boolean {
+  return cluster.mode === "consensus" || isCertified(cluster);
+}
+
 /** The members that count towards a majority. Any others are learners. */
 export function votersOf({ members, cluster }: Pick<View, "members" | "cluster">): readonly SiteId[] {
   const { voters } = cluster.raft;
-  const usesConsensus = cluster.mode === "consensus" || isCertified(cluster);
-  return usesConsensus && voters !== undefined ? members.slice(0, voters) : members;
+  return usesConsensus(cluster) && voters !== undefined ? members.slice(0, voters) : members;
 }
 
 /** True for a non-voting member. */

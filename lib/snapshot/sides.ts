@@ -2,7 +2,7 @@
 
 import type { SideWrites } from "../history/outages/partitions";
 import { runningBalancers } from "../protocol/balancers";
-import { everySiteWrites, isCertified, votersOf } from "../protocol/deciders";
+import { everySiteWrites, isCertified, usesConsensus, votersOf } from "../protocol/deciders";
 import { injectedLatencyMs, isSevered, siteCondition } from "../protocol/faults";
 import { cityOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
@@ -174,7 +174,7 @@ function writeBlockerOf(side: SideWrites, leaders: readonly SiteId[], sources: S
   const { members, cluster } = view;
   const present = sites.filter((site) => refusals.has(site));
   if (present.length === 0) return "No site is running.";
-  if (cluster.mode === "consensus" || isCertified(cluster)) {
+  if (usesConsensus(cluster)) {
     const voters = votersOf(view);
     const near = present.filter((site) => voters.includes(site));
     if (2 * near.length <= voters.length)

@@ -7,8 +7,8 @@ import { leaseMarginMs } from "../protocol/cluster";
 import {
   everySiteWrites,
   hasSyncSet,
-  isCertified,
   isDecidedBySites,
+  usesConsensus,
   usesLeases,
   votersOf,
   writesOffline,
@@ -22,7 +22,7 @@ import type { PodObservation } from "./observation";
 export function linkedSitesOf(pod: PodObservation): readonly SiteId[] {
   return unseenIn(pod).filter((site) => {
     const witnesses = peersOf(site, pod).filter((peer) => isInContact(peer, pod));
-    const hearing = witnesses.filter((witness) => peersOf(witness, pod).includes(site));
+    const hearing = witnesses.filter((witness) => hears(witness, site, pod));
     // One witness is not enough in a large pod, which takes seconds to notice that an idle link has failed.
     return hearing.length > 0 && 2 * hearing.length >= witnesses.length;
   });
@@ -66,12 +66,12 @@ export function mayWriteUnwitnessed(pod: PodObservation): boolean {
   const { cluster } = view;
   const unseen = unseenIn(pod);
   const partnersOf = (site: SiteId) =>
-    peersOf(site, pod).filter((peer) => unseen.includes(peer) && peersOf(peer, pod).includes(site));
+    peersOf(site, pod).filter((peer) => unseen.includes(peer) && hears(peer, site, pod));
   const groupOf = (site: SiteId) => [site, ...partnersOf(site)];
   const unwitnessed = unseen.filter(
     (site) => !peersOf(site, pod).some((peer) => isInContact(peer, pod)) && partnersOf(site).length > 0,
   );
-  if (cluster.mode === "consensus" || isCertified(cluster)) {
+  if (usesConsensus(cluster)) {
     const voters = votersOf(view);
     const running = [...unwitnessed, ...linkedSitesOf(pod)];
     const canVote = (site: SiteId) => voters.includes(site) && running.includes(site);
@@ -105,13 +105,16 @@ function isWorking(site: SiteId, pod: PodObservation): boolean {
   return isInContact(site, pod) && !siteCondition(pod.faults, site).paused;
 }
 
+function peersOf(site: SiteId, pod: PodObservation): readonly SiteId[] {
+  return (pod.directLinks?.get(site) ?? []).filter((peer) => hears(site, peer, pod));
+}
+
 /**
- * The peers that a site last said it heard directly, except those behind an injected cut. Tabs apply cuts themselves,
- * so one between two unseen sites may never have arrived.
+ * True if a site last reported a direct link to this peer, and no injected cut blocks it. Tabs apply cuts themselves,
+ * so two unseen sites may never have received one.
  */
-function peersOf(site: SiteId, { directLinks, faults, unseen = [] }: PodObservation): readonly SiteId[] {
+function hears(site: SiteId, peer: SiteId, { directLinks, faults, unseen = [] }: PodObservation): boolean {
+  if (!directLinks?.get(site)?.includes(peer)) return false;
   const mayMissCuts = (each: SiteId) => unseen.includes(each) && !faults.isolated.includes(each);
-  return (directLinks?.get(site) ?? []).filter(
-    (peer) => !isSevered(faults, peer, site) || (mayMissCuts(site) && mayMissCuts(peer)),
-  );
+  return !isSevered(faults, peer, site) || (mayMissCuts(site) && mayMissCuts(peer));
 }

@@ -9,6 +9,7 @@ type Reports = ReadonlyMap<SiteId, SeatReport>;
 
 /** Adds the obstacle that an engine cannot report: a primary's disk is so slow that every write times out. */
 export function withSlowDisks(reports: Reports, faults: FaultState, { mode, ack }: Cluster): Reports {
+  if (faults.sites.length === 0) return reports;
   if (ack === "off" || (mode !== "single" && mode !== "active-passive")) return reports;
   return new Map(
     [...reports].map(([site, report]) => {

@@ -1,4 +1,4 @@
-import { isCertified, votersOf } from "@/lib/protocol/deciders";
+import { usesConsensus, votersOf } from "@/lib/protocol/deciders";
 import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
 
@@ -6,7 +6,7 @@ type VoterCount = { readonly reachable: number; readonly total: number };
 
 /** Live voters among `cities` (`reachable`) and voters in total (`total`). Null unless the cluster needs a majority. */
 export function votersAmong(cities: readonly string[], { view, sites }: SeatPod): VoterCount | null {
-  if (view.cluster.mode !== "consensus" && !isCertified(view.cluster)) return null;
+  if (!usesConsensus(view.cluster)) return null;
   const voters = votersOf(view);
   const reachable = sites.filter(
     (site) => (isSiteRunning(site) || site.isLinked) && cities.includes(site.id) && voters.includes(site.id),

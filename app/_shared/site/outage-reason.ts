@@ -1,4 +1,4 @@
-import { everySiteWrites, isCertified } from "@/lib/protocol/deciders";
+import { everySiteWrites, usesConsensus } from "@/lib/protocol/deciders";
 import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
 import { describeSeedWait } from "@/lib/snapshot/hints";
@@ -35,8 +35,7 @@ function siteReason({ sites, view, sides }: SeatPod): string | null {
   if (running.length === 0) return "No site is responding.";
   const sizeOf = ({ cities }: SeatSide) => running.filter(({ id }) => cities.includes(id)).length;
   const [largest] = sides.toSorted((a, b) => sizeOf(b) - sizeOf(a));
-  if ((mode === "consensus" || isCertified(view.cluster)) && largest?.why)
-    return `${largest.name}: ${largest.why}`;
+  if (usesConsensus(view.cluster) && largest?.why) return `${largest.name}: ${largest.why}`;
   for (const { id, city, role, cannotWrite } of running) {
     const isWriter = everySiteWrites(mode) || (id === view.primary && role !== "replica");
     const why = isWriter && cannotWrite?.replace(/^This site/, city);

@@ -45,7 +45,7 @@ export function SituationHeadline({
             <Headline size="small" className="mt-4">
               {isAlone ? `You are an isolated ${primary}.` : `You are the ${primary} on your side.`}
             </Headline>
-            {/* A side without a primary was judged before this site's promotion. */}
+            {/* If the side lists no primary, the snapshot predates this site's promotion. */}
             {isAlone && leaders.length > 0 && (
               <Subtext>
                 {canWrite

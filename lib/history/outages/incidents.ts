@@ -42,11 +42,9 @@ export function incidentsOf(evidence: Evidence): readonly Incident[] {
     failover: failovers.find(({ cause }) => cause === fault) ?? null,
   }));
   const lostOps = evidence.ops.filter((op) => evidence.lost.includes(op.id));
+  const wipes = new Set(lostOps.map((op) => wipeOf(op, log.faults, failovers)));
   const opened = found.filter(
-    ({ fault, interruptions: own, failover }) =>
-      own.length > 0 ||
-      failover !== null ||
-      lostOps.some((op) => wipeOf(op, log.faults, failovers) === fault),
+    ({ fault, interruptions: own, failover }) => own.length > 0 || failover !== null || wipes.has(fault),
   );
   return found.flatMap((each) => {
     if (opened.includes(each)) {
