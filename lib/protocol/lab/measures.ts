@@ -4,7 +4,7 @@
 export const measureNames = [
   /** The share of acknowledged writes that were lost. */
   "lostShare",
-  /** Who lost writes in a partition: 0 nobody, 1 the smaller side, 2 the side whose last write was older. */
+  /** Who lost writes in a partition: 0 nobody, 1 the side that wrote last, 2 the side whose last write was older. */
   "lostBySide",
   /** The longest time with no acknowledged write anywhere while a client was waiting. */
   "downMs",
