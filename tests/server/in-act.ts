@@ -1,4 +1,3 @@
-import { expect } from "vitest";
 import { must } from "@/lib/kernel/assert";
 import { importableActs, lessonNamed } from "@/lib/lesson/bundled/all";
 import type { HandStep } from "@/lib/protocol/lab/lesson";
@@ -23,12 +22,11 @@ export async function inActOf(
   habits = obedient,
 ): Promise<void> {
   const played = must(lessonNamed(lesson), "a bundled lesson");
-  const violations = await inRoom({ lesson: played, seed: 1, students, habits }, async (room) => {
+  await inRoom({ lesson: played, seed: 1, students, habits }, async (room) => {
     await room.press({ do: "act", id, step: "predict" });
     await room.time.sleep(5000);
     await script(room);
   });
-  expect(violations).toEqual([]);
 }
 
 export async function resultOf(room: Room) {

@@ -9,12 +9,11 @@ const lesson = must(lessonNamed("taster"), "a bundled lesson");
 const labOf = ({ server }: Room) => must(server.process(), "the server is running").lab;
 
 async function duringPartition(script: (room: Room) => Promise<void>): Promise<void> {
-  const violations = await inRoom({ lesson, seed: 1, students: 4, habits: obedient }, async (room) => {
+  await inRoom({ lesson, seed: 1, students: 4, habits: obedient }, async (room) => {
     await room.press({ do: "act", id: "room-splits", step: "break" });
     await room.until(() => room.act()?.step === "see", 60_000);
     await script(room);
   });
-  expect(violations).toEqual([]);
 }
 
 test("[L4] two consoles that press Next together advance one step", () =>

@@ -23,16 +23,12 @@ const viewOn = (phone: Phone) => must(phone.tab()?.view(), "an open page");
 const idle = { ...obedient, abstains: 1, ignoresBlockers: 1 };
 
 async function inAct(id: string, options: Partial<RoomOptions>, script: (room: Room) => Promise<void>) {
-  const violations = await inRoom(
-    { lesson, seed: 1, students: 3, habits: obedient, ...options },
-    async (room) => {
-      await room.press({ do: "act", id, step: "predict" });
-      await room.time.sleep(5000);
-      await room.press({ do: "next" });
-      await script(room);
-    },
-  );
-  expect(violations).toEqual([]);
+  await inRoom({ lesson, seed: 1, students: 3, habits: obedient, ...options }, async (room) => {
+    await room.press({ do: "act", id, step: "predict" });
+    await room.time.sleep(5000);
+    await room.press({ do: "next" });
+    await script(room);
+  });
 }
 
 async function sentenceIn(room: Room) {

@@ -142,43 +142,36 @@ test("[L51] switching the system overrules the vote", async () => {
 });
 
 test("[L52] [L55] the report keeps measured attempts during the next one, and withholds an open check", async () => {
-  const violations = await inRoom(
-    { lesson: read(polledLesson), seed: 1, students: 3, habits: obedient },
-    async (room) => {
-      const send = (body: object) => runCommand(must(room.server.process(), "a server").lab, body);
-      await room.press({ do: "next" });
-      await room.press({ do: "next" });
-      await resultOf(room);
-      await room.press({ do: "back" });
-      expect(room.report().acts[0]?.attempts).toMatchObject([{ option: 0, passed: false }]);
-      const {
-        acts: [failed],
-        cities,
-      } = room.report();
-      await room.press({ do: "next" });
-      await resultOf(room);
-      await send({ do: "check" });
-      expect(room.report().acts[0]?.check).toBeUndefined();
-      await room.press({ do: "next" });
-      expect(room.report().acts[0]).toMatchObject({
-        check: { right: 1 },
-        attempts: [
-          { option: 0 },
-          { option: 1, passed: true, requirements: [{ value: 0 }, { passed: true }] },
-        ],
-      });
-      const report = classReportSchema.parse(room.report());
-      expect(report.earlierAttempts).toMatchObject([
-        { id: "pick/1", result: failed?.result, expected: failed?.expected },
-      ]);
-      expect(report.earlierAttempts?.[0]?.check).toBeUndefined();
-      expect(report.cities.map(({ deeds }) => deeds[1])).toEqual(
-        cities.map(({ deeds }) => ({ ...deeds[0], act: "pick/1" })),
-      );
-      expect(failed?.attempts?.[0]?.requirements[0]?.count).toBe(
-        cities.reduce((sum, { deeds }) => sum + (deeds[0]?.own?.lost ?? 0), 0),
-      );
-    },
-  );
-  expect(violations).toEqual([]);
+  await inRoom({ lesson: read(polledLesson), seed: 1, students: 3, habits: obedient }, async (room) => {
+    const send = (body: object) => runCommand(must(room.server.process(), "a server").lab, body);
+    await room.press({ do: "next" });
+    await room.press({ do: "next" });
+    await resultOf(room);
+    await room.press({ do: "back" });
+    expect(room.report().acts[0]?.attempts).toMatchObject([{ option: 0, passed: false }]);
+    const {
+      acts: [failed],
+      cities,
+    } = room.report();
+    await room.press({ do: "next" });
+    await resultOf(room);
+    await send({ do: "check" });
+    expect(room.report().acts[0]?.check).toBeUndefined();
+    await room.press({ do: "next" });
+    expect(room.report().acts[0]).toMatchObject({
+      check: { right: 1 },
+      attempts: [{ option: 0 }, { option: 1, passed: true, requirements: [{ value: 0 }, { passed: true }] }],
+    });
+    const report = classReportSchema.parse(room.report());
+    expect(report.earlierAttempts).toMatchObject([
+      { id: "pick/1", result: failed?.result, expected: failed?.expected },
+    ]);
+    expect(report.earlierAttempts?.[0]?.check).toBeUndefined();
+    expect(report.cities.map(({ deeds }) => deeds[1])).toEqual(
+      cities.map(({ deeds }) => ({ ...deeds[0], act: "pick/1" })),
+    );
+    expect(failed?.attempts?.[0]?.requirements[0]?.count).toBe(
+      cities.reduce((sum, { deeds }) => sum + (deeds[0]?.own?.lost ?? 0), 0),
+    );
+  });
 });

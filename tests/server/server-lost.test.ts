@@ -23,12 +23,11 @@ async function whileVoting(script: (room: Room) => Promise<void>, cluster?: Act[
     break: [{ afterMs: 45_000, do: "heal" as const }],
   };
   const lesson = { ...handsOn, acts: [act] };
-  const violations = await inRoom({ lesson, seed: 1, students: 4, habits: obedient }, async (room) => {
+  await inRoom({ lesson, seed: 1, students: 4, habits: obedient }, async (room) => {
     await room.press({ do: "act", id: act.id, step: "break" });
     await room.time.sleep(8000);
     await script(room);
   });
-  expect(violations).toEqual([]);
 }
 
 async function loseServer(room: Room, phones: readonly Phone[], network?: string): Promise<void> {

@@ -10,13 +10,12 @@ const named = (id: string) => must(lessonNamed(id), "a bundled lesson");
 
 async function inAct(id: string, options: Partial<RoomOptions>, script: (room: Room) => Promise<void>) {
   const defaults = { lesson: named("hands-on"), seed: 1, students: 6, habits: obedient };
-  const violations = await inRoom({ ...defaults, ...options }, async (room) => {
+  await inRoom({ ...defaults, ...options }, async (room) => {
     await room.press({ do: "act", id, step: "predict" });
     await room.time.sleep(5000);
     await room.press({ do: "next" });
     await script(room);
   });
-  expect(violations).toEqual([]);
 }
 
 async function resultOf(room: Room) {

@@ -11,7 +11,7 @@ import { obedient } from "../soak/class/student";
 test("the vectors of a real act travel by position, and every message arrives whole", async () => {
   const encode = vi.spyOn(sharingCodec, "encode");
   const lesson = must(lessonNamed("hands-on"), "a bundled lesson");
-  const violations = await inRoom({ lesson, students: 14, seed: 1, habits: obedient }, async (room) => {
+  await inRoom({ lesson, students: 14, seed: 1, habits: obedient }, async (room) => {
     await room.press({ do: "act", id: "offline-crdt", step: "predict" });
     await room.time.sleep(5000);
     const { lab } = must(room.server.process(), "the server is running");
@@ -22,7 +22,6 @@ test("the vectors of a real act travel by position, and every message arrives wh
   });
   const sent = new Map(encode.mock.calls.map(([envelope]) => [envelope.m, envelope]));
   encode.mockRestore();
-  expect(violations).toEqual([]);
 
   for (const envelope of sent.values()) {
     const frame = byteCodec.encode(envelope);

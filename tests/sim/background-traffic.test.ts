@@ -17,34 +17,30 @@ function detailsOf(view: SiteSeat): string {
 
 test("an act's background traffic is in neither a side's count nor a phone's Details", async () => {
   const lesson = must(lessonNamed("split-brain"), "the lesson");
-  const violations = await inRoom(
-    { lesson, seed: 1, students: 5, habits: obedient, isWatched: true },
-    async (room) => {
-      function primary(): SiteSeat {
-        const view = room.phones[0]?.tab()?.view();
-        assert(view?.part === "site", "the first phone runs a site");
-        return view;
-      }
-      const side = () => room.snapshot().pods[0]?.sides.find(({ cities }) => cities.includes(primary().site));
-      const votes = () => Number(primary().engine.keys.votes?.value);
-      await room.press({ do: "act", id: "no-fencing", step: "break" });
-      await room.until(() => side() !== undefined, 60_000);
-      const before = votes();
-      await room.time.sleep(12_000);
-      expect(votes() - before).toBeGreaterThan(10);
-      // The projector is a moment behind the phone.
-      expect(Math.abs((side()?.saved ?? 0) - (votes() - before))).toBeLessThanOrEqual(3);
+  await inRoom({ lesson, seed: 1, students: 5, habits: obedient, isWatched: true }, async (room) => {
+    function primary(): SiteSeat {
+      const view = room.phones[0]?.tab()?.view();
+      assert(view?.part === "site", "the first phone runs a site");
+      return view;
+    }
+    const side = () => room.snapshot().pods[0]?.sides.find(({ cities }) => cities.includes(primary().site));
+    const votes = () => Number(primary().engine.keys.votes?.value);
+    await room.press({ do: "act", id: "no-fencing", step: "break" });
+    await room.until(() => side() !== undefined, 60_000);
+    const before = votes();
+    await room.time.sleep(12_000);
+    expect(votes() - before).toBeGreaterThan(10);
+    // The projector is a moment behind the phone.
+    expect(Math.abs((side()?.saved ?? 0) - (votes() - before))).toBeLessThanOrEqual(3);
 
-      await room.until(() => room.act()?.step === "explain", 60_000);
-      await room.time.sleep(5_000);
-      const details = detailsOf(primary());
-      expect(details).not.toMatch(/\border-\d|Client \d|\d entries|\d (writes? )?behind/);
-      expect(details).toContain(
-        `${room.phones.reduce((sum, { tab }) => sum + (tab()?.view()?.lostCount ?? 0), 0)} writes are missing`,
-      );
-      expect(details.match(/<code[^>]*>[^<]*votes/g)?.length).toBeGreaterThanOrEqual(8);
-      expect(detailsOf({ ...primary(), snapshot: null })).toMatch(/\d entries.*\border-\d/);
-    },
-  );
-  expect(violations).toEqual([]);
+    await room.until(() => room.act()?.step === "explain", 60_000);
+    await room.time.sleep(5_000);
+    const details = detailsOf(primary());
+    expect(details).not.toMatch(/\border-\d|Client \d|\d entries|\d (writes? )?behind/);
+    expect(details).toContain(
+      `${room.phones.reduce((sum, { tab }) => sum + (tab()?.view()?.lostCount ?? 0), 0)} writes are missing`,
+    );
+    expect(details.match(/<code[^>]*>[^<]*votes/g)?.length).toBeGreaterThanOrEqual(8);
+    expect(detailsOf({ ...primary(), snapshot: null })).toMatch(/\d entries.*\border-\d/);
+  });
 });

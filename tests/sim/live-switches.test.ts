@@ -49,11 +49,10 @@ async function switchAndWrite(room: Room, preset: string): Promise<void> {
 }
 
 test("a running pod switches through every preset, keeps its data and accepts writes", async () => {
-  const violations = await inRoom({ lesson, seed: 1, students: 4, habits: obedient }, async (room) => {
+  await inRoom({ lesson, seed: 1, students: 4, habits: obedient }, async (room) => {
     await room.press({ do: "act", id: "offline-crdt", step: "predict" });
     await room.time.sleep(settleMs);
     expect(await put(room, "route", "kept", "from the beginning")).toBe("ok");
     for (const { name, cluster } of presets) if (cluster.mode !== "single") await switchAndWrite(room, name);
   });
-  expect(violations).toEqual([]);
 });

@@ -4,7 +4,7 @@ import type { Act } from "@/lib/lesson/schema";
 import { limits } from "@/lib/protocol/limits";
 import { openMergeCalls } from "@/lib/sandbox/for-rules";
 import { sitesFor } from "../soak/class/invariants";
-import { type Button, inRoom, type Room, type RoomOptions } from "../soak/class/room";
+import { type Button, playRoom, type Room, type RoomOptions } from "../soak/class/room";
 import { glanceMs, type Habits, isVoting, obedient } from "../soak/class/student";
 import type { Board, Moment } from "./board";
 import { sample, selectMoments } from "./moments";
@@ -29,12 +29,11 @@ const maxActMs = 900_000;
 export async function playBoards(options: StoryOptions): Promise<readonly Board[]> {
   await openMergeCalls();
   let boards: readonly Board[] = [];
-  const violations = await inRoom({ ...options, habits, isWatched: true }, async (room) => {
+  const { errors } = await playRoom({ ...options, habits, isWatched: true }, async (room) => {
     boards = await teach(room, options);
   });
-  // The other invariants are the soak test's business, and assume one student in each city.
-  const exceptions = violations.filter((line) => line.startsWith("no-exception"));
-  assert(exceptions.length === 0, exceptions.join("\n"));
+  // The invariants are the soak test's business, and assume one student in each city.
+  if (errors.length > 0) throw errors[0];
   return boards;
 }
 

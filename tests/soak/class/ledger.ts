@@ -57,6 +57,7 @@ export function createLedger(time: Timing, onStory: (line: string) => void = () 
   const ballots: Ballot[] = [];
   const serverFaults: { readonly kind: string; readonly fromMs: number; readonly toMs: number }[] = [];
   const violations = new Set<string>();
+  const errors: unknown[] = [];
   const tell = (line: string) => onStory(`${(time.now() / 1000).toFixed(2).padStart(8)}  ${line}`);
 
   function broke(invariant: Invariant, how: string): void {
@@ -70,9 +71,13 @@ export function createLedger(time: Timing, onStory: (line: string) => void = () 
     ballots,
     serverFaults,
     violations,
+    errors,
     tell,
     broke,
-    threw: (error: unknown) => broke("no-exception", String(error instanceof Error ? error.stack : error)),
+    threw(error: unknown): void {
+      errors.push(error);
+      broke("no-exception", String(error instanceof Error ? error.stack : error));
+    },
     of(pod: PodId): PodFacts {
       const facts = pods.get(pod) ?? {
         promotions: [],

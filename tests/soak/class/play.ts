@@ -4,7 +4,7 @@ import { limits } from "@/lib/protocol/limits";
 import { openMergeCalls } from "@/lib/sandbox/for-rules";
 import { cities } from "@/lib/scenario/cities";
 import { sitesFor } from "./invariants";
-import { inRoom, type RoomOptions } from "./room";
+import { playRoom, type RoomOptions } from "./room";
 import { unruly } from "./student";
 import { teach, type Verdict } from "./teacher";
 import { createDice } from "./time";
@@ -41,8 +41,8 @@ export async function playClass(options: ClassOptions) {
   const students = options.students ?? Math.max(minStudentsFor(lesson), classSizeOf(seed));
   await openMergeCalls();
   let verdicts: readonly Verdict[] = [];
-  const violations = await inRoom({ ...options, students, habits: unruly }, async (room) => {
+  const { violations } = await playRoom({ ...options, students, habits: unruly }, async (room) => {
     verdicts = await teach(room, createDice(seed, "teacher"), hasServerFaults);
   });
-  return { students, verdicts, violations };
+  return { students, verdicts, violations: [...violations] };
 }

@@ -10,7 +10,7 @@ import type { VerbOf } from "@/lib/protocol/verb";
 import { classReportOf } from "@/server/lab/class/report";
 import { runCommand } from "@/server/lab/commands";
 import { checkSites, createAuditor } from "./invariants";
-import { createLedger } from "./ledger";
+import { createLedger, type Ledger } from "./ledger";
 import { createMesh } from "./mesh";
 import { checkPages } from "./pages";
 import { createPhone, type Phone } from "./phone";
@@ -69,11 +69,18 @@ const maxWatchedTapsPerSec = 15;
 /** These buttons are refused at the wrong moment, unless the console itself offered them. */
 const situational: readonly Button["do"][] = ["takeaway", "repair", "discuss", "check", "closeChoice"];
 
-/** Seats a class, lets `teach` lead it, and returns the invariants that were broken. */
-export async function inRoom(
+/** `playRoom` for a test: rethrows the first error, such as a failed assertion, and fails if an invariant broke. */
+export async function inRoom(options: RoomOptions, teach: (room: Room) => Promise<void>): Promise<void> {
+  const { errors, violations } = await playRoom(options, teach);
+  if (errors.length > 0) throw errors[0];
+  assert(violations.size === 0, [...violations].join("\n"));
+}
+
+/** Seats a class, lets `teach` lead it, and returns the errors thrown and the invariants broken. */
+export async function playRoom(
   options: RoomOptions,
   teach: (room: Room) => Promise<void>,
-): Promise<readonly string[]> {
+): Promise<Pick<Ledger, "errors" | "violations">> {
   const { lesson, seed, isWatched = false } = options;
   const time = createTime(isWatched ? 1 : undefined);
   const ledger = createLedger(time, options.onStory);
@@ -89,7 +96,7 @@ export async function inRoom(
     room.audit();
   }
   await time.run(play()).catch(ledger.threw);
-  return [...ledger.violations];
+  return ledger;
 }
 
 export async function seat(around: Surroundings, isBot: boolean, site?: SiteId): Promise<Phone> {
