@@ -6,7 +6,7 @@ import type { ControlSocket } from "../../server/gateway/rooms";
 import { classCities } from "../../server/lab/class/rotation";
 import { createSeating } from "../../server/lab/seating";
 import { seatById } from "../../server/lab/seats";
-import { createLabLog, foldLab } from "../../server/lab/state";
+import { createLabLog, foldLab, type LabLog } from "../../server/lab/state";
 import type { Pod } from "../../server/pod/pod";
 import { createLab, startServer } from "./harness";
 import { createMemoryStore } from "./memory-store";
@@ -20,19 +20,33 @@ async function logOfNewLesson() {
   return createLabLog(store, foldLab(await store.read(must(code, "a lab"))));
 }
 
-test("a full class gives away a long-absent client's seat, but not their name or a site", async () => {
-  const log = await logOfNewLesson();
-  let nowMs = 0;
-  const saved: Record<string, number> = {};
-  const seating = createSeating({
+function seatingOf(log: LabLog, wallMs = () => 0, saved: Record<string, number> = {}) {
+  return createSeating({
     log,
     pod: () => ({ savedBySeat: () => saved }) as unknown as Pod,
     openPod: async () => {},
-    wallMs: () => nowMs,
+    wallMs,
     onChange: () => {},
     feedbackFor: () => ({ answer: null, lost: [] }),
     onError: (error) => expect.unreachable(String(error)),
   });
+}
+
+test("a student who shares a city with a bot runs its site, unless the phone is asleep", async () => {
+  const log = await logOfNewLesson();
+  await seatingOf(log).claim({}, true);
+  const bot = must(log.state().seats[0], "the bot's seat");
+  const student = { ...bot, isBot: false, number: bot.number + 1, turns: 1 };
+  const lab = { ...log.state(), seats: [bot, student] };
+  expect(classCities(lab, () => true)).toMatchObject([{ runner: student.number, isBot: false }]);
+  expect(classCities(lab, (seat) => seat === bot)).toMatchObject([{ runner: bot.number, isBot: true }]);
+});
+
+test("a full class gives away a long-absent client's seat, but not their name or a site", async () => {
+  const log = await logOfNewLesson();
+  let nowMs = 0;
+  const saved: Record<string, number> = {};
+  const seating = seatingOf(log, () => nowMs, saved);
   const socket = { id: "page", emit: () => true } as unknown as ControlSocket;
   await Promise.all(Array.from({ length: 300 }, () => seating.claim({})));
   const { seats, cluster } = log.state();
@@ -49,6 +63,10 @@ test("a full class gives away a long-absent client's seat, but not their name or
   nowMs = 299_000;
   expect(await seating.claim({})).toMatchObject(full);
   nowMs = 300_000;
+  await log.commit({ type: "locked", locked: true });
+  expect((await seating.claim({})).ok).toBe(false);
+  expect(seatById(log.state(), client.seatId), "a locked lab frees no seat").not.toBeNull();
+  await log.commit({ type: "locked", locked: false });
   expect(await seating.claim({})).toMatchObject({ value: { site: client.site, number: 9 } });
   expect(seatById(log.state(), client.seatId)).toBeNull();
   expect(await seating.claim({})).toMatchObject(full);

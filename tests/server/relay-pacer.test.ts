@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { reduceFaults } from "../../lib/faults/reducer";
 import { createBundler } from "../../lib/net/relay-parser";
 import { noFaults } from "../../lib/protocol/faults";
 import type { SiteId } from "../../lib/protocol/ids";
@@ -47,4 +48,18 @@ test("waiting frames are sent before new faults take effect", () => {
   relay.schedule(() => sent.push("frame"));
   relay.setFaults({ ...noFaults, version: 1 });
   expect(sent).toEqual(["frame"]);
+});
+
+test("a frame that waits for bandwidth does not cross a cut made meanwhile", () => {
+  const timing = createVirtualTiming();
+  const relay = createRelay({ faults: noFaults, timing });
+  const [mumbai, pune, lima] = ["mumbai", "pune", "lima"] as [SiteId, SiteId, SiteId];
+  const delivered: string[] = [];
+  // The first frame uses up the pair's burst.
+  for (const frame of [1, 2])
+    for (const to of [pune, lima]) relay.forward(mumbai, to, 2 ** 20, () => delivered.push(`${to} ${frame}`));
+  expect(delivered).toEqual(["pune 1", "lima 1"]);
+  relay.setFaults(reduceFaults(noFaults, { do: "isolate", site: pune }, [mumbai, pune, lima]));
+  timing.advance(1000);
+  expect(delivered).toEqual(["pune 1", "lima 1", "lima 2"]);
 });

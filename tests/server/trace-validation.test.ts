@@ -6,6 +6,7 @@ import { bundledScenarios } from "../../lib/scenario/bundled/all";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 import { createTraceValidator } from "../../server/pod/trace-validation";
+import { fault, traceOf } from "../unit/history/events";
 
 /** This sample covers primary-replica and active-active modes, failovers, resets and live reconfiguration. */
 const sample = bundledScenarios.filter((_, index) => index % 8 === 0);
@@ -48,6 +49,19 @@ test("a seat's writes count at its own site after it has sent one through the ed
     }) as TraceEvent;
   validator.recordTrusted(invoke("edge", 1));
   expect(validator.validate(site, [invoke(site, 2)])).toEqual([invoke(site, 2)]);
+});
+
+test.each([
+  ["crash", "mumbai", "fault"],
+  ["restart", "mumbai", "fault"],
+  ["crash", "pune", "note"],
+  ["pause", "mumbai", "note"],
+])("Mumbai's report of a %s of %s is stored as a %s", (verb, target, kind) => {
+  const site = "mumbai" as SiteId;
+  const validator = createTraceValidator({ startedAtMs: 0, sites: [site], currentTenure: () => null });
+  expect(validator.validate(site, traceOf([1, site, fault(verb, { site: target })]))).toMatchObject([
+    { kind },
+  ]);
 });
 
 /** Ignores faults: the simulator records them at the site, whereas in a live lab the server does. */

@@ -115,6 +115,14 @@ test("[C83] without a lease store majority there is no renewal and no failover",
   expect(pod.life("mumbai").leaseUntil).toBeGreaterThan(pod.now());
 });
 
+test("[C83] half of the lease store is no majority", () => {
+  const pod = runningPod({ store: { members: ["mumbai", "pune"].map(city), failsafe: false } });
+  pod.crash("pune");
+  pod.run(6000);
+  expect(pod.life("mumbai").leaseUntil).toBeLessThan(pod.now());
+  expect(pod.snapshot().waitingFor).toContain("It needs 2 of its 2 members");
+});
+
 test("[C84] failsafe keeps the primary only while every other member confirms it", () => {
   const members = ["mumbai", "pune", "delhi"].map(city);
   const pod = runningPod({ store: { members, failsafe: true } });

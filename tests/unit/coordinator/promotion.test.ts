@@ -1,6 +1,17 @@
 import { expect, test } from "vitest";
 import type { SiteId } from "../../../lib/protocol/ids";
-import { change, cluster, logs, promotedAt, propose, records, runningPod, trio, views } from "./helpers";
+import {
+  change,
+  cluster,
+  logs,
+  promotedAt,
+  propose,
+  records,
+  runningPod,
+  statusOf,
+  trio,
+  views,
+} from "./helpers";
 import { createPod } from "./pod";
 
 const city = (id: string) => id as SiteId;
@@ -245,6 +256,19 @@ test("[C121] unclean election happens only once all in-sync sites are gone", () 
     expect(pod.view()?.primary).toBe(unclean ? "delhi" : null);
     if (unclean) expect(pod.view()?.reason).toMatch(/^Delhi replaced Mumbai in an unclean election/);
   }
+});
+
+test("[C121] unclean election waits for an in-sync site that is only suspect", () => {
+  const pod = runningPod({ preset: "postgres-sync", sync: { unclean: true } });
+  propose(pod, "pune");
+  pod.crash("mumbai");
+  pod.run(1000);
+  pod.crash("pune");
+  while (statusOf(pod, "mumbai") !== "dead") pod.run(100);
+  pod.run(500);
+  expect([statusOf(pod, "pune"), pod.view().primary]).toEqual(["suspect", null]);
+  pod.run(2000);
+  expect([statusOf(pod, "pune"), pod.view().primary]).toEqual(["dead", "delhi"]);
 });
 
 test("[C52] with an empty sync set only the last primary is eligible", () => {

@@ -109,6 +109,19 @@ test("[E116] ReadIndex needs a majority, so an isolated leader serves no reads",
   expect(world.outcome(refused)).toMatchObject({ status: "fail", error: "FENCED" });
 });
 
+test("[E116] answers to an earlier heartbeat round do not confirm a later read", () => {
+  const world = consensus(three);
+  const earlier = world.client("mumbai", get("x"));
+  const requests = world.network.length;
+  for (let n = 0; n < requests; n += 1) world.deliver(0);
+  const answers = world.network.splice(0);
+  const later = world.client("mumbai", get("x"));
+  // The later round is lost.
+  world.network.splice(0, Infinity, ...answers);
+  world.deliver(0);
+  expect([world.outcome(earlier)?.status, world.outcome(later)]).toEqual(["ok", null]);
+});
+
 test("[E117] a lease read is immediate, and stale if the page slept past expiry", () => {
   const world = consensus(three, raft({ reads: "lease" }));
   world.client("mumbai", put("x", "old"));

@@ -54,6 +54,23 @@ describe("[E168] hinted handoff", () => {
     for (const site of three) expect(pod.snapshot(site).owed).toBe(0);
   });
 
+  test("[E168] a late acknowledgement of an older write leaves the hint for a newer one", () => {
+    const pod = quorumPod(three, { w: 3 }, { hintMs: 60_000 });
+    pod.slowDisk(true);
+    answer(pod, "mumbai", put("x", "A"));
+    pod.settleDisk("mumbai");
+    pod.deliver();
+    pod.slowDisk(false);
+    // Delhi is still storing A when it misses B.
+    pod.cut("mumbai", "delhi");
+    answer(pod, "mumbai", put("x", "B"));
+    pod.heal();
+    pod.deliver();
+    expect(shows(pod, three, "x")).toEqual(["B", "B", "A"]);
+    pod.advance(3000);
+    expect(shows(pod, three, "x")).toEqual(["B", "B", "B"]);
+  });
+
   test("[E168] a hint survives a restart of the site that keeps it", () => {
     const pod = missed(10_000);
     pod.advance(4000);

@@ -132,6 +132,18 @@ test("[E76] a token from an earlier epoch stays valid if its write survived", ()
   }
 });
 
+test("[E76] a token for a lost write is refused, even once the new log is longer", () => {
+  const world = started("token");
+  world.cut("mumbai", "pune");
+  const lost = write(world, "A");
+  world.change({ primary: site("pune") });
+  world.settle();
+  for (const value of ["B", "C"]) world.client("pune", put("x", value));
+  world.settle();
+  expect(world.snapshot("pune").position.lsn).toBeGreaterThan(lost.lsn);
+  expect(world.outcome(startRead(world, "pune", having(lost)))).toMatchObject({ status: "fail" });
+});
+
 test("[E77] a replica serves reads while its known lag is small enough, and asks the primary above that", () => {
   const world = started({ maxLagOps: 1 });
   world.host("pune").diskSlow = true;

@@ -1,6 +1,9 @@
 import { expect, test } from "vitest";
 import { createVotesUnderLww } from "../../../lib/history/act/votes";
+import { createPodWatch } from "../../../lib/history/pod-watch";
 import { maxTrackedWrites } from "../../../lib/history/writes/judge";
+import { cities } from "../../../lib/scenario/cities";
+import { simulate } from "../../sim/simulate";
 import { arrival, type Line, traceOf } from "./events";
 
 test("the vote replay is bounded by the number of tracked writes", () => {
@@ -31,3 +34,32 @@ test("a vote reported only by replicas builds on the latest total that its autho
   for (const event of reported) votes.add(event);
   expect([...votes.kept()]).toEqual(["b:1", "a:2", "a:1"]);
 });
+
+test.each(["lww", "crdt"] as const)(
+  "under %s, only votes cast during the partition are compared",
+  (merge) => {
+    const op = { f: "increment", key: "votes", by: 1 } as const;
+    const vote = (atMs: number, site: string) =>
+      ({ atMs, do: "op", session: `${site}.1`, site, op }) as const;
+    const { events } = simulate({
+      durationMs: 9000,
+      sites: ["mumbai", "pune"],
+      cluster: { mode: "active-active", merge },
+      timeline: [
+        vote(1000, "mumbai"),
+        { atMs: 2000, do: "partition", groups: [["pune"]] },
+        vote(3000, "mumbai"),
+        vote(3500, "mumbai"),
+        vote(4000, "pune"),
+        { atMs: 5000, do: "heal" },
+        vote(8000, "mumbai"),
+      ],
+    });
+    const watch = createPodWatch(cities.filter(({ id }) => id === "mumbai" || id === "pune"));
+    for (const event of events) watch.add(event);
+    const { result, measures } = watch.act(10_000);
+    expect(result.merges).toMatchObject({ cast: 3, lww: 1, crdt: 3 });
+    // 2 is the side whose last write was older, and 0 is nobody.
+    expect(measures.lostBySide).toBe(merge === "lww" ? 2 : 0);
+  },
+);

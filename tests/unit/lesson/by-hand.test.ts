@@ -213,3 +213,9 @@ test("a step that no student can carry out is refused", () => {
     error: { path: "$.acts[0].break[0].disk" },
   });
 });
+
+test("[L21] a clean shutdown stays clean when the lab does it for the student", () => {
+  const act = play([{ ...closeTab, graceful: true }]);
+  act.tick(0);
+  expect(act.tick(byHand.withinMs)).toEqual([{ ...crashed[0], graceful: true }]);
+});

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
 import { foldLesson } from "@/lib/lesson/conductor";
+import { recordVote } from "@/lib/lesson/polls";
 import { lessonOf } from "@/lib/lesson/read";
 import { lessonSnapshot } from "@/lib/lesson/snapshot";
 import { type Deviation, lessonEventSchema, lobby } from "@/lib/lesson/state";
@@ -62,6 +63,7 @@ test("[L50] a bare next takes four steps, and closes the choice with its predict
 
 test("[L51] the teacher breaks a tie, and regrouping keeps the option", () => {
   const room = atChoice(read({ ...polledLesson, acts: [{ ...polledAct, predict: null }] }));
+  expect(room.teacher().picks?.tied, "no picks are no tie").toEqual([]);
   room.vote("pick", 2, 1, 3);
   expect(room.teacher().picks).toEqual({ counts: [0, 1, 1], winner: 1, tied: [1, 2] });
   expect(room.send({ type: "closeChoice", ...now, option: 3 })).toBe("This act has no option 3.");
@@ -214,4 +216,14 @@ test("the teacher has a line for an unsolved choice, an unexplained answer and t
   expect(room.teacher().say).toBe("Who can explain why this answer is right?");
   room.press("next");
   expect(room.teacher().say).toMatch(/^Here is what we measured/);
+});
+
+test.each([
+  ["pick", polledAct.choice.options.length],
+  ["answer", must(polledAct.predict, "a question").answers.length],
+] as const)("%s accepts the last of %i answers, and none beyond it", (type, count) => {
+  const state = atChoice().state();
+  const vote = (index: number) => recordVote(lesson, state, { type, seat: "aaaaaaaa" as SeatId, index });
+  expect(vote(count - 1).ok).toBe(true);
+  expect(vote(count)).toEqual({ ok: false, error: "The question has no such answer." });
 });
