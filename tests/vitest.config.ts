@@ -1,25 +1,40 @@
 import { availableParallelism } from "node:os";
 import { playwright } from "@vitest/browser-playwright";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
+import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { headlessShell } from "./find-chromium.ts";
+import { longRunFlags, shortRunFlags } from "./node-flags.ts";
 import { root } from "./root.ts";
+import { firstSeed } from "./seeds.ts";
 
-/** These start Chromium, Redis or nginx, handle hundreds of sockets or long traces, or play lessons in real time. */
+/** These start Chromium, Redis or nginx, handle hundreds of sockets or long traces, or run traffic in real time. */
 const integration = [
   "tests/contract/{lab-store,progress-format,released-merge,released-seats,released-server}.test.ts",
-  "tests/server/{deploy,hall-seating,lesson,long-trace,peers,storage}.test.ts",
+  "tests/server/{capacity,deploy,fewer-sites,hall-seating,lesson,long-trace,peers,storage,subscribers,trace}.test.ts",
   "tests/unit/session/{changed-clock,class,seat}.test.ts",
 ];
 /** These run in real time, and wait more than they compute. */
 const realTime = ["tests/{server,contract,unit/session}/**/*.test.ts", "tests/unit/net/page.test.ts"];
-const failover = "tests/server/failover.test.ts";
-/** These replace modules, so they cannot share them with other files. */
+/** These assert an upper bound on real time, so nothing else may run beside them. */
+const timed = [
+  "tests/server/{failover,kill,slow-network}.test.ts",
+  "tests/contract/swallowed-websocket.test.ts",
+];
+/** These replace or reload modules, which needs Vite's module runner and a process for each file. */
 const mocked = [
+  "tests/contract/released-drafts.test.ts",
   "tests/sim/rules.test.ts",
   "tests/server/banner.test.ts",
   "tests/unit/runtime/compression.test.ts",
 ];
-const corpus = "tests/unit/corpus.test.ts";
+/** These try every history of a corpus, or every edit of every act. */
+const exhaustive = ["tests/unit/corpus.test.ts", "tests/unit/app/lesson/lesson.test.ts"];
+/** Simulations yield to other suites, so their elapsed time says little. */
+const inBackground = { testTimeout: 3_600_000, hookTimeout: 3_600_000 };
+
+const loader = `--import=${new URL("./loader/register.js", import.meta.url)}`;
+/** Coverage is mapped to the sources through Vite's transforms. */
+const isCoverage = process.argv.includes("--coverage");
 
 function inNode(
   name: string,
@@ -31,11 +46,21 @@ function inNode(
       name,
       // Sharing modules between test files halves the time.
       isolate: false,
-      // With the default of 16 MB, a fifth of a simulation's time goes into garbage collection.
-      execArgv: ["--max-semi-space-size=64"],
+      execArgv: [...shortRunFlags, loader],
+      experimental: { viteModuleRunner: isCoverage, nodeLoader: false },
       ...test,
     },
   };
+}
+
+/** Vitest starts with the largest files. These are small but take longest, so a run would end on one core. */
+const longest = /\/sim\/(controls|exercise|expected-|invariants-|lectures-|outages)/;
+
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]) {
+    const rank = ({ moduleId }: TestSpecification) => (longest.test(moduleId) ? 0 : 1);
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
+  }
 }
 
 export default defineConfig({
@@ -48,19 +73,26 @@ export default defineConfig({
     // Generous timeouts, meant to catch hangs but not slow machines.
     testTimeout: 600_000,
     hookTimeout: 600_000,
-    expect: { poll: { interval: 20, timeout: 180_000 } },
+    expect: { poll: { interval: 20, timeout: 60_000 } },
+    provide: { firstSeed },
+    setupFiles: ["tests/seed-properties.ts"],
+    sequence: { sequencer: LongestFirst },
     projects: [
       inNode("architecture", { include: ["tests/architecture/**/*.test.ts"] }),
       inNode("unit", {
-        include: ["tests/{unit,golden}/**/*.test.ts", "tests/sim/invariants-*.test.ts"],
-        exclude: [...realTime, ...mocked, corpus],
-        env: { FAULTLINE_SEEDS: process.env.FAULTLINE_SEEDS ?? "3" },
+        include: ["tests/{unit,golden}/**/*.test.ts"],
+        exclude: [...realTime, ...mocked, ...exhaustive],
       }),
-      inNode("server", { include: realTime, exclude: [...integration, ...mocked, failover] }),
-      inNode("sim", { include: ["tests/{property,sim}/**/*.test.ts", corpus], exclude: mocked }),
-      inNode("mocked", { include: mocked, isolate: true }),
+      inNode("server", { include: realTime, exclude: [...integration, ...mocked, ...timed] }),
+      inNode("sim", {
+        include: ["tests/{property,sim}/**/*.test.ts", ...exhaustive],
+        exclude: mocked,
+        execArgv: [...longRunFlags, loader],
+        ...inBackground,
+      }),
+      { extends: true, test: { name: "mocked", include: mocked, execArgv: shortRunFlags, ...inBackground } },
       inNode("integration", { include: integration }),
-      inNode("failover", { include: [failover] }),
+      inNode("timed", { include: timed, fileParallelism: false }),
       {
         extends: true,
         // Pre-bundled, because discovering them during a test makes Vite reload the page.

@@ -1,6 +1,6 @@
 import { type Plan, planOf } from "../scenario/plan";
 import type { ScenarioInput } from "../scenario/schema";
-import type { Machines } from "../sim/pod";
+import type { SimOptions } from "../sim/pod";
 import { type Run, runPlan } from "../sim/run";
 import {
   type GuaranteeRow,
@@ -15,6 +15,7 @@ import { type Swarm, swarmScenario } from "./swarm/swarm";
 /** A completed run and its violations. */
 type VerifiedRun = {
   readonly scenario: ScenarioInput;
+  readonly plan: Plan;
   readonly run: Run;
   readonly violations: readonly Violation[];
 };
@@ -23,23 +24,24 @@ type VerifiedRun = {
 export function verifyScenario(
   scenario: ScenarioInput,
   properties: readonly Property[],
-  machines?: Machines,
+  options?: SimOptions,
 ): VerifiedRun {
   const checks = properties.filter(isCheck);
   const digests = properties.includes("strong-convergence");
-  const run = runPlan(planFor(scenario), { detail: "outline", checks, machines, digests });
+  const plan = planFor(scenario);
+  const run = runPlan(plan, { detail: "outline", checks, digests, ...options });
   // The state machines' own invariants ("rules") are checked for every cluster type.
-  return { scenario, run, violations: violationsOf(run, ["rules", ...properties]) };
+  return { scenario, plan, run, violations: violationsOf(run, ["rules", ...properties]) };
 }
 
-/** Runs and checks one seed of a swarm. `machines` substitutes the implementations, as in mutation tests. */
+/** Runs and checks one seed of a swarm. */
 export function verifySeed(
   swarm: Swarm,
   seed: number,
   properties: readonly Property[],
-  machines?: Machines,
+  options?: SimOptions,
 ): VerifiedRun {
-  return verifyScenario(swarmScenario(swarm, seed), properties, machines);
+  return verifyScenario(swarmScenario(swarm, seed), properties, options);
 }
 
 /** A row's swarm with the overrides for an expected violation. */

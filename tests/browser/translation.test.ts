@@ -66,7 +66,7 @@ test.each(Object.entries(translators))(
           await Promise.resolve();
         }
       }),
-      { seed: 1, numRuns: 500 },
+      { numRuns: 500 },
     );
   },
 );

@@ -141,7 +141,7 @@ test("[E75] [E76] a token gives a roaming session read-your-writes and monotonic
       reads += run.reads;
       expect(run.wrong).toEqual([]);
     }),
-    { numRuns: 300, seed: 5 },
+    { numRuns: 300 },
   );
   expect(reads, "the property was about something").toBeGreaterThan(300);
 });

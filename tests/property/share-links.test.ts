@@ -11,8 +11,9 @@ import { firstRun } from "@/lib/solo/first-run";
 import { type Script, underPreset } from "@/lib/solo/scripts";
 import { createSoloRun } from "@/lib/solo/solo";
 import { whatIf } from "@/lib/solo/what-if";
+import { seedCount } from "../seeds";
 
-const numRuns = process.env.FAULTLINE_SEEDS === undefined ? 60 : Number(process.env.FAULTLINE_SEEDS);
+const numRuns = seedCount ?? 60;
 
 /** The default solo run, and bundled scenarios whose timelines are still pending when opened. */
 const initialScenarioIds = ["", "a1-acknowledged-write-lost", "a2-split-brain", "cart-by-rules"] as const;

@@ -128,7 +128,7 @@ export async function counterValue(
 type Eventually<T> = T | null | undefined | false;
 
 /** Generous, so that a busy machine cannot cause a failure. */
-const timeoutMs = 180_000;
+const timeoutMs = 60_000;
 
 /** Polls until `condition` returns a value. Throws on timeout. */
 export async function until<T>(

@@ -1,13 +1,9 @@
 import { expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
-import { lessonNamed } from "@/lib/lesson/bundled/all";
 import { checkPages } from "../soak/class/pages";
 import type { Phone } from "../soak/class/phone";
-import { playClass } from "../soak/class/play";
 import { obedient } from "../soak/class/student";
 import { askedTo, inAct, inActOf, phoneOf, play, resultOf } from "./in-act";
-
-const lesson = must(lessonNamed("hands-on"), "a bundled lesson");
 
 test.each([2, 3])("%i of four phones sleep through Next, wake during the prediction and get sites", (count) =>
   inAct("close-the-tab", async (room) => {
@@ -198,17 +194,6 @@ test("Next reports a failed store write, and works when pressed again", () =>
     expect(room.act()?.id).toBe("offline-crdt");
     expect(await play(room)).toMatchObject({ truth: 0 });
   }));
-
-test.each([
-  { seed: 1, hasServerFaults: false },
-  { seed: 4, hasServerFaults: false },
-  { seed: 5, hasServerFaults: false },
-  { seed: 6, hasServerFaults: true },
-])("unruly class $seed keeps every invariant (server faults: $hasServerFaults)", async (options) => {
-  const { violations, verdicts } = await playClass({ lesson, ...options });
-  expect(violations).toEqual([]);
-  expect(verdicts.some(({ inconclusive }) => inconclusive === null)).toBe(true);
-});
 
 test("the diagram does not contradict the result when the winning side also lost votes", () =>
   inActOf(

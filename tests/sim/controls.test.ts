@@ -23,7 +23,7 @@ function withoutFaults(act: Act): Act | null {
   return { ...act, break: steps };
 }
 
-const classSizes = process.env.FAULTLINE_ALL_CLASSES ? [4, 30, 300] : [4, 30];
+const classSizes = [4, 30, 300];
 
 const controls = importableActs()
   .flatMap((lesson) => lesson.acts.map((act) => ({ lesson, act, control: withoutFaults(act) })))

@@ -10,8 +10,9 @@ import { cities } from "../../lib/scenario/cities";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 import { replayMergeTest, runMergeTest, shrinkMergeTest } from "../../lib/solo/exercise-judge";
+import { seedCount } from "../seeds";
 
-const count = process.env.FAULTLINE_SEEDS === undefined ? 1000 : Number(process.env.FAULTLINE_SEEDS);
+const count = seedCount ?? 1000;
 const seeds = Array.from({ length: count }, (_, n) => n + 1);
 beforeAll(() => loadSandboxIfNeeded([{ key: "*", rule: "code", code: "" }]));
 

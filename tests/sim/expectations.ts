@@ -16,8 +16,9 @@ import {
 import { underPreset } from "../../lib/solo/scripts";
 import { servedSteps } from "../../lib/solo/time";
 import { type WhatIfRow, whatIf } from "../../lib/solo/what-if";
+import { seedCount } from "../seeds";
 
-const seeds = Number(process.env.FAULTLINE_SEEDS ?? 100);
+const seeds = seedCount ?? 100;
 /** Each seed runs one fault in twenty. All faults with 100 seeds take an hour (`FAULTLINE_SHARES=1`). */
 const shares = Number(process.env.FAULTLINE_SHARES ?? 20);
 

@@ -63,6 +63,6 @@ test.each([
       const named = watch.losses(endMs).map(({ why }) => (why.kind === "other-side" ? why.side : why.kind));
       expect([...new Set(named)]).toEqual(kept.map(({ name }) => name));
     });
-    fc.assert(property, { seed: 1, numRuns: 20, endOnFailure: true });
+    fc.assert(property, { numRuns: 20, endOnFailure: true });
   },
 );

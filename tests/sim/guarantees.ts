@@ -1,42 +1,58 @@
 import { describe, expect, test } from "vitest";
 import type { ClusterMode } from "../../lib/protocol/cluster";
+import { checkNames } from "../../lib/protocol/report";
 import { resolveCluster } from "../../lib/scenario/cluster";
+import type { SimOptions } from "../../lib/sim/pod";
 import { guaranteeRows } from "../../lib/verify/guarantees";
-import type { GuaranteeRow, Violable, Violation } from "../../lib/verify/invariants";
+import type { GuaranteeRow, Violable } from "../../lib/verify/invariants";
 import { verifySeed, violableSwarm } from "../../lib/verify/soak";
+import { seeds } from "../seeds";
 import { expectLiveMatchesReport } from "./judge-live";
+import { expectReplayMatchesData, expectSameInFullDetail, expectSummariesLoseNothing } from "./run-checks";
 
-/** `npm test` runs only the first few seeds, and skips the search for expected violations. */
-const seedLimit = process.env.FAULTLINE_SEEDS === undefined ? null : Number(process.env.FAULTLINE_SEEDS);
+/** Deep-freezes a message so that any later mutation throws. */
+function freeze(value: unknown): void {
+  if (typeof value !== "object" || value === null || Object.isFrozen(value)) return;
+  Object.freeze(value);
+  for (const member of Object.values(value)) freeze(member);
+}
+
+const isReplayable = ({ name, swarm }: GuaranteeRow) =>
+  name.startsWith("active-active") && !name.endsWith("certify") && swarm.core === null;
+
+/** Plays a seed once, and gives the run to every check. The costly checks take only the first few seeds. */
+async function checkSeed(row: GuaranteeRow, seed: number): Promise<void> {
+  const isAmongFirst = (count: number) => seeds(count).includes(seed);
+  const isCompared = isAmongFirst(4);
+  const options: SimOptions = isCompared
+    ? { checks: checkNames, inspect: (_from, _to, message) => freeze(message) }
+    : {};
+  const { plan, run, violations } = verifySeed(row.swarm, seed, row.holds, options);
+  expect(violations).toEqual([]);
+  expectLiveMatchesReport(run, seed);
+  if (isCompared) expectSameInFullDetail(plan, run);
+  if (isAmongFirst(3) && isReplayable(row)) expectReplayMatchesData(run);
+  if (isAmongFirst(2)) await expectSummariesLoseNothing(run);
+}
 
 /** Tests the guarantee rows of the given modes. Called from several files, to run in parallel. */
 export function testGuarantees(...modes: readonly ClusterMode[]): void {
   const rows = guaranteeRows.filter((row) => modes.includes(modeOf(row)));
   describe.each(rows)("$name", (row: GuaranteeRow) => {
-    const seeds = seedLimit ?? row.seeds;
-    test(`its guarantees hold in ${seeds} seeds`, () => {
-      const broken: (Violation & { readonly seed: number })[] = [];
-      for (let seed = 1; seed <= seeds; seed += 1) {
-        const { violations, run } = verifySeed(row.swarm, seed, row.holds);
-        expectLiveMatchesReport(run, seed);
-        for (const violation of violations) broken.push({ seed, ...violation });
-      }
-      expect(broken).toEqual([]);
-    });
-
-    test.each(seedLimit === null ? row.violable : [])(
-      "a swarm finds a violation of $property",
-      (violable: Violable) => {
-        const swarm = violableSwarm(row, violable);
-        const isFound = (seed: number) => {
-          const { violations, run } = verifySeed(swarm, seed, [violable.property]);
-          expectLiveMatchesReport(run, seed);
-          return violations.length > 0;
-        };
-        const found = Array.from({ length: violable.within }, (_, i) => i + 1).find(isFound);
-        expect(found, `no seed up to ${violable.within} shows it`).toBeDefined();
-      },
+    test.each(seeds(row.seeds))("its guarantees hold, and all readings agree, with seed %i", (seed) =>
+      checkSeed(row, seed),
     );
+
+    test.each(row.violable)("a swarm finds a violation of $property", (violable: Violable) => {
+      const swarm = violableSwarm(row, violable);
+      const isFound = (seed: number) => {
+        const { violations, run } = verifySeed(swarm, seed, [violable.property]);
+        expectLiveMatchesReport(run, seed);
+        return violations.length > 0;
+      };
+      const found = Array.from({ length: violable.within }, (_, i) => i + 1).find(isFound);
+      expect(found, `no seed up to ${violable.within} shows it`).toBeDefined();
+    });
   });
 }
 

@@ -27,7 +27,12 @@ function guaranteesOf(mutant: Mutant): readonly Property[] {
 function violatedProperties(mutant: Mutant, seed: number, isPlanted: boolean): readonly Property[] {
   const row = rowOf(mutant);
   const swarm = violableSwarm(row, mutant);
-  const judged = verifySeed(swarm, seed, guaranteesOf(mutant), isPlanted ? mutant.machines : undefined);
+  const judged = verifySeed(
+    swarm,
+    seed,
+    guaranteesOf(mutant),
+    isPlanted ? { machines: mutant.machines } : {},
+  );
   return judged.violations.map(({ property }) => property);
 }
 
@@ -35,14 +40,16 @@ describe.each(mutants)("[$rule] $row: $bug", (mutant: Mutant) => {
   test("is caught within the row's standard seeds", () => {
     const { breaks, drags = [] } = mutant;
     const { seeds } = rowOf(mutant);
-    const found = Array.from({ length: seeds }, (_, i) => i + 1).find((seed) =>
-      violatedProperties(mutant, seed, true).includes(breaks),
-    );
-    expect(found, `no seed up to ${seeds} shows it`).toBeDefined();
-    const seed = must(found, "just found");
+    let seed = 0;
+    let violated: readonly Property[] = [];
+    while (seed < seeds && !violated.includes(breaks)) {
+      seed += 1;
+      violated = violatedProperties(mutant, seed, true);
+    }
+    expect(violated, `no seed up to ${seeds} shows it`).toContain(breaks);
     // A runtime invariant may also stop the faulty site.
     const allowed: readonly Property[] = [breaks, "rules", ...drags];
-    expect(violatedProperties(mutant, seed, true).filter((each) => !allowed.includes(each))).toEqual([]);
+    expect(violated.filter((each) => !allowed.includes(each))).toEqual([]);
     expect(violatedProperties(mutant, seed, false)).toEqual([]);
   });
 });

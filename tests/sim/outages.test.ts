@@ -3,8 +3,9 @@ import { outages } from "../../lib/lesson/outages/all";
 import type { Outage } from "../../lib/lesson/outages/outage";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
+import { seedCount } from "../seeds";
 
-const seeds = Array.from({ length: Number(process.env.FAULTLINE_SEEDS ?? 100) }, (_, i) => i + 1);
+const seeds = Array.from({ length: seedCount ?? 100 }, (_, i) => i + 1);
 
 /** Runs only the checks that the scenario's expectations need. */
 function runWithSeed(scenario: Outage["incident"], seed: number) {

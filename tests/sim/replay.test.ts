@@ -6,8 +6,6 @@ import { findBundledScenario } from "../../lib/scenario/bundled/all";
 import { planOf } from "../../lib/scenario/plan";
 import type { ScenarioInput } from "../../lib/scenario/schema";
 import { runPlan } from "../../lib/sim/run";
-import { guaranteeRows } from "../../lib/verify/guarantees";
-import { swarmScenario } from "../../lib/verify/swarm/swarm";
 
 function runAndReplay(scenario: ScenarioInput) {
   const plan = planOf(scenario);
@@ -16,20 +14,6 @@ function runAndReplay(scenario: ScenarioInput) {
   return { report, ...replayOf(events, report.config) };
 }
 const bundled = (id: string) => runAndReplay(must(findBundledScenario(id), id).scenario);
-const rows = guaranteeRows.filter(
-  ({ name, swarm }) => name.startsWith("active-active") && swarm.core === null,
-);
-
-test.each(rows.filter(({ name }) => !name.endsWith("certify")))(
-  "$name: replay under the active rule matches the sites' final data despite faults",
-  ({ swarm }) => {
-    for (let seed = 1; seed <= 3; seed += 1) {
-      const { report, merges } = runAndReplay(swarmScenario(swarm, seed));
-      const [end] = Object.values(report.final);
-      expect(merges[report.config.merge], `seed ${seed}`).toEqual(end?.keys);
-    }
-  },
-);
 
 test("two concurrent votes: last-write-wins keeps one, a counter sums both, siblings show both", () => {
   const { merges, receipts } = bundled("a6-lww-lost-update");

@@ -203,7 +203,7 @@ function firstStop({ machines, row = "async" }: Bug): string | null {
     row,
   );
   for (const seed of seeds) {
-    const [stop] = verifySeed(swarm, seed, [], machines).run.stops;
+    const [stop] = verifySeed(swarm, seed, [], { machines }).run.stops;
     if (stop !== undefined) return stop;
   }
   return null;

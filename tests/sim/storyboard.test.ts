@@ -1,11 +1,5 @@
 import { expect, test } from "vitest";
-import { projectorText, storyboard } from "../storyboard/golden";
-
-test.each([1, 2, 3, 4])("the projector's text in lecture %i matches its golden file", async (n) => {
-  const { status, stderr, lines } = await storyboard(`lecture-${n}`);
-  expect(status, stderr).toBe(0);
-  await expect(projectorText(lines)).toMatchFileSnapshot(`../golden/lessons/lecture-${n}.txt`);
-});
+import { storyboard } from "../storyboard/golden";
 
 test("one act is played alone, with bots if the class is too small", async () => {
   const { lines, stderr } = await storyboard("consensus", "--act", "leader-with-the-few", "--students", "2");

@@ -1,53 +1,24 @@
 import { expect, test } from "vitest";
 import { readRecording } from "../../lib/formats/histories/read-histories";
 import { inCausalOrder } from "../../lib/history/causal-order";
-import { createPodWatch } from "../../lib/history/pod-watch";
 import { createSpaceTime } from "../../lib/history/space-time/space-time";
-import { createTraceExpander } from "../../lib/history/summaries/expand";
 import { must } from "../../lib/kernel/assert";
-import { canonicalJson } from "../../lib/kernel/json";
-import { isOutsider } from "../../lib/protocol/ids";
-import type { TraceEvent } from "../../lib/protocol/trace";
 import { cities } from "../../lib/scenario/cities";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 import { guaranteeRows } from "../../lib/verify/guarantees";
 import { verifySeed } from "../../lib/verify/soak";
+import { expectSummariesLoseNothing, verdictsOf } from "./run-checks";
 import { upload } from "./trace-upload";
 
-const seeds = Number(process.env.FAULTLINE_SEEDS ?? 2);
-const nameOf = ({ site, e }: TraceEvent) => `${site} ${e}`;
-/** A summary keeps the logical clocks of its first event only. */
-const withoutClocks = (events: readonly TraceEvent[]) =>
-  events.map(({ vc: _vc, hlc: _hlc, ...rest }) => canonicalJson(rest));
-const withoutMessages = (events: readonly TraceEvent[]) => events.filter((event) => !("msg" in event));
-
-function verdictsOf(events: readonly TraceEvent[]) {
-  const watch = createPodWatch(cities);
-  for (const event of events) watch.add(event);
-  const nowMs = 1_000_000;
-  const { mechanisms, evidence: _, ...act } = watch.act(nowMs);
-  return { figures: watch.figures(), act, mechanisms: mechanisms(), losses: watch.losses(nowMs) };
-}
-
-test.each(guaranteeRows)(
-  "summaries lose nothing, despite lost batches and a silent site: $name",
-  async (row) => {
-    for (let seed = 1; seed <= seeds; seed += 1) {
-      const events = withoutMessages(verifySeed(row.swarm, seed, []).run.events);
-      const silent = seed % 2 === 0 ? events.find(({ kind }) => kind === "append")?.site : undefined;
-      const { recorded, received, stored } = await upload(events, { seed, lossPct: 10, silent });
-      const originals = new Map(recorded.map((event) => [nameOf(event), event]));
-      const full = received.map((event) => originals.get(nameOf(event)) ?? event);
-      const reread = stored.flatMap(createTraceExpander());
-
-      expect(received.filter(({ site }) => !isOutsider(site)).length, `seed ${seed}`).toBe(recorded.length);
-      expect(withoutClocks(received), `seed ${seed}`).toEqual(withoutClocks(full));
-      expect(withoutClocks(reread), `seed ${seed}`).toEqual(withoutClocks(full));
-      expect(verdictsOf(reread), `seed ${seed}`).toEqual(verdictsOf(full));
-    }
-  },
-);
+// `guarantees.ts` checks the summaries of every kind of cluster.
+test("summaries lose nothing when a site's clock jumps (rds-multi-az-cluster, seed 10)", async () => {
+  const { swarm } = must(
+    guaranteeRows.find(({ name }) => name === "rds-multi-az-cluster"),
+    "the row",
+  );
+  await expectSummariesLoseNothing(verifySeed(swarm, 10, []).run);
+});
 
 /** Forty votes a second through a partition, however many sites share them. */
 async function hallOf(size: number, cluster: object) {
@@ -75,7 +46,7 @@ async function hallOf(size: number, cluster: object) {
   });
   if (!plan.ok) throw new Error(plan.error.expected);
   const { events, report } = runPlan(plan.value, { detail: "outline", checks: [] });
-  return { sites, report, ...(await upload(withoutMessages(events))) };
+  return { sites, report, ...(await upload(events)) };
 }
 
 const lww = { mode: "active-active", merge: "lww" };

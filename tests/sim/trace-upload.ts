@@ -22,6 +22,10 @@ const [lab, pod] = ["ABCDEF" as LabCode, "pod-1" as PodId];
 const latencyMs = 10;
 const flushEveryMs = 500;
 
+/** The simulator records every fault at its site. In a lab, a site may report only its own crash and restart. */
+const isInjected = (event: TraceBody) =>
+  event.kind === "fault" && event.verb !== "crash" && event.verb !== "restart";
+
 /**
  * Plays a simulated run through the recorders of a large pod and the server's intake, in virtual time. Returns the
  * events as the sites `recorded` them and as the server `received` them, and the `stored` lines.
@@ -66,8 +70,10 @@ export async function upload(events: readonly TraceEvent[], { seed = 1, lossPct 
   }
 
   for (const { site, e: _e, vc: _vc, hlc: _hlc, atMs, ...body } of events) {
+    if ("msg" in body) continue;
     await advanceTo(atMs);
     if (isOutsider(site)) trace.record(site, body as TraceBody);
+    else if (isInjected(body as TraceBody)) trace.record("coordinator", body as TraceBody);
     else if (site !== silent) (recorders.get(site) ?? startRecorder(site)).record(body as TraceBody);
   }
   const isComplete = () => received.filter(({ site }) => !isOutsider(site)).length >= recorded.length;

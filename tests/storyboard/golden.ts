@@ -1,16 +1,11 @@
 import { execFile } from "node:child_process";
+import { shortRunFlags } from "../node-flags";
 import { root } from "../root";
 import type { Line } from "./text";
 
 /** Runs the command in its own process, since it replaces the global clocks. */
 export function storyboard(...args: readonly string[]) {
-  const command = [
-    "--max-semi-space-size=64",
-    "tests/storyboard/run.js",
-    "tests/storyboard/cli.ts",
-    "--text",
-    ...args,
-  ];
+  const command = [...shortRunFlags, "tests/storyboard/run.js", "tests/storyboard/cli.ts", "--text", ...args];
   return new Promise<{ status: unknown; lines: Line[]; stderr: string }>((resolve) => {
     execFile(process.execPath, command, { cwd: root, maxBuffer: 2 ** 26 }, (error, stdout, stderr) => {
       const lines = stdout

@@ -73,7 +73,7 @@ test("the compare-and-set checker matches brute force for a register starting at
       if (hasEvidence) seen[expected] += 1;
       expect(checkForeign({ ...history, ops }, 1e6).verdict).toBe(hasEvidence ? expected : "no-evidence");
     }),
-    { numRuns: 2000, seed: 20 },
+    { numRuns: 2000 },
   );
   expect(seen).toEqual({
     holds: expect.toSatisfy((n) => n > 100),
@@ -154,7 +154,7 @@ for (const { name, check, start, step, operationOf } of collections) {
         seen.explained += 1;
         expect(verdict, text).not.toBe("violated");
       }),
-      { numRuns: 3000, seed: 20 },
+      { numRuns: 3000 },
     );
     expect(seen).toEqual({
       explained: expect.toSatisfy((n) => n > 100),

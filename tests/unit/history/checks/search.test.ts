@@ -72,7 +72,7 @@ function tally(arbitrary: fc.Arbitrary<History>, judge: (history: History) => [s
       seen[expected ? "holds" : "violated"] += 1;
       expect(verdict).toBe(expected ? "holds" : "violated");
     }),
-    { numRuns: 1500, seed: 20 },
+    { numRuns: 1500 },
   );
   return seen;
 }

@@ -79,7 +79,7 @@ for (const write of ["append", "w"]) {
         seen.add(isStrict);
         expect(text).toContain(`${isStrict ? "also" : "not"} strictly serializable`);
       }),
-      { numRuns: 1000, seed: 21 },
+      { numRuns: 1000 },
     );
     expect(seen.size).toBe(2);
   });
@@ -94,7 +94,7 @@ for (const write of ["append", "w"]) {
         if (verdict === "no-evidence" || verdict === "unknown") return;
         expect(verdict, text).toBe(isSerializable(ops) ? "holds" : "violated");
       }),
-      { numRuns: 2000, seed: 20 },
+      { numRuns: 2000 },
     );
     expect(verdicts.holds).toBeGreaterThan(50);
     expect(verdicts.violated).toBeGreaterThan(50);

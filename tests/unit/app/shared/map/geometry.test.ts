@@ -63,7 +63,7 @@ test("labels of any 40 cities overlap neither each other nor a marker, in any vi
         expect(covered).toEqual([]);
       });
     }),
-    { numRuns: 30, seed: 1 },
+    { numRuns: 30 },
   );
 });
 

@@ -5,6 +5,17 @@ import { playClass } from "../soak/class/play";
 
 const lesson = must(lessonNamed("hands-on"), "a bundled lesson");
 
+test.each([
+  { seed: 1, hasServerFaults: false },
+  { seed: 4, hasServerFaults: false },
+  { seed: 5, hasServerFaults: false },
+  { seed: 6, hasServerFaults: true },
+])("unruly class $seed keeps every invariant (server faults: $hasServerFaults)", async (options) => {
+  const { violations, verdicts } = await playClass({ lesson, ...options });
+  expect(violations).toEqual([]);
+  expect(verdicts.some(({ inconclusive }) => inconclusive === null)).toBe(true);
+});
+
 async function play(seed: number) {
   const story: string[] = [];
   const { violations } = await playClass({

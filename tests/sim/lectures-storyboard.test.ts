@@ -1,0 +1,66 @@
+import { beforeAll, describe, expect, test } from "vitest";
+import { projectorText, storyboard } from "../storyboard/golden";
+import type { Line } from "../storyboard/text";
+
+const live = /connected|partition|outage|live/;
+
+/** For each lecture: an act, and what the projector and a phone must show while it runs. */
+const liveTexts: Readonly<Record<string, readonly (readonly [string, RegExp, RegExp])[]>> = {
+  "lecture-1": [["nervous", /3 false failovers so far(?!.*4 false)/s, /took over from/]],
+  "lecture-2": [
+    ["bring-a-token", /Reads take \d+ ms to \d\.\d s/, /Your read took \d\.\d s/],
+    ["single-thread-replay", /is [\d.]+ s behind/, /Your log \d+ writes behind/],
+    ["fencing-with-a-lease", /\(fenced\)/, /Your lease expires in \d s.*Your lease expired/s],
+    ["by-name", /still uses? Frankfurt’s address/, /You still use Frankfurt’s address/],
+    ["cold-standby", /is restoring its backup\./, /is restoring its backup\./],
+  ],
+  "lecture-3": [
+    ["survivor", /is at 140%/, /1\d\d% load, rejecting requests/],
+    ["distant-primary", /Writes take \d+ ms to 1\.\d s/, /(Mumbai in|last one took) 1\.\d s/],
+    ["kept-conflict", /12 is the price.*The price is 14/s, /Your city wrote 1[25]/],
+    ["rejected-conflict", /’s 1[25] was rejected/, /Your city wrote 1[25] It was rejected/],
+  ],
+};
+
+/** Plays a lecture once for the enclosing suite and checks its golden file. Returns a reader of its pages. */
+function playLecture(lecture: string) {
+  let lines: readonly Line[] = [];
+  beforeAll(async () => {
+    const played = await storyboard(lecture);
+    expect(played.status, played.stderr).toBe(0);
+    lines = played.lines;
+  });
+
+  test("the projector's text matches its golden file", async () => {
+    await expect(projectorText(lines)).toMatchFileSnapshot(`../golden/lessons/${lecture}.txt`);
+  });
+
+  return (act: string, surface: Line["surface"], screens: RegExp) =>
+    lines
+      .filter((line) => line.act === act && line.surface === surface && screens.test(line.screen))
+      .map(({ text }) => text)
+      .join("\n");
+}
+
+describe.each(Object.entries(liveTexts))("%s", (lecture, acts) => {
+  const textOf = playLecture(lecture);
+
+  test.each(acts)("%s: the live screens show what was asked about", (act, onProjector, onPhone) => {
+    expect(textOf(act, "projector", live)).toMatch(onProjector);
+    expect(textOf(act, "phone", live)).toMatch(onPhone);
+  });
+});
+
+describe("lecture-4", () => {
+  const textOf = playLecture("lecture-4");
+
+  test.each([
+    ["one-is-enough", /Your stale reads [1-9]/],
+    ["they-meet", /Your stale reads 0/],
+  ])("%s: students make the reads, lose no line and see no primary", (act, staleReads) => {
+    const results = textOf(act, "phone", /result/);
+    expect(results).toMatch(staleReads);
+    expect(textOf(act, "phone", live) + results).not.toContain("then lost");
+    expect(textOf(act, "projector", live)).not.toMatch(/\bP\b/);
+  });
+});

@@ -1,0 +1,59 @@
+/** Checks that the different ways of running, storing and reading one simulation agree. */
+import { expect } from "vitest";
+import { createPodWatch } from "../../lib/history/pod-watch";
+import { createTraceExpander } from "../../lib/history/summaries/expand";
+import { replayOf } from "../../lib/history/writes/replay";
+import { canonicalJson } from "../../lib/kernel/json";
+import { isOutsider } from "../../lib/protocol/ids";
+import { checkNames } from "../../lib/protocol/report";
+import type { TraceEvent } from "../../lib/protocol/trace";
+import { cities } from "../../lib/scenario/cities";
+import type { Plan } from "../../lib/scenario/plan";
+import { type Run, runPlan } from "../../lib/sim/run";
+import { liveMetricsOf, reportMetricsOf } from "./live-metrics";
+import { upload } from "./trace-upload";
+
+/** Results do not depend on trace detail, message encoding, earlier runs or live counting. `outline` ran every check. */
+export function expectSameInFullDetail(plan: Plan, outline: Run): void {
+  const { report, events, isSettled } = runPlan(plan, { checks: checkNames });
+  expect(liveMetricsOf(plan.sites, events)).toEqual(reportMetricsOf(report));
+  const { messages, bytes } = report.metrics;
+  const metrics = { ...outline.report.metrics, messages, bytes };
+  expect({ ...outline.report, metrics, digest: report.digest }).toEqual(report);
+  expect(outline.isSettled).toBe(isSettled);
+  // A second full run in this process also detects state leaking between runs.
+  expect(runPlan(plan, { frames: "encoded", checks: [] }).report.digest).toBe(report.digest);
+}
+
+/** Replaying the writes under the active merge rule gives the sites' final data. */
+export function expectReplayMatchesData({ events, report }: Run): void {
+  const [end] = Object.values(report.final);
+  expect(replayOf(events, report.config).merges[report.config.merge]).toEqual(end?.keys);
+}
+
+const nameOf = ({ site, e }: TraceEvent) => `${site} ${e}`;
+/** A summary keeps the logical clocks of its first event only. */
+const withoutClocks = (events: readonly TraceEvent[]) =>
+  events.map(({ vc: _vc, hlc: _hlc, ...rest }) => canonicalJson(rest));
+
+export function verdictsOf(events: readonly TraceEvent[]) {
+  const watch = createPodWatch(cities);
+  for (const event of events) watch.add(event);
+  const nowMs = 1_000_000;
+  const { mechanisms, evidence: _, ...act } = watch.act(nowMs);
+  return { figures: watch.figures(), act, mechanisms: mechanisms(), losses: watch.losses(nowMs) };
+}
+
+/** Trace summaries lose nothing, despite lost batches and, with an even seed, a silent site. */
+export async function expectSummariesLoseNothing({ events, report: { seed } }: Run): Promise<void> {
+  const silent = seed % 2 === 0 ? events.find(({ kind }) => kind === "append")?.site : undefined;
+  const { recorded, received, stored } = await upload(events, { seed, lossPct: 10, silent });
+  const originals = new Map(recorded.map((event) => [nameOf(event), event]));
+  const full = received.map((event) => originals.get(nameOf(event)) ?? event);
+  const reread = stored.flatMap(createTraceExpander());
+
+  expect(received.filter(({ site }) => !isOutsider(site)).length).toBe(recorded.length);
+  expect(withoutClocks(received)).toEqual(withoutClocks(full));
+  expect(withoutClocks(reread)).toEqual(withoutClocks(full));
+  expect(verdictsOf(reread)).toEqual(verdictsOf(full));
+}
