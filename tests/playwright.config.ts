@@ -7,10 +7,11 @@ const executablePath = findChromium();
 const fullChromium = { ...(executablePath === null ? {} : { executablePath }), args: chromiumFlags };
 /** Specs that need full Chromium: several tabs in one window, or a plain-HTTP LAN origin. */
 const fullChromiumSpecs = ["e2e/lesson.spec.ts", "e2e/separate-tabs.spec.ts", "e2e/network.spec.ts"];
-/** Tests of whole acts, lessons or many presets run separately (`npm run e2e:long`). */
+/** Whole acts or many presets, with too many pages to run two at a time. */
 const long = /@long/;
-
-/** These are slow, but nothing in them runs against the clock, so they can share the machine with the long tests. */
+/** These depend on an upper bound on real time, so nothing else may run beside them. */
+const timed = /@timed/;
+/** These keep a core busy, and would slow down tests that have a running cluster. */
 const untimed = /@untimed/;
 
 const allSpecs = ["e2e/**/*.spec.ts", "a11y/**/*.spec.ts"];
@@ -18,12 +19,20 @@ const inWindows = { testMatch: fullChromiumSpecs, use: { launchOptions: fullChro
 const headless = { testMatch: allSpecs, testIgnore: fullChromiumSpecs };
 
 const projects: NonNullable<PlaywrightTestConfig["projects"]> = [
-  { name: "windows", ...inWindows, grepInvert: long },
-  { name: "stories", ...headless, grepInvert: [long, untimed] },
-  { name: "untimed", ...headless, grep: untimed, workers: 1, timeout: 2_400_000, use: { trace: "off" } },
-  // A lesson with eight pages leaves no room for a second one.
-  { name: "long", ...headless, grep: long, workers: 1 },
-  { name: "long in windows", ...inWindows, grep: long, workers: 1 },
+  { name: "windows", ...inWindows, grepInvert: [long, timed] },
+  { name: "stories", ...headless, grepInvert: [long, timed, untimed] },
+  {
+    name: "untimed",
+    ...headless,
+    grep: untimed,
+    fullyParallel: true,
+    timeout: 2_400_000,
+    use: { trace: "off" },
+  },
+  { name: "long", ...headless, grep: long },
+  { name: "long in windows", ...inWindows, grep: long },
+  { name: "timed", ...headless, grep: timed },
+  { name: "timed in windows", ...inWindows, grep: timed },
 ];
 
 /** End-to-end tests. There is no `webServer`: fixtures start the servers, so that tests can kill and restart them. */

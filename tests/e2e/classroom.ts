@@ -35,7 +35,7 @@ export type Phone = {
   readonly unlock: () => Promise<void>;
 };
 
-type Classroom = {
+export type Classroom = {
   readonly server: LabServer;
   readonly newPhone: (options?: BrowserContextOptions) => Promise<Phone>;
 };

@@ -2,8 +2,17 @@ import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { lessonNamed } from "../../lib/lesson/bundled/all";
 import { openFile } from "../../lib/solo/replay";
-import { type Phone, stateOf, test, waitForPrompt } from "./classroom";
-import { command, createLab, lessonReport, readLab } from "./lab-server";
+import { type Classroom, type Phone, stateOf, test, waitForPrompt } from "./classroom";
+import {
+  type CreatedLab,
+  command,
+  createLab,
+  type LabServer,
+  lessonReport,
+  readLab,
+  reportToken,
+} from "./lab-server";
+import { pacedHandsOn, voteUntilShown } from "./pacing";
 import { advanceTo, openDetails, putUntilOk, waitForMesh } from "./tabs";
 
 const headline = (page: Page) => page.getByRole("heading", { level: 1 });
@@ -17,11 +26,14 @@ async function vote(phone: Phone, times: number): Promise<void> {
   for (let n = 0; n < times; n += 1) await voteButton(phone).click();
 }
 
-test("students play the hands-on lesson by closing tabs and taking phones offline", { tag: "@long" }, async ({
-  classroom: { server, newPhone },
-  page: projector,
-}) => {
-  const lab = await createLab(server, { lesson: "hands-on" });
+async function expectDiagramsInReport(server: LabServer, lab: CreatedLab, page: Page): Promise<void> {
+  await page.goto(`${server.origin}/report/${lab.code}#${reportToken(lab)}`);
+  await expect(page.locator("[data-mechanism]")).toHaveCount(2);
+}
+
+/** Seats four phones for these acts. */
+async function openRoom({ server, newPhone }: Classroom, projector: Page, ...acts: readonly string[]) {
+  const lab = await createLab(server, { lesson: pacedHandsOn(...acts) });
   const phones = [await newPhone(), await newPhone(), await newPhone(), await newPhone()];
   for (const phone of phones) await phone.scan(lab.code);
   await projector.goto(`${server.origin}/screen/${lab.code}`);
@@ -36,6 +48,24 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
     for (const phone of phones) await vote(phone, votes);
     await command(server, lab, { do: "go" });
   }
+  return { server, lab, phones, beginAct };
+}
+
+test("a closed tab fails over at once, and an offline phone after the timeout", { tag: "@timed" }, async ({
+  classroom,
+  page: projector,
+}) => {
+  const { server, lab, phones, beginAct } = await openRoom(
+    classroom,
+    projector,
+    "close-the-tab",
+    "primary-offline",
+  );
+  const classmateOf = (phone: Phone) =>
+    must(
+      phones.find((other) => other !== phone),
+      "a classmate",
+    ).page();
 
   await test.step("the primary closes its tab", async () => {
     await beginAct(3);
@@ -43,6 +73,7 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
     await expect(headline(projector)).toHaveText("Are you Mumbai? Close your tab now.");
     await primary.page().close({ runBeforeUnload: true });
     await expect(projector.locator("body")).toContainText("Mumbai is unreachable");
+    await voteUntilShown(classmateOf(primary), projector, "Come back now.");
     await expect(headline(projector)).toHaveText("Are you Mumbai? Come back now.");
     await expect(projector.getByLabel("How to rejoin")).toContainText(lab.code);
     expect(await primary.scan(lab.code)).toBe("mumbai");
@@ -55,6 +86,7 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
     primary.loseSignal();
     await expect(projector.getByRole("timer", { name: /Nobody can write|Outage lasted/ })).toBeVisible();
     await expect(headline(primary.page())).toHaveText("You’re offline.");
+    await voteUntilShown(classmateOf(primary), projector, "Reconnect now.");
     await expect(headline(projector)).toContainText("Reconnect now.");
     primary.goOnline();
     await expect(projector.getByLabel("Comparison").getByRole("listitem")).toHaveText([
@@ -62,6 +94,25 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
       /offline \d+\.\d s failover time/,
     ]);
   });
+
+  const { acts } = await lessonReport(server, lab);
+  expect(acts.map(({ expected }) => expected)).toEqual(Array(2).fill([0, 4, 0]));
+  expect(acts.map(({ result }) => result?.truth)).toEqual([0, 1]);
+  expect(acts[1]?.result?.failover?.from).toBe(acts[0]?.result?.failover?.to);
+  expect(acts[1]?.result?.downMs).toBeGreaterThan(1500);
+  await expectDiagramsInReport(server, lab, projector);
+});
+
+test("last-write-wins drops the votes of offline phones, and a CRDT keeps them", { tag: "@long" }, async ({
+  classroom,
+  page: projector,
+}) => {
+  const { server, lab, phones, beginAct } = await openRoom(
+    classroom,
+    projector,
+    "offline-lww",
+    "offline-crdt",
+  );
 
   for (const rule of ["lww", "crdt"])
     await test.step(`half the class goes offline under ${rule}`, async () => {
@@ -109,10 +160,9 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
     });
 
   const { acts } = await lessonReport(server, lab);
-  expect(acts.map(({ expected }) => expected)).toEqual(Array(4).fill([0, 4, 0]));
-  expect(acts.map(({ result }) => result?.truth)).toEqual([0, 1, 1, 0]);
-  expect(acts[1]?.result?.failover?.from).toBe(acts[0]?.result?.failover?.to);
-  expect(acts[1]?.result?.downMs).toBeGreaterThan(1500);
+  expect(acts.map(({ expected }) => expected)).toEqual(Array(2).fill([0, 4, 0]));
+  expect(acts.map(({ result }) => result?.truth)).toEqual([1, 0]);
+  await expectDiagramsInReport(server, lab, projector);
 });
 
 test("a student who returns after the act learns what was not delivered, and the provisional result is corrected", {

@@ -1,7 +1,11 @@
 import { expect, type Page } from "@playwright/test";
+import { must } from "../../lib/kernel/assert";
+import { lessonNamed } from "../../lib/lesson/bundled/all";
+import { withoutDeadlines } from "../../lib/lesson/by-hand";
 import { startSchoolProxy } from "../school-proxy";
 import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
+import { crashAndRestartWhenAsked } from "./pacing";
 import { openClass, pressNext, primaryOf, run, showTakeaway, state, until, waitForMesh } from "./tabs";
 
 test("with WebSocket and WebRTC blocked, a class completes an act over HTTP polling", {
@@ -17,7 +21,8 @@ test("with WebSocket and WebRTC blocked, a class completes an act over HTTP poll
     };
   });
   const proxy = await startSchoolProxy(server.port, "refuses");
-  const lab = await createLab(server, { lesson: "taster" });
+  const lesson = withoutDeadlines(must(lessonNamed("taster"), "a bundled lesson"));
+  const lab = await createLab(server, { lesson });
   const teacher = await context.newPage();
   await teacher.goto(`${proxy.origin}/console/${lab.code}#key=${lab.key}`);
   const students = [];
@@ -28,12 +33,14 @@ test("with WebSocket and WebRTC blocked, a class completes an act over HTTP poll
     await expect(teacher.getByText(`${n + 1}here`, { exact: true })).toBeVisible();
   }
   const now = teacher.getByRole("region", { name: "Now" });
-  const step = (name: string) =>
-    expect(now.locator("[aria-current=step]")).toHaveText(name, { timeout: 90_000 });
+  const step = (name: string) => expect(now.locator("[aria-current=step]")).toHaveText(name);
   await teacher.bringToFront();
   await pressNext(teacher);
   await step("Predict");
   await pressNext(teacher);
+  await step("Break");
+  await pressNext(teacher);
+  await crashAndRestartWhenAsked(students);
   await step("Explain");
   await showTakeaway(teacher);
   await pressNext(teacher);

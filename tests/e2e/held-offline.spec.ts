@@ -1,6 +1,7 @@
 import { expect } from "@playwright/test";
 import { type Phone, test } from "./classroom";
 import { command, createLab } from "./lab-server";
+import { pacedHandsOn } from "./pacing";
 
 const vote = (phone: Phone) => phone.page().getByRole("button", { name: "Vote", exact: true }).click();
 const isAsked = (phone: Phone) => phone.page().getByText("Go offline now.").isVisible();
@@ -8,7 +9,7 @@ const isAsked = (phone: Phone) => phone.page().getByText("Go offline now.").isVi
 test("a phone that is held offline keeps its count, and is reconnected once the other side has voted", {
   tag: "@long",
 }, async ({ classroom: { server, newPhone }, page: projector }) => {
-  const lab = await createLab(server, { lesson: "hands-on" });
+  const lab = await createLab(server, { lesson: pacedHandsOn("offline-crdt") });
   const [a, b] = [await newPhone(), await newPhone()];
   for (const phone of [a, b]) await phone.scan(lab.code);
   await command(server, lab, { do: "act", id: "offline-crdt", step: "break" });

@@ -96,8 +96,8 @@ type CommandResponse = {
 
 /** Sends one command as the console does, and fails the test when it is refused. */
 export async function command(
-  server: LabServer,
-  lab: CreatedLab,
+  server: Pick<LabServer, "origin">,
+  lab: Pick<CreatedLab, "code" | "key">,
   body: Readonly<Record<string, unknown>>,
 ): Promise<CommandResponse> {
   const answer = await fetch(`${server.origin}/api/labs/${lab.code}/command`, {
@@ -110,7 +110,11 @@ export async function command(
 }
 
 /** Reads one of the lab's routes with the teacher's key. */
-export async function readLab<Body>(server: LabServer, lab: CreatedLab, route = ""): Promise<Body> {
+export async function readLab<Body>(
+  server: Pick<LabServer, "origin">,
+  lab: CreatedLab,
+  route = "",
+): Promise<Body> {
   const answer = await fetch(`${server.origin}/api/labs/${lab.code}${route}`, {
     headers: { authorization: `Bearer ${lab.key}` },
   });

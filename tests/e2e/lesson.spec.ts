@@ -1,7 +1,8 @@
 import { type Browser, devices, expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
 import { createLab } from "./lab-server";
-import { pressNext, showTakeaway, siteOf } from "./tabs";
+import { askedToClose } from "./pacing";
+import { nextButton, pressNext, showTakeaway, siteOf } from "./tabs";
 
 /** Opens a seat in its own browser context. */
 async function openStudentPage(browser: Browser, address: string, isPhone: boolean): Promise<Page> {
@@ -28,8 +29,9 @@ const acts = [
   { title: "Your own system", shows: /^Only (\w+) could keep writing\.\s*Every saved vote survived\.$/ },
 ];
 
+// The only test that leaves a whole lesson to its own timers.
 test("the space bar drives the 50-minute lesson from lobby to report, with five laptops, a phone and bots", {
-  tag: "@long",
+  tag: "@timed",
 }, async ({ browser, page: teacher, server }) => {
   test.setTimeout(600_000);
   const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
@@ -58,14 +60,8 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
     for (const seat of seats.slice(1)) await press(seat.getByRole("button", { name: "Vote" }));
     if (i < 3) {
       await expect(headline).toContainText("Close your tab now.");
-      const prompted = await Promise.any(
-        seats.map((seat) =>
-          seat
-            .getByRole("heading", { name: /close this tab/i })
-            .waitFor({ timeout: 5_000 })
-            .then(() => seat),
-        ),
-      );
+      await expect(nextButton(teacher)).toContainText("automatically in");
+      const prompted = await askedToClose(seats);
       // A phone can only shut down and leave, so the teacher has the lab crash its site.
       if (prompted === seats[0]) await pressNext(teacher);
       else await prompted.getByRole("button", { name: "Crash it for me instead" }).click();

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { type Browser, expect, type Page } from "@playwright/test";
 import { test } from "./fixtures";
+import { crashAndRestartWhenAsked } from "./pacing";
 import { gotoHydrated, pressNext, showTakeaway, siteOf } from "./tabs";
 
 const simulationWait = { timeout: 120_000 };
@@ -65,7 +66,8 @@ test("a teacher edits a lesson, simulates it, runs it with a class and shares it
     expect(await seat.evaluate("faultline.state().act.task.ask")).toBe("Tea or coffee?");
     await seat.getByRole("button", { name: "Vote" }).press("Enter");
   }
-  await expect(now.locator("[aria-current=step]")).toHaveText("Explain", { timeout: 120_000 });
+  await crashAndRestartWhenAsked(seats);
+  await expect(now.locator("[aria-current=step]")).toHaveText("Explain");
   await showTakeaway(page);
   await pressNext(page);
   await expect(now.getByRole("heading")).toHaveText("The lesson is over");

@@ -1,6 +1,7 @@
 import { type BrowserContext, expect, type Page } from "@playwright/test";
 import { test } from "./fixtures";
 import { command, createLab, type LabServer, lessonReport } from "./lab-server";
+import { pacedHandsOn, voteUntilShown } from "./pacing";
 import { prerenderSeat } from "./prerender";
 import { killRenderers, openBrowser } from "./processes";
 import { shortLesson } from "./short-lesson";
@@ -12,15 +13,18 @@ const button = (page: Page, name: string) => page.getByRole("button", { name, ex
 
 test.use({ actionTimeout: 45_000 });
 
-/** Plays the hands-on lesson until the primary, which runs on `device`, is asked to close its tab. */
+/** Plays an act until the primary, which runs on `device`, is asked to close its tab. */
 async function askToClose(server: LabServer, device: BrowserContext, classmate: BrowserContext) {
-  const lab = await createLab(server, { lesson: "hands-on" });
+  const lab = await createLab(server, { lesson: pacedHandsOn("close-the-tab") });
   const url = `${server.origin}/lab/${lab.code}`;
   const [primary, replica] = [await openSeat(device, url), await openSeat(classmate, url)];
+  const projector = await classmate.newPage();
+  await projector.goto(`${server.origin}/screen/${lab.code}`);
   // Being hidden before the request must not shut the site down.
   for (const hidden of [true, false]) await setHidden(primary.page, hidden);
   await command(server, lab, { do: "act", id: "close-the-tab", step: "break" });
   for (const { page } of [primary, replica]) await button(page, "Vote").click();
+  await voteUntilShown(replica.page, projector, "Close your tab now.");
   await until(primary, "asked to close", ({ act }) => act?.prompt === "close-tab");
   async function expectFastFailover(): Promise<void> {
     await expect
@@ -28,18 +32,15 @@ async function askToClose(server: LabServer, device: BrowserContext, classmate: 
       .toMatchObject({ truth: 0, failover: { from: primary.site, timedOut: false } });
   }
   async function askedBack(): Promise<void> {
-    const projector = await classmate.newPage();
-    await projector.goto(`${server.origin}/screen/${lab.code}`);
+    await voteUntilShown(replica.page, projector, "Come back now.");
     await expect(headline(projector)).toContainText("Come back now.");
   }
   return { url, primary, replica, askedBack, expectFastFailover };
 }
 
-test("a phone that is hidden, frozen and killed without pagehide fails over at once", async ({
-  browser,
-  context,
-  server,
-}) => {
+test("a phone that is hidden, frozen and killed without pagehide fails over at once", {
+  tag: "@timed",
+}, async ({ browser, context, server }) => {
   const own = await openBrowser(browser);
   try {
     const device = await own.newContext(phone);
@@ -62,7 +63,7 @@ test("a phone that is hidden, frozen and killed without pagehide fails over at o
   }
 });
 
-test("a student who shuts down and never closes the tab comes back by a button", async ({
+test("a student who shuts down and never closes the tab comes back by a button", { tag: "@timed" }, async ({
   browser,
   context,
   server,

@@ -2,7 +2,7 @@ import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { axeViolations } from "../a11y/axe-violations";
 import { test } from "./fixtures";
-import { createLab, type LabServer, startLabServer } from "./lab-server";
+import { command, createLab, type LabServer, startLabServer } from "./lab-server";
 import { nextButton, openSeat, pressNext, showCheckAnswer, showTakeaway } from "./tabs";
 
 const projector = (page: Page) => page.frameLocator("[title=Projector]");
@@ -25,10 +25,11 @@ async function openPractice(page: Page, server: Pick<LabServer, "origin">, query
   return page.getByRole("heading", { level: 2 }).allTextContents();
 }
 
-async function startVoting(page: Page): Promise<void> {
-  await pressNext(page, "PageDown");
-  await expect(nextButton(page)).toContainText("Close predictions and start");
-  await pressNext(page, "PageDown");
+/** Jumps to an act's experiment, as the console could. */
+async function startAct(page: Page, server: LabServer, id: string): Promise<void> {
+  const href = await page.getByRole("link", { name: "Open the console" }).getAttribute("href");
+  const key = must(href?.split("#key=")[1], "the console's key");
+  await command(server, { code: codeOf(page), key }, { do: "act", id, step: "break" });
 }
 
 /** Waits for an instruction about Wi-Fi, and flips the switches that it names. */
@@ -39,7 +40,7 @@ async function obey(page: Page, instruction: string, cities: readonly string[]):
   return named;
 }
 
-test("a newcomer sees a failover in four clicks, and finishes the lesson in one window", {
+test("a newcomer sees a failover in four clicks, then a merge and the report, in one window", {
   tag: "@long",
 }, async ({ page, context, server }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
@@ -60,27 +61,26 @@ test("a newcomer sees a failover in four clicks, and finishes the lesson in one 
   await showTakeaway(page, "PageDown");
   await expect(projector(page).locator("[data-mechanism=heartbeats]")).toContainText("released its lease");
   await expect(seat(page, "Mumbai").locator("[data-mechanism=heartbeats]")).toContainText("Mumbai you");
-  await startVoting(page);
-  expect(await obey(page, "Turn off Wi-Fi", cities)).toHaveLength(1);
-  await obey(page, "Turn Wi-Fi back on", cities);
-  await expect(projector(page).getByLabel("Comparison").getByRole("listitem")).toHaveText([
-    /^Close .*\d m?s failover time/,
-    /offline \d+\.\d s failover time/,
-  ]);
 
-  for (const result of [/Last-write-wins kept/, /^(\d+) votes during the partition\.\s*The CRDT kept \1\./]) {
-    await showCheckAnswer(page, "PageDown");
-    await startVoting(page);
-    expect(await obey(page, "Turn off Wi-Fi", cities)).toHaveLength(2);
-    await obey(page, "Turn Wi-Fi back on", cities);
-    await expect(projector(page).getByRole("heading", { name: result })).toBeVisible();
-  }
+  await startAct(page, server, "offline-crdt");
+  expect(await obey(page, "Turn off Wi-Fi", cities)).toHaveLength(2);
+  await obey(page, "Turn Wi-Fi back on", cities);
+  const result = /^(\d+) votes during the partition\.\s*The CRDT kept \1\./;
+  await expect(projector(page).getByRole("heading", { name: result })).toBeVisible();
   await showCheckAnswer(page, "PageDown");
   await pressNext(page, "PageDown");
   const report = await page.getByRole("link", { name: "Open the class report" }).getAttribute("href");
   expect(context.pages()).toHaveLength(1);
   await page.goto(new URL(must(report, "the report's address"), server.origin).href);
-  await expect(page.locator("[data-mechanism]")).toHaveCount(4);
+  await expect(page.locator("[data-mechanism]")).toHaveCount(2);
+});
+
+test("the primary's Wi-Fi switch causes a failover", async ({ page, server }) => {
+  const cities = await openPractice(page, server);
+  await startAct(page, server, "primary-offline");
+  expect(await obey(page, "Turn off Wi-Fi", cities)).toHaveLength(1);
+  await obey(page, "Turn Wi-Fi back on", cities);
+  await expect(projector(page).getByRole("heading", { level: 1 })).toContainText("Failover took");
 });
 
 test("the frames are real sites, which keep their city and disk when closed or reloaded", async ({

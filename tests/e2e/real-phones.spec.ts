@@ -1,8 +1,9 @@
 import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
-import { type Phone, stateOf, test, waitForPrompt } from "./classroom";
+import { type Classroom, type Phone, stateOf, test, waitForPrompt } from "./classroom";
 import { type CreatedLab, createLab, type LabServer, lessonReport, reportToken } from "./lab-server";
-import { advanceTo, nextButton, pressNext, primaryOf, showCheckAnswer, showTakeaway, siteOf } from "./tabs";
+import { pacedHandsOn, voteUntilShown } from "./pacing";
+import { advanceTo, pressNext, primaryOf, showCheckAnswer, showTakeaway, siteOf } from "./tabs";
 
 type Room = {
   readonly server: LabServer;
@@ -62,16 +63,22 @@ async function stallThePrimary(room: Room): Promise<void> {
   await pressNext(teacher);
   await predict(room, "A");
   await pressNext(teacher);
-  await expect(nextButton(teacher)).toContainText("automatically in");
+  await expect(teacher.locator("[aria-current=step]")).toHaveText("Break");
+  for (const phone of phones)
+    await expect
+      .poll(async () => (await stateOf(phone)).position.lsn, "background writes")
+      .toBeGreaterThan(10);
   const stalled = await primaryAmong(phones);
   stalled.loseSignal();
   await primaryAmong(except(phones, stalled));
   stalled.goOnline();
 
+  await voteUntilShown(stalled.page(), projector, "Close your tab now.");
   const [successor] = await waitForPrompt(except(phones, stalled), "close-tab", 1);
   await button(successor.page(), "Shut down my site").tap();
   await expect(headline(successor.page())).toHaveText("Close this tab now.");
   await successor.page().close();
+  await voteUntilShown(stalled.page(), projector, "Come back now.");
   await expect(headline(projector)).toContainText("Come back now.");
   const city = await successor.scan(lab.code);
   await expect(projector.getByRole("main")).toContainText("4 were right");
@@ -102,11 +109,14 @@ async function lockThePrimary(room: Room): Promise<void> {
   await sleeper.lock();
   await expectAsleep(room, "1 phone is");
   await pressNext(teacher);
+  await vote(awake, 1);
+  await voteUntilShown(must(awake[0], "a phone").page(), projector, "Go offline now.");
   const [primary] = await waitForPrompt(awake, "go-offline", 1);
   for (const phone of except(awake, primary))
     await expect.poll(async () => (await stateOf(phone)).role).toBe("replica");
   primary.loseSignal();
   await sleeper.unlock();
+  await voteUntilShown(must(except(awake, primary)[0], "a replica").page(), projector, "Reconnect now.");
   await expect(headline(projector)).toContainText("Reconnect now.");
   primary.goOnline();
   await expect(projector.getByLabel("Comparison").getByRole("listitem")).toHaveText([
@@ -141,7 +151,7 @@ async function lookBack(room: Room): Promise<void> {
   await advanceTo(server, lab, "predict");
   await predict(room, "A");
   const before = await lessonReport(server, lab);
-  expect(before.cities.map(({ deeds }) => deeds[2]?.own?.saved).sort()).toEqual([0, 1, 2, 2]);
+  expect(before.cities.map(({ deeds }) => deeds[0]?.own?.saved).sort()).toEqual([0, 1, 2, 2]);
   await button(teacher, "Back").click();
   await expect(headline(projector)).toContainText("5 votes during the partition.");
   expect(await lessonReport(server, lab)).toEqual(before);
@@ -181,8 +191,8 @@ async function returnLate(room: Room): Promise<void> {
   await expect(headline(late.page())).toHaveText("2 of 2 saved votes were not delivered.");
   await expect(projector.getByRole("row").last()).toContainText("2 undelivered");
   const { acts } = await lessonReport(server, lab);
-  expect(acts.map(({ result }) => result?.truth)).toEqual([0, 1, 1, 0]);
-  expect(acts[3]?.result).toMatchObject({
+  expect(acts.map(({ result }) => result?.truth)).toEqual([1, 0]);
+  expect(acts[1]?.result).toMatchObject({
     lostWrites: 0,
     undelivered: [{ site: await siteOf(late.page()), count: 2 }],
   });
@@ -191,23 +201,38 @@ async function returnLate(room: Room): Promise<void> {
   await expect(row).toContainText(/The CRDT kept 6\..+ 2 votes from .+ had not been delivered/);
 }
 
-test("the hands-on lesson survives phones that lock, stall and return late", { tag: "@long" }, async ({
-  classroom: { server, newPhone },
-  page: projector,
-  context,
-}) => {
-  const lab = await createLab(server, { lesson: "hands-on" });
+async function openRoom(
+  { server, newPhone }: Classroom,
+  projector: Page,
+  ...acts: readonly string[]
+): Promise<Room> {
+  const lab = await createLab(server, { lesson: pacedHandsOn(...acts) });
   const phones: Phone[] = [];
   while (phones.length < 4) phones.push(await newPhone({ hasTouch: true, isMobile: true }));
   for (const phone of phones) await phone.scan(lab.code);
-  const teacher = await context.newPage();
+  const teacher = await projector.context().newPage();
   await teacher.goto(lab.consoleUrl);
   await projector.goto(`${server.origin}/screen/${lab.code}`);
-  const room = { server, lab, phones, teacher, projector };
+  return { server, lab, phones, teacher, projector };
+}
 
+test("the failover acts survive phones that stall and lock", { tag: "@timed" }, async ({
+  classroom,
+  page,
+}) => {
+  const room = await openRoom(classroom, page, "close-the-tab", "primary-offline");
   await test.step("a stall's failover is named, but the planned one is timed", () => stallThePrimary(room));
   await test.step("Next works while three phones are locked", () => sleepThroughNext(room));
   await test.step("those awake at the vote run the sites", () => lockThePrimary(room));
+  const { acts } = await lessonReport(room.server, room.lab);
+  expect(acts.map(({ result }) => result?.truth)).toEqual([0, 1]);
+});
+
+test("the merge acts survive phones that return early or late", { tag: "@long" }, async ({
+  classroom,
+  page,
+}) => {
+  const room = await openRoom(classroom, page, "offline-lww", "offline-crdt");
   await test.step("phones that return early stay cut off until they have voted", () => returnEarly(room));
   await test.step("Back shows the last result and changes nothing", () => lookBack(room));
   await test.step("a partition without votes marks no answer and is run again", () => castNoVotes(room));

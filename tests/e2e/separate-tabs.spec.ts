@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { test } from "./fixtures";
-import { openSeat, pressNext, showCheckAnswer, showTakeaway, siteOf } from "./tabs";
+import { openSeat, pressNext, showTakeaway, siteOf } from "./tabs";
 
 /** The manual's numbered steps for playing the first lesson in separate tabs. */
 const steps = (/\n(1\. .*?)\n(?:\n|$)/s.exec(readFileSync("app/docs/practice.md", "utf8"))?.[1] ?? "").split(
@@ -27,8 +27,8 @@ async function voteUntil(tabs: readonly Page[], isSeen: () => Promise<boolean>):
     const button = tab
       .getByRole("button", { name: new RegExp(`^(Vote|${buttonNameIn(4)}|${buttonNameIn(5)})$`) })
       .last();
-    // Dispatch the event directly: a background page renders too rarely for Playwright's actionability checks.
-    if (await button.isVisible()) await button.dispatchEvent("click", {}, { timeout: 1_000 }).catch(() => {});
+    // Found and clicked in one go, since a background page renders too rarely for Playwright's actionability checks.
+    await button.evaluateAll(([found]: HTMLElement[]) => found?.click());
   }
   async function voteAndCheck(): Promise<boolean> {
     await Promise.all(tabs.map(vote));
@@ -37,12 +37,11 @@ async function voteUntil(tabs: readonly Page[], isSeen: () => Promise<boolean>):
   await expect.poll(voteAndCheck, { timeout: 90_000, intervals: [200] }).toBe(true);
 }
 
-test("the first lesson works in separate tabs, as the manual describes", { tag: "@long" }, async ({
+test("a failover and a partition work in separate tabs, as the manual describes", { tag: "@long" }, async ({
   context,
   page,
   server,
 }) => {
-  test.setTimeout(400_000);
   expect(steps).toHaveLength(6);
   await page.goto(server.origin);
   await pressStepButton(page, 1);
@@ -61,14 +60,14 @@ test("the first lesson works in separate tabs, as the manual describes", { tag: 
   await expect(screen.getByText("4 cities are here")).toBeVisible();
 
   async function beginAct(title: string): Promise<void> {
-    await page.bringToFront();
-    await pressNext(page, "PageDown");
     await expect(page.getByRole("region", { name: "Now" }).getByRole("heading")).toContainText(title);
     for (const tab of tabs) await expect(tab.getByText(/Choose one of \d answers/)).toBeVisible();
     await pressStepButton(page, 3);
   }
   const shows = (text: RegExp) => () => screen.getByRole("heading", { name: text }).isVisible();
 
+  await page.bringToFront();
+  await pressNext(page, "PageDown");
   await beginAct("Close the primary’s tab");
   await voteUntil(tabs, shows(/Close your tab now/));
   const primary = must(tabs.shift(), "the first tab");
@@ -90,21 +89,11 @@ test("the first lesson works in separate tabs, as the manual describes", { tag: 
   tabs.push(back.page);
   await expect(screen.getByRole("heading", { level: 1 })).toContainText("Failover took");
 
+  await page.bringToFront();
   await showTakeaway(page, "PageDown");
-  await beginAct("Take the primary offline");
-  await voteUntil(tabs, shows(/^Failover took/));
-  await expect(screen.getByLabel("Comparison").getByRole("listitem")).toHaveText([
-    /^Close .*\d m?s failover time/,
-    /offline \d+\.\d s failover time/,
-  ]);
-
-  await showCheckAnswer(page, "PageDown");
+  await page.getByRole("button", { name: "Half the class goes offline" }).click();
   await beginAct("Half the class goes offline");
   await voteUntil(tabs, shows(/Last-write-wins kept/));
   const hasReceipt = (tab: Page) => tab.getByText(/saved, then lost/).isVisible();
   await expect.poll(async () => Promise.all(tabs.map(hasReceipt))).toContain(true);
-
-  await showCheckAnswer(page, "PageDown");
-  await beginAct("with a CRDT");
-  await voteUntil(tabs, shows(/^(\d+) votes during the partition\.\s*The CRDT kept \1\./));
 });

@@ -1,14 +1,13 @@
 import { expect } from "@playwright/test";
 import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
+import { pacedHandsOn, voteUntilShown } from "./pacing";
 import { advanceTo, openSeat } from "./tabs";
 
-test("a primary is asked to go offline, and watches its lease run out above a button that stays put", async ({
-  browser,
-  server,
-  page: projector,
-}) => {
-  const lab = await createLab(server, { lesson: "hands-on" });
+test("a primary is asked to go offline, and watches its lease run out above a button that stays put", {
+  tag: "@timed",
+}, async ({ browser, server, page: projector }) => {
+  const lab = await createLab(server, { lesson: pacedHandsOn("primary-offline") });
   const context = await browser.newContext({ viewport: { width: 390, height: 664 } });
   const { page: primary } = await openSeat(context, `${server.origin}/lab/${lab.code}`);
   const { page: replica } = await openSeat(context, `${server.origin}/lab/${lab.code}`);
@@ -28,7 +27,7 @@ test("a primary is asked to go offline, and watches its lease run out above a bu
     "Your log following Mumbai 1 2 Coordinator answers heartbeats",
   );
   await command(server, lab, { do: "go" });
-  await expect.poll(() => region?.textContent(), { timeout: 30_000 }).toContain("Go offline now.");
+  await expect.poll(() => region?.textContent()).toContain("Go offline now.");
   await expect(projector.getByRole("heading", { level: 1 })).toContainText("Go offline now.");
   await expect(projector.getByText("Coordinator listens for heartbeats")).toBeVisible();
   const replicationDots = projector.locator(".in-transit[style]");
@@ -40,5 +39,8 @@ test("a primary is asked to go offline, and watches its lease run out above a bu
   await expect(primary.getByText("Your lease expired")).toBeVisible();
   await expect(replica.getByText(/Your lease expires in/)).toBeVisible();
   expect(await boxes()).toEqual(before);
-  await context.close();
+
+  await voteUntilShown(replica, projector, "Reconnect now.");
+  await primary.getByRole("button", { name: "Reconnect me" }).click();
+  await expect(projector.getByRole("heading", { level: 1 })).toContainText("Failover took");
 });

@@ -107,7 +107,7 @@ export function state(tab: Pick<Tab, "page">): Promise<SeatState> {
 }
 
 /** Runs one operation in the tab, as a student's script would. */
-export function run(tab: Tab, verb: string, ...args: unknown[]): Promise<OpResult> {
+export function run(tab: Pick<Tab, "page">, verb: string, ...args: unknown[]): Promise<OpResult> {
   return tab.page.evaluate(
     ([name, given]) => {
       const script = (window as unknown as { faultline: SeatScript }).faultline;

@@ -3,12 +3,13 @@ import { must } from "../../lib/kernel/assert";
 import { randomStream } from "../../lib/kernel/random";
 import { lessonNamed } from "../../lib/lesson/bundled/all";
 import type { Report } from "../../lib/protocol/report";
+import { firstSeed } from "../seeds";
 import { type Phone, test } from "./classroom";
 import { type CreatedLab, command, createLab, type LabServer, lessonReport, readLab } from "./lab-server";
 import { advanceTo, run, siteOf, until } from "./tabs";
 
 /** The seed fixes the order of the students' actions, but not how they interleave with the lesson's timers. */
-const seed = Number(process.env.FAULTLINE_UNRULY_SEED ?? 1);
+const seed = Number(process.env.FAULTLINE_UNRULY_SEED ?? firstSeed);
 /** It begins with the task's key, so its writes take the same route as votes. Unlike votes, they can be told apart. */
 const key = "votes-ledger";
 const turnsPerAct = 24;
