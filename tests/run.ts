@@ -6,6 +6,8 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync, rmSync } from "node:fs";
+import { normalize, resolve } from "node:path";
+import { filesUnder } from "./architecture/files";
 import { spawnInBackground } from "./background";
 
 type Step = {
@@ -44,7 +46,11 @@ const suites: Readonly<Record<string, readonly Step[]>> = {
       args: ["node_modules/typescript/bin/tsc", "--incremental", "false"],
       mode: "background",
     },
-    { name: "lint", args: ["node_modules/@biomejs/biome/bin/biome", "ci", "."], mode: "background" },
+    {
+      name: "lint",
+      args: ["node_modules/@biomejs/biome/bin/biome", "ci", "--error-on-warnings", "."],
+      mode: "background",
+    },
     vitest("architecture"),
   ],
   unit: [vitest("unit")],
@@ -63,17 +69,36 @@ const suites: Readonly<Record<string, readonly Step[]>> = {
   start: [{ name: "start", args: ["--import", "tsx", "tests/start-up.ts"] }],
 };
 
+function refuse(message: string): never {
+  console.error(message);
+  process.exit(2);
+}
+
+/** Filters come first, and flags for the runner after them. A filter that matches only specs goes to Playwright. */
+function stepsForFiles(args: readonly string[]): readonly Step[] {
+  const flagsAt = args.findIndex((arg) => arg.startsWith("-"));
+  const filters = flagsAt === -1 ? args : args.slice(0, flagsAt);
+  const flags = args.slice(filters.length);
+  const files = filesUnder("tests", /\.(test|spec)\.ts$/).map((file) => resolve(file).toLowerCase());
+  const specs = filters.filter((filter) => {
+    const text = normalize(filter.replace(/(:\d+)+$/, "")).toLowerCase();
+    const matches = files.filter((file) => file.includes(text));
+    if (matches.length === 0) refuse(`No test file's path contains "${filter}".`);
+    return matches.every((file) => file.endsWith(".spec.ts"));
+  });
+  const others = filters.filter((filter) => !specs.includes(filter));
+  const inVitest = vitest("files", [...others, ...flags]);
+  if (specs.length === 0) return [inVitest];
+  const inPlaywright = [build, playwright("specs", ["--workers=1", ...specs, ...flags])];
+  return others.length === 0 ? inPlaywright : [inVitest, ...inPlaywright];
+}
+
 function stepsFor(args: readonly string[]): readonly Step[] {
   const at = args.includes("--files") ? args.indexOf("--files") : args.length;
-  const files = args.slice(at + 1);
-  if (files.some((file) => file.includes(".spec")))
-    return [build, playwright("files", ["--workers=1", ...files])];
-  if (files.length > 0) return [vitest("files", files)];
+  if (args.length > at + 1) return stepsForFiles(args.slice(at + 1));
   const names = args.slice(0, at);
-  if (names.length === 0 || names.some((name) => !Object.hasOwn(suites, name))) {
-    console.error(`Expected one or more of these suites: ${Object.keys(suites).join(", ")}`);
-    process.exit(2);
-  }
+  if (names.length === 0 || names.some((name) => !Object.hasOwn(suites, name)))
+    refuse(`Expected one or more of these suites: ${Object.keys(suites).join(", ")}`);
   return [...new Set(names.flatMap((name) => suites[name] ?? []))];
 }
 

@@ -12,6 +12,6 @@ export const firstSeed = setting("FAULTLINE_FIRST_SEED") ?? 1;
 /** Replaces each test's own number of seeds. */
 export const seedCount = setting("FAULTLINE_SEEDS");
 
-export function seeds(usualCount: number): number[] {
+export function seedRange(usualCount: number): number[] {
   return Array.from({ length: seedCount ?? usualCount }, (_, i) => firstSeed + i);
 }

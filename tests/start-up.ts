@@ -51,11 +51,10 @@ try {
   await command(server, lab, { do: "addBots", count: 2 });
   const write = { do: "op", session: "check", site: "route", op: { f: "put", key: "x", value: 1 } };
   await until("a bot saves a write", async () => (await command(server, lab, write)).status === "ok");
-  const { ops } = await readLab<Report>(server, lab, "/report");
-  assert.ok(
-    ops.some(({ key, status }) => key === "x" && status === "ok"),
-    "the report has the write",
-  );
+  await until("the bot's trace reaches the report", async () => {
+    const { ops } = await readLab<Report>(server, lab, "/report");
+    return ops.some(({ key, status }) => key === "x" && status === "ok");
+  });
 } finally {
   // On Windows, killing a process leaves its children running.
   if (isWindows) spawnSync("taskkill", ["/pid", String(npm.pid), "/t", "/f"]);

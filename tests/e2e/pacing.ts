@@ -24,9 +24,9 @@ export function pacedHandsOn(...ids: readonly string[]): Lesson {
 
 /** Advances a paced failover: the student on `voter` votes until `screen` shows the next request. */
 export async function voteUntilShown(voter: Page, screen: Page, request: string): Promise<void> {
-  async function textAfterVote(): Promise<string> {
+  async function textAfterVote(): Promise<string | null> {
     await run({ page: voter }, "increment", "votes", 1);
-    return screen.locator("body").innerText();
+    return screen.locator("body").textContent();
   }
   await expect.poll(textAfterVote, { intervals: [300] }).toContain(request);
 }

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { ClusterPatch } from "../../lib/protocol/cluster";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import { runPlan } from "../../lib/sim/run";
+import { seedRange } from "../seeds";
 import { type Feature, swarmPlan } from "../sim/swarm";
 
 const features: readonly Feature[] = [
@@ -14,7 +15,7 @@ const features: readonly Feature[] = [
   "weather",
   "clock",
 ];
-const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
+const seeds = seedRange(40);
 const fastDetector = { heartbeatMs: 200, timeoutMs: 1000 };
 
 /** The monitors that were elected, by epoch. */

@@ -2,10 +2,13 @@ import { mkdtempSync, renameSync, rmSync, truncateSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join as joinPath } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { randomStream } from "../../lib/kernel/random";
 import { createSqliteStore } from "../../server/store/sqlite-store";
+import { firstSeed } from "../seeds";
 import { join } from "./fake-seat";
 import { command, createLab, post, startServer, until } from "./harness";
 
+const random = randomStream(firstSeed, "notes");
 let folder: string;
 beforeAll(() => {
   folder = mkdtempSync(joinPath(tmpdir(), "faultline-full-"));
@@ -25,7 +28,7 @@ test("a full disk acknowledges nothing unstored, and the lab resumes once there 
     wallMs: 0,
     hlc: [0, 0],
     kind: "note",
-    text: Array.from({ length: 400 }, () => Math.random().toString(36)[3]).join(""),
+    text: Array.from({ length: 400 }, () => random.below(36).toString(36)).join(""),
   });
   const sendBatch = (from: number) =>
     new Promise<number>((stored) =>

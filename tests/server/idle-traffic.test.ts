@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
+import { randomStream } from "../../lib/kernel/random";
 import type { SiteId } from "../../lib/protocol/ids";
 import { createIdleCheck } from "../../server/pod/connections";
 import { createTraffic } from "../../server/pod/traffic";
+import { firstSeed } from "../seeds";
 import { createVirtualTiming } from "../unit/net/virtual-timing";
 
 test("background traffic stops in an empty lab and resumes when a tab returns", () => {
@@ -9,7 +11,7 @@ test("background traffic stops in an empty lab and resumes when a tab returns", 
   let tabs: readonly never[] = [undefined as never];
   let requests = 0;
   const traffic = createTraffic({
-    draw: Math.random,
+    draw: randomStream(firstSeed, "traffic").unit,
     sites: ["mumbai" as SiteId],
     timing,
     firstNumber: 1,

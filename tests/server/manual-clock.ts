@@ -1,3 +1,5 @@
+import { randomStream } from "../../lib/kernel/random";
+import { firstSeed } from "../seeds";
 import { createTime } from "../soak/class/time";
 import { until } from "./harness";
 
@@ -15,7 +17,7 @@ export function createManualClock() {
   return {
     now,
     wall: () => startedAtMs + now(),
-    random: Math.random,
+    random: randomStream(firstSeed, "clock").unit,
     after,
     advance,
     advanceUntil,

@@ -27,7 +27,7 @@ const slowClasses: readonly Class[] = [
 const classes: readonly Class[] = [
   { name: "4 students", students: 4 },
   { name: "nobody tapping", students: 5, abstains: 1 },
-  ...(process.env.FAULTLINE_ALL_CLASSES ? slowClasses : []),
+  ...(process.env.FAULTLINE_ALL_CLASSES === "1" ? slowClasses : []),
 ];
 
 const cases = classes.flatMap((room) =>

@@ -10,10 +10,9 @@ import { cities } from "../../lib/scenario/cities";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 import { replayMergeTest, runMergeTest, shrinkMergeTest } from "../../lib/solo/exercise-judge";
-import { seedCount } from "../seeds";
+import { seedRange } from "../seeds";
 
-const count = seedCount ?? 1000;
-const seeds = Array.from({ length: count }, (_, n) => n + 1);
+const seeds = seedRange(1000);
 beforeAll(() => loadSandboxIfNeeded([{ key: "*", rule: "code", code: "" }]));
 
 /** Describes the first failing test case, or returns null. */

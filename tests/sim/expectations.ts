@@ -16,9 +16,9 @@ import {
 import { underPreset } from "../../lib/solo/scripts";
 import { servedSteps } from "../../lib/solo/time";
 import { type WhatIfRow, whatIf } from "../../lib/solo/what-if";
-import { seedCount } from "../seeds";
+import { seedRange } from "../seeds";
 
-const seeds = seedCount ?? 100;
+const seeds = seedRange(100);
 /** Each seed runs one fault in twenty. All faults with 100 seeds take an hour (`FAULTLINE_SHARES=1`). */
 const shares = Number(process.env.FAULTLINE_SHARES ?? 20);
 
@@ -30,8 +30,8 @@ export function testExpectations(kinds: readonly SystemFamily[]): void {
       const expected = each.expects[accident];
       const [mismatches, late, quiet]: [string[], string[], string[]] = [[], [], []];
       let played = 0;
-      for (let seed = 1; seed <= seeds; seed += 1) {
-        if ((seed + standardFaults.length * each.place + i) % Math.min(shares, seeds) !== 0) continue;
+      for (const seed of seeds) {
+        if ((seed + standardFaults.length * each.place + i) % Math.min(shares, seeds.length) !== 0) continue;
         played += 1;
         const row = simulateFault(each.name, accident, seed);
         const isQuiet = expected.lost === "yes" && row.lostWrites === 0;

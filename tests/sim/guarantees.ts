@@ -6,7 +6,7 @@ import type { SimOptions } from "../../lib/sim/pod";
 import { guaranteeRows } from "../../lib/verify/guarantees";
 import type { GuaranteeRow, Violable } from "../../lib/verify/invariants";
 import { verifySeed, violableSwarm } from "../../lib/verify/soak";
-import { seeds } from "../seeds";
+import { seedRange } from "../seeds";
 import { expectLiveMatchesReport } from "./judge-live";
 import { expectReplayMatchesData, expectSameInFullDetail, expectSummariesLoseNothing } from "./run-checks";
 
@@ -22,7 +22,7 @@ const isReplayable = ({ name, swarm }: GuaranteeRow) =>
 
 /** Plays a seed once, and gives the run to every check. The costly checks take only the first few seeds. */
 async function checkSeed(row: GuaranteeRow, seed: number): Promise<void> {
-  const isAmongFirst = (count: number) => seeds(count).includes(seed);
+  const isAmongFirst = (count: number) => seedRange(count).includes(seed);
   const isCompared = isAmongFirst(4);
   const options: SimOptions = isCompared
     ? { checks: checkNames, inspect: (_from, _to, message) => freeze(message) }
@@ -39,7 +39,7 @@ async function checkSeed(row: GuaranteeRow, seed: number): Promise<void> {
 export function testGuarantees(...modes: readonly ClusterMode[]): void {
   const rows = guaranteeRows.filter((row) => modes.includes(modeOf(row)));
   describe.each(rows)("$name", (row: GuaranteeRow) => {
-    test.each(seeds(row.seeds))("its guarantees hold, and all readings agree, with seed %i", (seed) =>
+    test.each(seedRange(row.seeds))("its guarantees hold, and all readings agree, with seed %i", (seed) =>
       checkSeed(row, seed),
     );
 

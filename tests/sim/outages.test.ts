@@ -3,9 +3,9 @@ import { outages } from "../../lib/lesson/outages/all";
 import type { Outage } from "../../lib/lesson/outages/outage";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
-import { seedCount } from "../seeds";
+import { seedRange } from "../seeds";
 
-const seeds = Array.from({ length: seedCount ?? 100 }, (_, i) => i + 1);
+const seeds = seedRange(100);
 
 /** Runs only the checks that the scenario's expectations need. */
 function runWithSeed(scenario: Outage["incident"], seed: number) {

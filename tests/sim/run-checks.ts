@@ -36,8 +36,8 @@ const nameOf = ({ site, e }: TraceEvent) => `${site} ${e}`;
 const withoutClocks = (events: readonly TraceEvent[]) =>
   events.map(({ vc: _vc, hlc: _hlc, ...rest }) => canonicalJson(rest));
 
-export function verdictsOf(events: readonly TraceEvent[]) {
-  const watch = createPodWatch(cities);
+export function verdictsOf(sites: readonly string[], events: readonly TraceEvent[]) {
+  const watch = createPodWatch(cities.filter(({ id }) => sites.includes(id)));
   for (const event of events) watch.add(event);
   const nowMs = 1_000_000;
   const { mechanisms, evidence: _, ...act } = watch.act(nowMs);
@@ -45,7 +45,7 @@ export function verdictsOf(events: readonly TraceEvent[]) {
 }
 
 /** Trace summaries lose nothing, despite lost batches and, with an even seed, a silent site. */
-export async function expectSummariesLoseNothing({ events, report: { seed } }: Run): Promise<void> {
+export async function expectSummariesLoseNothing({ header, events, report: { seed } }: Run): Promise<void> {
   const silent = seed % 2 === 0 ? events.find(({ kind }) => kind === "append")?.site : undefined;
   const { recorded, received, stored } = await upload(events, { seed, lossPct: 10, silent });
   const originals = new Map(recorded.map((event) => [nameOf(event), event]));
@@ -55,5 +55,5 @@ export async function expectSummariesLoseNothing({ events, report: { seed } }: R
   expect(received.filter(({ site }) => !isOutsider(site)).length).toBe(recorded.length);
   expect(withoutClocks(received)).toEqual(withoutClocks(full));
   expect(withoutClocks(reread)).toEqual(withoutClocks(full));
-  expect(verdictsOf(reread)).toEqual(verdictsOf(full));
+  expect(verdictsOf(header.sites, reread)).toEqual(verdictsOf(header.sites, full));
 }

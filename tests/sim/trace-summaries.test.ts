@@ -77,7 +77,7 @@ test("a summarised trace opens, counts the same losses and draws the write that 
   const read = readRecording([header, ...stored]);
   if (!read.ok) throw new Error(read.error);
   const events = inCausalOrder(read.value.events);
-  const { losses } = verdictsOf(events);
+  const { losses } = verdictsOf(sites, events);
   expect(losses.length).toBe(report.metrics.lostWrites);
 
   const diagram = createSpaceTime(cities.slice(0, sites.length));

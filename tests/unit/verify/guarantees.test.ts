@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { guaranteeRows } from "@/lib/verify/guarantees";
 import { verifySeed } from "@/lib/verify/soak";
-import { seedCount, seeds } from "../../seeds";
+import { seedCount, seedRange } from "../../seeds";
 import { expectLiveMatchesReport } from "../../sim/judge-live";
 
 describe.each(guaranteeRows)("$name", (row) => {
   // These follow the seeds of `tests/sim/guarantees.ts`, so that none is played twice.
-  const ownSeeds = seeds(3).map((seed) => seed + (seedCount ?? row.seeds));
+  const ownSeeds = seedRange(3).map((seed) => seed + (seedCount ?? row.seeds));
 
   test.each(ownSeeds)("its guarantees hold with seed %i", (seed) => {
     const { violations, run } = verifySeed(row.swarm, seed, row.holds);
