@@ -1,12 +1,11 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type JSHandle, type Page, test } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
-import { findOverlaps } from "../pictures/overlaps";
 import { type Surface, surfaces } from "../pictures/page-state";
 import { root } from "../root";
-import { type Board, type BrowserFrame, frameOf } from "../storyboard/board";
+import { type Board, type BrowserFrame, frameOf, type Moment } from "../storyboard/board";
 import { openPlayer, showFrame } from "../storyboard/browser";
 import { axeViolations } from "./axe-violations";
 
@@ -22,34 +21,27 @@ async function* boardsOf(suite: "acts" | "diagrams" | "load"): AsyncGenerator<Bo
   }
 }
 
-async function overlapsIn(page: Page): Promise<string[]> {
-  if ((await page.evaluate(findOverlaps)).length === 0) return [];
-  // A map whose container has changed size is drawn again in the next frame.
-  await page.evaluate(
-    () => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))),
-  );
-  return page.evaluate(findOverlaps);
-}
-
 async function showAlone(page: Page, surface: Surface, frame: BrowserFrame): Promise<void> {
   await page.setViewportSize(surfaces[surface]);
   await showFrame(page, frame, true);
   await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
 }
 
-/** The pages that are checked at each screen size, each as its frames in order. */
-function pagesOf({ seats, moments }: Board): readonly (readonly [Surface, readonly BrowserFrame[][]])[] {
-  const projector = moments.map((moment) => frameOf(moment));
-  const teacher = moments.map(({ atMs, lab }) => ({ atMs, lab, surface: "console" }) as const);
-  const students = [...new Set([seats[0], seats.at(-1)])].map((seat) =>
-    moments.map((moment) => frameOf(moment, seat)),
+/** The pages that are checked at each screen size. Each is sent to the browser once, as its frames in order. */
+async function pagesOf(page: Page, { seats, moments }: Board) {
+  const send = (frameAt: (moment: Moment) => BrowserFrame) =>
+    page.evaluateHandle((json) => JSON.parse(json) as BrowserFrame[], JSON.stringify(moments.map(frameAt)));
+  const projector = await send((moment) => frameOf(moment));
+  const teacher = await send(({ atMs, lab }) => ({ atMs, lab, surface: "console" }));
+  const students = await Promise.all(
+    [...new Set([seats[0], seats.at(-1)])].map((seat) => send((moment) => frameOf(moment, seat))),
   );
-  return [
+  return new Map<Surface, JSHandle<BrowserFrame[]>[]>([
     ["wall", [projector]],
     ["laptop", students],
     ["window", [teacher, projector]],
     ["phone", students],
-  ];
+  ]);
 }
 
 test.beforeEach(({ page }) => openPlayer(page));
@@ -58,27 +50,23 @@ test("no labels or markers overlap in any act of any lesson, on a projector, lap
   page,
 }) => {
   const found: Record<string, string> = {};
-  const checked = new Set<string>();
   let acts = 0;
-  async function check(act: Board["act"], surface: Surface, frames: readonly BrowserFrame[]): Promise<void> {
-    for (const [i, frame] of frames.entries()) {
-      // Pages that differ only in their digits have the same layout.
-      const layout = `${surface} ${(await showFrame(page, frame, i === 0)).replace(/\d/g, "0")}`;
-      if (checked.has(layout)) continue;
-      checked.add(layout);
-      for (const fault of await overlapsIn(page))
-        found[`${surface}: ${fault}`] ??= `${act}, ${frame.surface} at ${frame.atMs} ms`;
-    }
-  }
+  let wallLayouts = 0;
   for await (const board of boardsOf("acts")) {
     acts += 1;
-    for (const [surface, pages] of pagesOf(board)) {
+    const bySurface = await pagesOf(page, board);
+    for (const [surface, pages] of bySurface) {
       await page.setViewportSize(surfaces[surface]);
-      for (const frames of pages) await check(board.act, surface, frames);
+      // The browser does the looping, because a call for each frame costs almost as much as drawing it.
+      const layouts = await page.evaluate((frames) => window.storyboard.checkLayouts(frames), pages);
+      if (surface === "wall") wallLayouts += layouts.length;
+      for (const { where, faults } of layouts)
+        for (const fault of faults) found[`${surface}: ${fault}`] ??= `${board.act}, ${where}`;
     }
+    for (const handle of new Set([...bySurface.values()].flat())) await handle.dispose();
   }
   expect(acts).toBeGreaterThan(40);
-  expect([...checked].filter((layout) => layout.startsWith("wall")).length).toBeGreaterThan(100);
+  expect(wallLayouts).toBeGreaterThan(100);
   expect(found).toEqual({});
 });
 
@@ -93,7 +81,7 @@ test("the diagrams fit small and large classes, and have no axe violations @unti
       const name = `${act} with ${size} cities on a ${surface}`;
       await showAlone(page, surface, frameOf(takeaway, surface === "phone" ? seats[0] : undefined));
       expect.soft(await page.locator("[data-mechanism]").count(), name).toBe(1);
-      expect.soft(await overlapsIn(page), name).toEqual([]);
+      expect.soft(await page.evaluate(() => window.storyboard.overlaps()), name).toEqual([]);
       // The other sizes repeat the same markup.
       if (size === 5) expect.soft(await axeViolations(page), name).toEqual([]);
     }

@@ -32,7 +32,9 @@ test.describe.configure({ timeout: 600_000 });
 test.beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), "faultline-package-"));
   for (const name of ["tmp", "cache"]) mkdirSync(join(folder, name));
-  execFileSync("npm", ["pack", "--ignore-scripts", "--pack-destination", folder], { stdio: "inherit" });
+  execFileSync("npm", ["pack", "--loglevel=warn", "--ignore-scripts", "--pack-destination", folder], {
+    stdio: "inherit",
+  });
   const npmCache = execFileSync("npm", ["config", "get", "cache"], { encoding: "utf8" }).trim();
   symlinkSync(join(npmCache, "_cacache"), join(folder, "cache", "_cacache"));
   env = {

@@ -12,5 +12,6 @@ export async function openPlayer(page: Page): Promise<void> {
 /** The first frame mounts a new page, and the others update it. Resolves to the page's text. */
 export function showFrame(page: Page, frame: BrowserFrame, isFirst: boolean): Promise<string> {
   // Playwright passes a string far faster than a large object.
-  return page.evaluate((args) => Reflect.get(window, "showFrame")(...args), [JSON.stringify(frame), isFirst]);
+  const args = { json: JSON.stringify(frame), isFirst };
+  return page.evaluate(({ json, isFirst }) => window.storyboard.showFrame(JSON.parse(json), isFirst), args);
 }

@@ -3,6 +3,7 @@
 import { ReportSheet } from "@/app/report/_components/report-sheet";
 import { must } from "@/lib/kernel/assert";
 import { Console } from "../pictures/console-states";
+import { findOverlaps } from "../pictures/overlaps";
 import { reportOfActs } from "../pictures/report-states";
 import type { BrowserFrame } from "./board";
 import { createPlayer, pageOf } from "./player";
@@ -17,8 +18,7 @@ function anyPageOf(frame: BrowserFrame) {
   return () => <ReportSheet report={report} mine={null} onSelectCity={() => {}} actions={null} />;
 }
 
-async function showFrame(json: string, isFirst: boolean): Promise<string> {
-  const frame = JSON.parse(json) as BrowserFrame;
+async function showFrame(frame: BrowserFrame, isFirst: boolean): Promise<string> {
   const { dataset } = document.documentElement;
   if (frame.surface === "projector") dataset.theme = "projector";
   else delete dataset.theme;
@@ -31,4 +31,35 @@ async function showFrame(json: string, isFirst: boolean): Promise<string> {
   return container.textContent;
 }
 
-Object.assign(window, { showFrame });
+async function overlaps(): Promise<string[]> {
+  if (findOverlaps().length === 0) return [];
+  // A map whose container has changed size is drawn again in the next frame.
+  await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
+  return findOverlaps();
+}
+
+const checkedLayouts = new Set<string>();
+
+/** Draws each page's frames in order, and returns the overlaps of every layout that is new at this window size. */
+async function checkLayouts(pages: readonly (readonly BrowserFrame[])[]) {
+  const results: { readonly where: string; readonly faults: readonly string[] }[] = [];
+  for (const frames of pages)
+    for (const [i, frame] of frames.entries()) {
+      const text = await showFrame(frame, i === 0);
+      // Pages that differ only in their digits have the same layout.
+      const layout = `${innerWidth} ${innerHeight} ${text.replace(/\d/g, "0")}`;
+      if (checkedLayouts.has(layout)) continue;
+      checkedLayouts.add(layout);
+      results.push({ where: `${frame.surface} at ${frame.atMs} ms`, faults: await overlaps() });
+    }
+  return results;
+}
+
+const storyboard = { showFrame, overlaps, checkLayouts };
+window.storyboard = storyboard;
+
+declare global {
+  interface Window {
+    storyboard: typeof storyboard;
+  }
+}
