@@ -29,10 +29,10 @@ const projects: NonNullable<PlaywrightTestConfig["projects"]> = [
     timeout: 2_400_000,
     use: { trace: "off" },
   },
-  { name: "long", ...headless, grep: long },
-  { name: "long in windows", ...inWindows, grep: long },
-  { name: "timed", ...headless, grep: timed },
-  { name: "timed in windows", ...inWindows, grep: timed },
+  { name: "long", ...headless, grep: long, workers: 1 },
+  { name: "long in windows", ...inWindows, grep: long, workers: 1 },
+  { name: "timed", ...headless, grep: timed, workers: 1 },
+  { name: "timed in windows", ...inWindows, grep: timed, workers: 1 },
 ];
 
 /** End-to-end tests. There is no `webServer`: fixtures start the servers, so that tests can kill and restart them. */

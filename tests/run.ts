@@ -74,7 +74,7 @@ function refuse(message: string): never {
   process.exit(2);
 }
 
-/** Filters come first, and flags for the runner after them. A filter that matches only specs goes to Playwright. */
+/** A filter that matches only specs goes to Playwright. Arguments from the first flag on are passed unchecked. */
 function stepsForFiles(args: readonly string[]): readonly Step[] {
   const flagsAt = args.findIndex((arg) => arg.startsWith("-"));
   const filters = flagsAt === -1 ? args : args.slice(0, flagsAt);
@@ -88,7 +88,8 @@ function stepsForFiles(args: readonly string[]): readonly Step[] {
   });
   const others = filters.filter((filter) => !specs.includes(filter));
   const inVitest = vitest("files", [...others, ...flags]);
-  if (specs.length === 0) return [inVitest];
+  const hasSpecs = specs.length > 0 || flags.some((arg) => arg.includes(".spec."));
+  if (!hasSpecs) return [inVitest];
   const inPlaywright = [build, playwright("specs", ["--workers=1", ...specs, ...flags])];
   return others.length === 0 ? inPlaywright : [inVitest, ...inPlaywright];
 }

@@ -43,7 +43,7 @@ export async function askedToClose(pages: readonly Page[]): Promise<Page> {
   return must(asked, "a student is asked");
 }
 
-/** Does by button what the primary's student is asked to do, so that the act waits for no deadline. */
+/** Presses the primary's crash and restart buttons when they appear, so that the act waits for no deadline. */
 export async function crashAndRestartWhenAsked(pages: readonly Page[]): Promise<void> {
   const page = await askedToClose(pages);
   await page.getByRole("button", { name: "Crash it for me instead" }).click();
