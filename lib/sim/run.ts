@@ -15,8 +15,8 @@ import { type Machines, productionMachines, type SimOptions } from "./pod";
 import type { SchedulerStats } from "./schedule";
 import { healedHosts, settle } from "./settle";
 import type { SimSite } from "./site";
-import { startTraffic } from "./workload";
-import { createWorld, startTimeline, type World } from "./world";
+import { startPlan } from "./workload";
+import { createWorld, type World } from "./world";
 
 /** The trace and results of a simulated run. */
 export type Run = {
@@ -45,8 +45,7 @@ export function simulate(
 ): FinishedSimulation {
   const world = createWorld(plan, options);
   setup(world);
-  startTimeline(plan, world);
-  startTraffic(plan, world.schedule, world.clients);
+  startPlan(plan, world);
   world.schedule.runUntil(plan.durationMs);
   const isSettled = settle(plan, world);
   world.clients.giveUp();

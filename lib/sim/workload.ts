@@ -1,12 +1,25 @@
 import { unreachable } from "../kernel/assert";
 import { type Random, randomStream } from "../kernel/random";
 import type { Operation } from "../protocol/operation";
+import type { Verb } from "../protocol/verb";
 import type { Plan } from "../scenario/plan";
 import type { Traffic } from "../scenario/schema";
+import { pollEveryMs } from "../snapshot/write-availability";
+import { reportAvailability } from "./availability";
 import type { Sessions } from "./clients";
 import type { Schedule } from "./schedule";
+import type { World } from "./world";
 
 type Kind = keyof Traffic["mix"];
+
+/** Schedules a plan's timeline and traffic, and the reports from which its downtime is measured. */
+export function startPlan(plan: Plan, world: World): void {
+  for (const { atMs, ...verb } of plan.timeline) {
+    world.schedule.after(atMs, () => world.perform(verb as Verb));
+  }
+  startTraffic(plan, world.schedule, world.clients);
+  reportAvailability(world, plan.sites, () => world.schedule.nowMs() + pollEveryMs > plan.durationMs);
+}
 
 /** Open-loop workload: each traffic entry issues an operation every `everyMs` without waiting for replies. */
 export function startTraffic(plan: Plan, schedule: Schedule, clients: Pick<Sessions, "invoke">): void {

@@ -1,4 +1,3 @@
-import type { Verb } from "../protocol/verb";
 import type { Plan } from "../scenario/plan";
 import { baselineOf } from "./geography";
 import { createOperator, type Operator } from "./operator";
@@ -31,11 +30,4 @@ export function createWorld(plan: Plan, options: SimOptions = {}): World {
   isBooting = false;
   operator.begin();
   return { ...pod, ...operator };
-}
-
-/** Schedules the verbs in a plan's timeline. */
-export function startTimeline(plan: Plan, world: World): void {
-  for (const { atMs, ...verb } of plan.timeline) {
-    world.schedule.after(atMs, () => world.perform(verb as Verb));
-  }
 }

@@ -58,8 +58,13 @@ export type PodObservation = {
   readonly nowMs: number;
 };
 
+/** What an observation needs of a `PodWatch`. */
+export type TraceWatch = Pick<PodWatch, "history" | "cut"> & {
+  readonly downtime: () => { readonly lastSavedMs: () => number | null };
+};
+
 /** The part of an observation that comes from the pod's trace. */
-export function observeTrace({ history, downtime, cut }: PodWatch, nowMs: number) {
+export function observeTrace({ history, downtime, cut }: TraceWatch, nowMs: number) {
   return {
     lastSavedMs: downtime().lastSavedMs(),
     lastFaultMs: history.lastFaultMs(),

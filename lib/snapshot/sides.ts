@@ -2,7 +2,14 @@
 
 import type { SideWrites } from "../history/cluster/partitions";
 import { runningBalancers } from "../protocol/balancers";
-import { everySiteWrites, isCertified, isServedAcross, usesConsensus, votersOf } from "../protocol/deciders";
+import {
+  everySiteWrites,
+  hasSyncSet,
+  isCertified,
+  isServedAcross,
+  usesConsensus,
+  votersOf,
+} from "../protocol/deciders";
 import { injectedLatencyMs, isSevered, siteCondition } from "../protocol/faults";
 import { cityOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
@@ -31,6 +38,14 @@ export function whyNobodyWrites(sources: PodObservation, linked: readonly SiteId
   const sides = evaluateSides(sources.cut?.sides ?? [whole], sidesFrom(sources, linked));
   if (sides.some(({ canWrite }) => canWrite)) return null;
   return sides.map(({ name, why }) => (name === "" ? `${why}` : `${name}: ${why}`)).join(" ");
+}
+
+/** True if only the word of a primary that waits for its replicas says that nobody can write. It may just be slow. */
+export function mayBeReplicating(pod: PodObservation): boolean {
+  const { cluster } = pod.coordinator.view;
+  if (!hasSyncSet(cluster) && cluster.ack !== "semi") return false;
+  const reports = new Map([...pod.reports].map(([site, report]) => [site, { ...report, cannotWrite: null }]));
+  return whyNobodyWrites({ ...pod, reports }) === null;
 }
 
 /** True if the cluster may be accepting writes with the help of sites that have lost the lab server. */
@@ -83,6 +98,7 @@ function sidesFrom(now: PodObservation, linked: readonly SiteId[] = []): SideSou
   const inReach = () => now.cities.flatMap(({ id }) => (isSevered(faults, id, "edge") ? [] : id));
   return {
     view: coordinator.view,
+    lacksStandby: lacksStandby(now, refusals),
     roles: new Map([...believed, ...roles, ...promoted, ...inferred]),
     refusals,
     customers,
@@ -93,9 +109,25 @@ function sidesFrom(now: PodObservation, linked: readonly SiteId[] = []): SideSou
   };
 }
 
+/** True if the primary reaches none of its synchronous standbys. It notices only once a write is waiting for them. */
+function lacksStandby(
+  { coordinator, faults }: PodObservation,
+  working: ReadonlyMap<SiteId, unknown>,
+): boolean {
+  const {
+    syncSet,
+    view: { primary, cluster },
+  } = coordinator;
+  if (primary === null || !hasSyncSet(cluster) || syncSet.length === 0) return false;
+  return syncSet.every(
+    (site) => !working.has(site) || isSevered(faults, primary, site) || isSevered(faults, site, primary),
+  );
+}
+
 /** The inputs for deciding which sides of a partition can write. */
 export type SideSources = {
   readonly view: View;
+  readonly lacksStandby?: boolean;
   /** Each site's self-reported role. */
   readonly roles: ReadonlyMap<string, Role>;
   /** Why each running site would reject a write, or null if it would accept one. */
@@ -109,6 +141,8 @@ export type SideSources = {
   readonly lastFaultMs: number | null;
   readonly nowMs: number;
 };
+
+const noReplica = "No replica is reachable to confirm a write.";
 
 /** A side that acknowledged a write this recently counts as writable. */
 const justNowMs = 1_000;
@@ -215,10 +249,12 @@ function writeBlockerOf(side: SideWrites, leaders: readonly SiteId[], sources: S
   // A primary takes a moment to notice that its synchronous replica is out of reach.
   const needsReplica = cluster.mode === "active-passive" && cluster.ack === "sync" && cluster.sync.strict;
   if (needsReplica && sites.length === 1 && members.length > 1)
-    return leaders.map((site) => refusals.get(site))[0] ?? "No replica is reachable to confirm a write.";
+    return leaders.map((site) => refusals.get(site))[0] ?? noReplica;
   // Every write briefly waits for its replicas, which the site reports as a blocker. Ignore that just after a
   // successful write.
   if (lastMs !== null && nowMs - lastMs < justNowMs + Math.min(2 * slowedMs, clientTimeoutMs)) return null;
-  const reasons = leaders.map((site) => refusals.get(site) ?? null);
+  const reasons = leaders.map(
+    (site) => refusals.get(site) ?? (sources.lacksStandby && site === view.primary ? noReplica : null),
+  );
   return reasons.includes(null) ? null : (reasons[0] ?? null);
 }

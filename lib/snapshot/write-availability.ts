@@ -1,7 +1,8 @@
 import type { Availability } from "../history/cluster/server-reports";
+import { injectedLatencyMs } from "../protocol/faults";
 import type { TraceBody } from "../protocol/trace";
 import type { PodObservation } from "./observation";
-import { mayWriteUnseen, whyNobodyWrites } from "./sides";
+import { mayBeReplicating, mayWriteUnseen, whyNobodyWrites } from "./sides";
 import { mayWriteOffline } from "./unseen-sites";
 
 export const pollEveryMs = 250;
@@ -9,7 +10,10 @@ export const pollEveryMs = 250;
 const witnessLagMs = 3_000;
 
 /** Traces each change in whether any site can accept a write, for the downtime meter. Poll it every `pollEveryMs`. */
-export function createAvailabilityReporter(record: (note: TraceBody) => void) {
+export function createAvailabilityReporter(
+  record: (note: Extract<TraceBody, { kind: "note" }>) => void,
+  isScenario = false,
+) {
   let reported: Availability | null = null;
   let last: Availability | null = null;
   let lastedMs = 0;
@@ -21,8 +25,11 @@ export function createAvailabilityReporter(record: (note: TraceBody) => void) {
     const isInDoubt = () => mayWriteUnseen(pod) || (reported !== "down" && mayWriteOffline(pod));
     const state = why === null ? "up" : isInDoubt() ? "unknown" : "down";
     // A change needs two equal polls, so that a passing state is not traced. `unknown` counts as either, because only
-    // two polls fit between the end of a lease and the promotion.
-    if (state !== reported && (last === state || last === "unknown")) {
+    // two polls fit between the end of a lease and the promotion. A scenario has no stale status that could make it seem up.
+    const hasLasted = last === state || last === "unknown" || (isScenario && state === "up");
+    const isSlow = () =>
+      state === "down" && lastedMs <= injectedLatencyMs(pod.faults) && mayBeReplicating(pod);
+    if (state !== reported && hasLasted && !isSlow()) {
       reported = state;
       const texts = {
         up: "The cluster accepts writes.",
@@ -33,6 +40,7 @@ export function createAvailabilityReporter(record: (note: TraceBody) => void) {
         kind: "note",
         text: texts[state].slice(0, 500),
         canWrite: state !== "down",
+        ...(isScenario && { isScenario }),
         ...(state === "unknown" && { isInDoubt: true }),
         ...(state === "down" && last === "unknown" && lastedMs > witnessLagMs && { wasUnseen: true }),
       });

@@ -10,8 +10,8 @@ import type { TraceEvent } from "../protocol/trace";
 import type { Verb } from "../protocol/verb";
 import { type Plan, planOf } from "../scenario/plan";
 import { runPlan } from "../sim/run";
-import { startTraffic } from "../sim/workload";
-import { createWorld, startTimeline, type World } from "../sim/world";
+import { startPlan } from "../sim/workload";
+import { createWorld, type World } from "../sim/world";
 import { createRejectionCounter, type Rejections } from "./rejections";
 import type { Script, TimedAction } from "./scripts";
 import { simulatedPodSnapshot } from "./snapshot";
@@ -118,8 +118,7 @@ export function createSoloRun(scenario: Script, atMs = 0, boardKey?: string): So
   let read = 0;
   let drawn = 0;
 
-  startTimeline(plan, world);
-  startTraffic(plan, world.schedule, world.clients);
+  startPlan(plan, world);
 
   function catchUp(): void {
     for (const event of world.trace.events().slice(read)) {

@@ -6,8 +6,8 @@ import type { TraceEvent } from "../protocol/trace";
 import { type Plan, planOf } from "../scenario/plan";
 import type { Machines } from "../sim/pod";
 import { markEndOfRun, repairAndSettle } from "../sim/settle";
-import { startTraffic } from "../sim/workload";
-import { createWorld, startTimeline } from "../sim/world";
+import { startPlan } from "../sim/workload";
+import { createWorld } from "../sim/world";
 import { machinesFor } from "./one-rule";
 import { type Rejections, rejectionsFieldOf } from "./rejections";
 import type { Script } from "./scripts";
@@ -50,8 +50,7 @@ export function whatIf(scenario: Script, preset: string): Result<WhatIfRow, stri
 /** Runs a plan and measures it. Optimised `machines` must give the same result as the default ones. */
 export function rowOf(plan: Plan, preset: string, machines: Machines): WhatIfRow {
   const world = createWorld(plan, { detail: "outline", machines });
-  startTimeline(plan, world);
-  startTraffic(plan, world.schedule, world.clients);
+  startPlan(plan, world);
   world.schedule.runUntil(plan.durationMs);
   const watch = createPodWatch(plan.sites);
   let seen = 0;

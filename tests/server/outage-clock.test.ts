@@ -45,6 +45,23 @@ test.each(["rds-multi-az 3 | isolate A", "mysql-semisync 3 | pause A | pause B",
     }),
 );
 
+test("[H9] a lone write that waits for a distant standby is no outage", () =>
+  playInLab(parseCase("postgres-sync 2 quiet | slow AB | 10s"), async (room) => {
+    for (const key of ["first", "second"]) {
+      const isAcked = writeAt(must(room.phones[0], "the primary's phone"), key);
+      for (let ms = 0; ms < 10_000; ms += sampleMs) {
+        await room.time.sleep(sampleMs);
+        expect(podIn(room)).toMatchObject({ outage: null, situation: { is: "degraded" } });
+      }
+      expect(isAcked()).toBe(true);
+    }
+  }));
+
+test("a paused synchronous standby is an outage before any write waits for it", () =>
+  playInLab(parseCase("postgres-sync 2 quiet | pause B | 1s"), async (room) => {
+    expect(await sample(room, sampleMs)).toEqual([{ saysDown: true, isDown: true }]);
+  }));
+
 test.each(["etcd-raft", "galera"])("%s stays down until its restarted sites have a leader", (preset) =>
   playInLab(parseCase(`${preset} 3 | 1s | crash A | crash B | 14s`), async (room) => {
     for (const { site } of room.phones.slice(0, 2)) await runCommand(room.lab, { do: "restart", site });

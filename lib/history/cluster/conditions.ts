@@ -128,6 +128,9 @@ export function onsetOf(
 /** A write pending this long beyond the usual latency counts as failed, since a paused site sends no errors. */
 export const stalledMs = 1_000;
 
+/** How long a write may be pending before it counts as stalled. */
+export const stallThresholdMs = (typicalLatencyMs: number) => stalledMs + 2 * typicalLatencyMs;
+
 export function hasStalledDisk({ injected }: Condition, site: string): boolean {
   return siteCondition(injected, site as SiteId).diskDelayMs >= stalledMs;
 }

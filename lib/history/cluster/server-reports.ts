@@ -1,4 +1,4 @@
-/** What the lab server recorded about the cluster's ability to write, and about its own outages. */
+/** What the lab server or the simulator recorded about the cluster's ability to write, and about its own outages. */
 
 import type { Interval, OpenInterval } from "../interval";
 import type { EventOf } from "../outcomes";
@@ -15,17 +15,21 @@ const maxKept = 2_000;
 export function createServerReports() {
   const readings: Reading[] = [];
   const serverOutages: Interval[] = [];
+  let isClass = false;
   return {
-    add({ atMs, canWrite, isInDoubt, wasUnseen, serverDownMs }: EventOf<"note">): void {
+    add({ atMs, canWrite, isInDoubt, wasUnseen, isScenario, serverDownMs }: EventOf<"note">): void {
       if (serverDownMs !== undefined)
         keep(serverOutages, { fromMs: atMs - serverDownMs, toMs: atMs }, maxKept);
       if (canWrite === undefined) return;
+      isClass = isScenario !== true;
       const last = readings.at(-1);
       if (last !== undefined) last.toMs = atMs;
       const state = isInDoubt ? "unknown" : canWrite ? "up" : "down";
       keep(readings, { state, fromMs: atMs, toMs: null, wasUnseen: wasUnseen === true }, maxKept);
     },
     readings: readings as readonly Reading[],
+    /** In a class, a student can write at any site that accepts writes. */
+    isClass: () => isClass,
     wasServerDown: (fromMs: number, toMs: number) =>
       serverOutages.some((each) => each.fromMs < toMs && each.toMs >= fromMs),
     serverOutages: serverOutages as readonly Interval[],

@@ -1,16 +1,8 @@
-import type { Interval } from "../interval";
-
-const overlap = (a: Interval, b: Interval): Interval => ({
-  fromMs: Math.max(a.fromMs, b.fromMs),
-  toMs: Math.min(a.toMs, b.toMs),
-});
+import { type Interval, intersectionOf } from "../interval";
 
 /** The total time that these intervals spend inside `period`. */
 function timeWithin(period: Interval, intervals: readonly Interval[]): number {
-  return intervals.reduce((sum, interval) => {
-    const { fromMs, toMs } = overlap(period, interval);
-    return sum + Math.max(0, toMs - fromMs);
-  }, 0);
+  return intersectionOf([period], intervals).reduce((sum, { fromMs, toMs }) => sum + (toMs - fromMs), 0);
 }
 
 /**
@@ -23,10 +15,7 @@ export function availabilityIn(
   waits: readonly Interval[],
   outages: readonly Interval[],
 ): number {
-  const alreadyCountedMs = outages
-    .map((outage) => overlap(period, outage))
-    .filter(({ fromMs, toMs }) => toMs > fromMs)
-    .reduce((sum, outage) => sum + timeWithin(outage, waits), 0);
+  const alreadyCountedMs = timeWithin(period, intersectionOf(intersectionOf([period], outages), waits));
   const waitingMs = (timeWithin(period, waits) - alreadyCountedMs) / Math.max(1, cities);
   return Math.max(0, 1 - (timeWithin(period, outages) + waitingMs) / (period.toMs - period.fromMs));
 }

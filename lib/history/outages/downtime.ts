@@ -1,20 +1,19 @@
-/** The one downtime meter. An outage is a period in which no site could acknowledge a write. */
+/** The one downtime meter. An outage is a period in which no client could have a write acknowledged. */
 
 import { must } from "../../kernel/assert";
 import { isUnavailabilityError } from "../../protocol/error-code";
-import { injectedLatencyMs } from "../../protocol/faults";
 import type { SiteId } from "../../protocol/ids";
 import type { Outage } from "../../protocol/lab/snapshot";
 import type { TraceEvent, TraceTotals } from "../../protocol/trace";
+import { conditionAt, stopOf } from "../cluster/conditions";
 import { faultIn } from "../cluster/faults";
 import { type ClusterHistory, createClusterHistory, sitesIn } from "../cluster/history";
 import type { Availability } from "../cluster/server-reports";
-import type { Interval } from "../interval";
+import { type Interval, intersectionOf, unionOf } from "../interval";
 import { type CompletedOp, createClientOps } from "../operations";
 import { type EventOf, isRead } from "../outcomes";
 import { createSiteLoads } from "../site-loads";
-import { createClientResults } from "./client-results";
-import { createGaps, type Gap, noticeableMs, startOfGap } from "./gaps";
+import { createGaps, type Gap, noticeableMs, startOfGap, startOfOutage } from "./gaps";
 import { createLatencies } from "./latencies";
 import { isReleasedBacklog, reportedOutagesIn } from "./reported-outages";
 import { createWaits, type Wait } from "./waits";
@@ -35,35 +34,41 @@ export function createDowntimeMeter(history: ClusterHistory, open: () => Iterabl
   const { readings } = history.reports;
   const latencies = createLatencies();
   const loads = createSiteLoads();
-  const queuedLatencyMs = () => Math.max(latencies.quantile(0.5) ?? 0, loads.longestWaitMs());
-  // Injected delays count as usual latency, so that a slow answer is no outage.
-  const typicalLatencyMs = () =>
-    Math.max(queuedLatencyMs(), injectedLatencyMs(history.knownCondition().injected));
-  const clients = createClientResults(history, open, typicalLatencyMs);
-  const waits = createWaits(history.sites, open, queuedLatencyMs);
+  const waits = createWaits(history, open, () =>
+    Math.max(latencies.quantile(0.5) ?? 0, loads.longestWaitMs()),
+  );
   /** Outages whose events are no longer at hand. */
   const older: Outage[] = [];
   const gaps = createGaps((gap) => older.push(...outagesIn(gap, Infinity)));
   let atEnd: Downtime | null = null;
 
-  /** The server's reports take precedence, because one side of a partition may fail while the other works. */
-  function outagesIn(gap: Gap, nowMs: number): readonly Outage[] {
-    const isReported = (readings[0]?.fromMs ?? Infinity) < (gap.until?.atMs ?? Infinity);
-    const found = isReported ? reportedOutagesIn(gap, history, nowMs) : clients.outagesIn(gap, nowMs);
-    return found
-      .filter(({ fromMs, toMs }) => Math.min(toMs ?? nowMs, nowMs) - fromMs >= noticeableMs)
+  /** The outages that no report shows. Outside a class, a writable site is of no use until a client finds it. */
+  function unreportedAt(nowMs: number): readonly Interval[] {
+    if (history.reports.isClass()) return [];
+    return [...waits.ofEverybody(nowMs), ...(readings.length === 0 ? replacementsIn(history) : [])];
+  }
+
+  function outagesIn(gap: Gap, nowMs: number, unreported = unreportedAt(nowMs)): readonly Outage[] {
+    const whole = { fromMs: startOfGap(gap), toMs: gap.until?.atMs ?? Infinity };
+    const seen = intersectionOf([whole], unreported).map(({ fromMs, toMs }) => ({
+      fromMs: startOfOutage(gap, history.conditions(), whole.fromMs, fromMs),
+      toMs,
+    }));
+    return unionOf([...reportedOutagesIn(gap, history, nowMs), ...seen])
+      .filter(({ fromMs, toMs }) => Math.min(toMs, nowMs) - fromMs >= noticeableMs)
       .map(({ fromMs, toMs }) => ({
         lastOkMs: fromMs,
-        firstOkMs: toMs,
+        firstOkMs: toMs < Infinity ? toMs : null,
         failed: gap.attempts
-          .filter(({ atMs }) => atMs >= fromMs && atMs < (toMs ?? Infinity))
+          .filter(({ atMs }) => atMs >= fromMs && atMs < toMs)
           .reduce((sum, { failed }) => sum + failed, 0),
       }));
   }
 
   /** As they stood at `nowMs`, which may be in the past. */
   function outages(nowMs: number): readonly Outage[] {
-    return [...older, ...gaps.all.flatMap((gap) => outagesIn(gap, nowMs))]
+    const unreported = unreportedAt(nowMs);
+    return [...older, ...gaps.all.flatMap((gap) => outagesIn(gap, nowMs, unreported))]
       .filter(({ lastOkMs }) => lastOkMs < nowMs)
       .map((outage) => ((outage.firstOkMs ?? nowMs) > nowMs ? { ...outage, firstOkMs: null } : outage));
   }
@@ -82,11 +87,11 @@ export function createDowntimeMeter(history: ClusterHistory, open: () => Iterabl
   const lastGap = () => must(gaps.all.at(-1), "a gap follows the last write");
   const lastSavedMs = () => lastGap().after?.atMs ?? null;
 
-  /** Null if the lab reports nothing, as in a scenario. */
+  /** Whether any site can write. Null for an older trace, which has no reports. */
   function state(nowMs: number): Availability | null {
     const reading = readings.at(-1);
     if (reading === undefined) return null;
-    if (outagesIn(lastGap(), nowMs).at(-1)?.firstOkMs === null) return "down";
+    if (outagesIn(lastGap(), nowMs, []).at(-1)?.firstOkMs === null) return "down";
     if (reading.state === "unknown") return (lastSavedMs() ?? 0) > reading.fromMs ? "up" : "unknown";
     // Until a client has written there is no outage to time, although a fault may have left no site writable.
     const isUntimed = startOfGap(lastGap()) === Infinity && history.lastFaultMs() !== null;
@@ -96,26 +101,25 @@ export function createDowntimeMeter(history: ClusterHistory, open: () => Iterabl
   return {
     add(event: TraceEvent): void {
       loads.add(event);
-      clients.add(event);
-      if (event.kind === "invoke" && !isRead(event.f)) gaps.attempted(event.atMs, 0);
+      if (event.kind === "invoke" && !isRead(event.f)) gaps.attempted(event, 0);
       if (event.kind === "note" && event.site === "coordinator" && event.endsRun) atEnd ??= read(event.atMs);
     },
     ended(write: CompletedOp): void {
       const { call, end } = write;
       if (isRead(end.f)) return;
-      const endsGap = end.kind === "ok" && !isReleasedBacklog(write, gaps.at(end.atMs), history);
-      clients.ended(write, endsGap ? gaps.acked(end) : null);
+      if (end.kind === "ok" && !isReleasedBacklog(write, gaps.at(end.atMs), history)) gaps.acked(end);
       waits.ended(write);
       if (end.kind === "ok") latencies.add(end.atMs - call.atMs);
-      else if (isUnavailabilityError(end.error)) gaps.attempted(call.atMs, 1);
+      else if (isUnavailabilityError(end.error)) gaps.attempted(call, 1);
     },
     /** The intervals that `counts` accepts, up to `nowMs`. After `endsRun`, the whole run, whatever is passed. */
     read: (nowMs: number, counts?: (interval: Interval) => boolean) => atEnd ?? read(nowMs, counts),
     state,
     /** The current or most recent outage. One that the server has merely lost sight of is not said to be over. */
     latest(nowMs: number): Outage | null {
-      const gap = gaps.all.findLast((each) => outagesIn(each, nowMs).length > 0);
-      const outage = (gap ? outagesIn(gap, nowMs) : older).at(-1);
+      const unreported = unreportedAt(nowMs);
+      const gap = gaps.all.findLast((each) => outagesIn(each, nowMs, unreported).length > 0);
+      const outage = (gap ? outagesIn(gap, nowMs, unreported) : older).at(-1);
       if (!outage || (outage.firstOkMs === readings.at(-1)?.fromMs && state(nowMs) === "unknown"))
         return null;
       const change = history.succession().at(-1);
@@ -137,6 +141,17 @@ export function createDowntimeMeter(history: ClusterHistory, open: () => Iterabl
       if (!outages(outage.firstOkMs).some(({ lastOkMs }) => lastOkMs === outage.lastOkMs)) older.push(outage);
     },
   };
+}
+
+/** Older traces have no reports, but show how long a stopped primary went without a successor. */
+function replacementsIn(history: ClusterHistory): readonly Interval[] {
+  return history
+    .changes()
+    .flatMap(({ from, failedMs, promotedMs }) =>
+      failedMs !== null && stopOf(conditionAt(history.conditions(), failedMs), from) !== null
+        ? { fromMs: failedMs, toMs: promotedMs ?? Infinity }
+        : [],
+    );
 }
 
 function intervalOf({ lastOkMs, firstOkMs }: Outage, nowMs: number): Interval {

@@ -1,13 +1,13 @@
 /** The periods without an acknowledged write. They come out the same in whatever order the events arrive. */
 
 import { isDisruptive } from "../../faults/all";
-import type { Condition } from "../cluster/conditions";
+import { type Condition, conditionAt, stalledMs, stopOf } from "../cluster/conditions";
 import type { EventOf } from "../outcomes";
 
 type Ack = EventOf<"ok">;
 
 /** When a client sent a write. `failed` is 0 until it is known to have failed. */
-type Attempt = { readonly atMs: number; failed: number };
+type Attempt = { readonly session: string; readonly atMs: number; failed: number };
 
 /** The first gap has no write `after` which it began, and the last has none `until` which it lasted. */
 export type Gap = { readonly after: Ack | null; readonly until: Ack | null; readonly attempts: Attempt[] };
@@ -33,21 +33,20 @@ export function createGaps(onEvict: (gap: Gap) => void) {
   return {
     all: gaps as readonly Gap[],
     at: gapAt,
-    attempted(atMs: number, failed: 0 | 1): void {
+    attempted({ session, atMs }: EventOf<"invoke">, failed: 0 | 1): void {
       const attempts = gapAt(atMs)?.attempts ?? [];
       const last = attempts[maxAttempts];
-      if (last === undefined) attempts.push({ atMs, failed });
+      if (last === undefined) attempts.push({ session, atMs, failed });
       else last.failed += failed;
     },
-    /** Splits the gap in which a write was acknowledged, and returns its first part if that is noticeable. */
-    acked(ack: Ack): Gap | null {
+    /** Splits the gap in which a write was acknowledged. */
+    acked(ack: Ack): void {
       const gap = gapAt(ack.atMs);
-      if (gap === undefined) return null;
+      if (gap === undefined) return;
       const first = { ...gap, until: ack, attempts: gap.attempts.filter(({ atMs }) => atMs < ack.atMs) };
       const second = { ...gap, after: ack, attempts: gap.attempts.filter(({ atMs }) => atMs >= ack.atMs) };
       gaps.splice(gaps.lastIndexOf(gap), 1, ...[first, second].filter(isNoticeable));
       if (gaps.length > maxGaps) gaps.splice(0, 1).forEach(onEvict);
-      return isNoticeable(first) ? first : null;
     },
   };
 }
@@ -64,23 +63,45 @@ export function startOfGap({ after, attempts }: Gap): number {
 }
 
 /** After this long without a write, the last one no longer tells when an outage began. */
-export const idleMs = 3_000;
+const idleMs = 3_000;
 /** The same, if a fault has struck since. */
 const idleBeforeFaultMs = 1_000;
 
 /**
- * When an outage began: at `sinceMs`, when writes last worked, unless nobody was writing then. In that case it began
- * with its fault or, failing that, with the first sign of trouble.
+ * When an outage that was evident at `foundMs` began: at `sinceMs`, when writes last worked, unless nobody was writing
+ * then. In that case it began with the fault that stopped a site, or else with the first sign of trouble: a primary
+ * that is only cut off can write until its lease ends.
  */
-export function startOfOutage(conditions: readonly Condition[], sinceMs: number, signMs: number): number {
+export function startOfOutage(
+  gap: Gap,
+  conditions: readonly Condition[],
+  sinceMs: number,
+  foundMs: number,
+): number {
+  const changedMs = lastChangeIn(conditions, foundMs)?.atMs ?? 0;
+  const signMs = Math.min(foundMs, firstAttemptIn(gap, Math.max(sinceMs, changedMs, foundMs - patienceMs)));
   const brokenMs = Math.max(sinceMs, brokenMsAt(conditions, signMs));
   if (signMs - sinceMs < (brokenMs > sinceMs ? idleBeforeFaultMs : idleMs)) return sinceMs;
-  return signMs - brokenMs < idleMs ? brokenMs : signMs;
+  const broken = conditionAt(conditions, brokenMs);
+  const hasStopped = stopOf(broken, broken.fault?.site ?? "") !== null;
+  return hasStopped && signMs - brokenMs < idleMs ? brokenMs : signMs;
+}
+
+/** Leaves out the clients that were already stuck at `sinceMs`, such as those behind an earlier partition. */
+function firstAttemptIn({ attempts }: Gap, sinceMs: number): number {
+  const stuck = new Set(attempts.flatMap(({ session, atMs }) => (atMs < sinceMs - stalledMs ? session : [])));
+  return attempts
+    .filter(({ session, atMs }) => atMs >= sinceMs && !stuck.has(session))
+    .reduce((first, { atMs }) => Math.min(first, atMs), Infinity);
+}
+
+/** The last fault or repair. Fencing only follows from one. */
+function lastChangeIn(conditions: readonly Condition[], atMs: number): Condition | undefined {
+  return conditions.findLast((each) => each.atMs <= atMs && each.fault?.cause !== "reaction");
 }
 
 /** When the last fault before `atMs` struck, or 0 if something has been repaired since. */
 export function brokenMsAt(conditions: readonly Condition[], atMs: number): number {
-  const { fault } =
-    conditions.findLast((each) => each.atMs <= atMs && each.fault?.cause !== "reaction") ?? {};
+  const fault = lastChangeIn(conditions, atMs)?.fault;
   return fault && isDisruptive(fault.do) ? fault.atMs : 0;
 }

@@ -1,14 +1,13 @@
 import type { Incident, ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 import type { ExplainedChange } from "../cluster/causes";
-import { harmfulFaults } from "../cluster/conditions";
+import { harmfulFaults, stallThresholdMs } from "../cluster/conditions";
 import type { Fault } from "../cluster/faults";
 import { lostDiskOf } from "../cluster/faults";
 import type { ClusterHistory } from "../cluster/history";
 import { countsAsFailover } from "../cluster/primaries";
 import { isRead, isServed } from "../outcomes";
 import { causeOfFailure, faultDuring, type Interruption } from "./blame";
-import { stallThresholdMs } from "./client-results";
 
 /** `lostOps` are the acknowledged writes that were erased. One that lost a conflict belongs to no incident. */
 type Evidence = {

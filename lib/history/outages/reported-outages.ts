@@ -1,50 +1,41 @@
-/** Downtime according to the lab server, which knows whether any site could write even if no client tries. */
+/** Downtime according to the lab server or the simulator, which knows whether any site could write even if no client tries. */
 
 import { writesOffline } from "../../protocol/deciders";
 import { conditionAt, stalledMs } from "../cluster/conditions";
 import type { ClusterHistory } from "../cluster/history";
 import type { Absence } from "../cluster/physical-faults";
 import type { Reading } from "../cluster/server-reports";
-import type { OpenInterval } from "../interval";
+import type { Interval } from "../interval";
 import type { CompletedOp } from "../operations";
 import type { Gap } from "./gaps";
-import { brokenMsAt, idleMs, startOfGap, startOfOutage } from "./gaps";
+import { brokenMsAt, startOfGap, startOfOutage } from "./gaps";
 
 /** The server may take this long to report that writes have resumed. */
 const reportLagMs = 2_000;
 
-/** The parts of a gap in which the cluster was down. */
-export function reportedOutagesIn(gap: Gap, history: ClusterHistory, nowMs: number): readonly OpenInterval[] {
+/** The parts of a gap in which no site could write. An ongoing one ends at infinity. */
+export function reportedOutagesIn(gap: Gap, history: ClusterHistory, nowMs: number): readonly Interval[] {
   const { readings, serverOutages } = history.reports;
   const gapMs = startOfGap(gap);
-  const outages: OpenInterval[] = [];
+  const outages: Interval[] = [];
   for (const reading of readings) {
     const { state, fromMs, wasUnseen } = reading;
-    const endMs = Math.min(reading.toMs ?? Infinity, gap.until?.atMs ?? Infinity);
-    if (state !== "down" || endMs <= Math.max(fromMs, gapMs)) continue;
-    const toMs = endMs < Infinity ? endMs : null;
-    const isOutdated = gap.after !== null && fromMs < gapMs && (toMs ?? nowMs) - gapMs < reportLagMs;
+    const toMs = Math.min(reading.toMs ?? Infinity, gap.until?.atMs ?? Infinity);
+    if (state !== "down" || toMs <= Math.max(fromMs, gapMs)) continue;
+    const hasEnded = toMs < Infinity;
+    const isOutdated =
+      gap.after !== null && fromMs < gapMs && (hasEnded ? toMs : nowMs) - gapMs < reportLagMs;
     const wasStarting =
       gap.after === null &&
       reading === readings[0] &&
-      toMs !== null &&
+      hasEnded &&
       !conditionAt(history.conditions(), toMs).fault;
     if (isOutdated || wasStarting || isRefuted(reading, gap, history)) continue;
-    const last = outages.at(-1);
-    const upMs = last?.toMs ?? gapMs;
-    // No write succeeded during the brief recovery, so the same outage goes on.
-    if (last !== undefined && !wasUnseen && fromMs - upMs < idleMs) last.toMs = toMs;
-    else {
-      const unknownUntilMs = wasUnseen
-        ? fromMs
-        : (serverOutages.findLast((each) => each.fromMs < fromMs)?.toMs ?? 0);
-      const sinceMs = Math.max(upMs, Math.min(unknownUntilMs, fromMs));
-      const signMs = gap.attempts.reduce(
-        (min, { atMs }) => (atMs >= sinceMs ? Math.min(min, atMs) : min),
-        fromMs,
-      );
-      outages.push({ fromMs: startOfOutage(history.conditions(), sinceMs, signMs), toMs });
-    }
+    const unknownUntilMs = wasUnseen
+      ? fromMs
+      : (serverOutages.findLast((each) => each.fromMs < fromMs)?.toMs ?? 0);
+    const sinceMs = Math.max(outages.at(-1)?.toMs ?? gapMs, Math.min(unknownUntilMs, fromMs));
+    outages.push({ fromMs: startOfOutage(gap, history.conditions(), sinceMs, fromMs), toMs });
   }
   return outages;
 }

@@ -1,8 +1,11 @@
 import { isTransientError } from "../../protocol/error-code";
+import { injectedLatencyMs } from "../../protocol/faults";
 import { type SiteId, siteIdSchema } from "../../protocol/ids";
 import { authorOf, cityOfSeat } from "../../protocol/seat-name";
 import { cities } from "../../scenario/cities";
-import type { Interval } from "../interval";
+import { conditionsDuring, stallThresholdMs } from "../cluster/conditions";
+import type { ClusterHistory } from "../cluster/history";
+import { type Interval, intersectionOf, intervalsOf, unionOf } from "../interval";
 import type { CompletedOp } from "../operations";
 import { type EventOf, isRead, isServed } from "../outcomes";
 import { availabilityIn } from "./availability";
@@ -11,12 +14,18 @@ import { noticeableMs, patienceMs } from "./gaps";
 /** A period in which one city's clients tried to write and got neither a success nor an application error. */
 export type Wait = Interval & { readonly site: SiteId; readonly isOngoing?: boolean };
 
+/** The routed clients without a home count as one more city, null, which no figure names. */
+type Home = SiteId | null;
+type HomeWait = Omit<Wait, "site"> & { readonly site: Home };
+
 /** Tracks write unavailability per city. */
 type Waits = {
   /** Records a completed write. */
   readonly ended: (write: CompletedOp) => void;
   /** Includes ongoing waits. Time after `nowMs` does not count. */
   readonly longest: (nowMs: number, counts?: (wait: Wait) => boolean) => Wait | null;
+  /** The periods in which every city's clients were waiting at once. An ongoing one ends at infinity. */
+  readonly ofEverybody: (nowMs: number) => readonly Interval[];
   /** Write availability in each of `steps` equal intervals up to now. */
   readonly served: (steps: number, nowMs: number, outages: readonly Interval[]) => readonly number[];
   /** Restores a wait whose events are no longer in the trace. */
@@ -24,31 +33,45 @@ type Waits = {
 };
 
 type CityState = {
+  /** When its clients first tried to write. */
+  readonly firstMs: number;
+  /** Some of its clients are outside its site, and so outlive it. */
+  isRouted: boolean;
   /** When a write was last served. */
   servedMs: number;
   /** Start of the current run of failed writes, or null. */
   sinceMs: number | null;
   /** When a write last failed or timed out. */
   triedMs: number;
+  /** That write was not the first of its run, so another is likely to follow. */
+  isRetrying: boolean;
 };
 
 /** `open` lists pending operations. */
 export function createWaits(
-  sites: readonly SiteId[],
+  history: ClusterHistory,
   open: () => Iterable<EventOf<"invoke">>,
   typicalLatencyMs: () => number,
 ): Waits {
-  const cities = new Map<SiteId, CityState>();
-  const finished: Wait[] = [];
+  const { sites } = history;
+  const cities = new Map<Home, CityState>();
+  const finished: HomeWait[] = [];
 
-  function cityOf(site: SiteId): CityState {
-    const city = cities.get(site) ?? { servedMs: 0, sinceMs: null, triedMs: 0 };
+  function cityOf(site: Home, firstMs: number): CityState {
+    const city = cities.get(site) ?? {
+      firstMs,
+      isRouted: false,
+      servedMs: 0,
+      sinceMs: null,
+      triedMs: 0,
+      isRetrying: false,
+    };
     cities.set(site, city);
     return city;
   }
 
   /** The start of the city's oldest pending write since `servedMs`. */
-  function openSince(site: SiteId, servedMs: number): number {
+  function openSince(site: Home, servedMs: number): number {
     let firstMs = Number.POSITIVE_INFINITY;
     for (const call of open()) {
       const isFirst = !isRead(call.f) && call.atMs >= servedMs && call.atMs < firstMs;
@@ -57,24 +80,24 @@ export function createWaits(
     return firstMs;
   }
 
-  function close(site: SiteId, fromMs: number, toMs: number): void {
+  function close(site: Home, fromMs: number, toMs: number): void {
     if (toMs - fromMs >= noticeableMs) finished.push({ site, fromMs, toMs });
   }
 
   /** Ends the city's wait if its clients had given up before this call. */
-  function closeIfAbandoned(city: CityState, site: SiteId, calledMs: number): void {
+  function closeIfAbandoned(city: CityState, site: Home, calledMs: number): void {
     if (city.sinceMs === null || calledMs - city.triedMs <= patienceMs) return;
     close(site, city.sinceMs, city.triedMs);
     city.sinceMs = null;
   }
 
   /** Clients count as waiting for `graceMs` after their last failure. */
-  function inProgress(nowMs: number, graceMs: number): readonly Wait[] {
-    return [...cities].flatMap(([site, { servedMs, sinceMs, triedMs }]): Wait[] => {
+  function inProgress(nowMs: number, graceMs: number): readonly HomeWait[] {
+    return [...cities].flatMap(([site, { servedMs, sinceMs, triedMs, isRetrying }]): HomeWait[] => {
       const openMs = openSince(site, servedMs);
       const fromMs = Math.min(sinceMs ?? openMs, openMs);
       const isWaiting = openMs <= nowMs || nowMs - triedMs <= graceMs;
-      const isOngoing = isWaiting || nowMs - triedMs <= patienceMs;
+      const isOngoing = isWaiting || (isRetrying && nowMs - triedMs <= patienceMs);
       return fromMs > nowMs ? [] : [{ site, fromMs, toMs: isWaiting ? nowMs : triedMs, isOngoing }];
     });
   }
@@ -83,15 +106,48 @@ export function createWaits(
   function all(nowMs: number, graceMs: number): readonly Wait[] {
     const leastMs = noticeableMs + typicalLatencyMs();
     return [...finished, ...inProgress(nowMs, graceMs)]
+      .filter((wait): wait is Wait => wait.site !== null)
       .map((wait) => ({ ...wait, toMs: Math.min(wait.toMs, nowMs) }))
       .filter(({ fromMs, toMs }) => toMs - fromMs >= leastMs);
   }
 
+  /** When a city had no clients: before the first, and while the site that held them all was down. */
+  function absencesOf(site: Home, { firstMs, isRouted }: CityState): readonly Interval[] {
+    const conditions = isRouted || site === null ? [] : history.conditions();
+    const states = intervalsOf(
+      conditions.map(({ atMs, crashed }) => ({ atMs, isGone: crashed.has(`${site}`) })),
+    );
+    return [{ fromMs: 0, toMs: firstMs }, ...states.filter(({ isGone }) => isGone)];
+  }
+
+  /** Injected delays count as usual latency, so that a slow answer is no outage. */
+  function hasStalled({ fromMs, toMs }: Interval, usualMs: number): boolean {
+    const during = conditionsDuring(history.conditions(), fromMs, toMs);
+    return (
+      toMs - fromMs >=
+      stallThresholdMs(Math.max(usualMs, ...during.map(({ injected }) => injectedLatencyMs(injected))))
+    );
+  }
+
+  function ofEverybody(nowMs: number): readonly Interval[] {
+    const usualMs = typicalLatencyMs();
+    const waits = [...finished, ...inProgress(nowMs, 0)]
+      .filter((wait) => hasStalled(wait, usualMs))
+      .map((wait) => (wait.isOngoing ? { ...wait, toMs: Infinity } : wait));
+    let common = unionOf(waits);
+    for (const [home, city] of cities) {
+      const own = waits.filter(({ site }) => site === home);
+      common = intersectionOf(common, unionOf([...own, ...absencesOf(home, city)]));
+    }
+    return common;
+  }
+
   return {
+    ofEverybody,
     ended({ call, end }) {
       const site = homeOf(call, sites);
-      if (site === null) return;
-      const city = cityOf(site);
+      const city = cityOf(site, call.atMs);
+      city.isRouted ||= call.site === "edge";
       closeIfAbandoned(city, site, call.atMs);
       const firstAttemptMs = Math.min(city.sinceMs ?? Number.POSITIVE_INFINITY, call.atMs);
       if (end.kind === "ok" || isServed(end.kind, end.error)) {
@@ -108,6 +164,7 @@ export function createWaits(
         !failedWithSite(call, end.error) &&
         call.atMs >= city.servedMs
       ) {
+        city.isRetrying = city.sinceMs !== null;
         city.sinceMs = firstAttemptMs;
         city.triedMs = Math.max(city.triedMs, end.atMs);
       }
@@ -124,12 +181,13 @@ export function createWaits(
       if (nowMs === 0) return [];
       const waits = all(nowMs, patienceMs);
       const stepMs = nowMs / steps;
+      const count = cities.size - Number(cities.has(null));
       return Array.from({ length: steps }, (_, i) =>
-        availabilityIn({ fromMs: i * stepMs, toMs: (i + 1) * stepMs }, cities.size, waits, outages),
+        availabilityIn({ fromMs: i * stepMs, toMs: (i + 1) * stepMs }, count, waits, outages),
       );
     },
     restore(wait) {
-      cityOf(wait.site);
+      cityOf(wait.site, wait.fromMs);
       finished.push(wait);
     },
   };

@@ -37,12 +37,12 @@ import { inspectionOf } from "../../runtime/site-inspection";
 import { cities } from "../../scenario/cities";
 import { evaluateExpectations } from "../../scenario/expect";
 import { type Plan, planOf } from "../../scenario/plan";
+import { reportAvailability } from "../../sim/availability";
 import { analyseRun } from "../../sim/run";
 import { markEndOfRun, repairAndSettle } from "../../sim/settle";
 import { createWorld, type World } from "../../sim/world";
 import { createLiveMeter } from "../../snapshot/live-reading";
-import { createAvailabilityReporter, pollEveryMs } from "../../snapshot/write-availability";
-import { observePod, simulatedPodSnapshot } from "../snapshot";
+import { simulatedPodSnapshot } from "../snapshot";
 import { createSimClass, type SimClass, seatClass } from "./simulated-class";
 
 /** The pod's report for a simulated act, plus the result that the class would see. */
@@ -200,15 +200,7 @@ export function simulateAct(
     });
     return meter ? { ...pod, live: meter.read(atMs(), world.coordinator.snapshot(), watch.read()) } : pod;
   }
-  const availability = createAvailabilityReporter((note) => world.trace.record("coordinator", note));
-  function poll(): void {
-    // Asking every engine is costly, and needless while writes keep succeeding.
-    const hasJustSaved = atMs() - (watch.read().downtime().lastSavedMs() ?? 0) < pollEveryMs;
-    if (!hasJustSaved || !availability.isUp())
-      availability.poll(observePod(world, sites, watch.read(), routing));
-    if (state.run?.step !== "explain") world.schedule.after(pollEveryMs, poll);
-  }
-  poll();
+  reportAvailability(world, sites, () => state.run?.step === "explain", { routing, watch: watch.read });
   world.schedule.runUntil(predictMs);
   room.begin(task);
   dispatch({ type: "next", atMs: atMs(), here });

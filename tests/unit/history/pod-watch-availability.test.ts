@@ -24,14 +24,17 @@ const ability = (canWrite: boolean) => ({ kind: "note", text: "", canWrite });
 test("[H8] an outage runs between two acknowledged writes, whichever clients failed", () => {
   const lines = [
     ...saved("s:1", 0, 10),
+    [500, "coordinator", ability(false)],
     ...refused("w:1", 600, 610),
     ...refused("t:1", 700, 710, "b"),
   ] as const;
   expect(outage(20, ...saved("s:1", 0, 10))).toBeNull();
   expect(outage(800, ...lines)).toEqual({ lastOkMs: 10, firstOkMs: null, failed: 2 });
-  const late = [[820, "edge", invoke("w:2")], ...saved("t:2", 900, 950)] as const;
-  // A client that was never refused shows that somebody could write all along.
-  expect(outage(1000, ...lines, ...saved("s:2", 900, 950))).toBeNull();
+  const late = [
+    [820, "edge", invoke("w:2")],
+    ...saved("t:2", 900, 950),
+    [1000, "coordinator", ability(true)],
+  ] as const;
   expect(outage(1000, ...lines, ...late)).toEqual({ lastOkMs: 10, firstOkMs: 950, failed: 2 });
   // A call made during the outage counts towards it even if it times out afterwards.
   const timeout = [5820, "edge", notDone("unknown", "w:2", "TIMEOUT")] as const;
@@ -83,30 +86,31 @@ test("[H9] failures on one side of a partition are not an outage if the other ca
   expect(outage(9000, ...lines)).toBeNull();
 });
 
-test("[H9] a write that is served while others fail rules out an outage, until another client fails", () => {
-  const lines = [
-    ...refused("t:1", 0, 10),
-    ...saved("s:1", 100, 110),
-    ...saved("u:1", 200, 210),
-    ...refused("t:2", 900, 910),
-  ];
-  expect(outage(2000, ...lines)).toBeNull();
-  expect(outage(2000, ...lines, ...refused("s:2", 1000, 1010))).toMatchObject({
-    lastOkMs: 210,
-    firstOkMs: null,
-  });
+test("[H9] while a site can write, a scenario is down only if every city's clients are waiting, and a class never", () => {
+  const outageWith = (report: object, ...more: readonly Line[]) =>
+    outage(
+      3000,
+      [0, "coordinator", report],
+      ...saved("s:1", 0, 10),
+      ...refused("t:1", 100, 1500, "b"),
+      [1600, "b", invoke("t:2")],
+      ...more,
+    );
+  const scenario = { ...ability(true), isScenario: true };
+  const stalled = [200, "a", invoke("s:2")] as const;
+  expect(outageWith(scenario)).toBeNull();
+  expect(outageWith(scenario, stalled)).toEqual({ lastOkMs: 10, firstOkMs: null, failed: 1 });
+  expect(outageWith(ability(true), stalled)).toBeNull();
 });
 
-test("[H9] without reports, time in which no client tries to write is no downtime", () => {
+test("[H9] unless it is reported as down, time in which no client tries to write is no downtime", () => {
   const isolated = [...saved("s:1", 0, 10), [2000, "coordinator", fault("isolate", { site: "a" })]] as const;
-  const gaveUp = [...isolated, ...refused("s:2", 2100, 3000)] as const;
-  const waited = { lastOkMs: 2000, firstOkMs: 3000, failed: 1 };
-  expect(outage(20_000, ...gaveUp)).toEqual(waited);
+  const gaveUp = [...isolated, ...refused("s:2", 2100, 4000, "a")] as const;
+  const waited = { lastOkMs: 2100, firstOkMs: 4000, failed: 1 };
+  for (const nowMs of [5000, 20_000]) expect(outage(nowMs, ...gaveUp)).toEqual(waited);
   expect(outage(20_000, ...gaveUp, ...saved("s:3", 15_000, 15_010))).toEqual(waited);
-  expect(outage(20_000, ...gaveUp, ...refused("s:3", 15_000, 19_000))).toMatchObject({
-    lastOkMs: 15_000,
-    firstOkMs: null,
-  });
+  const retried = [...refused("s:3", 15_000, 15_010, "a"), ...refused("s:4", 19_000, 19_010, "a")];
+  expect(outage(20_000, ...gaveUp, ...retried)).toMatchObject({ lastOkMs: 15_000, firstOkMs: null });
   expect(
     outage(20_000, ...isolated, ...refused("t:1", 9000, 9001), ...saved("u:1", 9100, 9300, "b")),
   ).toBeNull();
@@ -185,7 +189,6 @@ test("[H8] idle time before a fault is no downtime, even if a write fails before
   expect(reported(crash, ...attempt)?.lastOkMs).toBe(10_000);
   expect(reported(...saved("t:1", 8000, 8010), crash)?.lastOkMs).toBe(10_000);
   expect(reported(...attempt)?.lastOkMs).toBe(10_100);
-  expect(outage(12_000, ...saved("s:1", 0, 10), crash, ...attempt)?.lastOkMs).toBe(10_000);
 });
 
 test("[H9] the server's last report still holds after a reset", () => {

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { createClusterHistory } from "../../../lib/history/cluster/history";
 import { createClientOps } from "../../../lib/history/operations";
 import { createWaits } from "../../../lib/history/outages/waits";
 import type { SiteId } from "../../../lib/protocol/ids";
@@ -10,7 +11,7 @@ const sites = ["mumbai", "pune"] as SiteId[];
 /** Tracks each city's writes, given as [call time, latency]. A negative latency means failure. */
 function waits(callsByCity: Readonly<Record<string, readonly (readonly [atMs: number, ms: number])[]>>) {
   const ops = createClientOps();
-  const found = createWaits(sites, ops.open, () => 10);
+  const found = createWaits(createClusterHistory(sites), ops.open, () => 10);
   const stamp = { site: "edge", e: 1, vc: {}, errMs: 0, wallMs: 0, hlc: [0, 0] };
   const events = Object.entries(callsByCity).flatMap(([home, calls]) =>
     calls.flatMap(([atMs, ms], n) => {
@@ -63,7 +64,7 @@ test("a hanging write counts as a wait", () => {
 
 test("a CAS mismatch ends a wait", () => {
   const ops = createClientOps();
-  const found = createWaits(sites, ops.open, () => 10);
+  const found = createWaits(createClusterHistory(sites), ops.open, () => 10);
   const booked = (n: number, error: string) =>
     [
       [1000 * n, "pune", invoke(`pune.1:${n}`, "cas")],

@@ -1,42 +1,108 @@
 import { expect, test } from "vitest";
 import { readRecording } from "@/lib/formats/histories/read-histories";
-import { assert } from "@/lib/kernel/assert";
+import { measureTrace } from "@/lib/history/outages/downtime";
+import { assert, must } from "@/lib/kernel/assert";
 import { lessonOf } from "@/lib/lesson/read";
 import { findBundledScenario } from "@/lib/scenario/bundled/all";
 import { standardFaultScenario } from "@/lib/scenario/expected/expected";
 import { planOf } from "@/lib/scenario/plan";
 import { runPlan } from "@/lib/sim/run";
+import { pollEveryMs } from "@/lib/snapshot/write-availability";
 import { createRecordedRun } from "@/lib/solo/recorded-run";
 import { playAct } from "@/lib/solo/rehearsal/play";
 import { type Script, underPreset } from "@/lib/solo/scripts";
+import { createSoloRun } from "@/lib/solo/solo";
 import { whatIf } from "@/lib/solo/what-if";
 
 const cluster = { preset: "postgres-async", failover: "manual" };
 
-/** A scenario's downtime in its report, in "What if?" and in a replay of its trace. */
-function downtimesAfter(fault: { readonly do: string } & Record<string, unknown>): readonly number[] {
+const writer = (site: string, fields: object = {}) => ({
+  session: site,
+  site,
+  everyMs: 250,
+  mix: { increment: 1 },
+  keys: ["k"],
+  ...fields,
+});
+
+/** A scenario's downtime in its report, in "What if?", in the sandbox and in a replay of its trace. */
+function downtimesOf(fields: object): readonly number[] {
   const scenario = {
     name: "x",
-    sites: ["mumbai", "tokyo", "lima"],
+    sites: ["mumbai", "frankfurt", "virginia"],
     network: { delayMs: 5 },
-    durationMs: 15_000,
-    cluster,
-    traffic: [{ session: "c", site: "route", everyMs: 200, mix: { increment: 1 }, keys: ["k"] }],
-    timeline: [{ atMs: 5000, ...fault }],
-  };
+    durationMs: 30_000,
+    ...fields,
+  } as Script;
   const plan = planOf(scenario);
-  const row = whatIf(scenario as Script, "");
+  const row = whatIf(scenario, "");
   assert(plan.ok && row.ok, "the scenario is valid");
   const { report, header, events } = runPlan(plan.value, { checks: [] });
   const recording = readRecording([header, ...events]);
   assert(recording.ok, "the trace can be read");
-  return [report.metrics, row.value, createRecordedRun(recording.value).replay.result].map(
+  const sandbox = createSoloRun(scenario, scenario.durationMs).result();
+  return [report.metrics, row.value, sandbox, createRecordedRun(recording.value).replay.result].map(
     ({ downMs }) => downMs,
   );
 }
 
+function downtimeOf(fields: object): number {
+  const [downMs, ...others] = downtimesOf(fields);
+  expect(others).toEqual(others.map(() => downMs));
+  return must(downMs, "the report's figure");
+}
+
+const downtimeAfter = (fault: object) =>
+  downtimeOf({
+    durationMs: 15_000,
+    cluster,
+    traffic: [writer("route", { everyMs: 200 })],
+    timeline: [{ atMs: 5000, ...fault }],
+  });
+
+/** Virginia is isolated and keeps trying. The primary's client has stopped by the time of the fault. */
+const downtimeWithIdlePrimary = (preset: string, fault: object) =>
+  downtimeOf({
+    cluster: { preset },
+    traffic: [writer("mumbai", { toMs: 8000 }), writer("virginia")],
+    timeline: [
+      { atMs: 5000, do: "isolate", site: "virginia" },
+      { atMs: 10_000, ...fault },
+    ],
+  });
+
+test("[H9] a brief pause is no outage, although the only client that still writes is isolated", () => {
+  expect(downtimeWithIdlePrimary("etcd-raft", { do: "pause", site: "mumbai", forMs: 100 })).toBe(0);
+});
+
+test("[H9] the loss of the last standby is an outage from then on, although no client tries the primary", () => {
+  expect(downtimeWithIdlePrimary("postgres-sync", { do: "crash", site: "frankfurt" })).toBe(20_000);
+});
+
+test("[H9] a failover is an outage although nobody writes during it", () => {
+  const downMs = downtimeOf({
+    cluster: { preset: "postgres-async" },
+    traffic: [writer("route", { toMs: 2000 })],
+    timeline: [{ atMs: 10_000, do: "crash", site: "mumbai" }],
+  });
+  expect(downMs).toBeGreaterThan(2000);
+  expect(downMs).toBeLessThan(4000);
+});
+
+test.each([
+  ["routed clients", [writer("route")]],
+  ["a client that is gone with its site", [writer("route"), writer("mumbai")]],
+])("[H9] with %s, an outage lasts until somebody finds the new primary", (_, traffic) => {
+  const downMs = downtimeOf({
+    cluster: { preset: "postgres-async", route: { dnsTtlMs: 20_000 } },
+    traffic,
+    timeline: [{ atMs: 5000, do: "crash", site: "mumbai" }],
+  });
+  expect(downMs / 1000).toBeCloseTo(15, 0);
+});
+
 test("[H9] a slow link is no outage, whichever command measures it", () => {
-  expect(downtimesAfter({ do: "link", from: "edge", to: "mumbai", delayMs: 1200 })).toEqual([0, 0, 0]);
+  expect(downtimeAfter({ do: "link", from: "edge", to: "mumbai", delayMs: 1200 })).toBe(0);
 });
 
 test.each([
@@ -57,14 +123,47 @@ test.each([
 test("[H9] an outage does not outlast an election if nobody writes afterwards", () => {
   const plan = planOf(findBundledScenario("active-active-certify-not-linearizable")?.scenario);
   assert(plan.ok, "the scenario is bundled");
-  const { report, measured } = runPlan(plan.value, { checks: [] });
-  expect(measured.downtime.outage?.firstOkMs).toBe(
-    report.ops.find(({ error }) => error === "TIMEOUT")?.retMs,
-  );
+  const { history, downtime } = runPlan(plan.value, { checks: [] }).measured;
+  const electedMs = must(
+    history.promotions().find(({ atMs }) => atMs > 0),
+    "an election",
+  ).atMs;
+  expect(downtime.outage?.firstOkMs).toBe(Math.ceil(electedMs / pollEveryMs) * pollEveryMs);
+});
+
+test("[H9] a write that waits for a distant standby is no outage, however rarely clients write", () => {
+  const traffic = [writer("mumbai", { everyMs: 9000 })];
+  const timeline = ["frankfurt", "virginia"].map((to) => ({
+    atMs: 3000,
+    do: "link",
+    from: "mumbai",
+    to,
+    delayMs: 1200,
+  }));
+  expect(downtimeOf({ cluster: { preset: "postgres-sync" }, traffic, timeline })).toBe(0);
+});
+
+test("[H8] a primary that loses the coordinator is up until its lease ends, although nobody writes", () => {
+  const downMs = downtimeOf({
+    cluster: { preset: "postgres-async" },
+    traffic: [writer("mumbai", { toMs: 2000 })],
+    timeline: [{ atMs: 8000, do: "cut", from: "mumbai", to: "coordinator" }],
+  });
+  expect(downMs).toBeLessThan(1000);
+});
+
+test("[H9] a trace without reports is down until a stopped primary is replaced, although a client is idle", () => {
+  const plan = planOf(findBundledScenario("write-that-vanished")?.scenario);
+  assert(plan.ok, "the scenario is bundled");
+  const { events, report } = runPlan(plan.value, { checks: [] });
+  const older = events.filter((event) => !("canWrite" in event));
+  const { downMs } = measureTrace(older, report.virtualMs).downtime;
+  expect(downMs).toBeGreaterThan(2000);
+  expect(Math.abs(downMs - report.metrics.downMs)).toBeLessThanOrEqual(pollEveryMs);
 });
 
 test("[H11] an unfinished outage ends with the scenario, in its replay too", () => {
-  expect(downtimesAfter({ do: "crash", site: "mumbai" })).toEqual([10_199, 10_199, 10_199]);
+  expect(downtimeAfter({ do: "crash", site: "mumbai" })).toBe(10_199);
 });
 
 test("[H11] a simulated class is measured from the lab's reports, until its act ends", () => {

@@ -1,0 +1,66 @@
+/** The meter against its naive twin: the longest silence while a probe at every site writes ten times a second. */
+
+import { expect, test } from "vitest";
+import { assert } from "@/lib/kernel/assert";
+import { planOf } from "@/lib/scenario/plan";
+import { presets } from "@/lib/scenario/presets/all";
+import { runPlan } from "@/lib/sim/run";
+import { seedRange } from "../seeds";
+import { parseCase, randomCase, settleMs, warmUpMs } from "../soak/claims/case";
+
+/** An outage may begin with the last write, up to a second before its fault. */
+const toleranceMs = 1000;
+
+/** Every site has a client. Those that are not among the last `writers` stop well before the first fault. */
+function play(text: string, writers: number) {
+  const { preset, sites, steps } = parseCase(text);
+  let atMs = warmUpMs;
+  const timeline = steps.flatMap((step) => {
+    if ("waitMs" in step) atMs += step.waitMs;
+    return "verb" in step ? { ...step.verb, atMs } : [];
+  });
+  const traffic = sites.map((site, i) => ({
+    session: site,
+    site,
+    everyMs: 100,
+    mix: { increment: 1 },
+    // Where keys have different replicas, one key is not enough.
+    keys: Array.from({ length: 8 }, (_, n) => `${site}-${n}`),
+    ...(i < sites.length - writers && { toMs: 2000 }),
+  }));
+  const durationMs = atMs + settleMs;
+  const plan = planOf({
+    name: "x",
+    sites,
+    cluster: { preset },
+    network: { delayMs: 5 },
+    durationMs,
+    timeline,
+    traffic,
+  });
+  assert(plan.ok, "the scenario is valid");
+  const { ops, metrics } = runPlan(plan.value, { detail: "outline", checks: [] }).report;
+  const ackedMs = ops.flatMap(({ status, retMs }) =>
+    status === "ok" ? Math.min(retMs ?? 0, durationMs) : [],
+  );
+  const silences = [...ackedMs.sort((a, b) => a - b), durationMs].map(
+    (ms, i, all) => ms - (all[i - 1] ?? ms),
+  );
+  return { downMs: metrics.downMs, silenceMs: Math.max(...silences) };
+}
+
+/** A stall that only a write would reveal is not counted without one. It ends with a timeout. */
+const unnoticedMs = 5000;
+
+test.each(seedRange(presets.length).map(randomCase))(
+  "[H9] downtime does not depend on who writes after %s",
+  (text) => {
+    const probed = play(text, Infinity);
+    expect(probed.downMs).toBeGreaterThan(probed.silenceMs - toleranceMs);
+    for (const writers of [0, 1]) {
+      const { downMs } = play(text, writers);
+      expect(downMs).toBeLessThan(probed.downMs + toleranceMs);
+      expect(downMs).toBeGreaterThan(probed.silenceMs - unnoticedMs);
+    }
+  },
+);
