@@ -17,6 +17,14 @@ export const failoverTerms = [
     example: { lesson: "five-nines", act: "somebody-comes" },
   },
   {
+    id: "downtime",
+    name: "Downtime",
+    definition:
+      "Time in which a service does not work. Faultline reports the longest period in which no client could write.",
+    synonyms: [],
+    example: { lesson: "five-nines", act: "by-itself" },
+  },
+  {
     id: "single-point-of-failure",
     name: "Single point of failure",
     definition: "A component whose failure stops the whole service, because nothing can replace it.",
