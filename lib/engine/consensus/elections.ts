@@ -154,6 +154,7 @@ function stepDown(state: Consensus, why: string): void {
 export function enterStage(state: Consensus, stage: Stage, reason: string): void {
   const { site } = state;
   voidGrants(site, null);
+  if (state.stage.kind === "primary") state.upstream = { ...state.upstream, sinceMono: site.now.mono };
   state.stage = stage;
   const primary =
     stage.kind === "primary" ? site.identity.site : stage.kind === "replica" ? stage.primary : null;
@@ -234,7 +235,9 @@ function whyTrial(state: Consensus, epoch: number): string {
   return `${silence(state)} It started a pre-vote for term ${epoch}.`;
 }
 
-function silence({ upstream: { lastContactMono }, site }: Consensus): string {
-  const since = lastContactMono === null ? "" : ` for ${seconds(site.now.mono - lastContactMono)}`;
+/** A former leader counts from when it stepped down. */
+function silence({ upstream: { sinceMono, lastContactMono }, site }: Consensus): string {
+  const since =
+    lastContactMono === null ? "" : ` for ${seconds(site.now.mono - Math.max(sinceMono, lastContactMono))}`;
   return `${cityOf(site.identity.site)} has not heard from a leader${since}.`;
 }
