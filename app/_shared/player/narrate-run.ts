@@ -24,7 +24,10 @@ export function narrateRun(
     timeline.flatMap((action) => (action.do === "op" ? [action.session] : [])),
   );
   const backgroundSessions = new Set(
-    report.ops.map(({ session }) => session).filter((session) => !scriptedSessions.has(session)),
+    // A session may be named after its site.
+    report.ops
+      .map(({ session }) => session)
+      .filter((session) => !scriptedSessions.has(session) && !(session in report.final)),
   );
   // Scripted sessions have first names, which are lower case in scenario files.
   const nameOf = (id: string) => (backgroundSessions.has(id) ? "A client" : capitalise(cityOf(id)));

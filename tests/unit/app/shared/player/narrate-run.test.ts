@@ -6,8 +6,8 @@ import { cities } from "@/lib/scenario/cities";
 import { createSoloRun } from "@/lib/solo/solo";
 
 /** A bundled scenario's narration, as shown in `/solo`. */
-function narrate(id: string): readonly string[] {
-  const place = parseSharedMoment(findBundledScenario(id)?.scenario, 0);
+function narrate(id: string, changes: object = {}): readonly string[] {
+  const place = parseSharedMoment({ ...findBundledScenario(id)?.scenario, ...changes }, 0);
   if (!place.ok) throw new Error(`${id}: ${place.error}`);
   const { scenario } = place.value;
   const run = createSoloRun(scenario, scenario.durationMs);
@@ -26,6 +26,11 @@ test("narrates faults, client operations and outcomes in time order", () => {
     "1 acknowledged write lost. Only Mumbai had Mumbai’s write. Pune took over and never had it.",
     "Every site ends with x = nothing.",
   ]);
+});
+
+test("names a site even if a session has its name", () => {
+  const traffic = [{ session: "mumbai", site: "mumbai", everyMs: 1000, keys: ["y"] }];
+  expect(narrate("a1-acknowledged-write-lost", { traffic })).toContain("Mumbai crashed.");
 });
 
 test("names the violated guarantee that the scenario is about, and reports the final state", () => {
