@@ -1,5 +1,6 @@
 import type { FaultState, LinkCondition, SiteCondition } from "./fault-state";
 import type { NodeId, SiteId } from "./ids";
+import { clientTimeoutMs } from "./limits";
 
 export type { FaultState, LinkCondition, SiteCondition } from "./fault-state";
 
@@ -56,11 +57,13 @@ export function isSevered(faults: FaultState, from: NodeId, to: NodeId): boolean
   return cut || pulled;
 }
 
-/** Extra latency from injected faults: the slowest round trip plus the slowest disk. */
+/** Extra latency from injected faults: the slowest round trip plus the slowest disk, of those that clients wait for. */
 export function injectedLatencyMs({ links, sites }: FaultState): number {
   const roundTrips = links.map(({ condition }) => 2 * condition.delayMs);
   const disks = sites.map(({ condition }) => condition.diskDelayMs);
-  return Math.max(0, ...roundTrips) + Math.max(0, ...disks);
+  const slowestOf = (delays: readonly number[]) =>
+    Math.max(0, ...delays.filter((ms) => ms < clientTimeoutMs));
+  return slowestOf(roundTrips) + slowestOf(disks);
 }
 
 export function isHealthyLink(condition: LinkCondition): boolean {

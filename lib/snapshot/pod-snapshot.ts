@@ -122,7 +122,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
 function availabilityIn(sources: SnapshotSources): Availability {
   const { reported, outage, isAct } = sources;
   const isTimed = outage?.firstOkMs === null;
-  // A scenario's clients may all be failing, although a site that none of them uses could write.
+  // In a trace without reports, all clients may be failing although a site that none of them uses could write.
   if (reported === null) return isTimed && whyNobodyWrites(sources) !== null ? "down" : "up";
   // An act in which nobody writes is about something other than an outage.
   return reported === "down" && isAct && !isTimed ? "up" : reported;

@@ -17,6 +17,18 @@ export function createAvailabilityReporter(
   let reported: Availability | null = null;
   let last: Availability | null = null;
   let lastedMs = 0;
+  let lastFaultMs: number | null = null;
+
+  /** A change needs two equal polls, so that a passing state is not traced. */
+  function isConfirmed(state: Availability, pod: PodObservation): boolean {
+    // A scenario has no stale status that could make it seem up.
+    if (state !== "down") return last === state || last === "unknown" || isScenario;
+    // A primary that is only slow gets its answer within the injected latency.
+    if (lastedMs <= injectedLatencyMs(pod.faults) && mayBeReplicating(pod)) return false;
+    // `unknown` counts, because only two polls fit between the end of a lease and the promotion. After a new fault the
+    // last poll does not, because a repair may have come in between.
+    return last === "unknown" || (last === "down" && pod.lastFaultMs === lastFaultMs);
+  }
 
   function poll(pod: PodObservation): void {
     // Nothing is known until a site has sent its status.
@@ -24,12 +36,7 @@ export function createAvailabilityReporter(
     const why = whyNobodyWrites(pod);
     const isInDoubt = () => mayWriteUnseen(pod) || (reported !== "down" && mayWriteOffline(pod));
     const state = why === null ? "up" : isInDoubt() ? "unknown" : "down";
-    // A change needs two equal polls, so that a passing state is not traced. `unknown` counts as either, because only
-    // two polls fit between the end of a lease and the promotion. A scenario has no stale status that could make it seem up.
-    const hasLasted = last === state || last === "unknown" || (isScenario && state === "up");
-    const isSlow = () =>
-      state === "down" && lastedMs <= injectedLatencyMs(pod.faults) && mayBeReplicating(pod);
-    if (state !== reported && hasLasted && !isSlow()) {
+    if (state !== reported && isConfirmed(state, pod)) {
       reported = state;
       const texts = {
         up: "The cluster accepts writes.",
@@ -47,6 +54,7 @@ export function createAvailabilityReporter(
     }
     lastedMs = pollEveryMs + (state === last ? lastedMs : 0);
     last = state;
+    lastFaultMs = pod.lastFaultMs;
   }
 
   return {

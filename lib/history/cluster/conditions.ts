@@ -6,6 +6,7 @@ import { componentsOf } from "../../faults/sides";
 import type { FaultState } from "../../protocol/fault-state";
 import { isSevered, noFaults, siteCondition } from "../../protocol/faults";
 import type { NodeId, SiteId } from "../../protocol/ids";
+import { type Interval, intervalsOf } from "../interval";
 import type { Fault } from "./faults";
 import { verbOf } from "./faults";
 
@@ -109,6 +110,16 @@ export function conditionAt(conditions: readonly Condition[], atMs: number): Con
 /** Those in force at some time from `fromMs` to `toMs`. */
 export function conditionsDuring(conditions: readonly Condition[], fromMs: number, toMs: number) {
   return conditions.filter(({ atMs }, i) => atMs <= toMs && (conditions[i + 1]?.atMs ?? fromMs) >= fromMs);
+}
+
+/** The periods in which `holds` was true. An ongoing one ends at infinity. */
+export function periodsOf(
+  conditions: readonly Condition[],
+  holds: (now: Condition) => boolean,
+): readonly Interval[] {
+  return intervalsOf(conditions.map((each) => ({ atMs: each.atMs, isTrue: holds(each) }))).filter(
+    ({ isTrue }) => isTrue,
+  );
 }
 
 /** The fault that last made `holds` true by `toMs`, unless it was repaired before `fromMs`. */

@@ -5,18 +5,18 @@ import { isUnavailabilityError } from "../../protocol/error-code";
 import type { SiteId } from "../../protocol/ids";
 import type { Outage } from "../../protocol/lab/snapshot";
 import type { TraceEvent, TraceTotals } from "../../protocol/trace";
-import { conditionAt, stopOf } from "../cluster/conditions";
 import { faultIn } from "../cluster/faults";
 import { type ClusterHistory, createClusterHistory, sitesIn } from "../cluster/history";
 import type { Availability } from "../cluster/server-reports";
-import { type Interval, intersectionOf, unionOf } from "../interval";
+import { type Interval, unionOf } from "../interval";
 import { type CompletedOp, createClientOps } from "../operations";
 import { type EventOf, isRead } from "../outcomes";
 import { createSiteLoads } from "../site-loads";
-import { createGaps, type Gap, noticeableMs, startOfGap, startOfOutage } from "./gaps";
+import { createGaps, type Gap, noticeableMs, startOfGap } from "./gaps";
 import { createLatencies } from "./latencies";
 import { isReleasedBacklog, reportedOutagesIn } from "./reported-outages";
-import { createWaits, type Wait } from "./waits";
+import { unreportedOutagesIn } from "./unreported-outages";
+import { createWaits, type Stalls, type Wait } from "./waits";
 
 export type DowntimeMeter = ReturnType<typeof createDowntimeMeter>;
 
@@ -28,6 +28,8 @@ export type Downtime = {
   readonly worstMs: number;
   readonly worstCity: SiteId | null;
 };
+
+const noStalls: Stalls = { ofEverybody: [], ofRoute: [] };
 
 /** `history` must get each event first. `open` lists the operations without an answer. */
 export function createDowntimeMeter(history: ClusterHistory, open: () => Iterable<EventOf<"invoke">>) {
@@ -42,19 +44,14 @@ export function createDowntimeMeter(history: ClusterHistory, open: () => Iterabl
   const gaps = createGaps((gap) => older.push(...outagesIn(gap, Infinity)));
   let atEnd: Downtime | null = null;
 
-  /** The outages that no report shows. Outside a class, a writable site is of no use until a client finds it. */
-  function unreportedAt(nowMs: number): readonly Interval[] {
-    if (history.reports.isClass()) return [];
-    return [...waits.ofEverybody(nowMs), ...(readings.length === 0 ? replacementsIn(history) : [])];
-  }
+  /** In a class, the reports decide. Elsewhere a writable site is of no use until a client finds it. */
+  const stallsAt = (nowMs: number) => (history.reports.isClass() ? noStalls : waits.stalls(nowMs));
 
-  function outagesIn(gap: Gap, nowMs: number, unreported = unreportedAt(nowMs)): readonly Outage[] {
-    const whole = { fromMs: startOfGap(gap), toMs: gap.until?.atMs ?? Infinity };
-    const seen = intersectionOf([whole], unreported).map(({ fromMs, toMs }) => ({
-      fromMs: startOfOutage(gap, history.conditions(), whole.fromMs, fromMs),
-      toMs,
-    }));
-    return unionOf([...reportedOutagesIn(gap, history, nowMs), ...seen])
+  function outagesIn(gap: Gap, nowMs: number, stalls = stallsAt(nowMs)): readonly Outage[] {
+    return unionOf([
+      ...reportedOutagesIn(gap, history, nowMs),
+      ...unreportedOutagesIn(gap, history, stalls, nowMs),
+    ])
       .filter(({ fromMs, toMs }) => Math.min(toMs, nowMs) - fromMs >= noticeableMs)
       .map(({ fromMs, toMs }) => ({
         lastOkMs: fromMs,
@@ -67,8 +64,8 @@ export function createDowntimeMeter(history: ClusterHistory, open: () => Iterabl
 
   /** As they stood at `nowMs`, which may be in the past. */
   function outages(nowMs: number): readonly Outage[] {
-    const unreported = unreportedAt(nowMs);
-    return [...older, ...gaps.all.flatMap((gap) => outagesIn(gap, nowMs, unreported))]
+    const stalls = stallsAt(nowMs);
+    return [...older, ...gaps.all.flatMap((gap) => outagesIn(gap, nowMs, stalls))]
       .filter(({ lastOkMs }) => lastOkMs < nowMs)
       .map((outage) => ((outage.firstOkMs ?? nowMs) > nowMs ? { ...outage, firstOkMs: null } : outage));
   }
@@ -91,7 +88,7 @@ export function createDowntimeMeter(history: ClusterHistory, open: () => Iterabl
   function state(nowMs: number): Availability | null {
     const reading = readings.at(-1);
     if (reading === undefined) return null;
-    if (outagesIn(lastGap(), nowMs, []).at(-1)?.firstOkMs === null) return "down";
+    if (outagesIn(lastGap(), nowMs, noStalls).at(-1)?.firstOkMs === null) return "down";
     if (reading.state === "unknown") return (lastSavedMs() ?? 0) > reading.fromMs ? "up" : "unknown";
     // Until a client has written there is no outage to time, although a fault may have left no site writable.
     const isUntimed = startOfGap(lastGap()) === Infinity && history.lastFaultMs() !== null;
@@ -117,9 +114,9 @@ export function createDowntimeMeter(history: ClusterHistory, open: () => Iterabl
     state,
     /** The current or most recent outage. One that the server has merely lost sight of is not said to be over. */
     latest(nowMs: number): Outage | null {
-      const unreported = unreportedAt(nowMs);
-      const gap = gaps.all.findLast((each) => outagesIn(each, nowMs, unreported).length > 0);
-      const outage = (gap ? outagesIn(gap, nowMs, unreported) : older).at(-1);
+      const stalls = stallsAt(nowMs);
+      const gap = gaps.all.findLast((each) => outagesIn(each, nowMs, stalls).length > 0);
+      const outage = (gap ? outagesIn(gap, nowMs, stalls) : older).at(-1);
       if (!outage || (outage.firstOkMs === readings.at(-1)?.fromMs && state(nowMs) === "unknown"))
         return null;
       const change = history.succession().at(-1);
@@ -141,17 +138,6 @@ export function createDowntimeMeter(history: ClusterHistory, open: () => Iterabl
       if (!outages(outage.firstOkMs).some(({ lastOkMs }) => lastOkMs === outage.lastOkMs)) older.push(outage);
     },
   };
-}
-
-/** Older traces have no reports, but show how long a stopped primary went without a successor. */
-function replacementsIn(history: ClusterHistory): readonly Interval[] {
-  return history
-    .changes()
-    .flatMap(({ from, failedMs, promotedMs }) =>
-      failedMs !== null && stopOf(conditionAt(history.conditions(), failedMs), from) !== null
-        ? { fromMs: failedMs, toMs: promotedMs ?? Infinity }
-        : [],
-    );
 }
 
 function intervalOf({ lastOkMs, firstOkMs }: Outage, nowMs: number): Interval {

@@ -79,7 +79,7 @@ export function startOfOutage(
   foundMs: number,
 ): number {
   const changedMs = lastChangeIn(conditions, foundMs)?.atMs ?? 0;
-  const signMs = Math.min(foundMs, firstAttemptIn(gap, Math.max(sinceMs, changedMs, foundMs - patienceMs)));
+  const signMs = firstAttemptIn(gap, Math.max(sinceMs, changedMs), foundMs);
   const brokenMs = Math.max(sinceMs, brokenMsAt(conditions, signMs));
   if (signMs - sinceMs < (brokenMs > sinceMs ? idleBeforeFaultMs : idleMs)) return sinceMs;
   const broken = conditionAt(conditions, brokenMs);
@@ -87,12 +87,16 @@ export function startOfOutage(
   return hasStopped && signMs - brokenMs < idleMs ? brokenMs : signMs;
 }
 
-/** Leaves out the clients that were already stuck at `sinceMs`, such as those behind an earlier partition. */
-function firstAttemptIn({ attempts }: Gap, sinceMs: number): number {
+/**
+ * The start of the unbroken run of attempts that led up to `foundMs`. It leaves out the clients that were already
+ * stuck at `sinceMs`, such as those behind an earlier partition.
+ */
+function firstAttemptIn({ attempts }: Gap, sinceMs: number, foundMs: number): number {
   const stuck = new Set(attempts.flatMap(({ session, atMs }) => (atMs < sinceMs - stalledMs ? session : [])));
   return attempts
-    .filter(({ session, atMs }) => atMs >= sinceMs && !stuck.has(session))
-    .reduce((first, { atMs }) => Math.min(first, atMs), Infinity);
+    .flatMap(({ session, atMs }) => (atMs >= sinceMs && atMs < foundMs && !stuck.has(session) ? atMs : []))
+    .sort((a, b) => b - a)
+    .reduce((firstMs, atMs) => (firstMs - atMs <= patienceMs ? atMs : firstMs), foundMs);
 }
 
 /** The last fault or repair. Fencing only follows from one. */

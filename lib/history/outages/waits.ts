@@ -3,9 +3,9 @@ import { injectedLatencyMs } from "../../protocol/faults";
 import { type SiteId, siteIdSchema } from "../../protocol/ids";
 import { authorOf, cityOfSeat } from "../../protocol/seat-name";
 import { cities } from "../../scenario/cities";
-import { conditionsDuring, stallThresholdMs } from "../cluster/conditions";
+import { type Condition, conditionsDuring, periodsOf, stallThresholdMs } from "../cluster/conditions";
 import type { ClusterHistory } from "../cluster/history";
-import { type Interval, intersectionOf, intervalsOf, unionOf } from "../interval";
+import { type Interval, intersectionOf, unionOf } from "../interval";
 import type { CompletedOp } from "../operations";
 import { type EventOf, isRead, isServed } from "../outcomes";
 import { availabilityIn } from "./availability";
@@ -14,9 +14,12 @@ import { noticeableMs, patienceMs } from "./gaps";
 /** A period in which one city's clients tried to write and got neither a success nor an application error. */
 export type Wait = Interval & { readonly site: SiteId; readonly isOngoing?: boolean };
 
-/** The routed clients without a home count as one more city, null, which no figure names. */
+/** Routed clients without a home count as one more city, null, which no figure names. */
 type Home = SiteId | null;
-type HomeWait = Omit<Wait, "site"> & { readonly site: Home };
+/** Latency explains no wait in which a write `hasFailed`. */
+type HomeWait = Omit<Wait, "site"> & { readonly site: Home; readonly hasFailed?: boolean };
+
+export type Stalls = Readonly<Record<"ofEverybody" | "ofRoute", readonly Interval[]>>;
 
 /** Tracks write unavailability per city. */
 type Waits = {
@@ -24,8 +27,11 @@ type Waits = {
   readonly ended: (write: CompletedOp) => void;
   /** Includes ongoing waits. Time after `nowMs` does not count. */
   readonly longest: (nowMs: number, counts?: (wait: Wait) => boolean) => Wait | null;
-  /** The periods in which every city's clients were waiting at once. An ongoing one ends at infinity. */
-  readonly ofEverybody: (nowMs: number) => readonly Interval[];
+  /**
+   * When every city's clients were waiting at once, and when a routed client was waiting although no link had a fault.
+   * An ongoing period ends at infinity.
+   */
+  readonly stalls: (nowMs: number) => Stalls;
   /** Write availability in each of `steps` equal intervals up to now. */
   readonly served: (steps: number, nowMs: number, outages: readonly Interval[]) => readonly number[];
   /** Restores a wait whose events are no longer in the trace. */
@@ -80,14 +86,14 @@ export function createWaits(
     return firstMs;
   }
 
-  function close(site: Home, fromMs: number, toMs: number): void {
-    if (toMs - fromMs >= noticeableMs) finished.push({ site, fromMs, toMs });
+  function close(site: Home, { sinceMs }: CityState, fromMs: number, toMs: number): void {
+    if (toMs - fromMs >= noticeableMs) finished.push({ site, fromMs, toMs, hasFailed: sinceMs !== null });
   }
 
   /** Ends the city's wait if its clients had given up before this call. */
   function closeIfAbandoned(city: CityState, site: Home, calledMs: number): void {
     if (city.sinceMs === null || calledMs - city.triedMs <= patienceMs) return;
-    close(site, city.sinceMs, city.triedMs);
+    close(site, city, city.sinceMs, city.triedMs);
     city.sinceMs = null;
   }
 
@@ -98,52 +104,40 @@ export function createWaits(
       const fromMs = Math.min(sinceMs ?? openMs, openMs);
       const isWaiting = openMs <= nowMs || nowMs - triedMs <= graceMs;
       const isOngoing = isWaiting || (isRetrying && nowMs - triedMs <= patienceMs);
-      return fromMs > nowMs ? [] : [{ site, fromMs, toMs: isWaiting ? nowMs : triedMs, isOngoing }];
+      return fromMs > nowMs
+        ? []
+        : [{ site, fromMs, toMs: isWaiting ? nowMs : triedMs, isOngoing, hasFailed: sinceMs !== null }];
     });
   }
 
   /** Ignores gaps that normal write latency explains. */
   function all(nowMs: number, graceMs: number): readonly Wait[] {
-    const leastMs = noticeableMs + typicalLatencyMs();
-    return [...finished, ...inProgress(nowMs, graceMs)]
-      .filter((wait): wait is Wait => wait.site !== null)
-      .map((wait) => ({ ...wait, toMs: Math.min(wait.toMs, nowMs) }))
-      .filter(({ fromMs, toMs }) => toMs - fromMs >= leastMs);
+    const usualMs = typicalLatencyMs();
+    return [...finished, ...inProgress(nowMs, graceMs)].flatMap(({ site, hasFailed, ...wait }) => {
+      const toMs = Math.min(wait.toMs, nowMs);
+      const isNoticeable = toMs - wait.fromMs >= noticeableMs + (hasFailed ? 0 : usualMs);
+      return site !== null && isNoticeable ? { site, ...wait, toMs } : [];
+    });
   }
 
-  /** When a city had no clients: before the first, and while the site that held them all was down. */
-  function absencesOf(site: Home, { firstMs, isRouted }: CityState): readonly Interval[] {
-    const conditions = isRouted || site === null ? [] : history.conditions();
-    const states = intervalsOf(
-      conditions.map(({ atMs, crashed }) => ({ atMs, isGone: crashed.has(`${site}`) })),
-    );
-    return [{ fromMs: 0, toMs: firstMs }, ...states.filter(({ isGone }) => isGone)];
-  }
-
-  /** Injected delays count as usual latency, so that a slow answer is no outage. */
-  function hasStalled({ fromMs, toMs }: Interval, usualMs: number): boolean {
-    const during = conditionsDuring(history.conditions(), fromMs, toMs);
-    return (
-      toMs - fromMs >=
-      stallThresholdMs(Math.max(usualMs, ...during.map(({ injected }) => injectedLatencyMs(injected))))
-    );
-  }
-
-  function ofEverybody(nowMs: number): readonly Interval[] {
+  function stalls(nowMs: number): Stalls {
+    const conditions = history.conditions();
     const usualMs = typicalLatencyMs();
     const waits = [...finished, ...inProgress(nowMs, 0)]
-      .filter((wait) => hasStalled(wait, usualMs))
+      .filter((wait) => hasStalled(wait, usualMs, conditions))
       .map((wait) => (wait.isOngoing ? { ...wait, toMs: Infinity } : wait));
     let common = unionOf(waits);
     for (const [home, city] of cities) {
       const own = waits.filter(({ site }) => site === home);
-      common = intersectionOf(common, unionOf([...own, ...absencesOf(home, city)]));
+      common = intersectionOf(common, unionOf([...own, ...timeWithoutClients(home, city, conditions)]));
     }
-    return common;
+    const routed = waits.filter(({ site }) => cities.get(site)?.isRouted);
+    const intact = periodsOf(conditions, ({ injected }) => injected.links.length === 0);
+    return { ofEverybody: common, ofRoute: intersectionOf(unionOf(routed), intact) };
   }
 
   return {
-    ofEverybody,
+    stalls,
     ended({ call, end }) {
       const site = homeOf(call, sites);
       const city = cityOf(site, call.atMs);
@@ -154,6 +148,7 @@ export function createWaits(
         if (end.atMs <= city.servedMs) return;
         close(
           site,
+          city,
           Math.max(city.servedMs, Math.min(firstAttemptMs, openSince(site, city.servedMs))),
           end.atMs,
         );
@@ -191,6 +186,30 @@ export function createWaits(
       finished.push(wait);
     },
   };
+}
+
+/** Injected delays count as usual latency, so that a slow answer is no outage. */
+function hasStalled(
+  { fromMs, toMs, hasFailed }: HomeWait,
+  usualMs: number,
+  conditions: readonly Condition[],
+): boolean {
+  const exceeds = (latencyMs: number) => toMs - fromMs >= stallThresholdMs(hasFailed ? 0 : latencyMs);
+  return (
+    exceeds(usualMs) &&
+    conditionsDuring(conditions, fromMs, toMs).every(({ injected }) => exceeds(injectedLatencyMs(injected)))
+  );
+}
+
+/** Before a city's first client, and while the site that held them all was down. */
+function timeWithoutClients(
+  home: Home,
+  city: CityState,
+  conditions: readonly Condition[],
+): readonly Interval[] {
+  const before = { fromMs: 0, toMs: city.firstMs };
+  if (home === null || city.isRouted) return [before];
+  return [before, ...periodsOf(conditions, ({ crashed }) => crashed.has(home))];
 }
 
 /** A client at a failed site fails with it, and is not waiting. */

@@ -1,6 +1,7 @@
 import { createPodWatch } from "@/lib/history/pod-watch";
 import { verbSchema } from "@/lib/protocol/verb";
 import { planOf } from "@/lib/scenario/plan";
+import { reportAvailability } from "@/lib/sim/availability";
 import { createWorld } from "@/lib/sim/world";
 import { createPodPlayback } from "@/lib/snapshot/recorded";
 import { simulatedPodSnapshot } from "@/lib/solo/snapshot";
@@ -18,6 +19,7 @@ export async function readSandbox({ preset, sites, isQuiet, steps }: Case): Prom
   const { sites: cities, cluster } = plan.value;
   const world = createWorld(plan.value, { detail: "outline" });
   const { schedule, trace } = world;
+  reportAvailability(world, cities, () => false);
   const sleep = (ms: number) => schedule.runUntil(schedule.nowMs() + ms);
   const put = (site: string, key: string) =>
     world.perform(verbSchema.parse({ do: "op", session: key, site, op: { f: "put", key, value: "x" } }));

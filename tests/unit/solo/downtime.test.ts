@@ -101,6 +101,58 @@ test.each([
   expect(downMs / 1000).toBeCloseTo(15, 0);
 });
 
+const everywhere = ["mumbai", "frankfurt", "virginia"].map((site) => writer(site));
+
+test.each([
+  ["postgres-sync", 8000],
+  ["postgres-sync", 60_000],
+  ["postgres-async", 60_000],
+])(
+  "[H9] under %s, disks that take %i ms make every write time out, which is an outage",
+  (preset, delayMs) => {
+    const timeline = everywhere.map(({ site }) => ({ atMs: 10_000, do: "disk", site, delayMs }));
+    expect(downtimeOf({ cluster: { preset }, traffic: everywhere, timeline })).toBeGreaterThan(19_000);
+  },
+);
+
+test("[H9] the election after a leader's disk stalls is an outage", () => {
+  const downMs = downtimeOf({
+    cluster: { preset: "mongodb-replica-set" },
+    traffic: [writer("route")],
+    timeline: [{ atMs: 10_000, do: "disk", site: "mumbai", delayMs: 60_000 }],
+  });
+  expect(downMs).toBeGreaterThan(2000);
+});
+
+test("[H9] a queue in which every write times out is an outage", () => {
+  const capacity = { opsPerSec: 2, queueMs: 20_000 };
+  expect(
+    downtimeOf({ cluster: { preset: "postgres-async", capacity }, traffic: [writer("mumbai")] }),
+  ).toBeGreaterThan(20_000);
+});
+
+test.each([
+  [{ proxyCheckMs: 500, fall: 2, rise: 2 }, { do: "crashBalancer" }, 25],
+  [{ dnsTtlMs: 20_000 }, { do: "crash", site: "mumbai" }, 15],
+])("[H9] a client that has stopped does not hide an outage of the route %j", (route, fault, seconds) => {
+  const downMs = downtimeOf({
+    cluster: { preset: "postgres-async", route },
+    traffic: [writer("route"), writer("route", { session: "early", home: "frankfurt", toMs: 1000 })],
+    timeline: [{ atMs: 5000, ...fault }],
+  });
+  expect(downMs / 1000).toBeCloseTo(seconds, 0);
+});
+
+test("[H9] brief pauses that coincide with the simulator's checks do not add up to an outage", () => {
+  const timeline = Array.from({ length: 16 }, (_, i) => ({
+    atMs: 2990 + pollEveryMs * i,
+    do: "pause",
+    site: "mumbai",
+    forMs: 20,
+  }));
+  expect(downtimeOf({ cluster, traffic: [writer("mumbai", { toMs: 1000 })], timeline })).toBe(0);
+});
+
 test("[H9] a slow link is no outage, whichever command measures it", () => {
   expect(downtimeAfter({ do: "link", from: "edge", to: "mumbai", delayMs: 1200 })).toBe(0);
 });
