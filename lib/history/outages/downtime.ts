@@ -29,7 +29,7 @@ export type Downtime = {
   readonly worstCity: SiteId | null;
 };
 
-const noStalls: Stalls = { ofEverybody: [], ofRoute: [] };
+const noStalls: Stalls = { byCity: [], ofEverybody: [], ofRoute: [] };
 
 /** `history` must get each event first. `open` lists the operations without an answer. */
 export function createDowntimeMeter(history: ClusterHistory, open: () => Iterable<EventOf<"invoke">>) {

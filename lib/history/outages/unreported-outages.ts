@@ -1,6 +1,6 @@
 /** Downtime that no report shows: a site could accept a write, but no client got one through. */
 
-import { conditionAt, stopOf } from "../cluster/conditions";
+import { conditionAt, stalledMs, stopOf } from "../cluster/conditions";
 import type { ClusterHistory } from "../cluster/history";
 import { type Interval, intersectionOf } from "../interval";
 import { type Gap, patienceMs, startOfGap, startOfOutage } from "./gaps";
@@ -18,16 +18,30 @@ export function unreportedOutagesIn(
   const misrouted = intersectionOf([whole], stalls.ofRoute).filter(
     ({ fromMs, toMs }) => Math.min(toMs, nowMs) - fromMs > patienceMs,
   );
-  const certain = intersectionOf([whole], [...stalls.ofEverybody, ...replacementsIn(history)]);
+  const certain = intersectionOf(
+    [whole],
+    [
+      ...stalls.ofEverybody,
+      ...(history.reports.readings.length === 0
+        ? [...replacementsIn(history), ...stallsSpanning(whole, stalls)]
+        : []),
+    ],
+  );
   return [...certain, ...misrouted].map(({ fromMs, toMs }) => ({
     fromMs: startOfOutage(gap, history.conditions(), whole.fromMs, fromMs),
     toMs,
   }));
 }
 
+/** A stall that began with the gap, and whose answer ended it. A city that was cut off has waited for longer. */
+function stallsSpanning(gap: Interval, { byCity }: Stalls): readonly Interval[] {
+  return byCity.filter(
+    ({ fromMs, toMs }) => toMs === gap.toMs && toMs < Infinity && fromMs > gap.fromMs - stalledMs,
+  );
+}
+
 /** An older trace has no reports, but shows how long a stopped primary went without a successor. */
 function replacementsIn(history: ClusterHistory): readonly Interval[] {
-  if (history.reports.readings.length > 0) return [];
   return history
     .changes()
     .flatMap(({ from, failedMs, decidedMs, promotedMs }) =>

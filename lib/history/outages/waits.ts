@@ -19,7 +19,14 @@ type Home = SiteId | null;
 /** Latency explains no wait in which a write `hasFailed`. */
 type HomeWait = Omit<Wait, "site"> & { readonly site: Home; readonly hasFailed?: boolean };
 
-export type Stalls = Readonly<Record<"ofEverybody" | "ofRoute", readonly Interval[]>>;
+/** The waits that latency does not explain. An ongoing one ends at infinity. */
+export type Stalls = {
+  readonly byCity: readonly Interval[];
+  /** When every city's clients were waiting at once. */
+  readonly ofEverybody: readonly Interval[];
+  /** When a routed client was waiting although no link had a fault. */
+  readonly ofRoute: readonly Interval[];
+};
 
 /** Tracks write unavailability per city. */
 type Waits = {
@@ -27,10 +34,6 @@ type Waits = {
   readonly ended: (write: CompletedOp) => void;
   /** Includes ongoing waits. Time after `nowMs` does not count. */
   readonly longest: (nowMs: number, counts?: (wait: Wait) => boolean) => Wait | null;
-  /**
-   * When every city's clients were waiting at once, and when a routed client was waiting although no link had a fault.
-   * An ongoing period ends at infinity.
-   */
   readonly stalls: (nowMs: number) => Stalls;
   /** Write availability in each of `steps` equal intervals up to now. */
   readonly served: (steps: number, nowMs: number, outages: readonly Interval[]) => readonly number[];
@@ -133,7 +136,7 @@ export function createWaits(
     }
     const routed = waits.filter(({ site }) => cities.get(site)?.isRouted);
     const intact = periodsOf(conditions, ({ injected }) => injected.links.length === 0);
-    return { ofEverybody: common, ofRoute: intersectionOf(unionOf(routed), intact) };
+    return { byCity: waits, ofEverybody: common, ofRoute: intersectionOf(unionOf(routed), intact) };
   }
 
   return {

@@ -214,6 +214,22 @@ test("[H9] a trace without reports is down until a stopped primary is replaced, 
   expect(Math.abs(downMs - report.metrics.downMs)).toBeLessThanOrEqual(pollEveryMs);
 });
 
+test.each([
+  ["postgres-sync", "cut off", 1, 2551],
+  ["postgres-sync", "lost link", 1, 3078],
+  ["single", "split", 30, 0],
+  ["redis-sentinel", "cut off", 30, 0],
+] as const)(
+  "[H9] a trace without reports of %s, %s, seed %d, is down for %d ms",
+  (preset, fault, seed, downMs) => {
+    const plan = planOf(underPreset(standardFaultScenario(fault, seed), preset));
+    assert(plan.ok, "the scenario is valid");
+    const { events, report } = runPlan(plan.value, { checks: [] });
+    const older = events.filter((event) => !("canWrite" in event));
+    expect(measureTrace(older, report.virtualMs).downtime.downMs).toBeCloseTo(downMs, 0);
+  },
+);
+
 test("[H11] an unfinished outage ends with the scenario, in its replay too", () => {
   expect(downtimeAfter({ do: "crash", site: "mumbai" })).toBe(10_199);
 });
