@@ -57,7 +57,14 @@ export function isSevered(faults: FaultState, from: NodeId, to: NodeId): boolean
   return cut || pulled;
 }
 
-/** Extra latency from injected faults: the slowest round trip plus the slowest disk, of those that clients wait for. */
+export function isSeveredEitherWay(faults: FaultState, a: NodeId, b: NodeId): boolean {
+  return isSevered(faults, a, b) || isSevered(faults, b, a);
+}
+
+/**
+ * Extra latency from injected faults: the slowest round trip plus the slowest disk. A delay beyond the client's timeout
+ * is left out, because it makes writes fail instead of slowing them.
+ */
 export function injectedLatencyMs({ links, sites }: FaultState): number {
   const roundTrips = links.map(({ condition }) => 2 * condition.delayMs);
   const disks = sites.map(({ condition }) => condition.diskDelayMs);

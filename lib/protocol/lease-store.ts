@@ -1,4 +1,4 @@
-import { type FaultState, isSevered } from "./faults";
+import { type FaultState, isSeveredEitherWay } from "./faults";
 import type { NodeId, SiteId } from "./ids";
 import type { View } from "./view";
 
@@ -9,8 +9,7 @@ import type { View } from "./view";
 export function isCutOffFromStore(site: SiteId, { cluster, members }: View, faults: FaultState): boolean {
   if (cluster.failover !== "lease" || cluster.store.members.length === 0) return false;
   const voters = cluster.store.members.filter((member) => members.includes(member));
-  const reaches = (from: NodeId, to: SiteId) =>
-    from === to || !(isSevered(faults, from, to) || isSevered(faults, to, from));
+  const reaches = (from: NodeId, to: SiteId) => from === to || !isSeveredEitherWay(faults, from, to);
   const hasMajority = (from: NodeId) => 2 * voters.filter((to) => reaches(from, to)).length > voters.length;
   return hasMajority("coordinator") && !hasMajority(site);
 }

@@ -181,7 +181,7 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     canWrite: z.optional(z.boolean()),
     /** With `canWrite: true`: only sites that have lost the lab server may be writing, so it is not known. */
     isInDoubt: z.optional(z.literal(true)),
-    /** With `canWrite`: no student sits at the sites, so a site that accepts writes may be of no use to anybody. */
+    /** With `canWrite`: from a scenario, whose clients may be unable to reach the site that accepts writes. */
     isScenario: z.optional(z.literal(true)),
     /** From the coordinator: the lab server itself was down or stalled for this long, until now. */
     serverDownMs: z.optional(z.number()),

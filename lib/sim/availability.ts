@@ -10,7 +10,7 @@ import { createAvailabilityReporter, pollEveryMs } from "../snapshot/write-avail
 import { type ClientRouting, observePod } from "./observation";
 import type { World } from "./world";
 
-/** Polls until `isOver`. Only a simulated class has `routing`, and a `watch` that is up to date anyway. */
+/** Polls until `isOver`. A simulated class passes its routing and its own watch. Any other run is a scenario. */
 export function reportAvailability(
   world: World,
   cities: readonly City[],
@@ -21,9 +21,10 @@ export function reportAvailability(
   const { routing, watch = watchTrace(world, cities) } = ofClass ?? {};
   const reporter = createAvailabilityReporter((note) => trace.record("coordinator", note), !ofClass);
   function poll(): void {
+    const seen = watch();
     // Asking every engine is costly, and needless while writes keep succeeding.
-    const hasJustSaved = schedule.nowMs() - (watch().downtime().lastSavedMs() ?? 0) < pollEveryMs;
-    if (!hasJustSaved || !reporter.isUp()) reporter.poll(observePod(world, cities, watch(), routing));
+    const hasJustSaved = schedule.nowMs() - (seen.downtime().lastSavedMs() ?? 0) < pollEveryMs;
+    if (!hasJustSaved || !reporter.isUp()) reporter.poll(observePod(world, cities, seen, routing));
     if (!isOver()) schedule.after(pollEveryMs, poll);
   }
   poll();

@@ -2,7 +2,13 @@ import type { Baseline } from "../faults/fault";
 import { type FaultVerb, isFaultVerb, reduceFaults } from "../faults/reducer";
 import { unreachable } from "../kernel/assert";
 import { isSameCondition } from "../net/fault";
-import { type FaultState, isSevered, linkCondition, noFaults, siteCondition } from "../protocol/faults";
+import {
+  type FaultState,
+  isSeveredEitherWay,
+  linkCondition,
+  noFaults,
+  siteCondition,
+} from "../protocol/faults";
 import type { NodeId, SiteId } from "../protocol/ids";
 import type { Verb, VerbOf } from "../protocol/verb";
 import { resolveCluster } from "../scenario/cluster";
@@ -129,7 +135,7 @@ function configure({ coordinator, trace }: SimPod, { cluster: patch }: VerbOf<"c
  */
 function fence(pod: SimPod, injector: FaultInjector, site: SiteId, incarnation: number): boolean {
   const faults = injector.faults();
-  const isCut = isSevered(faults, "coordinator", site) || isSevered(faults, site, "coordinator");
+  const isCut = isSeveredEitherWay(faults, "coordinator", site);
   if (isCut && pod.coordinator.view().cluster.failover !== "managed") return false;
   const host = pod.host(site);
   if (host?.isUp() && host.incarnation() === incarnation) {

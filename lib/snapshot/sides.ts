@@ -10,7 +10,7 @@ import {
   usesConsensus,
   votersOf,
 } from "../protocol/deciders";
-import { injectedLatencyMs, isSevered, siteCondition } from "../protocol/faults";
+import { injectedLatencyMs, isSevered, isSeveredEitherWay, siteCondition } from "../protocol/faults";
 import { cityOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import type { SideSnapshot } from "../protocol/lab/lesson";
@@ -40,7 +40,7 @@ export function whyNobodyWrites(sources: PodObservation, linked: readonly SiteId
   return sides.map(({ name, why }) => (name === "" ? `${why}` : `${name}: ${why}`)).join(" ");
 }
 
-/** True if only the word of a primary that waits for its replicas says that nobody can write. It may just be slow. */
+/** True if the only sign of an outage is a synchronous primary's own status. It may be waiting for a slow replica. */
 export function mayBeReplicating(pod: PodObservation): boolean {
   const { cluster } = pod.coordinator.view;
   if (!hasSyncSet(cluster) && cluster.ack !== "semi") return false;
@@ -98,7 +98,7 @@ function sidesFrom(now: PodObservation, linked: readonly SiteId[] = []): SideSou
   const inReach = () => now.cities.flatMap(({ id }) => (isSevered(faults, id, "edge") ? [] : id));
   return {
     view: coordinator.view,
-    lacksStandby: lacksStandby(now, refusals),
+    isCutFromStandbys: isCutFromStandbys(now, refusals),
     roles: new Map([...believed, ...roles, ...promoted, ...inferred]),
     refusals,
     customers,
@@ -109,25 +109,22 @@ function sidesFrom(now: PodObservation, linked: readonly SiteId[] = []): SideSou
   };
 }
 
-/** True if the primary reaches none of its synchronous standbys. It notices only once a write is waiting for them. */
-function lacksStandby(
+/** The primary itself notices this only once a write is waiting, or after a timeout. */
+function isCutFromStandbys(
   { coordinator, faults }: PodObservation,
   working: ReadonlyMap<SiteId, unknown>,
 ): boolean {
-  const {
-    syncSet,
-    view: { primary, cluster },
-  } = coordinator;
+  const { syncSet, view } = coordinator;
+  const { primary, cluster } = view;
   if (primary === null || !hasSyncSet(cluster) || syncSet.length === 0) return false;
-  return syncSet.every(
-    (site) => !working.has(site) || isSevered(faults, primary, site) || isSevered(faults, site, primary),
-  );
+  return syncSet.every((site) => !working.has(site) || isSeveredEitherWay(faults, primary, site));
 }
 
 /** The inputs for deciding which sides of a partition can write. */
 export type SideSources = {
   readonly view: View;
-  readonly lacksStandby?: boolean;
+  /** The primary reaches none of its synchronous standbys. */
+  readonly isCutFromStandbys: boolean;
   /** Each site's self-reported role. */
   readonly roles: ReadonlyMap<string, Role>;
   /** Why each running site would reject a write, or null if it would accept one. */
@@ -254,7 +251,7 @@ function writeBlockerOf(side: SideWrites, leaders: readonly SiteId[], sources: S
   // successful write.
   if (lastMs !== null && nowMs - lastMs < justNowMs + Math.min(2 * slowedMs, clientTimeoutMs)) return null;
   const reasons = leaders.map(
-    (site) => refusals.get(site) ?? (sources.lacksStandby && site === view.primary ? noReplica : null),
+    (site) => refusals.get(site) ?? (sources.isCutFromStandbys && site === view.primary ? noReplica : null),
   );
   return reasons.includes(null) ? null : (reasons[0] ?? null);
 }

@@ -3,7 +3,7 @@
 import type { Availability } from "../history/cluster/server-reports";
 import { runningBalancers } from "../protocol/balancers";
 import { everySiteWrites, isDecidedBySites, usesConsensus, votersOf } from "../protocol/deciders";
-import { isSevered, siteCondition } from "../protocol/faults";
+import { isSevered, isSeveredEitherWay, siteCondition } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
 import { isOutsider } from "../protocol/ids";
 import type { SideSnapshot } from "../protocol/lab/lesson";
@@ -162,9 +162,7 @@ function writerFault({ sites, view, faults }: Pod, leading: Sites, primary: Site
 }
 
 function otherFault({ sites, view, faults }: Pod): Reason | null {
-  const cut = sites.filter((a) =>
-    sites.some((b) => isSevered(faults, a.id, b.id) || isSevered(faults, b.id, a.id)),
-  );
+  const cut = sites.filter((a) => sites.some((b) => isSeveredEitherWay(faults, a.id, b.id)));
   const writers = everySiteWrites(view.cluster.mode) ? sites : [];
   const refusing = writers.filter(
     ({ presence, cannotWrite }) => presence === "running" && cannotWrite !== null,

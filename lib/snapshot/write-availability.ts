@@ -21,13 +21,14 @@ export function createAvailabilityReporter(
 
   /** A change needs two equal polls, so that a passing state is not traced. */
   function isConfirmed(state: Availability, pod: PodObservation): boolean {
-    // A scenario has no stale status that could make it seem up.
+    // A scenario reads its engines directly, so one poll is enough to confirm a recovery.
     if (state !== "down") return last === state || last === "unknown" || isScenario;
     // A primary that is only slow gets its answer within the injected latency.
     if (lastedMs <= injectedLatencyMs(pod.faults) && mayBeReplicating(pod)) return false;
-    // `unknown` counts, because only two polls fit between the end of a lease and the promotion. After a new fault the
-    // last poll does not, because a repair may have come in between.
-    return last === "unknown" || (last === "down" && pod.lastFaultMs === lastFaultMs);
+    // Only two polls fit between the end of a lease and the promotion, so `unknown` counts as the first.
+    if (last === "unknown") return true;
+    // Two polls with a new fault between them may have seen two brief outages.
+    return last === "down" && pod.lastFaultMs === lastFaultMs;
   }
 
   function poll(pod: PodObservation): void {

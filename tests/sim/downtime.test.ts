@@ -53,7 +53,7 @@ function play(text: string, writers: number) {
 const unnoticedMs = 5000;
 
 test.each(seedRange(presets.length).map(randomCase))(
-  "[H9] downtime does not depend on who writes after %s",
+  "[H9] idle clients never add downtime, and hide less than a timeout, after %s",
   (text) => {
     const probed = play(text, Infinity);
     expect(probed.downMs).toBeGreaterThan(probed.silenceMs - toleranceMs);

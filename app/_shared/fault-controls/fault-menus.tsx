@@ -3,7 +3,13 @@ import { Clock, type LucideIcon, Pause, Power, Unplug, X } from "lucide-react";
 import { type ReactNode, useEffect, useState } from "react";
 import { whyNoEffect } from "@/lib/faults/no-effect";
 import { connectedComponents } from "@/lib/faults/sides";
-import { isSevered, type LinkCondition, linkCondition, siteCondition } from "@/lib/protocol/faults";
+import {
+  isSevered,
+  isSeveredEitherWay,
+  type LinkCondition,
+  linkCondition,
+  siteCondition,
+} from "@/lib/protocol/faults";
 import { outsiders, type SiteId } from "@/lib/protocol/ids";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -68,7 +74,7 @@ function reconnectCommands({ faults, sites }: PodSnapshot, from: SiteId): readon
     sites.map(({ id }) => id).filter((id) => id !== from),
   );
   return [...largest, ...outsiders]
-    .filter((to) => isSevered(faults, from, to) || isSevered(faults, to, from))
+    .filter((to) => isSeveredEitherWay(faults, from, to))
     .map((to) => ({ do: "mend", from, to }));
 }
 

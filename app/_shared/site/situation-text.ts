@@ -1,7 +1,7 @@
 /** Words for a cluster's situation, other than an outage. */
 
 import { describeBalancers } from "@/lib/faults/balancer";
-import { isSevered } from "@/lib/protocol/faults";
+import { isSeveredEitherWay } from "@/lib/protocol/faults";
 import { seconds } from "@/lib/protocol/format";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { describeUnreachable, spellCount } from "../results/result-text";
@@ -59,7 +59,7 @@ function describeCutLinks({ sites, faults }: PodSnapshot): string {
   const cut = sites.flatMap((a, i) =>
     sites
       .slice(i + 1)
-      .filter((b) => isSevered(faults, a.id, b.id) || isSevered(faults, b.id, a.id))
+      .filter((b) => isSeveredEitherWay(faults, a.id, b.id))
       .map((b) => `${a.city}–${b.city}`),
   );
   return cut.length === 1 ? `The ${cut[0]} link is cut.` : `${cut.length} links are cut.`;

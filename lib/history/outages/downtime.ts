@@ -15,8 +15,8 @@ import { createSiteLoads } from "../site-loads";
 import { createGaps, type Gap, noticeableMs, startOfGap } from "./gaps";
 import { createLatencies } from "./latencies";
 import { isReleasedBacklog, reportedOutagesIn } from "./reported-outages";
-import { unreportedOutagesIn } from "./unreported-outages";
-import { createWaits, type Stalls, type Wait } from "./waits";
+import { type OutageFinder, unreportedOutagesOf } from "./unreported-outages";
+import { createWaits, type Wait } from "./waits";
 
 export type DowntimeMeter = ReturnType<typeof createDowntimeMeter>;
 
@@ -29,7 +29,7 @@ export type Downtime = {
   readonly worstCity: SiteId | null;
 };
 
-const noStalls: Stalls = { byCity: [], ofEverybody: [], ofRoute: [] };
+const noOutages: OutageFinder = () => [];
 
 /** `history` must get each event first. `open` lists the operations without an answer. */
 export function createDowntimeMeter(history: ClusterHistory, open: () => Iterable<EventOf<"invoke">>) {
@@ -44,14 +44,12 @@ export function createDowntimeMeter(history: ClusterHistory, open: () => Iterabl
   const gaps = createGaps((gap) => older.push(...outagesIn(gap, Infinity)));
   let atEnd: Downtime | null = null;
 
-  /** In a class, the reports decide. Elsewhere a writable site is of no use until a client finds it. */
-  const stallsAt = (nowMs: number) => (history.reports.isClass() ? noStalls : waits.stalls(nowMs));
+  /** In a class, the reports decide. In a scenario, clients may also fail to reach a site that can write. */
+  const unreportedAt = (nowMs: number) =>
+    history.reports.isClass() ? noOutages : unreportedOutagesOf(history, waits.stalls(nowMs), nowMs);
 
-  function outagesIn(gap: Gap, nowMs: number, stalls = stallsAt(nowMs)): readonly Outage[] {
-    return unionOf([
-      ...reportedOutagesIn(gap, history, nowMs),
-      ...unreportedOutagesIn(gap, history, stalls, nowMs),
-    ])
+  function outagesIn(gap: Gap, nowMs: number, unreportedIn = unreportedAt(nowMs)): readonly Outage[] {
+    return unionOf([...reportedOutagesIn(gap, history, nowMs), ...unreportedIn(gap)])
       .filter(({ fromMs, toMs }) => Math.min(toMs, nowMs) - fromMs >= noticeableMs)
       .map(({ fromMs, toMs }) => ({
         lastOkMs: fromMs,
@@ -64,8 +62,8 @@ export function createDowntimeMeter(history: ClusterHistory, open: () => Iterabl
 
   /** As they stood at `nowMs`, which may be in the past. */
   function outages(nowMs: number): readonly Outage[] {
-    const stalls = stallsAt(nowMs);
-    return [...older, ...gaps.all.flatMap((gap) => outagesIn(gap, nowMs, stalls))]
+    const unreportedIn = unreportedAt(nowMs);
+    return [...older, ...gaps.all.flatMap((gap) => outagesIn(gap, nowMs, unreportedIn))]
       .filter(({ lastOkMs }) => lastOkMs < nowMs)
       .map((outage) => ((outage.firstOkMs ?? nowMs) > nowMs ? { ...outage, firstOkMs: null } : outage));
   }
@@ -88,7 +86,7 @@ export function createDowntimeMeter(history: ClusterHistory, open: () => Iterabl
   function state(nowMs: number): Availability | null {
     const reading = readings.at(-1);
     if (reading === undefined) return null;
-    if (outagesIn(lastGap(), nowMs, noStalls).at(-1)?.firstOkMs === null) return "down";
+    if (outagesIn(lastGap(), nowMs, noOutages).at(-1)?.firstOkMs === null) return "down";
     if (reading.state === "unknown") return (lastSavedMs() ?? 0) > reading.fromMs ? "up" : "unknown";
     // Until a client has written there is no outage to time, although a fault may have left no site writable.
     const isUntimed = startOfGap(lastGap()) === Infinity && history.lastFaultMs() !== null;
@@ -114,9 +112,9 @@ export function createDowntimeMeter(history: ClusterHistory, open: () => Iterabl
     state,
     /** The current or most recent outage. One that the server has merely lost sight of is not said to be over. */
     latest(nowMs: number): Outage | null {
-      const stalls = stallsAt(nowMs);
-      const gap = gaps.all.findLast((each) => outagesIn(each, nowMs, stalls).length > 0);
-      const outage = (gap ? outagesIn(gap, nowMs, stalls) : older).at(-1);
+      const unreportedIn = unreportedAt(nowMs);
+      const gap = gaps.all.findLast((each) => outagesIn(each, nowMs, unreportedIn).length > 0);
+      const outage = (gap ? outagesIn(gap, nowMs, unreportedIn) : older).at(-1);
       if (!outage || (outage.firstOkMs === readings.at(-1)?.fromMs && state(nowMs) === "unknown"))
         return null;
       const change = history.succession().at(-1);

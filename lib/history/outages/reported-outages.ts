@@ -1,4 +1,4 @@
-/** Downtime according to the lab server or the simulator, which knows whether any site could write even if no client tries. */
+/** Downtime according to the lab server or the simulator. They poll the sites, so no client has to try. */
 
 import { writesOffline } from "../../protocol/deciders";
 import { conditionAt, stalledMs } from "../cluster/conditions";

@@ -6,31 +6,26 @@ import { type Interval, intersectionOf } from "../interval";
 import { type Gap, patienceMs, startOfGap, startOfOutage } from "./gaps";
 import type { Stalls } from "./waits";
 
-/** The parts of a gap in which every client that still writes was waiting. An ongoing one ends at infinity. */
-export function unreportedOutagesIn(
-  gap: Gap,
-  history: ClusterHistory,
-  stalls: Stalls,
-  nowMs: number,
-): readonly Interval[] {
-  const whole = { fromMs: startOfGap(gap), toMs: gap.until?.atMs ?? Infinity };
-  // The clients that have not tried for this long have stopped, and would take the same route.
-  const misrouted = intersectionOf([whole], stalls.ofRoute).filter(
-    ({ fromMs, toMs }) => Math.min(toMs, nowMs) - fromMs > patienceMs,
-  );
-  const certain = intersectionOf(
-    [whole],
-    [
-      ...stalls.ofEverybody,
-      ...(history.reports.readings.length === 0
-        ? [...replacementsIn(history), ...stallsSpanning(whole, stalls)]
-        : []),
-    ],
-  );
-  return [...certain, ...misrouted].map(({ fromMs, toMs }) => ({
-    fromMs: startOfOutage(gap, history.conditions(), whole.fromMs, fromMs),
-    toMs,
-  }));
+/** The outages within a gap. An ongoing one ends at infinity. */
+export type OutageFinder = (gap: Gap) => readonly Interval[];
+
+/** Finds the parts of a gap in which every client that still writes was waiting. */
+export function unreportedOutagesOf(history: ClusterHistory, stalls: Stalls, nowMs: number): OutageFinder {
+  const conditions = history.conditions();
+  const hasReports = history.reports.readings.length > 0;
+  const known = [...stalls.ofEverybody, ...(hasReports ? [] : replacementsIn(history))];
+  return (gap) => {
+    const whole = { fromMs: startOfGap(gap), toMs: gap.until?.atMs ?? Infinity };
+    // After this long, the idle clients have stopped writing. They would have taken the same route.
+    const misrouted = intersectionOf([whole], stalls.ofRoute).filter(
+      ({ fromMs, toMs }) => Math.min(toMs, nowMs) - fromMs > patienceMs,
+    );
+    const spanning = hasReports ? [] : stallsSpanning(whole, stalls);
+    return [...intersectionOf([whole], [...known, ...spanning]), ...misrouted].map(({ fromMs, toMs }) => ({
+      fromMs: startOfOutage(gap, conditions, whole.fromMs, fromMs),
+      toMs,
+    }));
+  };
 }
 
 /** A stall that began with the gap, and whose answer ended it. A city that was cut off has waited for longer. */
@@ -40,7 +35,7 @@ function stallsSpanning(gap: Interval, { byCity }: Stalls): readonly Interval[] 
   );
 }
 
-/** An older trace has no reports, but shows how long a stopped primary went without a successor. */
+/** From each stop of a primary until its successor took over. */
 function replacementsIn(history: ClusterHistory): readonly Interval[] {
   return history
     .changes()

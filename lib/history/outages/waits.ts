@@ -16,7 +16,7 @@ export type Wait = Interval & { readonly site: SiteId; readonly isOngoing?: bool
 
 /** Routed clients without a home count as one more city, null, which no figure names. */
 type Home = SiteId | null;
-/** Latency explains no wait in which a write `hasFailed`. */
+/** `hasFailed`: a write failed or timed out, so the wait was not just a slow answer. */
 type HomeWait = Omit<Wait, "site"> & { readonly site: Home; readonly hasFailed?: boolean };
 
 /** The waits that latency does not explain. An ongoing one ends at infinity. */
@@ -44,7 +44,7 @@ type Waits = {
 type CityState = {
   /** When its clients first tried to write. */
   readonly firstMs: number;
-  /** Some of its clients are outside its site, and so outlive it. */
+  /** Some of its clients use the edge, so they keep trying while its site is down. */
   isRouted: boolean;
   /** When a write was last served. */
   servedMs: number;
