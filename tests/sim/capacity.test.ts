@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { noticeableMs } from "../../lib/history/outages/gaps";
 import type { ClusterPatch } from "../../lib/protocol/cluster";
 import { podIdSchema } from "../../lib/protocol/ids";
 import { planOf } from "../../lib/scenario/plan";
@@ -57,6 +58,21 @@ function expectWithin5Pct(actual: number | undefined, expected: number): void {
   expect(actual).toBeLessThanOrEqual(1.05 * expected);
 }
 
+/** Regular traffic can lose the race for the queue every time. Its wait begins with the first rejected write. */
+function expectWaitOfMostStarved({ report: { ops, metrics } }: Run): void {
+  const writes = ops.filter(({ f }) => f !== "get");
+  const saved = writes.filter(({ status }) => status === "ok");
+  const waitsMs = writes
+    .filter(({ error }) => error === "OVERLOADED")
+    .map(({ session, callMs }) => {
+      const next = saved.find((each) => each.session === session && (each.retMs ?? 0) > callMs);
+      return Math.min(next?.retMs ?? Infinity, durationMs) - callMs;
+    });
+  const longestMs = Math.max(0, ...waitsMs);
+  if (longestMs === 0) expect(metrics.worstMs).toBe(0);
+  else expect(Math.abs(metrics.worstMs - longestMs)).toBeLessThanOrEqual(noticeableMs);
+}
+
 /** The excess is rejected without effect, and nothing else goes wrong. */
 function expectSaturatedAt(result: Run, perSec: number): void {
   const { report, events, isSettled } = result;
@@ -70,7 +86,8 @@ function expectSaturatedAt(result: Run, perSec: number): void {
   expect(Object.values(report.load ?? {}).reduce((sum, { rejected }) => sum + rejected, 0)).toBe(
     failed.length,
   );
-  expect(report.metrics).toMatchObject({ failovers: 0, downMs: 0, worstMs: 0, lostWrites: 0 });
+  expect(report.metrics).toMatchObject({ failovers: 0, downMs: 0, lostWrites: 0 });
+  expectWaitOfMostStarved(result);
   expect(isSettled).toBe(true);
 }
 
@@ -216,7 +233,8 @@ test("[E194] capacity can be set, changed and removed without a new epoch or any
   const { config, ops, metrics } = result.report;
   expect(config).not.toHaveProperty("capacity");
   expect(new Set(ops.map(({ epoch }) => epoch)).size).toBe(1);
-  expect(metrics).toMatchObject({ unknownOps: 0, downMs: 0, worstMs: 0 });
+  expect(metrics).toMatchObject({ unknownOps: 0, downMs: 0 });
+  expectWaitOfMostStarved(result);
 });
 
 test("an unlimited cluster reports no load", () => {

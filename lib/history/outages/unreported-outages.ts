@@ -1,8 +1,8 @@
 /** Downtime that no report shows: a site could accept a write, but no client got one through. */
 
-import { conditionAt, stalledMs, stopOf } from "../cluster/conditions";
+import { stalledMs } from "../cluster/conditions";
 import type { ClusterHistory } from "../cluster/history";
-import { type Interval, intersectionOf } from "../interval";
+import { type Interval, intersectionOf, intervalsOf } from "../interval";
 import { type Gap, patienceMs, startOfGap, startOfOutage } from "./gaps";
 import type { Stalls } from "./waits";
 
@@ -13,7 +13,7 @@ export type OutageFinder = (gap: Gap) => readonly Interval[];
 export function unreportedOutagesOf(history: ClusterHistory, stalls: Stalls, nowMs: number): OutageFinder {
   const conditions = history.conditions();
   const hasReports = history.reports.readings.length > 0;
-  const known = [...stalls.ofEverybody, ...(hasReports ? [] : replacementsIn(history))];
+  const known = [...stalls.ofEverybody, ...(hasReports ? [] : timeWithoutPrimary(history))];
   return (gap) => {
     const whole = { fromMs: startOfGap(gap), toMs: gap.until?.atMs ?? Infinity };
     // After this long, the idle clients have stopped writing. They would have taken the same route.
@@ -35,13 +35,18 @@ function stallsSpanning(gap: Interval, { byCity }: Stalls): readonly Interval[] 
   );
 }
 
-/** From each stop of a primary until its successor took over. */
-function replacementsIn(history: ClusterHistory): readonly Interval[] {
-  return history
-    .changes()
-    .flatMap(({ from, failedMs, decidedMs, promotedMs }) =>
-      failedMs !== null && stopOf(conditionAt(history.conditions(), failedMs), from) !== null
-        ? { fromMs: failedMs, toMs: promotedMs ?? decidedMs }
-        : [],
+/** The periods, after the first promotion, in which no running site was a primary. */
+function timeWithoutPrimary(history: ClusterHistory): readonly Interval[] {
+  const sinceFirst: readonly Interval[] = [
+    { fromMs: history.promotions()[0]?.atMs ?? Infinity, toMs: Infinity },
+  ];
+  return history.sites.reduce((common, site) => {
+    const steps = history
+      .momentsOf(site)
+      .map(({ atMs, role, stop }) => ({ atMs, isPrimary: role === "primary" && stop === null }));
+    return intersectionOf(
+      common,
+      intervalsOf(steps).filter(({ isPrimary }) => !isPrimary),
     );
+  }, sinceFirst);
 }

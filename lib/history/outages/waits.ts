@@ -1,9 +1,16 @@
-import { isTransientError } from "../../protocol/error-code";
+import { type ErrorCode, isTransientError } from "../../protocol/error-code";
 import { injectedLatencyMs } from "../../protocol/faults";
-import { type SiteId, siteIdSchema } from "../../protocol/ids";
+import { type NodeId, type SiteId, siteIdSchema } from "../../protocol/ids";
 import { authorOf, cityOfSeat } from "../../protocol/seat-name";
 import { cities } from "../../scenario/cities";
-import { type Condition, conditionsDuring, periodsOf, stallThresholdMs } from "../cluster/conditions";
+import {
+  type Condition,
+  conditionsDuring,
+  isInMinority,
+  periodsOf,
+  sidesIn,
+  stallThresholdMs,
+} from "../cluster/conditions";
 import type { ClusterHistory } from "../cluster/history";
 import { type Interval, intersectionOf, unionOf } from "../interval";
 import type { CompletedOp } from "../operations";
@@ -24,7 +31,7 @@ export type Stalls = {
   readonly byCity: readonly Interval[];
   /** When every city's clients were waiting at once. */
   readonly ofEverybody: readonly Interval[];
-  /** When a routed client was waiting although no link had a fault. */
+  /** When a routed client was waiting although it could have reached a site that accepts writes. */
   readonly ofRoute: readonly Interval[];
 };
 
@@ -134,9 +141,16 @@ export function createWaits(
       const own = waits.filter(({ site }) => site === home);
       common = intersectionOf(common, unionOf([...own, ...timeWithoutClients(home, city, conditions)]));
     }
-    const routed = waits.filter(({ site }) => cities.get(site)?.isRouted);
-    const intact = periodsOf(conditions, ({ injected }) => injected.links.length === 0);
-    return { byCity: waits, ofEverybody: common, ofRoute: intersectionOf(unionOf(routed), intact) };
+    const misrouted = waits
+      .filter((wait) => cities.get(wait.site)?.isRouted)
+      .flatMap((wait) => {
+        const primary = history.views().findLast(({ atMs }) => atMs < wait.toMs)?.primary ?? null;
+        return intersectionOf(
+          [wait],
+          periodsOf(conditions, (now) => hasPathToWriter(wait.site, primary, now)),
+        );
+      });
+    return { byCity: waits, ofEverybody: common, ofRoute: unionOf(misrouted) };
   }
 
   return {
@@ -157,11 +171,7 @@ export function createWaits(
         );
         city.servedMs = end.atMs;
         city.sinceMs = null;
-      } else if (
-        isTransientError(end.error) &&
-        !failedWithSite(call, end.error) &&
-        call.atMs >= city.servedMs
-      ) {
+      } else if (leavesWaiting(call, end.error) && call.atMs >= city.servedMs) {
         city.isRetrying = city.sinceMs !== null;
         city.sinceMs = firstAttemptMs;
         city.triedMs = Math.max(city.triedMs, end.atMs);
@@ -215,9 +225,17 @@ function timeWithoutClients(
   return [before, ...periodsOf(conditions, ({ crashed }) => crashed.has(home))];
 }
 
-/** A client at a failed site fails with it, and is not waiting. */
-function failedWithSite({ site }: EventOf<"invoke">, error: string): boolean {
-  return site !== "edge" && error === "SITE_DOWN";
+/** True unless a fault lies between a city and the primary or, where there is none, most of the sites. */
+function hasPathToWriter(home: Home, primary: SiteId | null, now: Condition): boolean {
+  if (primary === null) return home === null || !isInMinority(home, sidesIn(now), now.sites.length);
+  const ends: readonly NodeId[] = [home ?? "edge", primary];
+  return !now.injected.links.some(({ from, to }) => ends.includes(from) && ends.includes(to));
+}
+
+/** True if the client still wants its write. One inside a failed site fails with it. */
+function leavesWaiting({ site }: EventOf<"invoke">, error: ErrorCode): boolean {
+  if (error === "SITE_DOWN") return site === "edge";
+  return isTransientError(error) || error === "OVERLOADED" || error === "TOO_BUSY";
 }
 
 const lengthOf = ({ fromMs, toMs }: Wait) => toMs - fromMs;
