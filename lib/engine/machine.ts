@@ -326,6 +326,7 @@ function snapshotOf(shell: Shell, monitor: EngineSnapshot["monitor"]): EngineSna
     diverged: modeSnapshot.diverged ?? null,
     discarded: site.discarded,
     owed: modeSnapshot.owed ?? 0,
+    sloppyQuorum: modeSnapshot.sloppyQuorum,
     tombstones: modeSnapshot.tombstones ?? 0,
     get versions() {
       return modeSnapshot.versions ?? null;

@@ -38,6 +38,7 @@ export type ModeSnapshot = Pick<
       | "diverged"
       | "degraded"
       | "owed"
+      | "sloppyQuorum"
       | "tombstones"
       | "versions"
       | "entries"

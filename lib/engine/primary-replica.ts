@@ -1,6 +1,7 @@
 import { isDecidedBySites } from "../protocol/deciders";
 import type { SiteId } from "../protocol/ids";
 import { origin, type Position } from "../protocol/position";
+import { stageOf } from "../protocol/quorum";
 import type { SiteMessage, SiteMessageOf } from "../protocol/site/message";
 import type { View } from "../protocol/view";
 import { beat, isNamedPrimary, isRecent, leads, voidGrants } from "./heartbeat";
@@ -52,7 +53,7 @@ import {
 import { onAck, onFollow, resendEntries, resume, ship, shipBatch } from "./primary-replica/shipping";
 import { entriesUnseen, installLog, journalOf, logCopy } from "./primary-replica/snapshot";
 import { createState, type PrimaryReplica } from "./primary-replica/state";
-import { beginSync, isSync, onRecorded, propose, stageOf, whyDegraded } from "./primary-replica/sync-set";
+import { beginSync, isSync, onRecorded, propose, whyDegraded } from "./primary-replica/sync-set";
 import { archive } from "./primary-replica/tail";
 import { appendWithHistory, rewindTo } from "./primary-replica/tenures";
 import { type Site, send } from "./site";
@@ -267,7 +268,7 @@ function ackGuaranteeOf({ cluster: { mode, ack, sync } }: View): string {
 
 /** The flushed position, or the received one on a replica whose acknowledgements mean only receipt. */
 function reportedPosition({ site, log }: PrimaryReplica): Position {
-  return stageOf(site) === "received" && !isNamedPrimary(site) ? endOf(log) : log.flushed;
+  return stageOf(site.view?.cluster) === "received" && !isNamedPrimary(site) ? endOf(log) : log.flushed;
 }
 
 function replay({ site, log }: PrimaryReplica, record: JournalRecord): void {

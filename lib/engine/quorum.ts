@@ -1,6 +1,6 @@
 import { covers, mergeVectors } from "../clock/vector";
 import { assert } from "../kernel/assert";
-import { cityOf, listOf } from "../protocol/format";
+import { cityOf } from "../protocol/format";
 import type { OpId, SiteId } from "../protocol/ids";
 import { createRing } from "../protocol/ring";
 import type { FullSync, SiteMessage, SiteMessageOf } from "../protocol/site/message";
@@ -13,7 +13,7 @@ import type { Mode, ModeSnapshot, ModeTimer, Portable } from "./mode";
 import { type AntiEntropy, createAntiEntropy } from "./quorum/anti-entropy";
 import { coordinate } from "./quorum/coordinating";
 import { createHints } from "./quorum/hints";
-import { createWaits, quorumRequirementOf, type RequestCoordinator } from "./quorum/preference-list";
+import { createWaits, type RequestCoordinator } from "./quorum/preference-list";
 import { createReachability, createReplicaRpc } from "./quorum/rpc";
 import {
   createQuorumState,
@@ -38,6 +38,7 @@ import {
   type Versions,
   wholeOf,
 } from "./quorum/version";
+import { writeStatusOf } from "./quorum/write-status";
 import { note, type Site, send, setTimer, whenDurable } from "./site";
 import type { DiscardedWrite, JournalRecord } from "./types";
 
@@ -375,24 +376,8 @@ function snapshotOf(parts: QuorumParts): ModeSnapshot {
     merges: {},
     receipts: [],
     seen: site.shadow,
-    cannotWrite: cannotWrite(parts),
+    ...writeStatusOf(parts),
     tombstones: [...state.held.values()].filter(isFullyDeleted).length,
     owed: [...parts.hints.targetsByKey().values()].reduce((sum, sites) => sum + sites.length, 0),
   };
-}
-
-/** Why a write would be refused, whatever its key. */
-function cannotWrite({ site, reach }: QuorumParts): string | null {
-  if (site.view === null) return null;
-  const { members, cluster } = site.view;
-  const { n, w, sloppy, scope } = cluster.quorum;
-  const isSharded = n < members.length;
-  if (sloppy || (isSharded && scope === "each")) return null;
-  const up = members.filter(reach.isUp);
-  const needed = quorumRequirementOf(site.view, site.identity.site, members, w);
-  if (needed.isMet(up)) return null;
-  const description = isSharded
-    ? `${w} replicas${scope === "local" ? " in its region" : ""}`
-    : needed.description;
-  return `A write needs ${description}, but only ${listOf(up.map(cityOf))} can be reached.`;
 }

@@ -241,6 +241,8 @@ export type EngineSnapshot = {
   readonly discarded: readonly DiscardedWrite[];
   /** Leaderless: pending hints; 0 in other modes. */
   readonly owed: number;
+  /** The fewest sites that must confirm its next write under a sloppy quorum. It shrinks as peers time out. */
+  readonly sloppyQuorum?: number | undefined;
   /** Active-active and leaderless: retained tombstones; 0 in other modes. */
   readonly tombstones: number;
   /** Null if no versions are retained. */

@@ -4,6 +4,7 @@ import { createClusterHistory } from "../history/cluster/history";
 import { createPartitionTracker } from "../history/cluster/partitions";
 import { createClientCompletions } from "../history/operations";
 import { isRead } from "../history/outcomes";
+import { createSiteLoads } from "../history/site-loads";
 import type { City } from "../scenario/cities";
 import type { TraceWatch } from "../snapshot/observation";
 import { createAvailabilityReporter, pollEveryMs } from "../snapshot/write-availability";
@@ -35,11 +36,13 @@ function watchTrace({ trace }: World, cities: readonly City[]): () => TraceWatch
   const history = createClusterHistory(cities.map(({ id }) => id));
   const partitions = createPartitionTracker(cities, () => []);
   const completionIn = createClientCompletions();
+  const loads = createSiteLoads();
   let lastSavedMs: number | null = null;
   let seen = 0;
   return () => {
     for (const event of trace.events().slice(seen)) {
       history.add(event);
+      loads.add(event);
       if (event.kind === "fault") partitions.follow(history.knownCondition());
       const end = completionIn(event);
       if (end?.kind !== "ok" || isRead(end.f)) continue;
@@ -47,6 +50,10 @@ function watchTrace({ trace }: World, cities: readonly City[]): () => TraceWatch
       partitions.saved(end.servedBy, end.atMs, end.id);
     }
     seen = trace.events().length;
-    return { history, cut: partitions.now, downtime: () => ({ lastSavedMs: () => lastSavedMs }) };
+    return {
+      history,
+      cut: partitions.now,
+      downtime: () => ({ lastSavedMs: () => lastSavedMs, loads: loads.current }),
+    };
   };
 }

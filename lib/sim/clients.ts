@@ -27,6 +27,7 @@ export type Sessions = {
   ) => void;
   /** Resolves a conflict manually, replacing all of the key's values at a site. */
   readonly settle: (site: SiteId, key: string, value: Json) => void;
+  readonly timeoutMs: number;
   readonly world: EdgeClients;
   /** A site's local clients. */
   readonly inside: (site: SiteId) => Clients;
@@ -108,6 +109,7 @@ export function createSessions(options: {
     invoke,
     settle: (site, key, value) =>
       invoke(manualResolutionSession, { site }, () => ({ f: "put", key, value }), undefined, "held"),
+    timeoutMs,
     world,
     inside,
     open: () => allGroups.reduce((sum, clients) => sum + clients.open(), 0),

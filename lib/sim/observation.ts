@@ -5,7 +5,6 @@ import type { PodId, SiteId } from "../protocol/ids";
 import type { SeatReport } from "../protocol/lab/wire";
 import type { City } from "../scenario/cities";
 import { observeTrace, type PodObservation, type TraceWatch } from "../snapshot/observation";
-import { withSlowDisks } from "../snapshot/slow-disks";
 import type { SimSite } from "./site";
 import type { World } from "./world";
 
@@ -23,7 +22,6 @@ export function observePod(
 ): PodObservation {
   const up = world.hosts.filter((host) => host.isUp());
   const down = world.hosts.filter((host) => !host.isUp());
-  const reports = new Map(up.map((host) => [host.site, reportOf(world, host)]));
   return {
     ...routing,
     ...observeTrace(watch, world.schedule.nowMs()),
@@ -39,12 +37,13 @@ export function observePod(
       down.map(({ site }) => [site, watch.history.knownCondition().crashed.get(site) ?? "crashed"]),
     ),
     running: new Set(up.map(({ site }) => site)),
-    reports: withSlowDisks(reports, world.faults(), world.coordinator.view().cluster),
+    reports: new Map(up.map((host) => [host.site, reportOf(world, host)])),
+    timeoutMs: world.clients.timeoutMs,
   };
 }
 
 function reportOf(world: World, host: SimSite): SeatReport {
-  const { lagOps, cannotWrite, diverged, primary } = host.snapshot();
+  const { lagOps, cannotWrite, diverged, primary, sloppyQuorum } = host.snapshot();
   return {
     // Only a snapshot reads these, and a large pod has 1,600.
     get links() {
@@ -54,6 +53,7 @@ function reportOf(world: World, host: SimSite): SeatReport {
     ...(primary && { primary }),
     lagOps,
     cannotWrite,
+    sloppyQuorum,
     diverged: diverged !== null,
   };
 }

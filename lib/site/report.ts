@@ -11,7 +11,7 @@ import type { LinkRate } from "./link-tally";
 
 type ReportInput = {
   readonly engine: Pick<EngineSnapshot, "lagOps" | "diverged"> &
-    Partial<Pick<EngineSnapshot, "view" | "primary" | "classWrites">>;
+    Partial<Pick<EngineSnapshot, "view" | "primary" | "classWrites" | "sloppyQuorum">>;
   readonly links: readonly LinkInfo[];
   /** Message counts for the last second. */
   readonly rates: ReadonlyMap<SiteId, LinkRate>;
@@ -81,6 +81,7 @@ function reportOf({ engine, links, rates, cannotWrite, data }: ReportInput): Sea
     ...(engine.primary && { primary: engine.primary }),
     ...(writes?.isExact && { classWrites: writes.count }),
     cannotWrite: cannotWrite?.slice(0, 300) ?? null,
+    sloppyQuorum: engine.sloppyQuorum,
     diverged: engine.diverged !== null,
     ...data,
   };

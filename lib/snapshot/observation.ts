@@ -1,11 +1,13 @@
 import type { CoordinatorSnapshot } from "../coordinator/types";
 import type { Stop } from "../history/cluster/conditions";
 import type { PartitionPeriod } from "../history/cluster/partitions";
+import type { DowntimeMeter } from "../history/outages/downtime";
 import type { PodWatch } from "../history/pod-watch";
 import type { FaultState } from "../protocol/faults";
 import type { PodId, SiteId } from "../protocol/ids";
 import type { Holding } from "../protocol/lab/holding";
 import type { SeatReport } from "../protocol/lab/wire";
+import type { SiteLoad } from "../protocol/load";
 import type { Role } from "../protocol/view";
 import type { City } from "../scenario/cities";
 
@@ -43,6 +45,9 @@ export type PodObservation = {
   readonly isAct?: boolean;
   /** The latest report from each connected seat. */
   readonly reports: ReadonlyMap<SiteId, SeatReport>;
+  readonly loads: ReadonlyMap<string, SiteLoad>;
+  /** How long clients wait for an answer, if a scenario says so. */
+  readonly timeoutMs?: number;
   /** What each site held when it was last heard. */
   readonly holdingOf?: (site: SiteId) => Holding | undefined;
   readonly lastSeenMs: PodWatch["history"]["lastSeenMs"];
@@ -60,13 +65,14 @@ export type PodObservation = {
 
 /** What an observation needs of a `PodWatch`. */
 export type TraceWatch = Pick<PodWatch, "history" | "cut"> & {
-  readonly downtime: () => { readonly lastSavedMs: () => number | null };
+  readonly downtime: () => Pick<DowntimeMeter, "lastSavedMs" | "loads">;
 };
 
 /** The part of an observation that comes from the pod's trace. */
 export function observeTrace({ history, downtime, cut }: TraceWatch, nowMs: number) {
   return {
     lastSavedMs: downtime().lastSavedMs(),
+    loads: downtime().loads(nowMs),
     lastFaultMs: history.lastFaultMs(),
     cut: cut(),
     roles: history.roles,
@@ -85,6 +91,6 @@ export function writeFiguresOf(watch: PodWatch) {
 }
 
 export function serviceFiguresOf(watch: PodWatch, nowMs: number) {
-  const { latest, state, loads } = watch.downtime();
-  return { outage: latest(nowMs), reported: state(nowMs), loads: loads(nowMs) };
+  const { latest, state } = watch.downtime();
+  return { outage: latest(nowMs), reported: state(nowMs) };
 }

@@ -18,7 +18,7 @@ import type { City } from "../scenario/cities";
 import { presetOf } from "../scenario/preset-of";
 import { hintsFor, partitionedSites } from "./hints";
 import type { PodObservation, serviceFiguresOf, writeFiguresOf } from "./observation";
-import { actingPrimariesOf, isBalancerDown, knownSides, whyNobodyWrites } from "./sides";
+import { actingPrimariesOf, isBalancerDown, knownSides, obstaclesOf, whyNobodyWrites } from "./sides";
 import { situationOf } from "./situation";
 import { linkedSitesOf } from "./unseen-sites";
 
@@ -44,6 +44,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     ({ isBackground, outcome }) => !(isBackground && (sources.isAct || outcome === "refused")),
   );
   const linked = linkedSitesOf(sources);
+  const obstacles = obstaclesOf(sources, linked);
   const beliefs = new Map(coordinator.sites.map((belief) => [belief.site, belief]));
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? "somebody";
   const pod = {
@@ -86,6 +87,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
       return {
         ...siteSnapshot(city, belief, report, status),
         presence,
+        cannotWrite: obstacles.get(site) ?? cannotWrite(status, report),
         ...(isHeld ? sources.roleOf(site, heartbeat) : { role: "replica" as const, epoch: 0 }),
         ...releasedFlagsOf(presence, isPaused),
         ...(load && { load }),
@@ -184,7 +186,7 @@ function siteSnapshot(
   belief: SiteBelief | null,
   report: SeatReport | null,
   status: Status,
-): Omit<PodSiteSnapshot, "presence" | "role" | "epoch"> {
+): Omit<PodSiteSnapshot, "presence" | "role" | "epoch" | "cannotWrite"> {
   return {
     id: city.id,
     city: city.city,
@@ -196,7 +198,6 @@ function siteSnapshot(
     incarnation: belief?.incarnation ?? 0,
     hidden: belief?.hidden ?? false,
     lagOps: report?.lagOps ?? null,
-    cannotWrite: cannotWrite(status, report),
   };
 }
 

@@ -2,29 +2,22 @@
 
 import type { SideWrites } from "../history/cluster/partitions";
 import { runningBalancers } from "../protocol/balancers";
-import {
-  everySiteWrites,
-  hasSyncSet,
-  isCertified,
-  isServedAcross,
-  usesConsensus,
-  votersOf,
-} from "../protocol/deciders";
-import { injectedLatencyMs, isSevered, isSeveredEitherWay, siteCondition } from "../protocol/faults";
-import { cityOf } from "../protocol/format";
+import { everySiteWrites, hasSyncSet, isServedAcross } from "../protocol/deciders";
+import { injectedLatencyMs, isSevered } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
 import type { SideSnapshot } from "../protocol/lab/lesson";
 import { clientTimeoutMs } from "../protocol/limits";
 import type { Role, View } from "../protocol/view";
 import type { PodObservation } from "./observation";
 import {
+  isWorking,
   leadsUnseen,
   linkedSitesOf,
   mayBridgeCut,
   mayWriteOffline,
   mayWriteUnwitnessed,
-  whyNoLocalQuorum,
 } from "./unseen-sites";
+import { writeObstaclesIn } from "./write-obstacles";
 
 export function isBalancerDown({ coordinator, faults }: PodObservation): boolean {
   return runningBalancers(coordinator.view.cluster, faults.crashedBalancers) === 0;
@@ -60,6 +53,21 @@ export function actingPrimariesOf(sources: PodObservation): readonly SiteId[] {
   return [...refusals].flatMap(([site, why]) => (why === null && roles.get(site) === "primary" ? site : []));
 }
 
+/** Why each site that should accept writes would not acknowledge one, whether or not it has noticed. */
+export function obstaclesOf(
+  pod: PodObservation,
+  linked: readonly SiteId[],
+): ReadonlyMap<SiteId, string | null> {
+  const sources = sidesFrom(pod, linked);
+  const writers = leadersOf([...sources.refusals.keys()], sources);
+  return new Map(writers.map((site) => [site, obstacleAt(site, sources)]));
+}
+
+/** A lasting obstacle comes first, so that the reason stays the same once the engine notices it. */
+function obstacleAt(site: SiteId, { whyBlocked, refusals, whyStalled }: SideSources): string | null {
+  return whyBlocked(site) ?? refusals.get(site) ?? whyStalled(site);
+}
+
 /** True if every reachable site is alive and has reported, and every site that should accept writes does. */
 export function isPodOperational(sources: PodObservation): boolean {
   const { coordinator, reports } = sources;
@@ -74,15 +82,11 @@ export function isPodOperational(sources: PodObservation): boolean {
 
 /** The `linked` sites count as running, although the server cannot hear them. */
 function sidesFrom(now: PodObservation, linked: readonly SiteId[] = []): SideSources {
-  const { coordinator, roles, running, reports, faults, customers, isRouted, nowMs } = now;
-  const working = [...reports].filter(([site]) => running.has(site) && !siteCondition(faults, site).paused);
-  const refusals = new Map(working.map(([site, { cannotWrite }]) => [site, cannotWrite]));
-  for (const site of linked) refusals.set(site, whyNoLocalQuorum(site, linked, now));
-  // A certifying site takes one timeout to notice that it has lost the site that orders its writes.
-  if (isCertified(coordinator.view.cluster))
-    for (const [site, { primary, cannotWrite }] of working)
-      if (primary && (!refusals.has(primary) || isSevered(faults, site, primary)))
-        refusals.set(site, cannotWrite ?? `${cityOf(primary)} orders the writes, and cannot be reached.`);
+  const { coordinator, roles, reports, faults, customers, isRouted, nowMs } = now;
+  const working = [...[...reports.keys()].filter((site) => isWorking(site, now)), ...linked];
+  const refusals = new Map(
+    working.map((site) => [site, linked.includes(site) ? null : (reports.get(site)?.cannotWrite ?? null)]),
+  );
   const inferred = linked.map(
     (site) => [site, leadsUnseen(site, linked, now) ? "primary" : "replica"] as const,
   );
@@ -98,7 +102,7 @@ function sidesFrom(now: PodObservation, linked: readonly SiteId[] = []): SideSou
   const inReach = () => now.cities.flatMap(({ id }) => (isSevered(faults, id, "edge") ? [] : id));
   return {
     view: coordinator.view,
-    isCutFromStandbys: isCutFromStandbys(now, refusals),
+    ...writeObstaclesIn(now, working),
     roles: new Map([...believed, ...roles, ...promoted, ...inferred]),
     refusals,
     customers,
@@ -109,22 +113,9 @@ function sidesFrom(now: PodObservation, linked: readonly SiteId[] = []): SideSou
   };
 }
 
-/** The primary itself notices this only once a write is waiting, or after a timeout. */
-function isCutFromStandbys(
-  { coordinator, faults }: PodObservation,
-  working: ReadonlyMap<SiteId, unknown>,
-): boolean {
-  const { syncSet, view } = coordinator;
-  const { primary, cluster } = view;
-  if (primary === null || !hasSyncSet(cluster) || syncSet.length === 0) return false;
-  return syncSet.every((site) => !working.has(site) || isSeveredEitherWay(faults, primary, site));
-}
-
 /** The inputs for deciding which sides of a partition can write. */
-export type SideSources = {
+export type SideSources = ReturnType<typeof writeObstaclesIn> & {
   readonly view: View;
-  /** The primary reaches none of its synchronous standbys. */
-  readonly isCutFromStandbys: boolean;
   /** Each site's self-reported role. */
   readonly roles: ReadonlyMap<string, Role>;
   /** Why each running site would reject a write, or null if it would accept one. */
@@ -138,8 +129,6 @@ export type SideSources = {
   readonly lastFaultMs: number | null;
   readonly nowMs: number;
 };
-
-const noReplica = "No replica is reachable to confirm a write.";
 
 /** A side that acknowledged a write this recently counts as writable. */
 const justNowMs = 1_000;
@@ -193,7 +182,7 @@ export function sideSnapshots(sides: readonly SideWrites[], sources: SideSources
 function evaluateSides(sides: readonly SideWrites[], sources: SideSources): SideSnapshot[] {
   const judged = sides.map((side): SideSnapshot => {
     const { name, sites, saved, lastMs } = side;
-    const leaders = leadersOf(side, sources);
+    const leaders = leadersOf(sites, sources);
     const why = writeBlockerOf(side, leaders, sources);
     const customers = [...sources.customers].flatMap(([city, site]) => (sites.includes(site) ? [city] : []));
     const isUnconfirmed = why === null && (lastMs === null || lastMs < (sources.lastFaultMs ?? 0));
@@ -216,42 +205,31 @@ function evaluateSides(sides: readonly SideWrites[], sources: SideSources): Side
   return judged.map((side) => (hasClients(side) ? { ...side, canWrite, why: side.why ?? why } : side));
 }
 
-function leadersOf({ sites }: SideWrites, { view, roles, refusals }: SideSources): SiteId[] {
+function leadersOf(sites: readonly SiteId[], { view, roles, refusals }: SideSources): SiteId[] {
   const present = sites.filter((site) => refusals.has(site));
   return everySiteWrites(view.cluster.mode)
     ? present
     : present.filter((site) => roles.get(site) === "primary");
 }
 
-/**
- * Why this side cannot accept writes, or null. A missing quorum follows from the side's size, so it is known before
- * the sites detect the partition.
- */
+/** Why this side cannot accept writes, or null. */
 function writeBlockerOf(side: SideWrites, leaders: readonly SiteId[], sources: SideSources): string | null {
   const { sites, lastMs } = side;
-  const { view, refusals, slowedMs, nowMs } = sources;
-  const { members, cluster } = view;
+  const { view, refusals, whyBlocked, slowedMs, nowMs } = sources;
   const present = sites.filter((site) => refusals.has(site));
   if (present.length === 0) return "No site is running.";
-  if (usesConsensus(cluster)) {
-    const voters = votersOf(view);
-    const near = present.filter((site) => voters.includes(site));
-    if (2 * near.length <= voters.length)
-      return `A majority is needed, but only ${near.length} of the ${voters.length} voters can be reached.`;
-  }
-  const { n, w, sloppy } = cluster.quorum;
-  if (cluster.mode === "quorum" && !sloppy && n >= members.length && present.length < w)
-    return `A write needs ${w} replicas, but only ${present.length} can be reached.`;
-  if (leaders.length === 0) return `No ${cluster.mode === "consensus" ? "leader" : "primary"} is reachable.`;
-  // A primary takes a moment to notice that its synchronous replica is out of reach.
-  const needsReplica = cluster.mode === "active-passive" && cluster.ack === "sync" && cluster.sync.strict;
-  if (needsReplica && sites.length === 1 && members.length > 1)
-    return leaders.map((site) => refusals.get(site))[0] ?? noReplica;
-  // Every write briefly waits for its replicas, which the site reports as a blocker. Ignore that just after a
+  if (leaders.length === 0)
+    return view.cluster.mode === "consensus"
+      ? (reasonIfAll(present, whyBlocked) ?? "No leader is reachable.")
+      : "No primary is reachable.";
+  // Every write briefly waits for its replicas, which the site reports as a refusal. Ignore that just after a
   // successful write.
-  if (lastMs !== null && nowMs - lastMs < justNowMs + Math.min(2 * slowedMs, clientTimeoutMs)) return null;
-  const reasons = leaders.map(
-    (site) => refusals.get(site) ?? (sources.isCutFromStandbys && site === view.primary ? noReplica : null),
-  );
-  return reasons.includes(null) ? null : (reasons[0] ?? null);
+  const hasJustSaved =
+    lastMs !== null && nowMs - lastMs < justNowMs + Math.min(2 * slowedMs, clientTimeoutMs);
+  return reasonIfAll(leaders, (site) => (hasJustSaved ? whyBlocked(site) : obstacleAt(site, sources)));
+}
+
+/** The first site's reason, provided that every site has one. */
+function reasonIfAll([first, ...rest]: readonly SiteId[], reasonOf: (site: SiteId) => string | null) {
+  return first !== undefined && rest.every((site) => reasonOf(site) !== null) ? reasonOf(first) : null;
 }

@@ -15,7 +15,6 @@ import {
 } from "../protocol/deciders";
 import { isSevered, siteCondition } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
-import { regionOf } from "../protocol/ring";
 import type { PodObservation } from "./observation";
 
 /** The unseen sites that are known to be running, because the sites in contact with the server still hear them. */
@@ -42,22 +41,6 @@ export function leadsUnseen(site: SiteId, linked: readonly SiteId[], pod: PodObs
   if (usesLeases(cluster) && !hasLease) return false;
   if (!hasSyncSet(cluster) || syncSet.length === 0) return true;
   return peers.some((peer) => syncSet.includes(peer) && (linked.includes(peer) || follows(peer)));
-}
-
-/** Why one of the `linked` sites cannot write where a quorum counts only its own region, or null. */
-export function whyNoLocalQuorum(
-  site: SiteId,
-  linked: readonly SiteId[],
-  pod: PodObservation,
-): string | null {
-  const { members, cluster } = pod.coordinator.view;
-  const { scope, w } = cluster.quorum;
-  if (cluster.mode !== "quorum" || scope !== "local") return null;
-  const near = [site, ...peersOf(site, pod)].filter(
-    (each) =>
-      regionOf(members, each) === regionOf(members, site) && (linked.includes(each) || isWorking(each, pod)),
-  );
-  return near.length < w ? `A write needs ${w} replicas in one region.` : null;
 }
 
 /** True if sites that have lost the server are enough to accept writes among themselves, unknown to the rest. */
@@ -101,7 +84,7 @@ function isInContact(site: SiteId, { running, reports }: PodObservation): boolea
   return running.has(site) && reports.has(site);
 }
 
-function isWorking(site: SiteId, pod: PodObservation): boolean {
+export function isWorking(site: SiteId, pod: PodObservation): boolean {
   return isInContact(site, pod) && !siteCondition(pod.faults, site).paused;
 }
 

@@ -15,7 +15,6 @@ import type { View } from "../../lib/protocol/view";
 import { createLiveMeter } from "../../lib/snapshot/live-reading";
 import { podSnapshotOf } from "../../lib/snapshot/pod-snapshot";
 import { actingPrimariesOf, isPodOperational } from "../../lib/snapshot/sides";
-import { withSlowDisks } from "../../lib/snapshot/slow-disks";
 import { createAvailabilityReporter, pollEveryMs } from "../../lib/snapshot/write-availability";
 import { cityById } from "../catalogue";
 import type { ServerClock } from "../clock";
@@ -279,7 +278,7 @@ export function createPod(options: PodOptions): Pod {
     overdue: sites.filter(reachability.isOverdue),
     returning: sites.filter(reachability.isReturning),
     unseen: reachability.unseen(),
-    reports: withSlowDisks(reports, state().faults, cluster()),
+    reports,
     ...evidence.now(),
     // The class should watch the coordinator detect a crash. It knows at once only whom it has fenced.
     crashed: new Map([...history.knownCondition().crashed].filter(([, stop]) => stop === "fenced")),

@@ -45,6 +45,26 @@ test.each(["rds-multi-az 3 | isolate A", "mysql-semisync 3 | pause A | pause B",
     }),
 );
 
+const stall = (site: string) => ({ do: "disk", site, delayMs: 10_000 });
+
+test.each([
+  ["etcd-raft 3", ["frankfurt", "virginia"].map(stall), "only 1 of the 3 voters can confirm a write in time"],
+  ["riak 2", [{ do: "disk", site: "frankfurt", delayMs: 4000 }], "time out"],
+  ["riak 2", [{ do: "link", from: "mumbai", to: "frankfurt", bandwidthOps: 1 }], "time out"],
+  ["yjs 2", ["mumbai", "frankfurt"].map(stall), "Mumbai's disk takes 10.0 s per commit"],
+  [
+    "postgres-async 3",
+    [{ do: "configure", cluster: { capacity: { opsPerSec: 2, queueMs: 20_000 } } }],
+    "Mumbai's queue",
+  ],
+])("[H14] a class of %s whose writes all time out after %j is told why", (text, commands, reason) =>
+  playInLab(parseCase(text), async (room) => {
+    for (const command of commands) expect(await runCommand(room.lab, command)).toMatchObject({ ok: true });
+    expect((await sample(room, 9000)).at(-1)).toEqual({ saysDown: true, isDown: true });
+    expect(describeOutageReason(podIn(room))).toContain(reason);
+  }),
+);
+
 test("[H9] a lone write that waits for a distant standby is no outage", () =>
   playInLab(parseCase("postgres-sync 2 quiet | slow AB | 10s"), async (room) => {
     for (const key of ["first", "second"]) {

@@ -39,28 +39,31 @@ function play(text: string, writers: number) {
     traffic,
   });
   assert(plan.ok, "the scenario is valid");
-  const { ops, metrics } = runPlan(plan.value, { detail: "outline", checks: [] }).report;
+  const { ops, metrics, config } = runPlan(plan.value, { detail: "outline", checks: [] }).report;
   const ackedMs = ops.flatMap(({ status, retMs }) =>
     status === "ok" ? Math.min(retMs ?? 0, durationMs) : [],
   );
   const silences = [...ackedMs.sort((a, b) => a - b), durationMs].map(
     (ms, i, all) => ms - (all[i - 1] ?? ms),
   );
-  return { downMs: metrics.downMs, silenceMs: Math.max(...silences) };
+  return { config, downMs: metrics.downMs, silenceMs: Math.max(...silences) };
 }
 
-/** A stall that only a write would reveal is not counted without one. It ends with a timeout. */
-const unnoticedMs = 5000;
+/** An idle site was last heard up to a heartbeat before the fault, so its timeout ends that much sooner. */
+const heartbeatMs = 1000;
 
 test.each(seedRange(presets.length).map(randomCase))(
-  "[H9] idle clients never add downtime, and hide less than a timeout, after %s",
+  "[H9] idle clients neither add nor hide an outage after %s",
   (text) => {
     const probed = play(text, Infinity);
     expect(probed.downMs).toBeGreaterThan(probed.silenceMs - toleranceMs);
+    // A semi-synchronous primary starts to wait for its replicas only with a write.
+    const { ack, detector } = probed.config;
+    const unstartedMs = ack === "semi" ? detector.timeoutMs : 0;
     for (const writers of [0, 1]) {
       const { downMs } = play(text, writers);
       expect(downMs).toBeLessThan(probed.downMs + toleranceMs);
-      expect(downMs).toBeGreaterThan(probed.silenceMs - unnoticedMs);
+      expect(downMs).toBeGreaterThan(probed.silenceMs - toleranceMs - heartbeatMs - unstartedMs);
     }
   },
 );

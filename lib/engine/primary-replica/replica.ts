@@ -2,6 +2,7 @@ import type { Heartbeat } from "../../protocol/coordination/message";
 import { cityOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { Position } from "../../protocol/position";
+import { stageOf } from "../../protocol/quorum";
 import type { LogEntry } from "../../protocol/site/log-entry";
 import type { SiteMessageOf } from "../../protocol/site/message";
 import { noteCopied, noteDiscarded } from "../journal";
@@ -14,7 +15,6 @@ import { childrenOf, upstreamOf } from "./cascade";
 import { resume, ship } from "./shipping";
 import { bringsMore, discardedWrite, entriesBeyond, installLog } from "./snapshot";
 import { noUpstream, type PrimaryReplica } from "./state";
-import { stageOf } from "./sync-set";
 import { agrees, appendWithHistory, authorAt } from "./tenures";
 
 /** Resets replication after a change of primary or upstream. */
@@ -78,7 +78,7 @@ export function onAppend(writer: PrimaryReplica, from: SiteId, message: SiteMess
   }
   const fresh = kept.filter(({ lsn }) => lsn > endOf(log).lsn).slice(0, roomOf(writer));
   appendAndPersist(writer, fresh);
-  if (fresh.length > 0 && stageOf(site) === "received") atEnd(site, writer.acknowledgeUpstream);
+  if (fresh.length > 0 && stageOf(site.view?.cluster) === "received") atEnd(site, writer.acknowledgeUpstream);
   if (endOf(log).lsn > upstream.reach.lsn) {
     followSoon(writer);
     return;

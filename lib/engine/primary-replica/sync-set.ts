@@ -3,27 +3,10 @@ import { hasSyncSet, isReadOnly } from "../../protocol/deciders";
 import { cityOf, seconds } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
-import { confirmationsNeeded, confirmedByAtLeast } from "../../protocol/quorum";
+import { confirmationsNeeded, confirmedByAtLeast, type Stage, stageOf } from "../../protocol/quorum";
 import { endOf } from "../log/log";
-import { note, peersOf, type Site } from "../site";
+import { note, peersOf } from "../site";
 import { freshSemi, type PrimaryReplica, type Progress } from "./state";
-
-/** What a replica must have done with a write before it counts. */
-type Stage = "received" | "flushed" | "applied";
-
-/** Which stage each level waits for (PostgreSQL's `synchronous_commit`, MySQL's semi-sync); the others wait for nobody. */
-const stages: Readonly<Partial<Record<Cluster["ack"], Stage>>> = {
-  semi: "received",
-  "remote-write": "received",
-  sync: "flushed",
-  "remote-apply": "applied",
-};
-
-/** The stage that the present cluster waits for. */
-export function stageOf({ view }: Site): Stage | null {
-  const cluster = view?.cluster;
-  return cluster?.mode === "active-passive" ? (stages[cluster.ack] ?? null) : null;
-}
 
 /** The last LSN known to have reached `stage` on a replica. */
 function lsnAtStage({ received, acked, appliedLsn }: Progress, stage: Stage | null): number {
@@ -121,7 +104,7 @@ export function pendingAcksOf(
 /** The last LSN a replica has confirmed at the stage that `ack` requires. */
 function ackedBy({ site, replicas }: PrimaryReplica, peer: SiteId): number {
   const progress = replicas.get(peer);
-  return progress === undefined ? 0 : lsnAtStage(progress, stageOf(site));
+  return progress === undefined ? 0 : lsnAtStage(progress, stageOf(site.view?.cluster));
 }
 
 /** The sets a write must satisfy: recorded, proposed and target. */

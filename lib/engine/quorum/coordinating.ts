@@ -177,6 +177,7 @@ function write(by: RequestCoordinator, request: Request, preferred: PreferenceLi
     if (!needed?.isMet(places)) return;
     assert(places.length >= least, siteRules.quorum);
     if (!isOpen(state.site, request)) return;
+    waits.onWritten();
     request.quorum = answeringQuorumOf(preferred, ackedBy);
     answer(state, request, value, version.opId, markOf(state, version));
   };

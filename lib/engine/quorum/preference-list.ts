@@ -1,63 +1,14 @@
-import { unreachable } from "../../kernel/assert";
 import type { Refusal } from "../../merge/typed-value";
 import { cityOf, listOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { AnsweringQuorum } from "../../protocol/operation";
-import { regionOf } from "../../protocol/ring";
-import type { View } from "../../protocol/view";
+import { type QuorumRequirement, quorumRequirementOf, quorumTimeoutMs } from "../../protocol/quorum";
 import { fail, giveUp, isOpen } from "../answer";
-import { capacityOf } from "../capacity";
 import type { Site } from "../site";
 import type { Request } from "../types";
 import type { Hints } from "./hints";
 import type { Reachability, ReplicaRpc } from "./rpc";
 import { ownersIn, type Quorum } from "./state";
-
-/** How many answers make a quorum, and whose. */
-type QuorumRequirement = {
-  readonly isMet: (by: Iterable<SiteId>) => boolean;
-  /** What is needed, as part of a sentence. */
-  readonly description: string;
-};
-
-/**
- * A request's quorum: `needed` responses from any region, or from the coordinator's (Cassandra's `LOCAL_QUORUM`), or
- * a majority of the owners in every region (`EACH_QUORUM`, which ignores `needed`).
- */
-export function quorumRequirementOf(
-  { members, cluster }: View,
-  coordinator: SiteId,
-  owners: readonly SiteId[],
-  needed: number,
-): QuorumRequirement {
-  const { scope } = cluster.quorum;
-  const here = regionOf(members, coordinator);
-  const inRegion = (sites: Iterable<SiteId>, region: 0 | 1) =>
-    [...sites].filter((site) => regionOf(members, site) === region).length;
-  switch (scope) {
-    case "any":
-      return {
-        isMet: (by) => [...by].length >= needed,
-        description: `${needed} of ${owners.length} replicas`,
-      };
-    case "local":
-      return {
-        isMet: (by) => inRegion(by, here) >= needed,
-        description: `${needed} of the ${inRegion(owners, here)} replicas in its region`,
-      };
-    case "each":
-      return {
-        isMet: (by) =>
-          ([0, 1] as const).every((region) => {
-            const all = inRegion(owners, region);
-            return all === 0 || inRegion(by, region) > all >> 1;
-          }),
-        description: "a majority in each region",
-      };
-    default:
-      return unreachable(scope);
-  }
-}
 
 /** Requests that wait for a quorum. */
 type Waits = {
@@ -65,20 +16,30 @@ type Waits = {
   readonly add: (request: Request, why: () => Refusal) => void;
   /** Times out waiting requests. */
   readonly tick: () => void;
+  readonly onWritten: () => void;
+  /** True if writes have been waiting for a whole timeout, and none has got its quorum. */
+  readonly areTimingOut: () => boolean;
 };
 
 export function createWaits(site: Site): Waits {
   const waiting = new Map<Request, { readonly sinceMono: number; readonly why: () => Refusal }>();
+  /** When a write last succeeded, or none was waiting. */
+  let progressMono = site.now.mono;
+  const maxWaitMs = () => (site.view === null ? 0 : quorumTimeoutMs(site.view.cluster));
+  const hasWrites = () => [...waiting.keys()].some((each) => each.op.f !== "get" && isOpen(site, each));
   return {
+    onWritten() {
+      progressMono = site.now.mono;
+    },
+    areTimingOut: () => site.now.mono - progressMono > maxWaitMs() && hasWrites(),
     add(request, why) {
       waiting.set(request, { sinceMono: site.now.mono, why });
     },
     tick() {
-      // A busy replica answers only after its queue.
-      const maxWaitMs = (site.view?.cluster.detector.timeoutMs ?? 0) + (capacityOf(site)?.queueMs ?? 0);
+      if (!hasWrites()) progressMono = site.now.mono;
       for (const [request, { sinceMono, why }] of [...waiting]) {
         if (!isOpen(site, request)) waiting.delete(request);
-        else if (site.now.mono - sinceMono >= maxWaitMs) {
+        else if (site.now.mono - sinceMono >= maxWaitMs()) {
           waiting.delete(request);
           giveUp(site, request, why());
         }

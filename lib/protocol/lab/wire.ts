@@ -124,6 +124,8 @@ export const seatReportSchema = z.object({
   /** The length of its log without background traffic, as its phone shows it. */
   classWrites: z.optional(z.int().check(z.gte(0))),
   cannotWrite: z.nullable(z.string().check(z.maxLength(300))),
+  /** The fewest sites that must confirm its next write under a sloppy quorum. */
+  sloppyQuorum: z.optional(z.int().check(z.gte(1))),
   diverged: z.boolean(),
   holding: z.optional(holdingSchema),
   /** The generation of the data in `holding`. */

@@ -8,7 +8,8 @@ const alone = { name: "Mumbai", sites: [mumbai], saved: 3, lastMs: 9_900 };
 const rest = { name: "The rest", sites: [london, lagos], saved: 0, lastMs: null };
 const all: SideSources = {
   view: viewOf("postgres-async", "mumbai"),
-  isCutFromStandbys: false,
+  whyBlocked: () => null,
+  whyStalled: () => null,
   roles: new Map([[mumbai, "primary"]]),
   refusals: new Map([mumbai, london, lagos].map((site) => [site, null])),
   customers: new Map(),

@@ -124,16 +124,67 @@ test("[H9] the election after a leader's disk stalls is an outage", () => {
   expect(downMs).toBeGreaterThan(2000);
 });
 
-test("[H9] a queue in which every write times out is an outage", () => {
+test.each([
+  ["one client", [writer("mumbai")]],
+  ["a client at every site", everywhere.map((each) => ({ ...each, everyMs: 200 }))],
+  ["an idle client", [writer("mumbai"), writer("virginia", { toMs: 1000 })]],
+])("[H9] with %s, a queue in which every write times out is an outage", (_, traffic) => {
   const capacity = { opsPerSec: 2, queueMs: 20_000 };
-  expect(
-    downtimeOf({ cluster: { preset: "postgres-async", capacity }, traffic: [writer("mumbai")] }),
-  ).toBeGreaterThan(20_000);
+  expect(downtimeOf({ cluster: { preset: "postgres-async", capacity }, traffic })).toBeGreaterThan(20_000);
+});
+
+test("[H9] writes that are all rejected, because reads fill the queue, are an outage", () => {
+  const traffic = [
+    writer("mumbai", { session: "reader", everyMs: 10, mix: { get: 1 } }),
+    writer("mumbai", { fromMs: 55, everyMs: 200 }),
+  ];
+  const capacity = { opsPerSec: 10, queueMs: 1000 };
+  expect(downtimeOf({ cluster: { preset: "postgres-async", capacity }, traffic })).toBeGreaterThan(25_000);
+});
+
+const stalled = (site: string) => ({ do: "disk", site, delayMs: 60_000 });
+const lossy = (to: string) => ({ do: "link", from: "mumbai", to, lossPct: 100 });
+const isolated = (site: string) => ({ do: "isolate", site });
+
+test.each([
+  ["kafka", [isolated("virginia")], 2000, 3250],
+  ["postgres-quorum-commit", [isolated("virginia")], 2000, 3250],
+  ["riak", ["frankfurt", "virginia"].map(isolated), 2000, 3250],
+  ["etcd-raft", ["frankfurt", "virginia"].map(lossy), 2000, 4000],
+  ["etcd-raft", ["frankfurt", "virginia"].map(stalled), 19_500, 20_000],
+  ["postgres-sync", ["frankfurt", "virginia"].map(stalled), 19_500, 20_000],
+  ["yjs", ["mumbai", "frankfurt", "virginia"].map(stalled), 19_500, 20_000],
+  ["etcd-raft", [stalled("virginia")], 0, 0],
+  ["postgres-sync", [isolated("virginia")], 0, 0],
+  ["riak", [isolated("virginia")], 0, 0],
+])("[H14] while nobody writes, %s after %j is down for %i to %i ms", (preset, faults, leastMs, mostMs) => {
+  const downMs = downtimeOf({
+    cluster: { preset },
+    traffic: [writer("mumbai", { toMs: 2000 })],
+    timeline: faults.map((fault) => ({ ...fault, atMs: 10_000 })),
+  });
+  expect(downMs).toBeGreaterThanOrEqual(leastMs);
+  expect(downMs).toBeLessThanOrEqual(mostMs);
+});
+
+test("[H14] a slow disk is no outage for clients that would wait for it", () => {
+  const timeline = [{ atMs: 10_000, do: "disk", site: "mumbai", delayMs: 6000 }];
+  const traffic = [writer("mumbai", { toMs: 2000 })];
+  expect(downtimeOf({ cluster, timeoutMs: 20_000, traffic, timeline })).toBe(0);
+});
+
+test("[H9] a routed client that is cut off from the primary says nothing about the idle ones", () => {
+  const traffic = [
+    writer("route", { home: "virginia" }),
+    writer("route", { session: "early", home: "frankfurt", toMs: 1000 }),
+  ];
+  expect(downtimeOf({ cluster, traffic, timeline: [{ atMs: 5000, ...isolated("virginia") }] })).toBe(0);
 });
 
 test.each([
   [{ proxyCheckMs: 500, fall: 2, rise: 2 }, { do: "crashBalancer" }, 25],
   [{ dnsTtlMs: 20_000 }, { do: "crash", site: "mumbai" }, 15],
+  [{ dnsTtlMs: 20_000 }, isolated("mumbai"), 15],
 ])("[H9] a client that has stopped does not hide an outage of the route %j", (route, fault, seconds) => {
   const downMs = downtimeOf({
     cluster: { preset: "postgres-async", route },
@@ -217,6 +268,8 @@ test("[H9] a trace without reports is down until a stopped primary is replaced, 
 test.each([
   ["postgres-sync", "cut off", 1, 2551],
   ["postgres-sync", "lost link", 1, 3078],
+  ["postgres-async", "split", 1, 762],
+  ["oracle-data-guard", "cut off", 1, 2078],
   ["single", "split", 30, 0],
   ["redis-sentinel", "cut off", 30, 0],
 ] as const)(
