@@ -171,3 +171,29 @@ test("a diverged former primary rejoins only after its student discards the unre
   await until(old, "has given it up", ({ keys, lagOps }) => !("x" in keys) && lagOps === 0);
   await expect(rejoin).toBeHidden();
 });
+
+test("the console reports an outage while Raft's followers have stalled disks, and its end", async ({
+  context,
+  server,
+}) => {
+  const lab = await createLab(server, { preset: "etcd-raft", sites: 3 });
+  const tabs = await openClass(context, server, lab, 3);
+  await waitForMesh(tabs);
+  const page = await context.newPage();
+  await page.goto(lab.consoleUrl);
+  const leader = await primaryOf(tabs);
+  await putUntilOk(leader, "x", "before");
+  async function setDisks(delayMs: number): Promise<void> {
+    for (const { site } of tabs.filter((tab) => tab !== leader))
+      await command(server, lab, { do: "disk", site, delayMs });
+  }
+
+  await setDisks(8000);
+  await expect(page.getByText("Nobody can write.")).toBeVisible();
+  await expect(page.getByText("only 1 of the 3 voters can confirm a write in time")).toBeVisible();
+  expect((await run(leader, "put", "x", "during")).status).not.toBe("ok");
+
+  await setDisks(0);
+  await putUntilOk(leader, "x", "after");
+  await expect(page.getByText("Nobody can write.")).toBeHidden();
+});
