@@ -12,7 +12,6 @@ import type { View } from "../protocol/view";
 import { evaluateExpectations } from "../scenario/expect";
 import type { Plan } from "../scenario/plan";
 import { type Machines, productionMachines, type SimOptions } from "./pod";
-import type { SchedulerStats } from "./schedule";
 import { healedHosts, settle } from "./settle";
 import type { SimSite } from "./site";
 import { startPlan } from "./workload";
@@ -30,8 +29,6 @@ export type Run = {
   readonly divergence: string | null;
   /** Nodes that halted on a failed assertion, with the reason. */
   readonly stops: readonly string[];
-  /** Scheduler statistics. */
-  readonly schedulerStats: SchedulerStats;
 };
 
 /** A finished simulation, before its report is computed. */
@@ -67,7 +64,6 @@ export function runPlan(plan: Plan, options: SimOptions = {}, setup?: (world: Wo
     isSettled,
     divergence: checker?.divergence() ?? null,
     stops: world.stops,
-    schedulerStats: world.schedule.count(),
   };
 }
 

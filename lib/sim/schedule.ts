@@ -12,7 +12,7 @@ export type Schedule = {
   readonly runUntil: (untilMs: number) => void;
 };
 
-export type SchedulerStats = { readonly events: number; readonly peakPending: number };
+type SchedulerStats = { readonly events: number; readonly peakPending: number };
 
 type Event = { readonly atUs: number; readonly order: number; run: (() => void) | null };
 

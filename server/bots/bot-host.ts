@@ -14,6 +14,7 @@ import type {
   SiteInspection,
   SocketAuth,
 } from "../../lib/protocol/lab/wire";
+import { clientTimeoutMs } from "../../lib/protocol/limits";
 import type { Outcome } from "../../lib/protocol/operation";
 import { createSessionTokens, type SessionToken } from "../../lib/protocol/session-token";
 import { createMemoryDisk } from "../../lib/runtime/disk";
@@ -60,7 +61,6 @@ type BotHostOptions = {
 
 type BotSite = Omit<LinkedSite, "start"> & { readonly start: () => void };
 
-const deadlineMs = 5_000;
 const ackTimeoutMs = 3_000;
 
 export function createBotHost(options: BotHostOptions): BotHost {
@@ -180,7 +180,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
       opId: opId as OpId,
       session: session as SessionId,
       op,
-      deadlineMs,
+      deadlineMs: clientTimeoutMs,
       token: sessionToken,
     };
     const answer = await new Promise<Outcome>((resolve) =>

@@ -1,6 +1,7 @@
 import type { Timing } from "../../net/timing";
 import { type OpId, opIdOf, opIdSchema, type SessionId, sessionIdSchema } from "../../protocol/ids";
 import type { SeatClientRequest } from "../../protocol/lab/wire";
+import { clientTimeoutMs } from "../../protocol/limits";
 import { type Operation, type Outcome, unserved } from "../../protocol/operation";
 import { createSessionTokens, sessionTokenSchema } from "../../protocol/session-token";
 import { lastResetOf, type View } from "../../protocol/view";
@@ -20,9 +21,6 @@ export type SeatOperations = {
   /** How many acknowledged writes the student has made since this time on the page's clock. */
   readonly savedSince: (ms: number) => number;
 };
-
-/** How long a client waits before an outcome is unknown. */
-const deadlineMs = 5_000;
 
 /** Numbers a seat's operations. It outlives an act, because a client keeps its session from one act to the next. */
 export function createOpIds(): (session: SessionId) => OpId {
@@ -84,7 +82,13 @@ export function createSeatOperations(options: {
       }
       options.beforeLocalRun();
       const token = { ...tokens.of(session, admitted.value.key), ...(context && { context }) };
-      const answer = await runAtSite({ opId, session, op: admitted.value, deadlineMs, token });
+      const answer = await runAtSite({
+        opId,
+        session,
+        op: admitted.value,
+        deadlineMs: clientTimeoutMs,
+        token,
+      });
       tokens.learn(session, admitted.value, answer);
       return answer;
     }
@@ -98,7 +102,7 @@ export function createSeatOperations(options: {
     const token = sessionTokenSchema.safeParse(rawToken);
     if (!opId.success || !named.success || !token.success) return unserved("fail", "BAD_OPERATION");
     const request = { opId: opId.data, session: named.data, token: token.data };
-    return runAtSite({ ...request, op: admitted.value, deadlineMs });
+    return runAtSite({ ...request, op: admitted.value, deadlineMs: clientTimeoutMs });
   }
 
   async function runAtSite(request: SiteRequest): Promise<Outcome> {
