@@ -117,7 +117,7 @@ function handle(shell: Shell, input: EngineInput): void {
       onPersisted(shell, input.seq);
       return;
     case "disk-delayed":
-      site.isDiskDelayed = true;
+      site.flushDelayMs = input.delayMs;
       return;
     case "link":
       site.linkUp.set(input.peer, input.up);
@@ -203,8 +203,8 @@ function onTimer(shell: Shell, id: TimerId): void {
 
 function onPersisted({ site, mode }: Shell, seq: number): void {
   const before = site.persistedRecords;
-  if (site.isDiskDelayed) mode.onDiskResumed?.();
-  site.isDiskDelayed = false;
+  if (site.flushDelayMs > 0) mode.onDiskResumed?.();
+  site.flushDelayMs = 0;
   openGates(site, seq);
   const records = site.persistedRecords - before;
   if (records > 0) record(site, { kind: "persist", position: mode.position(), records });
@@ -331,6 +331,7 @@ function snapshotOf(shell: Shell, monitor: EngineSnapshot["monitor"]): EngineSna
     get versions() {
       return modeSnapshot.versions ?? null;
     },
+    flushDelayMs: site.flushDelayMs || undefined,
     pendingOps: site.requests.size,
     ...(site.work !== null && { load: loadOf(site.work.recentSamples) }),
     cannotWrite: cannotWrite(shell) ?? modeSnapshot.cannotWrite,

@@ -113,8 +113,8 @@ export type Site = {
   /** Sequence number of the last journal write issued; `persistedSeq` is the last one known to be durable. */
   persistSeq: number;
   persistedSeq: number;
-  /** True while the `disk` fault holds up a journal write. */
-  isDiskDelayed: boolean;
+  /** The delay that the `disk` fault adds to the journal write in progress, or 0. */
+  flushDelayMs: number;
   gates: Gate[];
   /** Callbacks queued by `atEnd`. */
   readonly deferred: Set<() => void>;
@@ -177,7 +177,7 @@ export function createSite(identity: EngineIdentity): Site {
     outputs: [],
     persistSeq: 0,
     persistedSeq: 0,
-    isDiskDelayed: false,
+    flushDelayMs: 0,
     gates: [],
     deferred: new Set(),
     persistedRecords: 0,

@@ -122,7 +122,7 @@ export type EngineInput =
   /** Injected limit on entries applied per second; null for none. */
   | { readonly type: "condition"; readonly now: Now; readonly applyPerSec: number | null }
   /** The `disk` fault holds up the write that has just begun, until the next `persisted`. */
-  | { readonly type: "disk-delayed"; readonly now: Now }
+  | { readonly type: "disk-delayed"; readonly now: Now; readonly delayMs: number }
   /** The student has seen the list of discarded writes. */
   | { readonly type: "dismiss-discarded"; readonly now: Now };
 
@@ -248,6 +248,8 @@ export type EngineSnapshot = {
   /** Null if no versions are retained. */
   readonly versions: KeptVersions | null;
   readonly pendingOps: number;
+  /** The delay that the `disk` fault adds to the flush in progress, if any. */
+  readonly flushDelayMs?: number | undefined;
   /** Over the last few seconds. Absent without a capacity. */
   readonly load?: SiteLoad;
   /** Why a write here would not be acknowledged now, in one sentence; null when it would. */

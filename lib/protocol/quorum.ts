@@ -109,8 +109,3 @@ export function missingWriteQuorum(view: View, site: SiteId, up: readonly SiteId
   if (needed.isMet(up)) return null;
   return isSharded ? `${w} replicas${scope === "local" ? " in its region" : ""}` : needed.description;
 }
-
-/** How long a site waits for a quorum. A busy replica answers only after its queue. */
-export function quorumTimeoutMs({ detector, capacity }: Cluster): number {
-  return detector.timeoutMs + (capacity?.queueMs ?? 0);
-}

@@ -144,7 +144,7 @@ export function createSiteHost<Frame>(engine: Engine, ports: SitePorts<Frame>): 
     if (diskDelayMs === 0) ports.disk.write(changes, done);
     else {
       after(diskDelayMs, () => void (inputs.isStopped() || ports.disk.write(changes, done)));
-      enqueue((now) => ({ type: "disk-delayed", now }));
+      enqueue((now) => ({ type: "disk-delayed", now, delayMs: diskDelayMs }));
     }
   }
 

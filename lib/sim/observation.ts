@@ -43,7 +43,7 @@ export function observePod(
 }
 
 function reportOf(world: World, host: SimSite): SeatReport {
-  const { lagOps, cannotWrite, diverged, primary, sloppyQuorum } = host.snapshot();
+  const { lagOps, cannotWrite, diverged, primary, sloppyQuorum, flushDelayMs } = host.snapshot();
   return {
     // Only a snapshot reads these, and a large pod has 1,600.
     get links() {
@@ -54,6 +54,7 @@ function reportOf(world: World, host: SimSite): SeatReport {
     lagOps,
     cannotWrite,
     sloppyQuorum,
+    flushDelayMs,
     diverged: diverged !== null,
   };
 }

@@ -11,7 +11,7 @@ import type { LinkRate } from "./link-tally";
 
 type ReportInput = {
   readonly engine: Pick<EngineSnapshot, "lagOps" | "diverged"> &
-    Partial<Pick<EngineSnapshot, "view" | "primary" | "classWrites" | "sloppyQuorum">>;
+    Partial<Pick<EngineSnapshot, "view" | "primary" | "classWrites" | "sloppyQuorum" | "flushDelayMs">>;
   readonly links: readonly LinkInfo[];
   /** Message counts for the last second. */
   readonly rates: ReadonlyMap<SiteId, LinkRate>;
@@ -82,6 +82,7 @@ function reportOf({ engine, links, rates, cannotWrite, data }: ReportInput): Sea
     ...(writes?.isExact && { classWrites: writes.count }),
     cannotWrite: cannotWrite?.slice(0, 300) ?? null,
     sloppyQuorum: engine.sloppyQuorum,
+    flushDelayMs: engine.flushDelayMs,
     diverged: engine.diverged !== null,
     ...data,
   };

@@ -8,17 +8,17 @@ import { linkCondition, siteCondition } from "../protocol/faults";
 import { cityOf, listOf, seconds } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { clientTimeoutMs } from "../protocol/limits";
-import { confirmationsNeeded, missingWriteQuorum, quorumTimeoutMs, stageOf } from "../protocol/quorum";
+import { confirmationsNeeded, missingWriteQuorum, stageOf } from "../protocol/quorum";
 import type { PodObservation } from "./observation";
 
 /** Both functions give a sentence about a site that accepts writes, or null. Only the `working` sites can answer it. */
 export function writeObstaclesIn(pod: PodObservation, working: readonly SiteId[]) {
-  const { coordinator, faults, reports, loads } = pod;
+  const { coordinator, faults, reports, loads, timeoutMs = clientTimeoutMs } = pod;
   const { view, syncSet } = coordinator;
   const { cluster, members } = view;
-  const siteTimeoutMs = cluster.mode === "quorum" ? quorumTimeoutMs(cluster) : Infinity;
-  const timeoutMs = Math.min(pod.timeoutMs ?? clientTimeoutMs, siteTimeoutMs);
-  const diskMs = (site: SiteId) => siteCondition(faults, site).diskDelayMs;
+  // A flush keeps the delay with which it began, even after a repair.
+  const diskMs = (site: SiteId) =>
+    Math.max(siteCondition(faults, site).diskDelayMs, reports.get(site)?.flushDelayMs ?? 0);
 
   function transitMs(from: SiteId, to: SiteId): number {
     const { cut, pulled, lossPct, delayMs } = linkCondition(faults, from, to);
@@ -56,7 +56,9 @@ export function writeObstaclesIn(pod: PodObservation, working: readonly SiteId[]
   function whyBlocked(site: SiteId): string | null {
     // Other replicas can make up a quorum without the site that coordinates it.
     if (cluster.mode !== "quorum" && cluster.ack !== "off" && diskMs(site) >= timeoutMs)
-      return `${cityOf(site)}'s disk takes ${seconds(diskMs(site))} per commit, so writes time out.`;
+      return diskMs(site) > siteCondition(faults, site).diskDelayMs
+        ? `${cityOf(site)}'s disk is still finishing a slow commit.`
+        : `${cityOf(site)}'s disk takes ${seconds(diskMs(site))} per commit, so writes time out.`;
     if (!hasSyncSet(cluster) || !cluster.sync.strict) return whyNoQuorum(site);
     const replicas = members.filter((peer) => peer !== site);
     const { ready, can } = confirming(replicas, site);
@@ -65,8 +67,8 @@ export function writeObstaclesIn(pod: PodObservation, working: readonly SiteId[]
 
   /** An obstacle that the cluster removes by itself, for example by dropping a silent standby after a timeout. */
   function whyStalled(site: SiteId): string | null {
-    const queueMs = loads.get(site)?.waitMs ?? 0;
-    if (queueMs >= timeoutMs) return `${cityOf(site)}'s queue is so long that writes time out.`;
+    const turnMs = (loads.get(site)?.waitMs ?? 0) + 1000 / (cluster.capacity?.opsPerSec ?? Infinity);
+    if (turnMs >= timeoutMs) return `${cityOf(site)} is overloaded, so writes time out.`;
     const { primary, sloppyQuorum } = reports.get(site) ?? {};
     if (isCertified(cluster) && primary && primary !== site)
       return roundTripMs(site, primary) < timeoutMs

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { describeOutageReason } from "@/app/_shared/site/outage-reason";
+import { citySituationOf } from "@/app/lab/_components/situation";
 import { must } from "@/lib/kernel/assert";
 import type { Outage } from "@/lib/protocol/lab/snapshot";
 import { runCommand } from "@/server/lab/commands";
@@ -55,7 +56,7 @@ test.each([
   [
     "postgres-async 3",
     [{ do: "configure", cluster: { capacity: { opsPerSec: 2, queueMs: 20_000 } } }],
-    "Mumbai's queue",
+    "Mumbai is overloaded",
   ],
 ])("[H14] a class of %s whose writes all time out after %j is told why", (text, commands, reason) =>
   playInLab(parseCase(text), async (room) => {
@@ -64,6 +65,19 @@ test.each([
     expect(describeOutageReason(podIn(room))).toContain(reason);
   }),
 );
+
+test("[H14] after a repair, the primary's phone says that its last slow flush still holds up writes", () =>
+  playInLab(parseCase("postgres-async 3"), async (room) => {
+    await runCommand(room.lab, stall("mumbai"));
+    await sample(room, 2000);
+    await runCommand(room.lab, { do: "repair" });
+    expect((await sample(room, 5000)).filter(({ saysDown, isDown }) => !saysDown || !isDown)).toEqual([]);
+    const pod = podIn(room);
+    expect(citySituationOf(pod, must(pod.view.primary, "a primary"), true)).toMatchObject({
+      outage: { refusal: "Mumbai's disk is still finishing a slow commit." },
+    });
+    expect((await sample(room, 6000)).at(-1)).toEqual({ saysDown: false, isDown: false });
+  }));
 
 test("[H9] a lone write that waits for a distant standby is no outage", () =>
   playInLab(parseCase("postgres-sync 2 quiet | slow AB | 10s"), async (room) => {

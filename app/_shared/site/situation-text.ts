@@ -29,7 +29,7 @@ export function describeReason(pod: PodSnapshot): string | null {
       return state.startsWith("not ") ? `No site is ${state.slice(4)}.` : `Every site is ${state}.`;
     }
     case "refusing":
-      return `${subject} not ready for writes.`;
+      return `${subject} unable to write.`;
     case "no-primary":
       return `There is no ${primaryTermOf(pod)}.`;
     case "awaiting-primary":

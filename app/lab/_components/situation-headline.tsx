@@ -65,7 +65,7 @@ export function SituationHeadline({
           <Subtext>
             <span aria-live={situation.outage === null ? undefined : "off"}>
               {situation.alone
-                ? "You hold all the data. There is no replica."
+                ? (situation.outage?.refusal ?? "You hold all the data. There is no replica.")
                 : [before, describeRole(situation, nameOf)].filter(Boolean).join(" ")}
             </span>
           </Subtext>

@@ -63,6 +63,8 @@ export function citySituationOf(
   // The primary is healthy, but no write reaches it, so its phone goes dark too.
   if (isDown && pod.situation.reason?.kind === "balancer")
     return { is: "dark", singleServer: null, obstacle: null, isBalancerDown: true };
+  // The lab knows obstacles that the engine cannot, such as a stalled disk.
+  const obstacle = pod.sites.find(({ id, role }) => id === city && role === "primary")?.cannotWrite ?? null;
   // The primary role means nothing when every site accepts writes.
   if (isPrimary && mode !== "active-active" && mode !== "quorum")
     return {
@@ -70,7 +72,7 @@ export function citySituationOf(
       alone: mode === "single",
       cut,
       rivals: rivalsOf(pod, city),
-      outage: isDown ? { refusal } : null,
+      outage: isDown ? { refusal: refusal ?? obstacle } : null,
     };
   // The projector reports the same outage.
   if (isDown) return { is: "dark", singleServer: singleServerOf(pod), obstacle: describeOutageReason(pod) };

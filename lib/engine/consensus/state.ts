@@ -224,5 +224,5 @@ export function timeoutMs({ site }: Consensus): number {
 
 /** etcd's Raft loop waits for each flush, so its leader sends nothing meanwhile, not even heartbeats (E196). */
 export function isBlockedByDisk({ site }: Consensus): boolean {
-  return site.isDiskDelayed && site.view?.cluster.mode === "consensus";
+  return site.flushDelayMs > 0 && site.view?.cluster.mode === "consensus";
 }

@@ -2,8 +2,9 @@ import type { Refusal } from "../../merge/typed-value";
 import { cityOf, listOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { AnsweringQuorum } from "../../protocol/operation";
-import { type QuorumRequirement, quorumRequirementOf, quorumTimeoutMs } from "../../protocol/quorum";
+import { type QuorumRequirement, quorumRequirementOf } from "../../protocol/quorum";
 import { fail, giveUp, isOpen } from "../answer";
+import { capacityOf } from "../capacity";
 import type { Site } from "../site";
 import type { Request } from "../types";
 import type { Hints } from "./hints";
@@ -17,30 +18,32 @@ type Waits = {
   /** Times out waiting requests. */
   readonly tick: () => void;
   readonly onWritten: () => void;
-  /** True if writes have been waiting for a whole timeout, and none has got its quorum. */
+  /** True if a write has timed out, none has succeeded since it began, and more are waiting. */
   readonly areTimingOut: () => boolean;
 };
 
 export function createWaits(site: Site): Waits {
   const waiting = new Map<Request, { readonly sinceMono: number; readonly why: () => Refusal }>();
-  /** When a write last succeeded, or none was waiting. */
-  let progressMono = site.now.mono;
-  const maxWaitMs = () => (site.view === null ? 0 : quorumTimeoutMs(site.view.cluster));
-  const hasWrites = () => [...waiting.keys()].some((each) => each.op.f !== "get" && isOpen(site, each));
+  let writtenMono = Number.NEGATIVE_INFINITY;
+  /** When the last write that timed out had begun. Forgotten once no write is waiting. */
+  let expiredMono = Number.NEGATIVE_INFINITY;
   return {
     onWritten() {
-      progressMono = site.now.mono;
+      writtenMono = site.now.mono;
     },
-    areTimingOut: () => site.now.mono - progressMono > maxWaitMs() && hasWrites(),
+    areTimingOut: () => expiredMono > writtenMono,
     add(request, why) {
       waiting.set(request, { sinceMono: site.now.mono, why });
     },
     tick() {
-      if (!hasWrites()) progressMono = site.now.mono;
+      if (![...waiting.keys()].some(({ op }) => op.f !== "get")) expiredMono = Number.NEGATIVE_INFINITY;
+      // A busy replica answers only after its queue.
+      const maxWaitMs = (site.view?.cluster.detector.timeoutMs ?? 0) + (capacityOf(site)?.queueMs ?? 0);
       for (const [request, { sinceMono, why }] of [...waiting]) {
         if (!isOpen(site, request)) waiting.delete(request);
-        else if (site.now.mono - sinceMono >= maxWaitMs()) {
+        else if (site.now.mono - sinceMono >= maxWaitMs) {
           waiting.delete(request);
+          if (request.op.f !== "get") expiredMono = sinceMono;
           giveUp(site, request, why());
         }
       }

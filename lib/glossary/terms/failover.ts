@@ -20,7 +20,7 @@ export const failoverTerms = [
     id: "downtime",
     name: "Downtime",
     definition:
-      "Time in which a service does not work. Faultline reports the longest period in which no client could write.",
+      "Time in which a service does not work. Faultline reports the longest period in which it saw that no client could write.",
     synonyms: [],
     example: { lesson: "five-nines", act: "by-itself" },
   },

@@ -1,6 +1,6 @@
 /** The periods without an acknowledged write. They come out the same in whatever order the events arrive. */
 
-import { isDisruptive } from "../../faults/all";
+import { effectOf } from "../../faults/all";
 import { type Condition, conditionAt, stalledMs, stopOf } from "../cluster/conditions";
 import type { EventOf } from "../outcomes";
 
@@ -107,5 +107,5 @@ function lastChangeIn(conditions: readonly Condition[], atMs: number): Condition
 /** When the last fault before `atMs` struck, or 0 if something has been repaired since. */
 export function brokenMsAt(conditions: readonly Condition[], atMs: number): number {
   const fault = lastChangeIn(conditions, atMs)?.fault;
-  return fault && isDisruptive(fault.do) ? fault.atMs : 0;
+  return fault && ["interrupts", "slows"].includes(effectOf(fault.do) ?? "") ? fault.atMs : 0;
 }

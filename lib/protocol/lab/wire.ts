@@ -126,6 +126,8 @@ export const seatReportSchema = z.object({
   cannotWrite: z.nullable(z.string().check(z.maxLength(300))),
   /** The fewest sites that must confirm its next write under a sloppy quorum. */
   sloppyQuorum: z.optional(z.int().check(z.gte(1))),
+  /** The injected delay of its flush in progress. */
+  flushDelayMs: z.optional(z.number().check(z.gte(0))),
   diverged: z.boolean(),
   holding: z.optional(holdingSchema),
   /** The generation of the data in `holding`. */

@@ -167,6 +167,30 @@ test.each([
   expect(downMs).toBeLessThanOrEqual(mostMs);
 });
 
+test("[H14] a flush that began before its disk was repaired prolongs the outage", () => {
+  const timeline = [
+    { atMs: 5000, do: "disk", site: "mumbai", delayMs: 20_000 },
+    { atMs: 7000, do: "disk", site: "mumbai", delayMs: 0 },
+  ];
+  const downMsUntil = (toMs: number) =>
+    downtimeOf({ cluster, traffic: [writer("mumbai", { toMs })], timeline });
+  expect(downMsUntil(6000) / 1000).toBeCloseTo(20.25, 0);
+  expect(downMsUntil(3000) / 1000).toBeCloseTo(2, 0);
+});
+
+test("[H14] a site that takes longer for one write than clients wait is down between their attempts too", () => {
+  const traffic = [writer("mumbai", { everyMs: 12_000 })];
+  expect(downtimeOf({ cluster: { ...cluster, capacity: { opsPerSec: 0.1 } }, traffic })).toBe(30_000);
+});
+
+test("[H14] a quorum that answers just in time is no outage", () => {
+  const traffic = [writer("mumbai", { fromMs: 1100, everyMs: 9000, mix: { put: 1 } })];
+  const timeline = [{ atMs: 5000, do: "link", from: "mumbai", to: "frankfurt", delayMs: 1500 }];
+  expect(downtimeOf({ sites: ["mumbai", "frankfurt"], cluster: { preset: "riak" }, traffic, timeline })).toBe(
+    0,
+  );
+});
+
 test("[H14] a slow disk is no outage for clients that would wait for it", () => {
   const timeline = [{ atMs: 10_000, do: "disk", site: "mumbai", delayMs: 6000 }];
   const traffic = [writer("mumbai", { toMs: 2000 })];
