@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { connectedHeadline } from "@/app/_shared/site/commentary";
 import { describeOutageReason } from "@/app/_shared/site/outage-reason";
 import { citySituationOf } from "@/app/lab/_components/situation";
 import { must } from "@/lib/kernel/assert";
@@ -77,6 +78,12 @@ test("[H14] after a repair, the primary's phone says that its last slow flush st
       outage: { refusal: "Mumbai's disk is still finishing a slow commit." },
     });
     expect((await sample(room, 6000)).at(-1)).toEqual({ saysDown: false, isDown: false });
+  }));
+
+test("the headline names packet loss, instead of promising that every site takes writes", () =>
+  playInLab(parseCase("galera 3"), async (room) => {
+    await runCommand(room.lab, { do: "link", from: "mumbai", to: "frankfurt", lossPct: 60 });
+    expect(connectedHeadline(podIn(room))).toBe("Packet loss is up to 60%.");
   }));
 
 test("[H9] a lone write that waits for a distant standby is no outage", () =>

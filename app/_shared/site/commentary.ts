@@ -13,7 +13,7 @@ export function connectedHeadline(pod: PodSnapshot, cities: LabSnapshot["cities"
   if (is === "outage") return "Nobody can write.";
   const primary = primaryCityNameOf(pod);
   // The map shows these, and they matter less than who the primary is.
-  const isMinor = primary !== null && (reason?.kind === "absent" || reason?.kind === "cut-links");
+  const isMinor = primary !== null && ["absent", "cut-links", "poor-links"].includes(reason?.kind ?? "");
   const fault = isMinor ? null : describeReason(pod);
   if (fault !== null) return fault;
   if (primary === null) {
