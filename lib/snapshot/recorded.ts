@@ -122,6 +122,8 @@ export function createPodPlayback(
         customers: new Map(),
         isRouted: false,
         running,
+        // A traced view lacks the quorum and replication settings, so sites show only the refusals that clients met.
+        obstacles: new Map(),
         coordinator: {
           view,
           syncSet: [],

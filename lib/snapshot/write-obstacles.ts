@@ -52,8 +52,15 @@ export function writeObstaclesIn(pod: PodObservation, working: readonly SiteId[]
     return needed && `A write needs ${needed}, but ${count} ${can}.`;
   }
 
+  /** A certifying site hands its writes to the site that orders them, if it can reach it. */
+  function committerOf(site: SiteId): SiteId {
+    const orderer = reports.get(site)?.primary ?? site;
+    return isCertified(cluster) && roundTripMs(site, orderer) < timeoutMs ? orderer : site;
+  }
+
   /** An obstacle that lasts until a fault is repaired, or another site takes over. */
-  function whyBlocked(site: SiteId): string | null {
+  function whyBlocked(writer: SiteId): string | null {
+    const site = committerOf(writer);
     // Other replicas can make up a quorum without the site that coordinates it.
     if (cluster.mode !== "quorum" && cluster.ack !== "off" && diskMs(site) >= timeoutMs)
       return diskMs(site) > siteCondition(faults, site).diskDelayMs
@@ -70,17 +77,16 @@ export function writeObstaclesIn(pod: PodObservation, working: readonly SiteId[]
     const turnMs = (loads.get(site)?.waitMs ?? 0) + 1000 / (cluster.capacity?.opsPerSec ?? Infinity);
     if (turnMs >= timeoutMs) return `${cityOf(site)} is overloaded, so writes time out.`;
     const { primary, sloppyQuorum } = reports.get(site) ?? {};
-    if (isCertified(cluster) && primary && primary !== site)
-      return roundTripMs(site, primary) < timeoutMs
-        ? whyBlocked(primary)
-        : `${cityOf(primary)} orders the writes, and cannot be reached.`;
+    if (isCertified(cluster) && primary && committerOf(site) !== primary)
+      return `${cityOf(primary)} orders the writes, and cannot be reached.`;
     if (sloppyQuorum !== undefined && confirming(members, site).ready.length < sloppyQuorum)
       return "Writes wait for replicas that do not respond in time.";
     if (!hasSyncSet(cluster) || site !== view.primary) return null;
     // A standby that is still heard is dropped only once a write has waited for it, which the primary reports.
     const silent = syncSet.filter((peer) => transitMs(peer, site) === Infinity);
     if (syncSet.length - silent.length >= confirmationsNeeded(cluster.sync, syncSet.length)) return null;
-    return `Writes wait for ${listOf(silent.map(cityOf))}, which cannot be reached.`;
+    const whom = silent.length > 2 ? `${silent.length} standbys` : listOf(silent.map(cityOf));
+    return `Writes wait for ${whom}, which cannot be reached.`;
   }
 
   return { whyBlocked, whyStalled };

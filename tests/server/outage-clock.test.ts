@@ -86,6 +86,23 @@ test("the headline names packet loss, instead of promising that every site takes
     expect(connectedHeadline(podIn(room))).toBe("Packet loss is up to 60%.");
   }));
 
+test.each([
+  ["galera 5 | cut EB | cut EC | cut ED", []],
+  ["galera 3", [stall("virginia")]],
+  ["yjs 3", [stall("virginia")]],
+  ["riak 3", [stall("virginia")]],
+  ["cassandra-local-quorum 4 | isolate D", []],
+])("[H14] after %s and %j, exactly the sites that cannot write say so", (text, commands) =>
+  playInLab(parseCase(text), async (room) => {
+    for (const command of commands) await runCommand(room.lab, command);
+    await sample(room, 8000);
+    const shown = podIn(room).sites.map(({ cannotWrite }) => cannotWrite === null);
+    const writes = room.phones.map((phone) => writeAt(phone, phone.site));
+    await room.time.sleep(1000);
+    expect(shown).toEqual(writes.map((isAcked) => isAcked()));
+  }),
+);
+
 test("[H9] a lone write that waits for a distant standby is no outage", () =>
   playInLab(parseCase("postgres-sync 2 quiet | slow AB | 10s"), async (room) => {
     for (const key of ["first", "second"]) {
