@@ -15,6 +15,10 @@ test.each(sampleOf([1, 4, 5, 6], 3).map((seed) => ({ seed, hasServerFaults: seed
   },
 );
 
+test("a vote gets no receipt while the deposed primary that holds it may be promoted again", async () => {
+  expect((await playClass({ lesson, seed: 711 })).violations).toEqual([]);
+});
+
 async function play(seed: number) {
   const story: string[] = [];
   const { violations } = await playClass({

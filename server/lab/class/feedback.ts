@@ -64,14 +64,21 @@ export function createFeedbackTracker(options: {
     // A second primary or an unheard site may yet win. Without a lesson, nothing would end the wait for the latter.
     const isContested = pod.isSplitBrain() || (run != null && pod.reachability.unseen().length > 0);
     const isWaiting = before.suspected.size > 0 && !pod.hasCaughtUp(before.sinceMs);
+    // A deposed primary keeps its writes until it rejoins, and may be promoted again before then.
+    const notRejoined = (run ? pod.coordinator.snapshot().sites : []).filter(
+      ({ status, role }) => status !== "alive" || role !== "replica",
+    );
     const issued = new Map<string, LostWrite>();
     const suspected = new Set<string>();
     for (const loss of losses) {
       const receipt = before.issued.get(loss.op);
+      const mayReturn =
+        loss.why.kind === "not-copied" && notRejoined.some(({ site }) => site === loss.savedBy);
       const wasSuspected = before.suspected.has(loss.op);
       // A receipt keeps its cause, but may still learn who won.
       if (receipt) issued.set(loss.op, "by" in receipt.why && receipt.why.by === null ? loss : receipt);
-      else if (result || (wasSuspected && !isWaiting && !isContested)) issued.set(loss.op, loss);
+      else if (result || (wasSuspected && !isWaiting && !isContested && !mayReturn))
+        issued.set(loss.op, loss);
       else if (!isContested && (wasSuspected || !isWaiting)) suspected.add(loss.op);
     }
     return { issued, suspected, sinceMs: isWaiting ? before.sinceMs : clock.wall() };
