@@ -29,6 +29,7 @@ const regressions = [
   "single 4 quiet | lose-server A",
   "postgres-sync 3 quiet | lose-server C | 8s | lose-server A",
   "mysql-semisync 3 | lose-server A",
+  "keepalived-pair 3 | cut AB | 8s | lose-server B",
   "zookeeper 3 | lose-server A | 8s | partition C",
   "mysql-group-replication-multi 3 quiet | pause B | 8s | lose-server A",
   "keepalived-pair 5 | offline A | 1.5s | lose-server E | 1.5s | lose-server B",

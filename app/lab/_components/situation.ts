@@ -86,9 +86,12 @@ export function withoutServer(situation: CitySituation): CitySituation {
 }
 
 /** A snapshot that does not list this site as a primary is older than its promotion. */
-function rivalsOf(pod: SeatPod, city: SiteId): readonly string[] {
+function rivalsOf(pod: SeatPod, city: SiteId): readonly string[] | null {
   const { primaries } = pod.situation;
-  return primaries.includes(city) ? primaries.filter((site) => site !== city) : [];
+  const rivals = primaries.includes(city) ? primaries.filter((site) => site !== city) : [];
+  // A primary that has lost only the lab server may still be accepting writes.
+  const isInDoubt = pod.sites.some(({ id, role, isLinked }) => id !== city && role === "primary" && isLinked);
+  return rivals.length === 0 && isInDoubt ? null : rivals;
 }
 
 function partitionSeenFrom(pod: SeatPod, city: SiteId): SeatPartition | null {

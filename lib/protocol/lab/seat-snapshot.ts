@@ -57,7 +57,6 @@ const omitted = {
     holding: true,
     lastSeenMs: true,
     load: true,
-    isLinked: true,
     isUnreachable: true,
     stoppedBy: true,
     isReconnecting: true,

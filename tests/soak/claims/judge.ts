@@ -108,6 +108,7 @@ function phoneClaims({ phones, truth }: Reading): readonly Claim[] {
     if (situation.is === "dark") return claim("nobody can write", mayRefuse(observable(truth)));
     if (seatPartitionOf(situation)?.mine.canWrite === false) return claim("cannot write", mayRefuse(own));
     if (situation.is !== "primary" || situation.cut || situation.outage || situation.alone) return [];
+    if (situation.rivals === null) return [];
     const rivals = truth.filter(({ id }) => situation.rivals?.includes(id));
     if (rivals.length > 0) return claim("has rivals", rivals.every(isPrimary));
     return claim("takes every write", mayWrite(own) && mayRefuse(others.filter(isPrimary)));
