@@ -188,12 +188,15 @@ test("the console reports an outage while Raft's followers have stalled disks, a
       await command(server, lab, { do: "disk", site, delayMs });
   }
 
+  const outage = page.getByText("Nobody can write.", { exact: true });
   await setDisks(8000);
-  await expect(page.getByText("Nobody can write.")).toBeVisible();
-  await expect(page.getByText("only 1 of the 3 voters can confirm a write in time")).toBeVisible();
+  await expect(outage).toBeVisible();
+  await expect(
+    page.getByText(/^At \w+, .* only 1 of the 3 voters can confirm a write in time/),
+  ).toBeVisible();
   expect((await run(leader, "put", "x", "during")).status).not.toBe("ok");
 
   await setDisks(0);
   await putUntilOk(leader, "x", "after");
-  await expect(page.getByText("Nobody can write.")).toBeHidden();
+  await expect(outage).toBeHidden();
 });
