@@ -131,7 +131,7 @@ export function WhatIfTable({
         Lost writes were acknowledged but did not survive. Systems that lost any are simulated again with no
         fault. Longest wait is the longest time for which one city’s clients could not write.{" "}
         {hasMoreColumns &&
-          "Downtime is the longest time for which no client could. Write latency is the median over the whole run. "}
+          "Downtime is the longest observed time in which no client could. Write latency is the median over the whole run. "}
         Select a system to watch its run.
       </p>
     </>
