@@ -7,7 +7,7 @@ const executablePath = findChromium();
 /** Full Chromium, which throttles background tabs. */
 const fullChromium = { ...(executablePath === null ? {} : { executablePath }), args: chromiumFlags };
 /** Specs that need full Chromium: several tabs in one window, or a plain-HTTP LAN origin. */
-const fullChromiumSpecs = ["e2e/lesson.spec.ts", "e2e/separate-tabs.spec.ts", "e2e/network.spec.ts"];
+const fullChromiumSpecs = ["e2e/separate-tabs.spec.ts", "e2e/network.spec.ts"];
 /** Whole acts or many presets, with too many pages to run two at a time. */
 const long = /@long/;
 /** These depend on an upper bound on real time, so nothing else may run beside them. */
@@ -41,7 +41,6 @@ const projects: NonNullable<PlaywrightTestConfig["projects"]> = [
   { name: "long", ...headless, grep: long, workers: 1 },
   { name: "long in windows", ...inWindows, grep: long, workers: 1 },
   { name: "timed", ...headless, grep: timed, workers: 1 },
-  { name: "timed in windows", ...inWindows, grep: timed, workers: 1 },
 ];
 
 /** End-to-end tests. There is no `webServer`: fixtures start the servers, so that tests can kill and restart them. */

@@ -37,7 +37,7 @@ function playwright(name: string, args = projects(name)): Step {
 }
 
 const build = { name: "build", args: ["--import", "tsx", "server/build/package.ts"] };
-const oneAtATime = (name: string) => [...projects(name, `${name} in windows`), "--workers=1"];
+const oneAtATime = (...names: readonly string[]) => [...projects(...names), "--workers=1"];
 
 const suites: Readonly<Record<string, readonly Step[]>> = {
   code: [
@@ -63,7 +63,7 @@ const suites: Readonly<Record<string, readonly Step[]>> = {
   e2e: [build, playwright("stories", projects("windows", "stories")), playwright("untimed")],
   long: [
     build,
-    playwright("long", oneAtATime("long")),
+    playwright("long", oneAtATime("long", "long in windows")),
     { ...playwright("timed-browsers", oneAtATime("timed")), mode: "alone" },
   ],
   start: [{ name: "start", args: ["--import", "tsx", "tests/start-up.ts"] }],

@@ -3,6 +3,7 @@ import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
 import { killRenderers, openBrowser, signalRenderers } from "./processes";
 import {
+  narrowWindow,
   openClass,
   openDetails,
   openSeat,
@@ -16,9 +17,11 @@ import {
 } from "./tabs";
 
 test("closing the primary's tab causes a failover, and the old primary is rewound when it rejoins", async ({
-  context,
+  browser,
   server,
 }) => {
+  // The five tabs share a thread. While it redrew their maps for the partition, the primary's lease could run out.
+  const context = await browser.newContext(narrowWindow);
   const lab = await createLab(server, { preset: "postgres-async", sites: 5 });
   const tabs = await openClass(context, server, lab, 5);
   await waitForMesh(tabs);

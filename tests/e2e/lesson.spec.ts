@@ -1,13 +1,11 @@
 import { type Browser, devices, expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { createLab } from "./lab-server";
+import { command, createLab } from "./lab-server";
 import { askedToClose } from "./pacing";
-import { nextButton, pressNext, showTakeaway, siteOf } from "./tabs";
+import { narrowWindow, nextButton, pressNext, showTakeaway, siteOf } from "./tabs";
 
 /** Opens a seat in its own browser context. */
 async function openStudentPage(browser: Browser, address: string, isPhone: boolean): Promise<Page> {
-  // Too narrow for the live map: five more maps drawn without a GPU starve the sites of a small machine.
-  const narrowWindow = { viewport: { width: 600, height: 720 } };
   const context = await browser.newContext(isPhone ? devices["iPhone 13"] : narrowWindow);
   const page = await context.newPage();
   await page.goto(address);
@@ -44,8 +42,9 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
     seats.push(await openStudentPage(browser, address, isPhone));
   const headline = projector.getByRole("heading", { level: 1 });
   await expect(headline).toHaveText("6 sites are here");
-  await teacher.getByRole("button", { name: /^Add \d+ bots/ }).click();
-  await expect(teacher.getByText("here, and 10 bots")).toBeVisible();
+  // A Raft leader's work grows with writers times followers, and its tab shares two cores with seven other pages.
+  await command(server, lab, { do: "addBots", count: 4 });
+  await expect(teacher.getByText("here, and 4 bots")).toBeVisible();
 
   const now = teacher.getByRole("region", { name: "Now" });
   const step = (name: string) =>

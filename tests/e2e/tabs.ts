@@ -71,6 +71,9 @@ export async function openClass(
   return tabs;
 }
 
+/** Too narrow for the live map. Several maps drawn without a GPU starve the sites of a small machine. */
+export const narrowWindow = { viewport: { width: 600, height: 720 } };
+
 /** Opens `count` seats, each in a browser context of its own (as on different machines). */
 export async function openSeparateClass(
   browser: Browser,

@@ -114,12 +114,12 @@ describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () =>
     console.socket.close();
   });
 
-  test("Next immediately after addBots includes all the bots in the act", async () => {
+  test("an act that starts immediately after addBots gives every bot a site", async () => {
     const { lab, console } = await openBotClass("taster");
     await command(server, lab, { do: "addBots", count: 5 });
-    await runVerb(lab, { do: "next" });
+    await runVerb(lab, { do: "act", id: "room-splits" });
     await until("the act begins", () => console.picture?.lesson?.act?.step === "predict");
-    const taking = console.picture?.cities.filter(({ part }) => part !== "waiting") ?? [];
+    const taking = console.picture?.cities.filter(({ part }) => part === "site") ?? [];
     expect(taking).toHaveLength(bots + 5);
     console.socket.close();
   });
