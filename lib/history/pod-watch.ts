@@ -62,7 +62,7 @@ export type PodWatch = {
   readonly losses: (nowMs: number) => readonly CityLoss[];
   /** The lost writes that `losses` omits because their client has no city. Each is placed at the site that served it. */
   readonly unlocatedLosses: (nowMs: number) => readonly CityLoss[];
-  readonly receipts: (nowMs: number) => PodReceipts;
+  readonly receipts: (nowMs: number) => PodReceipts & Pick<Judge, "mayReturn">;
   /** A bounded list of stale reads, oldest first. */
   readonly staleReads: () => readonly StaleRead[];
   /** Acknowledged writes and stale reads, by city or seat. Only `savedBy` includes background traffic. */
@@ -304,8 +304,10 @@ function watchRun(
     staleReads: staleReads.reads,
     losses,
     unlocatedLosses,
-    receipts: (nowMs) =>
-      receiptsOf(losses(nowMs), students.lostBy(), allClients.lostBy(), history.succession()),
+    receipts: (nowMs) => ({
+      ...receiptsOf(losses(nowMs), students.lostBy(), allClients.lostBy(), history.succession()),
+      mayReturn: judge.mayReturn,
+    }),
     droppedVotes() {
       const erased = judge.lost().flatMap(({ op, holders }) => (holders.size === 0 ? op : []));
       return votes.dropped(votesKey, history.conditions(), new Set(erased));

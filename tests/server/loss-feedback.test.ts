@@ -21,7 +21,11 @@ test("a seat is notified of a lost write once it is certain, again when the winn
     isComplete: () => isComplete,
     holdings: { droppedBySeat: () => new Map() },
     hasCaughtUp: () => true,
-    receipts: () => receiptsOf(Array.from({ length: count }, loss), { lima: count }, { lima: count }, []),
+    receipts: () => ({
+      ...receiptsOf(Array.from({ length: count }, loss), { lima: count }, { lima: count }, []),
+      mayReturn: () => false,
+    }),
+    reachability: { unseen: () => [] },
   } as unknown as Pod;
   const seat = { seatId: "s" as SeatId, site: city, pod: "p" };
   const state = { seats: [seat], pods: [], class: null } as unknown as LabState;

@@ -6,7 +6,7 @@ import { createRecent } from "../recent";
 import { childrenIn, inferKeyState, isLoss, type LedgerOutcome } from "./key-state";
 import { createVoteArchive, type EvictedWrite, isLwwVote, keepsParent } from "./vote-archive";
 import type { Write } from "./write";
-import { createWriteLog } from "./write-log";
+import { createWriteLog, type WriteLog } from "./write-log";
 import { isSilentConflict, outcomesForKey } from "./write-outcomes";
 
 /**
@@ -29,6 +29,7 @@ export type Judge = {
    * outside active-active mode.
    */
   readonly hasCaughtUp: (sites: readonly string[], untilMs: number) => boolean;
+  readonly mayReturn: WriteLog["mayReturn"];
   /** The outcome as of the last call to `counts` or `lost`. */
   readonly writeOutcomeOf: (op: string) => LedgerOutcome | undefined;
 };
@@ -163,6 +164,7 @@ export function createJudge(
       dirtyKeys.add(end.key);
     },
     write: log.get,
+    mayReturn: log.mayReturn,
     counts,
     conflicting: () => [...keys.values()].flatMap(({ conflicts }) => conflicts),
     restore({ lostWrites, silentConflicts }) {

@@ -16,11 +16,16 @@ export function writesOf(events: readonly TraceEvent[]): Writes {
 }
 
 /** The writes of a trace, collected event by event. */
-type WriteLog = {
+export type WriteLog = {
   readonly add: (event: TraceEvent) => void;
   readonly get: (op: string) => Write | undefined;
   /** True for a retried write whose acknowledgement has arrived before the trace of the attempt that earned it. */
   readonly awaitsRetry: (op: string) => boolean;
+  /**
+   * True if a site that still holds a lost write could bring it back: by being promoted or, if it is among the `unseen`,
+   * by building on it before it merges.
+   */
+  readonly mayReturn: (op: string, unseen: readonly string[]) => boolean;
   readonly size: () => number;
   readonly all: () => Writes;
   /** The writes to one key, in the order in which they were accepted. */
@@ -50,6 +55,8 @@ export function createWriteLog(): WriteLog {
   const diskLostMs = new Map<string, number>();
   /** The log position at which each epoch of this generation started. */
   const epochStarts = new Map<number, Position>();
+  /** The epoch of the last write that reached each site. */
+  const lastEpochAt = new Map<string, number>();
   let changed = new Set<string>();
   let accepted = 0;
   let memberCount = 0;
@@ -87,6 +94,7 @@ export function createWriteLog(): WriteLog {
   function onArrival(event: Arrival): void {
     const { op, kind, site, key, position } = event;
     changed.add(key);
+    lastEpochAt.set(site, position.epoch);
     const known = attemptOf(op, position.epoch);
     const write = known ?? addAttempt(event);
     if (!isBeforeDiskLoss(event)) write.holders.add(site);
@@ -328,6 +336,13 @@ export function createWriteLog(): WriteLog {
         epoch < end.epoch &&
         ![...holders, ...formerHolders].includes(end.servedBy);
       return attempts.get(op)?.every(isEarlier) === true;
+    },
+    mayReturn(op, unseen) {
+      const write = get(op);
+      if (write === undefined || eras.of(write.epoch) !== eras.now()) return false;
+      if (write.era !== null) return unseen.some((site) => write.holders.has(site));
+      // A crash takes an unflushed write without a trace. A site that follows the current log no longer has it.
+      return [...write.holders].some((site) => lastEpochAt.get(site) !== epoch);
     },
     size: () => attempts.size,
     all() {

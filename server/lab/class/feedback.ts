@@ -54,32 +54,27 @@ export function createFeedbackTracker(options: {
   }
 
   /** A loss is certain once the act's result counts it, or once it outlasts every write that was in flight when it appeared. */
-  function review(pod: Pod, byCity: ReadonlyMap<string, Receipts>): Review {
+  function review(pod: Pod, { byCity, mayReturn }: ReturnType<Pod["receipts"]>): Review {
     const before = reviews.get(pod) ?? noReview;
     const run = state().class?.lessonState.run;
     const result = run && standingResultOf(run);
     const losses = result
       ? result.lostBy.flatMap(({ site, count }) => firstDetected(count, byCity.get(site)))
       : [...byCity.values()].flatMap((city) => city.losses);
-    // A second primary or an unheard site may yet win. Without a lesson, nothing would end the wait for the latter.
-    const isContested = pod.isSplitBrain() || (run != null && pod.reachability.unseen().length > 0);
+    const unseen = pod.reachability.unseen();
+    // An unseen site may hold more than it has reported. Only a lesson can wait for that, as its result ends the wait.
+    const isContested = pod.isSplitBrain() || (run != null && unseen.length > 0);
     const isWaiting = before.suspected.size > 0 && !pod.hasCaughtUp(before.sinceMs);
-    // A deposed primary keeps its writes until it rejoins, and may be promoted again before then.
-    const notRejoined = (run ? pod.coordinator.snapshot().sites : []).filter(
-      ({ status, role }) => status !== "alive" || role !== "replica",
-    );
     const issued = new Map<string, LostWrite>();
     const suspected = new Set<string>();
     for (const loss of losses) {
       const receipt = before.issued.get(loss.op);
-      const mayReturn =
-        loss.why.kind === "not-copied" && notRejoined.some(({ site }) => site === loss.savedBy);
+      const isInDoubt = isContested || mayReturn(loss.op, unseen);
       const wasSuspected = before.suspected.has(loss.op);
       // A receipt keeps its cause, but may still learn who won.
       if (receipt) issued.set(loss.op, "by" in receipt.why && receipt.why.by === null ? loss : receipt);
-      else if (result || (wasSuspected && !isWaiting && !isContested && !mayReturn))
-        issued.set(loss.op, loss);
-      else if (!isContested && (wasSuspected || !isWaiting)) suspected.add(loss.op);
+      else if (result || (wasSuspected && !isWaiting && !isInDoubt)) issued.set(loss.op, loss);
+      else if (!isInDoubt && (wasSuspected || !isWaiting)) suspected.add(loss.op);
     }
     return { issued, suspected, sinceMs: isWaiting ? before.sinceMs : clock.wall() };
   }
@@ -88,8 +83,9 @@ export function createFeedbackTracker(options: {
     const seats = seatsOf(state(), pod.id);
     if (!pod.isComplete() || !seats.some(({ seatId }) => options.isHere(seatId)))
       return lost.get(pod.id) ?? new Map();
-    const { bySeat, byCity, causesOf } = pod.receipts();
-    const reviewed = review(pod, byCity);
+    const receipts = pod.receipts();
+    const { bySeat, byCity, causesOf } = receipts;
+    const reviewed = review(pod, receipts);
     reviews.set(pod, reviewed);
     const classState = state().class;
     const run = classState?.lessonState.run;
