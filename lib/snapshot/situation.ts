@@ -172,7 +172,8 @@ function otherFault({ sites, view, faults }: Pod): Reason | null {
     ({ id }) => view.cluster.mode === "active-passive" && isSevered(faults, id, "coordinator"),
   );
   const isPoor = faults.links.some(
-    ({ condition }) => condition.lossPct > 0 || condition.delayMs >= noticeableDelayMs,
+    ({ condition: { lossPct, bandwidthOps, delayMs, jitterMs } }) =>
+      lossPct > 0 || bandwidthOps !== null || delayMs + jitterMs >= noticeableDelayMs,
   );
   const siteFault = at("absent", sites.filter(isAbsent)) ?? at("cut-links", cut) ?? at("refusing", refusing);
   return siteFault ?? at("coordinator-cut", unheard) ?? (isPoor ? general("poor-links") : null);

@@ -14,7 +14,7 @@ export function primaryCityNameOf({ sites, situation }: PodSnapshot): string | n
   return sites.find(({ id }) => id === situation.primary)?.city ?? null;
 }
 
-/** The most notable fault. Null if there is none, or only a slow link. */
+/** The most notable fault. Null if there is none. */
 export function describeReason(pod: PodSnapshot): string | null {
   const { kind, ms = 0 } = pod.situation.reason ?? {};
   const sites = sitesInReason(pod);
@@ -48,7 +48,7 @@ export function describeReason(pod: PodSnapshot): string | null {
       return `Network latency is ${seconds(ms)}.`;
     case "poor-links": {
       const lossPct = Math.max(...pod.faults.links.map(({ condition }) => condition.lossPct));
-      return lossPct > 0 ? `Packet loss is up to ${lossPct}%.` : null;
+      return lossPct > 0 ? `Packet loss is up to ${lossPct}%.` : "Some links are slow.";
     }
     case "clock":
       return `${sites[0]?.city}’s clock is ${Math.abs(Math.round(ms / 1000))} s ${ms > 0 ? "fast" : "slow"}.`;

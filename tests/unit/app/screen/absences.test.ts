@@ -97,3 +97,13 @@ test("a cluster with a lossy link is not called healthy", () => {
   ]);
   expect(pod.situation).toMatchObject({ is: "degraded", reason: { kind: "poor-links" } });
 });
+
+test.each([{ bandwidthOps: 0.5 }, { jitterMs: 20_000 }])(
+  "a link with %j is named in the headline",
+  (fault) => {
+    const pod = podAt(4000, "yjs", [
+      { atMs: 2000, do: "link", from: mumbai, to: london, oneWay: false, ...fault },
+    ]);
+    expect(connectedHeadline(pod)).toBe("Some links are slow.");
+  },
+);
