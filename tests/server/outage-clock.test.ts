@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { connectedHeadline } from "@/app/_shared/site/commentary";
 import { describeOutageReason } from "@/app/_shared/site/outage-reason";
+import { announcementOf } from "@/app/_shared/timeline/feed";
 import { citySituationOf } from "@/app/lab/_components/situation";
 import { must } from "@/lib/kernel/assert";
 import type { Outage } from "@/lib/protocol/lab/snapshot";
@@ -169,3 +170,14 @@ test.each(["postgres-async", "redis-sentinel", "single"])(
 function lengthOf({ lastOkMs, firstOkMs }: Outage, nowMs: number): number {
   return (firstOkMs ?? nowMs) - lastOkMs;
 }
+
+test("screen readers hear of an outage from the status line, and not again from the timeline", () =>
+  playInLab(parseCase("etcd-raft 3 | crash A | crash B | 8s"), ({ lab }) => {
+    const pod = must(lab.pods()[0], "a pod");
+    const events = pod.timeline.recent("operators");
+    const reported = events.findLastIndex((event) => event.kind === "note" && event.canWrite === false);
+    expect(reported).toBeGreaterThan(0);
+    expect(announcementOf(events.slice(0, reported + 1), String)).toBe(
+      announcementOf(events.slice(0, reported), String),
+    );
+  }));

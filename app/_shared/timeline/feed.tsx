@@ -40,8 +40,18 @@ export function Feed({
   );
 }
 
+/** The last event, for screen readers. Reports of availability are left to the status line, which they would lag behind. */
+export function announcementOf(
+  events: readonly TraceEvent[],
+  nameOf: NameOf,
+  mode?: ClusterMode,
+): string | null {
+  const news = events.filter((event) => event.kind !== "note" || event.canWrite === undefined);
+  return describedEvents(news.reverse(), nameOf, 1, mode)[0]?.sentence ?? null;
+}
+
 /** The first `count` events that have a description, without consecutive duplicates. */
-export function describedEvents(
+function describedEvents(
   events: readonly TraceEvent[],
   nameOf: NameOf,
   count: number,

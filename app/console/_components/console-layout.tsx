@@ -17,7 +17,7 @@ import type { CutLine } from "@/app/_shared/map/cut-line";
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import { namesOf, namesOfClass } from "@/app/_shared/site/names";
-import { describedEvents } from "@/app/_shared/timeline/feed";
+import { announcementOf } from "@/app/_shared/timeline/feed";
 import { Button } from "@/app/_shared/ui/button";
 import { Narrator } from "@/app/_shared/ui/narrator";
 import { useWide } from "@/app/_shared/ui/use-size";
@@ -133,10 +133,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
         </p>
       )}
       <Narrator
-        sentences={[
-          describedEvents([...events].reverse(), nameOf, 1, pod?.view.cluster.mode)[0]?.sentence ?? null,
-          pod?.conflicts[0]?.text ?? null,
-        ]}
+        sentences={[announcementOf(events, nameOf, pod?.view.cluster.mode), pod?.conflicts[0]?.text ?? null]}
       />
     </>
   );
