@@ -71,6 +71,7 @@ export function announce(turn: Turn, { handover, joined }: ViewDetails = {}): vo
       ...(seed !== null && { seed }),
       primary,
       members: members.slice(),
+      cluster,
       mode: cluster.mode,
       merge: mergeName(cluster),
       ...(ordersByUpdateCount(cluster) && { byUpdates: true }),

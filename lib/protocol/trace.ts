@@ -1,4 +1,5 @@
 import * as z from "zod/mini";
+import { clusterSchema } from "./cluster";
 import { errorCodeNames } from "./error-code";
 import { nodeIdSchema, opIdSchema, siteIdSchema } from "./ids";
 import { cityLossSchema } from "./lab/seat";
@@ -153,6 +154,8 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     seed: z.optional(siteIdSchema),
     primary: z.nullable(siteIdSchema),
     members: z.array(siteIdSchema),
+    /** Absent in older traces. */
+    cluster: z.optional(clusterSchema),
     mode: z.string(),
     /** The merge rule from this view on, in multi-writer modes. */
     merge: z.string(),

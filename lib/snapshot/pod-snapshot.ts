@@ -26,7 +26,7 @@ const maxConflictChars = 300;
 
 type SnapshotSources = PodObservation &
   ReturnType<typeof writeFiguresOf> &
-  ReturnType<typeof serviceFiguresOf> & { readonly obstacles?: ReturnType<typeof obstaclesOf> };
+  ReturnType<typeof serviceFiguresOf>;
 
 /** Builds the snapshot of a pod that the UI renders. Pure, so it works under real and virtual time. */
 export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
@@ -44,7 +44,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     ({ isBackground, outcome }) => !(isBackground && (sources.isAct || outcome === "refused")),
   );
   const linked = linkedSitesOf(sources);
-  const obstacles = sources.obstacles ?? obstaclesOf(sources, linked);
+  const obstacles = obstaclesOf(sources, linked);
   const beliefs = new Map(coordinator.sites.map((belief) => [belief.site, belief]));
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? "somebody";
   const pod = {

@@ -3,11 +3,12 @@ import { allFaultsIn, conditionAt } from "../history/cluster/conditions";
 import type { ClusterHistory } from "../history/cluster/history";
 import { historyOf } from "../history/cluster/history";
 import { createPartitionTracker } from "../history/cluster/partitions";
+import { settingsAfter } from "../history/cluster/settings";
 import { createClientCompletions } from "../history/operations";
 import { isCompletion, isRead } from "../history/outcomes";
 import { createPodWatch, type PodWatch } from "../history/pod-watch";
 import { must } from "../kernel/assert";
-import { type Cluster, mergeRules } from "../protocol/cluster";
+import type { Cluster } from "../protocol/cluster";
 import { isCertified } from "../protocol/deciders";
 import { isUnavailabilityError } from "../protocol/error-code";
 import type { PodId, SiteId } from "../protocol/ids";
@@ -49,6 +50,7 @@ export function createPodPlayback(
   const holdings = createRecordedHoldings(cluster, events);
   const pending = [...conditions];
   let played = 0;
+  let settings = cluster;
   const moments = new Map(sites.map((site) => [site, history.momentsOf(site)]));
   /** Why each site's last write failed, unless it has acknowledged one or changed its role since. */
   const refusals = new Map<string, string>();
@@ -56,9 +58,7 @@ export function createPodPlayback(
   function currentView(): View {
     const traced = watch.history.views().at(-1);
     const { number = 0, epoch = 0, primary = null, members = sites, reason = "" } = traced ?? {};
-    const mode = (traced?.mode ?? cluster.mode) as Cluster["mode"];
-    const merge = mergeRules.find((rule) => rule === traced?.merge.replace(" by field", "")) ?? cluster.merge;
-    return { ...untraced, number, epoch, primary, members, reason, cluster: { ...cluster, mode, merge } };
+    return { ...untraced, number, epoch, primary, members, reason, cluster: settings };
   }
 
   function followFaults(untilMs: number): void {
@@ -69,12 +69,14 @@ export function createPodPlayback(
     watch.add(event);
     holdings.add(event, played);
     followFaults(event.atMs);
+    if (event.kind === "view" || (event.kind === "fault" && event.verb === "configure"))
+      settings = settingsAfter(events.slice(0, played + 1), cluster);
     const end = completionIn(event);
     if (end?.kind === "ok" && !isRead(end.f)) partitions.saved(end.servedBy, end.atMs, end.id);
     if (event.kind === "role") refusals.delete(event.site);
     if (!isCompletion(event) || isRead(event.f)) return;
     if (event.kind === "ok") refusals.delete(event.servedBy);
-    else if (isUnavailabilityError(event.error) && currentView().cluster.mode === "active-passive")
+    else if (isUnavailabilityError(event.error) && settings.mode === "active-passive")
       refusals.set(event.servedBy ?? event.site, event.why);
   }
 
@@ -122,8 +124,6 @@ export function createPodPlayback(
         customers: new Map(),
         isRouted: false,
         running,
-        // A traced view lacks the quorum and replication settings, so sites show only the refusals that clients met.
-        obstacles: new Map(),
         coordinator: {
           view,
           syncSet: [],

@@ -4,6 +4,7 @@ import { checksOf } from "../history/checks/checks";
 import { verbOf } from "../history/cluster/faults";
 import type { ClusterHistory } from "../history/cluster/history";
 import { scriptedFaults } from "../history/cluster/physical-faults";
+import { settingsAfter } from "../history/cluster/settings";
 import { type Stops, stopsOf } from "../history/diagrams/space-time/losses";
 import { createSpaceTime, type SpaceTime } from "../history/diagrams/space-time/space-time";
 import { operationsOf, recordedOperation } from "../history/operations";
@@ -83,9 +84,10 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
     spaceTime,
     stops: once(() => stopsOf(pod.watch, endMs, spaceTime())),
     checked: once(() => {
-      const run = { events, sites: [], config: header.config, authority: null, isProvisional: true };
+      const config = settingsAfter(events, header.config);
+      const run = { events, sites: [], config, authority: null, isProvisional: true };
       const ops = [...operationsOf(events)];
-      return { config: header.config, ops, checks: checksOf(run, ops, traceOnlyChecks) };
+      return { config, ops, checks: checksOf(run, ops, traceOnlyChecks) };
     }),
     toScenario: () => scenarioFromTrace(header, events, actions),
   };

@@ -24,7 +24,9 @@ export function createTimeline(): Timeline {
   const kept = createEventLog();
   const unsent = { operators: createEventLog(), seats: createEventLog() };
 
-  function addTo(logs: readonly (typeof kept)[], event: TraceEvent): void {
+  function addTo(logs: readonly (typeof kept)[], traced: TraceEvent): void {
+    // Pages get the settings with the snapshot.
+    const event = traced.kind === "view" ? { ...traced, cluster: undefined } : traced;
     if (!isListed(event) || JSON.stringify(event).length > maxEventChars) return;
     for (const log of logs) log.add(event);
   }

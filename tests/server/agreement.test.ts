@@ -5,6 +5,7 @@ import { readRecording } from "@/lib/formats/histories/read-histories";
 import { inCausalOrder } from "@/lib/history/causal-order";
 import { assert, must } from "@/lib/kernel/assert";
 import { every } from "@/lib/net/timing";
+import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { Report } from "@/lib/protocol/report";
 import { presets } from "@/lib/scenario/presets/all";
 import { createPodPlayback } from "@/lib/snapshot/recorded";
@@ -48,7 +49,7 @@ function figuresAfter(text: string, afterwards: readonly object[]) {
 async function read({ lab, store }: Pick<Room, "lab" | "store">) {
   const [pod] = lab.pods();
   assert(pod !== undefined, "the lab has a pod");
-  const { sites } = podOf(lab.state(), pod.id);
+  const { sites, cluster: config } = podOf(lab.state(), pod.id);
   const atEnd = await inspectSites(pod, sites);
   await pod.trace.flush();
   const builder = createReportBuilder();
@@ -63,7 +64,7 @@ async function read({ lab, store }: Pick<Room, "lab" | "store">) {
     );
   }
   const metadata = metadataOf(lab, pod, atEnd, {});
-  const { config, virtualMs } = metadata;
+  const { virtualMs } = metadata;
   const header = { v: "faultline-trace/1", lab: null, pod: pod.id, seed: 1, config, sites, startedAt: "" };
   const recording = readRecording([header, ...lines]);
   assert(recording.ok, "the trace can be read");
@@ -186,3 +187,32 @@ test.each([
       await agreedSnapshots();
     }),
 );
+
+test.each([
+  ["postgres-sync", { do: "configure", cluster: { preset: "postgres-async" } }],
+  ["postgres-async", { do: "configure", cluster: { preset: "postgres-sync" } }],
+  ["postgres-async", { do: "reset", cluster: { preset: "cassandra-one" } }],
+] as const)("the replay of %s follows %j, also in an older trace", (preset, command) =>
+  inOpenLab({ preset, students: 3 }, async (lab) => {
+    await lab.command(command, 10_000);
+    await lab.command({ do: "partition", groups: [["mumbai"], ["frankfurt", "virginia"]] });
+    await lab.vote(0, 1);
+    const { header, events } = (await read({ lab: lab.lab(), store: lab.server.store })).recording;
+    const older = events.map((event) => (event.kind === "view" ? { ...event, cluster: undefined } : event));
+    const shown = ({ view, sides }: PodSnapshot) => [view.cluster, sides.map(({ why }) => why)];
+    for (const each of [events, older]) {
+      const { replay, checked } = createRecordedRun({ header, events: each });
+      expect(replay.snapshots.map(shown).at(-1)).toEqual(shown(lab.pod()));
+      expect(checked().config).toEqual(lab.pod().view.cluster);
+    }
+  }),
+);
+
+test("a replay ignores a change of settings that was cancelled", () =>
+  inOpenLab({ preset: "postgres-async", students: 3 }, async (lab) => {
+    await lab.command({ do: "pause", site: "mumbai" }, 0);
+    await lab.command({ do: "configure", cluster: { preset: "postgres-sync" } }, 10_000);
+    const { recording } = await read({ lab: lab.lab(), store: lab.server.store });
+    const replayed = createRecordedRun(recording).replay.snapshots.at(-1);
+    expect([lab.pod().preset, replayed?.preset]).toEqual(["postgres-async", "postgres-async"]);
+  }));

@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { inCausalOrder } from "../../history/causal-order";
 import { type CheckInput, judgementsOf } from "../../history/checks/checks";
+import { settingsAfter } from "../../history/cluster/settings";
 import { operationsOf } from "../../history/operations";
 import { createTraceExpander } from "../../history/summaries/expand";
 import { err, ok, type Result } from "../../kernel/result";
@@ -182,8 +183,9 @@ function reportSubject({ ops, config, final, roles, incidents }: Recorded): Chec
 /** A trace provides client operations and each site's write order. */
 function traceSubject(
   events: readonly TraceEvent[],
-  config: z.infer<typeof clusterSchema>,
+  initial: z.infer<typeof clusterSchema>,
 ): CheckableHistory {
+  const config = settingsAfter(events, initial);
   const run: CheckInput = { events, sites: [], config, authority: null, isProvisional: true };
   const unsupported = new Map<CheckName, string>([
     ["lost-update", needsReportText],
