@@ -27,6 +27,8 @@ export function checkPages(lab: LabSnapshot, report: ClassReport): string | null
   const act = report.acts.find(({ id }) => id === lesson?.act?.id);
   if (lesson?.act?.step !== "explain" || lesson.act.showsTakeaway || !isPlayed(act)) return null;
   if (act.does === "merge" || lesson.slide !== undefined) return null;
+  // Until a rerun has been measured, the report has the attempt before it.
+  if (lesson.acts.find(({ id }) => id === act.id)?.result === null) return null;
   const projector = renderToStaticMarkup(
     createElement(ScreenView, { lab, server: "connected", origin: "http://lab.test" }),
   );
