@@ -7,7 +7,7 @@ import { connectedHeadline } from "@/app/_shared/site/commentary";
 import { describeData, describeTotals } from "@/app/_shared/site/comparison-text";
 import { namesOf, primaryTermOf } from "@/app/_shared/site/names";
 import { describeOutageReason, describeSeedWait, sitesInReason } from "@/app/_shared/site/outage-reason";
-import { absenceOf, isUnreachable } from "@/app/_shared/site/presence";
+import { absenceOf } from "@/app/_shared/site/presence";
 import { describeReason } from "@/app/_shared/site/situation-text";
 import { tasks } from "@/lib/lesson/tasks";
 import { siteCondition } from "@/lib/protocol/faults";
@@ -129,9 +129,10 @@ function describeFaults(pod: PodSnapshot): string | null {
   if (sentences.length === 1 && primary !== undefined && describeSiteFault(pod, primary) === null)
     return `${sentences[0]} ${primary.city} is the ${primaryTermOf(pod)}.`;
   if (sentences.length <= maxDescribedFaults) return sentences.join(" ");
-  // The server cannot tell whether the fault is theirs or its own.
-  if (pod.sites.filter(isUnreachable).length === sentences.length)
-    return `${sentences.length} sites are unreachable.`;
+  // Sites that are unreachable, or have yet to connect, need not be at fault.
+  const absences = pod.sites.flatMap((site) => absenceOf(site) ?? []);
+  if (absences.length === sentences.length && new Set(absences).size === 1)
+    return `${absences.length} sites are ${absences[0]}.`;
   return `${sentences[0]} ${sentences.length - 1} more sites have faults.`;
 }
 

@@ -10,6 +10,7 @@ import { forwardAgain } from "../log/forwarding";
 import { appendEntry, endOf, flushTo, holds, isContiguous, positionAt, truncate } from "../log/log";
 import { atEnd, persist, send, whenDurable } from "../site";
 import type { DiscardedWrite } from "../types";
+import { isCertifying } from "./certifying";
 import { enterStage, postponeElection } from "./elections";
 import { applyCommitted } from "./leader";
 import { type Consensus, installLog, lastNotAfter, leaderlessFollower } from "./state";
@@ -23,7 +24,9 @@ export function follow(state: Consensus, from: SiteId): boolean {
     enterStage(
       state,
       { ...leaderlessFollower, primary: from },
-      `${cityOf(from)} is the leader in term ${ballot.epoch}.`,
+      isCertifying(state)
+        ? `${cityOf(from)} orders the writes.`
+        : `${cityOf(from)} is the leader in term ${ballot.epoch}.`,
     );
     state.upstream = { site: from, sinceMono: site.now.mono, lastContactMono: site.now.mono };
     forwardAgain(state, from);

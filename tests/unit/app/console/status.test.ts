@@ -2,7 +2,7 @@ import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { ConsoleFooter } from "@/app/console/_components/console-footer";
-import { ConsoleStatus } from "@/app/console/_components/console-status";
+import { ConsoleStatus, describeTrouble } from "@/app/console/_components/console-status";
 import { aLab, aLesson, aPod, aSite } from "../../../pictures/lab-builders";
 import { site } from "../../../pictures/seat-fixtures";
 
@@ -52,4 +52,9 @@ test.each<[string, Parameters<typeof aSite>[1]]>([
     latest,
   });
   expect(renderToStaticMarkup(status)).toContain(`>Mumbai is ${word}.<`);
+});
+
+test("sites that have yet to connect to a new cluster are not called faulty", () => {
+  const pod = aPod(sites.slice(0, 3).map((id) => aSite(id, { status: "dead", presence: "not-connected" })));
+  expect(describeTrouble(pod, null)).toBe("3 sites are not connected.");
 });
