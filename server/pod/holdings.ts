@@ -30,25 +30,30 @@ type Report = { readonly holding: Holding; readonly seen: Vector; readonly gener
 
 /** By then every site has sent a report that is newer than the repair. */
 const freshAfterMs = 1.5 * reportEveryMs;
+/** Sites that are further behind one another than this have no common totals. */
+const maxLagMs = 6 * reportEveryMs;
 
 export function createHoldings({ evidence, view, heard, isReplacement }: Options) {
   const { history, trace } = evidence;
   const reports = new Map<SiteId, Report>();
-  /** The last repair, and the writes that every site must have before it counts as merged. Null once they do. */
-  let merge: { readonly repairedMs: number; awaited: Vector | null } | null = null;
+  /** The writes that had been reported by `atMs`, and that the sites are now expected to receive. */
+  let awaited: { readonly atMs: number; readonly writes: Vector } = { atMs: 0, writes: {} };
+  let mergedMs = 0;
 
   function reportOf(site: SiteId): Report | undefined {
     const report = reports.get(site);
     return report?.generation === view().generation ? report : undefined;
   }
 
-  function hasMerged(repairedMs: number, current: readonly Report[]): boolean {
-    if (trace.nowMs() - repairedMs < freshAfterMs || evidence.uploading().length > 0) return false;
-    if (merge?.repairedMs !== repairedMs)
-      merge = { repairedMs, awaited: current.map(({ seen }) => seen).reduce(mergeVectors) };
-    const { awaited } = merge;
-    if (awaited !== null && current.every(({ seen }) => covers(seen, awaited))) merge.awaited = null;
-    return merge.awaited === null;
+  /** A time whose reported writes have since reached every site. It keeps up with the present unless they lag. */
+  function mergedUntilMs(current: readonly Report[]): number {
+    const nowMs = trace.nowMs();
+    const haveArrived = () => current.every(({ seen }) => covers(seen, awaited.writes));
+    if (haveArrived()) mergedMs = awaited.atMs;
+    else if (nowMs - awaited.atMs < maxLagMs) return mergedMs;
+    awaited = { atMs: nowMs, writes: current.map(({ seen }) => seen).reduce(mergeVectors) };
+    if (haveArrived()) mergedMs = nowMs;
+    return mergedMs;
   }
 
   /** Present from a merge until the next fault or, if nothing was ever broken, as soon as the rules disagree. */
@@ -58,10 +63,13 @@ export function createHoldings({ evidence, view, heard, isReplacement }: Options
     const { key, totals } = ahead?.holding ?? {};
     if (key !== votesKey || !totals?.crdt || !evidence.isComplete() || evidence.now().cut !== null)
       return undefined;
+    const untilMs = mergedUntilMs(current);
+    if (trace.nowMs() - untilMs > maxLagMs) return undefined;
     const last = history.conditions().findLast(({ fault }) => partsOrReunites(fault?.do ?? ""))?.fault;
     if (last == null || last.atMs < generationStartMs())
       return totals.crdt === totals.lww ? undefined : totals;
-    return !isDisruptive(last.do) && hasMerged(last.atMs, current) ? totals : undefined;
+    const hasMerged = untilMs >= last.atMs + freshAfterMs && evidence.uploading().length === 0;
+    return !isDisruptive(last.do) && hasMerged ? totals : undefined;
   }
 
   function generationStartMs(): number {
@@ -109,12 +117,12 @@ export function createHoldings({ evidence, view, heard, isReplacement }: Options
         ...(change && { dataChange: change }),
       };
     },
-    /** By seat name, the votes that the comparison's last-write-wins total lacks. */
-    droppedBySeat(): ReadonlyMap<string | null, number> {
+    /** By seat name, the votes that the comparison's last-write-wins total lacks for good. */
+    droppedBySeat(mayReturn: (op: string) => boolean): ReadonlyMap<string | null, number> {
       const { votes, isComplete } = dropsBehind(comparedTotals());
       const counts = new Map<string | null, number>();
       for (const { op } of isComplete ? votes : [])
-        counts.set(authorOf(op), (counts.get(authorOf(op)) ?? 0) + 1);
+        if (!mayReturn(op)) counts.set(authorOf(op), (counts.get(authorOf(op)) ?? 0) + 1);
       return counts;
     },
   };

@@ -129,3 +129,44 @@ test("a removed student's unreplicated votes are lost under both rules, and the 
     await lab.vote(2);
     expectEverywhere(lab, { crdt: 2, lww: 2 });
   }));
+
+test("no totals are announced while slow links keep the sites from merging", () =>
+  inOpenLab({ preset: "yjs", students: 3 }, async (lab) => {
+    for (const from of ["mumbai", "frankfurt"] as const)
+      await lab.command({ do: "link", from, to: "virginia", delayMs: 30_000 }, 0);
+    await lab.vote(2);
+    await lab.time.sleep(5_000);
+    await voteAtOnce(lab, 2);
+    expect(lab.pod().comparison).toBeUndefined();
+    await lab.time.sleep(100_000);
+    expectEverywhere(lab, { crdt: 3, lww: 1 });
+  }));
+
+test("the totals stay on screen while the class keeps voting", () =>
+  inOpenLab({ preset: "yjs", students: 14 }, async (lab) => {
+    await voteAtOnce(lab, 3);
+    for (let turn = 0; turn < 100; turn += 1) {
+      await lab
+        .phone(turn % 14)
+        .tab()
+        ?.run({ f: "increment", key: "votes", by: 1 });
+      await lab.time.sleep(200);
+      expect(lab.pod().comparison).toBeDefined();
+    }
+  }));
+
+test("a vote is not called dropped while an offline phone may have built on it", () =>
+  inOpenLab({ preset: "dynamodb-global-tables", students: 3 }, async (lab) => {
+    const dropped = () => lab.views().map(({ droppedVotes = 0 }) => droppedVotes);
+    await lab.command({ do: "partition", groups: [["frankfurt"], ["mumbai", "virginia"]] });
+    await lab.vote(0, 0, 1);
+    await lab.command({ do: "isolate", site: "virginia" });
+    lab.phone(2).setOffline(true);
+    await lab.vote(2);
+    await lab.time.sleep(5_000);
+    await lab.command({ do: "heal" }, 8_000);
+    expect(dropped()).toEqual([0, 0, 0]);
+    lab.phone(2).setOffline(false);
+    await lab.time.sleep(20_000);
+    expect(dropped()).toEqual([0, 1, 0]);
+  }));

@@ -35,7 +35,7 @@ function describeCause({ cause, crdt, lww }: Comparison, nameOf: NameOf): string
   const winner = nameOf(cause.winner);
   const [name, example] = {
     partition: ["a partition", `${winner}’s side wrote last, so its total replaced ${loser}’s`],
-    concurrency: ["simultaneous votes", `${winner} wrote before ${loser}’s vote had reached it`],
+    concurrency: ["concurrent votes", `${winner} wrote before ${loser}’s vote had reached it`],
     clock: ["clock skew", `${winner}’s earlier vote had a later timestamp than ${loser}’s`],
   }[cause.kind];
   return `${opening} ${name}: ${example}.`;

@@ -2,7 +2,7 @@ import { noReceipts, type Receipts } from "../../../lib/history/act/receipts";
 import { polledIn, votesOfSeat } from "../../../lib/lesson/polls";
 import { standingResultOf } from "../../../lib/lesson/result";
 import { actOf, shownRun } from "../../../lib/lesson/runs";
-import type { PodId, SeatId } from "../../../lib/protocol/ids";
+import type { PodId, SeatId, SiteId } from "../../../lib/protocol/ids";
 import { type LostWrite, maxReportedLosses, type PrivateSeatState } from "../../../lib/protocol/lab/seat";
 import { isBackground, seatNameOf } from "../../../lib/protocol/seat-name";
 import type { ServerClock } from "../../clock";
@@ -54,14 +54,17 @@ export function createFeedbackTracker(options: {
   }
 
   /** A loss is certain once the act's result counts it, or once it outlasts every write that was in flight when it appeared. */
-  function review(pod: Pod, { byCity, mayReturn }: ReturnType<Pod["receipts"]>): Review {
+  function review(
+    pod: Pod,
+    { byCity, mayReturn }: ReturnType<Pod["receipts"]>,
+    unseen: readonly SiteId[],
+  ): Review {
     const before = reviews.get(pod) ?? noReview;
     const run = state().class?.lessonState.run;
     const result = run && standingResultOf(run);
     const losses = result
       ? result.lostBy.flatMap(({ site, count }) => firstDetected(count, byCity.get(site)))
       : [...byCity.values()].flatMap((city) => city.losses);
-    const unseen = pod.reachability.unseen();
     // An unseen site may hold more than it has reported. Only a lesson can wait for that, as its result ends the wait.
     const isContested = pod.isSplitBrain() || (run != null && unseen.length > 0);
     const isWaiting = before.suspected.size > 0 && !pod.hasCaughtUp(before.sinceMs);
@@ -85,7 +88,8 @@ export function createFeedbackTracker(options: {
       return lost.get(pod.id) ?? new Map();
     const receipts = pod.receipts();
     const { bySeat, byCity, causesOf } = receipts;
-    const reviewed = review(pod, receipts);
+    const unseen = pod.reachability.unseen();
+    const reviewed = review(pod, receipts, unseen);
     reviews.set(pod, reviewed);
     const classState = state().class;
     const run = classState?.lessonState.run;
@@ -94,7 +98,7 @@ export function createFeedbackTracker(options: {
     const onlyWatches =
       classState && actOf(classState.lesson, shownRun(classState.lessonState))?.task.do === "none";
     const [saved, stale] = isOver ? [pod.counts().savedBySeat(), pod.counts().staleBySeat()] : [];
-    const dropped = classState === null && pod.holdings.droppedBySeat();
+    const dropped = classState === null && pod.holdings.droppedBySeat((op) => receipts.mayReturn(op, unseen));
     return new Map(
       seats.map((seat) => {
         const name = seatNameOf(seat);
