@@ -45,7 +45,7 @@ export function createHoldings({ evidence, view, heard, isReplacement }: Options
     return report?.generation === view().generation ? report : undefined;
   }
 
-  /** A time whose reported writes have since reached every site. It keeps up with the present unless they lag. */
+  /** Every write that was reported by the returned time has reached every site. */
   function mergedUntilMs(current: readonly Report[]): number {
     const nowMs = trace.nowMs();
     const haveArrived = () => current.every(({ seen }) => covers(seen, awaited.writes));
@@ -117,12 +117,13 @@ export function createHoldings({ evidence, view, heard, isReplacement }: Options
         ...(change && { dataChange: change }),
       };
     },
-    /** By seat name, the votes that the comparison's last-write-wins total lacks for good. */
+    /** By seat name, the votes that the comparison's last-write-wins total lacks. No entry while one may return. */
     droppedBySeat(mayReturn: (op: string) => boolean): ReadonlyMap<string | null, number> {
       const { votes, isComplete } = dropsBehind(comparedTotals());
       const counts = new Map<string | null, number>();
       for (const { op } of isComplete ? votes : [])
-        if (!mayReturn(op)) counts.set(authorOf(op), (counts.get(authorOf(op)) ?? 0) + 1);
+        counts.set(authorOf(op), (counts.get(authorOf(op)) ?? 0) + 1);
+      for (const { op } of votes) if (mayReturn(op)) counts.delete(authorOf(op));
       return counts;
     },
   };

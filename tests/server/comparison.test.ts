@@ -170,3 +170,18 @@ test("a vote is not called dropped while an offline phone may have built on it",
     await lab.time.sleep(20_000);
     expect(dropped()).toEqual([0, 1, 0]);
   }));
+
+test("a phone gives no count of dropped votes while some of them are in doubt", () =>
+  inOpenLab({ preset: "yjs", students: 3 }, async (lab) => {
+    await lab.command({ do: "isolate", site: "frankfurt" });
+    await lab.vote(0, 0);
+    lab.phone(2).setOffline(true);
+    await lab.time.sleep(5_000);
+    await lab.vote(0, 1);
+    await lab.command({ do: "heal" }, 8_000);
+    expect(lab.pod().comparison).toMatchObject({ crdt: 4, lww: 1 });
+    expect(lab.views()[0]?.droppedVotes).toBeUndefined();
+    lab.phone(2).setOffline(false);
+    await lab.time.sleep(20_000);
+    expect(lab.views()[0]?.droppedVotes).toBe(3);
+  }));

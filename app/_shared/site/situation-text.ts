@@ -48,7 +48,9 @@ export function describeReason(pod: PodSnapshot): string | null {
       return `Network latency is ${seconds(ms)}.`;
     case "poor-links": {
       const lossPct = Math.max(...pod.faults.links.map(({ condition }) => condition.lossPct));
-      return lossPct > 0 ? `Packet loss is up to ${lossPct}%.` : "Some links are slow.";
+      if (lossPct > 0) return `Packet loss is up to ${lossPct}%.`;
+      const isLimited = pod.faults.links.some(({ condition }) => condition.bandwidthOps !== null);
+      return isLimited ? "Bandwidth is limited." : "Some links are slow.";
     }
     case "clock":
       return `${sites[0]?.city}’s clock is ${Math.abs(Math.round(ms / 1000))} s ${ms > 0 ? "fast" : "slow"}.`;

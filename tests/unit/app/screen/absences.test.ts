@@ -98,12 +98,13 @@ test("a cluster with a lossy link is not called healthy", () => {
   expect(pod.situation).toMatchObject({ is: "degraded", reason: { kind: "poor-links" } });
 });
 
-test.each([{ bandwidthOps: 0.5 }, { jitterMs: 20_000 }])(
-  "a link with %j is named in the headline",
-  (fault) => {
-    const pod = podAt(4000, "yjs", [
-      { atMs: 2000, do: "link", from: mumbai, to: london, oneWay: false, ...fault },
-    ]);
-    expect(connectedHeadline(pod)).toBe("Some links are slow.");
-  },
-);
+test.each([
+  [{ bandwidthOps: 0.5 }, "Bandwidth is limited."],
+  [{ bandwidthOps: 100_000 }, "Bandwidth is limited."],
+  [{ jitterMs: 20_000 }, "Some links are slow."],
+])("a link with %j is named in the headline", (fault, headline) => {
+  const pod = podAt(4000, "yjs", [
+    { atMs: 2000, do: "link", from: mumbai, to: london, oneWay: false, ...fault },
+  ]);
+  expect(connectedHeadline(pod)).toBe(headline);
+});
