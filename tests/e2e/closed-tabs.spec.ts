@@ -67,11 +67,9 @@ test("a single server is reported as still down, and the result says when its ta
   await expect(projector.getByRole("heading", { name: "Provisional" })).toBeHidden();
 });
 
-test("a primary that closes early is the only one to fail, and projector, phone and report agree on its lost votes", async ({
-  context,
-  page: projector,
-  server,
-}) => {
+test("a primary that closes early is the only one to fail, and projector, phone and report agree on its lost votes", {
+  tag: "@gate",
+}, async ({ context, page: projector, server }) => {
   const lab = await createLab(server, { lesson: "taster" });
   const tabs = await openClass(context, server, lab, 3);
   await projector.goto(`${server.origin}/screen/${lab.code}`);

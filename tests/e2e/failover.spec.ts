@@ -16,10 +16,9 @@ import {
   waitForMesh,
 } from "./tabs";
 
-test("closing the primary's tab causes a failover, and the old primary is rewound when it rejoins", async ({
-  browser,
-  server,
-}) => {
+test("closing the primary's tab causes a failover, and the old primary is rewound when it rejoins", {
+  tag: "@gate",
+}, async ({ browser, server }) => {
   // The five tabs share a thread. While it redrew their maps for the partition, the primary's lease could run out.
   const context = await browser.newContext(narrowWindow);
   const lab = await createLab(server, { preset: "postgres-async", sites: 5 });

@@ -4,7 +4,10 @@ import { axeViolations } from "../a11y/axe-violations";
 import { dataLossSolution, linkWith, unionCode } from "../submissions";
 import { test } from "./fixtures";
 
-test("homework is set, moved to a phone, handed in and reviewed", async ({ page, server }) => {
+test("homework is set, moved to a phone, handed in and reviewed", { tag: "@gate" }, async ({
+  page,
+  server,
+}) => {
   const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
   await page.setViewportSize({ width: 360, height: 740 });
   const work = {

@@ -12,10 +12,9 @@ async function skipTo(page: Page, ...actions: string[]): Promise<void> {
   }
 }
 
-test("a reader breaks a cluster on a phone, and the board, result and conclusion agree", async ({
-  page,
-  server,
-}) => {
+test("a reader breaks a cluster on a phone, and the board, result and conclusion agree", {
+  tag: "@gate",
+}, async ({ page, server }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(`${server.origin}/learn/lecture-1#leader-dies`);
   await button(page, "Yes, saved is saved").click();
@@ -45,7 +44,10 @@ test("a reader breaks a cluster on a phone, and the board, result and conclusion
   await expect(page.getByRole("link", { name: /^Finished:/ })).toHaveText(/Asynchronous replication/);
 });
 
-test("a choice can be retried, and is explained only once an option has passed", async ({ page, server }) => {
+test("a choice can be retried, and is explained only once an option has passed", { tag: "@gate" }, async ({
+  page,
+  server,
+}) => {
   await page.goto(`${server.origin}/learn/lecture-4#choose-for-a-shop`);
   await button(page, "Consensus with Raft").click();
   await skipTo(page, "Cut off Mumbai", "Heal the network", "Show the result");

@@ -6,7 +6,10 @@ import { test } from "./fixtures";
 import { createLab } from "./lab-server";
 import { openClass, openDetails, openSeat, primaryOf, putUntilOk, run, until, waitForMesh } from "./tabs";
 
-test("a class on a plain-http LAN origin replicates over direct WebRTC", async ({ context, server }) => {
+test("a class on a plain-http LAN origin replicates over direct WebRTC", { tag: "@gate" }, async ({
+  context,
+  server,
+}) => {
   const lab = await createLab(server, { preset: "postgres-async", sites: 3 });
   const lan = `http://lab.test:${server.port}`;
   const tabs = [];
@@ -84,7 +87,10 @@ test("with nobody writing, the trace tells a site that lost the server from one 
   }
 });
 
-test("without WebRTC the relay carries everything, and the seat says so", async ({ context, server }) => {
+test("without WebRTC the relay carries everything, and the seat says so", { tag: "@gate" }, async ({
+  context,
+  server,
+}) => {
   await context.addInitScript(() => {
     Reflect.deleteProperty(window, "RTCPeerConnection");
     Reflect.deleteProperty(window, "webkitRTCPeerConnection");

@@ -16,7 +16,7 @@ async function vote(phone: Phone, from: number, to: number): Promise<void> {
 }
 
 test("in six actions, a class sees a failover and a merge, and the totals also hold after a real outage", {
-  tag: "@long",
+  tag: ["@gate", "@long"],
 }, async ({ page, context, classroom }) => {
   const press = (name: string) => page.getByRole("button", { name }).click();
   await page.setViewportSize({ width: 1366, height: 768 });

@@ -7,7 +7,7 @@ import { test } from "./fixtures";
 import { createLab, reportToken } from "./lab-server";
 import { gotoHydrated } from "./tabs";
 
-test("every page hydrates without errors, policy violations or external requests", async ({
+test("every page hydrates without errors, policy violations or external requests", { tag: "@gate" }, async ({
   context,
   server,
 }) => {

@@ -22,11 +22,9 @@ async function openPaused(page: Page, origin: string): Promise<void> {
   });
 }
 
-test("a user breaks and heals a cluster, shares the run by link and compares systems", async ({
-  server,
-  page,
-  context,
-}) => {
+test("a user breaks and heals a cluster, shares the run by link and compares systems", {
+  tag: "@gate",
+}, async ({ server, page, context }) => {
   await page.goto(`${server.origin}/solo`);
   const city = (name: string) => page.getByRole("group", { name, exact: true });
   await expect(city("Frankfurt")).toHaveText(/primary/);

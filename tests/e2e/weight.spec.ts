@@ -34,7 +34,10 @@ async function weightOfSeat(context: BrowserContext, server: LabServer, preset: 
   return kilobytesOf(sizes);
 }
 
-test("a phone's first load is at most 370 KB in total, or 420 KB with Yjs", async ({ browser, server }) => {
+test("a phone's first load is at most 370 KB in total, or 420 KB with Yjs", { tag: "@gate" }, async ({
+  browser,
+  server,
+}) => {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 } });
   for (const [preset, budgetKb] of Object.entries(systems)) {
     const kilobytes = await weightOfSeat(context, server, preset);
