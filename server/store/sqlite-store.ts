@@ -1,4 +1,4 @@
-import { rmSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
@@ -153,32 +153,36 @@ const tables = [
 const versionSchema = z.tuple([z.object({ user_version: z.int() })]);
 const found = z.array(z.unknown());
 const oldLine = z.object({ lab: z.string(), pod: z.string(), row: z.int(), json: z.string() });
-
-/**
- * The first and the newest table. A database of an older version that has both was left by an upgrade that was
- * interrupted after it had made its copy.
- */
-const findTables = "SELECT name FROM sqlite_master WHERE name IN ('events', 'ended')";
+const tableNames = z.array(z.object({ name: z.string() }).transform(({ name }) => name));
 
 /**
  * Backs up the database and migrates it to the current format. A newer database is rejected untouched. `onMigrate` is
- * called first, with the backup's path, because migrating a long trace delays start-up.
+ * called with the backup's path as soon as that is written, because migrating a long trace delays start-up.
  */
 async function migrate(
   thread: SqliteThread,
   dataDir: string,
   onMigrate: (copy: string) => void,
 ): Promise<void> {
-  const [read, known] = await thread.run("durable", step("PRAGMA user_version"), step(findTables));
+  const [read, known] = await thread.run(
+    "durable",
+    step("PRAGMA user_version"),
+    step("SELECT name FROM sqlite_master"),
+  );
   const [{ user_version: present }] = versionSchema.parse(read);
   checkVersion(present, "DATA_NEWER");
   if (present === storeVersion) return;
-  const copy = migrationBackupPath(dataDir, present);
-  const tablesKnown = found.parse(known).length;
-  if (tablesKnown > 0) onMigrate(copy);
-  if (tablesKnown === 1) {
-    rmSync(copy, { force: true });
-    backUp(dataDir, copy);
+  const names = tableNames.parse(known);
+  if (names.includes("events")) {
+    const copy = migrationBackupPath(dataDir, present);
+    // Only format 0 is rewritten in steps. It has no `ended` table unless they were interrupted, and then the earlier
+    // copy is the intact one. Any other copy is left from a rollback, and lacks what has been stored since.
+    const isResumed = present === 0 && names.includes("ended") && existsSync(copy);
+    if (!isResumed) {
+      rmSync(copy, { force: true });
+      backUp(dataDir, copy);
+    }
+    onMigrate(copy);
   }
   await thread.run("durable", ...tables.map((sql) => step(sql)));
   await packTrace(thread);
