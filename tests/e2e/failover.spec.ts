@@ -31,6 +31,7 @@ test("closing the primary's tab causes a failover, and the old primary is rewoun
 
   // Writes acknowledged during the partition are never replicated.
   await command(server, lab, { do: "partition", groups: [[primary.site], others.map((tab) => tab.site)] });
+  await until(primary, "is cut off", ({ links }) => links.every(({ status }) => status === "cut"));
   expect((await run(primary, "put", "seat", "B2")).status).toBe("ok");
   expect((await run(primary, "put", "row", "7")).status).toBe("ok");
   const oldEpoch = (await state(primary)).epoch;

@@ -1,7 +1,7 @@
 import { expect, type Page } from "@playwright/test";
 import { axeViolations } from "../a11y/axe-violations";
 import { type Phone, test } from "./classroom";
-import { waitForMesh } from "./tabs";
+import { gotoHydrated, waitForMesh } from "./tabs";
 
 const headline = (page: Page) => page.getByRole("heading", { level: 1 });
 const totalsOn = (phone: Phone) => phone.page().locator("[data-site-state] dd");
@@ -20,7 +20,7 @@ test("in six actions, a class sees a failover and a merge, and the totals also h
 }, async ({ page, context, classroom }) => {
   const press = (name: string) => page.getByRole("button", { name }).click();
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.goto(classroom.server.origin);
+  await gotoHydrated(page, classroom.server.origin);
   await press("Lab without a lesson");
   const [projector] = await Promise.all([
     context.waitForEvent("page"),
@@ -65,7 +65,7 @@ test("in six actions, a class sees a failover and a merge, and the totals also h
     "direct",
   );
   await press("Split the class in two");
-  await expect(headline(tokyo.page())).toContainText("You are cut off");
+  for (const phone of [tokyo, frankfurt]) await expect(headline(phone.page())).toContainText("cut off");
   await vote(tokyo, 0, 3);
   await vote(frankfurt, 0, 2);
   await press("Heal everything");

@@ -63,11 +63,9 @@ test("a phone that is hidden, frozen and killed without pagehide fails over at o
   }
 });
 
-test("a student who shuts down and never closes the tab comes back by a button", { tag: "@timed" }, async ({
-  browser,
-  context,
-  server,
-}) => {
+test("a student who shuts down and never closes the tab comes back by a button", {
+  tag: ["@gate", "@timed"],
+}, async ({ browser, context, server }) => {
   const { primary, askedBack, expectFastFailover } = await askToClose(
     server,
     await browser.newContext(phone),

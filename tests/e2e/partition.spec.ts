@@ -10,6 +10,8 @@ test("a partition of 3|2 with writes on both sides: LWW loses increments, the CR
   const lab = await createLab(server, { preset: "yjs", sites: 5 });
   const tabs = await openSeparateClass(browser, server, lab, 5);
   await waitForMesh(tabs);
+  // A site that is cut off while it copies the data would take no writes.
+  for (const tab of tabs) await until(tab, "takes writes", ({ role }) => role === "primary");
   const left = tabs.slice(0, 3);
   const right = tabs.slice(3);
   const [first, last] = [tabs[0], tabs[4]];

@@ -28,12 +28,15 @@ test("a user breaks and heals a cluster, shares the run by link and compares sys
   await page.goto(`${server.origin}/solo`);
   const city = (name: string) => page.getByRole("group", { name, exact: true });
   await expect(city("Frankfurt")).toHaveText(/primary/);
+  // The map is drawn before the run starts, and the site must hold a value when it crashes.
+  const row = page.locator("[data-board] [data-site=frankfurt]");
+  await expect(row).toHaveText(/pizza: \w+/);
   // Pause, so that slow clicks cannot miss the short outage.
   await page.getByRole("button", { name: "Pause playback" }).click();
   await page.getByRole("button", { name: /^Frankfurt/ }).click();
   await page.getByRole("button", { name: "Isolate" }).click();
   await expect(page.getByRole("region", { name: "Faults for Frankfurt" })).toHaveCount(0);
-  // The focus is back on the city.
+  await expect(page.getByRole("button", { name: /^Frankfurt,/ })).toBeFocused();
   await page.keyboard.press("Enter");
   await page
     .getByRole("region", { name: "Faults for Frankfurt" })
@@ -47,7 +50,7 @@ test("a user breaks and heals a cluster, shares the run by link and compares sys
   await expect(outage).toBeVisible();
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await expect(outage).toHaveCount(0);
-  await expect(page.locator("[data-board] [data-site=frankfurt]")).toHaveText(/dead.*pizza: \w+.*Restart/);
+  await expect(row).toHaveText(/dead.*pizza: \w+.*Restart/);
   await page.getByRole("button", { name: "Heal everything" }).click();
   await expect(city("Frankfurt")).toHaveText(/replica/);
 

@@ -32,12 +32,15 @@ test("a visitor sees a failover on the second click, and then votes and words un
   await page.getByRole("radio", { name: "Active-active" }).check();
   await expect(page.getByText("started again on empty data")).toBeVisible();
   await expectTotals(page, cities, 0, 0);
+  // A site that has not connected yet also reaches nobody.
+  await expect(tab(page, "Tokyo").getByText("Reaches 3 sites")).toBeAttached();
   await wifi(page, "Tokyo").click();
   await expect(tab(page, "Tokyo").getByText("Reaches no other site")).toBeAttached();
   for (const name of ["Vote", "Vote", "soggy"])
     await tab(page, "Tokyo").getByRole("button", { name }).click();
   await expect(page.getByText("Now vote in Mumbai.")).toBeVisible();
   for (const name of ["Vote", "polite"]) await tab(page, "Mumbai").getByRole("button", { name }).click();
+  await expectTotals(page, ["Mumbai"], 1, 1);
   await expectTotals(page, ["Tokyo"], 2, 2);
   await wifi(page, "Tokyo").click();
   await expect(headline(page)).toHaveText("The CRDT kept 3 votes. Last-write-wins kept 1.");
