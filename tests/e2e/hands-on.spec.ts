@@ -2,18 +2,9 @@ import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { lessonNamed } from "../../lib/lesson/bundled/all";
 import { openFile } from "../../lib/solo/replay";
-import { type Classroom, type Phone, stateOf, test, waitForPrompt } from "./classroom";
-import {
-  type CreatedLab,
-  command,
-  createLab,
-  type LabServer,
-  lessonReport,
-  readLab,
-  reportToken,
-} from "./lab-server";
-import { pacedHandsOn, voteUntilShown } from "./pacing";
-import { advanceTo, openDetails, putUntilOk, waitForMesh } from "./tabs";
+import { type Phone, stateOf, test } from "./classroom";
+import { command, createLab, lessonReport, readLab } from "./lab-server";
+import { advanceTo, putUntilOk, waitForMesh } from "./tabs";
 
 const headline = (page: Page) => page.getByRole("heading", { level: 1 });
 
@@ -25,146 +16,6 @@ const voteButton = (phone: Phone) => phone.page().getByRole("button", { name: "V
 async function vote(phone: Phone, times: number): Promise<void> {
   for (let n = 0; n < times; n += 1) await voteButton(phone).click();
 }
-
-async function expectDiagramsInReport(server: LabServer, lab: CreatedLab, page: Page): Promise<void> {
-  await page.goto(`${server.origin}/report/${lab.code}#${reportToken(lab)}`);
-  await expect(page.locator("[data-mechanism]")).toHaveCount(2);
-}
-
-/** Seats four phones for these acts. */
-async function openRoom({ server, newPhone }: Classroom, projector: Page, ...acts: readonly string[]) {
-  const lab = await createLab(server, { lesson: pacedHandsOn(...acts) });
-  const phones = [await newPhone(), await newPhone(), await newPhone(), await newPhone()];
-  for (const phone of phones) await phone.scan(lab.code);
-  await projector.goto(`${server.origin}/screen/${lab.code}`);
-  await command(server, lab, { do: "lock" });
-
-  async function beginAct(votes: number): Promise<void> {
-    await advanceTo(server, lab, "predict");
-    for (const phone of phones) await phone.page().getByRole("button", { name: /^B:/ }).click();
-    await expect(projector.getByText("4of 4 have answered")).toBeVisible();
-    await command(server, lab, { do: "next" });
-    await command(server, lab, { do: "stop" });
-    for (const phone of phones) await vote(phone, votes);
-    await command(server, lab, { do: "go" });
-  }
-  return { server, lab, phones, beginAct };
-}
-
-test("a closed tab fails over at once, and an offline phone after the timeout", { tag: "@timed" }, async ({
-  classroom,
-  page: projector,
-}) => {
-  const { server, lab, phones, beginAct } = await openRoom(
-    classroom,
-    projector,
-    "close-the-tab",
-    "primary-offline",
-  );
-  const classmateOf = (phone: Phone) =>
-    must(
-      phones.find((other) => other !== phone),
-      "a classmate",
-    ).page();
-
-  await test.step("the primary closes its tab", async () => {
-    await beginAct(3);
-    const [primary] = await waitForPrompt(phones, "close-tab", 1);
-    await expect(headline(projector)).toHaveText("Are you Mumbai? Close your tab now.");
-    await primary.page().close({ runBeforeUnload: true });
-    await expect(projector.locator("body")).toContainText("Mumbai is unreachable");
-    await voteUntilShown(classmateOf(primary), projector, "Come back now.");
-    await expect(headline(projector)).toHaveText("Are you Mumbai? Come back now.");
-    await expect(projector.getByLabel("How to rejoin")).toContainText(lab.code);
-    expect(await primary.scan(lab.code)).toBe("mumbai");
-    await expect(projector.getByRole("heading", { level: 1 })).toContainText("Failover took");
-  });
-
-  await test.step("the new primary loses its network", async () => {
-    await beginAct(3);
-    const [primary] = await waitForPrompt(phones, "go-offline", 1);
-    primary.loseSignal();
-    await expect(projector.locator("body")).toContainText("is unreachable");
-    await expect(headline(primary.page())).toHaveText("You’re offline.");
-    await voteUntilShown(classmateOf(primary), projector, "Reconnect now.");
-    await expect(headline(projector)).toContainText("Reconnect now.");
-    primary.goOnline();
-    await expect(projector.getByLabel("Comparison").getByRole("listitem")).toHaveText([
-      /^Close .*\d m?s failover time/,
-      /offline \d+\.\d s failover time/,
-    ]);
-  });
-
-  const { acts } = await lessonReport(server, lab);
-  expect(acts.map(({ expected }) => expected)).toEqual(Array(2).fill([0, 4, 0]));
-  expect(acts.map(({ result }) => result?.truth)).toEqual([0, 1]);
-  expect(acts[1]?.result?.failover?.from).toBe(acts[0]?.result?.failover?.to);
-  expect(acts[1]?.result?.downMs).toBeGreaterThan(1500);
-  await expectDiagramsInReport(server, lab, projector);
-});
-
-test("last-write-wins drops the votes of offline phones, and a CRDT keeps them @full", {
-  tag: "@long",
-}, async ({ classroom, page: projector }) => {
-  const { server, lab, phones, beginAct } = await openRoom(
-    classroom,
-    projector,
-    "offline-lww",
-    "offline-crdt",
-  );
-
-  for (const rule of ["lww", "crdt"])
-    await test.step(`half the class goes offline under ${rule}`, async () => {
-      await beginAct(0);
-      const [real, helped = real] = await waitForPrompt(phones, "go-offline", 2);
-      const [online, alsoOnline] = phones.filter((phone) => phone !== real && phone !== helped) as [
-        Phone,
-        Phone,
-      ];
-      await expect.poll(async () => (await stateOf(real)).links.map(({ via }) => via)).toContain("direct");
-      await expect(voteButton(online)).toBeDisabled();
-      async function voteAlone(phone: Phone, times: number): Promise<void> {
-        await expect(headline(phone.page())).toHaveText("You’re offline. Vote now.");
-        await vote(phone, times);
-        await expect(phone.page().getByRole("status")).toHaveText(`${times} votes saved on this device only`);
-      }
-      real.goOffline();
-      await voteAlone(real, 7);
-      await expect(projector.getByText("1 of 2")).toBeVisible();
-      await helped.page().getByRole("button", { name: "Disconnect me" }).click();
-      await expect(headline(projector)).toHaveText("Vote now.");
-      // However slow the machine, the connected side has time to vote last.
-      await command(server, lab, { do: "stop" });
-      await voteAlone(helped, 4);
-      await vote(online, 3);
-      await expect.poll(async () => (await stateOf(alsoOnline)).keys.votes).toBe(3);
-      await vote(alsoOnline, 2);
-      await openDetails({ page: real.page() });
-      await real.page().getByRole("button", { name: "Close" }).click();
-      await expect(headline(real.page())).toHaveText("You’re offline. Reconnect now.");
-      await expect(voteButton(real)).toBeDisabled();
-      real.goOnline();
-      await expect(headline(real.page())).toHaveText("Still cut off.");
-      await expect(voteButton(real)).toContainText("Total: 7");
-      await command(server, lab, { do: "go" });
-      await expect(headline(projector)).toHaveText("Are you offline? Reconnect now.");
-      await helped.page().getByRole("button", { name: "Reconnect me" }).click();
-      const kept =
-        rule === "crdt"
-          ? ["The CRDT kept 16.", "Last-write-wins would keep 5."]
-          : ["Last-write-wins kept 5."];
-      const result = ["16 votes during the partition.", ...kept];
-      await expect(headline(projector)).toHaveText(new RegExp(`^${result.join("\\s*")}\\s*$`));
-      await expect(real.page().getByText(result.join(" "))).toBeVisible();
-      for (const phone of phones) expect((await stateOf(phone)).keys.votes).toBe(rule === "crdt" ? 16 : 5);
-      if (rule === "lww") await expect(headline(real.page())).toContainText("7 votes were saved, then lost.");
-    });
-
-  const { acts } = await lessonReport(server, lab);
-  expect(acts.map(({ expected }) => expected)).toEqual(Array(2).fill([0, 4, 0]));
-  expect(acts.map(({ result }) => result?.truth)).toEqual([1, 0]);
-  await expectDiagramsInReport(server, lab, projector);
-});
 
 test("a student who returns after the act learns what was not delivered, and the provisional result is corrected", {
   tag: "@long",

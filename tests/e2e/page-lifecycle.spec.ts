@@ -33,7 +33,8 @@ async function askToClose(server: LabServer, device: BrowserContext, classmate: 
   }
   async function askedBack(): Promise<void> {
     await voteUntilShown(replica.page, projector, "Come back now.");
-    await expect(headline(projector)).toContainText("Come back now.");
+    await expect(headline(projector)).toContainText(/Mumbai.*Come back/s);
+    await expect(projector.getByLabel("How to rejoin")).toContainText(lab.code);
   }
   return { url, primary, replica, askedBack, expectFastFailover };
 }
@@ -80,10 +81,16 @@ test("a student who shuts down and never closes the tab comes back by a button",
   expect((await state(primary)).role).toBe("replica");
 });
 
-test("a laptop that is asked to close keeps serving in a hidden tab", async ({ context, server }) => {
-  const { primary } = await askToClose(server, context, context);
+test("a laptop that is asked to close keeps serving in a hidden tab, and fails over at once when it closes", {
+  tag: "@timed",
+}, async ({ context, server }) => {
+  const { url, primary, askedBack, expectFastFailover } = await askToClose(server, context, context);
   await setHidden(primary.page, true);
   expect((await run(primary, "put", "x", 1)).status).toBe("ok");
+  await primary.page.close({ runBeforeUnload: true });
+  await askedBack();
+  expect((await openSeat(context, url)).site).toBe(primary.site);
+  await expectFastFailover();
 });
 
 test("a missed act waits in the footer, and gives way when voting starts", async ({

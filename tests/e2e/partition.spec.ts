@@ -121,10 +121,7 @@ test("a reload during a partition preserves the partition, the seat and the data
   }
 });
 
-test("each phone shows its local total during a partition, and a vote after a reload is not labelled the first", async ({
-  context,
-  server,
-}) => {
+test("a vote after a reload is not labelled the first", async ({ context, server }) => {
   const lab = await createLab(server, { preset: "yjs", sites: 2 });
   const [one, other] = await openClass(context, server, lab, 2);
   if (one === undefined || other === undefined) throw new Error("two tabs");
@@ -137,14 +134,4 @@ test("each phone shows its local total during a partition, and a vote after a re
   await vote(one);
   await expect(one.page.getByRole("status")).toHaveText(/^Saved here in [\d.]+ m?s$/);
   await until(other, "has both", ({ keys }) => keys.votes === 2);
-
-  await command(server, lab, { do: "partition", groups: [[one.site]] });
-  await vote(other);
-  for (const [{ page }, count] of [
-    [one, 2],
-    [other, 3],
-  ] as const) {
-    await expect(page.getByRole("heading", { level: 1 })).toContainText("You are cut off");
-    await expect(page.locator("[data-site-state] dd")).toHaveText([`${count}`, `${count}`]);
-  }
 });

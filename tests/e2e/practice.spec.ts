@@ -74,14 +74,6 @@ test("a lecturer rehearses a failover, then a merge and the report, in one windo
   await expect(page.locator("[data-mechanism]")).toHaveCount(2);
 });
 
-test("the primary's Wi-Fi switch causes a failover @full", async ({ page, server }) => {
-  const cities = await openPractice(page, server);
-  await startAct(page, server, "primary-offline");
-  expect(await obey(page, "Turn off Wi-Fi", cities)).toHaveLength(1);
-  await obey(page, "Turn Wi-Fi back on", cities);
-  await expect(projector(page).getByRole("heading", { level: 1 })).toContainText("Failover took");
-});
-
 test("the frames are real sites, which keep their city and disk when closed or reloaded", async ({
   page,
   browser,

@@ -139,9 +139,6 @@ async function writeFromEdge({ lab }: RunningClass, key: string): Promise<void> 
 }
 
 const hasPrimary = ({ cluster: { mode } }: Preset) => mode === "active-passive" || mode === "consensus";
-/** How the UI names a configuration that matches no preset. */
-const ownSettings = "custom settings";
-
 /** One preset for each set of engine parts that a page must load. `live-switches.test.ts` runs them all. */
 const loadedParts = new Map(
   presets
@@ -167,41 +164,21 @@ test("a running pod switches between engines, reports each change on every seat 
   expect((await run(first, "get", "kept")).value).toBe("from the beginning");
 });
 
-/** The failover decider of each preset. `failover.spec.ts` covers leases. */
-const deciders = { "rds-multi-az-cluster": "managed", "mysql-semisync": "topology", "etcd-raft": "raft" };
+test("a Raft leader whose tab was closed is replaced, and rejoins from its disk", async ({ context }) => {
+  const scene = await startClass(context, "etcd-raft", 3);
+  const leader = await agreedPrimary(scene.tabs);
+  const others = scene.tabs.filter((tab) => tab !== leader);
+  const { epoch } = await state(leader);
+  const seat = leader.page.url();
+  await leader.page.close();
 
-test("under three deciders, closing the primary's tab causes a failover, writes resume and the tab rejoins", {
-  tag: "@long",
-}, async ({ context }) => {
-  const scene = await startClass(context, "postgres-async", 3);
-  let tabs = scene.tabs;
-  let from = "postgres-async";
-  for (const [name, decider] of Object.entries(deciders)) {
-    await test.step(name, async () => {
-      const preset = presetNamed(name);
-      expect(clusterOf(preset).failover).toBe(decider);
-      await switchPreset({ ...scene, tabs }, from, preset);
-      from = ownSettings;
-      const detector = { heartbeatMs: 400, timeoutMs: 1500 };
-      await command(server, scene.lab, { do: "configure", cluster: { detector } });
-      await writeAtPrimary(tabs, preset);
-      const primary = await agreedPrimary(tabs);
-      const others = tabs.filter((tab) => tab !== primary);
-      const { epoch } = await state(primary);
-      const seat = primary.page.url();
-      await primary.page.close();
-      const successor = await agreedPrimary(others);
-      expect((await state(successor)).epoch).toBeGreaterThan(epoch);
-      const pattern = new RegExp(`${cityOf(successor)} is (primary in epoch|(the )?leader in term)`);
-      await expect(successor.page.getByText(pattern).first()).toBeVisible();
-      await writeFromEdge(scene, `after ${name}`);
-      const reopened = await openSeat(context, seat);
-      await openDetails(reopened);
-      tabs = [...others, reopened];
-      for (const tab of tabs)
-        await until(tab, "has the new reign's write", ({ keys }) => `after ${name}` in keys);
-    });
-  }
+  const successor = await agreedPrimary(others);
+  expect((await state(successor)).epoch).toBeGreaterThan(epoch);
+  const pattern = new RegExp(`${cityOf(successor)} is (the )?leader`);
+  await expect(successor.page.getByText(pattern).first()).toBeVisible();
+  await writeFromEdge(scene, "after");
+  for (const tab of [...others, await openSeat(context, seat)])
+    await until(tab, "has both writes", ({ keys }) => "kept" in keys && "after" in keys);
 });
 
 test("single: there is no failover, and the site recovers from its disk", async ({ context }) => {

@@ -227,6 +227,13 @@ test("the failover acts survive phones that stall and lock", { tag: "@timed" }, 
   await test.step("those awake at the vote run the sites", () => lockThePrimary(room));
   const { acts } = await lessonReport(room.server, room.lab);
   expect(acts.map(({ result }) => result?.truth)).toEqual([0, 1]);
+  expect(acts.map(({ expected }) => expected)).toEqual([
+    [4, 0, 0],
+    [0, 4, 0],
+  ]);
+  expect(acts[1]?.result?.downMs).toBeGreaterThan(1500);
+  await page.goto(`${room.server.origin}/report/${room.lab.code}#${reportToken(room.lab)}`);
+  await expect(page.locator("[data-mechanism]")).toHaveCount(2);
 });
 
 test("the merge acts survive phones that return early or late", { tag: "@long" }, async ({
