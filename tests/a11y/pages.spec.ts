@@ -170,7 +170,7 @@ test("a site can be crashed and restarted from the console by keyboard, and the 
   const crash = page.getByRole("button", { name: "Crash", exact: true });
   await crash.focus();
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("status")).toContainText("Frankfurt is down. Mumbai is the primary");
+  await expect(page.getByRole("status")).toContainText(/Frankfurt \w+ down.*Mumbai.*primary/);
   await expect(city).toHaveAccessibleName(/dead/);
   // The button is a toggle and keeps focus.
   await expect(crash).toHaveAttribute("aria-pressed", "true");

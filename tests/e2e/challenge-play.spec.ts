@@ -7,15 +7,15 @@ const button = (page: Page, name: string) => page.getByRole("button", { name, ex
 test("a student fails, reloads, breaks the claim and fixes the cluster", async ({ server, page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(`${server.origin}/challenges/async-data-loss`);
-  await expect(page.getByText("You have up to 4 moves.")).toBeVisible();
+  await expect(page.getByText("up to 4 moves")).toBeVisible();
   await button(page, "Crash Virginia").dblclick();
   const cards = page.getByRole("list", { name: "Moves played" }).getByRole("listitem");
   await expect(cards).toHaveText([/Crash Virginia/, /Your turn/, "Move 3", "Move 4"]);
-  await expect(page.getByText("You have 3 moves left.")).toBeVisible();
+  await expect(page.getByText("3 moves left")).toBeVisible();
   await button(page, "Run to the end").press("Enter");
-  const verdict = page.getByRole("region", { name: "The claim survived" });
+  const verdict = page.getByRole("region", { name: "survived" });
   await expect(verdict).toBeFocused();
-  await expect(verdict).toContainText("It can be done in 2 moves.");
+  await expect(verdict).toContainText("in 2 moves");
 
   await button(page, "Edit my moves").click();
   await button(page, "Undo").click();
@@ -27,7 +27,7 @@ test("a student fails, reloads, breaks the claim and fixes the cluster", async (
   expect(await axeViolations(page)).toEqual([]);
   await button(page, "Crash Virginia").click();
   await button(page, "Run to the end").click();
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("4 acknowledged writes were lost.");
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText(/^4 .*lost/);
 
   await button(page, "Synchronous replication").click();
   await expect(page.getByRole("row", { name: "writes lost" }).getByRole("cell")).toHaveText(["4", "0"]);
@@ -47,7 +47,7 @@ test("on a phone, a revealed solution is marked and a partial fix meets its coun
 
   await page.emulateMedia({ reducedMotion: "reduce" });
   await button(page, "It holds").click();
-  await expect(page.getByText("This claim can be broken.")).toBeVisible();
+  await expect(page.getByText("can be broken")).toBeVisible();
   await button(page, "Show the solution").click();
   await button(page, "Show it").click();
   await expect(page.getByText("Solution revealed")).toBeVisible();

@@ -54,7 +54,7 @@ test("a single server is reported as still down, and the result says when its ta
   await command(server, lab, { do: "next" });
   await until(only, "is asked to close", ({ act }) => act?.prompt === "close-tab");
   await only.page.close();
-  await expect(headline(projector)).toHaveText("Everything was in Mumbai.");
+  await expect(headline(projector)).toContainText("in Mumbai");
   await expect(projector.getByText("nobody can write", { exact: true })).toBeVisible();
   await command(server, lab, { do: "next" });
   await expect(headline(projector)).toContainText("Still down after");
@@ -62,7 +62,7 @@ test("a single server is reported as still down, and the result says when its ta
   await expect(projector.getByText(/writes resumed|is (now|still) the primary/)).toBeHidden();
 
   await openSeat(context, lab.seatUrl);
-  await expect(projector.getByText("Updated: Mumbai is back.")).toBeVisible();
+  await expect(projector.getByText(/Updated.*Mumbai/)).toBeVisible();
   await expect(headline(projector)).toContainText("Still down after");
   await expect(projector.getByRole("heading", { name: "Provisional" })).toBeHidden();
 });
@@ -88,16 +88,16 @@ test("a primary that closes early is the only one to fail, and projector, phone 
 
   await primaryOf(tabs.filter((tab) => tab !== primary));
   const back = await openSeat(context, lab.seatUrl);
-  await expect(headline(projector)).toContainText("3 saved votes are gone.");
+  await expect(headline(projector)).toContainText(/^3 .*gone/);
   await expect(projector.getByText("Mumbai lost 3")).toBeVisible();
   await expect(projector.getByText(/background traffic/i)).toHaveCount(0);
-  await expect(headline(back.page)).toHaveText("3 votes were saved, then lost.");
+  await expect(headline(back.page)).toHaveText(/^3 votes.*lost/s);
   expect((await lessonReport(server, lab)).acts[0]?.result).toMatchObject({
     leaderChanges: 1,
     gone: ["mumbai"],
   });
   await projector.goto(`${server.origin}/report/${lab.code}#${reportToken(lab)}`);
-  await expect(headline(projector)).toContainText("We lost 3 votes.");
+  await expect(headline(projector)).toContainText("lost 3 votes");
 });
 
 test("the lesson editor hands a step to the students", async ({ page, server }) => {

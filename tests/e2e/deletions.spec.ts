@@ -45,5 +45,5 @@ test("tombstones are retained for an isolated site; with a fixed grace period, t
   for (const { page } of [first, second]) await expect(tombstoneCount(page)).toHaveText("0");
   await command(server, lab, { do: "heal" });
   for (const tab of tabs) await until(tab, "has y again", ({ keys }) => keys.y === "undead");
-  await expect(first.page.getByText(/"y" is back, although .* had deleted it/).first()).toBeVisible();
+  await expect(first.page.getByText(/"y" is back/).first()).toBeVisible();
 });

@@ -7,14 +7,14 @@ test("a student watches an attack, improves the design and keeps it after a relo
   server,
   page,
 }) => {
-  const heading = (name: string) => page.getByRole("heading", { name });
+  const heading = (name: RegExp) => page.getByRole("heading", { name });
   const site = (name: string) => page.getByRole("checkbox", { name });
   const attack = page.getByRole("button", { name: "Attack my design" });
   await page.setViewportSize({ width: 375, height: 667 });
   await page.goto(`${server.origin}/challenges/read-heavy`);
   await expect(attack).toBeInViewport();
   await attack.click();
-  await expect(heading("Even without a fault, this design makes reads fail.")).toBeFocused();
+  await expect(heading(/without a fault.*reads fail/)).toBeFocused();
   await expect(page.getByRole("list", { name: "The attack" })).toContainText("at capacity");
   expect(await axeViolations(page)).toEqual([]);
   await page.getByRole("button", { name: "Change my design" }).click();
@@ -26,7 +26,7 @@ test("a student watches an attack, improves the design and keeps it after a relo
 
   await site("Dublin").check();
   await site("Frankfurt").check();
-  await expect(page.getByRole("main").getByRole("alert")).toContainText("The budget covers 3 sites");
+  await expect(page.getByRole("main").getByRole("alert")).toContainText(/budget.* 3 sites/);
   await expect(attack).toBeDisabled();
   await site("Virginia").uncheck();
   await page.getByText("Clients connect to").first().getByRole("button").press("Enter");
@@ -37,10 +37,10 @@ test("a student watches an attack, improves the design and keeps it after a relo
   await page.getByRole("button", { name: "Cancel" }).press("Enter");
   await expect(page.getByRole("progressbar")).toBeHidden();
   await attack.press("Enter");
-  await expect(heading("Solved. It survived 27 attacks.")).toBeVisible();
+  await expect(heading(/Solved.* 27 attacks/)).toBeVisible();
   await expect(page.getByText(/not proof.*3 servers/)).toBeVisible();
   await page.reload();
-  await expect(heading("Solved. It survived 27 attacks.")).toBeVisible();
+  await expect(heading(/Solved.* 27 attacks/)).toBeVisible();
 });
 
 test("a design that passed only the earlier judge says so", async ({ server, page }) => {

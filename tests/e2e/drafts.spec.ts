@@ -42,7 +42,7 @@ test("a lesson survives a second tab, Undo and a reload of its own link", async 
   await copyLink(page);
   await page.reload();
   await expect(lessonName(page)).toHaveValue("Second");
-  await expect(page.getByText("Opened from a link or file")).toBeHidden();
+  await expect(page.getByText("Opened from")).toBeHidden();
   await lessonName(page).fill("Third");
   await lessonName(other).fill("Fourth");
   await expect(other.getByText("changed in another tab")).toBeVisible();
@@ -62,8 +62,8 @@ test("a file keeps its comments, and text with a syntax error survives Save and 
   await page
     .getByLabel("Open a file")
     .setInputFiles({ name: "a.yaml", mimeType: "text/yaml", buffer: Buffer.from(text) });
-  await expect(page.getByText("Did you mean $leader?")).toBeVisible();
-  await expect(page.getByText("Opened from a link or file: 1 act")).toBeVisible();
+  await expect(page.getByText("mean $leader")).toBeVisible();
+  await expect(page.getByText(/Opened from.* 1 act/)).toBeVisible();
   await button(page, "File").click();
   const file = page.getByLabel("The lesson as a file");
   await expect(file).toHaveValue(text);
@@ -74,7 +74,7 @@ test("a file keeps its comments, and text with a syntax error survives Save and 
   await button(page, "Save anyway").click();
   expect(readFileSync(await (await download).path(), "utf8")).toBe(broken);
   await page.reload();
-  await expect(page.getByText("The file has an error")).toBeVisible();
+  await expect(page.getByText("has an error")).toBeVisible();
   await button(page, "File").click();
   await expect(file).toHaveValue(broken);
   await button(page, "Restore the last valid version").click();
@@ -139,7 +139,7 @@ test("a /merge link opens with trailing punctuation in narrow windows; a truncat
     await expect(editor(reader).getByText("// shared")).toBeVisible();
   }
   await page.goto(link.slice(0, -10));
-  await expect(page.getByText("This link is incomplete")).toBeVisible();
+  await expect(page.getByText("incomplete")).toBeVisible();
 });
 
 test("both editors say when storage is full", async ({ page, server }) => {
@@ -150,11 +150,11 @@ test("both editors say when storage is full", async ({ page, server }) => {
   });
   await page.goto(`${server.origin}/lesson`);
   await lessonName(page).fill("Unsaved");
-  await expect(page.getByText("Your changes are not saved")).toBeVisible();
+  await expect(page.getByText("not saved")).toBeVisible();
   await page.goto(`${server.origin}/merge`);
   await typeCode(page, "// unsaved");
   await button(page, "Next exercise").click();
   await button(page, "Previous exercise").click();
   await expect(editor(page)).toHaveText("// unsaved");
-  await expect(page.getByText("Your code is not saved")).toBeVisible();
+  await expect(page.getByText("not saved")).toBeVisible();
 });

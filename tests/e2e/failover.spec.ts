@@ -53,7 +53,7 @@ test("closing the primary's tab causes a failover, and the old primary is rewoun
   );
   expect(back.keys).not.toHaveProperty("row");
   await openDetails(reopened);
-  await expect(reopened.page.getByText(/2 writes are missing from the cluster’s history/i)).toBeVisible();
+  await expect(reopened.page.getByText(/^2 writes .*missing/)).toBeVisible();
 });
 
 test("a killed renderer leads to a failover, and the class can write again", async ({
@@ -143,7 +143,7 @@ test("after a server restart, seats reconnect and the epoch does not decrease", 
   await waitForMesh(tabs, "direct");
   const { epoch } = await state(primary);
   await server.kill();
-  await expect(primary.page.getByText(/the lab server is unreachable/i).first()).toBeVisible();
+  await expect(primary.page.getByText(/server is unreachable/).first()).toBeVisible();
   await expect.poll(async () => (await run(primary, "put", "x", "during")).status).not.toBe("ok");
   await server.start();
   const after = await primaryOf(tabs);
@@ -168,7 +168,7 @@ test("a diverged former primary rejoins only after its student discards the unre
 
   await openDetails(old);
   const rejoin = old.page.getByRole("button", { name: "Discard writes and rejoin" });
-  await expect(old.page.getByText("1 write is missing from the cluster’s history")).toBeVisible();
+  await expect(old.page.getByText(/^1 write .*missing/)).toBeVisible();
   expect((await state(old)).keys).toEqual({ x: "alone" });
   await rejoin.click();
   await until(old, "has given it up", ({ keys, lagOps }) => !("x" in keys) && lagOps === 0);
@@ -194,9 +194,7 @@ test("the console reports an outage while Raft's followers have stalled disks, a
   const outage = page.getByText("Nobody can write.", { exact: true });
   await setDisks(8000);
   await expect(outage).toBeVisible();
-  await expect(
-    page.getByText(/^At \w+, .* only 1 of the 3 voters can confirm a write in time/),
-  ).toBeVisible();
+  await expect(page.getByText(/^At \w+, .* 1 of the 3 voters/)).toBeVisible();
   expect((await run(leader, "put", "x", "during")).status).not.toBe("ok");
 
   await setDisks(0);

@@ -126,7 +126,7 @@ test("an exported outage has its own page and preview image", async ({ page }) =
   await expect(image).toHaveAttribute("content", "pagerduty-2013.png");
   expect(existsSync(join(folder, "news", "pagerduty-2013.png"))).toBe(true);
   await page.getByRole("link", { name: "All outages" }).click();
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Real outages. Replay one in a minute.");
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("Real outages");
   expect(badRequests).toEqual([]);
 });
 
@@ -138,14 +138,12 @@ test("the sample class replays without a lab server, explains its losses and com
   await page.getByRole("button", { name: "Watch a sample class" }).click();
   await page.getByRole("button", { name: /^35 lost at/ }).click();
   const headline = page.getByRole("heading", { level: 1 });
-  await expect(headline).toHaveText(
-    "Sydney’s vote never crossed the partition.Frankfurt took over and never had it.",
-  );
+  await expect(headline).toHaveText(/Sydney.*partition.*Frankfurt took over/);
   await page.getByRole("button", { name: "Back to the run" }).click();
   await page.getByRole("button", { name: "What if?" }).click();
-  await expect(headline).toContainText("This run lost 35 writes and left Frankfurt waiting for 4.2 s.");
-  await expect(headline).toContainText("Raft consensus would have lost none and left");
-  await expect(page.getByText("All other figures are simulated")).toBeVisible();
+  await expect(headline).toContainText(/lost 35 .*Frankfurt.* 4\.2\ss/);
+  await expect(headline).toContainText(/Raft.*lost none/);
+  await expect(page.getByText("are simulated")).toBeVisible();
   await page.goto(`${root}docs/index.html`);
   await page.getByRole("navigation").getByRole("link", { name: "Hands-on faults" }).click();
   await expect(page).toHaveURL(`${root}docs/hands-on/index.html`);

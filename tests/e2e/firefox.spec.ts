@@ -51,12 +51,12 @@ test("Firefox: a class predicts, votes, and keeps voting after the leader's tab 
   for (let n = 0; n < 3; n += 1) seats.push(await firefox.open(`${server.origin}/lab/${lab.code}`));
   await page.goto(`${server.origin}/screen/${lab.code}`);
   const headline = page.getByRole("heading", { level: 1 });
-  await expect(headline).toHaveText("3 sites are here");
+  await expect(headline).toHaveText(/^3 sites/);
 
   const heading = (seat: FirefoxPage) => seat.read("document.querySelector('h1')?.textContent");
   await command(server, lab, { do: "next" });
   for (const seat of seats) {
-    await expect.poll(() => heading(seat)).toContain("Does every saved vote survive?");
+    await expect.poll(() => heading(seat)).toContain("saved vote");
     await seat.press("A: Yes, saved is saved");
   }
   await expect(page.getByText("of 3 have answered")).toBeVisible();

@@ -21,8 +21,8 @@ test("a student whose scanner forgot the seat holds nobody up, and the teacher g
   await until(primary, "is asked to close", ({ act }) => act?.prompt === "close-tab");
   await primary.page.close();
   const successor = await primaryOf(tabs.filter((tab) => tab !== primary));
-  await voteUntilShown(successor.page, teacher, "If you closed your tab");
-  const waiting = teacher.getByText(/If you closed your tab/);
+  await voteUntilShown(successor.page, teacher, "closed your tab");
+  const waiting = teacher.getByText("closed your tab");
   await expect(waiting).toBeVisible();
 
   const scanner = await browser.newContext({ viewport: { width: 360, height: 640 } });

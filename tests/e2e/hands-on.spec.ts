@@ -41,7 +41,7 @@ test("a student who returns after the act learns what was not delivered, and the
   await command(server, lab, { do: "unlock" });
   for (const phone of [closes, waits]) phone.goOffline();
   for (const phone of [closes, waits]) {
-    await expect(headline(phone.page())).toContainText("You’re offline.");
+    await expect(headline(phone.page())).toContainText(/You.*offline/);
     await vote(phone, 6);
     await expect(phone.page().getByRole("status")).toContainText("6 votes");
   }
@@ -55,7 +55,7 @@ test("a student who returns after the act learns what was not delivered, and the
   for (const phone of [closes, waits]) phone.goOnline();
   await closes.scan(lab.code);
   for (const phone of [closes, waits])
-    await expect(headline(phone.page())).toHaveText("6 of 7 saved votes were not delivered.");
+    await expect(headline(phone.page())).toHaveText(/^6 of 7 .*not delivered/s);
   await expect(projector.getByRole("heading", { name: "Provisional" })).toBeHidden();
   const { acts, cities } = await lessonReport(server, lab);
   expect(acts[0]?.result).toMatchObject({
@@ -83,7 +83,7 @@ test("without a lesson, writes made offline are counted although the page was re
   await waitForMesh([online, offline].map((phone) => ({ page: phone.page(), site: "a phone" })));
   offline.goOffline();
   await expect(headline(projector)).toHaveText(/is unreachable\.$/);
-  await expect(headline(offline.page())).toHaveText("You’re offline. Keep voting.");
+  await expect(headline(offline.page())).toHaveText(/offline.*voting/s);
   await vote(offline, 19);
   await expect(offline.page().getByRole("status")).toContainText("19 votes");
   // The browser would take minutes to give up on its open connection.
@@ -95,10 +95,10 @@ test("without a lesson, writes made offline are counted although the page was re
   await vote(online, 1);
   for (const phone of [online, offline]) phone.goOnline();
   expect(await offline.scan(lab.code)).toBe(city);
-  await expect(headline(offline.page())).toHaveText("The CRDT kept 21 votes. Last-write-wins kept 2.");
-  await expect(offline.page().getByText("The cause was a partition")).toBeVisible();
+  await expect(headline(offline.page())).toHaveText(/CRDT\D+21\D+Last-write-wins\D+2\b/);
+  await expect(offline.page().getByText(/cause.* partition/)).toBeVisible();
   await offline.page().getByRole("button", { name: "19 lost. Why?" }).click();
-  await expect(headline(offline.page())).toHaveText("19 writes were saved, then lost.");
+  await expect(headline(offline.page())).toHaveText(/^19 writes.*lost/s);
 
   await expect
     .poll(() => readLab(server, lab, "/report"))

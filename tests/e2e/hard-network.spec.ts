@@ -82,7 +82,7 @@ test("behind a proxy that silently drops WebSockets, pages use polling and upgra
   const projector = await open(`/screen/${lab.code}`);
   await expect(projector.getByRole("heading", { name: "Scan to join" })).toBeVisible();
   const seats: Page[] = [];
-  for (const count of ["1 site is here", "2 sites are here"]) {
+  for (const count of [/^1 site/, /^2 sites/]) {
     const seat = await open(`/lab/${lab.code}`);
     seats.push(seat);
     await expect(seat.getByRole("heading", { level: 1 })).toHaveText(/^You are /);

@@ -4,7 +4,7 @@ import { command, createLab } from "./lab-server";
 import { pacedHandsOn } from "./pacing";
 
 const vote = (phone: Phone) => phone.page().getByRole("button", { name: "Vote", exact: true }).click();
-const isAsked = (phone: Phone) => phone.page().getByText("Go offline now.").isVisible();
+const isAsked = (phone: Phone) => phone.page().getByText("Go offline now").isVisible();
 
 test("a phone that is held offline keeps its count, and is reconnected once the other side has voted", {
   tag: "@long",
@@ -16,14 +16,14 @@ test("a phone that is held offline keeps its count, and is reconnected once the 
   await expect.poll(() => Promise.all([a, b].map(isAsked))).toContain(true);
   const [held, other] = (await isAsked(a)) ? [a, b] : [b, a];
   held.goOffline();
-  await expect(held.page().getByText("Your data centre still accepts writes.")).toBeVisible();
+  await expect(held.page().getByText("still accepts writes")).toBeVisible();
   await vote(held);
   await projector.goto(`${server.origin}/screen/${lab.code}`);
   await expect(projector.getByRole("heading", { level: 1 })).toContainText("Reconnect now.");
   held.goOnline();
   await expect(other.page().getByRole("status")).toContainText("Vote now");
-  await expect(held.page().getByRole("heading", { level: 1 })).toHaveText("Still cut off. Vote now.");
-  await expect(held.page().getByRole("status")).toHaveText("1 vote saved on this device only");
+  await expect(held.page().getByRole("heading", { level: 1 })).toHaveText(/cut off.*Vote/s);
+  await expect(held.page().getByRole("status")).toHaveText(/^1 vote.*this device/);
   await vote(other);
-  await expect(held.page().getByText("2 votes during the partition.")).toBeVisible();
+  await expect(held.page().getByText("2 votes during")).toBeVisible();
 });

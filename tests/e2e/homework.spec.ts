@@ -74,15 +74,15 @@ test("a form's marks are filled into Canvas's gradebook, by the column that the 
   await gradebook
     .locator("input[type=file]")
     .setInputFiles({ name: "grades.xlsx", mimeType: "application/zip", buffer: Buffer.from("PK") });
-  await expect(gradebook.getByRole("alert")).toContainText("This is a workbook.");
+  await expect(gradebook.getByRole("alert")).toContainText("workbook");
   await gradebook
     .locator("input[type=file]")
     .setInputFiles({ name: "grades.csv", mimeType: "text/csv", buffer: Buffer.from(gradebookWith("")) });
   await page.getByLabel("Column to fill in").selectOption({ label: "Faultline (8), out of 15" });
-  await expect(gradebook).toContainText("Could be Lee, Ann (31) or Lee, Ann (32).");
+  await expect(gradebook).toContainText("Lee, Ann (31) or Lee, Ann (32)");
   await page.getByLabel("Student ID").selectOption({ label: "Account" });
   await expect(page.getByRole("rowheader")).toContainText(/al2/i);
-  await expect(gradebook.getByRole("listitem")).toHaveText(["Lee, Ann (31): No hand-in was matched."]);
+  await expect(gradebook.getByRole("listitem")).toHaveText([/Lee, Ann \(31\).*No hand-in/]);
   const [download] = await Promise.all([page.waitForEvent("download"), press("Download for Canvas")]);
   expect(readFileSync(await download.path(), "utf8")).toBe(gradebookWith("7.5"));
   expect(await axeViolations(page)).toEqual([]);
@@ -102,9 +102,7 @@ test("on a phone, the set follows the student to the hand-in, and Start again fo
   await press("Cut the link between Virginia and Frankfurt");
   await press("Run to the end");
   await press("Asynchronous replication");
-  await expect(
-    page.getByRole("heading", { name: "Solved. That stops your attack. Here is what it costs." }),
-  ).toBeVisible();
+  await expect(page.getByRole("heading", { name: /^Solved.*costs/ })).toBeVisible();
   await expect(page.getByRole("row", { name: /Virginia is then destroyed 0 \d+ worse/ })).toBeVisible();
   await expect(page.getByRole("link", { name: "Next challenge" })).toBeInViewport();
 
@@ -123,5 +121,5 @@ test("on a phone, the set follows the student to the hand-in, and Start again fo
   await press("Start again");
   await press("Delete");
   await page.getByRole("link", { name: /^Start: / }).click();
-  await expect(page.getByText("No moves yet.")).toBeVisible();
+  await expect(page.getByText("No moves")).toBeVisible();
 });

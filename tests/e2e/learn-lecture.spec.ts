@@ -27,7 +27,7 @@ test("a reader breaks a cluster on a phone, and the board, result and conclusion
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   expect(await axeViolations(page)).toEqual([]);
   await skipTo(page, "Crash Mumbai", "Show the result");
-  await expect(heading(page)).toContainText(`${lost} saved votes are gone.`);
+  await expect(heading(page)).toContainText(new RegExp(`^${lost} .*gone`));
   await expect(heading(page)).toBeFocused();
   await button(page, "Check your understanding").click();
   await button(page, "About 200").click();
@@ -51,7 +51,7 @@ test("a choice can be retried, and is explained only once an option has passed",
   await page.goto(`${server.origin}/learn/lecture-4#choose-for-a-shop`);
   await button(page, "Consensus with Raft").click();
   await skipTo(page, "Cut off Mumbai", "Heal the network", "Show the result");
-  await expect(heading(page)).toHaveText("“Consensus with Raft” failed.");
+  await expect(heading(page)).toHaveText(/Raft.*failed/);
   await expect(page.getByText("not tried")).toHaveCount(3);
   await button(page, "Choose again").click();
   await button(page, "Active-active with a CRDT").click();

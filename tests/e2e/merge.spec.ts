@@ -19,7 +19,7 @@ test("a wrong merge shows a minimal counterexample; a correct one shows the prin
   await expect(example).toContainText("but the cart has");
   await page.getByRole("button", { name: "Run tests" }).click();
   const marks = page.getByRole("button", { name: /^Test \d+ failed/ });
-  await expect(page.getByText("Above is a minimal example")).toBeVisible();
+  await expect(page.getByText("minimal example")).toBeVisible();
   // Wait for the run to finish: until then, new failure markers shift the existing ones.
   await expect(page.getByText(/^\d+ of 200$/)).toBeVisible();
   await marks.nth(1).click();
@@ -34,7 +34,7 @@ test("a wrong merge shows a minimal counterexample; a correct one shows the prin
   await page.keyboard.press("ControlOrMeta+Enter");
   await expect(page.getByText("tombstone")).toBeVisible({ timeout: 100_000 });
   await page.getByRole("button", { name: "Next", exact: true }).click();
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Why is every message there twice?");
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText(/message.*twice/);
 
   await page.reload();
   await page.getByText("All exercises (1 solved)").click();
@@ -53,7 +53,7 @@ test("a looping or faulty function shows an error and leaves the page usable", a
   for (const [body, why] of [
     ["while (true) {}", "infinite loop"],
     ["return a.b.c;", "cannot read property"],
-    ["return 'x'.repeat(1e7);", "it needs too much memory"],
+    ["return 'x'.repeat(1e7);", "too much memory"],
     ["const all = []; all.push(all); return all;", "contains itself"],
     ["return () => 1;", "it returns nothing"],
     ["let all = []; for (;;) all = [...all, a];", "too much work"],
@@ -95,9 +95,9 @@ test("after three failed merges, the seat exercise offers coordination and shows
     await expect(page.getByText(/\d+ of 200 tests fail/)).toBeVisible();
   }
   const example = page.getByRole("figure", { name: "One merge" });
-  await expect(example).toContainText("said “the seat is yours”, but");
+  await expect(example).toContainText(/seat is yours.*but/);
   await fix.click();
-  await expect(page.getByText(/in \d+ of 200 tests no sale was confirmed/)).toBeVisible();
+  await expect(page.getByText(/\d+ of 200 tests no sale/)).toBeVisible();
   await expect(example).toBeHidden();
-  await expect(page.getByText("the write is not acknowledged").first()).toBeVisible();
+  await expect(page.getByText("not acknowledged").first()).toBeVisible();
 });

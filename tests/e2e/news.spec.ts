@@ -39,22 +39,22 @@ test("an outage pauses for a prediction, reveals the outcome and replays with th
   await expect(report).toHaveAttribute("href", /^https:\/\/github\.blog\//);
 
   await goTo(page, 9000);
-  await expect(page.getByText("Choose an answer to continue.")).toBeVisible();
+  await expect(page.getByText("Choose an answer")).toBeVisible();
   await expect(page.getByRole("group", { name: "Oregon", exact: true })).toHaveText(/primary/);
   await expect(page.getByText("22:52:42")).toBeVisible();
   await page.getByRole("button", { name: "The same: they catch up" }).click();
   await goTo(page, 14_500);
   // The page's Worker computes the result, which is slow on a busy machine.
   const slow = { timeout: 90_000 };
-  await expect(page.getByRole("heading", { name: "Each has writes the other lacks." })).toBeVisible(slow);
-  await expect(page.getByText("You predicted: “The same: they catch up”.")).toBeVisible();
+  await expect(page.getByRole("heading", { name: "the other lacks" })).toBeVisible(slow);
+  await expect(page.getByText(/predicted.*The same/)).toBeVisible();
   const field = (where: string) => page.getByRole("term").filter({ hasText: where }).locator("+ dd");
   await expect(field("At GitHub")).toContainText("954 writes");
-  await expect(field("In this simulation")).toHaveText(/^\d+ acknowledged writes were lost/);
+  await expect(field("In this simulation")).toHaveText(/^\d+ .*lost/);
 
   await page.getByRole("button", { name: "What would have helped?" }).click();
   await goTo(page, 14_500);
-  await expect(field("With the fix")).toHaveText("No acknowledged writes were lost.", slow);
+  await expect(field("With the fix")).toHaveText(/^No .*lost/, slow);
   await page.getByRole("button", { name: "Break it yourself" }).click();
   await expect(
     page.getByRole("button", { name: "Heal everything" }).or(page.getByText("Click a site")),

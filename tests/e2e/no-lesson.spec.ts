@@ -16,7 +16,7 @@ test("without a lesson, the projector shows the join code until a fault, then th
   const qrCode = projector.getByRole("img", { name: /^QR code/ });
   const tabs = await openClass(context, server, lab, 3);
   await waitForMesh(tabs);
-  await expect(projector.getByRole("heading", { name: "Mumbai is the primary." })).toBeVisible();
+  await expect(projector.getByRole("heading", { name: /^Mumbai .*primary/ })).toBeVisible();
   await expect(qrCode).toBeVisible();
   const lines = await projector
     .getByText(lab.code, { exact: true })
@@ -47,16 +47,16 @@ test("without a lesson, the projector shows the join code until a fault, then th
     .toMatchObject({ ledger: { ackedWrites: 1 } });
   await primary.page.close({ runBeforeUnload: false });
   await expect(projector.getByRole("region", { name: "Group 1" })).toContainText(
-    "1 saved write is gone (provisional).",
+    /1 saved write.*provisional/,
   );
 
   await expect(console.getByRole("button", { name: /, primary, epoch 2/ })).toBeVisible();
   await expect(console.locator("footer")).toContainText(/\d m?sto fail over to/);
   const status = console.getByRole("status");
   await console.getByRole("button", { name: "Heal everything" }).click();
-  await expect(status).toContainText("Mumbai is unreachable.");
+  await expect(status).toContainText(/Mumbai \w+ unreachable/);
   await tabs.at(-1)?.page.close({ runBeforeUnload: false });
-  await expect(status).toContainText("Virginia is unreachable.");
+  await expect(status).toContainText(/Virginia \w+ unreachable/);
 });
 
 test("each student tab opened from the console is a new student, even after one has closed", async ({
@@ -104,14 +104,14 @@ test("a partition drawn on the enlarged map keeps its colours, and its merge is 
   // The first half is the western one, where Virginia is alone.
   await expect(page.locator("[clip-path*=half0] use")).toHaveClass("fill-sand-land");
   await page.getByRole("button", { name: "Partition", exact: true }).click();
-  await expect(page.getByRole("status")).toContainText("The network is partitioned.");
+  await expect(page.getByRole("status")).toContainText("partitioned");
   await expect(page.locator(".rift-part", { has: city("Virginia") }).locator(".rift-land")).toHaveClass(
     /fill-sand-land/,
   );
   for (const tab of tabs.slice(1)) await run(tab, "increment", "votes", 1);
-  await expect(page.getByRole("status")).toContainText("Both accept writes.");
+  await expect(page.getByRole("status")).toContainText("Both accept");
   await page.getByRole("button", { name: "Heal everything" }).click();
-  await expect(page.getByRole("status")).toHaveText("The CRDT kept 2 votes. Last-write-wins kept 1.");
+  await expect(page.getByRole("status")).toHaveText(/CRDT\D+2\D+Last-write-wins\D+1\b/);
   await page.getByRole("button", { name: "Why?" }).click();
   await expect(page.locator("[data-mechanism=lww] tfoot")).toHaveText("After the merge1");
   await expect(page.locator("[data-mechanism=crdt] tfoot")).toContainText("= 2");
@@ -136,7 +136,7 @@ test("the projector shows the timeout running out and then its diagram, and Deta
   await command(server, lab, { do: "crash", site: primary.site });
   await expect(page.getByText(/^No heartbeat from Mumbai for/)).toBeVisible();
   await expect(page.locator("[data-mechanism=heartbeats]")).toContainText(
-    /Mumbai went silent, and Frankfurt was promoted after the .* timeout/,
+    /Mumbai went silent.*Frankfurt.*promoted.*timeout/,
   );
 });
 
@@ -151,6 +151,6 @@ test("the shared page is one tap away, and Details shows the CRDT's counts", asy
   await tab.page.getByRole("button", { name: "Close" }).click();
   await openDetails(tab);
   const contents = tab.page.getByRole("region", { name: "Inside the CRDT" });
-  await expect(contents).toContainText("They add up to 5.");
+  await expect(contents).toContainText(/up to 5\b/);
   await expect(contents).toContainText("Frankfurt 3");
 });

@@ -29,7 +29,7 @@ test("two offline phones and a bot edit one sentence, and the teacher reads the 
   await keyboard.send("Input.insertText", { text: "猫" });
   await expect(typist.getByRole("timer")).toContainText(/closes in 1\d s/);
   await typist.getByRole("button", { name: "Save" }).click();
-  await expect(typist.getByText("Saved on this device only.")).toBeVisible();
+  await expect(typist.getByText("this device only")).toBeVisible();
   for (const phone of phones) phone.goOnline();
   await command(server, lab, { do: "next" });
 

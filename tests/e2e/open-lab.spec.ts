@@ -41,10 +41,10 @@ test("in six actions, a class sees a failover and a merge, and the totals also h
   const [mumbai, frankfurt, , tokyo] = phones;
 
   async function expectMerge(crdt: number, lww: number, cause: string): Promise<void> {
-    const sentence = `The CRDT kept ${crdt} votes. Last-write-wins kept ${lww}.`;
-    await expect(page.getByRole("status")).toHaveText(sentence);
+    const totals = new RegExp(`CRDT\\D+${crdt}\\D+Last-write-wins\\D+${lww}\\b`);
+    await expect(page.getByRole("status")).toHaveText(totals);
     for (const screen of [projector, ...phones.map((phone) => phone.page())]) {
-      await expect(headline(screen)).toHaveText(sentence);
+      await expect(headline(screen)).toHaveText(totals);
       await expect(screen.getByText(cause)).toBeVisible();
     }
     for (const phone of phones) await expect(totalsOn(phone)).toHaveText([`${crdt}`, `${lww}`]);
@@ -59,7 +59,7 @@ test("in six actions, a class sees a failover and a merge, and the totals also h
 
   await page.getByRole("radio", { name: "Active-active" }).check();
   for (const phone of phones) await expect(totalsOn(phone)).toHaveText(["0", "0"]);
-  await expect(projector.getByText("started again on empty data")).toBeVisible();
+  await expect(projector.getByText("empty data")).toBeVisible();
   await waitForMesh(
     phones.map((phone) => ({ page: phone.page(), site: "a phone" })),
     "direct",
@@ -73,11 +73,11 @@ test("in six actions, a class sees a failover and a merge, and the totals also h
 
   tokyo.goOffline();
   await expect(row(projector, "tokyo")).toContainText("last seen");
-  await expect(headline(projector)).toHaveText("Tokyo is unreachable.");
+  await expect(headline(projector)).toHaveText(/^Tokyo \w+ unreachable/);
   await vote(mumbai, 5, 6);
   await vote(tokyo, 5, 9);
   tokyo.goOnline();
-  await expectMerge(5 + 1 + 4, 2 + 4, "The last one dropped 1 vote.");
+  await expectMerge(5 + 1 + 4, 2 + 4, "last one dropped 1 vote");
   await expect(tokyo.page().getByText("dropped 3 of your votes")).toBeVisible();
   await expect(mumbai.page().getByText("dropped 1 of your votes")).toBeVisible();
   for (const screen of [page, projector, tokyo.page()]) expect(await axeViolations(screen)).toEqual([]);

@@ -75,7 +75,7 @@ test("students set two prices, resolve the conflict and promote a replica", asyn
   const third = await askedTo("resolve");
   await expect(third.page.getByRole("button", { name: /^Keep/ })).toHaveCount(2);
   await third.page.getByRole("button", { name: "Keep 7.5" }).click();
-  await expect(projector.getByRole("heading", { level: 1 })).toContainText("7.5 and 20 were both kept.");
+  await expect(projector.getByRole("heading", { level: 1 })).toContainText(/7\.5 and 20 .*kept/);
   for (const tab of tabs) expect((await state(tab)).keys).toMatchObject({ price: 7.5 });
 
   await command(server, lab, { do: "act", id: "on-call", step: "break" });

@@ -25,7 +25,7 @@ test("a teacher edits a lesson, simulates it, runs it with a class and shares it
   await page.goto(`${server.origin}/lessons`);
   await page.getByRole("button", { name: "Two ways to lose a write" }).click();
   await page.getByRole("link", { name: "Edit", exact: true }).click();
-  await expect(page.getByText("Simulated 100 times with bots")).toBeVisible(simulationWait);
+  await expect(page.getByText("Simulated 100 times")).toBeVisible(simulationWait);
   await expect(page.getByText("runs in which votes are lost")).toBeVisible();
   await page.getByRole("button", { name: "Watch a run" }).click();
   await page.getByRole("button", { name: "Back to the lesson" }).click(simulationWait);
@@ -70,7 +70,7 @@ test("a teacher edits a lesson, simulates it, runs it with a class and shares it
   await expect(now.locator("[aria-current=step]")).toHaveText("Explain");
   await showTakeaway(page);
   await pressNext(page);
-  await expect(now.getByRole("heading")).toHaveText("The lesson is over");
+  await expect(now.getByRole("heading")).toContainText("is over");
   const report = page.waitForEvent("popup");
   await page.getByRole("link", { name: "Open the class report" }).click();
   await expect((await report).getByText(title)).toBeVisible();
@@ -80,7 +80,7 @@ test("a teacher edits a lesson, simulates it, runs it with a class and shares it
   await gotoHydrated(colleague, `${server.origin}/lessons`);
   await colleague.getByLabel("Open a file").setInputFiles(file);
   await expect(colleague.getByLabel("Name of the lesson")).toHaveValue(title);
-  await expect(colleague.getByText("Opened from a link or file: 1 act")).toBeVisible();
+  await expect(colleague.getByText(/Opened from.* 1 act/)).toBeVisible();
   await expect(colleague.getByRole("button", { name: "Tea or coffee?" })).toBeVisible();
 });
 
@@ -105,7 +105,7 @@ test("an Arabic lesson with an error shows its location, opens from a link and s
 
   const other = await (await browser.newContext()).newPage();
   await other.goto(link);
-  await expect(other.getByText("Opened from a link or file")).toBeVisible();
+  await expect(other.getByText("Opened from")).toBeVisible();
   const own = other.getByLabel("Name of the lesson");
   await expect(own).toHaveValue("من يقود مقهانا؟");
   // Keyboard only: type a name and undo it, then edit a question.
@@ -126,7 +126,7 @@ test("an Arabic lesson with an error shows its location, opens from a link and s
   await other.reload();
   await expect(other.getByRole("button", { name: "هل سيبقى كل صوت؟" })).toBeVisible();
   await other.goto(`${server.origin}/lesson#1cut`);
-  await expect(other.getByText("This link is incomplete")).toBeVisible();
+  await expect(other.getByText("incomplete")).toBeVisible();
 });
 
 test("a link copied right after an edit stays in the address bar until the next edit", async ({

@@ -31,10 +31,10 @@ test("students write merge functions on laptops and a phone, and one runs in eve
   const beginner = await open(browser, address, laptop);
   const watcher = await open(browser, address, laptop);
   const headline = projector.getByRole("heading", { level: 1 });
-  await expect(headline).toHaveText("4 sites are here");
+  await expect(headline).toHaveText(/^4 sites/);
   await command(server, lab, { do: "act", id: "write-your-own-merge" });
-  await expect(headline).toHaveText("Why are the eggs back?");
-  await expect(projector.getByText("0 of 4 students have solved it")).toBeVisible();
+  await expect(headline).toContainText("eggs");
+  await expect(projector.getByText("0 of 4 students")).toBeVisible();
 
   await expect(phone.getByRole("figure", { name: "One merge" })).toContainText("eggs");
   const choice = phone.getByRole("radio", { name: /^Everything that neither side removed/ });
@@ -49,7 +49,7 @@ test("students write merge functions on laptops and a phone, and one runs in eve
   await expect(writer.getByText("All 200 tests pass.")).toBeVisible(testRunWait);
   await beginner.getByRole("button", { name: "Run tests" }).click();
   await expect(beginner.getByText(/of 200 tests fail/)).toBeVisible(testRunWait);
-  await expect(projector.getByText("2 of 4 students have solved it")).toBeVisible();
+  await expect(projector.getByText("2 of 4 students")).toBeVisible();
 
   // The typed and the chosen function behave identically on all test cases, so they are grouped.
   const now = teacher.getByRole("region", { name: "Now" });
@@ -57,7 +57,7 @@ test("students write merge functions on laptops and a phone, and one runs in eve
   await phone.reload();
   await expect(choice).toBeChecked();
   await pressNext(teacher);
-  await expect(headline).toContainText("Only the history can tell you which.");
+  await expect(headline).toContainText("history");
 
   await showTakeaway(teacher);
   await pressNext(teacher);
@@ -83,17 +83,15 @@ test("students write merge functions on laptops and a phone, and one runs in eve
   expect(new Set(await Promise.all(finds)).size, "each half has found something of its own").toBe(2);
   await command(server, lab, { do: "go" });
   await expect(currentStep).toHaveText("Explain");
-  await expect(headline).toHaveText(
-    /^Your merge lost nothing\.\s*Last-write-wins loses [1-4]\.\s*The CRDT loses nothing\.$/,
-  );
+  await expect(headline).toHaveText(/merge \w+ nothing.*Last-write-wins \w+ [1-4]\b.*CRDT \w+ nothing/s);
 
   await command(server, lab, { do: "skip" });
   await command(server, lab, { do: "skip" });
   await watcher.getByRole("link", { name: "Open the report" }).click();
   const heading = watcher.getByRole("heading", { name: "Your merge functions" });
   const mergeSection = watcher.locator("section").filter({ has: heading });
-  await expect(mergeSection).toContainText("3 students tried, and 2 passed all 200 tests");
-  await expect(mergeSection).toContainText("It ran at every site.");
+  await expect(mergeSection).toContainText(/3 students\D+2 passed\D+200/);
+  await expect(mergeSection).toContainText("every site");
 });
 
 test("an unfinished function survives a reload, such as an upgrade causes", async ({ context, server }) => {

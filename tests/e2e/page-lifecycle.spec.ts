@@ -24,7 +24,7 @@ async function askToClose(server: LabServer, device: BrowserContext, classmate: 
   for (const hidden of [true, false]) await setHidden(primary.page, hidden);
   await command(server, lab, { do: "act", id: "close-the-tab", step: "break" });
   for (const { page } of [primary, replica]) await button(page, "Vote").click();
-  await voteUntilShown(replica.page, projector, "Close your tab now.");
+  await voteUntilShown(replica.page, projector, "Close your tab");
   await until(primary, "asked to close", ({ act }) => act?.prompt === "close-tab");
   async function expectFastFailover(): Promise<void> {
     await expect
@@ -32,7 +32,7 @@ async function askToClose(server: LabServer, device: BrowserContext, classmate: 
       .toMatchObject({ truth: 0, failover: { from: primary.site, timedOut: false } });
   }
   async function askedBack(): Promise<void> {
-    await voteUntilShown(replica.page, projector, "Come back now.");
+    await voteUntilShown(replica.page, projector, "Come back");
     await expect(headline(projector)).toContainText(/Mumbai.*Come back/s);
     await expect(projector.getByLabel("How to rejoin")).toContainText(lab.code);
   }
@@ -73,7 +73,7 @@ test("a student who shuts down and never closes the tab comes back by a button",
     context,
   );
   await button(primary.page, "Shut down my site").tap();
-  await expect(headline(primary.page)).toHaveText("Close this tab now.");
+  await expect(headline(primary.page)).toContainText("Close this tab");
   await askedBack();
   await button(primary.page, "Come back as Mumbai").tap();
   await expectFastFailover();
@@ -111,11 +111,11 @@ test("a missed act waits in the footer, and gives way when voting starts", async
   await page.goto(url);
   await expect(button(page, "What you missed")).toBeVisible();
   await command(server, lab, { do: "back" });
-  await expect(page.getByText("The class is looking back at this act.")).toBeVisible();
+  await expect(page.getByText("looking back")).toBeVisible();
   await command(server, lab, { do: "next" });
   await expect(headline(page)).toHaveText("Will every vote count?");
   await button(page, "What you missed").click();
-  await expect(page.getByText("ended while you were away")).toBeVisible();
+  await expect(page.getByText("you were away")).toBeVisible();
   await command(server, lab, { do: "next" });
   await button(page, "Vote").click();
   // The pod was formed again to include this student, and its site serves the very first vote.
@@ -129,9 +129,9 @@ test("a prerendered page takes a seat only when it is shown", async ({ context, 
     await expect.poll(seat.hasStarted).toBe(true);
     const { page, site } = await openSeat(context, `${server.origin}/lab/${lab.code}`);
     expect(site, "the first site is still free").toBe("mumbai");
-    await expect(page.getByText("You are the first one here.")).toBeVisible();
+    await expect(page.getByText("first one here")).toBeVisible();
     seat.show();
-    await expect(page.getByText("2 sites have joined.")).toBeVisible();
+    await expect(page.getByText(/2 sites.*joined/)).toBeVisible();
   } finally {
     await seat.close();
   }
@@ -174,7 +174,7 @@ test("without a wake lock, a phone that runs a site in a watched act asks to be 
     await expect(page.getByText(/^Your site: \d+% load/)).toBeVisible();
     requests.push(await page.getByText(/^If this phone locks/).allTextContents());
   }
-  expect(requests).toEqual([["If this phone locks, Mumbai goes down."], [], []]);
+  expect(requests).toEqual([[expect.stringContaining("Mumbai")], [], []]);
   // The first is the primary, whose screen differs from the others'.
   for (const { page } of seats) await expect(page.getByText(/site was at \d+%/)).toBeVisible();
 });

@@ -85,10 +85,10 @@ test("the shared page diverges during a partition and Yjs merges both halves aft
   const box = mergedEditor(a);
   const before = await textOf(box);
   await box.fill("x".repeat(60_000));
-  await expect(a.page.getByText("limited to 16,384 characters")).toBeVisible();
+  await expect(a.page.getByText("16,384 characters")).toBeVisible();
   await expectText(box, before);
   await box.fill("short");
-  await expect(a.page.getByText("limited to 16,384 characters")).toBeHidden();
+  await expect(a.page.getByText("16,384 characters")).toBeHidden();
   for (const tab of tabs) await expectText(mergedEditor(tab), "short");
   await expectLwwText(d, "short");
 });

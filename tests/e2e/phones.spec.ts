@@ -16,7 +16,7 @@ test("a browser without toSpliced is told that it is too old, and takes no seat"
   page.on("request", (request) => requests.push(request.url()));
   await page.addInitScript(() => Reflect.deleteProperty(Array.prototype, "toSpliced"));
   await page.goto(lab.seatUrl);
-  await expect(page.getByRole("heading")).toHaveText("This browser is too old");
+  await expect(page.getByRole("heading")).toContainText("too old");
   expect(requests.filter((url) => /socket\.io|^ws/.test(url))).toEqual([]);
   expect((await openSeat(context, lab.seatUrl)).site).toBe("mumbai");
 });

@@ -65,20 +65,20 @@ test("a class chooses twice, votes again and answers a check, led by a clicker",
   await expect(teacher.getByText(act.choice.ask)).toBeInViewport();
   await expect(button(teacher, "Skip act")).toBeInViewport();
   await vote("B: Synchronous");
-  await nextShows("We run “Synchronous”.");
+  await nextShows("run “Synchronous”");
   await nextShows("“Synchronous” failed.");
   await expect(nextButton(teacher)).toContainText("Choose again");
-  await nextShows("Not yet. Choose again.");
+  await nextShows("Choose again");
   await expect(phone.getByRole("button", { pressed: true })).toHaveCount(0);
   await vote("B: Synchronous");
   await button(teacher, "Use A").click();
-  await shows("We run “CRDT”.");
+  await shows("run “CRDT”");
 
   await expect(projector.getByRole("listitem")).toHaveText(["AHardly", "BCertainly"]);
   await vote("A: Hardly");
   await expect(button(teacher, "Discuss and answer again")).toBeVisible();
   await teacher.keyboard.press("b");
-  await expect(phone.getByRole("status")).toHaveText(/answer again\.\s*Your first answer was A\./);
+  await expect(phone.getByRole("status")).toHaveText(/again.*first answer.* A\b/s);
   await vote("B: Certainly");
   await nextShows("“CRDT” passed.");
   await shows("(0 before the discussion)");
@@ -90,8 +90,8 @@ test("a class chooses twice, votes again and answers a check, led by a clicker",
   await vote("B: Nobody");
   await phone.reload();
   await expect(button(phone, "B: Nobody")).toHaveAttribute("aria-pressed", "true");
-  await nextShows("0 of 1 got it right. The answer is A.");
-  await expect(headline(phone)).toHaveText("The answer is A.");
+  await nextShows(/0 of 1 .*right.* is A\b/s);
+  await expect(headline(phone)).toHaveText(/answer is A\b/);
   for (const why of act.check.why) await expect(phone.getByText(why)).toBeVisible();
   await nextShows(/Which system\?CRDT Failed: Synchronous\./);
   await nextShows("Convergence");

@@ -21,7 +21,7 @@ async function inSeat<T>(page: Page, city: string, expression: string): Promise<
 
 async function openPractice(page: Page, server: Pick<LabServer, "origin">, query = ""): Promise<string[]> {
   await page.goto(`${server.origin}/practice${query}`);
-  await expect(teacher(page)).toContainText("Press Next to start.");
+  await expect(teacher(page)).toContainText("Next to start");
   return page.getByRole("heading", { level: 2 }).allTextContents();
 }
 
@@ -46,7 +46,7 @@ test("a lecturer rehearses a failover, then a merge and the report, in one windo
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto(`${server.origin}/practice`);
   await nextButton(page).click();
-  await expect(nextButton(page)).toContainText("Close predictions and start");
+  await expect(nextButton(page)).toContainText("Close predictions");
   await nextButton(page).click();
   const cities = await page.getByRole("heading", { level: 2 }).allTextContents();
   await expect(teacher(page)).toContainText("Press ✕ on Mumbai");
@@ -64,7 +64,7 @@ test("a lecturer rehearses a failover, then a merge and the report, in one windo
   await startAct(page, server, "offline-crdt");
   expect(await obey(page, "Turn off Wi-Fi", cities)).toHaveLength(2);
   await obey(page, "Turn Wi-Fi back on", cities);
-  const result = /^(\d+) votes during the partition\.\s*The CRDT kept \1\./;
+  const result = /^(\d+) votes.*CRDT kept \1\b/;
   await expect(projector(page).getByRole("heading", { name: result })).toBeVisible();
   await showCheckAnswer(page, "PageDown");
   await pressNext(page, "PageDown");
@@ -87,13 +87,13 @@ test("the frames are real sites, which keep their city and disk when closed or r
   await expect(page.getByRole("img", { name: new RegExp(`QR code of .*/lab/${code}$`) })).toBeVisible();
   await page.keyboard.press("Escape");
   await openSeat(await browser.newContext(), `${server.origin}/lab/${code}`);
-  await expect(projector(page).getByText("5 sites are here")).toBeVisible();
+  await expect(projector(page).getByRole("heading", { name: /^5 sites/ })).toBeVisible();
 
   // In the lobby there is no cluster, and so no fault layer.
   await wifi(page, last).click();
-  await expect(projector(page).getByText("4 sites are here")).toBeVisible();
+  await expect(projector(page).getByRole("heading", { name: /^4 sites/ })).toBeVisible();
   await wifi(page, last).click();
-  await expect(projector(page).getByText("5 sites are here")).toBeVisible();
+  await expect(projector(page).getByRole("heading", { name: /^5 sites/ })).toBeVisible();
 
   await nextButton(page).click();
   const directLinks = "faultline.state().links.filter(({ via }) => via === 'direct').length";
@@ -125,7 +125,7 @@ test("the frames are real sites, which keep their city and disk when closed or r
 test("a narrow window shows one student at a time, and bots fill a larger act", async ({ page, server }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openPractice(page, server, "?lesson=consensus");
-  await expect(projector(page).getByText("5 sites are here")).toBeVisible();
+  await expect(projector(page).getByRole("heading", { name: /^5 sites/ })).toBeVisible();
   await expect(page.getByRole("switch")).toHaveCount(1);
   const other = page.getByRole("group", { name: "Student to show" }).getByRole("button").last();
   const city = (await other.textContent()) ?? "";
@@ -139,7 +139,7 @@ test("a lesson from the editor can be rehearsed", async ({ page, server }) => {
   await page.goto(`${server.origin}/lesson?from=hands-on`);
   await page.getByLabel("Name of the lesson").fill("My own failover");
   await page.getByRole("button", { name: "Rehearse" }).click();
-  await expect(teacher(page)).toContainText("Press Next to start.");
+  await expect(teacher(page)).toContainText("Next to start");
   await expect(teacher(page)).toContainText("My own failover");
   expect(page.url()).not.toContain("key");
 });
@@ -152,7 +152,7 @@ test("practice asks for the server's key, and fetching the page creates no lab",
     await page.goto(`${server.origin}/practice`);
     await page.getByLabel("Server key").fill("a-key-for-this-test");
     await page.keyboard.press("Enter");
-    await expect(teacher(page)).toContainText("Press Next to start.");
+    await expect(teacher(page)).toContainText("Next to start");
     await page.request.get(`${server.origin}/practice`);
     const metrics = await (await page.request.get(`${server.origin}/metrics`)).text();
     expect(metrics).toMatch(/^faultline_labs_created_total 1$/m);
@@ -173,11 +173,11 @@ test("a clicker works only in the projector window that the teacher opened", asy
     context.waitForEvent("page"),
     page.getByRole("link", { name: "Open the projector" }).click(),
   ]);
-  await expect(own.getByText("10 sites are here")).toBeVisible();
+  await expect(own.getByRole("heading", { name: /^10 sites/ })).toBeVisible();
   expect(own.url()).toBe(`${server.origin}/screen/${lab.code}`);
   const copy = await context.newPage();
   await copy.goto(own.url());
-  await expect(copy.getByText("10 sites are here")).toBeVisible();
+  await expect(copy.getByRole("heading", { name: /^10 sites/ })).toBeVisible();
 
   const now = page.getByRole("region", { name: "Now" });
   await expect(async () => {
@@ -188,7 +188,7 @@ test("a clicker works only in the projector window that the teacher opened", asy
   await copy.keyboard.press("PageDown");
   // Had that started the vote, Back would ask before running the act again.
   await own.keyboard.press("PageUp");
-  await expect(copy.getByText("10 sites are here")).toBeVisible();
+  await expect(copy.getByRole("heading", { name: /^10 sites/ })).toBeVisible();
 });
 
 test("Next waits while the server refuses the bots", async ({ page, server }) => {
@@ -201,7 +201,7 @@ test("Next waits while the server refuses the bots", async ({ page, server }) =>
     );
   });
   await page.goto(`${server.origin}/practice`);
-  await expect(page.getByText("The bots could not join.")).toBeVisible();
+  await expect(page.getByText("could not join")).toBeVisible();
   await expect(nextButton(page)).toBeDisabled();
   count = 1;
   await page.getByRole("button", { name: "Try again" }).click();

@@ -76,7 +76,7 @@ async function switchPreset({ console, tabs }: RunningClass, from: string, to: P
   await applySettings(console);
   for (const tab of tabs) {
     await until(tab, `is in a new epoch, of ${to.name}`, ({ epoch }) => epoch > newest);
-    await expect(tab.page.getByText(`This cluster models ${presetLabel(to.name)}.`)).toBeVisible();
+    await expect(tab.page.getByText(`models ${presetLabel(to.name)}.`)).toBeVisible();
     await expect(tab.page.getByText(`reconfigured: ${presetLabel(to.name)}`).first()).toBeVisible();
     const pattern = new RegExp(
       `^${cityOf(tab)} is .* in (?:epoch|term) (\\d+)\\. Switched from “?${presetLabel(from)}”? to “${presetLabel(to.name)}”\\.`,
@@ -209,7 +209,7 @@ test("keepalived-pair: a partition causes split brain, and healing discards one 
   await command(server, scene.lab, { do: "heal" });
   await until(second, "steps back", ({ role, keys }) => role === "replica" && `only ${first.site}` in keys);
   expect((await state(second)).keys).not.toHaveProperty(`only ${second.site}`);
-  await expect(second.page.getByText(/1 write is missing from the cluster’s history/i)).toBeVisible();
+  await expect(second.page.getByText(/^1 write .*missing/)).toBeVisible();
 });
 
 test("redis-sentinel: seats show their sentinel's failure verdicts and votes", async ({ context }) => {
@@ -225,7 +225,7 @@ test("redis-sentinel: seats show their sentinel's failure verdicts and votes", a
   expect((await state(primary)).primary).toBe(primary.site);
   await command(server, scene.lab, { do: "heal" });
   await until(primary, "is converted", ({ role, keys }) => role === "replica" && !("zombie" in keys));
-  await expect(primary.page.getByText(/missing from the cluster’s history/i)).toBeVisible();
+  await expect(primary.page.getByText(/^\d+ writes? .*missing/)).toBeVisible();
 });
 
 test("writes acknowledged by an isolated city count as lost after the others switch preset", async ({
@@ -259,10 +259,10 @@ test("a preset switch survives the seed site losing its disk before the full syn
   for (const tab of others) await until(tab, "waits for its copy", ({ role }) => role === "rebuilding");
   await command(server, scene.lab, { do: "crash", site: seed.site, disk: "lost" });
   await command(server, scene.lab, { do: "heal" });
-  await expect(scene.console.locator("body")).toContainText("which is not responding. Restart it");
+  await expect(scene.console.locator("body")).toContainText(/not responding.*Restart it/);
   const projector = await context.newPage();
   await projector.goto(`${server.origin}/screen/${scene.lab.code}`);
-  await expect(projector.locator("body")).toContainText("Every site is waiting to copy the data from");
+  await expect(projector.locator("body")).toContainText("waiting to copy");
   await command(server, scene.lab, { do: "restart", site: seed.site });
   await putUntilOk(seed, "after", 1);
   for (const tab of scene.tabs) await until(tab, "has both", ({ keys }) => "kept" in keys && "after" in keys);

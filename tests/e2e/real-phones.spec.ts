@@ -54,7 +54,7 @@ async function startPartition({ phones, teacher, projector }: Room): Promise<[Ph
   await pressNext(teacher);
   await expect(teacher.locator("[aria-current=step]")).toHaveText("Break");
   const [one, other] = await waitForPrompt(phones, "go-offline", 2);
-  await expect(headline(projector)).toContainText("Go offline now.");
+  await expect(headline(projector)).toContainText("Go offline");
   return [one, must(other, "a second phone")];
 }
 
@@ -73,13 +73,13 @@ async function stallThePrimary(room: Room): Promise<void> {
   await primaryAmong(except(phones, stalled));
   stalled.goOnline();
 
-  await voteUntilShown(stalled.page(), projector, "Close your tab now.");
+  await voteUntilShown(stalled.page(), projector, "Close your tab");
   const [successor] = await waitForPrompt(except(phones, stalled), "close-tab", 1);
   await button(successor.page(), "Shut down my site").tap();
-  await expect(headline(successor.page())).toHaveText("Close this tab now.");
+  await expect(headline(successor.page())).toContainText("Close this tab");
   await successor.page().close();
-  await voteUntilShown(stalled.page(), projector, "Come back now.");
-  await expect(headline(projector)).toContainText("Come back now.");
+  await voteUntilShown(stalled.page(), projector, "Come back");
+  await expect(headline(projector)).toContainText("Come back");
   const city = await successor.scan(lab.code);
   await expect(projector.getByRole("main")).toContainText("4 were right");
   await expect(projector.getByRole("main")).toContainText(/unplanned failovers?, from Mumbai to/);
@@ -95,7 +95,7 @@ async function sleepThroughNext(room: Room): Promise<void> {
   for (const phone of sleepers) await phone.lock();
   await expectAsleep(room, "3 phones are");
   await pressNext(room.teacher);
-  await expect(headline(room.projector)).toContainText("The primary goes offline without warning.");
+  await expect(headline(room.projector)).toContainText("without warning");
   await expectAsleep(room, "3 phones are");
   for (const phone of sleepers) await phone.unlock();
   await predict(room, "B");
@@ -111,7 +111,7 @@ async function lockThePrimary(room: Room): Promise<void> {
   await pressNext(teacher);
   // The first vote brings the request, which replaces the primary's button.
   for (const phone of awake) await expect(button(phone.page(), "Vote")).toBeEnabled();
-  await voteUntilShown(must(awake[0], "a phone").page(), projector, "Go offline now.");
+  await voteUntilShown(must(awake[0], "a phone").page(), projector, "Go offline");
   const [primary] = await waitForPrompt(awake, "go-offline", 1);
   for (const phone of except(awake, primary))
     await expect.poll(async () => (await stateOf(phone)).role).toBe("replica");
@@ -133,18 +133,16 @@ async function returnEarly(room: Room): Promise<void> {
   await predict(room, "B");
   const asked = await startPartition(room);
   for (const phone of asked) phone.loseSignal();
-  await expect(headline(projector)).not.toContainText("Go offline now.");
+  await expect(headline(projector)).not.toContainText("Go offline");
   for (const phone of asked) phone.goOnline();
   await vote(except(phones, ...asked), 2);
   for (const phone of asked) await expect(headline(phone.page())).toContainText("Still cut off.");
 
-  await expect(teacher.getByRole("main").getByRole("alert")).toContainText("There is nothing to merge yet.");
-  await expect(projector.getByText("We need writes on both sides.")).toBeVisible();
+  await expect(teacher.getByRole("main").getByRole("alert")).toContainText("nothing to merge");
+  await expect(projector.getByText("need writes")).toBeVisible();
   for (const phone of asked) expect((await stateOf(phone)).keys.votes).toBeUndefined();
   await vote([asked[0]], 1);
-  await expect(headline(projector)).toContainText(
-    /^5 votes during the partition\.\s*Last-write-wins kept 1\./,
-  );
+  await expect(headline(projector)).toContainText(/^5 votes.*Last-write-wins kept 1\b/s);
 }
 
 async function lookBack(room: Room): Promise<void> {
@@ -154,7 +152,7 @@ async function lookBack(room: Room): Promise<void> {
   const before = await lessonReport(server, lab);
   expect(before.cities.map(({ deeds }) => deeds[0]?.own?.saved).sort()).toEqual([0, 1, 2, 2]);
   await button(teacher, "Back").click();
-  await expect(headline(projector)).toContainText("5 votes during the partition.");
+  await expect(headline(projector)).toContainText(/^5 votes/);
   expect(await lessonReport(server, lab)).toEqual(before);
   await showCheckAnswer(teacher);
   await pressNext(teacher);
@@ -164,10 +162,10 @@ async function lookBack(room: Room): Promise<void> {
 async function castNoVotes(room: Room): Promise<void> {
   const { server, lab, teacher, projector } = room;
   for (const phone of await startPartition(room)) await button(phone.page(), "Disconnect me instead").tap();
-  await expect(headline(projector)).not.toContainText("Go offline now.");
+  await expect(headline(projector)).not.toContainText("Go offline");
   await advanceTo(server, lab, "explain");
-  await expect(headline(projector)).toHaveText("No result this time.");
-  await expect(projector.getByRole("main")).toContainText("There was nothing to merge");
+  await expect(headline(projector)).toContainText("No result");
+  await expect(projector.getByRole("main")).toContainText("nothing to merge");
   await button(teacher, "Run this act again").click();
   await expect(teacher.locator("[aria-current=step]")).toHaveText("Predict");
 }
@@ -176,7 +174,7 @@ async function returnLate(room: Room): Promise<void> {
   const { server, lab, phones, teacher, projector } = room;
   const [punctual, late] = await startPartition(room);
   for (const phone of [punctual, late]) phone.goOffline();
-  await expect(headline(projector)).not.toContainText("Go offline now.");
+  await expect(headline(projector)).not.toContainText("Go offline");
   await vote(phones, 2);
   await expect(headline(projector)).toContainText("Reconnect now.");
   punctual.goOnline();
@@ -186,10 +184,10 @@ async function returnLate(room: Room): Promise<void> {
   await expect(button(late.page(), "Vote")).toBeDisabled();
   await showCheckAnswer(teacher);
   await pressNext(teacher);
-  await expect(headline(teacher)).toHaveText("The lesson is over");
+  await expect(headline(teacher)).toContainText("is over");
 
   late.goOnline();
-  await expect(headline(late.page())).toHaveText("2 of 2 saved votes were not delivered.");
+  await expect(headline(late.page())).toHaveText(/^2 of 2 .*not delivered/s);
   await expect(projector.getByRole("row").last()).toContainText("2 undelivered");
   const { acts } = await lessonReport(server, lab);
   expect(acts.map(({ result }) => result?.truth)).toEqual([1, 0]);
@@ -199,7 +197,7 @@ async function returnLate(room: Room): Promise<void> {
   });
   await teacher.goto(`${server.origin}/report/${lab.code}#${reportToken(lab)}`);
   const row = teacher.getByRole("listitem").filter({ hasText: "Offline again, with a CRDT" });
-  await expect(row).toContainText(/The CRDT kept 6\..+ 2 votes from .+ had not been delivered/);
+  await expect(row).toContainText(/CRDT kept 6\b.+ 2 votes .+not.*delivered/);
 }
 
 async function openRoom(

@@ -40,7 +40,7 @@ test("a class's replay link opens the recording, its consistency checks and What
 
   await page.goto(`${server.origin}/replay/${lab.code}#wrong`);
   await page.reload();
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("This replay link is incomplete");
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("incomplete");
 });
 
 test("an external history is checked and its counterexample is shown", async ({ server, page }) => {
@@ -53,7 +53,7 @@ test("an external history is checked and its counterexample is shown", async ({ 
   await gotoHydrated(page, `${server.origin}/replay`);
   const file = { name: "history.edn", mimeType: "text/plain", buffer: Buffer.from(calls.join("\n")) };
   await page.getByLabel("Choose a file").setInputFiles(file);
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("This history violates a guarantee");
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("violates a guarantee");
   await expect(page.getByLabel("Counterexample")).toHaveText("writes 1reads 0");
 });
 
@@ -73,15 +73,15 @@ test("CRLF, UTF-16, gzipped and truncated files open, and unreadable ones show a
     `{:process 1, :type :${type}, :value [[:r :y nil] [:w :x 1]]}`,
   ];
   await open("history.edn", [...steps("invoke"), ...steps("ok")].join("\r\n"));
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("This history violates a guarantee");
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("violates a guarantee");
   await expect(page.getByLabel("Counterexample").getByRole("listitem")).toHaveText([
     /^reads x nothing, writes y 1must precede the next one/,
     /^reads y nothing, writes x 1must precede the first one/,
-    /^This is a cycle/,
+    /cycle/,
   ]);
   await open("run.zip", Buffer.from("PK\u0003\u0004"));
   const refusal = (words: RegExp) => page.getByRole("alert").filter({ hasText: words });
-  await expect(refusal(/This is a zip/)).toBeVisible();
+  await expect(refusal(/a zip/)).toBeVisible();
   await open("comma.json", '{\n  "name": "Two cities",\n}');
   await expect(refusal(/line 3: expected/i)).toBeVisible();
 

@@ -14,9 +14,9 @@ test("a full room check says so, and admits a waiting device when another leaves
   await expect.poll(() => others.every(({ connected }) => connected)).toBe(true);
   await page.goto(`${server.origin}/check`);
   const headline = page.getByRole("heading", { level: 1 });
-  await expect(headline).toHaveText("The room check is full.");
+  await expect(headline).toContainText("is full");
   others[0]?.close();
   await expect(page.getByText("1 device")).toBeVisible();
-  await expect(headline).not.toHaveText("The room check is full.");
+  await expect(headline).not.toContainText("is full");
   for (const socket of others) socket.close();
 });

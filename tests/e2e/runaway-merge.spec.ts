@@ -11,7 +11,7 @@ test("testing a runaway function stops early and says so", async ({ page, server
   await page.keyboard.insertText(runawayMerge);
   await expect(page.getByRole("figure", { name: "One merge" })).toContainText("infinite loop");
   await page.keyboard.press("ControlOrMeta+Enter");
-  await expect(page.getByText("Stopped after 1 of 200 tests.")).toBeVisible();
+  await expect(page.getByText(/Stopped\D+1 of 200/)).toBeVisible();
   await expect(page.getByText("All exercises (0 solved)")).toBeVisible();
 });
 

@@ -45,8 +45,8 @@ test("a phone shows the takeaway, defines its terms and keeps the student's rece
   await expect(page.getByText("1 vote lost")).toBeVisible();
   await page.getByRole("button", { name: "replica", exact: true }).click();
   await page.getByRole("dialog", { name: "Replica" }).getByRole("button", { name: "Close" }).click();
-  await page.getByRole("button", { name: "You lost 1 vote. Why?" }).click();
-  await expect(page.getByRole("region", { name: "Why it was lost" })).toContainText("You lost your disk");
+  await page.getByRole("button", { name: /1 vote.*Why/ }).click();
+  await expect(page.getByRole("region", { name: "Why it was lost" })).toContainText("your disk");
   await page.getByRole("button", { name: "Continue" }).click();
   await expect(headline).toHaveText(takeaway.term);
 

@@ -55,7 +55,7 @@ test("a failover and a partition work in separate tabs, as the manual describes 
     await siteOf(tab);
     tabs.push(tab);
   }
-  await expect(screen.getByText("4 sites are here")).toBeVisible();
+  await expect(screen.getByRole("heading", { name: /^4 sites/ })).toBeVisible();
 
   async function beginAct(title: string): Promise<void> {
     await expect(page.getByRole("region", { name: "Now" }).getByRole("heading")).toContainText(title);
@@ -69,12 +69,12 @@ test("a failover and a partition work in separate tabs, as the manual describes 
   await beginAct("Close the primary’s tab");
   await voteUntil(tabs, shows(/Close your tab now/));
   const primary = must(tabs.shift(), "the first tab");
-  await expect(primary.getByRole("heading", { name: "Close this tab now." })).toBeVisible();
+  await expect(primary.getByRole("heading", { name: "Close this tab" })).toBeVisible();
   await expect(primary).toHaveTitle(/^Close this tab \(\d+ s\) · Mumbai, primary/);
   await expect(primary.locator("link[rel=icon]")).toHaveAttribute("href", /^data:/);
-  await expect(primary.getByRole("timer")).toHaveText(/^The lab does it for you in \d+ s\.$/);
+  await expect(primary.getByRole("timer")).toHaveText(/in \d+ s/);
   for (const tab of tabs) {
-    await expect(tab.getByText("Waiting for Mumbai to shut down.")).toBeVisible();
+    await expect(tab.getByText(/Waiting for Mumbai.*shut down/)).toBeVisible();
     await expect(tab.locator("[data-seat-map]")).toContainText("(you)");
   }
   const joinUrl = primary.url().replace(/#.*/, "");

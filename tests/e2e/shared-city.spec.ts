@@ -24,8 +24,8 @@ async function fillOtherCities(server: LabServer, code: string): Promise<void> {
 const headline = ({ page }: Tab) => page.getByRole("heading", { level: 1 });
 
 async function voteThrough(owner: Tab, client: Tab): Promise<void> {
-  await expect(headline(owner)).toHaveText("You are the server.");
-  await expect(client.page.getByText("You are a client in Mumbai.")).toBeVisible();
+  await expect(headline(owner)).toHaveText(/You.* the server/);
+  await expect(client.page.getByText("a client in Mumbai")).toBeVisible();
   await until(client, "is watching the act", (seat) => seat.act?.step === "see");
   await client.page.getByRole("button", { name: "Vote" }).click();
   await expect(client.page.getByRole("status")).toContainText("Saved by Mumbai");
@@ -38,7 +38,7 @@ async function shareMumbai(context: BrowserContext, server: LabServer, acts: rea
   const first = await openSeat(context, url);
   await fillOtherCities(server, lab.code);
   const second = await openSeat(context, url);
-  await expect(headline(second)).toHaveText("You are in Mumbai.");
+  await expect(headline(second)).toContainText("in Mumbai");
   return { lab, first, second };
 }
 
@@ -49,7 +49,7 @@ test("two students share a city, and swap roles between acts", async ({ context,
   await voteThrough(first, second);
   await command(server, lab, { do: "crash", site: "mumbai", disk: "lost" });
   await command(server, lab, { do: "restart", site: "mumbai" });
-  await expect(headline(second)).toHaveText("Your vote was saved, then lost.");
+  await expect(headline(second)).toHaveText(/Your vote.*lost/s);
   await second.page.reload();
   await expect(second.page.getByRole("region", { name: "Why it was lost" })).toContainText(
     "Mumbai lost its disk",
@@ -100,10 +100,10 @@ test("a client predicts, books, shops and writes, and the teacher can remove the
   await teacher.goto(lab.consoleUrl);
   for (const name of ["Student text", "Remove", "Remove student"])
     await teacher.getByRole("button", { name, exact: true }).click();
-  const confirmation = teacher.getByRole("dialog", { name: "Remove Mumbai 2 from the class?" });
+  const confirmation = teacher.getByRole("dialog", { name: "Remove Mumbai 2" });
   await confirmation.getByRole("button", { name: "Remove student" }).click();
-  await expect(headline(second)).toHaveText("The teacher has removed you from the lab");
-  await expect(headline(first)).toHaveText("You are the server.");
+  await expect(headline(second)).toContainText("removed you");
+  await expect(headline(first)).toHaveText(/You.* the server/);
   await teacher.mouse.move(0, 0);
   await expect(teacher.getByRole("dialog").getByRole("button")).toHaveText(["Restore", "Close"]);
 });

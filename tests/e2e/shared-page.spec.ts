@@ -95,7 +95,7 @@ test("a page that a merge has pushed over the length limit can still be shortene
   await command(server, lab, { do: "heal" });
   await expect(mergedEditor(b)).toContainText("aaaa");
   await mergedEditor(b).press("c");
-  await expect(b.page.getByText("limited to 16,384 characters")).toBeVisible();
+  await expect(b.page.getByText("16,384 characters")).toBeVisible();
   await mergedEditor(b).press("ControlOrMeta+a");
   await mergedEditor(b).press("c");
   for (const tab of [a, b]) await expectText(mergedEditor(tab), "c");

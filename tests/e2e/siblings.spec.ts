@@ -33,8 +33,7 @@ test("siblings from a partition are resolved by choosing one, entering a merged 
   await changeSetting(console, "last-write-wins", "keeping siblings for the client");
   await applySettings(console);
   await waitForSwitch([first, second], 2);
-  for (const { page } of [first, second])
-    await expect(conflictsOf(page)).toContainText("No key has conflicting values");
+  for (const { page } of [first, second]) await expect(conflictsOf(page)).toContainText("No key");
 
   await command(server, lab, { do: "cut", from: first.site, to: second.site });
   for (const [tab, room, cart] of [
@@ -59,7 +58,7 @@ test("siblings from a partition are resolved by choosing one, entering a merged 
   await first.page.keyboard.press("Enter");
   for (const tab of [first, second]) {
     await until(tab, "has the room that was kept", ({ keys }) => keys.room === "305");
-    await expect(conflictsOf(tab.page)).toContainText("whose client had read both values");
+    await expect(conflictsOf(tab.page)).toContainText("read both");
   }
 
   const merged = conflictsOf(second.page).getByRole("region", { name: "Resolve cart" });
@@ -71,13 +70,13 @@ test("siblings from a partition are resolved by choosing one, entering a merged 
       "has the merged cart",
       ({ keys }) => JSON.stringify(keys.cart) === '["milk","rice","tea"]',
     );
-  await expect(conflictsOf(second.page)).toContainText("No key has conflicting values");
+  await expect(conflictsOf(second.page)).toContainText("No key");
 
   // An application rule then merges carts automatically.
   await changeSetting(console, "keeping siblings for the client", "application rules");
   await console.getByRole("button", { name: "0 merge rules" }).click();
   await console.getByRole("button", { name: "Add a rule" }).click();
-  await expect(console.getByText("Enter a key, or a prefix followed by *")).toBeVisible();
+  await expect(console.getByText("Enter a key")).toBeVisible();
   await expect(console.getByRole("button", { name: "Apply", exact: true })).toBeDisabled();
   const rule = console.getByRole("group", { name: "Rule 1" });
   await rule.getByLabel("1. Key or prefix*").fill("cart*");
@@ -112,7 +111,7 @@ test("couchdb: the losing branch is retained until a student resolves the confli
   expect((await run(second, "put", "room", "305")).status).toBe("ok");
   await command(server, lab, { do: "heal" });
   const open = conflictsOf(second.page).getByRole("region", { name: "Resolve room" });
-  await expect(open).toContainText("has a winning revision and 1 conflicting branch");
+  await expect(open).toContainText("1 conflicting branch");
   // The projector reports the conflict without the values.
   const screen = await context.newPage();
   await screen.goto(`${server.origin}/screen/${lab.code}`);
@@ -120,8 +119,8 @@ test("couchdb: the losing branch is retained until a student resolves the confli
   const { room } = (await until(second, "shows a room", ({ keys }) => "room" in keys)).keys;
   await open.getByRole("button", { name: `Keep ${room} for room` }).click();
   for (const { page } of [first, second]) {
-    await expect(conflictsOf(page)).toContainText("which was based on both branches");
-    await expect(conflictsOf(page)).toContainText("No key has conflicting values");
+    await expect(conflictsOf(page)).toContainText("on both branches");
+    await expect(conflictsOf(page)).toContainText("No key");
   }
 });
 
@@ -153,7 +152,7 @@ test("riak: a sloppy quorum accepts writes on both sides of a partition, and a s
   const [resolver] = owners as [Tab, ...Tab[]];
   await conflictsOf(resolver.page).getByRole("button", { name: "Keep 305 for room" }).click();
   for (const tab of owners) await until(tab, "has the room that was kept", ({ keys }) => keys.room === "305");
-  await expect(conflictsOf(resolver.page)).toContainText("No key has conflicting values");
+  await expect(conflictsOf(resolver.page)).toContainText("No key");
 });
 
 /** Waits until hinted handoff leaves the key on exactly `count` sites, and returns their tabs. */

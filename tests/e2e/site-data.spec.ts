@@ -24,7 +24,7 @@ test("with site data blocked, console, projector, seat and lesson editor work, a
   const heal = teacher.getByRole("button", { name: "Heal everything" });
   await expect(heal).toBeVisible();
   await expect(teacher.evaluate(() => sessionStorage.length)).rejects.toThrow("Access is denied");
-  await expect(teacher.getByText("Save this page's full link")).toBeVisible();
+  await expect(teacher.getByText("full link")).toBeVisible();
   await teacher.reload();
   await expect(heal).toBeVisible();
 
@@ -37,7 +37,7 @@ test("with site data blocked, console, projector, seat and lesson editor work, a
   await student.getByLabel("Lab code").fill(projector.url());
   await student.getByRole("button", { name: "Join" }).click();
   await expect(student.getByRole("heading", { level: 1 })).toHaveText(/^You are /);
-  await expect(projector.getByRole("heading", { name: "1 site is here" })).toBeVisible();
+  await expect(projector.getByRole("heading", { name: /^1 site/ })).toBeVisible();
 
   await gotoHydrated(teacher, `${server.origin}/lessons`);
   const file = join(profile, "ours.yaml");

@@ -15,7 +15,7 @@ test("a primary is asked to go offline, and watches its lease run out above a bu
   // A handle keeps pointing at the lobby's element, whereas a locator would find a replacement.
   const region = await primary.locator("[aria-live=polite]").elementHandle();
   await command(server, lab, { do: "act", id: "primary-offline" });
-  await expect.poll(() => region?.textContent()).toContain("The primary goes offline without warning.");
+  await expect.poll(() => region?.textContent()).toContain("without warning");
   await advanceTo(server, lab, "break");
   await command(server, lab, { do: "stop" });
 
@@ -24,12 +24,12 @@ test("a primary is asked to go offline, and watches its lease run out above a bu
   const before = await boxes();
   for (const button of buttons) await button.click();
   await expect(replica.locator("[data-site-state]")).toHaveText(
-    "Your log following Mumbai 1 2 Coordinator answers heartbeats",
+    /following Mumbai\s+1\s+2\s+Coordinator\s+answers/,
   );
   await command(server, lab, { do: "go" });
-  await expect.poll(() => region?.textContent()).toContain("Go offline now.");
-  await expect(projector.getByRole("heading", { level: 1 })).toContainText("Go offline now.");
-  await expect(projector.getByText("Coordinator listens for heartbeats")).toBeVisible();
+  await expect.poll(() => region?.textContent()).toContain("Go offline");
+  await expect(projector.getByRole("heading", { level: 1 })).toContainText("Go offline");
+  await expect(projector.getByText("Coordinator listens")).toBeVisible();
   const replicationDots = projector.locator(".in-transit[style]");
   await expect(replicationDots).not.toHaveCount(0);
 

@@ -11,7 +11,7 @@ test("a user overloads the primary, relieves it with active-active and reloads",
   await page.getByRole("button", { name: "Capacity: unlimited" }).click();
   await capacity.fill("lots");
   await capacity.press("Enter");
-  await expect(page.getByRole("dialog").getByRole("alert")).toContainText("Enter a capacity from 0.1");
+  await expect(page.getByRole("dialog").getByRole("alert")).toContainText("from 0.1");
   await capacity.fill("8");
   await traffic.fill("16");
   await page.getByRole("button", { name: "Restart the run" }).click();

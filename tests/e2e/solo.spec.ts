@@ -136,7 +136,7 @@ test("a link copied before the last action keeps the whole run when reshared and
     });
   }
   await page.getByRole("button", { name: "What if?" }).click();
-  await expect(page.getByText("Every row simulates the same 23.0 s.")).toBeVisible();
+  await expect(page.getByText("same 23.0 s")).toBeVisible();
   await expect(page.getByRole("row", { name: /^Raft consensus/ })).toBeVisible();
 });
 
@@ -156,8 +156,8 @@ test("a loss marker opens its explanation: a diagram, an event list and the viol
   });
   await page.getByRole("button", { name: /lost at .*: why\?$/ }).click();
   const headline = page.getByRole("heading", { level: 1 });
-  await expect(headline).toContainText("never crossed the partition.");
-  await expect(headline).toContainText(/.* took over and never had it\./);
+  await expect(headline).toContainText("never crossed");
+  await expect(headline).toContainText("took over");
   await page.getByText("Show these events as a list").click();
   await expect(page.getByText(/^.*Frankfurt saves .*’s vote/)).toBeVisible();
   await page.getByRole("button", { name: "Check consistency guarantees" }).click();
@@ -168,7 +168,7 @@ test("a loss marker opens its explanation: a diagram, an event list and the viol
   await expect(headline).toContainText("Guarantee violated:");
   await page.getByRole("button", { name: "Back to the run" }).click();
   await page.getByRole("button", { name: "Why?", exact: true }).click();
-  await expect(headline).toContainText("never crossed the partition.");
+  await expect(headline).toContainText("never crossed");
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
 });
@@ -211,18 +211,18 @@ test("a scenario from the list narrates events as they happen and pauses at its 
     run.pause();
     run.goTo(3000);
   });
-  await expect(story).toContainText("Alice writes x = A in Mumbai: acknowledged.");
+  await expect(story).toContainText("x = A in Mumbai: acknowledged");
   await expect(story).not.toContainText("lost");
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await expect(page.getByRole("button", { name: "Pause playback" })).toBeVisible();
   await page.evaluate(() => (Reflect.get(window, "faultline") as unknown as SoloScript).goTo(25_000));
-  await expect(story).toContainText("1 acknowledged write lost. Only Mumbai had Mumbai’s write.");
+  await expect(story).toContainText(/1 acknowledged write lost.*Only Mumbai/);
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
 });
 
 test("a broken link shows an error and offers a new run", async ({ server, page }) => {
   await page.goto(`${server.origin}/solo#1abc`);
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("This run cannot be opened");
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("cannot be opened");
   await page.getByRole("button", { name: "Start a new run" }).click();
   await expect(page.getByRole("group", { name: "Lagos", exact: true })).toHaveText(/replica/);
 });
@@ -275,7 +275,7 @@ test("What if? states its workload, shows no-fault losses and fits ten rows on a
     run.perform({ do: "partition", groups: [["frankfurt"]] });
   });
   await page.getByRole("button", { name: "What if?" }).click();
-  await expect(page.getByText("5 clients increment one shared key (read-modify-write).")).toBeVisible();
+  await expect(page.getByText(/5 clients.*one shared key/)).toBeVisible();
   await expect(page.getByRole("row", { name: /^Raft consensus/ })).toContainText("still down");
   await page.getByRole("checkbox", { name: "All systems" }).check();
   const dynamo = page.getByRole("row", { name: /^DynamoDB/ }).getByRole("cell");

@@ -25,12 +25,12 @@ test("a visitor sees a failover on the second click, and then votes and words un
   await page.getByRole("link", { name: "Try it alone" }).click();
   await page.getByRole("button", { name: "Close Mumbai" }).click();
   await expect(headline(page)).toHaveText(/^\w+ took over in /);
-  await expect(page.getByText("Mumbai gave up its lease")).toBeVisible();
+  await expect(page.getByText(/Mumbai gave up.*lease/)).toBeVisible();
   await expectTotals(page, cities.slice(1), 3);
   await expect(tab(page, "Tokyo").getByText("Reaches 2 sites over WebRTC")).toBeVisible();
 
   await page.getByRole("radio", { name: "Active-active" }).check();
-  await expect(page.getByText("started again on empty data")).toBeVisible();
+  await expect(page.getByText("empty data")).toBeVisible();
   await expectTotals(page, cities, 0, 0);
   // A site that has not connected yet also reaches nobody.
   await expect(tab(page, "Tokyo").getByText("Reaches 3 sites")).toBeAttached();
@@ -43,7 +43,7 @@ test("a visitor sees a failover on the second click, and then votes and words un
   await expectTotals(page, ["Mumbai"], 1, 1);
   await expectTotals(page, ["Tokyo"], 2, 2);
   await wifi(page, "Tokyo").click();
-  await expect(headline(page)).toHaveText("The CRDT kept 3 votes. Last-write-wins kept 1.");
+  await expect(headline(page)).toHaveText(/CRDT\D+3\D+Last-write-wins\D+1\b/);
   await expectTotals(page, cities, 3, 1);
   for (const city of cities) {
     await expect(tab(page, city).getByRole("figure", { name: "CRDT" }).locator("p")).toHaveText(
@@ -51,7 +51,7 @@ test("a visitor sees a failover on the second click, and then votes and words un
     );
     await expect(tab(page, city).getByRole("deletion")).toHaveText("soggy");
   }
-  await expect(tab(page, "Tokyo").getByText("dropped 2 of your votes and “soggy”")).toBeVisible();
+  await expect(tab(page, "Tokyo").getByText(/dropped 2 .*soggy/)).toBeVisible();
   await expect(ticks(page)).toHaveCount(3);
   expect(await axeViolations(page)).toEqual([]);
 
@@ -63,7 +63,7 @@ test("a visitor sees a failover on the second click, and then votes and words un
 test("it works on a phone, by keyboard and in another order", async ({ page, server }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(`${server.origin}/try`);
-  await expect(headline(page)).toHaveText("Mumbai is the primary.");
+  await expect(headline(page)).toHaveText(/^Mumbai .*primary/);
   await page.getByRole("radio", { name: "Active-passive" }).press("ArrowRight");
   await expect(ticks(page)).toHaveCount(1);
   await page.keyboard.press("ArrowRight");

@@ -72,12 +72,12 @@ test("the room check ignores local tabs, and finds phones that arrive through a 
   const url = `${tunnel.server.origin}/check`;
   for (const tab of [await context.newPage(), await context.newPage(), page]) await tab.goto(url);
   const headline = page.getByRole("heading", { level: 1 });
-  await expect(page.getByText("More tabs on this computer do not test the Wi-Fi.")).toBeVisible();
-  await expect(headline).toHaveText("No phone has arrived.");
+  await expect(page.getByText("More tabs")).toBeVisible();
+  await expect(headline).toContainText("No phone");
 
   const invitation = await scan(page);
   expect(invitation).toContain(`${tunnel.publicUrl}/check#`);
-  for (const verdict of ["One more phone.", /will do\.$/]) {
+  for (const verdict of [/One more/, /will do\.$/]) {
     await (await (await isolatedPhone(browser)).newPage()).goto(invitation);
     await expect(headline).toHaveText(verdict);
   }

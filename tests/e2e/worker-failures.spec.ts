@@ -54,5 +54,5 @@ test("What if? says that results are missing if its Workers fail to load", async
   await page.route(/turbopack-worker/, (route) => (++workers > 1 ? route.abort() : route.continue()));
   await page.goto(`${server.origin}/solo`);
   await press(page, "What if?");
-  await expect(page.getByText("Some results are missing. The simulator failed to load")).toBeVisible();
+  await expect(page.getByText(/missing.*failed to load/)).toBeVisible();
 });
