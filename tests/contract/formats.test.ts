@@ -3,7 +3,7 @@ import type { Cluster } from "../../lib/protocol/cluster";
 import { presetOf } from "../../lib/scenario/preset-of";
 import { storeVersion } from "../../server/store/version";
 import { type FormatName, formatNames, presentFormat } from "./formats";
-import { released, releases } from "./released";
+import { released, releasedFile, releases } from "./released";
 import { breakingChanges, type JsonSchema } from "./schema-compatibility";
 
 type Formats = Partial<Readonly<Record<FormatName, JsonSchema>>>;
@@ -15,13 +15,20 @@ const storeVersions = {
   "0e7dd0a": 3,
   "32f9329": 4,
   "64473bf": 5,
+  e1af89b0: 6,
 } as const;
+/** The position of `user_version` in an SQLite file's header. */
+const userVersionOffset = 60;
 
 describe.each(releases)("formats of release %s", (release) => {
   const formats = released<Formats>(release, "formats");
 
   test.each(formatNames.filter((name) => name in formats))("every valid %s is still accepted", (name) => {
     expect(breakingChanges(presentFormat(name), formats[name] ?? {})).toEqual([]);
+  });
+
+  test(`its database has format ${storeVersions[release]}`, () => {
+    expect(releasedFile(release, "faultline.db").readInt32BE(userVersionOffset)).toBe(storeVersions[release]);
   });
 
   test("the store version is higher if the release could not read current events or traces", () => {

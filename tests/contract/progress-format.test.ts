@@ -5,6 +5,7 @@ import { answerTo } from "@/lib/challenge/homework/answer";
 import { course } from "@/lib/challenge/homework/course";
 import { markAnswer } from "@/lib/challenge/homework/mark";
 import type { Submission } from "@/lib/challenge/homework/submission";
+import { released, releasedFile } from "./released";
 
 // Students keep these links and files. Add a fixture for a new version; never edit an old one.
 const fixture = (name: string) => readFileSync(new URL(`progress/${name}`, import.meta.url), "utf8");
@@ -18,6 +19,13 @@ test.each(["version-1.json", "version-1-link.txt"])("%s opens whole", async (nam
 test("a file keeps the finished acts of the self-paced lectures", async () => {
   const [found] = await submissionsInFile(new File([fixture("version-1-acts.json")], "progress.json"), 1);
   expect(found?.submission).toMatchObject({ ok: true, value: { acts: ["one-server", "leader-dies"] } });
+});
+
+test.each(["progress.json", "progress-link.txt"])("%s from e1af89b0 keeps its finished act", async (name) => {
+  const text = releasedFile("e1af89b0", name).toString("utf8");
+  const found = await submissionsInFile(new File([text], name), 2);
+  const value = { ...released<Submission>("e1af89b0", "progress"), acts: ["leader-dies"] };
+  expect(found.map(({ submission }) => submission)).toEqual([{ ok: true, value }]);
 });
 
 test("version 1 homework keeps its marks, or says why a design no longer passes", async () => {

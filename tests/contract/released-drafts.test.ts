@@ -24,7 +24,7 @@ describe.each(releasesSince("0e7dd0a"))("the draft store of %s", (release) => {
     expect(mergeDrafts()).toMatchObject(merges);
   });
 
-  test("homework keeps its name, challenges, designs and solved exercises", async () => {
+  test("homework keeps its name, challenges, designs, solved exercises and finished acts", async () => {
     // The store caches what it reads, so this test needs a copy of its own.
     vi.resetModules();
     const { progressSnapshot } = await import("../../app/challenges/_components/progress/store");

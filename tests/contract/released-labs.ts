@@ -33,6 +33,12 @@ export type Databases = Readonly<
 
 export const labsOf = (release: Release) => released<readonly ReleasedLab[]>(release, "labs");
 
+/** A lab with one cluster. It was reset to `preset` with one student, and then grew by two. The projector shows the map. */
+type ReleasedOneClusterLab = ReleasedLab & { readonly recordings: Recordings };
+
+export const oneClusterLabOf = (release: Release) =>
+  released<ReleasedOneClusterLab>(release, "one-cluster-lab");
+
 /** A lab whose server was stopped during the second act of the `taster` lesson. */
 type ReleasedLessonLab = Pick<ReleasedLab, "code" | "key" | "keys" | "journals"> & {
   readonly reportToken: string;

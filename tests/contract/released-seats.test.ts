@@ -3,7 +3,14 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { openConsole } from "../server/harness";
 import { createSeatRig, put, type Rig, ready, stateOf, viewOf } from "../unit/tab/seat-rig";
 import { type Release, releases } from "./released";
-import { classesOf, type Databases, labsOf, lessonLabOf, openReleased } from "./released-labs";
+import {
+  classesOf,
+  type Databases,
+  labsOf,
+  lessonLabOf,
+  oneClusterLabOf,
+  openReleased,
+} from "./released-labs";
 
 describe.each(releases)("a class from release %s, after an upgrade", (release) => {
   test("resumes its seats with all acknowledged writes, for each preset", async () => {
@@ -153,6 +160,40 @@ test("a class stopped during a choice on 64473bf keeps its picks and its failed 
   expect(await tabs[2]?.evaluate(() => window.seat.pick(2))).toBe(true);
   await rig.command(lab, { do: "closeChoice" });
   await expect.poll(act).toMatchObject({ step: "break", option: 2 });
+});
+
+test("a class stopped at a prediction on e1af89b0 keeps its premises and its optional acts, and starts the act", async () => {
+  const { lab, rig, teacher, act, tabs } = await resumeClass("e1af89b0");
+  await expect
+    .poll(act)
+    .toMatchObject({ premises: lab.lesson.act?.premises, view: "board", isForming: false });
+  expect(teacher.picture?.teacher).toMatchObject({ includesOptional: true, counts: [2, 1, 0] });
+  await rig.command(lab, { do: "next" });
+  for (const tab of tabs)
+    await expect.poll(() => viewOf(tab)).toMatchObject({ act: { id: "copy-first", step: "break" } });
+});
+
+test("a lab with one cluster on e1af89b0 keeps its sites, data and projector view, and still grows", async () => {
+  const lab = oneClusterLabOf("e1af89b0");
+  const rig = await upgrade("e1af89b0");
+  const teacher = await openConsole(rig, lab);
+  onTestFinished(() => void teacher.socket.close());
+  await expect.poll(() => teacher.picture).toMatchObject({ oneCluster: {}, projector: { view: "map" } });
+  const headers = { Authorization: `Bearer ${lab.replayToken}` };
+  const get = async (path: string): Promise<unknown> =>
+    (await fetch(`${rig.origin}/api/labs/${lab.code}${path}`, { headers })).json();
+  expect(await get("")).toMatchObject({
+    pods: [{ preset: lab.preset, sites: lab.sites.map((id) => ({ id })) }],
+  });
+  expect(await get("/recordings")).toMatchObject(lab.recordings);
+
+  await restoreDatabases(rig, lab.journals);
+  const tabs = await Promise.all(lab.urls.map((url) => rig.openSeat(`${rig.origin}${url}`)));
+  expect(await Promise.all(tabs.map(async (tab) => (await viewOf(tab)).site))).toEqual(lab.sites);
+  const newcomer = await rig.openSeat(lab.code);
+  await expect.poll(async () => (await put(newcomer, "after", "the upgrade")).status).toBe("ok");
+  for (const tab of [...tabs, newcomer])
+    await expect.poll(async () => (await stateOf(tab)).keys).toEqual({ ...lab.keys, after: "the upgrade" });
 });
 
 async function restoreDatabases({ context, origin }: Rig, databases: Databases): Promise<void> {

@@ -69,14 +69,27 @@ describe.each(releases)("compatibility with release %s", (release) => {
   });
 });
 
-test("a trace from 64473bf, whose primary lost the lab server, is read with every field", () => {
-  const trace = releasedFile("64473bf", "trace.jsonl").toString("utf8");
-  expect(trace).toContain('"direct":["');
-  expect(trace).toContain('"wasUnseen":true');
+test.each([
+  ["64473bf", "whose primary lost the lab server", "trace.jsonl", ['"direct":["', '"wasUnseen":true']],
+  [
+    "e1af89b0",
+    "whose cluster grew and then lost the lab server",
+    "trace.jsonl",
+    ['"cluster":{', '"joined":"', '"isInDoubt":true', '"serverDownMs":'],
+  ],
+  [
+    "e1af89b0",
+    "of a scenario with a cold standby",
+    "scenario-trace.jsonl",
+    ['"cluster":{', '"isScenario":true', '"archived":1', '"endsRun":true'],
+  ],
+] as const)("a trace from %s, %s, is read with every field", (release, _, file, fields) => {
+  const trace = releasedFile(release, file).toString("utf8");
   const [, ...events] = trace
     .trim()
     .split("\n")
     .map((line): unknown => JSON.parse(line));
+  for (const field of fields) expect(JSON.stringify(events)).toContain(field);
   expect(openFile(trace)).toMatchObject({ value: { run: { recording: { events } } } });
 });
 

@@ -5,7 +5,15 @@ import { gunzipSync } from "node:zlib";
  * Releases with fixtures in `released/COMMIT/`, recorded by running them. When you change a format, add the previous
  * version's fixture in the same commit.
  */
-export const releases = ["26d15ec", "a6d858f", "b94e576", "0e7dd0a", "32f9329", "64473bf"] as const;
+export const releases = [
+  "26d15ec",
+  "a6d858f",
+  "b94e576",
+  "0e7dd0a",
+  "32f9329",
+  "64473bf",
+  "e1af89b0",
+] as const;
 export type Release = (typeof releases)[number];
 
 /** `first` and every later release, for fixtures that earlier releases lack. */
