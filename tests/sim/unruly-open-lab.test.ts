@@ -4,14 +4,17 @@ import { usualFaults } from "@/app/console/_components/usual-faults";
 import { shownHoldingOf } from "@/app/lab/_components/open-lab/holding-panel";
 import { randomStream } from "@/lib/kernel/random";
 import { runCommand } from "@/server/lab/commands";
+import { seedRange } from "../seeds";
+import { checkBoardAtEveryTick } from "../server/board-check";
 import { inOpenLab } from "../server/open-lab";
 
 const modes = ["active-passive", "active-active", "active-active", "consensus"] as const;
 
-test.each(Array.from({ length: 12 }, (_, i) => i + 1))(
-  "seed %i: once an unruly class has healed, every screen agrees with the ledger",
+test.each(seedRange(24))(
+  "seed %i: an unruly class's board agrees with the ledger throughout, and every screen once it has healed",
   (seed) =>
     inOpenLab({ preset: seed % 3 === 0 ? "postgres-async" : "yjs", students: 3 }, async (lab) => {
+      const checked = checkBoardAtEveryTick(lab);
       const random = randomStream(seed, "class");
       const anybody = () => lab.phone(random.below(lab.phones.length));
       const press = (command: unknown) => runCommand(lab.lab(), command);
@@ -47,6 +50,7 @@ test.each(Array.from({ length: 12 }, (_, i) => i + 1))(
         lab.ledger.writes.filter((each) => each.pod === id && each.status === status).length;
       const held = lab.views().map(shownHoldingOf);
       const total = Number(held[0]?.value);
+      expect(checked.rows).toBeGreaterThanOrEqual(total);
       expect(situation.is).toBe("healthy");
       expect(new Set([...held.map((each) => each?.value), ...lab.values()].map(Number))).toEqual(
         new Set([total]),
@@ -54,6 +58,7 @@ test.each(Array.from({ length: 12 }, (_, i) => i + 1))(
       expect(total + figures.lostWrites).toBeGreaterThanOrEqual(count("ok"));
       expect(total + figures.lostWrites).toBeLessThanOrEqual(count("ok") + count("unknown"));
       if (view.cluster.mode !== "active-active" || total === 0) return;
+      expect(checked.comparisons).toBeGreaterThan(0);
       for (const each of held) expect(each?.totals).toEqual({ crdt: comparison?.crdt, lww: comparison?.lww });
       expect(lab.views().reduce((left, { droppedVotes = 0 }) => left - droppedVotes, total)).toBe(
         comparison?.lww,

@@ -23,10 +23,19 @@ export type Ballot = {
 
 type Moment = { readonly site: SiteId; readonly atMs: number };
 
+/** The votes in a site's engine and, under active-active, its totals under both rules. */
+export type Held = Moment & {
+  readonly generation: number | undefined;
+  readonly votes: number;
+  readonly totals: { readonly crdt: number; readonly lww: number } | null;
+};
+
 /** What really happened to the sites of one pod. */
 type PodFacts = {
   readonly promotions: Moment[];
   readonly cleanShutdowns: Moment[];
+  /** Read whenever a site could have reported. */
+  readonly held: Held[];
   /** The sites that crashed, closed, slept or went offline. */
   readonly failed: Set<SiteId>;
   /** For each site, the peers that it could not reach when it accepted a write. */
@@ -83,6 +92,7 @@ export function createLedger(time: Timing, onStory: (line: string) => void = () 
       const facts = pods.get(pod) ?? {
         promotions: [],
         cleanShutdowns: [],
+        held: [],
         failed: new Set(),
         wroteWithout: new Map(),
         returns: [],

@@ -135,6 +135,7 @@ export function createSite(options: SiteOptions) {
   function report(): void {
     if (host === null || radio() !== "up") return;
     const engine = host.snapshot();
+    facts.held.push({ site, atMs: timing.now(), ...votesIn(engine) });
     const cannotWrite = whyNoWrite(feed, shown, engine);
     sendReport(`${uplink.connectedAtMs()} ${uplink.incarnation()}`, {
       engine,
@@ -201,6 +202,15 @@ export function createSite(options: SiteOptions) {
       stopReports();
       recorder.close();
     },
+  };
+}
+
+function votesIn({ view, keys, merges }: EngineSnapshot) {
+  const under = (rule: "crdt" | "lww") => Number(merges[rule]?.votes ?? 0);
+  return {
+    generation: view?.generation,
+    votes: Number(keys.votes?.value ?? 0),
+    totals: view?.cluster.mode === "active-active" ? { crdt: under("crdt"), lww: under("lww") } : null,
   };
 }
 

@@ -1,0 +1,135 @@
+/** Holds the board and the comparison against the class's ledger, so that a figure cannot be wrong even for a moment. */
+
+import { heldFigures } from "@/app/_shared/board/holding";
+import { type BoardRow, boardSectionsOf, isAway } from "@/app/_shared/board/rows";
+import { every } from "@/lib/net/timing";
+import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { Held } from "../soak/class/ledger";
+import type { OpenLab } from "./open-lab";
+
+const tickMs = 100;
+/** Sites report once a second. */
+const maxAgeMs = 1_200;
+/** The time that the server has to notice a phone's return or absence, and the sites to merge. */
+const settleMs = 8_000;
+
+type Tick = ReturnType<typeof tickOf>;
+
+/**
+ * Checks a lab whose only writes are its phones' votes, from now on. Failures go to the ledger, which fails the test.
+ * Returns running counts of what has been checked.
+ */
+export function checkBoardAtEveryTick(lab: OpenLab) {
+  const checked = { rows: 0, comparisons: 0 };
+  const faults = { version: 0, changedMs: 0, lastCutMs: 0 };
+  every(lab.time, tickMs, () => {
+    if (lab.server.process() === null) return;
+    const tick = tickOf(lab, lab.pod());
+    const { pod, nowMs } = tick;
+    if (pod.faults.links.some(({ condition }) => condition.cut)) faults.lastCutMs = nowMs;
+    if (pod.faults.version !== faults.version) faults.changedMs = nowMs;
+    faults.version = pod.faults.version;
+    const problems = [
+      ...pod.sites.flatMap((site) => [...siteProblems(site, tick)].map((text) => `${site.id} ${text}`)),
+      ...layoutProblems(tick),
+      ...comparisonProblems(tick, faults),
+    ];
+    if (lab.ledger.violations.size === 0)
+      for (const text of problems) lab.ledger.broke("pages-agree", `at ${nowMs} ms, ${text}`);
+    checked.rows += pod.sites.filter(({ holding }) => holding?.value).length;
+    if (pod.comparison) checked.comparisons += 1;
+  });
+  return checked;
+}
+
+function tickOf({ ledger, phones, time }: OpenLab, pod: PodSnapshot) {
+  const nowMs = time.now();
+  const held = ledger.of(pod.id).held.filter(({ generation }) => generation === pod.view.generation);
+  return {
+    pod,
+    nowMs,
+    phones,
+    held,
+    recent: held.filter(({ atMs }) => atMs >= nowMs - maxAgeMs),
+    votes: ledger.writes.filter((write) => write.pod === pod.id && write.status !== "fail"),
+    serverStartMs: ledger.serverFaults.at(-1)?.toMs ?? 0,
+    /** Connected, and running its site, since long enough ago. */
+    isSettled: (site: string) =>
+      phones.some((phone) => phone.site === site && phone.presentForMs() > settleMs) &&
+      held.filter((each) => each.site === site && each.atMs > nowMs - settleMs).length >= settleMs / 1000 &&
+      phones.some((phone) => phone.site === site && phone.tab()?.site()?.runtime()),
+  };
+}
+
+const figuresOf = ({ votes, totals }: Held) => (totals ? [totals.crdt, totals.lww] : [votes]).join();
+
+function* siteProblems(site: PodSiteSnapshot, tick: Tick): Generator<string> {
+  const { pod, phones, votes, isSettled, serverStartMs, nowMs } = tick;
+  const { id, holding } = site;
+  const own = (isSettled(id) ? tick.recent : tick.held).filter((each) => each.site === id);
+  const awayMs = phones.find((phone) => phone.site === id)?.awayForMs() ?? 0;
+  if (isSettled(id) && isAway(site)) yield "is shown as away";
+  if (Math.min(awayMs, nowMs - serverStartMs) > settleMs && site.presence === "running")
+    yield "is shown as running";
+  if (holding === undefined) {
+    const hasReported = own.filter(({ atMs }) => atMs > serverStartMs + settleMs).length > 2;
+    if (isSettled(id) || hasReported) yield "has no figures";
+    return;
+  }
+  const shown = heldFigures(holding, pod.view.cluster.merge, String).map(({ text }) => text);
+  if (!own.map(figuresOf).includes(shown.join()))
+    yield `shows ${shown}, but held ${own.map(figuresOf).slice(-3).join(" then ")}`;
+  if (Number(shown[0]) > votes.length) yield `shows ${shown}, of ${votes.length} votes cast`;
+  const counted = holding.counts?.reduce((sum, count) => sum + count, 0);
+  if (counted !== undefined && counted !== holding.totals?.crdt) yield `has the counts ${holding.counts}`;
+}
+
+const votesAt = ({ holding }: PodSiteSnapshot) => holding?.totals?.crdt ?? Number(holding?.value ?? 0);
+
+/** With one row allowed, a small class is grouped as a large one would be. */
+function* layoutProblems({ pod }: Tick): Generator<string> {
+  const sections = boardSectionsOf(pod, [], 1).map(({ rows }) => rows);
+  const idsOf = (sites: readonly PodSiteSnapshot[]) => String(sites.map(({ id }) => id).sort());
+  const drawn = idsOf(sections.flat().flatMap(({ sites }) => sites));
+  if (drawn !== idsOf(pod.sites.filter(({ presence }) => presence !== "empty")))
+    yield `the board has rows for ${drawn}`;
+  for (const rows of sections)
+    for (const { sites, note } of rows) {
+      if (new Set(sites.map(votesAt)).size > 1) yield `${idsOf(sites)} share a row, but differ`;
+      const lag = lagAmong(rows, sites[0], pod);
+      if (lag !== null && lag !== Number.parseInt(note?.text ?? "0", 10))
+        yield `${sites[0].id} is ${lag} votes behind, but its note is ${note?.text}`;
+    }
+}
+
+/** Null where a log's entries, and not votes, measure the lag. */
+function lagAmong(rows: readonly BoardRow[], site: PodSiteSnapshot, { view }: PodSnapshot): number | null {
+  if (view.cluster.mode !== "active-active" || site.holding === undefined) return null;
+  return isAway(site) ? 0 : Math.max(...rows.map(({ sites }) => votesAt(sites[0]))) - votesAt(site);
+}
+
+function* comparisonProblems(
+  tick: Tick,
+  { changedMs, lastCutMs }: Record<"changedMs" | "lastCutMs", number>,
+): Generator<string> {
+  const { pod, phones, votes, recent, held, nowMs, isSettled } = tick;
+  const isWhole = pod.view.members.every(isSettled) && nowMs - Math.max(changedMs, lastCutMs) > settleMs;
+  if (pod.comparison === undefined) {
+    const isQuiet = votes.every(({ endMs }) => nowMs - endMs > settleMs);
+    if (isWhole && isQuiet && recent.some(({ totals }) => totals?.crdt !== totals?.lww))
+      yield "the rules disagree, but are not compared";
+    return;
+  }
+  const { crdt, lww } = pod.comparison;
+  if (lastCutMs === nowMs) yield "the rules are compared during a partition";
+  if (!(isWhole ? recent : held).map(figuresOf).includes(`${crdt},${lww}`))
+    yield `no site held the compared totals ${crdt} and ${lww}`;
+  // The votes of a phone that is here must have merged if they were cast while it was apart, or long ago.
+  const due = votes.filter(({ site, status, endMs, isRouted }) => {
+    const presentMs = phones.find((phone) => phone.site === site)?.presentForMs() ?? 0;
+    const isHere = presentMs > tickMs && recent.some((each) => each.site === site);
+    const dueMs = Math.max(lastCutMs, nowMs - Math.min(presentMs, settleMs));
+    return status === "ok" && !isRouted && isHere && endMs < dueMs;
+  });
+  if (crdt < due.length) yield `the CRDT is said to have kept ${crdt} votes, of at least ${due.length}`;
+}
