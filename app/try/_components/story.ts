@@ -4,10 +4,24 @@ import { describeReason, lostLabelOf } from "@/app/_shared/site/situation-text";
 import { formatCount } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
-export const introduction = "Each tab is a data centre, with its own replication engine and disk.";
+const introduction = "Each tab is a data centre, with its own replication engine and disk.";
+
+type PageState = { readonly isServerAway: boolean; readonly isReady: boolean };
+
+/** `filler` takes the place of a missing `detail`. */
+export function headerOf(
+  lab: LabSnapshot,
+  pod: PodSnapshot,
+  { isServerAway, isReady }: PageState,
+): Commentary & { readonly filler?: string } {
+  if (isServerAway)
+    return { headline: "The lab server is unreachable.", detail: "This page will reconnect automatically." };
+  if (!isReady) return { headline: "Starting four data centres…", detail: null, filler: introduction };
+  return { ...storyOf(lab, pod), ...(pod.situation.is === "healthy" && { filler: introduction }) };
+}
 
 /** The commentary, with what a class would read in the projector's footer or on the console. */
-export function storyOf(lab: LabSnapshot, pod: PodSnapshot): Commentary {
+function storyOf(lab: LabSnapshot, pod: PodSnapshot): Commentary {
   const { situation, comparison, figures } = pod;
   const ofText = comparison === undefined && describeTextMerge(lab, pod);
   if (ofText)

@@ -16,7 +16,7 @@ import { cx } from "@/app/_shared/ui/cx";
 import { must } from "@/lib/kernel/assert";
 import type { ClusterMode } from "@/lib/protocol/cluster";
 import type { LabClient } from "@/lib/tab/view-model";
-import { introduction, storyOf } from "./story";
+import { headerOf } from "./story";
 import { Suggestions } from "./suggestions";
 import { useFirstVotes } from "./use-first-votes";
 
@@ -48,12 +48,7 @@ function TryLab({ labKey, client, view: { snapshot: lab, server } }: OpenedLab) 
     return run("", switchCommand(mode));
   }
 
-  const { headline, detail } =
-    server === "away"
-      ? { headline: "The lab server is unreachable.", detail: "This page will reconnect automatically." }
-      : isReady
-        ? storyOf(lab, pod)
-        : { headline: "Starting four data centres…", detail: null };
+  const { headline, detail, filler } = headerOf(lab, pod, { isServerAway: server === "away", isReady });
   return (
     <main className="board fitted grid min-h-page grid-cols-1 content-start gap-x-6 gap-y-3 px-4 pb-4 lg:grid-cols-[minmax(0,1fr)_auto] lg:grid-rows-[auto_minmax(30rem,1fr)_auto] lg:px-10">
       <div className="top-0 z-10 min-h-28 bg-canvas pt-4 max-lg:sticky max-lg:-mx-4 max-lg:px-4 lg:min-h-26">
@@ -64,8 +59,7 @@ function TryLab({ labKey, client, view: { snapshot: lab, server } }: OpenedLab) 
           {headline}
         </h1>
         <div className="mt-2 text-base leading-snug lg:text-words [&>button]:ml-1.5 [&>button]:min-h-6 [&>button]:underline">
-          {detail ?? (pod.situation.is === "healthy" || !isReady ? introduction : "")}{" "}
-          {detail !== null && <MechanismsButton pod={pod} />}
+          {detail ?? filler} {detail !== null && <MechanismsButton pod={pod} />}
         </div>
         {latest?.state === "refused" && <p role="alert">That did not work. {latest.note}</p>}
       </div>

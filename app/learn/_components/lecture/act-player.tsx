@@ -2,40 +2,30 @@ import { Fragment, useMemo, useState } from "react";
 import { isPlayed } from "@/app/_shared/results/wording";
 import { Button, buttonClass } from "@/app/_shared/ui/button";
 import type { ReaderAct, ReaderLecture } from "@/lib/lesson/course/reading";
-import { actAfter } from "@/lib/lesson/upcoming";
 import { ActExplanation } from "./explanation";
 import { actionsClass, Definition, mainActionClass, Prose, ReaderQuestion, StepHeading } from "./parts";
+import { isUnsolvedChoice, nextAct, playsOf, questionOf, stepsOf } from "./path";
 import { ActPlayback } from "./playback";
 import { usePlays } from "./use-plays";
 
-type Step = "Choose" | "Predict" | "Watch" | "Explain" | "Check";
 type Props = { readonly lecture: ReaderLecture; readonly act: ReaderAct; readonly onFinish: () => void };
 
 export function ActPlayer({ lecture, act, onFinish }: Props) {
   const { choice, check } = act;
-  const first = choice ? "Choose" : "Predict";
-  const steps: readonly Step[] = [first, "Watch", "Explain", ...(check ? (["Check"] as const) : [])];
-  const [step, setStep] = useState<Step>(first);
+  const steps = stepsOf(act);
+  const [first] = steps;
+  const [step, setStep] = useState(first);
   const [answer, setAnswer] = useState(0);
   /** The options whose result the reader has seen. */
   const [tried, setTried] = useState<readonly number[]>([]);
   const option = choice ? answer : 0;
   // The run is simulated while the reader thinks about the question.
-  const plays = useMemo(
-    () => [
-      ...(act.compareWith ? [{ id: act.compareWith }] : []),
-      ...[...tried.filter((each) => each !== option), option].map((each) => ({ id: act.id, option: each })),
-    ],
-    [act, tried, option],
-  );
+  const plays = useMemo(() => playsOf(act, tried, option), [act, tried, option]);
   const { played, fallback } = usePlays(lecture, plays);
   const shown = played?.acts.find(({ id }) => id === act.id);
-  // Choosing an option already predicts that it will pass.
-  const question = choice
-    ? { ask: choice.ask, answers: choice.options.map(({ label }) => label) }
-    : act.predict;
-  const isUnsolved = choice !== undefined && !shown?.attempts?.some(({ passed }) => passed);
-  const next = lecture.acts[actAfter(lecture.acts, lecture.acts.indexOf(act), true)];
+  const question = questionOf(act);
+  const isUnsolved = isUnsolvedChoice(act, shown);
+  const next = nextAct(lecture, act);
   const nextLink = (
     <a
       href={`#${next?.id ?? "conclusion"}`}

@@ -9,6 +9,7 @@ import { citedActsOf } from "@/lib/protocol/lab/summary";
 import { ActPlayer } from "./act-player";
 import type { LectureContent } from "./content";
 import { actionsClass, mainActionClass, Prose, StepHeading } from "./parts";
+import { actToResume } from "./path";
 import { usePlays } from "./use-plays";
 
 function onHashChange(listener: () => void): () => void {
@@ -64,7 +65,7 @@ export function SelfPacedLecture(content: LectureContent) {
 type Finished = { readonly finished: readonly string[] };
 
 function Opening({ lecture, finished }: Pick<LectureContent, "lecture"> & Finished) {
-  const next = lecture.acts.find(({ id, optional }) => !optional && !finished.includes(id));
+  const next = actToResume(lecture, finished);
   return (
     <>
       <p className="text-muted">{lecture.name}</p>

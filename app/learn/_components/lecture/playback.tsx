@@ -11,6 +11,7 @@ import type { ReaderAct } from "@/lib/lesson/course/reading";
 import type { ActFrame } from "@/lib/solo/rehearsal/record";
 import { frameCaptionsOf, simulatedNameOf } from "./captions";
 import { actionsClass, mainActionClass, Prose, StepHeading } from "./parts";
+import { buttonLabelAt, stopFrom } from "./path";
 
 type Props = {
   readonly act: ReaderAct;
@@ -23,10 +24,8 @@ type Props = {
 
 /** Plays a recorded act in real time, and waits for the reader before each fault. */
 export function ActPlayback({ act, frames, back, onEnd, children }: Props) {
-  const stopFrom = (from: number) =>
-    frames.findIndex(({ action }, i) => i >= from && (action || i === frames.length - 1));
   const [at, setAt] = useState(0);
-  const [stop, setStop] = useState(() => stopFrom(0));
+  const [stop, setStop] = useState(() => stopFrom(frames, 0));
   const [isPaused, setPaused] = useState(false);
   const podAt = (index: number) => must(frames[index], "a frame").pod;
   const pod = podAt(at);
@@ -38,13 +37,13 @@ export function ActPlayback({ act, frames, back, onEnd, children }: Props) {
     return () => clearTimeout(timer);
   }, [at, frameMs]);
 
-  const action = frames[stop]?.action;
-  const ending = podAt(stop).sides.length > 0 ? "Heal and show the result" : "Show the result";
+  const stopFrame = must(frames[stop], "a frame");
+  const label = buttonLabelAt(stopFrame);
   function proceed(): void {
     if (!isWaiting) return;
     setPaused(false);
-    if (action === undefined) onEnd();
-    else setStop(stopFrom(stop + 1));
+    if (stopFrame.action === undefined) onEnd();
+    else setStop(stopFrom(frames, stop + 1));
   }
 
   const { headline, footer } = frameCaptionsOf(act, pod);
@@ -98,11 +97,11 @@ export function ActPlayback({ act, frames, back, onEnd, children }: Props) {
           className={`${mainActionClass} max-sm:flex-1`}
           onClick={proceed}
         >
-          {action ?? ending}
+          {label}
         </button>
         {back}
       </div>
-      <Narrator sentences={[isWaiting ? `${headline} Next: ${action ?? ending}.` : headline]} />
+      <Narrator sentences={[isWaiting ? `${headline} Next: ${label}.` : headline]} />
     </>
   );
 }

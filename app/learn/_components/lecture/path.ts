@@ -1,0 +1,45 @@
+/** A reader's path through a lecture: its acts, each act's steps, and the frames at which its playback waits. */
+
+import type { ReaderAct, ReaderLecture } from "@/lib/lesson/course/reading";
+import { actAfter } from "@/lib/lesson/upcoming";
+import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
+import type { ActFrame } from "@/lib/solo/rehearsal/record";
+import type { ActPlay } from "./lecture-worker";
+
+type Step = "Choose" | "Predict" | "Watch" | "Explain" | "Check";
+
+/** Undefined once only the conclusion is left. */
+export const actToResume = ({ acts }: ReaderLecture, finished: readonly string[]) =>
+  acts.find(({ id, optional }) => !optional && !finished.includes(id));
+
+export const nextAct = ({ acts }: ReaderLecture, act: ReaderAct) =>
+  acts[actAfter(acts, acts.indexOf(act), true)];
+
+export function stepsOf({ choice, check }: ReaderAct): readonly [Step, ...Step[]] {
+  return [choice ? "Choose" : "Predict", "Watch", "Explain", ...(check ? (["Check"] as const) : [])];
+}
+
+/** Choosing an option already predicts that it will pass. */
+export const questionOf = ({ choice, predict }: ReaderAct) =>
+  choice ? { ask: choice.ask, answers: choice.options.map(({ label }) => label) } : predict;
+
+/** The runs that an act's result refers to. The one to watch comes last. */
+export function playsOf(
+  { id, compareWith }: ReaderAct,
+  tried: readonly number[],
+  option: number,
+): readonly ActPlay[] {
+  const options = [...tried.filter((each) => each !== option), option];
+  return [...(compareWith ? [{ id: compareWith }] : []), ...options.map((each) => ({ id, option: each }))];
+}
+
+/** A choice is finished, and explained, only once an option has passed. */
+export const isUnsolvedChoice = ({ choice }: ReaderAct, shown: ActSnapshot | undefined) =>
+  choice !== undefined && !shown?.attempts?.some(({ passed }) => passed);
+
+/** The first frame from `from` on that waits for the reader: a fault, or the end. */
+export const stopFrom = (frames: readonly ActFrame[], from: number) =>
+  frames.findIndex(({ action }, i) => i >= from && (action || i === frames.length - 1));
+
+export const buttonLabelAt = ({ action, pod }: ActFrame) =>
+  action ?? (pod.sides.length > 0 ? "Heal and show the result" : "Show the result");

@@ -1,0 +1,66 @@
+import { currentFailoverOf } from "@/app/_shared/site/commentary";
+import { namesOf } from "@/app/_shared/site/names";
+import { primaryCityNameOf } from "@/app/_shared/site/situation-text";
+import { listOf } from "@/lib/protocol/format";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { describeTextMerge } from "./story";
+
+type Suggestion = {
+  readonly title: string;
+  readonly isSeen: boolean;
+  readonly hint: string;
+  readonly afterwards?: string;
+};
+
+/** Three things to try. Each is done once the cluster has shown its result, however that came about. */
+export function progressOf(lab: LabSnapshot, pod: PodSnapshot, tried: readonly string[]) {
+  const all = suggestionsFor(lab, pod);
+  const open = all.filter(({ title, isSeen }) => !isSeen && !tried.includes(title));
+  // Under active-active, the last one needs no switch.
+  const next = pod.view.cluster.mode === "active-active" ? open.at(-1) : open[0];
+  return { all, open, next, done: all.filter((each) => !open.includes(each)).map(({ title }) => title) };
+}
+
+function suggestionsFor(lab: LabSnapshot, pod: PodSnapshot): readonly Suggestion[] {
+  const { mode } = pod.view.cluster;
+  const failover = currentFailoverOf(pod);
+  const primary = primaryCityNameOf(pod);
+  const everyTabWrites = "Every tab accepts writes, even offline.";
+  return [
+    {
+      title: "Close the primary’s tab",
+      isSeen: failover !== null,
+      hint:
+        mode === "active-active"
+          ? "Switch to active-passive or Raft first."
+          : primary === null
+            ? "Then watch the other tabs."
+            : `Press ✕ on ${primary}, and watch the other tabs.`,
+      afterwards:
+        mode === "active-passive" && failover?.timedOut === false
+          ? "Now try the new primary’s Wi-Fi switch. That takes longer."
+          : "Another tab took over. That is a failover.",
+    },
+    {
+      title: "Switch to active-active",
+      isSeen: mode === "active-active",
+      hint: everyTabWrites,
+      afterwards: everyTabWrites,
+    },
+    {
+      title: "Go offline, write, reconnect",
+      isSeen:
+        pod.comparison?.cause?.kind === "partition" ||
+        (pod.faults.version > 0 && describeTextMerge(lab, pod) !== null),
+      hint: mode === "active-active" ? nextMergeStep(pod) : "Compare a CRDT with last-write-wins.",
+    },
+  ];
+}
+
+/** Last-write-wins drops nothing unless both sides vote. */
+function nextMergeStep(pod: PodSnapshot): string {
+  if (pod.sides.length === 0) return "Turn off one tab’s Wi-Fi, then vote there and in another tab.";
+  const idle = pod.sides.filter(({ saved }) => saved === 0);
+  if (pod.sides.length - idle.length >= 2) return "Add a word on each side too, then turn the Wi-Fi back on.";
+  return `Now vote in ${listOf(idle.flatMap(({ leaders }) => leaders.slice(0, 1)).map(namesOf(pod)))}.`;
+}
