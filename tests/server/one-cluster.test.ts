@@ -4,8 +4,6 @@ import { switchCommand } from "@/app/_shared/fault-controls/architecture";
 import { commentaryOf } from "@/app/_shared/site/commentary";
 import { shownHoldingOf } from "@/app/lab/_components/open-lab/holding-panel";
 import { must } from "@/lib/kernel/assert";
-import { maxSitesOf } from "@/lib/lesson/sizes";
-import { admitsMembers } from "@/lib/protocol/deciders";
 import { textId } from "@/lib/protocol/lab/redaction";
 import { presets } from "../../lib/scenario/presets/all";
 import type { OpenLab } from "./open-lab";
@@ -17,11 +15,30 @@ const rowsIn = ({ pod }: OpenLab) =>
     rows.map(({ sites, role, note }) => [name, sites[0].city, role, note?.text].filter(Boolean).join(" | ")),
   );
 
+/** Pairs, and systems that count majorities or quorums, keep the size that they open with. */
+const fixedSizes: Readonly<Record<string, number>> = {
+  single: 1,
+  "keepalived-pair": 2,
+  "oracle-data-guard": 2,
+  "rds-multi-az": 2,
+  "cassandra-local-quorum": 4,
+  "cassandra-one": 2,
+  cockroachdb: 3,
+  consul: 3,
+  "etcd-raft": 3,
+  galera: 2,
+  "mongodb-replica-set": 3,
+  "mysql-group-replication": 3,
+  "mysql-group-replication-multi": 2,
+  riak: 2,
+  zookeeper: 3,
+};
+
 test.each(presets.map(({ name }) => name))(
   "under %s, latecomers get a site if the system can grow, and their votes count",
   (preset) =>
     inOpenLab({ preset, students: 6 }, async (lab) => {
-      const { cluster, members, primary } = lab.pod().view;
+      const { primary } = lab.pod().view;
       const writer = Math.max(
         0,
         lab.phones.findIndex(({ site }) => site === primary),
@@ -29,9 +46,9 @@ test.each(presets.map(({ name }) => name))(
       await lab.vote(writer);
       await lab.join(1);
       await lab.vote(partsIn(lab).at(-1) === "customer" ? 6 : writer);
-      const grows = admitsMembers({ cluster, phase: "serving" }) && maxSitesOf(cluster) > 2;
-      expect(lab.pod().view.members).toHaveLength(grows ? 7 : members.length);
-      expect(partsIn(lab).at(-1)).toBe(grows ? "site" : "customer");
+      const size = fixedSizes[preset] ?? 7;
+      expect(lab.pod().view.members).toHaveLength(size);
+      expect(partsIn(lab).at(-1)).toBe(size === 7 ? "site" : "customer");
       expect(lab.pod()).toMatchObject({
         situation: { is: "healthy" },
         figures: { writesOk: 2, failovers: 0, lostWrites: 0 },
