@@ -1,10 +1,10 @@
 import { createElement, type ReactElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { describe, expect, test } from "vitest";
-import { ActBoard } from "@/app/_shared/board/act-board";
 import { isPlayed } from "@/app/_shared/results/wording";
 import { frameCaptionsOf } from "@/app/learn/_components/lecture/captions";
 import { ActExplanation } from "@/app/learn/_components/lecture/explanation";
+import { buttonLabelAt } from "@/app/learn/_components/lecture/path";
 import { findingsOf } from "@/lib/history/act/findings";
 import { assert } from "@/lib/kernel/assert";
 import { expectedAnswers } from "@/lib/lesson/answers";
@@ -18,7 +18,7 @@ const textOf = (element: ReactElement) =>
     .trim();
 const classroomWords = /\b(phones?|tabs?|class|students?|teacher|projector|of you|pairs)\b/i;
 
-/** Each new headline, the board wherever time waits, and the result. */
+/** The headline and button wherever time waits, without running totals, and then the result. */
 function transcriptOf(lecture: ReaderLecture, act: ReaderAct, option: number): string {
   const { frames, run } = recordAct(lecture, act.id, option);
   const acts = actsAfter(lecture, [run]);
@@ -34,16 +34,11 @@ function transcriptOf(lecture: ReaderLecture, act: ReaderAct, option: number): s
   if (stale?.isOwn === false) expect.soft(stale.count, act.id).toBe(result.staleReads);
 
   const lines = [`# ${act.id} ${act.choice?.options[option]?.label ?? ""}`.trim()];
-  let previous = "";
   for (const frame of frames) {
-    const { pod, action = frame === frames.at(-1) && "End" } = frame;
-    const caption = Object.values(frameCaptionsOf(act, pod)).filter(Boolean).join(" | ");
-    const wording = caption.replace(/[\d.]+( m?s)?|\|.* · .*/g, "");
-    if (action || wording !== previous) lines.push(`${(pod.nowMs / 1000).toFixed(1)} ${caption}`);
-    if (action && act.result !== "load")
-      lines.push(`  ${textOf(createElement(ActBoard, { pod, task: act.task.do, cities: [] }))}`);
-    if (action) lines.push(`  [${action}]`);
-    previous = wording;
+    const { headline, footer } = frameCaptionsOf(act, frame.pod);
+    expect.soft(`${headline} ${footer}`, act.id).not.toMatch(classroomWords);
+    if (frame.action || frame === frames.at(-1))
+      lines.push(`${headline.replace(/\d+(\.\d+)?/g, "N")} [${buttonLabelAt(frame)}]`);
   }
   const explanation = createElement(ActExplanation, {
     act,

@@ -17,13 +17,16 @@ export function storyboard(...args: readonly string[]) {
   });
 }
 
-const withoutCountdown = (text: string) => text.replace(/ in \d+ s$/, "");
+const slides = /^(opening|terms|choice|question|result|takeaway|remedy|check|answer|closing)$/;
 
-/** The projector's screens with a sentence on each line, so that a diff points at the sentence. */
+/**
+ * The projector's slides with a sentence on each line, so that a diff points at the sentence. Live frames are left
+ * out, because any change of timing would rewrite them.
+ */
 export function projectorText(lines: readonly Line[]): string {
   return lines
     .filter(({ surface }) => surface === "projector")
-    .filter(({ text }, i, all) => withoutCountdown(text) !== withoutCountdown(all[i - 1]?.text ?? ""))
+    .filter(({ screen }) => slides.test(screen))
     .map(({ act, screen, mechanism, text }) => {
       const heading = [act, screen, mechanism].filter(Boolean).join(" / ");
       return `# ${heading}\n${text.replace(/([.?!]) /g, "$1\n")}\n`;
