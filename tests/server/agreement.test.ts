@@ -5,6 +5,7 @@ import { readRecording } from "@/lib/formats/histories/read-histories";
 import { inCausalOrder } from "@/lib/history/causal-order";
 import { assert, must } from "@/lib/kernel/assert";
 import { every } from "@/lib/net/timing";
+import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { Report } from "@/lib/protocol/report";
 import { presets } from "@/lib/scenario/presets/all";
@@ -17,7 +18,7 @@ import { inspectSites } from "@/server/pod/connections";
 import { createReportBuilder } from "@/server/report/judge";
 import { metadataOf } from "@/server/report/live-report";
 import { traceLines } from "@/server/store/lab-store";
-import { seedRange } from "../seeds";
+import { isFullRun, seedRange } from "../seeds";
 import { sharedFiguresOf } from "../sim/live-metrics";
 import { parseCase, randomCase } from "../soak/claims/case";
 import { playInLab, type Room, writeAt } from "../soak/claims/lab";
@@ -41,9 +42,20 @@ function figuresAfter(text: string, afterwards: readonly object[]) {
     stopWriting();
     await runCommand(room.lab, { do: "traffic", ratePerSec: 0 });
     await room.time.sleep(8_000);
-    return read(room);
+    const readings = await read(room);
+    if (afterwards.length === 0) expectFailoversTookPlace(room, readings.report);
+    return readings;
   }
   return playInLab(parseCase(`${text} | 10s | heal`), finish, startWriting);
+}
+
+/** The three readings share one history, so the phones' own record of their promotions is the independent witness. */
+function expectFailoversTookPlace({ lab, ledger }: Room, { config, metrics, incidents }: Report): void {
+  const { promotions } = ledger.of(must(lab.pods()[0], "a pod").id);
+  const changes = promotions.slice(1).filter(({ site }, i) => site !== promotions[i]?.site);
+  if (!everySiteWrites(config.mode)) expect(metrics.failovers).toBeGreaterThanOrEqual(changes.length);
+  for (const promotedMs of incidents.flatMap((incident) => incident.promotedMs ?? []))
+    expect(promotions.map(({ atMs }) => atMs)).toContainEqual(expect.closeTo(promotedMs, -2));
 }
 
 async function read({ lab, store }: Pick<Room, "lab" | "store">) {
@@ -142,7 +154,7 @@ test.each(["1s", "2.5s"])(
 );
 
 const extras = ["slow A", "slow AB", "slow-beats A", "offline A", "offline B"];
-const random = seedRange(presets.length).map(
+const random = seedRange(isFullRun ? presets.length : 6).map(
   (seed) => `${randomCase(seed)} | 1.5s | ${extras[seed % extras.length]}`,
 );
 

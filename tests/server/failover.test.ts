@@ -169,9 +169,12 @@ describe.skipIf(!canRun)(
         );
         const path = join(redis.folder, "appendonlydir", file);
         const { size } = statSync(path);
-        await new Promise((resolve) => setTimeout(resolve, 1_000));
+        const savedBefore = school.saved.size;
+        await until(
+          "the class has saved 30 more writes, and Redis has logged more",
+          () => school.saved.size >= savedBefore + 30 && statSync(path).size > size,
+        );
         await redis.kill();
-        expect(statSync(path).size).toBeGreaterThan(size);
         truncateSync(path, size);
         await redis.start();
       });
@@ -182,7 +185,9 @@ describe.skipIf(!canRun)(
       let backAt = 0;
       await measureDowntime(async () => {
         await redis.kill();
-        await new Promise((resolve) => setTimeout(resolve, 3_000));
+        await until("the lapsed lease has closed every connection", () =>
+          school.seats.every(({ control }) => !control.connected),
+        );
         await redis.start();
         backAt = performance.now();
         const savedBefore = school.saved.size;

@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { connect as openTcp } from "node:net";
 import type { Socket } from "socket.io-client";
 import { afterEach, expect, test } from "vitest";
@@ -147,8 +148,12 @@ test("/readyz writes to the store at most once a second", async () => {
 test("an aborted request is not logged as an error", async () => {
   const server = await start();
   const socket = openTcp(server.port, "127.0.0.1");
-  socket.write("POST /api/labs HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 500\r\n\r\n{");
-  await new Promise((resolve) => setTimeout(resolve, 100));
-  socket.destroy();
+  socket.write(
+    "POST /api/labs HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 500\r\nExpect: 100-continue\r\n\r\n{",
+  );
+  // Node sends this as it hands the request to its handler.
+  expect(String(await once(socket, "data"))).toContain("100 Continue");
+  await once(socket.end(), "close");
   await until("the server goes on", async () => (await fetch(`${server.origin}/healthz`)).ok);
+  expect(server.errors).toEqual([]);
 });

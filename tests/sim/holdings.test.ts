@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
 import { siteIdSchema } from "@/lib/protocol/ids";
+import { siblingValuesOf } from "@/lib/protocol/siblings";
 import { createRecordedHoldings } from "@/lib/snapshot/recorded-holdings";
 import { firstRun } from "@/lib/solo/first-run";
 import type { Script } from "@/lib/solo/scripts";
@@ -62,11 +63,18 @@ const systems: readonly (readonly [string, number, string?])[] = [
   ["dynamodb-global-tables", 1, "postgres-async"],
   ["couchbase-xdcr", 1],
   ["yjs", 1, "etcd-raft"],
-  ["riak", 0],
 ];
-const cases = systems.flatMap(([preset, share, next]) =>
-  seedRange(2).map((seed) => ({ preset, share, next, seed, f: seed % 2 ? "increment" : "put" })),
-);
+const cases = seedRange(2).flatMap((seed) => [
+  ...systems.map(([preset, share, next]) => ({
+    preset,
+    share,
+    next,
+    seed,
+    f: seed % 2 ? "increment" : "put",
+  })),
+  // A quorum increment builds on reads from other sites, which a trace lacks.
+  { preset: "cassandra-one", share: 0.9, next: undefined, seed, f: "put" },
+]);
 
 test.each(cases)(
   "a trace of $f under $preset gives the engines' holdings (seed $seed)",
@@ -83,3 +91,11 @@ test.each(cases)(
     expect(revealed.filter(Boolean).length / revealed.length).toBeGreaterThanOrEqual(share);
   },
 );
+
+test("a trace does not guess at a value that has siblings", () => {
+  const pairs = pairsOf(scriptOf("riak", "put", 1));
+  const conflicted = pairs.filter(({ real }) => siblingValuesOf(real?.value ?? null));
+  expect(new Set(conflicted.map(({ derived }) => JSON.stringify(derived)))).toEqual(
+    new Set(['{"key":"pizza"}']),
+  );
+});

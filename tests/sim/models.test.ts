@@ -27,10 +27,16 @@ test("C83: a primary that is partitioned from the lease store's majority is repl
     timeline: [
       { atMs: 1000, do: "partition", groups: [["frankfurt"]] },
       { atMs: 9000, do: "op", session: "a", site: "frankfurt", op: { f: "put", key: "k", value: 1 } },
+      { atMs: 9100, do: "op", session: "b", site: "dublin", op: { f: "put", key: "k", value: 2 } },
     ],
   });
   expect(metrics.failovers).toBe(1);
-  expect(ops[0]?.servedBy).not.toBe("frankfurt");
+  expect(ops.map(({ status, servedBy }) => [status, servedBy])).toEqual([
+    ["ok", "london"],
+    ["ok", "london"],
+  ]);
+  // Frankfurt's own client has to wait for the heal.
+  expect(ops.filter(({ retMs }) => Number(retMs) < 10_000).map(({ session }) => session)).toEqual(["b"]);
 });
 
 test("E190: a quorum read costs every replica that answers it", () => {

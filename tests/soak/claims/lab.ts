@@ -13,7 +13,7 @@ import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { newSession } from "@/lib/protocol/session-token";
 import { runCommand } from "@/server/lab/commands";
 import type { LabStore } from "@/server/store/lab-store";
-import { createLedger } from "../class/ledger";
+import { createLedger, type Ledger } from "../class/ledger";
 import { createMesh } from "../class/mesh";
 import type { Phone } from "../class/phone";
 import { seat } from "../class/room";
@@ -26,6 +26,7 @@ import { type Probed, probe } from "./truth";
 export type Room = {
   readonly server: Awaited<ReturnType<typeof startServer>>;
   readonly store: LabStore;
+  readonly ledger: Ledger;
   readonly lab: Parameters<typeof runCommand>[0];
   readonly phones: readonly Phone[];
   readonly time: ReturnType<typeof createTime>;
@@ -46,7 +47,7 @@ export function playInLab<T>(
     const phones: Phone[] = [];
     for (const site of sites) phones.push(await seat(around, false, site));
     if (!isQuiet) await runCommand(lab, { do: "traffic", ratePerSec: 3, mix: { put: 1, get: 0 } });
-    const room = { lab, phones, time, server, store: server.store };
+    const room = { lab, phones, time, server, ledger, store: server.store };
     await time.sleep(warmUpMs);
     onStart?.(room);
     for (const step of steps) {
