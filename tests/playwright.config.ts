@@ -8,11 +8,11 @@ const executablePath = findChromium();
 const fullChromium = { ...(executablePath === null ? {} : { executablePath }), args: chromiumFlags };
 /** Specs that need full Chromium: several tabs in one window, or a plain-HTTP LAN origin. */
 const fullChromiumSpecs = ["e2e/separate-tabs.spec.ts", "e2e/network.spec.ts"];
-/** Whole acts or many presets, with too many pages to run two at a time. */
+/** Whole acts or many presets. */
 const long = /@long/;
-/** These depend on an upper bound on real time, so nothing else may run beside them. */
+/** These depend on an upper bound on real time, so they need an idle machine. */
 const timed = /@timed/;
-/** These keep a core busy, and would slow down tests that have a running cluster. */
+/** These keep a core busy but run no cluster, so they alone may run two at a time. */
 const untimed = /@untimed/;
 
 /** Slow variants of a path that another test covers. */
@@ -38,9 +38,9 @@ const projects: NonNullable<PlaywrightTestConfig["projects"]> = [
     timeout: 2_400_000,
     use: { ...headless.use, trace: "off" },
   },
-  { name: "long", ...headless, grep: long, workers: 1 },
-  { name: "long in windows", ...inWindows, grep: long, workers: 1 },
-  { name: "timed", ...headless, grep: timed, workers: 1 },
+  { name: "long", ...headless, grep: long },
+  { name: "long in windows", ...inWindows, grep: long },
+  { name: "timed", ...headless, grep: timed },
 ];
 
 /** End-to-end tests. There is no `webServer`: fixtures start the servers, so that tests can kill and restart them. */
@@ -55,8 +55,8 @@ export default defineConfig({
   // Generous timeouts, meant to catch hangs but not slow machines.
   timeout: 300_000,
   expect: { timeout: 60_000 },
-  // The tests mostly wait on timers, so two can run at once.
-  workers: 2,
+  // A tab that is starved of processor time misses its heartbeats, which causes a real failover.
+  workers: 1,
   retries: 0,
   forbidOnly: true,
   reporter: "list",

@@ -1,73 +1,17 @@
 /**
- * Does what Vitest and Playwright cannot do for themselves: runs them with the type checker and the linter, and
- * prints one tally. Arguments are suites. After `--files`, test files replace the suites.
+ * Does what Vitest and Playwright cannot do for themselves: runs them with the type checker and the linter, one step
+ * at a time, and prints one tally. Arguments are suites. After `--files`, test files replace the suites. After
+ * `--full`, they are parts of the full run.
  */
 
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
+import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { normalize, resolve } from "node:path";
 import { filesUnder } from "./architecture/files";
-import { spawnInBackground } from "./background";
-
-type Step = {
-  readonly name: string;
-  /** Arguments for Node itself: the shims in `node_modules/.bin` cannot be spawned on Windows. */
-  readonly args: readonly string[];
-  /** `background` takes the processor time that later steps leave idle. `alone` runs after all the others. */
-  readonly mode?: "background" | "alone";
-};
-
-const reportOf = (name: string) => `${process.cwd()}/test-results/${name}.xml`;
-const projects = (...names: readonly string[]) => names.map((name) => `--project=${name}`);
-
-function vitest(name: string, args = projects(name)): Step {
-  const output = ["--reporter=dot", "--reporter=junit", `--outputFile.junit=${reportOf(name)}`];
-  return {
-    name,
-    args: ["node_modules/vitest/vitest.mjs", "run", "-c", "tests/vitest.config.ts", ...output, ...args],
-  };
-}
-
-function playwright(name: string, args = projects(name)): Step {
-  return {
-    name,
-    args: ["node_modules/@playwright/test/cli.js", "test", "-c", "tests", "--reporter=list,junit", ...args],
-  };
-}
-
-const build = { name: "build", args: ["--import", "tsx", "server/build/package.ts"] };
-const oneAtATime = (...names: readonly string[]) => [...projects(...names), "--workers=1"];
-
-const suites: Readonly<Record<string, readonly Step[]>> = {
-  code: [
-    {
-      name: "types",
-      args: ["node_modules/typescript/bin/tsc", "--incremental", "false"],
-      mode: "background",
-    },
-    {
-      name: "lint",
-      args: ["node_modules/@biomejs/biome/bin/biome", "ci", "--error-on-warnings", "."],
-      mode: "background",
-    },
-    vitest("architecture"),
-  ],
-  unit: [vitest("unit")],
-  node: [vitest("node", projects("unit", "server"))],
-  sim: [{ ...vitest("sim", projects("sim", "mocked")), mode: "background" }],
-  integration: [
-    vitest("integration", projects("integration", "browser")),
-    { ...vitest("timed-servers", projects("timed")), mode: "alone" },
-  ],
-  e2e: [build, playwright("stories", projects("windows", "stories")), playwright("untimed")],
-  long: [
-    build,
-    playwright("long", oneAtATime("long", "long in windows")),
-    { ...playwright("timed-browsers", oneAtATime("timed")), mode: "alone" },
-  ],
-  start: [{ name: "start", args: ["--import", "tsx", "tests/start-up.ts"] }],
-};
+import { firstSeed } from "./seeds";
+import { build, fullRunParts, playwright, reportOf, type Step, type Suites, suites, vitest } from "./suites";
 
 function refuse(message: string): never {
   console.error(message);
@@ -90,28 +34,49 @@ function stepsForFiles(args: readonly string[]): readonly Step[] {
   const inVitest = vitest("files", [...others, ...flags]);
   const hasSpecs = specs.length > 0 || flags.some((arg) => arg.includes(".spec."));
   if (!hasSpecs) return [inVitest];
-  const inPlaywright = [build, playwright("specs", ["--workers=1", ...specs, ...flags])];
+  const inPlaywright = [build, playwright("specs", [...specs, ...flags])];
   return others.length === 0 ? inPlaywright : [inVitest, ...inPlaywright];
 }
 
-function stepsFor(args: readonly string[]): readonly Step[] {
-  const at = args.includes("--files") ? args.indexOf("--files") : args.length;
-  if (args.length > at + 1) return stepsForFiles(args.slice(at + 1));
-  const names = args.slice(0, at);
-  if (names.length === 0 || names.some((name) => !Object.hasOwn(suites, name)))
-    refuse(`Expected one or more of these suites: ${Object.keys(suites).join(", ")}`);
-  return [...new Set(names.flatMap((name) => suites[name] ?? []))];
+function stepsNamed(names: readonly string[], among: Suites, noun: string): readonly Step[] {
+  if (names.length === 0 || names.some((name) => !Object.hasOwn(among, name)))
+    refuse(`Expected one or more of these ${noun}: ${Object.keys(among).join(", ")}`);
+  return [...new Set(names.flatMap((name) => among[name] ?? []))];
 }
 
-async function run({ name, args, mode }: Step) {
+/** `title` says what a full run tested, and how to repeat it. */
+type Plan = {
+  readonly steps: readonly Step[];
+  readonly env?: Record<string, string>;
+  readonly title?: string;
+};
+
+function fullRunOf(wanted: readonly string[]): Plan {
+  const seed = process.env.FAULTLINE_FIRST_SEED ? firstSeed : randomInt(1_000, 900_000_000);
+  const parts = fullRunParts(seed);
+  const names = wanted.length > 0 ? wanted : Object.keys(parts);
+  const git = spawnSync("git", ["describe", "--always", "--dirty"], { encoding: "utf8" });
+  const commit = git.status === 0 ? git.stdout.trim() : "an unknown commit";
+  return {
+    steps: stepsNamed(names, parts, "parts"),
+    env: { FAULTLINE_FULL: "1", FAULTLINE_FIRST_SEED: String(seed) },
+    title: `Full run (${names.join(", ")}) of ${commit}, with FAULTLINE_FIRST_SEED=${seed}`,
+  };
+}
+
+function planFor(args: readonly string[]): Plan {
+  if (args[0] === "--full") return fullRunOf(args.slice(1));
+  const at = args.includes("--files") ? args.indexOf("--files") : args.length;
+  const files = args.slice(at + 1);
+  return { steps: files.length > 0 ? stepsForFiles(files) : stepsNamed(args.slice(0, at), suites, "suites") };
+}
+
+async function run({ name, args }: Step, settings: Plan["env"]) {
   const report = reportOf(name);
   rmSync(report, { force: true });
   const startMs = performance.now();
-  const env = { ...process.env, PLAYWRIGHT_JUNIT_OUTPUT_FILE: report };
-  const child =
-    mode === "background"
-      ? spawnInBackground(args)
-      : spawn(process.execPath, args, { stdio: ["ignore", "inherit", "inherit"], env });
+  const env = { ...process.env, ...settings, PLAYWRIGHT_JUNIT_OUTPUT_FILE: report };
+  const child = spawn(process.execPath, args, { stdio: ["ignore", "inherit", "inherit"], env });
   const [exitCode] = await once(child, "close");
   return { name, tookMs: performance.now() - startMs, outcomes: outcomesOf(name, exitCode === 0) };
 }
@@ -139,19 +104,21 @@ function outcomeOf(testcase: string) {
   return { name: fromXml(`${file}: ${title}${failure ?? ""}`), status };
 }
 
-const steps = stepsFor(process.argv.slice(2));
-const running: ReturnType<typeof run>[] = [];
-for (const step of steps.filter(({ mode }) => mode !== "alone")) {
-  running.push(run(step));
-  if (step.mode !== "background") await running.at(-1);
+const { steps, env, title } = planFor(process.argv.slice(2));
+if (title) console.log(title);
+const results: Awaited<ReturnType<typeof run>>[] = [];
+for (const step of steps) {
+  const result = await run(step, env);
+  results.push(result);
+  // Without a build, every browser test would wait for its timeout.
+  if (step === build && result.outcomes[0]?.status === "failed") break;
 }
-const results = await Promise.all(running);
-for (const step of steps.filter(({ mode }) => mode === "alone")) results.push(await run(step));
 
 const outcomes = results.flatMap((result) => result.outcomes);
 const count = (status: string) => outcomes.filter((each) => each.status === status).length;
 // Failures are repeated here because a CI log may keep only its end.
 for (const { name, status } of outcomes) if (status !== "passed") console.log(`${status}: ${name}`);
 console.log(`\n${results.map(({ name, tookMs }) => `${name} ${Math.round(tookMs / 1000)} s`).join(", ")}`);
+if (title) console.log(title);
 console.log(`${count("passed")} passed, ${count("failed")} failed, ${count("skipped")} skipped`);
 process.exitCode = count("failed") === 0 ? 0 : 1;

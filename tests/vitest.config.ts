@@ -7,10 +7,11 @@ import { longRunFlags, shortRunFlags } from "./node-flags.ts";
 import { root } from "./root.ts";
 import { firstSeed } from "./seeds.ts";
 
-/** These start Chromium, Redis or nginx, handle hundreds of sockets or long traces, or run traffic in real time. */
+/** These start other programs, handle hundreds of sockets or long traces, or run traffic in real time. */
 const integration = [
   "tests/contract/{lab-store,progress-format,released-merge,released-seats,released-server}.test.ts",
   "tests/server/{capacity,deploy,fewer-sites,hall-seating,lesson,long-trace,peers,storage,subscribers,trace}.test.ts",
+  "tests/server/{backup,full-disk}.test.ts",
   "tests/unit/tab/{changed-clock,class}.test.ts",
 ];
 /** These run in real time, and wait more than they compute. */
@@ -28,12 +29,32 @@ const mocked = [
   "tests/server/banner.test.ts",
   "tests/unit/runtime/compression.test.ts",
 ];
-/** These try every history of a corpus, or every edit of every act. */
-const exhaustive = ["tests/unit/corpus.test.ts", "tests/unit/app/lesson/lesson.test.ts"];
-/** Simulations yield to other suites, so their elapsed time says little. */
-const inBackground = { testTimeout: 3_600_000, hookTimeout: 3_600_000 };
+/** Too slow for `npm test`, at five seconds or more each. Most play whole classes. */
+const classes = [
+  "tests/contract/released-classes.test.ts",
+  "tests/golden/learn.test.ts",
+  "tests/server/{act-result,agreement,certain-receipts,claims,cli,comparison,lecture-path,offline-outage}.test.ts",
+  "tests/server/{one-cluster,operators,outage-clock,polls,recap,receipts,rest,restart,seats,server-lost}.test.ts",
+  "tests/server/{storyboard,unruly-class,voting-apart,write-task}.test.ts",
+  "tests/unit/solo/downtime.test.ts",
+];
+/** Too slow for the gate: these play every act, exercise or design. */
+const lessons = [
+  "tests/sim/{choices,controls,design-briefs,exercise,large-class,lectures-storyboard,load-screens}.test.ts",
+  "tests/sim/{storyboard,timelines,unruly-classes}.test.ts",
+  "tests/unit/app/{challenges/hand-ins,lesson/lesson}.test.ts",
+];
+/** Too slow for the gate: these play every preset, setting or documented example. */
+const systems = [
+  "tests/property/site-failover.test.ts",
+  "tests/sim/{calm,capacity,check-cli,cli,deciders,examples,expected-*,late-traces,live-switches}.test.ts",
+  "tests/sim/{long-partition,measured,mechanisms,messages,outages,routing-and-failback,settings}.test.ts",
+  "tests/sim/{standbys,switches,why-pictures}.test.ts",
+  "tests/unit/corpus.test.ts",
+];
 
 const loader = `--import=${new URL("./loader/register.js", import.meta.url)}`;
+const longRunning = { execArgv: [...longRunFlags, loader] };
 /** Coverage is mapped to the sources through Vite's transforms. */
 const isCoverage = process.argv.includes("--coverage");
 
@@ -55,7 +76,7 @@ function inNode(
 }
 
 /** Vitest starts with the largest files. These are small but take longest, so a run would end on one core. */
-const longest = /\/sim\/(controls|exercise|expected-|invariants-|lectures-|outages)/;
+const longest = /\/sim\/(bundled|choices|controls|expected-|invariants-|lectures-|outages)/;
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]) {
@@ -72,8 +93,8 @@ export default defineConfig({
     maxWorkers: availableParallelism(),
     coverage: { include: ["{app,lib,server}/**/*.{ts,tsx}"], reporter: ["text-summary", "html"] },
     // Generous timeouts, meant to catch hangs but not slow machines.
-    testTimeout: 600_000,
-    hookTimeout: 600_000,
+    testTimeout: 300_000,
+    hookTimeout: 300_000,
     expect: { poll: { interval: 20, timeout: 60_000 } },
     // Vitest notes each import for watch mode without waiting, so a test file can end first. It ignores the resulting
     // error itself, except on Node 20.
@@ -85,16 +106,18 @@ export default defineConfig({
       inNode("architecture", { include: ["tests/architecture/**/*.test.ts"] }),
       inNode("unit", {
         include: ["tests/{unit,golden}/**/*.test.ts"],
-        exclude: [...realTime, ...mocked, ...exhaustive],
+        exclude: [...realTime, ...mocked, ...classes, ...lessons, ...systems],
       }),
-      inNode("server", { include: realTime, exclude: [...integration, ...mocked, ...timed] }),
+      inNode("server", { include: realTime, exclude: [...integration, ...mocked, ...timed, ...classes] }),
+      inNode("classes", { include: classes }),
       inNode("sim", {
-        include: ["tests/{property,sim}/**/*.test.ts", ...exhaustive],
-        exclude: mocked,
-        execArgv: [...longRunFlags, loader],
-        ...inBackground,
+        include: ["tests/{property,sim}/**/*.test.ts"],
+        exclude: [...mocked, ...lessons, ...systems],
+        ...longRunning,
       }),
-      { extends: true, test: { name: "mocked", include: mocked, execArgv: shortRunFlags, ...inBackground } },
+      { extends: true, test: { name: "mocked", include: mocked, execArgv: shortRunFlags } },
+      inNode("lessons", { include: lessons, ...longRunning }),
+      inNode("systems", { include: systems, ...longRunning }),
       inNode("integration", { include: integration }),
       inNode("timed", { include: timed, fileParallelism: false }),
       {

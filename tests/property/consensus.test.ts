@@ -5,6 +5,7 @@ import type { Cluster } from "@/lib/protocol/cluster";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ConsensusEntry } from "@/lib/protocol/site/consensus";
 import { modeDefaults } from "@/lib/scenario/cluster";
+import { propertyRuns } from "../seeds";
 import { createWorld, site } from "../unit/engine/world";
 
 const names = ["mumbai", "pune", "delhi", "lagos", "lima"] as const;
@@ -197,7 +198,7 @@ for (const raft of [{}, { preVote: false }, { checkQuorum: false }, { preVote: f
         seen.discarded += observer.discarded.size;
         seen.leaders += observer.leaders.size;
       }),
-      { numRuns: 150 },
+      { numRuns: propertyRuns(150) },
     );
     expect(seen.acked).toBeGreaterThan(150);
     expect(seen.leaders).toBeGreaterThan(150);

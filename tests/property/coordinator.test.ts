@@ -10,6 +10,7 @@ import type { SiteId } from "../../lib/protocol/ids";
 import type { View } from "../../lib/protocol/view";
 import { resolveCluster } from "../../lib/scenario/cluster";
 import { presetChangeOf } from "../../lib/scenario/preset-of";
+import { propertyRuns } from "../seeds";
 import type { FakeSite } from "../unit/coordinator/fake-site";
 import { cluster, trio, views } from "../unit/coordinator/helpers";
 import { createPod, type TestPod } from "../unit/coordinator/pod";
@@ -177,7 +178,7 @@ function confirmsFencing(input: CoordinatorInput, life: { site: SiteId; incarnat
   return input.type === "fenced" && input.site === life.site && input.incarnation === life.incarnation;
 }
 
-const settings: fc.Parameters<[Parameters<typeof play>[0]]> = { numRuns: 500 };
+const settings: fc.Parameters<[Parameters<typeof play>[0]]> = { numRuns: propertyRuns(500) };
 
 test("[C2] view numbers are consecutive and epochs never decrease", () => {
   let epochs = 0;
@@ -317,7 +318,7 @@ test("[C80] the coordinator grants no leases when sites elect the primary", () =
       }
       observed += pod.promotions().length - coordinatorPromotions(pod).length;
     }),
-    { numRuns: 300 },
+    { numRuns: propertyRuns(300) },
   );
   expect(observed).toBeGreaterThan(5);
 });

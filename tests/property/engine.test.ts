@@ -7,6 +7,7 @@ import type { SiteId } from "@/lib/protocol/ids";
 import { comparePositions, origin, type Position } from "@/lib/protocol/position";
 import { promotionQuorumSize } from "@/lib/protocol/quorum";
 import type { LogEntry } from "@/lib/protocol/site/log-entry";
+import { propertyRuns } from "../seeds";
 import { createWorld, site, type World } from "../unit/engine/world";
 
 const names = ["mumbai", "pune", "delhi"] as const;
@@ -345,7 +346,7 @@ for (const { ack, rule, runs } of ackConfigs) {
         writes += observer.acked.length;
         discards += observer.discarded.size;
       }),
-      { numRuns: runs },
+      { numRuns: propertyRuns(runs) },
     );
     expect(writes).toBeGreaterThan(runs);
     expect(discards).toBeGreaterThan(10);

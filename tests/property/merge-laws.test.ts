@@ -8,6 +8,7 @@ import type { WriteOperation } from "../../lib/protocol/operation";
 import { type MergeFullSync, mergeFullSyncSchema } from "../../lib/protocol/site/merge-full-sync";
 import { type ReplicatedOp, replicatedOpSchema } from "../../lib/protocol/site/replicated-op";
 import { loadSandboxIfNeeded } from "../../lib/quickjs/for-rules";
+import { propertyRuns } from "../seeds";
 import { type TestSite, testSite } from "../unit/merge/pod";
 
 const key = fc.constantFrom("a", "b");
@@ -122,7 +123,7 @@ function perform(pod: readonly TestSite[], one: Step): TestSite {
 }
 
 const steps = fc.array(step, { minLength: 1, maxLength: 50 });
-const runs = { numRuns: 400 };
+const runs = { numRuns: propertyRuns(400) };
 
 test("[M8] equal seen vectors imply equal data under every rule, for any delivery of writes and snapshots", () => {
   fc.assert(
@@ -161,7 +162,7 @@ test("[M4] a site's hybrid clock and causal past cover every write it has seen",
         }
       }
     }),
-    { numRuns: 100 },
+    { numRuns: propertyRuns(100) },
   );
 });
 
@@ -187,7 +188,7 @@ test("[M8] merging snapshots is commutative, associative and idempotent under ev
       expect(digests(merged(copyOf(merged(a, b)), c))).toEqual(expected);
       expect(digests(merged(a, a, b, c, b, copyOf(merged(a, b, c))))).toEqual(expected);
     }),
-    { numRuns: 200 },
+    { numRuns: propertyRuns(200) },
   );
 });
 
@@ -206,7 +207,7 @@ test("[M8] a store restored from a snapshot evolves like the original", () => {
         expect(reader.store.values(rule)).toEqual(original.store.values(rule));
       }
     }),
-    { numRuns: 100 },
+    { numRuns: propertyRuns(100) },
   );
 });
 
@@ -234,7 +235,7 @@ test("[M19] state shared between merge rules equals the state each would compute
         expect(b.store.copy().agreed).toEqual([]);
       }
     }),
-    { numRuns: 200 },
+    { numRuns: propertyRuns(200) },
   );
   expect(agreed).toBeGreaterThan(100);
 });

@@ -6,6 +6,7 @@ import { type AppRule, lwwOrderNames, type MergeRule, mergeRules } from "../../l
 import type { WriteOperation } from "../../lib/protocol/operation";
 import type { TypedValue } from "../../lib/protocol/site/replicated-op";
 import { loadSandboxIfNeeded } from "../../lib/quickjs/for-rules";
+import { propertyRuns } from "../seeds";
 import { exchange, type TestSite, testSite } from "../unit/merge/pod";
 
 /**
@@ -155,6 +156,6 @@ function play({ lww, fork, before, now, isKept, line }: TestCase): void {
 test.each(mergeRules)("[M25] %s: an acknowledged sequential write takes effect at every site", (served) => {
   fc.assert(
     fc.property(testCase, (one) => play({ ...one, now: { ...one.now, served } })),
-    { numRuns: 300 },
+    { numRuns: propertyRuns(300) },
   );
 });

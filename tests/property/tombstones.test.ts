@@ -5,6 +5,7 @@ import { canonicalJson } from "@/lib/kernel/json";
 import type { Cluster, LwwOrder } from "@/lib/protocol/cluster";
 import type { Operation } from "@/lib/protocol/operation";
 import { loadSandboxIfNeeded } from "@/lib/quickjs/for-rules";
+import { propertyRuns } from "../seeds";
 import { manyWritersPod } from "../unit/engine/active-active-pod";
 
 const siteNames = ["delhi", "mumbai", "pune"] as const;
@@ -139,7 +140,7 @@ describe.each(["time", "couchbase", "cosmos", "active-directory"] as const)("lww
   test("[M80][M81][M83] collecting stable tombstones never resurrects or changes data under partitions, crashes and lost disks", () => {
     fc.assert(
       fc.property(script, fc.nat(), (events, seed) => expectSafeCollection(order, events, seed)),
-      { numRuns: Number(process.env.RUNS ?? 40) },
+      { numRuns: Number(process.env.RUNS ?? propertyRuns(40)) },
     );
   });
 });
@@ -208,7 +209,7 @@ test("[M85] no data is resurrected if every outage is shorter than the tombstone
         expect(snapshots.map(({ tombstones }) => tombstones)).toEqual([0, 0, 0]);
       },
     ),
-    { numRuns: Number(process.env.RUNS ?? 40) },
+    { numRuns: Number(process.env.RUNS ?? propertyRuns(40)) },
   );
 });
 
@@ -221,7 +222,7 @@ test("[M85] replicas converge after outages of any length", () => {
       pod.advance(4 * graceMs);
       expect(new Set(siteNames.map((id) => pod.snapshot(id).dataDigest)).size).toBe(1);
     }),
-    { numRuns: Number(process.env.RUNS ?? 40) },
+    { numRuns: Number(process.env.RUNS ?? propertyRuns(40)) },
   );
 });
 
@@ -263,6 +264,6 @@ test("[M44][M45] sites with the same writes agree under a bad merge function, de
       const snapshots = siteNames.map((id) => pod.snapshot(id));
       expect(new Set(snapshots.map(({ seen }) => canonicalJson(seen))).size).toBe(1);
     }),
-    { numRuns: Number(process.env.RUNS ?? 40) },
+    { numRuns: Number(process.env.RUNS ?? propertyRuns(40)) },
   );
 });

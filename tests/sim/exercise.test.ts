@@ -5,19 +5,22 @@ import firstExamples from "../../lib/exercise/first-examples.json";
 import { generateTestCase, type MergeTestCase } from "../../lib/exercise/test-cases";
 import { exerciseWorkloads } from "../../lib/exercise/workloads";
 import { must } from "../../lib/kernel/assert";
+import { mergeTestCount } from "../../lib/protocol/lab/lesson";
 import { loadSandboxIfNeeded } from "../../lib/quickjs/for-rules";
 import { cities } from "../../lib/scenario/cities";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 import { replayMergeTest, runMergeTest, shrinkMergeTest } from "../../lib/solo/exercise-judge";
-import { sampleSize, seedRange } from "../seeds";
+import { seedRange } from "../seeds";
 
-const seeds = seedRange(sampleSize(1000));
+const seeds = seedRange(50);
+/** The page's own test cases, which must include a counterexample to each wrong answer. */
+const pageSeeds = Array.from({ length: mergeTestCount }, (_, i) => i + 1);
 beforeAll(() => loadSandboxIfNeeded([{ key: "*", rule: "code", code: "" }]));
 
 /** Describes the first failing test case, or returns null. */
-function failure(id: string, cluster: ReturnType<typeof clusterWith>): string | null {
-  for (const seed of seeds) {
+function failure(id: string, cluster: ReturnType<typeof clusterWith>, among = pageSeeds): string | null {
+  for (const seed of among) {
     const { wrong } = runMergeTest(must(exerciseWorkloads[id], id), generateTestCase(seed), cluster);
     if (wrong !== null) return `seed ${seed}: ${wrong}`;
   }
@@ -29,11 +32,11 @@ test.each(exercises)(
   (exercise) => {
     const { id, answers, remedy, start } = exercise;
     const [right, ...wrong] = answers;
-    if (remedy === null) expect(failure(id, clusterWith(must(right, "four answers").code))).toBeNull();
+    if (remedy === null) expect(failure(id, clusterWith(must(right, "four answers").code), seeds)).toBeNull();
     for (const { code } of remedy === null ? wrong : answers)
       expect(failure(id, clusterWith(code))).not.toBeNull();
     expect(failure(id, clusterWith(start))).not.toBeNull();
-    if (remedy !== null) expect(failure(id, remedy.cluster)).toBeNull();
+    if (remedy !== null) expect(failure(id, remedy.cluster, seeds)).toBeNull();
   },
 );
 

@@ -6,9 +6,14 @@ import type { SimOptions } from "../../lib/sim/pod";
 import { guaranteeRows } from "../../lib/verify/guarantees";
 import type { GuaranteeRow, Violable } from "../../lib/verify/invariants";
 import { verifySeed, violableSwarm } from "../../lib/verify/soak";
-import { sampleSize, seedRange } from "../seeds";
+import { firstSeed, isFullRun, swarmSeeds } from "../seeds";
 import { expectLiveMatchesReport } from "./judge-live";
-import { expectReplayMatchesData, expectSameInFullDetail, expectSummariesLoseNothing } from "./run-checks";
+import {
+  expectCoherentIncidents,
+  expectReplayMatchesData,
+  expectSameInFullDetail,
+  expectSummariesLoseNothing,
+} from "./run-checks";
 
 /** Deep-freezes a message so that any later mutation throws. */
 function freeze(value: unknown): void {
@@ -20,28 +25,28 @@ function freeze(value: unknown): void {
 const isReplayable = ({ name, swarm }: GuaranteeRow) =>
   name.startsWith("active-active") && !name.endsWith("certify") && swarm.core === null;
 
-/** Plays a seed once, and gives the run to every check. The costly checks take only the first few seeds. */
+/** Plays a seed once, and gives the run to every check. Cross-checks make a seed nine times dearer, so few get them. */
 async function checkSeed(row: GuaranteeRow, seed: number): Promise<void> {
-  const isAmongFirst = (count: number) => seedRange(count).includes(seed);
-  const isCompared = isAmongFirst(4);
+  const isCompared = seed - firstSeed < (isFullRun ? 4 : 1);
   const options: SimOptions = isCompared
     ? { checks: checkNames, inspect: (_from, _to, message) => freeze(message) }
     : {};
   const { plan, run, violations } = verifySeed(row.swarm, seed, row.holds, options);
   expect(violations).toEqual([]);
   expectLiveMatchesReport(run, seed);
-  if (isCompared) expectSameInFullDetail(plan, run);
-  if (isAmongFirst(3) && isReplayable(row)) expectReplayMatchesData(run);
-  if (isAmongFirst(2)) await expectSummariesLoseNothing(run);
+  expectCoherentIncidents(run);
+  if (!isCompared) return;
+  expectSameInFullDetail(plan, run);
+  if (isReplayable(row)) expectReplayMatchesData(run);
+  await expectSummariesLoseNothing(run);
 }
 
 /** Tests the guarantee rows of the given modes. Called from several files, to run in parallel. */
 export function testGuarantees(...modes: readonly ClusterMode[]): void {
   const rows = guaranteeRows.filter((row) => modes.includes(modeOf(row)));
   describe.each(rows)("$name", (row: GuaranteeRow) => {
-    test.each(seedRange(sampleSize(row.seeds)))(
-      "its guarantees hold, and all readings agree, with seed %i",
-      (seed) => checkSeed(row, seed),
+    test.each(swarmSeeds(row))("its guarantees hold, and all readings agree, with seed %i", (seed) =>
+      checkSeed(row, seed),
     );
 
     test.each(row.violable)("a swarm finds a violation of $property", (violable: Violable) => {

@@ -3,6 +3,7 @@ import { must } from "../../lib/kernel/assert";
 import { guaranteeRows } from "../../lib/verify/guarantees";
 import type { GuaranteeRow, Property } from "../../lib/verify/invariants";
 import { verifySeed, violableSwarm } from "../../lib/verify/soak";
+import { gateSeeds } from "../seeds";
 import { activeActiveMutants } from "./mutants/active-active";
 import { consensusMutants } from "./mutants/consensus";
 import type { Mutant } from "./mutants/plant";
@@ -37,19 +38,17 @@ function violatedProperties(mutant: Mutant, seed: number, isPlanted: boolean): r
 }
 
 describe.each(mutants)("[$rule] $row: $bug", (mutant: Mutant) => {
-  test("is caught within the row's standard seeds", () => {
+  test("is caught by the gate's seeds", () => {
     const { breaks, drags = [] } = mutant;
-    const { seeds } = rowOf(mutant);
-    let seed = 0;
-    let violated: readonly Property[] = [];
-    while (seed < seeds && !violated.includes(breaks)) {
-      seed += 1;
-      violated = violatedProperties(mutant, seed, true);
-    }
-    expect(violated, `no seed up to ${seeds} shows it`).toContain(breaks);
+    const seed = must(
+      gateSeeds(rowOf(mutant)).find((each) => violatedProperties(mutant, each, true).includes(breaks)),
+      `one of the gate's seeds violates ${breaks}`,
+    );
+    const violated = violatedProperties(mutant, seed, true);
     // A runtime invariant may also stop the faulty site.
     const allowed: readonly Property[] = [breaks, "rules", ...drags];
     expect(violated.filter((each) => !allowed.includes(each))).toEqual([]);
+    // Where a mutant narrows the swarm's faults, this is the gate's run of that scenario on the real code.
     expect(violatedProperties(mutant, seed, false)).toEqual([]);
   });
 });

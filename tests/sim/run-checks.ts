@@ -44,9 +44,9 @@ export function verdictsOf(sites: readonly string[], events: readonly TraceEvent
   return { figures: watch.figures(), act, mechanisms: mechanisms(), losses: watch.losses(nowMs) };
 }
 
-/** Trace summaries lose nothing, despite lost batches and, with an even seed, a silent site. */
+/** Trace summaries lose nothing, despite lost batches and, with an odd seed, a silent site. */
 export async function expectSummariesLoseNothing({ header, events, report: { seed } }: Run): Promise<void> {
-  const silent = seed % 2 === 0 ? events.find(({ kind }) => kind === "append")?.site : undefined;
+  const silent = seed % 2 === 1 ? events.find(({ kind }) => kind === "append")?.site : undefined;
   const { recorded, received, stored } = await upload(events, { seed, lossPct: 10, silent });
   const originals = new Map(recorded.map((event) => [nameOf(event), event]));
   const full = received.map((event) => originals.get(nameOf(event)) ?? event);
@@ -56,4 +56,27 @@ export async function expectSummariesLoseNothing({ header, events, report: { see
   expect(withoutClocks(received)).toEqual(withoutClocks(full));
   expect(withoutClocks(reread)).toEqual(withoutClocks(full));
   expect(verdictsOf(header.sites, reread)).toEqual(verdictsOf(header.sites, full));
+}
+
+/** Rules that hold however many faults overlap: a cause comes before its effects, and nothing is counted twice. */
+export function expectCoherentIncidents({ report: { incidents, metrics, ops }, events }: Run): void {
+  const faultTimes = events.flatMap(({ kind, atMs }) => (kind === "fault" ? atMs : []));
+  for (const incident of incidents) {
+    const { atMs, detectedMs, decidedMs, promotedMs, routedMs, firstSuccessMs } = incident;
+    const about = JSON.stringify(incident);
+    for (const phases of [
+      [atMs, detectedMs, decidedMs, promotedMs, firstSuccessMs],
+      [decidedMs, routedMs],
+    ]) {
+      const known = phases.filter((ms) => ms !== null);
+      expect(known, about).toEqual(known.toSorted((a, b) => a - b));
+    }
+    expect(faultTimes, about).toContain(atMs);
+  }
+  const decisions = incidents.flatMap(({ decidedMs }) => decidedMs ?? []);
+  expect(decisions.length).toBeLessThanOrEqual(metrics.failovers);
+  expect(metrics.falseFailovers).toBeLessThanOrEqual(metrics.failovers);
+  const lost = incidents.flatMap(({ lostOps }) => lostOps);
+  expect(ops.filter(({ id, status }) => status === "ok" && lost.includes(id))).toHaveLength(lost.length);
+  expect(lost.length).toBeLessThanOrEqual(metrics.lostWrites);
 }

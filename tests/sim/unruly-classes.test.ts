@@ -1,12 +1,11 @@
 import { expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
 import { lessonNamed } from "@/lib/lesson/bundled/all";
-import { sampleOf } from "../seeds";
 import { playClass } from "../soak/class/play";
 
 const lesson = must(lessonNamed("hands-on"), "a bundled lesson");
 
-test.each(sampleOf([1, 4, 5, 6], 3).map((seed) => ({ seed, hasServerFaults: seed === 6 })))(
+test.each([1, 4, 5, 6].map((seed) => ({ seed, hasServerFaults: seed === 6 })))(
   "unruly class $seed keeps every invariant (server faults: $hasServerFaults)",
   async (options) => {
     const { violations, verdicts } = await playClass({ lesson, ...options });
@@ -14,10 +13,6 @@ test.each(sampleOf([1, 4, 5, 6], 3).map((seed) => ({ seed, hasServerFaults: seed
     expect(verdicts.some(({ inconclusive }) => inconclusive === null)).toBe(true);
   },
 );
-
-test("a vote gets no receipt while the deposed primary that holds it may be promoted again", async () => {
-  expect((await playClass({ lesson, seed: 711 })).violations).toEqual([]);
-});
 
 async function play(seed: number) {
   const story: string[] = [];

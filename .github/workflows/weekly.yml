@@ -1,0 +1,46 @@
+# The full run, with fresh seeds. GitHub disables a workflow with a schedule after 60 idle days, together with its
+# other triggers, so the checks of pull requests are in another file.
+name: Full run
+
+on:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+    inputs:
+      seed:
+        description: The first seed, to repeat an earlier run
+
+permissions:
+  contents: read
+
+env:
+  NEXT_TELEMETRY_DISABLED: "1"
+  FAULTLINE_FIRST_SEED: ${{ inputs.seed }}
+
+jobs:
+  full:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [core, lessons, systems, soaks, integration, stories-1, stories-2, long, layout]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container:
+      # Debian has every program as a package, and this is the oldest Node that Faultline supports.
+      image: node:20.19-bookworm
+      # Phones go offline in network namespaces, which need the privileges.
+      options: --init --privileged --ipc=host
+    env:
+      FAULTLINE_REQUIRE_PROGRAMS: "1"
+    steps:
+      - uses: actions/checkout@v5.0.0
+      - name: Give the workspace to the container's user, as git and Firefox require
+        run: chown -R root:root . "$HOME"
+      - run: npm ci
+      - run: .ci/install-programs
+      - run: npm run test:full -- ${{ matrix.part }}
+      - uses: actions/upload-artifact@v6.0.0
+        if: failure()
+        with:
+          name: test-results-${{ matrix.part }}
+          path: test-results
