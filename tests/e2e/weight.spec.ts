@@ -39,6 +39,11 @@ test("a phone's first load is at most 370 KB in total, or 420 KB with Yjs", { ta
   server,
 }) => {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 } });
+  // A seat preloads Details 2 s after joining. Postpone that, or a slow machine would count it as the first load.
+  await context.addInitScript(`{
+    const native = setTimeout;
+    window.setTimeout = (callback, ms, ...args) => native(callback, ms === 2000 ? 30000 : ms, ...args);
+  }`);
   for (const [preset, budgetKb] of Object.entries(systems)) {
     const kilobytes = await weightOfSeat(context, server, preset);
     // The lower bound fails if downloads go uncounted.
