@@ -143,7 +143,7 @@ test("the sample class replays without a lab server, explains its losses and com
   await page.getByRole("button", { name: "What if?" }).click();
   await expect(headline).toContainText(/lost 35 .*Frankfurt.* 4\.2\ss/);
   await expect(headline).toContainText(/Raft.*lost none/);
-  await expect(page.getByText("are simulated")).toBeVisible();
+  await expect(page.getByText("All other figures")).toBeVisible();
   await page.goto(`${root}docs/index.html`);
   await page.getByRole("navigation").getByRole("link", { name: "Hands-on faults" }).click();
   await expect(page).toHaveURL(`${root}docs/hands-on/index.html`);
