@@ -4,7 +4,7 @@ import { must } from "@/lib/kernel/assert";
 import { verbSchema } from "@/lib/protocol/verb";
 import { runCommand } from "@/server/lab/commands";
 import type { Room } from "../soak/class/room";
-import { askedTo, inAct, play, resultOf } from "./in-act";
+import { askedTo, inAct, phoneOf, play, resultOf } from "./in-act";
 
 async function perform({ server }: Room, verb: object): Promise<void> {
   const answer = await runCommand(must(server.process(), "a server").lab, verbSchema.parse(verb));
@@ -74,3 +74,20 @@ test.each(["during", "after"])("[L41] a site that returns %s its act is named, a
     expect(accountIn(room).notes).toBe(`Updated: ${primary.site} is back.`);
   }),
 );
+
+test("[L41] a phone that locked after the result is not missing once a late site has returned", () =>
+  inAct("leader-dies", async (room) => {
+    await room.press({ do: "next" });
+    const primary = await askedTo(room, "crash");
+    primary.close(true);
+    const { missing, failover } = await resultOf(room);
+    expect(missing).toEqual([primary.site]);
+    const replica = room
+      .snapshot()
+      .pods[0]?.view.members.find((site) => site !== primary.site && site !== failover?.to);
+    phoneOf(room, replica).setLocked(true);
+    await room.time.sleep(15_000);
+    await primary.reopen();
+    await room.time.sleep(15_000);
+    expect(room.result()).not.toHaveProperty("missing");
+  }));

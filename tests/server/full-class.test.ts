@@ -45,6 +45,15 @@ test("a student who shares a city with a bot runs its site, unless the phone is 
   expect(classCities(lab, (seat) => seat === bot)).toMatchObject([{ runner: bot.number, isBot: true }]);
 });
 
+test("a city's site goes to whoever has had the fewest turns, unless its runner is to keep it", async () => {
+  const log = await logOfNewLesson();
+  await seatingOf(log).claim({});
+  const first = must(log.state().seats[0], "a seat");
+  const lab = { ...log.state(), seats: [1, 0, 2].map((turns, i) => ({ ...first, number: i + 1, turns })) };
+  expect(classCities(lab, () => true)).toMatchObject([{ runner: 2 }]);
+  expect(classCities(lab, () => true, { [first.site]: 3 })).toMatchObject([{ runner: 3 }]);
+});
+
 test("a full class gives away a long-absent client's seat, but not their name or a site", async () => {
   const log = await logOfNewLesson();
   let nowMs = 0;

@@ -74,3 +74,23 @@ test("[C98] peer reports count only if the site's heartbeat is also overdue", ()
   pod.run(1100);
   expect(statusOf(pod, "mumbai")).toBe("dead");
 });
+
+test.each(["phi", "phi-exponential"] as const)(
+  "[C95] %s detects a second failure as soon as the first",
+  (kind) => {
+    const pod = runningPod({ detector: { kind, heartbeatMs: 1000, timeoutMs: 3000 } });
+    function secondsToDetect(): number {
+      pod.run(20_000);
+      pod.life("delhi").cut = true;
+      const statuses = Array.from({ length: 60 }, () => {
+        pod.run(1000);
+        return statusOf(pod, "delhi");
+      });
+      pod.life("delhi").cut = false;
+      return statuses.indexOf("dead");
+    }
+    const first = secondsToDetect();
+    expect(first).toBeGreaterThan(0);
+    expect(secondsToDetect()).toBe(first);
+  },
+);

@@ -60,6 +60,20 @@ test("[E67] semi: receipt by one replica is enough", () => {
   expect(world.snapshot("pune").keys).toEqual({});
 });
 
+test("[E67] semi: a replica that is always behind, but keeps confirming, prevents the fallback", () => {
+  const world = createWorld(["mumbai", "pune"], { ack: "semi" });
+  world.advance(1000);
+  for (let n = 0; n < 50; n += 1) {
+    world.client("mumbai", put("x", `${n}`));
+    // Each message takes one round, so the next write starts before this one is confirmed.
+    for (const _ of [...world.network]) world.deliver();
+    for (const name of ["mumbai", "pune"]) world.flush(name);
+    world.advance(100, world.deliverCoordination);
+  }
+  expect(world.outcomes.size).toBeGreaterThan(40);
+  expect(notes(world)).toEqual([]);
+});
+
 test("[E67] semi: silently degrades to async after one timeout, traces it, and recovers (A19)", () => {
   const world = createWorld(["mumbai", "pune"], { ack: "semi" });
   world.advance(1000);

@@ -19,9 +19,10 @@ function circleOf(key: string) {
 }
 
 describe("[E168] hinted handoff", () => {
-  const missed = (hintMs: number) => {
+  const missed = (hintMs: number, awayMs = 0) => {
     const pod = quorumPod(three, {}, { hintMs });
     pod.partition(["mumbai", "pune"], ["delhi"]);
+    pod.advance(awayMs);
     answer(pod, "mumbai", put("x", "A"));
     return pod;
   };
@@ -71,15 +72,18 @@ describe("[E168] hinted handoff", () => {
     expect(shows(pod, three, "x")).toEqual(["B", "B", "B"]);
   });
 
-  test("[E168] a hint survives a restart of the site that keeps it", () => {
-    const pod = missed(10_000);
-    pod.advance(4000);
-    pod.crash("mumbai");
-    pod.restart("mumbai");
-    pod.heal();
-    pod.advance(3000);
-    expect(shows(pod, ["delhi"], "x")).toEqual(["A"]);
-  });
+  test.each([0, 5000])(
+    "[E168] a hint for a site that left %i ms ago survives its keeper's restart",
+    (awayMs) => {
+      const pod = missed(10_000, awayMs);
+      pod.advance(4000);
+      pod.crash("mumbai");
+      pod.restart("mumbai");
+      pod.heal();
+      pod.advance(3000);
+      expect(shows(pod, ["delhi"], "x")).toEqual(["A"]);
+    },
+  );
 });
 
 describe("[E169] sloppy quorums", () => {

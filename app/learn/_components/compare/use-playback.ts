@@ -1,6 +1,7 @@
 import { useEffect, useState } from "react";
 import { createWorkerClient } from "@/app/_shared/worker/client";
 import { type SituationId, situations } from "@/lib/solo/compare/situations";
+import { isPlayingAt, toggled } from "./clock";
 import type { FramePair } from "./compare-worker";
 
 const worker = createWorkerClient<SituationId, void, FramePair>(
@@ -18,7 +19,7 @@ export function usePlayback(id: SituationId) {
   const pair = pairs.findLast((each) => timeOf(each) <= clock.atMs) ?? pairs[0];
   const atMs = timeOf(pair);
   const stepMs = timeOf(pairs[0]);
-  const isPlaying = clock.isRunning && atMs < script.durationMs;
+  const isPlaying = isPlayingAt({ ...clock, atMs }, script.durationMs);
 
   useEffect(() => {
     const isStill = matchMedia("(prefers-reduced-motion: reduce)").matches;
@@ -46,6 +47,6 @@ export function usePlayback(id: SituationId) {
     atMs,
     stepMs,
     seek: (toMs: number) => setClock({ atMs: toMs, isRunning: false }),
-    toggle: () => setClock({ atMs: atMs < script.durationMs ? atMs : 0, isRunning: !isPlaying }),
+    toggle: () => setClock(toggled({ ...clock, atMs }, script.durationMs)),
   };
 }
