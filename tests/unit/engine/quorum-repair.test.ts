@@ -79,6 +79,7 @@ describe("[E168] hinted handoff", () => {
       pod.advance(4000);
       pod.crash("mumbai");
       pod.restart("mumbai");
+      expect(pod.snapshot("mumbai").owed).toBe(1);
       pod.heal();
       pod.advance(3000);
       expect(shows(pod, ["delhi"], "x")).toEqual(["A"]);
