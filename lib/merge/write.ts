@@ -17,7 +17,8 @@ export function streamOf(origin: SiteId, actor: number): string {
 
 /** The site that writes, or wrote, a stream. */
 export function authorOf(stream: string): SiteId {
-  return stream.replace(/#\d+$/, "") as SiteId;
+  const end = stream.indexOf("#");
+  return (end === -1 ? stream : stream.slice(0, end)) as SiteId;
 }
 
 /** The metadata that rules and receipts retain for an applied write. */
@@ -34,7 +35,7 @@ export function hasSeen(past: Vector, write: Write): boolean {
 }
 
 /** The final tie-break of every order: stream name, then sequence number. */
-export function compareDots(a: Write, b: Write): number {
+export function compareDots(a: Pick<Write, "stream" | "seq">, b: typeof a): number {
   return a.stream < b.stream ? -1 : a.stream > b.stream ? 1 : a.seq - b.seq;
 }
 

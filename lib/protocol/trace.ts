@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { clusterSchema } from "./cluster";
+import { clusterSchema, lwwOrderNames } from "./cluster";
 import { errorCodeNames } from "./error-code";
 import { nodeIdSchema, opIdSchema, siteIdSchema } from "./ids";
 import { cityLossSchema } from "./lab/seat";
@@ -8,6 +8,7 @@ import { loadSampleSchema } from "./load";
 import { podSitesSchema, quorumSchema } from "./operation";
 import { positionSchema } from "./position";
 import { faultEventSchema, json, stamp } from "./trace-stamp";
+import { hlcSchema } from "./vector";
 import { roleSchema } from "./view";
 
 const byCity = z.record(z.string(), z.int());
@@ -59,6 +60,16 @@ export type Handover = z.infer<typeof handoverSchema>;
 const electionSchema = z.object({ votedBy: podSitesSchema, voters: podSitesSchema, index: z.int() });
 export type Election = z.infer<typeof electionSchema>;
 
+/** What a vendor's last-write-wins order compares, besides a write's time and site. */
+const lwwStampSchema = z.object({
+  order: z.enum(lwwOrderNames),
+  edits: z.optional(z.int()),
+  hlc: z.optional(hlcSchema),
+  /** The whole value that the write stores, with its type. */
+  value: z.optional(json),
+});
+export type LwwStamp = z.infer<typeof lwwStampSchema>;
+
 /** A write entered this site's log or store (`append`: accepted here; `apply`: arrived from another site). */
 export const arrivalSchema = z.object({
   ...stamp,
@@ -76,6 +87,8 @@ export const arrivalSchema = z.object({
   f: z.string(),
   arg: json,
   wallMs: z.number(),
+  /** In active-active mode, unless the order is the default, `time`. Absent in older traces. */
+  lww: z.optional(lwwStampSchema),
   epoch: z.int(),
   /** The key's visible version at this site just before the write, or null. */
   over: z.nullable(z.string()),

@@ -7,8 +7,8 @@ import { covers, mergeVectors } from "../clock/vector";
 import { endsProcess, faultIn, lostDiskOf } from "../history/cluster/faults";
 import { recordedOperation } from "../history/operations";
 import { type Arrival, type EventOf, isArrival } from "../history/outcomes";
+import { byLwwOrder, rankedIn } from "../history/writes/lww-order";
 import { jsonBytes } from "../kernel/json";
-import { lwwOrders } from "../merge/rules/lww";
 import { applyWrite } from "../merge/typed-value";
 import type { Cluster } from "../protocol/cluster";
 import { everySiteWrites } from "../protocol/deciders";
@@ -270,18 +270,15 @@ function arrive(copy: Copy, event: Arrival, key: string, cluster: Cluster): void
       : byId.get(event.shows ?? "");
 }
 
-/** Last-write-wins, where the trace does not name the winner. It lacks what some vendors compare before the time. */
+/** Last-write-wins, where the trace does not name the winner. */
 function winnerOf(held: Copy["shown"], write: Write, { lww }: Cluster): Copy["shown"] {
   if (!held) return held === null ? write : undefined;
-  const [first, tieBreak] = lwwOrders[lww.order];
-  const aheadMs = write.event.wallMs - held.event.wallMs;
-  if (first !== "time")
-    return aheadMs > 0 && covers(write.event.shadow, held.event.shadow) ? write : undefined;
-  if (aheadMs !== 0) return aheadMs > 0 ? write : held;
-  if (tieBreak === "tombstone") return undefined;
-  const isPreferred =
-    tieBreak === "greater-site" ? write.event.site >= held.event.site : write.event.site <= held.event.site;
-  return isPreferred ? write : held;
+  // An older trace lacks what a vendor's order compares, but a later write beats one that it saw under all of them.
+  if (lww.order !== "time" && write.event.lww === undefined)
+    return write.event.wallMs > held.event.wallMs && covers(write.event.shadow, held.event.shadow)
+      ? write
+      : undefined;
+  return byLwwOrder(rankedIn(write.event), rankedIn(held.event)) >= 0 ? write : held;
 }
 
 function sync(copy: Copy, holds: Vector, cluster: Cluster): void {

@@ -77,7 +77,7 @@ export function createHoldings({ evidence, view, heard, isReplacement }: Options
     return views.find(({ generation }) => generation === views.at(-1)?.generation)?.atMs ?? 0;
   }
 
-  /** The trace is replayed in timestamp order, which says nothing about a system that counts updates. */
+  /** The causes speak of who wrote last, which does not decide in a system that counts updates. */
   function dropsBehind(totals: Holding["totals"]) {
     if (totals === undefined || totals.crdt <= totals.lww || history.views().at(-1)?.byUpdates)
       return { votes: [], isComplete: true };

@@ -34,6 +34,8 @@ export function LwwDiagram({
   const wasOlder = copies.some((copy) => realMs(copy) > realMs(winner));
   const wasSmaller =
     key.startsWith("votes") && copies.some(({ value }) => Number(value) > Number(winner.value));
+  const isTie =
+    !winner.isAdjusted && copies.some((copy) => copy !== winner && copy.stampMs === winner.stampMs);
   const surprise = wasOlder ? "latest write" : wasSmaller && "largest total";
   // Only totals that began at zero can be checked against the votes that were lost, and only if no others were.
   const countsVotes =
@@ -45,7 +47,9 @@ export function LwwDiagram({
       caption={
         winner.isAdjusted
           ? "The second writer had seen the first timestamp, so its clock chose a later one."
-          : `Last-write-wins ${didRun ? "keeps" : "would keep only"} the copy with the latest timestamp${surprise ? `, which here was not the ${surprise}` : ""}.`
+          : isTie
+            ? "The latest timestamps are equal, so every site breaks the tie by the same rule."
+            : `Last-write-wins ${didRun ? "keeps" : "would keep only"} the copy with the latest timestamp${surprise ? `, which here was not the ${surprise}` : ""}.`
       }
     >
       <table className={tableClass}>
@@ -75,7 +79,9 @@ export function LwwDiagram({
               <td className={`${cellClass(copy === winner)} rounded-l-none`}>
                 {copy.isAdjusted && "just after "}
                 <span className="font-medium @max-[20em]:wrap-anywhere">
-                  {copy.sides > 1 ? "not the latest" : formatTimestamp(originMs + copy.stampMs)}
+                  {copy.sides > 1 && copy.stampMs < winner.stampMs
+                    ? "not the latest"
+                    : formatTimestamp(originMs + copy.stampMs)}
                 </span>
                 {copy.sides === 1 && copy.skewMs !== undefined && (
                   <span className="block text-[0.9em]">{` clock ${seconds(Math.abs(copy.skewMs))} ${copy.skewMs > 0 ? "fast" : "slow"}`}</span>
@@ -83,7 +89,7 @@ export function LwwDiagram({
               </td>
               <td className="pl-[0.6em] text-left">
                 {copy === winner ? (
-                  <b className="font-strong">latest timestamp: kept</b>
+                  <b className="font-strong">{isTie ? "wins the tie: kept" : "latest timestamp: kept"}</b>
                 ) : winner.isAdjusted ? (
                   "replaced"
                 ) : (

@@ -1,4 +1,5 @@
 import { isTransfer } from "../../merge/rules/bounded";
+import { lwwStampOf } from "../../merge/rules/lww";
 import { isSiblingRule } from "../../merge/rules/siblings";
 import type { MergeStore } from "../../merge/store";
 import { streamOf } from "../../merge/write";
@@ -74,6 +75,7 @@ export function withWriteTrace<T extends { readonly op: ReplicatedOp } | null>(
   const shows = replica.store.versionReplacedBy(rule, operation);
   const beside = replica.store.stalledWrites(rule, key) ?? unresolvedWritesOf(replica.store, rule, key);
   const isSettled = before.length > 0 && beside.length === 0;
+  const order = site.view?.cluster.lww.order ?? "time";
   record(site, {
     kind,
     op: opId,
@@ -85,6 +87,7 @@ export function withWriteTrace<T extends { readonly op: ReplicatedOp } | null>(
     f: op.f,
     arg: isTransfer(done.op) ? { rights: { ...done.op.rights } } : argOf(op),
     wallMs,
+    ...(order !== "time" && { lww: lwwStampOf(order, done.op) }),
     epoch,
     over,
     shows,

@@ -1,4 +1,5 @@
 import { covers } from "../../clock/vector";
+import { authorOf } from "../../merge/write";
 import type { DropCause } from "../../protocol/lab/holding";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Vector } from "../../protocol/vector";
@@ -8,16 +9,14 @@ import { type Arrival, isArrival } from "../outcomes";
 import { createRecent } from "../recent";
 import { maxTrackedWrites } from "../writes/judge";
 import { latestSeen } from "../writes/latest-seen";
+import { byLwwOrder, type Ranked, rankedIn } from "../writes/lww-order";
 import { maxArchivedVotes } from "../writes/vote-archive";
 
 /** A vote modelled as a write of a new total to a last-write-wins register. */
-type Vote = {
+type Vote = Ranked & {
   readonly op: string;
-  readonly wallMs: number;
   /** On the observer's clock. */
   atMs: number;
-  /** Breaks timestamp ties. */
-  readonly author: string;
   readonly key: string;
   /** What its author had seen. */
   shadow: Vector;
@@ -58,11 +57,12 @@ export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => fa
   const latest = new Map<string, Vote>();
   const shownAt = new Map<string, Map<string, Vote>>();
 
-  function onVote({ kind, op, site, key, atMs, wallMs, stream, shadow }: Arrival): void {
+  function onVote(event: Arrival): void {
+    const { kind, op, site, key, atMs, shadow } = event;
     const shown = shownAt.get(site) ?? new Map<string, Vote>();
     shownAt.set(site, shown);
     const known = votes.get(op) ?? evicted.get(op);
-    const vote: Vote = known ?? { op, key, shadow, atMs, wallMs, author: stream ?? site };
+    const vote: Vote = known ?? { op, key, shadow, atMs, ...rankedIn(event) };
     if (known === undefined) votes.set(op, vote);
     vote.atMs = Math.min(vote.atMs, atMs);
     if (kind === "append") vote.over ??= shown.get(key) ?? null;
@@ -113,14 +113,14 @@ export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => fa
   };
 }
 
-/** A dropped vote was replaced by the next one, in timestamp order, that was kept. */
+/** A dropped vote was replaced by the next one, in the order of last-write-wins, that was kept. */
 function explainDrops(
   all: readonly Vote[],
   kept: ReadonlySet<string>,
   conditions: readonly Condition[],
 ): readonly DroppedVote[] {
   const drops = new Map<Vote, DroppedVote>();
-  const siteOf = ({ author }: Vote) => author.split("#")[0] ?? author;
+  const siteOf = ({ dot }: Vote) => authorOf(dot?.stream ?? "");
   function explain(vote: Vote, rival: Vote): DroppedVote {
     const { op, atMs, over } = vote;
     const drop = { op, atMs: Math.max(atMs, rival.atMs), loser: siteOf(vote), winner: siteOf(rival) };
@@ -136,15 +136,11 @@ function explainDrops(
     return { ...drop, kind: wereApart || isInherited ? "partition" : "concurrency" };
   }
   const waiting: Vote[] = [];
-  for (const vote of all.toSorted((a, b) => (isLater(a, b) ? 1 : -1))) {
+  for (const vote of all.toSorted(byLwwOrder)) {
     if (!kept.has(vote.op)) waiting.push(vote);
     else for (const lost of waiting.splice(0)) drops.set(lost, explain(lost, vote));
   }
   return [...drops.values()];
 }
 
-function isLater(a: Vote, b: Vote): boolean {
-  if (a.wallMs !== b.wallMs) return a.wallMs > b.wallMs;
-  // A site that serves many clients can take two votes within a millisecond.
-  return a.author === b.author ? !covers(b.shadow, a.shadow) : a.author > b.author;
-}
+const isLater = (a: Vote, b: Vote) => byLwwOrder(a, b) > 0;

@@ -36,7 +36,7 @@ export function createReportedWrites(limit = maxReportedWrites): ReportedWrites 
         // The write's own id is shared by all sites, whereas each entry's copy would stay in memory.
         shown = after === undefined ? (write?.op ?? name) : after === over ? over : after;
         if (write === undefined) return null;
-        const { op, key, position, shadow, stream, read, f, arg, wallMs, epoch } = write;
+        const { op, key, position, shadow, stream, read, f, arg, wallMs, lww, epoch } = write;
         return {
           site,
           e: e + i,
@@ -54,6 +54,7 @@ export function createReportedWrites(limit = maxReportedWrites): ReportedWrites 
           read,
           f,
           arg,
+          lww,
           epoch,
           over,
           shows: shown,

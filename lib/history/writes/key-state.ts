@@ -2,6 +2,7 @@ import type { Json } from "../../kernel/json";
 import { placementOf } from "../../protocol/ring";
 import type { RunEvidence, SiteAtEnd } from "../evidence";
 import { latestSeen } from "./latest-seen";
+import { byLwwOrder } from "./lww-order";
 import { hasRead, saw, type Write, type Writes } from "./write";
 import { isFieldRegisterWrite, keepsUnread, mergesConcurrent, replacesWholeValue } from "./write-kind";
 
@@ -169,8 +170,7 @@ const searchRadius = 200;
 function inferParent(write: Write, keyWrites: readonly Write[]): string | undefined {
   const place = indexAfter(keyWrites, write);
   const near = keyWrites.slice(Math.max(0, place - searchRadius), place + searchRadius);
-  // Of equal timestamps, the write accepted first wins.
-  const isLater = (a: Write, b: Write) => a.wallMs >= b.wallMs;
+  const isLater = (a: Write, b: Write) => byLwwOrder(a, b) > 0;
   return latestSeen(near, isLater, (other) => saw(write, other))?.op;
 }
 

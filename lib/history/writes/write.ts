@@ -21,6 +21,7 @@ export type Write = {
   /** Its session's read context for the key. */
   readonly read: Vector;
   readonly wallMs: number;
+  readonly lww: Arrival["lww"];
   /** When its origin accepted it, or else when a replica first reported it. */
   atMs: number;
   /** When its client received the result. Null while pending. */
@@ -67,7 +68,7 @@ export type Writes = ReadonlyMap<string, Write>;
 
 /** Creates the record of the `n`th write from the first event that mentions it. */
 export function writeIn(event: Arrival, n: number, era: Era | null): Write {
-  const { op, key, f, arg, shadow, wallMs, atMs, errMs, stream, position, read = {} } = event;
+  const { op, key, f, arg, shadow, wallMs, lww, atMs, errMs, stream, position, read = {} } = event;
   return {
     n,
     op,
@@ -78,6 +79,7 @@ export function writeIn(event: Arrival, n: number, era: Era | null): Write {
     dot: stream === undefined ? null : { stream, seq: position.lsn },
     read,
     wallMs,
+    lww,
     atMs,
     endedMs: null,
     errMs,

@@ -1,9 +1,12 @@
 import { compareHlc } from "../../clock/hlc";
 import { unreachable } from "../../kernel/assert";
-import { canonicalJson } from "../../kernel/json";
+import { canonicalJson, type Json } from "../../kernel/json";
 import type { LwwOrder } from "../../protocol/cluster";
+import type { Write } from "../../protocol/site/merge-full-sync";
+import type { ReplicatedOp } from "../../protocol/site/replicated-op";
+import type { LwwStamp } from "../../protocol/trace";
 import { compareDots } from "../write";
-import type { Compare, Stamped } from "./stamped-map";
+import { valueUnder } from "./lww-value";
 
 type Criterion =
   | "time"
@@ -38,7 +41,7 @@ export const lwwOrders: Readonly<Record<LwwOrder, readonly Criterion[]>> = {
 };
 
 /** The comparator for a vendor's last-write-wins order. */
-export function compareLww(order: LwwOrder): Compare {
+export function compareLww(order: LwwOrder): (a: Side, b: Side) => number {
   const criteria = lwwOrders[order];
   return (a, b) => {
     for (const criterion of criteria) {
@@ -46,6 +49,17 @@ export function compareLww(order: LwwOrder): Compare {
       if (found !== 0) return found;
     }
     return compareDots(a.write, b.write);
+  };
+}
+
+/** What a trace must record of a write so that its readers can apply `order`. */
+export function lwwStampOf(order: LwwOrder, op: ReplicatedOp): LwwStamp {
+  const criteria = lwwOrders[order];
+  return {
+    order,
+    ...(op.edits !== undefined && { edits: op.edits }),
+    ...(criteria.includes("hybrid-time") && { hlc: op.hlc }),
+    ...(criteria.includes("value") && { value: valueUnder("lww", op) }),
   };
 }
 
@@ -68,7 +82,11 @@ const criterionText: Readonly<Record<Criterion, string>> = {
   "smaller-site": "has the same timestamp and the lower site id",
 };
 
-type Side = Pick<Stamped, "value" | "write">;
+/** A deletion's `value` is null. */
+type Side = {
+  readonly value: Json;
+  readonly write: Pick<Write, "wallMs" | "hlc" | "edits" | "site" | "stream" | "seq">;
+};
 
 function compareBy(criterion: Criterion, a: Side, b: Side): number {
   switch (criterion) {

@@ -5,6 +5,7 @@ import type { Vector } from "../../../protocol/vector";
 import { faultIn, lostDiskOf } from "../../cluster/faults";
 import { isArrival } from "../../outcomes";
 import { maxTrackedWrites } from "../../writes/judge";
+import { byLwwOrder } from "../../writes/lww-order";
 import type { Write } from "../../writes/write";
 
 /** A write's id, the version vector of a full sync, or null where the disk was lost. */
@@ -12,13 +13,13 @@ type Arrived = string | Vector | null;
 
 /** The writes to one key, and the order in which each site got them. */
 export type KeyHistory = {
-  /** In the order of their timestamps. */
+  /** In the order of last-write-wins. */
   readonly writes: readonly Write[];
   /** The key may also hold data from before the last change of system, which `writes` leaves out. */
   readonly hasEarlierData: boolean;
   /** What the author of `write` held once it had made it, and received any `awaited` writes that came next. */
   readonly copyAfter: (write: Write, awaited?: readonly Write[]) => readonly Write[];
-  /** The write with the latest timestamp that its author held before it, if any. */
+  /** The winner among the writes that its author held before it, if any. */
   readonly latestBefore: (write: Write) => Write | undefined;
 };
 
@@ -60,7 +61,7 @@ export function createCopyTracker(writeOf: (op: string) => Write | undefined) {
   function historyOf(key: string): KeyHistory | null {
     const writes = all()
       .filter((write) => write.key === key)
-      .sort(byTimestamp);
+      .sort(byLwwOrder);
     const byOp = new Map(writes.map((write) => [write.op, write]));
     const places = new Map<
       Write,
@@ -83,7 +84,7 @@ export function createCopyTracker(writeOf: (op: string) => Write | undefined) {
             held.push(write);
             if (write.author === site && !places.has(write))
               places.set(write, { held, count: held.length, latest });
-            if (latest === undefined || byTimestamp(write, latest) > 0) latest = write;
+            if (latest === undefined || byLwwOrder(write, latest) > 0) latest = write;
           }
       }
     }
@@ -109,13 +110,3 @@ const isIn =
   (seen: Vector) =>
   ({ dot }: Write) =>
     dot !== null && (seen[dot.stream] ?? 0) >= dot.seq;
-
-/** The order of last-write-wins, with its usual tie-breaks. */
-export function byTimestamp(a: Write, b: Write): number {
-  const [siteA, siteB] = [a.author ?? "", b.author ?? ""];
-  return (
-    a.wallMs - b.wallMs ||
-    Number(siteA > siteB) - Number(siteA < siteB) ||
-    (a.dot?.seq ?? 0) - (b.dot?.seq ?? 0)
-  );
-}

@@ -5,8 +5,9 @@ import { applyWrite } from "../../../merge/typed-value";
 import type { MechanismOf } from "../../../protocol/lab/mechanism";
 import type { TypedValue } from "../../../protocol/site/replicated-op";
 import { recordedOperation } from "../../operations";
+import { byLwwOrder } from "../../writes/lww-order";
 import type { Write } from "../../writes/write";
-import { byTimestamp, type KeyHistory } from "./copies";
+import type { KeyHistory } from "./copies";
 import type { Version } from "./divergence";
 
 type Lww = MechanismOf<"lww">;
@@ -49,13 +50,15 @@ export function lwwOf(
   // With a fast clock, a site may show somebody else's write even after making its own.
   const shown = ({ write }: Version) => {
     const before = history.latestBefore(write);
-    return before !== undefined && byTimestamp(before, write) > 0 ? before : write;
+    return before !== undefined && byLwwOrder(before, write) > 0 ? before : write;
   };
   const hasOwnWinner = new Set(versions.map(shown)).size === versions.length;
   const written = hasOwnWinner ? shown : ({ write }: Version) => write;
-  const ordered = versions.toSorted((a, b) => byTimestamp(written(a), written(b)));
+  const ordered = versions.toSorted((a, b) => byLwwOrder(written(a), written(b)));
   const winner = ordered.at(-1);
   if (winner === undefined || history.writes.some(({ f }) => f === "patch")) return null;
+  // Some vendors let a deletion or an update count outrank the time, which a table of timestamps cannot explain.
+  if (ordered.some((each) => written(each).wallMs > written(winner).wallMs)) return null;
   const included = new Set(lineageOf(written(winner), history));
   const copies = grouped(ordered).flatMap((group) => {
     const latest = group.at(-1);
@@ -129,7 +132,7 @@ export function crdtOf(
     ({ sites, write }) => sites.length > 1 && write.f === "increment",
   );
   // The side that wrote last keeps a row of its own, as in the result.
-  const others = versions.filter((each) => each !== connected).sort((a, b) => byTimestamp(a.write, b.write));
+  const others = versions.filter((each) => each !== connected).sort((a, b) => byLwwOrder(a.write, b.write));
   const groups = grouped(connected && !second ? [...others, ...twoCopiesOf(connected, history)] : versions);
   function copyOf({ write }: Version): readonly Write[] {
     const side = versions.find(({ sites }) => sites.includes(write.author ?? ""));
