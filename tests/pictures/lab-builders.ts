@@ -1,12 +1,7 @@
 import { noFaults } from "@/lib/protocol/faults";
 import type { LabCode, PodId, SiteId } from "@/lib/protocol/ids";
-import type {
-  ActResult,
-  ActSnapshot,
-  CitySnapshot,
-  LessonSnapshot,
-  SideSnapshot,
-} from "@/lib/protocol/lab/lesson";
+import type { CitySnapshot } from "@/lib/protocol/lab/city";
+import type { ActResult, ActSnapshot, LessonSnapshot, SideSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { origin } from "@/lib/protocol/position";
 import { cities } from "@/lib/scenario/cities";
@@ -36,6 +31,7 @@ export function aCity(id: SiteId, overrides: Partial<CitySnapshot> = {}): CitySn
     isHere: true,
     isBot: false,
     joinedMs: 0,
+    ...(overrides.servedBy && { savedBy: overrides.servedBy }),
     ...overrides,
   };
 }

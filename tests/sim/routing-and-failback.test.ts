@@ -4,7 +4,6 @@ import { must } from "../../lib/kernel/assert";
 import { lessonNamed } from "../../lib/lesson/bundled/all";
 import type { Act } from "../../lib/lesson/schema";
 import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
-import { cities } from "../../lib/scenario/cities";
 import { playAct } from "../../lib/solo/rehearsal/play";
 
 /** Plays a bundled act, with optional changes. `pod` is the cluster just after the last fault step. */
@@ -59,25 +58,6 @@ test("a route without a load balancer ignores the fault", () => {
 test("sticky routing does not protect a shared counter", () => {
   const { result } = play("routing", "sticky-sessions", { task: { do: "vote", ask: "", by: "route" } });
   expect(result.lostWrites).toBeGreaterThan(0);
-});
-
-test("the map links a client to both sites only once it moves", () => {
-  const clientLinksIn = (actId: string) => {
-    const { pod } = play("routing", actId);
-    const [client] = cities.slice(-1).map(({ id, city, lat, lon }) => ({ site: id, city, lat, lon }));
-    const role = {
-      part: "customer",
-      servedBy: pod.view.members[0] ?? null,
-      isHere: true,
-      isBot: false,
-      joinedMs: 0,
-    } as const;
-    return mapModelOf([{ ...must(client, "a site"), ...role }], pod).links.filter(
-      ({ kind }) => kind === "client",
-    );
-  };
-  expect(clientLinksIn("sticky-sessions")).toHaveLength(1);
-  expect(clientLinksIn("clients-move")).toHaveLength(2);
 });
 
 test("a failover alone has no failback time", () => {

@@ -1,7 +1,8 @@
 import { formatCount } from "@/lib/protocol/format";
+import type { CitySnapshot } from "@/lib/protocol/lab/city";
 import type { Holding } from "@/lib/protocol/lab/holding";
 import { votesKey } from "@/lib/protocol/lab/holding";
-import type { ActTask, CitySnapshot } from "@/lib/protocol/lab/lesson";
+import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { roleTerm } from "@/lib/protocol/primary-term";
 import { clientsIn } from "../lab/attendance";

@@ -1,8 +1,8 @@
 import type { CSSProperties, ReactNode } from "react";
 import { formatCount } from "@/lib/protocol/format";
+import type { CitySnapshot } from "@/lib/protocol/lab/city";
 import type { Holding } from "@/lib/protocol/lab/holding";
 import { maxNamedCounts } from "@/lib/protocol/lab/holding";
-import type { CitySnapshot } from "@/lib/protocol/lab/lesson";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { Entry } from "../mechanisms/parts";
 import { namesOf } from "../site/names";

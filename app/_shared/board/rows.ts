@@ -3,7 +3,7 @@
 import { everySiteWrites, isDecidedBySites, isLearner } from "@/lib/protocol/deciders";
 import { isSevered } from "@/lib/protocol/faults";
 import { capitalise, formatCount } from "@/lib/protocol/format";
-import type { CitySnapshot } from "@/lib/protocol/lab/lesson";
+import type { CitySnapshot } from "@/lib/protocol/lab/city";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { epochTerm, roleTerm } from "@/lib/protocol/primary-term";
 import { sideTints } from "../mechanisms/parts";

@@ -1,4 +1,4 @@
-import type { CitySnapshot } from "@/lib/protocol/lab/lesson";
+import type { CitySnapshot } from "@/lib/protocol/lab/city";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 
 /** Connected students, without bots. A snapshot that lacks the count has one seat per city. */

@@ -12,25 +12,30 @@ type Props = {
   readonly em: number;
 };
 
-/** The coordinator, with a line from each site. A line whose heartbeats are overdue stops halfway, at a cross. */
+/** The coordinator, with a line from each site. A site whose heartbeats are overdue has a ring instead. */
 export function Coordinator({ heartbeats, layout, x, y, em }: Props) {
-  const arm = em * 0.3 * layout.scale;
+  const dotSize = em * 0.3 * layout.scale;
   return (
     <g strokeLinecap="round" strokeWidth={em * 0.04} className="fill-none stroke-muted">
       {heartbeats.map(({ site, isOverdue }) => {
         const spot = layout.spots.get(site);
         if (spot === undefined) return null;
-        const end = isOverdue ? `${(spot.x + x) / 2} ${(spot.y + y) / 2}` : `${x} ${y}`;
-        const line = `M${spot.x} ${spot.y}L${end}`;
-        const cross = `M${end}m${-arm} ${-arm}l${2 * arm} ${2 * arm}m0 ${-2 * arm}l${-2 * arm} ${2 * arm}`;
+        if (isOverdue)
+          return (
+            <circle
+              key={site}
+              cx={spot.x}
+              cy={spot.y}
+              r={spot.r + dotSize}
+              strokeWidth={dotSize / 2}
+              className="stroke-suspect"
+            />
+          );
+        const line = `M${spot.x} ${spot.y}L${x} ${y}`;
         return (
           <g key={site}>
             <path d={line} strokeOpacity={0.6 * layout.scale ** 2} />
-            {isOverdue ? (
-              <path d={cross} strokeWidth={arm / 2} className="stroke-text" />
-            ) : (
-              <path d={line} pathLength="1" strokeWidth={arm} className="in-transit" />
-            )}
+            <path d={line} pathLength="1" strokeWidth={dotSize} className="in-transit" />
           </g>
         );
       })}

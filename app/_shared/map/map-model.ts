@@ -1,7 +1,6 @@
-import { nearest } from "@/lib/lesson/distance";
-import { everySiteWrites, isServedAcross } from "@/lib/protocol/deciders";
+import { everySiteWrites } from "@/lib/protocol/deciders";
 import { formatCount } from "@/lib/protocol/format";
-import type { CitySnapshot } from "@/lib/protocol/lab/lesson";
+import type { CitySnapshot } from "@/lib/protocol/lab/city";
 import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
 import { isSiteHeard } from "@/lib/protocol/lab/situation";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -30,9 +29,7 @@ type MapModel = {
  */
 export function mapModelOf(cities: readonly CitySnapshot[], pod: MapPod | null): MapModel {
   if (pod === null) return { cities: cities.filter(isInhabited).map(toLobbyCity), links: [], sides: [] };
-  const clients = cities
-    .filter((city) => city.part === "customer" && isInhabited(city))
-    .map((city) => rerouteClient(city, pod));
+  const clients = cities.filter((city) => city.part === "customer" && isInhabited(city));
   const sites = pod.sites.filter(({ status }) => status !== "empty");
   const members = sites.filter((site) => isMember(site, pod));
   const bots = new Set(cities.flatMap(({ site, isBot }) => (isBot ? site : [])));
@@ -65,14 +62,14 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: MapPod | null):
       ...clients.map((city) => ({
         ...placeOf({ ...city, id: city.site }),
         state: "customer" as const,
-        description: `${city.city}, ${describeClients(city.clients)}${servedBy(city, pod)}${botSuffix(city.isBot)}`,
+        description: `${city.city}, ${describeClients(city.clients)}${serverSuffix(city, pod)}${botSuffix(city.isBot)}`,
         isBot: city.isBot,
         ...headcountOf(city.clients),
       })),
     ],
     links: [
       ...(hasSinglePrimary ? replicationLinks(members, leaders, pod) : peerLinks(members, pod)),
-      ...clientLinks(clients, pod),
+      ...clients.flatMap((client) => clientLink(client, pod)),
     ],
     sides: pod.sides,
   };
@@ -97,23 +94,6 @@ function undrawnSides({ sides }: MapPod): readonly string[] {
   return smaller.flatMap(({ cities }) => cities);
 }
 
-/** Moves a client whose site is down, cut off or a standby that serves nobody, to a live site that accepts writes. */
-function rerouteClient(client: CitySnapshot, { sites, view, sides }: MapPod): CitySnapshot {
-  const liveSites = sites.filter(isSiteRunning);
-  const { mode, standby, route } = view.cluster;
-  const usesDns = typeof route === "object" && "dnsTtlMs" in route;
-  const isAcross = sides.some(
-    (side) => side.cities.some((city) => city === client.servedBy) && isServedAcross(side),
-  );
-  if (mode === "active-passive" && (standby !== "hot" || isAcross || usesDns))
-    return { ...client, servedBy: view.primary };
-  if (liveSites.some(({ id }) => id === client.servedBy)) return client;
-  const writableSites = liveSites.filter(
-    ({ id }) => everySiteWrites(view.cluster.mode) || id === view.primary,
-  );
-  return { ...client, servedBy: nearest(writableSites, client)?.id ?? client.servedBy };
-}
-
 function toLobbyCity(city: CitySnapshot): MapCity {
   const { city: name, site, isBot, clients } = city;
   const description = `${name}, ${clients ? `${clients} ` : ""}here${botSuffix(isBot)}`;
@@ -131,8 +111,10 @@ function siteFacts(site: MapSite, pod: MapPod, isBot: boolean, clients: number |
   const hasGauge = (site.load ?? (pod.faults && pod.view.cluster.capacity)) !== undefined && state !== "dead";
   const load = hasGauge && site.load ? `, ${describeSiteLoad(site.load)}` : "";
   const description = `${describeSite(site, pod)}${load}${botSuffix(isBot)}${clients ? `, ${describeClients(clients)}` : ""}`;
+  // An unreachable active-active site may only be offline, and then it still accepts writes.
+  const mayBeWriting = pod.view.cluster.mode === "active-active" && site.presence === "unreachable";
   return {
-    state,
+    state: mayBeWriting ? "suspect" : state,
     variant: markVariantOf(pod.view),
     description,
     isBot,
@@ -157,11 +139,6 @@ const placeOf = ({ id, city, lat, lon }: Placed) => ({ id, name: city, lat, lon 
 /** With a single server, the other sites are its clients and not cluster members. */
 function isMember({ id }: MapSite, { view }: MapPod): boolean {
   return view.members.includes(id);
-}
-
-function servedBy(client: CitySnapshot, pod: MapPod): string {
-  const server = pod.sites.find(({ id }) => id === client.servedBy);
-  return server === undefined ? "" : ` of ${server.city}`;
 }
 
 /** One link from each replica to its upstream, usually its side's primary. A side without exactly one primary has none. */
@@ -196,29 +173,34 @@ function kindOfLink(a: MapSite, b: MapSite, { faults }: MapPod): MapLink["kind"]
 
 const maxMeshSites = 5;
 
-/** Links every pair of peers on a side. A full mesh would hide a large side, so there each site gets one link. */
+/** Links every pair of peers on a side. A large mesh would hide the map and a part of one would mislead, so then none is drawn. */
 function peerLinks(sites: readonly MapSite[], pod: MapPod): MapLink[] {
   const running = sites.filter((site) => isSiteHeard(site));
   const sides =
     pod.sides.length === 0
       ? [running]
       : pod.sides.map(({ cities }) => running.filter(({ id }) => cities.includes(id)));
+  if (sides.some((side) => side.length > maxMeshSites)) return [];
   return sides.flatMap((side) =>
-    side.flatMap((site, i) => {
-      const earlier = side.slice(0, i);
-      const peers = side.length <= maxMeshSites ? earlier : [nearest(earlier, site) ?? []].flat();
-      return peers.map((peer) => ({ from: site.id, to: peer.id, kind: kindOfLink(site, peer, pod) }));
-    }),
+    side.flatMap((site, i) =>
+      side.slice(0, i).map((peer) => ({ from: site.id, to: peer.id, kind: kindOfLink(site, peer, pod) })),
+    ),
   );
 }
 
-function clientLinks(clients: readonly CitySnapshot[], { view, sites }: MapPod): MapLink[] {
-  // Round-robin clients use every site. With more than two, that many lines would hide the map.
-  if (view.cluster.route === "round-robin" && view.members.length === 2)
-    return clients.flatMap(({ site }) =>
-      sites.filter(isSiteRunning).map(({ id }): MapLink => ({ from: site, to: id, kind: "client" })),
-    );
-  return clients.flatMap(({ site, servedBy: server }) =>
-    server === null ? [] : { from: site, to: server, kind: "client" },
-  );
+/** The site that saved a client's latest write, unless it has since become a replica. */
+function serverOf({ savedBy }: CitySnapshot, { sites }: MapPod): MapSite | undefined {
+  return sites.find((site) => site.id === savedBy && (site.role === "primary" || !isSiteHeard(site)));
+}
+
+function clientLink(client: CitySnapshot, pod: MapPod): MapLink | [] {
+  const server = serverOf(client, pod);
+  if (server === undefined) return [];
+  const isServing = server.presence === "running" && pod.situation.is !== "outage";
+  return { from: client.site, to: server.id, kind: isServing ? "client" : "waiting" };
+}
+
+function serverSuffix(client: CitySnapshot, pod: MapPod): string {
+  const server = serverOf(client, pod);
+  return server === undefined ? "" : ` of ${server.city}`;
 }

@@ -38,8 +38,8 @@ export type MapLink = {
   readonly to: string;
   /**
    * `replication`: replica to primary, or between two sites that both accept writes.
-   * `waiting`: replica to a primary that is down.
-   * `client`: client to its site.
+   * `waiting`: replica or client to a primary that is down or cannot write.
+   * `client`: client to the site that saved its latest write.
    * `cut`: a replication link that has been cut.
    */
   readonly kind: "replication" | "waiting" | "client" | "cut";

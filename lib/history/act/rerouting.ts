@@ -20,7 +20,10 @@ export type Rerouting = ReturnType<typeof createRerouting>;
 export function createRerouting() {
   const current = new Map<string, Stay>();
   const previous = new Map<string, Stay>();
+  const siteByCity = new Map<string, string>();
   return {
+    /** The site that saved the latest write of a city's clients. */
+    siteOf: (city: string) => siteByCity.get(city),
     add(event: TraceEvent): void {
       if (
         event.site !== "edge" ||
@@ -34,6 +37,7 @@ export function createRerouting() {
         // Somebody whose first try succeeds has not waited.
         if (stay && stay.tries > 1 && stay.site !== event.servedBy)
           previous.set(seat, { ...stay, movedMs: event.atMs });
+        siteByCity.set(cityOfSeat(seat), event.servedBy);
         current.set(seat, { site: event.servedBy, savedMs: event.atMs, tries: 0, triedMs: -Infinity });
       } else if (stay !== undefined) {
         stay.tries += 1;

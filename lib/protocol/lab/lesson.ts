@@ -361,25 +361,6 @@ export const lessonSnapshotSchema = z.object({
 });
 export type LessonSnapshot = z.infer<typeof lessonSnapshotSchema>;
 
-/** A city on the class map, whether or not it holds data. If it does, `isHere` and `isBot` describe its site. */
-export const citySnapshotSchema = z.object({
-  site: siteIdSchema,
-  city: z.string(),
-  lat: z.number(),
-  lon: z.number(),
-  /** `site` holds data in the current pod, `customer` is only a client, and `waiting` is in the lobby or has left. */
-  part: z.enum(["site", "customer", "waiting"]),
-  /** The site that serves a client-only city, otherwise null. */
-  servedBy: z.nullable(siteIdSchema),
-  isHere: z.boolean(),
-  isBot: z.boolean(),
-  /** Connected students here who run no site. Only for a city with several seats. */
-  clients: z.optional(count),
-  /** Join time since the lab started. The newest city is highlighted. */
-  joinedMs: z.number(),
-});
-export type CitySnapshot = z.infer<typeof citySnapshotSchema>;
-
 /** One side of a partition, named by its location rather than its state. */
 export const sideSnapshotSchema = z.object({
   name: z.string(),

@@ -10,7 +10,7 @@ import { lessonSnapshot } from "../../../lib/lesson/snapshot";
 import type { LessonState } from "../../../lib/lesson/state";
 import { teacherSnapshot } from "../../../lib/lesson/teacher-snapshot";
 import type { SiteId } from "../../../lib/protocol/ids";
-import type { CitySnapshot } from "../../../lib/protocol/lab/lesson";
+import type { CitySnapshot } from "../../../lib/protocol/lab/city";
 import type { LabSnapshot } from "../../../lib/protocol/lab/snapshot";
 import type { SeatRequest, TeacherSnapshot } from "../../../lib/protocol/lab/teacher";
 import { seatNameOf } from "../../../lib/protocol/seat-name";
@@ -39,7 +39,7 @@ export function classSnapshot(
   // Each group has its own city of the same name.
   const cities = hasGroups(lab) ? lab.seats.map((seat) => [seat]) : [...seatsByCity(lab).values()];
   return {
-    cities: cities.flatMap((seats) => citySnapshot(lab, seats, seating) ?? []),
+    cities: cities.flatMap((seats) => citySnapshot(lab, seats, seating, pod) ?? []),
     students: {
       here: students.filter(({ seatId }) => seating.isHere(seatId)).length,
       joined: students.length,
@@ -140,6 +140,7 @@ function citySnapshot(
   lab: LabState,
   seats: readonly SeatState[],
   seating: Pick<Seating, "isHere">,
+  pod: Pod | undefined,
 ): CitySnapshot | null {
   const [first] = seats;
   if (first === undefined) return null;
@@ -152,6 +153,7 @@ function citySnapshot(
   const isVacant = runner === undefined && classPod(lab)?.sites.includes(site) === true;
   const part = isVacant ? "site" : placeOf(lab, seat).part;
   const isHere = !isVacant && seating.isHere(seat.seatId);
+  const savedBy = part === "customer" && pod?.trackers().rerouting.siteOf(site);
   return {
     site,
     city,
@@ -161,6 +163,7 @@ function citySnapshot(
     isBot,
     part: isHere || part === "site" ? part : "waiting",
     servedBy: isHere && part === "customer" ? servedBy(lab, site) : null,
+    ...(savedBy && { savedBy }),
     ...(seats.length > 1 && { clients: clients.length }),
     joinedMs: Math.max(0, first.joinedAtMs - lab.createdAtMs),
   };

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import type { SiteId } from "@/lib/protocol/ids";
-import { aCity, aPod, aSide, aSite } from "../../../../pictures/lab-builders";
+import { cities } from "@/lib/scenario/cities";
+import { aPod, aSide, aSite } from "../../../../pictures/lab-builders";
 
 const [mumbai, london, lima] = ["mumbai", "london", "lima"] as SiteId[];
 const sites = [aSite(mumbai as SiteId, { role: "primary" }), aSite(london as SiteId), aSite(lima as SiteId)];
@@ -54,19 +55,10 @@ test("voters and learners have different markers", () => {
   expect(cities[2]?.description).toBe("Lima, follower, term 1, non-voting");
 });
 
-test("a client's link leaves a dead primary only after failover", () => {
-  const pune = aCity("pune" as SiteId, { part: "customer", servedBy: mumbai as SiteId });
-  const dead = aPod([aSite(mumbai as SiteId, { role: "primary", status: "dead" }), ...sites.slice(1)]);
-  const servers = (primary: SiteId | undefined) =>
-    mapModelOf([pune], { ...dead, view: { ...dead.view, primary: primary ?? null } })
-      .links.filter(({ kind }) => kind === "client")
-      .map(({ to }) => to);
-  expect([servers(mumbai), servers(london)]).toEqual([["mumbai"], ["london"]]);
-});
-
-test("in active-active mode, a dead site's client moves to the nearest live site", () => {
-  const pune = aCity("pune" as SiteId, { part: "customer", servedBy: mumbai as SiteId });
-  const pod = aPod([aSite(mumbai as SiteId, { status: "dead" }), ...sites.slice(1)], {}, "yjs");
-  const { links } = mapModelOf([pune], { ...pod, view: { ...pod.view, primary: null } });
-  expect(links.filter(({ kind }) => kind === "client").map(({ to }) => to)).toEqual(["london"]);
+test.each([
+  [5, 10],
+  [6, 0],
+])("%i active-active sites have %i links", (count, links) => {
+  const peers = cities.slice(0, count).map(({ id }) => aSite(id, { role: "primary" }));
+  expect(mapModelOf([], aPod(peers, {}, "yjs")).links).toHaveLength(links);
 });

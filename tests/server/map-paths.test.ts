@@ -1,0 +1,53 @@
+import { expect, test } from "vitest";
+import { mapModelOf } from "@/app/_shared/map/map-model";
+import { inActOf } from "./in-act";
+import { inOpenLab } from "./open-lab";
+
+test.each([
+  ["lecture-1", "a-copy-by-hand"],
+  ["lecture-2", "by-name"],
+  ["routing", "clients-move"],
+])("in %s, %s, a client's line goes where its phone says that its votes were saved", (lesson, id) =>
+  inActOf(
+    lesson,
+    id,
+    async (room) => {
+      const servers = new Set<string>();
+      await room.press({ do: "next" });
+      while (room.result() === null) {
+        await room.time.sleep(500);
+        const {
+          cities,
+          pods: [pod = null],
+        } = room.snapshot();
+        const { links } = mapModelOf(cities, pod);
+        for (const phone of room.phones) {
+          const view = phone.tab()?.view();
+          // The server knows an outcome a moment before the phone does.
+          if (view?.part !== "customer" || view.ops.some(({ outcome }) => outcome === null)) continue;
+          const savedBy = view.ops.flatMap(({ op, outcome }) =>
+            op.f !== "get" && outcome?.status === "ok" ? outcome.servedBy : [],
+          );
+          for (const { to, kind } of links.filter(({ from }) => from === phone.site)) {
+            expect(to).toBe(savedBy[0]);
+            if (pod?.situation.is === "outage") expect(kind).toBe("waiting");
+            if (kind === "client") servers.add(to);
+          }
+        }
+      }
+      expect(servers.size).toBe(2);
+    },
+    8,
+  ),
+);
+
+test("an offline active-active site does not have the mark of a crashed one", () =>
+  inOpenLab({ preset: "yjs", students: 3 }, async (lab) => {
+    lab.phone(0).setOffline(true);
+    await lab.command({ do: "crash", site: "frankfurt" }, 10_000);
+    expect(mapModelOf([], lab.pod()).cities.map(({ state }) => state)).toEqual([
+      "suspect",
+      "dead",
+      "primary",
+    ]);
+  }));
