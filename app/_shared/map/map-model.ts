@@ -4,7 +4,7 @@ import type { CitySnapshot } from "@/lib/protocol/lab/city";
 import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
 import { isSiteHeard } from "@/lib/protocol/lab/situation";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
-import { cascadeSourceOf, isSiteRunning } from "@/lib/protocol/view";
+import { cascadeSourceOf } from "@/lib/protocol/view";
 import { primaryTermOf } from "../site/names";
 import { describeSiteLoad, loadPctOf } from "../site/site-load";
 import { describeSite, markVariantOf, siteStateIn } from "../site/site-state";
@@ -157,7 +157,7 @@ function replicationLinks(sites: readonly MapSite[], leaders: readonly string[],
     return {
       from: site.id,
       to: upstream.id,
-      kind: !isSiteRunning(upstream) ? "waiting" : kindOfLink(site, upstream, pod),
+      kind: isSiteHeard(upstream) || upstream.isLinked ? kindOfLink(site, upstream, pod) : "waiting",
     };
   });
 }
@@ -196,7 +196,8 @@ function serverOf({ savedBy }: CitySnapshot, { sites }: MapPod): MapSite | undef
 function clientLink(client: CitySnapshot, pod: MapPod): MapLink | [] {
   const server = serverOf(client, pod);
   if (server === undefined) return [];
-  const isServing = server.presence === "running" && pod.situation.is !== "outage";
+  const isBlocked = pod.sides.some(({ cities, why }) => cities.includes(server.id) && why !== null);
+  const isServing = server.presence === "running" && !isBlocked && pod.situation.is !== "outage";
   return { from: client.site, to: server.id, kind: isServing ? "client" : "waiting" };
 }
 

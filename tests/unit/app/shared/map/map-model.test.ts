@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import type { SiteId } from "@/lib/protocol/ids";
 import { cities } from "@/lib/scenario/cities";
-import { aPod, aSide, aSite } from "../../../../pictures/lab-builders";
+import { aCity, aPod, aSide, aSite } from "../../../../pictures/lab-builders";
 
 const [mumbai, london, lima] = ["mumbai", "london", "lima"] as SiteId[];
 const sites = [aSite(mumbai as SiteId, { role: "primary" }), aSite(london as SiteId), aSite(lima as SiteId)];
@@ -61,4 +61,23 @@ test.each([
 ])("%i active-active sites have %i links", (count, links) => {
   const peers = cities.slice(0, count).map(({ id }) => aSite(id, { role: "primary" }));
   expect(mapModelOf([], aPod(peers, {}, "yjs")).links).toHaveLength(links);
+});
+
+test("lines to a primary are dotted as soon as it is unreachable, and a client's also while its side cannot write", () => {
+  const primary = mumbai as SiteId;
+  const client = aCity("pune" as SiteId, { part: "customer", savedBy: primary });
+  const kindsIn = (pod: ReturnType<typeof aPod>) => mapModelOf([client], pod).links.map(({ kind }) => kind);
+  const pod = aPod(sites);
+  expect(kindsIn(pod)).toEqual(["replication", "replication", "client"]);
+  const gone = { ...aSite(primary, { role: "primary" }), presence: "unreachable" } as const;
+  expect(kindsIn({ ...pod, sites: pod.sites.with(0, gone) })).toEqual(["waiting", "waiting", "waiting"]);
+  const side = {
+    name: "East",
+    cities: [primary],
+    leaders: [primary],
+    canWrite: false,
+    why: "No lease.",
+    saved: 0,
+  };
+  expect(kindsIn({ ...pod, sides: [side] })).toEqual(["waiting"]);
 });
