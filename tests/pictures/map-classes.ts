@@ -29,11 +29,13 @@ export function aClass(students: number, partition?: Partition, siteCount: numbe
     sites.map(({ id }) => aSite(id, { role: primaries.includes(id) ? "primary" : "replica" })),
     { sides },
   );
+  const primaryOf = (city: City) =>
+    sides.find(({ name }) => name === sideOf(city))?.leaders[0] ?? primaries[0];
   const seated = places.map((city, n) => {
     const seats = Math.ceil((students - n) / places.length);
     const isSite = sites.includes(city);
     return aCity(city.id, {
-      ...(!isSite && { part: "customer", servedBy: siteOf(city).id }),
+      ...(!isSite && { part: "customer", servedBy: siteOf(city).id, savedBy: primaryOf(city) }),
       ...(seats > 1 && { clients: isSite ? seats - 1 : seats }),
     });
   });
