@@ -108,7 +108,7 @@ export async function openStore({
 }: Config): Promise<Pick<LabServerOptions, "store" | "join">> {
   const onMigrate = (copy: string) =>
     process.stdout.write(
-      `The labs in ${dataDir} are from an older Faultline and are being migrated. A backup is in ${copy}.\n`,
+      `The labs in ${dataDir} are from an older Faultline and are being migrated. A backup is in ${copy}. It keeps each lab until that lab ends.\n`,
     );
   if (redisUrl === null) return { store: await createSqliteStore(dataDir, { onMigrate }) };
   const { openPeers } = await import("./peers/peers");

@@ -49,6 +49,13 @@ export function publicStoreMessage(error: unknown): string | null {
   return `The server cannot store anything at the moment (${code}). The server log has the details.`;
 }
 
+function rollbackAdvice(dataDir: string): string {
+  const [copy] = migrationBackupsIn(dataDir);
+  return copy === undefined
+    ? `restore a backup of your own, or start with an empty folder: ${commands.withFlags} --data-dir FOLDER`
+    : `go back to the labs as they were before the upgrade: ${commands.restore} "${copy}" --data-dir "${dataDir}"`;
+}
+
 /** Explains a storage error to the operator, with a remedy. */
 export function explainStoreError(error: unknown, dataDir: string): string {
   const code = codeOf(error);
@@ -63,7 +70,7 @@ export function explainStoreError(error: unknown, dataDir: string): string {
   if (isDamaged(code))
     return `The database in the data folder ${dataDir} is damaged (${message}). Move the folder away to start afresh, or restore a backup.`;
   if (code === "DATA_NEWER")
-    return `The data folder ${dataDir} was written by a newer Faultline: ${message}. Run that version, or restore the backup from before the upgrade: ${commands.restore} ${migrationBackupsIn(dataDir)[0] ?? "YOUR-BACKUP"}`;
+    return `The data folder ${dataDir} was written by a newer Faultline: ${message}. Run that version, or ${rollbackAdvice(dataDir)}`;
   if (code === "DATA_GONE")
     return `The data folder ${dataDir} was deleted or moved while Faultline was running: nothing more can be stored. Put it back or restart Faultline.`;
   if (code === "REDIS_CLUSTER")

@@ -132,7 +132,7 @@ function copy(verb: Verb, file: string): string {
       return `Backed up all labs from ${dataDir} to ${file}.`;
     }
     const before = restore(file, dataDir);
-    const kept = before === null ? "" : ` The previous data is in ${before}.`;
+    const kept = before === null ? "" : ` The previous data is in ${join(before, "faultline.db")}.`;
     return `Restored the labs from ${file} to ${dataDir}.${kept}`;
   } catch (error) {
     // A backup only reads the data folder, so a failed system call concerns the destination.

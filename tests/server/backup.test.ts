@@ -65,7 +65,7 @@ test("a live backup contains all earlier acknowledged writes, and a new server r
   seat.close();
   await first.kill();
 
-  expect(await run("restore", file, data)).toMatch(/The previous data is in .*before-\d+/);
+  expect(await run("restore", file, data)).toMatch(/The previous data is in .*before-\d+.faultline\.db/);
   const second = await startProcess({ DATA_DIR: data });
   const restored = await trace(second.origin);
   for (const write of before) expect(restored).toContain(write);

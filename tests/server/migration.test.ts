@@ -120,7 +120,7 @@ test("a newer data folder is refused with both versions and a restore command", 
   const refusal = await createSqliteStore(path).catch((error: unknown) => explainStoreError(error, path));
   expect(refusal).toMatch(new RegExp(`newer Faultline.*version 99.*version ${storeVersion}\\b`));
   const copy = join(path, "labs-version-0.db");
-  expect(refusal).toContain(`restore -- ${copy}`);
+  expect(refusal).toContain(`restore -- "${copy}" --data-dir "${path}"`);
   restore(copy, path);
   const back = await createSqliteStore(path);
   expect(await back.labs()).toEqual([old.code]);
@@ -133,5 +133,7 @@ test("erasing a lab removes it from the migration backup, which is deleted once 
   expect(existsSync(join(path, "labs-version-0.db"))).toBe(true);
   await store.erase(old.code as LabCode);
   expect(existsSync(join(path, "labs-version-0.db"))).toBe(false);
+  const newer = Object.assign(new Error("version 99"), { code: "DATA_NEWER" });
+  expect(explainStoreError(newer, path)).toContain("start with an empty folder");
   await store.close();
 });
