@@ -10,7 +10,7 @@ import { once } from "node:events";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { normalize, resolve } from "node:path";
 import { filesUnder } from "./architecture/files";
-import { firstSeed } from "./seeds";
+import { firstSeed, seedCount } from "./seeds";
 import { build, fullRunParts, playwright, reportOf, type Step, type Suites, suites, vitest } from "./suites";
 
 function refuse(message: string): never {
@@ -39,8 +39,9 @@ function stepsForFiles(args: readonly string[]): readonly Step[] {
 }
 
 function stepsNamed(names: readonly string[], among: Suites, noun: string): readonly Step[] {
-  if (names.length === 0 || names.some((name) => !Object.hasOwn(among, name)))
-    refuse(`Expected one or more of these ${noun}: ${Object.keys(among).join(", ")}`);
+  const expected = `Expected one or more of these ${noun}: ${Object.keys(among).join(", ")}`;
+  if (names.length === 0) refuse(expected);
+  for (const name of names) if (!Object.hasOwn(among, name)) refuse(`Unknown name "${name}". ${expected}`);
   return [...new Set(names.flatMap((name) => among[name] ?? []))];
 }
 
@@ -52,6 +53,7 @@ type Plan = {
 };
 
 function fullRunOf(wanted: readonly string[]): Plan {
+  if (seedCount !== undefined) refuse("A full run plays every seed. Unset FAULTLINE_SEEDS.");
   const seed = process.env.FAULTLINE_FIRST_SEED ? firstSeed : randomInt(1_000, 900_000_000);
   const parts = fullRunParts(seed);
   const names = wanted.length > 0 ? wanted : Object.keys(parts);

@@ -82,10 +82,10 @@ export function fullRunParts(seed: number): Suites {
       bundled("soak-class", "tests/soak/class.ts", range(20)),
       script("soak-server", "tests/soak/server.ts", `--seed=${seed}`),
     ],
-    integration: [...suites.start, ...suites.integration, build, timed],
+    servers: [...suites.start, ...suites.integration, build, timed],
     "stories-1": [build, stories(1)],
     "stories-2": [build, stories(2)],
-    long: [build, long],
+    acts: [build, long],
     layout: [build, layout],
   };
 }

@@ -22,7 +22,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [core, lessons, systems, soaks, integration, stories-1, stories-2, long, layout]
+        part: [core, lessons, systems, soaks, servers, stories-1, stories-2, acts, layout]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container:
