@@ -32,8 +32,8 @@ const version: fc.Arbitrary<Version> = fc
   }));
 
 /**
- * Up to six writes to one key from three sites, each having read some earlier writes. Reading a write implies reading
- * its site's earlier writes.
+ * Up to six writes to one key from three sites, each having read some earlier writes. A reader may miss the earlier
+ * writes of the same site, which a non-owner forgets.
  */
 const history: fc.Arbitrary<readonly Version[]> = fc
   .array(fc.record({ made: version, read: fc.array(fc.nat(5), { maxLength: 3 }) }), {
@@ -44,9 +44,7 @@ const history: fc.Arbitrary<readonly Version[]> = fc
     const made: Version[] = [];
     const counts: Record<string, number> = {};
     for (const { made: one, read } of steps) {
-      const seen = contextOf(
-        read.flatMap((i) => made.slice(0, i + 1).filter(({ stream }) => stream === made[i]?.stream)),
-      );
+      const seen = contextOf(read.flatMap((i) => made[i] ?? []));
       const n = (counts[one.stream] ?? 0) + 1;
       counts[one.stream] = n;
       made.push({ ...one, opId: `${one.opId}#${n}` as OpId, shadow: { [one.stream]: n }, context: seen });

@@ -79,13 +79,14 @@ export function isNewer(rule: QuorumRule, after: Versions, before: Versions): bo
 }
 
 /**
- * True if the writer of `by` had read `one`. Causal contexts are transitive, so the surviving versions are enough to
- * decide this (dotted version vectors: Preguiça et al., 2012).
+ * True if the writer of `by` had read `one` (dotted version vectors: Preguiça et al., 2012). Comparing only the dot
+ * would not be transitive: a non-owner forgets its writes, so reading its later ones covers their dots without their
+ * contexts.
  */
 function replaces(by: Version, one: Version): boolean {
   // Every write supersedes inherited data.
   if (one.op === null) return by.op !== null;
-  return (by.context?.[one.stream] ?? 0) >= (one.shadow[one.stream] ?? 0);
+  return covers(by.context ?? {}, contextOf([one]));
 }
 
 /** The causal context of a read: these versions' dots and their own contexts. */

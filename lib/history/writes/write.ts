@@ -118,7 +118,8 @@ export function isInPastOf(later: Write, { dot, era, holders, shadow }: Write): 
   return isDecided || covers(later.shadow, shadow);
 }
 
-/** True when the session of `later` had read `earlier`, or what had replaced it. */
-export function hasRead(later: Write, { dot, key }: Write): boolean {
-  return dot !== null && later.key === key && (later.read[dot.stream] ?? 0) >= dot.seq;
+/** True when the session of `later` had read `earlier`, or what had replaced it. For quorums, see E187. */
+export function hasRead(later: Write, { dot, key, era, read }: Write): boolean {
+  const hasDot = dot !== null && later.key === key && (later.read[dot.stream] ?? 0) >= dot.seq;
+  return hasDot && (era?.mode !== "quorum" || covers(later.read, read));
 }

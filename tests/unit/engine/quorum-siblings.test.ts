@@ -128,6 +128,34 @@ test("[E187] hints for siblings never expire", () => {
   expect(shows(pod, owners, key)).toEqual(owners.map(() => shown));
 });
 
+/** Lima, a non-owner, writes "unread" and forgets it. Once isolated, it writes and replaces another value. */
+function valueAfterNonOwnerReturns(firstWriter: string): unknown {
+  const pod = siblingsPod(five, { r: 2, w: 2, sloppy: true });
+  const key = ["x", "y", "z", "u", "v", "w"].find((each) => {
+    answer(pod, firstWriter, put(each, "first"));
+    return pod.snapshot("lima").keys[each] === undefined;
+  });
+  if (key === undefined) throw new Error("lima owns every key");
+  answer(pod, "lima", put(key, "unread"), read(pod, "lima", key).context);
+  pod.partition(["lima"], five.slice(0, 4));
+  pod.advance(4000);
+  answer(pod, "lima", put(key, "alone"));
+  answer(pod, "lima", put(key, "again"), read(pod, "lima", key).context);
+  pod.heal();
+  pod.advance(5000);
+  return read(pod, "mumbai", key).value;
+}
+const withUnread = { siblings: expect.arrayContaining(["unread", "again"]) };
+
+test("[E187] a non-owner's forgotten write stays a sibling if it built on another site's", () => {
+  expect(valueAfterNonOwnerReturns("mumbai")).toEqual(withUnread);
+});
+
+// The known limit of E187.
+test.fails("[E187] a non-owner's forgotten write stays a sibling if it built only on its own", () => {
+  expect(valueAfterNonOwnerReturns("lima")).toEqual(withUnread);
+});
+
 test("[E188] the number of siblings is bounded", () => {
   const pod = siblingsPod(three, { r: 1, w: 3 });
   for (let n = 1; n <= 12; n += 1) answer(pod, three[n % 3] ?? "", put("x", `${n}`));
