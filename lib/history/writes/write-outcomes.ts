@@ -131,7 +131,10 @@ export function outcomesForKey(
    * replaced nor beaten.
    */
   function isShown(write: Write): boolean {
-    const { version, beside } = final;
+    const { version, beside, value } = final;
+    // A CRDT record's version is its latest write, which may have lost its field to a concurrent one.
+    const isMergedField = write.f === "patch" && mergesConcurrent(write.era?.rule ?? "", write);
+    if (isMergedField && value !== undefined && !isInForce(write, final, key)) return false;
     if (version === write.op || beside.includes(write.op)) return true;
     const isAbsent = version === null || isDeletion(version);
     if (!canEmpty(write.f) || !isAbsent || !yieldedToDeletionsOnly(write)) return false;
