@@ -9,6 +9,7 @@ import { recordedOperation } from "../history/operations";
 import { type Arrival, type EventOf, isArrival } from "../history/outcomes";
 import { byLwwOrder, rankedIn } from "../history/writes/lww-order";
 import { jsonBytes } from "../kernel/json";
+import { lwwOrders } from "../merge/rules/lww";
 import { applyWrite } from "../merge/typed-value";
 import type { Cluster } from "../protocol/cluster";
 import { everySiteWrites } from "../protocol/deciders";
@@ -20,6 +21,7 @@ import { isBackground } from "../protocol/seat-name";
 import type { TypedValue } from "../protocol/site/replicated-op";
 import type { TraceEvent } from "../protocol/trace";
 import type { Vector } from "../protocol/vector";
+import { hiddenAppendsIn } from "./hidden-appends";
 
 type Value = TypedValue | null | undefined;
 
@@ -63,7 +65,10 @@ const valueAt = (write: Copy["shown"], { initial }: Generation) => (write === nu
 export function createRecordedHoldings(cluster: Cluster, events: readonly TraceEvent[]) {
   const appends = events.filter(isArrival).filter(({ kind }) => kind === "append");
   const { key = votesKey } = appends.find(({ op }) => !isBackground(op)) ?? appends[0] ?? {};
-  const replicated = new Set(events.flatMap((event) => (event.kind === "apply" ? event.op : [])));
+  const replicated = new Set(
+    events.flatMap((event) => (event.kind === "apply" ? `${event.op} ${event.epoch}` : [])),
+  );
+  const hidden = hiddenAppendsIn(events);
   const isTruncated = events.some((event) => event.kind === "note" && event.counted !== undefined);
   const acknowledged = new Set(
     events.flatMap((event) => (event.kind === "ok" ? `${event.id} ${event.epoch}` : [])),
@@ -135,21 +140,32 @@ export function createRecordedHoldings(cluster: Cluster, events: readonly TraceE
       sync(copy, event.holds, cluster);
     else if (event.kind === "role") {
       if (stopped.delete(event.site)) restart(copy, event.site, index);
-      copy.inherited = event.end && { epoch: event.epoch, lsn: event.end.lsn };
+      // A fenced primary keeps its tenure until it learns of another epoch.
+      if (copy.inherited?.epoch !== event.epoch) copy.inherited = inheritedBy(event, copy.generation);
     } else if (event.kind === "discard" && hasLog) discard(copy, event, rejoin);
     if (event.kind !== "append" || !hasLog) return;
+    const attempt = `${event.op} ${event.epoch}`;
     const isRaft = mode === "consensus";
     const needsReplica = isRaft || (ack === "sync" && cluster.sync.strict);
-    if (!isRaft && (ack === "async" || ack === "off")) copy.shown = copy.end;
-    else if (!acknowledged.has(`${event.op} ${event.epoch}`) && (!needsReplica || replicated.has(event.op)))
+    const isHidden = hidden.has(event);
+    if (!isRaft && ack === "async" && isHidden) copy.end = copy.shown;
+    else if (!isRaft && (ack === "async" || ack === "off")) copy.shown = copy.end;
+    else if (!isHidden && !acknowledged.has(attempt) && (!needsReplica || replicated.has(attempt)))
       copy.doubtLsn = event.position.lsn;
   }
 
-  /** A primary that waits for replicas shows a write when it acknowledges it, which only the client's end traces. */
-  function onAcknowledged({ id, epoch }: EventOf<"ok">): void {
+  /** A primary that waits for replicas shows a write when it acknowledges it. */
+  function onAcknowledged(id: string, epoch: number): void {
     const write = generations.findLast(({ byId }) => byId.has(id))?.byId.get(id);
     const copy = write?.event.epoch === epoch ? copies.get(write.event.site) : undefined;
     if (copy?.end?.event.epoch === epoch && lsnOf(write) > lsnOf(copy.shown)) copy.shown = write;
+  }
+
+  /** A forwarded write's `ok` is traced a network delay after the primary's reply, which not every trace has. */
+  function onSend(site: string, msg: string): void {
+    const [type, id = ""] = msg.split(" ");
+    const append = type === "forward-reply" ? copies.get(site)?.generation.byId.get(id)?.event : undefined;
+    if (append?.site === site && acknowledged.has(`${id} ${append.epoch}`)) onAcknowledged(id, append.epoch);
   }
 
   function onNote({ site, begins, holds = {} }: EventOf<"note">): void {
@@ -176,7 +192,8 @@ export function createRecordedHoldings(cluster: Cluster, events: readonly TraceE
             ? { ...event, mode: "consensus" }
             : event,
         );
-      if (event.kind === "ok") onAcknowledged(event);
+      if (event.kind === "ok") onAcknowledged(event.id, event.epoch);
+      if (event.kind === "send") onSend(event.site, event.msg);
       if (event.kind === "note" && event.holds !== undefined) onNote(event);
       if (event.kind === "role" && stopped.get(event.site) === "lost") {
         copies.delete(event.site);
@@ -194,6 +211,12 @@ export function createRecordedHoldings(cluster: Cluster, events: readonly TraceE
       return holdings.get(site);
     },
   };
+}
+
+/** A new primary appends its waiting requests before it traces its role, so `end` may include its own writes. */
+function inheritedBy({ epoch, end }: EventOf<"role">, { writes }: Generation): Position | undefined {
+  const first = end?.epoch === epoch ? writes.find(({ event }) => event.epoch === epoch) : undefined;
+  return end && { epoch, lsn: first === undefined ? end.lsn : lsnOf(first) - 1 };
 }
 
 function evaluate(before: Value, event: Arrival): Value {
@@ -273,11 +296,11 @@ function arrive(copy: Copy, event: Arrival, key: string, cluster: Cluster): void
 /** Last-write-wins, where the trace does not name the winner. */
 function winnerOf(held: Copy["shown"], write: Write, { lww }: Cluster): Copy["shown"] {
   if (!held) return held === null ? write : undefined;
-  // An older trace lacks what a vendor's order compares, but a later write beats one that it saw under all of them.
-  if (lww.order !== "time" && write.event.lww === undefined)
-    return write.event.wallMs > held.event.wallMs && covers(write.event.shadow, held.event.shadow)
-      ? write
-      : undefined;
+  const aheadMs = write.event.wallMs - held.event.wallMs;
+  const isByTime = lww.order === "time" || (lwwOrders[lww.order][0] === "time" && aheadMs !== 0);
+  // An older trace lacks what else a vendor compares, but a later write beats one that it saw under every order.
+  if (!isByTime && write.event.lww === undefined)
+    return aheadMs > 0 && covers(write.event.shadow, held.event.shadow) ? write : undefined;
   return byLwwOrder(rankedIn(write.event), rankedIn(held.event)) >= 0 ? write : held;
 }
 

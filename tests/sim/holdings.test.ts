@@ -64,7 +64,8 @@ const systems: readonly (readonly [string, number, string?])[] = [
   ["couchbase-xdcr", 1],
   ["yjs", 1, "etcd-raft"],
 ];
-const cases = seedRange(2).flatMap((seed) => [
+/** Three consecutive seeds isolate each site in turn, including the first primary. */
+const cases = seedRange(3).flatMap((seed) => [
   ...systems.map(([preset, share, next]) => ({
     preset,
     share,
@@ -76,21 +77,35 @@ const cases = seedRange(2).flatMap((seed) => [
   { preset: "cassandra-one", share: 0.9, next: undefined, seed, f: "put" },
 ]);
 
+function expectEnginesHoldings({ preset, share, next, seed, f }: (typeof cases)[number]): void {
+  const revealed = pairsOf(scriptOf(preset, f, seed, next)).map(({ atMs, id, real, derived }) => {
+    const where = `${id} at ${atMs} ms`;
+    for (const name of figures)
+      if (derived?.[name] !== undefined) expect(derived[name], where).toEqual(real?.[name]);
+    // A full sync, which follows the lost disk, makes an engine forget its entries.
+    if (atMs < (preset === "postgres-async" ? 22_000 : 2_000)) expect(derived?.log, where).toEqual(real?.log);
+    return figures.every((name) => real?.[name] === undefined || derived?.[name] !== undefined);
+  });
+  expect(revealed.filter(Boolean).length / revealed.length).toBeGreaterThanOrEqual(share);
+}
+
 test.each(cases)(
   "a trace of $f under $preset gives the engines' holdings (seed $seed)",
-  ({ preset, share, next, seed, f }) => {
-    const revealed = pairsOf(scriptOf(preset, f, seed, next)).map(({ atMs, id, real, derived }) => {
-      const where = `${id} at ${atMs} ms`;
-      for (const name of figures)
-        if (derived?.[name] !== undefined) expect(derived[name], where).toEqual(real?.[name]);
-      // A full sync, which follows the lost disk, makes an engine forget its entries.
-      if (atMs < (preset === "postgres-async" ? 22_000 : 2_000))
-        expect(derived?.log, where).toEqual(real?.log);
-      return figures.every((name) => real?.[name] === undefined || derived?.[name] !== undefined);
-    });
-    expect(revealed.filter(Boolean).length / revealed.length).toBeGreaterThanOrEqual(share);
-  },
+  expectEnginesHoldings,
 );
+
+test.each([
+  ["a Raft leader shows a forwarded write while its reply is in flight", "etcd-raft", 895240647],
+  ["a certifying leader shows a forwarded write while its reply is in flight", "galera", 895240647],
+  ["a primary that crashes before flushing a write never shows it", "postgres-async", 5],
+  ["a leader that crashes before answering its client never shows that write", "etcd-raft", 9],
+])("%s (%s, seed %i)", (_, preset, seed) => {
+  const [, share, next] = must(
+    systems.find(([name]) => name === preset),
+    preset,
+  );
+  expectEnginesHoldings({ preset, share, next, seed, f: "increment" });
+});
 
 test("a trace does not guess at a value that has siblings", () => {
   const pairs = pairsOf(scriptOf("riak", "put", 1));

@@ -8,6 +8,7 @@ import { createPodWatch } from "@/lib/history/pod-watch";
 import { assert, must } from "@/lib/kernel/assert";
 import { randomStream } from "@/lib/kernel/random";
 import { type LwwOrder, lwwOrderNames, ordersByUpdateCount } from "@/lib/protocol/cluster";
+import { siteIdSchema } from "@/lib/protocol/ids";
 import { planOf } from "@/lib/scenario/plan";
 import { runPlan } from "@/lib/sim/run";
 import { createRecordedHoldings } from "@/lib/snapshot/recorded-holdings";
@@ -84,3 +85,26 @@ describe.each(lwwOrderNames)("under the order %s", (order) => {
     expect([keptVotes, replayedTotal]).toEqual([value, value]);
   });
 });
+
+test.each([
+  { order: "redis", tokyoMs: 3_000, total: 2 },
+  { order: "cassandra", tokyoMs: 1_500, total: 1 },
+  { order: "cassandra", tokyoMs: 2_000, total: undefined },
+  { order: "couchbase", tokyoMs: 3_000, total: undefined },
+] as const)(
+  "a trace without stamps reveals a winner only if time decides ($order, $tokyoMs ms)",
+  ({ order, tokyoMs, total }) => {
+    const { report, events } = play(
+      "crdt",
+      order,
+      [
+        { atMs: 2_000, site: "mumbai", op: { f: "increment", key: "x", by: 1 } },
+        { atMs: tokyoMs, site: "tokyo", op: { f: "increment", key: "x", by: 2 } },
+      ].sort((a, b) => a.atMs - b.atMs),
+    ).run;
+    const older = events.map((event) => ({ ...event, lww: undefined }));
+    const holdings = createRecordedHoldings(report.config, older);
+    for (const [i, event] of older.entries()) holdings.add(event, i);
+    expect(holdings.of(siteIdSchema.parse("mumbai"))?.totals?.lww).toBe(total);
+  },
+);
