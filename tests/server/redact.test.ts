@@ -49,3 +49,13 @@ test("removing a word that the protocol also uses masks only the student's data"
     value: { "[removed 1]": ["[removed 1]", "okay"] },
   });
 });
+
+test("only the value of a traced write's last-write-wins stamp is masked", () => {
+  const { within } = createRedactor(["cassandra", "order"].map(textId));
+  const lww = { order: "cassandra", value: { type: "register", value: "cassandra" } };
+  expect(within({ kind: "append", f: "put", lww }).lww).toEqual({
+    order: "cassandra",
+    value: { type: "register", value: "[removed 1]" },
+  });
+  expect(within({ lww: { order: "cassandra" } }).lww).toEqual({ "[removed 2]": "[removed 1]" });
+});

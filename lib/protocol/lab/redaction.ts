@@ -54,6 +54,8 @@ export function createRedactor(removedIds: readonly string[]): Redactor {
     }
     // In a text merge, `lww` and `crdt` hold runs rather than stored values.
     if ("winner" in owner && member instanceof Object && "runs" in member) return within(member);
+    // In a traced write, `lww` is a stamp, in which only `value` is user data.
+    if (name === "lww" && "f" in owner) return within(member);
     if (dataFields.has(name) || ("f" in owner && operationFields.has(name))) return value(member as Json);
     return messageFields.has(name) && typeof member === "string" ? message(member) : within(member);
   }
