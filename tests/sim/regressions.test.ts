@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { must } from "../../lib/kernel/assert";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { Report } from "../../lib/protocol/report";
 import { planOf } from "../../lib/scenario/plan";
@@ -7,6 +8,7 @@ import { runPlan } from "../../lib/sim/run";
 import { whatIf } from "../../lib/solo/what-if";
 import { guaranteeRows } from "../../lib/verify/guarantees";
 import { verifyScenario, verifySeed } from "../../lib/verify/soak";
+import { expectLiveMatchesReport } from "./judge-live";
 
 function reportOf(scenario: ScenarioInput): Report {
   const plan = planOf(scenario);
@@ -350,4 +352,22 @@ test("a certifying site that lags during a leader change loses nothing (swarm, c
   });
   expect(final.frankfurt?.keys).toEqual({ n: 2 });
   expect(metrics.lostWrites).toBe(0);
+});
+
+test.each([
+  ["a key's owners keep running when a partitioned non-owner returns", "quorum siblings", 895240676],
+  ["a record beside bounded counters loses writes field by field", "active-active bounded", 895240658],
+  [
+    "a record's latest patch is lost if another wins its field",
+    "active-active crdt, a core healed",
+    895240652,
+  ],
+])("%s (swarm, %s, seed %i)", (_, row, seed) => {
+  const { swarm, holds } = must(
+    guaranteeRows.find(({ name }) => name === row),
+    row,
+  );
+  const { violations, run } = verifySeed(swarm, seed, holds);
+  expect(violations).toEqual([]);
+  expectLiveMatchesReport(run, seed);
 });
