@@ -2,6 +2,7 @@ import { effectOf } from "../faults/all";
 import type { SiteId } from "../protocol/ids";
 import { votesKey } from "../protocol/lab/holding";
 import type { CityLoss } from "../protocol/lab/seat";
+import type { SinceFault } from "../protocol/lab/since";
 import type { PodMetrics, PodSnapshot } from "../protocol/lab/snapshot";
 import { isBackground } from "../protocol/seat-name";
 import type { TraceEvent, TraceTotals } from "../protocol/trace";
@@ -26,7 +27,8 @@ import { createRerouting } from "./act/rerouting";
 import { createService } from "./act/service";
 import type { VotesUnderLww } from "./act/votes";
 import { createVotesUnderLww } from "./act/votes";
-import { faultIn, lostDiskOf } from "./cluster/faults";
+import type { Fault } from "./cluster/faults";
+import { faultIn, intendedFault, lostDiskOf } from "./cluster/faults";
 import { type ClusterHistory, createClusterHistory } from "./cluster/history";
 import { createPartitionTracker, type PartitionPeriod } from "./cluster/partitions";
 import { countsAsFailover, successorOf } from "./cluster/primaries";
@@ -37,6 +39,9 @@ import { homeOf } from "./outages/waits";
 import { type EventOf, isRead, lowLevelKinds } from "./outcomes";
 import { createStaleReads, type StaleRead } from "./reads/stale-reads";
 import { createRecent } from "./recent";
+import { latestAnchor, plannedAnchor, separates } from "./since/anchor";
+import type { SinceContext } from "./since/since-fault";
+import { sinceFaultOf } from "./since/since-fault";
 import { createTally, type Tally } from "./tally";
 import { createConflictTracker, type WriteConflict } from "./writes/conflicts";
 import { createJudge, createUnreportedWrites, type Judge, maxTrackedWrites } from "./writes/judge";
@@ -75,6 +80,7 @@ export type PodWatch = {
   /** The results of the pod's act so far. Without a plan, they cover the whole run and all its faults. */
   readonly act: (nowMs: number, plan?: ActPlan) => ActMetrics;
   readonly latestResults: (nowMs: number) => NonNullable<PodSnapshot["latest"]>;
+  readonly since: (context: SinceContext) => SinceFault | null;
   readonly droppedVotes: () => ReturnType<VotesUnderLww["dropped"]>;
   /** True once two sides of a partition are known to have written. */
   readonly wroteApart: () => boolean;
@@ -116,6 +122,7 @@ export function createPodWatch(cities: readonly City[], actEndMs = () => Number.
     counted: (nowMs) => run.counted(nowMs),
     act: (nowMs, plan) => run.act(nowMs, plan),
     latestResults: (nowMs) => run.latestResults(nowMs),
+    since: (context) => run.since(context),
     wroteApart: () => run.wroteApart(),
     trackers: () => run.trackers(),
     droppedVotes: () => run.droppedVotes(),
@@ -169,6 +176,7 @@ function watchRun(
   /** Losses that the judge may not know: restored from a checkpoint, or evicted. */
   let olderLosses: readonly CityLoss[] = [];
   let lastExplained: readonly CityLoss[] = [];
+  let firstFault: Fault | null = null;
   let merging = { rule: "", isByUpdates: false };
 
   function onEnd(operation: CompletedOp): void {
@@ -194,10 +202,10 @@ function watchRun(
   }
 
   /** Restores a checkpoint. Has an effect only after a restart, when earlier events may be missing. */
-  function restore(counted: TraceTotals): void {
+  function restore(counted: TraceTotals, atMs: number): void {
     const { figures, losses: gone = [] } = counted;
+    judge.restore(figures, figures.writesOk > tally.read().writesOk ? atMs : 0);
     tally.restore(figures);
-    judge.restore(figures);
     downtime.restore(counted);
     allClients.restore(counted);
     students.restore(counted.students ?? counted);
@@ -269,7 +277,8 @@ function watchRun(
       if (event.kind === "view") merging = { rule: event.merge, isByUpdates: event.byUpdates === true };
       else if (event.kind === "fault") partitions.follow(history.knownCondition());
       else if (event.kind === "note" && event.site === "coordinator" && event.counted !== undefined)
-        restore(event.counted);
+        restore(event.counted, event.atMs);
+      if (firstFault === null && separates(intendedFault(event))) firstFault = intendedFault(event);
       const operation = ops.add(event);
       if (operation !== null) onEnd(operation);
     },
@@ -314,6 +323,20 @@ function watchRun(
     },
     trackers: () => ({ staleReads, rerouting, service, mechanisms, lostBySeat: students.lostBy }),
     wroteApart: () => wroteApart(partitions.latest(), saved.entries, judge.write),
+    since(context) {
+      const anchor = context.isAct ? firstFault && plannedAnchor(firstFault, history) : latestAnchor(history);
+      if (anchor === null && !context.isAct) return null;
+      const partition = partitions.latest();
+      return sinceFaultOf({
+        ...context,
+        anchor,
+        history,
+        judge,
+        partition,
+        saved: saved.entries,
+        isLate: late.has,
+      });
+    },
     latestResults(nowMs) {
       const change = changesUntil(Infinity).findLast(({ promotedMs }) => promotedMs !== null);
       const failover = change && timeFailover(change, [change]);

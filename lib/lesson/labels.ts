@@ -65,7 +65,7 @@ export function scriptBeforeFault(act: Act, { step, done }: ActRun): string | nu
   const { task } = act;
   // A write by the script only sets the scene.
   const index =
-    task.do === "none"
+    task.do === "none" || (task.do === "vote" && task.apartMs !== undefined)
       ? Math.max(
           0,
           act.break.findIndex((line) => line.do !== "op"),
@@ -75,7 +75,7 @@ export function scriptBeforeFault(act: Act, { step, done }: ActRun): string | nu
   if (step !== "break" || done > index || first === undefined) return null;
   if (task.do === "edit") return tasks.edit.say;
   if (task.apartMs !== undefined)
-    return `The total is zero, and nobody can vote yet. ${inAMoment(first, act)}`;
+    return `${index > 0 ? "The lab casts the first votes" : "The total is zero"}, and nobody can vote yet. ${inAMoment(first, act)}`;
   // An undelayed fault is about to be injected, and the bookings should come after it.
   const isAtOnce = first.when === undefined && first.afterMs === 0;
   return `${task.do === "book" && isAtOnce ? "Do not book yet." : tasks[task.do].say} ${inAMoment(first, act)}`;

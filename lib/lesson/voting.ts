@@ -1,7 +1,8 @@
-/** Lets a class vote only while it is partitioned, so that each side's total holds its own votes and nothing else. */
+/** Lets a class vote only while it is partitioned, so that each side adds its own votes to the same total. */
 
 import { unreachable } from "../kernel/assert";
 import type { SiteId } from "../protocol/ids";
+import { votesKey } from "../protocol/lab/holding";
 import { type Voting, votingDelayMs } from "../protocol/lab/voting";
 import { withTurnForAll } from "./pace";
 import type { Act } from "./schema";
@@ -108,7 +109,18 @@ export function votingOf(
   { turnMs, isStopped }: { readonly turnMs: number | undefined; readonly isStopped: boolean },
 ): Voting | undefined {
   if (act.task.apartMs === undefined) return undefined;
-  const common = { offline: offlineVotersOf(act, run), ...windowOf(act, run, turnMs) };
+  const before = act.break
+    .slice(0, partitionStepOf(act))
+    .reduce(
+      (sum, step) =>
+        sum + (step.do === "op" && step.op.f === "increment" && step.op.key === votesKey ? step.op.by : 0),
+      0,
+    );
+  const common = {
+    offline: offlineVotersOf(act, run),
+    ...(before > 0 && { before }),
+    ...windowOf(act, run, turnMs),
+  };
   if (run.step === "predict") return { ...common, is: "waiting" };
   if (run.step === "explain") return { ...common, is: "closed" };
   const { voting } = run;

@@ -13,7 +13,7 @@ import { isDecidedBySites } from "../protocol/deciders";
 import type { FigureName } from "../protocol/lab/figures";
 import type { LiveReading } from "../protocol/lab/live";
 import type { PictureName } from "../protocol/lab/pictures";
-import { authorOf, cityOfSeat } from "../protocol/seat-name";
+import { authorOf, cityOfSeat, isBackground } from "../protocol/seat-name";
 import type { TraceEvent } from "../protocol/trace";
 
 type Subject = {
@@ -136,16 +136,30 @@ function followStranded(timesOutage: boolean): LiveMeter {
 
 function followStale(isOwn: boolean): LiveMeter {
   const failed = { failedReads: 0, failedWrites: 0 };
+  const ops = createClientOps();
+  /** Whether a read counts is known only once the first fault has been traced. */
+  const uncounted: { readonly site: string; readonly calledMs: number }[] = [];
+  const served = new Map<string, number>();
   return {
     add(event) {
+      const done = ops.add(event);
+      if (done?.end.kind === "ok" && isRead(done.end.f) && !isBackground(done.end.id))
+        uncounted.push({ site: done.end.servedBy, calledMs: done.call.atMs });
       if ((event.kind === "fail" || event.kind === "unknown") && authorOf(event.session) !== null)
         failed[isRead(event.f) ? "failedReads" : "failedWrites"] += 1;
     },
     read(nowMs, _coordinator, { trackers }) {
+      const { service, staleReads } = trackers();
+      const latest = uncounted.splice(0);
       // The result counts from the first fault.
-      if (trackers().service.sinceMs() < 0) return {};
-      const { foreground, ownForeground } = trackers().staleReads.count(nowMs);
-      return { stale: { count: isOwn ? ownForeground : foreground, isOwn, ...failed } };
+      if (service.sinceMs() < 0) return { reads: [] };
+      for (const { site, calledMs } of latest)
+        if (calledMs >= service.sinceMs()) served.set(site, (served.get(site) ?? 0) + 1);
+      const kind = isOwn ? "ownForeground" : "foreground";
+      return {
+        stale: { count: staleReads.count(nowMs)[kind], isOwn, ...failed },
+        reads: [...served].map(([site, all]) => ({ site, all, stale: staleReads.servedBy(site)[kind] })),
+      };
     },
   };
 }

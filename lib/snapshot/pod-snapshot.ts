@@ -1,5 +1,7 @@
 import type { SiteBelief } from "../coordinator/types";
 import type { Availability } from "../history/cluster/server-reports";
+import type { PodWatch } from "../history/pod-watch";
+import type { ReportedLog } from "../history/since/site-copy";
 import {
   describeConflictPlainly,
   describeWriteConflict,
@@ -26,7 +28,8 @@ const maxConflictChars = 300;
 
 type SnapshotSources = PodObservation &
   ReturnType<typeof writeFiguresOf> &
-  ReturnType<typeof serviceFiguresOf>;
+  ReturnType<typeof serviceFiguresOf> &
+  Partial<Pick<PodWatch, "since">>;
 
 /** Builds the snapshot of a pod that the UI renders. Pure, so it works under real and virtual time. */
 export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
@@ -118,7 +121,22 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
   };
   const situation = situationOf(pod, availabilityIn(sources), actingPrimariesOf(sources));
   const isUnwritable = situation.is === "outage" && sources.outage?.firstOkMs !== null;
-  return { ...pod, situation, ...(isUnwritable && { isUnwritable }) };
+  const since = sources.since?.({
+    nowMs: pod.nowMs,
+    cluster: view.cluster,
+    isAct: sources.isAct === true,
+    logs: raftLogsOf(sources),
+  });
+  return { ...pod, situation, ...(isUnwritable && { isUnwritable }), ...(since && { since }) };
+}
+
+function raftLogsOf({ running, holdingOf }: PodObservation): ReadonlyMap<string, ReportedLog> {
+  return new Map(
+    [...running].flatMap((site) => {
+      const { end, committed } = holdingOf?.(site)?.log ?? {};
+      return end && committed !== undefined ? [[site, { end, committed }] as const] : [];
+    }),
+  );
 }
 
 function availabilityIn(sources: SnapshotSources): Availability {

@@ -116,6 +116,7 @@ export function createPodPlayback(
         id,
         cities: cities.filter((city) => joined.includes(city.id)),
         holdingOf: holdings.of,
+        since: watch.since,
         faults: allFaultsIn(condition),
         crashed,
         cut: partitions.now(),

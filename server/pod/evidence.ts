@@ -50,6 +50,7 @@ export type PodEvidence = {
   readonly act: (plan?: ActPlan) => ActMetrics;
   readonly latestResults: () => ReturnType<PodWatch["latestResults"]>;
   readonly wroteApart: PodWatch["wroteApart"];
+  readonly since: PodWatch["since"];
   readonly trackers: PodWatch["trackers"];
   readonly droppedVotes: PodWatch["droppedVotes"];
   /** Flushes the trace and abandons any replay in progress. */
@@ -88,14 +89,14 @@ export function createPodEvidence(
   /** Per site: the time of its latest event, and when that arrived. */
   const latest = new Map<string, { readonly atMs: number; readonly arrivedMs: number }>();
 
-  function withVerdictCache<T>(evaluate: () => T): () => T {
+  function withVerdictCache<Args extends unknown[], T>(evaluate: (...args: Args) => T): (...args: Args) => T {
     let last: { readonly value: T; readonly atMs: number; readonly version: number } | null = null;
-    return () => {
+    return (...args) => {
       const atMs = trace.nowMs();
       const { writesOk } = watch.tally();
       const lastsMs = Math.min(writesOk, maxVerdictAgeMs);
       if (writesOk < manyWrites || last?.version !== cacheVersion || atMs - last.atMs >= lastsMs)
-        last = { value: evaluate(), atMs, version: cacheVersion };
+        last = { value: evaluate(...args), atMs, version: cacheVersion };
       return last.value;
     };
   }
@@ -152,6 +153,14 @@ export function createPodEvidence(
     options.onChange();
   }
 
+  const uploading = () =>
+    history.absences().flatMap(({ site, toMs }) => {
+      const { atMs = 0, arrivedMs = 0 } = latest.get(site) ?? {};
+      return toMs !== null && atMs < toMs && trace.nowMs() - Math.max(toMs, arrivedMs) < uploadIdleMs
+        ? [site]
+        : [];
+    });
+
   let isClosed = false;
   let replaying: Promise<void> | null = buffered === null ? Promise.resolve() : null;
   function loadStoredTrace(): Promise<void> {
@@ -192,16 +201,13 @@ export function createPodEvidence(
             !except.includes(site) &&
             atMs <= (options.actEndMs?.() ?? atMs),
         ),
-    uploading: () =>
-      history.absences().flatMap(({ site, toMs }) => {
-        const { atMs = 0, arrivedMs = 0 } = latest.get(site) ?? {};
-        return toMs !== null && atMs < toMs && trace.nowMs() - Math.max(toMs, arrivedMs) < uploadIdleMs
-          ? [site]
-          : [];
-      }),
+    uploading,
     counts: watch.counts,
     act: (plan) => watch.act(trace.nowMs(), plan),
     latestResults: withVerdictCache(() => watch.latestResults(trace.nowMs())),
+    since: withVerdictCache((context) =>
+      buffered === null ? watch.since({ ...context, uploading: uploading() }) : null,
+    ),
     trackers: watch.trackers,
     wroteApart: withVerdictCache(watch.wroteApart),
     droppedVotes: withVerdictCache(watch.droppedVotes),

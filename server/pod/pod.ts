@@ -331,7 +331,7 @@ export function createPod(options: PodOptions): Pod {
     runningSites,
     hasCaughtUp: (wallMs) => evidence.hasCaughtUp(runningSites(), wallMs - openedAtMs),
     snapshot() {
-      const snapshot = podSnapshotOf({ ...sources(), ...evidence.read() });
+      const snapshot = podSnapshotOf({ ...sources(), ...evidence.read(), since: evidence.since });
       return {
         ...snapshot,
         hints: [...hintsAboutOldTabs(connections.all()), ...snapshot.hints],

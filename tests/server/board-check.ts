@@ -3,6 +3,7 @@
 import { heldFigures } from "@/app/_shared/board/holding";
 import { type BoardRow, boardSectionsOf, isAway } from "@/app/_shared/board/rows";
 import { every } from "@/lib/net/timing";
+import { totalIn } from "@/lib/protocol/lab/since";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { Held } from "../soak/class/ledger";
 import type { OpenLab } from "./open-lab";
@@ -32,6 +33,7 @@ export function checkBoardAtEveryTick(lab: OpenLab) {
     const problems = [
       ...pod.sites.flatMap((site) => [...siteProblems(site, tick)].map((text) => `${site.id} ${text}`)),
       ...layoutProblems(tick),
+      ...barProblems(tick),
       ...comparisonProblems(tick, faults),
     ];
     if (lab.ledger.violations.size === 0)
@@ -93,13 +95,32 @@ function* layoutProblems({ pod }: Tick): Generator<string> {
   const drawn = idsOf(sections.flat().flatMap(({ sites }) => sites));
   if (drawn !== idsOf(pod.sites.filter(({ presence }) => presence !== "empty")))
     yield `the board has rows for ${drawn}`;
-  for (const rows of sections)
-    for (const { sites, note } of rows) {
-      if (new Set(sites.map(votesAt)).size > 1) yield `${idsOf(sites)} share a row, but differ`;
+  for (const { rows } of pod.sides.length > 3 ? [] : boardSectionsOf(pod, [], Infinity))
+    for (const { sites, lag: note } of rows) {
       const lag = lagAmong(rows, sites[0], pod);
-      if (lag !== null && lag !== Number.parseInt(note?.text ?? "0", 10))
-        yield `${sites[0].id} is ${lag} votes behind, but its note is ${note?.text}`;
+      if (lag !== null && lag !== Number.parseInt(note ?? "0", 10))
+        yield `${sites[0].id} is ${lag} votes behind, but its note is ${note}`;
     }
+}
+
+/** Once a site has held the same total for a while, its bar adds up to that. */
+function* barProblems({ pod: { since }, held, phones, nowMs, isSettled }: Tick): Generator<string> {
+  for (const row of since?.isTotal ? since.rows : []) {
+    const totals = new Set(
+      held.flatMap(({ site, atMs, votes }) =>
+        site === row.site && atMs > nowMs - 3 * maxAgeMs ? votes : [],
+      ),
+    );
+    const engine = phones
+      .find(({ site }) => site === row.site)
+      ?.tab()
+      ?.site()
+      ?.runtime()
+      ?.snapshot();
+    totals.add(Number(engine?.keys.votes?.value ?? 0));
+    if (isSettled(row.site) && totals.size === 1 && !totals.has(totalIn(row)))
+      yield `${row.site} holds ${[...totals]} votes, but its bar is ${JSON.stringify(row)}`;
+  }
 }
 
 /** Null where a log's entries, and not votes, measure the lag. */

@@ -12,7 +12,7 @@ import { inOpenLab } from "./open-lab";
 const partsIn = (lab: OpenLab) => lab.views().map(({ part }) => part);
 const rowsIn = ({ pod }: OpenLab) =>
   boardSectionsOf(pod(), [], 10).flatMap(({ name, rows }) =>
-    rows.map(({ sites, role, note }) => [name, sites[0].city, role, note?.text].filter(Boolean).join(" | ")),
+    rows.map(({ sites, role, lag }) => [name, sites[0].city, role, lag].filter(Boolean).join(" | ")),
   );
 
 /** Pairs, and systems that count majorities or quorums, keep the size that they open with. */
@@ -68,8 +68,8 @@ test("a latecomer can become primary, and the board keeps what the closed tabs h
     expect(lab.values()).toEqual([20, 20, 21]);
     expect(rowsIn(lab)).toEqual([
       "Virginia | primary, epoch 2",
-      "Unreachable | Mumbai | last seen 5 s ago",
-      "Unreachable | Frankfurt | last seen 5 s ago",
+      "Mumbai | unreachable, 5 s",
+      "Frankfurt | unreachable, 5 s",
     ]);
     expect(commentaryOf(lab.pod()).detail).toContain("Mumbai gave up its lease");
     expect(JSON.stringify(lab.phone(2).tab()?.view()?.snapshot)).not.toContain("holding");
@@ -83,10 +83,11 @@ test("the board counts a deposed primary's unreplicated writes, and a cut-off re
     await lab.command({ do: "isolate", site: "mumbai" }, 0);
     await lab.vote(0, 0, 0);
     await lab.time.sleep(3_000);
+    expect(lab.pod().since?.rows[0]?.parts).toEqual([{ state: "only-here", count: 3 }]);
     expect(rowsIn(lab)).toEqual([
-      "Mumbai | Mumbai | fenced | 3 writes not on Frankfurt",
-      "Frankfurt | Frankfurt | primary, epoch 2",
-      "Virginia | Virginia | replica | 1 write behind",
+      "Mumbai | fenced",
+      "Frankfurt | primary, epoch 2",
+      "Virginia | replica | 1 write behind",
     ]);
     await lab.command({ do: "repair" });
     expect(lab.pod().figures.lostWrites).toBe(3);

@@ -96,7 +96,7 @@ test("a restarted Raft site that has heard from no leader does not call committe
     const [log] = readingsOf(must(phones[2]?.tab()?.view(), "a view"), localVote, String);
     expect(log?.status).toBe("following nobody");
     const rows = boardSectionsOf(must(lab.snapshot().pods[0], "a pod"), [], 5).flatMap(({ rows }) => rows);
-    expect(rows.find(({ sites }) => sites[0].id === "virginia")?.note?.text).toMatch(/^\d+ not applied$/);
+    expect(rows.find(({ sites }) => sites[0].id === "virginia")?.lag).toMatch(/^\d+ not applied$/);
   }));
 
 test("no phone shows an earlier “Saved” while nobody can write", () =>

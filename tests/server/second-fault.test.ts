@@ -1,11 +1,11 @@
 /** State that a first fault leaves behind shows only in the second. */
 
 import { describe, expect, test } from "vitest";
-import { boardSectionsOf } from "@/app/_shared/board/rows";
 import { switchCommand } from "@/app/_shared/fault-controls/architecture";
 import { usualFaults } from "@/app/console/_components/usual-faults";
 import { isAwaitingStudents, sceneOf } from "@/app/screen/_components/scene";
 import { must } from "@/lib/kernel/assert";
+import { countIn } from "@/lib/protocol/lab/since";
 import { checkBoardAtEveryTick } from "./board-check";
 import { inOpenLab, type OpenLab } from "./open-lab";
 
@@ -95,8 +95,5 @@ test("during a split brain, a site's lag is measured against the primary on its 
     await press(lab, "Split");
     await lab.vote(1, 1);
     expect(lab.pod().situation.is).toBe("split-brain");
-    expect(boardSectionsOf(lab.pod(), [], 10).flatMap(({ rows }) => rows.map(({ note }) => note))).toEqual([
-      null,
-      null,
-    ]);
+    expect(lab.pod().since?.rows.map(({ parts }) => countIn(parts, "only-here", "lost"))).toEqual([0, 0]);
   }));

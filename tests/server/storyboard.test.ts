@@ -1,4 +1,5 @@
 import { beforeAll, expect, test } from "vitest";
+import { firstVotes } from "@/lib/lesson/bundled/bundled-lesson";
 import { projectorText, storyboard } from "../storyboard/golden";
 
 let played: Awaited<ReturnType<typeof storyboard>>;
@@ -34,5 +35,7 @@ test("at the result, a phone has the projector's headline and its own part inste
   const textOn = (page: string) => result.findLast(({ surface }) => surface === page)?.text ?? "";
   const [, headline = "no headline", kept] = /Result (.*?kept (\d+))/.exec(textOn("phone")) ?? [];
   expect(textOn("projector")).toContain(headline);
-  expect(textOn("phone")).toMatch(new RegExp(`Your saved votes [1-9].* total now ${kept} Details$`));
+  expect(textOn("phone")).toMatch(
+    new RegExp(`Your saved votes [1-9].* total now ${Number(kept) + firstVotes.length} Details$`),
+  );
 });

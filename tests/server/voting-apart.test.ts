@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { readingsOf } from "@/app/lab/_components/site-panel/readings";
 import { must } from "@/lib/kernel/assert";
 import { lessonNamed } from "@/lib/lesson/bundled/all";
+import { firstVotes } from "@/lib/lesson/bundled/bundled-lesson";
 import type { Lesson } from "@/lib/lesson/schema";
 import type { Phone } from "../soak/class/phone";
 import { inRoom, type Room, type RoomOptions } from "../soak/class/room";
@@ -37,7 +38,7 @@ async function expectFiguresToAddUp(room: Room): Promise<void> {
   expect(bySide.filter((side) => side.kept > 0)).toMatchObject([{ cast: lww, kept: lww }]);
   const views = room.phones.map((phone) => phone.tab()?.view());
   const totals = views.flatMap((view) => (view?.part === "site" ? view.engine.keys.votes?.value : []));
-  expect([...new Set(totals)]).toEqual([kept]);
+  expect([...new Set(totals)]).toEqual([kept + (room.act()?.voting?.before ?? 0)]);
 }
 
 const runs = [2, 3, 6, 12].flatMap((students, seed) => [
@@ -65,7 +66,9 @@ test.each([4, 11])("[L30] the latest total is not the largest with %i students",
     const largest = Math.max(...(merges?.siblings ?? []));
     expect(merges?.lww).toBeLessThan(largest);
     expect(mechanism).toMatchObject({
-      copies: expect.arrayContaining([expect.objectContaining({ name: "The rest", value: largest })]),
+      copies: expect.arrayContaining([
+        expect.objectContaining({ name: "Online", value: largest + firstVotes.length }),
+      ]),
     });
   }),
 );
@@ -73,16 +76,18 @@ test.each([4, 11])("[L30] the latest total is not the largest with %i students",
 test.each([4, 11])("[L32] a CRDT counts the votes of %i students at their own sites", (students) =>
   inAct("offline-crdt", { students }, async (room) => {
     const { mechanism } = await resultOf(room);
-    for (const phone of room.phones) {
+    const counts = mechanism?.kind === "crdt" ? mechanism.counts : [];
+    const scripted = room.phones.map((phone) => {
       const view = must(phone.tab()?.view(), "an open page");
       const value = room.ledger.writes.filter(({ site }) => site === phone.site).length;
       const [reading] = readingsOf(view, must(view.act, "the act").task, String);
-      expect(reading?.cells?.[0]).toEqual({ name: "Your site", value });
-    }
-    const counts = mechanism?.kind === "crdt" ? mechanism.counts : [];
-    expect(counts.reduce((sum, { merged }) => sum + merged, 0)).toBe(savedVotes(room));
+      const own = Number(reading?.cells?.find(({ name }) => name === "Your site")?.value);
+      for (const { sites, merged } of counts) if (sites.includes(phone.site)) expect(merged).toBe(own);
+      return own - value;
+    });
+    expect(scripted.filter((count) => count !== 0).sort()).toEqual([2, 3]);
     // Adding the copies would give a different total.
-    expect(counts.flatMap(({ byCopy }) => byCopy).reduce((a, b) => a + b)).toBeGreaterThan(savedVotes(room));
+    expect(counts.some(({ byCopy, merged }) => byCopy.reduce((a, b) => a + b) > merged)).toBe(true);
   }),
 );
 

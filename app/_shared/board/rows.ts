@@ -2,85 +2,174 @@
 
 import { everySiteWrites, isDecidedBySites, isLearner } from "@/lib/protocol/deciders";
 import { isSevered } from "@/lib/protocol/faults";
-import { capitalise, formatCount } from "@/lib/protocol/format";
+import { formatCount } from "@/lib/protocol/format";
 import type { CitySnapshot } from "@/lib/protocol/lab/city";
+import { totalIn } from "@/lib/protocol/lab/since";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { epochTerm, roleTerm } from "@/lib/protocol/primary-term";
 import { sideTints } from "../mechanisms/parts";
-import { absenceOf } from "../site/presence";
+import { namesOf } from "../site/names";
+import { absenceOf, mayBeWriting } from "../site/presence";
+
+type Sites = readonly [PodSiteSnapshot, ...PodSiteSnapshot[]];
 
 export type BoardRow = {
-  /** Several, where a large cluster's equal rows are grouped. */
-  readonly sites: readonly [PodSiteSnapshot, ...PodSiteSnapshot[]];
+  readonly sites: Sites;
+  /** The sites that the figures are taken from. The first one's data is drawn. */
+  readonly shown: Sites;
+  readonly name: string;
   readonly role: string;
-  readonly note: { readonly text: string; readonly isAtRisk?: true } | null;
+  /** How far its site is behind, in words. */
+  readonly lag: string | null;
 };
 
 export type BoardSection = {
-  /** Null for a cluster that is whole. */
+  /** Null if its rows name it well enough. */
   readonly name: string | null;
   readonly status: string;
   readonly tint: string;
   readonly rows: readonly BoardRow[];
 };
 
+/** The sites of a side are `together`. The others only share a section. */
+type Group = Omit<BoardSection, "rows"> & {
+  readonly sites: readonly PodSiteSnapshot[];
+  readonly isTogether: boolean;
+};
+
 export const isAway = ({ presence }: PodSiteSnapshot) =>
   !["running", "paused", "reconnecting", "empty"].includes(presence);
 
+/** At most `maxRows` rows, or one for each section if that is more. An act's rows leave out epochs and ages. */
 export function boardSectionsOf(
   pod: PodSnapshot,
   cities: readonly CitySnapshot[],
   maxRows: number,
+  isAct = false,
 ): readonly BoardSection[] {
-  const { sides, faults } = pod;
+  const groups = groupsOf(pod, cities).filter(({ sites }) => sites.length > 0);
+  const siteCount = groups.flatMap(({ sites }) => sites).length;
+  // In a merge, it is the sides that differ.
+  const isBySide =
+    isAct && pod.view.cluster.mode === "active-active" && pod.since?.unit === "vote" && !pod.live;
+  const rows = groups.map(({ sites, isTogether }) =>
+    siteCount > maxRows || (isBySide && isTogether) ? byKind(sites, pod) : sites.map((site): Sites => [site]),
+  );
+  while (rows.flat().length > Math.max(maxRows, groups.length)) {
+    const longest = rows.reduce((a, b) => (b.length >= a.length ? b : a));
+    const [first, ...others] = longest.splice(-2).flat();
+    if (first) longest.push([first, ...others]);
+  }
+  for (const own of rows.filter((_, i) => !groups[i]?.isTogether))
+    while (own.length < maxRowsApart && rows.flat().length < maxRows) {
+      const [first, second, ...others] = own.at(-1) ?? [];
+      if (!first || !second) break;
+      own.splice(-1, 1, [first], [second, ...others]);
+    }
+  return groups.map(({ name, status, tint, sites: side, isTogether }, i) => ({
+    name: rows[i]?.length === 1 ? null : name,
+    status,
+    tint,
+    rows: (rows[i] ?? []).map((sites, at) => {
+      const [site = sites[0], ...others] = inOrderOfData(sites, pod, isTogether);
+      // Connected sites report at different moments, which is no difference worth showing beside a fault's.
+      const shown: Sites = isTogether && pod.since ? [site] : [site, ...others];
+      const row = { sites, shown, lag: null };
+      if (sites.length === 1)
+        return {
+          ...row,
+          name: site.city,
+          role: roleOf(site, pod, isAct),
+          lag: lagOf(site, isTogether ? side : sites, pod),
+        };
+      const count = `${sites.length} ${at === 0 ? "sites" : "more"}`;
+      if (name !== null && sites.length === side.length) return { ...row, name, role: count };
+      const roles = new Set(
+        sites.map((each) =>
+          isAway(each) ? roleOf(each, pod, true) : roleTerm(each.role, pod.view.cluster.mode),
+        ),
+      );
+      return { ...row, name: count, role: [...roles].slice(0, 2).join(" or ") };
+    }),
+  }));
+}
+
+/** The site that has seen the most writes comes first. Among sites that are apart, no bar may stand for an unknown one. */
+function inOrderOfData(sites: Sites, { since }: PodSnapshot, isTogether: boolean) {
+  function weightOf({ id }: PodSiteSnapshot): number {
+    const row = since?.rows.find(({ site }) => site === id);
+    if (row?.isUnknown) return isTogether ? -1 : Number.MAX_SAFE_INTEGER - totalIn(row);
+    return row?.parts.reduce((sum, { count }) => sum + count, row.before) ?? -1;
+  }
+  return sites.toSorted((a, b) => weightOf(b) - weightOf(a));
+}
+
+const maxRowsApart = 3;
+const maxSides = 3;
+
+function groupsOf(pod: PodSnapshot, cities: readonly CitySnapshot[]): readonly Group[] {
+  const { faults, view } = pod;
   const seated = pod.sites.filter(({ presence }) => presence !== "empty");
   const here = seated.filter((site) => !isAway(site));
   const away = seated.filter(isAway);
-  const hasCoordinator = ({ id }: PodSiteSnapshot) => !isSevered(faults, id, "coordinator");
-
-  function rowsOf(sites: readonly PodSiteSnapshot[]): readonly BoardRow[] {
-    const rows = new Map<string, BoardRow>();
-    for (const site of sites) {
-      const row = { role: roleOf(site, pod), note: riskOf(site, pod) ?? lagOf(site, sites, pod) };
-      const key = seated.length > maxRows ? JSON.stringify([row, site.holding]) : site.id;
-      rows.set(key, { ...row, sites: [...(rows.get(key)?.sites ?? []), site] });
-    }
-    return [...rows.values()];
-  }
-
-  const ofSides = sides.map((side, i) => {
+  const sides = pod.sides.length > maxSides ? pod.sides.slice(0, 1) : pod.sides;
+  const isWhole = pod.sides.length < 2;
+  const hasOffline = away.some((site) => mayBeWriting(site, pod));
+  const isCoordinated = !everySiteWrites(view.cluster.mode) && !isDecidedBySites(view.cluster);
+  const ofSides = (isWhole ? [] : sides).map((side, i) => {
     const sites = here.filter(({ id }) => side.cities.includes(id));
     const status = [
       describeClients(cities.filter(({ site }) => side.cities.includes(site))),
-      !everySiteWrites(pod.view.cluster.mode) &&
-        !isDecidedBySites(pod.view.cluster) &&
-        !sites.some(hasCoordinator) &&
+      isCoordinated &&
+        sites.every(({ id }) => isSevered(faults, id, "coordinator")) &&
         "cut off from the coordinator",
       side.why !== null && "cannot write",
     ];
     return {
       name: side.name,
       status: status.filter(Boolean).join(", "),
-      tint: sideTints[i % sideTints.length] ?? "",
-      rows: rowsOf(sites),
+      tint: sideTints[i] ?? "",
+      sites,
+      isTogether: true,
     };
   });
-  const others = here.filter(({ id }) => !sides.some((side) => side.cities.includes(id)));
+  const others = here.filter((site) => !ofSides.some(({ sites }) => sites.includes(site)));
+  const connected = {
+    name: hasOffline ? "Online" : null,
+    status: describeClients(cities),
+    tint: away.length > 0 ? "bg-ice" : "bg-surface inset-ring inset-ring-line",
+  };
+  const apart = { name: pod.sides.length > maxSides ? "Other sides" : null, status: "", tint: "bg-sand" };
   return [
     ...ofSides,
+    { ...(isWhole ? connected : apart), sites: others, isTogether: isWhole },
     {
       name: null,
-      status: sides.length === 0 ? describeClients(cities) : "",
-      tint: "bg-surface inset-ring inset-ring-line",
-      rows: rowsOf(others),
-    },
-    {
-      name: capitalise([...new Set(away.map(absenceOf))].join(" or ")),
       status: "",
-      tint: "bg-sunken",
-      rows: rowsOf(away),
+      tint: hasOffline && isWhole ? "bg-sand" : "bg-sunken",
+      sites: away,
+      isTogether: false,
     },
-  ].filter(({ rows }) => rows.length > 0);
+  ];
+}
+
+/** Groups the sites that play the same part, with those that most need a row of their own first. */
+function byKind(sites: readonly PodSiteSnapshot[], { view, since }: PodSnapshot): Sites[] {
+  const hasLog = !everySiteWrites(view.cluster.mode);
+  function rankOf({ id, role, presence }: PodSiteSnapshot): number {
+    const parts = since?.rows.find(({ site }) => site === id)?.parts ?? [];
+    const reasons = [
+      hasLog && role === "primary",
+      hasLog && parts.some(({ state }) => state !== "kept"),
+      presence === "paused" || presence === "crashed",
+      !isLearner(id, view),
+      true,
+    ];
+    return reasons.indexOf(true);
+  }
+  const kinds = new Map<number, Sites>();
+  for (const site of sites) kinds.set(rankOf(site), [...(kinds.get(rankOf(site)) ?? []), site]);
+  return [...kinds].sort(([a], [b]) => a - b).map(([, each]) => each);
 }
 
 function describeClients(cities: readonly CitySnapshot[]): string {
@@ -88,19 +177,28 @@ function describeClients(cities: readonly CitySnapshot[]): string {
   return count === 0 ? "" : formatCount(count, "client");
 }
 
-function roleOf(site: PodSiteSnapshot, { view, nowMs }: PodSnapshot): string {
+function roleOf(site: PodSiteSnapshot, pod: PodSnapshot, isBrief: boolean): string {
   const { id, role, epoch, lastSeenMs } = site;
-  const { mode } = view.cluster;
+  const { view, nowMs, since } = pod;
+  const { mode, standby } = view.cluster;
+  if (isBrief && mayBeWriting(site, pod)) return "offline";
   if (isAway(site))
-    return lastSeenMs === undefined ? `${absenceOf(site)}` : `last seen ${formatAge(nowMs - lastSeenMs)} ago`;
+    return isBrief || lastSeenMs === undefined
+      ? `${absenceOf(site)}`
+      : `${absenceOf(site)}, ${formatAge(nowMs - lastSeenMs)}`;
   if (!view.members.includes(id)) return "spare";
-  const leads = role === "primary" && !everySiteWrites(mode);
-  const parts = [
-    isLearner(id, view) ? "learner" : roleTerm(role, mode),
-    leads && `${epochTerm(mode)} ${epoch}`,
-    absenceOf(site),
-  ];
-  return parts.filter(Boolean).join(", ");
+  const { promoted } = since ?? {};
+  function title(): string {
+    const term = roleTerm(role, mode);
+    if (isLearner(id, view)) return "learner";
+    if (role === "replica" && promoted?.votedBy.includes(id) && promoted.site !== id)
+      return `voted for ${namesOf(pod)(promoted.site)}`;
+    if (role === "replica" && mode === "active-passive" && standby === "cold") return "backups only";
+    if (role !== "primary" || everySiteWrites(mode)) return term;
+    if (!isBrief || mode === "consensus") return `${term}, ${epochTerm(mode)} ${epoch}`;
+    return promoted?.site === id ? `new ${term}` : term;
+  }
+  return [title(), absenceOf(site)].filter(Boolean).join(", ");
 }
 
 const formatAge = (ms: number) =>
@@ -112,29 +210,12 @@ function newestPrimaryOf(sites: readonly PodSiteSnapshot[]): PodSiteSnapshot | u
     .toSorted((a, b) => b.epoch - a.epoch)[0];
 }
 
-/** Entries of an earlier epoch that the newest primary did not inherit. */
-function riskOf({ holding }: PodSiteSnapshot, { sites, situation }: PodSnapshot): BoardRow["note"] {
-  const primary = newestPrimaryOf(sites);
-  const inherited = primary?.holding?.log?.inherited;
-  const end = holding?.log?.end;
-  if (
-    end === undefined ||
-    inherited === undefined ||
-    end.epoch >= inherited.epoch ||
-    end.lsn <= inherited.lsn
-  )
-    return null;
-  // Only while both primaries accept writes is it still open whose will be discarded.
-  const fate = situation.is === "split-brain" ? "at risk" : `not on ${primary?.city}`;
-  return { text: `${formatCount(end.lsn - inherited.lsn, "write")} ${fate}`, isAtRisk: true };
-}
-
 /** A site is compared with the primary of its own `side`, if that has one. */
-function lagOf(site: PodSiteSnapshot, side: readonly PodSiteSnapshot[], pod: PodSnapshot): BoardRow["note"] {
+function lagOf(site: PodSiteSnapshot, side: readonly PodSiteSnapshot[], pod: PodSnapshot): string | null {
   const { log, writes } = site.holding ?? {};
   if (isAway(site) || !pod.view.members.includes(site.id)) return null;
   const behind = (count: number, ...unit: [string, string?]) =>
-    count > 0 ? { text: `${formatCount(count, ...unit)} behind` } : null;
+    count > 0 ? `${formatCount(count, ...unit)} behind` : null;
   if (log === undefined)
     return writes === undefined
       ? null
@@ -145,6 +226,6 @@ function lagOf(site: PodSiteSnapshot, side: readonly PodSiteSnapshot[], pod: Pod
   const count = Math.max((primary?.holding?.log?.end.lsn ?? 0) - end.lsn, site.lagOps ?? 0);
   if (committed === undefined) return behind(count, "write");
   return end.lsn > committed
-    ? { text: `${end.lsn - committed} not ${site.role === "primary" ? "committed" : "applied"}` }
+    ? `${end.lsn - committed} not ${site.role === "primary" ? "committed" : "applied"}`
     : behind(count, "entry", "entries");
 }

@@ -6,6 +6,7 @@ import { isSiteHeard } from "@/lib/protocol/lab/situation";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { cascadeSourceOf } from "@/lib/protocol/view";
 import { primaryTermOf } from "../site/names";
+import { mayBeWriting } from "../site/presence";
 import { describeSiteLoad, loadPctOf } from "../site/site-load";
 import { describeSite, markVariantOf, siteStateIn } from "../site/site-state";
 import { type MapCity, type MapLink, type MapSide, maxDrawnSides } from "./types";
@@ -111,10 +112,8 @@ function siteFacts(site: MapSite, pod: MapPod, isBot: boolean, clients: number |
   const hasGauge = (site.load ?? (pod.faults && pod.view.cluster.capacity)) !== undefined && state !== "dead";
   const load = hasGauge && site.load ? `, ${describeSiteLoad(site.load)}` : "";
   const description = `${describeSite(site, pod)}${load}${botSuffix(isBot)}${clients ? `, ${describeClients(clients)}` : ""}`;
-  // An unreachable active-active site may only be offline, and then it still accepts writes.
-  const mayBeWriting = pod.view.cluster.mode === "active-active" && site.presence === "unreachable";
   return {
-    state: mayBeWriting ? "suspect" : state,
+    state: mayBeWriting(site, pod) ? "suspect" : state,
     variant: markVariantOf(pod.view),
     description,
     isBot,

@@ -20,7 +20,8 @@ export function CrdtDiagram(props: DiagramProps<"crdt">) {
 
 const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
 
-function CounterMerge({ data: { copies, counts, didRun, omitsEarlier }, nameOf, own }: DiagramProps<"crdt">) {
+function CounterMerge({ data, nameOf, own }: DiagramProps<"crdt">) {
+  const { copies, counts, didRun, omitsEarlier, sampledFrom } = data;
   return (
     <Figure
       kind="crdt"
@@ -32,10 +33,12 @@ function CounterMerge({ data: { copies, counts, didRun, omitsEarlier }, nameOf, 
             <th className={`${headClass} pl-0 text-left`}>Copy at</th>
             {counts.map((column) => (
               <th key={column.sites.join()} className={cityHeadClass}>
-                <GroupLabel group={column} nameOf={nameOf} />
+                <GroupLabel group={column} nameOf={(site) => `${nameOf(site)}’s count`} />
               </th>
             ))}
-            <th className={`${headClass} text-right`}>{totalHeading(omitsEarlier)}</th>
+            <th className={`${headClass} text-right`}>
+              {sampledFrom ? `${counts.length} of ${sampledFrom} counts` : totalHeading(omitsEarlier)}
+            </th>
           </tr>
         </thead>
         <tbody>
@@ -78,7 +81,8 @@ function CounterMerge({ data: { copies, counts, didRun, omitsEarlier }, nameOf, 
 
 const changes = { added: "added", removed: "removed", present: "unchanged", absent: "–" } as const;
 
-function SetMerge({ data: { copies, elements, moreElements, didRun }, nameOf, own }: DiagramProps<"crdt">) {
+function SetMerge({ data, nameOf, own }: DiagramProps<"crdt">) {
+  const { copies, elements, moreElements, didRun, sampledFrom } = data;
   return (
     <Figure
       kind="crdt"
@@ -87,7 +91,9 @@ function SetMerge({ data: { copies, elements, moreElements, didRun }, nameOf, ow
       <table className={`${tableClass} border-spacing-x-[0.2em]`}>
         <thead>
           <tr>
-            <th className={`${headClass} pl-0 text-left`}>Element</th>
+            <th className={`${headClass} pl-0 text-left`}>
+              Element{sampledFrom && `, in ${copies.length} of ${sampledFrom} copies`}
+            </th>
             {copies.map((copy) => (
               <th key={copy.sites.join()} className={headClass}>
                 <GroupLabel group={copy} nameOf={nameOf} own={own} />

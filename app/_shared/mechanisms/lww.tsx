@@ -21,7 +21,7 @@ const maxValueChars = 60;
 
 /** Each side's value and timestamp. The latest timestamp replaces the others. */
 export function LwwDiagram({
-  data: { key, copies, didRun, omitsEarlier, otherLostVotes, originMs = 0 },
+  data: { key, copies, didRun, omitsEarlier, otherLostVotes, sampledFrom, originMs = 0 },
   nameOf,
   own,
 }: DiagramProps<"lww">) {
@@ -55,7 +55,9 @@ export function LwwDiagram({
       <table className={tableClass}>
         <thead>
           <tr>
-            <th className={`${headClass} pl-0 text-left`}>Copy at</th>
+            <th className={`${headClass} pl-0 text-left`}>
+              {sampledFrom ? `${copies.length} of ${sampledFrom} copies` : "Copy at"}
+            </th>
             <th className={headClass}>
               {omitsEarlier || key.startsWith("votes") ? totalHeading(omitsEarlier) : "Value"}
             </th>

@@ -1,11 +1,8 @@
 import { formatCount, formatDuration, formatSetting, seconds } from "@/lib/protocol/format";
 import type { LiveReading } from "@/lib/protocol/lab/live";
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
-import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
-import { partitionHeadline } from "../results/result-text";
-import { connectedHeadline } from "./commentary";
+import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { formatValueForDisplay, type NameOf } from "./names";
-import { describeOutageReason } from "./outage-reason";
 import { absenceOf } from "./presence";
 
 /** What an act asks about, in words for the live map or board. */
@@ -17,22 +14,14 @@ type LiveSubject = {
 };
 
 /** Null until there is something to report. */
-export function liveSubjectOf(
-  { live = {}, view, sites, situation }: PodSnapshot,
-  nameOf: NameOf,
-): LiveSubject | null {
-  const { values, writeWaits, readWaits, stranded, falseFailovers, stale, lost, lag } = live;
+export function liveSubjectOf({ live = {}, view, sites }: PodSnapshot, nameOf: NameOf): LiveSubject | null {
+  const { values, writeWaits, readWaits, stranded, falseFailovers, stale, lag } = live;
   const stopped = sites.find(({ presence }) => presence === "paused" || presence === "crashed");
   const news = stopped && { headline: `${stopped.city} is ${absenceOf(stopped)}.` };
   if (values?.shown.length) return { ...describeValues(values, nameOf), ...news };
   if (stale) return news ?? describeStale(stale);
   if (writeWaits?.length) return describeWaits("writes", writeWaits);
   if (readWaits?.length) return describeWaits("reads", readWaits);
-  if (lost && situation.primary !== null)
-    return {
-      headline: `The new primary lacks ${formatCount(lost, "saved write")}.`,
-      footer: "The total rises as waiting and new writes arrive.",
-    };
   if (lag?.kind === "lag") return { headline: describeLag(lag, nameOf) };
   if (falseFailovers) return { headline: `${formatCount(falseFailovers, "false failover")} so far.` };
   if (stranded === undefined || view.primary === null) return null;
@@ -101,19 +90,4 @@ export function describeSilence({ countdown, view, nowMs, sites }: PodSnapshot):
   // Ignore ordinary jitter, which would make the line flicker.
   if (silentMs < 1.5 * view.cluster.detector.heartbeatMs) return undefined;
   return `No heartbeat from ${primary.city} for ${seconds(silentMs)} (timeout: ${formatSetting(timeoutMs)})`;
-}
-
-/** The words above and below an act's board. */
-export function boardCaptionsOf(pod: PodSnapshot, nameOf: NameOf, cities?: LabSnapshot["cities"]) {
-  const subject = liveSubjectOf(pod, nameOf);
-  const legend =
-    pod.view.cluster.mode === "consensus"
-      ? "Last entries, by term. Dashed: not known to be committed"
-      : undefined;
-  return {
-    headline:
-      subject?.headline ??
-      (pod.sides.length > 0 ? partitionHeadline(pod.sides) : connectedHeadline(pod, cities)),
-    footer: describeSilence(pod) ?? describeOutageReason(pod) ?? subject?.footer ?? legend,
-  };
 }

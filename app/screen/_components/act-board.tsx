@@ -1,17 +1,24 @@
-import { ActBoard } from "@/app/_shared/board/act-board";
-import { isAway } from "@/app/_shared/board/rows";
-import { boardCaptionsOf } from "@/app/_shared/site/live-subject";
+import { SiteBoard } from "@/app/_shared/board/board";
+import { boardCaptionsOf, describeOutcome } from "@/app/_shared/board/captions";
 import { namesOfClass } from "@/app/_shared/site/names";
+import { useTicking } from "@/app/_shared/ui/use-store";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { describeVoting } from "./live-map";
 import { OutageBanner } from "./outage";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
 
 type Props = { readonly lab: LabSnapshot; readonly pod: PodSnapshot };
 
-/** The live screen of an act about what a few servers hold. */
+/** The live screen of an act about what the sites hold. */
 export function ActBoardScreen({ lab, pod, outage }: Props & { readonly outage?: PodSnapshot["outage"] }) {
   const { headline, footer } = boardCaptionsOf(pod, namesOfClass(lab), lab.cities);
+  const { step, voting } = lab.lesson?.act ?? {};
+  const nowMs = useTicking(pod.nowMs, voting?.untilMs !== undefined);
+  const outcome = describeOutcome(pod);
+  // Offline phones each have a countdown of their own.
+  const prompt =
+    voting && outcome === null && describeVoting(voting, pod.sides.length > 1 ? nowMs : undefined);
   return (
     <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col">
@@ -19,23 +26,23 @@ export function ActBoardScreen({ lab, pod, outage }: Props & { readonly outage?:
           <OutageBanner lab={lab} pod={pod} outage={outage} />
         ) : (
           <Headline largest={7}>
-            {lab.lesson?.act?.step === "explain" ? "The experiment is over." : headline}
+            {step === "explain" ? (outcome ?? "The experiment is over.") : prompt || headline}
           </Headline>
         )}
-        <ShrinkToFit className="flex flex-col justify-center px-24 py-8 text-[2.75rem] portrait:px-10 portrait:text-[1.5rem]">
-          <ClassBoard lab={lab} pod={pod} />
-        </ShrinkToFit>
+        <ProjectedBoard lab={lab} pod={pod} className="px-24 pt-10 pb-8" />
       </main>
-      <ActFooter lab={lab} right={footer} />
+      <ActFooter lab={lab} right={footer ?? (prompt ? headline : undefined)} />
     </ProjectorFrame>
   );
 }
 
-export function ClassBoard({ lab, pod, isBrief }: Props & { readonly isBrief?: boolean }) {
-  const task = lab.lesson?.act?.task.do;
-  // An absent tab's last report is older than its last write, and an edited sentence may hold unapproved words.
-  const sites = pod.sites.map((site) =>
-    isAway(site) || task === "edit" ? { ...site, holding: undefined } : site,
+/** As many as fit at the smallest size that the back row can read. */
+const maxRows = 5;
+
+export function ProjectedBoard({ lab, pod, className = "" }: Props & { readonly className?: string }) {
+  return (
+    <ShrinkToFit className={`text-wall-words portrait:px-10 ${className}`}>
+      <SiteBoard pod={pod} cities={lab.cities} task={lab.lesson?.act?.task.do} maxRows={maxRows} />
+    </ShrinkToFit>
   );
-  return <ActBoard pod={{ ...pod, sites }} task={task} cities={isBrief ? undefined : lab.cities} />;
 }

@@ -1,3 +1,4 @@
+import { describeOutcome } from "@/app/_shared/board/captions";
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import type { MapCity } from "@/app/_shared/map/types";
@@ -39,6 +40,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
   const flowing = useReplicationFlow(links, pod);
   const isOver = lab.lesson?.act?.step === "explain";
   const subject = isOver ? null : liveSubjectOf(pod, namesOfClass(lab));
+  const outcome = lab.lesson && describeOutcome(pod);
   const cities = places.map((city) => withReading(city, subject?.byCity?.get(city.id), places.length));
   const parts = pod.sides;
   const isPartitioned = parts.length > 0;
@@ -66,6 +68,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
     ? partitionHeadline(parts)
     : (votingText ??
       subject?.headline ??
+      outcome ??
       (pod.comparison && describeTotals(pod.comparison)) ??
       connectedHeadline(pod, lab.cities));
   return (
@@ -81,7 +84,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
             ...(isPartitioned && { top: 6.3 }),
             ...(showsJoinPanel && { left: joinPanelMargin }),
           }}
-          head={<Headline>{isOver ? "The experiment is over." : headline}</Headline>}
+          head={<Headline>{isOver ? (outcome ?? "The experiment is over.") : headline}</Headline>}
           foot={
             <ActFooter
               lab={lab}

@@ -11,12 +11,12 @@ import { describeLiveLosses, LiveMap } from "./live-map";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
 
-/** A running cluster, as its board or its map. A diagram joins the board, but takes the place of the map. */
+/** A running cluster, as its board or its map. A recent diagram takes their place. */
 export function LiveView({ lab, pod }: { readonly lab: LabSnapshot; readonly pod: PodSnapshot }) {
   const diagrams =
     pod.sides.length > 0 || pod.comparison || pod.situation.is === "outage" ? [] : recentMechanisms(pod);
-  if (lab.lesson === null && lab.projector?.view !== "map")
-    return <LiveBoard lab={lab} pod={pod} diagrams={diagrams} />;
+  if (diagrams.length === 0 && lab.lesson === null && lab.projector?.view !== "map")
+    return <LiveBoard lab={lab} pod={pod} />;
   if (diagrams.length === 0) return <LiveMap lab={lab} pod={pod} />;
   return (
     <ProjectorFrame isLong>

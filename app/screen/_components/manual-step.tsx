@@ -10,7 +10,7 @@ import type { HandStep } from "@/lib/protocol/lab/lesson";
 import { pendingIn } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, Outage, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { liveSubjectOf } from "../../_shared/site/live-subject";
-import { ClassBoard } from "./act-board";
+import { ProjectedBoard } from "./act-board";
 import { withReading } from "./live-map";
 import { OutageClock } from "./outage";
 import { ActFooter, fitFontSize, ProjectorFrame } from "./projector-frame";
@@ -103,6 +103,9 @@ export function ManualStep({ lab, step, pod, outage }: Props) {
   const isRepair = step.do === "restart" || step.do === "heal";
   const { cities, links, sides } = mapModelOf(lab.cities, pod);
   const values = pod.live?.values && liveSubjectOf(pod, namesOfClass(lab))?.byCity;
+  const hasBoard = lab.lesson?.act?.view === "board";
+  // The class watches the totals merge, and the board already lists who is still away.
+  const isMerging = hasBoard && step.do === "heal" && outage === undefined;
   const flowing = useReplicationFlow(links, pod);
   return (
     <ProjectorFrame isLong>
@@ -114,15 +117,25 @@ export function ManualStep({ lab, step, pod, outage }: Props) {
           <span className="block">{lines[0]} </span>
           {lines[1]}
         </h1>
-        <div className="row-start-2 flex min-h-0 flex-col bg-sand">
-          {outage && <OutageClock lab={lab} pod={pod} outage={outage} />}
-          <Progress lab={lab} step={step} />
-        </div>
-        <div className="col-span-2 row-start-2 grid min-h-0 grid-cols-1 grid-rows-1 text-wall-foot portrait:h-180">
-          {lab.lesson?.act?.view === "board" ? (
-            <ShrinkToFit className="flex flex-col justify-center px-8">
-              <ClassBoard lab={lab} pod={pod} isBrief />
-            </ShrinkToFit>
+        {!isMerging && (
+          <div className="row-start-2 flex min-h-0 flex-col bg-sand">
+            {outage && <OutageClock lab={lab} pod={pod} outage={outage} />}
+            <Progress lab={lab} step={step} />
+          </div>
+        )}
+        <div
+          className={cx(
+            "row-start-2 grid min-h-0 grid-cols-1 grid-rows-1 text-wall-foot",
+            isMerging ? "col-span-3" : "col-span-2",
+            !hasBoard && "portrait:h-180",
+          )}
+        >
+          {hasBoard ? (
+            <ProjectedBoard
+              lab={{ ...lab, cities: [] }}
+              pod={pod}
+              className={isMerging ? "px-24 pt-4" : "px-8"}
+            />
           ) : (
             <WorldMap
               cities={cities.map((city) => withReading(city, values?.get(city.id), cities.length))}
@@ -139,6 +152,7 @@ export function ManualStep({ lab, step, pod, outage }: Props) {
       </main>
       <ActFooter
         lab={lab}
+        more={isMerging ? `: ${step.done.length} of ${step.sites.length} reconnected` : ""}
         right={
           goesOnMs === null || pendingIn(step).length === 0
             ? ""

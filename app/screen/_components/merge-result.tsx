@@ -1,3 +1,4 @@
+import { MergeBars } from "@/app/_shared/board/merge-bars";
 import { ruleNames, ruleOf } from "@/app/_shared/results/figures/merges";
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
@@ -12,10 +13,6 @@ import { ActFooter, fitFontSize, ProjectorFrame, StaggeredLines, staggerDelay } 
 import { ShrinkToFit } from "./shrink-to-fit";
 import { SideBySide } from "./side-by-side";
 
-type Merges = NonNullable<ActResult["merges"]>;
-const tones = ["bg-ice-cliff", "bg-sand-vote", "bg-heath-cliff"] as const;
-const toneOf = (i: number) => tones[i % tones.length] ?? tones[0];
-
 type Props = { readonly lab: LabSnapshot; readonly act: PlayedAct };
 
 /** Shows what the merge rules in the act's figures make of a partition's votes. */
@@ -26,29 +23,11 @@ export function MergeResult({ lab, act }: Props) {
   const rules = figures.flatMap(({ name }) =>
     name === "votes-kept" || name === "votes-kept-otherwise" ? ruleOf(name, result) : [],
   );
-  const rows = rowsOf(merges);
-  const widest = Math.max(...rows.map((row) => row.cast));
   return (
     <MergeFrame lab={lab} act={act}>
-      <section className="in-turn flex gap-20 portrait:flex-col" style={staggerDelay(3)}>
-        {rules.map((rule) => (
-          <div
-            key={rule}
-            className="grid flex-1 grid-cols-[max-content_max-content_minmax(0,1fr)] items-center gap-x-6 gap-y-2 text-wall-city leading-tight"
-          >
-            <h2 className="col-span-full font-strong text-wall-says tracking-[-0.02em]">{ruleNames[rule]}</h2>
-            {rows.map((side, i) => (
-              <SideVotes
-                key={side.name}
-                {...side}
-                kept={rule === "crdt" ? side.cast : side.kept}
-                widest={widest}
-                tone={toneOf(i)}
-              />
-            ))}
-          </div>
-        ))}
-      </section>
+      <div className="in-turn" style={staggerDelay(3)}>
+        <MergeBars merges={merges} rules={rules} />
+      </div>
       <div className="in-turn" style={staggerDelay(4)}>
         <PredictionSummary act={act} lab={lab} />
       </div>
@@ -56,15 +35,18 @@ export function MergeResult({ lab, act }: Props) {
   );
 }
 
+/** The height that the lines of the headline share. */
+const headlineRem = 15;
+
 function MergeFrame({ lab, act, children }: Props & { readonly children: React.ReactNode }) {
   const { headline } = accountOf(act, namesOfClass(lab));
   return (
     <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col px-24 pt-12 pb-10 portrait:px-10">
-        <ShrinkToFit className="flex flex-col justify-between gap-8">
+        <ShrinkToFit className="flex flex-col justify-between gap-5">
           <p className="sr-only">{act.title}</p>
           <h1
-            style={{ fontSize: fitFontSize(headline, 9.25) }}
+            style={{ fontSize: fitFontSize(headline, Math.min(9.25, headlineRem / headline.length)) }}
             className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
           >
             <StaggeredLines lines={headline} />
@@ -82,62 +64,6 @@ function MergeFrame({ lab, act, children }: Props & { readonly children: React.R
 function describeHealing({ pods }: LabSnapshot, { result }: ActSnapshot): string | undefined {
   const isHealed = pods[0]?.sides.length === 0 && !result?.missing && !result?.undelivered;
   return isHealed ? "The partition has healed" : undefined;
-}
-
-const maxRows = 4;
-
-/** One row per side that voted. Each offline phone is a side, so all but the largest and the winner may share a row. */
-function rowsOf({ bySide }: Merges): Merges["bySide"] {
-  const sides = bySide.filter(({ cast }) => cast > 0);
-  if (sides.length <= maxRows) return sides;
-  const most = (field: "cast" | "kept") => sides.reduce((a, b) => (b[field] > a[field] ? b : a));
-  const named = [...new Set([most("cast"), most("kept")])];
-  const others = sides.filter((side) => !named.includes(side));
-  const sum = (field: "cast" | "kept") => others.reduce((total, side) => total + side[field], 0);
-  return [...named, { name: `${others.length} other sides`, cast: sum("cast"), kept: sum("kept") }];
-}
-
-type SideProps = Merges["bySide"][number] & { readonly widest: number; readonly tone: string };
-
-function SideVotes(side: SideProps) {
-  const { name, kept, cast } = side;
-  return (
-    <>
-      <span>{name}</span>{" "}
-      <span className="text-right">
-        <b className={cx("font-strong", kept < cast && "text-diverged")}>{kept}</b> of {cast} kept
-      </span>
-      <Votes {...side} />
-    </>
-  );
-}
-
-/** One box per vote, or a proportional bar when a row has more than twenty. */
-function Votes({ cast, kept, widest, tone }: SideProps) {
-  const lostClass = "border-4 border-dashed border-diverged";
-  if (widest > 20) {
-    const share = (count: number) => ({ width: `${(count / widest) * 100}%` });
-    return (
-      <div className="flex gap-1">
-        <i style={share(kept)} className={`h-11.5 rounded-lg ${tone} ${kept === 0 ? "hidden" : ""}`} />
-        <i
-          style={share(cast - kept)}
-          className={`h-11.5 rounded-lg ${lostClass} ${kept === cast ? "hidden" : ""}`}
-        />
-      </div>
-    );
-  }
-  return (
-    <div
-      className="grid gap-1.75"
-      style={{ gridTemplateColumns: `repeat(${Math.max(14, widest)}, minmax(0, 1fr))` }}
-    >
-      {Array.from({ length: cast }, (_, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
-        <i key={i} className={`h-11.5 rounded-[0.44rem] ${i < kept ? tone : lostClass}`} />
-      ))}
-    </div>
-  );
 }
 
 type Merged = NonNullable<ActResult["merged"]>;

@@ -6,7 +6,7 @@ import type { MapCity, MapLink } from "@/app/_shared/map/types";
 import { WorldMap } from "@/app/_shared/map/world-map";
 import { namesOf, primaryTermOf } from "@/app/_shared/site/names";
 import { describeOutageReason } from "@/app/_shared/site/outage-reason";
-import { absenceOf, isUnreachable } from "@/app/_shared/site/presence";
+import { absenceOf, isUnreachable, mayBeWriting } from "@/app/_shared/site/presence";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import { describeBalancers } from "@/lib/faults/balancer";
@@ -69,18 +69,16 @@ export function outageModelOf({ lab, pod, outage }: OutageProps, oldPrimaryId: s
     if (absence === null && isCutOff)
       return { ...city, label: `${city.name} is cut off`, isHighlighted: true };
     if (!isSilent) return city;
-    return { ...city, state: "dead", label: `${city.name} is ${absence ?? "silent"}`, isHighlighted: true };
+    const state = mayBeWriting(failed, pod) ? "suspect" : "dead";
+    return { ...city, state, label: `${city.name} is ${absence ?? "silent"}`, isHighlighted: true };
   });
-  const links = cities.flatMap(({ id, state }): MapLink | [] =>
-    oldPrimary === undefined ||
-    !isSilent ||
-    newPrimary !== undefined ||
-    pod.sides.length > 0 ||
-    id === oldPrimary.id ||
-    state === "dead"
-      ? []
-      : { from: id, to: oldPrimary.id, kind: "waiting" },
-  );
+  const isAwaited = failed !== undefined && isSilent && newPrimary === undefined && pod.sides.length === 0;
+  const links = isAwaited
+    ? mapModelOf(lab.cities, {
+        ...pod,
+        situation: { ...pod.situation, primaries: [failed.id] },
+      }).links.flatMap((link): MapLink | [] => (link.to === failed.id ? { ...link, kind: "waiting" } : []))
+    : [];
   const promotion =
     newPrimary !== undefined && oldPrimaryId !== null && newPrimary.id !== oldPrimaryId
       ? `${newPrimary.name} is the new ${term}.`

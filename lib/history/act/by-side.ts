@@ -2,7 +2,7 @@ import { covers, mergeVectors } from "../../clock/vector";
 import type { SiteId } from "../../protocol/ids";
 import type { ActResult } from "../../protocol/lab/lesson";
 import type { Vector } from "../../protocol/vector";
-import { type PartitionPeriod, sideAt, sideOf } from "../cluster/partitions";
+import { labelOfSide, type PartitionPeriod, sideAt, sideOf, sidesToDraw } from "../cluster/partitions";
 import { saw, type Write } from "../writes/write";
 import { finalWindowStartOf } from "./service";
 
@@ -61,25 +61,30 @@ export function mergesOf(
   { saved, gone, rule, keptUnderLww }: Votes,
 ): ActResult["merges"] {
   if (partition === null) return null;
-  const { sinceMs, healedMs, sides } = partition;
+  const { sinceMs, healedMs } = partition;
   const isIn = ({ isVote, atMs }: AckedWrite) =>
     isVote && atMs >= sinceMs && (healedMs === null || atMs <= healedMs);
   const cast = saved.filter(([, write]) => isIn(write));
-  const bySide = sides.map((side) => {
+  const bySide = sidesToDraw(partition).map((side) => {
     const own = cast.filter(([, { servedBy, atMs }]) => sideAt(partition, servedBy, atMs) === side);
-    return { name: side.name, own: own.map(([op]) => op) };
+    return { name: labelOfSide(partition, side), own: own.map(([op]) => op) };
   });
   if (bySide.filter(({ own }) => own.length > 0).length < 2) return null;
   const kept = rule.startsWith("lww") && healedMs !== null ? null : keptUnderLww();
   const keptOf = (ops: readonly string[]) =>
     ops.filter((op) => (kept === null ? !gone.has(op) : kept.has(op))).length;
-  const all = cast.map(([op]) => op);
+  const crdtOf = (ops: readonly string[]) => ops.filter((op) => rule !== "crdt" || !gone.has(op)).length;
+  function totalsOf(isWanted: (write: AckedWrite) => boolean) {
+    const ops = saved.flatMap(([op, write]) => (write.isVote && isWanted(write) ? op : []));
+    return { lww: keptOf(ops), crdt: crdtOf(ops) };
+  }
   return {
-    cast: all.length,
-    lww: keptOf(all),
-    crdt: all.filter((op) => rule !== "crdt" || !gone.has(op)).length,
+    cast: cast.length,
+    ...totalsOf(isIn),
     siblings: bySide.map(({ own }) => own.length).filter((count) => count > 0),
-    bySide: bySide.map(({ name, own }) => ({ name, cast: own.length, kept: keptOf(own) })),
+    bySide: bySide.map(({ name, own }) => ({ name, cast: own.length, kept: keptOf(own), crdt: crdtOf(own) })),
+    before: totalsOf(({ atMs }) => atMs < sinceMs),
+    after: totalsOf(({ atMs }) => atMs > (healedMs ?? atMs)),
   };
 }
 

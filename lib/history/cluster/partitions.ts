@@ -245,6 +245,23 @@ export function sideAt(partition: PartitionPeriod, site: string, atMs: number): 
   return partition.sides.find(({ offline }) => offline === undefined) ?? side;
 }
 
+/** Groups keep their order. Of many single sites, those that wrote last come first, because only they are named. */
+export function sidesToDraw({ sides }: PartitionPeriod): readonly SideWrites[] {
+  const single = sides.filter(({ sites }) => sites.length === 1);
+  if (single.length <= 3) return sides;
+  return [
+    ...sides.filter(({ sites }) => sites.length > 1),
+    ...single.sort((a, b) => (b.lastMs ?? 0) - (a.lastMs ?? 0)),
+  ];
+}
+
+/** A side's name in a picture. */
+export function labelOfSide({ sides }: PartitionPeriod, side: SideWrites): string {
+  const isOnline =
+    side.sites.length > 1 && sides.every((each) => (each === side) === (each.offline === undefined));
+  return isOnline ? "Online" : side.name;
+}
+
 type WriteOrigin = Pick<Write, "author" | "atMs">;
 
 /** True if two writes were made on different sides, and neither both before nor both after the partition. */

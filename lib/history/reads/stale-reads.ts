@@ -13,6 +13,8 @@ import { createMissedWriteFinder, type MissedWriteFinder } from "./missed-writes
 export type StaleReads = Pick<MissedWriteFinder, "add" | "saved" | "read"> & {
   /** Counts the stale reads that are decidable at `nowMs`. */
   readonly count: (nowMs: number) => StaleCounts;
+  /** The same for one site's answers, as of the last call to `count`. */
+  readonly servedBy: (site: string) => StaleCounts;
   /** Counts the retained stale reads by seat name. */
   readonly bySeat: () => Readonly<Record<string, number>>;
   /** The oldest retained stale reads, up to `maxListed`. */
@@ -31,8 +33,12 @@ export type StaleRead = {
 };
 
 /** A read that lacked writes, of which some may turn out to be lost. */
-type Candidate = Omit<StaleRead, "missed"> & { readonly missedWrites: readonly string[] };
+type Candidate = Omit<StaleRead, "missed"> & {
+  readonly site: string | null;
+  readonly missedWrites: readonly string[];
+};
 
+const none: StaleCounts = { all: 0, foreground: 0, own: 0, ownForeground: 0 };
 const maxListed = 200;
 /** This many recent reads are re-evaluated as write outcomes change. */
 const maxCandidates = 2_000;
@@ -47,7 +53,8 @@ export function createStaleReads(
   sinceMs: () => number,
 ): StaleReads {
   /** Stale reads evicted from `recent`, whose verdict is final. */
-  let settled: StaleCounts = { all: 0, foreground: 0, own: 0, ownForeground: 0 };
+  let settled = none;
+  const settledAt = new Map<string | null, StaleCounts>();
   function plus(counts: StaleCounts, { op, missedWrites }: Candidate): StaleCounts {
     const session = op.slice(0, op.lastIndexOf(":") + 1);
     const isOwn = missedWrites.some((write) => write.startsWith(session) && !isLost(write));
@@ -61,12 +68,21 @@ export function createStaleReads(
   const isCounted = (read: Candidate) => read.calledMs >= sinceMs() && missedBy(read) !== undefined;
   const missedBy = ({ missedWrites }: Candidate) => missedWrites.find((op) => !isLost(op));
   const recent = createRecent<string, Candidate>(maxCandidates, (oldest) => {
-    if (isCounted(oldest)) settled = plus(settled, oldest);
+    if (!isCounted(oldest)) return;
+    settled = plus(settled, oldest);
+    settledAt.set(oldest.site, plus(settledAt.get(oldest.site) ?? none, oldest));
   });
   const candidates = () => [...recent.entries.values()];
   const { add, saved, read, settle } = createMissedWriteFinder(writeOf, ({ call, end }, missedWrites) => {
     if (missedWrites.length === 0) recent.forget(end.id);
-    else recent.set(end.id, { op: end.id, missedWrites, calledMs: call.atMs, atMs: end.atMs });
+    else
+      recent.set(end.id, {
+        op: end.id,
+        site: end.servedBy,
+        missedWrites,
+        calledMs: call.atMs,
+        atMs: end.atMs,
+      });
   });
   return {
     add,
@@ -76,6 +92,10 @@ export function createStaleReads(
       settle(nowMs);
       return candidates().filter(isCounted).reduce(plus, settled);
     },
+    servedBy: (site) =>
+      candidates()
+        .filter((each) => each.site === site && isCounted(each))
+        .reduce(plus, settledAt.get(site) ?? none),
     bySeat() {
       const counts: Record<string, number> = {};
       for (const seat of candidates()

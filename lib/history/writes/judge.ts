@@ -20,8 +20,8 @@ export type Judge = {
   readonly counts: () => { readonly lostWrites: number; readonly silentConflicts: number };
   /** The tracked writes that `silentConflicts` counts, as of the last call to `counts` or `lost`. */
   readonly conflicting: () => readonly string[];
-  /** Restores a checkpoint. */
-  readonly restore: (counts: Pick<PodMetrics, "lostWrites" | "silentConflicts">) => void;
+  /** Restores a checkpoint. Events before `gapUntilMs` are missing. */
+  readonly restore: (counts: Pick<PodMetrics, "lostWrites" | "silentConflicts">, gapUntilMs: number) => void;
   /** Lost acknowledged writes, oldest first. */
   readonly lost: () => readonly JudgedLoss[];
   /**
@@ -30,6 +30,9 @@ export type Judge = {
    */
   readonly hasCaughtUp: (sites: readonly string[], untilMs: number) => boolean;
   readonly mayReturn: WriteLog["mayReturn"];
+  readonly attempts: WriteLog["attempts"];
+  /** Writes up to this time may be missing, because they were evicted or the trace was cut short. 0 if none are. */
+  readonly forgottenUntilMs: () => number;
   /** The outcome as of the last call to `counts` or `lost`. */
   readonly writeOutcomeOf: (op: string) => LedgerOutcome | undefined;
 };
@@ -70,6 +73,7 @@ export function createJudge(
   const settled = { lostWrites: 0, silentConflicts: 0 };
   let allLost: readonly JudgedLoss[] | null = null;
   let dirtyKeys = new Set<string>();
+  let forgottenUntilMs = 0;
 
   function judge(key: string): void {
     const keyWrites = log.on(key);
@@ -119,6 +123,7 @@ export function createJudge(
     const final: (string | null)[] = [];
     const evicted = log.forget(maxTrackedWrites * 0.9, pinned).map((write) => {
       const { op, key, over } = write;
+      forgottenUntilMs = Math.max(forgottenUntilMs, write.atMs);
       const [outcome, end] = [outcomeOf(write), ends.get(op)];
       const isLost = isLoss(outcome);
       const isConflict = isSilentConflict(isLost ? outcome : "silentlyLost", write, end);
@@ -165,9 +170,12 @@ export function createJudge(
     },
     write: log.get,
     mayReturn: log.mayReturn,
+    attempts: log.attempts,
+    forgottenUntilMs: () => forgottenUntilMs,
     counts,
     conflicting: () => [...keys.values()].flatMap(({ conflicts }) => conflicts),
-    restore({ lostWrites, silentConflicts }) {
+    restore({ lostWrites, silentConflicts }, gapUntilMs) {
+      forgottenUntilMs = Math.max(forgottenUntilMs, gapUntilMs);
       const now = counts();
       settled.lostWrites += lostWrites - now.lostWrites;
       settled.silentConflicts += silentConflicts - now.silentConflicts;

@@ -28,6 +28,8 @@ export type WriteLog = {
   readonly mayReturn: (op: string, unseen: readonly string[]) => boolean;
   readonly size: () => number;
   readonly all: () => Writes;
+  /** Includes every epoch's attempt at a retried write. */
+  readonly attempts: () => readonly Write[];
   /** The writes to one key, in the order in which they were accepted. */
   readonly on: (key: string) => readonly Write[];
   /** The keys changed since the last call. */
@@ -345,6 +347,7 @@ export function createWriteLog(): WriteLog {
       return [...write.holders].some((site) => lastEpochAt.get(site) !== epoch);
     },
     size: () => attempts.size,
+    attempts: allAttempts,
     all() {
       const kept = [...attempts.values()].flatMap((each) => survivingAttemptOf(each) ?? []);
       return new Map(kept.sort((a, b) => a.n - b.n).map((write) => [write.op, write]));

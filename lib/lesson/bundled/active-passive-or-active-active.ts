@@ -160,6 +160,7 @@ const lwwPartition: ActInput = {
   minutes: 10,
   cluster: { mode: "active-active", merge: "lww" },
   task: { ...vote, by: "site", apartMs: 15_000 },
+  view: "board",
   say: {
     predict:
       "Now we run active-active: every site accepts votes. When two totals conflict, the last write wins.",

@@ -1,3 +1,4 @@
+import { votesKey } from "../../protocol/lab/holding";
 import type { LessonInput } from "../schema";
 
 /** A claim that the lesson makes or assumes about real systems, with its source. */
@@ -31,6 +32,18 @@ export const afterFirstWrites = { afterMs: 6000, when: { saved: 10, fromCities: 
 
 /** A fault just after an archive would cost a cold standby nothing. */
 export const afterArchive = { afterMs: 5000, when: { afterArchive: true, byMs: 45_000 } } as const;
+
+/** A few votes at one site of each side, which replicate before the partition. */
+export const firstVotes = (["$many", "$many", "$many", "$few", "$few"] as const).map(
+  (site, i, sites) =>
+    ({
+      afterMs: site === sites[i - 1] ? 0 : 1500,
+      do: "op",
+      session: `first-${i + 1}`,
+      site,
+      op: { f: "increment", key: votesKey, by: 1 },
+    }) as const,
+);
 
 export type ActInput = LessonInput["acts"][number];
 export type Question = NonNullable<ActInput["predict"]>;

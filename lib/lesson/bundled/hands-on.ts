@@ -1,5 +1,11 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, afterFirstWrites, type BundledLesson, type Question } from "./bundled-lesson";
+import {
+  type ActInput,
+  afterFirstWrites,
+  type BundledLesson,
+  firstVotes,
+  type Question,
+} from "./bundled-lesson";
 import { checks } from "./checks";
 
 const vote = { do: "vote", ask: "Pizza on Friday?" } as const;
@@ -111,11 +117,12 @@ const offlineLww: ActInput = {
   minutes: 4,
   cluster: { mode: "active-active", merge: "lww" },
   task: { ...vote, by: "site", apartMs: 21_000 },
+  view: "board",
   say: {
     predict:
       "Now we run active-active: a site accepts votes even while it is cut off. When two totals conflict, the last write wins.",
     break:
-      "This is a network partition: each offline phone is a side of its own, counting from zero. Keep voting until your button closes.",
+      "This is a network partition: each offline phone is a side of its own, with its own total. Keep voting until your button closes.",
     see: "The sites are merging their totals. Look at yours.",
     explain:
       "Every side counted its own total. Last-write-wins keeps the latest total, whatever its size, and silently drops the others.",
@@ -129,6 +136,7 @@ const offlineLww: ActInput = {
     whyNot: ["The latest total replaced all the others.", "", "One side’s total survives."],
   },
   break: [
+    ...firstVotes,
     { afterMs: 2000, do: "isolate", site: "$few", byHand },
     { do: "heal", byHand: comeBack },
   ],

@@ -15,7 +15,7 @@ export const maxNamedCounts = 4;
 const count = z.int().check(z.gte(0));
 
 /** One counter under both merge rules. */
-const totalsSchema = z.object({ crdt: z.number(), lww: z.number() });
+export const totalsSchema = z.object({ crdt: z.number(), lww: z.number() });
 export type Totals = z.infer<typeof totalsSchema>;
 
 /** What one site holds, in brief: a row of the board. */

@@ -6,6 +6,7 @@ import { concurrentWritesSchema } from "./concurrent-writes";
 import { primaryChangeFields, readBackFields } from "./episodes";
 import { figureNames } from "./figures";
 import { handVerbs, operatorRequestSchema, operatorVerbs } from "./hand-step";
+import { totalsSchema } from "./holding";
 import { inconclusiveSchema } from "./inconclusive";
 import { measureNames } from "./measures";
 import { cityLatencySchema, mechanismSchema, writtenValueSchema } from "./mechanism";
@@ -203,7 +204,11 @@ export const actResultSchema = z.object({
       lww: count,
       crdt: count,
       siblings: z.array(count),
-      bySide: z.array(z.object({ name: text, cast: count, kept: count })),
+      /** `kept` is under last-write-wins. Older results lack the optional fields. */
+      bySide: z.array(z.object({ name: text, cast: count, kept: count, crdt: z.optional(count) })),
+      /** The other votes in each rule's total. */
+      before: z.optional(totalsSchema),
+      after: z.optional(totalsSchema),
     }),
   ),
   /**

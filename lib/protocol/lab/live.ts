@@ -26,11 +26,13 @@ export const liveReadingSchema = z.object({
   stale: z.optional(
     z.object({ count: z.int(), isOwn: z.boolean(), failedReads: z.int(), failedWrites: z.int() }),
   ),
+  /** The same reads, by the site that served them. */
+  reads: z.optional(z.array(z.object({ site: z.string(), all: z.int(), stale: z.int() }))),
   /** The lag chart of the replica that is furthest behind. */
   lag: z.optional(mechanismSchema),
   /** In an act about failure detection: whose heartbeats are reaching the coordinator. */
   heartbeats: z.optional(z.array(z.object({ site: z.string(), isOverdue: z.boolean() }))),
-  /** The class's saved writes that the new primary lacks. */
+  /** For scripts: the class's saved writes that the new primary lacks. */
   lost: z.optional(z.int()),
   falseFailovers: z.optional(z.int()),
 });

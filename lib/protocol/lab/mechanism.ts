@@ -90,6 +90,9 @@ const copyFields = { name: z.nullable(z.string()), sites, sides: count };
 /** The totals leave out what the counter held before the last change of system. */
 const omitsEarlier = z.optional(z.literal(true));
 
+/** How many copies or, for a counter, counts there were, if only some are shown. */
+const sampledFrom = z.optional(count);
+
 const lwwSchema = z.object({
   kind: z.literal("lww"),
   atMs,
@@ -97,9 +100,10 @@ const lwwSchema = z.object({
   /** False if the cluster ran a CRDT, and this is what last-write-wins made of the same writes. */
   didRun: z.boolean(),
   omitsEarlier,
+  sampledFrom,
   /** The wall-clock time from which `stampMs` counts. Older results lack it. */
   originMs: z.optional(z.number()),
-  /** Oldest timestamp first, so the last one wins. A summary precedes them, with the latest of its copies. */
+  /** Oldest timestamp first, so the last one wins. In older results, the first may sum up several. */
   copies: z.array(
     z.object({
       ...copyFields,
@@ -124,6 +128,7 @@ const crdtSchema = z.object({
   key: z.string(),
   didRun: z.boolean(),
   omitsEarlier,
+  sampledFrom,
   copies: z.array(z.object(copyFields)),
   /** For a counter: each city's or group's count in every copy, and after the merge. */
   counts: z.array(z.object({ ...copyFields, byCopy: z.array(count), merged: count })),

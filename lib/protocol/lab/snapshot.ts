@@ -10,6 +10,7 @@ import { actResultSchema, lessonSnapshotSchema, sideSnapshotSchema } from "./les
 import { liveReadingSchema } from "./live";
 import { mechanismSchema } from "./mechanism";
 import { projectorSchema } from "./projector";
+import type { SinceFault } from "./since";
 import { presenceSchema, situationSchema } from "./situation";
 import type { TeacherSnapshot } from "./teacher";
 import { textMergeSchema } from "./text-merge";
@@ -145,7 +146,8 @@ export const podSnapshotSchema = z.object({
   /** Server time of this snapshot, in ms since the pod started. */
   nowMs: z.number(),
 });
-export type PodSnapshot = z.infer<typeof podSnapshotSchema>;
+/** Like `teacher`, `since` is added by the pages that read it. */
+export type PodSnapshot = z.infer<typeof podSnapshotSchema> & { since?: SinceFault | undefined };
 
 /** A pod's shared page, as one of its sites has it. */
 const pagePreviewSchema = z.object({ pod: podIdSchema, site: siteIdSchema, merge: textMergeSchema });
@@ -176,7 +178,8 @@ export const labSnapshotSchema = z.object({
   projectedPage: z.optional(textMergeSchema),
   pods: z.array(podSnapshotSchema),
 });
-export type LabSnapshot = z.infer<typeof labSnapshotSchema> & {
+export type LabSnapshot = Omit<z.infer<typeof labSnapshotSchema>, "pods"> & {
+  pods: PodSnapshot[];
   /** Null on every page but the teacher's. */
   teacher: TeacherSnapshot | null;
 };

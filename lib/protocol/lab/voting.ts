@@ -11,6 +11,8 @@ export const votingSchema = z.object({
   offline: z.array(siteIdSchema),
   forMs: z.number(),
   lastCallMs: z.number(),
+  /** The votes that the script casts before the partition, if any. */
+  before: z.optional(z.number()),
 });
 export type Voting = z.infer<typeof votingSchema>;
 

@@ -141,6 +141,8 @@ type Simulation = {
   readonly plan: Plan;
   readonly run: ActRun;
   readonly figures: ActMetrics;
+  /** The pod once it has settled. */
+  readonly snapshot: () => PodSnapshot;
 };
 
 /** Runs an act from its prediction step until the pod has settled. */
@@ -218,7 +220,7 @@ export function simulateAct(
   repairAndSettle(plan.value, world);
   world.clients.giveUp();
   const asPlayed = { ...plan.value, durationMs: played.watched.toMs };
-  return ok({ world, plan: asPlayed, run, figures: watch.read().act(atMs(), played) });
+  return ok({ world, plan: asPlayed, run, snapshot, figures: watch.read().act(atMs(), played) });
 }
 
 /** The limit on scenario names, which the lesson and act titles together can exceed. */

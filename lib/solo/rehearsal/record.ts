@@ -8,7 +8,7 @@ import type { ActRun } from "../../lesson/state";
 import { lobby } from "../../lesson/state";
 import { cityOf, listOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
-import type { ActResult, ActSnapshot } from "../../protocol/lab/lesson";
+import type { ActSnapshot } from "../../protocol/lab/lesson";
 import type { PodSnapshot } from "../../protocol/lab/snapshot";
 import type { Verb } from "../../protocol/verb";
 import { resultIn, simulateAct } from "./play";
@@ -25,7 +25,6 @@ export function recordAct(lesson: Lesson, id: string, option = 0): RecordedAct {
   const index = lesson.acts.findIndex((act) => act.id === id);
   const frames: ActFrame[] = [];
   let ticks = 0;
-  const destroyed = new Set<string>();
   const simulation = simulateAct(lesson, index, {
     seed: 1,
     students,
@@ -34,25 +33,18 @@ export function recordAct(lesson: Lesson, id: string, option = 0): RecordedAct {
     look({ run }, snapshot, verbs) {
       ticks += 1;
       if (verbs.length === 0 && ticks % ticksPerFrame > 0 && run?.step !== "explain") return;
-      const pod = snapshot();
-      const sites = pod.sites.map((site) =>
-        destroyed.has(site.id) ? { ...site, holding: undefined } : site,
-      );
-      frames.push({ pod: { ...pod, sites }, ...(verbs.length > 0 && { action: actionLabel(verbs) }) });
-      for (const verb of verbs) if (verb.do === "crash" && verb.disk === "lost") destroyed.add(verb.site);
+      frames.push({ pod: snapshot(), ...(verbs.length > 0 && { action: actionLabel(verbs) }) });
     },
   });
   assert(simulation.ok, "every act of the course runs with this class");
   const result = resultIn(must(lesson.acts[index], "the act"), simulation.value);
-  const last = withStaleReadsOf(result, must(frames.pop(), "a frame").pod);
+  const last = withStaleReadsOf(simulation.value.snapshot(), must(frames.pop(), "a frame").pod);
   return { frames: [...frames, { pod: last }], run: { ...simulation.value.run, result } };
 }
 
 /** A read is judged some time after it ends, so the live count lacks the last ones. */
-function withStaleReadsOf({ foreground }: ActResult, pod: PodSnapshot): PodSnapshot {
-  const stale = pod.live?.stale;
-  const count = stale?.isOwn ? foreground?.ownStaleReads : foreground?.staleReads;
-  return stale && count ? { ...pod, live: { stale: { ...stale, count } } } : pod;
+function withStaleReadsOf({ live }: PodSnapshot, pod: PodSnapshot): PodSnapshot {
+  return live?.stale ? { ...pod, live } : pod;
 }
 
 /** The lesson's acts, as a class would see them after these runs. */
@@ -65,7 +57,9 @@ const nameOf = (node: string) => (node === "coordinator" ? "the coordinator" : c
 /** Verbs that are due together are one action, named after the first. */
 function actionLabel(verbs: readonly Verb[]): string {
   const verb = must(verbs[0], "a verb");
-  const targets = verbs.flatMap((each) => (each.do === verb.do && "site" in each ? nameOf(each.site) : []));
+  const targets = [
+    ...new Set(verbs.flatMap((each) => (each.do === verb.do && "site" in each ? nameOf(each.site) : []))),
+  ];
   const sites = targets.length > 2 ? `${targets.length} sites` : listOf(targets);
   if (verb.do === "crash" && verb.graceful) return `Shut ${sites} down`;
   if (verb.do === "partition") return `Cut off ${listOf(verb.groups[0]?.map(nameOf) ?? [])}`;
@@ -74,6 +68,7 @@ function actionLabel(verbs: readonly Verb[]): string {
   if (verb.do === "resolve") return `Settle on ${verb.value}`;
   if (verb.do === "op" && verb.op.f === "put")
     return `Set the ${verb.op.key} to ${verb.op.value} at ${sites}`;
-  if (verb.do === "op" && verb.op.f === "increment") return `Vote at ${sites}`;
+  if (verb.do === "op" && verb.op.f === "increment")
+    return verbs.length > 1 ? `Cast ${verbs.length} votes at ${sites}` : `Vote at ${sites}`;
   return describeAction(verb, () => sites);
 }

@@ -43,12 +43,18 @@ export function offlineOf(feed: SeatFeed, { site, operations }: ShownAssignment)
     (isHandsOn ? site?.isolatedSince() : null) ??
     (serverAwaySince === null || hasPeer() ? null : serverAwaySince);
   if (sinceMs === null) return null;
-  // A site that votes alone counts from zero, and its total survives a reload.
+  // A site that votes alone adds only its own votes to the script's, and its total survives a reload.
   const engine = act?.voting === undefined ? undefined : site?.process()?.snapshot();
   const isAlone =
     engine != null && act?.voting?.offline.includes(engine.site) && site?.isolatedSince() != null;
   const total = isAlone ? engine.keys[act?.task.key ?? ""]?.value : undefined;
-  return { sinceMs, saved: typeof total === "number" ? total : operations.savedSince(sinceMs) };
+  return {
+    sinceMs,
+    saved:
+      typeof total === "number"
+        ? Math.max(0, total - (act?.voting?.before ?? 0))
+        : operations.savedSince(sinceMs),
+  };
 }
 
 /** This seat's voting window, if the act has one. `serverMs` is the server's wall clock. */

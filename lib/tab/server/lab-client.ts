@@ -3,7 +3,8 @@ import { createDeltaDecoder } from "../../kernel/changes";
 import { err } from "../../kernel/result";
 import { podIdSchema, siteIdSchema } from "../../protocol/ids";
 import type { ApiError } from "../../protocol/lab/api-error";
-import { labSnapshotSchema } from "../../protocol/lab/snapshot";
+import { sinceFaultSchema } from "../../protocol/lab/since";
+import { labSnapshotSchema, podSnapshotSchema } from "../../protocol/lab/snapshot";
 import { teacherSnapshotSchema } from "../../protocol/lab/teacher";
 import { createEventLog } from "../../protocol/lab/timeline";
 import {
@@ -20,7 +21,10 @@ import type { LabClient, LabView } from "../view-model";
 import { openManager, openPlane, refusalOf, withValidated } from "./plane";
 import { followUpgrade } from "./upgrade";
 
-const snapshotSchema = z.extend(labSnapshotSchema, { teacher: z.nullable(teacherSnapshotSchema) });
+const snapshotSchema = z.extend(labSnapshotSchema, {
+  teacher: z.nullable(teacherSnapshotSchema),
+  pods: z.array(z.extend(podSnapshotSchema, { since: z.optional(sinceFaultSchema) })),
+});
 
 /** The server normally replies within 2 s. */
 const commandTimeoutMs = 5_000;

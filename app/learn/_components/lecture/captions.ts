@@ -1,9 +1,9 @@
+import { boardCaptionsOf } from "@/app/_shared/board/captions";
 import { liveLoadsOf } from "@/app/_shared/mechanisms/load-rows";
 import { liveLoadHeadline } from "@/app/_shared/results/load-text";
-import { boardCaptionsOf, describeSilence } from "@/app/_shared/site/live-subject";
+import { describeSilence } from "@/app/_shared/site/live-subject";
 import { type NameOf, namesOf } from "@/app/_shared/site/names";
 import type { ReaderAct } from "@/lib/lesson/course/reading";
-import { formatDuration } from "@/lib/protocol/format";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { cities } from "@/lib/scenario/cities";
 
@@ -25,6 +25,5 @@ export function frameCaptionsOf(act: ReaderAct, pod: PodSnapshot) {
     const [busiest, rejections] = liveLoadHeadline(liveLoadsOf(pod), simulatedNameOf);
     return { headline: busiest, footer: rejections };
   }
-  const waits = pod.live?.writeWaits?.map(({ site, ms }) => `${simulatedNameOf(site)} ${formatDuration(ms)}`);
-  return { headline, footer: footer ?? waits?.join(" · ") };
+  return { headline, footer };
 }

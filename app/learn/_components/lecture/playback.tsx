@@ -1,6 +1,6 @@
 import { Pause, Play } from "lucide-react";
 import { type ReactNode, useEffect, useState } from "react";
-import { ActBoard } from "@/app/_shared/board/act-board";
+import { SiteBoard } from "@/app/_shared/board/board";
 import { LoadBars } from "@/app/_shared/mechanisms/load-bars";
 import { liveLoadsOf, loadRowsOf } from "@/app/_shared/mechanisms/load-rows";
 import { Button } from "@/app/_shared/ui/button";
@@ -58,7 +58,7 @@ export function ActPlayback({ act, frames, back, onEnd, children }: Props) {
         {act.result === "load" ? (
           <LoadBars rows={loadRowsOf(liveLoadsOf(pod), simulatedNameOf)} className="text-base" />
         ) : (
-          <ActBoard pod={pod} task={act.task.do} cities={[]} />
+          <SiteBoard pod={pod} task={act.task.do} />
         )}
       </div>
       <Prose text={act.intro} />

@@ -1,7 +1,8 @@
 /** Picks the copies of a key that show a conflict: one for each side of a partition, or else two concurrent writes. */
 
 import { isBackground } from "../../../protocol/seat-name";
-import { type PartitionPeriod, sideOf } from "../../cluster/partitions";
+import type { SideWrites } from "../../cluster/partitions";
+import { labelOfSide, type PartitionPeriod, sideOf } from "../../cluster/partitions";
 import { isInPastOf, type Write } from "../../writes/write";
 
 /** A side's copy as it was just after `write`. */
@@ -23,9 +24,9 @@ export function versionsApart(partition: PartitionPeriod, all: readonly Write[])
   const isContested = new Set(byPeople.filter((each) => each.key === chosen).map(sideOfWrite)).size > 1;
   const key = isContested ? chosen : mostContested(during, sideOfWrite);
   const [main, ...others] = partition.sides.toSorted((a, b) => b.sites.length - a.sites.length);
-  const versionOf = ({ name, sites }: PartitionPeriod["sides"][number], write: Write): Version => ({
-    name: sites.length === 1 ? null : name,
-    sites,
+  const versionOf = (side: SideWrites, write: Write): Version => ({
+    name: side.sites.length === 1 ? null : labelOfSide(partition, side),
+    sites: side.sites,
     write,
   });
   const apart = others.flatMap((side) => {

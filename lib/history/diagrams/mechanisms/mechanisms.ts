@@ -10,7 +10,7 @@ import { type Chronicle, createChronicle } from "../../act/chronicle";
 import type { OpFilter } from "../../act/late-requests";
 import type { ExplainedChange } from "../../cluster/causes";
 import type { ClusterHistory } from "../../cluster/history";
-import { type PartitionPeriod, sideOf } from "../../cluster/partitions";
+import { labelOfSide, type PartitionPeriod, sideOf } from "../../cluster/partitions";
 import type { CompletedOp } from "../../operations";
 import type { StaleRead } from "../../reads/stale-reads";
 import type { Judge } from "../../writes/judge";
@@ -113,7 +113,8 @@ export function createMechanisms(sources: Sources): Mechanisms {
     const sides = versions[0]?.write.f === "increment" ? (merges?.bySide ?? []) : [];
     const lostVotes = sides.reduce((sum, { cast, kept }) => sum + cast - kept, 0);
     function lostVotesAt(site: string): number | undefined {
-      const side = sides.find(({ name }) => name === sideOf(cut, site)?.name);
+      const own = sideOf(cut, site);
+      const side = cut && own ? sides.find(({ name }) => name === labelOfSide(cut, own)) : undefined;
       return side && side.cast - side.kept;
     }
     return [

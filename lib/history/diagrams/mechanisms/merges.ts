@@ -14,25 +14,25 @@ type Lww = MechanismOf<"lww">;
 type Crdt = MechanismOf<"crdt">;
 type Group = Pick<Lww["copies"][number], "name" | "sites" | "sides">;
 
-const maxCopies = 4;
-const maxCityColumns = 5;
+const maxCopies = 3;
+const maxColumns = 5;
 const maxElements = 6;
 const maxValueBytes = 2_000;
 /** A smaller difference between a timestamp and the real time may be an error of measurement. */
 const noticeableSkewMs = 500;
 
-/** At most `maxCopies` groups: the first sums up the earliest versions, but never that of the largest side. */
-function grouped(versions: readonly Version[]): readonly (readonly Version[])[] {
-  if (versions.length <= maxCopies) return versions.map((each) => [each]);
-  const largest = versions.reduce((a, b) => (b.sites.length >= a.sites.length ? b : a));
-  const summed = versions.filter((each) => each !== largest).slice(0, versions.length - maxCopies + 1);
-  return [summed, ...versions.filter((each) => !summed.includes(each)).map((each) => [each])];
+/** The largest side and the last of the others, in their order. The result has the totals of the whole class. */
+function sampleOf(versions: readonly Version[]): readonly Version[] {
+  const [largest] = versions.toSorted((a, b) => b.sites.length - a.sites.length);
+  const others = versions.filter((each) => each !== largest).slice(1 - maxCopies);
+  return versions.filter((each) => each === largest || others.includes(each));
 }
 
-function groupOf(versions: readonly Version[]): Group {
-  const name = versions.length === 1 ? (versions[0]?.name ?? null) : null;
-  return { name, sites: versions.flatMap(({ sites }) => sites), sides: versions.length };
-}
+const groupOf = ({ name, sites }: Pick<Version, "name" | "sites">): Group => ({
+  name,
+  sites: [...sites],
+  sides: 1,
+});
 
 type LwwContext = Pick<Lww, "atMs" | "didRun" | "omitsEarlier"> & {
   /** The wall-clock time at which the pod's clock reads 0. */
@@ -60,21 +60,19 @@ export function lwwOf(
   // Some vendors let a deletion or an update count outrank the time, which a table of timestamps cannot explain.
   if (ordered.some((each) => written(each).wallMs > written(winner).wallMs)) return null;
   const included = new Set(lineageOf(written(winner), history));
-  const copies = grouped(ordered).flatMap((group) => {
-    const latest = group.at(-1);
-    if (latest === undefined) return [];
+  const copies = sampleOf(ordered).map((latest) => {
     const write = written(latest);
     const stampMs = write.wallMs - rest.originMs;
-    const lost = latest === winner ? [] : group.flatMap(({ sites }) => lostVotesAt(sites[0] ?? "") ?? []);
+    const lost = latest === winner ? undefined : lostVotesAt(latest.sites[0] ?? "");
     return {
-      ...groupOf(group),
+      ...groupOf(latest),
       value: storedValueOf(write, history),
       stampMs,
       ...(Math.abs(stampMs - write.atMs) >= noticeableSkewMs + write.errMs && {
         skewMs: stampMs - write.atMs,
       }),
-      ...(lost.length > 0 && { lostVotes: lost.reduce((sum, count) => sum + count) }),
-      ...(latest !== winner && group.length === 1 && included.has(write) && { isIncluded: true as const }),
+      ...(lost !== undefined && { lostVotes: lost }),
+      ...(latest !== winner && included.has(write) && { isIncluded: true as const }),
     };
   });
   const isSmall = copies.every(({ value }) => jsonBytes(value) <= maxValueBytes);
@@ -85,6 +83,7 @@ export function lwwOf(
     key: winner.write.key,
     ...rest,
     copies,
+    ...(versions.length > copies.length && { sampledFrom: versions.length }),
     ...(otherLostVotes > 0 && { otherLostVotes }),
   };
 }
@@ -114,82 +113,77 @@ function storedValueOf(write: Write, history: KeyHistory): Json {
 const writesOf = ({ sites, write }: Version, { writes }: KeyHistory) =>
   writes.filter(({ author, atMs }) => sites.includes(author ?? "") && atMs <= write.atMs);
 
-/** Two sites of one side hold the same counts, which shows why merging must not add the copies up. */
-function twoCopiesOf(side: Version, history: KeyHistory): readonly Version[] {
-  const other = writesOf(side, history).findLast(({ author }) => author !== side.write.author);
-  if (other === undefined || !history.copyAfter(other, writesOf(side, history)).includes(side.write))
-    return [side];
-  return [other, side.write].map((write) => ({ name: null, sites: [write.author ?? ""], write }));
-}
-
 /** Null unless the key is a counter that only grows, or a set. */
 export function crdtOf(
   versions: readonly Version[],
   history: KeyHistory,
   rest: Pick<Crdt, "atMs" | "didRun" | "omitsEarlier">,
 ): Crdt | null {
-  const [connected, second] = versions.filter(
-    ({ sites, write }) => sites.length > 1 && write.f === "increment",
-  );
-  // The side that wrote last keeps a row of its own, as in the result.
-  const others = versions.filter((each) => each !== connected).sort((a, b) => byLwwOrder(a.write, b.write));
-  const groups = grouped(connected && !second ? [...others, ...twoCopiesOf(connected, history)] : versions);
-  function copyOf({ write }: Version): readonly Write[] {
-    const side = versions.find(({ sites }) => sites.includes(write.author ?? ""));
-    return history.copyAfter(write, side && writesOf(side, history));
-  }
-  const copies = groups.map((group) => new Set(group.flatMap(copyOf)));
-  const merged = new Set(copies.flatMap((copy) => [...copy]));
+  const copyOf = (version: Version) => new Set(history.copyAfter(version.write, writesOf(version, history)));
+  const held = versions.map((version) => ({ ...version, copy: copyOf(version) }));
+  const merged = new Set(held.flatMap(({ copy }) => [...copy]));
   const [first] = merged;
   if (first === undefined) return null;
-  const base = { kind: "crdt", key: first.key, ...rest, copies: groups.map(groupOf) } as const;
+  const base = { kind: "crdt", key: first.key, ...rest } as const;
   if ([...merged].every(({ f, arg }) => f === "increment" && typeof arg === "number" && arg > 0))
-    return {
-      ...base,
-      counts: countsOf(base.copies, copies, merged, connected),
-      elements: [],
-      moreElements: 0,
-    };
+    return { ...base, ...countsOf(held, merged, history), elements: [], moreElements: 0 };
   if (![...merged].every(({ f }) => f === "add" || f === "remove")) return null;
+  const sample = sampleOf(versions);
+  const copies = sample.map(copyOf);
   const elements = elementsOf(copies, merged, history).filter(
     ({ value }) => jsonBytes(value) <= maxValueBytes,
   );
   return {
     ...base,
+    copies: sample.map(groupOf),
+    ...(versions.length > sample.length && { sampledFrom: versions.length }),
     counts: [],
     elements: elements.slice(0, maxElements),
     moreElements: Math.max(0, elements.length - maxElements),
   };
 }
 
-/** Yjs holds a count for each site. With many sites, those of a side are added up. */
+/**
+ * A few sites' copies of one another's counts. It prefers sites that also voted before the partition: the other sides
+ * have an older count for those, which shows that merging takes the larger one and does not add them.
+ */
 function countsOf(
-  groups: readonly Group[],
-  copies: readonly ReadonlySet<Write>[],
+  sides: readonly (Version & { readonly copy: ReadonlySet<Write> })[],
   merged: ReadonlySet<Write>,
-  connected: Version | undefined,
-): Crdt["counts"] {
+  history: KeyHistory,
+): Pick<Crdt, "copies" | "counts" | "sampledFrom"> {
+  const countIn = (copy: Iterable<Write>, site: string) =>
+    [...copy].reduce((sum, { author, arg }) => (author === site ? sum + Number(arg) : sum), 0);
   const authors = [...new Set([...merged].map(({ author }) => author ?? ""))];
-  const rest = authors.filter((site) => !groups.some(({ sites }) => sites.includes(site)));
-  const isConnected = rest.length > 1 && rest.every((site) => connected?.sites.includes(site));
-  const name = isConnected ? `${rest.length} more online` : null;
-  const sides = [...groups, ...(rest.length === 0 ? [] : [{ name, sites: rest, sides: 1 }])];
-  const columns =
-    authors.length > maxCityColumns
-      ? sides
-      : sides.flatMap((side) => {
-          const own = side.sites.filter((site) => authors.includes(site));
-          // One site may have taken the votes of its whole side.
-          return own.length === 1 ? side : own.map((site) => ({ name: null, sites: [site], sides: 1 }));
-        });
-  return columns.map((column) => {
-    const countIn = (copy: ReadonlySet<Write>) =>
-      [...copy].reduce(
-        (sum, { author, arg }) => (column.sites.includes(author ?? "") ? sum + Number(arg) : sum),
-        0,
-      );
-    return { ...column, byCopy: copies.map(countIn), merged: countIn(merged) };
+  const overtaken = new Set(
+    authors.filter((site) => new Set(sides.map(({ copy }) => countIn(copy, site)).filter(Boolean)).size > 1),
+  );
+  const byInterest = (a: string, b: string) => Number(overtaken.has(b)) - Number(overtaken.has(a));
+  const rows = sides
+    .toSorted((a, b) => b.sites.length - a.sites.length)
+    .map((side) => {
+      const own = writesOf(side, history);
+      const write = own.findLast(({ author }) => overtaken.has(author ?? "")) ?? side.write;
+      return { site: write.author ?? "", copy: history.copyAfter(write, own) };
+    })
+    .sort((a, b) => byInterest(a.site, b.site))
+    .slice(0, maxCopies);
+  const columns = new Set([
+    ...rows.map(({ site }) => site),
+    ...(authors.length <= maxColumns ? authors : []),
+  ]);
+  const counts = [...columns].flatMap((site) => {
+    const byCopy = rows.map(({ copy }) => countIn(copy, site));
+    const highest = Math.max(...byCopy);
+    // Its latest count may be in a copy that is not shown.
+    if (highest < countIn(merged, site) && !rows.some((row) => row.site === site)) return [];
+    return { ...groupOf({ name: null, sites: [site] }), byCopy, merged: highest };
   });
+  return {
+    copies: rows.map(({ site }) => groupOf({ name: null, sites: [site] })),
+    counts,
+    ...(counts.length < authors.length && { sampledFrom: authors.length }),
+  };
 }
 
 /** An observed-remove set: a removal cancels only the additions that its site held. Contested elements come first. */

@@ -1,0 +1,60 @@
+/** Turns the parts of a site's writes into the labelled blocks of its bar. */
+
+import type { Part } from "@/lib/protocol/lab/since";
+import { type Block, blockLooks } from "./bar";
+
+const sideLooks = [
+  "bg-ice-cliff text-canvas",
+  "bg-sand-cliff text-canvas",
+  "bg-heath-cliff text-canvas",
+] as const;
+
+/** `term` is what the cluster does to a write before it says "saved". */
+export function blocksOf(
+  parts: readonly Part[],
+  sides: readonly string[],
+  term = "confirmed",
+): readonly Block[] {
+  // Offline phones share one colour, as they share one section of the board.
+  const lookOf = (side: number) =>
+    (sides.length > sideLooks.length && side > 0 ? undefined : sideLooks[side]) ?? sideLooks[1];
+  return fold(parts, sides).map(({ state, count, side, origin }): Block => {
+    const figure = `+${count}`;
+    const block = { count, figure, origin };
+    switch (state) {
+      case "kept": {
+        const look = side === undefined ? blockLooks.kept : lookOf(side);
+        return { ...block, part: state, look, ...(term === "committed" && { label: term }) };
+      }
+      case "only-here":
+        return { ...block, part: "lost", look: blockLooks.lost, label: "only here" };
+      case "lost":
+        return { ...block, part: state, look: blockLooks.lost, figure: `${count}`, label: "lost" };
+      default: {
+        const label = `${state === "pending" ? "not" : "never"} ${term}`;
+        return { ...block, part: "pending", look: blockLooks.open, figure: `${count}`, label };
+      }
+    }
+  });
+}
+
+const maxOrigins = 3;
+
+/** Names each part's origin, if they have several. The last of many sides are added up by outcome. */
+function fold(parts: readonly Part[], sides: readonly string[]) {
+  const present = [...new Set(parts.flatMap(({ side }) => side ?? []))];
+  const others = present.length > maxOrigins ? present.slice(maxOrigins - 1) : [];
+  const isMerged = new Set(parts.map(({ side }) => side)).size > 1;
+  const folded = new Map<string, Part & { readonly origin: string | undefined }>();
+  for (const part of parts) {
+    const { side = -1, state, count } = part;
+    const origin = others.includes(side) ? `${others.length} more` : (sides[side] ?? "Later");
+    const key = `${origin} ${state}`;
+    folded.set(key, {
+      ...part,
+      count: count + (folded.get(key)?.count ?? 0),
+      origin: isMerged ? origin : undefined,
+    });
+  }
+  return [...folded.values()];
+}

@@ -1,0 +1,55 @@
+/** What a board shows, in words. */
+
+import { everySiteWrites, usesConsensus } from "@/lib/protocol/deciders";
+import { formatCount } from "@/lib/protocol/format";
+import type { Part } from "@/lib/protocol/lab/since";
+import { countIn } from "@/lib/protocol/lab/since";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { partitionHeadline, spellCount } from "../results/result-text";
+import { connectedHeadline } from "../site/commentary";
+import { describeSilence, liveSubjectOf } from "../site/live-subject";
+import type { NameOf } from "../site/names";
+import { namesOf } from "../site/names";
+import { describeOutageReason } from "../site/outage-reason";
+import { mayBeWriting } from "../site/presence";
+
+/** What has become of the writes since the fault. Null while there is nothing to tell. */
+export function describeOutcome(pod: PodSnapshot): string | null {
+  const { since, view, sides, situation } = pod;
+  if (since?.fault == null) return null;
+  const { lost, unit, promoted, rows } = since;
+  const saved = formatCount(lost, `saved ${unit}`);
+  const mostOf = (state: Part["state"]) => Math.max(0, ...rows.map(({ parts }) => countIn(parts, state)));
+  if (everySiteWrites(view.cluster.mode)) {
+    const hasMerged = rows.some(({ parts }) => new Set(parts.flatMap(({ side }) => side ?? [])).size > 1);
+    if (!hasMerged || view.cluster.mode === "quorum") return null;
+    if (lost > 0)
+      return view.cluster.merge.startsWith("lww")
+        ? `Last-write-wins has dropped ${saved}.`
+        : `The cluster has lost ${saved}.`;
+    return view.cluster.merge === "crdt" ? `The CRDT keeps each side’s ${unit}s.` : null;
+  }
+  if (situation.is === "split-brain") return null;
+  if (lost > 0)
+    return promoted
+      ? `${namesOf(pod)(promoted.site)} took over without ${saved}.`
+      : `The cluster has lost ${saved}.`;
+  const discarded = sides.length === 0 && usesConsensus(view.cluster) ? mostOf("discarded") : 0;
+  return discarded > 0 ? `${formatCount(discarded, `${unit} was`, `${unit}s were`)} never committed.` : null;
+}
+
+/** The words above and below an act's board. */
+export function boardCaptionsOf(pod: PodSnapshot, nameOf: NameOf, cities?: LabSnapshot["cities"]) {
+  const subject = liveSubjectOf(pod, nameOf);
+  const { length: offline } = pod.sites.filter((site) => mayBeWriting(site, pod));
+  function describeCluster(): string {
+    if (pod.sides.length > 1) return partitionHeadline(pod.sides);
+    return offline > 0
+      ? `${spellCount(offline)} ${offline === 1 ? "site is" : "sites are"} offline.`
+      : connectedHeadline(pod, cities);
+  }
+  return {
+    headline: subject?.headline ?? describeOutcome(pod) ?? describeCluster(),
+    footer: describeSilence(pod) ?? describeOutageReason(pod) ?? subject?.footer,
+  };
+}

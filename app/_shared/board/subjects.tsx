@@ -1,0 +1,228 @@
+/** What the board draws beside each site's name. */
+
+import type { ReactNode } from "react";
+import { usesConsensus } from "@/lib/protocol/deciders";
+import { formatDuration } from "@/lib/protocol/format";
+import type { Holding } from "@/lib/protocol/lab/holding";
+import { maxNamedCounts } from "@/lib/protocol/lab/holding";
+import type { ActTask } from "@/lib/protocol/lab/lesson";
+import type { LiveReading } from "@/lib/protocol/lab/live";
+import type { SinceFault } from "@/lib/protocol/lab/since";
+import { totalIn } from "@/lib/protocol/lab/since";
+import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { Entry } from "../mechanisms/parts";
+import { liveSubjectOf } from "../site/live-subject";
+import { namesOf } from "../site/names";
+import { cx } from "../ui/cx";
+import { formatTimestamp } from "../ui/format";
+import { Bar, type Block, blockLooks } from "./bar";
+import { blocksOf } from "./blocks";
+import type { HeldFigure } from "./holding";
+import { heldFigures, LogEntries } from "./holding";
+import type { BoardRow } from "./rows";
+import { isAway } from "./rows";
+import { SinceBar, SinceHeading } from "./since-bar";
+
+export type BoardSubject = {
+  readonly heading: ReactNode;
+  /** The headings of the figures. */
+  readonly labels: readonly string[];
+  readonly draw: (row: BoardRow) => ReactNode;
+  readonly figuresOf: (site: PodSiteSnapshot) => readonly HeldFigure[];
+};
+
+/** An act, which has a `task`, shows what it asks about. Other boards show a fault's effect, or else each site's data. */
+export function boardSubjectOf(pod: PodSnapshot, task?: ActTask["do"]): BoardSubject {
+  const { since, live = {} } = pod;
+  if (task === undefined)
+    return since ? sinceFault(pod, since, since.isTotal ? "Votes" : null) : holdings(pod);
+  if (live.reads) return readsByReplica(live.reads, live.stale?.isOwn === true);
+  if (live.writeWaits) return latencyByCity(live.writeWaits, "write");
+  if (live.readWaits) return latencyByCity(live.readWaits, "read");
+  if (since && (task === "vote" || task === "write"))
+    return sinceFault(pod, since, task === "vote" ? "Votes" : "Lines");
+  return values(pod, task);
+}
+
+const heading = (text: string) => <span className="text-[0.9em]">{text}</span>;
+
+/** Leaves room to grow. All bars shrink together as the longest does, and a few writes never fill a row. */
+const scaleFor = (counts: readonly number[]) => Math.max(0, ...counts) + 20;
+
+const unknown: Block = { part: "unknown", count: 0, figure: "?", look: `${blockLooks.open} px-[0.7em]!` };
+
+function describeAnchor({ kind, site }: NonNullable<SinceFault["fault"]>, pod: PodSnapshot): string {
+  if (kind === "link") return "Since a link was cut";
+  if (site === null) return kind === "cut" ? "Since the partition" : "Since the first site left";
+  const event = { cut: "was cut off", crash: "stopped", pause: "was paused", absence: "was last heard" }[
+    kind
+  ];
+  return `Since ${namesOf(pod)(site)} ${event}`;
+}
+
+/** With a `label`, a row's figure is the sum of its bar. Otherwise it is the site's value. */
+function sinceFault(
+  pod: PodSnapshot,
+  { fault, rows, sides, unit }: SinceFault,
+  label: string | null,
+): BoardSubject {
+  const rowOf = ({ id }: PodSiteSnapshot) => rows.find(({ site }) => site === id);
+  const hasBefore = rows.some(({ before }) => before > 0);
+  const scale = scaleFor(rows.map(({ parts }) => parts.reduce((sum, { count }) => sum + count, 0)));
+  const term = usesConsensus(pod.view.cluster) ? "committed" : "confirmed";
+  const sum: Pick<BoardSubject, "labels" | "figuresOf"> | null =
+    label === null
+      ? null
+      : {
+          labels: [label],
+          figuresOf(site) {
+            const row = rowOf(site);
+            return row ? [{ label, text: row.isUnknown ? "?" : String(totalIn(row)) }] : [];
+          },
+        };
+  return {
+    ...(sum ?? holdings(pod)),
+    heading: fault ? (
+      <SinceHeading hasBefore={hasBefore}>
+        {describeAnchor(fault, pod) + (sum ? "" : ` (${unit}s)`)}
+      </SinceHeading>
+    ) : (
+      heading("So far")
+    ),
+    draw({ shown: [site] }) {
+      const row = rowOf(site);
+      if (row === undefined) return null;
+      const blocks = [...blocksOf(row.parts, sides, term), ...(row.isUnknown ? [unknown] : [])];
+      return <SinceBar before={hasBefore ? row.before : null} blocks={blocks} scale={scale} />;
+    },
+  };
+}
+
+function readsByReplica(reads: NonNullable<LiveReading["reads"]>, isOwn: boolean): BoardSubject {
+  const readsAt = ({ id }: PodSiteSnapshot) => reads.find(({ site }) => site === id) ?? { all: 0, stale: 0 };
+  const label = isOwn ? "Missed" : "Stale";
+  return {
+    heading: heading(`Reads answered (red: ${isOwn ? "missed their own write" : "stale"})`),
+    labels: [label],
+    figuresOf: (site) => [{ label, text: String(readsAt(site).stale) }],
+    draw({ sites: [site] }) {
+      const { all, stale } = readsAt(site);
+      const blocks = [
+        { count: stale, figure: String(stale), look: "bg-diverged text-diverged-ink" },
+        { count: all - stale, figure: String(all - stale), look: "bg-replica text-replica-ink" },
+      ];
+      return (
+        <Bar blocks={blocks.filter(({ count }) => count > 0)} scale={scaleFor(reads.map(({ all }) => all))} />
+      );
+    },
+  };
+}
+
+/** In ms. A local answer should look instant, even if no city has a slow one. */
+const minLatencyScale = 500;
+
+function latencyByCity(waits: NonNullable<LiveReading["writeWaits"]>, request: string): BoardSubject {
+  const scale = Math.max(minLatencyScale, ...waits.map(({ ms }) => ms));
+  return {
+    heading: heading(`Latency of the city’s latest ${request}`),
+    labels: [],
+    figuresOf: () => [],
+    draw: ({ sites: [{ id }] }) => (
+      <Bar
+        scale={scale}
+        blocks={waits
+          .filter(({ site }) => site === id)
+          .map(({ ms }) => ({ count: ms, figure: "", label: formatDuration(ms), look: blockLooks.kept }))}
+      />
+    ),
+  };
+}
+
+function values(pod: PodSnapshot, task: ActTask["do"]): BoardSubject {
+  const traced = pod.live?.values && (liveSubjectOf(pod, namesOf(pod))?.byCity ?? new Map<string, string>());
+  return {
+    heading: null,
+    labels: [],
+    figuresOf: () => [],
+    draw({ sites: [{ id, holding }] }) {
+      if (holding === undefined) return null;
+      if (task === "edit") return typeof holding.value === "string" && holding.value;
+      const value = traced ? traced.get(id) : heldFigures(holding, undefined, namesOf(pod))[0]?.text;
+      return (
+        value && (
+          <p>
+            {holding.key} <b className="font-strong text-[1.4em]">{value}</b>
+          </p>
+        )
+      );
+    },
+  };
+}
+
+function holdings(pod: PodSnapshot): BoardSubject {
+  const all = pod.sites.flatMap(({ holding }) => holding ?? []);
+  const model = all.find(({ value }) => value !== null) ?? all[0];
+  const figuresIn = (holding?: Holding) =>
+    holding ? heldFigures(holding, pod.view.cluster.merge, namesOf(pod)) : [];
+  return {
+    heading: model && (
+      <div className="max-w-[18em]">
+        <DetailHeading holding={model} pod={pod} />
+      </div>
+    ),
+    labels: figuresIn(model).map(({ label }) => label),
+    figuresOf: ({ holding }) => figuresIn(holding),
+    draw: ({ sites: [site], lag }) => (
+      <>
+        <div className={cx("max-w-[18em] flex-1", isAway(site) && "grayscale")}>
+          {site.holding && <Detail holding={site.holding} pod={pod} />}
+        </div>
+        {lag && <span className="w-[5em] text-[0.875em]">{lag} </span>}
+      </>
+    ),
+  };
+}
+
+type DetailProps = { readonly holding: Holding; readonly pod: PodSnapshot };
+
+/** At a medium width, the two totals leave no room for the counts. */
+const countColumns = "grid grid-cols-4 gap-[0.2em] @[27em]:@max-[40em]:hidden";
+
+function countNamesOf(pod: PodSnapshot): readonly string[] {
+  const names = pod.view.members.map(namesOf(pod));
+  return names.length <= maxNamedCounts ? names : [...names.slice(0, maxNamedCounts - 1), "Others"];
+}
+
+function DetailHeading({ holding: { log, counts, stamp }, pod }: DetailProps) {
+  if (counts)
+    return (
+      <small className={`${countColumns} text-center text-[0.875em]`}>
+        <span className="col-span-full text-left">The CRDT’s count for each site</span>
+        {countNamesOf(pod).map((name) => (
+          <span key={name} className="truncate">
+            {name}
+          </span>
+        ))}
+      </small>
+    );
+  const ofLog = log?.committed === undefined ? "End of its log" : "End of its log, by term";
+  return <small className="text-[0.875em]">{log ? ofLog : stamp && "Last write"}</small>;
+}
+
+/** The end of the log, or its equivalent. */
+function Detail({ holding: { log, counts, stamp }, pod }: DetailProps) {
+  if (log) {
+    const longest = Math.max(...pod.sites.map(({ holding }) => holding?.log?.end.lsn ?? 0));
+    return <LogEntries log={log} epoch={pod.view.epoch} longest={longest} />;
+  }
+  if (!counts) return stamp && `${namesOf(pod)(stamp.site)}, ${formatTimestamp(stamp.wallMs)} UTC `;
+  return (
+    <span className={`${countColumns} tabular-nums`}>
+      {countNamesOf(pod).map((name, i) => (
+        <Entry key={name} look={counts[i] ? "held" : "blank"} meaning={`from ${name}`}>
+          {counts[i] ?? 0}
+        </Entry>
+      ))}
+    </span>
+  );
+}

@@ -1,0 +1,192 @@
+/** Sorts each site's writes into those from before a fault, and those since by their outcome (H17). */
+
+import { authorOf } from "../../merge/write";
+import type { Cluster } from "../../protocol/cluster";
+import { everySiteWrites, usesConsensus } from "../../protocol/deciders";
+import type { SiteId } from "../../protocol/ids";
+import { votesKey } from "../../protocol/lab/holding";
+import type { Part, SinceFault } from "../../protocol/lab/since";
+import { isBackground } from "../../protocol/seat-name";
+import type { AckedWrite } from "../act/by-side";
+import type { OpFilter } from "../act/late-requests";
+import { healthyCondition, stalledMs, stopOf } from "../cluster/conditions";
+import { lostDiskOf } from "../cluster/faults";
+import type { ClusterHistory } from "../cluster/history";
+import type { PartitionPeriod } from "../cluster/partitions";
+import { labelOfSide, sideAt, sidesToDraw } from "../cluster/partitions";
+import type { Judge } from "../writes/judge";
+import type { Write } from "../writes/write";
+import type { Anchor } from "./anchor";
+import type { ReportedLog } from "./site-copy";
+import { createCommitTest, createHoldingTests, createLwwTotals, isDropped } from "./site-copy";
+
+/** What the trace does not say. */
+export type SinceContext = {
+  readonly nowMs: number;
+  readonly cluster: Cluster;
+  readonly isAct: boolean;
+  readonly logs: ReadonlyMap<string, ReportedLog>;
+  /** Sites that are back, but whose traces of their absence have yet to arrive. */
+  readonly uploading?: readonly SiteId[];
+};
+
+type Evidence = SinceContext & {
+  readonly anchor: Anchor | null;
+  readonly history: ClusterHistory;
+  readonly judge: Judge;
+  readonly partition: PartitionPeriod | null;
+  readonly saved: ReadonlyMap<string, AckedWrite>;
+  readonly isLate: OpFilter;
+};
+
+const isVote = ({ key, f, arg }: Write) => key === votesKey && f === "increment" && arg === 1;
+
+/** Null if the sites are not meant to hold the same data and, outside an act, if no fault has made them differ. */
+export function sinceFaultOf(evidence: Evidence): SinceFault | null {
+  const { anchor, history, judge, cluster, isAct } = evidence;
+  const view = history.views().at(-1);
+  const first = history.views().find(({ generation }) => generation === view?.generation);
+  if (!view || !first || (cluster.mode === "quorum" && cluster.quorum.n < view.members.length)) return null;
+  const lost = new Set<Write>(judge.lost());
+  const sinceMs = anchor?.atMs ?? Infinity;
+  if (sinceMs < Math.max(first.atMs, history.resetMs(), judge.forgottenUntilMs())) return null;
+
+  const all = judge.attempts().filter(({ epoch }) => epoch >= first.epoch);
+  const byPeople = all.filter(({ op }) => !isBackground(op));
+  const onVotes = all.filter(({ key }) => key === votesKey);
+  const countsVotes = onVotes.every(isVote) && (onVotes.length > 0 || all.length === 0);
+  const shown = countsVotes ? onVotes : isAct || byPeople.length > 0 ? byPeople : all;
+  const rule = shown[0]?.era?.rule ?? "crdt";
+  const lwwTotalOf = countsVotes && rule.startsWith("lww") ? createLwwTotals(shown) : null;
+  const copies = copiesOf(all, view.members, evidence);
+  const isCommon = commonTest(copies, evidence);
+  const counted = shown.filter(({ op }) => !evidence.isLate(op));
+  const common = counted.filter(isCommon);
+  const { sides, sideOf } = originsOf(evidence, view.wallMs - view.atMs);
+  const added = counted.filter((write) => !isCommon(write)).map((write) => ({ write, side: sideOf(write) }));
+  const stateOf = outcomeTest(all, lost, evidence);
+  const isRecent = recencyTest(evidence);
+
+  const rows = copies.map(({ site, holds, isUnknown }) => {
+    const total = lwwTotalOf?.(holds);
+    const parts = new Map<string, Part>();
+    for (const { write, side } of added) {
+      const isHeld = holds(write);
+      if (!isHeld && !(write.formerHolders.includes(site) && isRecent(write))) continue;
+      const state = stateOf(write, isHeld, total);
+      if (state === null) continue;
+      const part = parts.get(`${side} ${state}`) ?? { state, count: 0, ...(side !== -1 && { side }) };
+      parts.set(`${side} ${state}`, part);
+      part.count += 1;
+    }
+    return {
+      site,
+      before: common.filter((write) => total?.has(write) ?? holds(write)).length,
+      parts: [...parts.values()].sort((a, b) => (a.side ?? sides.length) - (b.side ?? sides.length)),
+      isUnknown,
+    };
+  });
+  const hasLeftMark = rows.some(({ parts }) => parts.some(({ state }) => state !== "kept"));
+  if (!isAct && !anchor?.isInForce && !hasLeftMark) return null;
+
+  const change = history.succession().findLast(({ promotedMs }) => (promotedMs ?? 0) > sinceMs);
+  const election = history.promotions().findLast(({ epoch }) => epoch === change?.epoch)?.election;
+  const isWhole = first.seed === undefined && judge.forgottenUntilMs() === 0;
+  return {
+    fault: anchor && { kind: anchor.kind, site: sides.length > 2 ? null : anchor.site },
+    unit: countsVotes ? "vote" : "write",
+    isTotal: countsVotes && isWhole && (rule === "crdt" || lwwTotalOf !== null),
+    sides,
+    lost: added.filter(({ write }) => lost.has(write) && isRecent(write)).length,
+    ...(change && { promoted: { site: change.to, votedBy: election?.votedBy ?? [] } }),
+    rows,
+  };
+}
+
+function copiesOf(
+  writes: readonly Write[],
+  members: readonly SiteId[],
+  { history, logs, uploading = [] }: Evidence,
+) {
+  const testFor = createHoldingTests(writes);
+  const primaries = new Map(history.promotions().map(({ epoch, site }) => [epoch, site]));
+  const away = new Set(history.absences().flatMap(({ site, toMs }) => (toMs === null ? site : [])));
+  return members.map((site) => {
+    const end = logs.get(site)?.end;
+    // Other sites may report a write before its author does.
+    const isAuthor = ({ author, dot, epoch }: Write) =>
+      author === null && site === (dot ? authorOf(dot.stream) : primaries.get(epoch));
+    const isReported = ({ place }: Write) =>
+      end !== undefined && place?.epoch === end.epoch && place.lsn <= end.lsn;
+    const holds = testFor(site, (write) => isAuthor(write) || isReported(write));
+    return { site, holds, isUnknown: away.has(site) || uploading.includes(site) };
+  });
+}
+
+/** A write that was still on its way at the fault is not common, and neither is one that the cluster has dropped. */
+function commonTest(copies: ReturnType<typeof copiesOf>, { anchor, history }: Evidence) {
+  if (anchor === null) return (write: Write) => !isDropped(write);
+  const before = history.conditions().findLast(({ atMs }) => atMs < anchor.atMs) ?? healthyCondition([]);
+  const members = history.sitesAt(anchor.atMs);
+  const witnesses = copies.filter(
+    ({ site, isUnknown }) =>
+      !isUnknown && members.includes(site) && history.roles.has(site) && !stopOf(before, site),
+  );
+  return (write: Write) =>
+    write.atMs < anchor.atMs &&
+    !isDropped(write) &&
+    witnesses.every(({ site, holds }) => holds(write) || write.formerHolders.includes(site));
+}
+
+/** False for a write that an earlier failover or lost disk took. */
+function recencyTest({ anchor, history }: Evidence) {
+  const sinceMs = anchor?.atMs ?? Infinity;
+  const epoch = history.promotions().findLast(({ atMs }) => atMs < sinceMs)?.epoch ?? 0;
+  const wiped = history
+    .conditions()
+    .flatMap(({ atMs, fault }) => (atMs >= sinceMs && lostDiskOf(fault)) || []);
+  return (write: Write) =>
+    write.atMs >= sinceMs ||
+    (write.era === null ? write.epoch >= epoch : wiped.some((site) => write.formerHolders.includes(site)));
+}
+
+/** Attributes writes to sides as `mergesOf` does. `originMs` is the wall-clock time at which the pod's clock reads 0. */
+function originsOf({ anchor, partition, saved, cluster }: Evidence, originMs: number) {
+  const healedMs = partition?.healedMs ?? Infinity;
+  if (!anchor || !partition || healedMs < anchor.atMs || !everySiteWrites(cluster.mode))
+    return { sides: [], sideOf: () => -1 };
+  const sides = sidesToDraw(partition);
+  return {
+    sides: sides.map((side) => labelOfSide(partition, side)),
+    sideOf({ op, dot, author, atMs, wallMs }: Write): number {
+      // Until its author reports it, only its timestamp says when a write was made.
+      const madeMs = saved.get(op)?.atMs ?? (author === null ? wallMs - originMs : atMs);
+      const side =
+        dot &&
+        madeMs <= healedMs &&
+        sideAt(partition, authorOf(dot.stream), Math.max(madeMs, partition.sinceMs));
+      return side ? sides.indexOf(side) : -1;
+    },
+  };
+}
+
+/** The state of a write at a site that has it or once had it. Null if there is nothing to draw. */
+function outcomeTest(writes: readonly Write[], lost: ReadonlySet<Write>, evidence: Evidence) {
+  const { cluster, judge, saved, logs, nowMs } = evidence;
+  const isSaved = (write: Write) =>
+    isDropped(write) ? lost.has(write) : saved.has(write.op) && judge.write(write.op) === write;
+  const waits =
+    usesConsensus(cluster) ||
+    cluster.mode === "quorum" ||
+    (cluster.mode === "active-passive" && cluster.ack !== "off" && cluster.ack !== "async");
+  const isCommitted = waits ? createCommitTest(writes, isSaved, [...logs.values()]) : () => true;
+  return (write: Write, isHeld: boolean, lwwTotal?: ReadonlySet<Write>): Part["state"] | null => {
+    if (isHeld && lwwTotal && isCommitted(write)) return lwwTotal.has(write) ? "kept" : "lost";
+    if (lost.has(write)) return isHeld && judge.mayReturn(write.op, []) ? "only-here" : "lost";
+    if (isDropped(write)) return isHeld ? "pending" : "discarded";
+    if (!isHeld) return null;
+    if (isCommitted(write)) return "kept";
+    // The report of its confirmation may still be on its way.
+    return nowMs - write.atMs > stalledMs ? "pending" : null;
+  };
+}

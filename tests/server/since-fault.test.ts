@@ -1,0 +1,147 @@
+import { expect, test } from "vitest";
+import { describeOutcome } from "@/app/_shared/board/captions";
+import { mergedRowOf } from "@/app/_shared/board/merge-bars";
+import { boardSectionsOf } from "@/app/_shared/board/rows";
+import { assert, must } from "@/lib/kernel/assert";
+import { cityOf } from "@/lib/protocol/format";
+import type { SinceFault } from "@/lib/protocol/lab/since";
+import { countIn, totalIn } from "@/lib/protocol/lab/since";
+import { cities } from "@/lib/scenario/cities";
+import type { Room } from "../soak/class/room";
+import { checkBoardAtEveryTick } from "./board-check";
+import { inActOf } from "./in-act";
+import { inOpenLab, type OpenLab } from "./open-lab";
+
+const barsIn = (lab: OpenLab) =>
+  lab
+    .pod()
+    .since?.rows.map(({ before, parts, isUnknown }) =>
+      [before, ...parts.map(({ state, count }) => `${count} ${state}`), ...(isUnknown ? ["?"] : [])].join(
+        " | ",
+      ),
+    );
+
+test("[H17] an old primary's unreplicated votes are only there until it rejoins, and lost afterwards", () =>
+  inOpenLab({ preset: "postgres-async", students: 3 }, async (lab) => {
+    checkBoardAtEveryTick(lab);
+    await lab.vote(0, 1);
+    expect(barsIn(lab)).toBeUndefined();
+    await lab.command({ do: "partition", groups: [["mumbai"]] }, 100);
+    await lab.vote(0, 0, 0);
+    expect(barsIn(lab)).toEqual(["2 | 3 kept", "2", "2"]);
+    await lab.command({ do: "crash", site: "mumbai" }, 8000);
+    await lab.vote(1);
+    expect(barsIn(lab)).toEqual(["2 | 3 only-here", "2 | 1 kept", "2 | 1 kept"]);
+    expect(describeOutcome(lab.pod())).toBe("Frankfurt took over without 3 saved votes.");
+    await lab.command({ do: "repair" }, 10_000);
+    expect(barsIn(lab)).toEqual(["2 | 3 lost | 1 kept", "2 | 1 kept", "2 | 1 kept"]);
+
+    await lab.command({ do: "crash", site: "frankfurt" }, 8000);
+    expect(barsIn(lab)).toEqual(["3", "3", "3"]);
+    expect(lab.pod().since?.lost).toBe(0);
+  }));
+
+test("[H17] a Raft minority's votes are never committed, and are not counted as lost", () =>
+  inOpenLab({ preset: "etcd-raft", students: 5, groupsOf: 5 }, async (lab) => {
+    checkBoardAtEveryTick(lab);
+    await lab.vote(0, 1);
+    await lab.command({ do: "partition", groups: [["mumbai", "frankfurt"]] }, 100);
+    await Promise.all([lab.vote(0), lab.vote(1), lab.time.sleep(12_000)]);
+    await lab.vote(2, 3, 4);
+    expect(barsIn(lab)).toEqual([...Array(2).fill("2 | 2 pending"), ...Array(3).fill("2 | 3 kept")]);
+    await lab.command({ do: "repair" }, 10_000);
+    expect(barsIn(lab)?.[0]).toBe("2 | 2 discarded | 3 kept");
+    expect(describeOutcome(lab.pod())).toBe("2 votes were never committed.");
+  }));
+
+test("[H16] a bystander who leaves during a partition does not move the anchor, and their row is unknown", () =>
+  inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
+    checkBoardAtEveryTick(lab);
+    await lab.vote(0);
+    await lab.command({ do: "partition", groups: [["mumbai"]] }, 100);
+    await lab.vote(0, 0, 1);
+    lab.phone(3).setOffline(true);
+    await lab.vote(3);
+    await lab.time.sleep(5000);
+    expect(lab.pod().since?.fault?.kind).toBe("cut");
+    expect(barsIn(lab)).toEqual(["1 | 2 kept", "1 | 1 kept", "1 | 1 kept", "1 | 1 kept | ?"]);
+  }));
+
+test("40 sites that all differ fit the rows allowed, and each is in one", () =>
+  inOpenLab({ preset: "yjs", students: 2 }, async (lab) => {
+    const pod = lab.pod();
+    const sites = cities.slice(0, 40).map((city, i) => ({
+      ...must(pod.sites[0], "a site"),
+      ...city,
+      presence: must(
+        (["running", "running", "unreachable", "paused", "crashed"] as const)[i % 5],
+        "a presence",
+      ),
+      holding: { key: "votes", value: i },
+    }));
+    for (const count of [0, 2, 3, 7, 40]) {
+      const sides = Array.from({ length: count }, (_, side) => ({
+        name: `Side ${side}`,
+        cities: sites.filter((_, i) => i % count === side).map(({ id }) => id),
+        canWrite: true,
+        why: null,
+        leaders: [],
+        saved: 0,
+      }));
+      const rows = boardSectionsOf({ ...pod, sites, sides }, [], 5).flatMap(({ rows }) => rows);
+      expect(rows.length).toBeLessThanOrEqual(5);
+      expect(rows.flatMap((row) => row.sites.map(({ id }) => id)).sort()).toEqual(
+        sites.map(({ id }) => id).sort(),
+      );
+    }
+  }));
+
+/** Plays the act, and returns its last live board with the result that replaced it. */
+async function lastFrameOf(room: Room) {
+  let since: SinceFault | undefined;
+  await room.press({ do: "next" });
+  while (room.result() === null) {
+    const { lesson, pods } = must(room.server.process(), "a server").lab.snapshot();
+    if (lesson?.acts.every(({ result }) => result === null)) since = pods[0]?.since;
+    await room.time.sleep(200);
+  }
+  const { held } = room.ledger.of(must(room.snapshot().pods[0], "a pod").id);
+  const board = must(since, "a board");
+  for (const row of board.rows)
+    expect(totalIn(row), JSON.stringify(row)).toBe(held.findLast(({ site }) => site === row.site)?.votes);
+  const saved = room.ledger.writes.filter(({ status }) => status === "ok");
+  return { board, saved, result: must(room.result(), "a result") };
+}
+
+test.each(["lww", "crdt"] as const)(
+  "the last frame of offline-%s is its result, and has each phone's votes",
+  (rule) =>
+    inActOf(
+      "hands-on",
+      `offline-${rule}`,
+      async (room) => {
+        const { board, saved, result } = await lastFrameOf(room);
+        const merged = mergedRowOf(must(result.merges, "a merge"), rule);
+        for (const { before, parts } of board.rows) expect({ before, parts }).toEqual(merged);
+        expect(merged.before).toBe(5);
+        expect(countIn(merged.parts, "kept", "lost")).toBe(saved.length);
+        for (const { side = 0, count } of merged.parts.slice(1))
+          expect(saved.filter(({ site }) => cityOf(site) === board.sides[side])).toHaveLength(count);
+
+        const { mechanism } = result;
+        assert(mechanism?.kind === "lww" || mechanism?.kind === "crdt", "the act has its picture");
+        expect(mechanism.copies.map(({ sides }) => sides)).toEqual([1, 1, 1]);
+        if (mechanism.kind === "crdt")
+          expect(mechanism.counts.some(({ byCopy }) => new Set(byCopy.filter(Boolean)).size > 1)).toBe(true);
+      },
+      9,
+    ),
+);
+
+test("the last frame of leader-dies has the votes that its result calls lost", () =>
+  inActOf("lecture-1", "leader-dies", async (room) => {
+    const { board, result } = await lastFrameOf(room);
+    const lost = result.lostBy.reduce((sum, { own = 0 }) => sum + own, 0);
+    expect(lost).toBeGreaterThan(0);
+    expect(board.rows.map(({ parts }) => countIn(parts, "lost"))).toEqual([lost, 0, 0]);
+  }));
