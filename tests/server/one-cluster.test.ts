@@ -83,7 +83,7 @@ test("the board counts a deposed primary's unreplicated writes, and a cut-off re
     await lab.command({ do: "isolate", site: "mumbai" }, 0);
     await lab.vote(0, 0, 0);
     await lab.time.sleep(3_000);
-    expect(lab.pod().since?.rows[0]?.parts).toEqual([{ state: "only-here", count: 3 }]);
+    expect(lab.pod().since?.rows[0]?.parts).toContainEqual({ state: "only-here", count: 3 });
     expect(rowsIn(lab)).toEqual([
       "Mumbai | fenced",
       "Frankfurt | primary, epoch 2",

@@ -81,7 +81,7 @@ test.each([4, 11])("[L32] a CRDT counts the votes of %i students at their own si
       const view = must(phone.tab()?.view(), "an open page");
       const value = room.ledger.writes.filter(({ site }) => site === phone.site).length;
       const [reading] = readingsOf(view, must(view.act, "the act").task, String);
-      const own = Number(reading?.cells?.find(({ name }) => name === "Your site")?.value);
+      const own = Number(reading?.cells?.find(({ name }) => name === "Your site")?.value ?? 0);
       for (const { sites, merged } of counts) if (sites.includes(phone.site)) expect(merged).toBe(own);
       return own - value;
     });

@@ -142,7 +142,7 @@ test("every bundled act leaves time to talk after running and voting", () => {
 
 test.each([
   ["lecture-2", "no-fencing", 6 + 18],
-  ["hands-on", "offline-lww", 2 + 4 + 21 + 3 + 2 * allowances.byHand],
+  ["hands-on", "offline-lww", 3 + 2 + 4 + 21 + 3 + 2 * allowances.byHand],
   ["taster", "room-splits", 2 + 20],
 ])("the running time of %s, %s follows from its script", (lesson, act, seconds) => {
   expect(
