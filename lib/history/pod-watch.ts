@@ -33,6 +33,7 @@ import { type ClusterHistory, createClusterHistory } from "./cluster/history";
 import { createPartitionTracker, type PartitionPeriod } from "./cluster/partitions";
 import { countsAsFailover, successorOf } from "./cluster/primaries";
 import { createMechanisms } from "./diagrams/mechanisms/mechanisms";
+import { experimentsOf } from "./experiments/experiments";
 import { type CompletedOp, createClientOps } from "./operations";
 import { createDowntimeMeter, type DowntimeMeter } from "./outages/downtime";
 import { homeOf } from "./outages/waits";
@@ -81,6 +82,7 @@ export type PodWatch = {
   readonly act: (nowMs: number, plan?: ActPlan) => ActMetrics;
   readonly latestResults: (nowMs: number) => NonNullable<PodSnapshot["latest"]>;
   readonly since: (context: SinceContext) => SinceFault | null;
+  readonly experiments: (nowMs: number) => ReturnType<typeof experimentsOf>;
   readonly droppedVotes: () => ReturnType<VotesUnderLww["dropped"]>;
   /** True once two sides of a partition are known to have written. */
   readonly wroteApart: () => boolean;
@@ -123,6 +125,7 @@ export function createPodWatch(cities: readonly City[], actEndMs = () => Number.
     act: (nowMs, plan) => run.act(nowMs, plan),
     latestResults: (nowMs) => run.latestResults(nowMs),
     since: (context) => run.since(context),
+    experiments: (nowMs) => run.experiments(nowMs),
     wroteApart: () => run.wroteApart(),
     trackers: () => run.trackers(),
     droppedVotes: () => run.droppedVotes(),
@@ -336,6 +339,11 @@ function watchRun(
         saved: saved.entries,
         isLate: late.has,
       });
+    },
+    experiments(nowMs) {
+      const trackers = { history, judge, partitions, votes, mechanisms, saved: saved.entries };
+      const dropped = () => this.droppedVotes().votes;
+      return experimentsOf({ ...trackers, changes: changesUntil(Infinity), nowMs, dropped });
     },
     latestResults(nowMs) {
       const change = changesUntil(Infinity).findLast(({ promotedMs }) => promotedMs !== null);

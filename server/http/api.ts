@@ -138,6 +138,16 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
     },
     {
       method: "GET",
+      path: "/api/labs/:code/experiments",
+      handle: withRecordings((lab, { response }) => {
+        const { code, title, expiresAt, experiments } = lab.snapshot();
+        const beganAt = new Date(lab.state().createdAtMs).toISOString();
+        if (experiments) sendJson(response, 200, { code, title, beganAt, expiresAt, experiments });
+        else sendError(response, apiError("NOT_FOUND", "This lab has a lesson, and so a lesson report."));
+      }),
+    },
+    {
+      method: "GET",
       path: "/api/labs/:code/recordings",
       handle: withRecordings((lab, { response }) => sendJson(response, 200, recordingsOf(lab.state()))),
     },
@@ -154,7 +164,10 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
           sendRawJson(
             response,
             200,
-            await liveReport(lab, pod.value, { missing: pod.value.missing(), ...(acts && { acts }) }),
+            await liveReport(lab, pod.value, {
+              missing: pod.value.missing(),
+              ...(acts ? { acts } : { experiments: lab.snapshot().experiments }),
+            }),
           );
         else sendError(response, pod.error);
       }),

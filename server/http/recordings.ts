@@ -1,11 +1,12 @@
 import { runWithPod } from "../../lib/lesson/runs";
 import { languageOf } from "../../lib/lesson/schema";
+import { chosenSystem } from "../../lib/lesson/system-label";
 import type { PodId } from "../../lib/protocol/ids";
 import type { Recordings } from "../../lib/protocol/lab/recordings";
 import type { LabState } from "../lab/state";
 
 /** All recorded runs, oldest first, including finished acts. */
-export function recordingsOf({ title, code, pods, class: classState }: LabState): Recordings {
+export function recordingsOf({ title, code, pods, oneCluster, class: classState }: LabState): Recordings {
   const acts = new Map(classState?.lesson.acts.map((act) => [act.id, act.title]));
   const lang = classState === null ? undefined : languageOf(classState.lesson);
   /** Tells a choice's attempts apart. */
@@ -20,9 +21,9 @@ export function recordingsOf({ title, code, pods, class: classState }: LabState)
     // A pod that was replaced as voting started belongs to no run.
     runs: pods
       .filter(({ id }) => classState === null || runWithPod(classState.lessonState, id))
-      .map(({ id, act, openedAtMs, isClosed }) => ({
+      .map(({ id, act, cluster, openedAtMs, isClosed }) => ({
         pod: id,
-        name: (acts.get(act ?? "") ?? id) + optionIn(id),
+        name: (acts.get(act ?? "") ?? (oneCluster ? chosenSystem(cluster).words : id)) + optionIn(id),
         beganAt: new Date(openedAtMs).toISOString(),
         isOpen: !isClosed,
       })),

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { isFault } from "../../lib/faults/all";
+import { effectOf, isFault } from "../../lib/faults/all";
 import { whyNoEffect } from "../../lib/faults/no-effect";
 import { isFaultVerb, nodesNamed, reduceFaults } from "../../lib/faults/reducer";
 import { connectedComponents } from "../../lib/faults/sides";
@@ -83,7 +83,13 @@ function selectPods(lab: Lab, pods: readonly Pod[], verb: PodVerb): Result<Comma
 /** Runs the verb on every pod. Returns the first refusal, if any. */
 async function runForPods(lab: Lab, pods: readonly Pod[], verb: PodVerb): Promise<VerbAnswer> {
   const isRedundant = pods.every((pod) => changesNoFault(lab, pod, verb));
-  const answers = await Promise.all(pods.map((pod) => runForPod(lab, pod, verb)));
+  const beginsExperiment = isFault(verb)
+    ? effectOf(verb.do) !== "repairs"
+    : verb.do === "reset" || verb.do === "configure";
+  const [, answers] = await Promise.all([
+    beginsExperiment && !isRedundant && hideResults(lab, pods),
+    Promise.all(pods.map((pod) => runForPod(lab, pod, verb))),
+  ]);
   const refused = answers.find((answer) => !answer.ok);
   if (refused !== undefined) return refused;
   const done = answers.flatMap((answer) => (answer.ok ? [answer.value] : []));
@@ -91,6 +97,10 @@ async function runForPods(lab: Lab, pods: readonly Pod[], verb: PodVerb): Promis
   const unreached = done.flatMap((each) => each.unreached);
   const follows = isRedundant ? "The faults are unchanged." : describeFault(lab, pods, verb, unreached);
   return ok({ unreached, follows, ...(outcome && { outcome }) });
+}
+
+function hideResults({ experiments }: Lab, pods: readonly Pod[]) {
+  return Promise.all(pods.map(({ id }) => experiments?.show(id, null)));
 }
 
 /** True for a fault that is already in place or cannot apply, and for the repair of one that is absent. */
@@ -137,6 +147,7 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     case "freeze":
     case "unfreeze": {
       const frozen = verb.do === "freeze";
+      if (!frozen) await lab.experiments?.renew();
       await lab.log.commit({ type: "frozen", frozen });
       for (const pod of lab.pods()) pod.traffic.setFrozen(frozen);
       // Students cannot vote or obey a request meanwhile, so the act must not run on without them.
@@ -169,9 +180,15 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
       if (verb.group !== undefined && lab.pod(verb.group) === null)
         return refuse(`group: there is no ${verb.group}.`);
       lab.pages.hide();
+      if (projector.view !== (lab.state().projector?.view ?? "board")) await hideResults(lab, lab.pods());
       await lab.log.commit({ type: "projected", projector });
       return ok({ unreached: [] });
     }
+    case "showResult":
+      return showResult(lab, verb);
+    case "hideResult":
+      await hideResults(lab, lab.pods());
+      return ok({ unreached: [] });
     case "hidePage":
       lab.pages.hide();
       return ok({ unreached: [] });
@@ -210,6 +227,22 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     default:
       return unreachable(verb);
   }
+}
+
+async function showResult(
+  lab: Lab,
+  { id, slide }: Extract<ClassVerb, { do: "showResult" }>,
+): Promise<VerbAnswer> {
+  const { pod } = lab.experiments?.all().find((each) => each.id === id) ?? {};
+  if (pod === undefined) return refuse(`id: there is no experiment ${id}.`);
+  lab.pages.hide();
+  if (lab.pods().length > 1)
+    await lab.log.commit({
+      type: "projected",
+      projector: { view: "board", ...lab.state().projector, group: pod },
+    });
+  await lab.experiments?.show(pod, id, slide);
+  return ok({ unreached: [] });
 }
 
 function citiesLacking(lab: LabState): number | null {

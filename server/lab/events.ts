@@ -6,7 +6,8 @@ import { lessonEventSchema } from "../../lib/lesson/state";
 import { clusterSchema } from "../../lib/protocol/cluster";
 import { labCodeSchema, podIdSchema, seatIdSchema, siteIdSchema } from "../../lib/protocol/ids";
 import { trafficMixSchema } from "../../lib/protocol/lab/command";
-import { projectorSchema } from "../../lib/protocol/lab/projector";
+import { experimentSchema } from "../../lib/protocol/lab/experiment";
+import { projectorSchema, shownResultSchema } from "../../lib/protocol/lab/projector";
 import { limits } from "../../lib/protocol/limits";
 import { verbSchema } from "../../lib/protocol/verb";
 import { viewSchema } from "../../lib/protocol/view";
@@ -136,6 +137,16 @@ export const labEventSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("locked"), locked: z.boolean() }),
   z.object({ type: z.literal("frozen"), frozen: z.boolean() }),
   z.object({ type: z.literal("projected"), projector: projectorSchema }),
+  /** Adds or corrects a record. It `absorbs` those that have turned out to be part of the same experiment. */
+  z.object({ type: z.literal("experiment"), experiment: experimentSchema, absorbs: z.array(z.int()) }),
+  /** A null `id` returns the group, or the whole class, to the live view. */
+  z.object({
+    type: z.literal("result-shown"),
+    group: z.string(),
+    id: z.int().nullable(),
+    slide: shownResultSchema.shape.slide,
+    atMs: z.number(),
+  }),
   z.object({ type: z.literal("phase"), name: z.string() }),
   z.object({ type: z.literal("text-moderated"), id: z.string(), isRemoved: z.boolean() }),
   z.object({ type: z.literal("lesson"), event: lessonEventSchema }),

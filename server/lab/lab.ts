@@ -14,7 +14,10 @@ import { type Conductor, createConductor } from "./class/conductor";
 import { createFeedbackTracker } from "./class/feedback";
 import { createLabBots, type LabBots } from "./class/lab-bots";
 import { createPastActs, type PastActs } from "./class/past-acts";
+import { reportTokenOf } from "./class/report";
 import { classSnapshot } from "./class/snapshot";
+import type { Experiments } from "./experiments";
+import { createExperiments } from "./experiments";
 import type { LabLog } from "./log";
 import type { OneCluster } from "./one-cluster";
 import { createOneCluster } from "./one-cluster";
@@ -39,6 +42,8 @@ export type Lab = {
   readonly conductor: Conductor | null;
   /** Null with a lesson or with groups. */
   readonly oneCluster: OneCluster | null;
+  /** Null with a lesson. */
+  readonly experiments: Experiments | null;
   readonly labBots: LabBots;
   readonly rest: Rest;
   readonly pastActs: PastActs;
@@ -113,6 +118,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
 
   const labBots = createLabBots({ ...options, seating, currentPod });
   const pages = createSharedPages(broadcast.metricsChanged);
+  const experiments = state().class ? null : createExperiments({ ...options, pods: allPods, onChange });
   let closing: Promise<unknown> = Promise.resolve();
   const pastActs = createPastActs({ ...options, onChange, closing: () => closing });
   const feedback = createFeedbackTracker({
@@ -148,6 +154,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
   }
 
   async function closePod(pod: Pod): Promise<void> {
+    experiments?.refresh(pod, true);
     pods.delete(pod.id);
     pages.forget(pod);
     // A phone that has only just stalled also has a trace left to upload.
@@ -172,7 +179,10 @@ export async function openLab(given: LabOptions): Promise<Lab> {
       ...classSnapshot(state(), seating, currentPod(), recovery.pending()),
       ...pages.snapshot(),
       ...(projector && { projector }),
-      pods: allPods().map((pod) => pruneHealthyLinks(pod.snapshot())),
+      ...(experiments && { experiments: experiments.all(), reportToken: reportTokenOf(state()) }),
+      pods: allPods()
+        .map((pod) => pruneHealthyLinks(pod.snapshot()))
+        .map((pod) => experiments?.withResult(pod) ?? pod),
     };
     return redactSnapshot(original, removedText);
   }
@@ -209,6 +219,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     recovery,
     conductor,
     oneCluster,
+    experiments,
     labBots,
     rest,
     pastActs,
@@ -222,6 +233,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     async close(ended) {
       conductor?.close();
       oneCluster?.close();
+      experiments?.close();
       rest.close();
       labBots.close();
       feedback.close();

@@ -53,6 +53,8 @@ export const classVerbs = [
   "stop",
   "go",
   "addBots",
+  "showResult",
+  "hideResult",
 ] as const satisfies readonly CommandVerb["do"][];
 type ClassVerbName = (typeof classVerbs)[number];
 

@@ -14,6 +14,7 @@ export function redactSnapshot(snapshot: LabSnapshot, removedText: readonly stri
     lesson: lesson && { ...lesson, acts: within(lesson.acts) },
     ...(snapshot.pagePreviews && { pagePreviews: within(snapshot.pagePreviews) }),
     ...(snapshot.projectedPage && { projectedPage: within(snapshot.projectedPage) }),
+    ...(snapshot.experiments && { experiments: within(snapshot.experiments) }),
     pods: pods.map((pod) => ({
       ...pod,
       conflicts: within(pod.conflicts),

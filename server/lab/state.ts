@@ -19,6 +19,8 @@ import type { Projector } from "../../lib/protocol/lab/projector";
 import type { SeatAssignment } from "../../lib/protocol/lab/seat";
 import { cityById } from "../catalogue";
 import type { LabEvent, LabEventOf, Traffic } from "./events";
+import type { ExperimentLog } from "./experiment-log";
+import { noExperiments, withExperiment } from "./experiment-log";
 import { type Runners, runsSite, type SeatState, seatById, seatsInCity } from "./seats";
 
 export type { SeatState };
@@ -52,7 +54,7 @@ export type LabPod = {
 export type ClassState = { readonly lesson: Lesson; readonly lessonState: LessonState };
 
 /** Everything durable about one lab. */
-export type LabState = {
+export type LabState = ExperimentLog & {
   readonly code: LabCode;
   readonly title: string;
   readonly cluster: Cluster;
@@ -91,6 +93,7 @@ export function initialLabState(event: LabEventOf<"created">): LabState {
   const { type: _, atMs, lesson, ...facts } = event;
   return {
     ...facts,
+    ...noExperiments,
     createdAtMs: atMs,
     phase: "lobby",
     locked: false,
@@ -172,6 +175,10 @@ export function reduceLab(lab: LabState, event: LabEvent): LabState {
       return { ...lab, frozen: event.frozen };
     case "projected":
       return { ...lab, projector: event.projector };
+    case "experiment":
+      return { ...lab, ...withExperiment(lab, event) };
+    case "result-shown":
+      return { ...lab, shown: { ...lab.shown, [event.group]: event } };
     case "phase":
       return { ...lab, phase: event.name };
     case "text-moderated": {

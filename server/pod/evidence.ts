@@ -50,6 +50,7 @@ export type PodEvidence = {
   readonly act: (plan?: ActPlan) => ActMetrics;
   readonly latestResults: () => ReturnType<PodWatch["latestResults"]>;
   readonly wroteApart: PodWatch["wroteApart"];
+  readonly experiments: () => ReturnType<PodWatch["experiments"]>;
   readonly since: PodWatch["since"];
   readonly trackers: PodWatch["trackers"];
   readonly droppedVotes: PodWatch["droppedVotes"];
@@ -208,6 +209,7 @@ export function createPodEvidence(
     since: withVerdictCache((context) =>
       buffered === null ? watch.since({ ...context, uploading: uploading() }) : null,
     ),
+    experiments: withVerdictCache(() => watch.experiments(trace.nowMs())),
     trackers: watch.trackers,
     wroteApart: withVerdictCache(watch.wroteApart),
     droppedVotes: withVerdictCache(watch.droppedVotes),

@@ -1,8 +1,10 @@
-import { covers, mergeVectors } from "../../lib/clock/vector";
-import { effectOf, isDisruptive } from "../../lib/faults/all";
+import { covers } from "../../lib/clock/vector";
+import { effectOf } from "../../lib/faults/all";
 import type { DroppedVote } from "../../lib/history/act/votes";
 import { type Condition, onsetOf, sidesIn, stopOf } from "../../lib/history/cluster/conditions";
 import type { ClusterHistory } from "../../lib/history/cluster/history";
+import { generationIn } from "../../lib/history/cluster/history";
+import { writesOffline } from "../../lib/protocol/deciders";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { DataChange, DropCause, Holding } from "../../lib/protocol/lab/holding";
 import { votesKey } from "../../lib/protocol/lab/holding";
@@ -11,7 +13,6 @@ import type { SeatReport } from "../../lib/protocol/lab/wire";
 import { authorOf } from "../../lib/protocol/seat-name";
 import type { Vector } from "../../lib/protocol/vector";
 import type { View } from "../../lib/protocol/view";
-import { reportEveryMs } from "../../lib/site/report";
 import type { PodEvidence } from "./evidence";
 
 /** What a pod's sites say that they hold, and what that shows once they have merged. */
@@ -26,55 +27,55 @@ type Options = {
   readonly isReplacement: boolean;
 };
 
-type Report = { readonly holding: Holding; readonly seen: Vector; readonly generation: number };
-
-/** By then every site has sent a report that is newer than the repair. */
-const freshAfterMs = 1.5 * reportEveryMs;
-/** Sites that are further behind one another than this have no common totals. */
-const maxLagMs = 6 * reportEveryMs;
+type Report = {
+  readonly holding: Holding;
+  readonly seen: Vector;
+  readonly generation: number;
+  /** It was sent during a partition. */
+  readonly isApart: boolean;
+  /** What the site had when the last partition ended. */
+  readonly seenApart: Vector;
+};
 
 export function createHoldings({ evidence, view, heard, isReplacement }: Options) {
-  const { history, trace } = evidence;
+  const { history } = evidence;
   const reports = new Map<SiteId, Report>();
-  /** The writes that had been reported by `atMs`, and that the sites are now expected to receive. */
-  let awaited: { readonly atMs: number; readonly writes: Vector } = { atMs: 0, writes: {} };
-  let mergedMs = 0;
+
+  const isCut = () => sidesIn(history.knownCondition()).length > 1;
 
   function reportOf(site: SiteId): Report | undefined {
     const report = reports.get(site);
     return report?.generation === view().generation ? report : undefined;
   }
 
-  /** Every write that was reported by the returned time has reached every site. */
-  function mergedUntilMs(current: readonly Report[]): number {
-    const nowMs = trace.nowMs();
-    const haveArrived = () => current.every(({ seen }) => covers(seen, awaited.writes));
-    if (haveArrived()) mergedMs = awaited.atMs;
-    else if (nowMs - awaited.atMs < maxLagMs) return mergedMs;
-    awaited = { atMs: nowMs, writes: current.map(({ seen }) => seen).reduce(mergeVectors) };
-    if (haveArrived()) mergedMs = nowMs;
-    return mergedMs;
+  /** The best-informed site's comes first. */
+  const currentReports = () =>
+    heard()
+      .flatMap((site) => reportOf(site) ?? [])
+      .sort((a, b) => (b.holding.writes ?? 0) - (a.holding.writes ?? 0));
+
+  /** From a heal until one site has what every side wrote. */
+  function isMerging(): boolean {
+    if (!writesOffline(view().cluster) || isCut()) return false;
+    const current = currentReports();
+    return current.some(({ isApart, seenApart }) => isApart || !covers(current[0]?.seen ?? {}, seenApart));
   }
 
-  /** Present from a merge until the next fault or, if nothing was ever broken, as soon as the rules disagree. */
+  /** The totals of the best-informed site while no partition is injected, once the rules disagree or a fault was repaired. */
   function comparedTotals(): Holding["totals"] {
-    const current = heard().flatMap((site) => reportOf(site) ?? []);
-    const [ahead] = current.toSorted((a, b) => (b.holding.writes ?? 0) - (a.holding.writes ?? 0));
+    const current = currentReports();
+    const [ahead] = current;
     const { key, totals } = ahead?.holding ?? {};
-    if (key !== votesKey || !totals?.crdt || !evidence.isComplete() || evidence.now().cut !== null)
-      return undefined;
-    const untilMs = mergedUntilMs(current);
-    if (trace.nowMs() - untilMs > maxLagMs) return undefined;
-    const last = history.conditions().findLast(({ fault }) => partsOrReunites(fault?.do ?? ""))?.fault;
-    if (last == null || last.atMs < generationStartMs())
-      return totals.crdt === totals.lww ? undefined : totals;
-    const hasMerged = untilMs >= last.atMs + freshAfterMs && evidence.uploading().length === 0;
-    return !isDisruptive(last.do) && hasMerged ? totals : undefined;
-  }
-
-  function generationStartMs(): number {
-    const views = history.views();
-    return views.find(({ generation }) => generation === views.at(-1)?.generation)?.atMs ?? 0;
+    if (key !== votesKey || !totals?.crdt || !evidence.isComplete() || isCut()) return undefined;
+    const isBehindSlowLink =
+      history.knownCondition().injected.links.length > 0 &&
+      current.some(({ seen }) => !covers(ahead?.seen ?? {}, seen));
+    if (isBehindSlowLink || isMerging()) return undefined;
+    const sinceMs = generationIn(history).first?.atMs ?? 0;
+    const wasRepaired = history
+      .conditions()
+      .some(({ atMs, fault }) => atMs > sinceMs && effectOf(fault?.do ?? "") === "repairs");
+    return totals.crdt !== totals.lww || wasRepaired ? totals : undefined;
   }
 
   /** The causes speak of who wrote last, which does not decide in a system that counts updates. */
@@ -82,7 +83,7 @@ export function createHoldings({ evidence, view, heard, isReplacement }: Options
     if (totals === undefined || totals.crdt <= totals.lww || history.views().at(-1)?.byUpdates)
       return { votes: [], isComplete: true };
     const { votes, isComplete } = evidence.droppedVotes();
-    const sinceMs = generationStartMs();
+    const sinceMs = generationIn(history).first?.atMs ?? 0;
     return { votes: votes.filter(({ atMs }) => atMs >= sinceMs), isComplete };
   }
 
@@ -105,40 +106,38 @@ export function createHoldings({ evidence, view, heard, isReplacement }: Options
 
   return {
     add(site: SiteId, { holding, seen = {}, generation = 0 }: SeatReport): void {
-      if (holding !== undefined) reports.set(site, { holding, seen, generation });
+      const before = reportOf(site);
+      const seenApart = before?.isApart ? seen : (before?.seenApart ?? {});
+      if (holding) reports.set(site, { holding, seen, generation, isApart: isCut(), seenApart });
     },
     of: (site: SiteId) => reportOf(site)?.holding,
-    findings(): Pick<PodSnapshot, "comparison" | "dataChange"> {
+    findings(): Pick<PodSnapshot, "comparison" | "isMerging" | "dataChange"> {
       const totals = comparedTotals();
       const cause = mainCauseOf(dropsBehind(totals).votes, history);
       const change = dataChange();
       return {
         ...(totals && { comparison: { ...totals, ...(cause && { cause }) } }),
+        ...(isMerging() && { isMerging: true }),
         ...(change && { dataChange: change }),
       };
     },
-    /** By seat name, the votes that the comparison's last-write-wins total lacks. No entry while one may return. */
-    droppedBySeat(mayReturn: (op: string) => boolean): ReadonlyMap<string | null, number> {
+    /** By seat name, the votes that the comparison's last-write-wins total lacks. */
+    droppedBySeat(): ReadonlyMap<string | null, number> {
       const { votes, isComplete } = dropsBehind(comparedTotals());
       const counts = new Map<string | null, number>();
       for (const { op } of isComplete ? votes : [])
         counts.set(authorOf(op), (counts.get(authorOf(op)) ?? 0) + 1);
-      for (const { op } of votes) if (mayReturn(op)) counts.delete(authorOf(op));
       return counts;
     },
   };
-}
-
-/** Sites go on merging despite a wrong clock or a slow link. */
-function partsOrReunites(verb: string): boolean {
-  return effectOf(verb) === "repairs" || (isDisruptive(verb) && verb !== "clock" && verb !== "link");
 }
 
 function mainCauseOf(drops: readonly DroppedVote[], history: ClusterHistory): DropCause | undefined {
   const [most = []] = (["partition", "concurrency", "clock"] as const)
     .map((cause) => drops.filter(({ kind }) => kind === cause))
     .sort((a, b) => b.length - a.length);
-  const last = most.at(-1);
+  // Concurrent votes never stop, and an example that kept changing could not be read.
+  const last = most[0]?.kind === "partition" ? most.at(-1) : most[0];
   if (last === undefined) return undefined;
   const { kind, loser, winner } = last;
   const cause = { kind, loser, winner, isOnly: most.length === drops.length };

@@ -95,6 +95,7 @@ export type Pod = {
   readonly trackers: PodEvidence["trackers"];
   /** The act's results so far. */
   readonly act: PodEvidence["act"];
+  readonly experiments: PodEvidence["experiments"];
   readonly wroteApart: PodEvidence["wroteApart"];
   /** The sites that are running and whose heartbeats are on time. */
   readonly awake: () => readonly SiteId[];
@@ -319,6 +320,7 @@ export function createPod(options: PodOptions): Pod {
     receipts: evidence.receipts,
     lostWrites: () => evidence.read().figures.lostWrites,
     act: evidence.act,
+    experiments: evidence.experiments,
     wroteApart: evidence.wroteApart,
     awake,
     isOperational: () => isPodOperational(sources()),

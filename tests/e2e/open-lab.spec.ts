@@ -40,22 +40,20 @@ test("in six actions, a class sees a failover and a merge, and the totals also h
   ] as const;
   const [mumbai, frankfurt, , tokyo] = phones;
 
-  async function expectMerge(crdt: number, lww: number, cause: string): Promise<void> {
-    const totals = new RegExp(`CRDT\\D+${crdt}\\D+Last-write-wins\\D+${lww}\\b`);
-    await expect(page.getByRole("status")).toHaveText(totals);
-    for (const screen of [projector, ...phones.map((phone) => phone.page())]) {
-      await expect(headline(screen)).toHaveText(totals);
-      await expect(screen.getByText(cause)).toBeVisible();
-    }
-    for (const phone of phones) await expect(totalsOn(phone)).toHaveText([`${crdt}`, `${lww}`]);
-    await expect(row(projector, "tokyo")).toContainText(`CRDT: ${crdt} Last-write-wins: ${lww}`);
+  async function expectMerge(cast: number, kept: number, totals: readonly number[]): Promise<void> {
+    const result = new RegExp(`CRDT\\D+${cast}\\D+Last-write-wins\\D+${kept}\\b`);
+    for (const screen of [page, projector, ...phones.map((phone) => phone.page())])
+      await expect(screen.locator("[data-result=merge]")).toContainText(result);
+    for (const phone of phones) await expect(totalsOn(phone)).toHaveText(totals.map(String));
+    await expect(projector.locator("[data-rule] div > b")).toHaveText(totals.map(String));
   }
 
   await vote(mumbai, 0, 2);
   await expect(page.locator("[data-site]")).toContainText(Array(4).fill("Votes: 2"));
   await press("Crash the primary");
   await expect(row(page, "frankfurt")).toContainText("primary, epoch 2");
-  await expect(row(page, "mumbai")).toContainText(/last seen \d+ s ago.*Votes: 2/);
+  await expect(row(page, "mumbai")).toContainText(/down, \d+ s.*Votes: 2/);
+  await expect(projector.locator("[data-result=failover]")).toContainText(/Frankfurt took over in \d/);
 
   await page.getByRole("radio", { name: "Active-active" }).check();
   for (const phone of phones) await expect(totalsOn(phone)).toHaveText(["0", "0"]);
@@ -69,16 +67,25 @@ test("in six actions, a class sees a failover and a merge, and the totals also h
   await vote(tokyo, 0, 3);
   await vote(frankfurt, 0, 2);
   await press("Heal everything");
-  await expectMerge(3 + 2, 2, "Frankfurt’s side wrote last");
+  await expectMerge(3 + 2, 2, [5, 2]);
 
   tokyo.goOffline();
-  await expect(row(projector, "tokyo")).toContainText("last seen");
+  await expect(projector.getByRole("complementary")).toBeVisible();
+  await expect(headline(projector)).toContainText("all 5 votes");
+  await press("Back to live");
+  await expect(row(projector, "tokyo").locator("[data-part=unknown]")).toBeVisible();
   await expect(headline(projector)).toHaveText(/^Tokyo \w+ unreachable/);
   await vote(mumbai, 5, 6);
   await vote(tokyo, 5, 9);
   tokyo.goOnline();
-  await expectMerge(5 + 1 + 4, 2 + 4, "last one dropped 1 vote");
+  await expectMerge(1 + 4, 4, [5 + 5, 2 + 4]);
   await expect(tokyo.page().getByText("dropped 3 of your votes")).toBeVisible();
   await expect(mumbai.page().getByText("dropped 1 of your votes")).toBeVisible();
-  for (const screen of [page, projector, tokyo.page()]) expect(await axeViolations(screen)).toEqual([]);
+  const [report] = await Promise.all([
+    context.waitForEvent("page"),
+    page.getByRole("link", { name: "Class report" }).click(),
+  ]);
+  await expect(report.getByText(/^Experiment \d/)).toHaveCount(3);
+  for (const screen of [page, projector, report, tokyo.page()])
+    expect(await axeViolations(screen)).toEqual([]);
 });

@@ -145,10 +145,10 @@ function* comparisonProblems(
   if (lastCutMs === nowMs) yield "the rules are compared during a partition";
   if (!(isWhole ? recent : held).map(figuresOf).includes(`${crdt},${lww}`))
     yield `no site held the compared totals ${crdt} and ${lww}`;
-  // The votes of a phone that is here must have merged if they were cast while it was apart, or long ago.
+  // The votes of a phone that has settled must have merged if they were cast during a partition, or long ago.
   const due = votes.filter(({ site, status, endMs, isRouted }) => {
     const presentMs = phones.find((phone) => phone.site === site)?.presentForMs() ?? 0;
-    const isHere = presentMs > tickMs && recent.some((each) => each.site === site);
+    const isHere = presentMs > 2 * maxAgeMs && recent.some((each) => each.site === site);
     const dueMs = Math.max(lastCutMs, nowMs - Math.min(presentMs, settleMs));
     return status === "ok" && !isRouted && isHere && endMs < dueMs;
   });

@@ -1,11 +1,12 @@
 /** What the pages say while a cluster is still changing. `claims.test.ts` reads them once it has settled. */
+
 import { createElement } from "react";
 import { expect, test } from "vitest";
 import { MechanismDiagrams } from "@/app/_shared/mechanisms/mechanism-diagram";
 import { describeSite } from "@/app/_shared/site/site-state";
 import { describeOthers, describeTakeover, updateSeatHistory } from "@/app/lab/_components/seat-history";
 import { describeLiveLosses } from "@/app/screen/_components/live-map";
-import { LiveView } from "@/app/screen/_components/live-view";
+import { ScreenView } from "@/app/screen/_components/screen-view";
 import { must } from "@/lib/kernel/assert";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { verbSchema } from "@/lib/protocol/verb";
@@ -77,7 +78,7 @@ test("a failover's picture includes the wait for an eligible replica", async () 
 
 test("the projector drops the pictures of the previous failover", async () => {
   const lab = await after("keepalived-pair 2 | partition A | 8s | heal | 4s | close A | 10s");
-  const text = textOf(createElement(LiveView, { lab, pod: podOf(lab) }));
+  const text = textOf(createElement(ScreenView, { lab, server: "connected", origin: "http://lab.test" }));
   expect(text).toContain("Frankfurt declared Mumbai dead");
   expect(text).not.toContain("Writes at Frankfurt");
 });

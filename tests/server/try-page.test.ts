@@ -47,7 +47,7 @@ test("a visitor is led through a failover and a merge", () =>
     expect(page()).toMatchObject({
       done: [1, 2, 3],
       hint: undefined,
-      headline: "The CRDT kept 3 votes. Last-write-wins kept 1.",
+      headline: "The CRDT kept all 3 votes cast while apart. Last-write-wins kept 1.",
     });
   }));
 
@@ -70,7 +70,7 @@ test("a vote at an offline primary is counted as lost, and its Wi-Fi switch is n
     expect(page()).toMatchObject({ done: [1], afterFailover: "Another tab took over. That is a failover." });
     expect(page().filler).toBeUndefined();
     await lab.command({ do: "reconnect", site: "mumbai" });
-    expect(page().detail).toContain("So far, 1 saved vote is lost.");
+    expect(page().headline).toContain("It never received 1 saved write.");
   }));
 
 test("the cluster is not described while its tabs start or the server is unreachable", () =>

@@ -3,6 +3,7 @@ import type { ActResult } from "@/lib/protocol/lab/lesson";
 import type { Part, SinceRow } from "@/lib/protocol/lab/since";
 import { countIn, totalIn } from "@/lib/protocol/lab/since";
 import { ruleNames } from "../results/figures/merges";
+import { blockClass, blockLooks } from "./bar";
 import { blocksOf } from "./blocks";
 import { SinceBar, SinceHeading } from "./since-bar";
 
@@ -10,30 +11,35 @@ type Merges = NonNullable<ActResult["merges"]>;
 type Rule = "lww" | "crdt";
 
 /** The row that every site's bar becomes under a rule, once the sides have merged. */
-export function mergedRowOf(
-  { bySide, before, after }: Merges,
-  rule: Rule,
-): Pick<SinceRow, "before" | "parts"> {
+export function mergedRowOf({ bySide, before }: Merges, rule: Rule): Pick<SinceRow, "before" | "parts"> {
   const parts = bySide.flatMap(({ cast, kept: lww, crdt = cast }, side): Part[] => [
     { state: "kept", count: { lww, crdt }[rule], side },
     { state: "lost", count: cast - { lww, crdt }[rule], side },
   ]);
-  parts.push({ state: "kept", count: after?.[rule] ?? 0 });
   return { before: before?.[rule] ?? 0, parts: parts.filter(({ count }) => count > 0) };
 }
 
-function describeRule(rule: Rule, { bySide }: Merges): string {
+function describeRule(rule: Rule, { bySide }: Merges, isByUpdates: boolean): string {
   if (rule === "crdt") return "keeps a count for each site, and adds them up";
   const [winner, other] = bySide.filter(({ kept }) => kept > 0);
   const whose = winner && !other && winner.name !== "Online" ? `: ${sideNameMidSentence(winner.name)}’s` : "";
-  return `keeps the total that was written last${whose}`;
+  return `keeps the total ${isByUpdates ? "with the most updates" : "with the latest timestamp"}${whose}`;
 }
 
 /** The same votes under each rule, on one scale. It is drawn in the inherited font size. */
-export function MergeBars({ merges, rules }: { readonly merges: Merges; readonly rules: readonly Rule[] }) {
+export function MergeBars({
+  merges,
+  rules,
+  isByUpdates = false,
+}: {
+  readonly isByUpdates?: boolean;
+  readonly merges: Merges;
+  readonly rules: readonly Rule[];
+}) {
   const sides = merges.bySide.map(({ name }) => name);
   const rows = rules.map((rule) => ({ rule, ...mergedRowOf(merges, rule) }));
   const hasBefore = rows.some(({ before }) => before > 0);
+  const after = merges.after?.crdt ? merges.after : null;
   const scale = Math.max(...rows.map(({ parts }) => countIn(parts, "kept", "lost")));
   return (
     <section aria-label="The votes after the merge" className="grid grid-cols-1 gap-[0.25em] leading-[1.15]">
@@ -44,7 +50,7 @@ export function MergeBars({ merges, rules }: { readonly merges: Merges; readonly
       {rows.map((row) => (
         <div key={row.rule} data-rule={row.rule} className="rounded-[0.7em] bg-sunken px-[0.7em] py-[0.3em]">
           <h2 className="mb-[0.2em]">
-            <b className="font-strong">{ruleNames[row.rule]}</b> {describeRule(row.rule, merges)}
+            <b className="font-strong">{ruleNames[row.rule]}</b> {describeRule(row.rule, merges, isByUpdates)}
           </h2>
           <div className="flex items-start gap-[0.5em]">
             <SinceBar
@@ -52,8 +58,17 @@ export function MergeBars({ merges, rules }: { readonly merges: Merges; readonly
               blocks={blocksOf(row.parts, sides)}
               scale={scale}
             />
+            {after && (
+              <span
+                data-part="kept"
+                data-count={after[row.rule]}
+                className={`${blockClass} ${blockLooks.past} w-[5.5em] shrink-0 text-[0.9em]`}
+              >
+                +{after[row.rule]} later{" "}
+              </span>
+            )}
             <b className="min-w-[2em] text-right text-[1.6em] leading-none font-strong tabular-nums">
-              {totalIn(row)}
+              {totalIn(row) + (after?.[row.rule] ?? 0)}
             </b>
           </div>
         </div>

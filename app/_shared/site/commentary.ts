@@ -1,9 +1,8 @@
-import { usesConsensus, votersOf } from "@/lib/protocol/deciders";
-import { formatDuration } from "@/lib/protocol/format";
+import { votersOf } from "@/lib/protocol/deciders";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { partitionHeadline, spellCount } from "../results/result-text";
-import { describeData, describeTotals } from "./comparison-text";
-import { namesOf, primaryTermOf } from "./names";
+import { describeData, describeTotals, disagreementOf } from "./comparison-text";
+import { primaryTermOf } from "./names";
 import { describeOutageReason } from "./outage-reason";
 import { describeReason, primaryCityNameOf } from "./situation-text";
 
@@ -32,16 +31,14 @@ export type Commentary = { readonly headline: string; readonly detail: string | 
 
 /** What has just happened in a lab without a lesson, and why. */
 export function commentaryOf(pod: PodSnapshot, cities: LabSnapshot["cities"] = []): Commentary {
-  const { situation, sides, comparison } = pod;
+  const { situation, sides, result, isMerging } = pod;
+  const comparison = disagreementOf(pod);
+  if (result) return { headline: result.headline.join(" "), detail: result.detail || null };
   if (situation.is === "outage") return { headline: "Nobody can write.", detail: describeOutageReason(pod) };
   const detail = describeData(pod);
-  if (comparison) return { headline: describeTotals(comparison), detail };
-  return (
-    failoverCommentary(pod) ?? {
-      headline: sides.length > 0 ? partitionHeadline(sides) : connectedHeadline(pod, cities),
-      detail,
-    }
-  );
+  if (sides.length > 0) return { headline: partitionHeadline(sides), detail };
+  if (isMerging) return { headline: "The sides are merging.", detail };
+  return { headline: comparison ? describeTotals(comparison) : connectedHeadline(pod, cities), detail };
 }
 
 /** The last failover, unless something has been repaired since the primary failed: that would be the newer story. */
@@ -50,26 +47,4 @@ export function currentFailoverOf({ latest, situation }: PodSnapshot) {
   return failover?.to === situation.primary && repairedMs < primarySinceMs - failover.tookMs
     ? failover
     : null;
-}
-
-function failoverCommentary(pod: PodSnapshot): Commentary | null {
-  const failover = currentFailoverOf(pod);
-  if (failover === null) return null;
-  const nameOf = namesOf(pod);
-  const from = nameOf(failover.from);
-  const headline = `${nameOf(failover.to)} took over in ${formatDuration(failover.tookMs)}.`;
-  if (usesConsensus(pod.view.cluster))
-    return {
-      headline,
-      detail: `A majority of the sites stopped hearing from ${from}, and elected a new leader.`,
-    };
-  if (failover.timedOut)
-    return { headline, detail: `${from}’s heartbeats stopped, so the cluster had to wait for a timeout.` };
-  const wasReleased = pod.latest?.mechanisms?.some(
-    (each) => each.kind === "heartbeats" && each.cause === "released",
-  );
-  return {
-    headline,
-    detail: wasReleased ? `${from} gave up its lease as it closed, so nobody waited for a timeout.` : null,
-  };
 }

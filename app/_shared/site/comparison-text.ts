@@ -1,20 +1,27 @@
 import { formatCount } from "@/lib/protocol/format";
-import type { Comparison, DataChange, Totals } from "@/lib/protocol/lab/holding";
+import type { Comparison, DataChange, DropCause, Totals } from "@/lib/protocol/lab/holding";
 import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
 import type { NameOf } from "./names";
 import { namesOf } from "./names";
 
-/** The one sentence that every screen shows after a merge. */
+/** The totals, if the rules disagree for another reason than a partition, which has a result of its own. */
+export function disagreementOf({ comparison }: Pick<SeatPod, "comparison">): Comparison | undefined {
+  return comparison?.crdt === comparison?.lww || comparison?.cause?.kind === "partition"
+    ? undefined
+    : comparison;
+}
+
 export function describeTotals({ crdt, lww }: Totals, separator = " "): string {
   return `The CRDT kept ${formatCount(crdt, "vote")}.${separator}Last-write-wins kept ${lww}.`;
 }
 
 /** Why the totals are what they are, if anything needs explaining. */
 export function describeData(pod: SeatPod): string | null {
-  const { dataChange, comparison } = pod;
+  const { dataChange } = pod;
+  const cause = disagreementOf(pod)?.cause;
   const nameOf = namesOf(pod);
   if (dataChange) return describeChange(dataChange, nameOf);
-  return comparison ? describeCause(comparison, nameOf) : null;
+  return cause ? describeCause(cause, nameOf) : null;
 }
 
 function describeChange(change: DataChange, nameOf: NameOf): string {
@@ -25,18 +32,10 @@ function describeChange(change: DataChange, nameOf: NameOf): string {
     : "The merge rule changed, so the lab merged the same writes again. A real database could not.";
 }
 
-function describeCause({ cause, crdt, lww }: Comparison, nameOf: NameOf): string | null {
-  if (cause === undefined) return crdt === lww ? "No votes conflicted, so both rules agree." : null;
-  const opening = cause.isOnly ? "The cause was" : "The main cause was";
-  if (cause.inLastPartition === 0) return `${opening} an earlier partition. The last one dropped no votes.`;
-  if (cause.inLastPartition)
-    return `${opening} repeated partitions. The last one dropped ${formatCount(cause.inLastPartition, "vote")}.`;
-  const loser = nameOf(cause.loser);
-  const winner = nameOf(cause.winner);
-  const [name, example] = {
-    partition: ["a partition", `${winner}’s side wrote last, so its total replaced ${loser}’s`],
-    concurrency: ["concurrent votes", `${winner} wrote before ${loser}’s vote had reached it`],
-    clock: ["clock skew", `${winner}’s earlier vote had a later timestamp than ${loser}’s`],
-  }[cause.kind];
-  return `${opening} ${name}: ${example}.`;
+function describeCause({ kind, isOnly, loser, winner }: DropCause, nameOf: NameOf): string {
+  const cause =
+    kind === "clock"
+      ? `clock skew: ${nameOf(winner)}’s earlier vote had a later timestamp than ${nameOf(loser)}’s`
+      : `concurrent votes: ${nameOf(winner)} wrote before ${nameOf(loser)}’s vote had reached it`;
+  return `${isOnly ? "The cause" : "The main cause"} was ${cause}.`;
 }

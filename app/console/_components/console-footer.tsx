@@ -2,13 +2,12 @@ import { studentsHere } from "@/app/_shared/lab/attendance";
 import { describeAsleep } from "@/app/_shared/results/disruption-text";
 import { plural } from "@/app/_shared/results/figures/figure";
 import { isPlayed } from "@/app/_shared/results/wording";
-import { type NameOf, namesOf, namesOfClass } from "@/app/_shared/site/names";
+import { type NameOf, namesOfClass } from "@/app/_shared/site/names";
 import { LossMark } from "@/app/_shared/site/site-mark";
 import { isToldByTotals, lostLabelOf } from "@/app/_shared/site/situation-text";
 import { findingsOf } from "@/lib/history/act/findings";
 import { tasks } from "@/lib/lesson/tasks";
-import { everySiteWrites } from "@/lib/protocol/deciders";
-import { abridge, formatCount, formatDuration, listOf } from "@/lib/protocol/format";
+import { abridge, formatCount, listOf } from "@/lib/protocol/format";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
@@ -38,7 +37,6 @@ export function ConsoleFooter({
   const asleep = describeAsleep(lab);
   const pendingSites = lab.teacher === null || done === null ? [] : lab.teacher.quiet;
   const lost = lostWritesOf(lab, pod);
-  const failover = pod && !everySiteWrites(pod.view.cluster.mode) && pod.latest?.failover;
   const page = lab.pagePreviews?.find((each) => each.pod === pod?.id)?.merge;
   const dropped = page === undefined ? 0 : page.crdt.kept - page.lww.kept;
   const doneCount = Math.max(0, presentCount - pendingSites.length);
@@ -64,12 +62,6 @@ export function ConsoleFooter({
           value={lost}
           label={`${plural(lost, "write")} ${act === null ? lostLabelOf(pod) : "lost in this act"}`}
           mark={lost > 0 && <LossMark className="mr-1.5 inline size-5 align-baseline" />}
-        />
-      )}
-      {failover && (
-        <Count
-          value={formatDuration(failover.tookMs)}
-          label={`to fail over to ${namesOf(pod)(failover.to)}`}
         />
       )}
       <div className="ml-auto flex flex-wrap gap-x-6">

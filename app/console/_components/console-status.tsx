@@ -3,8 +3,8 @@ import { useState } from "react";
 import type { Action } from "@/app/_shared/fault-controls/commands";
 import { describeHandStep } from "@/app/_shared/lab/hand-step";
 import { partitionHeadline } from "@/app/_shared/results/result-text";
-import { connectedHeadline } from "@/app/_shared/site/commentary";
-import { describeData, describeTotals } from "@/app/_shared/site/comparison-text";
+import { commentaryOf, connectedHeadline } from "@/app/_shared/site/commentary";
+import { describeData, disagreementOf } from "@/app/_shared/site/comparison-text";
 import { namesOf, primaryTermOf } from "@/app/_shared/site/names";
 import { describeOutageReason, describeSeedWait, sitesInReason } from "@/app/_shared/site/outage-reason";
 import { absenceOf } from "@/app/_shared/site/presence";
@@ -39,7 +39,10 @@ export function ConsoleStatus({ lab, pod, server, latest }: ConsoleStatusProps) 
   const absentCount = lab.cities.filter(({ isHere }) => !isHere).length;
   const at = `${pod?.id} ${lesson?.act?.step} ${teacher?.next} ${absentCount}`;
   const trouble =
-    pod && (pod.comparison ? describeTotals(pod.comparison) : describeTrouble(pod, lesson?.act ?? null));
+    pod &&
+    (pod.result || disagreementOf(pod) || pod.isMerging
+      ? commentaryOf(pod).headline
+      : describeTrouble(pod, lesson?.act ?? null));
   const current = { id: latest?.id, at, trouble, isOutdated: false };
   const [action, setAction] = useState(current);
   // An action is out of date once the lesson advances, a tab leaves or returns, or the cluster has new trouble.
@@ -48,9 +51,15 @@ export function ConsoleStatus({ lab, pod, server, latest }: ConsoleStatusProps) 
   if (action.id !== latest?.id) setAction(current);
   else if (!action.isOutdated && (action.at !== at || hasNews)) setAction({ ...action, isOutdated: true });
   const text = statusText({ lab, pod, server, latest: action.isOutdated ? undefined : latest }, trouble);
-  const detail = pod && (text.startsWith(outageHeadline) ? describeOutageReason(pod) : describeData(pod));
+  const detail =
+    pod &&
+    (text.startsWith(outageHeadline)
+      ? describeOutageReason(pod)
+      : pod.result
+        ? `${pod.result.detail} ${describeFaults(pod) ?? ""}`
+        : describeData(pod));
   return (
-    <div>
+    <div data-result={pod?.result?.kind}>
       <p role="status" className="text-[1.625rem] leading-tight font-strong tracking-[-0.03em] text-balance">
         {text}
       </p>
@@ -63,7 +72,7 @@ export function ConsoleStatus({ lab, pod, server, latest }: ConsoleStatusProps) 
 function statusText({ lab, pod, server, latest }: ConsoleStatusProps, trouble: string | null): string {
   if (server === "away") return "The lab server is unreachable. Reconnecting…";
   if (latest?.state === "refused") return `That did not work. ${latest.note}`;
-  if (lab.frozen) return "The class is paused.";
+  if (lab.frozen) return ["The class is paused.", ...(pod?.result?.headline ?? [])].join(" ");
   // Lesson commands have no text, because the lesson plan already shows their effect.
   const hasActionText = latest !== undefined && latest.text !== "";
   if (hasActionText && latest.state === "pending") return `${latest.text}…`;

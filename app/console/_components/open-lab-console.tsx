@@ -14,6 +14,7 @@ import type { Projector } from "@/lib/protocol/lab/projector";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { ConsoleBoard } from "./console-board";
 import type { Section } from "./details/details";
+import { ExperimentList, ResultControls } from "./experiment-list";
 import type { JoinAddress } from "./join-panel";
 import { JoinPanel } from "./join-panel";
 import { SharedPagePanel } from "./shared-page-panel";
@@ -36,6 +37,7 @@ type Props = {
   readonly onDetails: (section: Section) => void;
 };
 
+const firstBots = 5;
 const mapMargins = { top: 2, right: 1.5, bottom: 1.5, left: 1.5 };
 
 /** The console of a lab without a lesson: what each site holds, and how to break it. */
@@ -80,9 +82,23 @@ export function OpenLabConsole(props: Props) {
           {lab.cities.length === 0 && (
             <div className="mb-4 w-fit rounded-3xl border border-line bg-surface p-5">
               <JoinPanel code={lab.code} address={address} />
+              <Button
+                className="mt-4"
+                onClick={() =>
+                  void run(
+                    `${firstBots} bots added`,
+                    { do: "addBots", count: firstBots },
+                    { do: "traffic", ratePerSec: 2 },
+                  )
+                }
+              >
+                Try it with {firstBots} bots and some traffic
+              </Button>
             </div>
           )}
+          <ResultControls lab={lab} pod={pod} run={run} />
           <ConsoleBoard lab={lab} pod={pod} run={map.run} />
+          <ExperimentList lab={lab} run={run} />
         </div>
         <div
           className={cx(

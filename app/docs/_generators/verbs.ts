@@ -35,6 +35,8 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
     "Without a lesson: puts the `board` or the `map` on the projector. With separate groups, `group` shows one in full.",
   hidePage: "Takes the shared page off the projector.",
   repair: "Clears every link, clock and disk fault, resumes paused sites and restarts crashed ones.",
+  showResult: "Without a lesson: shows an experiment’s result on every screen. The report lists the ids.",
+  hideResult: "Takes the result down, as **Back to live** does.",
   addBots:
     "Adds sites that are run by bots on the server. In a lesson, the default is as many as its largest act lacks.",
   next: "Advances the lesson to its next step. It closes any open vote and passes over slides, except that `showTerms` opens a new act on its terms. It visits every act, unless `skipOptional` is set.",

@@ -117,6 +117,6 @@ export function comparisonOf(view: RunningSeat): ReactNode {
     const isCompared = act.shows === "load" ? act.result?.load : act.shows === "merge" && act.result?.merges;
     return isCompared ? <ClassHeadline view={view} /> : null;
   }
-  const comparison = view.podSnapshot?.comparison;
-  return comparison && describeTotals(comparison);
+  const { result, comparison } = view.podSnapshot ?? {};
+  return result?.kind === "merge" ? result.headline.join(" ") : comparison && describeTotals(comparison);
 }

@@ -10,12 +10,14 @@ import { trimLink } from "@/app/_shared/ui/trim-link";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ApiError } from "@/lib/protocol/lab/api-error";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
+import type { ExperimentsReport } from "@/lib/protocol/lab/experiment";
+import { ExperimentsSheet } from "./experiments-sheet";
 import { csvOf } from "./report-csv";
 import { ReportSheet } from "./report-sheet";
 
 /** Loads and shows the class report. The URL fragment holds the access token and, optionally, the reader's city. */
 export function ReportEntry({ code }: { readonly code: string }) {
-  const [report, setReport] = useState<ClassReport | ApiError | null>(null);
+  const [report, setReport] = useState<ClassReport | ExperimentsReport | ApiError | null>(null);
   const [ownSite, setOwnSite] = useState<SiteId | null>(null);
   const [token, setToken] = useState("");
   const sheet = useRef<HTMLDivElement>(null);
@@ -53,30 +55,30 @@ export function ReportEntry({ code }: { readonly code: string }) {
         "text/html",
       );
   };
+  const actions = (
+    <div data-live className="flex flex-wrap gap-2 print:hidden">
+      <a
+        href={`/replay/${code}#${token}`}
+        className={`basis-full sheet:basis-auto ${buttonClass("plain", "normal")}`}
+      >
+        Watch the replay
+      </a>
+      <Button onClick={() => print()}>Print</Button>
+      <Button onClick={save}>Save</Button>
+      {"acts" in report && (
+        <Button onClick={() => download(`faultline-${code}.csv`, csvOf(report), "text/csv")}>CSV</Button>
+      )}
+    </div>
+  );
   return (
     <div ref={sheet}>
-      <LessonLanguage lang={report.lang}>
-        <ReportSheet
-          report={report}
-          mine={ownSite}
-          onSelectCity={setOwnSite}
-          actions={
-            <div data-live className="flex flex-wrap gap-2 print:hidden">
-              <a
-                href={`/replay/${code}#${token}`}
-                className={`basis-full sheet:basis-auto ${buttonClass("plain", "normal")}`}
-              >
-                Watch the replay
-              </a>
-              <Button onClick={() => print()}>Print</Button>
-              <Button onClick={save}>Save</Button>
-              <Button onClick={() => download(`faultline-${code}.csv`, csvOf(report), "text/csv")}>
-                CSV
-              </Button>
-            </div>
-          }
-        />
-      </LessonLanguage>
+      {"experiments" in report ? (
+        <ExperimentsSheet report={report} actions={actions} />
+      ) : (
+        <LessonLanguage lang={report.lang}>
+          <ReportSheet report={report} mine={ownSite} onSelectCity={setOwnSite} actions={actions} />
+        </LessonLanguage>
+      )}
     </div>
   );
 }

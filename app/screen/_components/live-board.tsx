@@ -12,7 +12,8 @@ import { isAwaitingStudents } from "./scene";
 /** The projector's view of what each site holds. */
 export function LiveBoard({ lab, pod }: { readonly lab: LabSnapshot; readonly pod: PodSnapshot }) {
   const { headline, detail } = commentaryOf(pod, lab.cities);
-  const conflict = pod.sides.length > 0 || pod.comparison ? undefined : pod.conflicts[0]?.plain;
+  const conflict =
+    pod.sides.length > 0 || pod.comparison || pod.isMerging ? undefined : pod.conflicts[0]?.plain;
   const showsJoinPanel = useLandscape() && isAwaitingStudents(lab);
   return (
     <ProjectorFrame isLong>

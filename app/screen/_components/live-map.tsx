@@ -4,8 +4,8 @@ import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import type { MapCity } from "@/app/_shared/map/types";
 import { WorldMap } from "@/app/_shared/map/world-map";
 import { partitionHeadline, unitOfTask } from "@/app/_shared/results/result-text";
-import { connectedHeadline } from "@/app/_shared/site/commentary";
-import { describeData, describeTotals } from "@/app/_shared/site/comparison-text";
+import { commentaryOf } from "@/app/_shared/site/commentary";
+import { describeData } from "@/app/_shared/site/comparison-text";
 import { describeSilence } from "@/app/_shared/site/live-subject";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { describeOutageReason, sitesInReason } from "@/app/_shared/site/outage-reason";
@@ -66,11 +66,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
     (isPartitioned || showsJoinPanel ? "" : undefined);
   const headline = isPartitioned
     ? partitionHeadline(parts)
-    : (votingText ??
-      subject?.headline ??
-      outcome ??
-      (pod.comparison && describeTotals(pod.comparison)) ??
-      connectedHeadline(pod, lab.cities));
+    : (votingText ?? subject?.headline ?? outcome ?? commentaryOf(pod, lab.cities).headline);
   return (
     <ProjectorFrame>
       <main className="min-h-0 flex-1 text-wall-city">

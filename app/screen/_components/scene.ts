@@ -3,8 +3,10 @@ import { isPlayed, type PlayedAct } from "@/app/_shared/results/wording";
 import { findingsOf } from "@/lib/history/act/findings";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { ActLoad } from "@/lib/protocol/lab/act-load";
+import type { Experiment } from "@/lib/protocol/lab/experiment";
 import type { ActResult, ActSnapshot, HandStep, LessonSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { ActChoice } from "@/lib/protocol/lab/poll";
+import type { ShownResult } from "@/lib/protocol/lab/projector";
 import type { MergedSentence } from "@/lib/protocol/lab/sentence";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { TextMerge } from "@/lib/protocol/lab/text-merge";
@@ -37,6 +39,12 @@ export type Scene =
   | { readonly show: "partition"; readonly pod: PodSnapshot }
   | { readonly show: "connected"; readonly pod: PodSnapshot }
   | { readonly show: "failover" | "merge"; readonly act: PlayedAct; readonly pod: PodSnapshot | null }
+  | {
+      readonly show: "experiment";
+      readonly pod: PodSnapshot;
+      readonly experiment: Experiment;
+      readonly result: ShownResult;
+    }
   | { readonly show: "editing"; readonly pod: PodSnapshot }
   | { readonly show: "sentence"; readonly act: PlayedAct; readonly sentence: MergedSentence }
   | { readonly show: "no-result"; readonly act: PlayedAct }
@@ -65,10 +73,7 @@ export function sceneOf(lab: LabSnapshot): Scene {
   if (lesson === null) {
     if (pod === null) return { show: "lobby" };
     const chosen = second === undefined ? pod : occupiedPods.find(({ id }) => id === lab.projector?.group);
-    // Without a majority nothing counts down, and the sites' logs are what there is to see.
-    if (chosen?.situation.reason?.kind === "no-majority" && lab.projector?.view !== "map")
-      return mapScene(chosen);
-    return chosen ? liveScene(chosen, lab) : { show: "pods", pods: occupiedPods };
+    return chosen ? openLabScene(chosen, lab) : { show: "pods", pods: occupiedPods };
   }
   const slide = slideScene(lesson);
   if (slide !== null) return slide;
@@ -99,6 +104,17 @@ export function sceneOf(lab: LabSnapshot): Scene {
     : { show: "by-hand", step: byHand, pod, ...("outage" in live && { outage: live.outage }) };
 }
 
+function openLabScene(pod: PodSnapshot, lab: LabSnapshot): Scene {
+  const { result, outage, situation } = pod;
+  const experiment = lab.experiments?.find(({ id }) => id === result?.id);
+  if (result && experiment) return { show: "experiment", pod, experiment, result };
+  // Without a majority nothing counts down, and the sites' logs are what there is to see.
+  const lacksMajority = situation.reason?.kind === "no-majority" && lab.projector?.view !== "map";
+  // A failover's result gives its duration.
+  const hasFailedOver = outage?.replaced !== undefined && outage.firstOkMs !== null;
+  return lacksMajority || hasFailedOver || lab.frozen ? mapScene(pod) : liveScene(pod, lab);
+}
+
 /** The screens that need no pod. */
 function slideScene({ slide, opening, act, acts }: LessonSnapshot): Scene | null {
   if (slide === "opening" && opening !== undefined) return { show: slide, question: opening };
@@ -120,10 +136,10 @@ export function isAwaitingStudents({ lesson, locked, pods }: LabSnapshot): boole
   return lesson === null && !locked && pods.every(isUntouched);
 }
 
-function isUntouched({ faults, figures, sides, sites, comparison }: PodSnapshot): boolean {
-  if (sites.some(({ presence }) => presence === "crashed")) return false;
+function isUntouched({ faults, figures, sides, sites, latest, isMerging }: PodSnapshot): boolean {
+  if (isMerging || sites.some(({ presence }) => presence === "crashed")) return false;
   const faultCount = faults.links.length + faults.sites.length + faults.isolated.length + sides.length;
-  return faultCount + figures.failovers === 0 && comparison?.cause?.kind !== "partition";
+  return faultCount + figures.failovers === 0 && !latest?.merges;
 }
 
 /** An act about load shows bars instead of the map. An outage or a partition still takes precedence. */

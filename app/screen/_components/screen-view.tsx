@@ -3,8 +3,8 @@ import { shownPods } from "@/app/_shared/lab/shown-pods";
 import { blockerTexts } from "@/app/_shared/results/disruption-text";
 import { partitionHeadline } from "@/app/_shared/results/result-text";
 import { isPlayed } from "@/app/_shared/results/wording";
-import { connectedHeadline } from "@/app/_shared/site/commentary";
-import { describeTotals } from "@/app/_shared/site/comparison-text";
+import { commentaryOf, connectedHeadline } from "@/app/_shared/site/commentary";
+import { disagreementOf } from "@/app/_shared/site/comparison-text";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { Narrator } from "@/app/_shared/ui/narrator";
@@ -14,10 +14,11 @@ import { citedActsOf } from "@/lib/protocol/lab/summary";
 import { ActBoardScreen } from "./act-board";
 import { ChoiceResult, OpenChoice } from "./choice";
 import { NoResult } from "./disruptions";
+import { ExperimentResult } from "./experiment-result";
 import { FailoverResult } from "./failover-result";
 import { JoinContext } from "./joining";
-import { describeVoting } from "./live-map";
-import { LiveView } from "./live-view";
+import { LiveBoard } from "./live-board";
+import { describeVoting, LiveMap } from "./live-map";
 import { LiveLoad, LoadResult } from "./load";
 import { Lobby } from "./lobby";
 import { ManualStep, requestLines } from "./manual-step";
@@ -131,7 +132,11 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
     case "partition":
     case "connected":
       if (lab.lesson?.act?.view === "board") return <ActBoardScreen lab={lab} pod={scene.pod} />;
-      return <LiveView lab={lab} pod={scene.pod} />;
+      if (lab.lesson === null && lab.projector?.view !== "map")
+        return <LiveBoard lab={lab} pod={scene.pod} />;
+      return <LiveMap lab={lab} pod={scene.pod} />;
+    case "experiment":
+      return <ExperimentResult lab={lab} experiment={scene.experiment} result={scene.result} />;
     case "no-result":
       return <NoResult lab={lab} act={scene.act} />;
     case "failover":
@@ -165,10 +170,12 @@ export function announcementOf(scene: Scene, lab: LabSnapshot): string {
       return scene.outage.firstOkMs === null ? `${outageTitleOf(scene).join(" ")}.` : "The outage is over.";
     case "partition":
       return partitionHeadline(scene.pod.sides);
+    case "experiment":
+      return scene.result.headline.join(" ");
     case "editing":
       return editingHeadline(lab);
     case "connected": {
-      if (scene.pod.comparison) return describeTotals(scene.pod.comparison);
+      if (disagreementOf(scene.pod)) return commentaryOf(scene.pod).headline;
       const voting = lab.lesson?.act?.voting;
       return (voting && describeVoting(voting)) ?? connectedHeadline(scene.pod, lab.cities);
     }

@@ -50,8 +50,7 @@ function suggestionsFor(lab: LabSnapshot, pod: PodSnapshot): readonly Suggestion
     {
       title: "Go offline, write, reconnect",
       isSeen:
-        pod.comparison?.cause?.kind === "partition" ||
-        (pod.faults.version > 0 && describeTextMerge(lab, pod) !== null),
+        pod.result?.kind === "merge" || (pod.faults.version > 0 && describeTextMerge(lab, pod) !== null),
       hint: mode === "active-active" ? nextMergeStep(pod) : "Compare a CRDT with last-write-wins.",
     },
   ];

@@ -1,5 +1,6 @@
 import type { Commentary } from "@/app/_shared/site/commentary";
 import { commentaryOf } from "@/app/_shared/site/commentary";
+import { disagreementOf } from "@/app/_shared/site/comparison-text";
 import { describeReason, lostLabelOf } from "@/app/_shared/site/situation-text";
 import { formatCount } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -22,8 +23,8 @@ export function headerOf(
 
 /** The commentary, with what a class would read in the projector's footer or on the console. */
 function storyOf(lab: LabSnapshot, pod: PodSnapshot): Commentary {
-  const { situation, comparison, figures } = pod;
-  const ofText = comparison === undefined && describeTextMerge(lab, pod);
+  const { situation, result, figures } = pod;
+  const ofText = !result && !disagreementOf(pod) && describeTextMerge(lab, pod);
   if (ofText)
     return {
       headline: ofText,
@@ -34,6 +35,7 @@ function storyOf(lab: LabSnapshot, pod: PodSnapshot): Commentary {
   const absence =
     situation.primary !== null && situation.reason?.kind === "absent" ? describeReason(pod) : null;
   const losses =
+    !result &&
     figures.lostWrites > 0 &&
     `So far, ${formatCount(figures.lostWrites, "saved vote is", "saved votes are")} ${lostLabelOf(pod)}.`;
   return { headline, detail: [detail ?? absence, losses].filter(Boolean).join(" ") || null };

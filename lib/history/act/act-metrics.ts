@@ -21,6 +21,7 @@ import type { ActPlan, Attribution } from "./attribution";
 import { type CityCounts, isScripted, isStudentWrite } from "./by-city";
 import {
   type AckedWrite,
+  haveMet,
   lostBySide,
   mergesOf,
   partitionSidesOf,
@@ -318,8 +319,6 @@ const totalOf = (counts: CityCounts) => Object.values(counts).reduce((sum, count
 
 const ownTotalOf = (cities: ActResult["lostBy"]) =>
   cities.reduce((sum, { own = 0, scripted = 0 }) => sum + own + scripted, 0);
-
-const haveMet = (a: Write, b: Write) => a.holders.has(b.author ?? "") || b.holders.has(a.author ?? "");
 
 /** An unpartitioned network counts as one side. Null if there was no fault. */
 const onlySide = (isServing: boolean | null) => (isServing === null ? null : Number(isServing));

@@ -2,7 +2,14 @@ import { covers, mergeVectors } from "../../clock/vector";
 import type { SiteId } from "../../protocol/ids";
 import type { ActResult } from "../../protocol/lab/lesson";
 import type { Vector } from "../../protocol/vector";
-import { labelOfSide, type PartitionPeriod, sideAt, sideOf, sidesToDraw } from "../cluster/partitions";
+import {
+  labelOfSide,
+  type PartitionPeriod,
+  sideAt,
+  sideOf,
+  sidesToDraw,
+  wasApart,
+} from "../cluster/partitions";
 import { saw, type Write } from "../writes/write";
 import { finalWindowStartOf } from "./service";
 
@@ -43,9 +50,11 @@ export function removedElementsOf(
   return [...new Set(standing.map(({ element }) => element))];
 }
 
+type Ack = Pick<AckedWrite, "isVote" | "servedBy" | "atMs">;
+
 /** The outcome of votes cast during a partition. `gone` holds the lost writes. */
 type Votes = {
-  readonly saved: readonly (readonly [op: string, write: AckedWrite])[];
+  readonly saved: readonly (readonly [op: string, write: Ack])[];
   readonly gone: ReadonlySet<string>;
   /** The merge rule. */
   readonly rule: string;
@@ -62,8 +71,7 @@ export function mergesOf(
 ): ActResult["merges"] {
   if (partition === null) return null;
   const { sinceMs, healedMs } = partition;
-  const isIn = ({ isVote, atMs }: AckedWrite) =>
-    isVote && atMs >= sinceMs && (healedMs === null || atMs <= healedMs);
+  const isIn = (write: Ack) => write.isVote && wasApart(partition, write);
   const cast = saved.filter(([, write]) => isIn(write));
   const bySide = sidesToDraw(partition).map((side) => {
     const own = cast.filter(([, { servedBy, atMs }]) => sideAt(partition, servedBy, atMs) === side);
@@ -74,7 +82,7 @@ export function mergesOf(
   const keptOf = (ops: readonly string[]) =>
     ops.filter((op) => (kept === null ? !gone.has(op) : kept.has(op))).length;
   const crdtOf = (ops: readonly string[]) => ops.filter((op) => rule !== "crdt" || !gone.has(op)).length;
-  function totalsOf(isWanted: (write: AckedWrite) => boolean) {
+  function totalsOf(isWanted: (write: Ack) => boolean) {
     const ops = saved.flatMap(([op, write]) => (write.isVote && isWanted(write) ? op : []));
     return { lww: keptOf(ops), crdt: crdtOf(ops) };
   }
@@ -83,10 +91,12 @@ export function mergesOf(
     ...totalsOf(isIn),
     siblings: bySide.map(({ own }) => own.length).filter((count) => count > 0),
     bySide: bySide.map(({ name, own }) => ({ name, cast: own.length, kept: keptOf(own), crdt: crdtOf(own) })),
-    before: totalsOf(({ atMs }) => atMs < sinceMs),
-    after: totalsOf(({ atMs }) => atMs > (healedMs ?? atMs)),
+    before: totalsOf((write) => write.atMs < sinceMs && !isIn(write)),
+    after: totalsOf((write) => write.atMs > sinceMs && !isIn(write)),
   };
 }
+
+export const haveMet = (a: Write, b: Write) => a.holders.has(b.author ?? "") || b.holders.has(a.author ?? "");
 
 /** True if two sides of the partition wrote without seeing each other, in a pair of writes that `counts` accepts. */
 export function wroteApart(
@@ -96,10 +106,9 @@ export function wroteApart(
   counts: (a: Write, b: Write) => boolean = () => true,
 ): boolean {
   if (partition === null) return false;
-  const { sinceMs, healedMs, sides } = partition;
-  const bySide = new Map(sides.map((side) => [side, [] as Write[]]));
+  const bySide = new Map(partition.sides.map((side) => [side, [] as Write[]]));
   for (const [op, { servedBy, atMs }] of saved) {
-    if (atMs < sinceMs || atMs > (healedMs ?? atMs)) continue;
+    if (!wasApart(partition, { servedBy, atMs })) continue;
     const [side, one] = [sideAt(partition, servedBy, atMs), write(op)];
     if (side !== undefined && one !== undefined) bySide.get(side)?.push(one);
   }

@@ -193,6 +193,12 @@ function momentsOf(site: string, steps: readonly (Condition | EventOf<"role" | "
     });
 }
 
+/** The current view, and the `first` with the same generation of the data. */
+export function generationIn({ views }: ClusterHistory) {
+  const view = views().at(-1);
+  return { view, first: views().find(({ generation }) => generation === view?.generation) };
+}
+
 /** The history of a whole trace. */
 export function historyOf(events: readonly TraceEvent[], sites = sitesIn(events)): ClusterHistory {
   const history = createClusterHistory(sites, Infinity);

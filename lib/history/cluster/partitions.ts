@@ -33,6 +33,17 @@ export type PartitionPeriod = {
   readonly stages?: readonly Stage[];
 };
 
+export type HealedPartition = PartitionPeriod & { readonly healedMs: number; readonly isInjected: boolean };
+
+/** An injected partition at its widest, with the faults behind it and the period for which each site was isolated. */
+type Injected = {
+  readonly partition: PartitionPeriod;
+  readonly faults: FaultState;
+  readonly isolations: ReadonlyMap<SiteId, OpenInterval>;
+};
+
+type Separation = NonNullable<ReturnType<typeof separationIn>>;
+
 type Stage = { readonly untilMs: number; readonly sides: readonly Side[] };
 
 /** Tracks the writes acknowledged on each side of a partition. */
@@ -47,6 +58,8 @@ export type PartitionTracker = {
   readonly now: () => PartitionPeriod | null;
   /** The current or last partition. A site that acknowledged writes while unreachable shares a side with those that it still reached. */
   readonly latest: () => PartitionPeriod | null;
+  /** The recent ones. An absence belongs to the injected partition or the other absences that it overlaps. */
+  readonly healed: () => readonly HealedPartition[];
   /** Every site whose clock has been ahead, with its maximum skew in ms. */
   readonly fast: () => ReadonlyMap<SiteId, number>;
   /** Every site whose clock has been behind. */
@@ -59,6 +72,7 @@ type AckCount = { readonly count: number; readonly background: number; readonly 
 
 /** Periods closer than this belong to one partition: a class does not go offline all at once. */
 const sameIncidentMs = 30_000;
+const maxEarlier = 10;
 const maxStages = 100;
 const maxAcksPerSite = 5_000;
 
@@ -83,7 +97,8 @@ export function createPartitionTracker(
   const ackTimes = new Map<string, number[]>();
 
   /** When each site was last isolated by an injected fault. */
-  const isolations = new Map<SiteId, OpenInterval>();
+  let isolations = new Map<SiteId, OpenInterval>();
+  let earlier: readonly Injected[] = [];
 
   function follow(condition: Condition): void {
     const next = allFaultsIn(condition);
@@ -94,7 +109,10 @@ export function createPartitionTracker(
       next,
       cities.filter(({ id }) => condition.sites.includes(id)),
     );
-    if (!isPartitioned && after.length > 0) isolations.clear();
+    if (!isPartitioned && after.length > 0) {
+      earlier = allInjected().slice(-maxEarlier);
+      isolations = new Map();
+    }
     for (const [site, period] of isolations) if (!next.isolated.includes(site)) period.toMs ??= atMs;
     for (const site of next.isolated)
       if (!faults.isolated.includes(site))
@@ -135,32 +153,85 @@ export function createPartitionTracker(
     return (ackTimes.get(site) ?? []).filter((atMs) => atMs > fromMs && (toMs === null || atMs < toMs));
   }
 
-  function latest(): PartitionPeriod | null {
+  function allInjected(): readonly Injected[] {
+    const partition = injected(widest.sides);
+    return partition ? [...earlier, { partition, faults: widest.faults, isolations }] : [];
+  }
+
+  /** The absences in which a site was cut off and accepted writes. */
+  function separations(): readonly Separation[] {
     const ids = cities.map(({ id }) => id);
-    const planned: OpenInterval[] = sinceMs === null ? [] : [{ fromMs: sinceMs, toMs: healedMs }];
     const hasWrites = (absence: SiteGap) => acksIn(absence, absence.site).length > 0;
     const absences = resolveAbsences();
     const writing = absences.filter(hasWrites);
-    const active = writing
+    return writing
       .flatMap((absence) => separationIn(absence, ids, { absences, writing }) ?? [])
       .filter(hasWrites);
-    const periods = lastIncident([...planned, ...active], planned[0]);
-    const offline = active.filter((absence) => periods.includes(absence));
-    if (offline.length + isolations.size === 0 || ids.length < 2) return injected(widest.sides);
-    const whole = spanOf(periods);
-    const isInjected = periods.length > offline.length;
+  }
+
+  function latest(): PartitionPeriod | null {
+    const last = allInjected().at(-1);
+    const planned = last ? [intervalOf(last.partition)] : [];
+    const active = separations();
+    const incidents = runsOf([...planned, ...active], sameIncidentMs);
+    // No later accident displaces the planned partition.
+    const periods = incidents.findLast((each) => planned.every((period) => each.includes(period))) ?? [];
+    return combine(
+      last,
+      active.filter((absence) => periods.includes(absence)),
+      spanOf(periods),
+    );
+  }
+
+  function healed(): readonly HealedPartition[] {
+    const unclaimed = new Set(separations().filter(({ toMs }) => toMs !== null));
+    const planned = allInjected().map((each) => {
+      const whole = intervalOf(each.partition);
+      const own = [...unclaimed].filter((absence) => runsOf([whole, absence], 0).length === 1);
+      for (const absence of own) unclaimed.delete(absence);
+      return combine(each, own, whole);
+    });
+    const physical = runsOf([...unclaimed], 0)
+      .slice(-maxEarlier)
+      .map((run) => combine(undefined, run, spanOf(run)));
+    return [...planned, ...physical].flatMap((each) =>
+      each?.healedMs == null ? [] : { ...each, healedMs: each.healedMs, isInjected: planned.includes(each) },
+    );
+  }
+
+  /** Makes the sites that were `offline` further sides of the `planned` partition, if there is one. */
+  function combine(
+    planned: Injected | undefined,
+    offline: readonly Separation[],
+    whole: OpenInterval,
+  ): PartitionPeriod | null {
+    const {
+      partition = null,
+      faults = noFaults,
+      isolations = new Map<SiteId, OpenInterval>(),
+    } = planned ?? {};
+    if (offline.length + isolations.size === 0) return partition;
+    // No cut applies to a site that joined later, so it would seem to bridge the sides.
+    const members = cities.filter(({ id }) => partition === null || sideOf(partition, id));
     const groups = offline.map((absence) => [absence.site, ...absence.reached]);
-    const apart = sidesOf(severedBy(groups, isInjected ? widest.faults : noFaults, ids), cities);
-    if (apart.length === 0) return injected(widest.sides);
+    const apart = sidesOf(
+      severedBy(
+        groups,
+        faults,
+        members.map(({ id }) => id),
+      ),
+      members,
+    );
+    if (apart.length === 0) return partition;
     return {
+      ...partition,
       sinceMs: whole.fromMs,
       healedMs: whole.toMs,
-      ...(stages.length > 0 && isInjected && { stages }),
       sides: apart.map((side) => {
         const own = side.sites.flatMap((site) => {
           const isolation = isolations.get(site);
           // A site that a `partition` leaves alone is apart throughout, whatever its phone does.
-          const isAlone = sideOf(widest, site)?.sites.length === 1;
+          const isAlone = sideOf(partition, site)?.sites.length === 1;
           if (isolation === undefined && isAlone) return [];
           return [...offline.filter((absence) => absence.site === site), ...(isolation ? [isolation] : [])];
         });
@@ -197,6 +268,7 @@ export function createPartitionTracker(
     },
     now: () => (isPartitioned ? injected(sides) : null),
     latest,
+    healed,
     fast: () => fast,
     slow: () => slow,
     gone: () => [...gone],
@@ -211,22 +283,31 @@ function spanOf(periods: readonly OpenInterval[]): OpenInterval {
   };
 }
 
-/** The last run of periods that overlap or follow each other closely. No later accident displaces the `planned` one. */
-function lastIncident(
-  periods: readonly OpenInterval[],
-  planned: OpenInterval | undefined,
-): readonly OpenInterval[] {
-  let incident: OpenInterval[] = [];
+const intervalOf = ({ sinceMs, healedMs }: PartitionPeriod): OpenInterval => ({
+  fromMs: sinceMs,
+  toMs: healedMs,
+});
+
+/** Groups the periods that overlap, or follow each other within `gapMs`. */
+function runsOf<Period extends OpenInterval>(periods: readonly Period[], gapMs: number): readonly Period[][] {
+  const runs: Period[][] = [];
   let endMs = Number.NEGATIVE_INFINITY;
   for (const period of periods.toSorted((a, b) => a.fromMs - b.fromMs)) {
-    if (period.fromMs > endMs + sameIncidentMs) {
-      if (planned !== undefined && incident.includes(planned)) break;
-      incident = [];
-    }
-    incident.push(period);
+    if (period.fromMs > endMs + gapMs) runs.push([]);
+    runs.at(-1)?.push(period);
     endMs = Math.max(endMs, period.toMs ?? Number.POSITIVE_INFINITY);
   }
-  return incident;
+  return runs;
+}
+
+/** True for a write during the partition, or on a phone that was offline for longer. */
+export function wasApart(
+  partition: PartitionPeriod,
+  { servedBy, atMs }: { readonly servedBy: string; readonly atMs: number },
+): boolean {
+  return [intervalOf(partition), sideOf(partition, servedBy)?.offline].some(
+    (period) => period !== undefined && atMs >= period.fromMs && atMs <= (period.toMs ?? atMs),
+  );
 }
 
 /** The side that a site is on. */

@@ -12,10 +12,13 @@ import type { OpFilter } from "../act/late-requests";
 import { healthyCondition, stalledMs, stopOf } from "../cluster/conditions";
 import { lostDiskOf } from "../cluster/faults";
 import type { ClusterHistory } from "../cluster/history";
+import { generationIn } from "../cluster/history";
 import type { PartitionPeriod } from "../cluster/partitions";
 import { labelOfSide, sideAt, sidesToDraw } from "../cluster/partitions";
+import type { EventOf } from "../outcomes";
 import type { Judge } from "../writes/judge";
 import type { Write } from "../writes/write";
+import { isVote, madeAtMs } from "../writes/write";
 import type { Anchor } from "./anchor";
 import type { ReportedLog } from "./site-copy";
 import { createCommitTest, createHoldingTests, createLwwTotals, isDropped } from "./site-copy";
@@ -39,13 +42,10 @@ type Evidence = SinceContext & {
   readonly isLate: OpFilter;
 };
 
-const isVote = ({ key, f, arg }: Write) => key === votesKey && f === "increment" && arg === 1;
-
 /** Null if the sites are not meant to hold the same data and, outside an act, if no fault has made them differ. */
 export function sinceFaultOf(evidence: Evidence): SinceFault | null {
   const { anchor, history, judge, cluster, isAct } = evidence;
-  const view = history.views().at(-1);
-  const first = history.views().find(({ generation }) => generation === view?.generation);
+  const { first, view } = generationIn(history);
   if (!view || !first || (cluster.mode === "quorum" && cluster.quorum.n < view.members.length)) return null;
   const lost = new Set<Write>(judge.lost());
   const sinceMs = anchor?.atMs ?? Infinity;
@@ -62,7 +62,7 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
   const isCommon = commonTest(copies, evidence);
   const counted = shown.filter(({ op }) => !evidence.isLate(op));
   const common = counted.filter(isCommon);
-  const { sides, sideOf } = originsOf(evidence, view.wallMs - view.atMs);
+  const { sides, sideOf } = originsOf(evidence, view);
   const added = counted.filter((write) => !isCommon(write)).map((write) => ({ write, side: sideOf(write) }));
   const stateOf = outcomeTest(all, lost, evidence);
   const isRecent = recencyTest(evidence);
@@ -150,17 +150,17 @@ function recencyTest({ anchor, history }: Evidence) {
     (write.era === null ? write.epoch >= epoch : wiped.some((site) => write.formerHolders.includes(site)));
 }
 
-/** Attributes writes to sides as `mergesOf` does. `originMs` is the wall-clock time at which the pod's clock reads 0. */
-function originsOf({ anchor, partition, saved, cluster }: Evidence, originMs: number) {
+/** Attributes writes to sides as `mergesOf` does. */
+function originsOf({ anchor, partition, saved, cluster }: Evidence, view: EventOf<"view">) {
   const healedMs = partition?.healedMs ?? Infinity;
   if (!anchor || !partition || healedMs < anchor.atMs || !everySiteWrites(cluster.mode))
     return { sides: [], sideOf: () => -1 };
   const sides = sidesToDraw(partition);
   return {
     sides: sides.map((side) => labelOfSide(partition, side)),
-    sideOf({ op, dot, author, atMs, wallMs }: Write): number {
-      // Until its author reports it, only its timestamp says when a write was made.
-      const madeMs = saved.get(op)?.atMs ?? (author === null ? wallMs - originMs : atMs);
+    sideOf(write: Write): number {
+      const { op, dot } = write;
+      const madeMs = saved.get(op)?.atMs ?? madeAtMs(write, view);
       const side =
         dot &&
         madeMs <= healedMs &&

@@ -1,8 +1,9 @@
 import { covers } from "../../clock/vector";
 import type { Json } from "../../kernel/json";
+import { votesKey } from "../../protocol/lab/holding";
 import type { Position } from "../../protocol/position";
 import type { Vector } from "../../protocol/vector";
-import type { Arrival } from "../outcomes";
+import type { Arrival, EventOf } from "../outcomes";
 import type { Era } from "./eras";
 
 /** A write reconstructed from the trace: its origin, what it replaced and which sites hold it. */
@@ -122,4 +123,11 @@ export function isInPastOf(later: Write, { dot, era, holders, shadow }: Write): 
 export function hasRead(later: Write, { dot, key, era, read }: Write): boolean {
   const hasDot = dot !== null && later.key === key && (later.read[dot.stream] ?? 0) >= dot.seq;
   return hasDot && (era?.mode !== "quorum" || covers(later.read, read));
+}
+
+export const isVote = ({ key, f, arg }: Write) => key === votesKey && f === "increment" && arg === 1;
+
+/** On the pod's clock, which any `view` relates to wall time. Until its author reports a write, only its timestamp tells. */
+export function madeAtMs({ author, atMs, wallMs }: Write, view: EventOf<"view">): number {
+  return author === null ? wallMs - (view.wallMs - view.atMs) : atMs;
 }

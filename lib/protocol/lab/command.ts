@@ -5,7 +5,7 @@ import { limits } from "../limits";
 import { verbSchema } from "../verb";
 import { actStepSchema, mergeAttemptSchema } from "./lesson";
 import { slideSchema } from "./poll";
-import { projectorSchema } from "./projector";
+import { projectorSchema, shownResultSchema } from "./projector";
 import { textMergeSchema } from "./text-merge";
 
 /** Relative weights of writes and reads in the background traffic. */
@@ -39,6 +39,12 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   /** Clears data and faults, but keeps the seats. Without a lesson, it can also change the system. */
   z.strictObject({ do: z.literal("reset"), cluster: z.optional(clusterPatchSchema) }),
   z.strictObject({ do: z.literal("project"), ...projectorSchema.shape }),
+  z.strictObject({
+    do: z.literal("showResult"),
+    id: z.int(),
+    slide: z.optional(shownResultSchema.shape.slide),
+  }),
+  z.strictObject({ do: z.literal("hideResult") }),
   z.strictObject({ do: z.literal("lock") }),
   z.strictObject({ do: z.literal("unlock") }),
   /** Removes whoever runs the site or, in a lesson, the student with that `seat` number in the city. */

@@ -49,7 +49,7 @@ const dropCauseSchema = z.object({
   kind: z.enum(["partition", "concurrency", "clock"]),
   /** No other cause dropped any vote. */
   isOnly: z.boolean(),
-  /** The sites of the latest such vote, and of the one that replaced it. */
+  /** The sites of one such vote, and of the one that replaced it. */
   loser: z.string(),
   winner: z.string(),
   /** If earlier partitions dropped votes: how many the last one did. */

@@ -4,3 +4,13 @@ import { podIdSchema } from "../ids";
 /** What the projector shows without a lesson. Without a `group`, several groups appear side by side. */
 export const projectorSchema = z.object({ view: z.enum(["board", "map"]), group: z.optional(podIdSchema) });
 export type Projector = z.infer<typeof projectorSchema>;
+
+/** The experiment whose result every screen shows. */
+export const shownResultSchema = z.object({
+  id: z.int(),
+  kind: z.enum(["failover", "merge"]),
+  slide: z.enum(["result", "why"]),
+  headline: z.array(z.string()),
+  detail: z.string(),
+});
+export type ShownResult = z.infer<typeof shownResultSchema>;

@@ -19,6 +19,7 @@ const picked = {
     view: true,
     waitingFor: true,
     situation: true,
+    result: true,
     comparison: true,
     dataChange: true,
   },
@@ -90,7 +91,7 @@ export type SeatSnapshot = z.infer<typeof seatSnapshotSchema>;
 
 /** Equivalent to parsing with the schema, but faster: the server runs it twice a second for each class. */
 export function seatSnapshotOf(lab: LabSnapshot): SeatSnapshot {
-  const { lesson, pods, teacher: _, ...shared } = lab;
+  const { lesson, pods, teacher: _, experiments: _experiments, reportToken: _token, ...shared } = lab;
   return {
     ...omit(shared, omitted.lab),
     lesson: lesson && { ...lesson, act: lesson.act && pick(lesson.act, picked.act) },

@@ -5,11 +5,12 @@ import { siteLoadSchema } from "../load";
 import { positionSchema } from "../position";
 import { roleSchema, statusSchema, viewSchema } from "../view";
 import { citySnapshotSchema } from "./city";
+import type { Experiment } from "./experiment";
 import { comparisonSchema, dataChangeSchema, holdingSchema } from "./holding";
 import { actResultSchema, lessonSnapshotSchema, sideSnapshotSchema } from "./lesson";
 import { liveReadingSchema } from "./live";
 import { mechanismSchema } from "./mechanism";
-import { projectorSchema } from "./projector";
+import { projectorSchema, shownResultSchema } from "./projector";
 import type { SinceFault } from "./since";
 import { presenceSchema, situationSchema } from "./situation";
 import type { TeacherSnapshot } from "./teacher";
@@ -131,7 +132,9 @@ export const podSnapshotSchema = z.object({
       repairedMs: z.optional(z.number()),
     }),
   ),
-  /** Both appear only without a lesson. */
+  /** These four appear only without a lesson. The sides of a healed partition may still be merging. */
+  result: z.optional(shownResultSchema),
+  isMerging: z.optional(z.literal(true)),
   comparison: z.optional(comparisonSchema),
   dataChange: z.optional(dataChangeSchema),
   /** The coordinator's failure timeout for the primary, while its heartbeats are overdue. */
@@ -180,6 +183,9 @@ export const labSnapshotSchema = z.object({
 });
 export type LabSnapshot = Omit<z.infer<typeof labSnapshotSchema>, "pods"> & {
   pods: PodSnapshot[];
+  /** Without a lesson, oldest first. Only the console gets the token for their report. */
+  experiments?: Experiment[] | undefined;
+  reportToken?: string | undefined;
   /** Null on every page but the teacher's. */
   teacher: TeacherSnapshot | null;
 };

@@ -98,7 +98,7 @@ export function createFeedbackTracker(options: {
     const onlyWatches =
       classState && actOf(classState.lesson, shownRun(classState.lessonState))?.task.do === "none";
     const [saved, stale] = isOver ? [pod.counts().savedBySeat(), pod.counts().staleBySeat()] : [];
-    const dropped = classState === null && pod.holdings.droppedBySeat((op) => receipts.mayReturn(op, unseen));
+    const dropped = classState === null && pod.holdings.droppedBySeat();
     return new Map(
       seats.map((seat) => {
         const name = seatNameOf(seat);

@@ -3,7 +3,7 @@ import { FooterButton } from "@/app/_shared/phone/buttons";
 import { Feedback } from "@/app/_shared/phone/feedback";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { toneClasses } from "@/app/_shared/phone/tone";
-import { describeData, describeTotals } from "@/app/_shared/site/comparison-text";
+import { describeData, describeTotals, disagreementOf } from "@/app/_shared/site/comparison-text";
 import type { NameOf } from "@/app/_shared/site/names";
 import { groupNameOf, primaryTermOf } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
@@ -142,15 +142,20 @@ function Story({
     );
   }
   const pod = view.server === "connected" ? view.podSnapshot : null;
+  const result = pod?.result;
+  const outcome = result?.headline.join("\n");
+  // A phone that has a part to play says that first.
+  const told = result && (situation.is === "plain" ? result.detail : outcome);
   const news =
-    situation.is === "dark" ? null : ((pod && describeData(pod)) ?? describeOthers(past, view, nameOf));
+    told ??
+    (situation.is === "dark" ? null : ((pod && describeData(pod)) ?? describeOthers(past, view, nameOf)));
   // The server's totals are up to a second older than those below the sentence.
-  const totals = pod?.comparison && (shownHoldingOf(view)?.totals ?? pod.comparison);
+  const totals = pod && disagreementOf(pod) && (shownHoldingOf(view)?.totals ?? pod.comparison);
   return (
-    <>
+    <div data-result={result?.kind}>
       {situation.is === "plain" ? (
         <Headline size="small" className="mt-8 whitespace-pre-line">
-          {totals ? describeTotals(totals, "\n") : "Vote, and see which site saves it."}
+          {outcome ?? (totals ? describeTotals(totals, "\n") : "Vote, and see which site saves it.")}
         </Headline>
       ) : (
         <SituationHeadline
@@ -160,7 +165,7 @@ function Story({
           before={describeTakeover(past, view, nameOf)}
         />
       )}
-      {news !== null && <Subtext>{news}</Subtext>}
-    </>
+      {news && <Subtext>{news}</Subtext>}
+    </div>
   );
 }

@@ -7,6 +7,7 @@ import { isArrival } from "../../outcomes";
 import { maxTrackedWrites } from "../../writes/judge";
 import { byLwwOrder } from "../../writes/lww-order";
 import type { Write } from "../../writes/write";
+import { saw } from "../../writes/write";
 
 /** A write's id, the version vector of a full sync, or null where the disk was lost. */
 type Arrived = string | Vector | null;
@@ -25,7 +26,7 @@ export type KeyHistory = {
 
 export function createCopyTracker(writeOf: (op: string) => Write | undefined) {
   let arrivals = new Map<string, Arrived[]>();
-  let appended: string[] = [];
+  let mentioned = new Set<string>();
   let generation: number | undefined;
   const keys = new Set<string>();
   let earlierKeys: ReadonlySet<string> = new Set();
@@ -39,7 +40,7 @@ export function createCopyTracker(writeOf: (op: string) => Write | undefined) {
   }
 
   function forget(startsAgain: boolean): void {
-    [arrivals, appended, isWhole] = [new Map(), [], startsAgain];
+    [arrivals, mentioned, isWhole] = [new Map(), new Set(), startsAgain];
   }
 
   function add(event: TraceEvent): void {
@@ -51,16 +52,17 @@ export function createCopyTracker(writeOf: (op: string) => Write | undefined) {
     }
     if (event.kind === "append" && keys.size < maxTrackedWrites) keys.add(event.key);
     if (!isWhole) return;
-    if (event.kind === "append") appended.push(event.op);
+    if (isArrival(event)) mentioned.add(event.op);
     if (isArrival(event)) note(event.site, event.op);
     else if (event.kind === "note" && event.holds) note(event.site, event.holds);
     else if (lostDiskOf(faultIn(event))) note(faultIn(event)?.site ?? "", null);
   }
 
-  /** Null if a site holds a write to the key whose own author has not reported it. */
+  /** Null if a site holds a write to the key whose own author has not reported it, unless that is an increment. */
   function historyOf(key: string): KeyHistory | null {
-    const writes = all()
-      .filter((write) => write.key === key)
+    const writes = [...mentioned]
+      .flatMap((op) => writeOf(op) ?? [])
+      .filter((write) => write.key === key && (write.author !== null || write.f === "increment"))
       .sort(byLwwOrder);
     const byOp = new Map(writes.map((write) => [write.op, write]));
     const places = new Map<
@@ -96,12 +98,13 @@ export function createCopyTracker(writeOf: (op: string) => Write | undefined) {
         const end = held.findIndex((each, i) => i >= count && !awaited.includes(each));
         return end === -1 ? held : held.slice(0, end);
       },
-      latestBefore: (write) => places.get(write)?.latest,
+      latestBefore: (write) =>
+        write.author === null ? writes.findLast((other) => saw(write, other)) : places.get(write)?.latest,
     };
   }
 
   /** Every write that its author has reported. */
-  const all = () => [...new Set(appended)].flatMap((op) => writeOf(op) ?? []);
+  const all = () => [...mentioned].flatMap((op) => writeOf(op) ?? []).filter(({ author }) => author !== null);
 
   return { add, all, historyOf };
 }

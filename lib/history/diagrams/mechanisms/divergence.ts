@@ -2,7 +2,7 @@
 
 import { isBackground } from "../../../protocol/seat-name";
 import type { SideWrites } from "../../cluster/partitions";
-import { labelOfSide, type PartitionPeriod, sideOf } from "../../cluster/partitions";
+import { labelOfSide, type PartitionPeriod, sideOf, wasApart } from "../../cluster/partitions";
 import { isInPastOf, type Write } from "../../writes/write";
 
 /** A side's copy as it was just after `write`. */
@@ -14,10 +14,10 @@ export type Version = {
 
 /** The key that the most sides wrote during the partition, in each side's last version before it merged. Empty if there was no conflict. */
 export function versionsApart(partition: PartitionPeriod, all: readonly Write[]): readonly Version[] {
-  const { sinceMs, healedMs } = partition;
+  const { sinceMs } = partition;
   const sideOfWrite = ({ author }: Write) => sideOf(partition, author ?? "");
   const inOrder = all.toSorted((a, b) => a.atMs - b.atMs);
-  const during = inOrder.filter(({ atMs }) => atMs >= sinceMs && atMs <= (healedMs ?? atMs));
+  const during = inOrder.filter(({ author, atMs }) => wasApart(partition, { servedBy: author ?? "", atMs }));
   // A conflict between people matters more than one in the background traffic.
   const byPeople = during.filter(({ op }) => !isBackground(op));
   const chosen = mostContested(byPeople, sideOfWrite);

@@ -58,6 +58,7 @@ export type Mechanisms = {
     attribution?: Attribution,
     isShown?: OpFilter,
   ) => readonly Mechanism[];
+  readonly ofPartition: (cut: PartitionPeriod, merges: ActResult["merges"]) => readonly Mechanism[];
   readonly explain: (nowMs: number, merges: ActResult["merges"]) => Explanations;
 };
 
@@ -137,13 +138,17 @@ export function createMechanisms(sources: Sources): Mechanisms {
     return [conflicts.siblings(writes, healedMs)].filter(isDrawn);
   }
 
+  function ofPartition(cut: PartitionPeriod, merges: ActResult["merges"]): readonly Mechanism[] {
+    const keepsSiblings = view.rule === "revision-tree" || view.rule === "siblings";
+    return keepsSiblings ? ofSiblings(cut, cut.healedMs ?? 0) : ofMerges(merges, cut);
+  }
+
   function ofHeal(nowMs: number, merges: ActResult["merges"]): readonly Mechanism[] {
     const cut = partition();
     const healedMs = cut?.healedMs ?? null;
     if (cut === null || healedMs === null) return [];
     if (settled?.healedMs === healedMs) return settled.diagrams;
-    const keepsSiblings = view.rule === "revision-tree" || view.rule === "siblings";
-    const diagrams = keepsSiblings ? ofSiblings(cut, healedMs) : ofMerges(merges, cut);
+    const diagrams = ofPartition(cut, merges);
     if (nowMs - healedMs > settledMs) settled = { healedMs, diagrams };
     return diagrams;
   }
@@ -168,6 +173,7 @@ export function createMechanisms(sources: Sources): Mechanisms {
     chronicle,
     quorum,
     scriptedPuts,
+    ofPartition,
     all(nowMs, merges, attribution, isShown = (op) => !isLate(op)) {
       const logFilter = attribution && isShown;
       const run = freeRun(nowMs);

@@ -2,6 +2,7 @@
 
 import { canonicalJson, type Json, jsonBytes } from "../../../kernel/json";
 import { applyWrite } from "../../../merge/typed-value";
+import { authorOf } from "../../../merge/write";
 import type { MechanismOf } from "../../../protocol/lab/mechanism";
 import type { TypedValue } from "../../../protocol/site/replicated-op";
 import { recordedOperation } from "../../operations";
@@ -110,6 +111,8 @@ function storedValueOf(write: Write, history: KeyHistory): Json {
   return value?.value ?? null;
 }
 
+const siteOf = ({ author, dot }: Write) => author ?? authorOf(dot?.stream ?? "");
+
 const writesOf = ({ sites, write }: Version, { writes }: KeyHistory) =>
   writes.filter(({ author, atMs }) => sites.includes(author ?? "") && atMs <= write.atMs);
 
@@ -153,8 +156,8 @@ function countsOf(
   history: KeyHistory,
 ): Pick<Crdt, "copies" | "counts" | "sampledFrom"> {
   const countIn = (copy: Iterable<Write>, site: string) =>
-    [...copy].reduce((sum, { author, arg }) => (author === site ? sum + Number(arg) : sum), 0);
-  const authors = [...new Set([...merged].map(({ author }) => author ?? ""))];
+    [...copy].reduce((sum, write) => (siteOf(write) === site ? sum + Number(write.arg) : sum), 0);
+  const authors = [...new Set([...merged].map(siteOf))];
   const overtaken = new Set(
     authors.filter((site) => new Set(sides.map(({ copy }) => countIn(copy, site)).filter(Boolean)).size > 1),
   );

@@ -1,0 +1,138 @@
+/** Finds the experiments of a lab without a lesson: its failovers and its merged partitions (H18). */
+
+import { assert } from "../../kernel/assert";
+import { authorOf } from "../../merge/write";
+import { hasNoLog } from "../../protocol/deciders";
+import type { ExperimentFigures } from "../../protocol/lab/experiment";
+import type { Mechanism } from "../../protocol/lab/mechanism";
+import type { ActEvidence } from "../act/act-metrics";
+import { timeFailover } from "../act/attribution";
+import { haveMet, mergesOf, wroteApart } from "../act/by-side";
+import type { DroppedVote } from "../act/votes";
+import type { ExplainedChange } from "../cluster/causes";
+import { stopOf } from "../cluster/conditions";
+import { generationIn } from "../cluster/history";
+import type { HealedPartition } from "../cluster/partitions";
+import { wasApart } from "../cluster/partitions";
+import { createHoldingTests, isDropped } from "../since/site-copy";
+import type { Write } from "../writes/write";
+import { isVote, madeAtMs } from "../writes/write";
+
+/** Its pictures are costly, so they are drawn on demand. */
+export type FoundExperiment = {
+  readonly figures: ExperimentFigures;
+  readonly draw: () => readonly Mechanism[];
+};
+
+type Evidence = Pick<
+  ActEvidence,
+  "history" | "changes" | "judge" | "partitions" | "votes" | "saved" | "mechanisms"
+> & {
+  readonly nowMs: number;
+  readonly dropped: () => readonly DroppedVote[];
+};
+
+/** In the order in which they ended. */
+export function experimentsOf(evidence: Evidence) {
+  const { history, judge, changes, partitions } = evidence;
+  const failovers = changes.flatMap((change, i) => failoverOf(change, changes[i - 1], evidence) ?? []);
+  const { first, view } = generationIn(history);
+  const healed =
+    first && view && hasNoLog(view) ? partitions.healed().filter(({ sinceMs }) => sinceMs >= first.atMs) : [];
+  const merges = healed.length === 0 ? [] : healed.map(mergeFinder(evidence)).flatMap((each) => each ?? []);
+  return [...failovers, ...merges]
+    .filter(({ figures }) => figures.fromMs >= judge.forgottenUntilMs())
+    .sort((a, b) => a.figures.toMs - b.figures.toMs);
+}
+
+function failoverOf(
+  change: ExplainedChange,
+  previous: ExplainedChange | undefined,
+  evidence: Evidence,
+): FoundExperiment | null {
+  const { history, judge, mechanisms, nowMs } = evidence;
+  const { from, to, kind, epoch, promotedMs, failedMs, decidedMs, handover, verdict } = change;
+  if (promotedMs === null || change.wasDrained || kind === "failback") return null;
+  const isOfOldPrimary = (write: Write) =>
+    write.era === null && write.epoch < epoch && write.epoch >= (previous?.epoch ?? 0);
+  function triggerOf() {
+    if (kind === "manual") return "operator";
+    if (history.promotions().some((each) => each.epoch === epoch && each.election)) return "election";
+    if (handover?.cause === "released") return "release";
+    return verdict !== null || handover?.cause === "silent" ? "timeout" : null;
+  }
+  return {
+    figures: {
+      kind: "failover",
+      from,
+      to,
+      fromMs: failedMs ?? decidedMs,
+      toMs: promotedMs,
+      tookMs: timeFailover(change, [change])?.tookMs ?? null,
+      trigger: triggerOf(),
+      lostWrites: judge.lost().filter(isOfOldPrimary).length,
+    },
+    draw: () =>
+      mechanisms
+        .explain(nowMs, null)
+        .ofChange(change)
+        .filter((each) => each.kind !== "logs" || each.missed > 0),
+  };
+}
+
+/** Counts the votes as the best-informed site has them, so that the figures add up to a total that phones show. */
+function mergeFinder({ history, judge, votes, saved, mechanisms, nowMs, dropped }: Evidence) {
+  const { first, view } = generationIn(history);
+  assert(first !== undefined && view !== undefined, "a partitioned cluster has a view");
+  const lost = judge.lost();
+  const all = judge.attempts().filter(({ epoch }) => epoch >= first.epoch);
+  const cast = view.mode === "active-active" ? all.filter(isVote) : [];
+  const testFor = createHoldingTests(all);
+  const copies = view.members
+    .filter(
+      (site) => history.lastSeenMs(site, nowMs) === undefined && !stopOf(history.knownCondition(), site),
+    )
+    .map((site) => testFor(site, () => false));
+  const [fullest = []] = copies.map((holds) => cast.filter(holds)).sort((a, b) => b.length - a.length);
+  const delivered = new Set(fullest);
+  const elsewhere = cast.filter((vote) => !delivered.has(vote));
+  const kept = votes.kept(new Set(elsewhere.map(({ op }) => op)));
+  const gone = new Set(cast.flatMap(({ op }) => (kept.has(op) ? [] : op)));
+  const originOf = (write: Write) => ({
+    isVote: true,
+    servedBy: authorOf(write.dot?.stream ?? ""),
+    atMs: saved.get(write.op)?.atMs ?? madeAtMs(write, view),
+  });
+  const counted = fullest.map((vote) => [vote.op, originOf(vote)] as const);
+  const concurrent = new Set(
+    dropped().flatMap(({ op, kind }) => (kind === "concurrency" && gone.has(op) ? op : [])),
+  );
+  const isWhole = first.seed === undefined && judge.forgottenUntilMs() === 0;
+
+  return (partition: HealedPartition): FoundExperiment | null => {
+    const isApart = (write: Write) => wasApart(partition, originOf(write));
+    const awaited = elsewhere.filter((vote) => isApart(vote) && !isDropped(vote));
+    const isMerging = awaited.some((vote) => copies.some((holds) => holds(vote)));
+    if (isMerging || copies.length === 0 || !wroteApart(partition, saved, judge.write, haveMet)) return null;
+    const merges = mergesOf(partition, { saved: counted, gone, rule: "lww", keptUnderLww: () => kept });
+    const sites = awaited.map((vote) => originOf(vote).servedBy);
+    return {
+      figures: {
+        kind: "merge",
+        fromMs: partition.sinceMs,
+        toMs: partition.healedMs,
+        isInjected: partition.isInjected,
+        isByUpdates: view.byUpdates === true,
+        merges: merges && (isWhole ? merges : { ...merges, before: undefined, after: undefined }),
+        undelivered: [...new Set(sites)].map((site) => ({
+          site,
+          count: sites.filter((each) => each === site).length,
+        })),
+        concurrent: counted.filter(([op, origin]) => concurrent.has(op) && !wasApart(partition, origin))
+          .length,
+        lostWrites: lost.filter(isApart).length,
+      },
+      draw: () => mechanisms.ofPartition(partition, merges),
+    };
+  };
+}

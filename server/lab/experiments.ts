@@ -1,0 +1,136 @@
+/** Records the experiments of a lab without a lesson, and decides which result is on show. */
+
+import type { FoundExperiment } from "../../lib/history/experiments/experiments";
+import { summaryOf } from "../../lib/history/experiments/summary";
+import { chosenSystem } from "../../lib/lesson/system-label";
+import { every } from "../../lib/net/timing";
+import { cityOf } from "../../lib/protocol/format";
+import type { PodId } from "../../lib/protocol/ids";
+import type { Experiment, ExperimentFigures } from "../../lib/protocol/lab/experiment";
+import type { ShownResult } from "../../lib/protocol/lab/projector";
+import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
+import type { ServerClock } from "../clock";
+import type { Pod } from "../pod/pod";
+import type { LabLog } from "./log";
+import { hasGroups, podOf } from "./state";
+
+export type Experiments = ReturnType<typeof createExperiments>;
+
+type Options = {
+  readonly log: LabLog;
+  readonly clock: ServerClock;
+  readonly pods: () => readonly Pod[];
+  readonly onChange: () => void;
+  readonly onError: (error: unknown) => void;
+};
+
+const pollEveryMs = 500;
+/** By then every site has uploaded its part of the trace, so the pictures are complete. */
+const settleMs = 3_000;
+
+/** A late trace may move either end of an experiment, or join two absences into one. */
+function isSame(a: ExperimentFigures, b: ExperimentFigures): boolean {
+  if (a.kind === "failover" || b.kind === "failover") return a.kind === b.kind && a.toMs === b.toMs;
+  return a.isInjected === b.isInjected && a.fromMs < b.toMs && b.fromMs < a.toMs;
+}
+
+/** Leaves out what changes with every later vote, which is not worth a write to the log. */
+function essenceOf(figures: ExperimentFigures): string {
+  const own =
+    figures.kind === "failover"
+      ? [figures.tookMs, figures.trigger]
+      : [figures.merges?.bySide, figures.undelivered];
+  return JSON.stringify([figures.lostWrites, own]);
+}
+
+export function createExperiments({ log, clock, pods, onChange, onError }: Options) {
+  /** Newer than the log. `dueMs` is when to store it, if that is needed. */
+  const drafts = new Map<number, { readonly experiment: Experiment; readonly dueMs: number }>();
+  const all = () => log.state().experiments.map((each) => drafts.get(each.id)?.experiment ?? each);
+  /** One cluster keeps its results when a new pod replaces it. */
+  const groupOf = (pod: PodId) => (hasGroups(log.state()) ? pod : "class");
+  const shownIn = (pod: PodId) => log.state().shown[groupOf(pod)];
+  const wallMsOf = (pod: PodId, ms: number) => podOf(log.state(), pod).openedAtMs + ms;
+
+  const show = (pod: PodId, id: number | null, slide: ShownResult["slide"] = "result") =>
+    log.commit({ type: "result-shown", group: groupOf(pod), id, slide, atMs: clock.wall() });
+
+  function store(experiment: Experiment, absorbs: number[] = []): void {
+    log.commit({ type: "experiment", experiment, absorbs }).catch(onError);
+    onChange();
+  }
+
+  function begin(pod: Pod, { figures, draw }: FoundExperiment): void {
+    const system = chosenSystem(pod.coordinator.snapshot().view.cluster).words;
+    const id = (all().at(-1)?.id ?? 0) + 1;
+    const experiment = { ...figures, id, pod: pod.id, system, mechanisms: [...draw()] };
+    drafts.set(id, { experiment, dueMs: clock.now() + settleMs });
+    store(experiment);
+    const { id: current = null, atMs = 0 } = shownIn(pod.id) ?? {};
+    // The teacher may have gone on to the next fault before this result was known.
+    const takesScreen =
+      current === null
+        ? wallMsOf(pod.id, figures.toMs) >= atMs
+        : figures.kind === "failover" || figures.isInjected;
+    if (takesScreen) show(pod.id, id).catch(onError);
+  }
+
+  function update(
+    known: Experiment,
+    absorbs: number[],
+    { figures, draw }: FoundExperiment,
+    isFinal: boolean,
+  ): void {
+    const hasChanged = essenceOf(known) !== essenceOf(figures);
+    const dueMs = hasChanged ? clock.now() + settleMs : (drafts.get(known.id)?.dueMs ?? Infinity);
+    const isDue = absorbs.length > 0 || (isFinal ? dueMs < Infinity : dueMs <= clock.now());
+    const experiment = { ...known, ...figures, ...((hasChanged || isDue) && { mechanisms: [...draw()] }) };
+    drafts.set(known.id, { experiment, dueMs: isDue ? Infinity : dueMs });
+    if (isDue) store(experiment, absorbs);
+  }
+
+  /** `isFinal` if the pod is about to close. */
+  function refresh(pod: Pod, isFinal = false): void {
+    if (!pod.isComplete()) return;
+    for (const found of pod.experiments()) {
+      const [known, ...others] = all().filter((each) => each.pod === pod.id && isSame(each, found.figures));
+      if (known)
+        update(
+          known,
+          others.map(({ id }) => id),
+          found,
+          isFinal,
+        );
+      else if (found.figures.toMs > (log.state().forgottenMs[pod.id] ?? 0)) begin(pod, found);
+    }
+    for (const id of drafts.keys()) if (id < (all()[0]?.id ?? 0)) drafts.delete(id);
+  }
+
+  /** The room must see a new outage, or two primaries. A pause stops the writes too, but is no news. */
+  function withResult(pod: PodSnapshot): PodSnapshot {
+    const shown = shownIn(pod.id);
+    const experiment = all().find(({ id }) => id === shown?.id);
+    if (shown === undefined || experiment === undefined) return pod;
+    const { situation, outage, latest } = pod;
+    const isSince = (ms = 0) => wallMsOf(pod.id, ms) > shown.atMs;
+    const isOvertaken =
+      isSince(latest?.primarySinceMs) ||
+      (situation.is === "outage" && !log.state().frozen && isSince(outage?.lastOkMs ?? Infinity)) ||
+      (situation.is === "split-brain" && experiment.toMs === latest?.primarySinceMs);
+    const { id, kind } = experiment;
+    return isOvertaken
+      ? pod
+      : { ...pod, result: { id, kind, slide: shown.slide, ...summaryOf(experiment, cityOf) } };
+  }
+
+  /** Called as a pause ends, so that the outage which it caused is older than the result. */
+  async function renew(): Promise<void> {
+    for (const shown of Object.values(log.state().shown))
+      if (shown.id !== null) await log.commit({ ...shown, atMs: clock.wall() });
+  }
+
+  const close = every(clock, pollEveryMs, () => {
+    for (const pod of pods()) refresh(pod);
+  });
+  return { all, show, renew, refresh, withResult, close };
+}

@@ -1,0 +1,138 @@
+import { expect, test } from "vitest";
+import { isAwaitingStudents, sceneOf } from "@/app/screen/_components/scene";
+import type { Command } from "@/lib/protocol/lab/command";
+import { inOpenLab, type OpenLab } from "./open-lab";
+
+const listed = (lab: OpenLab) => lab.lab().snapshot().experiments ?? [];
+
+/** The projector's result in words, or else the name of its scene. */
+function projected(lab: OpenLab): string {
+  const scene = sceneOf(lab.lab().snapshot());
+  return scene.show === "experiment"
+    ? [...scene.result.headline, scene.result.detail].join(" ").trim()
+    : scene.show;
+}
+
+/** Everything that the projector shows during the next `ms`, in order. */
+async function watch(lab: OpenLab, ms: number): Promise<readonly string[]> {
+  const seen: string[] = [];
+  for (let at = 0; at < ms; at += 100) {
+    const now = projected(lab);
+    if (now !== seen.at(-1)) seen.push(now);
+    await lab.time.sleep(100);
+  }
+  return seen;
+}
+
+const split = { do: "partition", groups: [["mumbai", "frankfurt"]] } satisfies Command;
+const kept = (cast: number, lww: number) =>
+  `The CRDT kept all ${cast} votes cast while apart. Last-write-wins kept ${lww}.`;
+
+async function splitVoteAndHeal(lab: OpenLab): Promise<void> {
+  await lab.command(split, 1000);
+  await lab.vote(0, 1, 0, 2, 3);
+  await lab.command({ do: "repair" }, 0);
+}
+
+test("[H18] a merge's result outlasts a bystander, more votes, a pause and a restart, until the next fault", () =>
+  inOpenLab({ preset: "yjs", students: 5 }, async (lab) => {
+    await lab.vote(0, 4);
+    await splitVoteAndHeal(lab);
+    expect(isAwaitingStudents(lab.lab().snapshot())).toBe(false);
+    expect(await watch(lab, 8000)).toEqual(["connected", kept(5, 2)]);
+
+    const seen = watch(lab, 30_000);
+    lab.phone(4).setLocked(true);
+    await lab.vote(1);
+    for (const verb of ["freeze", "unfreeze", "repair"] as const) await lab.command({ do: verb });
+    expect(await seen).toEqual([kept(5, 2)]);
+    expect(lab.views()[0]?.podSnapshot?.result).toEqual(lab.pod().result);
+    expect(listed(lab)).toMatchObject([
+      {
+        merges: { before: { crdt: 2, lww: 2 }, after: { crdt: 1, lww: 1 } },
+        mechanisms: [{ kind: "lww" }, { kind: "crdt" }],
+      },
+    ]);
+
+    lab.server.inject({ kind: "crash", forMs: 2000 });
+    await lab.time.sleep(20_000);
+    expect(projected(lab)).toBe(kept(5, 2));
+    expect(listed(lab)).toHaveLength(1);
+
+    await lab.command(split, 0);
+    expect(projected(lab)).toBe("partition");
+  }));
+
+test("[H18] an absent phone's votes are listed apart, and its return updates its own experiment", () =>
+  inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
+    await lab.command(split, 0);
+    await lab.command({ do: "isolate", site: "mumbai" }, 1000);
+    await lab.vote(0, 0, 0);
+    lab.phone(0).close(true);
+    await lab.vote(1, 1, 2);
+    await lab.command({ do: "repair" }, 8000);
+    expect(projected(lab)).toBe(`${kept(3, 1)} 3 votes are still on Mumbai.`);
+
+    await lab.command(split, 1000);
+    await lab.vote(2, 1, 1, 1);
+    await lab.command({ do: "repair" }, 8000);
+    await lab.phone(0).reopen();
+    expect(await watch(lab, 15_000)).toEqual([kept(4, 3)]);
+    await lab.command({ do: "showResult", id: 1 }, 0);
+    expect(projected(lab)).toBe(kept(6, 1));
+  }));
+
+test("concurrent votes are a second figure", () =>
+  inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
+    await Promise.all([0, 1, 2, 3].map((voter) => lab.vote(voter)));
+    await splitVoteAndHeal(lab);
+    await lab.time.sleep(8000);
+    expect(projected(lab)).toBe(
+      `${kept(5, 2)} Outside the partition, last-write-wins dropped 3 concurrent votes.`,
+    );
+  }));
+
+test("overlapping absences are one experiment, and another is only listed while its result is up", () =>
+  inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
+    async function voteOffline(...voters: readonly number[]): Promise<void> {
+      for (const voter of voters) lab.phone(voter).setOffline(true);
+      await lab.time.sleep(5000);
+      await lab.vote(0, 0, ...voters);
+      for (const voter of voters) {
+        lab.phone(voter).setOffline(false);
+        await lab.time.sleep(15_000);
+      }
+    }
+    await voteOffline(2, 3);
+    expect(projected(lab)).toBe(kept(4, 1));
+    await voteOffline(3);
+    expect(listed(lab)).toMatchObject([{ merges: { cast: 4 } }, { isInjected: false, merges: { cast: 3 } }]);
+    expect(projected(lab)).toBe(kept(4, 1));
+    await lab.command({ do: "hideResult" });
+    expect(projected(lab)).toBe("connected");
+  }));
+
+test("[H18] a failover's result survives a pause, and gives way to the next primary's failure", () =>
+  inOpenLab({ preset: "postgres-async", students: 4 }, async (lab) => {
+    await lab.vote(1);
+    lab.phone(0).close(true);
+    await lab.time.sleep(3000);
+    const first = projected(lab);
+    expect(first).toMatch(/^Frankfurt took over in \d+ ms\. Mumbai gave up its lease/);
+    const seen = watch(lab, 12_000);
+    for (const verb of ["freeze", "unfreeze"] as const) await lab.command({ do: verb });
+    expect(await seen).toEqual([first]);
+
+    await lab.vote(2);
+    lab.phone(1).setLocked(true);
+    const [before, during, ...after] = await watch(lab, 10_000);
+    expect([before, during]).toEqual([first, "outage"]);
+    expect(after.filter((each) => each !== "connected")).toEqual([
+      expect.stringMatching(/^Virginia took over in \d\.\d s/),
+    ]);
+
+    await lab.command({ do: "reset", cluster: { preset: "yjs" } });
+    expect(lab.pod().result).toBeUndefined();
+    await lab.command({ do: "showResult", id: 1 }, 0);
+    expect(projected(lab)).toBe(first);
+  }));
