@@ -140,6 +140,7 @@ function followStale(isOwn: boolean): LiveMeter {
   /** Whether a read counts is known only once the first fault has been traced. */
   const uncounted: { readonly site: string; readonly calledMs: number }[] = [];
   const served = new Map<string, number>();
+  let sinceMs = -Infinity;
   return {
     add(event) {
       const done = ops.add(event);
@@ -150,16 +151,19 @@ function followStale(isOwn: boolean): LiveMeter {
     },
     read(nowMs, _coordinator, { trackers }) {
       const { service, staleReads } = trackers();
-      const latest = uncounted.splice(0);
       // The result counts from the first fault.
-      if (service.sinceMs() < 0) return { reads: [] };
-      for (const { site, calledMs } of latest)
-        if (calledMs >= service.sinceMs()) served.set(site, (served.get(site) ?? 0) + 1);
+      if (service.sinceMs() !== sinceMs) served.clear();
+      sinceMs = service.sinceMs();
+      for (const { site, calledMs } of uncounted.splice(0))
+        if (calledMs >= sinceMs) served.set(site, (served.get(site) ?? 0) + 1);
       const kind = isOwn ? "ownForeground" : "foreground";
-      return {
-        stale: { count: staleReads.count(nowMs)[kind], isOwn, ...failed },
-        reads: [...served].map(([site, all]) => ({ site, all, stale: staleReads.servedBy(site)[kind] })),
-      };
+      const stale = { count: staleReads.count(nowMs)[kind], isOwn, ...failed };
+      const bySite = [...served].map(([site, all]) => ({
+        site,
+        all,
+        stale: staleReads.servedBy(site)[kind],
+      }));
+      return { ...(sinceMs >= 0 && { stale }), reads: { isOwn, bySite } };
     },
   };
 }

@@ -50,7 +50,7 @@ test("[H17] a Raft minority's votes are never committed, and are not counted as 
     await lab.vote(2, 3, 4);
     expect(barsIn(lab)).toEqual([...Array(2).fill("2 | 2 pending"), ...Array(3).fill("2 | 3 kept")]);
     await lab.command({ do: "repair" }, 10_000);
-    expect(barsIn(lab)?.[0]).toBe("2 | 2 discarded | 3 kept");
+    expect(barsIn(lab)?.slice(0, 2)).toEqual(Array(2).fill("2 | 2 discarded | 3 kept"));
     expect(describeOutcome(lab.pod())).toBe("2 votes were never committed.");
   }));
 

@@ -41,11 +41,12 @@ export function Bar({ blocks, scale }: Props) {
   const widthEm = size === null ? 0 : size.width / size.em;
   const fits = ({ count, figure, label }: Block) =>
     textWidth(`${figure} ${label}`) <= (widthEm * count) / scale;
-  const widthOf = (count: number) => ({ width: `${(100 * count) / scale}cqw` });
   const isExplained = ({ look }: Block) =>
     blocks.some((each) => each.look === look && each.label && fits(each));
-  const origins = new Map<string, number>();
-  for (const { origin, count } of blocks) if (origin) origins.set(origin, (origins.get(origin) ?? 0) + count);
+  const notes = new Map<string, Block[]>();
+  for (const block of blocks)
+    if (block.label && !isExplained(block))
+      notes.set(block.label, [...(notes.get(block.label) ?? []), block]);
   return (
     <div
       ref={track}
@@ -58,32 +59,53 @@ export function Bar({ blocks, scale }: Props) {
             key={i}
             data-part={block.part}
             data-count={block.part === "unknown" ? undefined : block.count}
-            style={widthOf(block.count)}
+            style={{ width: `${(100 * block.count) / scale}cqw` }}
             className={`${blockClass} min-w-max ${block.look}`}
           >
             {block.figure} {fits(block) && block.label}{" "}
           </span>
         ))}
       </div>
-      {blocks
-        .filter((block) => block.label !== undefined && !isExplained(block))
-        .map((block, i, all) => (
+      {[...notes].map(([label, own]) => (
+        <span
+          key={label}
+          className={cx("whitespace-nowrap", own[0]?.part === "lost" && "font-strong text-diverged")}
+        >
+          {(notes.size > 1 || own[0] !== blocks.at(-1)) && own.reduce((sum, { count }) => sum + count, 0)}{" "}
+          {label}{" "}
+        </span>
+      ))}
+      <p className="grid w-full grid-cols-1 text-muted empty:hidden">
+        {placeOrigins(blocks, scale, widthEm).map(({ origin, left, right, line }) => (
           <span
-            // biome-ignore lint/suspicious/noArrayIndexKey: as above.
-            key={i}
-            className={cx("whitespace-nowrap", block.part === "lost" && "font-strong text-diverged")}
+            key={origin}
+            style={{ gridArea: `${line} / 1`, marginLeft: `${left}em`, width: `${right - left}em` }}
+            className="text-center whitespace-nowrap"
           >
-            {(i > 0 || block !== blocks.at(-1)) && block.figure} {block.label}
-            {i < all.length - 1 ? "; " : " "}
-          </span>
-        ))}
-      <p className="flex w-full gap-[0.12em] text-center text-muted empty:hidden @max-[16em]:flex-wrap">
-        {[...origins].map(([origin, count]) => (
-          <span key={origin} style={widthOf(count)} className="min-w-max px-[0.2em]">
             {origin}{" "}
           </span>
         ))}
       </p>
     </div>
   );
+}
+
+/** Centres each origin under its blocks, on the first line that has room for it. All lengths are in em. */
+function placeOrigins(blocks: readonly Block[], scale: number, trackWidth: number) {
+  const spans = new Map<string, { readonly from: number; readonly to: number }>();
+  let end = 0;
+  for (const { origin, count, figure } of blocks) {
+    const from = spans.get(origin ?? "")?.from ?? end;
+    end += Math.max((trackWidth * count) / scale, textWidth(figure) + 0.4) + 0.12;
+    if (origin) spans.set(origin, { from, to: end });
+  }
+  const squeeze = Math.min(1, trackWidth / end);
+  const lineEnds: number[] = [];
+  return [...spans].map(([origin, { from, to }]) => {
+    const width = textWidth(origin) + 0.2;
+    const left = Math.max(0, Math.min(trackWidth - width, (squeeze * (from + to) - width) / 2));
+    const index = [...lineEnds, 0].findIndex((right) => right <= left);
+    lineEnds[index] = left + width;
+    return { origin, left, right: left + width, line: index + 1 };
+  });
 }

@@ -31,7 +31,7 @@ type BoardProps = {
 const columns =
   "grid grid-cols-[minmax(0,1fr)_auto_auto] items-center gap-y-[0.2em] @[27em]:grid-cols-[9.8em_minmax(0,1fr)_auto_auto]";
 const wideColumn = "@max-[27em]:order-1 @max-[27em]:col-span-full";
-const figureWidth = "w-(--figure) truncate text-right";
+const figureWidth = "w-(--figure) truncate pl-[0.3em] text-right";
 const buttonsWidth = "w-[8em]";
 
 /** A row for each site or group of sites, by side of the partition. It is drawn in the inherited font size. */
@@ -43,7 +43,7 @@ export function SiteBoard({ pod, cities = [], maxRows = 10, task, controls }: Bo
     <section
       data-board
       aria-label="What each site holds"
-      style={{ "--figure": labels.length > 1 ? "6.8em" : "4.6em" } as CSSProperties}
+      style={{ "--figure": labels.length > 1 ? "7.2em" : "4.8em" } as CSSProperties}
       className="@container grid grid-cols-1 gap-y-[0.3em] leading-[1.1]"
     >
       <div className={`${columns} items-end px-[0.7em] text-muted`}>
@@ -117,11 +117,17 @@ function Row({ row, pod, subject, controls }: RowProps) {
     <div {...(isSingle && { ...groupOf(site), "data-site": site.id })} className={`${columns} relative`}>
       <div className="flex min-w-0 items-center gap-[0.4em]">
         <SiteIcon
-          state={mayBeWriting(site, pod) ? "primary" : isAway(site) ? "dead" : siteStateIn(site, pod.view)}
+          state={
+            mayBeWriting(site, pod)
+              ? "primary"
+              : isAway(site) && site.presence !== "silent"
+                ? "dead"
+                : siteStateIn(site, pod.view)
+          }
           variant={markVariantOf(pod.view)}
           className="size-[1.5em] shrink-0"
         />
-        <p className="relative min-w-0">
+        <p className="relative min-w-0 flex-wrap items-baseline gap-x-[0.4em] @max-[27em]:flex">
           {isSingle && (
             <span className="sr-only">
               {describeSite(site, pod)}
@@ -147,7 +153,11 @@ function Row({ row, pod, subject, controls }: RowProps) {
         {figures.map(({ label, text }) => (
           <span key={label} className={`relative ${figureWidth}`}>
             <small className={subject.labels.includes(label) ? "sr-only" : "block truncate"}>{label}: </small>
-            <b translate="no" title={text} className={cx("font-strong", text.length <= 4 && "text-[1.6em]")}>
+            <b
+              translate="no"
+              title={text}
+              className={cx("font-strong", text.length <= 4 && "@[27em]:text-[1.6em]")}
+            >
               {text}
             </b>{" "}
           </span>

@@ -38,6 +38,16 @@ export function describeOutcome(pod: PodSnapshot): string | null {
   return discarded > 0 ? `${formatCount(discarded, `${unit} was`, `${unit}s were`)} never committed.` : null;
 }
 
+/** After a failover that is not known to have lost anything. */
+export function describeNoLoss(pod: PodSnapshot): string | null {
+  const { promoted, lost, rows = [], unit, fault } = pod.since ?? {};
+  if (promoted === undefined || lost !== 0 || pod.situation.is === "split-brain") return null;
+  const silent = rows.find(({ site, isUnknown }) => isUnknown && site === fault?.site);
+  return silent && !usesConsensus(pod.view.cluster)
+    ? `No ${unit} is known to be lost so far.`
+    : `No saved ${unit} has been lost.`;
+}
+
 /** The words above and below an act's board. */
 export function boardCaptionsOf(pod: PodSnapshot, nameOf: NameOf, cities?: LabSnapshot["cities"]) {
   const subject = liveSubjectOf(pod, nameOf);

@@ -53,7 +53,9 @@ export function boardSectionsOf(
   const isBySide =
     isAct && pod.view.cluster.mode === "active-active" && pod.since?.unit === "vote" && !pod.live;
   const rows = groups.map(({ sites, isTogether }) =>
-    siteCount > maxRows || (isBySide && isTogether) ? byKind(sites, pod) : sites.map((site): Sites => [site]),
+    siteCount > maxRows || (isBySide && isTogether)
+      ? byKind(sites, pod, isTogether)
+      : sites.map((site): Sites => [site]),
   );
   while (rows.flat().length > Math.max(maxRows, groups.length)) {
     const longest = rows.reduce((a, b) => (b.length >= a.length ? b : a));
@@ -84,6 +86,12 @@ export function boardSectionsOf(
         };
       const count = `${sites.length} ${at === 0 ? "sites" : "more"}`;
       if (name !== null && sites.length === side.length) return { ...row, name, role: count };
+      if (
+        isTogether &&
+        pod.view.cluster.mode === "active-active" &&
+        sites.every(({ presence }) => presence !== "paused")
+      )
+        return { ...row, name: count, role: "connected" };
       const roles = new Set(
         sites.map((each) =>
           isAway(each) ? roleOf(each, pod, true) : roleTerm(each.role, pod.view.cluster.mode),
@@ -95,7 +103,7 @@ export function boardSectionsOf(
 }
 
 /** The site that has seen the most writes comes first. Among sites that are apart, no bar may stand for an unknown one. */
-function inOrderOfData(sites: Sites, { since }: PodSnapshot, isTogether: boolean) {
+function inOrderOfData(sites: readonly PodSiteSnapshot[], { since }: PodSnapshot, isTogether: boolean) {
   function weightOf({ id }: PodSiteSnapshot): number {
     const row = since?.rows.find(({ site }) => site === id);
     if (row?.isUnknown) return isTogether ? -1 : Number.MAX_SAFE_INTEGER - totalIn(row);
@@ -112,7 +120,10 @@ function groupsOf(pod: PodSnapshot, cities: readonly CitySnapshot[]): readonly G
   const seated = pod.sites.filter(({ presence }) => presence !== "empty");
   const here = seated.filter((site) => !isAway(site));
   const away = seated.filter(isAway);
-  const sides = pod.sides.length > maxSides ? pod.sides.slice(0, 1) : pod.sides;
+  const sides =
+    pod.sides.length > maxSides
+      ? pod.sides.toSorted((a, b) => b.cities.length - a.cities.length).slice(0, 1)
+      : pod.sides;
   const isWhole = pod.sides.length < 2;
   const hasOffline = away.some((site) => mayBeWriting(site, pod));
   const isCoordinated = !everySiteWrites(view.cluster.mode) && !isDecidedBySites(view.cluster);
@@ -126,7 +137,7 @@ function groupsOf(pod: PodSnapshot, cities: readonly CitySnapshot[]): readonly G
       side.why !== null && "cannot write",
     ];
     return {
-      name: side.name,
+      name: sites.length > 1 && pod.since?.sides.includes("Online") ? "Online" : side.name,
       status: status.filter(Boolean).join(", "),
       tint: sideTints[i] ?? "",
       sites,
@@ -154,10 +165,20 @@ function groupsOf(pod: PodSnapshot, cities: readonly CitySnapshot[]): readonly G
 }
 
 /** Groups the sites that play the same part, with those that most need a row of their own first. */
-function byKind(sites: readonly PodSiteSnapshot[], { view, since }: PodSnapshot): Sites[] {
+function byKind(sites: readonly PodSiteSnapshot[], pod: PodSnapshot, isTogether: boolean): Sites[] {
+  const { view, since } = pod;
+  const rowOf = (id?: string) => since?.rows.find(({ site }) => site === id);
+  const merged = new Set(rowOf(inOrderOfData(sites, pod, true)[0]?.id)?.parts.map(({ side }) => side));
   const hasLog = !everySiteWrites(view.cluster.mode);
   function rankOf({ id, role, presence }: PodSiteSnapshot): number {
-    const parts = since?.rows.find(({ site }) => site === id)?.parts ?? [];
+    const { parts = [], isUnknown = false } = rowOf(id) ?? {};
+    // A phone that is back keeps a row of its own until the others have its writes.
+    if (
+      !hasLog &&
+      isTogether &&
+      (isUnknown || parts.some(({ side }) => side !== undefined && !merged.has(side)))
+    )
+      return Number.MAX_SAFE_INTEGER;
     const reasons = [
       hasLog && role === "primary",
       hasLog && parts.some(({ state }) => state !== "kept"),

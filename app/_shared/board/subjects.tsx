@@ -36,7 +36,7 @@ export function boardSubjectOf(pod: PodSnapshot, task?: ActTask["do"]): BoardSub
   const { since, live = {} } = pod;
   if (task === undefined)
     return since ? sinceFault(pod, since, since.isTotal ? "Votes" : null) : holdings(pod);
-  if (live.reads) return readsByReplica(live.reads, live.stale?.isOwn === true);
+  if (live.reads) return readsByReplica(live.reads);
   if (live.writeWaits) return latencyByCity(live.writeWaits, "write");
   if (live.readWaits) return latencyByCity(live.readWaits, "read");
   if (since && (task === "vote" || task === "write"))
@@ -70,21 +70,20 @@ function sinceFault(
   const hasBefore = rows.some(({ before }) => before > 0);
   const scale = scaleFor(rows.map(({ parts }) => parts.reduce((sum, { count }) => sum + count, 0)));
   const term = usesConsensus(pod.view.cluster) ? "committed" : "confirmed";
-  const sum: Pick<BoardSubject, "labels" | "figuresOf"> | null =
-    label === null
-      ? null
-      : {
-          labels: [label],
-          figuresOf(site) {
-            const row = rowOf(site);
-            return row ? [{ label, text: row.isUnknown ? "?" : String(totalIn(row)) }] : [];
-          },
-        };
+  const valueIn = (holding?: Holding) =>
+    holding ? heldFigures({ ...holding, totals: undefined }, undefined, namesOf(pod)) : [];
   return {
-    ...(sum ?? holdings(pod)),
+    labels: label ? [label] : valueIn(modelIn(pod)).map((each) => each.label),
+    figuresOf(site) {
+      const row = rowOf(site);
+      if (label && row) return [{ label, text: row.isUnknown ? "?" : String(totalIn(row)) }];
+      // A stopped site's last report outlives its disk.
+      const isWiped = row && hasBefore && site.presence === "crashed" && totalIn(row) === 0;
+      return valueIn(site.holding && isWiped ? { ...site.holding, value: null } : site.holding);
+    },
     heading: fault ? (
       <SinceHeading hasBefore={hasBefore}>
-        {describeAnchor(fault, pod) + (sum ? "" : ` (${unit}s)`)}
+        {describeAnchor(fault, pod) + (label ? "" : ` (${unit}s)`)}
       </SinceHeading>
     ) : (
       heading("So far")
@@ -98,11 +97,11 @@ function sinceFault(
   };
 }
 
-function readsByReplica(reads: NonNullable<LiveReading["reads"]>, isOwn: boolean): BoardSubject {
+function readsByReplica({ bySite: reads, isOwn }: NonNullable<LiveReading["reads"]>): BoardSubject {
   const readsAt = ({ id }: PodSiteSnapshot) => reads.find(({ site }) => site === id) ?? { all: 0, stale: 0 };
   const label = isOwn ? "Missed" : "Stale";
   return {
-    heading: heading(`Reads answered (red: ${isOwn ? "missed their own write" : "stale"})`),
+    heading: heading(`Reads (red: ${isOwn ? "missed the reader’s own write" : "stale"})`),
     labels: [label],
     figuresOf: (site) => [{ label, text: String(readsAt(site).stale) }],
     draw({ sites: [site] }) {
@@ -159,9 +158,14 @@ function values(pod: PodSnapshot, task: ActTask["do"]): BoardSubject {
   };
 }
 
+/** The holding whose key heads the columns. */
+function modelIn({ sites }: PodSnapshot): Holding | undefined {
+  const all = sites.flatMap(({ holding }) => holding ?? []);
+  return all.find(({ value }) => value !== null) ?? all[0];
+}
+
 function holdings(pod: PodSnapshot): BoardSubject {
-  const all = pod.sites.flatMap(({ holding }) => holding ?? []);
-  const model = all.find(({ value }) => value !== null) ?? all[0];
+  const model = modelIn(pod);
   const figuresIn = (holding?: Holding) =>
     holding ? heldFigures(holding, pod.view.cluster.merge, namesOf(pod)) : [];
   return {

@@ -58,7 +58,8 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: MapPod | null):
           ? { label: `${site.city} (${primaryTermOf(pod)})` }
           : {}),
         ...(isFenced(site, pod) && { state: "suspect" as const, label: `${site.city} (fenced)` }),
-        ...(cutOff.includes(site.id) && { state: "suspect" as const, label: `${site.city} cut off` }),
+        ...(cutOff.includes(site.id) &&
+          site.presence === "running" && { state: "suspect" as const, label: `${site.city} cut off` }),
       })),
       ...clients.map((city) => ({
         ...placeOf({ ...city, id: city.site }),

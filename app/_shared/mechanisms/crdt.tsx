@@ -22,10 +22,12 @@ const sum = (counts: readonly number[]) => counts.reduce((total, count) => total
 
 function CounterMerge({ data, nameOf, own }: DiagramProps<"crdt">) {
   const { copies, counts, didRun, omitsEarlier, sampledFrom } = data;
+  // The sum of a few counts is no total that anybody has seen.
+  const hasTotals = sampledFrom === undefined;
   return (
     <Figure
       kind="crdt"
-      caption={`${didRun ? "Merging keeps" : "A CRDT would keep"} only the highest count in each column, so nothing is counted twice.`}
+      caption={`${didRun ? "Merging keeps" : "A CRDT would keep"} only the highest count in each column, ${hasTotals ? "so nothing is counted twice" : `and the total adds up all ${sampledFrom} sites’ counts`}.`}
     >
       <table className={`${tableClass} border-spacing-x-[0.2em]`}>
         <thead>
@@ -36,9 +38,7 @@ function CounterMerge({ data, nameOf, own }: DiagramProps<"crdt">) {
                 <GroupLabel group={column} nameOf={(site) => `${nameOf(site)}’s count`} />
               </th>
             ))}
-            <th className={`${headClass} text-right`}>
-              {sampledFrom ? `${counts.length} of ${sampledFrom} counts` : totalHeading(omitsEarlier)}
-            </th>
+            {hasTotals && <th className={`${headClass} text-right`}>{totalHeading(omitsEarlier)}</th>}
           </tr>
         </thead>
         <tbody>
@@ -53,7 +53,9 @@ function CounterMerge({ data, nameOf, own }: DiagramProps<"crdt">) {
                   {byCopy[row]}
                 </td>
               ))}
-              <td className="text-right">{sum(counts.map(({ byCopy }) => byCopy[row] ?? 0))}</td>
+              {hasTotals && (
+                <td className="text-right">{sum(counts.map(({ byCopy }) => byCopy[row] ?? 0))}</td>
+              )}
             </tr>
           ))}
         </tbody>
@@ -64,14 +66,16 @@ function CounterMerge({ data, nameOf, own }: DiagramProps<"crdt">) {
             </th>
             {counts.map(({ sites, merged }, i) => (
               <td key={sites.join()} className="whitespace-nowrap">
-                {i > 0 && <span className="font-normal text-muted">+ </span>}
+                {i > 0 && hasTotals && <span className="font-normal text-muted">+ </span>}
                 {merged}
               </td>
             ))}
-            <td className="text-right whitespace-nowrap">
-              <span className="font-normal text-muted">= </span>
-              {sum(counts.map(({ merged }) => merged))}
-            </td>
+            {hasTotals && (
+              <td className="text-right whitespace-nowrap">
+                <span className="font-normal text-muted">= </span>
+                {sum(counts.map(({ merged }) => merged))}
+              </td>
+            )}
           </tr>
         </tfoot>
       </table>

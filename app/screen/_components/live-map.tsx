@@ -1,4 +1,4 @@
-import { describeOutcome } from "@/app/_shared/board/captions";
+import { describeNoLoss, describeOutcome } from "@/app/_shared/board/captions";
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import type { MapCity } from "@/app/_shared/map/types";
@@ -61,6 +61,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
     describeSilence(pod) ??
     describeOutageReason(pod) ??
     subject?.footer ??
+    (lab.lesson && describeNoLoss(pod)) ??
     describeData(pod) ??
     describeLiveLosses(lab, pod) ??
     (isPartitioned || showsJoinPanel ? "" : undefined);

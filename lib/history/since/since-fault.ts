@@ -81,7 +81,7 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
     }
     return {
       site,
-      before: common.filter((write) => total?.has(write) ?? holds(write)).length,
+      before: common.filter((write) => total?.has(write) ?? (holds(write) && !lost.has(write))).length,
       parts: [...parts.values()].sort((a, b) => (a.side ?? sides.length) - (b.side ?? sides.length)),
       isUnknown,
     };

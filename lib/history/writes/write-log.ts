@@ -222,6 +222,8 @@ export function createWriteLog(): WriteLog {
     const write = attemptOf(op, position.epoch);
     if (write === undefined) return;
     changed.add(write.key);
+    // A Raft follower traces an uncommitted entry only as it discards it.
+    if (write.era === null && !write.formerHolders.includes(site)) write.holders.add(site);
     removeHolder(site, write);
     write.discarded = !isWithPrimary(write);
   }

@@ -27,7 +27,12 @@ export const liveReadingSchema = z.object({
     z.object({ count: z.int(), isOwn: z.boolean(), failedReads: z.int(), failedWrites: z.int() }),
   ),
   /** The same reads, by the site that served them. */
-  reads: z.optional(z.array(z.object({ site: z.string(), all: z.int(), stale: z.int() }))),
+  reads: z.optional(
+    z.object({
+      isOwn: z.boolean(),
+      bySite: z.array(z.object({ site: z.string(), all: z.int(), stale: z.int() })),
+    }),
+  ),
   /** The lag chart of the replica that is furthest behind. */
   lag: z.optional(mechanismSchema),
   /** In an act about failure detection: whose heartbeats are reaching the coordinator. */
