@@ -42,7 +42,7 @@ export function MergeBars({
   const after = merges.after?.crdt ? merges.after : null;
   const scale = Math.max(...rows.map(({ parts }) => countIn(parts, "kept", "lost")));
   return (
-    <section aria-label="The votes after the merge" className="grid grid-cols-1 gap-[0.25em] leading-[1.15]">
+    <div className="grid grid-cols-1 gap-[0.25em] leading-[1.15]">
       <p aria-hidden="true" className="flex justify-between px-[0.7em] text-muted">
         <SinceHeading hasBefore={hasBefore}>Since the partition</SinceHeading>
         <span className="text-[0.9em]">{merges.before ? "Total" : "Kept"}</span>
@@ -73,6 +73,6 @@ export function MergeBars({
           </div>
         </div>
       ))}
-    </section>
+    </div>
   );
 }

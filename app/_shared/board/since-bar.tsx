@@ -1,7 +1,7 @@
 import type { Block } from "./bar";
 import { Bar, blockClass, blockLooks } from "./bar";
 
-export const beforeWidth = "w-[3.6em] shrink-0";
+export const beforeWidth = "w-[4em] shrink-0";
 
 type Props = {
   /** Null if no row has any writes from before the fault. */

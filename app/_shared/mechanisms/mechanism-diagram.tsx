@@ -69,8 +69,7 @@ export function MechanismDiagrams({
   if (all.length === 0) return null;
   const hasElections = all.filter(({ kind }) => kind === "raft").length > 1;
   return (
-    <section
-      aria-label="How it happened"
+    <div
       className={`grid grid-cols-[repeat(auto-fit,minmax(min(24em,100%),1fr))] gap-x-[2.5em] gap-y-[1.5em] ${className}`}
     >
       {all.map((data) => (
@@ -82,6 +81,6 @@ export function MechanismDiagrams({
           <MechanismDiagram data={data} {...rest} />
         </div>
       ))}
-    </section>
+    </div>
   );
 }

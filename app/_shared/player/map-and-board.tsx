@@ -1,5 +1,8 @@
 import type { ComponentProps, ReactNode } from "react";
-import { SiteBoard } from "../board/board";
+import { lazyComponent } from "../ui/lazy-component";
+
+/** It has nothing to draw until the simulator has loaded. */
+const SiteBoard = lazyComponent(async () => (await import("../board/board")).SiteBoard);
 
 /** Lays out a map (`children`) with the board beside it. On a phone it comes last, so the timeline stays in view. */
 export function MapAndBoard({

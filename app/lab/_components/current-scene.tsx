@@ -13,7 +13,6 @@ import { CrashedScene, LessonOver, Lobby, PausedScene } from "./idle-scenes";
 import { OpenLabScene } from "./open-lab/open-lab-scene";
 import { offersDetails, type Seen, sceneOf, unseenDoubleBooking, unseenLosses } from "./scene";
 import { useSeatHistory } from "./seat-history";
-import { TaskScene } from "./task-scene";
 import { usePreload } from "./use-preload";
 import { useScopedState } from "./use-scoped-state";
 
@@ -24,6 +23,7 @@ const ResultScene = lazyComponent(async () => (await import("./result-scene")).R
 const TakeawayScene = lazyComponent(async () => (await import("./takeaway-scene")).TakeawayScene);
 const ReviewScene = lazyComponent(async () => (await import("./takeaway-scene")).ReviewScene);
 /** Only a lesson needs these, and it preloads them in its lobby. */
+const TaskScene = lazyComponent(async () => (await import("./task-scene")).TaskScene);
 const QuestionScene = lazyComponent(async () => (await import("./question-scene")).QuestionScene);
 const CheckAnswerScene = lazyComponent(async () => (await import("./question-scene")).CheckAnswerScene);
 const TermsScene = lazyComponent(async () => (await import("./question-scene")).TermsScene);
@@ -91,6 +91,7 @@ export function CurrentScene({
     markSeen(losses.map(({ op }) => op));
   }
   const hasLesson = view.snapshot?.lesson != null;
+  usePreload(TaskScene, hasLesson, 0);
   usePreload(QuestionScene, hasLesson, 0);
   usePreload(PromptScene, hasLesson, 0);
   usePreload(LostScene);
