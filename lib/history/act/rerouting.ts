@@ -21,13 +21,17 @@ export function createRerouting() {
   const current = new Map<string, Stay>();
   const previous = new Map<string, Stay>();
   const siteByCity = new Map<string, string>();
+  const isAnyoneAt = (site: string, atMs: number) =>
+    [...current.values()].some(
+      (stay) => stay.site === site && atMs - Math.max(stay.savedMs, stay.triedMs) <= stillTryingMs,
+    );
   return {
     /** The site that saved the latest write of a city's clients. */
     siteOf: (city: string) => siteByCity.get(city),
     add(event: TraceEvent): void {
       if (
         event.site !== "edge" ||
-        (event.kind !== "invoke" && event.kind !== "ok" && event.kind !== "unknown")
+        (event.kind !== "invoke" && event.kind !== "ok" && event.kind !== "fail" && event.kind !== "unknown")
       )
         return;
       const seat = authorOf(event.session);
@@ -41,14 +45,15 @@ export function createRerouting() {
         current.set(seat, { site: event.servedBy, savedMs: event.atMs, tries: 0, triedMs: -Infinity });
       } else if (stay !== undefined) {
         stay.tries += 1;
-        stay.triedMs = event.atMs;
+        // Once everybody has moved or given up, only a request that fails can reopen the outage.
+        if (event.kind !== "invoke" || isAnyoneAt(stay.site, event.atMs)) stay.triedMs = event.atMs;
       }
     },
     /** The outage until the last student is back, and how many still wait. Null before a failover. */
     read(nowMs: number, primary: string | null) {
       // Those in the failed primary's own city may be offline with it.
       const stays = [...previous, ...current].flatMap(([seat, stay]) =>
-        stay.site !== primary && stay.site !== cityOfSeat(seat) && stay.tries > 0 ? stay : [],
+        stay.site !== primary && stay.site !== cityOfSeat(seat) && stay.triedMs > 0 ? stay : [],
       );
       const [latest] = stays.toSorted((a, b) => b.savedMs - a.savedMs);
       if (primary === null || latest === undefined) return null;
