@@ -121,7 +121,8 @@ const outcomes: Partial<Record<MeasureName, string>> = {
 
 function formatMeasure(metric: MeasureName, { value, count, requests }: Judged[number]): string {
   if (value === null) return "not in time";
-  if (metric === "downMs" && value < minDowntimeMs) return "never down";
+  // The meter misses the moment between a lease's end and the promotion, but the class may have seen it.
+  if (metric === "downMs" && value < minDowntimeMs) return "under 1 s";
   if (metric.endsWith("Ms")) return formatDuration(value);
   const amount = metric.endsWith("Share") || metric === "peakLoad" ? formatShare(value) : value;
   if (requests !== undefined) return value === 0 ? `no ${requests}` : `${amount} of ${requests}`;
