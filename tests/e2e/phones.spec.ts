@@ -78,3 +78,16 @@ for (const [where, restrict] of [
     }
   });
 }
+
+test("a second scan of the code on one phone adds a student only on request", async ({
+  page,
+  context,
+  server,
+}) => {
+  const url = `${server.origin}/lab/${(await createLab(server, { preset: "yjs" })).code}`;
+  await openSeat(context, url);
+  await page.goto(url);
+  await expect(page.getByRole("heading")).toHaveText("Your site is open in another tab");
+  await page.getByRole("link", { name: "Join as a new site" }).click();
+  await expect(page).toHaveURL(/#seat=/);
+});

@@ -145,7 +145,7 @@ function OverPage({ why, code }: { readonly why: keyof typeof endMessages; reado
     >
       <MainLink
         // A full page load, so that a new seat is claimed.
-        href={why === "lab-ended" ? "/" : `/lab/${code}`}
+        href={why === "lab-ended" ? "/" : `/lab/${code}?new`}
       >
         {why === "lab-ended" ? "Go to the home page" : "Join as a new site"}
       </MainLink>

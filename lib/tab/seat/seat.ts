@@ -55,9 +55,11 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
     for (;;) {
       const old = wanted === null ? null : ((await vault.find(wanted)) ?? lastClaimed);
       const isPlainLink = wanted === null && preference.site === undefined && window.location.hash !== "#new";
-      const held = isPlainLink
-        ? await withoutLiveTab((await vault.all()).filter((seat) => seat.code === code))
-        : [];
+      const own = isPlainLink ? (await vault.all()).filter((seat) => seat.code === code) : [];
+      const held = await withoutLiveTab(own);
+      // A phone runs only its front tab, so a second scan of the code would add a student who is always away.
+      if (device === "touch" && own.length > 0 && held.length === 0 && window.location.search !== "?new")
+        return transitionTo({ phase: "over", why: "superseded" });
       const claimed = await claimSeat({ code, old: old?.code === code ? old : null, held, preference });
       if (closed) return;
       if (claimed.ok) {
