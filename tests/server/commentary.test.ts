@@ -73,7 +73,7 @@ test("a deposed Sentinel primary took over from nobody, and the console reports 
 
 test("a failover's picture includes the wait for an eligible replica", async () => {
   const lab = await after("postgres-async 2 | pause B | crash A | 15s | resume B | 4s");
-  expect(whyOf(lab)).toMatch(/3 s timeout.*no replica could be promoted for another 12\.\d s/);
+  expect(whyOf(lab)).toMatch(/timeout, but at first no replica could be promoted/);
 });
 
 test("the projector drops the pictures of the previous failover", async () => {

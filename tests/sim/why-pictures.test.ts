@@ -117,7 +117,7 @@ function checkLoss(
 function primariesIn(picture: Mechanism | undefined) {
   if (picture?.kind === "heartbeats") return [picture.from, picture.to];
   if (picture?.kind === "raft") return [picture.oldLeader.site, picture.newLeader?.site];
-  return picture?.kind === "timeline" ? picture.lanes.map(({ site }) => site) : [];
+  return picture?.kind === "timeline" ? picture.lanes.flatMap(({ site }) => site ?? []) : [];
 }
 
 function check(run: SoloRun): void {

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { formatSetting, seconds } from "@/lib/protocol/format";
+import { formatDuration, formatSetting } from "@/lib/protocol/format";
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import { SiteIcon } from "../site/site-mark";
 import { cx } from "../ui/cx";
@@ -13,9 +13,9 @@ const minMissedPct = 55;
 
 /** The old primary's last heartbeats, the coordinator's wait and the promotion, to scale. */
 export function HeartbeatsDiagram({ data, nameOf, own }: DiagramProps<"heartbeats">) {
-  const { from, to, atMs, cause, removedMs, oldBeatsMs, newBeatsMs, heartbeatMs } = data;
+  const { from, to, atMs, cause, failedMs, removedMs, oldBeatsMs, newBeatsMs, heartbeatMs } = data;
   const lastMs = oldBeatsMs.at(-1) ?? removedMs;
-  const startMs = (oldBeatsMs.at(-2) ?? lastMs) - heartbeatMs / 2;
+  const startMs = Math.min(oldBeatsMs.at(-2) ?? lastMs, failedMs ?? lastMs) - heartbeatMs / 2;
   const pct = (ms: number) => (usedPct * (ms - startMs)) / (atMs - startMs);
   const isSilent = cause === "silent";
   const missedCount = isSilent
@@ -54,7 +54,7 @@ export function HeartbeatsDiagram({ data, nameOf, own }: DiagramProps<"heartbeat
                     : "left-full pl-[0.4em]",
                 )}
               >
-                waits {seconds(removedMs - lastMs)}
+                waits
               </b>
             </Span>
           ) : (
@@ -70,6 +70,7 @@ export function HeartbeatsDiagram({ data, nameOf, own }: DiagramProps<"heartbeat
             </Span>
           )}
         </Lane>
+        {failedMs !== undefined && <FailoverLane fromPct={pct(failedMs)} tookMs={atMs - failedMs} />}
         <Lane label={<Label text={nameOf(to)} isOwn={own === to} />} icon="primary" room="below">
           <Span fromPct={0} toPct={usedPct} className="top-1/2 h-[0.06em] bg-replica" />
           {beats(newBeatsMs, "stroke-replica")}
@@ -85,16 +86,41 @@ export function HeartbeatsDiagram({ data, nameOf, own }: DiagramProps<"heartbeat
   );
 }
 
+/** From the failure to the promotion. The time goes beside the bar if it does not fit inside. */
+function FailoverLane({ fromPct, tookMs }: { readonly fromPct: number; readonly tookMs: number }) {
+  return (
+    <Lane label="Failover" room="below">
+      <Span
+        fromPct={fromPct}
+        toPct={usedPct}
+        className="inset-y-0 flex items-center border-x-[0.15em] border-text bg-outage whitespace-nowrap"
+      >
+        <span
+          className={
+            usedPct - fromPct > 40 ? "grow text-center text-outage-ink" : "absolute right-full pr-[0.5em]"
+          }
+        >
+          <b className="font-strong">{formatDuration(tookMs)}</b>
+        </span>
+        <span className="absolute top-full left-0 -translate-x-1/2 text-[0.9em] font-strong"> failure </span>
+      </Span>
+    </Lane>
+  );
+}
+
 /** The page gives the failover time. A second time, measured from another moment, would seem to contradict it. */
 function captionOf(
-  { cause, timeoutMs, stalledMs }: MechanismOf<"heartbeats">,
+  { cause, timeoutMs, stalledMs, failedMs }: MechanismOf<"heartbeats">,
   from: string,
   to: string,
 ): string {
-  const wait = timeoutMs === undefined ? "a timeout" : `the ${formatSetting(timeoutMs)} timeout`;
+  const wait =
+    timeoutMs === undefined || failedMs !== undefined
+      ? "the timeout"
+      : `the ${formatSetting(timeoutMs)} timeout`;
   if (stalledMs !== undefined) {
     const removal = cause === "released" ? "released its lease" : `was declared dead after ${wait}`;
-    return `${from} ${removal}, but no replica could be promoted for another ${seconds(stalledMs)}.`;
+    return `${from} ${removal}, but at first no replica could be promoted.`;
   }
   if (cause === "released")
     return `${from} released its lease as it shut down, so ${to} was promoted without a timeout.`;

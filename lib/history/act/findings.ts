@@ -16,7 +16,7 @@ export type Findings = {
 export const minDowntimeMs = 100;
 
 export function findingsOf(
-  act: Pick<ActSnapshot, "asks" | "does"> & { readonly result: ActResult },
+  act: Pick<ActSnapshot, "asks" | "does" | "figures"> & { readonly result: ActResult },
 ): Findings {
   const { inconclusive, saved, downMs, wasInterrupted } = act.result;
   // A short, small or disturbed run still shows its figures, unless they measure the lab server's outage.
@@ -27,11 +27,23 @@ export function findingsOf(
     !act.result.skippedFault &&
     (isPartial ? saved + downMs > 0 && !wasInterrupted : inconclusive === undefined);
   const result = classResultOf(act);
-  return { hasFigures, mechanism: inconclusive === undefined ? diagramOf(result) : null, result };
+  return {
+    hasFigures,
+    mechanism: inconclusive === undefined ? diagramOf(result, act.figures) : null,
+    result,
+  };
 }
 
-/** The logs of one failover cannot explain a loss that had other causes too. */
-function diagramOf({ mechanism, lostWrites }: ClassResult): Mechanism | null {
+function diagramOf(
+  { mechanism, lostWrites, failover }: ClassResult,
+  figures: ActSnapshot["figures"],
+): Mechanism | null {
+  if (mechanism?.kind === "heartbeats") {
+    // It shows the result's time or none. A late record can revise the failure, but not what the class was told.
+    const isTimed = failover && (figures?.includes("failover-time") ?? true);
+    return { ...mechanism, failedMs: isTimed ? mechanism.atMs - failover.tookMs : undefined };
+  }
+  // The logs of one failover cannot explain a loss that had other causes too.
   const isPartial =
     mechanism?.kind === "logs" && mechanism.about === "failover" && mechanism.missed !== lostWrites;
   return isPartial ? null : (mechanism ?? null);

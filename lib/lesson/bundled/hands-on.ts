@@ -94,7 +94,7 @@ const primaryOffline: ActInput = {
     { ...afterFirstWrites, do: "isolate", site: "$leader", byHand },
     { afterMs: 8000, do: "heal", byHand: comeBack },
   ],
-  headlines: [{ when: { lostWrites: true }, text: "Data that no replica had yet was lost." }],
+  headlines: [{ when: { lostWrites: true }, text: "Writes that only the primary had were lost." }],
   takeaway: takeawayFor("failure-detector"),
   check: checks.silence,
   expect: [

@@ -55,7 +55,7 @@ const heartbeatsSchema = z.object({
   removedMs: z.number(),
   /** How long the coordinator then went without a replica that it could promote, if noticeably. */
   stalledMs: z.optional(z.number()),
-  /** When the old primary really failed, if the trace says. */
+  /** When the old primary really failed, if the failover is timed. */
   failedMs: z.optional(z.number()),
   oldBeatsMs: z.array(z.number()),
   newBeatsMs: z.array(z.number()),

@@ -41,9 +41,12 @@ export function createExplanations(sources: Sources): Explanations {
     const own = change.handover ? ofPromotion(change) : listOf(raft.election(run, change));
     const untilMs = changes.find((each) => each.decidedMs > atMs)?.decidedMs ?? run.endMs;
     const failed = raft.failedElection(run, changes[0] === change ? 0 : atMs, untilMs);
-    const shown = own.some(({ kind }) => kind !== "logs")
-      ? own
-      : [...listOf(takeoverTimeline(run, change)), ...own];
+    const regained = regainedBy(change, sources);
+    const logs = own.filter(({ kind }) => kind === "logs");
+    const shown =
+      own.length > logs.length && regained === 0
+        ? own
+        : [...listOf(takeoverTimeline(run, change, regained)), ...logs];
     return failed && failed.atMs < atMs ? [failed, ...shown] : [...shown, ...listOf(failed)];
   }
 
@@ -91,6 +94,17 @@ export function createExplanations(sources: Sources): Explanations {
   }
 
   return { ofChange, ofLoss, latest: () => latestOf(sources, { ofChange, ofLoss }) };
+}
+
+/** How many writes a former primary has brought back that its successor was promoted without. */
+function regainedBy({ to, decidedMs }: ExplainedChange, { changes, judge }: Sources): number {
+  const deposal = changes.findLast((each) => each.from === to && each.decidedMs < decidedMs);
+  const kept = deposal?.handover?.logs?.find(({ site }) => site === deposal.to);
+  if (!deposal || !kept) return 0;
+  return judge
+    .attempts()
+    .filter(({ epoch, place }) => epoch === deposal.epoch - 1 && (place?.lsn ?? 0) > kept.lsn)
+    .filter(({ absent, discarded, holders }) => !absent && !discarded && holders.has(to)).length;
 }
 
 /** Writes that conflict this soon after a heal are part of its merge. */

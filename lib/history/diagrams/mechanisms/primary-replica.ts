@@ -3,6 +3,7 @@
 import type { MechanismOf } from "../../../protocol/lab/mechanism";
 import { isBackground } from "../../../protocol/seat-name";
 import type { TraceEvent } from "../../../protocol/trace";
+import { timeFailover } from "../../act/attribution";
 import type { OpFilter } from "../../act/late-requests";
 import type { ExplainedChange } from "../../cluster/causes";
 import type { PrimaryChange } from "../../cluster/primaries";
@@ -159,7 +160,7 @@ export function heartbeatsOf(change: ExplainedChange): MechanismOf<"heartbeats">
     cause,
     removedMs: at(handover.removedMs),
     ...(handover.removedMs > promptPromotionMs && { stalledMs: handover.removedMs }),
-    ...(failedMs !== null && promotedMs !== null && { failedMs }),
+    ...(failedMs !== null && timeFailover(change, [change]) && { failedMs }),
     oldBeatsMs: handover.oldBeatsMs.map(at),
     newBeatsMs: handover.newBeatsMs.map(at),
     heartbeatMs,

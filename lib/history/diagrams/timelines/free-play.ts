@@ -1,8 +1,9 @@
 /** Timelines that need no lesson plan and no particular system: any change of primary, and any lost writes. */
 
 import { everySiteWrites } from "../../../protocol/deciders";
-import { formatCount } from "../../../protocol/format";
+import { formatCount, formatDuration } from "../../../protocol/format";
 import type { Role } from "../../../protocol/view";
+import { timeFailover } from "../../act/attribution";
 import type { ExplainedChange } from "../../cluster/causes";
 import { conditionAt, isInMinority, sidesIn } from "../../cluster/conditions";
 import { lostDiskOf } from "../../cluster/faults";
@@ -17,7 +18,8 @@ const contextMs = 2_000;
 /** An older fault would squeeze the rest of the picture into a corner. */
 const maxLeadMs = 60_000;
 
-export function takeoverTimeline(run: FreeRun, change: ExplainedChange): Timeline | null {
+/** `regained` counts the writes that an earlier failover had dropped, and that this one brought back. */
+export function takeoverTimeline(run: FreeRun, change: ExplainedChange, regained = 0): Timeline | null {
   const { from: before, to: site, promotedMs: atMs, command, verdict } = change;
   if (atMs === null) return null;
   const { nameOf } = run;
@@ -39,14 +41,26 @@ export function takeoverTimeline(run: FreeRun, change: ExplainedChange): Timelin
   );
   const lastLed = old.steps.findLastIndex(([ms, state]) => ms <= atMs && state === "primary");
   const vacatedMs = Math.max(old.steps[lastLed + 1]?.[0] ?? atMs, atMs - maxLeadMs);
-  return draw(run, Math.min(fault?.atMs ?? decidedMs, vacatedMs), atMs, {
-    lanes: [old, stateLane(run, site)],
+  const tookMs = timeFailover(change, [change])?.tookMs ?? 0;
+  const failedMs = atMs - tookMs;
+  const failover: Lane = { name: "Failover", steps: [[failedMs, "wait", formatDuration(tookMs)], [atMs]] };
+  const caption = [
+    `${cause()}.`,
+    isPrimaryAt(run, before, atMs) &&
+      !wasPrimary &&
+      `${from} had not stepped down, so there were two primaries.`,
+    regained > 0 &&
+      `${to} still had ${formatCount(regained, "write")} that ${from} lacked, so ${regained === 1 ? "it is" : "they are"} back.`,
+  ];
+  return draw(run, Math.min(fault?.atMs ?? decidedMs, vacatedMs, failedMs), atMs, {
+    lanes: [old, stateLane(run, site), ...(tookMs > 0 ? [failover] : [])],
     marks: [
+      ...(tookMs > 0 ? [{ atMs: failedMs, label: "failure" }] : []),
       ...(fault?.do === "cut" ? [{ atMs: fault.atMs, label: "link cut" }] : []),
       ...(verdict ? [{ atMs: verdict.atMs, label: "declared dead" }] : []),
       { atMs, label: `${to} ${wasPrimary ? "takes over" : "promoted"}` },
     ],
-    caption: `${cause()}.${isPrimaryAt(run, before, atMs) && !wasPrimary ? ` ${from} had not stepped down, so there were two primaries.` : ""}`,
+    caption: caption.filter(Boolean).join(" "),
   });
 }
 
