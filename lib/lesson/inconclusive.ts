@@ -13,6 +13,7 @@ const explanations: Readonly<Record<Inconclusive, string>> = {
 
 /** Tells the class why no answer is marked. */
 export function describeInconclusive(reason: Inconclusive, wasInterrupted = false): string {
-  if (reason === "disturbed" && wasInterrupted) return "The lab server was down during the experiment.";
+  if (reason === "disturbed" && wasInterrupted)
+    return "The lab server lost contact with the class during the experiment.";
   return explanations[reason];
 }

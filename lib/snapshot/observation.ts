@@ -33,6 +33,7 @@ export type PodObservation = {
   readonly unreachable?: readonly SiteId[];
   /** Sites whose tabs have just fallen silent. A short failure timeout ends before they count as unreachable. */
   readonly overdue?: readonly SiteId[];
+  readonly silentSinceMs?: (site: SiteId) => number | undefined;
   /** Sites whose tabs have only just become reachable again. */
   readonly returning?: readonly SiteId[];
   /** Sites that may be running although the lab server has no current report from them. */

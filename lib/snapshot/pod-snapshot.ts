@@ -20,8 +20,9 @@ import type { City } from "../scenario/cities";
 import { presetOf } from "../scenario/preset-of";
 import { hintsFor, partitionedSites } from "./hints";
 import type { PodObservation, serviceFiguresOf, writeFiguresOf } from "./observation";
+import { timeOutage } from "./outage";
 import { actingPrimariesOf, isBalancerDown, knownSides, obstaclesOf, whyNobodyWrites } from "./sides";
-import { situationOf } from "./situation";
+import { isAttending, situationOf } from "./situation";
 import { linkedSitesOf } from "./unseen-sites";
 
 const maxConflictChars = 300;
@@ -29,11 +30,11 @@ const maxConflictChars = 300;
 type SnapshotSources = PodObservation &
   ReturnType<typeof writeFiguresOf> &
   ReturnType<typeof serviceFiguresOf> &
-  Partial<Pick<PodWatch, "since">>;
+  Partial<Pick<PodWatch, "since" | "history">>;
 
 /** Builds the snapshot of a pod that the UI renders. Pure, so it works under real and virtual time. */
 export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
-  const { cities, faults, coordinator, held, running, reports } = sources;
+  const { cities, faults, coordinator, held, running, reports, outage, history } = sources;
   const { view } = coordinator;
   const sites = cities.map(({ id }) => id);
   const live = sites.filter((site) => reports.has(site));
@@ -90,7 +91,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
       return {
         ...siteSnapshot(city, belief, report, status),
         presence,
-        cannotWrite: obstacles.get(site) ?? cannotWrite(status, report),
+        cannotWrite: obstacles.get(site) ?? cannotWrite(presence, report),
         ...(isHeld ? sources.roleOf(site, heartbeat) : { role: "replica" as const, epoch: 0 }),
         ...releasedFlagsOf(presence, isPaused),
         ...(load && { load }),
@@ -110,7 +111,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
       linked,
     ),
     trafficPerSec: sources.trafficPerSec,
-    outage: sources.outage,
+    outage: outage && history ? timeOutage(outage, history, sources) : outage,
     figures: sources.figures,
     conflicts: conflicts.map((conflict) => conflictSnapshot(conflict, nameOf)),
     sides: knownSides(sides, linked, sources),
@@ -119,7 +120,8 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     cutSinceMs: sources.cut?.sinceMs ?? null,
     nowMs: sources.nowMs,
   };
-  const situation = situationOf(pod, availabilityIn(sources), actingPrimariesOf(sources));
+  const isNew = sources.lastSavedMs === null && sources.lastFaultMs === null;
+  const situation = situationOf(pod, availabilityIn(sources), actingPrimariesOf(sources), isNew);
   const isUnwritable = situation.is === "outage" && sources.outage?.firstOkMs !== null;
   const since = sources.since?.({
     nowMs: pod.nowMs,
@@ -219,9 +221,12 @@ function siteSnapshot(
   };
 }
 
-function cannotWrite(status: Status, report: SeatReport | null): string | null {
-  if (status === "empty") return "Nobody has joined as this site.";
-  return report === null ? "Its tab is closed or cannot reach the server." : report.cannotWrite;
+function cannotWrite(presence: Presence, report: SeatReport | null): string | null {
+  if (presence === "empty") return "Nobody has joined as this site.";
+  if (report !== null) return report.cannotWrite;
+  return isAttending({ presence })
+    ? "This site is starting."
+    : "Its tab is closed or cannot reach the server.";
 }
 
 /** From best to worst. */

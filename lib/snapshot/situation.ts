@@ -15,8 +15,13 @@ import { cascadeSourceOf, isSiteRunning } from "../protocol/view";
 type Pod = Omit<PodSnapshot, "situation">;
 type Sites = readonly PodSiteSnapshot[];
 
-/** The `acting` sites say that they accept writes as the primary. */
-export function situationOf(pod: Pod, availability: Availability, acting: readonly SiteId[]): Situation {
+/** The `acting` sites say that they accept writes as the primary. A new cluster has had no fault and saved no write. */
+export function situationOf(
+  pod: Pod,
+  availability: Availability,
+  acting: readonly SiteId[],
+  isNew = false,
+): Situation {
   const primaries = primariesOf(pod, acting);
   const leading = everySiteWrites(pod.view.cluster.mode)
     ? []
@@ -29,12 +34,24 @@ export function situationOf(pod: Pod, availability: Availability, acting: readon
   const hasRole = only?.status === "partitioned" ? acting.includes(only.id) : only?.role === "primary";
   const primary = only && hasRole && rival === undefined ? only.id : null;
   const situation = (is: Situation["is"], reason: Reason | null) => ({ is, reason, primaries, primary });
+  const reason = seedWait(pod) ?? hiddenFault(pod) ?? writerFault(pod, leading, primary) ?? otherFault(pod);
+  if (isNew && isStarting(pod, reason)) return situation("degraded", general("starting"));
   if (availability === "down") return situation("outage", outageReasonOf(pod));
   if (writers.length > 1) return situation("split-brain", at("rival-primaries", writers));
-  const reason = seedWait(pod) ?? hiddenFault(pod) ?? writerFault(pod, leading, primary) ?? otherFault(pod);
   if (pod.sides.length > 0) return situation("partition", reason);
   if (availability === "unknown") return situation("unknown", reason);
   return situation(reason === null ? "healthy" : "degraded", reason);
+}
+
+/** Its site is running, or is about to. */
+export const isAttending = ({ presence }: Pick<PodSiteSnapshot, "presence">) =>
+  ["running", "reconnecting", "not-connected"].includes(presence);
+
+const startupReasons: readonly Reason["kind"][] = ["absent", "refusing", "no-primary", "awaiting-primary"];
+
+function isStarting({ sites, faults }: Pod, reason: Reason | null): boolean {
+  const isIntact = sites.every(isAttending) && faults.links.length + faults.sites.length === 0;
+  return isIntact && reason !== null && startupReasons.includes(reason.kind);
 }
 
 const general = (kind: Reason["kind"]): Reason => ({ kind, sites: [] });

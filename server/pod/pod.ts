@@ -277,6 +277,7 @@ export function createPod(options: PodOptions): Pod {
     running: new Set(awake()),
     unreachable: reachability.unreachable(),
     overdue: sites.filter(reachability.isOverdue),
+    silentSinceMs: reachability.silentSinceMs,
     returning: sites.filter(reachability.isReturning),
     unseen: reachability.unseen(),
     reports,
@@ -333,7 +334,7 @@ export function createPod(options: PodOptions): Pod {
     runningSites,
     hasCaughtUp: (wallMs) => evidence.hasCaughtUp(runningSites(), wallMs - openedAtMs),
     snapshot() {
-      const snapshot = podSnapshotOf({ ...sources(), ...evidence.read(), since: evidence.since });
+      const snapshot = podSnapshotOf({ ...sources(), ...evidence.read(), since: evidence.since, history });
       return {
         ...snapshot,
         hints: [...hintsAboutOldTabs(connections.all()), ...snapshot.hints],

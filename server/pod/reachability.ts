@@ -16,6 +16,8 @@ export type Reachability = {
   readonly disconnected: (site: SiteId, reason: string) => void;
   /** A heartbeat is overdue, so what the site last reported may no longer hold. */
   readonly isOverdue: (site: SiteId) => boolean;
+  /** The last contact with an overdue site, from which its absence will be dated. */
+  readonly silentSinceMs: (site: SiteId) => number | undefined;
   /** Sites that may be running unheard: they fell silent, dropped out without a goodbye, or have only just reconnected. */
   readonly unseen: () => readonly SiteId[];
   readonly unreachable: () => readonly SiteId[];
@@ -152,6 +154,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
       lastContact.delete(site);
     },
     isOverdue,
+    silentSinceMs: (site) => (isOverdue(site) ? lastContact.get(site)?.atMs : undefined),
     unseen: () =>
       options
         .seats()

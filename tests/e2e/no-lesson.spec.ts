@@ -134,7 +134,7 @@ test("the projector shows the timeout running out and then its diagram, and Deta
   await command(server, lab, { do: "configure", cluster: { detector: { timeoutMs: 8_000 } } });
   await putUntilOk(primary, "seat", "B2");
   await command(server, lab, { do: "crash", site: primary.site });
-  await expect(page.getByText(/^No heartbeat from Mumbai for/)).toBeVisible();
+  await expect(page.getByText(/^No heartbeat from Mumbai$/)).toBeVisible();
   await expect(page.locator("[data-mechanism=heartbeats]")).toContainText(
     /Mumbai went silent.*Frankfurt.*promoted.*timeout/,
   );

@@ -21,6 +21,8 @@ export function describeReason(pod: PodSnapshot): string | null {
   const count = spellCount(sites.length);
   const subject = sites.length === 1 ? `${sites[0]?.city} is` : `${count} sites are`;
   switch (kind) {
+    case "starting":
+      return "Starting the cluster…";
     case "absent": {
       if (sites.every(isUnreachable)) return `${describeUnreachable(sites.map(({ city }) => city))}.`;
       const [absence, ...others] = new Set(sites.map(absenceOf));

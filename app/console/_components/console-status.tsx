@@ -101,7 +101,7 @@ export function describeTrouble(pod: PodSnapshot, act: LessonSnapshot["act"]): s
   if (pod.sides.length > 0) return partitionHeadline(pod.sides);
   // Sites that are still connecting are not down.
   if (act?.isForming) return null;
-  if (is === "split-brain") return describeReason(pod);
+  if (is === "split-brain" || reason?.kind === "starting") return describeReason(pod);
   return (
     describeFaults(pod) ??
     (reason?.kind === "cut-links" || reason?.kind === "balancer" ? describeReason(pod) : null)

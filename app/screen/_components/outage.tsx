@@ -10,7 +10,7 @@ import { absenceOf, isUnreachable, mayBeWriting } from "@/app/_shared/site/prese
 import { clockTime } from "@/app/_shared/ui/format";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import { describeBalancers } from "@/lib/faults/balancer";
-import { formatCount, formatSetting, seconds } from "@/lib/protocol/format";
+import { formatCount, formatSetting } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { liveSubjectOf } from "../../_shared/site/live-subject";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
@@ -21,10 +21,22 @@ type OutageProps = {
   readonly outage: NonNullable<PodSnapshot["outage"]>;
 };
 
-/** Formats the time since the last acknowledged write. Stops counting at the next one. */
-function useDowntime({ pod, outage }: OutageProps): { readonly value: string; readonly unit: string } {
-  const now = useTicking(pod.nowMs, outage.firstOkMs === null);
+/** While it runs, the clock waits instead of going back if a snapshot is late or revises the outage's start. */
+export function useOutageMs(nowMs: number, outage: PodSnapshot["outage"]): number {
+  const isRunning = outage?.firstOkMs === null;
+  const now = useTicking(nowMs, isRunning);
+  const [shown, setShown] = useState({ ms: 0, atMs: 0 });
+  if (outage === null) return 0;
   const ms = Math.max(0, (outage.firstOkMs ?? now) - outage.lastOkMs);
+  if (!isRunning) return ms;
+  // An outage that began after the last reading is a new one.
+  const leastMs = outage.lastOkMs < shown.atMs ? shown.ms : 0;
+  if (ms > leastMs) setShown({ ms, atMs: now });
+  return Math.max(ms, leastMs);
+}
+
+function useDowntime({ pod, outage }: OutageProps): { readonly value: string; readonly unit: string } {
+  const ms = useOutageMs(pod.nowMs, outage);
   if (ms < 100_000) return { value: (ms / 1000).toFixed(1), unit: "s" };
   return { value: clockTime(ms), unit: "" };
 }
@@ -187,7 +199,7 @@ function Countdown({
   const silentMs = Math.min(timeoutMs, useTicking(nowMs, true) - lastBeatMs);
   return (
     <p className="flex shrink-0 items-center gap-8 bg-canvas px-24 py-3 text-wall-foot portrait:flex-wrap portrait:px-10">
-      <span className="shrink-0">{`No heartbeat from ${city} for ${silentMs < timeoutMs ? seconds(silentMs) : `over ${formatSetting(timeoutMs)}`}`}</span>
+      <span className="shrink-0">{`No heartbeat from ${city}`}</span>
       <span aria-hidden="true" className="h-8 min-w-40 flex-1 overflow-hidden rounded-full bg-line">
         <span style={{ width: `${(100 * silentMs) / timeoutMs}%` }} className="block h-full bg-suspect" />
       </span>

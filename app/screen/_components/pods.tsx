@@ -6,13 +6,13 @@ import { partitionHeadline } from "@/app/_shared/results/result-text";
 import { commentaryOf } from "@/app/_shared/site/commentary";
 import { groupNameOf } from "@/app/_shared/site/names";
 import { useLandscape } from "@/app/_shared/ui/use-size";
-import { useTicking } from "@/app/_shared/ui/use-store";
 import { seconds } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { HowToJoin } from "./joining";
 import { describeLiveLosses } from "./live-map";
+import { useOutageMs } from "./outage";
 import { ActFooter, ProjectorFrame } from "./projector-frame";
-import { isAwaitingStudents } from "./scene";
+import { clockedOutageOf, isAwaitingStudents } from "./scene";
 
 const mapMargins = { top: 1.5, right: 1.5, bottom: 1.5, left: 1.5 };
 
@@ -42,11 +42,11 @@ function PodPanel({ lab, pod }: { readonly lab: LabSnapshot; readonly pod: PodSn
   const siteIds = new Set<string>(pod.sites.map(({ id }) => id));
   const clients = lab.cities.filter(({ servedBy }) => servedBy !== null && siteIds.has(servedBy));
   const { cities, links, sides } = mapModelOf(clients, pod);
-  const { outage } = pod;
+  const outage = clockedOutageOf(pod);
   const isDown = outage !== null && outage.firstOkMs === null;
-  const now = useTicking(pod.nowMs, isDown);
+  const downMs = useOutageMs(pod.nowMs, outage);
   const headline = isDown
-    ? `Nobody can write: ${seconds(now - outage.lastOkMs)}`
+    ? `Nobody can write: ${seconds(downMs)}`
     : sides.length > 1
       ? partitionHeadline(pod.sides)
       : commentaryOf(pod).headline;

@@ -4,6 +4,7 @@ import { findingsOf } from "@/lib/history/act/findings";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { ActLoad } from "@/lib/protocol/lab/act-load";
 import type { Experiment } from "@/lib/protocol/lab/experiment";
+import type { FigureName } from "@/lib/protocol/lab/figures";
 import type { ActResult, ActSnapshot, HandStep, LessonSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { ActChoice } from "@/lib/protocol/lab/poll";
 import type { ShownResult } from "@/lib/protocol/lab/projector";
@@ -146,7 +147,7 @@ function isUntouched({ faults, figures, sides, sites, latest, isMerging }: PodSn
 function liveActScene(act: ActSnapshot | undefined, pod: PodSnapshot, lab: LabSnapshot): Scene {
   // An outage is timed from the last saved write, which means nothing if only the script writes.
   const isIdle = act?.does === "none" && pod.trafficPerSec === 0;
-  const live = isIdle ? mapScene(pod) : liveScene(pod, lab);
+  const live = isIdle ? mapScene(pod) : liveScene(pod, lab, act?.figures ?? []);
   const scene =
     "outage" in live && live.outage.firstOkMs !== null && !announcesEnd(act, pod) ? mapScene(pod) : live;
   const hasLoad = act?.shows === "load" && pod.sites.some(({ load }) => load !== undefined);
@@ -160,10 +161,22 @@ function announcesEnd(act: ActSnapshot | undefined, { view, situation }: PodSnap
   return isReported && (everySiteWrites(view.cluster.mode) || situation.primary !== null);
 }
 
-function liveScene(pod: PodSnapshot, { cities }: LabSnapshot): Scene {
-  const { nowMs } = pod;
+/** The interval on the projector's clock: that of the figure which the result will give. */
+export function clockedOutageOf(
+  { outage, live, situation }: PodSnapshot,
+  figures: readonly FigureName[] = ["failover-time"],
+): Outage | null {
+  if (outage?.wasInterrupted || situation.reason?.kind === "starting") return null;
   // Where the question is when everybody is back, the first client to be served does not end the outage.
-  const outage = pod.live?.clientOutage ? { failed: 0, ...pod.outage, ...pod.live.clientOutage } : pod.outage;
+  if (live?.clientOutage) return { failed: 0, ...outage, ...live.clientOutage };
+  if (outage === null || figures.includes("downtime") || !figures.includes("failover-time")) return outage;
+  if (outage.firstOkMs === null) return { ...outage, lastOkMs: outage.failedMs ?? outage.lastOkMs };
+  return outage.replaced === undefined ? outage : null;
+}
+
+function liveScene(pod: PodSnapshot, { cities }: LabSnapshot, figures?: readonly FigureName[]): Scene {
+  const { nowMs } = pod;
+  const outage = clockedOutageOf(pod, figures);
   const isShown =
     outage !== null &&
     (outage.firstOkMs ?? nowMs) - outage.lastOkMs >= noticeableMs &&

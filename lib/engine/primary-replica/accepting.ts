@@ -48,7 +48,7 @@ function whyFull({ log }: PrimaryReplica): Refusal | null {
 /** Why the site that is named primary may not act as one now. */
 export function whyNotActing(site: Site): string {
   const me = cityOf(site.identity.site);
-  const { beats, leadership, now } = site;
+  const { beats, leadership } = site;
   if (beats.challengedBy !== null) {
     return `Another site is in epoch ${beats.challengedBy}. ${me} rejects writes until the coordinator confirms epoch ${leadership.epoch}.`;
   }
@@ -58,8 +58,7 @@ export function whyNotActing(site: Site): string {
   if (!beats.granted) return `${me} is waiting for the coordinator to confirm its promotion.`;
   if (site.view?.cluster.fencing.includes("majority"))
     return `${me} rejects writes because it cannot reach a majority of the monitors.`;
-  const since = beats.leaseUntil === null ? "" : ` ${seconds(now.mono - beats.leaseUntil)} ago`;
-  return `${me}'s lease expired${since} because it cannot reach the coordinator.`;
+  return `${me}'s lease expired because it cannot reach the coordinator.`;
 }
 
 /** What PostgreSQL writes into a standby's log when its timeline left the primary's. */

@@ -246,8 +246,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
 }
 
 function wasInterrupted({ changes, outage, history, endMs }: ActEvidence): boolean {
-  const isInOutage =
-    outage !== null && history.reports.wasServerDown(outage.lastOkMs, outage.firstOkMs ?? endMs);
+  const isInOutage = outage !== null && history.wasInterrupted(outage.lastOkMs, outage.firstOkMs ?? endMs);
   return isInOutage || changes.some((change) => change.wasInterrupted);
 }
 

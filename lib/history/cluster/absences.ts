@@ -28,10 +28,14 @@ export function createAbsences(sites: readonly SiteId[]) {
   let newsMs = Infinity;
   let nowMs = 0;
 
-  function begin(site: SiteId, { do: verb, atMs }: Fault): void {
-    // The site may have answered a client after its last heartbeat.
+  /** A site may have answered a client after its last heartbeat. */
+  function startMsOf(site: SiteId, heardMs: number): number {
     const answeredMs = lastAnswerMs.get(site) ?? 0;
-    const fromMs = answeredMs > atMs && answeredMs - atMs <= heartbeatGapMs ? answeredMs : atMs;
+    return answeredMs > heardMs && answeredMs - heardMs <= heartbeatGapMs ? answeredMs : heardMs;
+  }
+
+  function begin(site: SiteId, { do: verb, atMs }: Fault): void {
+    const fromMs = startMsOf(site, atMs);
     all.push({
       site,
       fromMs,
@@ -87,6 +91,7 @@ export function createAbsences(sites: readonly SiteId[]) {
     },
     /** Oldest first. */
     all: (): readonly Absence[] => all,
+    startMsOf,
     directLinks: links.current,
     /** With what each has turned out to be, so far. */
     resolved(): readonly ResolvedAbsence[] {

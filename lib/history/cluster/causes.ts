@@ -25,7 +25,7 @@ export type ExplainedChange = PrimaryChange & {
   readonly cause: Fault | null;
   /** When the old primary itself failed. Null if it did not, as in a partition. */
   readonly failedMs: number | null;
-  /** The lab server was down meanwhile, so its duration says nothing about the system. */
+  /** The lab server was down or the room was empty meanwhile, so its duration says nothing about the system. */
   readonly wasInterrupted: boolean;
   /** The detection of its failure. Null if it handed over, or was replaced before any timeout. */
   readonly verdict: EventOf<"detect"> | null;
@@ -34,7 +34,7 @@ export type ExplainedChange = PrimaryChange & {
 };
 
 type Records = {
-  readonly wasServerDown: (fromMs: number, toMs: number) => boolean;
+  readonly wasInterrupted: (fromMs: number, toMs: number) => boolean;
   readonly conditions: readonly Condition[];
   readonly views: readonly EventOf<"view">[];
   readonly roles: readonly EventOf<"role">[];
@@ -94,14 +94,14 @@ export function explainChanges(
       kind: kindOf(change, conditions, isAway),
       cause,
       failedMs: failure && Math.min(failure.atMs, deposedMs),
-      wasInterrupted: records.wasServerDown(failure?.atMs ?? deposedMs, decidedMs),
+      wasInterrupted: records.wasInterrupted(failure?.atMs ?? deposedMs, decidedMs),
       ...detectionOf(change, Math.max(change.ledSinceMs, cause?.atMs ?? 0), isRaft, records),
     };
   });
 }
 
 /** Fencing stops a primary because it was deposed, not the other way round. */
-function hasFailed(now: Condition, site: string): boolean {
+export function hasFailed(now: Condition, site: string): boolean {
   const stop = stopOf(now, site);
   return stop !== null && stop !== "fenced";
 }

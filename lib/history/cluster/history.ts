@@ -100,6 +100,21 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
     return changes;
   }
 
+  /** True if every site that had started was absent. A single server's absence is just its failure. */
+  function wasEmpty(atMs: number): boolean {
+    const away = absences.all().filter(({ fromMs, toMs }) => fromMs <= atMs && atMs < (toMs ?? Infinity));
+    return (
+      away.length > 1 &&
+      roles.every((role) => role.atMs > atMs || away.some(({ site }) => site === role.site))
+    );
+  }
+
+  /** True if the lab server was down, or the room was empty, for part of this time. */
+  function wasInterrupted(fromMs: number, toMs: number): boolean {
+    const departures = absences.all().flatMap(({ fromMs: ms }) => (ms > fromMs && ms < toMs ? ms : []));
+    return reports.wasServerDown(fromMs, toMs) || [fromMs, ...departures].some(wasEmpty);
+  }
+
   const failovers = () => evictedFailovers + succession().filter(countsAsFailover).length;
 
   return {
@@ -135,9 +150,11 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
       return absences.all().find((each) => each.site === site && each.toMs === null)?.fromMs;
     },
     absences: absences.all,
+    absenceStartMs: absences.startMsOf,
     resolvedAbsences: absences.resolved,
     directLinks: absences.directLinks,
     reports,
+    wasInterrupted,
     views: (): readonly EventOf<"view">[] => views,
     promotions: () => roles.filter(({ role }) => role === "primary"),
     /** Each site's self-reported role, even if the coordinator cannot reach it. */
@@ -155,8 +172,7 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
     succession,
     changes(): readonly ExplainedChange[] {
       if (succession().length === 0) return [];
-      const { wasServerDown } = reports;
-      const records = { conditions: conditions(), views, roles, detections, wasServerDown };
+      const records = { conditions: conditions(), views, roles, detections, wasInterrupted };
       explained ??= explainChanges(succession(), records);
       return explained;
     },

@@ -110,7 +110,7 @@ export const actResultSchema = z.object({
   phases: z.nullable(z.object({ noticedMs: z.number(), decidedMs: z.number(), savedMs: z.number() })),
   /** The outage that `downMs` measures had not ended. */
   isStillDown: z.optional(z.literal(true)),
-  /** The lab server was down during the failover or the outage. */
+  /** The lab server was down, or the room was empty, during the failover or the outage. */
   wasInterrupted: z.optional(z.literal(true)),
   /** The failover that the act's planned fault caused. */
   failover: z.optional(failoverSchema),

@@ -25,6 +25,7 @@ export type Presence = z.infer<typeof presenceSchema>;
 /** What is wrong, and at which sites. */
 const reasonSchema = z.object({
   kind: z.enum([
+    "starting",
     "balancer",
     /** Every site is waiting to copy the data from this one. */
     "awaiting-seed",

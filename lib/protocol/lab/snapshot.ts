@@ -74,6 +74,10 @@ export const outageSchema = z.object({
   failed: z.int().check(z.gte(0)),
   /** The primary when the outage began, if another has been promoted since. */
   replaced: z.optional(siteIdSchema),
+  /** When the primary failed, if that is what began it. A failover is timed from here. */
+  failedMs: z.optional(z.number()),
+  /** The lab server was down or the room was empty meanwhile, so pages give it no duration. */
+  wasInterrupted: z.optional(z.literal(true)),
 });
 export type Outage = z.infer<typeof outageSchema>;
 

@@ -68,6 +68,7 @@ export const reasons: Readonly<Record<Reason["kind"], Meaning>> = {
   "no-majority": ({ all, sides, pod, named }) =>
     Math.max(...(sides.length > 0 ? sides : [respondingIn(all, pod)]).map((side) => votersIn(side, pod))) ===
     named.length,
+  starting: ({ pod }) => pod.figures.writesOk === 0,
   restoring: ({ all }) => mayWrite(all),
   suspected: areOutOfReach,
   "failover-pending": ({ pod }) => pod.waitingFor !== null,

@@ -22,6 +22,8 @@ export type Server = {
   /** Lets this many appends to the lab's log succeed, and then injects the fault. */
   readonly afterAppends: (count: number, fault: ServerFault) => void;
   readonly inject: (fault: ServerFault) => void;
+  /** Suspends the process, as closing a laptop does. Resolves when it wakes. */
+  readonly sleep: (forMs: number) => Promise<void>;
   /** When the server was last down, or its store last refused a write. */
   readonly lastFaultMs: () => number;
 };
@@ -108,6 +110,11 @@ export async function startServer(
       planned = { count, fault };
     },
     inject,
+    async sleep(forMs) {
+      timers.suspend();
+      await time.sleep(forMs);
+      timers.resume();
+    },
     lastFaultMs: () => lastFaultMs,
   };
 }

@@ -83,7 +83,7 @@ test("[E23] a primary without a lease is fenced, says so, and acts again when it
   world.advance(4500);
   expect(world.snapshot("mumbai")).toMatchObject({
     role: "fenced",
-    cannotWrite: "Mumbai's lease expired 2.0 s ago because it cannot reach the coordinator.",
+    cannotWrite: "Mumbai's lease expired because it cannot reach the coordinator.",
   });
   world.silence(false);
   world.advance(1000);

@@ -12,14 +12,12 @@ import type { PodMetrics, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
 /** A pod's metrics, its latest outage as clients saw it, and recent write conflicts. */
 export function MetricsCard({ pod, isAct }: { readonly pod: PodSnapshot; readonly isAct: boolean }) {
-  const outage = outageOf(pod);
+  const { figure, text } = describeOutage(pod);
   return (
     <Card title="Measurements">
       <p className="mb-3 flex flex-wrap items-baseline gap-x-3">
-        <span className="text-3xl font-semibold tracking-[-0.02em]">
-          {outage === null ? "No downtime" : `${outage.open ? "> " : ""}${seconds(outage.ms)}`}
-        </span>
-        <span className="text-note text-muted">{outageText(outage)}</span>
+        <span className="text-3xl font-semibold tracking-[-0.02em]">{figure}</span>
+        <span className="text-note text-muted">{text}</span>
       </p>
       <dl className="grid grid-cols-[repeat(auto-fill,minmax(6.5rem,1fr))] gap-x-4 gap-y-2">
         {metricRows(pod.figures, isAct, lostLabelOf(pod)).map(({ name, value, isLoss }) => (
@@ -52,15 +50,18 @@ export function MetricsCard({ pod, isAct }: { readonly pod: PodSnapshot; readonl
   );
 }
 
-function outageText(outage: OutageView | null): string {
-  if (outage === null) return "so far";
+function describeOutage({ outage, nowMs }: PodSnapshot): { readonly figure: string; readonly text: string } {
+  if (outage === null) return { figure: "No downtime", text: "so far" };
+  if (outage.wasInterrupted)
+    return { figure: "Not timed", text: "the lab server lost contact with the class" };
+  const time = seconds((outage.firstOkMs ?? nowMs) - outage.lastOkMs);
   const failed = formatCount(outage.failed, "unsuccessful write");
-  return outage.open
-    ? `since the last acknowledged write; ${failed}`
-    : `between acknowledged writes in the last outage; ${failed}`;
+  return outage.firstOkMs === null
+    ? { figure: `> ${time}`, text: `since the last acknowledged write; ${failed}` }
+    : { figure: time, text: `between acknowledged writes in the last outage; ${failed}` };
 }
 
-/** Controls the background traffic by which downtime is measured. */
+/** Controls the simulated clients. */
 export function TrafficCard({ pod, run }: { readonly pod: PodSnapshot; readonly run: RunCommands }) {
   /** Null until edited, so that the field follows the current rate. */
   const [typed, setTyped] = useState<string | null>(null);
@@ -116,10 +117,6 @@ export function TrafficCard({ pod, run }: { readonly pod: PodSnapshot; readonly 
           </Button>
         )}
       </form>
-      <p className="mt-2 text-caption text-muted">
-        Downtime is measured from one acknowledged write to the next, so an outage goes unnoticed without
-        traffic.
-      </p>
     </Card>
   );
 }
@@ -150,13 +147,4 @@ function metricRows(metrics: PodMetrics, isAct: boolean, lostLabel: string): rea
 /** Rounded down, so that 99.96 does not become 100. */
 function roundDown(pct: number): string {
   return pct === 100 ? "100" : (Math.floor(pct * 10) / 10).toFixed(1);
-}
-
-type OutageView = { readonly ms: number; readonly open: boolean; readonly failed: number };
-
-/** The current or most recent outage, measured on the server's clock. */
-function outageOf(pod: PodSnapshot): OutageView | null {
-  if (pod.outage === null) return null;
-  const { lastOkMs, firstOkMs, failed } = pod.outage;
-  return { ms: (firstOkMs ?? pod.nowMs) - lastOkMs, open: firstOkMs === null, failed };
 }
