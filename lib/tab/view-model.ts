@@ -143,6 +143,8 @@ export type OpLine = {
   readonly outcome: Outcome | null;
   readonly startedAt: number;
   readonly tookMs: number | null;
+  /** It was rejected for a reason that has since ended. */
+  readonly isOutdated?: true;
 };
 
 /** The pod's shared page: the same text by y-webrtc + Yjs, and as one last-write-wins value. */

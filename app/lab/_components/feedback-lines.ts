@@ -39,6 +39,7 @@ export function feedbackLines(
   const recentWrites = writes.slice(0, cut === null || isAway || isGrid ? 1 : 2).reverse();
   const isOutage = view.server === "connected" && view.podSnapshot?.situation.is === "outage";
   const lines = recentWrites.flatMap((line, i) => {
+    if (line.isOutdated) return [];
     const isDuringPartition = cut !== null && cutSince !== null && line.startedAt >= cutSince;
     const detail = isDuringPartition ? describeUnreachedSides(line, cut) : describeVoteCount(line, view);
     const singleServer = singleServerOf(view.podSnapshot);
@@ -64,7 +65,7 @@ export function feedbackLines(
   // An earlier acknowledgement would contradict the advice that writes need a connection.
   if (view.offline !== null) return lines.filter(({ icon }) => icon !== "saved" && icon !== "lost");
   if (isAway) return [serverUnreachableLine, ...lines];
-  return isTooEarly(view) ? [startingLine] : lines;
+  return isTooEarly(view) || view.podSnapshot?.situation.reason?.kind === "starting" ? [startingLine] : lines;
 }
 
 /** Names the sides that are cut off from the acknowledging site, which need not be on the student's side. */

@@ -61,7 +61,8 @@ export function offlineAdvice(view: RunningSeat, task: ActTask): Advice {
   const mustWrite = isPartOfLesson && canSave && hasNothingToMerge(view, task);
   const [verb, keepGoing] = task.do === "vote" ? ["Vote", "Keep voting."] : ["Write", "Keep writing."];
   const blocker = blockerLine(view);
-  const secondLine = canSave ? `\n${mustWrite && blocker !== null ? `${verb} now.` : keepGoing}` : "";
+  const secondLine =
+    canSave && task.do !== "none" ? `\n${mustWrite && blocker !== null ? `${verb} now.` : keepGoing}` : "";
   if (isConnected && heldOffline?.includes(view.site))
     return {
       headline: `Still cut off.${secondLine}`,

@@ -61,7 +61,7 @@ export function createAssignedSeat(options: AssignedSeatOptions): AssignedSeat {
     runtime: () => site?.process()?.running()?.runtime ?? null,
     beforeLocalRun: () => site?.isolateIfAsked(),
     isFrozen: feed.isFrozen,
-    podView: () => feed.snapshot()?.pods.find(({ id }) => "pod" in place && id === place.pod)?.view,
+    pod: () => feed.snapshot()?.pods.find(({ id }) => "pod" in place && id === place.pod),
     remoteRunnerFor: (op) => (place.part !== "site" || isRouted(seat.site, feed, op) ? connection.run : null),
     onChange,
   });

@@ -1,10 +1,12 @@
 import type { Timing } from "../../net/timing";
+import { isTransientError } from "../../protocol/error-code";
 import { type OpId, opIdOf, opIdSchema, type SessionId, sessionIdSchema } from "../../protocol/ids";
+import type { SeatPod } from "../../protocol/lab/seat-snapshot";
 import type { SeatClientRequest } from "../../protocol/lab/wire";
 import { clientTimeoutMs } from "../../protocol/limits";
 import { type Operation, type Outcome, unserved } from "../../protocol/operation";
 import { createSessionTokens, sessionTokenSchema } from "../../protocol/session-token";
-import { lastResetOf, type View } from "../../protocol/view";
+import { lastResetOf } from "../../protocol/view";
 import { admitOperation, requestWithTimeout } from "../../runtime/requests";
 import type { SiteHost, SiteRequest } from "../../runtime/site-host";
 import type { OpLine, Seat } from "../view-model";
@@ -44,7 +46,7 @@ export function createSeatOperations(options: {
   /** The page's clock. */
   readonly now: () => number;
   readonly isFrozen: () => boolean;
-  readonly podView: () => View | undefined;
+  readonly pod: () => SeatPod | undefined;
   /** Returns a remote executor for the operation, or null if it runs at this tab's site. */
   readonly remoteRunnerFor: (
     op: Operation,
@@ -52,7 +54,7 @@ export function createSeatOperations(options: {
   readonly onChange: () => void;
 }): SeatOperations {
   const { session, now, onChange } = options;
-  const log = createOpLog(options.podView);
+  const log = createOpLog(options.pod, options.isFrozen);
   const tokens = createSessionTokens(now);
   let count = 0;
   let ackedWriteTimes: number[] = [];
@@ -126,14 +128,35 @@ const maxAckedTimes = 10_000;
 const maxLines = 100;
 
 /** The student's recent operations since the last reset, newest first. */
-function createOpLog(podView: () => View | undefined) {
+function createOpLog(pod: () => SeatPod | undefined, isFrozen: () => boolean) {
   const linesById = new Map<string, OpLine>();
   let cached: readonly OpLine[] | null = null;
   let generation = 0;
+  let wasBlocked = false;
+  let lastPrimary: string | null | undefined;
+
+  /** A rejection is out of date once a pause, outage or partition has ended, or a primary has taken over. */
+  function outdateRejections(): void {
+    const { is, primary } = pod()?.situation ?? {};
+    const isBlocked = isFrozen() || is === "outage" || is === "partition";
+    if ((wasBlocked && !isBlocked) || (primary && primary !== lastPrimary)) {
+      for (const [id, line] of linesById)
+        if (
+          line.outcome?.status === "fail" &&
+          (line.outcome.error === "FROZEN" || isTransientError(line.outcome.error))
+        )
+          linesById.set(id, { ...line, isOutdated: true });
+      cached = null;
+    }
+    wasBlocked = isBlocked;
+    lastPrimary = primary;
+  }
+
   return {
     /** A new array after each change, built lazily since a script may run thousands of operations a second. */
     lines: () => {
-      const view = podView();
+      outdateRejections();
+      const view = pod()?.view;
       if (view !== undefined && lastResetOf(view) > generation) {
         generation = view.generation;
         for (const [id, { outcome }] of linesById)
@@ -144,6 +167,7 @@ function createOpLog(podView: () => View | undefined) {
       return cached;
     },
     start: (id: string, op: Operation, startedAt: number) => {
+      outdateRejections();
       linesById.set(id, { id, op, outcome: null, startedAt, tookMs: null });
       const [oldest] = linesById.keys();
       if (linesById.size > maxLines && oldest !== undefined) linesById.delete(oldest);

@@ -82,7 +82,7 @@ export function openTab(options: TabOptions) {
       runtime: () => site?.runtime() ?? null,
       beforeLocalRun: () => site?.isolateIfAsked(),
       isFrozen: feed.isFrozen,
-      podView: () => feed.snapshot()?.pods.find(({ id }) => "pod" in place && id === place.pod)?.view,
+      pod: () => feed.snapshot()?.pods.find(({ id }) => "pod" in place && id === place.pod),
       remoteRunnerFor: () => (isRouted ? runRemotely : null),
       onChange: () => {},
     });
