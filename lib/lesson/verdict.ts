@@ -99,6 +99,9 @@ function whyNoExperiment(
 ): Inconclusive | null {
   if (pendingFaultOf(act, run) !== undefined) return "cut-short";
   if (run.deviations.includes("missed-target")) return "disturbed";
+  // Nobody knows how long an outage lasted while the lab server was not watching.
+  if (result.wasInterrupted && act.figures?.some((name) => name === "downtime" || name === "last-client"))
+    return "disturbed";
   if (choseSameValue(act, run)) return "same-value";
   if (act.heal && (mergesSides(act, cluster) || mergesScriptedWrites(act, cluster)) && !hasMerged)
     return run.step === "explain" ? "nothing-to-merge" : "cut-short";

@@ -1,8 +1,10 @@
 import { createElement } from "react";
 import { expect, test } from "vitest";
 import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
+import { isPlayed } from "@/app/_shared/results/wording";
 import { sceneOf } from "@/app/screen/_components/scene";
-import { must } from "@/lib/kernel/assert";
+import { findingsOf } from "@/lib/history/act/findings";
+import { assert, must } from "@/lib/kernel/assert";
 import { formatDuration } from "@/lib/protocol/format";
 import { textOf } from "../soak/claims/lab";
 import { inActOf, resultOf } from "./in-act";
@@ -82,3 +84,14 @@ test("with 60 students, the wait for DNS ends once, with the figure that the res
     },
     60,
   ));
+
+test("an act gives no downtime for an outage that the lab server missed a part of", () =>
+  inActOf("lecture-1", "one-server", async (room) => {
+    await room.press({ do: "next" });
+    await room.until(() => room.snapshot().pods[0]?.situation.is === "outage", 60_000);
+    room.server.inject({ kind: "crash", forMs: 10_000 });
+    await room.until(() => room.result() !== null, 300_000);
+    const act = room.snapshot().lesson?.acts[0];
+    assert(isPlayed(act), "the act has a result");
+    expect(findingsOf(act).hasFigures).toBe(false);
+  }));

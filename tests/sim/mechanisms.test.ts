@@ -88,18 +88,19 @@ describe.each(["lww", "crdt"] as const)("a partition under %s", (merge) => {
 
       const { copies, didRun } = diagramOf(run, "lww");
       expect(didRun).toBe(merge === "lww");
-      expect(copies.length).toBeLessThanOrEqual(4);
+      expect(copies.length).toBeLessThanOrEqual(3);
       for (const { sites, value } of copies)
         expect(sites.map((site) => apart(site).merges.lww?.votes)).toContain(value);
       expect(copies.at(-1)?.value).toBe(merges.lww?.votes);
 
       const crdt = diagramOf(run, "crdt");
-      expect(sum(crdt.counts.map(({ merged }) => merged))).toBe(merges.crdt?.votes);
+      const hasTotals = crdt.sampledFrom === undefined;
+      if (hasTotals) expect(sum(crdt.counts.map(({ merged }) => merged))).toBe(merges.crdt?.votes);
       for (const { byCopy, merged } of crdt.counts) expect(Math.max(...byCopy)).toBe(merged);
-      for (const [row, { sites, sides }] of crdt.copies.entries()) {
-        if (sides > 1) continue;
+      for (const [row, { sites }] of crdt.copies.entries()) {
         const engine = apart(sites[0]);
-        expect(sum(crdt.counts.map(({ byCopy }) => byCopy[row] ?? 0))).toBe(engine.merges.crdt?.votes);
+        if (hasTotals)
+          expect(sum(crdt.counts.map(({ byCopy }) => byCopy[row] ?? 0))).toBe(engine.merges.crdt?.votes);
         for (const column of merge === "crdt" ? crdt.counts : []) {
           const stored = engine.crdtEntries.filter(({ site }) => column.sites.includes(site ?? ""));
           expect(column.byCopy[row]).toBe(sum(stored.map(({ value }) => Number(value))));
@@ -314,7 +315,7 @@ test("a vote between the heal and the merge belongs to its own side's copy", () 
     sites.join(),
     sum(counts.map(({ byCopy }) => byCopy[row] ?? 0)),
   ]);
-  expect(Object.fromEntries(totals)).toEqual({ tokyo: 2, mumbai: 1, frankfurt: 2, virginia: 2 });
+  expect(Object.fromEntries(totals)).toEqual({ tokyo: 2, mumbai: 1, virginia: 2 });
 });
 
 test("after a change of system, a merge counts from that change and says so", () => {

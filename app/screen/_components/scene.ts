@@ -106,14 +106,12 @@ export function sceneOf(lab: LabSnapshot): Scene {
 }
 
 function openLabScene(pod: PodSnapshot, lab: LabSnapshot): Scene {
-  const { result, outage, situation } = pod;
+  const { result, situation } = pod;
   const experiment = lab.experiments?.find(({ id }) => id === result?.id);
   if (result && experiment) return { show: "experiment", pod, experiment, result };
   // Without a majority nothing counts down, and the sites' logs are what there is to see.
   const lacksMajority = situation.reason?.kind === "no-majority" && lab.projector?.view !== "map";
-  // A failover's result gives its duration.
-  const hasFailedOver = outage?.replaced !== undefined && outage.firstOkMs !== null;
-  return lacksMajority || hasFailedOver || lab.frozen ? mapScene(pod) : liveScene(pod, lab);
+  return lacksMajority || lab.frozen ? mapScene(pod) : liveScene(pod, lab);
 }
 
 /** The screens that need no pod. */
