@@ -34,7 +34,7 @@ async function splitVoteAndHeal(lab: OpenLab): Promise<void> {
   await lab.command({ do: "repair" }, 0);
 }
 
-test("[H18] a merge's result outlasts a bystander, more votes, a pause and a restart, until the next fault", () =>
+test("[H19] a merge's result outlasts a bystander, more votes, a pause and a restart, until the next fault", () =>
   inOpenLab({ preset: "yjs", students: 5 }, async (lab) => {
     await lab.vote(0, 4);
     await splitVoteAndHeal(lab);
@@ -63,7 +63,7 @@ test("[H18] a merge's result outlasts a bystander, more votes, a pause and a res
     expect(projected(lab)).toBe("partition");
   }));
 
-test("[H18] an absent phone's votes are listed apart, and its return updates its own experiment", () =>
+test("[H19] an absent phone's votes are listed apart, and its return updates its own experiment", () =>
   inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
     await lab.command(split, 0);
     await lab.command({ do: "isolate", site: "mumbai" }, 1000);
@@ -112,7 +112,7 @@ test("overlapping absences are one experiment, and another is only listed while 
     expect(projected(lab)).toBe("connected");
   }));
 
-test("[H18] a failover's result survives a pause, and gives way to the next primary's failure", () =>
+test("[H19] a failover's result survives a pause, and gives way to the next primary's failure", () =>
   inOpenLab({ preset: "postgres-async", students: 4 }, async (lab) => {
     await lab.vote(1);
     lab.phone(0).close(true);

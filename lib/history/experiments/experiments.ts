@@ -1,4 +1,4 @@
-/** Finds the experiments of a lab without a lesson: its failovers and its merged partitions (H18). */
+/** Finds the experiments of a lab without a lesson: its failovers and its merged partitions (H19). */
 
 import { assert } from "../../kernel/assert";
 import { authorOf } from "../../merge/write";
