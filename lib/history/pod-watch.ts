@@ -341,7 +341,7 @@ function watchRun(
       });
     },
     experiments(nowMs) {
-      const trackers = { history, judge, partitions, votes, mechanisms, saved: saved.entries };
+      const trackers = { cities, history, judge, partitions, votes, mechanisms, saved: saved.entries };
       const dropped = () => this.droppedVotes().votes;
       return experimentsOf({ ...trackers, changes: changesUntil(Infinity), nowMs, dropped });
     },

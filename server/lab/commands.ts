@@ -202,6 +202,7 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     case "addBots": {
       const count = verb.count ?? citiesLacking(lab.state());
       if (count === null) return refuse("count: required in a lab without a lesson.");
+      if (verb.vote) await lab.log.commit({ type: "bots-vote" });
       const refused = await lab.labBots.add(count);
       return refused === null ? ok({ unreached: [] }) : refuse(refused);
     }

@@ -147,6 +147,7 @@ export const labEventSchema = z.discriminatedUnion("type", [
     slide: shownResultSchema.shape.slide,
     atMs: z.number(),
   }),
+  z.object({ type: z.literal("bots-vote") }),
   z.object({ type: z.literal("phase"), name: z.string() }),
   z.object({ type: z.literal("text-moderated"), id: z.string(), isRemoved: z.boolean() }),
   z.object({ type: z.literal("lesson"), event: lessonEventSchema }),

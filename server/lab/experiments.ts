@@ -39,8 +39,15 @@ function essenceOf(figures: ExperimentFigures): string {
   const own =
     figures.kind === "failover"
       ? [figures.tookMs, figures.trigger]
-      : [figures.merges?.bySide, figures.undelivered];
+      : [figures.merges?.bySide, figures.merges?.before, figures.undelivered, figures.missing];
   return JSON.stringify([figures.lostWrites, own]);
+}
+
+/** Later votes belong only in a result that is on show beside the phones' present totals. */
+function withoutLaterVotes(experiment: Experiment): Experiment {
+  if (experiment.kind !== "merge" || experiment.merges === null) return experiment;
+  const { after: _, ...merges } = experiment.merges;
+  return { ...experiment, merges };
 }
 
 export function createExperiments({ log, clock, pods, onChange, onError }: Options) {
@@ -56,7 +63,7 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
     log.commit({ type: "result-shown", group: groupOf(pod), id, slide, atMs: clock.wall() });
 
   function store(experiment: Experiment, absorbs: number[] = []): void {
-    log.commit({ type: "experiment", experiment, absorbs }).catch(onError);
+    log.commit({ type: "experiment", experiment: withoutLaterVotes(experiment), absorbs }).catch(onError);
     onChange();
   }
 
@@ -85,7 +92,11 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
     const dueMs = hasChanged ? clock.now() + settleMs : (drafts.get(known.id)?.dueMs ?? Infinity);
     const isDue = absorbs.length > 0 || (isFinal ? dueMs < Infinity : dueMs <= clock.now());
     const experiment = { ...known, ...figures, ...((hasChanged || isDue) && { mechanisms: [...draw()] }) };
-    drafts.set(known.id, { experiment, dueMs: isDue ? Infinity : dueMs });
+    const isCurrent = !isFinal && shownIn(known.pod)?.id === known.id;
+    drafts.set(known.id, {
+      experiment: isCurrent ? experiment : withoutLaterVotes(experiment),
+      dueMs: isDue ? Infinity : dueMs,
+    });
     if (isDue) store(experiment, absorbs);
   }
 
@@ -117,10 +128,11 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
       isSince(latest?.primarySinceMs) ||
       (situation.is === "outage" && !log.state().frozen && isSince(outage?.lastOkMs ?? Infinity)) ||
       (situation.is === "split-brain" && experiment.toMs === latest?.primarySinceMs);
-    const { id, kind } = experiment;
-    return isOvertaken
-      ? pod
-      : { ...pod, result: { id, kind, slide: shown.slide, ...summaryOf(experiment, cityOf) } };
+    if (isOvertaken) return pod;
+    const { id, kind, system } = experiment;
+    const { headline, detail } = summaryOf(experiment, cityOf);
+    const origin = experiment.pod === pod.id ? "" : `This was an earlier cluster (${system}). `;
+    return { ...pod, result: { id, kind, slide: shown.slide, headline, detail: (origin + detail).trim() } };
   }
 
   /** Called as a pause ends, so that the outage which it caused is older than the result. */

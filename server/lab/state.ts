@@ -61,6 +61,8 @@ export type LabState = ExperimentLog & {
   /** The sites of each of its pods. */
   readonly sites: readonly SiteId[];
   readonly oneCluster?: boolean | undefined;
+  /** Without a lesson, bots only run their sites unless this is set. */
+  readonly botsVote?: true;
   readonly projector?: Projector;
   readonly keyHash: string;
   readonly replayTokenHash: string;
@@ -179,6 +181,8 @@ export function reduceLab(lab: LabState, event: LabEvent): LabState {
       return { ...lab, ...withExperiment(lab, event) };
     case "result-shown":
       return { ...lab, shown: { ...lab.shown, [event.group]: event } };
+    case "bots-vote":
+      return { ...lab, botsVote: true };
     case "phase":
       return { ...lab, phase: event.name };
     case "text-moderated": {

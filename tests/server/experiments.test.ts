@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { isAwaitingStudents, sceneOf } from "@/app/screen/_components/scene";
+import { assert, must } from "@/lib/kernel/assert";
 import type { Command } from "@/lib/protocol/lab/command";
 import { inOpenLab, type OpenLab } from "./open-lab";
 
@@ -71,7 +72,9 @@ test("[H19] an absent phone's votes are listed apart, and its return updates its
     lab.phone(0).close(true);
     await lab.vote(1, 1, 2);
     await lab.command({ do: "repair" }, 8000);
-    expect(projected(lab)).toBe(`${kept(3, 1)} 3 votes are still on Mumbai.`);
+    expect(projected(lab)).toBe(
+      "The CRDT kept all 3 votes merged so far. Last-write-wins kept 1. 3 more votes are still on Mumbai.",
+    );
 
     await lab.command(split, 1000);
     await lab.vote(2, 1, 1, 1);
@@ -90,6 +93,33 @@ test("concurrent votes are a second figure", () =>
     expect(projected(lab)).toBe(
       `${kept(5, 2)} Outside the partition, last-write-wins dropped 3 concurrent votes.`,
     );
+  }));
+
+test("losses within a side are told from the partition's own", () =>
+  inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
+    await lab.command(split, 1000);
+    await Promise.all([0, 1].map((voter) => lab.vote(voter)));
+    await lab.vote(2, 3);
+    await lab.command({ do: "repair" });
+    expect(projected(lab)).toBe(`${kept(4, 2)} Concurrent votes on the same side caused 1 of the losses.`);
+  }));
+
+test("a Raft result times its election, and calls only the vote of a term without commits uncommitted", () =>
+  inOpenLab({ preset: "etcd-raft", students: 3 }, async (lab) => {
+    await lab.vote(0, 0);
+    await lab.command({ do: "crash", site: "mumbai" }, 10_000);
+    await lab.command({ do: "repair" });
+    const site = must(lab.pod().situation.primary, "a leader");
+    await lab.command({ do: "isolate", site }, 0);
+    await Promise.all([
+      lab.vote(lab.phones.findIndex((phone) => phone.site === site)),
+      lab.time.sleep(15_000),
+    ]);
+    const [first, logs] = listed(lab).at(-1)?.mechanisms ?? [];
+    assert(first?.kind === "timeline" && logs?.kind === "raft", "both slides have their pictures");
+    expect(
+      logs.voters.flatMap(({ entries }) => entries).filter(({ state }) => state !== "committed"),
+    ).toHaveLength(1);
   }));
 
 test("overlapping absences are one experiment, and another is only listed while its result is up", () =>
@@ -134,5 +164,7 @@ test("[H19] a failover's result survives a pause, and gives way to the next prim
     await lab.command({ do: "reset", cluster: { preset: "yjs" } });
     expect(lab.pod().result).toBeUndefined();
     await lab.command({ do: "showResult", id: 1 }, 0);
-    expect(projected(lab)).toBe(first);
+    expect(projected(lab)).toMatch(
+      /^Frankfurt took over in \d+ ms\. This was an earlier cluster \(PostgreSQL/,
+    );
   }));

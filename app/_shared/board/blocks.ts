@@ -38,12 +38,12 @@ export function blocksOf(
   });
 }
 
-const maxOrigins = 3;
+const maxOrigins = 4;
 
-/** Names each part's origin, if they have several. The last of many sides are added up by outcome. */
+/** Names each part's origin, if they have several. Of many sides, all but the first two are added up by outcome. */
 function fold(parts: readonly Part[], sides: readonly string[]) {
   const present = [...new Set(parts.flatMap(({ side }) => side ?? []))];
-  const others = present.length > maxOrigins ? present.slice(maxOrigins - 1) : [];
+  const others = present.length > maxOrigins ? present.slice(2) : [];
   const isMerged = new Set(parts.map(({ side }) => side)).size > 1;
   const folded = new Map<string, Part & { readonly origin: string | undefined }>();
   for (const part of parts) {

@@ -35,7 +35,7 @@ function CounterMerge({ data, nameOf, own }: DiagramProps<"crdt">) {
             <th className={`${headClass} pl-0 text-left`}>Copy at</th>
             {counts.map((column) => (
               <th key={column.sites.join()} className={cityHeadClass}>
-                <GroupLabel group={column} nameOf={(site) => `${nameOf(site)}’s count`} />
+                <GroupLabel group={column} nameOf={nameOf} />
               </th>
             ))}
             {hasTotals && <th className={`${headClass} text-right`}>{totalHeading(omitsEarlier)}</th>}

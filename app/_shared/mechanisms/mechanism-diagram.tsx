@@ -70,7 +70,7 @@ export function MechanismDiagrams({
   const hasElections = all.filter(({ kind }) => kind === "raft").length > 1;
   return (
     <div
-      className={`grid grid-cols-[repeat(auto-fit,minmax(min(24em,100%),1fr))] gap-x-[2.5em] gap-y-[1.5em] ${className}`}
+      className={`grid grid-cols-[repeat(auto-fit,minmax(min(20em,100%),1fr))] gap-x-[2.5em] gap-y-[1.5em] ${className}`}
     >
       {all.map((data) => (
         <div key={`${data.kind === "timeline" ? data.caption : data.kind} ${data.atMs}`} className="min-w-0">

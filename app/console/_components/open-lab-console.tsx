@@ -84,15 +84,12 @@ export function OpenLabConsole(props: Props) {
               <JoinPanel code={lab.code} address={address} />
               <Button
                 className="mt-4"
+                onClickCapture={ignoreRepeatedClick}
                 onClick={() =>
-                  void run(
-                    `${firstBots} bots added`,
-                    { do: "addBots", count: firstBots },
-                    { do: "traffic", ratePerSec: 2 },
-                  )
+                  void run(`${firstBots} bots added`, { do: "addBots", count: firstBots, vote: true })
                 }
               >
-                Try it with {firstBots} bots and some traffic
+                Try it with {firstBots} bots that vote
               </Button>
             </div>
           )}

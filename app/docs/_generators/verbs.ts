@@ -38,7 +38,7 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
   showResult: "Without a lesson: shows an experiment’s result on every screen. The report lists the ids.",
   hideResult: "Takes the result down, as **Back to live** does.",
   addBots:
-    "Adds sites that are run by bots on the server. In a lesson, the default is as many as its largest act lacks.",
+    "Adds sites that are run by bots on the server. In a lesson, the default is as many as its largest act lacks. Without a lesson, `vote` makes all bots vote from then on.",
   next: "Advances the lesson to its next step. It closes any open vote and passes over slides, except that `showTerms` opens a new act on its terms. It visits every act, unless `skipOptional` is set.",
   back: "From a prediction or the lesson's end, shows the previous act's result without changing it, or its question if it was skipped. Otherwise restarts the act.",
   approveText:

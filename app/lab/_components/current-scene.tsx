@@ -142,7 +142,14 @@ export function CurrentScene({
       );
     case "paused":
     case "frozen":
-      return <PausedScene city={view.city} all={scene === "frozen"} footer={footer} />;
+      return (
+        <PausedScene
+          result={view.podSnapshot?.result}
+          city={view.city}
+          all={scene === "frozen"}
+          footer={footer}
+        />
+      );
     case "result":
       return <ResultScene view={view} sides={past.sides} nameOf={nameOf} footer={footer} />;
     case "takeaway":

@@ -3,6 +3,7 @@ import { MainButton, MainLink } from "@/app/_shared/phone/buttons";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import { formatCount } from "@/lib/protocol/format";
+import type { ShownResult } from "@/lib/protocol/lab/projector";
 import type { RunningSeat } from "@/lib/tab/view-model";
 import { CityHeader } from "./city-header";
 import { LaptopMap } from "./laptop-map";
@@ -59,10 +60,12 @@ export function CrashedScene({
 export function PausedScene({
   city,
   all,
+  result,
   footer,
 }: {
   readonly city: string;
   readonly all: boolean;
+  readonly result?: ShownResult | undefined;
   readonly footer: ReactNode;
 }) {
   return (
@@ -76,6 +79,11 @@ export function PausedScene({
               ? "The teacher has paused every site. No data is lost."
               : "It cannot tell that it is paused. To the other sites, it looks like a crash."}
           </Subtext>
+          {result && (
+            <div data-result={result.kind}>
+              <Subtext>{result.headline.join(" ")}</Subtext>
+            </div>
+          )}
         </>
       }
       footer={footer}

@@ -34,7 +34,7 @@ export function ExperimentResult({ lab, experiment, result: { kind, headline, de
       </main>
       <ActFooter
         lab={lab}
-        more={`${lab.oneCluster ? "" : `, ${groupNameOf(experiment.pod)}`}, experiment ${experiment.id}`}
+        more={`${lab.oneCluster ? "" : `, ${groupNameOf(experiment.pod)}`}, experiment ${experiment.id}: ${experiment.system}`}
       />
     </ProjectorFrame>
   );

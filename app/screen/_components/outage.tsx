@@ -21,10 +21,13 @@ type OutageProps = {
   readonly outage: NonNullable<PodSnapshot["outage"]>;
 };
 
+/** Snapshots come every second, so after this long the server is not watching. */
+const maxUnseenMs = 2_000;
+
 /** While it runs, the clock waits instead of going back if a snapshot is late or revises the outage's start. */
 export function useOutageMs(nowMs: number, outage: PodSnapshot["outage"]): number {
   const isRunning = outage?.firstOkMs === null;
-  const now = useTicking(nowMs, isRunning);
+  const now = Math.min(useTicking(nowMs, isRunning), nowMs + maxUnseenMs);
   const [shown, setShown] = useState({ ms: 0, atMs: 0 });
   if (outage === null) return 0;
   const ms = Math.max(0, (outage.firstOkMs ?? now) - outage.lastOkMs);

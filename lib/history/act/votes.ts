@@ -29,6 +29,8 @@ export type VotesUnderLww = {
   readonly add: (event: TraceEvent) => void;
   /** The votes included in the final totals. A vote that is `undelivered` replaces no total. */
   readonly kept: (undelivered?: ReadonlySet<string>) => ReadonlySet<string>;
+  /** The votes in the total that this one wrote. */
+  readonly totalOf: (op: string) => ReadonlySet<string>;
   /** The other votes for a key, oldest first. Unless `isComplete`, the earliest have been forgotten. */
   readonly dropped: (
     key: string,
@@ -83,7 +85,13 @@ export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => fa
   }
   const predecessorOf = (vote: Vote) => (vote.over === undefined ? inferPredecessor(vote) : vote.over);
 
+  function collect(last: Vote | null, ops = new Set<string>()): ReadonlySet<string> {
+    for (let vote = last; vote !== null && !ops.has(vote.op); vote = predecessorOf(vote)) ops.add(vote.op);
+    return ops;
+  }
+
   return {
+    totalOf: (op) => collect(votes.get(op) ?? null),
     add(event) {
       if (isArrival(event) && event.f === "increment") onVote(event);
     },
@@ -95,12 +103,7 @@ export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => fa
           .filter(({ op }) => !undelivered.has(op))
           .reduce<Vote | null>((a, b) => (a === null || isLater(b, a) ? b : a), null);
       for (const last of latest.values())
-        for (
-          let vote = undelivered.has(last.op) ? latestDelivered(last.key) : last;
-          vote !== null && !kept.has(vote.op);
-          vote = predecessorOf(vote)
-        )
-          kept.add(vote.op);
+        collect(undelivered.has(last.op) ? latestDelivered(last.key) : last, kept);
       return kept;
     },
     dropped(key, conditions, undelivered) {

@@ -13,8 +13,11 @@ import type { ExplainedChange } from "../cluster/causes";
 import { stopOf } from "../cluster/conditions";
 import { generationIn } from "../cluster/history";
 import type { HealedPartition } from "../cluster/partitions";
-import { wasApart } from "../cluster/partitions";
+import { sideAt, wasApart } from "../cluster/partitions";
+import { takeoverTimeline } from "../diagrams/timelines/free-play";
 import { createHoldingTests, isDropped } from "../since/site-copy";
+import { addToGroup } from "../writes/key-state";
+import { byLwwOrder } from "../writes/lww-order";
 import type { Write } from "../writes/write";
 import { isVote, madeAtMs } from "../writes/write";
 
@@ -26,7 +29,7 @@ export type FoundExperiment = {
 
 type Evidence = Pick<
   ActEvidence,
-  "history" | "changes" | "judge" | "partitions" | "votes" | "saved" | "mechanisms"
+  "cities" | "history" | "changes" | "judge" | "partitions" | "votes" | "saved" | "mechanisms"
 > & {
   readonly nowMs: number;
   readonly dropped: () => readonly DroppedVote[];
@@ -50,7 +53,7 @@ function failoverOf(
   previous: ExplainedChange | undefined,
   evidence: Evidence,
 ): FoundExperiment | null {
-  const { history, judge, mechanisms, nowMs } = evidence;
+  const { cities, history, judge, mechanisms, nowMs } = evidence;
   const { from, to, kind, epoch, promotedMs, failedMs, decidedMs, handover, verdict } = change;
   if (promotedMs === null || change.wasDrained || kind === "failback") return null;
   const isOfOldPrimary = (write: Write) =>
@@ -72,11 +75,18 @@ function failoverOf(
       trigger: triggerOf(),
       lostWrites: judge.lost().filter(isOfOldPrimary).length,
     },
-    draw: () =>
-      mechanisms
+    draw() {
+      const wasUnseen = history.reports.wasServerDown(failedMs ?? decidedMs, promotedMs);
+      const own = mechanisms
         .explain(nowMs, null)
         .ofChange(change)
-        .filter((each) => each.kind !== "logs" || each.missed > 0),
+        .filter((each) => (each.kind === "logs" ? each.missed > 0 : each.kind === "raft" || !wasUnseen));
+      // The first picture shows the interval in the headline, which Raft's logs do not.
+      const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
+      const timeline =
+        own[0]?.kind === "raft" && !wasUnseen && takeoverTimeline({ history, endMs: nowMs, nameOf }, change);
+      return timeline ? [timeline, ...own.filter(({ kind }) => kind !== "timeline")] : own;
+    },
   };
 }
 
@@ -109,18 +119,42 @@ function mergeFinder({ history, judge, votes, saved, mechanisms, nowMs, dropped 
   );
   const isWhole = first.seed === undefined && judge.forgottenUntilMs() === 0;
 
-  return (partition: HealedPartition): FoundExperiment | null => {
+  return (
+    partition: HealedPartition,
+    _: number,
+    partitions: readonly HealedPartition[],
+  ): FoundExperiment | null => {
     const isApart = (write: Write) => wasApart(partition, originOf(write));
     const awaited = elsewhere.filter((vote) => isApart(vote) && !isDropped(vote));
     const isMerging = awaited.some((vote) => copies.some((holds) => holds(vote)));
     if (isMerging || copies.length === 0 || !wroteApart(partition, saved, judge.write, haveMet)) return null;
     const merges = mergesOf(partition, { saved: counted, gone, rule: "lww", keptUnderLww: () => kept });
+    const { sinceMs, healedMs } = partition;
+    const fromMs = Math.max(0, ...partitions.map((each) => each.healedMs).filter((ms) => ms <= sinceMs));
+    const untilMs = Math.min(...partitions.map((each) => each.sinceMs).filter((ms) => ms >= healedMs));
+    const outside = counted.filter(
+      ([op, origin]) =>
+        concurrent.has(op) && origin.atMs > fromMs && origin.atMs < untilMs && !wasApart(partition, origin),
+    );
+    const bySide = new Map<unknown, Write[]>();
+    for (const vote of fullest.filter(isApart))
+      addToGroup(bySide, sideAt(partition, originOf(vote).servedBy, originOf(vote).atMs), vote);
+    const overwritten = [...bySide.values()].flatMap((own) => {
+      const total = votes.totalOf(own.sort(byLwwOrder).at(-1)?.op ?? "");
+      return own.filter(({ op }) => gone.has(op) && !total.has(op));
+    });
+    const missing = history
+      .absences()
+      .filter(
+        (each) =>
+          each.toMs === null && each.fromMs <= healedMs && (each.fromMs >= sinceMs || !each.hasStopped),
+      );
     const sites = awaited.map((vote) => originOf(vote).servedBy);
     return {
       figures: {
         kind: "merge",
-        fromMs: partition.sinceMs,
-        toMs: partition.healedMs,
+        fromMs: sinceMs,
+        toMs: healedMs,
         isInjected: partition.isInjected,
         isByUpdates: view.byUpdates === true,
         merges: merges && (isWhole ? merges : { ...merges, before: undefined, after: undefined }),
@@ -128,8 +162,8 @@ function mergeFinder({ history, judge, votes, saved, mechanisms, nowMs, dropped 
           site,
           count: sites.filter((each) => each === site).length,
         })),
-        concurrent: counted.filter(([op, origin]) => concurrent.has(op) && !wasApart(partition, origin))
-          .length,
+        missing: missing.map(({ site }) => site),
+        concurrent: { withinSides: overwritten.length, outside: outside.length },
         lostWrites: lost.filter(isApart).length,
       },
       draw: () => mechanisms.ofPartition(partition, merges),

@@ -30,20 +30,27 @@ function ofFailover({ from, to, tookMs, trigger, lostWrites }: Of<"failover">, n
   };
 }
 
-function ofMerge({ merges, undelivered, concurrent, lostWrites }: Of<"merge">, nameOf: NameOf): Summary {
+function ofMerge(
+  { merges, undelivered, missing, concurrent, lostWrites }: Of<"merge">,
+  nameOf: NameOf,
+): Summary {
   const waiting = undelivered.reduce((sum, { count }) => sum + count, 0);
-  const where =
-    undelivered.length > 2
-      ? `${undelivered.length} absent sites`
-      : listOf(undelivered.map(({ site }) => nameOf(site)));
+  const namesOf = (sites: readonly SiteId[]) =>
+    sites.length > 2 ? `${sites.length} absent sites` : listOf(sites.map(nameOf));
+  const holders = undelivered.map(({ site }) => site);
+  const unknown = missing.filter((site) => !holders.includes(site));
+  const { withinSides, outside } = concurrent;
   const notes = [
-    waiting > 0 && `${formatCount(waiting, "vote is", "votes are")} still on ${where}.`,
-    concurrent > 0 &&
-      `Outside the partition, last-write-wins dropped ${formatCount(concurrent, "concurrent vote")}.`,
+    waiting > 0 && `${formatCount(waiting, "more vote is", "more votes are")} still on ${namesOf(holders)}.`,
+    unknown.length > 0 && `${namesOf(unknown)} may have more.`,
+    withinSides > 0 && `Concurrent votes on the same side caused ${withinSides} of the losses.`,
+    outside > 0 &&
+      `Outside the partition, last-write-wins dropped ${formatCount(outside, "concurrent vote")}.`,
   ];
+  const which = waiting + unknown.length > 0 ? "merged so far" : "cast while apart";
   const headline = merges
     ? [
-        `The CRDT kept ${merges.crdt === 2 ? "both" : `all ${merges.crdt}`} votes cast while apart.`,
+        `The CRDT kept ${merges.crdt === 2 ? "both" : `all ${merges.crdt}`} votes ${which}.`,
         `Last-write-wins kept ${merges.lww}.`,
       ]
     : [

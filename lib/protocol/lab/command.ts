@@ -63,6 +63,7 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   /** Adds cities run by the server. Without `count`, as many as the lesson's largest act lacks. */
   z.strictObject({
     do: z.literal("addBots"),
+    vote: z.optional(z.literal(true)),
     count: z.optional(z.int().check(z.gte(1), z.lte(limits.sitesPerPod))),
   }),
   /** Lesson navigation. `skip` leaves out the rest of the act. With `showTerms`, a new act opens on its terms. */

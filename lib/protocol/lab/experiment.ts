@@ -24,8 +24,10 @@ const outcomeSchema = z.discriminatedUnion("kind", [
     isByUpdates: z.boolean(),
     /** The votes cast while apart that only absent sites have, which `merges` leaves out. */
     undelivered: z.array(z.object({ site: siteIdSchema, count })),
-    /** The other votes that last-write-wins has dropped because they were concurrent. */
-    concurrent: count,
+    /** The sites that have been out of contact since before the heal, and so may have cast more. */
+    missing: z.array(siteIdSchema),
+    /** What last-write-wins lost to concurrent votes: within a side, and between this partition and its neighbours. */
+    concurrent: z.object({ withinSides: count, outside: count }),
   }),
 ]);
 

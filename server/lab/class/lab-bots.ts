@@ -4,6 +4,7 @@ import { isTaskOpen } from "../../../lib/lesson/task-actions";
 import { tasks } from "../../../lib/lesson/tasks";
 import { formatCount } from "../../../lib/protocol/format";
 import type { SeatId } from "../../../lib/protocol/ids";
+import { votesKey } from "../../../lib/protocol/lab/holding";
 import { votesThroughOneSite } from "../../../lib/protocol/lab/voting";
 import type { Bots, BotTask } from "../../bots/bots";
 import type { ServerClock } from "../../clock";
@@ -140,7 +141,9 @@ function isSameStep({ class: a }: LabState, { class: b }: LabState): boolean {
 /** The bots' task. They also idle while the lab is frozen and before booking opens. */
 function taskOf(lab: LabState, pod: Pod | undefined): BotTask | null {
   const { class: classState, frozen } = lab;
-  if (classState === null || frozen) return null;
+  if (frozen) return null;
+  if (classState === null)
+    return lab.botsVote ? { do: "vote", ask: "", key: votesKey, by: "site", turnMs: undefined } : null;
   const { act } = lessonSnapshot(classState.lesson, classState.lessonState, {
     progress: null,
   });

@@ -163,7 +163,7 @@ function countsOf(
   );
   const byInterest = (a: string, b: string) => Number(overtaken.has(b)) - Number(overtaken.has(a));
   const rows = sides
-    .toSorted((a, b) => b.sites.length - a.sites.length)
+    .toSorted((a, b) => b.sites.length - a.sites.length || b.copy.size - a.copy.size)
     .map((side) => {
       const own = writesOf(side, history);
       const write = own.findLast(({ author }) => overtaken.has(author ?? "")) ?? side.write;

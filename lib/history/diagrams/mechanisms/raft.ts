@@ -264,7 +264,8 @@ function createCommittedLog(
     let more = 0;
     for (let index = firstIndex; index <= end; index += 1) {
       const term = index <= sharedIndex ? (termAt.get(index) ?? emptyEntryAt(index)) : tail.get(index);
-      if (term !== undefined && hidden.has(nameOf({ index, term }))) continue;
+      const isHidden = term !== undefined && hidden.has(nameOf({ index, term }));
+      if (isHidden || (index > sharedIndex && isUnknown(index))) continue;
       if (entries.length === entriesShown) {
         more += 1;
         continue;

@@ -19,7 +19,7 @@ test("a CRDT row for several sides says that it is their copies merged", () => {
     { ...one, byCopy: [0, 4], merged: 4 },
   ];
   expect(textOf({ kind: "crdt", copies: [several, one], counts, elements: [], moreElements: 0 })).toContain(
-    "Copy at 2 other sides tokyo’s count Total 2 other sides (merged) 9 0 9 tokyo 0 4 4",
+    "Copy at 2 other sides tokyo Total 2 other sides (merged) 9 0 9 tokyo 0 4 4",
   );
 });
 
