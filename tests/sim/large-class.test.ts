@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { must } from "../../lib/kernel/assert";
 import { lessonNamed } from "../../lib/lesson/bundled/all";
+import { firstVotes } from "../../lib/lesson/bundled/bundled-lesson";
 import type { Act } from "../../lib/lesson/schema";
 import { authorOf } from "../../lib/protocol/seat-name";
 import { cities } from "../../lib/scenario/cities";
@@ -37,7 +38,8 @@ test("each of 300 students votes during the partition, and no two taps collide",
   expect(new Set(voters).size).toBe(300);
   const { saved, lostWrites, lostToSimultaneous, merges } = report.result;
   expect(lostToSimultaneous).toBeUndefined();
-  expect(merges).toMatchObject({ cast: saved, lww: saved - lostWrites });
+  const cast = saved - firstVotes.length;
+  expect(merges).toMatchObject({ cast, lww: cast - lostWrites });
 });
 
 function failPrimary(sites: number, graceful: boolean, atMs: number) {

@@ -245,8 +245,10 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   };
 }
 
-function wasInterrupted({ changes, outage, history, endMs }: ActEvidence): boolean {
-  const isInOutage = outage !== null && history.wasInterrupted(outage.lastOkMs, outage.firstOkMs ?? endMs);
+function wasInterrupted({ changes, outage, wait, history, endMs }: ActEvidence): boolean {
+  // A server that was down for the whole outage saw only that its clients waited.
+  const down = outage ? { fromMs: outage.lastOkMs, toMs: outage.firstOkMs ?? endMs } : wait;
+  const isInOutage = down !== null && history.wasInterrupted(down.fromMs, down.toMs);
   return isInOutage || changes.some((change) => change.wasInterrupted);
 }
 

@@ -5,7 +5,7 @@ import { faultIn, lostDiskOf } from "../cluster/faults";
 import { type Arrival, type Completion, type EventOf, isArrival, isCompletion, isRead } from "../outcomes";
 import { createRecent } from "../recent";
 import { createEras } from "./eras";
-import { type Write, type Writes, writeIn } from "./write";
+import { removeHolder, type Write, type Writes, writeIn } from "./write";
 import { keepsUnread, replacesWholeValue } from "./write-kind";
 
 /** Collects the writes of a whole trace. */
@@ -390,11 +390,4 @@ function survivingAttemptOf(attempts: readonly Write[]): Write | undefined {
   if (attempts.length < 2) return attempts[0];
   const latest = [...attempts].sort((a, b) => b.epoch - a.epoch);
   return latest.find(({ discarded }) => !discarded) ?? latest[0];
-}
-
-/** Returns false if the site did not hold the write. */
-function removeHolder(site: string, write: Write): boolean {
-  const had = write.holders.delete(site);
-  if (had) write.formerHolders = [...write.formerHolders, site];
-  return had;
 }

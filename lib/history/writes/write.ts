@@ -131,3 +131,10 @@ export const isVote = ({ key, f, arg }: Write) => key === votesKey && f === "inc
 export function madeAtMs({ author, atMs, wallMs }: Write, view: EventOf<"view">): number {
   return author === null ? wallMs - (view.wallMs - view.atMs) : atMs;
 }
+
+/** Returns false if the site did not hold the write. */
+export function removeHolder(site: string, write: Write): boolean {
+  const had = write.holders.delete(site);
+  if (had) write.formerHolders = [...write.formerHolders, site];
+  return had;
+}
