@@ -94,7 +94,12 @@ function withinStep(polled: Polled, position: string, isSwitched: boolean): Butt
   if (run.step !== "explain" || state.slide === "answer") return null;
   if (state.slide === null && isTakeawayNext(act, run))
     return { label: "Show the takeaway", command: { do: "takeaway", show: true, position } };
-  if (state.slide === null && act.remedy) return slideButton("Show the remedy", "remedy", position);
+  if (state.slide === null && act.remedy)
+    return slideButton(
+      act.remedy.heading ? `Explain “${act.remedy.term}”` : "Show the remedy",
+      "remedy",
+      position,
+    );
   if (act.check === undefined) return null;
   const label = state.finalChecks.includes(act.id)
     ? "Show the check question’s answer"

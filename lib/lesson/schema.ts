@@ -3,7 +3,7 @@ import { clusterPatchSchema, clusterSchema } from "../protocol/cluster";
 import { type NodeId, nodeIdSchema, siteIdSchema } from "../protocol/ids";
 import { figureNames, maxFigures } from "../protocol/lab/figures";
 import { handVerbs } from "../protocol/lab/hand-step";
-import { type HandStep, takeawaySchema } from "../protocol/lab/lesson";
+import { type HandStep, slideTermSchema, takeawaySchema } from "../protocol/lab/lesson";
 import { measureNames } from "../protocol/lab/measures";
 import { pictureNames } from "../protocol/lab/pictures";
 import { summarySchema } from "../protocol/lab/summary";
@@ -257,7 +257,7 @@ const actSchema = z.strictObject({
   /** The Next button passes over it, unless the teacher includes optional acts. */
   optional: z.optional(z.boolean()),
   /** Defined on the projector before the question. */
-  terms: z.optional(z.array(takeawaySchema).check(z.maxLength(2))),
+  terms: z.optional(z.array(slideTermSchema).check(z.maxLength(2))),
   cluster: z._default(actClusterSchema, {}),
   /** How many cities hold data. The rest are clients. Defaults to as many as the system allows. */
   cities: z.optional(z.int().check(z.gte(1), z.lte(limits.sitesPerPod))),
@@ -307,8 +307,8 @@ const actSchema = z.strictObject({
   /** The picture on the takeaway, or null for none. Default: see `pictureOf`. */
   picture: z.optional(z.nullable(z.enum(pictureNames))),
   takeaway: z.optional(takeawaySchema),
-  /** Follows the takeaway: a cure that the lab cannot demonstrate. */
-  remedy: z.optional(takeawaySchema),
+  /** Follows the takeaway: a cure that the lab cannot demonstrate or, under its own heading, a further point. */
+  remedy: z.optional(slideTermSchema),
   check: z.optional(checkSchema),
   expect: z._default(z.array(z.union([measureExpectation, expectSchema])).check(z.maxLength(100)), []),
 });

@@ -27,7 +27,7 @@ const slideTexts = {
   terms: "The projector defines the terms for this act.",
   check: "The class is answering the check question.",
   answer: "The projector explains the answer.",
-  remedy: "The projector explains the remedy.",
+  remedy: "The projector explains a further point.",
   results: "The projector shows every result.",
   recap: "The projector shows the recap.",
 };

@@ -142,10 +142,12 @@ export function CheckAnswerScene({ view, footer }: Props) {
 
 /** The definitions that the projector shows. */
 export function TermsScene({ view, footer }: Props) {
+  const terms = view.snapshot?.lesson?.act?.terms ?? [];
   return (
-    <Explanations view={view} footer={footer} entries={view.snapshot?.lesson?.act?.terms ?? []}>
+    <Explanations view={view} footer={footer} entries={terms}>
       <Headline size="compact">
-        {view.snapshot?.lesson?.slide === "remedy" ? "The remedy." : "Before we start."}
+        {terms.find(({ heading }) => heading)?.heading ??
+          (view.snapshot?.lesson?.slide === "remedy" ? "The remedy." : "Before we start.")}
       </Headline>
     </Explanations>
   );

@@ -1,8 +1,9 @@
 import type { ReactNode } from "react";
+import { StillDiagram } from "@/app/_shared/mechanisms/still-diagram";
 import { SummaryTable } from "@/app/_shared/results/summary-table";
 import { cx } from "@/app/_shared/ui/cx";
 import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
-import type { LessonSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
+import type { LessonSnapshot, SlideTerm } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { ActFooter, ProjectorFrame } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
@@ -48,19 +49,29 @@ export function Conclusion({ lab, lesson }: { readonly lab: LabSnapshot; readonl
 }
 
 /** Defines the terms that an act is about to use, or its remedy. */
-export function Terms({ lab, terms }: { readonly lab: LabSnapshot; readonly terms: readonly Takeaway[] }) {
+export function Terms({ lab, terms }: { readonly lab: LabSnapshot; readonly terms: readonly SlideTerm[] }) {
   const langProps = useLessonTextAttributes();
+  const heading = terms.find((term) => term.heading)?.heading;
+  const diagram = terms.find((term) => term.diagram)?.diagram;
   return (
     <Introduction lab={lab}>
-      <h1 className={label}>{lab.lesson?.slide === "remedy" ? "The remedy" : "Before we start"}</h1>
-      <dl {...langProps} className="my-auto space-y-14">
-        {terms.map(({ term, text }) => (
-          <div key={term}>
-            <dt className="font-strong text-[7.5rem] leading-[1.08] tracking-[-0.045em]">{term}</dt>
-            <dd className="mt-3 text-[4rem] leading-[1.15] tracking-[-0.02em] text-pretty">{text}</dd>
-          </div>
-        ))}
-      </dl>
+      <h1 {...(heading && langProps)} className={label}>
+        {heading ?? (lab.lesson?.slide === "remedy" ? "The remedy" : "Before we start")}
+      </h1>
+      <div className="my-auto flex gap-14 portrait:flex-col landscape:items-center">
+        <dl
+          {...langProps}
+          className={cx("min-w-0 flex-1 space-y-14", diagram ? "text-[3rem]" : "text-[4rem]")}
+        >
+          {terms.map(({ term, text }) => (
+            <div key={term}>
+              <dt className="font-strong text-[1.875em] leading-[1.08] tracking-[-0.045em]">{term}</dt>
+              <dd className="mt-3 leading-[1.15] tracking-[-0.02em] text-pretty">{text}</dd>
+            </div>
+          ))}
+        </dl>
+        {diagram && <StillDiagram name={diagram} className="w-225 max-w-full shrink-0" />}
+      </div>
     </Introduction>
   );
 }

@@ -5,7 +5,14 @@ import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { ActLoad } from "@/lib/protocol/lab/act-load";
 import type { Experiment } from "@/lib/protocol/lab/experiment";
 import type { FigureName } from "@/lib/protocol/lab/figures";
-import type { ActResult, ActSnapshot, HandStep, LessonSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
+import type {
+  ActResult,
+  ActSnapshot,
+  HandStep,
+  LessonSnapshot,
+  SlideTerm,
+  Takeaway,
+} from "@/lib/protocol/lab/lesson";
 import type { ActChoice } from "@/lib/protocol/lab/poll";
 import type { ShownResult } from "@/lib/protocol/lab/projector";
 import type { MergedSentence } from "@/lib/protocol/lab/sentence";
@@ -19,7 +26,7 @@ export type Scene =
   | { readonly show: "lobby" | "recap" }
   | { readonly show: "opening"; readonly question: string }
   | { readonly show: "conclusion"; readonly lesson: LessonSnapshot }
-  | { readonly show: "terms"; readonly terms: readonly Takeaway[] }
+  | { readonly show: "terms"; readonly terms: readonly SlideTerm[] }
   | { readonly show: "choice"; readonly act: ActSnapshot; readonly choice: ActChoice }
   | { readonly show: "attempts"; readonly act: PlayedAct; readonly choice: ActChoice }
   /** Students are writing merge functions. */

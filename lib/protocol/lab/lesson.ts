@@ -10,7 +10,7 @@ import { totalsSchema } from "./holding";
 import { inconclusiveSchema } from "./inconclusive";
 import { measureNames } from "./measures";
 import { cityLatencySchema, mechanismSchema, writtenValueSchema } from "./mechanism";
-import { pictureNames } from "./pictures";
+import { diagramNames, pictureNames } from "./pictures";
 import {
   attemptSchema,
   checkSchema,
@@ -255,6 +255,13 @@ export const takeawaySchema = z.strictObject({
 });
 export type Takeaway = z.infer<typeof takeawaySchema>;
 
+/** A definition on a terms or remedy slide, which shows the first `heading` and `diagram` among its terms. */
+export const slideTermSchema = z.extend(takeawaySchema, {
+  heading: z.optional(takeawaySchema.shape.term),
+  diagram: z.optional(z.enum(diagramNames)),
+});
+export type SlideTerm = z.infer<typeof slideTermSchema>;
+
 export const actSnapshotSchema = z.object({
   id: z.string(),
   title: text,
@@ -332,7 +339,7 @@ export const lessonSnapshotSchema = z.object({
       /** The option that this run uses, once the choice has closed. */
       option: z.optional(count),
       /** Each is sent only with its slides. */
-      terms: z.optional(z.array(takeawaySchema)),
+      terms: z.optional(z.array(slideTermSchema)),
       check: z.optional(checkSchema),
       /** The number of votes in the open poll, or else of predictions. What they are stays hidden. */
       answered: count,

@@ -27,3 +27,15 @@ export const pictureNames = [
   "text",
 ] as const;
 export type PictureName = (typeof pictureNames)[number];
+
+/** The still diagrams that a slide of definitions can carry. */
+export const diagramNames = [
+  "replicas",
+  "coordinator",
+  "fencing-token",
+  "active-active",
+  "quorums",
+  "raft-roles",
+  "last-seat",
+] as const;
+export type DiagramName = (typeof diagramNames)[number];

@@ -1,9 +1,10 @@
 import type { ReactNode } from "react";
 import { WithTerms } from "@/app/_shared/glossary/term";
+import { StillDiagram } from "@/app/_shared/mechanisms/still-diagram";
 import { Button, buttonClass } from "@/app/_shared/ui/button";
 import type { Prediction } from "@/lib/lesson/schema";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
-import type { Takeaway } from "@/lib/protocol/lab/lesson";
+import type { SlideTerm } from "@/lib/protocol/lab/lesson";
 
 export const mainActionClass = `${buttonClass("strong", "large")} font-strong aria-disabled:opacity-50`;
 export const actionsClass = "flex flex-wrap items-center gap-3";
@@ -37,11 +38,15 @@ export function Prose({ text }: { readonly text: string | undefined }) {
   );
 }
 
-export function Definition({ term, text }: Takeaway) {
+export function Definition({ term, text, heading, diagram }: SlideTerm) {
   return (
-    <p className="max-w-3xl border-s-4 border-outline ps-3">
-      <dfn className="font-strong not-italic">{term}.</dfn> <WithTerms text={text} />
-    </p>
+    <div className="max-w-3xl border-s-4 border-outline ps-3">
+      {heading && <p className="text-muted">{heading}</p>}
+      <p>
+        <dfn className="font-strong not-italic">{term}.</dfn> <WithTerms text={text} />
+      </p>
+      {diagram && <StillDiagram name={diagram} className="mt-3 w-full max-w-sm" />}
+    </div>
   );
 }
 
