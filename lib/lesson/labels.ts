@@ -8,7 +8,7 @@ import { type Act, type BreakVerb, isByHand, type Lesson, type PlacedVerb } from
 import type { ActRun, LessonState } from "./state";
 import { modeOf } from "./submissions";
 import { tasks } from "./tasks";
-import { actAfter } from "./upcoming";
+import { actAfter, actNumber } from "./upcoming";
 
 /** Says what `next` will do. */
 export function nextButtonLabel(
@@ -42,7 +42,7 @@ export function nextButtonLabel(
 function startActLabel({ acts, conclusion }: Lesson, index: number): string {
   const act = acts[index];
   if (act === undefined) return conclusion === undefined ? "End the lesson" : "Show the conclusion";
-  return `Start act ${index + 1}: ${act.title}`;
+  return `Start act ${actNumber(acts, index)}: ${act.title}`;
 }
 
 function breakStepLabel(act: Act, from: number): string | null {

@@ -5,6 +5,7 @@ import { describeUnreachable } from "@/app/_shared/results/result-text";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import type { NameOf } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
+import { actNumber } from "@/lib/lesson/upcoming";
 import { formatCount } from "@/lib/protocol/format";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { TeacherSnapshot } from "@/lib/protocol/lab/teacher";
@@ -83,7 +84,7 @@ export function ActNotices({
           label={meantFor > here ? `Add ${formatCount(meantFor - here, "bot")}` : "Restart with everyone"}
         />
       )}
-      {upcomingShortfall && <BotsForNextAct {...upcomingShortfall} run={run} />}
+      {upcomingShortfall && <BotsForNextAct {...upcomingShortfall} acts={acts} run={run} />}
       {stalled !== undefined && !act.isReview && (
         <RestartAct
           {...restart}
@@ -125,16 +126,17 @@ function SlowNetwork({
 }
 
 function BotsForNextAct({
+  acts,
   index,
   cities,
   bots,
   run,
-}: NonNullable<TeacherSnapshot["upcomingShortfall"]> & Pick<Props, "run">) {
+}: NonNullable<TeacherSnapshot["upcomingShortfall"]> & Pick<LessonSnapshot, "acts"> & Pick<Props, "run">) {
   const [isAdding, startAdding] = useTransition();
   const add = async () => void (await run("", { do: "addBots", count: bots }));
   return (
     <div className="mt-3 flex flex-wrap items-center justify-between gap-3">
-      <p className="text-muted">{`Act ${index + 1} needs ${cities} sites.`}</p>
+      <p className="text-muted">{`Act ${actNumber(acts, index)} needs ${cities} sites.`}</p>
       <Button disabled={isAdding} onClick={() => startAdding(add)}>
         Add {formatCount(bots, "bot")}
       </Button>

@@ -1,12 +1,12 @@
 import { isAttempt } from "@/app/_shared/results/attempts";
-import { actAfter } from "@/lib/lesson/upcoming";
+import { actAfter, actNumber } from "@/lib/lesson/upcoming";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 
 /** An act that a command would start again, at the cost of its result or of the run in progress. */
 export type Rerun = {
   readonly id: string;
-  readonly number: number;
+  readonly number: string;
   readonly isCurrent: boolean;
   readonly hasResult: boolean;
 };
@@ -22,7 +22,7 @@ export function rerunBy(command: Command, lesson: LessonSnapshot): Rerun | null 
   if (command.do === "back" && step === "explain" && isAttempt(target)) return null;
   const hasResult = target.result !== null || step === "explain";
   if (!hasResult && (step === null || step === "predict")) return null;
-  return { id: target.id, number: index + 1, isCurrent: step !== null, hasResult };
+  return { id: target.id, number: actNumber(lesson.acts, index), isCurrent: step !== null, hasResult };
 }
 
 function actStartedBy(command: Command, { act, acts }: LessonSnapshot): number | null {

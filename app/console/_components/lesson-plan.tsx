@@ -7,6 +7,7 @@ import { optionsThat } from "@/app/_shared/results/attempts";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import type { NameOf } from "@/app/_shared/site/names";
 import { AuthoredText, quotable, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import { actNumber } from "@/lib/lesson/upcoming";
 import { capitalise } from "@/lib/protocol/format";
 import { type ActSnapshot, type ActStep, actSteps, type LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { TeacherSnapshot } from "@/lib/protocol/lab/teacher";
@@ -71,7 +72,7 @@ export function LessonPlan({
             "The lesson is over"
           ) : act !== null ? (
             <>
-              {act.index + 1} <AuthoredText>{title}</AuthoredText>
+              {actNumber(acts, act.index)} <AuthoredText>{title}</AuthoredText>
             </>
           ) : (
             <AuthoredText>{title}</AuthoredText>
@@ -168,7 +169,7 @@ function ActList({
             className="-mx-2 flex min-h-8 w-[calc(100%+1rem)] items-center gap-2.5 rounded-lg px-2 text-left hover:bg-sunken"
             onClick={() => onJump(act)}
           >
-            <span className="min-w-4 shrink-0 font-medium text-muted">{from + i + 1}</span>
+            <span className="min-w-4 shrink-0 font-medium text-muted">{actNumber(acts, from + i)}</span>
             <span className="min-w-0 truncate">
               <AuthoredText>{act.title}</AuthoredText>
             </span>

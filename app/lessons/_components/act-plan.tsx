@@ -11,7 +11,7 @@ import { systemOf } from "./act-system";
 export const heading = "mt-7 mb-2 break-after-avoid font-strong text-says tracking-[-0.02em]";
 
 /** One act's script and answers, in the order of its screens. */
-export function ActPlan({ act, number }: { readonly act: Act; readonly number: number }) {
+export function ActPlan({ act, number }: { readonly act: Act; readonly number: string }) {
   const { title, minutes, optional, terms, say, choice, predict, takeaway, check } = act;
   const times = Object.entries(secondsOf([act])).filter(([, seconds]) => seconds > 0);
   return (
@@ -37,7 +37,7 @@ export function ActPlan({ act, number }: { readonly act: Act; readonly number: n
         <Step name="Observe">{say.see}</Step>
         <Step name="Explain">{say.explain}</Step>
         {takeaway && <Definition name="Takeaway" {...takeaway} />}
-        {act.remedy && <Definition name="Remedy" {...act.remedy} />}
+        {act.remedy && <Definition name={act.remedy.heading ? "Define" : "Remedy"} {...act.remedy} />}
         {check && (
           <Step name="Check">
             <Question {...check} marked={[check.right]} mark="right" />

@@ -1,5 +1,6 @@
 import type { BundledLesson } from "@/lib/lesson/bundled/bundled-lesson";
 import { lessonSchema } from "@/lib/lesson/schema";
+import { actNumber } from "@/lib/lesson/upcoming";
 import { ActPlan, heading } from "./act-plan";
 import { homeworkFor } from "./homework";
 import { PrintButton } from "./print-button";
@@ -44,7 +45,7 @@ export function LessonPlan({ bundled }: { readonly bundled: BundledLesson }) {
         Take two or three guesses, and leave the question open.
       </Part>
       {acts.map((act, index) => (
-        <ActPlan key={act.id} act={act} number={index + 1} />
+        <ActPlan key={act.id} act={act} number={actNumber(acts, index)} />
       ))}
       <Part title="Conclusion" text={conclusion}>
         Ask the opening question again, and then show the answer.

@@ -13,6 +13,7 @@ import { TextPreview } from "@/app/_shared/lesson-controls/text-preview";
 import { useLessonSteps } from "@/app/_shared/lesson-controls/use-lesson-steps";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { AuthoredText, quotable } from "@/app/_shared/ui/lesson-language";
+import { actNumber } from "@/lib/lesson/upcoming";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { useRoster } from "../../_shared/framed-seats/roster";
@@ -53,7 +54,8 @@ export function TeacherPanel({
         <div className="min-w-0 flex-1 wrap-anywhere lg:max-h-56 lg:min-h-36 lg:overflow-y-auto">
           <h1 className="text-base text-muted">
             <AuthoredText>{lesson.name}</AuthoredText>
-            {act !== null && ` · Act ${act.index + 1} of ${acts.length}`}
+            {act !== null &&
+              ` · Act ${actNumber(acts, act.index)} of ${acts.filter(({ optional }) => !optional).length}`}
           </h1>
           <p aria-live="polite" className="text-says font-strong tracking-[-0.02em]">
             {instruction ?? <AuthoredText>{`“${quotable(lab.teacher?.say ?? "")}”`}</AuthoredText>}

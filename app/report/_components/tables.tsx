@@ -26,7 +26,9 @@ export function ActsTable({ acts, nameOf }: Props) {
             key={id}
             className="grid grid-cols-1 gap-x-4 border-t border-line py-2.5 text-xl leading-tight tracking-[-0.01em] first:border-t-0 sheet:grid-cols-[1.5rem_13rem_minmax(0,1fr)_minmax(0,1.3fr)_14rem] sheet:items-baseline"
           >
-            <span className="hidden whitespace-nowrap text-muted sheet:block">{number}</span>
+            <span className="hidden whitespace-nowrap text-muted sheet:block">
+              {act.shownNumber ?? number}
+            </span>
             <span>
               <AuthoredText>{title}</AuthoredText>{" "}
               <span className="block text-base text-muted">{system}</span>

@@ -42,7 +42,9 @@ function Takeaway({
   const summary = accountOf(act, nameOf);
   return (
     <li className="grid break-inside-avoid grid-cols-1 gap-x-4 gap-y-2 border-t border-line py-3 text-words first:border-t-0 sheet:grid-cols-[1.5rem_minmax(0,1fr)_minmax(0,1fr)] sheet:items-baseline">
-      <span className="hidden text-xl whitespace-nowrap text-muted sheet:block">{nth}</span>
+      <span className="hidden text-xl whitespace-nowrap text-muted sheet:block">
+        {act.shownNumber ?? nth}
+      </span>
       <div {...langProps} className="sheet:pr-6">
         <h3 className="text-xl font-strong tracking-[-0.02em]">
           <WithTerms text={act.takeaway.term} />

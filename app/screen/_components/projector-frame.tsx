@@ -2,6 +2,7 @@ import { type CSSProperties, type ReactNode, useContext } from "react";
 import { textWidth } from "@/app/_shared/map/labels";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import { Mark } from "@/app/_shared/ui/wordmark";
+import { actNumber } from "@/lib/lesson/upcoming";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { JoinContext, JoinHint } from "./joining";
 import { ShrinkToFit } from "./shrink-to-fit";
@@ -100,7 +101,7 @@ export function ActFooter({
       </b>
     ) : (
       <>
-        Act {(lesson?.act?.index ?? 0) + 1}{" "}
+        Act {actNumber(lesson?.acts ?? [], lesson?.act?.index ?? 0)}{" "}
         <b className="ml-3 font-strong">
           {option !== undefined && "Trying: "}
           <AuthoredText>{option ?? act.title}</AuthoredText>

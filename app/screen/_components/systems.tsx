@@ -4,6 +4,7 @@ import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { type NameOf, namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
+import { actNumber } from "@/lib/lesson/upcoming";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
@@ -53,7 +54,12 @@ export function Systems({
             </thead>
             <tbody>
               {shown.map((act) => (
-                <Row key={act.id} act={act} nth={allActs.indexOf(act) + 1} nameOf={namesOfClass(lab)} />
+                <Row
+                  key={act.id}
+                  act={act}
+                  nth={actNumber(allActs, allActs.indexOf(act))}
+                  nameOf={namesOfClass(lab)}
+                />
               ))}
             </tbody>
           </table>
@@ -106,7 +112,7 @@ function Row({
   nameOf,
 }: {
   readonly act: PlayedAct;
-  readonly nth: number;
+  readonly nth: string;
   readonly nameOf: NameOf;
 }) {
   const { ask, system, answer, summary, remark } = rowOf(act, nameOf);

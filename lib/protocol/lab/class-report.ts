@@ -15,6 +15,8 @@ const actWritesSchema = z.object({ act: z.string(), ...writes, own: z.optional(z
 const reportedActSchema = z.extend(actSnapshotSchema, {
   /** Its place in the lesson, from 1, counting skipped acts. Absent in older reports. */
   number: z.optional(count),
+  /** Its number on the projector, such as "4a". Absent in older reports. */
+  shownNumber: z.optional(z.string()),
   /** The students' task. */
   does: actTaskSchema.shape.do,
   question: z.nullable(z.object(askedFields)),

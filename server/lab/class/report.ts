@@ -6,6 +6,7 @@ import { polledIn } from "../../../lib/lesson/polls";
 import { actOf, endRun, finishedRunOf, shownRun } from "../../../lib/lesson/runs";
 import { lessonSnapshot } from "../../../lib/lesson/snapshot";
 import { submissionsIn } from "../../../lib/lesson/submissions";
+import { actNumber } from "../../../lib/lesson/upcoming";
 import type { ClassReport } from "../../../lib/protocol/lab/class-report";
 import type { ActSnapshot } from "../../../lib/protocol/lab/lesson";
 import { cityById } from "../../catalogue";
@@ -77,7 +78,13 @@ export function classReportOf(lab: LabState): ClassReport | null {
 
 function reportedRun(classState: ClassState, act: ActSnapshot, index: number) {
   return {
-    act: { ...act, number: index + 1, does: act.does ?? "none", ...pollsOf(classState, index) },
+    act: {
+      ...act,
+      number: index + 1,
+      shownNumber: actNumber(classState.lesson.acts, index),
+      does: act.does ?? "none",
+      ...pollsOf(classState, index),
+    },
     tallies: finishedRunOf(classState.lessonState, index)?.tallies,
   };
 }
