@@ -13,7 +13,7 @@ import { teacherPolls } from "./poll-snapshot";
 import { openPollIn, type Polled, polledIn } from "./polls";
 import { shownResultOf } from "./runs";
 import type { Act, Lesson } from "./schema";
-import { type ActRun, isTakeawayNext, type LessonState, type PlayingRun } from "./state";
+import { isTakeawayNext, type LessonState, type PlayingRun } from "./state";
 import { exerciseActFor, functionsIn } from "./submissions";
 import { actAfter } from "./upcoming";
 
@@ -164,13 +164,16 @@ function scriptWhilePlaying(act: Act, run: PlayingRun): string {
   // The script describes the planned state of the sites, such as a server that is still down.
   if (run.deviations.includes("off-script"))
     return "A site left or came back at an unplanned time. Watch what the cluster does about it.";
-  return scriptBeforeFault(act, run) ?? act.say[scriptStepOf(act, run)];
+  return scriptBeforeFault(act, run) ?? scriptAfterFault(act, run);
 }
 
 /**
- * The step whose script applies. The `see` script assumes that every fault has been injected, so the `break` script
- * stays until then, even if the teacher has moved on.
+ * The `see` line assumes that every fault has been injected, so the `break` line stays until then, even if the teacher
+ * has moved on. Where the faults come all at once, it has no time of its own, and the two are shown together.
  */
-function scriptStepOf({ break: lines }: Act, { step, done, voting }: PlayingRun): ActRun["step"] {
-  return done < lines.length || voting.is === "opening" ? "break" : step;
+function scriptAfterFault({ break: lines, say, task }: Act, { step, done, voting }: PlayingRun): string {
+  if (step === "break" || done < lines.length || voting.is === "opening") return say.break;
+  const hadTime =
+    task.apartMs !== undefined || lines.slice(1).some(({ afterMs, when }) => afterMs > 0 || when);
+  return hadTime ? say.see : `${say.break} ${say.see}`;
 }

@@ -29,7 +29,7 @@ export type StepCommand = z.infer<typeof stepCommandSchema>;
 /** The lesson state that only the teacher's page receives. */
 export const teacherSnapshotSchema = z.object({
   /** The current line of the teacher's script. */
-  say: text,
+  say: z.string(),
   /** The label of the Next button. */
   next: text,
   /** Names the step on screen, so that `next` and `back` can say which one they mean. */

@@ -91,7 +91,7 @@ test("the teacher's line stops describing a closed tab once its owner has come b
   const act = play([closeTab]);
   act.tick(0);
   act.tick(1_000, { unreachable: [mumbai] });
-  expect(act.say()).toBe(say.see);
+  expect(act.say()).toContain(say.see);
   act.tick(6_000);
   expect(act.say()).toContain("came back at an unplanned time");
 });
