@@ -87,7 +87,10 @@ export type PodWatch = {
   /** True once two sides of a partition are known to have written. */
   readonly wroteApart: () => boolean;
   /** The trackers that a live screen reads, so that it agrees with the result. */
-  readonly trackers: () => Pick<ActEvidence, "staleReads" | "rerouting" | "service" | "mechanisms"> & {
+  readonly trackers: () => Pick<
+    ActEvidence,
+    "staleReads" | "rerouting" | "service" | "mechanisms" | "isLate"
+  > & {
     readonly lostBySeat: () => CityCounts;
   };
 };
@@ -324,7 +327,14 @@ function watchRun(
       const erased = judge.lost().flatMap(({ op, holders }) => (holders.size === 0 ? op : []));
       return votes.dropped(votesKey, history.conditions(), new Set(erased));
     },
-    trackers: () => ({ staleReads, rerouting, service, mechanisms, lostBySeat: students.lostBy }),
+    trackers: () => ({
+      staleReads,
+      rerouting,
+      service,
+      mechanisms,
+      isLate: late.has,
+      lostBySeat: students.lostBy,
+    }),
     wroteApart: () => wroteApart(partitions.latest(), saved.entries, judge.write),
     since(context) {
       const anchor = context.isAct ? firstFault && plannedAnchor(firstFault, history) : latestAnchor(history);

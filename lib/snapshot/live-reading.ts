@@ -2,6 +2,7 @@
 
 import type { CoordinatorSnapshot } from "../coordinator/types";
 import { createLoadMeter } from "../history/act/load";
+import { lostDiskOf } from "../history/cluster/faults";
 import type { ClusterHistory } from "../history/cluster/history";
 import { lagChartOf } from "../history/diagrams/mechanisms/lag";
 import { createClientOps } from "../history/operations";
@@ -45,6 +46,7 @@ function followSubject({ figures = [], picture }: Subject, key: string): LiveMet
   if (picture === "rerouting" || figures.includes("last-client"))
     return followStranded(figures.includes("last-client"));
   if (picture === "logs" && figures[0] === "lost-writes") return lostInFailover;
+  if (picture === null && figures[0] === "lost-writes") return destroyedSite;
   if (picture === "lag") return followLag();
   for (const figure of figures) {
     if (figure === "values") return followValues(key);
@@ -138,26 +140,28 @@ function followStale(isOwn: boolean): LiveMeter {
   const failed = { failedReads: 0, failedWrites: 0 };
   const ops = createClientOps();
   /** Whether a read counts is known only once the first fault has been traced. */
-  const uncounted: { readonly site: string; readonly calledMs: number }[] = [];
+  const uncounted: { readonly id: string; readonly site: string; readonly calledMs: number }[] = [];
   const served = new Map<string, number>();
   let sinceMs = -Infinity;
   return {
     add(event) {
       const done = ops.add(event);
       if (done?.end.kind === "ok" && isRead(done.end.f) && !isBackground(done.end.id))
-        uncounted.push({ site: done.end.servedBy, calledMs: done.call.atMs });
+        uncounted.push({ id: done.end.id, site: done.end.servedBy, calledMs: done.call.atMs });
       if ((event.kind === "fail" || event.kind === "unknown") && authorOf(event.session) !== null)
         failed[isRead(event.f) ? "failedReads" : "failedWrites"] += 1;
     },
     read(nowMs, _coordinator, { trackers }) {
-      const { service, staleReads } = trackers();
+      const { service, staleReads, isLate } = trackers();
       // The result counts from the first fault.
       if (service.sinceMs() !== sinceMs) served.clear();
       sinceMs = service.sinceMs();
-      for (const { site, calledMs } of uncounted.splice(0))
-        if (calledMs >= sinceMs) served.set(site, (served.get(site) ?? 0) + 1);
+      for (const { id, site, calledMs } of uncounted.splice(0))
+        if (calledMs >= sinceMs && !isLate(id)) served.set(site, (served.get(site) ?? 0) + 1);
       const kind = isOwn ? "ownForeground" : "foreground";
-      const stale = { count: staleReads.count(nowMs)[kind], isOwn, ...failed };
+      const counts = staleReads.count(nowMs);
+      const others = counts.foreground - counts[kind];
+      const stale = { count: counts[kind], isOwn, ...(others > 0 && { others }), ...failed };
       const bySite = [...served].map(([site, all]) => ({
         site,
         all,
@@ -173,6 +177,15 @@ const lostInFailover: LiveMeter = {
   read: (_nowMs, _coordinator, { trackers }) => ({
     lost: Object.values(trackers().lostBySeat()).reduce((sum, count) => sum + count, 0),
   }),
+};
+
+const destroyedSite: LiveMeter = {
+  add() {},
+  read(_nowMs, _coordinator, { history }) {
+    const latest = history.conditions().findLast(({ fault }) => fault !== null);
+    const destroyed = lostDiskOf(latest?.fault ?? null);
+    return destroyed === null ? {} : { destroyed };
+  },
 };
 
 const falseFailovers: LiveMeter = {

@@ -80,7 +80,7 @@ test("a class chooses twice, votes again and answers a check, led by a clicker",
   await teacher.keyboard.press("b");
   await expect(phone.getByRole("status")).toHaveText(/again.*first answer.* A\b/s);
   await vote("B: Certainly");
-  await nextShows("“CRDT” passed.");
+  await nextShows("“CRDT” worked.");
   await shows("(0 before the discussion)");
   for (const page of [projector, phone])
     await expect(page.getByRole("row")).toHaveText([/Save within/, /CRDT✓/, /Synchronous✗/]);

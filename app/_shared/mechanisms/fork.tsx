@@ -1,12 +1,11 @@
 import type { ComponentProps } from "react";
 import { formatCount, formatDuration } from "@/lib/protocol/format";
 import { SiteIcon } from "../site/site-mark";
-import { cx } from "../ui/cx";
 import { type DiagramProps, Entry, Figure, Label } from "./parts";
 
 const branches = [
-  { fate: "discarded", look: "wrong", tint: "bg-sand" },
-  { fate: "kept", look: "newer", tint: "bg-ice" },
+  { fate: "discarded", look: "wrong" },
+  { fate: "kept", look: "newer" },
 ] as const;
 
 /** One history that splits in two. Each box is one acknowledged write, numbered within its history. */
@@ -38,15 +37,12 @@ export function ForkDiagram({ data, nameOf, own }: DiagramProps<"fork">) {
           </svg>
         </div>
         <ul className="grid gap-[0.5em]">
-          {branches.map(({ fate, look, tint }) => {
+          {branches.map(({ fate, look }) => {
             const { site, writes } = data[fate];
             return (
               <li
                 key={fate}
-                className={cx(
-                  "flex flex-wrap items-center gap-x-[0.8em] gap-y-[0.3em] rounded-[0.4em] p-[0.5em] font-strong",
-                  tint,
-                )}
+                className="flex flex-wrap items-center gap-x-[0.8em] gap-y-[0.3em] rounded-[0.4em] p-[0.5em] font-strong bg-sunken"
               >
                 <p className="flex w-full items-center gap-[0.35em]">
                   <SiteIcon state="primary" className="size-[1.5em] shrink-0" />

@@ -57,13 +57,12 @@ export function QuorumSidesDiagram({ data, nameOf, own }: DiagramProps<"quorum-s
 }
 
 function captionOf({ sides, needed }: MechanismOf<"quorum-sides">): string {
-  if (needed === null)
-    return "Neither side reached a quorum, so both became unavailable rather than diverge.";
+  if (needed === null) return "Neither side reached a quorum, so both gave up availability.";
   const stopped = sides.filter(({ status }) => status !== "ok");
   const rule = `A write needed ${formatCount(needed, "replica")}`;
   return stopped.length === 0
     ? `${rule}, so each side kept writing without the other.`
-    : `${rule}, so ${listSides(stopped)} became unavailable rather than diverge.`;
+    : `${rule}, so ${listSides(stopped)} gave up availability.`;
 }
 
 function Partition() {

@@ -10,7 +10,7 @@ export function isAttempt(act: ActSnapshot): act is ActSnapshot & { readonly cho
 export function verdictOf(act: ActSnapshot): string | null {
   const latest = act.attempts?.at(-1);
   if (latest === undefined || !isAttempt(act)) return null;
-  const outcome = latest.passed === null ? "has no verdict" : latest.passed ? "passed" : "failed";
+  const outcome = latest.passed === null ? "has no verdict" : latest.passed ? "worked" : "failed";
   return `“${act.choice.options[latest.option]}” ${outcome}.`;
 }
 

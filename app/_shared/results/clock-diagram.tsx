@@ -11,7 +11,7 @@ type Moment = {
 };
 
 /**
- * Timeline of two or three evenly spaced moments. `arrowLabel` adds an arrow from the first to the last, which shows how
+ * Timeline of two or three moments. `arrowLabel` adds an arrow from the first to the last, which shows how
  * a clock shifted a write's timestamp.
  */
 export function ClockDiagram({
@@ -26,6 +26,7 @@ export function ClockDiagram({
   const xs = moments.length === 2 ? [18, 288] : [18, 153, 288];
   // Elapsed times, because a reading of the act's clock would not match the timestamps that phones show.
   const startMs = Math.min(...moments.map(({ atMs }) => atMs));
+  const spanMs = Math.max(1, ...moments.map(({ atMs }) => atMs - startMs));
   const top = arrowLabel === null ? 0 : 54;
   const size = nameSize(moments.map(({ who }) => who));
   return (
@@ -47,17 +48,23 @@ export function ClockDiagram({
       <path d="M0 70H306" className="stroke-outline" strokeWidth="2" />
       {moments.map((moment, i) => {
         const x = xs[i] ?? 0;
+        // The middle mark is to scale, as far as its neighbours leave room. Its label stays centred.
+        const isMiddle = i > 0 && i < moments.length - 1;
+        const markX = isMiddle
+          ? Math.min(266, Math.max(40, 18 + (270 * (moment.atMs - startMs)) / spanMs))
+          : x;
         const [at, anchor] = labelPosition(i, moments.length, x);
         return (
           <g key={moment.caption}>
+            <path d={`M${markX} 80v6H${x}v6`} className="fill-none stroke-outline" />
             <circle
-              cx={x}
+              cx={markX}
               cy="70"
               r={moment.hollow === true ? 9 : 10}
               className={moment.hollow === true ? "fill-surface stroke-text" : "fill-text"}
               strokeWidth="2.5"
             />
-            <text x={at} y="97" textAnchor={anchor} fontSize="14" className="fill-muted">
+            <text x={at} y="107" textAnchor={anchor} fontSize="14" className="fill-muted">
               {seconds(moment.atMs - startMs)}
             </text>
             <text x={at} y="128" textAnchor={anchor} fontSize={size} className="fill-text font-semibold">

@@ -19,6 +19,7 @@ export function liveSubjectOf({ live = {}, view, sites }: PodSnapshot, nameOf: N
   const stopped = sites.find(({ presence }) => presence === "paused" || presence === "crashed");
   const news = stopped && { headline: `${stopped.city} is ${absenceOf(stopped)}.` };
   if (values?.shown.length) return { ...describeValues(values, nameOf), ...news };
+  if (live.destroyed && stopped) return { headline: `${nameOf(live.destroyed)} and its disk are destroyed.` };
   if (stale) return news ?? describeStale(stale);
   if (writeWaits?.length) return describeWaits("writes", writeWaits);
   if (readWaits?.length) return describeWaits("reads", readWaits);
@@ -42,6 +43,7 @@ export function describeLag({ site, points }: MechanismOf<"lag">, nameOf: NameOf
 function describeStale({
   count,
   isOwn,
+  others,
   failedReads,
   failedWrites,
 }: NonNullable<LiveReading["stale"]>): LiveSubject {
@@ -50,6 +52,7 @@ function describeStale({
     headline: isOwn
       ? `${formatCount(count, "read has missed its", "reads have missed their")} own write.`
       : `${formatCount(count, "stale read")} so far.`,
+    ...(others && { footer: `${formatCount(others, "read has", "reads have")} missed somebody else’s.` }),
     ...(failedReads + failedWrites > 0 && { footer: failures }),
   };
 }

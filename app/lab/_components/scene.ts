@@ -40,7 +40,9 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   if (shared?.check) return slide === "answer" ? "answer" : "question";
   if (actInTakeaway(view) !== undefined) return "takeaway";
   if (isReview(view)) return "review";
-  if (view.part === "site" && view.state === "crashed") return "down";
+  // A site that a choice destroyed stays down, but its student must see the verdict to choose again.
+  const hasVerdict = shared?.step === "explain" && shownAct(view)?.result?.requirements !== undefined;
+  if (view.part === "site" && view.state === "crashed" && !hasVerdict) return "down";
   if (view.part === "site" && view.state === "paused") return "paused";
   if (view.lab.frozen) return "frozen";
   const prompt = view.act?.prompt;

@@ -72,7 +72,10 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
     const parts = new Map<string, Part>();
     for (const { write, side } of added) {
       const isHeld = holds(write);
-      if (!isHeld && !(write.formerHolders.includes(site) && isRecent(write))) continue;
+      // A write that is reported after its author's disk was lost has never had a holder.
+      const wasHeld =
+        write.formerHolders.includes(site) || (write.author === site && write.holders.size === 0);
+      if (!isHeld && !(wasHeld && isRecent(write))) continue;
       const state = stateOf(write, isHeld, total);
       if (state === null) continue;
       const part = parts.get(`${side} ${state}`) ?? { state, count: 0, ...(side !== -1 && { side }) };

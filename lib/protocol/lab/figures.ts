@@ -13,6 +13,7 @@ export const figureNames = [
   "writable-sides",
   "stale-reads",
   "own-stale-reads",
+  "other-stale-reads",
   "read-wait",
   "reads-while-down",
   "write-latency",

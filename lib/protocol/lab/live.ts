@@ -24,7 +24,14 @@ export const liveReadingSchema = z.object({
   clientOutage: z.optional(z.object({ lastOkMs: z.number(), firstOkMs: z.nullable(z.number()) })),
   /** The class's stale reads, or only those that missed the reader's own write, and its failed requests. */
   stale: z.optional(
-    z.object({ count: z.int(), isOwn: z.boolean(), failedReads: z.int(), failedWrites: z.int() }),
+    z.object({
+      count: z.int(),
+      isOwn: z.boolean(),
+      /** The stale reads that `count` leaves out. */
+      others: z.optional(z.int()),
+      failedReads: z.int(),
+      failedWrites: z.int(),
+    }),
   ),
   /** The same reads, by the site that served them. */
   reads: z.optional(
@@ -33,6 +40,8 @@ export const liveReadingSchema = z.object({
       bySite: z.array(z.object({ site: z.string(), all: z.int(), stale: z.int() })),
     }),
   ),
+  /** The site that the latest fault crashed with the loss of its disk. */
+  destroyed: z.optional(z.string()),
   /** The lag chart of the replica that is furthest behind. */
   lag: z.optional(mechanismSchema),
   /** In an act about failure detection: whose heartbeats are reaching the coordinator. */

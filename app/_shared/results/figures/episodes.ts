@@ -1,5 +1,19 @@
 import { counted, countOrNo, duration, type Figure, plural } from "./figure";
 
+const readsMissing = (write: string, countOf: (own: number, all: number) => number): Figure => ({
+  label: `reads missed ${write}`,
+  read({ ownStaleReads, staleReads, reads }) {
+    if (ownStaleReads === undefined || !reads) return null;
+    const count = countOf(ownStaleReads, staleReads);
+    const share = count === 0 ? "No reads" : `${count} of ${countOrNo(reads, "read")}`;
+    return {
+      ...counted(count),
+      sentence: `${share} missed ${write}.`,
+      label: `${plural(count, "read")} missed ${write}`,
+    };
+  },
+});
+
 export const episodeFigures = {
   "operator-time": {
     label: "waiting for the operator",
@@ -23,18 +37,8 @@ export const episodeFigures = {
         ? { sentence: "Never two primaries at once.", value: "0 s", amount: 0 }
         : duration(twoPrimariesMs, (time) => `Two primaries for ${time}.`),
   },
-  "own-stale-reads": {
-    label: "reads missed the reader’s own write",
-    read({ ownStaleReads: count, reads }) {
-      if (count === undefined || !reads) return null;
-      const missed = "missed the reader’s own write";
-      return {
-        ...counted(count),
-        sentence: `${countOrNo(count, "read")} ${missed}.`,
-        label: `${plural(count, "read")} ${missed}`,
-      };
-    },
-  },
+  "own-stale-reads": readsMissing("the reader’s own write", (own) => own),
+  "other-stale-reads": readsMissing("somebody else’s write", (own, all) => all - own),
   "read-wait": {
     label: "longest wait for a read",
     read: ({ readWaitMs }) =>

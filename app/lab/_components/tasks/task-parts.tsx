@@ -94,7 +94,10 @@ export function taskParts(
     case "write": {
       const both = linesUnderBothRules(view, task.key);
       const shown = inOrder(both ?? [...linesOfOthers(view, task.key), ...linesOf(value)]);
-      const lines = withOwnLinesLast(shown, view, task.key);
+      const ordered = withOwnLinesLast(shown, view, task.key);
+      // Only the last lines fit, and under quorums it is the neighbour's page that can be stale.
+      const latestRead = task.isQuorumPage ? ordered.filter(({ by }) => by !== view.seatName).slice(-1) : [];
+      const lines = [...ordered.filter((line) => !latestRead.includes(line)), ...latestRead];
       return {
         hint: lines.length === 0 ? "You have read no lines yet." : null,
         middle:
