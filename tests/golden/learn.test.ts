@@ -61,7 +61,7 @@ describe.each(readerLectures)("$id, taken alone", (lecture) => {
     expect(classroomWords.exec(text.replace(/^#.*/gm, ""))?.[0]).toBeUndefined();
   });
 
-  test("every default act has two or three sentences of its own, and none mentions a classroom", () => {
+  test("every default act has one to three sentences of its own, and none mentions a classroom", () => {
     for (const {
       optional,
       intro,
@@ -73,7 +73,10 @@ describe.each(readerLectures)("$id, taken alone", (lecture) => {
       check,
       terms,
     } of lecture.acts) {
-      if (!optional) expect([2, 3], title).toContain(`${intro} ${explanation}`.split(". ").length);
+      if (!optional)
+        expect([1, 2, 3], title).toContain(
+          [intro, explanation].flatMap((text) => text?.split(". ") ?? []).length,
+        );
       expect
         .soft(JSON.stringify([intro, title, premises, predict, choice, check, terms]))
         .not.toMatch(classroomWords);

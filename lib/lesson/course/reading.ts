@@ -5,6 +5,7 @@ import { lectures } from "./lectures";
 
 type Reading = {
   readonly intro: string;
+  /** Only for a point that the result, the takeaway and its caption do not make. */
   readonly explanation?: string;
   /** These replace words about the room and its phones. Premises are replaced or added by index. */
   readonly title?: string;
@@ -22,7 +23,6 @@ const readings: Readonly<Record<string, Reading>> = {
   "one-server": {
     intro:
       "Our database counts the votes in a poll, and every vote is a write: a change to the data. Simulated clients, the programs that use the database, keep voting, and the database acknowledges each vote by answering “saved”.",
-    explanation: "The disk kept every vote, but the service was down until you restarted it.",
   },
   "a-copy-by-hand": {
     break: [
@@ -31,30 +31,22 @@ const readings: Readonly<Record<string, Reading>> = {
     ],
     intro:
       "Now five sites, each a data centre named after its city, hold a copy. If the primary’s heartbeats, its regular signs of life, stop for longer than a timeout, an alert goes to the operator, a person who needs 8 s to react.",
-    explanation:
-      "The outage lasted until a replica was promoted, or made the primary, so a recovery time objective (RTO) must allow for the time that people need.",
   },
   "close-the-tab": {
     title: "A clean shutdown",
     ask: "The primary shuts down cleanly. How long until a replica takes over?",
-    premises: { 1: "A primary that shuts down releases its lease: its permission to be primary." },
-    intro: "Now the coordinator promotes a replica for you. It listens to every site’s heartbeats.",
-    explanation:
-      "The primary handed back its lease as it stopped, so the coordinator had nothing to wait for.",
+    premises: { 1: "A primary that shuts down releases its lease." },
+    intro: "Now a program promotes a replica for you.",
   },
   "primary-offline": {
     title: "A silent primary",
     premises: { 1: "An offline primary cannot release its lease." },
     intro:
       "This time the primary loses its network, and cannot tell anybody. When its lease runs out, it is fenced: it stops accepting writes.",
-    explanation:
-      "The coordinator cannot tell a dead server from a late heartbeat, so it had to wait for the timeout.",
   },
   "choose-a-timeout": {
     intro:
       "A shorter timeout ends an outage sooner. But it risks a false failover, which replaces a primary that was healthy all along.",
-    explanation:
-      "A timeout must be longer than any harmless gap, and shorter than the downtime that you can accept.",
   },
   "leader-dies": {
     premises: {
@@ -62,50 +54,41 @@ const readings: Readonly<Record<string, Reading>> = {
     },
     intro:
       "So far you have measured time, and now you count data. Compare the primary’s votes with those of its replicas just before you crash it.",
-    explanation:
-      "The new primary never received the last votes, so asynchronous replication cannot meet a recovery point objective (RPO) of zero.",
+    explanation: "Asynchronous replication therefore cannot meet an RPO of zero.",
   },
   "copy-first": {
     intro:
       "The faults are the same, but now the primary waits for a replica, also called a standby, before it answers. Watch what happens as soon as you cut it off.",
-    explanation:
-      "No saved vote was lost, but the outage began with the partition instead of the crash: a price that a bank pays to keep every payment.",
+    explanation: "The outage was longer because it began with the partition instead of the crash.",
   },
   "no-fencing": {
     premises: { 2: "Each client reaches only its own side of the partition." },
     intro:
       "A primary that the coordinator cannot hear may still be running, and still have clients. Cut one off, and watch the totals on both sides.",
-    explanation:
-      "Each primary built its own history, and when the network healed, the old one’s votes since the partition were discarded.",
   },
   "fencing-with-a-lease": {
     intro:
       "Nobody can tell a cut-off primary to stop, so it has to stop by itself. A lease gives it a deadline.",
     explanation:
-      "There were never two primaries, but the votes that the old one saved before its lease ran out never reached the new one.",
+      "A lease does not prevent loss: the votes saved just before it ran out never reached the new primary.",
   },
   "paused-primary": {
     intro:
       "A server can freeze for seconds, for example while it frees memory. This one stores a shop’s price, and its link to the coordinator stays down until you heal it.",
-    explanation:
-      "It could not know that it had paused, and checking more often is no cure: a pause can fall between the check and the write.",
+    explanation: "Checking more often is no cure: a pause can fall between the check and the write.",
   },
   missing: {
     ask: "A client reads its saved write back at once. Is it there?",
     intro:
       "Replicas can take reads off the primary. Here each client adds lines to a page and reads them back, and you slow the replicas down.",
-    explanation: "The primary had every line, but the replica that answered had not applied it yet.",
   },
   "bring-a-token": {
     intro:
       "Users notice at once when their own comment is missing. The usual fix makes the replica wait until it has that user’s latest write.",
-    explanation: "Clients now see their own lines, at the cost of a wait, but can still miss each other’s.",
   },
   "by-name": {
     intro:
       "Clients find the primary through DNS, which turns a name into an address. They may reuse an answer until its time to live (TTL) runs out.",
-    explanation:
-      "The database recovered in seconds, but clients kept trying the address that they had cached.",
   },
   "cold-standby": {
     break: [
@@ -114,20 +97,17 @@ const readings: Readonly<Record<string, Reading>> = {
     ],
     intro:
       "A running replica costs as much as the primary. The cheap alternative is a spare site that only stores a backup and archives, which are periodic copies of the log.",
-    explanation: "Every vote since the last archive was lost, and a real restore can take hours.",
+    explanation: "A real restore can take hours.",
   },
   "distant-primary": {
     intro:
       "Your clients are all over the world, and each uses the nearest of five sites. Add latency, the time that a message travels, and watch how long a vote takes at each site.",
-    explanation:
-      "Every distant write pays for a trip to the primary and back, so a nearby replica helps only with reads.",
+    explanation: "A nearby replica helps only with reads.",
   },
   "write-anywhere": {
     title: "Every site is a primary",
     intro:
       "Now every site is a primary, and the distances are the same. Watch both the waiting times and the totals.",
-    explanation:
-      "Nobody waits for a distant site, but each one accepts writes without knowing the others’ latest.",
   },
   "offline-lww": {
     title: "Two sites go offline",
@@ -138,74 +118,54 @@ const readings: Readonly<Record<string, Reading>> = {
     },
     intro:
       "An active site keeps accepting votes while it is cut off, so the totals drift apart. The simplest way to merge them is to keep the one with the latest timestamp, the time at which it was written.",
-    explanation:
-      "Every one of those votes was acknowledged, and no client was told that its vote had been dropped.",
   },
   "offline-crdt": {
-    intro:
-      "A conflict-free replicated data type (CRDT) is built so that its copies can always be merged. Here the total is a CRDT counter.",
-    explanation:
-      "Each site raises only its own count, so the higher count is the newer one, and no vote is lost or counted twice.",
+    intro: "The same sites go offline, but the total has a different data type.",
   },
   "offline-text": {
     intro:
       "Shared editors use CRDTs too, from libraries such as Yjs. Here a simulated author at each site edits the same sentence.",
-    explanation:
-      "Last-write-wins keeps one author’s whole sentence, whereas the CRDT attaches every word to its neighbours and keeps them all.",
   },
   "old-price": {
     intro:
       "Back to last-write-wins, with a healthy network. Two sites serve two branches of a shop, and one of them has a wrong clock.",
-    explanation: "“Last” means the highest timestamp, so the fast clock made the older price look newer.",
   },
   survivor: {
     intro:
       "Active-active leaves no server idle, which looks like a saving. But a site has a capacity: the number of requests that it can serve each second.",
-    explanation:
-      "The survivor was asked for more than it could serve, so each of two active sites must stay below half of its capacity.",
+    explanation: "Each of two active sites must stay below half of its capacity.",
   },
   "one-is-enough": {
     premises: { 2: "Clients add lines to a page, and read each other’s." },
-    intro:
-      "Some databases have no primary: any replica takes a request, passes it on, and waits for enough replies, including its own. N is the number of replicas, W how many must confirm a write, and R how many must answer a read.",
-    explanation:
-      "Nobody waited for a distant replica, but a read could ask one that the latest write had not reached.",
+    intro: "Here any replica takes a request, passes it on, and waits for enough replies, including its own.",
   },
   "they-meet": {
     intro:
       "Now a write waits for three of the five replicas, and a read asks three. Any two groups of three have a replica in common.",
-    explanation: "A write now costs a trip there and back, and in return every read meets every saved write.",
   },
   "the-smaller-side": {
     intro:
       "Now the network splits the replicas into two groups. A replica may store a line, but it says “saved” only if a quorum confirms it.",
-    explanation:
-      "The smaller side refused rather than disagree: it chose consistency (C) over availability (A) during a partition (P).",
   },
   "leader-with-the-few": {
     intro:
-      "Raft needs no coordinator: servers stand as candidates and elect their own primary, called the leader, and the rest are its followers. Each box on the board is a log entry, which is committed, or final, once a majority has it.",
-    explanation:
-      "The old leader could add entries but not commit them, so it never said “saved” for a vote that was later dropped.",
+      "A lone coordinator is a single point of failure, so real ones are small clusters that run a protocol such as Raft.",
   },
   "five-lose-two": {
     intro:
       "The same five servers now face two crashes. A follower that stops hearing from the leader becomes a candidate, and asks the others to elect it.",
     explanation:
-      "Three of five is still a majority, and six servers would survive no more crashes than five, which is why clusters have an odd size.",
+      "Six servers would survive no more crashes than five, which is why clusters have an odd size.",
   },
   "choose-an-architecture": {
-    premises: { 2: "The system counts as up while any site says “saved”, even the one that is cut off." },
     intro:
       "A referendum is like a bank: a short outage is acceptable, but a lost write is not. You have now seen all four of these systems.",
-    explanation:
-      "A write is safe only if a second site has it before the client hears “saved”, so a bank needs synchronous replication or consensus.",
+    explanation: "A bank needs a second site to have each write before the client hears “saved”.",
   },
   "choose-for-a-shop": {
     intro:
       "A shop has the opposite priority, because every refused order is a lost sale. The four systems are the same, and an order here only adds a line to a shopping cart: payment comes later.",
-    explanation:
-      "To take every order, a site must say “saved” on its own, so active-active suits a shopping cart, whose copies can be merged, but not a bank balance.",
+    explanation: "Active-active suits a shopping cart, whose copies can be merged, but not a bank balance.",
   },
   nervous: {
     intro: "Clients add lines to a page, while the primary’s link to the coordinator keeps failing.",

@@ -13,7 +13,7 @@ const incident: Outage["incident"] = {
   name: "GitHub 2018: a 43-second partition",
   durationMs: 15_000,
   sites: ["virginia", "oregon"],
-  cluster: { preset: "mysql-semisync", ack: "async", detector: { kind: "fixed" } },
+  cluster: { preset: "mysql-semisync", ack: "async", detector: { kind: "fixed" }, rejoin: "follow" },
   network: { delayMs: "geographic", jitterMs: 5 },
   traffic: clientsIn(["virginia", "oregon"], { keys: ["issues", "comments"], everyMs: 250, toMs: 14_000 }),
   timeline: [
@@ -38,7 +38,7 @@ export const github2018: Outage = {
       source: report,
     },
     { says: "The failover tool declares it dead and promotes a West Coast replica.", source: report },
-    { says: "Some East Coast writes have not been replicated.", source: report },
+    { says: "Neither coast waits for the other before it acknowledges a write.", source: report },
   ],
   question: {
     ask: "The partition heals. What data do the two sides have?",
@@ -53,7 +53,7 @@ export const github2018: Outage = {
   measured: ({ metrics }) =>
     `${describeLostCount(metrics.lostWrites, "acknowledged write")}${metrics.lostWrites > 0 ? ": the new primary never received them" : ""}.`,
   simplified:
-    "The simulation has one cluster where GitHub had many, and discards the unreplicated writes that GitHub kept.",
+    "The simulation has one cluster where GitHub had many, and counts as lost the unreplicated writes that GitHub kept.",
   clock: { atMs: 5000, utc: "2018-10-21T22:52:00Z", timesAsFast: 10 },
   incident,
   remedy: {

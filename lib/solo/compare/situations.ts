@@ -69,7 +69,7 @@ export const situations: Record<SituationId, Situation> = {
   "network-splits": {
     title: "The network splits",
     setup:
-      "From 0:05 to 0:12 both data centres are running, but cannot reach each other. In this network partition, Mumbai has not failed, so it is not replaced.",
+      "From 0:05 to 0:12 both data centres are running, but cannot reach each other. Mumbai stays primary only because the coordinator, which decides on failover, still hears it.",
     script: {
       durationMs: 15_000,
       traffic: likes(250),
@@ -82,7 +82,7 @@ export const situations: Record<SituationId, Situation> = {
   "same-row": {
     title: "Two users, one row",
     setup:
-      "In slow motion: Asha in Mumbai and Luis in Lima book the same seat, one row of the database, 20 ms apart.",
+      "In slow motion: Asha in Mumbai and Luis in Lima book the same seat, one row of the database, 20 ms apart. Active-active now uses last-write-wins. A CRDT that kept both bookings would also sell the seat twice.",
     activePreset: "dynamodb-global-tables",
     speed: 0.1,
     script: {

@@ -52,12 +52,12 @@ export function ActExplanation({ act, shown, acts, answer, isUnsolved }: Props) 
       )}
       {!isUnsolved && (
         <>
-          <Prose text={act.explanation} />
           {act.takeaway && <Definition {...act.takeaway} />}
           <div className="grid grid-cols-1 gap-6 rounded-2xl border border-line bg-surface p-4 empty:hidden max-sm:text-note">
             {result.sentence && <TextMergeFigure merge={result.sentence} nameOf={simulatedNameOf} />}
             {mechanism && <MechanismDiagram data={mechanism} nameOf={simulatedNameOf} />}
           </div>
+          <Prose text={act.explanation} />
           {act.remedy && <Definition {...act.remedy} />}
         </>
       )}
