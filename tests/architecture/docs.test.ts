@@ -103,7 +103,7 @@ test.each([
   ["tombstnoe", "glossary#tombstone"],
   ["class report", "results#report"],
   ["moderation", "teaching#moderation"],
-  ["R + W > N", "glossary#quorum"],
+  ["R + W > N", "glossary#quorum-overlap"],
   ["students can’t join", "joining#teachers"],
   ["page won't load", "joining#students"],
   ["etcd", "presets/etcd-raft#"],

@@ -10,16 +10,17 @@ const afterOneVote = { afterMs: 0, when: { saved: 1, fromCities: 1, byMs: 600_00
 
 /**
  * These acts of `hands-on`, whose requests have no deadline. Each step of a failover waits for a student's vote
- * instead of a timer. A voting window keeps its length, because an offline phone times its own.
+ * instead of a timer. A voting window keeps its length, because an offline phone times its own. Next goes
+ * straight to each question.
  */
 export function pacedHandsOn(...ids: readonly string[]): Lesson {
   const lesson = withoutDeadlines(must(lessonNamed("hands-on"), "a bundled lesson"));
-  const paced = ({ compareWith, ...act }: Act): Act => ({
+  const paced = ({ compareWith, terms: _terms, ...act }: Act): Act => ({
     ...act,
     ...(ids.some((id) => id === compareWith) && { compareWith }),
     break: act.result === "failover" ? act.break.map((step) => ({ ...step, ...afterOneVote })) : act.break,
   });
-  return { ...lesson, acts: lesson.acts.filter(({ id }) => ids.includes(id)).map(paced) };
+  return { ...lesson, opening: undefined, acts: lesson.acts.filter(({ id }) => ids.includes(id)).map(paced) };
 }
 
 /** Advances a paced failover: the student on `voter` votes until `screen` shows the next request. */

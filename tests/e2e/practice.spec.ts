@@ -3,7 +3,7 @@ import { must } from "../../lib/kernel/assert";
 import { axeViolations } from "../a11y/axe-violations";
 import { test } from "./fixtures";
 import { command, createLab, type LabServer, startLabServer } from "./lab-server";
-import { nextButton, openSeat, pressNext, showCheckAnswer, showTakeaway } from "./tabs";
+import { nextButton, openSeat, pressNext, pressNextUntil, showCheckAnswer, showTakeaway } from "./tabs";
 
 const projector = (page: Page) => page.frameLocator("[title=Projector]");
 const seat = (page: Page, city: string) => page.frameLocator(`[title="${city}’s tab"]`);
@@ -45,8 +45,7 @@ test("a lecturer rehearses a failover, then a merge and the report, in one windo
 }, async ({ page, context, server }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto(`${server.origin}/practice`);
-  await nextButton(page).click();
-  await expect(nextButton(page)).toContainText("Close predictions");
+  await pressNextUntil(page, "Close predictions", "PageDown");
   await nextButton(page).click();
   const cities = await page.getByRole("heading", { level: 2 }).allTextContents();
   await expect(teacher(page)).toContainText("Press ✕ on Mumbai");
@@ -96,6 +95,8 @@ test("the frames are real sites, which keep their city and disk when closed or r
   await expect(projector(page).getByRole("heading", { name: /^5 sites/ })).toBeVisible();
 
   await nextButton(page).click();
+  await expect(nextButton(page)).toContainText("Start act 1");
+  await pressNextUntil(page, "Close predictions", "PageDown");
   const directLinks = "faultline.state().links.filter(({ via }) => via === 'direct').length";
   await expect.poll(() => inSeat(page, "Mumbai", directLinks)).toBe(4);
   await expect.poll(() => inSeat(page, "Mumbai", "faultline.put('x', 7).then((r) => r.status)")).toBe("ok");
@@ -186,7 +187,7 @@ test("a clicker works only in the projector window that the teacher opened", asy
   }).toPass();
   await expect(nextButton(page)).toBeEnabled();
   await copy.keyboard.press("PageDown");
-  // Had that started the vote, Back would ask before running the act again.
+  // Had that shown the question, Back would only return to the terms.
   await own.keyboard.press("PageUp");
   await expect(copy.getByRole("heading", { name: /^10 sites/ })).toBeVisible();
 });

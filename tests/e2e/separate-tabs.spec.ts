@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { test } from "./fixtures";
-import { openSeat, pressNext, showTakeaway, siteOf } from "./tabs";
+import { openSeat, pressNextUntil, showTakeaway, siteOf } from "./tabs";
 
 /** The manual's numbered steps for playing the first lesson in separate tabs. */
 const steps = (
@@ -59,13 +59,14 @@ test("a failover and a partition work in separate tabs, as the manual describes 
 
   async function beginAct(title: string): Promise<void> {
     await expect(page.getByRole("region", { name: "Now" }).getByRole("heading")).toContainText(title);
+    await pressNextUntil(page, "Close predictions", "PageDown");
     for (const tab of tabs) await expect(tab.getByText(/Choose one of \d answers/)).toBeVisible();
     await pressStepButton(page, 3);
   }
   const shows = (text: RegExp) => () => screen.getByRole("heading", { name: text }).isVisible();
 
   await page.bringToFront();
-  await pressNext(page, "PageDown");
+  await pressNextUntil(page, "Ask the question", "PageDown");
   await beginAct("Close the primary’s tab");
   await voteUntil(tabs, shows(/Close your tab now/));
   const primary = must(tabs.shift(), "the first tab");

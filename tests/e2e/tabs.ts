@@ -194,6 +194,17 @@ export async function pressNext(teacher: Page, key = "Space"): Promise<void> {
   await teacher.keyboard.press(key);
 }
 
+/** Passes over slides until Next has this label. */
+export async function pressNextUntil(teacher: Page, label: string, key = "Space"): Promise<void> {
+  for (;;) {
+    await expect(nextButton(teacher)).toBeEnabled();
+    const shown = (await nextButton(teacher).textContent()) ?? "";
+    if (shown.includes(label)) return;
+    await pressNext(teacher, key);
+    await expect(nextButton(teacher)).not.toHaveText(shown);
+  }
+}
+
 /** Goes from an act's result to its takeaway. */
 export async function showTakeaway(teacher: Page, key = "Space"): Promise<void> {
   await expect(nextButton(teacher)).toContainText("Show the takeaway");
@@ -204,7 +215,7 @@ export async function showTakeaway(teacher: Page, key = "Space"): Promise<void> 
 /** Goes from an act's result through its takeaway and check question to the answer. */
 export async function showCheckAnswer(teacher: Page, key = "Space"): Promise<void> {
   await showTakeaway(teacher, key);
-  await expect(nextButton(teacher)).toContainText("check question");
+  await pressNextUntil(teacher, "check question", key);
   await pressNext(teacher, key);
   await expect(nextButton(teacher)).toContainText("Show the answer");
   await pressNext(teacher, key);

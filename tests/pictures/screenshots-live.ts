@@ -1,7 +1,7 @@
 /** Pictures of the built pages on a real server. Each function leaves its page ready to be photographed. */
 import { expect, type Page } from "@playwright/test";
 import { command, createLab, type LabServer, lessonReport, reportToken } from "../e2e/lab-server";
-import { openClass, pressNext, waitForMesh } from "../e2e/tabs";
+import { openClass, pressNextUntil, waitForMesh } from "../e2e/tabs";
 import { dataLossSolution, linkWith, unionCode } from "../submissions";
 
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
@@ -91,8 +91,7 @@ export const liveShots: Readonly<Record<string, (page: Page, server: LabServer) 
   async rehearsal(page) {
     await page.goto("/practice");
     await page.getByText("Press Next to start.").waitFor();
-    await pressNext(page);
-    await page.getByText("Close predictions and start").waitFor();
+    await pressNextUntil(page, "Close predictions");
   },
   async "free-lab"(page, server) {
     const lab = await createLab(server, { preset: "postgres-async", sites: 4 });

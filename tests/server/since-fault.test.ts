@@ -145,3 +145,22 @@ test("the last frame of leader-dies has the votes that its result calls lost", (
     expect(lost).toBeGreaterThan(0);
     expect(board.rows.map(({ parts }) => countIn(parts, "lost"))).toEqual([lost, 0, 0]);
   }));
+
+test("a destroyed site stays down, and its row has the votes that it reported too late", () =>
+  inActOf(
+    "lecture-4",
+    "choose-an-architecture",
+    async (room) => {
+      expect(await room.press({ do: "closeChoice", option: 2 })).toBeNull();
+      await room.until(() => room.result() !== null, 120_000);
+      const { since, live } = must(room.snapshot().pods[0], "a pod");
+      const row = must(
+        since?.rows.find(({ site }) => site === live?.destroyed),
+        "the destroyed site",
+      );
+      expect(totalIn(row)).toBe(0);
+      expect(countIn(row.parts, "lost")).toBe(since?.lost);
+      expect(since?.lost).toBeGreaterThan(0);
+    },
+    13,
+  ));

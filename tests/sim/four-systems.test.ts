@@ -33,7 +33,7 @@ function simulate(cluster: object, seed: number) {
 test.each([1, 2, 3])("with seed %i, the conclusion of lecture 4 says what each system does", (seed) => {
   const rows = must(chooseArchitecture.choice, "a choice").options.map(({ label, cluster }) => {
     const { refused, lost } = simulate(cluster, seed);
-    return { label, cells: [{ passed: refused === 0 }, { passed: lost === 0 }] };
+    return { label, cells: [{ passed: refused === 0 }, { passed: lost === 0 }, expect.any(String)] };
   });
   expect(lessonNamed("lecture-4")?.summary?.rows).toMatchObject(rows);
 });

@@ -10,7 +10,11 @@ const liveTexts: Readonly<Record<string, readonly (readonly [string, RegExp, Reg
   "lecture-2": [
     ["paused-primary", /is paused\./, /Your site is paused/],
     ["missing", /[1-9]\d* reads have missed their own write/, /missing/],
-    ["bring-a-token", /[1-9]\d* stale reads? so far/, /Your read took \d\.\d s/],
+    [
+      "bring-a-token",
+      /\b0 reads have missed their own.*[1-9]\d* reads have missed somebody/,
+      /Your read took \d\.\d s/,
+    ],
     ["single-thread-replay", /is [\d.]+ s behind/, /Your log \d+ writes behind/],
     ["fencing-with-a-lease", /\(fenced\)/, /Your lease expires in \d s.*Your lease expired/s],
     ["by-name", /still uses? Frankfurt’s address/, /You still use Frankfurt’s address/],

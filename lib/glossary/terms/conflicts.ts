@@ -30,6 +30,7 @@ export const conflictsTerms = [
     definition:
       "A conflict-free replicated data type: replicas merge updates in any order, with the same result.",
     synonyms: ["conflict-free replicated data type"],
+    note: "A last-write-wins register is a CRDT too, so the data type decides which updates survive.",
     example: { scenario: "votes-crdt" },
   },
   {

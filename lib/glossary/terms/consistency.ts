@@ -12,10 +12,26 @@ export const consistencyTerms = [
     id: "cap-theorem",
     name: "CAP theorem",
     definition:
-      "During a partition, a system cannot both answer every request and behave like a single up-to-date copy.",
+      "In a partition (P), a system loses consistency (C: acting as one copy) or availability (A: serving at every site).",
     synonyms: ["CAP"],
     note: "The C stands for consistency, which here means linearizability.",
     example: { lesson: "carts", act: "one-seat-one-owner" },
+  },
+  {
+    id: "ap-system",
+    name: "AP system",
+    definition:
+      "In a partition it stays available, and lets its copies differ. A CP system refuses requests to stay consistent.",
+    synonyms: ["CP system"],
+    note: "Many real systems are neither.",
+    example: { scenario: "votes-crdt" },
+  },
+  {
+    id: "consistency",
+    name: "Consistency",
+    definition: "What a replicated system promises about which writes a read will see.",
+    synonyms: ["consistency model"],
+    example: { scenario: "a3-stale-read" },
   },
   {
     id: "linearizability",
@@ -64,8 +80,7 @@ export const consistencyTerms = [
   {
     id: "leaderless-replication",
     name: "Leaderless replication",
-    definition:
-      "There is no primary: a write waits for any W of the N replicas, and a read for any R of them.",
+    definition: "There is no primary: any replica takes a request, and answers once a quorum has replied.",
     synonyms: [],
     example: { lesson: "quorums", act: "one-is-enough" },
   },
@@ -73,7 +88,14 @@ export const consistencyTerms = [
     id: "quorum",
     name: "Quorum",
     definition:
-      "The number of replicas that must answer: if R + W > N, every read overlaps every acknowledged write.",
+      "The number of replicas that must answer a request: W of the N replicas for a write, and R for a read.",
+    synonyms: [],
+    example: { scenario: "a16-prevented" },
+  },
+  {
+    id: "quorum-overlap",
+    name: "Quorum overlap",
+    definition: "If R + W > N, every read asks at least one replica that has the latest acknowledged write.",
     synonyms: ["R + W > N"],
     example: { scenario: "a16-prevented" },
   },

@@ -62,14 +62,15 @@ export const failoverTerms = [
   {
     id: "rpo",
     name: "Recovery point objective",
-    definition: "The target for how much recent data a failure may cost, expressed as a length of time.",
+    definition:
+      "The RPO is the target for how much recent data a failure may cost, expressed as a length of time.",
     synonyms: ["RPO"],
     example: { scenario: "write-that-vanished" },
   },
   {
     id: "rto",
     name: "Recovery time objective",
-    definition: "The target for how long a service may be down after a failure.",
+    definition: "The RTO is the target for how long a service may be down after a failure.",
     synonyms: ["RTO"],
     example: { lesson: "five-nines", act: "a-copy-by-hand" },
   },

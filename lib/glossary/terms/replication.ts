@@ -72,7 +72,8 @@ export const replicationTerms = [
   {
     id: "sync-replication",
     name: "Synchronous replication",
-    definition: "The primary acknowledges a write only after a replica has confirmed it.",
+    definition:
+      "The primary acknowledges a write only after a replica has confirmed it, so every write waits for a round trip.",
     synonyms: ["sync replication"],
     example: { scenario: "write-that-stayed" },
   },

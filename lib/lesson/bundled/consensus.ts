@@ -10,7 +10,7 @@ const common = {
 } as const;
 
 const raftRules = [
-  "A leader commits a write once a majority of all servers has it.",
+  "A leader commits a write (says “saved”) once a majority of all servers has it.",
   "If it is silent for about 3 s, a majority of all servers can elect another.",
 ];
 
@@ -24,7 +24,7 @@ const leaderInMinority: ActInput = {
   cities: 5,
   say: {
     predict:
-      "Five servers run Raft. One is the leader, and a write is committed once three of the five have it.",
+      "A lone coordinator is a single point of failure, so real ones run Raft inside. Here five servers use it to count our votes.",
     break: "A partition separates the leader and one follower from the other three.",
     see: "Look at both sides. Which one has a working leader?",
     explain:

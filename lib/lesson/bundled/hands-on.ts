@@ -14,7 +14,7 @@ const byHand = { withinMs: 30_000 };
 const comeBack = { withinMs: 45_000 };
 
 const failover = {
-  minutes: 4,
+  minutes: 6,
   cluster: { preset: "postgres-async" },
   task: { ...vote, by: "route" },
   // Downtime is measured between acknowledged writes, so they must be frequent even in a class of two.
@@ -28,23 +28,33 @@ const howLong: Pick<Question, "answers" | "truth"> = {
   truth: { metric: "failoverMs", upTo: [1500, 10_000, 3_600_000] },
 };
 
-const detection = "Heartbeats go every second. The timeout is 3 s from the last one.";
+const detection = "Heartbeats go every second. The lease times out 3 s after the last one.";
 
 const closeTab: ActInput = {
   ...failover,
   id: "close-the-tab",
   title: "Close the primary’s tab",
+  terms: [
+    {
+      term: "Primary",
+      text: "The one server that accepts writes, such as your votes. The others are replicas, which keep copies.",
+    },
+    {
+      term: "Coordinator",
+      text: "Hears each server’s heartbeat (“I\u00a0am\u00a0alive”), and grants one a lease: permission to be primary for a few seconds.",
+      diagram: "coordinator",
+    },
+  ],
   figures: ["failover-time"],
   picture: "heartbeats",
   say: {
     predict:
       "The blue phone is the primary: every vote goes through it. Other sites are replicas. The primary’s owner will close the tab.",
-    break:
-      "Our server is the coordinator. It grants one site a lease: permission to be primary for a few seconds. Whose phone turns blue?",
+    break: "The primary has left, so the coordinator grants the lease to a replica. Whose phone turns blue?",
     see: "A replica was promoted. An old primary that returns becomes a replica.",
     explain: "That was a failover. A closing tab releases its lease, so a replica could be promoted at once.",
   },
-  premises: [detection, "A closing tab releases its lease: its permission to be primary."],
+  premises: [detection, "Here, closing the tab is a clean shutdown: it releases the lease."],
   predict: {
     ...howLong,
     ask: "The primary closes its tab. How long until a replica takes over?",
@@ -112,9 +122,10 @@ const howMany: Question = {
 const offlineLww: ActInput = {
   id: "offline-lww",
   title: "Half the class goes offline",
+  terms: [{ ...takeawayFor("active-active"), diagram: "active-active" }, takeawayFor("network-partition")],
   figures: ["votes-cast", "votes-kept"],
   picture: "lww",
-  minutes: 4,
+  minutes: 6,
   cluster: { mode: "active-active", merge: "lww" },
   task: { ...vote, by: "site", apartMs: 21_000 },
   view: "board",
@@ -154,6 +165,7 @@ const offlineCrdt: ActInput = {
   ...offlineLww,
   id: "offline-crdt",
   title: "Offline again, with a CRDT",
+  terms: undefined,
   figures: ["votes-cast", "votes-kept", "votes-kept-otherwise"],
   picture: "crdt",
   cluster: { mode: "active-active", merge: "crdt" },
@@ -165,16 +177,22 @@ const offlineCrdt: ActInput = {
       "Merging keeps each site’s highest count, and the total is their sum. No vote is lost or counted twice, in any order.",
   },
   premises: [
+    "A CRDT is a data type whose copies can always be merged.",
     "A CRDT counter has a count for each site. The total is their sum.",
     "Merging two copies keeps each site’s higher count.",
   ],
   predict: {
     ...howMany,
-    ask: "The same partition, but with a CRDT. How many saved votes survive?",
+    ask: "The same partition, but with a CRDT counter. How many saved votes survive?",
     whyNot: ["", "Each site has its own count, so none replaces another.", "Every site’s count is kept."],
   },
   harmless: true,
   takeaway: takeawayFor("crdt"),
+  remedy: {
+    heading: "Why the data type matters",
+    term: "Counter or register",
+    text: "A register holds one value, which each write replaces. With last-write-wins it is a CRDT too: its copies agree, but they drop votes. A counter keeps them all, because it records what each site added.",
+  },
   check: checks.crdtCounter,
   expect: [
     { metric: "lostShare", equals: 0 },
@@ -189,7 +207,8 @@ export const handsOn: BundledLesson = {
   card: { title: "Failover, hands on", line: "Closing a tab, airplane mode, last-write-wins and CRDTs" },
   lesson: {
     name: "Failover, hands on",
-    minutes: 20,
+    minutes: 30,
+    opening: "A server disappears. How soon does another take over, and which writes survive?",
     topics: [
       "Failover",
       "Heartbeat",

@@ -13,6 +13,7 @@ const slowLinks = (delayMs: number): ActInput["break"] => [
 const readOneWriteOne: ActInput = {
   id: "one-is-enough",
   title: "Read one, write one",
+  terms: [{ ...takeawayFor("quorum"), heading: "A database with no primary", diagram: "quorums" }],
   figures: ["stale-reads", "write-latency"],
   picture: "quorum",
   minutes: 6,
@@ -24,7 +25,7 @@ const readOneWriteOne: ActInput = {
     predict:
       "Today there is no primary. Your nearest replica takes your request, and answers once enough replicas have: a quorum.",
     break: "Messages between replicas now take a second. That is exaggerated, so that you can see it.",
-    see: "Keep writing. Your phone also reads another student’s page. Do all five replicas hold the same number of lines?",
+    see: "Keep writing. Your phone also reads another student’s page. How many reads miss a saved line?",
     explain:
       "Nobody waited for a distant replica. But with R + W ≤ N, a read can ask one that the latest write has not reached.",
   },
@@ -54,6 +55,7 @@ const majorityQuorums: ActInput = {
   ...readOneWriteOne,
   id: "they-meet",
   title: "Majority quorums",
+  terms: undefined,
   figures: ["write-latency", "stale-reads"],
   picture: "quorum",
   minutes: 5,
@@ -69,6 +71,7 @@ const majorityQuorums: ActInput = {
   premises: [
     "There are N = 5 replicas. A message between two takes 0.3 s.",
     "Your replica sends a write to all, and waits until W = 3 confirm it.",
+    "A read asks R = 3.",
   ],
   predict: {
     ask: "You write at your nearest replica. How long until it says “saved”?",
@@ -82,7 +85,7 @@ const majorityQuorums: ActInput = {
   },
   // The round trip must fit well within a client's two-second timeout.
   break: slowLinks(300),
-  takeaway: takeawayFor("quorum"),
+  takeaway: takeawayFor("quorum-overlap"),
   expect: [
     { metric: "writeP50Ms", atLeast: 590, atMost: 900 },
     { metric: "staleShare", atMost: 0.02 },
@@ -107,7 +110,7 @@ const smallerSide: ActInput = {
     break: "The partition leaves two replicas on one side and three on the other. Keep writing.",
     see: "Who still gets “saved”?",
     explain:
-      "Two of five are no quorum, so they refuse. If they answered, the two sides would no longer behave like one copy.",
+      "Two of five are no quorum, so they refuse. CAP’s C is linearizability: it requires that refusal, and more than overlap.",
   },
   premises: [
     "A write waits for W = 3 of the N = 5 replicas.",

@@ -100,7 +100,8 @@ export const pausedPrimary: ActInput = {
   takeaway: takeawayFor("process-pause"),
   remedy: {
     term: "Fencing token",
-    text: "A number that rises with every promotion, and goes with every write. If both primaries write to one store, it can refuse token 1 once the new one has presented token 2. Our paused primary could then not have said “saved”.",
+    text: "A number that rises with every promotion, and goes with every write. Our sites each save to their own disk, so nothing checked it in time. Storage that both primaries share can refuse the old token, before anybody hears “saved”.",
+    diagram: "fencing-token",
   },
   expect: [
     { metric: "lostShare", equals: 0.5 },
@@ -183,6 +184,13 @@ export const writeAnywhere: ActInput = {
   ...distantPrimary,
   id: "write-anywhere",
   title: "The same, active-active",
+  terms: [
+    {
+      ...takeawayFor("write-conflict"),
+      heading: "The risk if every site accepts writes",
+      diagram: "active-active",
+    },
+  ],
   figures: ["latency-by-city"],
   picture: "latency",
   compareWith: distantPrimary.id,

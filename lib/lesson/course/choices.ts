@@ -3,8 +3,6 @@
 import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, afterFirstWrites } from "../bundled/bundled-lesson";
 
-const backInTime = { text: "Back within 15 seconds", metric: "downMs", atMost: 15_000 } as const;
-
 const timeoutOf = (seconds: number, passes: boolean, why: string) => ({
   label: `${seconds} seconds`,
   cluster: { detector: { heartbeatMs: 500, timeoutMs: 1000 * seconds } },
@@ -35,7 +33,10 @@ export const chooseTimeout: ActInput = {
   premises: ["This time, a healthy primary that is replaced takes its role back when it is heard again."],
   choice: {
     ask: "The primary’s heartbeats stop for about 5 s. Later, it crashes. Which failure timeout do you choose?",
-    requirements: [{ text: "No false failover", metric: "falseFailovers", atMost: 0 }, backInTime],
+    requirements: [
+      { text: "No false failover", metric: "falseFailovers", atMost: 0 },
+      { text: "Back within 15 seconds", metric: "downMs", atMost: 15_000 },
+    ],
     options: [
       timeoutOf(2, false, "The gap outlasts the timeout, so a healthy primary is replaced."),
       timeoutOf(8, true, "It rides out the gap, and still detects the crash in time."),
@@ -132,7 +133,7 @@ const primaryIsHit = "If there is a single primary or leader, it is at that site
 export const chooseArchitecture: ActInput = {
   id: "choose-an-architecture",
   title: "Choose an architecture",
-  figures: ["lost-writes", "downtime"],
+  figures: ["lost-writes"],
   picture: null,
   minutes: 7,
   cluster: asynchronous.cluster,
@@ -151,7 +152,8 @@ export const chooseArchitecture: ActInput = {
   premises: ["One of three sites is cut off with its clients, and burns down 5 s later.", primaryIsHit],
   choice: {
     ask: "You count the votes of a referendum. Which system do you choose?",
-    requirements: [{ text: "Lose no saved vote", metric: "lostShare", atMost: 0 }, backInTime],
+    // Downtime would flatter the unsafe systems, whose doomed votes count as service.
+    requirements: [{ text: "Lose no saved vote", metric: "lostShare", atMost: 0 }],
     options: [
       { ...asynchronous, passes: false, why: "The cut-off primary saves votes that burn with it." },
       {
@@ -162,15 +164,6 @@ export const chooseArchitecture: ActInput = {
       { ...crdt, passes: false, why: "A CRDT cannot merge votes whose only copy has burnt." },
       { ...synchronous, passes: true, why: "A replica has every saved vote, and is promoted." },
     ],
-  },
-  predict: {
-    ask: "Will the chosen system keep every saved vote?",
-    answers: ["Yes", "No"],
-    whyNot: [
-      "It acknowledged votes that only one data centre had.",
-      "No saved vote depended on that one data centre.",
-    ],
-    truth: { metric: "lostShare", upTo: [0, 1] },
   },
   break: [
     { ...afterFirstWrites, do: "partition", groups: [["$leader"]] },
@@ -185,8 +178,9 @@ export const chooseArchitecture: ActInput = {
     },
     { afterMs: 4500, do: "crash", site: "$leader", disk: "lost" },
   ],
-  // Long enough for an outage that began with the fire to miss the target.
-  seeMs: 16_000,
+  seeMs: 12_000,
+  // A site that has burnt down does not come back.
+  heal: false,
   result: "failover",
   takeaway: takeawayFor("durability"),
   expect: [{ metric: "lostShare", atLeast: 0.0001 }],
@@ -215,7 +209,7 @@ export const chooseForShop: ActInput = {
   },
   premises: ["One of three sites is cut off with its clients, and returns after 15 s.", primaryIsHit],
   choice: {
-    ask: "You take orders for a shop. Which system do you choose?",
+    ask: "You take orders for a shop, one line each. Which system do you choose?",
     requirements: [
       { text: "No site refuses an order", metric: "refusedWrites", atMost: 0 },
       { text: "Lose no saved order", metric: "lostShare", atMost: 0 },
@@ -243,6 +237,6 @@ export const chooseForShop: ActInput = {
   ],
   seeMs: 8000,
   result: "failover",
-  takeaway: takeawayFor("availability"),
+  takeaway: takeawayFor("ap-system"),
   expect: [{ metric: "refusedWrites", atLeast: 1 }],
 };

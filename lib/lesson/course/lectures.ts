@@ -35,7 +35,7 @@ import {
   withStudentsPrices,
 } from "./by-hand";
 import { chooseArchitecture, chooseForShop, chooseQuorums, chooseTimeout } from "./choices";
-
+import { definitions } from "./definitions";
 import { minutesNeeded } from "./timing";
 
 /** An act of another lesson. `intro` replaces an opening line that follows on from a different act. */
@@ -59,17 +59,15 @@ function reversed(act: ActInput): ActInput {
 
 const optional = (act: ActInput): ActInput => ({ ...act, optional: true });
 
-const measured = (label: string, act: string, ...figures: FigureName[]) => ({
-  label,
-  cells: figures.map((figure) => ({ act, figure })),
-});
+const measured = (act: string, ...figures: FigureName[]) => figures.map((figure) => ({ act, figure }));
 
 /** `tests/sim/four-systems.test.ts` simulates each row. Counts would clash with those that the class measured. */
-const simulated = (label: string, { refuses = false, loses = false }) => ({
+const simulated = (label: string, failover: string, { refuses = false, loses = false }) => ({
   label,
   cells: [
     { text: refuses ? "refuses writes" : "none refused", passed: !refuses },
     { text: loses ? "loses writes" : "none lost", passed: !loses },
+    failover,
   ],
 });
 
@@ -86,10 +84,16 @@ const outlines: readonly Lecture[] = [
     opening: "Your server dies. How long are you down, and what do you lose?",
     conclusion: "You are down until a replica takes over, and lose any saved writes it lacks.",
     summary: {
-      columns: ["Downtime", "Saved votes lost"],
+      columns: ["Down from", "Downtime", "Saved votes lost"],
       rows: [
-        measured("Asynchronous replication", "leader-dies", "downtime", "lost-writes"),
-        measured("Synchronous replication", "copy-first", "downtime", "lost-writes"),
+        {
+          label: "Asynchronous",
+          cells: ["the crash", ...measured("leader-dies", "downtime", "lost-writes")],
+        },
+        {
+          label: "Synchronous",
+          cells: ["the partition", ...measured("copy-first", "downtime", "lost-writes")],
+        },
       ],
       source: "The primary is cut off, then crashes",
     },
@@ -100,18 +104,22 @@ const outlines: readonly Lecture[] = [
       "Compare asynchronous and synchronous replication against an RTO and an RPO.",
     ],
     acts: [
-      { ...from(activePassiveOrActiveActive, "one-server"), terms: define("primary", "replica") },
+      {
+        ...from(activePassiveOrActiveActive, "one-server"),
+        terms: define("primary", "replica"),
+        remedy: definitions.availability,
+      },
       {
         ...reversed(withStudentOnCall(from(fiveNines, "a-copy-by-hand"))),
-        terms: define("active-passive", "log"),
+        terms: [{ ...takeawayFor("active-passive"), diagram: "replicas" }, takeawayFor("log")],
       },
       {
         ...from(
           handsOn,
           "close-the-tab",
-          "Now failover is automatic. The blue phone is the primary, and its owner will close the tab.",
+          "Now failover is automatic. So far a closed tab stood for a crash. This time the primary tells the coordinator as it leaves.",
         ),
-        terms: define("coordinator", "lease"),
+        terms: [takeawayFor("coordinator"), { ...takeawayFor("lease"), diagram: "coordinator" }],
       },
       from(handsOn, "primary-offline"),
       optional(from(detectors, "nervous")),
@@ -162,7 +170,11 @@ const outlines: readonly Lecture[] = [
       { ...from(splitBrain, "fencing-with-a-lease"), check: checks.safePromotion },
       reversed(pausedPrimary),
       { ...reversed(from(ownWrites, "missing")), terms: define("stale-read") },
-      { ...reversed(from(ownWrites, "bring-a-token")), check: checks.missingComment },
+      {
+        ...reversed(from(ownWrites, "bring-a-token")),
+        terms: define("consistency", "read-your-writes"),
+        check: checks.missingComment,
+      },
       optional(reversed(singleThreadReplay)),
       withOfflineAddress(from(routing, "by-name")),
       { ...withOfflinePrimary(from(standbys, "cold-standby")), check: checks.deletedTable },
@@ -173,43 +185,52 @@ const outlines: readonly Lecture[] = [
     title: "Active-active",
     line: "Local writes, conflicts, last-write-wins, CRDTs",
     opening: "Why not let every site accept writes?",
-    conclusion: "You can: writes get faster, but they can conflict and must be merged.",
+    conclusion: "You can: writes stay fast and available, but no merge repairs every conflict.",
     summary: {
       columns: ["Measured"],
       rows: [
-        measured("Write latency with one primary", "distant-primary", "latency-by-city"),
-        measured("Write latency with active-active", "write-anywhere", "latency-by-city"),
-        measured("Votes cast while apart", "offline-crdt", "votes-cast"),
-        measured("Of those, the CRDT kept", "offline-crdt", "votes-kept"),
-        measured("Last-write-wins would keep", "offline-crdt", "votes-kept-otherwise"),
+        { label: "Write latency with one primary", cells: measured("distant-primary", "latency-by-city") },
+        { label: "Write latency with active-active", cells: measured("write-anywhere", "latency-by-city") },
+        { label: "Votes accepted despite the partition", cells: measured("offline-crdt", "votes-cast") },
+        { label: "Of those, the CRDT counter kept", cells: measured("offline-crdt", "votes-kept") },
+        { label: "Last-write-wins would keep", cells: measured("offline-crdt", "votes-kept-otherwise") },
       ],
     },
     topics: ["Active-active", "Network partition", "Last-write-wins", "CRDT", "Clock skew", "Headroom"],
     objectives: [
       "State what active-active gains in latency and availability, and why each site needs spare capacity.",
-      "Predict which writes survive a partition under last-write-wins and under a CRDT.",
+      "Predict which writes survive a partition in a register and in a counter, and say what no CRDT can do.",
       "Explain how a wrong clock makes last-write-wins keep an older write.",
     ],
     acts: [
       distantPrimary,
       writeAnywhere,
-      reversed(
-        from(
-          handsOn,
-          "offline-lww",
-          "The delay is gone, and a site accepts votes even while it is cut off. When two totals conflict, the last write wins.",
+      {
+        ...reversed(
+          from(
+            handsOn,
+            "offline-lww",
+            "The delay is gone, and a site accepts votes even while it is cut off. When two totals conflict, the last write wins.",
+          ),
         ),
-      ),
+        // The course has defined both by now.
+        terms: undefined,
+        remedy: definitions.eventualConsistency,
+      },
       reversed(from(handsOn, "offline-crdt")),
-      from(
-        offlineText,
-        "offline-text",
-        "There are CRDTs for text too. Up to six of you will edit one sentence offline, using the Yjs library.",
-      ),
+      {
+        ...from(
+          offlineText,
+          "offline-text",
+          "There are CRDTs for text too. Up to six of you will edit one sentence offline, using the Yjs library.",
+        ),
+        remedy: definitions.invariant,
+      },
       optional(from(offlineText, "same-typo")),
       {
         ...reversed(withStudentsPrices(from(clocks, "old-price"))),
         takeaway: takeawayFor("clock-skew"),
+        remedy: definitions.logicalClock,
       },
       optional(reversed(keptConflict)),
       optional(reversed(rejectedConflict)),
@@ -241,12 +262,12 @@ const outlines: readonly Lecture[] = [
     opening: "Can a system never lose a write, and never refuse one?",
     conclusion: "No. A site that is cut off must refuse, or hold the only copy.",
     summary: {
-      columns: ["A site is cut off", "Then it burns"],
+      columns: ["A site is cut off", "Then it burns", "Failover by"],
       rows: [
-        simulated("Active-passive, asynchronous", { refuses: true, loses: true }),
-        simulated("Consensus with Raft", { refuses: true }),
-        simulated("Active-active with a CRDT", { loses: true }),
-        simulated("Active-passive, synchronous", { refuses: true }),
+        simulated("Active-passive, asynchronous", "coordinator", { refuses: true, loses: true }),
+        simulated("Consensus with Raft", "election", { refuses: true }),
+        simulated("Active-active with a CRDT", "not needed", { loses: true }),
+        simulated("Active-passive, synchronous", "coordinator", { refuses: true }),
       ],
       source: "Simulated: the same faults for all four",
     },
@@ -258,17 +279,17 @@ const outlines: readonly Lecture[] = [
     ],
     acts: [
       reversed(from(quorums, "one-is-enough")),
-      { ...from(quorums, "they-meet"), check: checks.readQuorum },
+      { ...from(quorums, "they-meet"), remedy: definitions.linearizability, check: checks.readQuorum },
       optional(chooseQuorums),
       from(quorums, "the-smaller-side"),
       {
         ...inOrder(from(consensus, "leader-with-the-few"), [2, 0, 1]),
-        terms: define("raft-term"),
+        terms: [definitions.raft, takeawayFor("raft-term")],
         check: checks.evenSplit,
       },
       optional(withClosedTabs(from(consensus, "four-lose-two"))),
-      { ...withClosedTabs(from(consensus, "five-lose-two")), check: checks.clusterSize },
-      chooseArchitecture,
+      optional(withClosedTabs(from(consensus, "five-lose-two"))),
+      { ...chooseArchitecture, check: { ...checks.clusterSize, order: [2, 1, 0] } },
       chooseForShop,
     ],
   },

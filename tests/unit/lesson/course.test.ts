@@ -7,11 +7,12 @@ import { must } from "@/lib/kernel/assert";
 import { expectedAnswers } from "@/lib/lesson/answers";
 import { bundledLessons, lessonNamed } from "@/lib/lesson/bundled/all";
 import { lectures } from "@/lib/lesson/course/lectures";
-
 import { allowances, runSeconds, scheduleOf, secondsOf } from "@/lib/lesson/course/timing";
 import { describeUpcomingFault } from "@/lib/lesson/labels";
 import type { Act } from "@/lib/lesson/schema";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
+import { minutesNeeded } from "../../../lib/lesson/course/timing";
+import { actNumber } from "../../../lib/lesson/upcoming";
 
 const lessonOf = (id: string) => must(lessonNamed(id), id);
 const lectureIds = lectures.map(({ id }) => id);
@@ -85,9 +86,9 @@ describe("the default path", () => {
   const definedIn = ({ terms = [], takeaway, remedy }: Act) =>
     [...terms, takeaway, remedy].flatMap((each) => each ?? []);
 
-  test.each(lectureIds)("%s has seven acts and at most 40 still slides", (id) => {
+  test.each(lectureIds)("%s has at most seven acts and 40 still slides", (id) => {
     const acts = path.filter(({ lecture }) => lecture === id);
-    expect(acts).toHaveLength(7);
+    expect(acts).toHaveLength(id === "lecture-4" ? 6 : 7);
     const still = /^\S+ \/ (terms|choice|question|discuss|result|takeaway|remedy|check|answer)\b/;
     const slides = acts.flatMap(({ screens }) => screens.filter((screen) => still.test(screen)));
     expect(slides.length).toBeGreaterThan(21);
@@ -98,12 +99,26 @@ describe("the default path", () => {
     expect(path.filter(({ predict, premises }) => predict && !premises).map(({ id }) => id)).toEqual([]);
   });
 
+  test.each([
+    "Availability:",
+    "Consistency:",
+    "Eventual consistency:",
+    "Linearizability:",
+    "RTO",
+    "RPO",
+    "(C:",
+  ])("one definition introduces “%s”", (word) => {
+    expect(
+      path.flatMap(definedIn).filter(({ term, text }) => `${term}: ${text}`.includes(word)),
+    ).toHaveLength(1);
+  });
+
   test("no term is defined twice", () => {
     const terms = path.flatMap(definedIn).map(({ term }) => term);
     expect(terms).toEqual([...new Set(terms)]);
   });
 
-  test.each(["coordinator", "lease", "log", "term", "stale read", "active-passive"])(
+  test.each(["coordinator", "lease", "log", "term", "stale read", "active-passive", "quorum", "consistency"])(
     "“%s” is defined before it is said or projected",
     (word) => {
       const mention = new RegExp(`\\b${word}s?\\b`, "i");
@@ -166,4 +181,15 @@ test("the lectures' own wording fits the console and the projector", () => {
       expect(line.length, line).toBeLessThanOrEqual(130);
     expect(predict?.ask.length ?? 0, predict?.ask).toBeLessThanOrEqual(110);
   }
+});
+
+test("hands-on fits its advertised length, with joining and one discussion", () => {
+  const lesson = lessonOf("hands-on");
+  for (const act of lesson.acts) expect(minutesNeeded(act), act.id).toBeLessThanOrEqual(act.minutes);
+  expect(scheduleOf(lesson).spare).toBeGreaterThanOrEqual(allowances.discussion);
+});
+
+test("[L9] optional acts leave no gap in the numbers", () => {
+  const { acts } = lessonOf("lecture-3");
+  expect(acts.map((_, i) => actNumber(acts, i)).join(" ")).toBe("1 2 3 4 5 5a 6 6a 6b 6c 7");
 });
