@@ -32,7 +32,12 @@ type LiveMeter = {
 /** `key` is the task's. Null if the map already shows the act's subject. */
 export function createLiveMeter(subject: Subject, key: string): LiveMeter | null {
   const meter = followSubject(subject, key);
-  if (subject.picture !== "heartbeats" && subject.picture !== "flapping") return meter;
+  if (
+    subject.picture !== "heartbeats" &&
+    subject.picture !== "flapping" &&
+    !subject.figures?.includes("false-failovers")
+  )
+    return meter;
   return {
     add: (event) => meter?.add(event),
     read: (nowMs, coordinator, watch) => ({

@@ -9,7 +9,7 @@ export function liveLine(view: RunningSeat, nameOf: NameOf): FeedbackLine | null
   if (view.server !== "connected") return null;
   if (shownAct(view)?.picture === "rerouting" || isAbout(view, "last-client"))
     return staleAddressLine(view, nameOf);
-  if (isAbout(view, "read-wait")) return readLine(view);
+  if (isAbout(view, "read-wait", "other-stale-reads")) return readLine(view);
   if (isAbout(view, "latency-by-city")) return latencyLine(view);
   return scriptedWriteLine(view, nameOf);
 }

@@ -108,7 +108,7 @@ const sessionTokens: ActInput = {
   ...staleReads,
   id: "bring-a-token",
   title: "Session tokens",
-  figures: ["own-stale-reads", "other-stale-reads", "read-wait"],
+  figures: ["own-stale-reads", "other-stale-reads"],
   compareWith: staleReads.id,
   traffic: undefined,
   picture: "waiting-read",
@@ -126,7 +126,7 @@ const sessionTokens: ActInput = {
     break: "The replicas are lagging again.",
     see: "Write a line and look for it straight away. How long does your read wait?",
     explain:
-      "You wait only for your own writes, so others’ may be stale. Some systems instead pin each client to the primary for a while.",
+      "That is read-your-writes consistency: you wait only for your own writes, so other people’s may still be missing.",
   },
   premises: [
     "Each read carries a token: the log position of your latest write.",

@@ -6,16 +6,16 @@ import { aLesson, aResult } from "../../../pictures/lab-builders";
 
 const played = { result: aResult({}) };
 
-test.each<[Command, ActStep, number | undefined]>([
+test.each<[Command, ActStep, string | undefined]>([
   [{ do: "back" }, "predict", undefined],
-  [{ do: "back" }, "see", 2],
-  [{ do: "back" }, "explain", 2],
+  [{ do: "back" }, "see", "2"],
+  [{ do: "back" }, "explain", "2"],
   [{ do: "choose", code: "f" }, "predict", undefined],
-  [{ do: "choose", code: "f" }, "explain", 2],
+  [{ do: "choose", code: "f" }, "explain", "2"],
   [{ do: "takeaway", show: false }, "explain", undefined],
   [{ do: "next" }, "see", undefined],
-  [{ do: "next" }, "explain", 3],
-  [{ do: "skip" }, "predict", 3],
+  [{ do: "next" }, "explain", "3"],
+  [{ do: "skip" }, "predict", "3"],
 ])("between two finished acts, %j at %s warns about act %s", (command, step, number) => {
   expect(rerunBy(command, aLesson(1, { step }, [played, {}, played]))?.number).toBe(number);
 });
@@ -27,7 +27,7 @@ test("moving on to an act that has not been run needs no warning", () => {
 test("moving on from a review warns before it replaces the following act's result", () => {
   expect(
     rerunBy({ do: "next" }, aLesson(0, { step: "explain", isReview: true }, [played, played]))?.number,
-  ).toBe(2);
+  ).toBe("2");
 });
 
 test("choosing again warns only if the teacher switched the system, since that run is no attempt", () => {
@@ -36,5 +36,5 @@ test("choosing again warns only if the teacher switched the system, since that r
   const backFrom = (shown: typeof result) =>
     rerunBy({ do: "back" }, aLesson(0, { step: "explain" }, [{ choice, result: shown }]));
   expect(backFrom(result)).toBeNull();
-  expect(backFrom({ ...result, system: { preset: "yjs", words: "Yjs" } })?.number).toBe(1);
+  expect(backFrom({ ...result, system: { preset: "yjs", words: "Yjs" } })?.number).toBe("1");
 });
