@@ -44,8 +44,11 @@ function resultOf({ lesson }: LabSnapshot) {
 export function selectMoments(samples: readonly Moment[]): Pick<Board, "seats" | "moments"> {
   const seats = seatsInvolved(samples);
   const keys = samples.map((moment) => keyOf(moment, seats));
+  // This count falls, so the last frame of its screen may show only phones that have recovered.
+  const stranded = samples.map(({ lab }) => lab.pods[0]?.live?.stranded?.clients ?? 0);
+  const mostStranded = stranded.lastIndexOf(Math.max(1, ...stranded));
   const moments = samples.flatMap((moment, i) => {
-    const isShown = keys[i] !== keys[i + 1];
+    const isShown = keys[i] !== keys[i + 1] || i === mostStranded;
     // A phone lists lines in the order in which it saw them arrive.
     const isRemembered = keys[i] !== keys[i - 1] || moment.lab.lesson?.act?.task.do === "write";
     const phones = Object.fromEntries(seats.map((seat) => [seat, moment.phones[seat] ?? null]));
