@@ -32,6 +32,12 @@ function CounterMerge({ data, nameOf, own }: DiagramProps<"crdt">) {
       <table className={`${tableClass} border-spacing-x-[0.2em]`}>
         <thead>
           <tr>
+            <td />
+            <th colSpan={counts.length} className={headClass}>
+              Its count for
+            </th>
+          </tr>
+          <tr>
             <th className={`${headClass} pl-0 text-left`}>Copy at</th>
             {counts.map((column) => (
               <th key={column.sites.join()} className={cityHeadClass}>
