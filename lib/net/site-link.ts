@@ -1,4 +1,4 @@
-import { type FaultState, healthyLink, linkCondition } from "../protocol/faults";
+import { type FaultState, healthyLink, linkCondition, transitCondition } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
 import { limits } from "../protocol/limits";
 import { type Carrier, type CarrierOptions, createCarrier } from "./carrier";
@@ -142,7 +142,7 @@ export function createSiteLink(
     setFaults(faults) {
       const wasCut = isCut();
       faultVersion = faults.version;
-      outbound = linkCondition(faults, self, peer.site);
+      outbound = transitCondition(faults, self, peer.site);
       inbound = linkCondition(faults, peer.site, self);
       if (pipe.set(outbound)) carrier.reset();
       if (isSilent(inbound)) deadStamp = faultVersion;

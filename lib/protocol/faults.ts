@@ -51,6 +51,12 @@ export function siteCondition(faults: FaultState, site: SiteId): SiteCondition {
   return faults.sites.find((entry) => entry.site === site)?.condition ?? healthySite;
 }
 
+/** What a message between two sites meets: the injected faults, on top of the lab's normal latency. */
+export function transitCondition(faults: FaultState, from: SiteId, to: SiteId): LinkCondition {
+  const condition = linkCondition(faults, from, to);
+  return { ...condition, delayMs: condition.delayMs + (faults.latencyMs ?? 0) };
+}
+
 /** True if no traffic passes in this direction. */
 export function isSevered(faults: FaultState, from: NodeId, to: NodeId): boolean {
   const { cut, pulled } = linkCondition(faults, from, to);

@@ -32,6 +32,7 @@ const newLabSchema = z.strictObject({
   deadlines: z.boolean().default(true),
   sites: z.int().min(1).max(limits.sitesPerPod).optional(),
   oneCluster: z.boolean().optional(),
+  latencyMs: z.int().min(0).max(500).optional(),
   /** It can only shorten the server's own limit. */
   ttlMinutes: z.int().min(1).optional(),
 });
@@ -51,7 +52,8 @@ export async function createLab(options: CreationOptions, exchange: Exchange): P
   const plan = planLab(parsed.data, options.lessonNamed);
   if (!plan.ok) return sendError(response, apiError("BAD_REQUEST", plan.error));
   const title = parsed.data.title || (plan.value.lesson?.name ?? parsed.data.scenario ?? "");
-  await sendNewLab(options, exchange, { ...plan.value, title, ttlMinutes: parsed.data.ttlMinutes });
+  const { ttlMinutes, latencyMs } = parsed.data;
+  await sendNewLab(options, exchange, { ...plan.value, title, ttlMinutes, latencyMs });
 }
 
 const againSchema = z.strictObject({ createKey: z.string().optional() });

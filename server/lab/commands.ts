@@ -19,6 +19,7 @@ import { homeProblem } from "../../lib/scenario/plan";
 import { problemOf } from "../../lib/scenario/problem";
 import { formatProblem } from "../catalogue";
 import { pushFaults } from "../pod/connections";
+import { faultsForTabs } from "../pod/fault-control";
 import type { Pod } from "../pod/pod";
 import type { Lab } from "./lab";
 import { classVerbs, isCrashed, type PodVerb, refuse, runForPod, type VerbAnswer } from "./pod-verbs";
@@ -262,7 +263,7 @@ async function kickSeat(lab: Lab, { site, seat: number }: SeatKick): Promise<Ver
 async function broadcastAndConfirm(lab: Lab): Promise<VerbAnswer> {
   lab.broadcastNow();
   const unreached = await Promise.all(
-    lab.pods().map((pod) => pushFaults(pod.connections.all(), podOf(lab.state(), pod.id).faults)),
+    lab.pods().map((pod) => pushFaults(pod.connections.all(), faultsForTabs(lab.state(), pod.id))),
   );
   return ok({ unreached: unreached.flat() });
 }

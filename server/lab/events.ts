@@ -63,6 +63,8 @@ export const labEventSchema = z.discriminatedUnion("type", [
     lesson: z.nullable(lessonSchema).default(null),
     /** Without a lesson: everybody joins one growing cluster, whose cities come from `sites`. */
     oneCluster: z.boolean().optional(),
+    /** The normal one-way delay between sites. */
+    latencyMs: z.number().optional(),
     keyHash: hash,
     replayTokenHash: hash,
     atMs: z.number(),

@@ -40,7 +40,11 @@ export type Labs = {
   readonly drop: (code: LabCode) => Promise<void>;
   readonly close: () => Promise<void>;
 };
-export type NewLab = NewLabPlan & { readonly title: string; readonly ttlMinutes?: number | undefined };
+export type NewLab = NewLabPlan & {
+  readonly title: string;
+  readonly ttlMinutes?: number | undefined;
+  readonly latencyMs?: number | undefined;
+};
 type CreatedLab = { readonly code: LabCode; readonly key: string; readonly replayToken: string };
 
 export type LabsOptions = {
@@ -117,6 +121,7 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
     sites,
     lesson,
     oneCluster,
+    latencyMs,
     ttlMinutes = Infinity,
   }: NewLab): Promise<CreatedLab> {
     const [key, replayToken] = [newSecret(), newSecret()];
@@ -129,6 +134,7 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
       sites: [...sites],
       lesson,
       ...(oneCluster && { oneCluster }),
+      ...(latencyMs && { latencyMs }),
       keyHash: hashSecret(key),
       replayTokenHash: hashSecret(replayToken),
       atMs,

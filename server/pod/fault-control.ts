@@ -4,6 +4,7 @@ import type { FaultState } from "../../lib/protocol/faults";
 import type { PodId, SiteId } from "../../lib/protocol/ids";
 import type { ServerClock } from "../clock";
 import type { LabLog } from "../lab/log";
+import type { LabState } from "../lab/state";
 import { podOf } from "../lab/state";
 import { type Connections, pushFaults } from "./connections";
 import type { PodTrace } from "./pod-trace";
@@ -46,7 +47,7 @@ export function createFaultControl(options: FaultControlOptions): FaultControl {
     options.onChange();
     if (pausing !== undefined) options.onPause(pausing, false);
     const pushes = connections.all().map(async (tab) => {
-      const unreached = await pushFaults([tab], faults);
+      const unreached = await pushFaults([tab], faultsForTabs(log.state(), id));
       if (tab.site === pausing && unreached.length === 0) options.onPause(pausing, true);
       return unreached;
     });
@@ -91,6 +92,11 @@ export function createFaultControl(options: FaultControlOptions): FaultControl {
     },
     close: cancelResumes,
   };
+}
+
+/** The tabs' fault layers also produce the lab's normal latency. */
+export function faultsForTabs(lab: LabState, id: PodId): FaultState {
+  return { ...podOf(lab, id).faults, ...(lab.latencyMs && { latencyMs: lab.latencyMs }) };
 }
 
 /** Traces an operator command, omitting undefined fields. */

@@ -38,7 +38,7 @@ import { type CoordinatorHost, createCoordinatorHost } from "./coordinator-host"
 import { whyRelayed } from "./direct-paths";
 import { createEdge, type Edge } from "./edge";
 import { createPodEvidence, type PodEvidence } from "./evidence";
-import { createFaultControl, type FaultControl } from "./fault-control";
+import { createFaultControl, type FaultControl, faultsForTabs } from "./fault-control";
 import type { Holdings } from "./holdings";
 import { createHoldings } from "./holdings";
 import { createOpIdGenerator } from "./op-ids";
@@ -239,7 +239,7 @@ export function createPod(options: PodOptions): Pod {
     edge,
     onChange,
     timing: clock,
-    faults: () => state().faults,
+    faults: () => faultsForTabs(log.state(), id),
     relayedNow() {
       const pod = { members: sites, bots: botsOf(log.state(), id) };
       return (a, b) => whyRelayed(a, b, pod);

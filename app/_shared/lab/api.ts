@@ -27,6 +27,7 @@ export type NewLabRequest =
       readonly title?: string;
       readonly preset?: string;
       readonly oneCluster: true;
+      readonly latencyMs?: number;
       readonly ttlMinutes?: number;
     };
 

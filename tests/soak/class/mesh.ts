@@ -1,7 +1,7 @@
 import { createFaultPipe, type FaultPipe, isSilent } from "@/lib/net/fault";
 import type { LinkInfo, Peer } from "@/lib/net/link";
 import type { Timing } from "@/lib/net/timing";
-import { type FaultState, linkCondition } from "@/lib/protocol/faults";
+import { type FaultState, linkCondition, transitCondition } from "@/lib/protocol/faults";
 import type { PodId, SiteId } from "@/lib/protocol/ids";
 import type { Envelope } from "@/lib/runtime/codec";
 import type { SiteHost, SitePorts } from "@/lib/runtime/site-host";
@@ -130,7 +130,7 @@ function createLink(from: Node, to: Node, timing: Timing, seed: number): Link {
       const wasUp = isUp;
       isOpen = expects(from, to, carries()) && expects(to, from, carries()) && !isCut(from, to);
       isUp = isOpen && !isCut(to, from);
-      if (isOpen) pipe.set(linkCondition(from.faults(), from.site, to.site));
+      if (isOpen) pipe.set(transitCondition(from.faults(), from.site, to.site));
       else pipe.clear();
       for (const frame of held.splice(0)) deliver(frame);
       if (!from.hasLeft) from.onPath({ to: to.site, via: carries() ? "direct" : "relay" });
