@@ -322,7 +322,7 @@ function snapshotOf({ replica: { store, rule }, tombstoneGc, catchUp }: ActiveAc
       return store.receipts();
     },
     get stamps() {
-      return rule === "lww" ? store.stamps() : [];
+      return store.stamps();
     },
     get crdtEntries() {
       return rule === "crdt" ? store.crdtEntries() : [];

@@ -309,6 +309,7 @@ function snapshotOf(shell: Shell, monitor: EngineSnapshot["monitor"]): EngineSna
     },
     replication: modeSnapshot.replication,
     ballot: modeSnapshot.ballot,
+    election: modeSnapshot.election,
     ...heartbeatStatusOf(site),
     lagOps: modeSnapshot.lagOps,
     leaseUntilMono: role === "primary" || role === "fenced" ? site.beats.leaseUntil : null,

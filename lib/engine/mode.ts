@@ -46,6 +46,7 @@ export type ModeSnapshot = Pick<
       | "replication"
       | "classWrites"
       | "ballot"
+      | "election"
       | "stamps"
     >
   >;

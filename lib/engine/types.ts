@@ -216,7 +216,9 @@ export type EngineSnapshot = {
   readonly replication?: Replication | undefined;
   readonly classWrites?: ClassWrites | undefined;
   readonly ballot?: Ballot | undefined;
-  /** Under the `lww` rule, who wrote each key's value, and when by the writer's clock. */
+  /** Raft's election timer as of the last input. A leader has none. */
+  readonly election?: { readonly leftMs: number; readonly fullMs: number } | undefined;
+  /** Active-active: who wrote each key's last-write-wins value, and when by the writer's clock. */
   readonly stamps?: readonly KeyStamp[] | undefined;
   /** A lease that fences this site. In whole seconds, so that a page renders only when they change. */
   readonly lease?: { readonly leftSec: number; readonly fullSec: number };

@@ -55,10 +55,10 @@ function logEndOf({ position, entries, ballot, reigns, site }: EngineSnapshot, {
 }
 
 function mergeStateOf(engine: EngineSnapshot, { members, cluster }: View, key: string): Partial<Holding> {
-  const { merges, seen, stamps, keys } = engine;
+  const { merges, seen, keys } = engine;
   const crdt = merges.crdt?.[key] ?? 0;
   const lww = merges.lww?.[key] ?? 0;
-  const stamp = stamps?.find((each) => each.key === key);
+  const stamp = cluster.merge === "lww" && engine.stamps?.find((each) => each.key === key);
   const state = {
     writes: Object.values(seen).reduce((sum, count) => sum + count, 0),
     ...(stamp && { stamp: { site: stamp.site as SiteId, wallMs: stamp.wallMs } }),

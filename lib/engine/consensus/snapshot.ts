@@ -20,6 +20,10 @@ export function snapshotOf(
     seen: site.shadow,
     cannotWrite,
     ballot,
+    election:
+      stage.kind === "primary"
+        ? undefined
+        : { leftMs: state.electionMono - site.now.mono, fullMs: state.electionWaitMs },
     replication: {
       settledLsn: committed,
       replicas: isLeader ? (site.view?.members.length ?? 1) - 1 : null,

@@ -10,6 +10,7 @@ import { compareLwwHlc, hasSeen } from "../write";
 import { compareLww, lwwOrders, whyWins } from "./lww";
 import { buildsOnValue, valueUnder } from "./lww-value";
 import type { LwwSettings, Rule, RuleHost, RuleSnapshots } from "./rule";
+import type { Stamped } from "./stamped-map";
 import {
   type Candidate,
   type Compare,
@@ -28,12 +29,18 @@ export function createLwwRule(site: RuleHost, rule: LwwRule): Rule {
   const compare: Compare = rule === "lww" ? compareLww(order) : (a, b) => compareLwwHlc(a.write, b.write);
   const map = createStampedMap(compare);
   const countsUpdates = rule === "lww" && lwwOrders[order].includes("edits");
+  const discarded = new Map<string, Stamped>();
 
   function offer(key: string, candidate: Candidate): void {
     const conflicts = map.offer(key, candidate);
     site.touch(rule, key);
-    if (receipts !== null)
-      for (const conflict of conflicts) recordConflict(receipts, { merge: rule, key, order }, conflict);
+    if (receipts === null) return;
+    for (const conflict of conflicts) {
+      // A winner that had seen the loser overwrote it on purpose.
+      if (hasSeen(conflict.winner.write.shadow, conflict.loser.write)) continue;
+      discarded.set(key, conflict.loser);
+      recordConflict(receipts, { merge: rule, key, order }, conflict);
+    }
   }
 
   /** The whole value, or one field if timestamps are per field. */
@@ -51,6 +58,7 @@ export function createLwwRule(site: RuleHost, rule: LwwRule): Rule {
       return countsUpdates ? { result, carries: { edits: updateCountOf(site, map, op) } } : { result };
     },
     winner: (key) => map.get(key)?.write,
+    discarded: (key) => discarded.get(key),
     apply: (op, write) => offer(op.op.key, candidateOf(op, write)),
     adopt(key, agreed, knowledge, logged) {
       for (const { op, write } of logged) offer(key, candidateOf(op, write));
@@ -73,6 +81,7 @@ export function createLwwRule(site: RuleHost, rule: LwwRule): Rule {
     tombstonesOf: map.tombstonesOf,
     purge(key) {
       map.purge(key);
+      discarded.delete(key);
       site.touch(rule, key);
     },
     onPurged: (write) => map.raiseFloor((write.edits ?? 0) + 1),
@@ -152,7 +161,7 @@ function endOfLifetime(edits: number): number {
 type ConflictScope = { readonly merge: LwwRule; readonly key: string; readonly order: LwwOrder };
 
 /**
- * Issues receipts for a last-write-wins conflict, unless the winner had seen the loser (a deliberate overwrite).
+ * Issues receipts for a last-write-wins conflict.
  * Writes folded into the losing value are lost with it. Writes marked as lost that are part of the winning value are
  * marked as kept.
  */
@@ -162,7 +171,6 @@ function recordConflict(
   { winner, loser }: LwwConflict,
 ): void {
   const { write } = winner;
-  if (hasSeen(write.shadow, loser.write)) return;
   const ahead = merge === "lww" ? whyWins(order, winner, loser) : "has the later hybrid logical timestamp";
   const shown = writesOf(winner.chain);
   for (const lost of [...writesOf(loser.chain)].reverse()) {

@@ -12,6 +12,7 @@ import type { Knowledge, TombstoneStamp } from "../write";
 import type { StoredEntry } from "./crdt-content";
 import type { UpdateRefusal } from "./crdt-guard";
 import type { Context, LiveSibling } from "./siblings";
+import type { Stamped } from "./stamped-map";
 
 /**
  * One merge rule at one site, with its state for split keys (see `Agreed`). The store passes every rule the same
@@ -42,6 +43,8 @@ export type Rule = {
   readonly version?: (key: string) => string | null;
   /** The visible write under a last-write-wins rule, for display. */
   readonly winner?: (key: string) => Write | undefined;
+  /** The last value that lost to a write which had not seen it. Kept only with receipts. */
+  readonly discarded?: (key: string) => Stamped | undefined;
   /** The version that a patch overwrites. Undefined if versions are per key. */
   readonly versionOfField?: (op: PatchOperation) => string | null | undefined;
   /** The parts from which the rule computes that value, for display. */

@@ -156,7 +156,7 @@ function actOf({ claim, feed, assigned, serverMs }: SeatViewParts, pod: SeatPod 
 /** Comparison overrides by property name, at any depth. Other properties are compared deeply. */
 const comparisonOverrides: ReadonlyMap<string, "never" | "by identity"> = new Map([
   // Gauges, which move with every heartbeat.
-  ...["clock", "rttMs", "silentMs", "leaseUntilMono"].map((name) => [name, "never"] as const),
+  ...["clock", "rttMs", "silentMs", "leaseUntilMono", "election"].map((name) => [name, "never"] as const),
   // Computed lazily. They change only with `seen` or `replication`.
   ...["merges", "receipts", "versions", "entries", "crdtEntries", "classWrites", "stamps"].map(
     (name) => [name, "never"] as const,

@@ -159,7 +159,7 @@ function crdtCounts(engine: EngineSnapshot, key: string, nameOf: NameOf): readon
   }));
 }
 
-function timestampReading({ stamps }: EngineSnapshot, key: string): Reading | null {
-  const stamp = stamps?.find((each) => each.key === key);
+function timestampReading({ stamps, view }: EngineSnapshot, key: string): Reading | null {
+  const stamp = view?.cluster.merge === "lww" && stamps?.find((each) => each.key === key);
   return stamp ? { label: "Its timestamp", status: `${formatTimestamp(stamp.wallMs)} UTC` } : null;
 }
