@@ -54,6 +54,10 @@ function useMedia(query: string): boolean {
   );
 }
 
+export function useMotion(): boolean {
+  return useMedia("(prefers-reduced-motion: no-preference)");
+}
+
 export function useLandscape(): boolean {
   return useMedia("(orientation: landscape)");
 }

@@ -3,10 +3,12 @@ import type { JournalRecord } from "../../engine/types";
 import { relayOverSocket } from "../../net/relay";
 import type { MakePeerConnection } from "../../net/rtc-path";
 import type { CoordinatorToSite } from "../../protocol/coordination/message";
-import type { SiteId } from "../../protocol/ids";
+import { noFaults } from "../../protocol/faults";
+import type { NodeId, SiteId } from "../../protocol/ids";
 import { seedOf } from "../../protocol/lab/seat";
 import { limits } from "../../protocol/limits";
 import { lastResetOf } from "../../protocol/view";
+import type { Transmission } from "../../runtime/flights";
 import type { Recorder } from "../../runtime/recorder";
 import type { SiteStop } from "../../runtime/site-host";
 import { createLinkTally, kindOf, type LinkRate } from "../../site/link-tally";
@@ -18,6 +20,7 @@ import { createNextTask } from "../next-task";
 import { network } from "../server/plane";
 import type { SeatConnection } from "../server/seat-connection";
 import { engineParts, hasParts, loadParts } from "./engine-parts";
+import { reportMessage } from "./observer";
 import { createPageHost, type PageHost } from "./page-host";
 
 type TabSiteOptions = {
@@ -54,6 +57,10 @@ export function createTabSite(options: TabSiteOptions): TabSite {
   const { site, city, index, firstLife } = claim;
   const tally = createLinkTally();
 
+  let faults = noFaults;
+  function observe(from: NodeId, to: NodeId, message: Transmission["message"]): void {
+    reportMessage(() => ({ from, to, message, faults, up: linked.up(), sender: runtime.snapshot }));
+  }
   const linked = createLinkedSite({
     identity: { site, index, seed: seedOf(claim.pod, claim.openedAtMs), incarnation, firstLife },
     parts: engineParts,
@@ -63,7 +70,10 @@ export function createTabSite(options: TabSiteOptions): TabSite {
     now: clock.now,
     after: timing.after,
     setClock: clock.setCondition,
-    coordinate: connection.coordinate,
+    coordinate(message) {
+      connection.coordinate(message);
+      observe(site, "coordinator", message);
+    },
     onChange,
     onReportDue,
     onStopped,
@@ -77,7 +87,10 @@ export function createTabSite(options: TabSiteOptions): TabSite {
     page: {
       onMessage: (from, payload) => page.receive(from, payload),
       onLink: (peer, isUp, status) => page.link(peer, isUp, status === "cut"),
-      onSent: (to, message) => tally.count(to, kindOf(message)),
+      onSent(to, message) {
+        tally.count(to, kindOf(message));
+        observe(site, to, message);
+      },
       onResumed: () => page.resync(),
     },
   });
@@ -98,6 +111,7 @@ export function createTabSite(options: TabSiteOptions): TabSite {
     },
   });
   const gate = createPartsGate((message) => {
+    observe("coordinator", site, message);
     runtime.coordination(message);
     if (message.type === "view") page.enter(message.view.generation, lastResetOf(message.view));
   });
@@ -107,6 +121,10 @@ export function createTabSite(options: TabSiteOptions): TabSite {
     page,
     coordination: gate.pass,
     takeRates: tally.take,
+    setFaults(next) {
+      faults = next;
+      linked.setFaults(next);
+    },
     start() {
       linked.start(records);
       const pages = takeLegacyPages(claim) ?? options.pages;

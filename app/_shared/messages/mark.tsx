@@ -1,0 +1,95 @@
+import { X } from "lucide-react";
+import { memo, useLayoutEffect, useRef } from "react";
+import { must } from "@/lib/kernel/assert";
+import type { Flight } from "@/lib/runtime/flights";
+import { cx } from "../ui/cx";
+import { follow, type Point } from "./routes";
+import { isPulse, shownMsOf } from "./traffic";
+
+type Props = {
+  readonly flight: Flight;
+  readonly path: readonly Point[];
+  readonly nowMs: number;
+  readonly speed: number;
+};
+
+const translate = ([x, y]: Point) => `translate(${x}px, ${y}px)`;
+
+/** One message. The compositor moves it, so it needs no render as time passes, and busy engines cannot stall it. */
+export const MessageMark = memo(
+  Mark,
+  (a, b) => a.flight === b.flight && a.speed === b.speed && a.path === b.path,
+);
+
+function Mark({ flight, path, nowMs, speed }: Props) {
+  const { kind, label, from, to, isLost, isRoutine } = flight;
+  const element = useRef<HTMLSpanElement>(null);
+  const isControl = from === "coordinator" || to === "coordinator";
+  const travels = speed > 0 && !isPulse(flight);
+  // Short of the middle of a shared wire, so that the two directions do not cover each other.
+  const rest = path.length > 2 ? 0.35 : 0.5;
+  const corners = follow(path, travels && !isLost ? 1 : rest);
+  const transform = translate(must(corners.at(-1), "a path has an end").at);
+  useLayoutEffect(() => {
+    if (speed === 0) return;
+    const shownMs = shownMsOf(flight);
+    const journey = corners.map(({ at, share }) => ({
+      transform: translate(at),
+      opacity: 1,
+      offset: Math.min(1, (share * flight.tookMs) / shownMs),
+    }));
+    const animation = element.current?.animate(
+      travels ? [...journey, { transform, opacity: 1 }] : { opacity: [1, 1, 1, 0] },
+      { delay: (flight.sentMs - nowMs) / speed, duration: shownMs / speed },
+    );
+    return () => animation?.cancel();
+  });
+  const hasChip = !isRoutine || (speed === 0 && !isControl);
+  return (
+    <span
+      ref={element}
+      data-message={kind}
+      data-from={from}
+      data-to={to}
+      data-lost={isLost || undefined}
+      style={{ transform }}
+      className={cx(
+        "absolute top-0 left-0 flex size-0 items-center justify-center gap-0.5 text-xs whitespace-nowrap *:shrink-0 md:text-note",
+        speed > 0 && "opacity-0",
+        !isRoutine && (kind === "write" ? "z-2" : "z-1"),
+      )}
+    >
+      {hasChip && (
+        <span
+          className={cx(
+            "rounded-md px-1.5",
+            kind === "write"
+              ? "bg-replica py-0.5 font-strong text-replica-ink"
+              : "border border-outline bg-surface",
+          )}
+        >
+          {withArrow(label, path)}
+        </span>
+      )}
+      {isLost && <X className="size-4.5 rounded-full bg-text stroke-3 p-0.5 text-canvas" />}
+      {!isLost && !hasChip && (
+        <span
+          className={cx("rounded-full", kind === "heartbeat" ? "size-2.5 bg-text" : "size-2 bg-outline")}
+        />
+      )}
+      {isControl && !hasChip && (
+        <span className="absolute left-3.5 text-muted max-md:hidden">
+          {label}
+          {isLost && " lost"}
+        </span>
+      )}
+    </span>
+  );
+}
+
+function withArrow(label: string, path: readonly Point[]): string {
+  const [x, y] = must(path[0], "a path has a start");
+  const [endX, endY] = must(path.at(-1), "a path has an end");
+  if (x === endX) return `${label} ${endY > y ? "↓" : "↑"}`;
+  return endX > x ? `${label} →` : `← ${label}`;
+}

@@ -1,0 +1,69 @@
+import { isDecidedBySites } from "@/lib/protocol/deciders";
+import type { SiteId } from "@/lib/protocol/ids";
+import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { Term } from "../glossary/term";
+import { namesOf } from "../site/names";
+import { cx } from "../ui/cx";
+import type { MessageTraffic } from "./traffic";
+import { electionTimerOf, failureTimerOf } from "./traffic";
+
+type Props = {
+  readonly pod: PodSnapshot;
+  readonly sites: readonly SiteId[];
+  readonly traffic: MessageTraffic;
+  readonly className?: string;
+};
+
+/** What notices a failure: the coordinator's timeout for each site or, under Raft, each site's own. */
+export function Timers({ pod, sites, traffic, className }: Props) {
+  const { cluster } = pod.view;
+  const isRaft = cluster.mode === "consensus";
+  if (!isRaft && (cluster.mode !== "active-passive" || isDecidedBySites(cluster))) return null;
+  const { timeoutMs } = cluster.detector;
+  function timerOf(site: SiteId) {
+    if (!isRaft) return failureTimerOf(site, traffic, timeoutMs);
+    const isRunning = pod.sites.some(({ id, presence }) => id === site && presence === "running");
+    return isRunning ? electionTimerOf(site, traffic) : { share: 0, text: "stopped" };
+  }
+  const timers = sites.map((site) => ({ site, ...timerOf(site) }));
+  return (
+    <div
+      data-node={isRaft ? undefined : "coordinator"}
+      className={cx("@container rounded-2xl bg-text/6 py-1 text-xs md:py-2 md:text-note", className)}
+    >
+      <div className="px-4 text-muted @max-3xs:text-center">
+        <b className="mr-1 font-strong text-text md:text-base">
+          {isRaft ? (
+            <Term id="leader-election">Election timers</Term>
+          ) : (
+            <Term id="coordinator">Coordinator</Term>
+          )}
+        </b>{" "}
+        <span className="@max-3xs:sr-only">
+          {isRaft
+            ? "restart at each heartbeat from the leader. The first site to time out asks the others to elect it."
+            : `gives up on a site that sends no heartbeat (“I am alive”) for ${timeoutMs / 1000} s.`}
+        </span>
+      </div>
+      <div className="grid gap-x-1 gap-y-0.5 sm:gap-x-3.5 @max-3xs:grid-cols-2 @max-3xs:px-1.5 @3xs:mt-1 @3xs:auto-cols-fr @3xs:grid-flow-col">
+        {timers.map(({ site, share, text }) => (
+          <p
+            key={site}
+            data-timer={site}
+            className="relative isolate mx-auto h-lh w-full max-w-44 truncate rounded-full bg-surface text-center leading-tight font-city contain-strict"
+          >
+            <span
+              style={{ transform: `scaleX(${share})` }}
+              className={cx(
+                "absolute inset-0 -z-1 origin-left duration-200 ease-linear motion-safe:transition-transform motion-reduce:transition-none",
+                text === "" ? "bg-outline/60" : "bg-suspect/45",
+              )}
+            />
+            <span className="sr-only">{namesOf(pod)(site)}: </span>
+            {text}
+          </p>
+        ))}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,67 @@
+import { seconds } from "@/lib/protocol/format";
+import type { Flight } from "@/lib/runtime/flights";
+
+/** Messages, oldest first, and the clock against which they are drawn. */
+export type MessageTraffic = {
+  readonly flights: readonly Flight[];
+  readonly nowMs: number;
+  /** When a recording will next be rendered. Messages up to then are scheduled now. */
+  readonly untilMs: number;
+  /** 0 while paused. */
+  readonly speed: number;
+};
+
+/** The eye cannot follow a faster message, so it pulses in place. */
+export const isPulse = ({ tookMs }: Flight) => tookMs < 100;
+const pulseMs = 450;
+/** How long a lost message rests at the cut, and a still picture prefers news to keep-alives. */
+export const lingerMs = 1000;
+
+export function shownMsOf(flight: Flight): number {
+  if (flight.isLost) return lingerMs;
+  return isPulse(flight) ? pulseMs : flight.tookMs;
+}
+
+export function movingFlights({ flights, nowMs, untilMs }: MessageTraffic): readonly Flight[] {
+  return flights.filter((flight) => flight.sentMs <= untilMs && nowMs < flight.sentMs + shownMsOf(flight));
+}
+
+/** The last message on each wire. A recent write hides the chatter that follows it, or nobody could read it. */
+export function lastFlights(
+  { flights, nowMs }: MessageTraffic,
+  wireOf: (flight: Flight) => string,
+): readonly Flight[] {
+  const rank = ({ sentMs, isRoutine, kind }: Flight) =>
+    sentMs + (isRoutine ? 0 : kind === "write" ? 2 : 1) * lingerMs;
+  const sent = flights.filter(({ sentMs }) => sentMs <= nowMs).sort((a, b) => rank(a) - rank(b));
+  return [...new Map(sent.map((flight) => [wireOf(flight), flight])).values()];
+}
+
+/** `share` is how much of the timeout has passed. */
+type Timer = { readonly share: number; readonly text: string };
+
+/** The coordinator's timeout for a site, which restarts whenever a heartbeat arrives. */
+export function failureTimerOf(site: string, { flights, nowMs }: MessageTraffic, timeoutMs: number): Timer {
+  const heard = flights.findLast(
+    ({ from, to, isLost, sentMs, tookMs }) =>
+      from === site && to === "coordinator" && !isLost && sentMs + tookMs <= nowMs,
+  );
+  if (heard === undefined) return { share: 0, text: "no heartbeat" };
+  if (heard.kind === "release") return { share: 0, text: "said goodbye: no wait" };
+  const silentMs = nowMs - heard.sentMs - heard.tookMs;
+  if (silentMs >= timeoutMs) return { share: 1, text: "timed out" };
+  return {
+    share: silentMs / timeoutMs,
+    text: silentMs > timeoutMs / 2 ? `silent for ${seconds(silentMs)}` : "",
+  };
+}
+
+export function electionTimerOf(site: string, { flights, nowMs }: MessageTraffic): Timer {
+  const last = flights.findLast(
+    ({ from, election, sentMs }) => from === site && election !== undefined && sentMs <= nowMs,
+  );
+  if (!last?.election) return { share: 0, text: last ? "leader" : "" };
+  const leftMs = Math.max(0, last.sentMs + last.election.leftMs - nowMs);
+  const share = 1 - leftMs / last.election.fullMs;
+  return { share, text: share > 1 / 2 ? `election in ${seconds(leftMs)}` : "" };
+}

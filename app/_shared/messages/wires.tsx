@@ -1,0 +1,116 @@
+import { useLayoutEffect, useRef, useState } from "react";
+import { everySiteWrites } from "@/lib/protocol/deciders";
+import { isSeveredEitherWay } from "@/lib/protocol/faults";
+import type { NodeId, SiteId } from "@/lib/protocol/ids";
+import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { Flight } from "@/lib/runtime/flights";
+import { useMotion, useSize } from "../ui/use-size";
+import { MessageMark } from "./mark";
+import { type Box, type Point, type Route, routeToCoordinator } from "./routes";
+import type { MessageTraffic } from "./traffic";
+import { lastFlights, movingFlights } from "./traffic";
+
+type Props = {
+  readonly pod: PodSnapshot;
+  readonly sites: readonly SiteId[];
+  readonly traffic: MessageTraffic;
+  readonly route: Route;
+};
+
+/** Two directions that follow the same line have the same `id`. */
+type Wire = {
+  readonly id: string;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly path: readonly Point[];
+};
+
+/** Draws links and their messages over its parent, between the elements there that have a `data-node`. */
+export function Wires({ pod, sites, traffic, route }: Props) {
+  const layer = useRef<HTMLDivElement>(null);
+  const size = useSize(layer);
+  const [wires, setWires] = useState<readonly Wire[]>([]);
+  const { mode } = pod.view.cluster;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: these are what moves the nodes.
+  useLayoutEffect(() => {
+    if (layer.current) setWires(measureWires(layer.current, sites, route));
+  }, [size, sites.join(), mode, route]);
+
+  const speed = useMotion() ? traffic.speed : 0;
+  const wireOf = ({ from, to }: Flight) => wires.find((wire) => wire.from === from && wire.to === to);
+  const moving = movingFlights(traffic);
+  const hubs = ["coordinator", pod.view.primary, ...pod.situation.primaries];
+  const busy = moving.map(wireOf);
+  // Replicas are connected to each other too, but use those links only for elections.
+  const used = wires.filter(
+    (wire) => everySiteWrites(mode) || sites.length === 2 || hubs.includes(wire.from) || busy.includes(wire),
+  );
+  const lines = new Map(used.map((wire) => [wire.id, wire]));
+  const marks = speed > 0 ? moving : lastFlights(traffic, (flight) => wireOf(flight)?.id ?? "");
+  const isDown = ({ from, to }: Wire) =>
+    isSeveredEitherWay(pod.faults, from, to) ||
+    pod.sites.some(
+      ({ id, presence }) => (id === from || id === to) && presence !== "running" && presence !== "silent",
+    );
+  const down = [...lines.values()].filter(isDown);
+  return (
+    <div
+      ref={layer}
+      role="img"
+      aria-label={`Messages on ${lines.size} links, of which ${down.length} are down`}
+      translate="no"
+      className="pointer-events-none absolute inset-0 overflow-clip contain-strict"
+    >
+      <svg aria-hidden="true" className="size-full fill-none stroke-outline stroke-2" strokeLinejoin="round">
+        {[...lines.values()].map((wire) => (
+          <polyline
+            key={wire.id}
+            points={wire.path.join(" ")}
+            strokeDasharray={down.includes(wire) ? "3 6" : undefined}
+          />
+        ))}
+      </svg>
+      {marks.map((flight) => {
+        const wire = wireOf(flight);
+        return (
+          wire &&
+          lines.has(wire.id) && (
+            <MessageMark
+              key={flight.id}
+              flight={flight}
+              path={wire.path}
+              nowMs={traffic.nowMs}
+              speed={speed}
+            />
+          )
+        );
+      })}
+    </div>
+  );
+}
+
+function measureWires(layer: HTMLElement, sites: readonly SiteId[], route: Route): readonly Wire[] {
+  const { x, y, height } = layer.getBoundingClientRect();
+  function boxOf(node: NodeId): Box | undefined {
+    const box = layer.parentElement?.querySelector(`[data-node="${node}"]`)?.getBoundingClientRect();
+    return box && { left: box.left - x, top: box.top - y, bottom: box.bottom - y, width: box.width };
+  }
+  const ends = sites.flatMap((site, index) => {
+    const box = boxOf(site);
+    return box ? { ...box, site, index } : [];
+  });
+  const space = { count: ends.length, height, rows: new Set(ends.map(({ top }) => top)).size };
+  const coordinator = boxOf("coordinator");
+  const wire = (from: NodeId, to: NodeId, path: readonly Point[]) => ({
+    from,
+    to,
+    path,
+    id: path.toSorted().join(),
+  });
+  return ends.flatMap((a) => {
+    const peers = ends.filter((b) => b !== a).map((b) => wire(a.site, b.site, route(a, b, space)));
+    if (coordinator === undefined) return peers;
+    const path = routeToCoordinator(a, coordinator);
+    return [...peers, wire(a.site, "coordinator", path), wire("coordinator", a.site, path.toReversed())];
+  });
+}

@@ -1,0 +1,105 @@
+/** Describes real messages for drawing, in the same way for live tabs and for the simulator. */
+
+import type { EngineSnapshot } from "../engine/types";
+import type { CoordinatorToSite, SiteToCoordinator } from "../protocol/coordination/message";
+import type { NodeId } from "../protocol/ids";
+import type { SiteMessage } from "../protocol/site/message";
+
+/** One message, and what the network did with it. */
+export type Transmission = {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly message: SiteMessage | SiteToCoordinator | CoordinatorToSite;
+  readonly tookMs: number;
+  readonly isLost: boolean;
+  /** A function, because few messages need it. */
+  readonly sender?: () => EngineSnapshot | undefined;
+};
+
+type Meaning = {
+  readonly kind:
+    | "heartbeat"
+    | "write"
+    | "ack"
+    | "request"
+    | "reply"
+    | "election"
+    | "release"
+    | "promotion"
+    | "sync";
+  readonly label: string;
+  /** The log entry that it carries or confirms. */
+  readonly lsn?: number;
+};
+
+export type Flight = Meaning &
+  Omit<Transmission, "message" | "sender"> & {
+    readonly id: number;
+    readonly sentMs: number;
+    /** It says nothing new: a keep-alive, a retransmission or a repeated acknowledgement. */
+    readonly isRoutine: boolean;
+    /** Raft only: its sender's timer, or null from a leader. A site sends something whenever it resets the timer. */
+    readonly election?: NonNullable<EngineSnapshot["election"]> | null;
+  };
+
+/** The returned function gives null for a message that is not drawn. */
+export function createFlightReader(): (sent: Transmission, sentMs: number) => Flight | null {
+  const delivered = new Map<string, number | undefined>();
+  let id = 0;
+  return ({ message, sender, ...transit }, sentMs) => {
+    const meaning = meaningOf(message, transit.to);
+    if (meaning === null) return null;
+    const { kind, lsn } = meaning;
+    const channel = `${transit.from} ${transit.to} ${kind}`;
+    const isRoutine = kind === "heartbeat" || kind === "sync" || lsn === (delivered.get(channel) ?? 0);
+    if (!transit.isLost) delivered.set(channel, lsn);
+    const isRaft = ["entries", "entries-reply", "vote-request", "vote"].includes(message.type);
+    id += 1;
+    return {
+      ...transit,
+      ...meaning,
+      id,
+      sentMs,
+      isRoutine,
+      ...(isRaft && { election: sender?.()?.election ?? null }),
+    };
+  };
+}
+
+const heartbeat: Meaning = { kind: "heartbeat", label: "heartbeat" };
+const sync: Meaning = { kind: "sync", label: "sync" };
+const ackOf = (lsn: number): Meaning => ({ kind: "ack", label: `got ${lsn}`, lsn });
+
+function meaningOf(message: Transmission["message"], to: NodeId): Meaning | null {
+  switch (message.type) {
+    case "heartbeat":
+      return heartbeat;
+    case "beat-reply":
+      return null;
+    case "release":
+      return { kind: "release", label: "goodbye" };
+    case "view":
+      return message.view.primary === to ? { kind: "promotion", label: "you are primary" } : null;
+    case "append":
+    case "entries": {
+      const lsn = message.entries.at(-1)?.lsn;
+      return lsn === undefined ? heartbeat : { kind: "write", label: String(lsn), lsn };
+    }
+    case "ops":
+      return message.ops.length === 0 ? sync : { kind: "write", label: `+${message.ops.length}` };
+    case "ack":
+      return ackOf(message.received.lsn);
+    case "entries-reply":
+      return message.agrees ? ackOf(message.position.lsn) : sync;
+    case "forward":
+      return { kind: "request", label: "request" };
+    case "forward-reply":
+      return { kind: "reply", label: message.outcome.status === "ok" ? "done" : "error" };
+    case "vote-request":
+      return { kind: "election", label: message.trial ? "may I stand?" : "elect me" };
+    case "vote":
+      return { kind: "election", label: message.granted ? "yes" : "no" };
+    default:
+      return sync;
+  }
+}
