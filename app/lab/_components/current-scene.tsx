@@ -33,6 +33,7 @@ const MergeScene = lazyComponent(async () => (await import("./merge-scene")).Mer
 const EditScene = lazyComponent(async () => (await import("./tasks/edit-scene")).EditScene);
 const OperatorScene = lazyComponent(async () => (await import("./operator-scene")).OperatorScene);
 const SeatOffer = lazyComponent(async () => (await import("./seat-offer")).SeatOffer);
+const FramedTab = lazyComponent(async () => (await import("./open-lab/framed-tab")).FramedTab);
 const TornSeat = lazyComponent(async () => (await import("./torn-seat")).TornSeat);
 
 /** What Details opens on instead of its overview: the shared page, or one key under every merge rule. */
@@ -99,6 +100,17 @@ export function CurrentScene({
   usePreload(ResultScene, view.act?.step === "explain");
   usePreload(TakeawayScene, view.act?.step === "explain");
 
+  if (seat.device === "frame" && !hasLesson && view.part === "site" && (scene === "task" || scene === "lost"))
+    return (
+      <FramedTab
+        seat={seat}
+        view={view}
+        nameOf={nameOf}
+        losses={losses}
+        onDismiss={dismissLosses}
+        onDetails={onDetails}
+      />
+    );
   switch (scene) {
     case "close-tab":
     case "go-offline":

@@ -12,9 +12,10 @@ import { holdingOf } from "@/lib/runtime/holding";
 import { editsIn } from "@/lib/tab/seat/page-report";
 import type { RunningSeat, Seat, SiteSeat } from "@/lib/tab/view-model";
 import { readingsOf } from "../site-panel/readings";
+import { MergeRules } from "./merge-rules";
 
 /** It needs Yjs and y-webrtc, which a site loads only when it has somebody to merge with. */
-const SharedSentence = lazyComponent(async () => (await import("./shared-sentence")).SharedSentence);
+export const SharedSentence = lazyComponent(async () => (await import("./shared-sentence")).SharedSentence);
 
 /** A site reads its own engine, which also works offline. A client is told what its site holds. */
 export function shownHoldingOf(view: RunningSeat): Holding | undefined {
@@ -32,7 +33,6 @@ type Props = {
 export function HoldingPanel({ seat, view, task, nameOf }: Props) {
   const holding = shownHoldingOf(view);
   const isMerging = view.part === "site" && holding?.writes !== undefined;
-  const Heading = seat.device === "frame" ? "h1" : "h2";
   const hasClassmates = (view.snapshot?.cities.length ?? 0) > 1;
   const dropped = describeDropped(view);
   return (
@@ -44,7 +44,7 @@ export function HoldingPanel({ seat, view, task, nameOf }: Props) {
       className="relative -mx-1 grid min-h-20 flex-1 basis-0 grid-cols-1 content-start gap-y-2 overflow-y-auto px-1 py-3 text-base leading-tight -outline-offset-2"
     >
       <div className={cx(isMerging && "sr-only")}>
-        <Heading className="text-2xl font-strong tracking-[-0.03em]">{describeOwnRole(view, nameOf)}</Heading>
+        <h2 className="text-2xl font-strong tracking-[-0.03em]">{describeOwnRole(view, nameOf)}</h2>
         {view.part === "site" && <p className="text-muted">{describePeers(view)}</p>}
       </div>
       {view.part === "site" &&
@@ -61,20 +61,31 @@ export function HoldingPanel({ seat, view, task, nameOf }: Props) {
             )}
           </div>
         ))}
-      {holding && (
-        <dl className="flex gap-3">
-          {heldFigures(holding, view.podSnapshot?.view.cluster.merge, nameOf).map(({ label, text }) => (
-            <div key={label} className="min-w-0 flex-1">
-              <dt className="truncate text-muted">{label} </dt>
-              <dd translate="no" className="truncate text-5xl font-strong tracking-[-0.04em] tabular-nums">
-                {text}{" "}
-              </dd>
-            </div>
-          ))}
-        </dl>
+      {view.part === "site" && holding?.counts && holding.totals ? (
+        <MergeRules engine={view.engine} holding={holding} totals={holding.totals} nameOf={nameOf} />
+      ) : (
+        holding && (
+          <dl className="flex gap-3">
+            {heldFigures(holding, view.podSnapshot?.view.cluster.merge, nameOf).map(({ label, text }) => (
+              <div key={label} className="min-w-0 flex-1">
+                <dt className="truncate text-muted">{label} </dt>
+                <dd translate="no" className="truncate text-5xl font-strong tracking-[-0.04em] tabular-nums">
+                  {text}{" "}
+                </dd>
+              </div>
+            ))}
+          </dl>
+        )
       )}
       {dropped !== null && <p className="font-strong text-diverged">{dropped}</p>}
-      {isMerging && hasClassmates && <SharedSentence seat={seat} view={view} />}
+      {isMerging && hasClassmates && (
+        <details>
+          <summary className="py-3">Try it with a sentence</summary>
+          <div className="grid gap-2">
+            <SharedSentence seat={seat} view={view} />
+          </div>
+        </details>
+      )}
     </section>
   );
 }

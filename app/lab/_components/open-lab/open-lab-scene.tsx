@@ -1,8 +1,7 @@
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useMemo, useState } from "react";
 import { FooterButton } from "@/app/_shared/phone/buttons";
 import { Feedback } from "@/app/_shared/phone/feedback";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
-import { toneClasses } from "@/app/_shared/phone/tone";
 import { describeData, describeTotals, disagreementOf } from "@/app/_shared/site/comparison-text";
 import type { NameOf } from "@/app/_shared/site/names";
 import { groupNameOf, primaryTermOf } from "@/app/_shared/site/names";
@@ -17,7 +16,7 @@ import { acceptsWritesOffline, OfflineFor, offlineAdvice, SavedHereOnly } from "
 import type { SeatHistory } from "../seat-history";
 import { describeOthers, describeTakeover, useSince, useVibrateOnPromotion } from "../seat-history";
 import type { CitySituation } from "../situation";
-import { seatPartitionOf, sideNoteOf, toneOf, toneOfSide } from "../situation";
+import { seatPartitionOf, sideNoteOf, toneOf } from "../situation";
 import { SituationHeadline } from "../situation-headline";
 import { displayedSituation } from "../task-scene";
 import { KeyValueForm } from "../tasks/task-control";
@@ -47,28 +46,12 @@ export function OpenLabScene({ seat, view, past, nameOf, footer }: Props) {
     { perform: () => seat.run({ f: "increment", key: votesKey, by: 1 }) },
     view,
   );
-  const lines = feedbackLines(view, { nameOf, cut, cutSince }).filter(({ isEarlier }) => !isEarlier);
-  const panel = <HoldingPanel seat={seat} view={view} task={voteTask} nameOf={nameOf} />;
-  const voteButton = (
-    <VoteButton view={view} total={null} waitSec={waitSec} onVote={() => perform({ do: "vote" })} />
+  // A tick under "dropped 3 of your votes" would contradict it, so it waits for the next write.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it is the latest write at the time of the drop.
+  const lastBeforeDrop = useMemo(() => (view.droppedVotes ? view.ops[0]?.id : null), [view.droppedVotes]);
+  const lines = feedbackLines(view, { nameOf, cut, cutSince }).filter(
+    ({ isEarlier, icon }) => !isEarlier && !(icon === "saved" && view.ops[0]?.id === lastBeforeDrop),
   );
-  // The page around a frame names its city and tells the cluster's story.
-  if (seat.device === "frame")
-    return (
-      <main
-        aria-live="off"
-        className={cx(
-          "flex h-dvh flex-col px-4 pb-3",
-          cut === null
-            ? `${toneClasses.plain} bg-surface`
-            : `${toneClasses[toneOfSide(cut.sides, cut.mine)]} bg-canvas`,
-        )}
-      >
-        {panel}
-        <Feedback lines={lines} />
-        {voteButton}
-      </main>
-    );
   const group =
     !view.snapshot?.oneCluster && (view.snapshot?.cities.length ?? 0) > (pod?.sites.length ?? 0)
       ? pod && groupNameOf(pod.id)
@@ -98,7 +81,7 @@ export function OpenLabScene({ seat, view, past, nameOf, footer }: Props) {
             situation.is === "primary" && "[--primary-ink:#00549a] [--primary:#ffffff]",
           )}
         >
-          {panel}
+          <HoldingPanel seat={seat} view={view} task={voteTask} nameOf={nameOf} />
         </div>
       }
       map={offline === null && <LaptopMap view={view} />}
@@ -117,7 +100,9 @@ export function OpenLabScene({ seat, view, past, nameOf, footer }: Props) {
         <Feedback lines={lines} />
       )}
       {isVoting ? (
-        <div className="contents *:mt-3! *:h-23!">{voteButton}</div>
+        <div className="contents *:mt-3! *:h-23!">
+          <VoteButton view={view} total={null} waitSec={waitSec} onVote={() => perform({ do: "vote" })} />
+        </div>
       ) : (
         <KeyValueForm onRun={(op) => void seat.run(op)} />
       )}

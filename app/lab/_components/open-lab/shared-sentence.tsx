@@ -51,7 +51,7 @@ export function SharedSentence({ seat, view }: { readonly seat: Seat; readonly v
         aria-label="Add a word"
         translate="no"
         disabled={!page.ready || page.text.length > limits.pageChars - opening.length}
-        className="flex min-w-0 gap-1.5"
+        className="flex min-w-0 gap-1.5 tiny:*:even:hidden"
       >
         {offers.map(({ word, noun }, i) => (
           <button
@@ -97,7 +97,7 @@ function Version({ label, runs }: { readonly label: string; readonly runs: reado
       <p
         translate="no"
         dir="auto"
-        className="mt-1 rounded-lg border border-line bg-surface px-2 py-1.5 text-words leading-snug wrap-anywhere"
+        className="mt-1 rounded-lg border border-line bg-surface px-2 py-1.5 tiny:m-0 tiny:border-0 tiny:p-0 tiny:text-base text-words leading-snug wrap-anywhere"
       >
         {runs.length === 0 ? opening : runs.map(mark)}
       </p>

@@ -1,0 +1,78 @@
+import type { ReactNode } from "react";
+import { Entry } from "@/app/_shared/mechanisms/parts";
+import type { NameOf } from "@/app/_shared/site/names";
+import { formatTimestamp } from "@/app/_shared/ui/format";
+import type { EngineSnapshot } from "@/lib/engine/types";
+import type { KeyStamp } from "@/lib/merge/store";
+import type { Holding, Totals } from "@/lib/protocol/lab/holding";
+
+type Props = {
+  readonly engine: EngineSnapshot;
+  readonly holding: Holding;
+  readonly totals: Totals;
+  readonly nameOf: NameOf;
+};
+
+/** What each merge rule stores for a counter, which is why their totals can differ. */
+export function MergeRules({ engine, holding: { key, counts = [] }, totals, nameOf }: Props) {
+  const members = engine.view?.members ?? [];
+  const stamp = engine.stamps?.find((each) => each.key === key);
+  const discarded = stamp?.discarded;
+  const origin = ({ site, wallMs }: Pick<KeyStamp, "site" | "wallMs">) => (
+    <>
+      from {nameOf(site)}
+      <span className="tiny:hidden"> at {formatTimestamp(wallMs).slice(0, -2)}</span>
+    </>
+  );
+  return (
+    <div>
+      <Total name="CRDT" note="adds up each site’s count" value={totals.crdt} />
+      <ul className="mb-2 flex gap-1 text-center tiny:mb-0">
+        {members.slice(0, counts.length).map((site, i) => (
+          <li key={site} className="min-w-0 flex-1">
+            <Entry look={counts[i] ? "held" : "blank"}>{counts[i]} </Entry>
+            <p className="truncate text-note text-muted tiny:sr-only">
+              {i === counts.length - 1 && members.length > counts.length ? "Others" : nameOf(site)}{" "}
+            </p>
+          </li>
+        ))}
+      </ul>
+      <Total name="Last-write-wins" note="keeps one total" value={totals.lww} />
+      {stamp && (
+        <p className="tiny:sr-only">
+          {totals.lww} {origin(stamp)}
+        </p>
+      )}
+      {discarded && (
+        <p className="text-diverged">
+          <del>
+            {discarded.total} {origin(discarded)}
+          </del>{" "}
+          {discarded.wallMs < stamp.wallMs ? "older" : "lost"}
+        </p>
+      )}
+    </div>
+  );
+}
+
+export function Total({
+  name,
+  note,
+  value,
+}: {
+  readonly name: string;
+  readonly note: string;
+  readonly value: ReactNode;
+}) {
+  return (
+    <dl className="flex items-center justify-between gap-2">
+      <dt>
+        <b className="text-words font-strong">{name}</b>{" "}
+        <span className="text-note text-muted tiny:sr-only">{note} </span>
+      </dt>
+      <dd translate="no" className="text-4xl font-strong tiny:text-xl">
+        {value}{" "}
+      </dd>
+    </dl>
+  );
+}
