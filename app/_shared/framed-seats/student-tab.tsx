@@ -72,8 +72,9 @@ export function StudentTab({ lab, frame, student, request, run, onChange }: Prop
   return (
     <section
       aria-label={name}
+      data-node={student?.site}
       className={cx(
-        "flex size-full min-h-0 flex-col overflow-hidden rounded-2xl border border-outline bg-surface",
+        "@container flex size-full min-h-0 flex-col overflow-hidden rounded-2xl border border-outline bg-surface",
         request !== undefined && "ring-4 ring-text",
         lab.lesson === null &&
           !isClosed &&
@@ -81,13 +82,15 @@ export function StudentTab({ lab, frame, student, request, run, onChange }: Prop
           "ring-3 ring-primary",
       )}
     >
-      <div className="flex h-11 shrink-0 items-center bg-sunken pr-1 pl-2">
+      <div className="flex h-11 @max-[13rem]:h-9 @max-[13rem]:px-0.5 shrink-0 items-center bg-sunken pr-1 pl-2">
         <SiteIcon
           state={isClosed ? "dead" : markOf(lab, student)}
           variant={lab.pods[0] && markVariantOf(lab.pods[0].view)}
-          className="size-6 shrink-0"
+          className="size-6 shrink-0 @max-[13rem]:hidden"
         />
-        <h2 className="ml-1.5 min-w-0 flex-1 truncate text-base font-strong">{name}</h2>
+        <h2 className="ml-1.5 min-w-0 flex-1 truncate text-base @max-[13rem]:text-note font-strong">
+          {name}
+        </h2>
         {city !== undefined && !isClosed && (
           <>
             <WifiSwitch
@@ -126,13 +129,13 @@ export function StudentTab({ lab, frame, student, request, run, onChange }: Prop
         </div>
       )}
       {isClosed && (
-        <div className="flex flex-1 flex-col items-center justify-center gap-3 bg-sunken p-3 text-center">
-          <p className="text-base text-muted">This tab is closed. Its disk is kept.</p>
+        <div className="flex flex-1 flex-col items-center justify-center gap-2 bg-sunken p-2 text-center">
+          <p className="text-base text-muted @max-[13rem]:text-note">This tab is closed. Its disk is kept.</p>
           <button
             ref={keyboard.target}
             type="button"
             className={cx(
-              "min-h-12 rounded-2xl border-2 border-text px-5 text-words font-strong",
+              "min-h-12 rounded-2xl border-2 border-text px-5 text-words font-strong @max-[13rem]:px-2 @max-[13rem]:text-note",
               request === "restart" || request === "heal" ? wantedClass : "bg-surface",
             )}
             onClick={(event) => !isLeaving && setClosed(event, false)}
@@ -165,7 +168,11 @@ function WifiSwitch({
       role="switch"
       aria-checked={isOn}
       aria-label={`Wi-Fi ${city}`}
-      className={cx(controlClass, "gap-1 px-1.5 text-base", isWanted ? wantedClass : "hover:bg-line")}
+      className={cx(
+        controlClass,
+        "gap-x-1 px-1.5 text-base @max-[13rem]:flex-col @max-[13rem]:text-xs",
+        isWanted ? wantedClass : "hover:bg-line",
+      )}
       onClick={onToggle}
     >
       Wi-Fi

@@ -3,7 +3,7 @@ import { namesOf } from "@/app/_shared/site/names";
 import { primaryCityNameOf } from "@/app/_shared/site/situation-text";
 import { listOf } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
-import { describeTextMerge } from "./story";
+import { describeTextMerge, offlinePrimaryOf } from "./story";
 
 type Suggestion = {
   readonly title: string;
@@ -12,7 +12,7 @@ type Suggestion = {
   readonly afterwards?: string;
 };
 
-/** Three things to try. Each is done once the cluster has shown its result, however that came about. */
+/** Four things to try. Each is done once the cluster has shown its result, however that came about. */
 export function progressOf(lab: LabSnapshot, pod: PodSnapshot, tried: readonly string[]) {
   const all = suggestionsFor(lab, pod);
   const open = all.filter(({ title, isSeen }) => !isSeen && !tried.includes(title));
@@ -36,10 +36,13 @@ function suggestionsFor(lab: LabSnapshot, pod: PodSnapshot): readonly Suggestion
           : primary === null
             ? "Then watch the other tabs."
             : `Press ✕ on ${primary}, and watch the other tabs.`,
-      afterwards:
-        mode === "active-passive" && failover?.timedOut === false
-          ? "Now try the new primary’s Wi-Fi switch. That takes longer."
-          : "Another tab took over. That is a failover.",
+      afterwards: "Another tab took over. That is a failover.",
+    },
+    {
+      title: "Lose a saved vote",
+      isSeen: mode === "active-passive" && pod.figures.lostWrites > 0 && pod.sides.length === 0,
+      hint: mode === "active-passive" ? nextLossStep(pod) : "Switch to active-passive first.",
+      afterwards: "The primary said “saved” before any replica had the vote.",
     },
     {
       title: "Switch to active-active",
@@ -48,7 +51,7 @@ function suggestionsFor(lab: LabSnapshot, pod: PodSnapshot): readonly Suggestion
       afterwards: everyTabWrites,
     },
     {
-      title: "Go offline, write, reconnect",
+      title: "Go offline, vote, reconnect",
       isSeen:
         pod.result?.kind === "merge" || (pod.faults.version > 0 && describeTextMerge(lab, pod) !== null),
       hint: mode === "active-active" ? nextMergeStep(pod) : "Compare a CRDT with last-write-wins.",
@@ -56,10 +59,22 @@ function suggestionsFor(lab: LabSnapshot, pod: PodSnapshot): readonly Suggestion
   ];
 }
 
+function nextLossStep(pod: PodSnapshot): string {
+  const offline = offlinePrimaryOf(pod);
+  if (offline === null)
+    return `Turn off ${primaryCityNameOf(pod) ?? "the primary"}’s Wi-Fi, and vote there at once.`;
+  const { city, saved, isReplaced, canWrite } = offline;
+  if (saved > 0)
+    return isReplaced ? `Now turn ${city}’s Wi-Fi back on.` : "Wait for the coordinator’s timeout.";
+  return canWrite
+    ? `Vote in ${city} now.`
+    : "Too late: its lease (permission to write) expired. Reconnect it and try again.";
+}
+
 /** Last-write-wins drops nothing unless both sides vote. */
 function nextMergeStep(pod: PodSnapshot): string {
   if (pod.sides.length === 0) return "Turn off one tab’s Wi-Fi, then vote there and in another tab.";
   const idle = pod.sides.filter(({ saved }) => saved === 0);
-  if (pod.sides.length - idle.length >= 2) return "Add a word on each side too, then turn the Wi-Fi back on.";
+  if (pod.sides.length - idle.length >= 2) return "Now turn the Wi-Fi back on.";
   return `Now vote in ${listOf(idle.flatMap(({ leaders }) => leaders.slice(0, 1)).map(namesOf(pod)))}.`;
 }

@@ -6,6 +6,7 @@ import { progressOf } from "./progress";
 
 const furtherReading = (
   <>
+    Now try it with a tab’s Sentence.{" "}
     <a href="/learn/lecture-3#offline-lww" target="_blank" rel="noreferrer">
       Learn why
     </a>{" "}
@@ -20,16 +21,22 @@ export function Suggestions({ lab, pod }: { readonly lab: LabSnapshot; readonly 
   const { all, open, next, done } = progressOf(lab, pod, tried);
   if (done.some((title) => !tried.includes(title))) setTried(done);
   return (
-    <ol aria-label="Things to try" className="col-span-full grid gap-x-3.5 gap-y-1.5 md:grid-cols-3">
+    <ol aria-label="Things to try" className="col-span-full grid gap-x-3.5 gap-y-1.5 md:grid-cols-4">
       {all.map((each, i) => (
         <li
           key={each.title}
           aria-current={each === next ? "step" : undefined}
-          className="rounded-2xl border-2 border-transparent bg-sunken px-3.5 py-1 text-note text-muted aria-[current]:border-text aria-[current]:bg-surface md:py-2.5 [&_a]:underline"
+          className={cx(
+            each !== (next ?? all.at(-1)) && "max-md:sr-only",
+            "min-h-17 leading-tight md:min-h-20 max-md:text-caption rounded-2xl border-2 border-transparent bg-sunken px-3.5 py-1 text-note text-muted aria-[current]:border-text aria-[current]:bg-surface md:py-2 [&_a]:underline",
+          )}
         >
-          <b className="block text-words font-strong text-text">
+          <b className="block text-base md:text-words font-strong text-text">
             {open.includes(each) ? (
-              i + 1
+              <>
+                {i + 1}
+                <span className="md:hidden"> of {all.length}:</span>
+              </>
             ) : (
               <span role="img" aria-label="Done:">
                 ✓
@@ -37,9 +44,7 @@ export function Suggestions({ lab, pod }: { readonly lab: LabSnapshot; readonly 
             )}{" "}
             {each.title}
           </b>
-          <span className={cx(next !== undefined && each !== next && "max-md:hidden")}>
-            {open.includes(each) ? each.hint : (each.afterwards ?? furtherReading)}
-          </span>
+          {open.includes(each) ? each.hint : (each.afterwards ?? furtherReading)}
         </li>
       ))}
     </ol>

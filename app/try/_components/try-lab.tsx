@@ -9,27 +9,33 @@ import { OwnLab } from "@/app/_shared/framed-seats/own-lab";
 import type { Student } from "@/app/_shared/framed-seats/roster";
 import { classSize, useRoster } from "@/app/_shared/framed-seats/roster";
 import { StudentTab } from "@/app/_shared/framed-seats/student-tab";
+import { WithTerms } from "@/app/_shared/glossary/term";
 import { consolePath } from "@/app/_shared/lab/console-link";
 import { MechanismsButton } from "@/app/_shared/mechanisms/mechanisms-button";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { must } from "@/lib/kernel/assert";
 import type { ClusterMode } from "@/lib/protocol/cluster";
+import { seconds } from "@/lib/protocol/format";
 import type { LabClient } from "@/lib/tab/view-model";
-import { headerOf } from "./story";
+import { LiveMessages } from "./live-messages";
+import { dropsAfter, headerOf, noDrops } from "./story";
 import { Suggestions } from "./suggestions";
 import { useFirstVotes } from "./use-first-votes";
 
+/** Slow enough to watch, and well within the timeouts of all three architectures. */
+const latencyMs = 400;
 /** Visitors never delete their labs. */
-const request = { title: "Try it alone", oneCluster: true, ttlMinutes: 120 } as const;
+const request = { title: "Try it alone", oneCluster: true, ttlMinutes: 120, latencyMs } as const;
 
 export function TryEntry() {
   return <OwnLab noun="cluster" requestFor={() => request} page={TryLab} />;
 }
 
-const linkClass = "min-h-8 content-center text-note underline";
+const linkClass = "min-h-6 content-center underline";
+const longHeadlineChars = 50;
 
-/** Four real tabs, one sentence about what has just happened, and three things to try. */
+/** Four real tabs, one sentence about what has just happened, and four things to try. */
 function TryLab({ labKey, client, view: { snapshot: lab, server } }: OpenedLab) {
   const { students, setStudent } = useRoster(lab.code);
   const {
@@ -48,37 +54,57 @@ function TryLab({ labKey, client, view: { snapshot: lab, server } }: OpenedLab) 
     return run("", switchCommand(mode));
   }
 
-  const { headline, detail, filler } = headerOf(lab, pod, { isServerAway: server === "away", isReady });
+  const [lastDrops, setDrops] = useState(noDrops);
+  const drops = dropsAfter(lastDrops, lab, pod);
+  if (drops !== lastDrops) setDrops(drops);
+  const { headline, detail, filler } = headerOf(lab, pod, {
+    isServerAway: server === "away",
+    isReady,
+    drops,
+  });
   return (
-    <main className="board fitted grid min-h-page grid-cols-1 content-start gap-x-6 gap-y-3 px-4 pb-4 lg:grid-cols-[minmax(0,1fr)_auto] lg:grid-rows-[auto_minmax(30rem,1fr)_auto] lg:px-10">
-      <div className="top-0 z-10 min-h-28 bg-canvas pt-4 max-lg:sticky max-lg:-mx-4 max-lg:px-4 lg:min-h-26">
+    <main className="board fitted grid min-h-page grid-cols-1 grid-rows-[auto_auto_1fr_auto_auto] gap-x-6 gap-y-1.5 px-3 md:gap-y-2 md:pb-4 lg:grid-cols-[minmax(0,1fr)_auto] lg:grid-rows-[auto_auto_1fr_auto] lg:px-10">
+      {/* Its height is fixed, so that a longer sentence does not move the buttons in the middle of an experiment. */}
+      <div
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
+        tabIndex={0}
+        data-result={pod.result?.kind}
+        className="h-26 overflow-y-auto pt-2 lg:row-span-2 lg:h-28 lg:pt-4"
+      >
         <h1
           aria-live="polite"
-          className="text-2xl leading-[1.1] font-strong tracking-[-0.04em] lg:text-[2.375rem]"
+          className={cx(
+            "text-xl leading-[1.1] font-strong tracking-[-0.04em]",
+            headline.length > longHeadlineChars ? "lg:text-section" : "lg:text-[2.375rem]",
+          )}
         >
           {headline}
         </h1>
-        <div className="mt-2 text-base leading-snug lg:text-words [&>button]:ml-1.5 [&>button]:min-h-6 [&>button]:underline">
-          {detail ?? filler} {detail !== null && <MechanismsButton pod={pod} />}
+        <div className="mt-1 text-caption leading-tight md:text-base lg:text-words">
+          <WithTerms text={detail ?? filler ?? ""} />{" "}
+          <span className="[&>button]:min-h-0 [&>button]:underline">
+            {detail !== null && <MechanismsButton pod={pod} />}
+          </span>
         </div>
         {latest?.state === "refused" && <p role="alert">That did not work. {latest.note}</p>}
       </div>
       <fieldset role="none" disabled={!isReady} className="contents">
-        <div className="flex flex-col gap-1 lg:items-end lg:pt-4">
+        <div className="justify-self-center lg:justify-self-end lg:pt-3">
           <ArchitectureChoice mode={pod.view.cluster.mode} onChoose={switchTo} />
-          <div className="flex gap-3">
-            <AddPhoneButton code={lab.code} className={linkClass} />
-            <a href={consolePath(lab.code, labKey)} target="_blank" rel="noreferrer" className={linkClass}>
-              Open the console
-            </a>
-          </div>
+        </div>
+        <div className="flex flex-wrap items-center justify-center gap-x-3 text-xs max-lg:order-last md:text-note lg:max-w-80 lg:justify-end lg:justify-self-end">
+          <span className="text-muted lg:w-full lg:text-right">Links slowed to {seconds(latencyMs)}</span>
+          <AddPhoneButton code={lab.code} className={linkClass} />
+          <a href={consolePath(lab.code, labKey)} target="_blank" rel="noreferrer" className={linkClass}>
+            Open the console
+          </a>
         </div>
         <div
           className={cx(
-            "col-span-full grid grid-cols-1 gap-3.5 max-lg:order-last sm:grid-cols-2 lg:grid-cols-4",
+            "relative col-span-full grid grid-cols-2 gap-x-2 md:grid-cols-4 md:grid-rows-[auto_minmax(15rem,1fr)_7rem] md:gap-x-3.5 max-md:[&>section:nth-of-type(n+3)]:row-start-3 md:[&>section]:row-start-2",
             pod.view.cluster.mode === "active-active"
-              ? "max-lg:auto-rows-[33rem]"
-              : "max-lg:auto-rows-[26rem]",
+              ? "grid-rows-[minmax(11.5rem,1fr)_3.5rem_minmax(11.5rem,1fr)]"
+              : "grid-rows-[minmax(10rem,1fr)_6.25rem_minmax(10rem,1fr)]",
           )}
         >
           {/* They join one after another, so that the first frame is always the first city. */}
@@ -94,6 +120,9 @@ function TryLab({ labKey, client, view: { snapshot: lab, server } }: OpenedLab) 
               onChange={(student) => setStudent(i, student)}
             />
           ))}
+          {server !== "away" && (
+            <LiveMessages key={pod.id} pod={pod} sites={students.map(({ site }) => site)} />
+          )}
         </div>
       </fieldset>
       <Suggestions lab={lab} pod={pod} />
