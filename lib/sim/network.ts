@@ -18,6 +18,8 @@ export type Packet = TracedMessage & {
   readonly home?: SiteId | undefined;
 };
 
+type PacketObserver = (packet: Packet, sentMs: number, isLost: boolean) => void;
+
 /** The simulated network. Each direction of each link uses the same `FaultModel` as live tabs. */
 export type Network = {
   /** Records drops and duplicates. The sender records the `send` event. */
@@ -25,6 +27,8 @@ export type Network = {
   /** Applies a fault state. A cut link loses its messages in flight. */
   readonly apply: (faults: FaultState) => void;
   readonly faults: () => FaultState;
+  /** Sets the one observer, which is told of each packet as it arrives or is dropped. */
+  readonly watch: (observer: PacketObserver) => void;
   readonly condition: (from: Endpoint, to: Endpoint) => LinkCondition;
   /**
    * Call just before a node crashes. Messages it has already put on the wire still arrive. Those queued for bandwidth
@@ -36,6 +40,7 @@ export type Network = {
 /** `connection` is the connection id at send time, or null if there was none. */
 type InFlight = {
   readonly packet: Packet;
+  readonly sentMs: number;
   /** The link's generation at send time. A cut starts a new one, which drops the packet. */
   readonly generation: number;
   readonly connection: number | null;
@@ -64,6 +69,7 @@ export function createNetwork(options: {
   const { seed, schedule, trace, connections, conditions } = options;
   const directions = new Map<Endpoint, Map<Endpoint, Direction>>();
   let activeFaults = noFaults;
+  let observer: PacketObserver | undefined;
 
   function direction(from: Endpoint, to: Endpoint): Direction {
     const known = directions.get(from)?.get(to);
@@ -88,7 +94,14 @@ export function createNetwork(options: {
   function transmit(link: Direction, packet: Packet, atMs: number): void {
     const generation = link.model.generation();
     const connection = link.connection.number();
-    const flight: InFlight = { packet, generation, connection, isOrphan: false, atMs };
+    const flight: InFlight = {
+      packet,
+      sentMs: schedule.nowMs(),
+      generation,
+      connection,
+      isOrphan: false,
+      atMs,
+    };
     link.flights.push(flight);
     scheduleArrival(link, flight, atMs);
   }
@@ -100,7 +113,9 @@ export function createNetwork(options: {
       // Most arrive in the order in which they were sent.
       if (link.flights[0] === flight) link.flights.shift();
       else link.flights.splice(link.flights.indexOf(flight), 1);
-      if (arrives(link, flight)) options.deliver(flight.packet);
+      const hasArrived = arrives(link, flight);
+      observer?.(flight.packet, flight.sentMs, !hasArrived);
+      if (hasArrived) options.deliver(flight.packet);
       else trace.recordMessage(flight.packet.from, "drop", flight.packet);
     });
   }
@@ -135,7 +150,10 @@ export function createNetwork(options: {
       const end = (node: NodeId) => (node === "edge" && home !== undefined ? clientEndpointOf(home) : node);
       const link = direction(end(from), end(to));
       const arrivals = link.model.offer(schedule.nowMs(), lane);
-      if (arrivals.length === 0) trace.recordMessage(from, "drop", packet);
+      if (arrivals.length === 0) {
+        trace.recordMessage(from, "drop", packet);
+        observer?.(packet, schedule.nowMs(), true);
+      }
       if (arrivals.length > 1) trace.recordMessage(from, "duplicate", packet);
       // Indexed loop on a hot path: iterators are slow when arrays alternate between integer and double elements.
       for (let copy = 0; copy < arrivals.length; copy += 1) transmit(link, packet, arrivals[copy] as number);
@@ -146,6 +164,9 @@ export function createNetwork(options: {
         for (const [to, link] of outgoing) set(link, conditions(faults, from, to));
     },
     faults: () => activeFaults,
+    watch(next) {
+      observer = next;
+    },
     condition: (from, to) => direction(from, to).condition,
     beforeCrash(node) {
       for (const link of directions.get(node)?.values() ?? []) markOrphans(link);

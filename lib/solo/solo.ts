@@ -8,10 +8,12 @@ import type { PodSnapshot } from "../protocol/lab/snapshot";
 import type { Report } from "../protocol/report";
 import type { TraceEvent } from "../protocol/trace";
 import type { Verb } from "../protocol/verb";
+import type { Flight } from "../runtime/flights";
 import { type Plan, planOf } from "../scenario/plan";
 import { runPlan } from "../sim/run";
 import { startPlan } from "../sim/workload";
 import { createWorld, type World } from "../sim/world";
+import { recordFlights } from "./record-flights";
 import { createRejectionCounter, type Rejections } from "./rejections";
 import type { Script, TimedAction } from "./scripts";
 import { simulatedPodSnapshot } from "./snapshot";
@@ -106,7 +108,7 @@ function createScriptEditor(scenario: Script) {
 }
 
 /** Starts a scenario and simulates it up to `atMs`. A run that draws no board omits `boardKey`, and is faster. */
-export function createSoloRun(scenario: Script, atMs = 0, boardKey?: string): SoloRun {
+export function createSoloRun(scenario: Script, atMs = 0, boardKey?: string, flights?: Flight[]): SoloRun {
   const editor = createScriptEditor(scenario);
   const { plan } = editor;
   const world = createWorld(plan);
@@ -118,6 +120,7 @@ export function createSoloRun(scenario: Script, atMs = 0, boardKey?: string): So
   let read = 0;
   let drawn = 0;
 
+  if (flights) recordFlights(world, flights);
   startPlan(plan, world);
 
   function catchUp(): void {

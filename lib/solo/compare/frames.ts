@@ -6,12 +6,15 @@ import { presetLabel } from "../../lesson/system-label";
 import { formatCount, formatDuration, seconds } from "../../protocol/format";
 import type { PodSiteSnapshot, PodSnapshot } from "../../protocol/lab/snapshot";
 import type { ReportOp } from "../../protocol/report";
+import type { Flight } from "../../runtime/flights";
 import type { SoloResult } from "../controller";
 import { createSoloRun, snapshotEveryMs } from "../solo";
 import { type Architecture, type SituationId, scenarioOf } from "./situations";
 
 export type Frame = {
   readonly pod: PodSnapshot;
+  /** The messages that have arrived or been dropped since the previous frame. */
+  readonly flights: readonly Flight[];
   readonly system: string;
   readonly sentence: string;
   /** Null while no primary is running, but the outage is still too short for the meter to time. */
@@ -28,7 +31,8 @@ type Observed = {
 
 export function* framesOf(id: SituationId, architecture: Architecture): Generator<Frame, void> {
   const scenario = scenarioOf(id, architecture);
-  const run = createSoloRun(scenario, 0, "likes");
+  const flights: Flight[] = [];
+  const run = createSoloRun(scenario, 0, "likes", flights);
   for (let atMs = snapshotEveryMs; atMs <= scenario.durationMs; atMs += snapshotEveryMs) {
     run.advance(atMs);
     const pod = must(run.moments().at(-1), "a snapshot").snapshot;
@@ -38,6 +42,7 @@ export function* framesOf(id: SituationId, architecture: Architecture): Generato
     const hasPrimary = pod.sites.some(({ role, presence }) => role === "primary" && presence === "running");
     yield {
       pod,
+      flights: flights.splice(0),
       system: presetLabel(scenario.cluster.preset),
       sentence: sentences[id][architecture]({ pod, mumbai, lima, result, ops: operationsOf(run.events()) }),
       downMs: hasPrimary || result.downMs > 0 ? result.downMs : null,

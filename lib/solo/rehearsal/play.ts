@@ -33,6 +33,7 @@ import type { PodSnapshot } from "../../protocol/lab/snapshot";
 import type { Report } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Verb } from "../../protocol/verb";
+import type { Flight } from "../../runtime/flights";
 import { inspectionOf } from "../../runtime/site-inspection";
 import { cities } from "../../scenario/cities";
 import { evaluateExpectations } from "../../scenario/expect";
@@ -42,6 +43,7 @@ import { analyseRun } from "../../sim/run";
 import { markEndOfRun, repairAndSettle } from "../../sim/settle";
 import { createWorld, type World } from "../../sim/world";
 import { createLiveMeter } from "../../snapshot/live-reading";
+import { recordFlights } from "../record-flights";
 import { simulatedPodSnapshot } from "../snapshot";
 import { createSimClass, type SimClass, seatClass } from "./simulated-class";
 
@@ -73,6 +75,8 @@ type ClassOptions = {
   /** Which option a choice runs. Default: the first. */
   readonly option?: number | undefined;
   readonly isBrief?: boolean;
+  /** Receives the messages of the run. */
+  readonly flights?: Flight[];
   /** Observes the act on every tick, just before it performs `verbs`. */
   readonly look?: (state: LessonState, snapshot: () => PodSnapshot, verbs: readonly Verb[]) => void;
 };
@@ -149,7 +153,7 @@ type Simulation = {
 export function simulateAct(
   lesson: Lesson,
   index: number,
-  { seed, students, tapsPerSec = 1, delayMs = 2, option = 0, isBrief = false, look }: ClassOptions,
+  { seed, students, tapsPerSec = 1, delayMs = 2, option = 0, isBrief = false, look, flights }: ClassOptions,
 ): Result<Simulation, string> {
   const act = actOf(lesson, index, option);
   const here = seatClass(cities, students);
@@ -166,6 +170,7 @@ export function simulateAct(
   const plan = planFor(`${lesson.name} ${index + 1}: ${act.title}`, formation, seed, delayMs);
   if (!plan.ok) return plan;
   const world = createWorld(plan.value, { detail: isBrief ? "outline" : "whole" });
+  if (flights) recordFlights(world, flights);
   const turnMs = turnMsOf(act, formation.cluster.mode, students);
   const voting = () => votingOf(act, must(state.run, "the act's run"), { turnMs, isStopped: false });
   const room = createSimClass(world, formation, { seed, here, turnMs, tapsPerSec, voting });

@@ -2,7 +2,7 @@
 
 import { assert, must } from "../../kernel/assert";
 import { describeAction } from "../../lesson/labels";
-import type { Lesson } from "../../lesson/schema";
+import type { Act, Lesson } from "../../lesson/schema";
 import { lessonSnapshot } from "../../lesson/snapshot";
 import type { ActRun } from "../../lesson/state";
 import { lobby } from "../../lesson/state";
@@ -11,25 +11,35 @@ import type { SiteId } from "../../protocol/ids";
 import type { ActSnapshot } from "../../protocol/lab/lesson";
 import type { PodSnapshot } from "../../protocol/lab/snapshot";
 import type { Verb } from "../../protocol/verb";
+import type { Flight } from "../../runtime/flights";
 import { resultIn, simulateAct } from "./play";
 
 /** Playback waits at a frame with an `action`, which is what happens next. */
 export type ActFrame = { readonly pod: PodSnapshot; readonly action?: string };
-export type RecordedAct = { readonly frames: readonly ActFrame[]; readonly run: ActRun };
+export type RecordedAct = {
+  readonly frames: readonly ActFrame[];
+  /** Empty unless the act is about heartbeats, leases or elections. */
+  readonly flights: readonly Flight[];
+  readonly run: ActRun;
+};
 
 /** As many as the largest cluster in the course needs. */
 const students = 5;
 const ticksPerFrame = 3;
+const picturesOfMessages: readonly Act["picture"][] = ["heartbeats", "flapping", "lease", "pause", "raft"];
 
 export function recordAct(lesson: Lesson, id: string, option = 0): RecordedAct {
   const index = lesson.acts.findIndex((act) => act.id === id);
+  const act = must(lesson.acts[index], "the act");
   const frames: ActFrame[] = [];
+  const flights: Flight[] = [];
   let ticks = 0;
   const simulation = simulateAct(lesson, index, {
     seed: 1,
     students,
     option,
     isBrief: true,
+    ...(picturesOfMessages.includes(act.picture) && { flights }),
     look({ run }, snapshot, verbs) {
       ticks += 1;
       if (verbs.length === 0 && ticks % ticksPerFrame > 0 && run?.step !== "explain") return;
@@ -37,9 +47,9 @@ export function recordAct(lesson: Lesson, id: string, option = 0): RecordedAct {
     },
   });
   assert(simulation.ok, "every act of the course runs with this class");
-  const result = resultIn(must(lesson.acts[index], "the act"), simulation.value);
+  const result = resultIn(act, simulation.value);
   const last = withStaleReadsOf(simulation.value.snapshot(), must(frames.pop(), "a frame").pod);
-  return { frames: [...frames, { pod: last }], run: { ...simulation.value.run, result } };
+  return { frames: [...frames, { pod: last }], flights, run: { ...simulation.value.run, result } };
 }
 
 /** A read is judged some time after it ends, so the live count lacks the last ones. */

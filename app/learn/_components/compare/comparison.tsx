@@ -22,8 +22,11 @@ export function Comparison() {
     return () => removeEventListener("hashchange", follow);
   }, []);
   return (
-    <div className="mt-3 flex flex-wrap items-center justify-between gap-x-8 gap-y-2.5">
-      <nav aria-label="Situations" className="flex flex-wrap rounded-2xl bg-sunken p-1 font-city">
+    <div className="mt-3 flex flex-wrap items-center justify-between gap-x-8 gap-y-1 md:gap-y-2.5">
+      <nav
+        aria-label="Situations"
+        className="flex rounded-2xl bg-sunken p-1 font-city whitespace-nowrap max-md:overflow-x-auto max-md:text-note md:flex-wrap"
+      >
         {situationIds.map((each) => (
           <a
             key={each}
@@ -41,7 +44,7 @@ export function Comparison() {
 }
 
 function Experiment({ id }: { readonly id: SituationId }) {
-  const { pair, error, isPlaying, atMs, stepMs, seek, toggle } = usePlayback(id);
+  const { pair, trafficOf, error, isPlaying, atMs, stepMs, seek, toggle } = usePlayback(id);
   const { setup, script, speed } = situations[id];
   if (error !== null) return <p role="alert">{error}</p>;
   const time = speed === undefined ? clockTime(atMs) : `${atMs} ms`;
@@ -52,7 +55,7 @@ function Experiment({ id }: { readonly id: SituationId }) {
         <button
           type="button"
           aria-label={isPlaying ? "Pause playback" : "Play"}
-          className="grid size-12 shrink-0 place-items-center rounded-2xl bg-text text-canvas"
+          className="grid size-11 md:size-12 shrink-0 place-items-center rounded-2xl bg-text text-canvas"
           onClick={toggle}
         >
           <Icon aria-hidden="true" className="size-4 fill-current" />
@@ -70,12 +73,12 @@ function Experiment({ id }: { readonly id: SituationId }) {
         />
         <b className="text-words font-strong whitespace-nowrap tabular-nums">{time}</b>
       </div>
-      <p className="w-full text-muted">
+      <p className="w-full text-muted max-md:order-1">
         <WithTerms text={setup} />
       </p>
-      <div className="grid w-full grid-cols-1 gap-4 md:grid-cols-2">
+      <div className="grid w-full grid-cols-1 gap-2 md:gap-4 md:grid-cols-2">
         {architectures.map((each) => (
-          <Half key={each} id={id} architecture={each} frame={pair?.[each]} isPlaying={isPlaying} />
+          <Half key={each} id={id} architecture={each} frame={pair?.[each]} traffic={trafficOf(each)} />
         ))}
       </div>
       <Figures pair={pair} />
@@ -91,7 +94,7 @@ const figures: Record<string, (frame: Frame) => string | number> = {
 
 function Figures({ pair }: { readonly pair: FramePair | undefined }) {
   return (
-    <table className="w-full table-fixed text-left tabular-nums max-sm:text-note [&_th]:font-medium [&_th]:text-muted [&_tr]:border-b [&_tr]:border-line [&_tr>*]:py-1 [&_tr>*]:pr-2">
+    <table className="w-full table-fixed max-md:order-1 text-left tabular-nums max-sm:text-note [&_th]:font-medium [&_th]:text-muted [&_tr]:border-b [&_tr]:border-line [&_tr>*]:py-1 [&_tr>*]:pr-2">
       <thead>
         <tr>
           {["So far", ...architectures].map((heading) => (

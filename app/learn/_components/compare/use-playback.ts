@@ -1,5 +1,7 @@
 import { useEffect, useState } from "react";
+import type { MessageTraffic } from "@/app/_shared/messages/traffic";
 import { createWorkerClient } from "@/app/_shared/worker/client";
+import type { Architecture } from "@/lib/solo/compare/situations";
 import { type SituationId, situations } from "@/lib/solo/compare/situations";
 import { isPlayingAt, toggled } from "./clock";
 import type { FramePair } from "./compare-worker";
@@ -42,6 +44,12 @@ export function usePlayback(id: SituationId) {
 
   return {
     pair,
+    trafficOf: (half: Architecture): MessageTraffic => ({
+      flights: pairs.flatMap((each) => each[half].flights),
+      nowMs: atMs,
+      untilMs: atMs + stepMs,
+      speed: isPlaying ? speed : 0,
+    }),
     error,
     isPlaying,
     atMs,

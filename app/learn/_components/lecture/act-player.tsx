@@ -93,7 +93,7 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
         fallback
       )}
       {step === "Watch" && played && (
-        <ActPlayback act={act} frames={played.frames} back={back} onEnd={explain}>
+        <ActPlayback act={act} frames={played.frames} flights={played.flights} back={back} onEnd={explain}>
           {question?.ask} You {choice ? "chose" : "predicted"}:{" "}
           <b className="font-strong text-text">{question?.answers[answer]}</b>
         </ActPlayback>

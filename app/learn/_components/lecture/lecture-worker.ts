@@ -1,13 +1,13 @@
 import { serve } from "@/app/_shared/worker/serve";
 import type { Lesson } from "@/lib/lesson/schema";
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
-import type { ActFrame, RecordedAct } from "@/lib/solo/rehearsal/record";
+import type { RecordedAct } from "@/lib/solo/rehearsal/record";
 import { actsAfter, recordAct } from "@/lib/solo/rehearsal/record";
 
 export type ActPlay = { readonly id: string; readonly option?: number };
 export type PlaysRequest = { readonly lesson: Lesson; readonly plays: readonly ActPlay[] };
 /** The frames of the last play, and the lesson's acts after all of them. */
-export type PlaysResponse = { readonly frames: readonly ActFrame[]; readonly acts: readonly ActSnapshot[] };
+export type PlaysResponse = Omit<RecordedAct, "run"> & { readonly acts: readonly ActSnapshot[] };
 
 /** A Worker serves one lecture, whose runs are asked for again in comparisons and in its conclusion. */
 const recordings = new Map<string, RecordedAct>();
@@ -21,6 +21,7 @@ serve(({ lesson, plays }: PlaysRequest): PlaysResponse => {
   });
   return {
     frames: recorded.at(-1)?.frames ?? [],
+    flights: recorded.at(-1)?.flights ?? [],
     acts: actsAfter(
       lesson,
       recorded.map(({ run }) => run),

@@ -8,7 +8,9 @@ import { clockTime } from "@/app/_shared/ui/format";
 import { Narrator } from "@/app/_shared/ui/narrator";
 import { must } from "@/lib/kernel/assert";
 import type { ReaderAct } from "@/lib/lesson/course/reading";
+import type { Flight } from "@/lib/runtime/flights";
 import type { ActFrame } from "@/lib/solo/rehearsal/record";
+import { ActMessages } from "./act-messages";
 import { frameCaptionsOf, simulatedNameOf } from "./captions";
 import { actionsClass, mainActionClass, Prose, StepHeading } from "./parts";
 import { buttonLabelAt, stopFrom } from "./path";
@@ -16,6 +18,7 @@ import { buttonLabelAt, stopFrom } from "./path";
 type Props = {
   readonly act: ReaderAct;
   readonly frames: readonly ActFrame[];
+  readonly flights: readonly Flight[];
   readonly back: ReactNode;
   readonly onEnd: () => void;
   /** The reader's prediction. */
@@ -23,7 +26,7 @@ type Props = {
 };
 
 /** Plays a recorded act in real time, and waits for the reader before each fault. */
-export function ActPlayback({ act, frames, back, onEnd, children }: Props) {
+export function ActPlayback({ act, frames, flights, back, onEnd, children }: Props) {
   const [at, setAt] = useState(0);
   const [stop, setStop] = useState(() => stopFrom(frames, 0));
   const [isPaused, setPaused] = useState(false);
@@ -55,6 +58,17 @@ export function ActPlayback({ act, frames, back, onEnd, children }: Props) {
         <p className="mt-2 min-h-lh">{footer}</p>
       </div>
       <div className="min-h-64">
+        {flights.length > 0 && (
+          <ActMessages
+            pod={pod}
+            traffic={{
+              flights,
+              nowMs: pod.nowMs,
+              untilMs: pod.nowMs + (frameMs ?? 0),
+              speed: frameMs === null ? 0 : 1,
+            }}
+          />
+        )}
         {act.result === "load" ? (
           <LoadBars rows={loadRowsOf(liveLoadsOf(pod), simulatedNameOf)} className="text-base" />
         ) : (
