@@ -6,6 +6,7 @@ const cities = ["Mumbai", "Frankfurt", "Virginia", "Tokyo"];
 const tab = (page: Page, city: string) => page.frameLocator(`[title="${city}’s tab"]`);
 const wifi = (page: Page, city: string) => page.getByRole("switch", { name: `Wi-Fi ${city}` });
 const headline = (page: Page) => page.getByRole("heading", { level: 1 });
+const mark = (page: Page, selector: string) => page.locator(`[data-message]${selector}`).first();
 const ticks = (page: Page) => page.getByRole("img", { name: "Done:" });
 
 async function expectTotals(
@@ -27,31 +28,31 @@ test("a visitor sees a failover on the second click, and then votes and words un
   await expect(headline(page)).toHaveText(/^\w+ took over in /);
   await expect(page.getByText(/Mumbai gave up.*lease/)).toBeVisible();
   await expectTotals(page, cities.slice(1), 3);
-  await expect(tab(page, "Tokyo").getByText("Reaches 2 sites over WebRTC")).toBeVisible();
+  await expect(page.locator("[data-result=failover]")).toBeVisible();
+  await expect(page.locator("[data-timer=mumbai]")).toContainText("said goodbye");
 
   await page.getByRole("radio", { name: "Active-active" }).check();
   await expect(page.getByText("empty data")).toBeVisible();
   await expectTotals(page, cities, 0, 0);
-  // A site that has not connected yet also reaches nobody.
-  await expect(tab(page, "Tokyo").getByText("Reaches 3 sites")).toBeAttached();
   await wifi(page, "Tokyo").click();
-  await expect(tab(page, "Tokyo").getByText("Reaches no other site")).toBeAttached();
-  for (const name of ["Vote", "Vote", "soggy"])
+  await expect(page.getByRole("img", { name: "6 links, of which 3 are down" })).toBeVisible();
+  for (const name of ["Vote", "Vote", "Sentence", "soggy"])
     await tab(page, "Tokyo").getByRole("button", { name }).click();
   await expect(page.getByText("Now vote in Mumbai.")).toBeVisible();
-  for (const name of ["Vote", "polite"]) await tab(page, "Mumbai").getByRole("button", { name }).click();
+  for (const name of ["polite", "Back to the counter", "Vote"]) await tab(page, "Mumbai").getByRole("button", { name }).click();
   await expectTotals(page, ["Mumbai"], 1, 1);
   await expectTotals(page, ["Tokyo"], 2, 2);
   await wifi(page, "Tokyo").click();
   await expect(headline(page)).toHaveText(/CRDT\D+3\D+Last-write-wins\D+1\b/);
   await expectTotals(page, cities, 3, 1);
+  for (const city of cities) await expect(tab(page, city).getByRole("deletion")).toContainText("2 from Tokyo at");
+  await tab(page, "Virginia").getByRole("button", { name: "Sentence" }).click();
   for (const city of cities) {
     await expect(tab(page, city).getByRole("figure", { name: "CRDT" }).locator("p")).toHaveText(
       "The polite robot ate a soggy pizza.",
     );
     await expect(tab(page, city).getByRole("deletion")).toHaveText("soggy");
   }
-  await expect(tab(page, "Tokyo").getByText(/dropped 2 .*soggy/)).toBeVisible();
   await expect(ticks(page)).toHaveCount(3);
   expect(await axeViolations(page)).toEqual([]);
 
@@ -61,7 +62,7 @@ test("a visitor sees a failover on the second click, and then votes and words un
 });
 
 test("it works on a phone, by keyboard and in another order", async ({ page, server }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(`${server.origin}/try`);
   await expect(headline(page)).toHaveText(/^Mumbai .*primary/);
   await page.getByRole("radio", { name: "Active-passive" }).press("ArrowRight");
@@ -78,5 +79,43 @@ test("it works on a phone, by keyboard and in another order", async ({ page, ser
     .getByRole("button", { name: "Vote" })
     .press("Enter");
   await expectTotals(page, others, 1);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+  for (const city of cities) await expect(page.getByRole("region", { name: city })).toBeInViewport({ ratio: 1 });
+});
+
+test("a vote's marks are the messages that were sent, and one at an offline primary dies at the cut", { tag: "@timed" }, async ({ page, server }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.goto(`${server.origin}/try`);
+  await expect(headline(page)).toHaveText(/^Mumbai .*primary/);
+  await expect(mark(page, "[data-message=write]")).not.toBeAttached();
+  const seen = await page.evaluateHandle(() => {
+    const lists = { sent: [] as string[], drawn: [] as string[] };
+    document.addEventListener("site-message", ({ detail: { from, to, message } }) => {
+      if (message.type === "append" && message.entries.length > 0) lists.sent.push(`${from} ${to}`);
+    });
+    new MutationObserver((changes) => {
+      for (const node of changes.flatMap(({ addedNodes }) => [...addedNodes]))
+        if (node instanceof HTMLElement && node.dataset.message === "write") lists.drawn.push(`${node.dataset.from} ${node.dataset.to}`);
+    }).observe(document.body, { childList: true, subtree: true });
+    return lists;
+  });
+  const vote = tab(page, "Mumbai").getByRole("button", { name: "Vote" });
+  await vote.click();
+  await expectTotals(page, cities, 4);
+  await expect(async () => {
+    const { sent, drawn } = await seen.jsonValue();
+    expect(drawn).toEqual(sent);
+    expect(new Set(drawn)).toEqual(new Set(["mumbai frankfurt", "mumbai virginia", "mumbai tokyo"]));
+  }).toPass({ timeout: 10_000 });
+
+  await wifi(page, "Mumbai").click();
+  await vote.click();
+  await expect(mark(page, "[data-message=write][data-lost]")).toBeAttached();
+  await expect(mark(page, "[data-to=coordinator][data-lost]")).toBeAttached();
+  await expect(page.getByText("Now turn Mumbai’s Wi-Fi back on.")).toBeVisible();
+  await wifi(page, "Mumbai").click();
+  await expect(tab(page, "Mumbai").getByText("1 vote was saved, then lost.")).toBeVisible();
+  await tab(page, "Mumbai").getByRole("button", { name: "Continue" }).click();
+  await expectTotals(page, cities, 4);
+  await expect(ticks(page)).toHaveCount(2);
 });

@@ -18,13 +18,14 @@ export function inOpenLab(
     preset,
     students,
     groupsOf,
-  }: { readonly preset: string; readonly students: number; readonly groupsOf?: number },
+ latencyMs,
+  }: { readonly preset: string; readonly students: number; readonly groupsOf?: number; readonly latencyMs?: number },
   play: (lab: OpenLab) => Promise<void>,
 ): Promise<void> {
   const time = createTime();
   const ledger = createLedger(time);
   async function run(): Promise<void> {
-    const request = groupsOf ? { preset, sites: groupsOf } : { preset, oneCluster: true as const };
+    const request = groupsOf ? { preset, sites: groupsOf } : { preset, latencyMs, oneCluster: true as const };
     const server = await startServer(request, time, createDice(1, "server"), ledger);
     const lab = openLabIn({ time, server, ledger, isWatched: true, mesh: createMesh(time, 1) });
     await lab.join(students);

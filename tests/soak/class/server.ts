@@ -34,7 +34,7 @@ export type ServerProcess = { readonly lab: Lab; readonly connect: () => Connect
 
 type LabRequest =
   | { readonly lesson: Lesson }
-  | { readonly preset: string; readonly sites?: number; readonly oneCluster?: true };
+  | { readonly preset: string; readonly sites?: number; readonly oneCluster?: true; readonly latencyMs?: number | undefined };
 
 export const diskFull = Object.assign(new Error("database or disk is full"), { code: "SQLITE_FULL" });
 const code = "BCDFGH" as LabCode;
@@ -129,6 +129,7 @@ function creationOf(request: LabRequest): LabEventOf<"created"> {
     title: lesson?.name ?? "",
     cluster: setup.value.cluster,
     sites: [...setup.value.sites],
+    ...("latencyMs" in request && { latencyMs: request.latencyMs }),
     lesson,
     oneCluster: setup.value.oneCluster,
     keyHash: "key",

@@ -235,3 +235,15 @@ test("[M15] replaying the journal resumes the site's stream and Yjs clock", () =
   expect(oslo.store.digest("crdt")).toBe(after.store.digest("crdt"));
   expect(oslo.store.values("crdt")).toEqual({ n: 1, x: "a", y: "b" });
 });
+
+test("both sides remember the total that last-write-wins discarded, and a later vote does not replace it", () => {
+  const [oregon, pune] = [testSite("oregon", 1), testSite("pune", 2)];
+  const vote = { f: "increment", key: "votes", by: 1 } as const;
+  for (const wallMs of [10, 30, 40]) oregon.write(vote, wallMs);
+  for (const wallMs of [20, 50]) pune.write(vote, wallMs);
+  oregon.hear(...pune.made);
+  pune.hear(...oregon.made);
+  oregon.hear(pune.write(vote, 60));
+  for (const { store } of [oregon, pune])
+    expect(store.stamps()).toEqual([{ key: "votes", site: "pune", wallMs: 60, discarded: { total: 3, site: "oregon", wallMs: 40 } }]);
+});
