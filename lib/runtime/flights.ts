@@ -28,8 +28,8 @@ type Meaning = {
     | "promotion"
     | "sync";
   readonly label: string;
-  /** The log entry that it carries or confirms. */
-  readonly lsn?: number;
+  /** The log entry, request or term that it is about, by which a repeat is recognised. */
+  readonly subject?: number;
 };
 
 export type Flight = Meaning &
@@ -49,10 +49,10 @@ export function createFlightReader(): (sent: Transmission, sentMs: number) => Fl
   return ({ message, sender, ...transit }, sentMs) => {
     const meaning = meaningOf(message, transit.to);
     if (meaning === null) return null;
-    const { kind, lsn } = meaning;
-    const channel = `${transit.from} ${transit.to} ${kind}`;
-    const isRoutine = kind === "heartbeat" || kind === "sync" || lsn === (delivered.get(channel) ?? 0);
-    if (!transit.isLost) delivered.set(channel, lsn);
+    const { kind, label, subject } = meaning;
+    const channel = `${transit.from} ${transit.to} ${kind === "election" ? label : kind}`;
+    const isRoutine = kind === "heartbeat" || kind === "sync" || subject === (delivered.get(channel) ?? 0);
+    if (!transit.isLost) delivered.set(channel, subject);
     const isRaft = ["entries", "entries-reply", "vote-request", "vote"].includes(message.type);
     id += 1;
     return {
@@ -68,7 +68,7 @@ export function createFlightReader(): (sent: Transmission, sentMs: number) => Fl
 
 const heartbeat: Meaning = { kind: "heartbeat", label: "heartbeat" };
 const sync: Meaning = { kind: "sync", label: "sync" };
-const ackOf = (lsn: number): Meaning => ({ kind: "ack", label: `got ${lsn}`, lsn });
+const ackOf = (lsn: number): Meaning => ({ kind: "ack", label: `got ${lsn}`, subject: lsn });
 
 function meaningOf(message: Transmission["message"], to: NodeId): Meaning | null {
   switch (message.type) {
@@ -83,7 +83,7 @@ function meaningOf(message: Transmission["message"], to: NodeId): Meaning | null
     case "append":
     case "entries": {
       const lsn = message.entries.at(-1)?.lsn;
-      return lsn === undefined ? heartbeat : { kind: "write", label: String(lsn), lsn };
+      return lsn === undefined ? heartbeat : { kind: "write", label: String(lsn), subject: lsn };
     }
     case "ops":
       return message.ops.length === 0 ? sync : { kind: "write", label: `+${message.ops.length}` };
@@ -92,13 +92,17 @@ function meaningOf(message: Transmission["message"], to: NodeId): Meaning | null
     case "entries-reply":
       return message.agrees ? ackOf(message.position.lsn) : sync;
     case "forward":
-      return { kind: "request", label: "request" };
+      return { kind: "request", label: "request", subject: message.request + 1 };
     case "forward-reply":
       return { kind: "reply", label: message.outcome.status === "ok" ? "done" : "error" };
     case "vote-request":
-      return { kind: "election", label: message.trial ? "may I stand?" : "elect me" };
+      return { kind: "election", label: message.trial ? "may I stand?" : "elect me", subject: message.epoch };
     case "vote":
-      return { kind: "election", label: message.granted ? "yes" : "no" };
+      return {
+        kind: "election",
+        label: !message.granted ? "no" : message.trial ? "go ahead" : "yes",
+        subject: message.epoch,
+      };
     default:
       return sync;
   }

@@ -39,13 +39,15 @@ test("a visitor sees a failover on the second click, and then votes and words un
   for (const name of ["Vote", "Vote", "Sentence", "soggy"])
     await tab(page, "Tokyo").getByRole("button", { name }).click();
   await expect(page.getByText("Now vote in Mumbai.")).toBeVisible();
-  for (const name of ["polite", "Back to the counter", "Vote"]) await tab(page, "Mumbai").getByRole("button", { name }).click();
+  for (const name of ["polite", "Back to the counter", "Vote"])
+    await tab(page, "Mumbai").getByRole("button", { name }).click();
   await expectTotals(page, ["Mumbai"], 1, 1);
   await expectTotals(page, ["Tokyo"], 2, 2);
   await wifi(page, "Tokyo").click();
   await expect(headline(page)).toHaveText(/CRDT\D+3\D+Last-write-wins\D+1\b/);
   await expectTotals(page, cities, 3, 1);
-  for (const city of cities) await expect(tab(page, city).getByRole("deletion")).toContainText("2 from Tokyo at");
+  for (const city of cities)
+    await expect(tab(page, city).getByRole("deletion")).toContainText("2 from Tokyo at");
   await tab(page, "Virginia").getByRole("button", { name: "Sentence" }).click();
   for (const city of cities) {
     await expect(tab(page, city).getByRole("figure", { name: "CRDT" }).locator("p")).toHaveText(
@@ -80,10 +82,13 @@ test("it works on a phone, by keyboard and in another order", async ({ page, ser
     .press("Enter");
   await expectTotals(page, others, 1);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
-  for (const city of cities) await expect(page.getByRole("region", { name: city })).toBeInViewport({ ratio: 1 });
+  for (const city of cities)
+    await expect(page.getByRole("region", { name: city })).toBeInViewport({ ratio: 1 });
 });
 
-test("a vote's marks are the messages that were sent, and one at an offline primary dies at the cut", { tag: "@timed" }, async ({ page, server }) => {
+test("a vote's marks are the messages that were sent, and one at an offline primary dies at the cut", {
+  tag: "@timed",
+}, async ({ page, server }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.goto(`${server.origin}/try`);
   await expect(headline(page)).toHaveText(/^Mumbai .*primary/);
@@ -95,7 +100,8 @@ test("a vote's marks are the messages that were sent, and one at an offline prim
     });
     new MutationObserver((changes) => {
       for (const node of changes.flatMap(({ addedNodes }) => [...addedNodes]))
-        if (node instanceof HTMLElement && node.dataset.message === "write") lists.drawn.push(`${node.dataset.from} ${node.dataset.to}`);
+        if (node instanceof HTMLElement && node.dataset.message === "write")
+          lists.drawn.push(`${node.dataset.from} ${node.dataset.to}`);
     }).observe(document.body, { childList: true, subtree: true });
     return lists;
   });

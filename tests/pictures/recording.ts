@@ -1,6 +1,3 @@
-import { mkdtempSync, readdirSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import type { Page } from "@playwright/test";
 import sharp from "sharp";
 import { launch } from "../bench/launch";
@@ -11,51 +8,58 @@ import { pressNext } from "../e2e/tabs";
 const file = "public/try.gif";
 const stillFile = "public/screen.png";
 const maxBytes = 1_000_000;
-const framesPerSecond = 4;
+const frameMs = 90;
 const display = { viewport: { width: 1280, height: 720 }, colorScheme: "light" } as const;
 const mergedText = "[data-rule=crdt] blockquote";
 
-type Film = (seconds: number) => Promise<void>;
+type Shot = { readonly png: Buffer; readonly atMs: number };
 
-/** Returns a function that films the page for a while, appending numbered screenshots to `folder`. */
-function camera(page: Page, folder: string): Film {
-  let count = 0;
-  return async (seconds) => {
-    for (let n = 0; n < seconds * framesPerSecond; n += 1) {
-      count += 1;
-      await Promise.all([
-        page.screenshot({ path: join(folder, `${count}.png`) }),
-        page.waitForTimeout(1000 / framesPerSecond),
-      ]);
-    }
-  };
+/** Screenshots are too slow to catch a message, so this collects the frames that the browser paints anyway. */
+async function film(page: Page, play: () => Promise<void>): Promise<readonly Shot[]> {
+  const shots: Shot[] = [];
+  const session = await page.context().newCDPSession(page);
+  session.on("Page.screencastFrame", ({ data, metadata: { timestamp = 0 }, sessionId }) => {
+    const atMs = timestamp * 1000;
+    if (atMs - (shots.at(-1)?.atMs ?? 0) >= frameMs) shots.push({ png: Buffer.from(data, "base64"), atMs });
+    // The last frame may arrive after the session has ended.
+    session.send("Page.screencastFrameAck", { sessionId }).catch(() => {});
+  });
+  await session.send("Page.startScreencast", { format: "png", everyNthFrame: 2 });
+  await play();
+  await session.detach();
+  return shots;
 }
 
-async function filmTry(page: Page, url: string, film: Film): Promise<void> {
-  const wifi = page.getByRole("switch", { name: "Wi-Fi Tokyo" });
-  async function tap(city: string, ...names: readonly string[]): Promise<void> {
-    for (const name of names) {
-      await page.frameLocator(`[title='${city}’s tab']`).getByRole("button", { name }).click();
-      await film(0.5);
+async function playTry(page: Page): Promise<void> {
+  // A real click waits for the page to settle, which can outlast the lease.
+  const wifi = (city: string) => page.getByRole("switch", { name: `Wi-Fi ${city}` }).dispatchEvent("click");
+  async function vote(...cities: readonly string[]): Promise<void> {
+    for (const city of cities) {
+      await page
+        .frameLocator(`[title='${city}’s tab']`)
+        .getByRole("button", { name: "Vote" })
+        .dispatchEvent("click");
+      await page.waitForTimeout(600);
     }
   }
   async function hold(text: string, seconds: number): Promise<void> {
     await page.getByText(text).waitFor();
-    await film(seconds);
+    await page.waitForTimeout(seconds * 1000);
   }
-  await page.goto(url);
-  await hold("Mumbai is the primary.", 2);
-  await page.getByRole("button", { name: "Close Mumbai" }).click();
-  await hold("took over in", 2);
-  await tap("Tokyo", "Vote", "Vote");
+  await vote("Mumbai", "Mumbai");
+  await hold("Mumbai is the primary.", 1);
+  await wifi("Mumbai");
+  await vote("Mumbai");
+  await hold("Wi-Fi back on", 1);
+  await wifi("Mumbai");
+  await hold("before any replica", 3);
   await page.getByRole("radio", { name: "Active-active" }).check();
-  await hold("Every site takes writes.", 2);
-  await wifi.click();
-  await hold("Now vote in", 1);
-  await tap("Tokyo", "Vote", "Vote", "Vote", "soggy");
-  await tap("Mumbai", "Vote", "Vote", "polite");
-  await wifi.click();
-  await hold("The CRDT kept", 6);
+  await hold("Every site takes writes.", 1);
+  await wifi("Tokyo");
+  await hold("Now vote in", 0.5);
+  await vote("Tokyo", "Tokyo", "Tokyo", "Mumbai", "Mumbai");
+  await wifi("Tokyo");
+  await hold("The CRDT kept", 4);
 }
 
 /** The students add their words by themselves. */
@@ -71,13 +75,13 @@ async function rehearseTextMerge(page: Page, url: string): Promise<void> {
   }
 }
 
-const folder = mkdtempSync(join(tmpdir(), "faultline-recording-"));
 const [server, browser] = await Promise.all([startLabServer(), launch()]);
 try {
   const page = await browser.newPage(display);
-  const film = camera(page, folder);
   page.setDefaultTimeout(90_000);
-  await filmTry(page, `${server.origin}/try`, film);
+  await page.goto(`${server.origin}/try`);
+  await page.getByText("Mumbai is the primary.").waitFor();
+  const shots = await film(page, () => playTry(page));
   await rehearseTextMerge(page, `${server.origin}/practice?lesson=offline-text`);
 
   const projector = await browser.newPage(display);
@@ -85,8 +89,8 @@ try {
   await projector.locator(mergedText).waitFor();
   await projector.screenshot({ path: stillFile, animations: "disabled" });
 
-  const frames = readdirSync(folder).map((_, n) => join(folder, `${n + 1}.png`));
-  const delay = frames.map(() => 1000 / framesPerSecond);
+  const frames = shots.map(({ png }) => png);
+  const delay = shots.map(({ atMs }, i) => Math.round((shots[i + 1]?.atMs ?? atMs + frameMs) - atMs));
   const { size } = await sharp(frames, { join: { animated: true } })
     .gif({ delay, colours: 64, dither: 0, effort: 4, interFrameMaxError: 4 })
     .toFile(file);
@@ -94,5 +98,4 @@ try {
   process.stdout.write(`${file}: ${size} bytes\n`);
 } finally {
   await Promise.all([browser.close(), server.close()]);
-  rmSync(folder, { recursive: true, force: true });
 }

@@ -18,8 +18,13 @@ export function inOpenLab(
     preset,
     students,
     groupsOf,
- latencyMs,
-  }: { readonly preset: string; readonly students: number; readonly groupsOf?: number; readonly latencyMs?: number },
+    latencyMs,
+  }: {
+    readonly preset: string;
+    readonly students: number;
+    readonly groupsOf?: number;
+    readonly latencyMs?: number;
+  },
   play: (lab: OpenLab) => Promise<void>,
 ): Promise<void> {
   const time = createTime();

@@ -96,7 +96,10 @@ test("the headline describes whichever of the votes and the sentence was merged 
     function headlineWith(kept: number): string {
       const pod = lab.pod();
       const merge = { crdt: { runs: [], kept }, lww: { runs: [], kept: 1 }, winner: null };
-      const snapshot = { ...lab.lab().snapshot(), pagePreviews: pod.sites.map(({ id }) => ({ pod: pod.id, site: id, merge })) };
+      const snapshot = {
+        ...lab.lab().snapshot(),
+        pagePreviews: pod.sites.map(({ id }) => ({ pod: pod.id, site: id, merge })),
+      };
       drops = dropsAfter(drops, snapshot, pod);
       return headerOf(snapshot, pod, { isServerAway: false, isReady: true, drops }).headline;
     }
@@ -107,21 +110,31 @@ test("the headline describes whichever of the votes and the sentence was merged 
     expect(headlineWith(2)).toContain("4 votes");
   }));
 
-test.each(["postgres-async", "yjs", "etcd-raft"])("%s stays healthy with the greatest normal latency, which a heal keeps", (preset) =>
-  inOpenLab({ preset, students: 4, latencyMs: 500 }, async (lab) => {
-    await lab.command({ do: "heal" }, 10_000);
-    const { epoch } = lab.pod().view;
-    const situations = new Set<string>();
-    for (let vote = 0; vote < 8; vote += 1) {
-      void lab.vote(vote % 4);
-      for (let tick = 1; tick <= 20; tick += 1) {
-        await lab.time.sleep(200);
-        situations.add(lab.pod().situation.is);
-        const holders = lab.views().filter((view) => view.part === "site" && view.engine.keys.votes?.value === vote + 1);
-        if (tick === 2) expect(holders.length).toBeLessThan(2);
-        if (tick === 20) expect(holders).toHaveLength(4);
+test.each(["postgres-async", "yjs", "etcd-raft"])(
+  "%s stays healthy with the greatest normal latency, which a heal keeps",
+  (preset) =>
+    inOpenLab({ preset, students: 4, latencyMs: 500 }, async (lab) => {
+      await lab.command({ do: "heal" }, 10_000);
+      const { epoch } = lab.pod().view;
+      const situations = new Set<string>();
+      for (let vote = 0; vote < 8; vote += 1) {
+        void lab.vote(vote % 4);
+        for (let tick = 1; tick <= 20; tick += 1) {
+          await lab.time.sleep(200);
+          situations.add(lab.pod().situation.is);
+          const holders = lab
+            .views()
+            .filter((view) => view.part === "site" && view.engine.keys.votes?.value === vote + 1);
+          if (tick === 2) expect(holders.length).toBeLessThan(2);
+          if (tick === 20) expect(holders).toHaveLength(4);
+        }
       }
-    }
-    expect([...situations]).toEqual(["healthy"]);
-    expect(lab.pod()).toMatchObject({ view: { epoch }, outage: null, faults: { links: [] }, figures: { writesOk: 8 } });
-  }));
+      expect([...situations]).toEqual(["healthy"]);
+      expect(lab.pod()).toMatchObject({
+        view: { epoch },
+        outage: null,
+        faults: { links: [] },
+        figures: { writesOk: 8 },
+      });
+    }),
+);

@@ -38,7 +38,7 @@ const belowRow: Route = (a, b, { count, height }) => {
     span === 0 ? 0 : Math.min(span, count - span) + lanesUpTo(span - 1);
   const span = b.index - a.index;
   const lane = lanesUpTo(span - 1) + (a.index % span) + 1;
-  const y = a.bottom + ((height - a.bottom) * lane) / (lanesUpTo(count - 1) + 0.3);
+  const y = a.bottom + ((height - a.bottom) * lane) / (lanesUpTo(count - 1) + 0.6);
   const offset = (count / 2 - span) / (2 * count);
   return stepped([xAt(a, 0.5 + offset), a.bottom], y, [xAt(b, 0.5 - offset), b.bottom]);
 };
@@ -51,10 +51,10 @@ const betweenRows: Route = (a, b) => {
     xAt(end, end.index % 2 === 0 ? inset : 1 - inset),
     end.index < 2 ? end.bottom : end.top,
   ];
-  if (b.index - a.index === 2) return [port(a, 0.12), port(b, 0.12)];
+  if (b.index - a.index === 2) return [port(a, 0.16), port(b, 0.16)];
   if (a.top === b.top)
     return stepped(port(a, 0.4), a.index === 0 ? a.bottom + lanePx : a.top - lanePx, port(b, 0.4));
-  return stepped(port(a, 0.22), a.index === 0 ? b.top - 2 * lanePx : a.bottom + 2 * lanePx, port(b, 0.31));
+  return stepped(port(a, 0.24), a.index === 0 ? b.top - 2 * lanePx : a.bottom + 2 * lanePx, port(b, 0.32));
 };
 
 const stepped = (start: Point, y: number, end: Point): readonly Point[] => [

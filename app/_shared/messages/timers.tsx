@@ -29,7 +29,10 @@ export function Timers({ pod, sites, traffic, className }: Props) {
   return (
     <div
       data-node={isRaft ? undefined : "coordinator"}
-      className={cx("@container rounded-2xl bg-text/6 py-1 text-xs md:py-2 md:text-note", className)}
+      className={cx(
+        "@container rounded-2xl bg-sunken dark:bg-line py-1 text-xs md:py-2 md:text-note",
+        className,
+      )}
     >
       <div className="px-4 text-muted @max-3xs:text-center">
         <b className="mr-1 font-strong text-text md:text-base">

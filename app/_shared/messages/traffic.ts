@@ -47,12 +47,12 @@ export function failureTimerOf(site: string, { flights, nowMs }: MessageTraffic,
       from === site && to === "coordinator" && !isLost && sentMs + tookMs <= nowMs,
   );
   if (heard === undefined) return { share: 0, text: "no heartbeat" };
-  if (heard.kind === "release") return { share: 0, text: "said goodbye: no wait" };
+  if (heard.kind === "release") return { share: 0, text: "said goodbye" };
   const silentMs = nowMs - heard.sentMs - heard.tookMs;
   if (silentMs >= timeoutMs) return { share: 1, text: "timed out" };
   return {
     share: silentMs / timeoutMs,
-    text: silentMs > timeoutMs / 2 ? `silent for ${seconds(silentMs)}` : "",
+    text: silentMs > timeoutMs / 2 ? `${seconds(silentMs)} silent` : "",
   };
 }
 
@@ -63,5 +63,5 @@ export function electionTimerOf(site: string, { flights, nowMs }: MessageTraffic
   if (!last?.election) return { share: 0, text: last ? "leader" : "" };
   const leftMs = Math.max(0, last.sentMs + last.election.leftMs - nowMs);
   const share = 1 - leftMs / last.election.fullMs;
-  return { share, text: share > 1 / 2 ? `election in ${seconds(leftMs)}` : "" };
+  return { share, text: share > 1 / 2 ? `${seconds(leftMs)} left` : "" };
 }

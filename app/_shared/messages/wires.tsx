@@ -25,7 +25,7 @@ type Wire = {
   readonly path: readonly Point[];
 };
 
-/** Draws links and their messages over its parent, between the elements there that have a `data-node`. */
+/** Draws links and their messages between the elements of its parent that have a `data-node`, and behind them. */
 export function Wires({ pod, sites, traffic, route }: Props) {
   const layer = useRef<HTMLDivElement>(null);
   const size = useSize(layer);
@@ -46,20 +46,23 @@ export function Wires({ pod, sites, traffic, route }: Props) {
     (wire) => everySiteWrites(mode) || sites.length === 2 || hubs.includes(wire.from) || busy.includes(wire),
   );
   const lines = new Map(used.map((wire) => [wire.id, wire]));
-  const marks = speed > 0 ? moving : lastFlights(traffic, (flight) => wireOf(flight)?.id ?? "");
   const isDown = ({ from, to }: Wire) =>
     isSeveredEitherWay(pod.faults, from, to) ||
     pod.sites.some(
       ({ id, presence }) => (id === from || id === to) && presence !== "running" && presence !== "silent",
     );
   const down = [...lines.values()].filter(isDown);
+  const lineOf = (flight: Flight) => wireOf(flight)?.id ?? "";
+  // At rest on a broken link, a message from before the fault would seem to be crossing it.
+  const isCurrent = (flight: Flight) => flight.isLost || !down.some(({ id }) => id === lineOf(flight));
+  const marks = speed > 0 ? moving : lastFlights(traffic, lineOf).filter(isCurrent);
   return (
     <div
       ref={layer}
       role="img"
       aria-label={`Messages on ${lines.size} links, of which ${down.length} are down`}
       translate="no"
-      className="pointer-events-none absolute inset-0 overflow-clip contain-strict"
+      className="pointer-events-none absolute inset-0 -z-1 contain-strict"
     >
       <svg aria-hidden="true" className="size-full fill-none stroke-outline stroke-2" strokeLinejoin="round">
         {[...lines.values()].map((wire) => (

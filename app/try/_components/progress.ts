@@ -12,12 +12,15 @@ type Suggestion = {
   readonly afterwards?: string;
 };
 
+const lossTitle = "Lose a saved vote";
+
 /** Four things to try. Each is done once the cluster has shown its result, however that came about. */
 export function progressOf(lab: LabSnapshot, pod: PodSnapshot, tried: readonly string[]) {
   const all = suggestionsFor(lab, pod);
   const open = all.filter(({ title, isSeen }) => !isSeen && !tried.includes(title));
+  const losing = offlinePrimaryOf(pod) && open.find(({ title }) => title === lossTitle);
   // Under active-active, the last one needs no switch.
-  const next = pod.view.cluster.mode === "active-active" ? open.at(-1) : open[0];
+  const next = pod.view.cluster.mode === "active-active" ? open.at(-1) : (losing ?? open[0]);
   return { all, open, next, done: all.filter((each) => !open.includes(each)).map(({ title }) => title) };
 }
 
@@ -39,7 +42,7 @@ function suggestionsFor(lab: LabSnapshot, pod: PodSnapshot): readonly Suggestion
       afterwards: "Another tab took over. That is a failover.",
     },
     {
-      title: "Lose a saved vote",
+      title: lossTitle,
       isSeen: mode === "active-passive" && pod.figures.lostWrites > 0 && pod.sides.length === 0,
       hint: mode === "active-passive" ? nextLossStep(pod) : "Switch to active-passive first.",
       afterwards: "The primary said “saved” before any replica had the vote.",

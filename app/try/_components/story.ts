@@ -7,6 +7,9 @@ import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 const introduction =
   "Each tab is a data centre with its own disk. Vote, and watch the real messages travel between them.";
 
+const mergeRules =
+  "A CRDT adds up every site’s count. Last-write-wins keeps only the newest total, and discards the others.";
+
 type PageState = { readonly isServerAway: boolean; readonly isReady: boolean; readonly drops: Drops };
 
 /** `filler` takes the place of a missing `detail`. */
@@ -44,7 +47,13 @@ function storyOf(lab: LabSnapshot, pod: PodSnapshot, drops: Drops): Commentary {
     !result &&
     figures.lostWrites > 0 &&
     `So far, ${formatCount(figures.lostWrites, "saved vote is", "saved votes are")} ${lostLabelOf(pod)}.`;
-  return { headline, detail: [detail ?? absence, losses, ofText].filter(Boolean).join(" ") || null };
+  return {
+    headline,
+    detail:
+      [detail ?? (result?.kind === "merge" ? mergeRules : absence), losses, ofText]
+        .filter(Boolean)
+        .join(" ") || null,
+  };
 }
 
 /** Null unless the cluster is whole and last-write-wins has dropped an edit. */

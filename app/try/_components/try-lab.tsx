@@ -101,9 +101,9 @@ function TryLab({ labKey, client, view: { snapshot: lab, server } }: OpenedLab) 
         </div>
         <div
           className={cx(
-            "relative col-span-full grid grid-cols-2 gap-x-2 md:grid-cols-4 md:grid-rows-[auto_minmax(15rem,1fr)_7rem] md:gap-x-3.5 max-md:[&>section:nth-of-type(n+3)]:row-start-3 md:[&>section]:row-start-2",
+            "relative isolate [&>section]:contain-size col-span-full grid grid-cols-2 gap-x-2 md:grid-cols-4 md:grid-rows-[auto_minmax(13rem,1fr)_9rem] md:gap-x-3.5 max-md:[&>section:nth-of-type(n+3)]:row-start-3 md:[&>section]:row-start-2",
             pod.view.cluster.mode === "active-active"
-              ? "grid-rows-[minmax(11.5rem,1fr)_3.5rem_minmax(11.5rem,1fr)]"
+              ? "grid-rows-[minmax(11.5rem,1fr)_3.25rem_minmax(11.5rem,1fr)]"
               : "grid-rows-[minmax(10rem,1fr)_6.25rem_minmax(10rem,1fr)]",
           )}
         >

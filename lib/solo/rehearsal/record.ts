@@ -49,7 +49,18 @@ export function recordAct(lesson: Lesson, id: string, option = 0): RecordedAct {
   assert(simulation.ok, "every act of the course runs with this class");
   const result = resultIn(act, simulation.value);
   const last = withStaleReadsOf(simulation.value.snapshot(), must(frames.pop(), "a frame").pod);
-  return { frames: [...frames, { pod: last }], flights, run: { ...simulation.value.run, result } };
+  return {
+    frames: [...frames, { pod: last }],
+    flights: flights.flatMap(asShownInAct),
+    run: { ...simulation.value.run, result },
+  };
+}
+
+/** Clients' requests would bury the heartbeats, and entry numbers count background writes, which the board leaves out. */
+function asShownInAct(flight: Flight): readonly Flight[] {
+  const { kind } = flight;
+  if (kind === "request" || kind === "reply") return [];
+  return [kind === "write" || kind === "ack" ? { ...flight, label: kind } : flight];
 }
 
 /** A read is judged some time after it ends, so the live count lacks the last ones. */

@@ -34,7 +34,12 @@ export type ServerProcess = { readonly lab: Lab; readonly connect: () => Connect
 
 type LabRequest =
   | { readonly lesson: Lesson }
-  | { readonly preset: string; readonly sites?: number; readonly oneCluster?: true; readonly latencyMs?: number | undefined };
+  | {
+      readonly preset: string;
+      readonly sites?: number;
+      readonly oneCluster?: true;
+      readonly latencyMs?: number | undefined;
+    };
 
 export const diskFull = Object.assign(new Error("database or disk is full"), { code: "SQLITE_FULL" });
 const code = "BCDFGH" as LabCode;

@@ -13,37 +13,67 @@ function play(scenario: Parameters<typeof createSoloRun>[0]) {
   return { flights, events, at: (nowMs: number) => ({ flights, nowMs, untilMs: nowMs, speed: 1 }) };
 }
 
-test.each(architectures)("%s: the marks are exactly the messages that the trace has as received or dropped", (half) => {
-  const { flights, events, at } = play(scenarioOf("network-splits", half));
-  const marks = new Set(Array.from({ length: 151 }, (_, i) => movingFlights(at(100 * i))).flat());
-  const drawn = [...marks].map(({ from, to, isLost, sentMs, tookMs }) => [from, to, isLost, (sentMs + tookMs).toFixed(2)].join());
-  const traced = events.flatMap((event) =>
-    (event.kind === "recv" || event.kind === "drop") && event.atMs > 0 && event.msg !== "beat-reply"
-      ? [event.from, event.to, event.kind === "drop", event.atMs.toFixed(2)].join() : []);
-  expect(drawn.sort()).toEqual(traced.sort());
-  expect(movingFlights(at(20_000))).toEqual([]);
-  const writers = new Set(flights.filter(({ kind }) => kind === "write").map(({ from }) => from));
-  expect([...writers]).toEqual(half === "active-passive" ? ["mumbai"] : ["mumbai", "lima"]);
-});
+test.each(architectures)(
+  "%s: the marks are exactly the messages that the trace has as received or dropped",
+  (half) => {
+    const { flights, events, at } = play(scenarioOf("network-splits", half));
+    const marks = new Set(Array.from({ length: 151 }, (_, i) => movingFlights(at(100 * i))).flat());
+    const drawn = [...marks].map(({ from, to, isLost, sentMs, tookMs }) =>
+      [from, to, isLost, (sentMs + tookMs).toFixed(2)].join(),
+    );
+    const traced = events.flatMap((event) =>
+      (event.kind === "recv" || event.kind === "drop") && event.atMs > 0 && event.msg !== "beat-reply"
+        ? [event.from, event.to, event.kind === "drop", event.atMs.toFixed(2)].join()
+        : [],
+    );
+    expect(drawn.sort()).toEqual(traced.sort());
+    expect(movingFlights(at(20_000))).toEqual([]);
+    const writers = new Set(flights.filter(({ kind }) => kind === "write").map(({ from }) => from));
+    expect([...writers]).toEqual(half === "active-passive" ? ["mumbai"] : ["mumbai", "lima"]);
+  },
+);
 
 const mumbai = "mumbai" as SiteId;
-const isolating = (preset: string) => play({ name: "Silence", seed: 1, durationMs: 15_000, sites: [mumbai, "pune" as SiteId, "lima" as SiteId], cluster: { preset }, timeline: [{ atMs: 4500, do: "isolate", site: mumbai }] });
+const isolating = (preset: string) =>
+  play({
+    name: "Silence",
+    seed: 1,
+    durationMs: 15_000,
+    sites: [mumbai, "pune" as SiteId, "lima" as SiteId],
+    cluster: { preset },
+    timeline: [{ atMs: 4500, do: "isolate", site: mumbai }],
+  });
 
 test("a lost heartbeat does not restart the timeout, which has run out by the promotion", () => {
   const { flights, at } = isolating("postgres-async");
-  const { sentMs } = must(flights.find(({ kind }) => kind === "promotion"), "a promotion");
-  expect(failureTimerOf(mumbai, at(sentMs - 1000), 3000).text).toMatch(/^silent for 2/);
+  const { sentMs } = must(
+    flights.find(({ kind }) => kind === "promotion"),
+    "a promotion",
+  );
+  expect(failureTimerOf(mumbai, at(sentMs - 1000), 3000).text).toMatch(/^2.. s silent/);
   expect(failureTimerOf(mumbai, at(sentMs), 3000).text).toBe("timed out");
   expect(failureTimerOf("pune", at(sentMs), 3000).text).toBe("");
 });
 
 test("an election begins as its candidate's timer fills", () => {
   const { flights, at } = isolating("etcd-raft");
-  const { from, sentMs } = must(flights.find((each) => each.kind === "election" && each.sentMs > 4500), "an election");
+  const { from, sentMs } = must(
+    flights.find((each) => each.kind === "election" && each.sentMs > 4500),
+    "an election",
+  );
   expect(electionTimerOf(from, at(sentMs - 1)).share).toBeCloseTo(1, 1);
-  expect(electionTimerOf(from, at(sentMs - 1000)).text).toMatch(/^election in (0.9|1.0)/);
+  expect(electionTimerOf(from, at(sentMs - 1000)).text).toMatch(/^(0.9|1.0) s left/);
 });
 
 test("a mark follows the corners of its wire, and stops part of the way", () => {
-  expect(follow([[0, 0], [0, 10], [30, 10]], 0.5).map(({ at, share }) => `${at} ${share}`)).toEqual(["0,0 0", "0,10 0.25", "10,10 0.5"]);
+  expect(
+    follow(
+      [
+        [0, 0],
+        [0, 10],
+        [30, 10],
+      ],
+      0.5,
+    ).map(({ at, share }) => `${at} ${share}`),
+  ).toEqual(["0,0 0", "0,10 0.25", "10,10 0.5"]);
 });

@@ -245,5 +245,7 @@ test("both sides remember the total that last-write-wins discarded, and a later 
   pune.hear(...oregon.made);
   oregon.hear(pune.write(vote, 60));
   for (const { store } of [oregon, pune])
-    expect(store.stamps()).toEqual([{ key: "votes", site: "pune", wallMs: 60, discarded: { total: 3, site: "oregon", wallMs: 40 } }]);
+    expect(store.stamps()).toEqual([
+      { key: "votes", site: "pune", wallMs: 60, discarded: { total: 3, site: "oregon", wallMs: 40 } },
+    ]);
 });

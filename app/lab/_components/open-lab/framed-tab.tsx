@@ -68,7 +68,7 @@ export function FramedTab({ seat, view, nameOf, losses, onDismiss, onDetails }: 
             <b className="block text-words leading-tight font-strong text-diverged">
               {formatCount(losses.length, "vote was", "votes were")} saved, then lost.
             </b>
-            {explainLostWrite(loss, { me: view.site, leader: engine.primary, sides: [], nameOf }).text}
+            {explainLostWrite(loss, { me: null, leader: engine.primary, sides: [], nameOf }).text}
           </p>
         ) : (
           <div hidden={isSentence}>
@@ -155,6 +155,9 @@ function OwnLog({
           ),
         )}
       </p>
+      {engine.ballot && role === "primary" && (
+        <p className="mt-1 text-note text-muted">A new leader logs one empty entry.</p>
+      )}
     </>
   );
 }

@@ -88,7 +88,7 @@ function Diagram({
 }: Pick<Props, "traffic"> & { readonly pod: PodSnapshot; readonly hasBalancer: boolean }) {
   const pill = "rounded-full border-[1.5px] border-text px-3 py-0.5 whitespace-nowrap";
   return (
-    <div className="relative grid grow grid-cols-[37%_26%_37%] max-md:text-caption grid-rows-[auto_1fr_auto] justify-items-center text-label">
+    <div className="relative isolate grid grow grid-cols-[37%_26%_37%] max-md:text-caption grid-rows-[auto_1fr_auto] justify-items-center text-label">
       {hasBalancer ? (
         <p className="col-span-3 flex items-center md:flex-col">
           <span className={pill}>Clients</span>

@@ -17,7 +17,7 @@ export function ActMessages({
   const sites = pod.sites.filter(({ id }) => pod.view.members.includes(id));
   const ids = sites.map(({ id }) => id);
   return (
-    <div className="relative mb-3 grid gap-y-2 pb-24 has-data-[node=coordinator]:gap-y-9">
+    <div className="relative isolate grid gap-y-2 pb-32 has-data-[node=coordinator]:gap-y-9">
       <Timers pod={pod} sites={ids} traffic={traffic} />
       <div className="grid auto-cols-fr grid-flow-col gap-1 sm:gap-3.5">
         {sites.map((site) => (
