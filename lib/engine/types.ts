@@ -1,6 +1,7 @@
 import type { Json } from "../kernel/json";
+import type { KeyStamp } from "../merge/key-stamps";
 import type { Receipt } from "../merge/receipts";
-import type { CrdtEntry, KeyStamp } from "../merge/store";
+import type { CrdtEntry } from "../merge/store";
 import type { Refusal } from "../merge/typed-value";
 import type { MergeRule } from "../protocol/cluster";
 import type { CoordinatorToSite, SiteToCoordinator } from "../protocol/coordination/message";

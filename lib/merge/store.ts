@@ -11,6 +11,7 @@ import type { MergeFullSync, StampedKey, Write } from "../protocol/site/merge-fu
 import { incarnationsPerSite, type ReplicatedOp } from "../protocol/site/replicated-op";
 import type { Hlc, Vector } from "../protocol/vector";
 import { applyToRules, mayAgree, splitKey } from "./apply-to-rules";
+import { type KeyStamp, stampsOf } from "./key-stamps";
 import type { LoggedOp } from "./op-log";
 import { createReceipts, type Receipt } from "./receipts";
 import type { ShownKey, ShownValue } from "./rule-view";
@@ -48,15 +49,6 @@ type TransferRequest = Pick<WriteRequest, "session" | "wall"> & {
 
 /** What one site has put into a key of the Yjs document: its count in a counter, an element of a set, or text. */
 export type CrdtEntry = Omit<StoredEntry, "actor"> & { readonly key: string; readonly site: SiteId | null };
-
-/** The origin and timestamp of the write that a key shows under `lww`. */
-export type KeyStamp = {
-  readonly key: string;
-  readonly site: string;
-  readonly wallMs: number;
-  /** For a counter: the last total that lost to a write which had not seen it. */
-  readonly discarded?: { readonly total: number; readonly site: string; readonly wallMs: number };
-};
 
 /** `value` is returned to the client: a counter's new value, otherwise null. */
 type Accepted = LoggedOp & { readonly value: Json };
@@ -388,19 +380,4 @@ function pickVisible(values: readonly LiveSibling[], shown: ShownValue): Pick<Sh
 /** Empty for an agreed key, or if the rule merges its siblings. */
 function unresolvedSiblings({ rules }: State, rule: MergeRule, key: string): readonly LiveSibling[] {
   return rules.by[rule].unresolved?.(key) ?? [];
-}
-
-function stampsOf({ known, rules }: State): readonly KeyStamp[] {
-  return [...known].flatMap(([key, agreed]) => {
-    const write = agreed?.write ?? rules.by.lww.winner?.(key);
-    // Seeded data was not written under this system, and has no real timestamp.
-    if (write === undefined || write.seq === 0) return [];
-    const stamp = { key, site: write.site, wallMs: write.wallMs };
-    const loser = rules.by.lww.discarded?.(key);
-    if (loser?.value?.type !== "counter") return stamp;
-    return {
-      ...stamp,
-      discarded: { total: loser.value.value, site: loser.write.site, wallMs: loser.write.wallMs },
-    };
-  });
 }

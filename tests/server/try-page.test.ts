@@ -113,7 +113,8 @@ test("the headline describes whichever of the votes and the sentence was merged 
 test.each(["postgres-async", "yjs", "etcd-raft"])(
   "%s stays healthy with the greatest normal latency, which a heal keeps",
   (preset) =>
-    inOpenLab({ preset, students: 4, latencyMs: 500 }, async (lab) => {
+    inOpenLab({ preset: "postgres-async", students: 4, latencyMs: 500 }, async (lab) => {
+      await lab.command({ do: "reset", cluster: { preset } });
       await lab.command({ do: "heal" }, 10_000);
       const { epoch } = lab.pod().view;
       const situations = new Set<string>();

@@ -12,8 +12,8 @@ import { holdingOf } from "@/lib/runtime/holding";
 import { editsIn } from "@/lib/tab/seat/page-report";
 import type { RunningSeat, Seat, SiteSeat } from "@/lib/tab/view-model";
 import { readingsOf } from "../site-panel/readings";
-import { MergeRules } from "./merge-rules";
 
+const MergeRules = lazyComponent(async () => (await import("./merge-rules")).MergeRules);
 /** It needs Yjs and y-webrtc, which a site loads only when it has somebody to merge with. */
 export const SharedSentence = lazyComponent(async () => (await import("./shared-sentence")).SharedSentence);
 

@@ -3,7 +3,7 @@ import { Entry } from "@/app/_shared/mechanisms/parts";
 import type { NameOf } from "@/app/_shared/site/names";
 import { formatTimestamp } from "@/app/_shared/ui/format";
 import type { EngineSnapshot } from "@/lib/engine/types";
-import type { KeyStamp } from "@/lib/merge/store";
+import type { KeyStamp } from "@/lib/merge/key-stamps";
 import type { Holding, Totals } from "@/lib/protocol/lab/holding";
 
 type Props = {
