@@ -58,7 +58,7 @@ export function Timers({ pod, sites, traffic, className }: Props) {
             <span
               style={{ transform: `scaleX(${share})` }}
               className={cx(
-                "absolute inset-0 -z-1 origin-left duration-200 ease-linear motion-safe:transition-transform motion-reduce:transition-none",
+                "absolute inset-0 -z-1 origin-left will-change-transform",
                 text === "" ? "bg-outline/60" : "bg-suspect/45",
               )}
             />

@@ -8,7 +8,7 @@ import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { ObservedMessage } from "@/lib/tab/seat/observer";
 import { createFlightLog } from "./flight-log";
 
-const tickMs = 200;
+const tickMs = 125;
 
 /** The drawing around the tabs. It is a component of its own so that a message does not render the whole page. */
 export function LiveMessages({
@@ -32,7 +32,8 @@ export function LiveMessages({
     }
     function onMessage({ detail }: CustomEvent<ObservedMessage>): void {
       log.add(detail, performance.now());
-      redraw();
+      // Routine messages wait for the next tick, and join their journey where they are by then.
+      if (!log.flights().at(-1)?.isRoutine) redraw();
     }
     const timer = setInterval(redraw, tickMs);
     document.addEventListener("site-message", onMessage);

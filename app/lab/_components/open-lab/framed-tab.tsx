@@ -64,8 +64,8 @@ export function FramedTab({ seat, view, nameOf, losses, onDismiss, onDetails }: 
         className="relative min-h-0 flex-1 overflow-y-auto"
       >
         {loss ? (
-          <p role="alert">
-            <b className="block text-words leading-tight font-strong text-diverged">
+          <p role="alert" className="tiny:text-note tiny:leading-tight">
+            <b className="block text-words tiny:text-note leading-tight font-strong text-diverged">
               {formatCount(losses.length, "vote was", "votes were")} saved, then lost.
             </b>
             {explainLostWrite(loss, { me: null, leader: engine.primary, sides: [], nameOf }).text}

@@ -92,12 +92,12 @@ function Version({ label, runs }: { readonly label: string; readonly runs: reado
     );
   };
   return (
-    <figure className="tiny:text-note tiny:leading-none" aria-label={label}>
+    <figure className="tiny:text-note tiny:leading-tight" aria-label={label}>
       <figcaption className="text-muted tiny:inline">{label} </figcaption>
       <p
         translate="no"
         dir="auto"
-        className="mt-1 rounded-lg border border-line bg-surface px-2 py-1.5 tiny:inline tiny:border-0 tiny:p-0 tiny:text-base tiny:leading-none text-words leading-snug wrap-anywhere"
+        className="mt-1 rounded-lg border border-line bg-surface px-2 py-1.5 tiny:inline tiny:border-0 tiny:p-0 tiny:text-note tiny:leading-tight text-words leading-snug wrap-anywhere"
       >
         {runs.length === 0 ? opening : runs.map(mark)}
       </p>
