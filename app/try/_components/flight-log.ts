@@ -9,13 +9,21 @@ import type { ObservedMessage } from "@/lib/tab/seat/observer";
 /** The tabs' recent messages, and the last of each kind on each link, from which the timers run. */
 export function createFlightLog() {
   const read = createFlightReader();
+  const unanswered = new Map<string, Transmission>();
   let flights: readonly Flight[] = [];
   const channelOf = ({ from, to, kind, isLost, isRoutine }: Flight) =>
     [from, to, kind, isLost, isRoutine].join();
   return {
     flights: () => flights,
     add(observed: ObservedMessage, nowMs: number): void {
-      const flight = read(transmissionOf(observed), nowMs);
+      const sent = transmissionOf(observed);
+      // The server enforces a cut before the tab hears of it, so only an answer proves that a heartbeat arrived.
+      if (sent.message.type === "heartbeat" && !sent.isLost) {
+        unanswered.set(sent.from, sent);
+        return;
+      }
+      const answered = sent.message.type === "beat-reply" ? unanswered.get(sent.to) : undefined;
+      const flight = read(answered ?? sent, nowMs);
       if (flight === null) return;
       const isKept = (old: Flight) =>
         old.from !== flight.from ||

@@ -1,9 +1,11 @@
 import { expect, test } from "vitest";
 import { follow } from "@/app/_shared/messages/routes";
 import { electionTimerOf, failureTimerOf, movingFlights } from "@/app/_shared/messages/traffic";
+import { createFlightLog } from "@/app/try/_components/flight-log";
 import { must } from "@/lib/kernel/assert";
+import { noFaults } from "@/lib/protocol/faults";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { Flight } from "@/lib/runtime/flights";
+import type { Flight, Transmission } from "@/lib/runtime/flights";
 import { architectures, scenarioOf } from "@/lib/solo/compare/situations";
 import { createSoloRun } from "@/lib/solo/solo";
 
@@ -76,4 +78,17 @@ test("a mark follows the corners of its wire, and stops part of the way", () => 
       0.5,
     ).map(({ at, share }) => `${at} ${share}`),
   ).toEqual(["0,0 0", "0,10 0.25", "10,10 0.5"]);
+});
+
+test("a live heartbeat restarts its timeout only once the coordinator has answered it", () => {
+  const log = createFlightLog();
+  const observed = (type: string) => ({
+    faults: noFaults,
+    up: [],
+    message: { type } as Transmission["message"],
+  });
+  log.add({ ...observed("heartbeat"), from: mumbai, to: "coordinator" }, 0);
+  log.add({ ...observed("beat-reply"), from: "coordinator", to: mumbai }, 5);
+  log.add({ ...observed("heartbeat"), from: mumbai, to: "coordinator" }, 1000);
+  expect(log.flights()).toMatchObject([{ kind: "heartbeat", from: mumbai, sentMs: 5 }]);
 });

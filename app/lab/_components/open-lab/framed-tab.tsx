@@ -116,7 +116,7 @@ export function FramedTab({ seat, view, nameOf, losses, onDismiss, onDetails }: 
 const roleNotes: Record<Role, string> = {
   primary: "saves the votes",
   replica: "keeps a copy",
-  candidate: "asks to be elected",
+  candidate: "may take over",
   fenced: "may no longer save votes",
   rebuilding: "is fetching a copy",
 };
@@ -139,7 +139,7 @@ function OwnLog({
     <>
       <Total
         name={view ? capitalise(roleTerm(role, view.cluster.mode)) : "Starting"}
-        note={lease?.leftSec === 0 ? "whose lease has expired" : roleNotes[role]}
+        note={lease?.leftSec === 0 ? "its lease to write expired" : roleNotes[role]}
         value={heldFigures(holding, undefined, nameOf)[0]?.text}
       />
       <p
