@@ -92,7 +92,12 @@ test("a vote's marks are the messages that were sent, and one at an offline prim
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.goto(`${server.origin}/try`);
   await expect(headline(page)).toHaveText(/^Mumbai .*primary/);
-  await expect(mark(page, "[data-message=write]")).not.toBeAttached();
+  // A keep-alive shows that the first votes are no longer being resent.
+  for (const to of ["coordinator", "frankfurt", "virginia", "tokyo"])
+    await page.waitForFunction(
+      (selector) => document.querySelector(selector) !== null,
+      `[data-message=heartbeat][data-to=${to}]:not([data-lost])`,
+    );
   const seen = await page.evaluateHandle(() => {
     const lists = { sent: [] as string[], drawn: [] as string[] };
     document.addEventListener("site-message", ({ detail: { from, to, message } }) => {
