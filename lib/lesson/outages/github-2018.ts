@@ -38,7 +38,7 @@ export const github2018: Outage = {
       source: report,
     },
     { says: "The failover tool declares it dead and promotes a West Coast replica.", source: report },
-    { says: "Neither coast waits for the other before it acknowledges a write.", source: report },
+    { says: "Applications then send their writes to the new primary.", source: report },
   ],
   question: {
     ask: "The partition heals. What data do the two sides have?",
