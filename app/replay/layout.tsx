@@ -1,0 +1,3 @@
+import { FullStylesLayout } from "@/app/_shared/theme/full-styles-layout";
+
+export default FullStylesLayout;
