@@ -111,7 +111,7 @@ test("an exported lecture runs without a server", async ({ page }) => {
   await page.getByRole("link", { name: /From one server to failover/ }).click();
   await page.getByRole("link", { name: "Start", exact: true }).click();
   await page.getByRole("button", { name: "When somebody restarts it" }).click();
-  await expect(page.locator("[data-site=mumbai]")).toContainText(/[1-9]\d* votes/);
+  await expect(page.locator("[data-site=mumbai]")).toContainText(/Votes: [1-9]/);
   expect(badRequests).toEqual([]);
 });
 

@@ -25,7 +25,7 @@ test("a student who returns after the act learns what was not delivered, and the
   const unrestricted = lesson.acts.map((act) => ({
     ...act,
     task: { ...act.task, apartMs: undefined },
-    break: act.break.map((step) => ({ ...step, afterMs: 15_000 })),
+    break: act.break.filter((step) => step.do !== "op").map((step) => ({ ...step, afterMs: 15_000 })),
   }));
   const lab = await createLab(server, { lesson: { ...lesson, acts: unrestricted } });
   const [stays, closes, waits] = [await newPhone(), await newPhone(), await newPhone()];

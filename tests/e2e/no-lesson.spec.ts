@@ -51,7 +51,8 @@ test("without a lesson, the projector shows the join code until a fault, then th
   );
 
   await expect(console.getByRole("button", { name: /, primary, epoch 2/ })).toBeVisible();
-  await expect(console.locator("footer")).toContainText(/\d m?sto fail over to/);
+  await expect(console.locator("[data-result=failover]")).toContainText(/took over in [\d.]+ m?s/);
+  await console.getByRole("button", { name: "Back to live" }).click();
   const status = console.getByRole("status");
   await console.getByRole("button", { name: "Heal everything" }).click();
   await expect(status).toContainText(/Mumbai \w+ unreachable/);
@@ -111,7 +112,7 @@ test("a partition drawn on the enlarged map keeps its colours, and its merge is 
   for (const tab of tabs.slice(1)) await run(tab, "increment", "votes", 1);
   await expect(page.getByRole("status")).toContainText("Both accept");
   await page.getByRole("button", { name: "Heal everything" }).click();
-  await expect(page.getByRole("status")).toHaveText(/CRDT\D+2\D+Last-write-wins\D+1\b/);
+  await expect(page.getByRole("status")).toHaveText(/CRDT kept both\D+Last-write-wins\D+1\b/);
   await page.getByRole("button", { name: "Why?" }).click();
   await expect(page.locator("[data-mechanism=lww] tfoot")).toHaveText("After the merge1");
   await expect(page.locator("[data-mechanism=crdt] tfoot")).toContainText("= 2");

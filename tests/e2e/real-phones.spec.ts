@@ -1,5 +1,6 @@
 import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
+import { firstVotes } from "../../lib/lesson/bundled/bundled-lesson";
 import { type Classroom, type Phone, stateOf, test, waitForPrompt } from "./classroom";
 import { type CreatedLab, createLab, type LabServer, lessonReport, reportToken } from "./lab-server";
 import { pacedHandsOn, voteUntilShown } from "./pacing";
@@ -140,7 +141,7 @@ async function returnEarly(room: Room): Promise<void> {
 
   await expect(teacher.getByRole("main").getByRole("alert")).toContainText("nothing to merge");
   await expect(projector.getByText("need writes")).toBeVisible();
-  for (const phone of asked) expect((await stateOf(phone)).keys.votes).toBeUndefined();
+  for (const phone of asked) expect((await stateOf(phone)).keys.votes).toBe(firstVotes.length);
   await vote([asked[0]], 1);
   await expect(headline(projector)).toContainText(/^5 votes.*Last-write-wins kept 1\b/s);
 }
