@@ -30,8 +30,8 @@ type LiveMeter = {
 };
 
 /** `key` is the task's. Null if the map already shows the act's subject. */
-export function createLiveMeter(subject: Subject, key: string): LiveMeter | null {
-  const meter = followSubject(subject, key);
+export function createLiveMeter(subject: Subject, key: string, actEndMs: () => number): LiveMeter | null {
+  const meter = followSubject(subject, key, actEndMs);
   if (
     subject.picture !== "heartbeats" &&
     subject.picture !== "flapping" &&
@@ -47,7 +47,11 @@ export function createLiveMeter(subject: Subject, key: string): LiveMeter | null
   };
 }
 
-function followSubject({ figures = [], picture }: Subject, key: string): LiveMeter | null {
+function followSubject(
+  { figures = [], picture }: Subject,
+  key: string,
+  actEndMs: () => number,
+): LiveMeter | null {
   if (picture === "rerouting" || figures.includes("last-client"))
     return followStranded(figures.includes("last-client"));
   if (picture === "logs" && figures[0] === "lost-writes") return lostInFailover;
@@ -56,10 +60,11 @@ function followSubject({ figures = [], picture }: Subject, key: string): LiveMet
   for (const figure of figures) {
     if (figure === "values") return followValues(key);
     if (figure === "false-failovers") return falseFailovers;
-    if (figure === "read-wait") return followWaits("readWaits");
+    if (figure === "read-wait") return followWaits("readWaits", actEndMs);
     if (figure === "stale-reads" || figure === "own-stale-reads")
       return followStale(figure === "own-stale-reads");
-    if (figure === "latency-by-city" || figure === "write-latency") return followWaits("writeWaits");
+    if (figure === "latency-by-city" || figure === "write-latency")
+      return followWaits("writeWaits", actEndMs);
   }
   return null;
 }
@@ -112,7 +117,7 @@ function followValues(key: string): LiveMeter {
   };
 }
 
-function followWaits(field: "readWaits" | "writeWaits"): LiveMeter {
+function followWaits(field: "readWaits" | "writeWaits", actEndMs: () => number): LiveMeter {
   const ops = createClientOps();
   const latest = new Map<string, number>();
   return {
@@ -120,7 +125,9 @@ function followWaits(field: "readWaits" | "writeWaits"): LiveMeter {
       const done = ops.add(event);
       if (done?.end.kind !== "ok" || isRead(done.end.f) !== (field === "readWaits")) return;
       const seat = authorOf(done.call.session);
-      if (seat !== null) latest.set(cityOfSeat(seat), Math.round(done.end.atMs - done.call.atMs));
+      // The act's delays are lifted as it ends.
+      if (seat !== null && done.end.atMs <= actEndMs())
+        latest.set(cityOfSeat(seat), Math.round(done.end.atMs - done.call.atMs));
     },
     read: () => ({ [field]: [...latest].map(([site, ms]) => ({ site, ms })) }),
   };

@@ -12,7 +12,7 @@ import { cityOf } from "../../lib/protocol/format";
 import type { OpId, SessionId, SiteId } from "../../lib/protocol/ids";
 import { clientTimeoutMs } from "../../lib/protocol/limits";
 import { type Outcome, outcomeSchema, unserved } from "../../lib/protocol/operation";
-import { authorOf } from "../../lib/protocol/seat-name";
+import { authorOf, cityOfSeat } from "../../lib/protocol/seat-name";
 import { createSessionTokens, type SessionTokens } from "../../lib/protocol/session-token";
 import type { View } from "../../lib/protocol/view";
 import type { ClientOperation, ClientRequest } from "../../lib/runtime/clients";
@@ -32,6 +32,8 @@ export type Edge = {
   readonly run: (operation: ClientOperation, home: SiteId | null) => Promise<Outcome>;
   /** Consistency tokens of server-driven sessions, whether routed or run directly at a site. */
   readonly sessions: SessionTokens;
+  /** Where a city's students last sent a write, which that site may have forwarded. */
+  readonly entryOf: (city: string) => SiteId | undefined;
   readonly setFaults: (faults: FaultState) => void;
   /** Announces a new primary to the clients that can reach it. */
   readonly announce: (site: SiteId) => void;
@@ -112,6 +114,7 @@ export function createEdge(options: EdgeOptions): Edge {
 
   /** The sites that have had a request since the view last changed. */
   let reached = new Set<SiteId>();
+  const entries = new Map<string, SiteId>();
   let newestView: View | null = null;
 
   function propagateView(): void {
@@ -124,6 +127,8 @@ export function createEdge(options: EdgeOptions): Edge {
 
   /** Records the first request to each site under a view: the moment at which traffic has moved there. */
   function noteRouted(site: SiteId, request: ClientRequest): void {
+    const seat = authorOf(request.session);
+    if (seat !== null && request.op.f !== "get") entries.set(cityOfSeat(seat), site);
     if (reached.has(site)) return;
     reached.add(site);
     const size = JSON.stringify(request).length;
@@ -133,6 +138,7 @@ export function createEdge(options: EdgeOptions): Edge {
   return {
     run: (operation, home) => new Promise((resolve) => clientPools.of(home).run(operation, resolve)),
     sessions: tokens,
+    entryOf: (city) => entries.get(city),
     announce(site) {
       if (isOpen(null, site)) clientPools.of(null).announce(site);
       for (const [home, cityClients] of clientPools.cities())

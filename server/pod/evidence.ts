@@ -9,6 +9,7 @@ import { unserved } from "../../lib/protocol/operation";
 import { isBackground } from "../../lib/protocol/seat-name";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import type { TraceLine } from "../../lib/protocol/trace-summary";
+import { shipEveryMs } from "../../lib/runtime/shipping";
 import { observeTrace, serviceFiguresOf, writeFiguresOf } from "../../lib/snapshot/observation";
 import { cityById } from "../catalogue";
 import type { Metrics } from "../metrics";
@@ -25,6 +26,8 @@ const manyWrites = 1_000;
 const maxVerdictAgeMs = 5_000;
 /** A site that has sent no events for this long has none left to send. */
 const uploadIdleMs = 3_000;
+/** By then a write has been replicated, and every connected site has uploaded that. */
+const uploadLagMs = 1.25 * shipEveryMs;
 
 /** A pod's trace and the live analysis derived from it. */
 export type PodEvidence = {
@@ -207,7 +210,9 @@ export function createPodEvidence(
     act: (plan) => watch.act(trace.nowMs(), plan),
     latestResults: withVerdictCache(() => watch.latestResults(trace.nowMs())),
     since: withVerdictCache((context) =>
-      buffered === null ? watch.since({ ...context, uploading: uploading() }) : null,
+      buffered === null
+        ? watch.since({ ...context, uploading: uploading(), reportedUntilMs: context.nowMs - uploadLagMs })
+        : null,
     ),
     experiments: withVerdictCache(() => watch.experiments(trace.nowMs())),
     trackers: watch.trackers,

@@ -131,8 +131,8 @@ export function createPod(options: PodOptions): Pod {
   const reports = new Map<SiteId, SeatReport>();
   const lab = log.state().code;
   const act = log.state().class?.lesson.acts.find((each) => each.id === state().act);
-  const meter = act && createLiveMeter(act, taskOf(act).key);
   const actEndMs = () => watchedUntilMs(log.state().class?.lessonState.run);
+  const meter = act && createLiveMeter(act, taskOf(act).key, actEndMs);
   const resultMs = actEndMs();
   const evidence: PodEvidence = createPodEvidence({
     ...options,

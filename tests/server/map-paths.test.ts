@@ -51,3 +51,18 @@ test("an offline active-active site does not have the mark of a crashed one", ()
       "primary",
     ]);
   }));
+
+test("a client whose nearest site forwards its votes is joined to that site", () =>
+  inActOf(
+    "lecture-3",
+    "distant-primary",
+    async (room) => {
+      await room.press({ do: "next" });
+      await room.time.sleep(15_000);
+      const { cities, pods } = room.snapshot();
+      const lines = mapModelOf(cities, pods[0] ?? null).links.filter(({ kind }) => kind === "client");
+      expect(new Set(lines.map(({ to }) => to)).size).toBeGreaterThan(1);
+      for (const { from, to } of lines) expect(to).toBe(cities.find(({ site }) => site === from)?.servedBy);
+    },
+    10,
+  ));

@@ -32,7 +32,7 @@ test("[H17] an old primary's unreplicated votes are only there until it rejoins,
     await lab.command({ do: "crash", site: "mumbai" }, 8000);
     await lab.vote(1);
     expect(barsIn(lab)).toEqual(["2 | 3 only-here", "2 | 1 kept", "2 | 1 kept"]);
-    expect(describeOutcome(lab.pod())).toBe("Frankfurt took over without 3 saved votes.");
+    expect(describeOutcome(lab.pod())).toBe("Frankfurt lacks 3 votes that Mumbai saved.");
     await lab.command({ do: "repair" }, 10_000);
     expect(barsIn(lab)).toEqual(["2 | 3 lost | 1 kept", "2 | 1 kept", "2 | 1 kept"]);
 
@@ -163,4 +163,20 @@ test("a destroyed site stays down, and its row has the votes that it reported to
       expect(since?.lost).toBeGreaterThan(0);
     },
     13,
+  ));
+
+test("[H17] replicas that have every write are never drawn behind their primary", () =>
+  inActOf(
+    "lecture-1",
+    "copy-first",
+    async (room) => {
+      const board = () => must(room.server.process()?.lab.snapshot().pods[0]?.since, "a board");
+      await room.press({ do: "next" });
+      while (board().fault === null) {
+        expect(new Set(board().rows.map(totalIn)).size).toBe(1);
+        await room.time.sleep(100);
+      }
+      expect(board().rows[0]?.before).toBeGreaterThan(5);
+    },
+    8,
   ));

@@ -9,10 +9,10 @@ const liveTexts: Readonly<Record<string, readonly (readonly [string, RegExp, Reg
   "lecture-1": [["nervous", /3 false failovers so far(?!.*4 false)/s, /took over from/]],
   "lecture-2": [
     ["paused-primary", /is paused\./, /Your site is paused/],
-    ["missing", /[1-9]\d* reads have missed their own write/, /missing/],
+    ["missing", /[1-9]\d* reads missed the reader’s own write/, /missing/],
     [
       "bring-a-token",
-      /\b0 reads have missed their own.*[1-9]\d* reads have missed somebody/,
+      /[1-9]\d* reads missed somebody.*\b0 reads missed the reader’s own/,
       /Your read took \d\.\d s/,
     ],
     ["single-thread-replay", /is [\d.]+ s behind/, /Your log \d+ writes behind/],

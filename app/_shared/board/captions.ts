@@ -30,10 +30,13 @@ export function describeOutcome(pod: PodSnapshot): string | null {
     return view.cluster.merge === "crdt" ? `The CRDT keeps each side’s ${unit}s.` : null;
   }
   if (situation.is === "split-brain") return null;
-  if (lost > 0)
-    return promoted
-      ? `${namesOf(pod)(promoted.site)} took over without ${saved}.`
-      : `The cluster has lost ${saved}.`;
+  if (lost > 0) {
+    if (promoted === undefined) return `The cluster has lost ${saved}.`;
+    const [old, other] = promoted.after.map(namesOf(pod));
+    const isPartial = rows.some(({ site, isUnknown }) => isUnknown && promoted.after.includes(site));
+    const writes = other === undefined ? `${formatCount(lost, unit)} that ${old} saved` : saved;
+    return `${namesOf(pod)(promoted.site)} lacks ${isPartial ? "at least " : ""}${writes}.`;
+  }
   const discarded = sides.length === 0 && usesConsensus(view.cluster) ? mostOf("discarded") : 0;
   return discarded > 0 ? `${formatCount(discarded, `${unit} was`, `${unit}s were`)} never committed.` : null;
 }

@@ -198,7 +198,8 @@ function clientLink(client: CitySnapshot, pod: MapPod): MapLink | [] {
   if (server === undefined) return [];
   const isBlocked = pod.sides.some(({ cities, why }) => cities.includes(server.id) && why !== null);
   const isServing = server.presence === "running" && !isBlocked && pod.situation.is !== "outage";
-  return { from: client.site, to: server.id, kind: isServing ? "client" : "waiting" };
+  const forwarder = pod.sites.find(({ id, role }) => id === client.sentTo && role === "replica" && isServing);
+  return { from: client.site, to: (forwarder ?? server).id, kind: isServing ? "client" : "waiting" };
 }
 
 function serverSuffix(client: CitySnapshot, pod: MapPod): string {

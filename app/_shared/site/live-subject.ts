@@ -48,11 +48,14 @@ function describeStale({
   failedWrites,
 }: NonNullable<LiveReading["stale"]>): LiveSubject {
   const failures = `${formatCount(failedReads, "read")} and ${formatCount(failedWrites, "write")} have failed.`;
+  const own = `${formatCount(count, "read")} missed the reader’s own write.`;
   return {
-    headline: isOwn
-      ? `${formatCount(count, "read has missed its", "reads have missed their")} own write.`
-      : `${formatCount(count, "stale read")} so far.`,
-    ...(others && { footer: `${formatCount(others, "read has", "reads have")} missed somebody else’s.` }),
+    headline: isOwn ? own : `${formatCount(count, "stale read")} so far.`,
+    ...(others &&
+      count === 0 && {
+        headline: `${formatCount(others, "read")} missed somebody else’s write.`,
+        footer: own,
+      }),
     ...(failedReads + failedWrites > 0 && { footer: failures }),
   };
 }

@@ -31,6 +31,8 @@ export type SinceContext = {
   readonly logs: ReadonlyMap<string, ReportedLog>;
   /** Sites that are back, but whose traces of their absence have yet to arrive. */
   readonly uploading?: readonly SiteId[];
+  /** Live sites upload at different moments. Later writes are left out, or every replica would seem to lag. */
+  readonly reportedUntilMs?: number;
 };
 
 type Evidence = SinceContext & {
@@ -44,7 +46,7 @@ type Evidence = SinceContext & {
 
 /** Null if the sites are not meant to hold the same data and, outside an act, if no fault has made them differ. */
 export function sinceFaultOf(evidence: Evidence): SinceFault | null {
-  const { anchor, history, judge, cluster, isAct } = evidence;
+  const { anchor, history, judge, cluster, isAct, reportedUntilMs = Infinity } = evidence;
   const { first, view } = generationIn(history);
   if (!view || !first || (cluster.mode === "quorum" && cluster.quorum.n < view.members.length)) return null;
   const lost = new Set<Write>(judge.lost());
@@ -55,7 +57,8 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
   const byPeople = all.filter(({ op }) => !isBackground(op));
   const onVotes = all.filter(({ key }) => key === votesKey);
   const countsVotes = onVotes.every(isVote) && (onVotes.length > 0 || all.length === 0);
-  const shown = countsVotes ? onVotes : isAct || byPeople.length > 0 ? byPeople : all;
+  const subject = countsVotes ? onVotes : isAct || byPeople.length > 0 ? byPeople : all;
+  const shown = subject.filter((write) => madeAtMs(write, view) <= reportedUntilMs);
   const rule = shown[0]?.era?.rule ?? "crdt";
   const lwwTotalOf = countsVotes && rule.startsWith("lww") ? createLwwTotals(shown) : null;
   const copies = copiesOf(all, view.members, evidence);
@@ -92,7 +95,8 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
   const hasLeftMark = rows.some(({ parts }) => parts.some(({ state }) => state !== "kept"));
   if (!isAct && !anchor?.isInForce && !hasLeftMark) return null;
 
-  const change = history.succession().findLast(({ promotedMs }) => (promotedMs ?? 0) > sinceMs);
+  const changes = history.succession().filter(({ promotedMs }) => (promotedMs ?? 0) > sinceMs);
+  const change = changes.at(-1);
   const election = history.promotions().findLast(({ epoch }) => epoch === change?.epoch)?.election;
   const isWhole = first.seed === undefined && judge.forgottenUntilMs() === 0;
   return {
@@ -101,7 +105,13 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
     isTotal: countsVotes && isWhole && (rule === "crdt" || lwwTotalOf !== null),
     sides,
     lost: added.filter(({ write }) => lost.has(write) && isRecent(write)).length,
-    ...(change && { promoted: { site: change.to, votedBy: election?.votedBy ?? [] } }),
+    ...(change && {
+      promoted: {
+        site: change.to,
+        after: [...new Set(changes.map(({ from }) => from))],
+        votedBy: election?.votedBy ?? [],
+      },
+    }),
     rows,
   };
 }
@@ -135,8 +145,11 @@ function commonTest(copies: ReturnType<typeof copiesOf>, { anchor, history }: Ev
     ({ site, isUnknown }) =>
       !isUnknown && members.includes(site) && history.roles.has(site) && !stopOf(before, site),
   );
+  // A fault takes a moment to reach the phones.
+  const gotThrough = (write: Write) =>
+    write.spreadMs < anchor.atMs + stalledMs && copies.every(({ holds }) => holds(write));
   return (write: Write) =>
-    write.atMs < anchor.atMs &&
+    (write.atMs < anchor.atMs || gotThrough(write)) &&
     !isDropped(write) &&
     witnesses.every(({ site, holds }) => holds(write) || write.formerHolders.includes(site));
 }

@@ -105,6 +105,7 @@ export function createWriteLog(): WriteLog {
     if (kind === "append" && eras.onAppend(event)) leaveOut();
     write.absent = eras.isLeftOut(position.epoch, write.shadow);
     write.errMs = Math.max(write.errMs, event.errMs);
+    write.spreadMs = Math.max(write.spreadMs, event.atMs);
     if (kind === "append") {
       write.atMs = Math.min(write.atMs, event.atMs);
       write.author = site;
@@ -135,6 +136,7 @@ export function createWriteLog(): WriteLog {
       if (holders.has(site) || absent || discarded || !covers(holds, shadow)) continue;
       if (holders.size === 0 && !formerHolders.some(wasJustThere)) continue;
       holders.add(site);
+      write.spreadMs = event.atMs;
       changed.add(write.key);
     }
   }

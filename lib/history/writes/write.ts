@@ -25,6 +25,8 @@ export type Write = {
   readonly lww: Arrival["lww"];
   /** When its origin accepted it, or else when a replica first reported it. */
   atMs: number;
+  /** When it last reached a site. */
+  spreadMs: number;
   /** When its client received the result. Null while pending. */
   endedMs: number | null;
   /** The largest clock error of the nodes that reported it. */
@@ -82,6 +84,7 @@ export function writeIn(event: Arrival, n: number, era: Era | null): Write {
     wallMs,
     lww,
     atMs,
+    spreadMs: atMs,
     endedMs: null,
     errMs,
     era,

@@ -28,8 +28,10 @@ export const sinceFaultSchema = z.object({
   sides: z.array(z.string()),
   /** The saved writes among them that the cluster's data lacks. */
   lost: count,
-  /** The primary that was chosen since. `votedBy` is empty if the coordinator chose it. */
-  promoted: z.optional(z.object({ site: z.string(), votedBy: z.array(z.string()) })),
+  /** The primary that was chosen since, `after` those that it replaced. `votedBy` is empty if the coordinator chose it. */
+  promoted: z.optional(
+    z.object({ site: z.string(), after: z.array(z.string()), votedBy: z.array(z.string()) }),
+  ),
   /** A site that is out of contact may have more than it has reported, so its row `isUnknown`. */
   rows: z.array(
     z.object({ site: siteIdSchema, before: count, parts: z.array(partSchema), isUnknown: z.boolean() }),

@@ -175,7 +175,7 @@ export function simulateAct(
   const voting = () => votingOf(act, must(state.run, "the act's run"), { turnMs, isStopped: false });
   const room = createSimClass(world, formation, { seed, here, turnMs, tapsPerSec, voting });
   const task = taskOf(act);
-  const meter = look && createLiveMeter(act, task.key);
+  const meter = look && createLiveMeter(act, task.key, () => watchedUntilMs(state.run));
   const watch = createWatch(world, plan.value, () => watchedUntilMs(state.run), meter?.add);
   let state: LessonState = first.value.state;
 

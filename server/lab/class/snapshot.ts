@@ -163,7 +163,7 @@ function citySnapshot(
     isBot,
     part: isHere || part === "site" ? part : "waiting",
     servedBy: isHere && part === "customer" ? servedBy(lab, site) : null,
-    ...(savedBy && { savedBy }),
+    ...(savedBy && { savedBy, sentTo: pod?.edge.entryOf(site) }),
     ...(seats.length > 1 && { clients: clients.length }),
     joinedMs: Math.max(0, first.joinedAtMs - lab.createdAtMs),
   };
