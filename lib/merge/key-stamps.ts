@@ -5,7 +5,7 @@ export type KeyStamp = {
   readonly key: string;
   readonly site: string;
   readonly wallMs: number;
-  /** For a counter: the last total that lost to a write which had not seen it. */
+  /** For a counter: a total that lost to a write which had not seen it. */
   readonly discarded?: { readonly total: number; readonly site: string; readonly wallMs: number };
 };
 

@@ -38,21 +38,22 @@ export type Flight = Meaning &
     readonly sentMs: number;
     /** It says nothing new: a keep-alive, a retransmission or a repeated acknowledgement. */
     readonly isRoutine: boolean;
-    /** Raft only: its sender's timer, or null from a leader. A site sends something whenever it resets the timer. */
+    /** Raft only: its sender's timer, or null from a leader. */
     readonly election?: NonNullable<EngineSnapshot["election"]> | null;
   };
 
 /** The returned function gives null for a message that is not drawn. */
 export function createFlightReader(): (sent: Transmission, sentMs: number) => Flight | null {
-  const delivered = new Map<string, number | undefined>();
+  const subjects = new Map<string, number | undefined>();
   let id = 0;
   return ({ message, sender, ...transit }, sentMs) => {
     const meaning = meaningOf(message, transit.to);
     if (meaning === null) return null;
     const { kind, label, subject } = meaning;
     const channel = `${transit.from} ${transit.to} ${kind === "election" ? label : kind}`;
-    const isRoutine = kind === "heartbeat" || kind === "sync" || subject === (delivered.get(channel) ?? 0);
-    if (!transit.isLost) delivered.set(channel, subject);
+    const isRoutine = kind === "heartbeat" || kind === "sync" || subject === (subjects.get(channel) ?? 0);
+    // A lost write counts too, or a fenced primary that resends it would seem to be accepting writes.
+    if (!transit.isLost || kind === "write") subjects.set(channel, subject);
     const isRaft = ["entries", "entries-reply", "vote-request", "vote"].includes(message.type);
     id += 1;
     return {
@@ -96,7 +97,7 @@ function meaningOf(message: Transmission["message"], to: NodeId): Meaning | null
     case "forward-reply":
       return { kind: "reply", label: message.outcome.status === "ok" ? "done" : "error" };
     case "vote-request":
-      return { kind: "election", label: message.trial ? "may I stand?" : "elect me", subject: message.epoch };
+      return { kind: "election", label: message.trial ? "pre-vote" : "elect me", subject: message.epoch };
     case "vote":
       return {
         kind: "election",

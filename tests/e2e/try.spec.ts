@@ -38,7 +38,7 @@ test("a visitor sees a failover on the second click, and then votes and words un
   await expect(page.getByRole("img", { name: "6 links, of which 3 are down" })).toBeVisible();
   for (const name of ["Vote", "Vote", "Sentence", "soggy"])
     await tab(page, "Tokyo").getByRole("button", { name }).click();
-  await expect(page.getByText("Now vote in Mumbai.")).toBeVisible();
+  await expect(page.getByText("Now vote in Mumbai,")).toBeVisible();
   for (const name of ["polite", "Back to the counter", "Vote"])
     await tab(page, "Mumbai").getByRole("button", { name }).click();
   await expectTotals(page, ["Mumbai"], 1, 1);
@@ -128,5 +128,5 @@ test("a vote's marks are the messages that were sent, and one at an offline prim
   await expect(tab(page, "Mumbai").getByText("1 vote was saved, then lost.")).toBeVisible();
   await tab(page, "Mumbai").getByRole("button", { name: "Continue" }).click();
   await expectTotals(page, cities, 4);
-  await expect(ticks(page)).toHaveCount(2);
+  await expect(ticks(page)).toHaveCount(1);
 });

@@ -38,7 +38,7 @@ test("a visitor is led through a failover and a merge", () =>
     expect(page().hint).toContain("Turn off one tab’s Wi-Fi");
     await lab.command({ do: "isolate", site: "tokyo" });
     await lab.vote(0, 1);
-    expect(page().hint).toBe("Now vote in Tokyo.");
+    expect(page().hint).toContain("Now vote in Tokyo,");
     await lab.vote(3);
     expect(page()).toMatchObject({ done: [1, 3], hint: expect.stringContaining("turn the Wi-Fi back on") });
     await lab.command({ do: "reconnect", site: "tokyo" });
@@ -59,16 +59,16 @@ test("a visitor who switches first is asked to go offline, and simultaneous vote
     });
   }));
 
-test("a vote at an offline primary is lost once it reconnects", () =>
+test("a vote at an offline primary is lost once it reconnects, which does not count as closing its tab", () =>
   inOpenLab({ preset: "postgres-async", students: 4 }, async (lab) => {
     const page = openPage(lab);
     await lab.command({ do: "isolate", site: "mumbai" }, 0);
     await lab.vote(0);
     await lab.time.sleep(3_000);
-    expect(page()).toMatchObject({ done: [1], hint: "Now turn Mumbai’s Wi-Fi back on." });
+    expect(page()).toMatchObject({ done: [], hint: "Now turn Mumbai’s Wi-Fi back on." });
     expect(page().filler).toBeUndefined();
     await lab.command({ do: "reconnect", site: "mumbai" });
-    expect(page().done).toEqual([1, 2]);
+    expect(page().done).toEqual([2]);
     expect(page().headline).toContain("It never received 1 saved write.");
   }));
 
@@ -87,7 +87,8 @@ test("a visitor who votes too late learns that the lease expired, and can try ag
     await lab.vote(0);
     expect(page().hint).toMatch(/^Too late: its lease/);
     await lab.command({ do: "reconnect", site: "mumbai" });
-    expect(page()).toMatchObject({ done: [1], hint: "Turn off Frankfurt’s Wi-Fi, and vote there at once." });
+    expect(page().done).toEqual([]);
+    expect(progressOf(lab.lab().snapshot(), lab.pod(), []).all[1]?.hint).toContain("Turn off Frankfurt’s");
   }));
 
 test("the headline describes whichever of the votes and the sentence was merged last", () =>

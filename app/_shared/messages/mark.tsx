@@ -8,6 +8,7 @@ import { isPulse, shownMsOf } from "./traffic";
 
 type Props = {
   readonly flight: Flight;
+  readonly isLabelled: boolean;
   readonly path: readonly Point[];
   readonly nowMs: number;
   readonly speed: number;
@@ -18,10 +19,11 @@ const translate = ([x, y]: Point) => `translate(${x}px, ${y}px)`;
 /** One message. The compositor moves it, so it needs no render as time passes, and busy engines cannot stall it. */
 export const MessageMark = memo(
   Mark,
-  (a, b) => a.flight === b.flight && a.speed === b.speed && a.path === b.path,
+  (a, b) =>
+    a.flight === b.flight && a.speed === b.speed && a.path === b.path && a.isLabelled === b.isLabelled,
 );
 
-function Mark({ flight, path, nowMs, speed }: Props) {
+function Mark({ flight, isLabelled, path, nowMs, speed }: Props) {
   const { kind, label, from, to, isLost, isRoutine } = flight;
   const element = useRef<HTMLSpanElement>(null);
   const isControl = from === "coordinator" || to === "coordinator";
@@ -44,7 +46,10 @@ function Mark({ flight, path, nowMs, speed }: Props) {
     );
     return () => animation?.cancel();
   });
-  const hasChip = !isRoutine || (speed === 0 && !isControl);
+  const hasChip = isLabelled && !(isRoutine && isControl);
+  const isNewWrite = kind === "write" && !isRoutine;
+  const text = kind === "write" && isRoutine ? "resend" : label;
+  const arrow = arrowOf(path);
   return (
     <span
       ref={element}
@@ -54,31 +59,41 @@ function Mark({ flight, path, nowMs, speed }: Props) {
       data-lost={isLost || undefined}
       style={{ transform }}
       className={cx(
-        "absolute top-0 left-0 flex size-0 items-center justify-center gap-0.5 text-xs whitespace-nowrap *:shrink-0 md:text-note",
+        "absolute top-0 left-0 flex size-0 items-center justify-center gap-0.5 text-xs whitespace-nowrap *:shrink-0 @2xl:text-note",
         speed > 0 && "opacity-0",
-        !isRoutine && (kind === "write" ? "z-2" : "z-1"),
+        hasChip && (isNewWrite ? "z-2" : "z-1"),
+        arrow === "←" && "flex-row-reverse",
       )}
     >
       {hasChip && (
         <span
           className={cx(
             "rounded-md px-1.5",
-            kind === "write"
+            isRoutine && "max-md:hidden",
+            isNewWrite
               ? "bg-replica py-0.5 font-strong text-replica-ink"
               : "border border-outline bg-surface",
           )}
         >
-          {withArrow(label, path)}
+          {arrow === "←" ? `← ${text}` : `${text} ${arrow}`}
         </span>
       )}
       {isLost && <X className="size-4.5 rounded-full bg-text stroke-3 p-0.5 text-canvas" />}
-      {!isLost && !hasChip && (
+      {!isLost && (!hasChip || isRoutine) && (
         <span
-          className={cx("rounded-full", kind === "heartbeat" ? "size-2.5 bg-text" : "size-2 bg-outline")}
+          className={cx(
+            "rounded-full",
+            hasChip && "md:hidden",
+            isNewWrite
+              ? "size-2.5 bg-replica"
+              : kind === "heartbeat"
+                ? "size-2.5 bg-text"
+                : "size-2 bg-outline",
+          )}
         />
       )}
       {isControl && !hasChip && (
-        <span className="absolute left-3.5 text-muted max-md:hidden">
+        <span className="absolute left-3.5 text-muted @max-2xl:hidden">
           {label}
           {isLost && " lost"}
         </span>
@@ -87,9 +102,9 @@ function Mark({ flight, path, nowMs, speed }: Props) {
   );
 }
 
-function withArrow(label: string, path: readonly Point[]): string {
+function arrowOf(path: readonly Point[]): string {
   const [x, y] = must(path[0], "a path has a start");
   const [endX, endY] = must(path.at(-1), "a path has an end");
-  if (x === endX) return `${label} ${endY > y ? "↓" : "↑"}`;
-  return endX > x ? `${label} →` : `← ${label}`;
+  if (x === endX) return endY > y ? "↓" : "↑";
+  return endX > x ? "→" : "←";
 }

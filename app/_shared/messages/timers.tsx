@@ -22,8 +22,8 @@ export function Timers({ pod, sites, traffic, className }: Props) {
   const { timeoutMs } = cluster.detector;
   function timerOf(site: SiteId) {
     if (!isRaft) return failureTimerOf(site, traffic, timeoutMs);
-    const isRunning = pod.sites.some(({ id, presence }) => id === site && presence === "running");
-    return isRunning ? electionTimerOf(site, traffic) : { share: 0, text: "stopped" };
+    const running = pod.sites.find(({ id, presence }) => id === site && presence === "running");
+    return running ? electionTimerOf(running, traffic) : { share: 0, text: "stopped" };
   }
   const timers = sites.map((site) => ({ site, ...timerOf(site) }));
   return (
@@ -48,7 +48,7 @@ export function Timers({ pod, sites, traffic, className }: Props) {
             : `gives up on a site that sends no heartbeat (“I am alive”) for ${timeoutMs / 1000} s.`}
         </span>
       </div>
-      <div className="grid gap-x-1 gap-y-0.5 sm:gap-x-3.5 @max-3xs:grid-cols-2 @max-3xs:px-1.5 @3xs:mt-1 @3xs:auto-cols-fr @3xs:grid-flow-col">
+      <div className="grid gap-x-1 gap-y-0.5 @2xl:gap-x-3.5 @max-3xs:grid-cols-2 @max-3xs:px-1.5 @3xs:mt-1 @3xs:auto-cols-fr @3xs:grid-flow-col">
         {timers.map(({ site, share, text }) => (
           <p
             key={site}
@@ -62,7 +62,7 @@ export function Timers({ pod, sites, traffic, className }: Props) {
                 text === "" ? "bg-outline/60" : "bg-suspect/45",
               )}
             />
-            <span className="sr-only">{namesOf(pod)(site)}: </span>
+            <span className={text === "" ? "@3xs:sr-only" : "sr-only"}>{namesOf(pod)(site)} </span>
             {text}
           </p>
         ))}

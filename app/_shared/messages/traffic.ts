@@ -1,4 +1,6 @@
 import { seconds } from "@/lib/protocol/format";
+import type { PodSiteSnapshot } from "@/lib/protocol/lab/snapshot";
+import { roleTerm } from "@/lib/protocol/primary-term";
 import type { Flight } from "@/lib/runtime/flights";
 
 /** Messages, oldest first, and the clock against which they are drawn. */
@@ -56,11 +58,15 @@ export function failureTimerOf(site: string, { flights, nowMs }: MessageTraffic,
   };
 }
 
-export function electionTimerOf(site: string, { flights, nowMs }: MessageTraffic): Timer {
+/** A leader steps down without sending anything, so its role stands in for its timer until its next message. */
+export function electionTimerOf(
+  { id, role }: Pick<PodSiteSnapshot, "id" | "role">,
+  { flights, nowMs }: MessageTraffic,
+): Timer {
   const last = flights.findLast(
-    ({ from, election, sentMs }) => from === site && election !== undefined && sentMs <= nowMs,
+    ({ from, election, sentMs }) => from === id && election !== undefined && sentMs <= nowMs,
   );
-  if (!last?.election) return { share: 0, text: last ? "leader" : "" };
+  if (!last?.election) return { share: 0, text: last ? roleTerm(role, "consensus") : "" };
   const leftMs = Math.max(0, last.sentMs + last.election.leftMs - nowMs);
   const share = 1 - leftMs / last.election.fullMs;
   return { share, text: share > 1 / 2 ? `${seconds(leftMs)} left` : "" };

@@ -56,13 +56,18 @@ export function Wires({ pod, sites, traffic, route }: Props) {
   // At rest on a broken link, a message from before the fault would seem to be crossing it.
   const isCurrent = (flight: Flight) => flight.isLost || !down.some(({ id }) => id === lineOf(flight));
   const marks = speed > 0 ? moving : lastFlights(traffic, lineOf).filter(isCurrent);
+  // One label on each wire. A message that is only scheduled does not take it from one under way.
+  const flights = marks.filter(({ isRoutine }) => speed === 0 || !isRoutine);
+  const newest = [traffic.nowMs, traffic.untilMs].flatMap((nowMs) =>
+    lastFlights({ ...traffic, flights, nowMs }, lineOf),
+  );
   return (
     <div
       ref={layer}
       role="img"
       aria-label={`Messages on ${lines.size} links, of which ${down.length} are down`}
       translate="no"
-      className="pointer-events-none absolute inset-0 -z-1 contain-strict"
+      className="@container pointer-events-none absolute inset-0 -z-1 contain-strict"
     >
       <svg aria-hidden="true" className="size-full fill-none stroke-outline stroke-2" strokeLinejoin="round">
         {[...lines.values()].map((wire) => (
@@ -81,6 +86,7 @@ export function Wires({ pod, sites, traffic, route }: Props) {
             <MessageMark
               key={flight.id}
               flight={flight}
+              isLabelled={flight === newest.find((each) => lineOf(each) === wire.id)}
               path={wire.path}
               nowMs={traffic.nowMs}
               speed={speed}

@@ -9,12 +9,12 @@ type Suggestion = {
   readonly title: string;
   readonly isSeen: boolean;
   readonly hint: string;
-  readonly afterwards?: string;
+  readonly afterwards: string;
 };
 
 const lossTitle = "Lose a saved vote";
 
-/** Four things to try. Each is done once the cluster has shown its result, however that came about. */
+/** Four things to try. Each is done once the cluster has shown its result. */
 export function progressOf(lab: LabSnapshot, pod: PodSnapshot, tried: readonly string[]) {
   const all = suggestionsFor(lab, pod);
   const open = all.filter(({ title, isSeen }) => !isSeen && !tried.includes(title));
@@ -28,11 +28,12 @@ function suggestionsFor(lab: LabSnapshot, pod: PodSnapshot): readonly Suggestion
   const { mode } = pod.view.cluster;
   const failover = currentFailoverOf(pod);
   const primary = primaryCityNameOf(pod);
+  const isTextMerged = describeTextMerge(lab, pod) !== null;
   const everyTabWrites = "Every tab accepts writes, even offline.";
   return [
     {
       title: "Close the primary’s tab",
-      isSeen: failover !== null,
+      isSeen: lab.cities.some(({ site, isHere }) => site === failover?.from && !isHere),
       hint:
         mode === "active-active"
           ? "Switch to active-passive or Raft first."
@@ -43,7 +44,11 @@ function suggestionsFor(lab: LabSnapshot, pod: PodSnapshot): readonly Suggestion
     },
     {
       title: lossTitle,
-      isSeen: mode === "active-passive" && pod.figures.lostWrites > 0 && pod.sides.length === 0,
+      isSeen:
+        mode === "active-passive" &&
+        pod.figures.lostWrites > 0 &&
+        pod.sides.length === 0 &&
+        !isRejoining(pod),
       hint: mode === "active-passive" ? nextLossStep(pod) : "Switch to active-passive first.",
       afterwards: "The primary said “saved” before any replica had the vote.",
     },
@@ -55,15 +60,23 @@ function suggestionsFor(lab: LabSnapshot, pod: PodSnapshot): readonly Suggestion
     },
     {
       title: "Go offline, vote, reconnect",
-      isSeen:
-        pod.result?.kind === "merge" || (pod.faults.version > 0 && describeTextMerge(lab, pod) !== null),
+      isSeen: pod.result?.kind === "merge" || (pod.faults.version > 0 && isTextMerged),
       hint: mode === "active-active" ? nextMergeStep(pod) : "Compare a CRDT with last-write-wins.",
+      afterwards: mode === "active-active" && !isTextMerged ? "Now try it with a tab’s Sentence. " : "",
     },
   ];
 }
 
+/** A former primary learns of its losses only when it discards the entries that its successor never had. */
+function isRejoining({ sites, view }: PodSnapshot): boolean {
+  const fork = sites.find(({ id }) => id === view.primary)?.holding?.log?.inherited;
+  const ends = sites.flatMap(({ presence, holding }) => (presence === "running" && holding?.log?.end) || []);
+  return fork !== undefined && ends.some(({ epoch, lsn }) => epoch < fork.epoch && lsn > fork.lsn);
+}
+
 function nextLossStep(pod: PodSnapshot): string {
   const offline = offlinePrimaryOf(pod);
+  if (offline === null && isRejoining(pod)) return "Wait for the old primary to rejoin.";
   if (offline === null)
     return `Turn off ${primaryCityNameOf(pod) ?? "the primary"}’s Wi-Fi, and vote there at once.`;
   const { city, saved, isReplaced, canWrite } = offline;
@@ -79,5 +92,5 @@ function nextMergeStep(pod: PodSnapshot): string {
   if (pod.sides.length === 0) return "Turn off one tab’s Wi-Fi, then vote there and in another tab.";
   const idle = pod.sides.filter(({ saved }) => saved === 0);
   if (pod.sides.length - idle.length >= 2) return "Now turn the Wi-Fi back on.";
-  return `Now vote in ${listOf(idle.flatMap(({ leaders }) => leaders.slice(0, 1)).map(namesOf(pod)))}.`;
+  return `Now vote in ${listOf(idle.flatMap(({ leaders }) => leaders.slice(0, 1)).map(namesOf(pod)))}, or add words on both sides and reconnect.`;
 }

@@ -6,7 +6,6 @@ import { progressOf } from "./progress";
 
 const furtherReading = (
   <>
-    Now try it with a tab’s Sentence.{" "}
     <a href="/learn/lecture-3#offline-lww" target="_blank" rel="noreferrer">
       Learn why
     </a>{" "}
@@ -44,7 +43,8 @@ export function Suggestions({ lab, pod }: { readonly lab: LabSnapshot; readonly 
             )}{" "}
             {each.title}
           </b>
-          {open.includes(each) ? each.hint : (each.afterwards ?? furtherReading)}
+          {open.includes(each) ? each.hint : each.afterwards}
+          {each === all.at(-1) && !open.includes(each) && furtherReading}
         </li>
       ))}
     </ol>

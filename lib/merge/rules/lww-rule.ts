@@ -38,7 +38,9 @@ export function createLwwRule(site: RuleHost, rule: LwwRule): Rule {
     for (const conflict of conflicts) {
       // A winner that had seen the loser overwrote it on purpose.
       if (hasSeen(conflict.winner.write.shadow, conflict.loser.write)) continue;
-      discarded.set(key, conflict.loser);
+      const kept = discarded.get(key)?.write;
+      if (kept?.stream !== site.stream || hasSeen(conflict.loser.write.shadow, kept))
+        discarded.set(key, conflict.loser);
       recordConflict(receipts, { merge: rule, key, order }, conflict);
     }
   }

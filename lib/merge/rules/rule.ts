@@ -43,7 +43,7 @@ export type Rule = {
   readonly version?: (key: string) => string | null;
   /** The visible write under a last-write-wins rule, for display. */
   readonly winner?: (key: string) => Write | undefined;
-  /** The last value that lost to a write which had not seen it. Kept only with receipts. */
+  /** The last value lost to a concurrent write; of concurrent losers, this site's. Kept only with receipts. */
   readonly discarded?: (key: string) => Stamped | undefined;
   /** The version that a patch overwrites. Undefined if versions are per key. */
   readonly versionOfField?: (op: PatchOperation) => string | null | undefined;

@@ -5,7 +5,7 @@ import { createFlightLog } from "@/app/try/_components/flight-log";
 import { must } from "@/lib/kernel/assert";
 import { noFaults } from "@/lib/protocol/faults";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { Flight, Transmission } from "@/lib/runtime/flights";
+import { createFlightReader, type Flight, type Transmission } from "@/lib/runtime/flights";
 import { architectures, scenarioOf } from "@/lib/solo/compare/situations";
 import { createSoloRun } from "@/lib/solo/solo";
 
@@ -63,8 +63,29 @@ test("an election begins as its candidate's timer fills", () => {
     flights.find((each) => each.kind === "election" && each.sentMs > 4500),
     "an election",
   );
-  expect(electionTimerOf(from, at(sentMs - 1)).share).toBeCloseTo(1, 1);
-  expect(electionTimerOf(from, at(sentMs - 1000)).text).toMatch(/^(0.9|1.0) s left/);
+  const site = { id: from as SiteId, role: "replica" } as const;
+  expect(electionTimerOf(site, at(sentMs - 1)).share).toBeCloseTo(1, 1);
+  expect(electionTimerOf(site, at(sentMs - 1000)).text).toMatch(/^(0.9|1.0) s left/);
+});
+
+test("a leader that has stepped down, and sent nothing since, is not called the leader", () => {
+  const { flights, at } = isolating("etcd-raft");
+  const { from, sentMs } = must(
+    flights.findLast(({ election }) => election === null),
+    "a leader's message",
+  );
+  const id = from as SiteId;
+  expect(electionTimerOf({ id, role: "primary" }, at(sentMs)).text).toBe("leader");
+  expect(electionTimerOf({ id, role: "replica" }, at(sentMs)).text).toBe("follower");
+});
+
+test("a lost write is news only the first time that it is sent", () => {
+  const read = createFlightReader();
+  const flights = [4, 5, 5, 5].map((lsn) => {
+    const message = { type: "append", entries: [{ lsn }] } as Transmission["message"];
+    return read({ from: mumbai, to: "pune" as SiteId, message, tookMs: 1, isLost: true }, 0);
+  });
+  expect(flights.map((flight) => flight?.isRoutine)).toEqual([false, false, true, true]);
 });
 
 test("a mark follows the corners of its wire, and stops part of the way", () => {

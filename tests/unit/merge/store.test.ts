@@ -249,3 +249,16 @@ test("both sides remember the total that last-write-wins discarded, and a later 
       { key: "votes", site: "pune", wallMs: 60, discarded: { total: 3, site: "oregon", wallMs: 40 } },
     ]);
 });
+
+test("after a three-way merge each loser remembers its own total, until a later conflict", () => {
+  const [oregon, pune, lima] = [testSite("oregon", 1), testSite("pune", 2), testSite("lima", 3)];
+  const vote = { f: "increment", key: "votes", by: 1 } as const;
+  const [a, b, c] = [oregon.write(vote, 10), pune.write(vote, 20), lima.write(vote, 30)];
+  oregon.hear(b, c);
+  pune.hear(c, a);
+  const losers = () => [oregon, pune].map(({ store }) => store.stamps()[0]?.discarded?.site);
+  expect(losers()).toEqual(["oregon", "pune"]);
+  oregon.write(vote, 50);
+  oregon.hear(pune.write(vote, 40));
+  expect(losers()).toEqual(["pune", "pune"]);
+});

@@ -68,7 +68,9 @@ export function FramedTab({ seat, view, nameOf, losses, onDismiss, onDetails }: 
             <b className="block text-words tiny:text-note leading-tight font-strong text-diverged">
               {formatCount(losses.length, "vote was", "votes were")} saved, then lost.
             </b>
-            {explainLostWrite(loss, { me: null, leader: engine.primary, sides: [], nameOf }).text}
+            {losses.length > 1 && loss.why.kind === "not-copied"
+              ? `${nameOf(loss.savedBy)} acknowledged them, but the new primary never received them.`
+              : explainLostWrite(loss, { me: null, leader: engine.primary, sides: [], nameOf }).text}
           </p>
         ) : (
           <div hidden={isSentence}>
@@ -77,7 +79,13 @@ export function FramedTab({ seat, view, nameOf, losses, onDismiss, onDetails }: 
             ) : (
               <OwnLog engine={engine} holding={holding} nameOf={nameOf} />
             )}
-            <p role="status" className={cx("mt-2 tiny:m-0", totals && line?.icon !== "refused" && "sr-only")}>
+            <p
+              role="status"
+              className={cx(
+                "mt-2 tiny:mt-0.5 tiny:text-note tiny:leading-none",
+                totals && line?.icon !== "refused" && "sr-only",
+              )}
+            >
               {line?.icon === "lost"
                 ? "Your last vote was lost."
                 : line &&

@@ -39,12 +39,12 @@ export function MergeRules({ engine, holding: { key, counts = [] }, totals, name
       </ul>
       <Total name="Last-write-wins" note="keeps one total" value={totals.lww} />
       {stamp && (
-        <p className="tiny:sr-only">
+        <p className="tiny:text-note tiny:leading-none">
           {totals.lww} {origin(stamp)}
         </p>
       )}
       {discarded && (
-        <p className="text-diverged">
+        <p className="text-diverged tiny:text-note tiny:leading-none">
           <del>
             {discarded.total} {origin(discarded)}
           </del>{" "}

@@ -5,6 +5,7 @@ import { Wires } from "@/app/_shared/messages/wires";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { markVariantOf, siteStateIn } from "@/app/_shared/site/site-state";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { roleTerm } from "@/lib/protocol/primary-term";
 
 /** The drawing of `/try`, around simulated sites. */
 export function ActMessages({
@@ -19,19 +20,20 @@ export function ActMessages({
   return (
     <div className="relative isolate grid gap-y-2 pb-32 has-data-[node=coordinator]:gap-y-9">
       <Timers pod={pod} sites={ids} traffic={traffic} />
-      <div className="grid auto-cols-fr grid-flow-col gap-1 sm:gap-3.5">
+      <div className="grid auto-cols-fr grid-flow-col gap-1">
         {sites.map((site) => (
           <p
             key={site.id}
             data-node={site.id}
-            className="flex items-center justify-center gap-x-2 rounded-xl border border-outline bg-surface py-1.5 text-xs font-strong max-sm:flex-col sm:text-base"
+            className="flex flex-col items-center rounded-xl border border-outline bg-surface py-1.5 text-xs sm:text-note"
           >
             <SiteIcon
               state={siteStateIn(site, pod.view)}
               variant={markVariantOf(pod.view)}
               className="size-6"
             />
-            <span className="max-w-full truncate">{site.city}</span>
+            <b className="max-w-full truncate font-strong">{site.city}</b>
+            {site.presence === "running" ? roleTerm(site.role, pod.view.cluster.mode) : site.presence}
           </p>
         ))}
       </div>

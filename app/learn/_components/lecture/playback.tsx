@@ -4,6 +4,7 @@ import { SiteBoard } from "@/app/_shared/board/board";
 import { LoadBars } from "@/app/_shared/mechanisms/load-bars";
 import { liveLoadsOf, loadRowsOf } from "@/app/_shared/mechanisms/load-rows";
 import { Button } from "@/app/_shared/ui/button";
+import { cx } from "@/app/_shared/ui/cx";
 import { clockTime } from "@/app/_shared/ui/format";
 import { Narrator } from "@/app/_shared/ui/narrator";
 import { must } from "@/lib/kernel/assert";
@@ -57,7 +58,18 @@ export function ActPlayback({ act, frames, flights, back, onEnd, children }: Pro
         <StepHeading>{headline}</StepHeading>
         <p className="mt-2 min-h-lh">{footer}</p>
       </div>
-      <div className="min-h-64">
+      <div
+        className={cx(
+          "min-h-64",
+          flights.length > 0 &&
+            "flex flex-col gap-4 text-base @4xl/reader:grid @4xl/reader:grid-cols-[6fr_5fr] @4xl/reader:items-start",
+        )}
+      >
+        {act.result === "load" ? (
+          <LoadBars rows={loadRowsOf(liveLoadsOf(pod), simulatedNameOf)} className="text-base" />
+        ) : (
+          <SiteBoard pod={pod} task={act.task.do} />
+        )}
         {flights.length > 0 && (
           <ActMessages
             pod={pod}
@@ -68,11 +80,6 @@ export function ActPlayback({ act, frames, flights, back, onEnd, children }: Pro
               speed: frameMs === null ? 0 : 1,
             }}
           />
-        )}
-        {act.result === "load" ? (
-          <LoadBars rows={loadRowsOf(liveLoadsOf(pod), simulatedNameOf)} className="text-base" />
-        ) : (
-          <SiteBoard pod={pod} task={act.task.do} />
         )}
       </div>
       <Prose text={act.intro} />
