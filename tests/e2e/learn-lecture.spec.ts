@@ -21,7 +21,7 @@ test("a reader breaks a cluster on a phone, and the board, result and conclusion
   await skipTo(page, "Cut off Mumbai");
   await expect(page.getByText("Your turn")).toBeVisible();
   const votesAt = async (site: string) =>
-    Number(/\d+(?=\D*$)/.exec(await page.locator(`[data-site=${site}]`).innerText()));
+    Number(/\d+(?=\D*$)/.exec((await page.locator(`[data-site=${site}]`).textContent()) ?? ""));
   const lost = (await votesAt("mumbai")) - (await votesAt("frankfurt"));
   expect(lost).toBeGreaterThan(1);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);

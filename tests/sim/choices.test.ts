@@ -65,7 +65,15 @@ test.each(cases)(
 
 test("an unruly class picks, chooses again, discusses and answers checks while the server fails", async () => {
   const check = { ask: "Why?", answers: ["This", "That"], right: 1, why: ["Not this.", "That."] };
-  const checked = { ...lesson, acts: lesson.acts.map((act) => ({ ...act, check })) };
+  const predict = {
+    ask: "Is every write kept?",
+    answers: ["Yes", "No"],
+    truth: { metric: "lostShare", upTo: [0, 1] },
+  };
+  const checked = lessonSchema.parse({
+    ...lesson,
+    acts: acts.map((act) => ({ ...act, check, ...(act === chooseArchitecture && { predict }) })),
+  });
   const story: string[] = [];
   const onStory = (line: string) => story.push(line);
   const played = await playClass({ lesson: checked, seed: 4, students: 5, hasServerFaults: true, onStory });
