@@ -85,6 +85,18 @@ test("[H19] an absent phone's votes are listed apart, and its return updates its
     expect(projected(lab)).toBe(kept(6, 1));
   }));
 
+test("a vote between the heal and the merge counts for its side on both slides", () =>
+  inOpenLab({ preset: "yjs", students: 2 }, async (lab) => {
+    await lab.command({ do: "link", from: "mumbai", to: "frankfurt", delayMs: 800 }, 0);
+    await lab.command({ do: "isolate", site: "frankfurt" }, 1000);
+    await lab.vote(0, 0, 0, 1, 1);
+    await lab.command({ do: "reconnect", site: "frankfurt" }, 200);
+    await lab.vote(1);
+    await lab.time.sleep(8000);
+    expect(projected(lab)).toBe(kept(6, 3));
+    expect(listed(lab)[0]?.mechanisms[0]).toMatchObject({ copies: [{ value: 3 }, { value: 3 }] });
+  }));
+
 test("concurrent votes are a second figure", () =>
   inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
     await Promise.all([0, 1, 2, 3].map((voter) => lab.vote(voter)));
@@ -117,6 +129,7 @@ test("a Raft result times its election, and calls only the vote of a term withou
     ]);
     const [first, logs] = listed(lab).at(-1)?.mechanisms ?? [];
     assert(first?.kind === "timeline" && logs?.kind === "raft", "both slides have their pictures");
+    expect(JSON.stringify(first)).not.toMatch(/coordinator|declared/);
     expect(
       logs.voters.flatMap(({ entries }) => entries).filter(({ state }) => state !== "committed"),
     ).toHaveLength(1);

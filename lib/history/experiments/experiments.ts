@@ -13,13 +13,13 @@ import type { ExplainedChange } from "../cluster/causes";
 import { stopOf } from "../cluster/conditions";
 import { generationIn } from "../cluster/history";
 import type { HealedPartition } from "../cluster/partitions";
-import { sideAt, wasApart } from "../cluster/partitions";
+import { sideAt, sideOf, wasApart } from "../cluster/partitions";
 import { takeoverTimeline } from "../diagrams/timelines/free-play";
 import { createHoldingTests, isDropped } from "../since/site-copy";
 import { addToGroup } from "../writes/key-state";
 import { byLwwOrder } from "../writes/lww-order";
 import type { Write } from "../writes/write";
-import { isVote, madeAtMs } from "../writes/write";
+import { isInPastOf, isVote, madeAtMs } from "../writes/write";
 
 /** Its pictures are costly, so they are drawn on demand. */
 export type FoundExperiment = {
@@ -108,12 +108,11 @@ function mergeFinder({ history, judge, votes, saved, mechanisms, nowMs, dropped 
   const elsewhere = cast.filter((vote) => !delivered.has(vote));
   const kept = votes.kept(new Set(elsewhere.map(({ op }) => op)));
   const gone = new Set(cast.flatMap(({ op }) => (kept.has(op) ? [] : op)));
-  const originOf = (write: Write) => ({
+  const ackOf = (write: Write) => ({
     isVote: true,
     servedBy: authorOf(write.dot?.stream ?? ""),
     atMs: saved.get(write.op)?.atMs ?? madeAtMs(write, view),
   });
-  const counted = fullest.map((vote) => [vote.op, originOf(vote)] as const);
   const concurrent = new Set(
     dropped().flatMap(({ op, kind }) => (kind === "concurrency" && gone.has(op) ? op : [])),
   );
@@ -124,6 +123,23 @@ function mergeFinder({ history, judge, votes, saved, mechanisms, nowMs, dropped 
     _: number,
     partitions: readonly HealedPartition[],
   ): FoundExperiment | null => {
+    const firsts = partition.sides.flatMap(
+      (side) =>
+        fullest.find(
+          (vote) => sideOf(partition, ackOf(vote).servedBy) === side && wasApart(partition, ackOf(vote)),
+        ) ?? [],
+    );
+    /** A side is still apart just after the heal, until it has heard from another. The diagrams count the same way. */
+    function originOf(write: Write) {
+      const ack = ackOf(write);
+      if (ack.atMs <= partition.healedMs || firsts.length < 2) return ack;
+      const side = sideOf(partition, ack.servedBy);
+      const hasHeard = firsts.some(
+        (vote) => isInPastOf(write, vote) && sideOf(partition, ackOf(vote).servedBy) !== side,
+      );
+      return hasHeard || side === undefined ? ack : { ...ack, atMs: partition.healedMs };
+    }
+    const counted = fullest.map((vote) => [vote.op, originOf(vote)] as const);
     const isApart = (write: Write) => wasApart(partition, originOf(write));
     const awaited = elsewhere.filter((vote) => isApart(vote) && !isDropped(vote));
     const isMerging = awaited.some((vote) => copies.some((holds) => holds(vote)));

@@ -20,14 +20,20 @@ const maxLeadMs = 60_000;
 
 /** `regained` counts the writes that an earlier failover had dropped, and that this one brought back. */
 export function takeoverTimeline(run: FreeRun, change: ExplainedChange, regained = 0): Timeline | null {
-  const { from: before, to: site, promotedMs: atMs, command, verdict } = change;
+  const { from: before, to: site, promotedMs: atMs, command } = change;
   if (atMs === null) return null;
+  const isElected = run.history
+    .promotions()
+    .some(({ epoch, election }) => epoch === change.epoch && election);
+  // The coordinator only watches an election.
+  const verdict = isElected ? null : change.verdict;
   const { nameOf } = run;
   const old = stateLane(run, before);
   const [from, to] = [nameOf(before), nameOf(site)];
   const wasPrimary = isPrimaryAt(run, site, atMs - 1);
   function cause(): string {
     if (command) return `An operator promoted ${to} in place of ${from}`;
+    if (isElected) return `A majority elected ${to} in place of ${from}`;
     if (wasPrimary) return `${to} had never stepped down, and took the role back from ${from}`;
     if (!verdict) return `${to} took over from ${from}`;
     if (verdict.site === site) return `${to} declared ${from} dead and took over`;
@@ -48,6 +54,7 @@ export function takeoverTimeline(run: FreeRun, change: ExplainedChange, regained
     `${cause()}.`,
     isPrimaryAt(run, before, atMs) &&
       !wasPrimary &&
+      !isElected &&
       `${from} had not stepped down, so there were two primaries.`,
     regained > 0 &&
       `${to} still had ${formatCount(regained, "write")} that ${from} lacked, so ${regained === 1 ? "it is" : "they are"} back.`,
@@ -58,7 +65,7 @@ export function takeoverTimeline(run: FreeRun, change: ExplainedChange, regained
       ...(tookMs > 0 ? [{ atMs: failedMs, label: "failure" }] : []),
       ...(fault?.do === "cut" ? [{ atMs: fault.atMs, label: "link cut" }] : []),
       ...(verdict ? [{ atMs: verdict.atMs, label: "declared dead" }] : []),
-      { atMs, label: `${to} ${wasPrimary ? "takes over" : "promoted"}` },
+      { atMs, label: `${to} ${isElected ? "elected" : wasPrimary ? "takes over" : "promoted"}` },
     ],
     caption: caption.filter(Boolean).join(" "),
   });
