@@ -121,14 +121,15 @@ test("[L42] a headline about lost writes ignores those of background traffic", (
   ).toBeUndefined();
 });
 
-test("the diagram of a clean failover gives no time that could differ from the result's", () => {
+test("the diagram of a clean failover gives the same time as the result, and no other", () => {
   const { headline, mechanism } = rehearse("close-the-tab").shown;
   const html = renderToStaticMarkup(
     createElement(MechanismDiagram, { data: must(mechanism, "a diagram"), nameOf: String }),
   );
   const text = `${headline.join(" ")} ${html.replace(/<[^>]+>/g, " ")}`;
   expect(text).toContain("promoted");
-  expect(text.match(/[\d.]+\sm?s\b/g)).toHaveLength(1);
+  const times = text.match(/[\d.]+\sm?s\b/g) ?? [];
+  expect(times).toEqual([times[0], times[0]]);
 });
 
 test("a result warns if its quorums were smaller than those in the question", () => {
