@@ -157,6 +157,8 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
     wasInterrupted,
     views: (): readonly EventOf<"view">[] => views,
     promotions: () => roles.filter(({ role }) => role === "primary"),
+    /** The Raft election that began a term, if one did. */
+    electionIn: (epoch: number) => roles.findLast((each) => each.epoch === epoch && each.election)?.election,
     /** Each site's self-reported role, even if the coordinator cannot reach it. */
     roles: currentRoles as ReadonlyMap<string, Role>,
     /** A site's last known role. `heard` is its last heartbeat, which a restarted lab server may never have had. */

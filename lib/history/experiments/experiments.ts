@@ -60,7 +60,7 @@ function failoverOf(
     write.era === null && write.epoch < epoch && write.epoch >= (previous?.epoch ?? 0);
   function triggerOf() {
     if (kind === "manual") return "operator";
-    if (history.promotions().some((each) => each.epoch === epoch && each.election)) return "election";
+    if (history.electionIn(epoch)) return "election";
     if (handover?.cause === "released") return "release";
     return verdict !== null || handover?.cause === "silent" ? "timeout" : null;
   }

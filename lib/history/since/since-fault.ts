@@ -97,7 +97,7 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
 
   const changes = history.succession().filter(({ promotedMs }) => (promotedMs ?? 0) > sinceMs);
   const change = changes.at(-1);
-  const election = history.promotions().findLast(({ epoch }) => epoch === change?.epoch)?.election;
+  const election = change && history.electionIn(change.epoch);
   const isWhole = first.seed === undefined && judge.forgottenUntilMs() === 0;
   return {
     fault: anchor && { kind: anchor.kind, site: sides.length > 2 ? null : anchor.site },

@@ -22,9 +22,7 @@ const maxLeadMs = 60_000;
 export function takeoverTimeline(run: FreeRun, change: ExplainedChange, regained = 0): Timeline | null {
   const { from: before, to: site, promotedMs: atMs, command } = change;
   if (atMs === null) return null;
-  const isElected = run.history
-    .promotions()
-    .some(({ epoch, election }) => epoch === change.epoch && election);
+  const isElected = run.history.electionIn(change.epoch) !== undefined;
   // The coordinator only watches an election.
   const verdict = isElected ? null : change.verdict;
   const { nameOf } = run;
