@@ -66,3 +66,11 @@ test("a client whose nearest site forwards its votes is joined to that site", ()
     },
     10,
   ));
+
+test("a site that is reconnecting after a partition does not have the mark of a crashed one", () =>
+  inOpenLab({ preset: "yjs", students: 3 }, async (lab) => {
+    await lab.command({ do: "isolate", site: "mumbai" }, 10_300);
+    await lab.command({ do: "heal" }, 0);
+    expect(lab.pod().sites[0]?.presence).toBe("reconnecting");
+    expect(mapModelOf([], lab.pod()).cities[0]?.state).toBe("syncing");
+  }));

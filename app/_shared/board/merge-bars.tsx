@@ -19,10 +19,11 @@ export function mergedRowOf({ bySide, before }: Merges, rule: Rule): Pick<SinceR
   return { before: before?.[rule] ?? 0, parts: parts.filter(({ count }) => count > 0) };
 }
 
-function describeRule(rule: Rule, { bySide }: Merges, isByUpdates: boolean): string {
+function describeRule(rule: Rule, { bySide }: Merges, isByUpdates: boolean | undefined): string {
   if (rule === "crdt") return "keeps a count for each site, and adds them up";
   const [winner, other] = bySide.filter(({ kept }) => kept > 0);
   const whose = winner && !other && winner.name !== "Online" ? `: ${sideNameMidSentence(winner.name)}’s` : "";
+  if (isByUpdates === undefined) return `keeps only one total${whose}`;
   return `keeps the total ${isByUpdates ? "with the most updates" : "with the latest timestamp"}${whose}`;
 }
 
@@ -30,9 +31,10 @@ function describeRule(rule: Rule, { bySide }: Merges, isByUpdates: boolean): str
 export function MergeBars({
   merges,
   rules,
-  isByUpdates = false,
+  isByUpdates,
 }: {
-  readonly isByUpdates?: boolean;
+  /** Undefined if it is not known how last-write-wins ordered the writes. */
+  readonly isByUpdates: boolean | undefined;
   readonly merges: Merges;
   readonly rules: readonly Rule[];
 }) {

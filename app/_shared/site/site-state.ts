@@ -48,6 +48,8 @@ type ShownSite = { readonly role: Role; readonly status: Status; readonly presen
  */
 export function siteStateOf({ role, status, presence }: ShownSite): SiteState {
   if (presence === "unreachable") return "dead";
+  // It is running, although the coordinator has not heard from it yet.
+  if (presence === "reconnecting") return "syncing";
   const byStatus: Record<Status, SiteState> = {
     alive: stateByRole[role],
     partitioned: stateByRole[role],

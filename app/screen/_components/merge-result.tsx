@@ -20,13 +20,15 @@ export function MergeResult({ lab, act }: Props) {
   const { figures, result } = accountOf(act, namesOfClass(lab));
   const { merges } = result;
   if (merges === null) return null;
+  // These diagrams are drawn only for a system that orders writes by their timestamps.
+  const isByTime = result.mechanism?.kind === "lww" || result.mechanism?.kind === "crdt";
   const rules = figures.flatMap(({ name }) =>
     name === "votes-kept" || name === "votes-kept-otherwise" ? ruleOf(name, result) : [],
   );
   return (
     <MergeFrame lab={lab} act={act}>
       <div className="in-turn" style={staggerDelay(3)}>
-        <MergeBars merges={merges} rules={rules} />
+        <MergeBars merges={merges} rules={rules} isByUpdates={isByTime ? false : undefined} />
       </div>
       <div className="in-turn" style={staggerDelay(4)}>
         <PredictionSummary act={act} lab={lab} />
