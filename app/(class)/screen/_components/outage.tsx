@@ -96,9 +96,11 @@ export function outageModelOf({ lab, pod, outage }: OutageProps, oldPrimaryId: s
     : pod.live?.clientOutage
       ? clientLinksOf(lab.cities, pod)
       : [];
+  // A site has its new role before it can save a write, as when a leader must first commit an entry of its term.
+  const progress = pod.outage?.firstOkMs === null ? "is taking over as" : "is the new";
   const promotion =
     newPrimary !== undefined && oldPrimaryId !== null && newPrimary.id !== oldPrimaryId
-      ? `${newPrimary.name} is the new ${term}.`
+      ? `${newPrimary.name} ${progress} ${term}.`
       : null;
   const statusText = isOver
     ? (promotion ?? "The outage is over.")

@@ -73,7 +73,7 @@ export function createAbsences(sites: readonly SiteId[], serverOutages: readonly
     const peers = sites.filter((peer) => peer !== absence.site);
     const gaps = peers.map((peer) => ({ peer, gaps: links.gapsDuring(absence, peer) }));
     const faults = physicalFaultsOf(absence, gaps, all, nowMs).filter(
-      (fault) => !("to" in fault && fault.to === "coordinator" && isDueToServer(absence)),
+      (fault) => fault.do === "crash" || !isDueToServer(absence),
     );
     if (known !== undefined && JSON.stringify(faults) === JSON.stringify(known)) return known;
     resolved.set(absence, faults);

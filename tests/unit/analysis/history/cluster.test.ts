@@ -91,6 +91,18 @@ test.each([
   expect(history.conditions().flatMap(({ fault }) => fault?.do ?? [])).toEqual(faults);
 });
 
+test.each([
+  ["reconnect", []],
+  ["restart", ["crash", "restart"]],
+])("[H12] a relayed site is not isolated by the server's sleep, before a %s", (verb, faults) => {
+  const history = historyAfter(
+    on(500, "isolate", "a", "accident"),
+    at(19_000, { kind: "note", text: "", serverDownMs: 18_000 }),
+    on(20_000, verb, "a", "accident"),
+  );
+  expect(history.conditions().flatMap(({ fault }) => fault?.do ?? [])).toEqual(faults);
+});
+
 test("[H6] a primary that reloads for an upgrade is no failover, but its next failure is one", () => {
   const reload = [
     at(1000, { kind: "note", text: "", outdated: "a" }),
