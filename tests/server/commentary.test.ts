@@ -125,7 +125,7 @@ test("the console and projector give one grouped reason, which calls no stopped 
 
 test("a site's refusal is quoted as a sentence", async () => {
   expect(pageOf(await after("postgres-sync 2 | crash B | 2.2s"), "outage screen")).toContain(
-    "At Mumbai, a write needs a replica",
+    "A write needs a replica",
   );
 });
 

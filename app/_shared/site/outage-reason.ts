@@ -39,15 +39,8 @@ export function describeOutageReason(pod: SeatPod): string | null {
       return `${side?.name}: ${side?.why}`;
     }
     case "refusing":
-      return site ? describeRefusal(site, pod) : null;
+      return site?.cannotWrite ?? null;
     default:
       return describeSeedWait(pod);
   }
-}
-
-function describeRefusal({ city, cannotWrite }: SeatPod["sites"][number], { sites }: SeatPod): string {
-  const why = (cannotWrite ?? "").replace(/^This site/, city);
-  if (why.startsWith(city)) return why;
-  const startsWithName = sites.some((site) => why.startsWith(site.city));
-  return `At ${city}, ${startsWithName ? why : why.replace(/^[A-Z](?![A-Z])/, (first) => first.toLowerCase())}`;
 }

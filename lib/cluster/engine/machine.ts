@@ -347,9 +347,10 @@ const noKeys: Readonly<Record<string, KeyState>> = {};
 
 /** Mode-independent reasons for refusing writes. */
 function cannotWrite({ site, rebuild }: Shell): string | null {
-  if (site.left) return "This tab has been closed.";
-  if (site.view === null) return "This site has not yet heard from the coordinator.";
-  if (rebuild !== null) return `This site is still copying its data from ${cityOf(rebuild.source)}.`;
+  const city = cityOf(site.identity.site);
+  if (site.left) return `${city} has shut down.`;
+  if (site.view === null) return `${city} has not yet heard from the coordinator.`;
+  if (rebuild !== null) return `${city} is still copying its data from ${cityOf(rebuild.source)}.`;
   if (site.view.phase === "draining")
     return "The cluster is being reconfigured: writes are paused for a moment.";
   return null;
