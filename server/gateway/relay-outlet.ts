@@ -27,24 +27,23 @@ export function openRelayOutlet(
     sendsReceipts = true;
     answer();
   });
+  const bundler = createBundler((frames) => {
+    metrics.count("faultline_relay_frames_total", {}, frames.length);
+    if (socket.connected) socket.emit("frames", frames);
+  }, schedule);
   const queue = createSendQueue(guard.now, (onReceipt) => {
+    bundler.flush();
     if (socket.connected) socket.timeout(receiptTimeoutMs).emit("receipt", onReceipt);
   });
-  const bundler = createBundler((frames, bytes) => {
-    function send(): void {
-      metrics.count("faultline_relay_frames_total", {}, frames.length);
-      if (socket.connected) socket.emit("frames", frames);
-    }
-    if (sendsReceipts) queue.push(bytes, send);
-    else send();
-  }, schedule);
 
   return (frame) => {
+    const { length } = frame.bytes;
+    const lane = isOfStream(frame) ? "stream" : "replication";
     // A stream's sender cannot be told to wait, and would resend its whole window after a loss.
-    const hasRoom =
-      queue.admits("replication", frame.bytes.length) ||
-      (isOfStream(frame) && queue.bufferedBytes() < backlogBytes);
-    if (hasRoom) bundler.add(frame);
+    const hasRoom = lane === "stream" ? queue.bufferedBytes() < backlogBytes : queue.admits(lane, length);
+    // Frames are bundled as they leave the queue, so a phone that is behind reads its backlog in few messages.
+    if (!sendsReceipts) bundler.add(frame);
+    else if (hasRoom) queue.push(length, () => bundler.add(frame), lane);
     return hasRoom;
   };
 }

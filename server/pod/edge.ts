@@ -200,7 +200,10 @@ function createEdgeLinks(options: {
     }
     const offer =
       windows.get(socket) ??
-      createRequestWindow({ now: options.timing.now, probe: (...args) => socket.emit("credit", ...args) });
+      createRequestWindow({
+        now: options.timing.now,
+        requestCredit: (...args) => socket.emit("credit", ...args),
+      });
     windows.set(socket, offer);
     offer({
       send: () =>

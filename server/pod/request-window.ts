@@ -6,14 +6,14 @@ type HeldRequest = { readonly send: () => void; readonly reject: () => void };
 type Options = {
   readonly now: () => number;
   /** Asks the page to confirm once it has started every earlier request. `hasRejected` tells it that it is slow. */
-  readonly probe: (hasRejected: boolean, confirm: () => void) => void;
+  readonly requestCredit: (hasRejected: boolean, confirm: () => void) => void;
 };
 
 /** Requests that a page may have yet to start. */
 export const windowSize = 8;
 const maxHoldMs = 500;
 
-export function createRequestWindow({ now, probe }: Options): (request: HeldRequest) => void {
+export function createRequestWindow({ now, requestCredit }: Options): (request: HeldRequest) => void {
   let held: (HeldRequest & { readonly sinceMs: number })[] = [];
   /** Bots and older pages never confirm, and so are not limited. */
   let room = Infinity;
@@ -22,7 +22,7 @@ export function createRequestWindow({ now, probe }: Options): (request: HeldRequ
     const due = held.splice(0, room);
     room -= due.length;
     for (const { send } of due) send();
-    if (room === 0 && due.length > 0) probe(hasRejected, onConfirmed);
+    if (room === 0 && due.length > 0) requestCredit(hasRejected, onConfirmed);
   }
 
   function onConfirmed(): void {
@@ -36,10 +36,10 @@ export function createRequestWindow({ now, probe }: Options): (request: HeldRequ
     sendHeld(rejected.length > 0);
   }
 
-  probe(false, onConfirmed);
+  requestCredit(false, onConfirmed);
   return (request) => {
     held.push({ ...request, sinceMs: now() });
-    // The socket closes within seconds of the page falling silent, unless the page withholds its confirmation.
+    // Bounds the queue of a page that stays connected but never confirms. The oldest request times out.
     if (held.length > limits.pendingOps) held.shift();
     sendHeld(false);
   };

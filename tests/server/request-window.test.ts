@@ -6,7 +6,7 @@ function openWindow() {
   const page = { nowMs: 0, sent: 0, rejected: 0, isSlow: false, confirm: () => {} };
   const offer = createRequestWindow({
     now: () => page.nowMs,
-    probe: (isSlow, confirm) => Object.assign(page, { isSlow, confirm }),
+    requestCredit: (isSlow, confirm) => Object.assign(page, { isSlow, confirm }),
   });
   function request(count: number): void {
     for (let n = 0; n < count; n += 1) offer({ send: () => page.sent++, reject: () => page.rejected++ });

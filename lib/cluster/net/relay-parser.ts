@@ -54,7 +54,7 @@ export type Bundler = {
 
 /** `soon` schedules the flush of a new batch. A full batch is sent at once. */
 export function createBundler(
-  send: (frames: readonly RelayedFrame[], bytes: number) => void,
+  send: (frames: readonly RelayedFrame[]) => void,
   soon: (run: () => void) => unknown,
 ): Bundler {
   let frames: RelayedFrame[] = [];
@@ -62,10 +62,9 @@ export function createBundler(
 
   function flush(): void {
     const batch = frames;
-    const size = bytes;
     frames = [];
     bytes = 0;
-    if (batch.length > 0) send(batch, size);
+    if (batch.length > 0) send(batch);
   }
 
   return {

@@ -298,7 +298,7 @@ function openChannels(
       if (lane === "replication" && isBacklogged()) return false;
       // A bare header is the link's heartbeat or acknowledgement, which must not wait.
       if (frame.length <= frameHeaderBytes) write(lane, frame);
-      else queue.push(frame.length, () => write(lane, frame));
+      else queue.push(frame.length, () => write(lane, frame), lane);
       return true;
     },
     bufferedBytes: queue.bufferedBytes,

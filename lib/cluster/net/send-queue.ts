@@ -9,11 +9,13 @@ const minRoundBytes = 3 * 1024;
 /** Behind an older backlog a datagram would arrive after its own retransmission was sent. */
 const staleMs = 2_000;
 
+type Waiting = readonly [bytes: number, send: () => void, since: number];
+
 export type SendQueue = {
   /** Whether there is room for a frame. A refused datagram is lost, and a stream waits for `onDrain`. */
   readonly admits: (lane: Lane, bytes: number) => boolean;
-  /** Calls `send` once the window allows, in order. */
-  readonly push: (bytes: number, send: () => void) => void;
+  /** Calls `send` once the window allows. Each lane keeps its order, and a backlog in one does not hold up the other. */
+  readonly push: (bytes: number, send: () => void, lane?: Lane) => void;
   /** Bytes that are waiting, or whose receipt is. */
   readonly bufferedBytes: () => number;
   /** Sends everything regardless of the window, before the connection closes. */
@@ -30,7 +32,10 @@ export function createSendQueue(
   requestReceipt: (onReceipt: () => void) => void,
   onDrain?: () => void,
 ): SendQueue {
-  const waiting: (readonly [bytes: number, send: () => void, since: number])[] = [];
+  const datagrams: Waiting[] = [];
+  const streams: Waiting[] = [];
+  /** While both lanes wait they share the window equally. This is how many bytes the streams are ahead. */
+  let streamLead = 0;
   let waitingBytes = 0;
   let unconfirmedBytes = 0;
   let roundLimit = minRoundBytes;
@@ -38,9 +43,13 @@ export function createSendQueue(
   let roundStart = 0;
 
   function pump(window = 2 * roundLimit): void {
-    while (waiting[0] && unconfirmedBytes < window) {
-      const [bytes, send] = waiting[0];
-      waiting.shift();
+    while (unconfirmedBytes < window) {
+      const isShared = streams.length > 0 && datagrams.length > 0;
+      const lane = datagrams.length === 0 || (isShared && streamLead < 0) ? streams : datagrams;
+      const next = lane.shift();
+      if (next === undefined) return;
+      const [bytes, send] = next;
+      if (isShared) streamLead += lane === streams ? bytes : -bytes;
       waitingBytes -= bytes;
       if (roundBytes === 0) roundStart = now();
       roundBytes += bytes;
@@ -69,9 +78,9 @@ export function createSendQueue(
       waitingBytes < limits.linkQueueBytes &&
       (lane === "stream"
         ? bytes <= frameHeaderBytes || waitingBytes < limits.frameBytes
-        : !waiting[0] || now() - waiting[0][2] < staleMs),
-    push(bytes, send) {
-      waiting.push([bytes, send, now()]);
+        : !datagrams[0] || now() - datagrams[0][2] < staleMs),
+    push(bytes, send, lane) {
+      (lane === "stream" ? streams : datagrams).push([bytes, send, now()]);
       waitingBytes += bytes;
       pump();
     },

@@ -106,8 +106,8 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
     seed: identity.index,
     isMember: (peer) => snapshot().view?.members.includes(peer) === true,
     events: {
-      onMessage(from, port, _lane, payload) {
-        if (port === "engine") inbound.run(() => runtime.receive(from, payload), payload.length);
+      onMessage(from, port, lane, payload) {
+        if (port === "engine") inbound.run(() => runtime.receive(from, payload), payload.length, lane);
         else if (!condition.paused) page?.onMessage(from, payload);
       },
       onChange({ to, status, via }) {

@@ -1,10 +1,11 @@
 import { limits } from "../../protocol/limits";
+import type { Lane } from "../net/link";
 import type { Timing } from "../net/timing";
 
 /** Runs each kind of task in order, at once unless a backlog is being worked off. */
 export type TimeSlicer = {
   /** Handles a peer's message. `bytes` is the memory that the task retains. */
-  readonly run: (task: () => void, bytes?: number) => void;
+  readonly run: (task: () => void, bytes?: number, lane?: Lane) => void;
   /** Starts a client's request once no message is waiting, or once it has waited so long that it will be rejected. */
   readonly admit: (task: Task["run"]) => void;
   /** True if a task has recently waited that long. */
@@ -29,7 +30,8 @@ const slowForMs = 15_000;
  * Messages go before requests: they finish work that is under way, whereas each request causes more of them.
  */
 export function createTimeSlicer({ now, after }: Timing): TimeSlicer {
-  const messages: Task[] = [];
+  const lanes: Record<Lane, Task[]> = { replication: [], stream: [] };
+  const messageCount = () => lanes.replication.length + lanes.stream.length;
   const requests: Task[] = [];
   let backlogBytes = 0;
   let usedMs = 0;
@@ -44,10 +46,12 @@ export function createTimeSlicer({ now, after }: Timing): TimeSlicer {
   /** `at` is when this run began, so a task waits for 0 ms unless the slicer has yielded since it arrived. */
   function work(at: number): void {
     while (usedMs < sliceMs || backlogBytes > maxBacklogBytes) {
-      if (messages.length + requests.length === 0) return;
-      runFirst(messages, at);
+      if (messageCount() + requests.length === 0) return;
+      // Forwarded requests arrive as a stream, so confirmations must not queue behind it.
+      runFirst(lanes.replication, at);
+      runFirst(lanes.stream, at);
       // Rejections alternate with messages, so that neither can starve the other.
-      if (messages.length === 0 || at - (requests[0]?.since ?? at) > limits.requestWaitMs)
+      if (messageCount() === 0 || at - (requests[0]?.since ?? at) > limits.requestWaitMs)
         runFirst(requests, at);
     }
     if (cancel === null) pause(now() + maxPauseMs);
@@ -73,9 +77,9 @@ export function createTimeSlicer({ now, after }: Timing): TimeSlicer {
    * single turn would leave the backlog in the socket, where requests would overtake it.
    */
   function pause(until: number): void {
-    const known = messages.length;
+    const known = messageCount();
     cancel = after(1, () => {
-      if (messages.length > known && now() < until) return pause(until);
+      if (messageCount() > known && now() < until) return pause(until);
       cancel = null;
       usedMs = 0;
       work(now());
@@ -91,14 +95,13 @@ export function createTimeSlicer({ now, after }: Timing): TimeSlicer {
   }
 
   return {
-    run: (task, bytes = 0) => add(messages, task, bytes),
+    run: (task, bytes = 0, lane = "replication") => add(lanes[lane], task, bytes),
     admit: (task) => add(requests, task, limits.valueBytes),
     isSlow: () => now() < slowUntil,
     markSlow,
     close() {
       cancel?.();
-      messages.length = 0;
-      requests.length = 0;
+      for (const queue of [lanes.replication, lanes.stream, requests]) queue.length = 0;
       backlogBytes = 0;
     },
   };

@@ -73,3 +73,20 @@ test("a backlog refuses streams but not their acknowledgements, and is sent in o
   queue.flush();
   expect(sent).toEqual([1, 2, 3]);
 });
+
+test.each([
+  ["stream", "replication"],
+  ["replication", "stream"],
+] as const)("a backlog in the %s lane does not hold up the %s lane", (busy, other) => {
+  const receipts: (() => void)[] = [];
+  const queue = createSendQueue(
+    () => 0,
+    (onReceipt) => receipts.push(onReceipt),
+  );
+  const sent: string[] = [];
+  for (let n = 0; n < 100; n += 1) queue.push(frameBytes, () => sent.push(busy), busy);
+  queue.push(frameBytes, () => sent.push(other), other);
+  const inFlight = sent.length;
+  receipts[0]?.();
+  expect(sent.slice(inFlight, inFlight + 2)).toContain(other);
+});

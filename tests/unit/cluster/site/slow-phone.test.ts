@@ -39,6 +39,15 @@ test.each([
   },
 );
 
+test("[E197] a leader's confirmations overtake seconds' worth of forwarded requests", () => {
+  const pod = createSlowPod(5, raft);
+  const { epoch } = pod.site(0).snapshot();
+  pod.setCosts({ inputMs: 8, appendMs: 20 });
+  for (let n = 0; n < 200; n += 1) pod.vote(1 + (n % 4));
+  pod.wait(10_000);
+  expect(pod.site(0).snapshot()).toMatchObject({ role: "primary", epoch });
+});
+
 test("[E198] a leader that could not ship each write alone saves them all in batches, and stops once it is idle", () => {
   const pod = createSlowPod(5, raft);
   overload(pod, 5, { inputMs: 1, appendMs: 3, frameMs: 2 });
