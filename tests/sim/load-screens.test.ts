@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { liveLoadsOf, loadRowsOf } from "@/app/_shared/mechanisms/load-rows";
+import { headroomRowsOf, liveLoadsOf, loadRowsOf } from "@/app/_shared/mechanisms/load-rows";
 import { comparisonOf } from "@/app/_shared/results/comparison";
 import { formatShare, liveLoadHeadline } from "@/app/_shared/results/load-text";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
@@ -46,9 +46,12 @@ test("the survivor of two sites at 70% is at 140% and rejects 2 requests in 7", 
   const rows = rowsIn("survivor");
   expect(rows.find(({ state }) => state === "dead")?.note).toBe("down, was at 70%");
   expect(rows.flatMap(({ segments }) => segments.map(({ label }) => label))).toEqual([
-    "own clients",
-    "Lima’s",
+    "own clients and Lima’s",
     "rejected",
+  ]);
+  expect(headroomRowsOf(loadIn("survivor").sites, String)).toMatchObject([
+    { offered: 0.7, segments: [{ load: 0.7 }, { work: "headroom", load: expect.closeTo(0.3) }] },
+    { offered: 1.4 },
   ]);
   expect(account(loadAct("survivor"))?.figures.map(({ value }) => value)).toEqual(["140%", "29%"]);
 });

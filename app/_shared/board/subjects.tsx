@@ -36,7 +36,7 @@ export function boardSubjectOf(pod: PodSnapshot, task?: ActTask["do"]): BoardSub
   const { since, live = {} } = pod;
   if (task === undefined)
     return since ? sinceFault(pod, since, since.isTotal ? "Votes" : null) : holdings(pod);
-  if (live.reads) return readsByReplica(live.reads);
+  if (live.reads) return readsByReplica(live.reads, live.stale ? "since the fault" : "so far");
   if (live.writeWaits) return latencyByCity(live.writeWaits, "write");
   if (live.readWaits) return latencyByCity(live.readWaits, "read");
   if (since && (task === "vote" || task === "write"))
@@ -103,11 +103,14 @@ function sinceFault(
   };
 }
 
-function readsByReplica({ bySite: reads, isOwn }: NonNullable<LiveReading["reads"]>): BoardSubject {
+function readsByReplica(
+  { bySite: reads, isOwn }: NonNullable<LiveReading["reads"]>,
+  period: string,
+): BoardSubject {
   const readsAt = ({ id }: PodSiteSnapshot) => reads.find(({ site }) => site === id) ?? { all: 0, stale: 0 };
   const label = isOwn ? "Missed" : "Stale";
   return {
-    heading: heading(`Reads (red: ${isOwn ? "missed the reader’s own write" : "stale"})`),
+    heading: heading(`Reads ${period} (red: ${isOwn ? "own write missed" : "stale"})`),
     labels: [label],
     figuresOf: (site) => [{ label, text: String(readsAt(site).stale) }],
     draw({ sites: [site] }) {

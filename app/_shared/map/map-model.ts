@@ -171,21 +171,23 @@ function kindOfLink(a: MapSite, b: MapSite, { faults }: MapPod): MapLink["kind"]
   return isCut ? "cut" : "replication";
 }
 
-const maxMeshSites = 5;
+const maxMeshSites = 6;
 
 /** Links every pair of peers on a side. A large mesh would hide the map and a part of one would mislead, so then none is drawn. */
 function peerLinks(sites: readonly MapSite[], pod: MapPod): MapLink[] {
-  const running = sites.filter((site) => isSiteHeard(site));
   const sides =
     pod.sides.length === 0
-      ? [running]
-      : pod.sides.map(({ cities }) => running.filter(({ id }) => cities.includes(id)));
-  if (sides.some((side) => side.length > maxMeshSites)) return [];
-  return sides.flatMap((side) =>
-    side.flatMap((site, i) =>
-      side.slice(0, i).map((peer) => ({ from: site.id, to: peer.id, kind: kindOfLink(site, peer, pod) })),
-    ),
-  );
+      ? [sites]
+      : pod.sides.map(({ cities }) => sites.filter(({ id }) => cities.includes(id)));
+  // Absent sites count, or links would appear as sites leave.
+  if (sides.some((side) => side.filter(({ status }) => status !== "empty").length > maxMeshSites)) return [];
+  return sides
+    .map((side) => side.filter(isSiteHeard))
+    .flatMap((side) =>
+      side.flatMap((site, i) =>
+        side.slice(0, i).map((peer) => ({ from: site.id, to: peer.id, kind: kindOfLink(site, peer, pod) })),
+      ),
+    );
 }
 
 /** The site that saved a client's latest write, unless it has since become a replica. */

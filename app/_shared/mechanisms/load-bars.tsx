@@ -9,7 +9,7 @@ const widthOf = (load: number) => `${(100 * load) / fullLoad}%`;
 
 const tones: Readonly<Record<Work, string>> = {
   clients: "bg-primary text-primary-ink",
-  inherited: "bg-primary text-primary-ink",
+  headroom: "outline-[0.1em] -outline-offset-[0.1em] outline-dashed",
   replication: "bg-replica text-replica-ink",
   rejected: "bg-suspect text-suspect-ink",
 };

@@ -7,7 +7,7 @@ import { formatShare } from "../results/load-text";
 import type { NameOf } from "../site/names";
 import { siteStateOf } from "../site/site-state";
 
-export type Work = "clients" | "inherited" | "replication" | "rejected";
+export type Work = "clients" | "replication" | "rejected" | "headroom";
 
 /** One bar: a site, or the average of several. Loads are shares of one site's capacity. */
 export type LoadRow = {
@@ -35,7 +35,6 @@ export function liveLoadsOf({ sites }: PodSnapshot): readonly SiteLoad[] {
 
 /** More bars would be too small to read from the back of the room. */
 const maxRows = 4;
-const maxNameInBar = 9;
 const noticeableDelayMs = 300;
 const noticeableLagOps = 10;
 
@@ -45,8 +44,7 @@ export function loadRowsOf(sites: readonly SiteLoad[], nameOf: NameOf): readonly
   const busiest = running.find(({ offered }) => offered === peakLoad);
   const others = (kind: LoadRow["state"]) => sites.filter((site) => site !== busiest && site.state === kind);
   const [down, ...moreDown] = others("dead");
-  const downName = down && moreDown.length === 0 ? nameOf(down.site) : null;
-  const inheritedFrom = downName !== null && downName.length <= maxNameInBar ? `${downName}’s` : "rerouted";
+  const inheritedFrom = down && moreDown.length === 0 ? `${nameOf(down.site)}’s` : "others";
   const groups =
     sites.length <= maxRows
       ? sites.map((site) => [site])
@@ -66,36 +64,42 @@ export function loadRowsOf(sites: readonly SiteLoad[], nameOf: NameOf): readonly
   });
 }
 
+/** The busiest survivor of a failure, before and after it. Null if no site failed. */
+export function headroomRowsOf(sites: readonly SiteLoad[], nameOf: NameOf): readonly LoadRow[] | null {
+  const { running, peakLoad } = loadTotalsOf(sites);
+  const { site = "", offeredBefore: offered } = running.find((each) => each.offered === peakLoad) ?? {};
+  const after = loadRowsOf(sites, nameOf).find(({ name }) => name === nameOf(site));
+  if (offered === undefined || offered >= 1 || after === undefined) return null;
+  const segments = [
+    { work: "clients", label: "own load", load: offered },
+    { work: "headroom", label: "headroom", load: 1 - offered },
+  ] as const;
+  return [
+    { ...after, name: "Before", offered, segments, note: null },
+    { ...after, name: "After" },
+  ];
+}
+
 const groupNames = { primary: "others", replica: "replicas", dead: "sites" } as const;
 
 function meanOf(group: readonly ActSiteLoad[], measure: (site: ActSiteLoad) => number): number {
   return group.reduce((sum, site) => sum + measure(site), 0) / group.length;
 }
 
-function workOf(site: ActSiteLoad): Record<Work, number> {
-  const { offered, replication = 0, accepted, rejected, inheritedShare = 0 } = site;
-  const perRequest = (offered - replication) / Math.max(1, accepted + rejected);
-  return {
-    clients: accepted * perRequest * (1 - inheritedShare),
-    inherited: accepted * perRequest * inheritedShare,
-    replication,
-    rejected: rejected * perRequest,
-  };
-}
-
 function segmentsOf(group: readonly ActSiteLoad[], inheritedFrom: string): LoadRow["segments"] {
-  const segment = (work: Work, label: string) => ({
-    work,
-    label,
-    load: meanOf(group, (site) => workOf(site)[work]),
-  });
-  const inherited = segment("inherited", inheritedFrom);
-  return [
-    segment("replication", "replication"),
-    segment("clients", inherited.load > 0 ? "own clients" : "clients"),
-    inherited,
-    segment("rejected", "rejected"),
-  ].filter(({ load }) => load > 0);
+  const loadOfRequests = (kind: "accepted" | "rejected") =>
+    meanOf(
+      group,
+      (site) =>
+        ((site.offered - (site.replication ?? 0)) * site[kind]) / Math.max(1, site.accepted + site.rejected),
+    );
+  const clients = group.some((site) => site.inheritedShare) ? `own clients and ${inheritedFrom}` : "clients";
+  const segments = [
+    { work: "replication", label: "replication", load: meanOf(group, (site) => site.replication ?? 0) },
+    { work: "clients", label: clients, load: loadOfRequests("accepted") },
+    { work: "rejected", label: "rejected", load: loadOfRequests("rejected") },
+  ] as const;
+  return segments.filter(({ load }) => load > 0);
 }
 
 function noteOf(group: readonly SiteLoad[]): string | null {

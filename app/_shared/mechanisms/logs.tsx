@@ -70,7 +70,7 @@ function RowNote({ data, row }: { readonly data: Logs; readonly row: number }) {
   const distance = behind === 0 ? "up to date" : `${behind} behind`;
   if (about === "stale-read")
     return row === 0 ? "acknowledged the write" : <b className="font-strong">stale read</b>;
-  if (row === 0 && missed > 0) return <Lost>{`${missed} acknowledged, then lost`}</Lost>;
+  if (row === 0 && missed > 0) return <Lost>{`${formatCount(missed, "saved write")} lost`}</Lost>;
   if (row === 0)
     return unacknowledged ? (
       <b className="font-strong">{unacknowledged} never acknowledged</b>

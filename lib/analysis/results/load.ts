@@ -34,7 +34,7 @@ type SiteHistory = { readonly samples: Sample[]; activity: Activity };
 const maxSamples = 600;
 const maxHomesPerSample = 1_000;
 const maxTrackedAppends = 20_000;
-/** A failed site's earlier load is taken from this many samples. */
+/** A site's earlier load is taken from this many samples. */
 const samplesBeforeFault = 5;
 
 export function createLoadMeter(sites: readonly SiteId[], roles: ReadonlyMap<string, Role>): LoadMeter {
@@ -85,10 +85,9 @@ export function createLoadMeter(sites: readonly SiteId[], roles: ReadonlyMap<str
       ),
     read(played) {
       const samples = new Map(sites.map((site) => [site, histories.get(site)?.samples ?? []]));
-      return measure(
-        samples,
-        fault !== null && fault.fromMs < played.toMs ? steadyPartOf(fault, played.toMs) : played,
-      );
+      return fault !== null && fault.fromMs < played.toMs
+        ? measure(samples, steadyPartOf(fault, played.toMs), fault.fromMs)
+        : measure(samples, played);
     },
   };
 }
@@ -112,7 +111,11 @@ function within(samples: readonly Sample[], period: Interval): readonly Sample[]
 }
 
 /** Leaves out the idle time before the first request and after the last. */
-function measure(bySite: ReadonlyMap<SiteId, readonly Sample[]>, period: Interval): ActLoad | null {
+function measure(
+  bySite: ReadonlyMap<SiteId, readonly Sample[]>,
+  period: Interval,
+  faultMs?: number,
+): ActLoad | null {
   const busy = within([...bySite.values()].flat(), period).filter(
     (each) => each.accepted + each.rejected > 0,
   );
@@ -121,14 +124,15 @@ function measure(bySite: ReadonlyMap<SiteId, readonly Sample[]>, period: Interva
   const toMs = Math.max(...busy.map((sample) => sample.toMs));
   const measured = [...bySite].map(([site, all]) => ({
     site,
-    before: all.filter((sample) => sample.toMs <= fromMs).slice(-samplesBeforeFault),
+    before: all.filter((sample) => sample.toMs <= (faultMs ?? fromMs)).slice(-samplesBeforeFault),
     // Sites do not take their samples at the same moments.
     during: within(all, period).filter((sample) => sample.toMs > fromMs && sample.fromMs < toMs),
     isDown: !all.some((sample) => sample.toMs > fromMs && sample.toMs <= period.toMs),
   }));
   const down = measured.filter(({ isDown }) => isDown).map(({ site }) => site);
   const sites = measured.flatMap(({ site, before, during, isDown }): ActSiteLoad[] => {
-    if (during.length > 0) return [runningSiteLoad(site, during, down)];
+    const earlier = down.length > 0 && before.length > 0 && { offeredBefore: loadOf(before).offered };
+    if (during.length > 0) return [{ ...runningSiteLoad(site, during, down), ...earlier }];
     return isDown && before.length > 0 ? [{ site, state: "dead", ...loadOf(before) }] : [];
   });
   return { forMs: Math.round(toMs - fromMs), sites };

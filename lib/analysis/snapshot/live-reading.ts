@@ -158,7 +158,7 @@ function followStranded(timesOutage: boolean): LiveMeter {
 function followStale(isOwn: boolean, asksOfOthers: boolean): LiveMeter {
   const failed = { failedReads: 0, failedWrites: 0 };
   const ops = createClientOps();
-  /** Whether a read counts is known only once the first fault has been traced. */
+  /** A read is drawn only once it is known to be fresh or stale. */
   const uncounted: { readonly id: string; readonly site: string; readonly calledMs: number }[] = [];
   const served = new Map<string, number>();
   let sinceMs = -Infinity;
@@ -175,10 +175,13 @@ function followStale(isOwn: boolean, asksOfOthers: boolean): LiveMeter {
       // The result counts from the first fault.
       if (service.sinceMs() !== sinceMs) served.clear();
       sinceMs = service.sinceMs();
-      for (const { id, site, calledMs } of uncounted.splice(0))
-        if (calledMs >= sinceMs && !isLate(id)) served.set(site, (served.get(site) ?? 0) + 1);
-      const kind = isOwn ? "ownForeground" : "foreground";
       const counts = staleReads.count(nowMs);
+      for (const read of uncounted.splice(0)) {
+        const { id, site, calledMs } = read;
+        if (staleReads.isPending(site, id)) uncounted.push(read);
+        else if (calledMs >= sinceMs && !isLate(id)) served.set(site, (served.get(site) ?? 0) + 1);
+      }
+      const kind = isOwn ? "ownForeground" : "foreground";
       const others = counts.foreground - counts[kind];
       const stale = { count: counts[kind], isOwn, ...(others > 0 && { others }), ...failed };
       const bySite = [...served].map(([site, all]) => ({

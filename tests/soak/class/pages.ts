@@ -59,7 +59,7 @@ export function checkPages(lab: LabSnapshot, report: ClassReport): string | null
     /(\d+) writes? lost in this act/.exec(textOf(footer))?.[1],
     /Every \w+ \w+ survived/.test(headline) ? "0" : /(\d+) saved [\w ]+ (?:is|are) gone/.exec(headline)?.[1],
     /(\d+) (?:vote|write|booking)s? lost/.exec(takeaway)?.[1],
-    /(\d+) acknowledged, then lost/.exec(plain(figures))?.[1],
+    /(\d+) saved writes? lost/.exec(plain(figures))?.[1],
     ...lossesInCsv({ ...report, acts: [act], earlierAttempts: [] }),
   ].filter((count) => count !== undefined);
   return new Set(losses).size === 1 ? null : `${act.id}: the pages count ${losses.join(", ")} lost writes`;

@@ -53,7 +53,7 @@ export function FailoverResult({
           </h1>
           <SideBySide lab={lab} act={act} />
           <div className="in-turn flex gap-20 portrait:flex-col" style={staggerDelay(3)}>
-            {explanation ?? (showsLosses && <LostWrites nameOf={nameOf} result={result} />)}
+            {explanation ?? (showsLosses && <LostWrites act={act} nameOf={nameOf} result={result} />)}
             <Predictions lab={lab} act={act} isWide={explanation === null && !showsLosses} />
           </div>
           <Mistake act={act} lab={lab} />
@@ -73,8 +73,10 @@ export function FailoverResult({
   );
 }
 
-/** Lost writes by city, under a heading that gives the cause. */
-function LostWrites({ nameOf, result }: { readonly nameOf: NameOf; readonly result: ActResult }) {
+type LostWritesProps = { readonly act: PlayedAct; readonly nameOf: NameOf; readonly result: ActResult };
+
+/** Lost writes by their authors' city, under a heading that gives the cause. */
+function LostWrites({ act, nameOf, result }: LostWritesProps) {
   const rest = result.lostBy.length - maxListedCities;
   const restLost = result.lostBy.slice(maxListedCities).reduce((sum, { count }) => sum + count, 0);
   return (
@@ -84,13 +86,13 @@ function LostWrites({ nameOf, result }: { readonly nameOf: NameOf; readonly resu
         {result.lostBy.slice(0, rest === 1 ? maxListedCities + 1 : maxListedCities).map(({ site, count }) => (
           <li key={site} className="flex items-center gap-5.5">
             <SiteIcon state="diverged" className="size-15 shrink-0" />
-            {nameOf(site)} lost {count}
+            {`${count} ${act.does === "vote" ? "cast" : "written"} in ${nameOf(site)}`}
           </li>
         ))}
       </ul>
       {rest > 1 && (
         <p className="mt-1 pl-20.5">
-          and {rest} other cities lost {restLost}
+          and {restLost} in {rest} other cities
         </p>
       )}
     </section>

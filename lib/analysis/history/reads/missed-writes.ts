@@ -18,6 +18,8 @@ export type MissedWriteFinder = {
   readonly saved: (write: CompletedOp) => void;
   /** Queues a completed read for evaluation. */
   readonly read: (read: CompletedOp) => void;
+  /** True until a queued read has been evaluated. */
+  readonly isPending: (site: string, op: string) => boolean;
   /** Evaluates the pending reads that are decidable at `nowMs`. */
   readonly settle: (nowMs: number) => void;
 };
@@ -202,6 +204,7 @@ export function createMissedWriteFinder(
       // Batched, because each pass scans every pending read.
       if ((reads[0]?.end.atMs ?? atMs) < atMs - 2 * forceJudgeMs) judgeFinally(servedBy, atMs - forceJudgeMs);
     },
+    isPending: (site, op) => waiting.get(site)?.some(({ end }) => end.id === op) === true,
     settle(nowMs) {
       for (const site of waiting.keys()) judgeFinally(site, nowMs - silentMs);
     },

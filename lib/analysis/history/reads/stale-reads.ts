@@ -10,7 +10,7 @@ import { createWriteLog } from "../writes/write-log";
 import { createMissedWriteFinder, type MissedWriteFinder } from "./missed-writes";
 
 /** Tracks reads that missed a write acknowledged, at any site, before they began. */
-export type StaleReads = Pick<MissedWriteFinder, "add" | "saved" | "read"> & {
+export type StaleReads = Pick<MissedWriteFinder, "add" | "saved" | "read" | "isPending"> & {
   /** Counts the stale reads that are decidable at `nowMs`. */
   readonly count: (nowMs: number) => StaleCounts;
   /** The same for one site's answers, as of the last call to `count`. */
@@ -73,7 +73,7 @@ export function createStaleReads(
     settledAt.set(oldest.site, plus(settledAt.get(oldest.site) ?? none, oldest));
   });
   const candidates = () => [...recent.entries.values()];
-  const { add, saved, read, settle } = createMissedWriteFinder(writeOf, ({ call, end }, missedWrites) => {
+  const { settle, ...finder } = createMissedWriteFinder(writeOf, ({ call, end }, missedWrites) => {
     if (missedWrites.length === 0) recent.forget(end.id);
     else
       recent.set(end.id, {
@@ -85,9 +85,7 @@ export function createStaleReads(
       });
   });
   return {
-    add,
-    saved,
-    read,
+    ...finder,
     count(nowMs) {
       settle(nowMs);
       return candidates().filter(isCounted).reduce(plus, settled);

@@ -21,7 +21,7 @@ export const consistencyTerms = [
     id: "ap-system",
     name: "AP system",
     definition:
-      "In a partition it stays available, and lets its copies differ. A CP system refuses requests to stay consistent.",
+      "Stays available in a partition and lets its copies differ, as a CRDT does. A CP system, such as Raft, refuses requests to stay consistent.",
     synonyms: ["CP system"],
     note: "Many real systems are neither.",
     example: { scenario: "votes-crdt" },

@@ -22,7 +22,7 @@ const dnsFailover: ActInput = {
       "The database recovered in seconds, but clients had cached the old address, and used it until the TTL expired.",
   },
   premises: [
-    "DNS points to the new primary 3 s after the failure.",
+    "DNS points to the new primary within 3 s of the failure.",
     "Clients cache an address for 12 s (the TTL), and have just looked it up.",
   ],
   predict: {

@@ -54,7 +54,7 @@ export function withOfflineAddress(act: ActInput): ActInput {
       see: "How much longer than the failover did you wait?",
     },
     premises: [
-      "DNS points to the new primary 3 s after the failure.",
+      "DNS points to the new primary within 3 s of the failure.",
       "Clients cache an address for 30 s (the TTL).",
     ],
     predict: {

@@ -188,7 +188,7 @@ const outlines: readonly Lecture[] = [
       columns: ["Measured"],
       rows: [
         { label: "Write latency with one primary", cells: measured("distant-primary", "latency-by-city") },
-        { label: "Write latency with active-active", cells: measured("write-anywhere", "latency-by-city") },
+        { label: "Write latency at an active site", cells: measured("write-anywhere", "latency-by-city") },
         { label: "Votes accepted despite the partition", cells: measured("offline-crdt", "votes-cast") },
         { label: "Of those, the CRDT counter kept", cells: measured("offline-crdt", "votes-kept") },
         { label: "Last-write-wins would keep", cells: measured("offline-crdt", "votes-kept-otherwise") },
