@@ -12,7 +12,7 @@ export function describeSeedWait(pod: SeatPod, remedy = ""): string | null {
 }
 
 /** Why nobody can write. Null if somebody can, or no reason is known. */
-export function describeOutageReason(pod: SeatPod): string | null {
+export function describeOutageReason(pod: SeatPod, ownSite?: string): string | null {
   const { is, reason } = pod.situation;
   const [site] = sitesInReason(pod);
   if (is !== "outage") return null;
@@ -29,7 +29,7 @@ export function describeOutageReason(pod: SeatPod): string | null {
     case "restoring":
       return `${site?.city} is restoring its backup.`;
     case "suspected":
-      return `${site?.city} is not responding.`;
+      return site?.id === ownSite ? "Your heartbeats are not arriving." : `${site?.city} is not responding.`;
     case "failover-pending":
       return pod.waitingFor;
     case "no-site":

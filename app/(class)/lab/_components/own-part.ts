@@ -47,14 +47,12 @@ function countsOf(view: RunningSeat): readonly Row[] {
 }
 
 function waitsOf(view: RunningSeat): readonly Row[] {
-  const isRead = isAbout(view, "read-wait", "other-stale-reads");
-  if (!isRead && !isAbout(view, "write-latency", "fast-writes")) return [];
+  if (!isAbout(view, "write-latency", "fast-writes")) return [];
   const times = view.ops.flatMap(({ op, outcome, tookMs }) =>
-    outcome?.status === "ok" && (op.f === "get") === isRead ? (tookMs ?? []) : [],
+    outcome?.status === "ok" && op.f !== "get" ? (tookMs ?? []) : [],
   );
   if (times.length === 0) return [];
-  const request = isRead ? "read" : unitOfTask(view.act?.task.do);
-  const label = `Your slowest ${view.hasAllOps ? "" : "recent "}${request}`;
+  const label = `Your slowest ${view.hasAllOps ? "" : "recent "}${unitOfTask(view.act?.task.do)}`;
   return [{ label, value: formatDuration(Math.max(...times)) }];
 }
 

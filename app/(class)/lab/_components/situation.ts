@@ -75,7 +75,8 @@ export function citySituationOf(
       outage: isDown ? { refusal: refusal ?? obstacle } : null,
     };
   // The projector reports the same outage.
-  if (isDown) return { is: "dark", singleServer: singleServerOf(pod), obstacle: describeOutageReason(pod) };
+  if (isDown)
+    return { is: "dark", singleServer: singleServerOf(pod), obstacle: describeOutageReason(pod, city) };
   return cut === null ? { is: "plain" } : { is: "cut", cut };
 }
 
