@@ -82,7 +82,7 @@ export function createActiveSeat(
     onInspect: () => assigned.handlers.onInspect(),
     onCoordination: (message) => assigned.handlers.onCoordination(message),
     onEdge: (request, answer) => assigned.handlers.onEdge(request, answer),
-    onEdgeProbe(hasRejected, confirm) {
+    onCreditRequest(hasRejected, confirm) {
       const running = assigned.site?.process()?.running();
       if (hasRejected) running?.inbound.markSlow();
       if (running) running.inbound.admit(() => confirm());

@@ -83,7 +83,7 @@ export type ConnectionEvents = {
   readonly onOver: (why: OverReason) => void;
   readonly onCoordination: (message: CoordinatorToSite) => void;
   readonly onEdge: (request: z.infer<typeof edgeSchema>, answer: (outcome: Outcome) => void) => void;
-  readonly onEdgeProbe: (hasRejected: boolean, confirm: () => void) => void;
+  readonly onCreditRequest: (hasRejected: boolean, confirm: () => void) => void;
   /** An invalid message was discarded. */
   readonly onDropped: (name: string) => void;
 };
@@ -205,7 +205,7 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     withValidated(coordinatorToSiteSchema, value, bad("COORDINATION"), events.onCoordination),
   );
   edge.on("credit", (hasRejected, confirm) =>
-    events.onEdgeProbe(hasRejected, whileConnected<void>(edge, confirm)),
+    events.onCreditRequest(hasRejected, whileConnected<void>(edge, confirm)),
   );
   edge.on("request", (value: EdgeRequest, answer) =>
     withValidated(edgeSchema, value, bad("EDGE"), (request) =>

@@ -10,7 +10,8 @@ export function SlowPhoneNotice({ lab }: { readonly lab: LabSnapshot }) {
       {cities.length > 0 && (
         <>
           <b className="font-strong">{`Slow ${cities.length === 1 ? "phone" : "phones"}: ${cities.join(", ")}.`}</b>{" "}
-          Writes may be delayed or rejected. Ask the class to tap less often.
+          The device or its connection fell behind, so writes may be rejected. If this lasts, ask the class to
+          tap less often.
         </>
       )}
     </p>
