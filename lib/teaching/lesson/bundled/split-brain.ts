@@ -28,7 +28,7 @@ const noFencing: ActInput = {
     predict:
       "We will cut the primary off from the coordinator and half the class. The other half can still reach it.",
     break: "The coordinator gets no heartbeats, so it will promote a replica. Keep voting.",
-    see: "Count the primaries on the map. Compare your total with somebody on the other side.",
+    see: "Count the primaries on the map. Each side shows the votes that it has saved since the partition.",
     explain:
       "That was split brain: two primaries with different histories. When the partition healed, the old one’s votes were discarded.",
   },

@@ -38,7 +38,7 @@ export const chooseTimeout: ActInput = {
     ask: "Which failure timeout do you choose?",
     requirements: [
       { text: "No false failover", metric: "falseFailovers", atMost: 0 },
-      { text: "Downtime under 15 s", metric: "downMs", atMost: 15_000 },
+      { text: "Longest outage under 15 s", metric: "downMs", atMost: 15_000 },
     ],
     options: [
       timeoutOf(2, false, "The gap outlasts the timeout, so a healthy primary is replaced."),
