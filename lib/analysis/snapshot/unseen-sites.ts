@@ -33,7 +33,11 @@ export function leadsUnseen(site: SiteId, linked: readonly SiteId[], pod: PodObs
   const { cluster } = view;
   const follows = (peer: SiteId) => isWorking(peer, pod) && pod.reports.get(peer)?.primary === site;
   const peers = peersOf(site, pod);
-  if (isDecidedBySites(cluster)) return peers.some(follows);
+  // A paused peer keeps its link, but cannot say whom it follows.
+  if (isDecidedBySites(cluster))
+    return peers.some((peer) => isWorking(peer, pod))
+      ? peers.some(follows)
+      : pod.roles.get(site) === "primary";
   // Routed clients reach the primary only through the server.
   if (pod.isRouted || pod.roles.get(site) !== "primary") return false;
   const silentMs = sites.find((belief) => belief.site === site)?.silentMs ?? Number.POSITIVE_INFINITY;
