@@ -112,11 +112,11 @@ test("couchdb: the losing branch is retained until a student resolves the confli
   await command(server, lab, { do: "heal" });
   const open = conflictsOf(second.page).getByRole("region", { name: "Resolve room" });
   await expect(open).toContainText("1 conflicting branch");
-  // The projector reports the conflict without the values.
   const screen = await context.newPage();
   await screen.goto(`${server.origin}/screen/${lab.code}`);
-  await expect(screen.getByText(/'s write is shown, .*'s is hidden\./).first()).toBeVisible();
+  await expect(screen.getByRole("figure")).toContainText("hidden");
   const { room } = (await until(second, "shows a room", ({ keys }) => "room" in keys)).keys;
+  await expect(screen.getByRole("figure")).toContainText(new RegExp(`${room}\\s*shown`));
   await open.getByRole("button", { name: `Keep ${room} for room` }).click();
   for (const { page } of [first, second]) {
     await expect(conflictsOf(page)).toContainText("on both branches");

@@ -72,6 +72,9 @@ test("a translated lesson stays live on the projector, the console and a seat", 
   await command(server, lab, { do: "isolate", site });
   await seat.getByRole("button", { name: /^vote/i }).click();
   await shows(seat, /SAVED .*IN .*\d/);
+  // A merge needs a vote on each side, and the bots may not cast one in time.
+  const op = { f: "increment", key: "votes", by: 1 };
+  await command(server, lab, { do: "op", session: "other-side", site: "frankfurt", op });
 
   await next(teacher);
   await shows(teacher, "THE COUNTS MERGE.");
