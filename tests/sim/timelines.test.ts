@@ -180,7 +180,7 @@ describe.each([
       const lost = Number.parseInt(label, 10);
       expect(lost).toBeLessThanOrEqual(since.length);
       expect(lost).toBeGreaterThanOrEqual(since.filter(({ callMs }) => callMs > fromMs).length);
-      expect(lengthOf(span(2, "restore"))).toBeGreaterThanOrEqual(8000);
+      expect(lengthOf(span(2, "restoring"))).toBeGreaterThanOrEqual(8000);
     },
   );
 
