@@ -189,7 +189,7 @@ async function returnLate(room: Room): Promise<void> {
 
   late.goOnline();
   await expect(headline(late.page())).toHaveText(/^2 of 2 .*not delivered/s);
-  await expect(projector.getByRole("row").last()).toContainText("2 undelivered");
+  await expect(projector.getByRole("row", { name: "Votes cast" })).toContainText("6 + 2 undelivered");
   const { acts } = await lessonReport(server, lab);
   expect(acts.map(({ result }) => result?.truth)).toEqual([1, 0]);
   expect(acts[1]?.result).toMatchObject({

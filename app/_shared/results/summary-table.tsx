@@ -48,9 +48,15 @@ function Cell({ cell, acts }: Measured & { readonly cell: SummaryCell }) {
   const act = acts.find(({ id }) => id === cell.act);
   // A run that went wrong, or used another system, is no evidence for this row.
   const isEvidence = isPlayed(act) && !act.result.inconclusive && !act.result.system;
-  const [figure] = isEvidence ? accountOf({ ...act, figures: [cell.figure] }, String).figures : [];
+  const account = isEvidence ? accountOf({ ...act, figures: [cell.figure] }, String) : null;
+  const figure = account?.figures[0];
   if (figure?.name !== cell.figure) return <td className="text-muted">not measured</td>;
   return (
-    <td className={cx("font-strong", figure.isLoss && "text-diverged dark:text-text")}>{figure.value}</td>
+    <td className={cx("font-strong", figure.isLoss && "text-diverged dark:text-text")}>
+      {figure.value}
+      {figure.name === "votes-cast" && account?.remark && (
+        <span className="font-medium text-muted">{` + ${account.remark}`}</span>
+      )}
+    </td>
   );
 }
