@@ -228,3 +228,18 @@ test("a replay ignores a change of settings that was cancelled", () =>
     const replayed = createRecordedRun(recording).replay.snapshots.at(-1);
     expect([lab.pod().preset, replayed?.preset]).toEqual(["postgres-async", "postgres-async"]);
   }));
+
+test("[H12] a replay gives the server's sleep no clock and no availability", () =>
+  inOpenLab({ preset: "postgres-async", students: 3 }, async ({ vote, phone, server, time, lab }) => {
+    await vote(0);
+    phone(0).setOffline(true);
+    await server.sleep(18_000);
+    await time.sleep(8_000);
+    await vote(1);
+    const { recording } = await read({ lab: lab(), store: server.store });
+    const { snapshots, result, endMs } = createRecordedRun(recording).replay;
+    const running = snapshots.flatMap(({ outage }) => (outage?.firstOkMs === null ? outage : []));
+    expect(new Set(running.map(({ wasInterrupted }) => wasInterrupted))).toEqual(new Set([true]));
+    const blankMs = (endMs * result.served.filter(Number.isNaN).length) / result.served.length;
+    expect(Math.abs(blankMs - 18_000)).toBeLessThan(2_000);
+  }));

@@ -33,7 +33,7 @@ const isUnavailable = (share: number) => share < 0.01;
  */
 function barsOf(served: readonly number[], includes: (share: number) => boolean): string {
   const bars = served.map((share, i) => {
-    if (!includes(share)) return "";
+    if (Number.isNaN(share) || !includes(share)) return "";
     const [width, height] = isUnavailable(share) ? [4, 4] : [3.2, Math.max(5, share * barHeight)];
     return `M${i * 4} ${barHeight}v${-height}h${width}v${height}z`;
   });

@@ -18,7 +18,7 @@ export function OutageCard({
   /** One line even on a wide screen, where the map shares its width. */
   readonly isCompact?: boolean;
 }) {
-  if (outage === null || outage.firstOkMs !== null) return null;
+  if (outage === null || outage.firstOkMs !== null || outage.wasInterrupted) return null;
   const forMs = Math.max(0, atMs - outage.lastOkMs);
   return (
     <div

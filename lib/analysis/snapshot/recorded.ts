@@ -117,6 +117,7 @@ export function createPodPlayback(
         cities: cities.filter((city) => joined.includes(city.id)),
         holdingOf: holdings.of,
         since: watch.since,
+        history: watch.history,
         faults: allFaultsIn(condition),
         crashed,
         cut: partitions.now(),

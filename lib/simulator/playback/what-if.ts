@@ -27,7 +27,7 @@ export type WhatIfRow = {
   readonly conflicts: number;
   readonly unknownOps: number;
   readonly writeP50Ms: number | null;
-  /** Write availability at equal intervals across the run. */
+  /** Write availability at equal intervals across the run. NaN where the lab server was not watching. */
   readonly served: readonly number[];
   /** The percentage of cities whose clients still could not write when the run ended. */
   readonly stillDownPct: number;
@@ -75,7 +75,11 @@ export function availabilityOf(watch: PodWatch, endMs: number) {
   const { served } = watch.downtime();
   // The strip's own last bar can span many seconds, including a recovery.
   const servedAtEnd = served(Math.ceil(endMs / stepMs), endMs).at(-1) ?? 1;
-  return { served: served(servedSteps, endMs), stillDownPct: Math.round(100 * (1 - servedAtEnd)) };
+  const barMs = endMs / servedSteps;
+  const observed = served(servedSteps, endMs).map((share, i) =>
+    watch.history.reports.wasServerDown(i * barMs, (i + 1) * barMs) ? Number.NaN : share,
+  );
+  return { served: observed, stillDownPct: Math.round(100 * (1 - servedAtEnd)) };
 }
 
 /** The figures of a row, once `watch` has read all the `events`. */

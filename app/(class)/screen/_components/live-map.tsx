@@ -149,7 +149,8 @@ export function describeLiveLosses({ lesson }: LabSnapshot, pod: PodSnapshot): s
   if (lesson !== null || lostWrites === 0 || isToldByTotals(pod)) return null;
   const fate = pod.situation.is === "split-brain" ? "lost or at risk" : "gone";
   const soFar = pod.sites.some(isUnreachable) ? " (provisional)" : "";
-  return `${lostWrites === 1 ? "1 saved write is" : `${lostWrites} saved writes are`} ${fate}${soFar}.`;
+  const whose = pod.trafficPerSec > 0 ? ", counting background traffic" : "";
+  return `${lostWrites === 1 ? "1 saved write is" : `${lostWrites} saved writes are`} ${fate}${whose}${soFar}.`;
 }
 
 /** The unreachable cities that `connectedHeadline` reports. */

@@ -74,7 +74,7 @@ export function ScreenView({ lab: snapshot, server, origin }: ScreenProps) {
 }
 
 function bannerOf({ frozen, lesson }: LabSnapshot, server: ScreenProps["server"]): string | null {
-  if (server === "away") return "Cannot reach the lab server. Sites can still talk to each other.";
+  if (server === "away") return "Cannot reach the lab server. Direct links between sites do not need it.";
   if (frozen) return "Paused by the teacher";
   const blocker = lesson?.act?.blockedBy;
   return blocker === undefined ? null : blockerTexts[blocker].request;
