@@ -73,7 +73,7 @@ export const consistencyTerms = [
     id: "session-token",
     name: "Session token",
     definition:
-      "A record of what a client has written and read, which a replica must catch up with before it answers.",
+      "The latest log position that a client knows of, such as its own write’s, which a replica must reach before it answers.",
     synonyms: ["session consistency"],
     example: { scenario: "a4-prevented" },
   },

@@ -14,7 +14,7 @@ const isItThere: Question = {
 const staleReads: ActInput = {
   id: "missing",
   title: "Reading from a replica",
-  figures: ["own-stale-reads", "read-wait"],
+  figures: ["own-stale-reads"],
   picture: "stale-log",
   minutes: 6,
   cluster: { preset: "postgres-async", readFrom: "local", route: "local" },

@@ -56,11 +56,18 @@ test("voters and learners have different markers", () => {
 });
 
 test.each([
-  [5, 10],
-  [6, 0],
+  [6, 15],
+  [7, 0],
 ])("%i active-active sites have %i links", (count, links) => {
   const peers = cities.slice(0, count).map(({ id }) => aSite(id, { role: "primary" }));
   expect(mapModelOf([], aPod(peers, {}, "yjs")).links).toHaveLength(links);
+});
+
+test("a large mesh gains no links as its sites leave", () => {
+  const peers = cities
+    .slice(0, 7)
+    .map(({ id }, i) => aSite(id, { role: "primary", status: i < 3 ? "dead" : "alive" }));
+  expect(mapModelOf([], aPod(peers, {}, "yjs")).links).toEqual([]);
 });
 
 test("lines to a primary are dotted as soon as it is unreachable, and a client's also while its side cannot write", () => {
