@@ -1,7 +1,7 @@
 /** Pictures of the built pages on a real server. Each function leaves its page ready to be photographed. */
 import { expect, type Page } from "@playwright/test";
 import { command, createLab, type LabServer, lessonReport, reportToken } from "../e2e/lab-server";
-import { openClass, pressNextUntil, waitForMesh } from "../e2e/tabs";
+import { openClass, pressNextUntil, until, waitForMesh } from "../e2e/tabs";
 import { dataLossSolution, linkWith, unionCode } from "../support/submissions";
 
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
@@ -99,9 +99,10 @@ export const liveShots: Readonly<Record<string, (page: Page, server: LabServer) 
     await waitForMesh(tabs);
     await page.goto(lab.consoleUrl);
     await vote(tabs);
+    for (const tab of tabs) await until(tab, "has every vote", ({ keys }) => keys.votes === tabs.length);
     await command(server, lab, { do: "partition", groups: [["mumbai", "tokyo"]] });
     await vote(tabs);
-    await page.getByText("writes behind").first().waitFor();
+    await page.locator("[data-part=kept]").first().waitFor();
   },
   async console(page, server) {
     await page.goto((await classAtPrediction(page, server)).lab.consoleUrl);
