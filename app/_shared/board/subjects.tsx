@@ -36,7 +36,7 @@ export function boardSubjectOf(pod: PodSnapshot, task?: ActTask["do"]): BoardSub
   const { since, live = {} } = pod;
   if (task === undefined)
     return since ? sinceFault(pod, since, since.isTotal ? "Votes" : null) : holdings(pod);
-  if (live.reads) return readsByReplica(live.reads, live.stale ? "in the experiment" : "in the warm-up");
+  if (live.reads) return readsByReplica(live.reads, live.stale ? "in the experiment" : "so far");
   if (live.writeWaits) return latencyByCity(live.writeWaits, "write");
   if (live.readWaits) return latencyByCity(live.readWaits, "read");
   if (since && (task === "vote" || task === "write"))
