@@ -99,7 +99,7 @@ function sidesFrom(now: PodObservation, linked: readonly SiteId[] = []): SideSou
         site === coordinator.view.primary && role === "primary" && status === "alive",
     )
     .flatMap(({ site, role }) => (roles.get(site) === "fenced" ? [] : [[site, role] as const]));
-  // Its heartbeat says that it leads and its report that nobody does, so one of them is out of date.
+  // If a site's heartbeat says that it leads but its status report names no leader, one is out of date.
   for (const [site] of coordinator.view.cluster.mode === "consensus" ? promoted : [])
     if (refusals.get(site) && reports.get(site)?.primary === undefined)
       refusals.set(site, "The leadership is changing.");

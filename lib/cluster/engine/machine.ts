@@ -347,10 +347,10 @@ const noKeys: Readonly<Record<string, KeyState>> = {};
 
 /** Mode-independent reasons for refusing writes. */
 function cannotWrite({ site, rebuild }: Shell): string | null {
-  const city = cityOf(site.identity.site);
-  if (site.left) return `${city} has shut down.`;
-  if (site.view === null) return `${city} has not yet heard from the coordinator.`;
-  if (rebuild !== null) return `${city} is still copying its data from ${cityOf(rebuild.source)}.`;
+  const { site: self } = site.identity;
+  if (site.left) return `${cityOf(self)} has shut down.`;
+  if (site.view === null) return `${cityOf(self)} has not yet heard from the coordinator.`;
+  if (rebuild !== null) return `${cityOf(self)} is still copying its data from ${cityOf(rebuild.source)}.`;
   if (site.view.phase === "draining")
     return "The cluster is being reconfigured: writes are paused for a moment.";
   return null;

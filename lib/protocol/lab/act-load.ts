@@ -8,7 +8,7 @@ const actSiteLoadSchema = z.extend(siteLoadSchema, {
   state: z.enum(["primary", "replica", "dead"]),
   /** Of the requests that it served, the share from clients of the sites that were down. */
   inheritedShare: z.optional(z.number()),
-  /** What it was offered before another site failed. */
+  /** This site's offered load before another site failed. */
   offeredBefore: z.optional(z.number()),
   /** The longest time from another site accepting a write until this one applied it. */
   lagMs: z.optional(z.number()),
