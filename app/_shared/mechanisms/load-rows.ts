@@ -38,10 +38,14 @@ const maxRows = 4;
 const noticeableDelayMs = 300;
 const noticeableLagOps = 10;
 
+function busiestOf(sites: readonly SiteLoad[]): SiteLoad | undefined {
+  const { running, peakLoad } = loadTotalsOf(sites);
+  return running.find(({ offered }) => offered === peakLoad);
+}
+
 /** A row for each site. A large cluster shows its busiest site, then the average of each kind of site. */
 export function loadRowsOf(sites: readonly SiteLoad[], nameOf: NameOf): readonly LoadRow[] {
-  const { running, peakLoad } = loadTotalsOf(sites);
-  const busiest = running.find(({ offered }) => offered === peakLoad);
+  const busiest = busiestOf(sites);
   const others = (kind: LoadRow["state"]) => sites.filter((site) => site !== busiest && site.state === kind);
   const [down, ...moreDown] = others("dead");
   const inheritedFrom = down && moreDown.length === 0 ? `${nameOf(down.site)}’s` : "others";
@@ -66,10 +70,11 @@ export function loadRowsOf(sites: readonly SiteLoad[], nameOf: NameOf): readonly
 
 /** The busiest survivor of a failure, before and after it. Null if no site failed. */
 export function headroomRowsOf(sites: readonly SiteLoad[], nameOf: NameOf): readonly LoadRow[] | null {
-  const { running, peakLoad } = loadTotalsOf(sites);
-  const { site = "", offeredBefore: offered } = running.find((each) => each.offered === peakLoad) ?? {};
-  const after = loadRowsOf(sites, nameOf).find(({ name }) => name === nameOf(site));
-  if (offered === undefined || offered >= 1 || after === undefined) return null;
+  const busiest = busiestOf(sites);
+  if (busiest?.offeredBefore === undefined || busiest.offeredBefore >= 1) return null;
+  const offered = busiest.offeredBefore;
+  const [after] = loadRowsOf([busiest, ...sites.filter(({ state }) => state === "dead")], nameOf);
+  if (after === undefined) return null;
   const segments = [
     { work: "clients", label: "own load", load: offered },
     { work: "headroom", label: "headroom", load: 1 - offered },
