@@ -112,7 +112,7 @@ export function originsOf(config: Config, visitor: RequestHost): readonly string
   // them.
   const machine = protocol === "https:" || !isWildcardHost(config.host) ? [] : lanAddresses();
   const lan = machine.map(({ address }) => `http://${address}${port === "" ? "" : `:${port}`}`);
-  const listed = config.publicUrl === null ? [] : [config.publicUrl.origin];
+  const listed = config.publicUrl === null || config.isTunnelDown?.() ? [] : [config.publicUrl.origin];
   return [...new Set(isLoopback ? [...listed, ...lan, requestOrigin] : [...listed, requestOrigin, ...lan])];
 }
 

@@ -61,6 +61,8 @@ export type Config = {
   readonly redisUrl: string | null;
   readonly peerUrl: string | null;
   readonly publicUrl: URL | null;
+  /** Set by `--tunnel`, whose `publicUrl` leads here only while the tunnel is connected. */
+  readonly isTunnelDown?: () => boolean;
   readonly allowedHosts: readonly string[];
   readonly trustProxy: number;
   readonly iceServers: IceValidation["valid"];

@@ -36,7 +36,7 @@ type Tunnel = { readonly config: Config; readonly instructions: string };
 export async function openTunnel(given: Config, stopping: AbortSignal): Promise<Tunnel> {
   const port = await checkPort(given.port);
   print("Opening a tunnel with cloudflared …");
-  const publicUrl = new URL(await runCloudflared(port, stopping));
+  const entrance = await runCloudflared(port, stopping);
   const createKey = given.createKey ?? newSecret();
   const warnings = given.warnings.concat(given.publicUrl ? "PUBLIC_URL is ignored with --tunnel." : []);
   const openTry = given.openTry ?? true;
@@ -46,7 +46,7 @@ export async function openTunnel(given: Config, stopping: AbortSignal): Promise<
       ? `To teach, open this link, and keep it to yourself:\n  http://localhost:${port}/#create-key=${createKey}`
       : `To teach, open http://localhost:${port} and enter your CREATE_KEY when asked.`;
   return {
-    config: { ...given, host, port, trustProxy: 1, publicUrl, createKey, openTry, warnings },
+    config: { ...given, ...entrance, host, port, trustProxy: 1, createKey, openTry, warnings },
     instructions: `  Anyone can open the class's address, and Cloudflare can read the traffic through it.
   A new address may take a moment to work. If the tunnel drops, this terminal says what to do.
 
@@ -64,7 +64,10 @@ async function checkPort(wanted: number): Promise<number> {
 }
 
 /** Resolves to the public address once the tunnel is connected. cloudflared prints it before it tries to connect. */
-function runCloudflared(port: number, stopping: AbortSignal): Promise<string> {
+function runCloudflared(
+  port: number,
+  stopping: AbortSignal,
+): Promise<Pick<Config, "publicUrl" | "isTunnelDown">> {
   const child = spawn("cloudflared", ["tunnel", ...flags, `--url=http://${host}:${port}`], {
     stdio: ["ignore", "ignore", "pipe"],
   });
@@ -88,7 +91,7 @@ function runCloudflared(port: number, stopping: AbortSignal): Promise<string> {
         if (phase === "dropped") print("The tunnel is back, at the same address.");
         phase = "connected";
         clearTimeout(deadline);
-        resolve(address);
+        resolve({ publicUrl: new URL(address), isTunnelDown: () => phase === "dropped" });
       } else if (phase === "connected" && logged.dropped.test(line)) {
         phase = "dropped";
         print(
@@ -107,6 +110,7 @@ function runCloudflared(port: number, stopping: AbortSignal): Promise<string> {
           new Error(`the tunnel did not open. It needs the internet, and outgoing TCP port 7844. ${output}`),
         );
       else print(`The tunnel has closed. To go on, ${restartAdvice}\n  ${output}`);
+      phase = "dropped";
     });
   });
 }

@@ -104,7 +104,13 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
       handle: withLab((lab, { response, visitor }) => {
         const urls = joinUrls(options.config, visitor, lab.code);
         const [joinWarning] = publicUrlWarnings(options.config.publicUrl);
-        sendJson(response, 200, { ...publicState(lab.snapshot()), joinUrls: urls, joinWarning });
+        const isTunnelDown = options.config.isTunnelDown?.();
+        sendJson(response, 200, {
+          ...publicState(lab.snapshot()),
+          joinUrls: urls,
+          joinWarning,
+          isTunnelDown,
+        });
       }),
     },
     {

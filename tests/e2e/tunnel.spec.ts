@@ -9,8 +9,10 @@ import { hasProgram } from "../support/programs";
 import { command, type LabServer, startLabServer } from "./lab-server";
 import { openSeat, primaryOf, putUntilOk, type Tab, until, waitForMesh } from "./tabs";
 
+type Tunnel = { readonly server: LabServer; readonly publicUrl: string; readonly pid: number };
+
 /** nginx plays the tunnel: it terminates TLS, and reports every visitor at the campus's public address. */
-const test = base.extend<{ tunnel: { readonly server: LabServer; readonly publicUrl: string } }>({
+const test = base.extend<{ tunnel: Tunnel }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the parameter list.
   tunnel: async ({}, use, testInfo) => {
     const [key, certificate] = [testInfo.outputPath("key.pem"), testInfo.outputPath("certificate.pem")];
@@ -26,11 +28,11 @@ const test = base.extend<{ tunnel: { readonly server: LabServer; readonly public
       "location /": `listen 127.0.0.1:${port} ssl http2; ssl_certificate "${certificate}"; ssl_certificate_key "${key}"; location /`,
       $proxy_add_x_forwarded_for: "198.51.100.7",
     });
-    await use({ server, publicUrl });
+    const { pid } = JSON.parse(readFileSync(`${folder}/started.json`, "utf8"));
+    await use({ server, publicUrl, pid });
     await proxy.stop();
     await server.kill("SIGTERM");
     await server.close();
-    const { pid } = JSON.parse(readFileSync(`${folder}/started.json`, "utf8"));
     await expect(() => expect(() => process.kill(pid, 0)).toThrow()).toPass();
   },
 });
@@ -48,6 +50,8 @@ async function isolatedPhone(browser: Browser) {
   await phone.addInitScript("delete window.RTCPeerConnection");
   return phone;
 }
+
+const keyLink = (server: LabServer) => /\S+#create-key=\S+/.exec(server.stdout())?.[0] ?? "";
 
 async function scan(page: Page): Promise<string> {
   const label = await page
@@ -88,7 +92,7 @@ test("isolated phones join from the projector and fail over through a tunnel", a
   await start.click();
   await expect(page.getByLabel("Server key")).toBeVisible();
   await page.goto("about:blank");
-  await page.goto(/\S+#create-key=\S+/.exec(server.stdout())?.[0] ?? "");
+  await page.goto(keyLink(server));
   await expect(page).toHaveURL(`${server.origin}/`);
   await start.click();
   await page.waitForURL(/console/, { waitUntil: "commit" });
@@ -106,6 +110,25 @@ test("isolated phones join from the projector and fail over through a tunnel", a
   const survivors = tabs.filter((tab) => tab !== primary);
   await putUntilOk(await primaryOf(survivors), "x", 1);
   for (const tab of survivors) await until(tab, "has the new primary's write", ({ keys }) => keys.x === 1);
+});
+
+test("the console and the projector withdraw the address of a tunnel that has closed", async ({
+  page,
+  tunnel,
+}) => {
+  await page.goto(tunnel.server.origin);
+  await page.getByRole("button", { name: /Failover, hands on/ }).click();
+  await page.getByLabel("Server key").fill(keyLink(tunnel.server));
+  await page.keyboard.press("Enter");
+  const views = [page, page.frameLocator("iframe[title=Projector]")];
+  for (const view of views) await expect(view.locator("main")).toContainText("tunnel.example");
+
+  process.kill(tunnel.pid);
+  for (const view of views) {
+    await expect(view.getByText("The tunnel is down, so phones cannot")).toBeVisible();
+    await expect(view.locator("main")).not.toContainText("tunnel.example");
+    await expect(view.getByLabel(/^QR code of/)).toHaveCount(0);
+  }
 });
 
 test("a visitor can try it alone through a tunnel, without the key", async ({ browser, tunnel }) => {

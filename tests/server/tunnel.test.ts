@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { originsOf } from "../../server/addresses";
 import { readConfig } from "../../server/config";
 import { openTunnel } from "../../server/tunnel";
 import { cloudflaredLog, writeFakeCloudflared } from "../support/fake-cloudflared";
@@ -77,6 +78,18 @@ describe.skipIf(process.platform === "win32")("with a stand-in", () => {
     await vi.waitUntil(printed, 60_000);
     vi.advanceTimersByTime(60_000);
     await expect(opening).rejects.toThrow("did not open");
+  });
+
+  test.each([
+    ["has dropped", [retrying], "stay", false],
+    ["is back", [retrying, connected], "stay", true],
+    ["has closed", [], "exit", false],
+  ] as const)("the join addresses follow a tunnel that %s", async (news, lines, then, isOffered) => {
+    writeFakeCloudflared(folder, [...created, connected, ...lines], then);
+    const { config } = await open();
+    await expect.poll(printed).toContain(news);
+    const origins = originsOf(config, { host: "localhost:3000", isSecure: false });
+    expect(origins.includes("https://four-words.example")).toBe(isOffered);
   });
 
   test("a drop, a recovery and the end are each reported once", async () => {

@@ -7,7 +7,10 @@ type JoinOrigins = {
   readonly current: readonly string[];
   readonly seen: readonly string[];
   readonly warning?: string | undefined;
+  readonly isTunnelDown?: boolean | undefined;
 };
+
+export const tunnelDownText = "The tunnel is down, so phones cannot reach this server.";
 
 const refreshMs = 5_000;
 
@@ -24,8 +27,13 @@ export function useJoinOrigins(code: string): JoinOrigins {
       timer = setTimeout(refresh, refreshMs);
       if (!found.ok) return;
       const current = (found.value.joinUrls ?? []).flatMap((url) => originOf(url) ?? []);
-      const warning = found.value.joinWarning;
-      setOrigins(({ seen }) => ({ current, warning, seen: [...new Set([...seen, ...current])] }));
+      const { joinWarning: warning, isTunnelDown } = found.value;
+      setOrigins(({ seen }) => ({
+        current,
+        warning,
+        isTunnelDown,
+        seen: [...new Set([...seen, ...current])],
+      }));
     }
     void refresh();
     return () => {

@@ -47,7 +47,9 @@ export function isLoopback(url: string): boolean {
 export function reachableOrigin(serverOrigins: readonly string[]): string {
   const here = location.origin;
   const { publicOrigin } = document.documentElement.dataset;
-  return publicOrigin || ([here, ...serverOrigins].find((origin) => !isLoopback(origin)) ?? here);
+  // The page may outlive the address it was served with: a tunnel gets a new one at each start.
+  if (publicOrigin && publicOrigin === (serverOrigins[0] ?? publicOrigin)) return publicOrigin;
+  return [here, ...serverOrigins].find((origin) => !isLoopback(origin)) ?? here;
 }
 
 /** The origin of an untrusted http(s) URL; null for anything else. */

@@ -88,7 +88,7 @@ export function useCreateLab(): CreateLabState {
 
   async function create(request: NewLabRequest, open = openConsole): Promise<void> {
     setBusy(true);
-    const created = await createLab(request, serverKey || findCreateKey());
+    const created = await createLab(request, findCreateKey(serverKey));
     if (created.ok) return open(created.value);
     const { code, message } = created.error;
     // A stored key is wrong once the tunnel has been restarted.

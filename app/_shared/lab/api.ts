@@ -51,6 +51,7 @@ const publicSchema = z.object({
   code: z.string(),
   joinUrls: z.optional(z.array(z.string())),
   joinWarning: z.optional(z.string()),
+  isTunnelDown: z.optional(z.boolean()),
 });
 
 /** Fetches a lab's public details, for example to validate a code before navigating to it. */

@@ -2,6 +2,7 @@
 import { useCallback, useEffect, useMemo, useState } from "react";
 import { type RunCommands, useCommands } from "@/app/_shared/fault-controls/commands";
 import { FaultMap, type MapSelection } from "@/app/_shared/fault-controls/fault-map";
+import { tunnelDownText } from "@/app/_shared/join/join-origins";
 import { shownPods } from "@/app/_shared/lab/shown-pods";
 import {
   AlternativeButton,
@@ -126,6 +127,11 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
   const status = (
     <>
       {statusLine}
+      {address.isTunnelDown && (
+        <p role="alert" className="text-note">
+          <b className="font-strong">{tunnelDownText}</b> The terminal says what to do.
+        </p>
+      )}
       <LabFullNotice lab={lab} />
       <SlowPhoneNotice lab={lab} />
       <SeatRequests lab={lab} run={run} />

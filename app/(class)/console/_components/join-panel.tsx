@@ -16,6 +16,7 @@ export type JoinAddress = {
   /** The teacher has not chosen an address, so `origin` follows the network. */
   readonly isAutomatic: boolean;
   readonly warning?: string | undefined;
+  readonly isTunnelDown?: boolean | undefined;
   readonly known: readonly string[];
   readonly picked: string;
   readonly typed: string;
@@ -39,6 +40,7 @@ export function useJoinAddress(code: string): JoinAddress {
     origin: picked === otherAddress ? (typedOrigin ?? best) : picked,
     isAutomatic: picked !== choice,
     warning: origins.warning,
+    isTunnelDown: origins.isTunnelDown,
     known,
     picked,
     typed,
@@ -52,6 +54,7 @@ type JoinProps = { readonly code: string; readonly address: JoinAddress };
 /** The lab code, join link and QR code, with an address picker. */
 export function JoinPanel({ code, address }: JoinProps) {
   const joinUrl = `${address.origin}/lab/${code}`;
+  if (address.isTunnelDown) return <p>Students cannot join while the tunnel is down.</p>;
   return (
     <section aria-label="How to join" className="w-full max-w-[27rem]">
       <div className="flex items-center gap-4">

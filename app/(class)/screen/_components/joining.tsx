@@ -2,12 +2,13 @@ import { createContext, useContext } from "react";
 import { displayUrl } from "@/app/_shared/join/join-url";
 import { Address, QrCode } from "@/app/_shared/join/qr-code";
 
-/** The origin at which phones reach this server, the lab code, and whether a notice already shows them. */
-export const JoinContext = createContext({ origin: "", code: "", hasRejoinNotice: false });
+/** The origin at which phones reach this server, if any, the lab code, and whether a notice already shows them. */
+export const JoinContext = createContext({ origin: null as string | null, code: "", hasRejoinNotice: false });
 
 /** The QR code, lab code and address. Sized in em: at 1 rem it fills the projector's height. */
 export function HowToJoin({ className }: { readonly className: string }) {
   const { origin, code } = useContext(JoinContext);
+  if (origin === null) return null;
   return (
     <section aria-label="How to join" className={`w-[35em] shrink-0 ${className}`}>
       <QrCode text={`${origin}/lab/${code}`} quiet={2} className="-m-[2.375em] size-[39.75em]" />
@@ -25,6 +26,7 @@ export function HowToJoin({ className }: { readonly className: string }) {
 /** One-line joining instructions for latecomers. */
 export function JoinHint() {
   const { origin, code } = useContext(JoinContext);
+  if (origin === null) return null;
   return (
     <span className="wrap-anywhere">
       Join <span translate="no">{displayUrl(origin)}</span> with{" "}

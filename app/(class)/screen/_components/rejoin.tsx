@@ -14,6 +14,7 @@ import { isAwaitingStudents, type Scene } from "./scene";
 /** QR code and address for students who have closed their tab. */
 export function RejoinCode({ className }: { readonly className: string }) {
   const { origin, code } = useContext(JoinContext);
+  if (origin === null) return null;
   return (
     <section aria-label="How to rejoin" className={`shrink-0 text-center ${className}`}>
       <QrCode text={`${origin}/lab/${code}`} quiet={2} className="mx-auto size-84" />

@@ -38,7 +38,11 @@ export function ScreenEntry({ code }: { readonly code: string }) {
   if (opened !== null)
     return (
       <>
-        <ScreenPage client={opened.client} code={code} joinOrigin={joinOrigin(origins, opened.at)} />
+        <ScreenPage
+          client={opened.client}
+          code={code}
+          joinOrigin={origins.isTunnelDown ? null : joinOrigin(origins, opened.at)}
+        />
         {opened.teacher !== null && <Clicker client={opened.teacher} />}
       </>
     );

@@ -17,7 +17,7 @@ export function ScreenPage({
 }: {
   readonly client: LabClient;
   readonly code: string;
-  readonly joinOrigin: string;
+  readonly joinOrigin: string | null;
 }) {
   const view = useStore(client.store);
   useEffect(keepAwake, []);

@@ -1,4 +1,5 @@
 "use client";
+import { tunnelDownText } from "@/app/_shared/join/join-origins";
 import { shownPods } from "@/app/_shared/lab/shown-pods";
 import { blockerTexts } from "@/app/_shared/results/disruption-text";
 import { partitionHeadline } from "@/app/_shared/results/result-text";
@@ -41,14 +42,14 @@ const Merging = lazyComponent(async () => (await import("./merging")).MergeExerc
 type ScreenProps = {
   readonly lab: LabSnapshot;
   readonly server: "connected" | "away";
-  /** The origin at which phones reach this server. */
-  readonly origin: string;
+  /** The origin at which phones reach this server; null while its tunnel is down. */
+  readonly origin: string | null;
 };
 
 /** The read-only projector view: the current scene, connection notices and screen-reader announcements. */
 export function ScreenView({ lab: snapshot, server, origin }: ScreenProps) {
   const lab = { ...snapshot, pods: shownPods(snapshot) };
-  const banner = bannerOf(lab, server);
+  const banner = bannerOf({ lab, server, origin });
   const scene = sceneOf(lab);
   const missing = missingFrom(scene).map(namesOfClass(lab));
   const absences = missing.length === 0 ? describeAbsences(lab, scene) : null;
@@ -58,7 +59,7 @@ export function ScreenView({ lab: snapshot, server, origin }: ScreenProps) {
     >
       {absences !== null && <RejoinBar lab={lab} scene={scene} text={absences} />}
       <Provisional missing={missing}>
-        <SceneView scene={scene} lab={lab} origin={origin} />
+        <SceneView scene={scene} lab={lab} />
       </Provisional>
       {banner !== null && (
         <p
@@ -73,8 +74,9 @@ export function ScreenView({ lab: snapshot, server, origin }: ScreenProps) {
   );
 }
 
-function bannerOf({ frozen, lesson }: LabSnapshot, server: ScreenProps["server"]): string | null {
+function bannerOf({ lab: { frozen, lesson }, server, origin }: ScreenProps): string | null {
   if (server === "away") return "Cannot reach the lab server. Direct links between sites do not need it.";
+  if (origin === null) return tunnelDownText;
   if (frozen) return "Paused by the teacher";
   const blocker = lesson?.act?.blockedBy;
   return blocker === undefined ? null : blockerTexts[blocker].request;
@@ -93,7 +95,7 @@ function missingFrom(scene: Scene): readonly string[] {
   return "act" in scene && "result" in scene.act ? (scene.act.result?.missing ?? []) : [];
 }
 
-function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<ScreenProps, "lab" | "origin">) {
+function SceneView({ scene, lab }: { readonly scene: Scene; readonly lab: LabSnapshot }) {
   switch (scene.show) {
     case "lobby":
       return <Lobby lab={lab} />;
@@ -148,7 +150,7 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
     case "merge":
       return <MergeResult lab={lab} act={scene.act} />;
     case "systems":
-      return <Systems lab={lab} acts={scene.acts} origin={origin} />;
+      return <Systems lab={lab} acts={scene.acts} />;
     case "takeaway":
       return <TakeawayScreen lab={lab} act={scene.act} takeaway={scene.takeaway} />;
     case "shared-page":

@@ -1,3 +1,4 @@
+import { useContext } from "react";
 import { QrCode } from "@/app/_shared/join/qr-code";
 import { optionsThat } from "@/app/_shared/results/attempts";
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
@@ -6,6 +7,7 @@ import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { actNumber } from "@/lib/teaching/lesson/upcoming";
+import { JoinContext } from "./joining";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
 
@@ -19,16 +21,8 @@ export const closingHeadline = (acts: readonly PlayedAct[]) =>
   acts.length === 0 ? "No results yet." : "What we measured.";
 
 /** The lesson's closing table: each finished act's question and answer. */
-export function Systems({
-  lab,
-  acts,
-  origin,
-}: {
-  readonly lab: LabSnapshot;
-  readonly acts: readonly PlayedAct[];
-  /** The origin at which phones reach this server. */
-  readonly origin: string;
-}) {
+export function Systems({ lab, acts }: { readonly lab: LabSnapshot; readonly acts: readonly PlayedAct[] }) {
+  const { origin } = useContext(JoinContext);
   const allActs = lab.lesson?.acts ?? [];
   const token = lab.lesson?.reportToken;
   const shown = acts.slice(-maxRows);
@@ -37,7 +31,9 @@ export function Systems({
       <main className="flex min-h-0 flex-1 flex-col pb-6">
         <div className="flex items-start justify-between">
           <Headline>{closingHeadline(acts)}</Headline>
-          {token !== undefined && <ReportCode url={`${origin}/report/${lab.code}#${token}`} />}
+          {token !== undefined && origin !== null && (
+            <ReportCode url={`${origin}/report/${lab.code}#${token}`} />
+          )}
         </div>
         <ShrinkToFit>
           <table

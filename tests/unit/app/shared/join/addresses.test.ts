@@ -7,7 +7,7 @@ afterEach(() => vi.unstubAllGlobals());
 const lan = "http://10.0.0.4:3000";
 const school = "https://lab.school.example";
 /** What a server reports if the request's host is localhost, as it also is behind some proxies. */
-const current = [lan, "http://localhost:3000"];
+const local = [lan, "http://localhost:3000"];
 
 test.each([
   ["https://name-3000.app.github.dev", "", "https://name-3000.app.github.dev"],
@@ -18,10 +18,18 @@ test.each([
   ["http://localhost:3000", school, school],
   [lan, school, school],
 ])("a console at %s with PUBLIC_URL '%s' sends students to %s", (origin, publicOrigin, expected) => {
+  const current = publicOrigin === "" ? local : [publicOrigin, ...local];
   vi.stubGlobal("location", { origin });
   vi.stubGlobal("document", { documentElement: { dataset: { publicOrigin } } });
   expect(joinOrigin({ current, seen: current }, null)).toBe(expected);
   expect(joinOrigin({ current, seen: current }, lan)).toBe(lan);
+});
+
+test("a page that outlives its tunnel follows the restarted server", () => {
+  vi.stubGlobal("location", { origin: "http://localhost:3000" });
+  vi.stubGlobal("document", { documentElement: { dataset: { publicOrigin: "https://old.example" } } });
+  for (const current of [local, ["https://new.example", ...local]])
+    expect(joinOrigin({ current, seen: current }, null)).toBe(current[0]);
 });
 
 test.each([
