@@ -35,7 +35,7 @@ function showTree(leaves: readonly Leaf[]): ShownValue {
   };
 }
 
-/** A key with this many branches rejects further edits. */
+/** A key with this many branches rejects edits until it is resolved. */
 const maxLeaves = 100;
 
 /**
@@ -59,7 +59,7 @@ function planRevision(
       return err({ error: "REVISION_CONFLICT", why, value: winner.value?.value ?? null });
     }
   }
-  if (leaves.length >= maxLeaves) {
+  if (leaves.length >= maxLeaves && context !== "held") {
     const why = `The key "${op.key}" has ${leaves.length} conflicting branches. Resolve them before editing it.`;
     return err({ error: "TOO_MANY_SIBLINGS", why });
   }

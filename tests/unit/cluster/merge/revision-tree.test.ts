@@ -110,3 +110,12 @@ test("[M50] concurrent increments create branches instead of adding up", () => {
   lima.write({ f: "increment", key: "doc", by: 1 }, 2, rule);
   expect(shown(lima).value).toBe(Number(value) + 1);
 });
+
+test("[M54] a key at the limit of branches refuses edits, and can still be resolved", () => {
+  const lima = testSite("lima", 0);
+  for (let n = 1; n <= 100; n += 1) lima.hear(testSite(`site${n}`, n).write(put(`branch ${n}`), n, rule));
+  expect(() => lima.write(put("edited"), 101, rule)).toThrow("TOO_MANY_SIBLINGS");
+  lima.write(put("resolved"), 102, rule, "held");
+  expect(shown(lima).value).toBe("resolved");
+  expect(shown(lima).conflicts).toBeUndefined();
+});
