@@ -55,7 +55,7 @@ export function createCounterRule(site: RuleHost, crdt: () => Rule): Counters {
     alsoRefuses: ", or its document was full,",
     holds: accounts.has,
     seed(key, value, write) {
-      if (value?.type === "counter") accounts.open(key, value.value, write);
+      if (value?.type === "counter" && value.value >= 0) accounts.open(key, value.value, write);
     },
     snapshots: {
       make: () => ({ bounded: accounts.copy() }),

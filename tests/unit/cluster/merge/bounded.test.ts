@@ -133,3 +133,10 @@ test("[M30] concurrent counter writes get merged receipts, and a non-counter wri
     });
   }
 });
+
+test("[M30] a counter that was negative before a change of system is absent", () => {
+  const { store } = testSite("lima", 0);
+  store.seed([{ key: "debt", type: "counter", value: -3, version: "s:1" }], { s: 1 });
+  expect(store.read("crdt", "debt").value).toBe(-3);
+  expect(store.read("bounded", "debt").value).toBeNull();
+});
