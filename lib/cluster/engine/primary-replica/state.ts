@@ -34,7 +34,7 @@ export type Progress = SendWindow & {
 /** An answer that is due once the log is acknowledged up to `lsn`. */
 type Waiting = { readonly lsn: number; readonly request: Request; readonly outcome: Outcome };
 
-/** Which sites may succeed this primary under `ack: sync`, as far as this primary knows (SPEC: S rules). */
+/** Which sites may succeed this primary under `ack: sync`, as far as this primary knows. */
 type SyncState = {
   /** The set the coordinator has recorded; null until its first reply in this tenure. */
   recorded: readonly SiteId[] | null;

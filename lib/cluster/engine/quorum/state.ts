@@ -34,7 +34,7 @@ export type Quorum = {
   readonly held: Map<string, Versions>;
   /** Versions of keys that this site does not own, stored for hinted handoff. */
   readonly hinted: Map<string, Versions>;
-  /** Observer-only: the versions of a key heard of here, so that a trace can say what a write replaced. Bounded. */
+  /** The versions of a key heard of here, which set a write's timestamp and what it is traced as replacing. Bounded. */
   readonly known: Map<string, Versions>;
   /** The client-visible values of `held`, cached with their digest. */
   readonly shown: RuleView;
