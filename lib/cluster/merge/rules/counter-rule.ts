@@ -51,7 +51,7 @@ export function createCounterRule(site: RuleHost, crdt: () => Rule): Counters {
     versionOfField: (op) => (accounts.has(op.key) ? undefined : crdt().versionOfField?.(op)),
     isPlain: (op) => !isCounted(op),
     isOwn: isTransfer,
-    mayAgree: (key) => !accounts.has(key),
+    mayAgree: (key, value) => !accounts.has(key) && !(value?.type === "counter" && value.value < 0),
     alsoRefuses: ", or its document was full,",
     holds: accounts.has,
     seed(key, value, write) {

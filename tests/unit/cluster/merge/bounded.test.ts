@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { SessionId } from "../../../../lib/protocol/ids";
 import type { WriteOperation } from "../../../../lib/protocol/operation";
+import { mergeFullSyncSchema } from "../../../../lib/protocol/site/merge-full-sync";
 import { exchange, type TestSite, testSite } from "./pod";
 
 const stock = (by: number): WriteOperation => ({ f: "increment", key: "stock", by });
@@ -139,4 +140,5 @@ test("[M30] a counter that was negative before a change of system is absent", ()
   store.seed([{ key: "debt", type: "counter", value: -3, version: "s:1" }], { s: 1 });
   expect(store.read("crdt", "debt").value).toBe(-3);
   expect(store.read("bounded", "debt").value).toBeNull();
+  expect(mergeFullSyncSchema.safeParse(store.copy()).error).toBeUndefined();
 });
