@@ -58,7 +58,8 @@ const systems: readonly (readonly [string, number, string?])[] = [
   ["postgres-async", 1],
   ["postgres-sync", 0.8, "yjs"],
   ["redis-sentinel", 0.95],
-  ["etcd-raft", 0.85],
+  // A leader struck before its reply is in doubt until it returns: 15 of the 90 samples, if all three faults hit one.
+  ["etcd-raft", 0.8],
   ["galera", 0.8],
   ["dynamodb-global-tables", 1, "postgres-async"],
   ["couchbase-xdcr", 1],
@@ -97,6 +98,7 @@ test.each(cases)(
 test.each([
   ["a Raft leader shows a forwarded write while its reply is in flight", "etcd-raft", 895240647],
   ["a certifying leader shows a forwarded write while its reply is in flight", "galera", 895240647],
+  ["successive faults each leave a leader's last write in doubt", "etcd-raft", 895240656],
   ["a primary that crashes before flushing a write never shows it", "postgres-async", 5],
   ["a leader that crashes before answering its client never shows that write", "etcd-raft", 9],
 ])("%s (%s, seed %i)", (_, preset, seed) => {
