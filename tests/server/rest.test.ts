@@ -105,21 +105,16 @@ describe("a lab", () => {
     expect(server.labs.all()).toEqual([]);
   });
 
-  test("counts a write that only bots held as lost after a restart", async () => {
+  test("counts a write that only bots held as lost after a restart, and the bots as running", async () => {
     const { lab, run, restart } = await start({ oneCluster: true });
     await run({ do: "addBots", count: 2 });
     await until("it takes writes", () => pod().isOperational());
     await run({ do: "op", session: "alice", site: "route", op: { f: "put", key: "votes", value: 1 } });
+    const headers = { Authorization: `Bearer ${lab.key}` };
+    const trace = async () =>
+      (await fetch(`${server.origin}/api/labs/${lab.code}/trace`, { headers })).text();
     // A site reports what it holds before it sends its trace, and only the trace outlives the server.
-    await expect
-      .poll(async () =>
-        (
-          await fetch(`${server.origin}/api/labs/${lab.code}/trace`, {
-            headers: { Authorization: `Bearer ${lab.key}` },
-          })
-        ).text(),
-      )
-      .toContain('"kind":"append"');
+    await expect.poll(trace).toContain('"kind":"append"');
     await restart();
     await run({ do: "heal" });
     await until("the bots are back", () =>
@@ -128,6 +123,8 @@ describe("a lab", () => {
         .cities.every(({ isHere }) => isHere),
     );
     await expect.poll(() => pod().snapshot().figures.lostWrites).toBe(1);
+    const verbs = (await trace()).match(/(?<="verb":")(crash|restart)/g);
+    expect(verbs?.toSorted()).toEqual(["crash", "crash", "restart", "restart"]);
   });
 
   test.each([

@@ -115,9 +115,10 @@ export function createLabBots(options: {
     // A bot that was merely slow to start had no data to lose.
     if (started.has(seat.seatId) && heard?.incarnation === 0) return claim;
     // In an act, this would pass for the fault that the lesson planned.
-    if (pod !== null && log.state().class === null)
-      traceCommand(pod.trace, "crash", { site: seat.site, disk: "lost" });
+    const isTraced = pod !== null && log.state().class === null;
+    if (isTraced) traceCommand(pod.trace, "crash", { site: seat.site, disk: "lost" });
     await pod?.coordinator.forget(seat.site);
+    if (isTraced) traceCommand(pod.trace, "restart", { site: seat.site });
     return claim;
   }
 
