@@ -35,7 +35,7 @@ function unmetExpectations(run: Run) {
   return run.report.expect.filter(({ ok, expectation }) => {
     if (ok || !("metric" in expectation) || expectation.metric !== "downMs") return !ok;
     const { downMs } = run.report.metrics;
-    const { atMost = Infinity } = expectation;
+    const atMost = Number(expectation.atMost ?? Infinity);
     return downMs <= atMost || downMs - splitVoteMs(run) > atMost;
   });
 }
