@@ -125,6 +125,7 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
     iceServers: iceServersOf(config, port),
     visitorOf: ({ handshake, conn }) => visitorOf(config, handshake.headers, conn.remoteAddress),
     originsOf: (by) => originsOf(config, by),
+    isTunnelDown: config.isTunnelDown,
     wallMs: clock.wall,
     metrics,
     onError: onError("check"),

@@ -23,7 +23,7 @@ const logged = {
 };
 
 const restartAdvice =
-  "restart Faultline and open the new link. Your labs are kept, but students must join again at the new address.";
+  "restart Faultline and open the new link. Your labs and results are kept, but students must join again at the new address, without their sites' data.";
 
 const installCommands: Partial<Record<NodeJS.Platform, string>> = {
   darwin: "brew install cloudflared",

@@ -48,6 +48,7 @@ export function serveRoomCheck(
     /** Resolves the socket's client address and requested host. */
     readonly visitorOf: (socket: Device) => Visitor;
     readonly originsOf: (by: Visitor) => readonly string[];
+    readonly isTunnelDown?: (() => boolean) | undefined;
     readonly wallMs: () => number;
     readonly metrics: Metrics;
     readonly onError: (error: unknown) => void;
@@ -102,9 +103,17 @@ export function serveRoomCheck(
       source: address === null ? "server" : addresses.indexOf(address),
       found,
     }));
+    const isTunnelDown = options.isTunnelDown?.();
     for (const { id, roomId, socket } of room) {
       const origins = [...options.originsOf(options.visitorOf(socket))];
-      socket.emit("room", { id: roomId, me: id, devices, origins, iceServers: options.iceServers });
+      socket.emit("room", {
+        id: roomId,
+        me: id,
+        devices,
+        origins,
+        isTunnelDown,
+        iceServers: options.iceServers,
+      });
     }
   }
 

@@ -1,5 +1,8 @@
 import { expect, test } from "@playwright/test";
-import { createLab, startLabServer } from "./lab-server";
+import { command, createLab, startLabServer } from "./lab-server";
+import { openSeat } from "./tabs";
+
+const longHost = "recommendations-measurement-somewhere-knowledge.tunnels.example";
 
 test("console and projector follow a change of the server's address", async ({ context }) => {
   const server = await startLabServer();
@@ -29,6 +32,39 @@ test("the console says that a path in PUBLIC_URL is ignored", async ({ page }) =
   try {
     await page.goto((await createLab(server, { lesson: "hands-on" })).consoleUrl);
     await expect(page.getByText("needs its own host name")).toBeVisible();
+  } finally {
+    await server.close();
+  }
+});
+
+test("an address as long as a tunnel's stays above the projector's footer", async ({ page }) => {
+  const server = await startLabServer({ PUBLIC_URL: `https://${longHost}` });
+  try {
+    for (const request of [{ lesson: "hands-on" }, {}]) {
+      await page.goto(`${server.origin}/screen/${(await createLab(server, request)).code}`);
+      const address = page.getByRole("region", { name: "How to join" }).getByText(longHost);
+      const bottom = await address.evaluate((text) => text.getBoundingClientRect().bottom);
+      const footerTop = await page.locator("footer").evaluate((footer) => footer.getBoundingClientRect().top);
+      expect(Math.floor(bottom)).toBeLessThanOrEqual(footerTop);
+    }
+  } finally {
+    await server.close();
+  }
+});
+
+test("an address as long as a tunnel's stays on one line of the rejoin bar", async ({ context, page }) => {
+  const server = await startLabServer({ PUBLIC_URL: `https://${longHost}` });
+  try {
+    const lab = await createLab(server, { lesson: "hands-on" });
+    const student = await openSeat(context, lab.seatUrl);
+    await command(server, lab, { do: "addBots", count: 2 });
+    await command(server, lab, { do: "act", id: "close-the-tab" });
+    await student.page.close();
+    await page.goto(`${server.origin}/screen/${lab.code}`);
+    const bar = page.getByRole("complementary", { name: "How to rejoin" });
+    const bottom = await bar.getByText(longHost).evaluate((text) => text.getBoundingClientRect().bottom);
+    expect(bottom).toBeLessThanOrEqual(await bar.evaluate((box) => box.clientHeight));
+    expect(await bar.evaluate((box) => box.clientHeight / innerHeight)).toBeLessThan(0.05);
   } finally {
     await server.close();
   }

@@ -112,10 +112,7 @@ test("isolated phones join from the projector and fail over through a tunnel", a
   for (const tab of survivors) await until(tab, "has the new primary's write", ({ keys }) => keys.x === 1);
 });
 
-test("the console and the projector withdraw the address of a tunnel that has closed", async ({
-  page,
-  tunnel,
-}) => {
+test("the pages withdraw the address of a tunnel that has closed", async ({ page, tunnel }) => {
   await page.goto(tunnel.server.origin);
   await page.getByRole("button", { name: /Failover, hands on/ }).click();
   await page.getByLabel("Server key").fill(keyLink(tunnel.server));
@@ -129,6 +126,8 @@ test("the console and the projector withdraw the address of a tunnel that has cl
     await expect(view.locator("main")).not.toContainText("tunnel.example");
     await expect(view.getByLabel(/^QR code of/)).toHaveCount(0);
   }
+  await page.goto(`${tunnel.server.origin}/check`);
+  await expect(page.getByText("The tunnel is down.")).toBeVisible();
 });
 
 test("a visitor can try it alone through a tunnel, without the key", async ({ browser, tunnel }) => {

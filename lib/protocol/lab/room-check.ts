@@ -44,6 +44,7 @@ export const roomSchema = z.object({
   devices: z.array(deviceSchema).check(z.maxLength(maxRoomDevices)),
   /** Origins at which other devices can open this page, most likely first. */
   origins: z.array(z.string()),
+  isTunnelDown: z.optional(z.boolean()),
   iceServers: z.array(iceServerSchema),
 });
 /** The devices in the room check and their measurements (`found`). `me` is the recipient's own id. */

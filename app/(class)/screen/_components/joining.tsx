@@ -1,24 +1,34 @@
-import { createContext, useContext } from "react";
+import { type CSSProperties, createContext, useContext } from "react";
 import { displayUrl } from "@/app/_shared/join/join-url";
 import { Address, QrCode } from "@/app/_shared/join/qr-code";
 
 /** The origin at which phones reach this server, if any, the lab code, and whether a notice already shows them. */
 export const JoinContext = createContext({ origin: null as string | null, code: "", hasRejoinNotice: false });
 
-/** The QR code, lab code and address. Sized in em: at 1 rem it fills the projector's height. */
+/**
+ * The QR code, lab code and address. Sized in em: at 1 rem it fills the projector's height. A long address, such as a
+ * tunnel's, shrinks first, and then takes room from the QR code.
+ */
 export function HowToJoin({ className }: { readonly className: string }) {
   const { origin, code } = useContext(JoinContext);
   if (origin === null) return null;
   return (
-    <section aria-label="How to join" className={`w-[35em] shrink-0 ${className}`}>
-      <QrCode text={`${origin}/lab/${code}`} quiet={2} className="-m-[2.375em] size-[39.75em]" />
+    <section
+      aria-label="How to join"
+      style={{ "--characters": displayUrl(origin).length } as CSSProperties}
+      className={`flex w-[35em] shrink-0 flex-col ${className}`}
+    >
+      <QrCode text={`${origin}/lab/${code}`} quiet={2} className="-m-[2.375em] size-[39.75em] min-h-0" />
       <p
         translate="no"
         className="mt-[0.32em] -ml-[0.04em] font-mono text-[10.25em] leading-none font-strong tracking-tight whitespace-nowrap"
       >
         {code}
       </p>
-      <Address url={origin} className="mt-[0.33em] font-sans text-[max(3em,2.25rem)] leading-[1.2]" />
+      <Address
+        url={origin}
+        className="mt-[0.33em] font-sans text-[length:clamp(2.25rem,63em/var(--characters),3em)] leading-[1.2] break-all"
+      />
     </section>
   );
 }

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from "react";
+import { useContext, useEffect, useRef, useState } from "react";
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import type { MapCity } from "@/app/_shared/map/types";
@@ -7,7 +7,7 @@ import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import { hasSharedCities, studentsHere } from "@/app/(class)/_shared/lab/attendance";
 import { formatCount } from "@/lib/protocol/format";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
-import { HowToJoin } from "./joining";
+import { HowToJoin, JoinContext } from "./joining";
 import { ProjectorFooter, ProjectorFrame } from "./projector-frame";
 
 const mapMargins = { top: 5.4, right: 3, bottom: 3, left: 3.2 };
@@ -17,6 +17,7 @@ const highlightMs = 2600;
 /** Joining instructions beside a map on which each student's city lights up. */
 export function Lobby({ lab }: { readonly lab: LabSnapshot }) {
   const { cities } = mapModelOf(lab.cities, null);
+  const canJoin = useContext(JoinContext).origin !== null;
   const newestId = useNewest(lab);
   const isShared = hasSharedCities(lab);
   const shown = cities.map(
@@ -29,10 +30,10 @@ export function Lobby({ lab }: { readonly lab: LabSnapshot }) {
   return (
     <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 gap-10 pt-21 pl-24 portrait:flex-col portrait:pl-10">
-        <HowToJoin className="text-[1rem]" />
+        <HowToJoin className="pb-6 text-[1rem]" />
         <section aria-label="Who is here" className="relative min-h-0 min-w-0 flex-1 text-wall-city">
           <h1 className="relative z-10 -mt-4 px-10 font-strong text-wall-headline text-balance portrait:px-0">
-            {isShared ? formatCount(studentsHere(lab), "student") : headline(cities.length)}
+            {isShared ? formatCount(studentsHere(lab), "student") : headline(cities.length, canJoin)}
           </h1>
           <div className="absolute inset-0 -bottom-8 [mask-composite:intersect] [mask-image:linear-gradient(to_right,transparent,black_8%),linear-gradient(to_top,transparent_2%,black_12%)] portrait:static portrait:h-200">
             <WorldMap cities={shown} links={[]} margins={mapMargins} mark={0.75} isLit />
@@ -48,8 +49,8 @@ export function Lobby({ lab }: { readonly lab: LabSnapshot }) {
   );
 }
 
-function headline(count: number): string {
-  if (count === 0) return "Scan to join";
+function headline(count: number, canJoin: boolean): string {
+  if (count === 0) return canJoin ? "Scan to join" : "Nobody can join yet";
   return count === 1 ? "1 site is here" : `${count} sites are here`;
 }
 

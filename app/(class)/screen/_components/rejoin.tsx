@@ -10,6 +10,7 @@ import { JoinContext, JoinHint } from "./joining";
 import { headlinedCities } from "./live-map";
 import { lastPrimaryOf } from "./outage";
 import { isAwaitingStudents, type Scene } from "./scene";
+import { ShrinkToFit } from "./shrink-to-fit";
 
 /** QR code and address for students who have closed their tab. */
 export function RejoinCode({ className }: { readonly className: string }) {
@@ -21,7 +22,7 @@ export function RejoinCode({ className }: { readonly className: string }) {
       <p translate="no" className="mt-3 font-mono text-[4.75rem] leading-none font-strong">
         {code}
       </p>
-      <p translate="no" className="mt-2 text-[2.25rem] leading-tight tracking-tight wrap-anywhere">
+      <p translate="no" className="mt-2 text-[2.25rem] leading-tight tracking-tight break-all">
         {displayUrl(origin)}
       </p>
     </section>
@@ -67,12 +68,14 @@ export function RejoinBar({ lab, scene, text }: RejoinBarProps) {
     <aside
       aria-label="How to rejoin"
       className={cx(
-        "fixed inset-x-0 top-0 z-10 flex flex-wrap justify-between gap-x-10 bg-sand px-24 text-[2.25rem] leading-[3rem] font-medium text-text portrait:static portrait:px-10",
+        "fixed inset-x-0 top-0 z-10 flex flex-col bg-sand px-24 text-[2.25rem] leading-[3rem] font-medium text-text portrait:static portrait:px-10 landscape:h-12",
         isLive && "landscape:[&+div_.stage]:pt-12",
       )}
     >
-      <span>{text}</span>
-      {!showsAddress(lab, scene) && <JoinHint />}
+      <ShrinkToFit className="flex flex-wrap items-center justify-between gap-x-10">
+        <span>{text}</span>
+        {!showsAddress(lab, scene) && <JoinHint />}
+      </ShrinkToFit>
     </aside>
   );
 }

@@ -35,7 +35,10 @@ const machineOf = (device: Device) => (isPhone(device) ? device.id : device.sour
 export const countMachines = ({ devices }: Pick<Room, "devices">) => new Set(devices.map(machineOf)).size;
 
 /** Rates the room's network from the measurements between its machines. */
-export function verdictOf({ devices }: Pick<Room, "devices">, invitation: Invitation): Verdict {
+export function verdictOf(
+  { devices, isTunnelDown }: Pick<Room, "devices" | "isTunnelDown">,
+  invitation: Invitation,
+): Verdict {
   const remote = devices.filter(({ source }) => source !== "server");
   const found = remote.flatMap((device) => device.found ?? []);
   const phones = new Set(devices.filter(isPhone).map(({ id }) => id));
@@ -71,10 +74,18 @@ export function verdictOf({ devices }: Pick<Room, "devices">, invitation: Invita
   const phonesNeeded = Math.max(0, Math.min(2 - phones.size, 3 - deviceCount));
   const isSlow = labMs !== null && labMs > slowMs;
   const noPhone = phonesNeeded === 2 ? withoutPhones(invitation, devices.length > 1) : null;
-  return { ...(noPhone ?? conclusion({ direct, polls, isSlow, phonesNeeded })), rows, direct, phonesNeeded };
+  const obstacle = isTunnelDown ? tunnelDown : noPhone;
+  return { ...(obstacle ?? conclusion({ direct, polls, isSlow, phonesNeeded })), rows, direct, phonesNeeded };
 }
 
 type Conclusion = Pick<Verdict, "headline" | "advice" | "detail" | "hasGuide">;
+
+const tunnelDown: Conclusion = {
+  headline: "Phones cannot join.",
+  advice: "The tunnel is down.",
+  detail: "The terminal says what to do.",
+  hasGuide: true,
+};
 
 const connectHint = "Connect to the Wi-Fi that your class will use.";
 
