@@ -37,6 +37,11 @@ export function votersOf({ members, cluster }: Pick<View, "members" | "cluster">
   return usesConsensus(cluster) && voters !== undefined ? members.slice(0, voters) : members;
 }
 
+/** The members that run a monitor under `failover: votes`. */
+export function monitorsIn({ members, cluster }: Pick<View, "members" | "cluster">): readonly SiteId[] {
+  return members.slice(0, cluster.monitors.count);
+}
+
 /** True for a non-voting member. */
 export function isLearner(site: SiteId, view: Pick<View, "members" | "cluster">): boolean {
   return view.members.includes(site) && !votersOf(view).includes(site);

@@ -44,6 +44,7 @@ const regressions = [
   "consul 2 quiet | isolate A | 8s | pause B | 1.5s | isolate A",
   "mysql-group-replication 3 | lose-server C | 1.5s | cut AB | 8s | partition A",
   "redis-sentinel 3 quiet | pause B | 8s | partition C | 8s | lose-server A",
+  "redis-cluster 4 quiet | partition DA | 1.5s | partition CB | 8s | lose-server A",
 ];
 
 test.each([...regressions, ...presets.map((_, i) => randomCase(i + 1))])(

@@ -8,6 +8,7 @@ import {
   everySiteWrites,
   hasSyncSet,
   isDecidedBySites,
+  monitorsIn,
   usesConsensus,
   usesLeases,
   votersOf,
@@ -33,6 +34,12 @@ export function leadsUnseen(site: SiteId, linked: readonly SiteId[], pod: PodObs
   const { cluster } = view;
   const follows = (peer: SiteId) => isWorking(peer, pod) && pod.reports.get(peer)?.primary === site;
   const peers = peersOf(site, pod);
+  if (cluster.failover === "votes" && cluster.fencing.includes("majority")) {
+    const monitors = monitorsIn(view);
+    const answering = peers.filter((peer) => isWorking(peer, pod) || linked.includes(peer));
+    if (2 * [site, ...answering].filter((each) => monitors.includes(each)).length <= monitors.length)
+      return false;
+  }
   // A paused peer keeps its link, but cannot say whom it follows.
   if (isDecidedBySites(cluster))
     return peers.some((peer) => isWorking(peer, pod))

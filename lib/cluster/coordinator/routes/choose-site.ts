@@ -1,6 +1,6 @@
 import { unreachable } from "../../../kernel/assert";
 import { runningBalancers } from "../../../protocol/balancers";
-import { everySiteWrites } from "../../../protocol/deciders";
+import { everySiteWrites, monitorsIn } from "../../../protocol/deciders";
 import { errorCodes } from "../../../protocol/error-code";
 import { cityOf } from "../../../protocol/format";
 import type { SessionId, SiteId } from "../../../protocol/ids";
@@ -128,7 +128,7 @@ function askMonitors(
   { probe, isConnected }: RoutingEnvironment,
   policy: "first" | "most",
 ): Choice {
-  const monitors = members.slice(0, cluster.monitors.count);
+  const monitors = monitorsIn({ members, cluster });
   const all = monitors.flatMap((site) => probe(site)?.configured ?? []);
   const answers = policy === "first" ? all.slice(0, 1) : all;
   const needed = policy === "first" ? 1 : Math.floor(monitors.length / 2) + 1;

@@ -1,3 +1,4 @@
+import { monitorsIn } from "../../../../protocol/deciders";
 import type { SiteId } from "../../../../protocol/ids";
 import { isNamedPrimary } from "../../heartbeat";
 import type { Shell } from "../../shell";
@@ -69,7 +70,7 @@ export function heartbeatMs({ shell }: Monitor): number {
 
 /** The sites that run a monitor: the first of the list. */
 export function monitorsOf({ site }: Shell): readonly SiteId[] {
-  return site.view?.members.slice(0, site.view.cluster.monitors.count) ?? [];
+  return site.view === null ? [] : monitorsIn(site.view);
 }
 
 export function isMonitor(shell: Shell): boolean {
