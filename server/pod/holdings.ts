@@ -4,6 +4,7 @@ import { generationIn } from "../../lib/analysis/history/cluster/history";
 import type { DroppedVote } from "../../lib/analysis/results/votes";
 import { covers } from "../../lib/cluster/clock/vector";
 import { effectOf } from "../../lib/cluster/faults/all";
+import { reportEveryMs } from "../../lib/cluster/site/report";
 import { writesOffline } from "../../lib/protocol/deciders";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { DataChange, DropCause, Holding } from "../../lib/protocol/lab/holding";
@@ -13,6 +14,7 @@ import type { SeatReport } from "../../lib/protocol/lab/wire";
 import { authorOf } from "../../lib/protocol/seat-name";
 import type { Vector } from "../../lib/protocol/vector";
 import type { View } from "../../lib/protocol/view";
+import type { ServerClock } from "../clock";
 import type { PodEvidence } from "./evidence";
 
 /** What a pod's sites say that they hold, and what that shows once they have merged. */
@@ -25,6 +27,8 @@ type Options = {
   readonly heard: () => readonly SiteId[];
   /** The pod has taken the place of an earlier one. */
   readonly isReplacement: boolean;
+  readonly clock: ServerClock;
+  readonly onChange: () => void;
 };
 
 type Report = {
@@ -37,14 +41,27 @@ type Report = {
   readonly seenApart: Vector;
 };
 
-export function createHoldings({ evidence, view, heard, isReplacement }: Options) {
+/** A round cannot wait for every site, since one whose report is unchanged sends none. */
+const maxRoundMs = reportEveryMs / 5;
+
+export function createHoldings({ evidence, view, heard, isReplacement, clock, onChange }: Options) {
   const { history } = evidence;
   const reports = new Map<SiteId, Report>();
+  /** Reports of one moment are published together, or the first to arrive would put its site ahead of the rest. */
+  const round = new Map<SiteId, Report>();
+  let cancelRound = () => {};
+
+  function publishRound(): void {
+    cancelRound();
+    for (const [site, report] of round) reports.set(site, report);
+    round.clear();
+    onChange();
+  }
 
   const isCut = () => sidesIn(history.knownCondition()).length > 1;
 
-  function reportOf(site: SiteId): Report | undefined {
-    const report = reports.get(site);
+  function reportOf(site: SiteId, among = reports): Report | undefined {
+    const report = among.get(site);
     return report?.generation === view().generation ? report : undefined;
   }
 
@@ -106,10 +123,14 @@ export function createHoldings({ evidence, view, heard, isReplacement }: Options
 
   return {
     add(site: SiteId, { holding, seen = {}, generation = 0 }: SeatReport): void {
-      const before = reportOf(site);
+      if (holding === undefined) return;
+      const before = reportOf(site, round) ?? reportOf(site);
       const seenApart = before?.isApart ? seen : (before?.seenApart ?? {});
-      if (holding) reports.set(site, { holding, seen, generation, isApart: isCut(), seenApart });
+      if (round.size === 0) cancelRound = clock.after(maxRoundMs, publishRound);
+      round.set(site, { holding, seen, generation, isApart: isCut(), seenApart });
+      if (heard().every((each) => round.has(each))) publishRound();
     },
+    close: () => cancelRound(),
     of: (site: SiteId) => reportOf(site)?.holding,
     findings(): Pick<PodSnapshot, "comparison" | "isMerging" | "dataChange"> {
       const totals = comparedTotals();

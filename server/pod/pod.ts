@@ -259,6 +259,8 @@ export function createPod(options: PodOptions): Pod {
     view: () => (state().memory ?? coordinator.snapshot()).view,
     heard: () => awake().filter((site) => !siteCondition(state().faults, site).paused),
     isReplacement: log.state().pods.some(({ isClosed }) => isClosed),
+    clock,
+    onChange: options.onMetricsChange,
   });
   const sources = () => ({
     id,
@@ -344,7 +346,8 @@ export function createPod(options: PodOptions): Pod {
     },
     async close() {
       stopPolling();
-      for (const part of [reachability, faults, attendance, traffic, edge, relay, coordinator]) part.close();
+      for (const part of [reachability, faults, attendance, traffic, edge, relay, coordinator, holdings])
+        part.close();
       await evidence.close();
     },
   };
