@@ -16,3 +16,8 @@ export function roleTerm(role: Role, mode: ClusterMode | undefined): Role | "lea
 export function epochTerm(mode: ClusterMode | undefined): "term" | "epoch" {
   return mode === "consensus" ? "term" : "epoch";
 }
+
+/** The site that a generation starts with. After a reset or a change of system, the cluster has had primaries before. */
+export function founderTerm(generation: number): string {
+  return generation === 0 ? "the first primary" : "the primary";
+}

@@ -131,6 +131,7 @@ describe("a lab", () => {
     { lesson: "hands-on" },
     { preset: "postgres-sync", sites: 3 },
     { preset: "etcd-raft", oneCluster: true },
+    { preset: "redis-sentinel", oneCluster: true },
   ])("of bots takes writes again after a restart: %o", async (body) => {
     const { run, restart } = await start(body);
     const put = async () =>
@@ -146,6 +147,7 @@ describe("a lab", () => {
     await restart();
     await expect.poll(put, { timeout: 60_000, interval: 500 }).toBe("ok");
     expect(pod().snapshot().figures.failovers).toBe(0);
+    expect(pod().snapshot().view.reason).not.toContain("first primary");
   });
 
   test("rests after an unattended hour of the console's traffic", async () => {

@@ -4,6 +4,7 @@ import { shippingBatchMs } from "../../protocol/deciders";
 import { cityOf, describeLogPosition, seconds } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import { origin } from "../../protocol/position";
+import { founderTerm } from "../../protocol/primary-term";
 import type { Handover } from "../../protocol/trace";
 import type { View } from "../../protocol/view";
 import {
@@ -205,18 +206,19 @@ function chooseFormer(pod: PodState, { primary, diskLost }: Incumbent, why = why
 /** For an empty pod: the first member or, after a timeout, the first eligible one. */
 function chooseFirst(pod: PodState, now: number): Choice {
   const [first] = viewMembers(pod);
+  const { generation } = pod.view;
   if (first?.status === "alive") {
-    return { winner: first, reason: `${cityOf(first.site)} is the first primary.` };
+    return { winner: first, reason: `${cityOf(first.site)} is ${founderTerm(generation)}.` };
   }
   const next = furthestAhead(pod, eligible(pod));
   const hasWaited =
     pod.waitingSince !== null && now - pod.waitingSince >= pod.view.cluster.detector.timeoutMs;
   if (next === null || !hasWaited || first === undefined) {
-    return { winner: null, reason: waitingForFirst(first?.site) };
+    return { winner: null, reason: waitingForFirst(first?.site, generation) };
   }
   return {
     winner: next,
-    reason: `${cityOf(next.site)} is the first primary, because ${cityOf(first.site)} did not join.`,
+    reason: `${cityOf(next.site)} is ${founderTerm(generation)}, because ${cityOf(first.site)} did not join.`,
   };
 }
 

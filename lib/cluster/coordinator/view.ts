@@ -2,6 +2,7 @@ import { type Cluster, mergeName, ordersByUpdateCount } from "../../protocol/clu
 import { hasNoLog, isDecidedBySites } from "../../protocol/deciders";
 import { cityOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
+import { founderTerm } from "../../protocol/primary-term";
 import type { Handover } from "../../protocol/trace";
 import type { View } from "../../protocol/view";
 import { memberOf, type PodState, type Turn } from "./pod";
@@ -26,17 +27,17 @@ export function firstView(members: readonly SiteId[], cluster: Cluster): View {
 }
 
 function whyNoFirst(cluster: Cluster, first: SiteId | undefined): string {
-  return isDecidedBySites(cluster) ? nobodyClaims : waitingForFirst(first);
+  return isDecidedBySites(cluster) ? nobodyClaims : waitingForFirst(first, 0);
 }
 
 /** Why a pod has no primary yet where the sites elect it. */
 export const nobodyClaims = "The sites have not elected a primary yet.";
 
 /** Why a pod without data has no primary yet. */
-export function waitingForFirst(first: SiteId | undefined): string {
+export function waitingForFirst(first: SiteId | undefined, generation: number): string {
   return first === undefined
     ? "The cluster has no sites."
-    : `Waiting for ${cityOf(first)} to join as the first primary.`;
+    : `Waiting for ${cityOf(first)} to join as ${founderTerm(generation)}.`;
 }
 
 /** Replaces the view: durable first, then recorded, then sent to everyone who is connected. */

@@ -1,6 +1,7 @@
 import { isReadOnly } from "../../../protocol/deciders";
 import { cityOf } from "../../../protocol/format";
 import type { SiteId } from "../../../protocol/ids";
+import { founderTerm } from "../../../protocol/primary-term";
 import type { View } from "../../../protocol/view";
 import { beat, isNamedPrimary, leads, voidGrants } from "../heartbeat";
 import { persistMeta } from "../journal";
@@ -76,6 +77,6 @@ export function bootstrapPrimary(shell: Shell, before: View | null): void {
   adoptLeadership(shell, {
     epoch,
     primary: identity.site,
-    reason: `${cityOf(identity.site)} is the first primary.`,
+    reason: `${cityOf(identity.site)} is ${founderTerm(view.generation)}.`,
   });
 }

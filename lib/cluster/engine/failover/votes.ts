@@ -1,5 +1,6 @@
 import { cityOf, seconds } from "../../../protocol/format";
 import type { SiteId } from "../../../protocol/ids";
+import { founderTerm } from "../../../protocol/primary-term";
 import type { SiteMessage, SiteMessageOf } from "../../../protocol/site/message";
 import type { View } from "../../../protocol/view";
 import { isNamedPrimary, leads } from "../heartbeat";
@@ -218,7 +219,8 @@ function initialConfiguration(monitor: Monitor, before: View | null): void {
   const isNew = before !== null && view !== null && isInitialView(view, before);
   if (view === null || (site.configuration !== null && !isNew)) return;
   const founder = founderOf(view);
-  const reason = founder === null ? "" : `${cityOf(founder)} was configured as the first primary.`;
+  const reason =
+    founder === null ? "" : `${cityOf(founder)} was configured as ${founderTerm(view.generation)}.`;
   if (leadership.primary !== null) site.configuration = leadership;
   else if (view.primary !== null) {
     site.configuration = { epoch: view.epoch, primary: view.primary, reason: view.reason };
