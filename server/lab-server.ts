@@ -12,12 +12,13 @@ import { servePlanes } from "./gateway/planes";
 import { serveRoomCheck } from "./gateway/room-check";
 import { createSocketServer, endConnections } from "./gateway/socket-server";
 import { labRoutes } from "./http/api";
-import { createRequestDispatcher, type PageHandler, WebServer } from "./http/dispatcher";
+import { createRequestDispatcher, type PageHandler } from "./http/dispatcher";
 import { createStoreProbe, healthRoutes } from "./http/health";
 import { oneFileRoute } from "./http/one-file";
 import { previewImageRoute } from "./http/preview-images";
 import { createRouter } from "./http/router";
 import { visitorOf } from "./http/visitor";
+import { WebServer } from "./http/web-server";
 import { type Labs, type LabsOptions, openLabs, reconnectGraceMs } from "./lab/labs";
 import { createMetrics, type Metrics } from "./metrics";
 import type { Peers } from "./peers/peers";
@@ -71,8 +72,7 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
   const dispatcher = createRequestDispatcher({ hosts, dev, metrics, onError: onError("http") });
   const probeStore = createStoreProbe(store, clock.now);
   const notReady = async () => dispatcher.notReady() ?? (await probeStore());
-  const http = new WebServer(dispatcher.listener);
-  http.isDev = dev;
+  const http = new WebServer(dispatcher.listener, dev);
   if (config.trustProxy > 0 || options.join !== undefined) http.keepAliveTimeout = proxyIdleMs;
   /** When the server began accepting sockets; null during start-up. */
   let openedAt: number | null = null;

@@ -38,6 +38,11 @@ test("an h2c upgrade is ignored and the HTTP/1.1 connection stays usable", async
   ]);
 });
 
+test("a body that spans many packets survives an h2c upgrade", async () => {
+  const body = `{${" ".repeat(100_000)}}`;
+  expect(await ask("h2c", [["POST /api/labs", body], ["GET /healthz"]])).toEqual([201, 200]);
+});
+
 test("a WebSocket upgrade on another path gets a normal response", async () => {
   expect(await ask("websocket", [["GET /healthz"], ["GET /"]])).toEqual([200, 200]);
 });

@@ -1,4 +1,5 @@
 import { PassThrough } from "node:stream";
+import { text } from "node:stream/consumers";
 import { expect, test } from "vitest";
 import type { LabCode } from "../../lib/protocol/ids";
 import { readConfig } from "../../server/config";
@@ -24,7 +25,7 @@ test("the log includes the lab code but not its key or store commands", async ()
   });
   const { code, key } = await createLab({ origin: `http://127.0.0.1:${server.port}` });
   await server.close();
-  const written = String(lines.read());
+  const written = await text(lines.end());
   const [error, news] = written.split("\n").map((line) => (line === "" ? null : JSON.parse(line)));
   expect(error).toMatchObject({ lab: "K7M2PQ", place: "lab", err: { message: "WRONGPASS" } });
   expect(news).toMatchObject({ lab: code, msg: "created" });
