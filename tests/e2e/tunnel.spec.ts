@@ -130,6 +130,18 @@ test("the pages withdraw the address of a tunnel that has closed", async ({ page
   await expect(page.getByText("The tunnel is down.")).toBeVisible();
 });
 
+test("a link that was pasted as the key also serves the next lab", async ({ page, tunnel }) => {
+  const start = page.getByRole("button", { name: /Failover, hands on/ });
+  await page.goto(tunnel.server.origin);
+  await start.click();
+  await page.getByLabel("Server key").fill(keyLink(tunnel.server));
+  await page.keyboard.press("Enter");
+  await expect(page).toHaveURL(/console/);
+  await page.goto(tunnel.server.origin);
+  await start.click();
+  await expect(page).toHaveURL(/console/);
+});
+
 test("a visitor can try it alone through a tunnel, without the key", async ({ browser, tunnel }) => {
   const page = await (await isolatedPhone(browser)).newPage();
   await page.goto(tunnel.publicUrl);

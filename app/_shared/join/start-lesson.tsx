@@ -89,7 +89,10 @@ export function useCreateLab(): CreateLabState {
   async function create(request: NewLabRequest, open = openConsole): Promise<void> {
     setBusy(true);
     const created = await createLab(request, findCreateKey(serverKey));
-    if (created.ok) return open(created.value);
+    if (created.ok) {
+      keepCreateKey(serverKey);
+      return open(created.value);
+    }
     const { code, message } = created.error;
     // A stored key is wrong once the tunnel has been restarted.
     if (code === "UNAUTHORIZED" || (code === "FORBIDDEN" && findCreateKey() !== "")) setNeedsKey(true);

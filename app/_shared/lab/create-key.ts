@@ -7,8 +7,8 @@ const itemSchema = z.object({ key: z.string() });
 const keyIn = (link: string) => /#create-key=([\w-]+)/.exec(link)?.[1];
 
 /** Stores the key from the link that `--tunnel` prints, and takes it out of the address bar, which may be projected. */
-export function keepCreateKey(): void {
-  const key = keyIn(location.hash);
+export function keepCreateKey(link = location.hash): void {
+  const key = keyIn(link);
   if (key !== undefined && writeItem(item, { key }))
     history.replaceState(history.state, "", location.pathname + location.search);
 }
