@@ -69,3 +69,28 @@ test("an address as long as a tunnel's stays on one line of the rejoin bar", asy
     await server.close();
   }
 });
+
+test("a pause puts the QR code on the projector while a student is away", async ({ context, page }) => {
+  const server = await startLabServer({ PUBLIC_URL: `https://${longHost}` });
+  try {
+    const lab = await createLab(server, { lesson: "hands-on" });
+    const student = await openSeat(context, lab.seatUrl);
+    await command(server, lab, { do: "addBots", count: 2 });
+    await command(server, lab, { do: "act", id: "close-the-tab" });
+    await command(server, lab, { do: "freeze" });
+    await page.goto(`${server.origin}/screen/${lab.code}`);
+    const qrCode = page.getByLabel(`QR code of https://${longHost}/lab/${lab.code}`);
+    const banner = page.getByText("Paused by the teacher");
+    await expect(banner).toBeVisible();
+    await expect(qrCode).toHaveCount(0);
+
+    await student.page.close();
+    await expect(qrCode).toBeInViewport({ ratio: 1 });
+    const bottom = await page.getByText(longHost).evaluate((text) => text.getBoundingClientRect().bottom);
+    expect(bottom).toBeLessThanOrEqual(await banner.evaluate((box) => box.getBoundingClientRect().top));
+    await command(server, lab, { do: "unfreeze" });
+    await expect(qrCode).toHaveCount(0);
+  } finally {
+    await server.close();
+  }
+});

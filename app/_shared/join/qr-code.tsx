@@ -31,15 +31,15 @@ export function QrCode({
   );
 }
 
-/** A URL for students to type. It wraps at slashes, so the host and the code stay intact. */
+/** A URL for students to type. It wraps at slashes and between the words of a host name, but not inside an IP address. */
 export function Address({ url, className }: { readonly url: string; readonly className: string }) {
-  const [host, ...parts] = displayUrl(url).split("/");
+  const parts = [...displayUrl(url).matchAll(/.+?(?=\/|\.[a-z]|$)/g)];
   return (
     <p translate="no" className={`font-mono wrap-anywhere ${className}`}>
-      {host}
       {parts.map((part) => (
-        <Fragment key={part}>
-          <wbr />/{part}
+        <Fragment key={part.index}>
+          <wbr />
+          {part[0]}
         </Fragment>
       ))}
     </p>

@@ -129,7 +129,8 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
       {statusLine}
       {address.isTunnelDown && (
         <p role="alert" className="mt-1 w-fit rounded-lg bg-sand px-2 py-1 text-note">
-          <b className="font-strong">{tunnelDownText}</b> The terminal says what to do.
+          <b className="font-strong">{tunnelDownText}</b> Pause the class, then follow the advice in the
+          terminal.
         </p>
       )}
       <LabFullNotice lab={lab} />

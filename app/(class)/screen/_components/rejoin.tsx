@@ -1,6 +1,5 @@
 import { type ReactNode, useContext } from "react";
-import { displayUrl } from "@/app/_shared/join/join-url";
-import { QrCode } from "@/app/_shared/join/qr-code";
+import { Address, QrCode } from "@/app/_shared/join/qr-code";
 import { describeAsleep } from "@/app/_shared/results/disruption-text";
 import { describeUnreachable } from "@/app/_shared/results/result-text";
 import { isUnreachable } from "@/app/_shared/site/presence";
@@ -22,9 +21,7 @@ export function RejoinCode({ className }: { readonly className: string }) {
       <p translate="no" className="mt-3 font-mono text-[4.75rem] leading-none font-strong">
         {code}
       </p>
-      <p translate="no" className="mt-2 text-[2.25rem] leading-tight tracking-tight break-all">
-        {displayUrl(origin)}
-      </p>
+      <Address url={origin} className="mt-2 font-sans text-[2.25rem] leading-[1.1] tracking-tight" />
     </section>
   );
 }
@@ -80,21 +77,43 @@ export function RejoinBar({ lab, scene, text }: RejoinBarProps) {
   );
 }
 
-/** While some sites' traces are missing, shrinks the result and adds a panel that asks those students to reconnect. */
-export function Provisional({
-  missing,
+type RejoinRequest = { readonly title: string; readonly text: string };
+
+/**
+ * The request that comes with a QR code, if any. A result waits for the sites whose traces are `missing`. A pause lets
+ * the teacher bring students back in any scene, for example after the server's address has changed.
+ */
+export function rejoinRequestOf(
+  lab: LabSnapshot,
+  scene: Scene,
+  missing: readonly string[],
+  origin: string | null,
+): RejoinRequest | null {
+  if (missing.length > 0)
+    return {
+      title: "Provisional",
+      text: `${describeUnreachable(missing)}. Reconnect now, or scan the code again.`,
+    };
+  const isAnyoneAway = lab.cities.some(({ isHere, isBot }) => !isHere && !isBot);
+  if (!lab.frozen || !isAnyoneAway || origin === null || showsAddress(lab, scene)) return null;
+  return { title: "Rejoin", text: "Disconnected? Scan this code." };
+}
+
+/** Shrinks the scene to make room for a request. */
+export function RejoinPanel({
+  request,
   children,
 }: {
-  readonly missing: readonly string[];
+  readonly request: RejoinRequest | null;
   readonly children: ReactNode;
 }) {
   return (
     <>
-      <div className={cx(missing.length > 0 && "origin-left landscape:scale-78")}>{children}</div>
-      {missing.length > 0 && (
-        <aside className="inset-y-0 right-0 flex flex-col justify-center gap-8 bg-sand px-6 py-10 text-[2.25rem] leading-tight font-medium text-text landscape:fixed landscape:w-[22%]">
-          <h2 className="font-strong text-[3.75rem] tracking-[-0.04em]">Provisional</h2>
-          <p>{describeUnreachable(missing)}. Reconnect now, or scan the code again.</p>
+      <div className={cx(request !== null && "origin-left landscape:scale-78")}>{children}</div>
+      {request !== null && (
+        <aside className="inset-y-0 right-0 flex flex-col justify-center gap-8 bg-sand px-6 py-10 text-[2.25rem] leading-tight font-medium text-text landscape:fixed landscape:w-[22%] landscape:pt-0 landscape:pb-24">
+          <h2 className="font-strong text-[3.75rem] tracking-[-0.04em]">{request.title}</h2>
+          <p>{request.text}</p>
           <RejoinCode className="w-full" />
         </aside>
       )}

@@ -29,7 +29,7 @@ import { Outage, outageTitleOf, SingleServerOutage } from "./outage";
 import { Pods } from "./pods";
 import { Question } from "./question";
 import { Recap } from "./recap";
-import { describeAbsences, Provisional, RejoinBar } from "./rejoin";
+import { describeAbsences, RejoinBar, RejoinPanel, rejoinRequestOf } from "./rejoin";
 import { type Scene, sceneOf } from "./scene";
 import { Editing, editingHeadline, SentenceResult } from "./sentence";
 import { SharedPageScreen } from "./shared-page";
@@ -51,16 +51,16 @@ export function ScreenView({ lab: snapshot, server, origin }: ScreenProps) {
   const lab = { ...snapshot, pods: shownPods(snapshot) };
   const banner = bannerOf({ lab, server, origin });
   const scene = sceneOf(lab);
-  const missing = missingFrom(scene).map(namesOfClass(lab));
-  const absences = missing.length === 0 ? describeAbsences(lab, scene) : null;
+  const request = rejoinRequestOf(lab, scene, missingFrom(scene).map(namesOfClass(lab)), origin);
+  const absences = request === null ? describeAbsences(lab, scene) : null;
   return (
     <JoinContext.Provider
-      value={{ origin, code: lab.code, hasRejoinNotice: absences !== null || missing.length > 0 }}
+      value={{ origin, code: lab.code, hasRejoinNotice: absences !== null || request !== null }}
     >
       {absences !== null && <RejoinBar lab={lab} scene={scene} text={absences} />}
-      <Provisional missing={missing}>
+      <RejoinPanel request={request}>
         <SceneView scene={scene} lab={lab} />
-      </Provisional>
+      </RejoinPanel>
       {banner !== null && (
         <p
           role="status"
