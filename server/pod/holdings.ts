@@ -4,7 +4,6 @@ import { generationIn } from "../../lib/analysis/history/cluster/history";
 import type { DroppedVote } from "../../lib/analysis/results/votes";
 import { covers } from "../../lib/cluster/clock/vector";
 import { effectOf } from "../../lib/cluster/faults/all";
-import { reportEveryMs } from "../../lib/cluster/site/report";
 import { writesOffline } from "../../lib/protocol/deciders";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { DataChange, DropCause, Holding } from "../../lib/protocol/lab/holding";
@@ -42,7 +41,7 @@ type Report = {
 };
 
 /** A round cannot wait for every site, since one whose report is unchanged sends none. */
-const maxRoundMs = reportEveryMs / 5;
+const maxRoundMs = 150;
 
 export function createHoldings({ evidence, view, heard, isReplacement, clock, onChange }: Options) {
   const { history } = evidence;
@@ -127,7 +126,10 @@ export function createHoldings({ evidence, view, heard, isReplacement, clock, on
       const before = reportOf(site, round) ?? reportOf(site);
       const seenApart = before?.isApart ? seen : (before?.seenApart ?? {});
       if (round.size === 0) cancelRound = clock.after(maxRoundMs, publishRound);
-      round.set(site, { holding, seen, generation, isApart: isCut(), seenApart });
+      const report = { holding, seen, generation, isApart: isCut(), seenApart };
+      round.set(site, report);
+      // A row that would otherwise be empty does not wait.
+      if (before === undefined) reports.set(site, report);
       if (heard().every((each) => round.has(each))) publishRound();
     },
     close: () => cancelRound(),
