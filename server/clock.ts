@@ -15,13 +15,17 @@ export function createServerClock(onError: (error: unknown) => void = rethrow): 
     wall: () => startedAtWall + performance.now(),
     random: Math.random,
     after(ms, run) {
-      const timer = setTimeout(() => {
-        try {
-          run();
-        } catch (error) {
-          onError(error);
-        }
-      }, ms);
+      // A deadline may have just passed, and Node warns about a negative delay.
+      const timer = setTimeout(
+        () => {
+          try {
+            run();
+          } catch (error) {
+            onError(error);
+          }
+        },
+        Math.max(0, ms),
+      );
       return () => clearTimeout(timer);
     },
   };

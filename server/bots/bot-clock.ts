@@ -20,7 +20,7 @@ export function createBotTime({ wallMs, atMs }: ClockReading): BotTime {
     now: () => performance.now(),
     wallMs: () => wallMs + sharedMs() - atMs,
     after(ms, run) {
-      const timer = setTimeout(run, ms);
+      const timer = setTimeout(run, Math.max(0, ms));
       return () => clearTimeout(timer);
     },
   };
