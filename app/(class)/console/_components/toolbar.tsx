@@ -56,8 +56,8 @@ export function Toolbar({
       </a>
       <button
         type="button"
-        aria-pressed={lab.frozen}
-        className={`${toolbarButtonClass} inset-ring-[1.5px] inset-ring-outline aria-pressed:bg-text aria-pressed:text-canvas`}
+        data-paused={lab.frozen || undefined}
+        className={`${toolbarButtonClass} inset-ring-[1.5px] inset-ring-outline data-paused:bg-text data-paused:text-canvas`}
         onClick={() =>
           void (lab.frozen
             ? run("The class has resumed", { do: "unfreeze" })
@@ -69,7 +69,7 @@ export function Toolbar({
         ) : (
           <Pause aria-hidden="true" className="size-4.5" />
         )}
-        Pause the class
+        {lab.frozen ? "Resume class" : "Pause the class"}
       </button>
       <button
         type="button"

@@ -70,13 +70,13 @@ export function PausedScene({
 }) {
   return (
     <Frame
-      header={<CityHeader city={city} mark={all ? "replica" : "suspect"} />}
+      header={<CityHeader city={city} mark={all ? null : "suspect"} />}
       top={
         <>
           <Headline>{all ? "The class is paused." : "Your site is paused."}</Headline>
           <Subtext>
             {all
-              ? "The teacher has paused every site. No data is lost."
+              ? "The teacher has paused every site. Keep this page open."
               : "It cannot tell that it is paused. To the other sites, it looks like a crash."}
           </Subtext>
           {result && (

@@ -118,7 +118,7 @@ function openLabScene(pod: PodSnapshot, lab: LabSnapshot): Scene {
   if (result && experiment) return { show: "experiment", pod, experiment, result };
   // Without a majority nothing counts down, and the sites' logs are what there is to see.
   const lacksMajority = situation.reason?.kind === "no-majority" && lab.projector?.view !== "map";
-  return lacksMajority || lab.frozen ? mapScene(pod) : liveScene(pod, lab);
+  return lacksMajority ? mapScene(pod) : liveScene(pod, lab);
 }
 
 /** The screens that need no pod. */
@@ -179,7 +179,13 @@ export function clockedOutageOf(
   return outage.replaced === undefined ? outage : null;
 }
 
-function liveScene(pod: PodSnapshot, { cities }: LabSnapshot, figures?: readonly FigureName[]): Scene {
+function liveScene(
+  pod: PodSnapshot,
+  { cities, frozen }: LabSnapshot,
+  figures?: readonly FigureName[],
+): Scene {
+  // A pause stops the writes too, and a clock would pass it off as an outage.
+  if (frozen) return mapScene(pod);
   const { nowMs } = pod;
   const outage = clockedOutageOf(pod, figures);
   const isShown =

@@ -108,3 +108,11 @@ test.each([
   ]);
   expect(connectedHeadline(pod)).toBe(headline);
 });
+
+test("a paused class has no outage clock", () => {
+  const lab = labOf(
+    podAt(4_500, "postgres-async", [{ atMs: 2_000, do: "crash", site: mumbai, disk: "kept" }]),
+  );
+  expect(sceneOf(lab).show).toBe("outage");
+  expect(sceneOf({ ...lab, frozen: true }).show).toBe("connected");
+});
