@@ -27,7 +27,7 @@ export function HowToJoin({ className }: { readonly className: string }) {
       </p>
       <Address
         url={origin}
-        className="mt-[0.33em] font-sans text-[length:clamp(2.25rem,63em/var(--characters),3em)] leading-[1.2] break-all"
+        className="mt-[0.33em] font-sans text-[length:clamp(2.25rem,63em/var(--characters),3em)] leading-[1.1]"
       />
     </section>
   );

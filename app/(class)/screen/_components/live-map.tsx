@@ -96,7 +96,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
             />
           }
         />
-        {showsJoinPanel && <HowToJoin className="absolute top-60 left-24 text-[0.74rem]" />}
+        {showsJoinPanel && <HowToJoin className="absolute top-64 bottom-28 left-24 text-[0.74rem]" />}
         <ScreenReaderCities cities={cities} />
       </main>
     </ProjectorFrame>
