@@ -21,10 +21,11 @@ import { formatProblem } from "../catalogue";
 import { pushFaults } from "../pod/connections";
 import { faultsForTabs } from "../pod/fault-control";
 import type { Pod } from "../pod/pod";
+import { absentStudentsOf } from "./class/snapshot";
 import type { Lab } from "./lab";
 import { classVerbs, isCrashed, type PodVerb, refuse, runForPod, type VerbAnswer } from "./pod-verbs";
 import { seatsByCity, seatsInCity } from "./seats";
-import { hasGroups, type LabState, podOf } from "./state";
+import { classPod, hasGroups, type LabState, podOf } from "./state";
 
 type Command =
   | { readonly verb: ClassVerb; readonly pods: null }
@@ -195,6 +196,8 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
       return ok({ unreached: [] });
     case "kick":
       return kickSeat(lab, verb);
+    case "kickAbsent":
+      return kickAbsent(lab);
     case "allowSeat":
     case "refuseSeat": {
       const isDecided = await lab.recovery.decide(verb.id, verb.do === "allowSeat");
@@ -256,6 +259,13 @@ async function kickSeat(lab: Lab, { site, seat: number }: SeatKick): Promise<Ver
   const seat = seatsInCity(lab.state(), site).find((each) => each.number === number);
   if (seat === undefined) return refuse(`seat: ${site} has no seat ${number}.`);
   await lab.seating.kick(seat);
+  return ok({ unreached: [] });
+}
+
+async function kickAbsent({ state, seating, pods }: Lab): Promise<VerbAnswer> {
+  if (state().class === null) return refuse("This lab has no lesson.");
+  const pod = pods().find(({ id }) => id === classPod(state())?.id);
+  await Promise.all(absentStudentsOf(state(), seating, pod).map(seating.kick));
   return ok({ unreached: [] });
 }
 

@@ -31,6 +31,7 @@ export const classVerbs = [
   "lock",
   "unlock",
   "phase",
+  "kickAbsent",
   "allowSeat",
   "refuseSeat",
   "removeText",

@@ -1,6 +1,6 @@
 import { expect, test } from "@playwright/test";
-import { command, createLab, startLabServer } from "./lab-server";
-import { openSeat } from "./tabs";
+import { command, createLab, lessonReport, startLabServer } from "./lab-server";
+import { openSeat, putUntilOk } from "./tabs";
 
 const longHost = "recommendations-measurement-somewhere-knowledge.tunnels.example";
 
@@ -90,6 +90,34 @@ test("a pause puts the QR code on the projector while a student is away", async 
     expect(bottom).toBeLessThanOrEqual(await banner.evaluate((box) => box.getBoundingClientRect().top));
     await command(server, lab, { do: "unfreeze" });
     await expect(qrCode).toHaveCount(0);
+  } finally {
+    await server.close();
+  }
+});
+
+test("the teacher removes the seats that students left at an old address", async ({
+  browser,
+  context,
+  page,
+}) => {
+  const server = await startLabServer();
+  try {
+    const lab = await createLab(server, { lesson: "hands-on" });
+    const oldAddress = await browser.newContext();
+    await openSeat(oldAddress, lab.seatUrl);
+    await command(server, lab, { do: "addBots", count: 2 });
+    await command(server, lab, { do: "act", id: "close-the-tab" });
+    await oldAddress.close();
+    const student = await openSeat(context, lab.seatUrl);
+    await command(server, lab, { do: "act", id: "close-the-tab" });
+    await page.goto(lab.consoleUrl);
+    await expect(page.getByText("1 phone is asleep or away")).toBeVisible();
+
+    await page.getByRole("button", { name: "Remove absent students" }).click();
+    await page.getByRole("dialog").getByRole("button", { name: "Remove" }).click();
+    await expect(page.getByText("1 phone is asleep or away")).toBeHidden();
+    expect(await lessonReport(server, lab)).toMatchObject({ students: 1, bots: 2 });
+    await putUntilOk(student, "x", 1);
   } finally {
     await server.close();
   }

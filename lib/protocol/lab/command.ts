@@ -51,6 +51,7 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   z.strictObject({ do: z.literal("unlock") }),
   /** Removes whoever runs the site or, in a lesson, the student with that `seat` number in the city. */
   z.strictObject({ do: z.literal("kick"), site: siteIdSchema, seat: z.optional(z.int().check(z.gte(1))) }),
+  z.strictObject({ do: z.literal("kickAbsent") }),
   /** Decides a newcomer's request for an absent student's seat. The ids come from `teacher.seatRequests`. */
   z.strictObject({ do: z.literal("allowSeat"), id: seatIdSchema }),
   z.strictObject({ do: z.literal("refuseSeat"), id: seatIdSchema }),

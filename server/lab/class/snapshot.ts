@@ -32,7 +32,7 @@ export function classSnapshot(
 ): Pick<LabSnapshot, "cities" | "students" | "oneCluster" | "lesson" | "teacher"> {
   const { class: classState } = lab;
   const students = lab.seats.filter(({ isBot }) => !isBot);
-  const asleep = classState === null ? 0 : students.filter(isAsleepIn(lab, seating, pod)).length;
+  const asleep = classState === null ? 0 : absentStudentsOf(lab, seating, pod).length;
   const run = classState?.lessonState.run;
   const switched = run && pod ? switchedClusterOf(run, pod.coordinator.snapshot().view.cluster) : null;
   const refusedJoins = seating.refusedJoins();
@@ -67,13 +67,15 @@ export function classSnapshot(
   };
 }
 
-/** Tests for a student who is away without having been asked. A locked phone looks like one that has left. */
-function isAsleepIn(lab: LabState, seating: Pick<Seating, "isHere">, pod: Pod | undefined) {
+/** The students who are away without having been asked. A locked phone looks like one that has left. */
+export function absentStudentsOf(lab: LabState, seating: Pick<Seating, "isHere">, pod: Pod | undefined) {
   const isPresent = presenceIn(lab, seating, pod);
   const run = lab.class?.lessonState.run;
   const asked = run == null ? [] : plannedAbsences(run);
-  return (seat: SeatState) =>
-    !isPresent(seat) && !(asked.includes(seat.site) && placeOf(lab, seat).part === "site");
+  return lab.seats.filter(
+    (seat) =>
+      !seat.isBot && !isPresent(seat) && !(asked.includes(seat.site) && placeOf(lab, seat).part === "site"),
+  );
 }
 
 function citiesAwake(lab: LabState, seating: Pick<Seating, "isHere">, pod: Pod | undefined): number {

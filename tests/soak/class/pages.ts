@@ -54,7 +54,7 @@ export function checkPages(lab: LabSnapshot, report: ClassReport): string | null
   const drawn = lossesInDiagram(figures);
   if (drawn !== undefined && cast !== undefined && drawn !== Number(cast) - Number(kept))
     return `the result says "${headline}", but the diagram loses ${drawn}`;
-  const footer = ConsoleFooter({ lab, pod: lab.pods[0] ?? null, onDetails: run, children: null });
+  const footer = ConsoleFooter({ lab, pod: lab.pods[0] ?? null, run, onDetails: run, children: null });
   const losses = [
     /(\d+) writes? lost in this act/.exec(textOf(footer))?.[1],
     /Every \w+ \w+ survived/.test(headline) ? "0" : /(\d+) saved [\w ]+ (?:is|are) gone/.exec(headline)?.[1],

@@ -28,7 +28,9 @@ test("a hands-on step in a shared city addresses only the student who runs its s
 
 test("the console counts students and groups those who have not answered by city", () => {
   const lab = labsWith(300).predict;
-  const footer = textOf(ConsoleFooter({ lab, pod: null, onDetails: () => undefined, children: null }));
+  const footer = textOf(
+    ConsoleFooter({ lab, pod: null, run: async () => true, onDetails: () => undefined, children: null }),
+  );
   expect(footer).toMatch(/^300students here240have answered60not yet: Mumbai \(8\), \D+\(8\) and 44 more/);
 });
 

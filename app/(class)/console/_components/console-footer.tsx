@@ -1,3 +1,4 @@
+import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { MechanismsButton } from "@/app/_shared/mechanisms/mechanisms-button";
 import { describeAsleep } from "@/app/_shared/results/disruption-text";
 import { plural } from "@/app/_shared/results/figures/figure";
@@ -5,6 +6,7 @@ import { isPlayed } from "@/app/_shared/results/wording";
 import { type NameOf, namesOfClass } from "@/app/_shared/site/names";
 import { LossMark } from "@/app/_shared/site/site-mark";
 import { isToldByTotals, lostLabelOf } from "@/app/_shared/site/situation-text";
+import { ConfirmButton } from "@/app/_shared/ui/confirm";
 import { studentsHere } from "@/app/(class)/_shared/lab/attendance";
 import { findingsOf } from "@/lib/analysis/results/findings";
 import { abridge, formatCount, listOf } from "@/lib/protocol/format";
@@ -19,11 +21,13 @@ const maxListedNames = 2;
 export function ConsoleFooter({
   lab,
   pod,
+  run,
   onDetails,
   children,
 }: {
   readonly lab: LabSnapshot;
   readonly pod: PodSnapshot | null;
+  readonly run: RunCommands;
   readonly onDetails: () => void;
   /** Further buttons, shown beside Details. */
   readonly children: React.ReactNode;
@@ -43,7 +47,21 @@ export function ConsoleFooter({
   return (
     <footer className="flex flex-wrap items-baseline gap-x-6 gap-y-1 text-base">
       <Count value={presentCount} label={bots === 0 ? here : `${here}, and ${formatCount(bots, "bot")}`} />
-      {asleep !== null && <p className="rounded-lg bg-sand px-2.5 py-1 font-strong">{asleep}</p>}
+      {asleep !== null && (
+        <div className="flex items-baseline gap-2 rounded-lg bg-sand ps-2.5">
+          <p className="py-1 font-strong">{asleep}</p>
+          <ConfirmButton
+            size="small"
+            tone="quiet"
+            text="Remove"
+            label="Remove absent students"
+            question="Remove everyone who is asleep or away?"
+            explain="Use this if they have left, or have joined again from another address. Their sites’ data is deleted, and earlier results are kept."
+            confirm="Remove"
+            onConfirm={() => void run("The absent students were removed", { do: "kickAbsent" })}
+          />
+        </div>
+      )}
       {done !== null && <Count value={doneCount} label={`${doneCount === 1 ? "has" : "have"} ${done}`} />}
       {pendingSites.length > 0 && (
         <Count

@@ -129,8 +129,8 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
       {statusLine}
       {address.isTunnelDown && (
         <p role="alert" className="mt-1 w-fit rounded-lg bg-sand px-2 py-1 text-note">
-          <b className="font-strong">{tunnelDownText}</b> Pause the class, then follow the advice in the
-          terminal.
+          <b className="font-strong">{tunnelDownText}</b> {!lab.frozen && "Pause the class. "}The terminal
+          says what to do.
         </p>
       )}
       <LabFullNotice lab={lab} />
@@ -158,7 +158,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
     />
   );
   const footer = (
-    <ConsoleFooter lab={lab} pod={pod} onDetails={() => openDetails("system")}>
+    <ConsoleFooter lab={lab} pod={pod} run={run} onDetails={() => openDetails("system")}>
       {lesson === null && lab.cities.length > 0 && (
         <StudentTabLink code={lab.code} address={address} className="content-center font-city" />
       )}

@@ -32,7 +32,9 @@ test("the footer uses the singular for one student, and names a third city rathe
   const teacher = { say: "", next: "", counts: [], quiet: sites.slice(2), isStopped: false };
   const pod = aPod(sites.slice(1).map((id) => aSite(id)));
   const lab = aLab({ cities: [], pods: [pod], lesson: aLesson(0, { step: "break" }), teacher });
-  const footer = renderToStaticMarkup(ConsoleFooter({ lab, pod, onDetails: () => {}, children: null }));
+  const footer = renderToStaticMarkup(
+    ConsoleFooter({ lab, pod, run: async () => true, onDetails: () => {}, children: null }),
+  );
   expect(footer).toContain("1</b>has voted");
   expect(footer).toContain("Tokyo, Lagos and Lima");
 });
