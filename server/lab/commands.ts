@@ -262,10 +262,14 @@ async function kickSeat(lab: Lab, { site, seat: number }: SeatKick): Promise<Ver
   return ok({ unreached: [] });
 }
 
-async function kickAbsent({ state, seating, pods }: Lab): Promise<VerbAnswer> {
-  if (state().class === null) return refuse("This lab has no lesson.");
+async function kickAbsent({ state, seating, pods, conductor }: Lab): Promise<VerbAnswer> {
+  if (conductor === null) return refuse("This lab has no lesson.");
   const pod = pods().find(({ id }) => id === classPod(state())?.id);
-  await Promise.all(absentStudentsOf(state(), seating, pod).map(seating.kick));
+  const absent = absentStudentsOf(state(), seating, pod);
+  await Promise.all([
+    conductor.withdrawVotes(absent.map(({ seatId }) => seatId)),
+    ...absent.map(seating.kick),
+  ]);
   return ok({ unreached: [] });
 }
 

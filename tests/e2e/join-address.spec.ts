@@ -1,6 +1,6 @@
 import { expect, test } from "@playwright/test";
 import { command, createLab, lessonReport, startLabServer } from "./lab-server";
-import { openSeat, putUntilOk } from "./tabs";
+import { openSeat, putUntilOk, type Tab } from "./tabs";
 
 const longHost = "recommendations-measurement-somewhere-knowledge.tunnels.example";
 
@@ -95,6 +95,8 @@ test("a pause puts the QR code on the projector while a student is away", async 
   }
 });
 
+const predict = ({ page }: Tab) => page.getByText("Under 1.5 seconds").click();
+
 test("the teacher removes the seats that students left at an old address", async ({
   browser,
   context,
@@ -104,18 +106,24 @@ test("the teacher removes the seats that students left at an old address", async
   try {
     const lab = await createLab(server, { lesson: "hands-on" });
     const oldAddress = await browser.newContext();
-    await openSeat(oldAddress, lab.seatUrl);
+    const before = await openSeat(oldAddress, lab.seatUrl);
     await command(server, lab, { do: "addBots", count: 2 });
     await command(server, lab, { do: "act", id: "close-the-tab" });
+    await predict(before);
+    await page.goto(lab.consoleUrl);
+    const projector = page.frameLocator("iframe[title=Projector]").locator("main");
+    await expect(projector).toContainText(/1\s*of 1/);
     await oldAddress.close();
     const student = await openSeat(context, lab.seatUrl);
     await command(server, lab, { do: "act", id: "close-the-tab" });
-    await page.goto(lab.consoleUrl);
+    await predict(student);
+    await expect(projector).toContainText(/2\s*of 2/);
     await expect(page.getByText("1 phone is asleep or away")).toBeVisible();
 
     await page.getByRole("button", { name: "Remove absent students" }).click();
     await page.getByRole("dialog").getByRole("button", { name: "Remove" }).click();
     await expect(page.getByText("1 phone is asleep or away")).toBeHidden();
+    await expect(projector).toContainText(/1\s*of 1/);
     expect(await lessonReport(server, lab)).toMatchObject({ students: 1, bots: 2 });
     await putUntilOk(student, "x", 1);
   } finally {

@@ -13,7 +13,8 @@ export function describeAsleep({ students, lesson }: LabSnapshot): string | null
 export const blockerTexts: Readonly<Record<Blocker, Record<"problem" | "remedy" | "request", string>>> = {
   "too-few-awake": {
     problem: "Too few sites are running.",
-    remedy: "Ask students to unlock their phones, or press Restart act. Any bots return by themselves.",
+    remedy:
+      "Ask students to unlock their phones or rejoin, or press Restart act. Any bots return by themselves.",
     request: "Too few sites are running. Unlock your phone now.",
   },
   "primary-asleep": {

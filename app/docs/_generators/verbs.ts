@@ -23,7 +23,8 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
   lock: "Stops new students from joining.",
   unlock: "Lets new students join again.",
   kick: "Removes the student who runs this site and frees the seat. Except in separate groups, `seat` selects any of the site's students by number.",
-  kickAbsent: "In a lesson, removes every student who is asleep or away, unless the act asked for that.",
+  kickAbsent:
+    "In a lesson, removes every student who is asleep or away, unless the act asked for that, and withdraws their unmarked answers.",
   allowSeat:
     "Grants a student's request for a [forgotten seat](hands-on.md#forgotten-seat). The console supplies the `id`.",
   refuseSeat: "Refuses a request for a forgotten seat.",

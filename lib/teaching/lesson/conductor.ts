@@ -3,7 +3,7 @@ import { err, ok, type Result } from "../../kernel/result";
 import { assistStudent } from "./by-hand";
 import { applyDecision } from "./operator";
 import { fastForward, ifPlaying, postpone, startExplaining, startPlaying, withDeviation } from "./phases";
-import { isChoosing, openSecondVote, polledIn, recordVote, withdrawPrediction } from "./polls";
+import { isChoosing, openSecondVote, polledIn, recordVote, withdrawPrediction, withdrawVotes } from "./polls";
 import { endRun, finishedRunOf, shownRun, updateRun } from "./runs";
 import type { Lesson } from "./schema";
 import { showSlide, showTakeaway } from "./slides";
@@ -80,6 +80,8 @@ function transition(
       return showSlide(lesson, state, event.show, event.page);
     case "left":
       return ok(withdrawPrediction(lesson, state, event.seat));
+    case "removed":
+      return ok(withdrawVotes(lesson, state, event.seats));
     case "tried":
       return ok(recordAttempt(lesson, state, event));
     case "choose":

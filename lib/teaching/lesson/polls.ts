@@ -99,6 +99,19 @@ export function withdrawPrediction(lesson: Lesson, state: LessonState, seat: str
   return withdrawn === undefined ? state : withVotes(polled, "prediction", others);
 }
 
+/** Removed students may be back in other seats, and would count twice. Votes whose outcome is known stand. */
+export function withdrawVotes(lesson: Lesson, state: LessonState, seats: readonly string[]): LessonState {
+  const polled = polledIn(lesson, state, state.run);
+  if (polled === null) return state;
+  const kinds: Kind[] = polled.run.step === "explain" ? [] : ["prediction", "revote"];
+  const open = openPollIn(polled);
+  if (open !== null) kinds.push(open.kind);
+  const polls = { ...state.polls };
+  for (const key of kinds.map((kind) => keyOf(polled, kind)))
+    polls[key] &&= Object.fromEntries(Object.entries(polls[key]).filter(([seat]) => !seats.includes(seat)));
+  return { ...state, polls };
+}
+
 export function openSecondVote(lesson: Lesson, state: LessonState): Result<LessonState, string> {
   const polled = polledIn(lesson, state);
   if (polled?.run.step !== "predict" || polled.act.predict === null)

@@ -143,6 +143,8 @@ export const lessonEventSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("pick"), ...vote }),
   /** Withdraws a seat's prediction. Only in logs of format 2 and earlier. */
   z.object({ type: z.literal("left"), seat: seatIdSchema }),
+  /** The teacher has removed these seats. */
+  z.object({ type: z.literal("removed"), seats: z.array(seatIdSchema) }),
   /** A student asks the lab to carry out a `byHand` step for them. */
   z.object({ type: z.literal("assist"), site: siteIdSchema, do: z.string() }),
   /** A student answers the operator request with this id. */

@@ -47,6 +47,7 @@ export type Conductor = {
   readonly run: (command: TeacherCommand) => Promise<string | null>;
   /** Resolves to true once the vote is stored, to false if it does not count, and to null if the store failed. */
   readonly vote: (event: LessonEventOf<"answer" | "pick">) => Promise<boolean | null>;
+  readonly withdrawVotes: (seats: SeatId[]) => Promise<unknown>;
   /** Records a seat's merge function attempt. Returns whether it was accepted. */
   readonly tried: (seat: SeatId, act: string, tried: MergeAttempt) => Promise<boolean>;
   /** A student asks the lab to carry out the present `byHand` step for their site. */
@@ -313,6 +314,7 @@ export function createConductor(options: ConductorOptions): Conductor {
           () => null,
         );
       }),
+    withdrawVotes: (seats) => inTurn(() => dispatch({ type: "removed", seats })),
     tried: async (seat, act, tried) =>
       (await dispatchIn(act, { type: "tried", seat, act, tried })) &&
       classState().lessonState.written[act]?.[seat] !== undefined,

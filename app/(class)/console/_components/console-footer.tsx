@@ -56,7 +56,7 @@ export function ConsoleFooter({
             text="Remove"
             label="Remove absent students"
             question="Remove everyone who is asleep or away?"
-            explain="Use this if they have left, or have joined again from another address. Their sites’ data is deleted, and earlier results are kept."
+            explain="Use this if they have left, or have joined again from another address. Their sites’ data and unmarked answers are deleted. Earlier results are kept."
             confirm="Remove"
             onConfirm={() => void run("The absent students were removed", { do: "kickAbsent" })}
           />

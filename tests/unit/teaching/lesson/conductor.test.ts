@@ -321,3 +321,22 @@ test("a class too small for a write gate sees its timeout instead", () => {
   const { act } = lessonSnapshot(lesson, room.state(), { progress });
   expect(act).toMatchObject({ waitingFor: null, goesOnMs: 20_100 });
 });
+
+test("removing a seat withdraws both of its predictions, until the result is shown", () => {
+  const room = createClass();
+  const seats = ["aaaaaaaa", "bbbbbbbb", "cccccccc"] as SeatId[];
+  function countsWithout(index: number) {
+    room.send({ type: "removed", seats: seats.slice(index, index + 1) });
+    return teacherSnapshot(lesson, room.state()).counts;
+  }
+  room.send({ type: "next", atMs: 0, here });
+  for (const seat of seats) room.send({ type: "answer", seat, index: 0 });
+  room.send({ type: "discuss" });
+  for (const seat of seats) room.send({ type: "answer", seat, index: 1 });
+  expect(countsWithout(0)).toEqual([0, 2, 0]);
+  room.send({ type: "next", atMs: 5_000, here });
+  expect(countsWithout(1)).toEqual([0, 1, 0]);
+  for (const atMs of [10_000, 15_000]) room.send({ type: "next", atMs, here });
+  expect(room.step()).toBe("explain");
+  expect(countsWithout(2)).toEqual([0, 1, 0]);
+});
