@@ -52,7 +52,11 @@ function figuresAfter(text: string, afterwards: readonly object[]) {
 /** The three readings share one history, so the phones' own record of their promotions is the independent witness. */
 function expectFailoversTookPlace({ lab, ledger }: Room, { config, metrics, incidents }: Report): void {
   const { promotions } = ledger.of(must(lab.pods()[0], "a pod").id);
-  const changes = promotions.slice(1).filter(({ site }, i) => site !== promotions[i]?.site);
+  // A restarted Redis primary resumes its old epoch, which is a split brain and no failover.
+  const tenures = promotions.filter(
+    (each) => each === promotions.find(({ site, epoch }) => site === each.site && epoch === each.epoch),
+  );
+  const changes = tenures.slice(1).filter(({ site }, i) => site !== tenures[i]?.site);
   if (!everySiteWrites(config.mode)) expect(metrics.failovers).toBeGreaterThanOrEqual(changes.length);
   for (const promotedMs of incidents.flatMap((incident) => incident.promotedMs ?? []))
     expect(promotions.map(({ atMs }) => atMs)).toContainEqual(expect.closeTo(promotedMs, -2));
@@ -109,6 +113,7 @@ const known = [
   ["postgres-async 3 | lose-server A", { failovers: 1, falseFailovers: 1 }],
   ["postgres-async 3 | slow-beats A", { failovers: 1, falseFailovers: 1 }],
   ["redis-sentinel 3 | offline A", { splitBrainMs: some, lostWrites: some, falseFailovers: 0 }],
+  ["redis-sentinel 3 | crash A | 8s | cut AB | 1.5s | slow A", { failovers: 1, splitBrainMs: some }],
   ["kafka 3 | isolate A", { failovers: 2, falseFailovers: 0 }],
   ["yjs 2 | offline A | offline B", { downMs: 0, lostWrites: 0 }],
 ] as const;
@@ -242,4 +247,11 @@ test("[H12] a replay gives the server's sleep no clock and no availability", () 
     expect(new Set(running.map(({ wasInterrupted }) => wasInterrupted))).toEqual(new Set([true]));
     const blankMs = (endMs * result.served.filter(Number.isNaN).length) / result.served.length;
     expect(Math.abs(blankMs - 18_000)).toBeLessThan(2_000);
+  }));
+
+test("the monitors are credited with a failover, but not with the first primary", () =>
+  inOpenLab({ preset: "redis-sentinel", students: 3, groupsOf: 3 }, async (lab) => {
+    expect(lab.pod().view.reason).not.toContain("monitors promoted");
+    await lab.command({ do: "crash", site: lab.phone(0).site, disk: "kept" }, 15_000);
+    expect(lab.pod().view.reason).toContain("monitors promoted");
   }));

@@ -81,18 +81,21 @@ function hasWithdrawnClaim({ incumbent }: PodState, { left, report, incarnation 
 function announceClaim(turn: Turn, { site, incarnation }: Member, epoch: number): void {
   const { pod } = turn;
   const seed = pod.view.seed === null ? null : site;
+  const isSuccessor = pod.incumbent !== null && pod.incumbent.primary !== site;
   pod.incumbent = { primary: site, incarnation, diskLost: false };
   const { failover, mode } = pod.view.cluster;
+  // The first primary of a Sentinel cluster is configured, not elected.
+  const byMonitors = isSuccessor ? "The monitors promoted it." : "";
   const how =
     mode === "consensus"
       ? "A majority of the sites voted for it."
       : failover === "votes"
-        ? "The monitors promoted it."
+        ? byMonitors
         : "It hears from no site with a higher priority.";
   issueView(
     turn,
     { epoch, primary: site, seed },
-    `${changePrefixOf(pod.view)}${cityOf(site)} took over in epoch ${epoch}. ${how}`,
+    `${changePrefixOf(pod.view)}${cityOf(site)} took over in epoch ${epoch}. ${how}`.trimEnd(),
   );
 }
 

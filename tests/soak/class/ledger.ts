@@ -32,7 +32,7 @@ export type Held = Moment & {
 
 /** What really happened to the sites of one pod. */
 type PodFacts = {
-  readonly promotions: Moment[];
+  readonly promotions: (Moment & { readonly epoch: number })[];
   readonly cleanShutdowns: Moment[];
   /** Read whenever a site could have reported. */
   readonly held: Held[];

@@ -78,7 +78,8 @@ export function createSite(options: SiteOptions) {
   };
 
   function record(body: TraceBody): void {
-    if (body.kind === "role" && body.role === "primary") facts.promotions.push({ site, atMs: timing.now() });
+    if (body.kind === "role" && body.role === "primary")
+      facts.promotions.push({ site, epoch: body.epoch, atMs: timing.now() });
     if (body.kind === "append")
       for (const peer of links?.unreachable() ?? [])
         facts.wroteWithout.set(site, (facts.wroteWithout.get(site) ?? new Set<SiteId>()).add(peer));
