@@ -21,11 +21,10 @@ import { formatProblem } from "../catalogue";
 import { pushFaults } from "../pod/connections";
 import { faultsForTabs } from "../pod/fault-control";
 import type { Pod } from "../pod/pod";
-import { absentStudentsOf } from "./class/snapshot";
 import type { Lab } from "./lab";
 import { classVerbs, isCrashed, type PodVerb, refuse, runForPod, type VerbAnswer } from "./pod-verbs";
 import { seatsByCity, seatsInCity } from "./seats";
-import { classPod, hasGroups, type LabState, podOf } from "./state";
+import { hasGroups, type LabState, podOf } from "./state";
 
 type Command =
   | { readonly verb: ClassVerb; readonly pods: null }
@@ -197,7 +196,9 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     case "kick":
       return kickSeat(lab, verb);
     case "kickAbsent":
-      return kickAbsent(lab);
+      if (lab.conductor === null) return refuse("This lab has no lesson.");
+      await lab.conductor.kickAbsent();
+      return ok({ unreached: [] });
     case "allowSeat":
     case "refuseSeat": {
       const isDecided = await lab.recovery.decide(verb.id, verb.do === "allowSeat");
@@ -259,17 +260,6 @@ async function kickSeat(lab: Lab, { site, seat: number }: SeatKick): Promise<Ver
   const seat = seatsInCity(lab.state(), site).find((each) => each.number === number);
   if (seat === undefined) return refuse(`seat: ${site} has no seat ${number}.`);
   await lab.seating.kick(seat);
-  return ok({ unreached: [] });
-}
-
-async function kickAbsent({ state, seating, pods, conductor }: Lab): Promise<VerbAnswer> {
-  if (conductor === null) return refuse("This lab has no lesson.");
-  const pod = pods().find(({ id }) => id === classPod(state())?.id);
-  const absent = absentStudentsOf(state(), seating, pod);
-  await Promise.all([
-    conductor.withdrawVotes(absent.map(({ seatId }) => seatId)),
-    ...absent.map(seating.kick),
-  ]);
   return ok({ unreached: [] });
 }
 

@@ -26,6 +26,7 @@ import { type ClassState, podOf } from "../state";
 import { progressOf } from "./progress";
 import { createResults } from "./results";
 import { classCities, displacedBots, presenceIn } from "./rotation";
+import { absentStudentsOf } from "./snapshot";
 
 /** A teacher's lesson command. */
 type TeacherCommand = { readonly position?: string } & (
@@ -47,7 +48,8 @@ export type Conductor = {
   readonly run: (command: TeacherCommand) => Promise<string | null>;
   /** Resolves to true once the vote is stored, to false if it does not count, and to null if the store failed. */
   readonly vote: (event: LessonEventOf<"answer" | "pick">) => Promise<boolean | null>;
-  readonly withdrawVotes: (seats: SeatId[]) => Promise<unknown>;
+  /** Frees the seats of absent students, and withdraws their unmarked answers. */
+  readonly kickAbsent: () => Promise<void>;
   /** Records a seat's merge function attempt. Returns whether it was accepted. */
   readonly tried: (seat: SeatId, act: string, tried: MergeAttempt) => Promise<boolean>;
   /** A student asks the lab to carry out the present `byHand` step for their site. */
@@ -314,7 +316,11 @@ export function createConductor(options: ConductorOptions): Conductor {
           () => null,
         );
       }),
-    withdrawVotes: (seats) => inTurn(() => dispatch({ type: "removed", seats })),
+    async kickAbsent() {
+      const absent = absentStudentsOf(log.state(), seating, currentPod());
+      const seats = absent.map(({ seatId }) => seatId);
+      await Promise.all([inTurn(() => dispatch({ type: "removed", seats })), ...absent.map(seating.kick)]);
+    },
     tried: async (seat, act, tried) =>
       (await dispatchIn(act, { type: "tried", seat, act, tried })) &&
       classState().lessonState.written[act]?.[seat] !== undefined,
