@@ -5,6 +5,7 @@ import { describeUnreachable } from "@/app/_shared/results/result-text";
 import { isUnreachable } from "@/app/_shared/site/presence";
 import { cx } from "@/app/_shared/ui/cx";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import { studentsHere } from "../../_shared/lab/attendance";
 import { JoinContext, JoinHint } from "./joining";
 import { headlinedCities } from "./live-map";
 import { lastPrimaryOf } from "./outage";
@@ -80,7 +81,7 @@ export function RejoinBar({ lab, scene, text }: RejoinBarProps) {
 type RejoinRequest = { readonly title: string; readonly text: string };
 
 /**
- * The request that comes with a QR code, if any. A result waits for the sites whose traces are `missing`. A pause lets
+ * The side panel's text, or null for no panel. A result waits for the sites whose traces are `missing`. A pause lets
  * the teacher bring students back in any scene, for example after the server's address has changed.
  */
 export function rejoinRequestOf(
@@ -94,7 +95,7 @@ export function rejoinRequestOf(
       title: "Provisional",
       text: `${describeUnreachable(missing)}. Reconnect now, or scan the code again.`,
     };
-  const isAnyoneAway = lab.cities.some(({ isHere, isBot }) => !isHere && !isBot);
+  const isAnyoneAway = studentsHere(lab) < (lab.students?.joined ?? 0);
   if (!lab.frozen || !isAnyoneAway || origin === null || showsAddress(lab, scene)) return null;
   return { title: "Rejoin", text: "Disconnected? Scan this code." };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { connectedHeadline } from "@/app/_shared/site/commentary";
 import { lastPrimaryOf } from "@/app/(class)/screen/_components/outage";
-import { describeAbsences } from "@/app/(class)/screen/_components/rejoin";
+import { describeAbsences, rejoinRequestOf } from "@/app/(class)/screen/_components/rejoin";
 import { sceneOf } from "@/app/(class)/screen/_components/scene";
 import { must } from "@/lib/kernel/assert";
 import type { SiteId } from "@/lib/protocol/ids";
@@ -115,4 +115,17 @@ test("a paused class has no outage clock", () => {
   );
   expect(sceneOf(lab).show).toBe("outage");
   expect(sceneOf({ ...lab, frozen: true }).show).toBe("connected");
+});
+
+test("a paused hall keeps the QR code until every student is back, not just one in each city", () => {
+  const paused = { ...labOf(aPod([aSite(mumbai, { role: "primary" })])), frozen: true };
+  const requestWith = (here: number) =>
+    rejoinRequestOf(
+      { ...paused, students: { here, joined: 60 } },
+      sceneOf(paused),
+      [],
+      "https://lab.example",
+    );
+  expect(requestWith(59)?.title).toBe("Rejoin");
+  expect(requestWith(60)).toBeNull();
 });
