@@ -9,7 +9,7 @@ const keyIn = (link: string) => /#create-key=([\w-]+)/.exec(link)?.[1];
 /** Stores the key from the link that `--tunnel` prints, and takes it out of the address bar, which may be projected. */
 export function keepCreateKey(link = location.hash): void {
   const key = keyIn(link);
-  if (key !== undefined && writeItem(item, { key }))
+  if (key !== undefined && writeItem(item, { key }) && link === location.hash)
     history.replaceState(history.state, "", location.pathname + location.search);
 }
 
