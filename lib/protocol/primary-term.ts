@@ -17,7 +17,7 @@ export function epochTerm(mode: ClusterMode | undefined): "term" | "epoch" {
   return mode === "consensus" ? "term" : "epoch";
 }
 
-/** The site that a generation starts with. After a reset or a change of system, the cluster has had primaries before. */
+/** What to call a generation's initial primary. After a reset or a change of system, it is not the cluster's first. */
 export function founderTerm(generation: number): string {
   return generation === 0 ? "the first primary" : "the primary";
 }

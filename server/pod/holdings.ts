@@ -128,7 +128,7 @@ export function createHoldings({ evidence, view, heard, isReplacement, clock, on
       if (round.size === 0) cancelRound = clock.after(maxRoundMs, publishRound);
       const report = { holding, seen, generation, isApart: isCut(), seenApart };
       round.set(site, report);
-      // A row that would otherwise be empty does not wait.
+      // A site's first report is published at once, so that its row on the board is not empty.
       if (before === undefined) reports.set(site, report);
       if (heard().every((each) => round.has(each))) publishRound();
     },

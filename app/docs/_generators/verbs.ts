@@ -24,7 +24,7 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
   unlock: "Lets new students join again.",
   kick: "Removes the student who runs this site and frees the seat. Except in separate groups, `seat` selects any of the site's students by number.",
   kickAbsent:
-    "In a lesson, removes every student who is asleep or away, unless the act asked for that, and withdraws their unmarked answers.",
+    "In a lesson, removes every student who is asleep or away, and withdraws their unmarked answers. Students whom the act told to disconnect are kept.",
   allowSeat:
     "Grants a student's request for a [forgotten seat](hands-on.md#forgotten-seat). The console supplies the `id`.",
   refuseSeat: "Refuses a request for a forgotten seat.",

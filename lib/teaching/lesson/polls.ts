@@ -99,7 +99,7 @@ export function withdrawPrediction(lesson: Lesson, state: LessonState, seat: str
   return withdrawn === undefined ? state : withVotes(polled, "prediction", others);
 }
 
-/** Removed students may be back in other seats, and would count twice. Votes whose outcome is known stand. */
+/** Removed students may be back in other seats, and would count twice. Answers that were already marked are kept. */
 export function withdrawVotes(lesson: Lesson, state: LessonState, seats: readonly string[]): LessonState {
   const polled = polledIn(lesson, state, state.run);
   if (polled === null) return state;
