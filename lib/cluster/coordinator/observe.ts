@@ -81,11 +81,10 @@ function hasWithdrawnClaim({ incumbent }: PodState, { left, report, incarnation 
 function announceClaim(turn: Turn, { site, incarnation }: Member, epoch: number): void {
   const { pod } = turn;
   const seed = pod.view.seed === null ? null : site;
-  const isSuccessor = pod.incumbent !== null && pod.incumbent.primary !== site;
   pod.incumbent = { primary: site, incarnation, diskLost: false };
   const { failover, mode } = pod.view.cluster;
-  // The first primary of a Sentinel cluster is configured, not elected.
-  const byMonitors = isSuccessor ? "The monitors promoted it." : "";
+  // The first primary of a Sentinel cluster is configured. Only an election starts a later epoch.
+  const byMonitors = epoch > Math.max(1, pod.view.epoch) ? "The monitors promoted it." : "";
   const how =
     mode === "consensus"
       ? "A majority of the sites voted for it."
