@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { checkCausal, checkCausalConvergence } from "../../lib/analysis/checks/causal";
+import { checkCausality } from "../../lib/analysis/checks/causal";
 import { checkForeign, type ForeignHistory } from "../../lib/analysis/checks/foreign";
 import { checkLinearizable } from "../../lib/analysis/checks/linearizable";
 import type { CheckOp, History } from "../../lib/analysis/checks/record";
@@ -50,8 +50,8 @@ function disagreements(ops: readonly CheckOp[], expected: Verdicts): readonly st
   const found = {
     lin: linearizable,
     sc: checkSequential(history, noOrder, timeless, 100_000),
-    cc: checkCausal(history),
-    ccv: checkCausalConvergence(history),
+    cc: checkCausality(history).causal,
+    ccv: checkCausality(history).convergence,
     ryw: checkGuarantee(guarantees.ryw, history, noOrder),
     mr: checkGuarantee(guarantees.mr, history, noOrder),
     mw: checkGuarantee(guarantees.mw, history, noOrder),

@@ -6,25 +6,21 @@ import { abortedRead, type CheckOp, describeCheckOp, type History, versionName }
  * Checks causal consistency with the bad patterns of Bouajjani et al. (POPL 2017): a thin-air read, a causal cycle,
  * and a read of a version (or the initial state) overwritten in the reader's causal past. One pass with vector
  * clocks, O(n·k·log n) for k session chains.
+ *
+ * Causal convergence also requires that all sites order concurrent writes to a key alike (pattern CyclicCF). A read
+ * of w2 with w1 in its past says that w1 was ordered before w2.
  */
-export function checkCausal(history: History): Finding {
-  const ready = prepareGraph(history);
-  if ("verdict" in ready) return ready;
-  return findStaleRead(ready) ?? holds("Every read saw every write in its causal past.", ready.steps);
-}
-
-/**
- * Causal convergence: causal, and all sites order concurrent writes to a key alike (pattern CyclicCF).
- * A read of w2 with w1 in its past says that w1 was ordered before w2.
- */
-export function checkCausalConvergence(history: History): Finding {
-  const ready = prepareGraph(history);
-  if ("verdict" in ready) return ready;
-  return (
-    findStaleRead(ready) ??
-    findOrderConflict(ready) ??
-    holds("One order of the writes to each key explains what every session saw.", ready.steps)
-  );
+export function checkCausality(history: History): Readonly<Record<"causal" | "convergence", Finding>> {
+  const graph = prepareGraph(history);
+  if ("verdict" in graph) return { causal: graph, convergence: graph };
+  const stale = findStaleRead(graph);
+  return {
+    causal: stale ?? holds("Every read saw every write in its causal past.", graph.steps),
+    convergence:
+      stale ??
+      findOrderConflict(graph) ??
+      holds("One order of the writes to each key explains what every session saw.", graph.steps),
+  };
 }
 
 function prepareGraph(history: History): CausalGraph | Finding {

@@ -1,6 +1,7 @@
 import type { RunEvidence, SiteAtEnd } from "../../cluster/trace/evidence";
 import { isRead } from "../../cluster/trace/outcomes";
 import { canonicalJson } from "../../kernel/json";
+import { once } from "../../kernel/once";
 import { type CheckName, type CheckResult, checkNames, type ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 import { operationsOf } from "../history/operations";
@@ -10,7 +11,7 @@ import { keyStatesOf, keysOf, type LedgerOutcome, sitesShowing } from "../histor
 import { saw, type Writes } from "../history/writes/write";
 import { writesOf } from "../history/writes/write-log";
 import { writeOutcomesOf } from "../history/writes/write-outcomes";
-import { checkCausal, checkCausalConvergence } from "./causal";
+import { checkCausality } from "./causal";
 import { type Finding, holds, noEvidence, unknown, violated } from "./finding";
 import { beforeLastChange, type GuaranteeStatus, guaranteesByCheck } from "./guarantees";
 import { checkLinearizable } from "./linearizable";
@@ -41,7 +42,17 @@ export function checksOf(
   return judgementsOf(run, ops, wanted, reportBudget).map(({ result }) => result);
 }
 
-export type CheckInput = Pick<RunEvidence, "events" | "sites" | "config" | "authority" | "isProvisional">;
+export type CheckInput = Pick<RunEvidence, "events" | "sites" | "config" | "authority" | "isProvisional"> & {
+  /** Saves a pass over the trace, if the caller has them already. */
+  readonly judgedWrites?: JudgedWrites;
+};
+
+type JudgedWrites = { readonly writes: Writes; readonly outcomes: ReadonlyMap<string, LedgerOutcome> };
+
+function judgeWrites(run: CheckInput, events: readonly TraceEvent[]): JudgedWrites {
+  const writes = writesOf(events);
+  return { writes, outcomes: writeOutcomesOf(writes, keyStatesOf(run, writes)) };
+}
 
 /** Like `checksOf`, but limits each search to `budget` steps and returns each check's cost. */
 export function judgementsOf(
@@ -54,26 +65,24 @@ export function judgementsOf(
   const { sites, config } = run;
   const events = withPreResetKeysRenamed(run.events);
   const ops = events === run.events ? reportedOps : operationsOf(events);
-  const history = lazy(() =>
+  const history = once(() =>
     historyOf(run.isProvisional ? withUnreportedWrites(ops, events) : ops, clockErrors(events)),
   );
-  const order = lazy(() => versionOrderOf(events));
-  const linearizable = lazy(() => checkLinearizable(history(), budget));
+  const order = once(() => versionOrderOf(events));
+  const linearizable = once(() => checkLinearizable(history(), budget));
+  const causality = once(() => checkCausality(history()));
   const finders: Readonly<Record<CheckName, () => Finding>> = {
     linearizable,
     sequential: () => checkSequential(history(), order(), linearizable(), budget),
-    causal: () => checkCausal(history()),
-    "causal-convergence": () => checkCausalConvergence(history()),
+    causal: () => causality().causal,
+    "causal-convergence": () => causality().convergence,
     "read-your-writes": () => checkGuarantee("read-your-writes", history(), order()),
     "monotonic-reads": () => checkGuarantee("monotonic-reads", history(), order()),
     "monotonic-writes": () => checkGuarantee("monotonic-writes", history(), order()),
     "writes-follow-reads": () => checkGuarantee("writes-follow-reads", history(), order()),
     convergence: () => checkConvergence(ops, sites, sitesShowing(run), run.isProvisional),
     "split-brain": () => checkSplitBrain(acknowledgements(events, ops)),
-    "lost-update": () => {
-      const writes = writesOf(events);
-      return checkLostUpdate(ops, writes, writeOutcomesOf(writes, keyStatesOf(run, writes)));
-    },
+    "lost-update": () => checkLostUpdate(ops, run.judgedWrites ?? judgeWrites(run, events)),
   };
   return wanted.map((check): Judgement => {
     const promised = guaranteesByCheck[check](config);
@@ -159,23 +168,11 @@ function thinAir(ops: readonly ReportOp[], sites: readonly SiteAtEnd[]) {
   return null;
 }
 
-function lazy<T>(compute: () => T): () => T {
-  let made: { readonly value: T } | null = null;
-  return () => {
-    made ??= { value: compute() };
-    return made.value;
-  };
-}
-
 /**
  * Lost update: an acknowledged write was overwritten by one whose author had not seen it. Writes lost to a failover
  * or a lost disk are excluded; the ledger counts those as erased.
  */
-function checkLostUpdate(
-  ops: readonly ReportOp[],
-  writes: Writes,
-  outcomes: ReadonlyMap<string, LedgerOutcome>,
-): Finding {
+function checkLostUpdate(ops: readonly ReportOp[], { writes, outcomes }: JudgedWrites): Finding {
   const acked = new Set(ops.filter((op) => op.status === "ok" && !isRead(op.f)).map((op) => op.id));
   if (![...acked].some((id) => writes.has(id)))
     return noEvidence("No acknowledged write was seen in a site's data.");

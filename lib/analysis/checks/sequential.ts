@@ -1,5 +1,5 @@
 import { comparePositions } from "../../protocol/position";
-import { checkCausalConvergence } from "./causal";
+import { checkCausality } from "./causal";
 import { type Finding, holds, unknown, violated } from "./finding";
 import { searchInterleaving } from "./interleaving";
 import { isReadModifyWrite } from "./model";
@@ -25,7 +25,7 @@ export function checkSequential(
   const explained = "One order of all operations respects the order within every session.";
   if (linearizable.verdict === "holds" && !hasTouchingIntervals(history.ops))
     return holds(explained, linearizable.steps);
-  const convergent = checkCausalConvergence(history);
+  const convergent = checkCausality(history).convergence;
   const steps = linearizable.steps + convergent.steps;
   if (convergent.verdict === "violated") return { ...convergent, steps };
   const read = new Set(history.ops.filter((op) => op.isRead).map((op) => op.version));

@@ -88,7 +88,7 @@ export function reportOf(
     metrics,
     ...loadFieldOf(run, ops),
     ledger,
-    checks: checksOf(run, originalOps, checks),
+    checks: checksOf({ ...run, judgedWrites: { writes, outcomes } }, originalOps, checks),
   };
 }
 

@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { checkCausal, checkCausalConvergence } from "../../../analysis/checks/causal";
+import { checkCausality } from "../../../analysis/checks/causal";
 import type { Finding } from "../../../analysis/checks/finding";
 import { checkLinearizable } from "../../../analysis/checks/linearizable";
 import type { CheckOp, History } from "../../../analysis/checks/record";
@@ -130,8 +130,8 @@ function registerSubject(
     checkers: [
       ...(hasTimes ? [line("linearizable", linearizable)] : []),
       line("sequential", sequential),
-      line("causal", () => checkCausal(history)),
-      line("causal-convergence", () => checkCausalConvergence(history)),
+      line("causal", () => checkCausality(history).causal),
+      line("causal-convergence", () => checkCausality(history).convergence),
       ...guarantees.map((each) => line(each, () => checkGuarantee(each, history, noOrder))),
     ],
   };
