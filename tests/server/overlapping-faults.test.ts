@@ -99,6 +99,17 @@ test("a restarted Raft site that has heard from no leader does not call committe
     expect(rows.find(({ sites }) => sites[0].id === "virginia")?.lag).toMatch(/^\d+ not applied$/);
   }));
 
+test("a Raft leader does not call its log committed while an entry waits for the disks", () =>
+  playInLab(parseCase("etcd-raft 3 quiet | 2s"), async ({ lab, phones, time }) => {
+    for (const site of ["mumbai", "frankfurt", "virginia"])
+      await runCommand(lab, { do: "disk", site, delayMs: 2000 });
+    const tab = must(phones[0]?.tab(), "an open tab");
+    void tab.run({ f: "increment", key: "votes", by: 1 });
+    await time.sleep(500);
+    const [log] = readingsOf(must(tab.view(), "a view"), localVote, String);
+    expect(log?.status).toBe("1 not committed");
+  }));
+
 test("no phone shows an earlier “Saved” while nobody can write", () =>
   playInLab(parseCase("postgres-sync 3"), async ({ lab, phones, time }) => {
     const tabs = phones.map((phone) => must(phone.tab(), "an open tab"));

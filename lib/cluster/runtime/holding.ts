@@ -42,7 +42,10 @@ function firstKeyOf(keys: EngineSnapshot["keys"]): string | undefined {
   );
 }
 
-function logEndOf({ position, entries, ballot, reigns, site }: EngineSnapshot, { settledLsn }: Replication) {
+export function logEndOf(
+  { position, entries, ballot, reigns, site }: EngineSnapshot,
+  { settledLsn }: Replication,
+) {
   const tenure = reigns.at(-1);
   // A Raft position counts only what is on disk, and the entries may go further.
   const { epoch, lsn } = (ballot && entries.at(-1)) || position;

@@ -2,7 +2,7 @@ import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
 import { describeSiteLoad, loadPctOf } from "@/app/_shared/site/site-load";
 import { formatTimestamp } from "@/app/_shared/ui/format";
 import type { ClassWrites, EngineSnapshot, Replication } from "@/lib/cluster/engine/types";
-import { countsOf } from "@/lib/cluster/runtime/holding";
+import { countsOf, logEndOf } from "@/lib/cluster/runtime/holding";
 import { isCertified, isDecidedBySites } from "@/lib/protocol/deciders";
 import { formatCount } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
@@ -50,7 +50,7 @@ const logCells = 6;
 
 function logReading(view: SiteSeat, replication: Replication, nameOf: NameOf): Reading {
   const { engine } = view;
-  const { lsn } = engine.position;
+  const { lsn } = logEndOf(engine, replication).end;
   // In an act about lag, the simulated clients' writes are the subject.
   const countsAll = view.act === null || isAbout(view, "lag");
   const { count, pending, isExact } = (countsAll ? undefined : engine.classWrites) ?? {
