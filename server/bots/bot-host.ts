@@ -36,6 +36,7 @@ export type BotHost = {
   readonly run: (request: BotRequest) => Promise<Outcome | null>;
   readonly operate: (command: Exclude<SeatCommand, { do: "op" }>) => Promise<void>;
   readonly inspect: () => SiteInspection;
+  readonly flushTrace: () => void;
   readonly leave: () => void;
 };
 
@@ -211,6 +212,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
       }
     },
     inspect: () => inspectionOf(process.running()?.snapshot() ?? null),
+    flushTrace: () => recorder?.flush(),
     leave() {
       process.leave();
       stopReports();

@@ -96,6 +96,11 @@ export function createBot(options: BotOptions): Bot {
   });
   control.on("inspect", (answer: (found: unknown) => void) => answer(host?.inspect() ?? null));
   control.on("probe", (alive: () => void) => alive());
+  control.on("drain", (done: () => void) => {
+    phase = "draining";
+    host?.flushTrace();
+    done();
+  });
   control.on("over", leave);
   control.on("connect_error", (error) => void (error.message === "SEAT_TAKEN" && leave()));
   control.on("operate", (command: SeatCommand, done: (result: unknown) => void) => {

@@ -230,6 +230,7 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
       }),
     async close() {
       clearInterval(sweeping);
+      await Promise.all([...labs.values()].map((lab) => lab.labBots.drain()));
       await Promise.all([...labs.values()].map((lab) => lab.close(false)));
     },
   };

@@ -113,8 +113,6 @@ describe("a lab", () => {
     const headers = { Authorization: `Bearer ${lab.key}` };
     const trace = async () =>
       (await fetch(`${server.origin}/api/labs/${lab.code}/trace`, { headers })).text();
-    // A site reports what it holds before it sends its trace, and only the trace outlives the server.
-    await expect.poll(trace).toContain('"kind":"append"');
     await restart();
     await run({ do: "heal" });
     await until("the bots are back", () =>

@@ -199,6 +199,8 @@ export type LabServerEvents = {
   word: (word: PrivateSeatState) => void;
   /** Liveness check, sent when another tab claims this seat. */
   probe: (alive: () => void) => void;
+  /** Tells a bot to stop voting and upload the rest of its trace. A tab keeps its own on disk. */
+  drain: (done: () => void) => void;
   /** The seat has been revoked. */
   over: (why: "kicked" | "superseded" | "lab-ended") => void;
 };

@@ -8,6 +8,7 @@ import { isTaskOpen } from "../../../lib/teaching/lesson/task-actions";
 import { tasks } from "../../../lib/teaching/lesson/tasks";
 import type { Bots, BotTask } from "../../bots/bots";
 import type { ServerClock } from "../../clock";
+import { confirmWithinMs } from "../../pod/connections";
 import { traceCommand } from "../../pod/fault-control";
 import type { Pod } from "../../pod/pod";
 import type { LabLog } from "../log";
@@ -23,6 +24,8 @@ export type LabBots = {
   readonly add: (count: number) => Promise<string | null>;
   /** Sends the bots the act's task if it has changed. */
   readonly changed: () => void;
+  /** Collects the bots' traces before the server stops, so that their last writes are counted when they are lost. */
+  readonly drain: () => Promise<void>;
   readonly close: () => void;
 };
 
@@ -143,6 +146,13 @@ export function createLabBots(options: {
       known = isPodStarting() ? null : lab;
       const task = known && taskOf(known, options.currentPod());
       if (JSON.stringify(task) !== lastSentTask) sendTask(task);
+    },
+    async drain() {
+      const sockets = log
+        .state()
+        .seats.filter(({ seatId }) => started.has(seatId))
+        .flatMap(({ seatId, site }) => seating.podOf(seatId)?.connections.at(site)?.sockets.control ?? []);
+      await Promise.allSettled(sockets.map((socket) => socket.timeout(confirmWithinMs).emitWithAck("drain")));
     },
     close() {
       cancel();
