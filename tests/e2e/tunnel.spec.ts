@@ -90,7 +90,10 @@ test("isolated phones join from the projector and fail over through a tunnel", a
   const start = page.getByRole("button", { name: /Failover, hands on/ });
   await page.goto(server.origin);
   await start.click();
-  await expect(page.getByLabel("Server key")).toBeVisible();
+  await expect(page.getByLabel("Server key")).toBeFocused();
+  await page.keyboard.press("Escape");
+  await start.click();
+  await expect(page.getByRole("dialog").getByRole("button", { name: "Start" })).toBeInViewport();
   await page.goto("about:blank");
   await page.goto(keyLink(server));
   await expect(page).toHaveURL(`${server.origin}/`);

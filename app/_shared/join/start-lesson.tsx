@@ -1,11 +1,12 @@
 "use client";
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useCallback, useEffect, useState } from "react";
 import type { Lesson } from "@/lib/teaching/lesson/schema";
 import { type CreatedLab, createLab, type NewLabRequest } from "../lab/api";
 import { consolePath } from "../lab/console-link";
 import { findCreateKey, keepCreateKey } from "../lab/create-key";
 import { Button } from "../ui/button";
 import { TextField } from "../ui/field";
+import { Modal } from "../ui/modal";
 import { useHydrated } from "../ui/use-hydrated";
 
 /** Button that creates a lab for a lesson and opens its console. The caller styles it. */
@@ -19,31 +20,39 @@ export function StartLesson({
   readonly className: string;
   readonly children: ReactNode;
 }) {
-  const { isBusy, create, problem, keyField } = useCreateLab();
+  const { isBusy, create, problem, keyField, dismiss } = useCreateLab();
   const request: NewLabRequest = lesson === null ? { oneCluster: true } : { lesson };
+  const alert = problem !== null && (
+    <p role="alert" className="mt-1 text-note">
+      {problem}
+    </p>
+  );
   return (
     <>
       <button type="button" disabled={isBusy} onClick={() => void create(request)} className={className}>
         {children}
       </button>
-      {problem !== null && (
-        <p role="alert" className="mt-1 text-note">
-          {problem}
-        </p>
-      )}
-      {keyField && (
-        <form
-          className="mt-2 grid gap-2 text-left"
-          onSubmit={(event) => {
-            event.preventDefault();
-            void create(request);
-          }}
-        >
-          {keyField}
-          <Button type="submit" disabled={isBusy}>
-            Start
-          </Button>
-        </form>
+      {keyField ? (
+        <Modal title="Start a lab" onClose={dismiss}>
+          {alert}
+          <form
+            className="mt-3 grid gap-3 text-left"
+            onSubmit={(event) => {
+              event.preventDefault();
+              void create(request);
+            }}
+          >
+            {keyField}
+            <div className="flex justify-end gap-2">
+              <Button onClick={dismiss}>Cancel</Button>
+              <Button type="submit" tone="strong" disabled={isBusy}>
+                Start
+              </Button>
+            </div>
+          </form>
+        </Modal>
+      ) : (
+        alert
       )}
     </>
   );
@@ -56,6 +65,8 @@ type CreateLabState = {
   readonly problem: string | null;
   /** The server key input, present once the server has demanded a key. */
   readonly keyField: ReactNode;
+  /** Clears the problem and the key input. */
+  readonly dismiss: () => void;
 };
 
 export function openConsole({ code, key }: CreatedLab): void {
@@ -74,17 +85,20 @@ export function useCreateLab(): CreateLabState {
     addEventListener("pageshow", onShow);
     return () => removeEventListener("pageshow", onShow);
   }, []);
+  const dismiss = useCallback(() => {
+    setServerKey("");
+    setNeedsKey(false);
+    setProblem(null);
+  }, []);
   useEffect(() => {
     function onLink(): void {
       keepCreateKey();
-      setServerKey("");
-      setNeedsKey(false);
-      setProblem(null);
+      dismiss();
     }
     keepCreateKey();
     addEventListener("hashchange", onLink);
     return () => removeEventListener("hashchange", onLink);
-  }, []);
+  }, [dismiss]);
 
   async function create(request: NewLabRequest, open = openConsole): Promise<void> {
     setBusy(true);
@@ -112,5 +126,5 @@ export function useCreateLab(): CreateLabState {
       onChange={(event) => setServerKey(event.target.value)}
     />
   );
-  return { isBusy: isBusy || !isHydrated, create, problem, keyField };
+  return { isBusy: isBusy || !isHydrated, create, problem, keyField, dismiss };
 }
