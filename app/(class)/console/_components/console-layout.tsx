@@ -1,7 +1,7 @@
 "use client";
 import { useCallback, useEffect, useMemo, useState } from "react";
 import { type RunCommands, useCommands } from "@/app/_shared/fault-controls/commands";
-import { FaultMap, type MapSelection } from "@/app/_shared/fault-controls/fault-map";
+import type { MapSelection } from "@/app/_shared/fault-controls/fault-map";
 import { tunnelDownText } from "@/app/_shared/join/join-origins";
 import { shownPods } from "@/app/_shared/lab/shown-pods";
 import {
@@ -31,6 +31,7 @@ import { Details, type Section } from "./details/details";
 import { JoinPanel, StudentTabLink, useJoinAddress } from "./join-panel";
 import { LabFullNotice } from "./lab-full-notice";
 import { ActControls, LessonPlan } from "./lesson-plan";
+import { MapArea } from "./map-area";
 import { OpenLabConsole } from "./open-lab-console";
 import { SeatRequests } from "./seat-requests";
 import { SlowPhoneNotice } from "./slow-phone-notice";
@@ -38,8 +39,6 @@ import { StudentTextButton } from "./student-text";
 import { PreviousReportLink, TeachAgain } from "./teach-again";
 import { Brand, Toolbar } from "./toolbar";
 
-/** Map margin for the join panel, in label heights. */
-const joinPanelMargin = 26;
 const botsAtOnce = 10;
 
 type ConsoleLayoutProps = {
@@ -190,10 +189,6 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
       )
     );
 
-  // A side that cannot write is drawn dark, so text over the map needs its own background.
-  const overlayClass = pod?.sides.some(({ canWrite }) => !canWrite)
-    ? "lg:rounded-2xl lg:bg-canvas lg:px-4 lg:py-2"
-    : "";
   const isLobby = lesson.act === null && !lesson.isOver;
   const typedWords = teacher?.preview && (
     <section aria-label="Preview" className="mt-4 text-base">
@@ -241,10 +236,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
         </NextButton>
         {warning}
       </aside>
-      <div className="relative min-h-0 min-w-0 max-lg:flex max-lg:flex-col">
-        <div className="inset-0 max-lg:order-2 max-lg:mt-2 max-lg:h-[20rem] lg:absolute lg:top-60 lg:border-t lg:border-line">
-          <FaultMap {...map} margins={{ top: 1, ...(isLobby && { left: joinPanelMargin }) }} />
-        </div>
+      <MapArea map={map} footer={footer} hasJoinPanel={isLobby}>
         <header className="pointer-events-none relative flex flex-col gap-3 px-5 py-4.5 max-lg:contents lg:mr-[min(24rem,40%)] lg:pl-6 max-lg:[&>*]:mx-5 lg:select-none [&_:is(a,button,label,input)]:pointer-events-auto">
           {toolbar}
           <div className="w-fit max-w-full bg-canvas max-lg:order-1 max-lg:mt-4">{status}</div>
@@ -280,10 +272,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
             )}
           </div>
         )}
-        <div className="inset-x-0 bottom-0 px-5 py-4.5 max-lg:order-4 lg:absolute lg:pl-6">
-          <div className={overlayClass}>{footer}</div>
-        </div>
-      </div>
+      </MapArea>
       <ScreenReaderCities cities={mapModelOf(lab.cities, pod).cities} />
     </main>
   );
