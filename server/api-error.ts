@@ -39,7 +39,7 @@ const defaultMessages: Readonly<Record<ApiErrorCode, string>> = {
   LAB_NOT_FOUND: "No lab has this code. It may have ended; check the code on the projector.",
   LAB_FULL: "Every data centre in this lab is taken. Ask your teacher to free one.",
   LAB_LOCKED: "The teacher has locked this lab: nobody new can join at the moment.",
-  SEAT_EXPIRED: "Your place in this lab has expired. Join again with the lab's code.",
+  SEAT_EXPIRED: "Your place in this lab has expired. Join again to take a new one.",
   SEAT_TAKEN: "Your site is now open in another tab.",
   UNAUTHORIZED: "The lab's key is missing.",
   FORBIDDEN: "That is not this lab's key.",

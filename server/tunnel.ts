@@ -23,7 +23,7 @@ const logged = {
 };
 
 const restartAdvice =
-  "restart Faultline and open the new link. Your labs and results are kept, but students must join again at the new address, without their sites' data. Once they have, press Restart act and remove the absent students. Without a lesson, start a new lab.";
+  "pause the class, restart Faultline and open the new link. Your labs and results are kept, but students must join again at the new address, without their sites' data. Once they have, resume, press Restart act and remove the absent students. Without a lesson, start a new lab.";
 
 const installCommands: Partial<Record<NodeJS.Platform, string>> = {
   darwin: "brew install cloudflared",

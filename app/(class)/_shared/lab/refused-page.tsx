@@ -34,7 +34,7 @@ const errorTexts: Partial<Record<ApiErrorCode, ErrorText>> = {
   },
   SEAT_EXPIRED: {
     title: () => "Your place in this lab has expired",
-    advice: "It was disconnected for too long and has been released. You can take a new one.",
+    advice: "It was released while you were disconnected. You can take a new one.",
     canRetry: true,
   },
   SEAT_TAKEN: {

@@ -93,7 +93,7 @@ export function rejoinRequestOf(
   if (missing.length > 0)
     return {
       title: "Provisional",
-      text: `${describeUnreachable(missing)}. Reconnect now, or scan the code again.`,
+      text: `${describeUnreachable(missing)}.${origin === null ? "" : " Reconnect now, or scan the code again."}`,
     };
   const isAnyoneAway = studentsHere(lab) < (lab.students?.joined ?? 0);
   if (!lab.frozen || !isAnyoneAway || origin === null || showsAddress(lab, scene)) return null;
