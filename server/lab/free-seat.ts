@@ -89,14 +89,17 @@ function findCityForStudent(
   });
 }
 
-/** The lowest free number, except that a newcomer takes over a site whose runner the teacher has removed. */
+/** The lowest free number, except that a newcomer may take over a site whose runner the teacher has removed. */
 function freeNumberIn(lab: LabState, city: SiteId, { hasWritten }: LiveState): number {
   const taken = seatsInCity(lab, city).map(({ number }) => number);
+  // Reusing the number of a student who has left would give the newcomer their votes and receipts.
+  const isFree = (number: number) =>
+    !taken.includes(number) && !hasWritten(seatNameOf({ site: city, number }));
   const runner = classPod(lab)?.runners[city];
-  if (runner !== undefined && !taken.includes(runner)) return runner;
+  // A lesson fills the site in its next act. Without one, it would stay vacant.
+  if (runner !== undefined && (lab.class === null ? !taken.includes(runner) : isFree(runner))) return runner;
   let number = 1;
-  // Reusing the number of a client who has left would give the newcomer their receipts.
-  while (taken.includes(number) || hasWritten(seatNameOf({ site: city, number }))) number += 1;
+  while (!isFree(number)) number += 1;
   return number;
 }
 

@@ -116,6 +116,8 @@ test("the teacher removes the seats that students left at an old address", async
     await oldAddress.close();
     const student = await openSeat(context, lab.seatUrl);
     await command(server, lab, { do: "act", id: "close-the-tab" });
+    await expect(projector).toContainText(/1\s*of 2/);
+    await expect(page.locator("footer")).toContainText("1has answered");
     await predict(student);
     await expect(projector).toContainText(/2\s*of 2/);
     await expect(page.getByText("1 phone is asleep or away")).toBeVisible();

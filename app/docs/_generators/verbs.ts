@@ -22,7 +22,7 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
     "Clears all data and faults, and restarts the live figures and the report’s `metrics` and `ledger`. Students stay connected, and the report keeps the earlier operations and incidents. Without a lesson, `cluster` also changes the system. A lab with one cluster moves to a new pod, with its own trace and report.",
   lock: "Stops new students from joining.",
   unlock: "Lets new students join again.",
-  kick: "Removes the student who runs this site and frees the seat. Except in separate groups, `seat` selects any of the site's students by number.",
+  kick: "Removes the student who runs this site and frees the seat. In a lesson, a site whose student has voted stays vacant until the next act. Except in separate groups, `seat` selects any of the site's students by number.",
   kickAbsent:
     "In a lesson, removes every student who is asleep or away, and withdraws their unmarked answers. Students whom the act told to disconnect are kept.",
   allowSeat:

@@ -343,6 +343,8 @@ export const lessonSnapshotSchema = z.object({
       check: z.optional(checkSchema),
       /** The number of votes in the open poll, or else of predictions. What they are stays hidden. */
       answered: count,
+      /** Those of the open poll's voters who are no longer connected. */
+      answeredAway: z.optional(count),
       /** The number of present students whose function passes. Only in merge exercises. */
       solved: z.optional(count),
       /** The cluster is still starting up, so faults are held back. */

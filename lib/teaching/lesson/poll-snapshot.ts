@@ -1,5 +1,6 @@
 /** What the class, the teacher and the report are told about the polls. */
 
+import type { SeatId } from "../../protocol/ids";
 import type { ClassReport } from "../../protocol/lab/class-report";
 import type { ActSnapshot } from "../../protocol/lab/lesson";
 import type { TeacherSnapshot } from "../../protocol/lab/teacher";
@@ -19,18 +20,18 @@ function solutionOf(polled: Polled, { right, why }: NonNullable<Act["check"]>) {
   return { right, why, counts: countsIn(polled, "check") };
 }
 
-const total = (counts: readonly number[]) => counts.reduce((sum, count) => sum + count, 0);
+export const total = (counts: readonly number[]) => counts.reduce((sum, count) => sum + count, 0);
 
-export function publicPolls(polled: Polled) {
+export function publicPolls(polled: Polled, isHere: (seat: SeatId) => boolean = () => true) {
   const { state, act, run } = polled;
   const { check, predict } = act;
   const poll = openPollIn(polled);
+  const voters = Object.keys((poll && votesIn(polled, poll.kind)) ?? {}) as SeatId[];
+  const answeredAway = voters.filter((seat) => !isHere(seat)).length;
   return {
     question: predict && { ...asked(predict), soon: describeUpcomingFault(act) },
-    answered:
-      poll === null
-        ? total(countsIn(polled, "revote"))
-        : Object.keys(votesIn(polled, poll.kind) ?? {}).length,
+    answered: poll === null ? total(countsIn(polled, "revote")) : voters.length,
+    ...(answeredAway > 0 && { answeredAway }),
     ...(poll && { poll }),
     ...(run.option !== undefined && { option: run.option }),
     ...(check && state.slide === "check" && { check: asked(check) }),

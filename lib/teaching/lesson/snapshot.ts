@@ -72,7 +72,7 @@ export function lessonSnapshot(
               run.showsTakeaway &&
               state.slide === null && { showsTakeaway: true }),
             task: taskOf(act),
-            ...publicPolls({ state, act, run }),
+            ...publicPolls({ state, act, run }, now.isHere),
             ...(state.slide === "terms" && { terms: act.terms }),
             ...(state.slide === "remedy" && act.remedy && { terms: [act.remedy] }),
             ...(act.premises?.length && run.step === "predict" && { premises: act.premises }),

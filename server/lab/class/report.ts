@@ -3,7 +3,7 @@ import { must } from "../../../lib/kernel/assert";
 import type { ClassReport } from "../../../lib/protocol/lab/class-report";
 import type { ActSnapshot } from "../../../lib/protocol/lab/lesson";
 import { attemptedRuns } from "../../../lib/teaching/lesson/attempts";
-import { reportedPolls } from "../../../lib/teaching/lesson/poll-snapshot";
+import { reportedPolls, total } from "../../../lib/teaching/lesson/poll-snapshot";
 import { polledIn } from "../../../lib/teaching/lesson/polls";
 import { actOf, endRun, finishedRunOf, shownRun } from "../../../lib/teaching/lesson/runs";
 import { lessonSnapshot } from "../../../lib/teaching/lesson/snapshot";
@@ -44,7 +44,11 @@ export function classReportOf(lab: LabState): ClassReport | null {
     ...(lang !== undefined && { lang }),
     beganAt: new Date(lab.createdAtMs).toISOString(),
     expiresAt: new Date(lab.expiresAtMs).toISOString(),
-    students: lab.seats.filter(({ isBot }) => !isBot).length,
+    // A student who was removed later still took part.
+    students: Math.max(
+      lab.seats.filter(({ isBot }) => !isBot).length,
+      ...played.map(({ act }) => total(act.expected ?? [])),
+    ),
     bots: lab.seats.filter(({ isBot }) => isBot).length,
     acts: latest.map(({ act }) => act),
     ...(earlier.length > 0 && { earlierAttempts: earlier.map(({ act }) => act) }),

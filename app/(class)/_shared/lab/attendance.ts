@@ -6,6 +6,11 @@ export function studentsHere({ students, cities }: LabSnapshot): number {
   return students?.here ?? cities.filter(({ isHere, isBot }) => isHere && !isBot).length;
 }
 
+/** The students whom the open poll counts: those who are connected, and those who answered before they left. */
+export function studentsPolled(lab: LabSnapshot): number {
+  return studentsHere(lab) + (lab.lesson?.act?.answeredAway ?? 0);
+}
+
 /** Whether the class has outgrown the map, so that a city no longer identifies a student. */
 export function hasSharedCities({ cities }: LabSnapshot): boolean {
   return cities.some(({ clients }) => clients !== undefined);

@@ -17,8 +17,7 @@ export function ActBoardScreen({ lab, pod, outage }: Props & { readonly outage?:
   const nowMs = useTicking(pod.nowMs, voting?.untilMs !== undefined);
   const outcome = describeOutcome(pod);
   // Offline phones each have a countdown of their own.
-  const prompt =
-    voting && outcome === null && describeVoting(voting, pod.sides.length > 1 ? nowMs : undefined);
+  const prompt = outcome === null && describeVoting(lab, pod.sides.length > 1 ? nowMs : undefined);
   return (
     <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col">

@@ -3,7 +3,7 @@ import { AttemptsTable } from "@/app/_shared/results/attempts-table";
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
-import { studentsHere } from "@/app/(class)/_shared/lab/attendance";
+import { studentsPolled } from "@/app/(class)/_shared/lab/attendance";
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { ActChoice } from "@/lib/protocol/lab/poll";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -19,8 +19,8 @@ export const attemptsClass = "text-[3.125rem] tracking-[-0.02em] portrait:text-[
 export function OpenChoice({ lab, act: { attempts }, choice }: Props<ActSnapshot>) {
   const langProps = useLessonTextAttributes();
   const { answered = 0, premises = [] } = lab.lesson?.act ?? {};
-  const here = Math.max(answered, studentsHere(lab));
-  const note = here > 0 ? `${answered} of ${here} ${answered === 1 ? "has" : "have"} chosen` : undefined;
+  const polled = studentsPolled(lab);
+  const note = polled > 0 ? `${answered} of ${polled} ${answered === 1 ? "has" : "have"} chosen` : undefined;
   return (
     <Slide lab={lab} headline={[invitationAfter(attempts)]} note={note}>
       <p {...langProps} className="mb-auto text-[3.25rem] leading-[1.15] tracking-[-0.02em] text-pretty">

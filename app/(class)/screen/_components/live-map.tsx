@@ -19,7 +19,6 @@ import { usesConsensus, votersOf } from "@/lib/protocol/deciders";
 import { formatCount } from "@/lib/protocol/format";
 import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
-import type { Voting } from "@/lib/protocol/lab/voting";
 import { HowToJoin } from "./joining";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
 import { isAwaitingStudents } from "./scene";
@@ -47,7 +46,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
   const now = useTicking(pod.nowMs, isPartitioned);
   const unit = unitOfTask(lab.lesson?.act?.task.do);
   // Offline phones each have a countdown of their own.
-  const votingText = voting && describeVoting(voting, isPartitioned ? now : undefined);
+  const votingText = describeVoting(lab, isPartitioned ? now : undefined);
   const sides = parts.map((side) => ({
     ...side,
     figure: sideValue(side, pod, subject?.byCity) ?? sideFigure(side, unit, pod),
@@ -127,8 +126,10 @@ function sideValue({ cities }: SideSnapshot, { live }: PodSnapshot, byCity?: Rea
     : { value: [...shown].join(", "), unit: `is the ${key}` };
 }
 
-/** Without `nowMs` there is no countdown. */
-export function describeVoting({ is, untilMs }: Voting, nowMs?: number): string {
+/** Null if the act has no voting window, or the class is paused. Without `nowMs` there is no countdown. */
+export function describeVoting({ lesson, frozen }: LabSnapshot, nowMs?: number): string | null {
+  if (lesson?.act?.voting === undefined || frozen) return null;
+  const { is, untilMs } = lesson.act.voting;
   if (is === "waiting") return "Voting opens during the partition.";
   if (is === "last-call") return "Offline phones vote last.";
   if (is === "closed") return "Voting has closed.";

@@ -3,7 +3,7 @@ import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { markVariantOf } from "@/app/_shared/site/site-state";
 import { cx } from "@/app/_shared/ui/cx";
 import { hasTallScript, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
-import { studentsHere } from "@/app/(class)/_shared/lab/attendance";
+import { studentsPolled } from "@/app/(class)/_shared/lab/attendance";
 import { Tally } from "@/app/(class)/_shared/results/tally";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
@@ -137,21 +137,20 @@ function Answers({ question }: { readonly question: Asked }) {
 }
 
 function Turnout({ lab, answered }: { readonly lab: LabSnapshot; readonly answered: number }) {
-  // A student who answered and is reloading the page still counts.
-  const here = Math.max(answered, studentsHere(lab));
+  const polled = studentsPolled(lab);
   // A rehearsal may have only bots.
-  if (here === 0) return null;
+  if (polled === 0) return null;
   return (
     <p className="min-w-130 shrink-0 text-right text-wall-says">
       <strong className="block text-[17.5rem] leading-[0.86] font-strong tracking-[-0.06em]">
         {answered}
       </strong>
       <span className="mt-5.5 block">
-        of {here} {answered === 1 ? "has" : "have"} answered
+        of {polled} {answered === 1 ? "has" : "have"} answered
       </span>
       <Tally
         count={answered}
-        total={here}
+        total={polled}
         className="mt-6.5 h-7.5 gap-2"
         boxClassName="rounded-lg border-4"
       />

@@ -178,8 +178,7 @@ export function announcementOf(scene: Scene, lab: LabSnapshot): string {
       return editingHeadline(lab);
     case "connected": {
       if (disagreementOf(scene.pod)) return commentaryOf(scene.pod).headline;
-      const voting = lab.lesson?.act?.voting;
-      return (voting && describeVoting(voting)) ?? connectedHeadline(scene.pod, lab.cities);
+      return describeVoting(lab) ?? connectedHeadline(scene.pod, lab.cities);
     }
     case "live-load":
       // The figures change too often to read out.
