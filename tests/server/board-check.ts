@@ -106,11 +106,8 @@ function* layoutProblems({ pod }: Tick): Generator<string> {
 /** Once a site has held the same total for a while, its bar adds up to that. */
 function* barProblems({ pod: { since }, held, phones, nowMs, isSettled }: Tick): Generator<string> {
   for (const row of since?.isTotal ? since.rows : []) {
-    const totals = new Set(
-      held.flatMap(({ site, atMs, votes }) =>
-        site === row.site && atMs > nowMs - 3 * maxAgeMs ? votes : [],
-      ),
-    );
+    const samples = held.filter(({ site, atMs }) => site === row.site && atMs > nowMs - 3 * maxAgeMs);
+    const totals = new Set(samples.map(({ votes }) => votes));
     const engine = phones
       .find(({ site }) => site === row.site)
       ?.tab()
@@ -118,7 +115,10 @@ function* barProblems({ pod: { since }, held, phones, nowMs, isSettled }: Tick):
       ?.runtime()
       ?.snapshot();
     totals.add(Number(engine?.keys.votes?.value ?? 0));
-    if (isSettled(row.site) && totals.size === 1 && !totals.has(totalIn(row)))
+    // Between two samples, a site can discard some votes and receive as many.
+    const isSteady =
+      totals.size === 1 && samples.every(({ discarded }) => discarded === engine?.discarded.length);
+    if (isSettled(row.site) && isSteady && !totals.has(totalIn(row)))
       yield `${row.site} holds ${[...totals]} votes, but its bar is ${JSON.stringify(row)}`;
   }
 }

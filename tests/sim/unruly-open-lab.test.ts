@@ -10,7 +10,10 @@ import { seedRange } from "../support/seeds";
 
 const modes = ["active-passive", "active-active", "active-active", "consensus"] as const;
 
-test.each(seedRange(24))(
+/** A rejoining primary discards two votes and receives two others within one tick. */
+const sameTotalAfterRewind = 196664724;
+
+test.each([...seedRange(24), sameTotalAfterRewind])(
   "seed %i: an unruly class's board agrees with the ledger throughout, and every screen once it has healed",
   (seed) =>
     inOpenLab({ preset: seed % 3 === 0 ? "postgres-async" : "yjs", students: 3 }, async (lab) => {

@@ -26,6 +26,8 @@ type Moment = { readonly site: SiteId; readonly atMs: number };
 /** The votes in a site's engine and, under active-active, its totals under both rules. */
 export type Held = Moment & {
   readonly generation: number | undefined;
+  /** How many of its writes the site has discarded on rejoining. */
+  readonly discarded: number;
   readonly votes: number;
   readonly totals: { readonly crdt: number; readonly lww: number } | null;
 };

@@ -136,7 +136,7 @@ export function createSite(options: SiteOptions) {
   function report(): void {
     if (host === null || radio() !== "up") return;
     const engine = host.snapshot();
-    facts.held.push({ site, atMs: timing.now(), ...votesIn(engine) });
+    facts.held.push({ site, atMs: timing.now(), discarded: engine.discarded.length, ...votesIn(engine) });
     const cannotWrite = whyNoWrite(feed, shown, engine);
     sendReport(`${uplink.connectedAtMs()} ${uplink.incarnation()}`, {
       engine,
