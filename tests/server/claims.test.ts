@@ -45,6 +45,7 @@ const regressions = [
   "mysql-group-replication 3 | lose-server C | 1.5s | cut AB | 8s | partition A",
   "redis-sentinel 3 quiet | pause B | 8s | partition C | 8s | lose-server A",
   "redis-cluster 4 quiet | partition DA | 1.5s | partition CB | 8s | lose-server A",
+  "mysql-semisync 3 quiet | offline B | 1.5s | isolate A | 1.5s | pause C",
 ];
 
 test.each([...regressions, ...presets.map((_, i) => randomCase(i + 1))])(

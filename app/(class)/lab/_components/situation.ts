@@ -89,10 +89,13 @@ export function withoutServer(situation: CitySituation): CitySituation {
 /** A snapshot that does not list this site as a primary is older than its promotion. */
 function rivalsOf(pod: SeatPod, city: SiteId): readonly string[] | null {
   const { primaries } = pod.situation;
-  const rivals = primaries.includes(city) ? primaries.filter((site) => site !== city) : [];
+  const others = primaries.includes(city) ? primaries.filter((site) => site !== city) : [];
+  // A stopped primary keeps its role until it is replaced, but does not act on it.
+  const stopped = pod.sites.filter(({ presence }) => ["paused", "crashed", "fenced"].includes(presence));
+  const rivals = others.filter((site) => !stopped.some(({ id }) => id === site));
   // A primary that has lost only the lab server may still be accepting writes.
   const isInDoubt = pod.sites.some(({ id, role, isLinked }) => id !== city && role === "primary" && isLinked);
-  return rivals.length === 0 && isInDoubt ? null : rivals;
+  return rivals.length === 0 && (isInDoubt || others.length > 0) ? null : rivals;
 }
 
 function partitionSeenFrom(pod: SeatPod, city: SiteId): SeatPartition | null {
