@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { studentsPolled } from "@/app/(class)/_shared/lab/attendance";
 import { describeVoting } from "@/app/(class)/screen/_components/live-map";
 import { must } from "@/lib/kernel/assert";
+import { total } from "@/lib/teaching/lesson/poll-snapshot";
 import { classReportOf } from "@/server/lab/class/report";
 import { runCommand } from "@/server/lab/commands";
 import type { Room } from "../soak/class/room";
@@ -26,6 +27,18 @@ test("the report still counts students who were removed after an act", () =>
     await play(room);
     await runCommand(labOf(room), { do: "kick", site: "tokyo" });
     expect(classReportOf(labOf(room).state())?.students).toBe(4);
+  }));
+
+test("the report counts a removed student who never answered", () =>
+  inAct("close-the-tab", async (room) => {
+    await seat(room, false);
+    await room.press({ do: "act", id: "close-the-tab", step: "predict" });
+    await play(room);
+    const lab = labOf(room);
+    await runCommand(lab, { do: "kick", site: must(lab.state().seats.at(-1), "a seat").site });
+    const report = must(classReportOf(lab.state()), "a report");
+    expect(total(report.acts[0]?.expected ?? [])).toBeLessThan(5);
+    expect(report.students).toBe(5);
   }));
 
 test("a newcomer does not inherit the votes of a student who was removed", () =>

@@ -42,7 +42,7 @@ test("a student who shares a city with a bot runs its site, unless the phone is 
   const bot = must(log.state().seats[0], "the bot's seat");
   const student = { ...bot, isBot: false, number: bot.number + 1, turns: 1 };
   const lab = { ...log.state(), seats: [bot, student] };
-  expect(classCities(lab, () => true)).toMatchObject([{ runner: student.number, isBot: false }]);
+  expect(classCities(lab, () => true)).toMatchObject([{ runner: student.number, isBot: false, students: 1 }]);
   expect(classCities(lab, (seat) => seat === bot)).toMatchObject([{ runner: bot.number, isBot: true }]);
 });
 

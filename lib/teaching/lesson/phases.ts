@@ -51,9 +51,9 @@ export function postpone(run: PlayingRun, byMs: number): PlayingRun {
 /** Ends the experiment at `atMs`, unless it has ended already. */
 export function startExplaining(run: ActRun, atMs: number): ExplainingRun {
   if (run.step === "explain") return run;
-  const { index, round, pod, startedAtMs, formation, isSwitched, sites, hasTraffic } = run;
+  const { index, round, pod, startedAtMs, formation, isSwitched, sites, attendance, hasTraffic } = run;
   const { steps, done, deviations, isPlayed, result, tallies } = run;
-  const setting = { index, round, pod, startedAtMs, formation, isSwitched, sites, hasTraffic };
+  const setting = { index, round, pod, startedAtMs, formation, isSwitched, sites, attendance, hasTraffic };
   const outcome = { steps, done, deviations, isPlayed, result, tallies };
   return {
     ...setting,

@@ -136,10 +136,13 @@ function form(
       led: rank ?? primaries.filter((site) => site === city.site).length,
     };
   });
-  const classSize = here.reduce((sum, { students = 1, isAsleep }) => sum + (isAsleep ? 0 : students), 0);
-  const cluster = scaleCapacity(clusterOf(lesson, state, act), act.capacityPerStudent, classSize);
+  const cluster = scaleCapacity(clusterOf(lesson, state, act), act.capacityPerStudent, seatsPresent(here));
   const maxSites = state.maxSites?.[lesson.acts.findIndex(({ id }) => id === act.id)];
   return formationOf({ ...act, cluster }, ranked, maxSites);
+}
+
+function seatsPresent(cities: ClassCities): number {
+  return cities.reduce((sum, { students = 1, isAsleep }) => sum + (isAsleep ? 0 : students), 0);
 }
 
 function newRun(
@@ -151,6 +154,7 @@ function newRun(
     step: "predict",
     pod: `pod-${identity.round}` as PodId,
     sites: identity.formation.sites.flatMap((site) => here.filter((city) => city.site === site)),
+    attendance: seatsPresent(here.filter(({ isBot }) => !isBot)),
     startedAtMs: atMs,
     sinceMs: atMs,
     autoAdvancedAtMs: null,

@@ -213,6 +213,8 @@ export type RunRecord = {
   /** The option of the act's choice that it runs. */
   readonly option?: number | undefined;
   readonly sites: ClassCities;
+  /** The students who were present when it began, whether as sites or as clients. */
+  readonly attendance: number;
   /** The sites whose real network was too slow. */
   readonly slowSites?: readonly SiteId[];
   readonly hasTraffic: boolean;

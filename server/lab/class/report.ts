@@ -44,10 +44,10 @@ export function classReportOf(lab: LabState): ClassReport | null {
     ...(lang !== undefined && { lang }),
     beganAt: new Date(lab.createdAtMs).toISOString(),
     expiresAt: new Date(lab.expiresAtMs).toISOString(),
-    // A student who was removed later still took part.
+    // A student who was removed later still took part, even one who came too late for an act's start but answered.
     students: Math.max(
       lab.seats.filter(({ isBot }) => !isBot).length,
-      ...played.map(({ act }) => total(act.expected ?? [])),
+      ...played.flatMap(({ act, attendance = 0 }) => [attendance, total(act.expected ?? [])]),
     ),
     bots: lab.seats.filter(({ isBot }) => isBot).length,
     acts: latest.map(({ act }) => act),
@@ -81,6 +81,7 @@ export function classReportOf(lab: LabState): ClassReport | null {
 }
 
 function reportedRun(classState: ClassState, act: ActSnapshot, index: number) {
+  const run = finishedRunOf(classState.lessonState, index);
   return {
     act: {
       ...act,
@@ -89,7 +90,8 @@ function reportedRun(classState: ClassState, act: ActSnapshot, index: number) {
       does: act.does ?? "none",
       ...pollsOf(classState, index),
     },
-    tallies: finishedRunOf(classState.lessonState, index)?.tallies,
+    tallies: run?.tallies,
+    attendance: run?.attendance,
   };
 }
 
@@ -101,13 +103,13 @@ function earlierAttemptsAt(classState: ClassState, index: number) {
     .map(({ round }, i) => {
       const past = lessonState.past.filter((run) => run.round <= round);
       const ended = { ...classState, lessonState: { ...endRun(lessonState), past } };
-      const { act, tallies } = reportedRun(
+      const { act, ...counts } = reportedRun(
         ended,
         must(reportedSnapshot(ended).acts[index], "an attempt's act"),
         index,
       );
       const { takeaway: _takeaway, check: _check, id, title, ...rest } = act;
-      return { act: { ...rest, id: `${id}/${i + 1}`, title: `${title} (attempt ${i + 1})` }, tallies };
+      return { act: { ...rest, id: `${id}/${i + 1}`, title: `${title} (attempt ${i + 1})` }, ...counts };
     });
 }
 

@@ -35,6 +35,8 @@ export function classCities(lab: LabState, isPresent: IsPresent, incumbents: Run
     if (runner === undefined) return [];
     const { isBot, turns, number } = runner;
     const { lat, lon } = cityById(site);
+    // A bot that shares its city with a student is about to leave.
+    const present = seats.filter((seat) => isPresent(seat) && seat.isBot === isBot);
     return {
       site,
       lat,
@@ -43,7 +45,7 @@ export function classCities(lab: LabState, isPresent: IsPresent, incumbents: Run
       runner: number,
       // A bot that is not connected is still starting, and must be chosen before a sleeping phone.
       ...(!isBot && !isPresent(runner) && { isAsleep: true }),
-      ...(seats.length > 1 && { turns, students: seats.filter(isPresent).length }),
+      ...(seats.length > 1 && { turns, students: present.length }),
     };
   });
 }
