@@ -182,10 +182,10 @@ export function createPodEvidence(
     isComplete: () => buffered === null,
     read() {
       void loadStoredTrace();
-      const { figures, conflicts } = verdicts();
+      const { figures, ...writes } = verdicts();
       return {
         figures: { ...figures, ...watch.tally() },
-        conflicts,
+        ...writes,
         ...serviceFiguresOf(watch, trace.nowMs()),
         ...(buffered !== null && { outage: null, reported: null }),
       };

@@ -10,7 +10,7 @@ import { describeSilence, liveSubjectOf } from "@/app/_shared/site/live-subject"
 import { namesOfClass } from "@/app/_shared/site/names";
 import { describeOutageReason, sitesInReason } from "@/app/_shared/site/outage-reason";
 import { isUnreachable } from "@/app/_shared/site/presence";
-import { isToldByTotals } from "@/app/_shared/site/situation-text";
+import { isToldByTotals, lostLabelOf } from "@/app/_shared/site/situation-text";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useLandscape } from "@/app/_shared/ui/use-size";
 import { useTicking } from "@/app/_shared/ui/use-store";
@@ -148,7 +148,8 @@ function clientsKey(cities: readonly MapCity[]): string {
 export function describeLiveLosses({ lesson }: LabSnapshot, pod: PodSnapshot): string | null {
   const { lostWrites } = pod.figures;
   if (lesson !== null || lostWrites === 0 || isToldByTotals(pod)) return null;
-  const fate = pod.situation.is === "split-brain" ? "lost or at risk" : "gone";
+  const label = lostLabelOf(pod);
+  const fate = label === "lost" ? "gone" : label;
   const soFar = pod.sites.some(isUnreachable) ? " (provisional)" : "";
   const whose = pod.trafficPerSec > 0 ? ", counting background traffic" : "";
   return `${lostWrites === 1 ? "1 saved write is" : `${lostWrites} saved writes are`} ${fate}${whose}${soFar}.`;
