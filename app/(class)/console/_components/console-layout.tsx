@@ -26,7 +26,7 @@ import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { TraceEvent } from "@/lib/protocol/trace";
 import type { LabClient } from "@/lib/tab/view-model";
 import { ConsoleFooter } from "./console-footer";
-import { ConsoleStatus } from "./console-status";
+import { ConsoleStatus, useCurrentAction } from "./console-status";
 import { Details, type Section } from "./details/details";
 import { JoinPanel, StudentTabLink, useJoinAddress } from "./join-panel";
 import { LabFullNotice } from "./lab-full-notice";
@@ -62,6 +62,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
   // biome-ignore lint/correctness/useExhaustiveDependencies: names depend on the cities, not on each snapshot.
   const nameOf = useMemo(() => namesOf(pod), [cities]);
   const { run, actions } = useCommands(client, nameOf);
+  const latest = useCurrentAction(lab, pod, actions[0]);
   // Commands from the map apply only to the pod that it shows.
   const runHere: RunCommands = (text, ...commands) =>
     run(text, ...commands.map((command) => (pod === null ? command : { ...command, pod: pod.id })));
@@ -84,7 +85,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
   );
 
   const events = pod === null ? [] : (timeline[pod.id] ?? []);
-  const statusLine = <ConsoleStatus pod={pod} lab={lab} server={server} latest={actions[0]} />;
+  const statusLine = <ConsoleStatus pod={pod} lab={lab} server={server} latest={latest} />;
   if (details !== null) {
     const props = {
       lab,

@@ -33,24 +33,30 @@ const slideTexts = {
 };
 const outageHeadline = "Nobody can write.";
 
-/** The status line above the map: what is wrong with the cluster now, or else the last action or the act's step. */
-export function ConsoleStatus({ lab, pod, server, latest }: ConsoleStatusProps) {
-  const { lesson, teacher } = lab;
+/** The latest action, until the lesson advances, a tab leaves or returns, or the cluster has new trouble. */
+export function useCurrentAction(lab: LabSnapshot, pod: PodSnapshot | null, latest: Action | undefined) {
   const absentCount = lab.cities.filter(({ isHere }) => !isHere).length;
-  const at = `${pod?.id} ${lesson?.act?.step} ${teacher?.next} ${absentCount}`;
-  const trouble =
-    pod &&
-    (pod.result || disagreementOf(pod) || pod.isMerging
-      ? commentaryOf(pod).headline
-      : describeTrouble(pod, lesson?.act ?? null));
+  const at = `${pod?.id} ${lab.lesson?.act?.step} ${lab.teacher?.next} ${absentCount}`;
+  const trouble = troubleOf(lab, pod);
   const current = { id: latest?.id, at, trouble, isOutdated: false };
   const [action, setAction] = useState(current);
-  // An action is out of date once the lesson advances, a tab leaves or returns, or the cluster has new trouble.
   const hasNews =
     trouble !== null && trouble !== action.trouble && latest?.state === "done" && latest.note === null;
   if (action.id !== latest?.id) setAction(current);
   else if (!action.isOutdated && (action.at !== at || hasNews)) setAction({ ...action, isOutdated: true });
-  const text = statusText({ lab, pod, server, latest: action.isOutdated ? undefined : latest }, trouble);
+  return action.isOutdated ? undefined : latest;
+}
+
+function troubleOf({ lesson }: LabSnapshot, pod: PodSnapshot | null): string | null {
+  if (pod === null) return null;
+  return pod.result || disagreementOf(pod) || pod.isMerging
+    ? commentaryOf(pod).headline
+    : describeTrouble(pod, lesson?.act ?? null);
+}
+
+/** The status line above the map: what is wrong with the cluster now, or else the last action or the act's step. */
+export function ConsoleStatus({ lab, pod, server, latest }: ConsoleStatusProps) {
+  const text = statusText({ lab, pod, server, latest }, troubleOf(lab, pod));
   const detail =
     pod &&
     (text.startsWith(outageHeadline)
