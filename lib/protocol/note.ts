@@ -18,7 +18,8 @@ function fromServer(note: Recorded) {
     const state = isInDoubt ? "unknown" : canWrite ? "up" : "down";
     return { is: "availability", state, isScenario, wasUnseen } as const;
   }
-  if (serverDownMs !== undefined) return { is: "server-outage", forMs: serverDownMs } as const;
+  if (serverDownMs !== undefined)
+    return { is: "server-outage", forMs: serverDownMs, isRestart: note.isRestart ?? false } as const;
   if (outdated) return { is: "upgrade", site: outdated } as const;
   if (counted) return { is: "checkpoint", totals: counted } as const;
   if (byHand) return { is: "by-hand", ...byHand } as const;

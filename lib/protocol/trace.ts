@@ -201,6 +201,8 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     isScenario: z.optional(z.literal(true)),
     /** From the coordinator: the lab server itself was down or stalled for this long, until now. */
     serverDownMs: z.optional(z.number()),
+    /** With `serverDownMs`: it had stopped, and not merely stalled. */
+    isRestart: z.optional(z.literal(true)),
     /** From the coordinator: this site's page is of another version than the lab server, and is about to reload. */
     outdated: z.optional(siteIdSchema),
     /** From a simulation: the run is over, and what follows only lets the cluster settle. */

@@ -145,7 +145,8 @@ export function createPod(options: PodOptions): Pod {
     onResume(lastMs) {
       // An act's result stands if the class had already reached it.
       const serverDownMs = trace.nowMs() - Math.max(lastMs, resultMs < Infinity ? resultMs : 0);
-      trace.record("coordinator", { kind: "note", text: "The lab server has restarted.", serverDownMs });
+      const text = "The lab server has restarted.";
+      trace.record("coordinator", { kind: "note", text, serverDownMs, isRestart: true });
     },
     onEvent: (event) => meter?.add(event),
     actEndMs,

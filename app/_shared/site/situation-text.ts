@@ -76,7 +76,7 @@ function describeCutLinks({ sites, faults }: PodSnapshot): string {
 /** While two primaries accept writes, it is not yet known whose will be discarded. */
 export function lostLabelOf(pod: PodSnapshot | null): string {
   const fate = pod?.figures.lostWrites && pod.situation.is === "split-brain" ? "lost or at risk" : "lost";
-  return pod?.mayMissWrites ? `known to be ${fate}` : fate;
+  return pod?.spansRestart ? `known to be ${fate}` : fate;
 }
 
 /** Where the board's two totals differ, a count of lost writes would repeat or deny that. A CRDT loses only with a disk. */

@@ -7,7 +7,6 @@ import type { SeatReport } from "../../protocol/lab/wire";
 import type { SiteLoad } from "../../protocol/load";
 import type { Role } from "../../protocol/view";
 import type { Stop } from "../history/cluster/conditions";
-import { lostDiskOf } from "../history/cluster/faults";
 import type { PartitionPeriod } from "../history/cluster/partitions";
 import type { DowntimeMeter } from "../history/outages/downtime";
 import type { PodWatch } from "../results/pod-watch";
@@ -89,14 +88,9 @@ const conflictsShown = 5;
 
 /** What the trace says of the pod's writes, which is costly to evaluate. */
 export function writeFiguresOf(watch: PodWatch) {
-  const mayMissWrites = hasLostDiskWithServer(watch.history);
-  return { figures: watch.figures(), conflicts: watch.conflicts(conflictsShown), mayMissWrites };
-}
-
-/** A server that dies loses the end of the trace. Only a site that keeps its disk can send that again. */
-function hasLostDiskWithServer({ conditions, reports, resetMs }: PodWatch["history"]): boolean {
-  const outage = reports.serverOutages.find(({ fromMs }) => fromMs > resetMs());
-  return !!outage && conditions().some(({ fault, atMs }) => atMs > outage.fromMs && lostDiskOf(fault));
+  const { reports, resetMs } = watch.history;
+  const spansRestart = reports.stoppedMs() > resetMs();
+  return { figures: watch.figures(), conflicts: watch.conflicts(conflictsShown), spansRestart };
 }
 
 export function serviceFiguresOf(watch: PodWatch, nowMs: number) {

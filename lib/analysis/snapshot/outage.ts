@@ -9,9 +9,18 @@ import type { PodObservation } from "./observation";
 export function timeOutage(outage: Outage, history: ClusterHistory, pod: PodObservation): Outage {
   const { lastOkMs, firstOkMs } = outage;
   const failedMs = firstOkMs === null ? failedMsOf(outage, history, pod) : null;
-  if (history.wasInterrupted(Math.min(lastOkMs, failedMs ?? lastOkMs), firstOkMs ?? pod.nowMs))
+  const fromMs = Math.min(lastOkMs, failedMs ?? lastOkMs);
+  if (history.wasInterrupted(fromMs, firstOkMs ?? pod.nowMs) || continuesRestart(outage, history))
     return { ...outage, wasInterrupted: true };
   return failedMs === null ? outage : { ...outage, failedMs };
+}
+
+/** A restarted server's first reading may come long after its start, as when it has to start the bots again. */
+function continuesRestart({ lastOkMs, firstOkMs }: Outage, { reports }: ClusterHistory): boolean {
+  const stoppedMs = reports.stoppedMs();
+  const first = reports.readings.find(({ fromMs }) => fromMs > stoppedMs);
+  const isAfter = Number.isFinite(stoppedMs) && (firstOkMs ?? Infinity) > stoppedMs;
+  return isAfter && first?.state === "down" && lastOkMs <= first.fromMs;
 }
 
 /** Null unless the primary had failed by the time that the outage was reported. */

@@ -127,8 +127,8 @@ export const podSnapshotSchema = z.object({
   /** For scripts: the situation is an outage, but there is none to time because no client has written yet. */
   isUnwritable: z.optional(z.literal(true)),
   figures: podMetricsSchema,
-  /** The lab server stopped and a site lost its disk, so `figures` may lack that site's last writes. */
-  mayMissWrites: z.optional(z.literal(true)),
+  /** The lab server has restarted since `figures` began. They may lack the last writes before it stopped. */
+  spansRestart: z.optional(z.literal(true)),
   live: z.optional(liveReadingSchema),
   /** In a lab without a lesson: the last failover, the votes of the last partition once it has healed, and their diagrams. */
   latest: z.optional(

@@ -50,20 +50,21 @@ export function createExplanations(sources: Sources): Explanations {
     return failed && failed.atMs < atMs ? [failed, ...shown] : [...shown, ...listOf(failed)];
   }
 
+  /** A primary may never have traced its last writes, but nobody else can have appended them in its epoch. */
+  const authorOf = ({ author, epoch, era }: JudgedLoss) =>
+    author ?? run.history.promotions().find((each) => each.epoch === epoch && era === null)?.site;
+
   /** All the writes that a site lost in one epoch share their pictures. */
   function ofTenure(loss: JudgedLoss): Pictures {
-    const { author, epoch } = loss;
+    const [author, epoch] = [authorOf(loss), loss.epoch];
     const lost = judge
       .lost()
-      .filter(
-        (each) => each.author === author && each.epoch === epoch && lostConflict(each) === lostConflict(loss),
-      );
+      .filter((each) => each.epoch === epoch && authorOf(each) === author)
+      .filter((each) => lostConflict(each) === lostConflict(loss));
     const promotion = changes.find((each) => each.from === author && each.epoch === epoch + 1);
     const own = promotion ? ofPromotion(promotion) : [];
     if (own.some((each) => each.kind === "logs" && each.missed === lost.length)) return own;
-    const site =
-      author ?? run.history.promotions().find((each) => each.epoch === epoch && lost[0]?.era === null)?.site;
-    return site === undefined ? [] : listOf(lossTimeline(run, site, lost));
+    return author === undefined ? [] : listOf(lossTimeline(run, author, lost));
   }
 
   function ofConflict(loss: JudgedLoss): Pictures {
@@ -87,7 +88,7 @@ export function createExplanations(sources: Sources): Explanations {
   function ofLoss(loss: JudgedLoss): Pictures {
     const conflict = lostConflict(loss) ? ofConflict(loss) : [];
     if (conflict.length > 0) return conflict;
-    const tenure = `${loss.author} ${loss.epoch} ${lostConflict(loss)}`;
+    const tenure = `${authorOf(loss)} ${loss.epoch} ${lostConflict(loss)}`;
     const pictures = byTenure.get(tenure) ?? ofTenure(loss);
     byTenure.set(tenure, pictures);
     return pictures;

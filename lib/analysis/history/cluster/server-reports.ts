@@ -16,10 +16,13 @@ export function createServerReports() {
   const readings: AvailabilityPeriod[] = [];
   const serverOutages: Interval[] = [];
   let isClass = false;
+  let stoppedMs = -Infinity;
   return {
     add(note: Note, atMs: number): void {
-      if (note.is === "server-outage")
+      if (note.is === "server-outage") {
         keep(serverOutages, { fromMs: atMs - note.forMs, toMs: atMs }, maxKept);
+        if (note.isRestart) stoppedMs = atMs - note.forMs;
+      }
       if (note.is !== "availability") return;
       isClass = !note.isScenario;
       const last = readings.at(-1);
@@ -31,6 +34,8 @@ export function createServerReports() {
     isClass: () => isClass,
     wasServerDown: (fromMs: number, toMs: number) =>
       serverOutages.some((each) => each.fromMs < toMs && each.toMs >= fromMs),
+    /** When the lab server last stopped before a restart, or minus infinity. */
+    stoppedMs: () => stoppedMs,
     serverOutages: serverOutages as readonly Interval[],
   };
 }

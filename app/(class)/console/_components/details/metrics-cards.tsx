@@ -28,7 +28,7 @@ export function MetricsCard({ pod, isAct }: { readonly pod: PodSnapshot; readonl
         ))}
       </dl>
       <p className="mt-2 text-caption text-muted">
-        Totals since this cluster started or was reset, across all its configurations.
+        Totals since this cluster started or you last reset it, across all its configurations.
       </p>
       {pod.conflicts.length > 0 && (
         <section aria-label="Write conflicts" className="mt-3 border-t border-line pt-3">
@@ -50,10 +50,11 @@ export function MetricsCard({ pod, isAct }: { readonly pod: PodSnapshot; readonl
   );
 }
 
-function describeOutage({ outage, nowMs }: PodSnapshot): { readonly figure: string; readonly text: string } {
-  if (outage === null) return { figure: "No downtime", text: "so far" };
-  if (outage.wasInterrupted)
+function describeOutage(pod: PodSnapshot): { readonly figure: string; readonly text: string } {
+  const { outage, nowMs } = pod;
+  if (outage === null ? pod.spansRestart : outage.wasInterrupted)
     return { figure: "Not timed", text: "the lab server lost contact with the class" };
+  if (outage === null) return { figure: "No downtime", text: "so far" };
   const time = seconds((outage.firstOkMs ?? nowMs) - outage.lastOkMs);
   const failed = formatCount(outage.failed, "unsuccessful write");
   return outage.firstOkMs === null
