@@ -126,6 +126,14 @@ describe("a lab", () => {
     expect(lostLabelOf(pod().snapshot())).toBe("known to be lost");
     const verbs = (await trace()).match(/(?<="verb":")(crash|restart)/g);
     expect(verbs?.toSorted()).toEqual(["crash", "crash", "restart", "restart"]);
+
+    // The next failover is not to blame for that write.
+    await until("it takes writes again", () => pod().isOperational());
+    await run({ do: "crash", site: pod().snapshot().view.primary });
+    await expect
+      .poll(() => pod().experiments()[0]?.figures, { timeout: 60_000 })
+      .toMatchObject({ kind: "failover" });
+    expect(pod().experiments()[0]?.figures.lostWrites).toBe(0);
   });
 
   test.each([

@@ -216,9 +216,9 @@ function momentsOf(site: string, steps: readonly (Condition | EventOf<"role" | "
     });
 }
 
-/** The current view, and the `first` with the same generation of the data. */
-export function generationIn({ views }: ClusterHistory) {
-  const view = views().at(-1);
+/** The view at `atMs`, and the `first` with the same generation of the data. */
+export function generationIn({ views }: ClusterHistory, atMs = Infinity) {
+  const view = views().findLast((each) => each.atMs <= atMs);
   return { view, first: views().find(({ generation }) => generation === view?.generation) };
 }
 

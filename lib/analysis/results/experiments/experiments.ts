@@ -56,8 +56,9 @@ function failoverOf(
   const { cities, history, judge, mechanisms, nowMs } = evidence;
   const { from, to, kind, epoch, promotedMs, failedMs, decidedMs, handover, verdict } = change;
   if (promotedMs === null || change.wasDrained || kind === "failback" || kind === "upgrade") return null;
+  const firstEpoch = Math.max(previous?.epoch ?? 0, generationIn(history, decidedMs).first?.epoch ?? 0);
   const isOfOldPrimary = (write: Write) =>
-    write.era === null && write.epoch < epoch && write.epoch >= (previous?.epoch ?? 0);
+    write.era === null && write.epoch < epoch && write.epoch >= firstEpoch;
   function triggerOf() {
     if (kind === "manual") return "operator";
     if (history.electionIn(epoch)) return "election";
