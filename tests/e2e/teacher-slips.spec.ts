@@ -349,3 +349,16 @@ test("a double click on Teach it again opens one new lab, which links to the fir
     `/report/${lab.code}#${reportToken(lab)}`,
   );
 });
+
+test("closing Details does not bring back an earlier action's headline", async ({ page, server }) => {
+  const lab = await createLab(server, { lesson: "hands-on" });
+  await page.goto(lab.consoleUrl);
+  await page.getByRole("button", { name: "Add 10 bots" }).click();
+  await expect(page.getByText("and 10 bots")).toBeVisible();
+  await command(server, lab, { do: "act", id: "close-the-tab" });
+  const headline = page.getByRole("status").filter({ hasText: "The class is predicting the outcome." });
+  await expect(headline).toBeVisible();
+  await page.getByRole("button", { name: "Details", exact: true }).click();
+  await page.getByRole("button", { name: "Close", exact: true }).click();
+  await expect(headline).toBeVisible();
+});
