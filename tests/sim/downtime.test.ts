@@ -11,8 +11,11 @@ import { seedRange } from "../support/seeds";
 /** An outage may begin with the last write, up to a second before its fault. */
 const toleranceMs = 1000;
 
-/** Every site has a client. Those that are not among the last `writers` stop well before the first fault. */
-function play(text: string, writers: number) {
+/**
+ * Every site has a client. Those that are not among the last `writers` stop well before the first fault, and start
+ * again after the last if they `resume`.
+ */
+function play(text: string, writers: number, resume = false) {
   const { preset, sites, steps } = parseCase(text);
   let atMs = warmUpMs;
   const timeline = steps.flatMap((step) => {
@@ -28,6 +31,9 @@ function play(text: string, writers: number) {
     keys: Array.from({ length: 8 }, (_, n) => `${site}-${n}`),
     ...(i < sites.length - writers && { toMs: 2000 }),
   }));
+  const resumed = traffic.flatMap(({ toMs, ...client }) =>
+    resume && toMs ? { ...client, session: `${client.session}-again`, fromMs: atMs } : [],
+  );
   const durationMs = atMs + settleMs;
   const plan = planOf({
     name: "x",
@@ -36,7 +42,7 @@ function play(text: string, writers: number) {
     network: { delayMs: 5 },
     durationMs,
     timeline,
-    traffic,
+    traffic: [...traffic, ...resumed],
   });
   assert(plan.ok, "the scenario is valid");
   const { ops, metrics, config } = runPlan(plan.value, { detail: "outline", checks: [] }).report;
@@ -46,13 +52,17 @@ function play(text: string, writers: number) {
   const silences = [...ackedMs.sort((a, b) => a - b), durationMs].map(
     (ms, i, all) => ms - (all[i - 1] ?? ms),
   );
-  return { config, downMs: metrics.downMs, silenceMs: Math.max(...silences) };
+  const hasRecovered = (silences.at(-1) ?? 0) < toleranceMs;
+  return { config, downMs: metrics.downMs, silenceMs: Math.max(...silences), hasRecovered };
 }
 
 /** An idle site was last heard up to a heartbeat before the fault, so its timeout ends that much sooner. */
 const heartbeatMs = 1000;
 
-test.each(seedRange(presets.length).map(randomCase))(
+/** That lets an idle primary drop its standby just before it loses the coordinator, which a busy one cannot. */
+const timeoutDecides = "kafka 2 quiet | crash B | 1.5s | cut BA | 1.5s | lose-server A";
+
+test.each([...seedRange(presets.length).map(randomCase), timeoutDecides])(
   "[H9] idle clients neither add nor hide an outage after %s",
   (text) => {
     const probed = play(text, Infinity);
@@ -63,6 +73,8 @@ test.each(seedRange(presets.length).map(randomCase))(
     for (const writers of [0, 1]) {
       const { downMs } = play(text, writers);
       expect(downMs).toBeLessThan(probed.downMs + toleranceMs);
+      // The probes' lasting outage says nothing about a run that really recovered.
+      if (!probed.hasRecovered && play(text, writers, true).hasRecovered) continue;
       expect(downMs).toBeGreaterThan(probed.silenceMs - toleranceMs - heartbeatMs - unstartedMs);
     }
   },
