@@ -362,6 +362,7 @@ test.each([
     "active-active crdt, a core healed",
     895240652,
   ],
+  ["a patch that Yjs holds back at one site has not lost its field", "active-active crdt", 192450655],
 ])("%s (swarm, %s, seed %i)", (_, row, seed) => {
   const { swarm, holds } = must(
     guaranteeRows.find(({ name }) => name === row),

@@ -12,6 +12,7 @@ import { noteIn } from "../../../protocol/note";
 import type { Position } from "../../../protocol/position";
 import type { TraceEvent } from "../../../protocol/trace";
 import { faultIn, lostDiskOf } from "../cluster/faults";
+import { recordDisplacement } from "./displacement";
 import { createEras } from "./eras";
 import {
   recordCompletion,
@@ -21,7 +22,7 @@ import {
   type Writes,
   writeIn,
 } from "./write";
-import { keepsUnread, replacesWholeValue } from "./write-kind";
+import { keepsUnread } from "./write-kind";
 
 /** Collects the writes of a whole trace. */
 export function writesOf(events: readonly TraceEvent[]): Writes {
@@ -131,8 +132,7 @@ export function createWriteLog(): WriteLog {
     if (write.era === null && (known === undefined || kind === "append"))
       write.place = { epoch: position.epoch, lsn: position.lsn, generation: eras.of(position.epoch).number };
     write.absent ||= isAfterDeposal(write);
-    recordConflict(write, event);
-    replace(write, event);
+    recordDisplacement(write, event, { latest, allAttempts });
   }
 
   function onNote(event: EventOf<"note">): void {
@@ -188,41 +188,6 @@ export function createWriteLog(): WriteLog {
     const before = byKey.get(write.key)?.findLast((other) => other !== write && other.author === site);
     if (before?.era !== write.era || before.f === "patch" || write.f === "patch") return;
     if (before.wallMs < write.wallMs) before.beatenAt.set(site, write.op);
-  }
-
-  /** Records which version won at a site. `over` was visible before the write arrived, `shows` after. */
-  function recordConflict(write: Write, { op, over, shows, site, kind, atMs }: Arrival): void {
-    if (kind === "append" && over === null && shows === op) write.createsKey = true;
-    if (shows === null) return;
-    const hasPrevious = over !== null && over !== op;
-    const previous = hasPrevious ? latest(over) : undefined;
-    // The version that is shown is not beaten here: it may only have waited for the write that it builds on.
-    if (hasPrevious) (shows === over ? previous : latest(shows))?.beatenAt.delete(site);
-    // Two deletions have the same effect: neither is lost.
-    const isBeating = hasPrevious && !(previous?.f === "delete" && write.f === "delete");
-    for (const one of [write, previous]) {
-      if (one === undefined || one.op === shows) continue;
-      one.lostTo.add(shows);
-      one.beatenMs = Math.min(atMs, one.beatenMs ?? atMs);
-      if (isBeating) one.beatenAt.set(site, shows);
-    }
-  }
-
-  function replace(write: Write, { op, over, shows, kind, shadow, atMs }: Arrival): void {
-    // A partial update builds on the quorum read, even an empty one, whatever wins here. Only its author knows that.
-    if (write.era?.mode === "quorum" && !replacesWholeValue(write.f) && write.author !== null) {
-      if (kind === "append") write.over = over;
-      return;
-    }
-    // A write that lost on arrival, for example to a fast clock, replaced nothing.
-    if (over === null || shows !== op) return;
-    if (write.era?.mode === "quorum" && over !== op)
-      write.replacedAtMs.set(over, Math.min(atMs, write.replacedAtMs.get(over) ?? atMs));
-    // Live replicas may report a write before its author, which alone knows what it replaced.
-    if (write.over !== null && (kind !== "append" || write.era === null)) return;
-    // At a replica it may displace a version that its author never saw, which is not its parent.
-    const previous = latest(over);
-    if (kind === "append" || (previous !== undefined && covers(shadow, previous.shadow))) write.over = over;
   }
 
   /** The serving site and the client's node both trace the completion. The later one, the client's, counts. */

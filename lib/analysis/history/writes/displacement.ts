@@ -1,0 +1,61 @@
+/** What a write's arrival at a site says about the version that was there: which of the two won, or replaced the other. */
+
+import { covers } from "../../../cluster/clock/vector";
+import type { Arrival } from "../../../cluster/trace/outcomes";
+import { saw, type Write } from "./write";
+import { replacesWholeValue } from "./write-kind";
+
+type Lookup = {
+  readonly latest: (op: string) => Write | undefined;
+  readonly allAttempts: () => readonly Write[];
+};
+
+export function recordDisplacement(write: Write, arrival: Arrival, log: Lookup): void {
+  recordConflict(write, arrival, log);
+  replace(write, arrival, log);
+}
+
+/** Records which version won at a site. `over` was visible before the write arrived, `shows` after. */
+function recordConflict(write: Write, { op, over, shows, site, kind, atMs }: Arrival, log: Lookup): void {
+  if (kind === "append" && over === null && shows === op) write.createsKey = true;
+  if (shows === null) return;
+  const hasPrevious = over !== null && over !== op;
+  const previous = hasPrevious ? log.latest(over) : undefined;
+  // The version that is shown is not beaten here: it may only have waited for the write that it builds on.
+  if (hasPrevious) (shows === over ? previous : log.latest(shows))?.beatenAt.delete(site);
+  // Two deletions have the same effect: neither is lost.
+  const isBeating = hasPrevious && !(previous?.f === "delete" && write.f === "delete");
+  for (const one of [write, previous]) {
+    if (one === undefined || one.op === shows) continue;
+    one.lostTo.add(shows);
+    one.beatenMs = Math.min(atMs, one.beatenMs ?? atMs);
+    if (!isBeating) continue;
+    const winner = log.latest(shows);
+    const reversedAt = [...(winner?.beatenAt ?? [])].filter(([, by]) => by === one.op);
+    // Sites cannot really disagree. Yjs hides a write until all that it depends on has arrived.
+    if (reversedAt.length > 0 && one === write && isAheadOfItsPast(write, site, log)) continue;
+    for (const [other] of reversedAt) winner?.beatenAt.delete(other);
+    one.beatenAt.set(site, shows);
+  }
+}
+
+function isAheadOfItsPast(write: Write, site: string, { allAttempts }: Lookup): boolean {
+  return allAttempts().some((each) => each.era === write.era && saw(write, each) && !each.holders.has(site));
+}
+
+function replace(write: Write, { op, over, shows, kind, shadow, atMs }: Arrival, log: Lookup): void {
+  // A partial update builds on the quorum read, even an empty one, whatever wins here. Only its author knows that.
+  if (write.era?.mode === "quorum" && !replacesWholeValue(write.f) && write.author !== null) {
+    if (kind === "append") write.over = over;
+    return;
+  }
+  // A write that lost on arrival, for example to a fast clock, replaced nothing.
+  if (over === null || shows !== op) return;
+  if (write.era?.mode === "quorum" && over !== op)
+    write.replacedAtMs.set(over, Math.min(atMs, write.replacedAtMs.get(over) ?? atMs));
+  // Live replicas may report a write before its author, which alone knows what it replaced.
+  if (write.over !== null && (kind !== "append" || write.era === null)) return;
+  // At a replica it may displace a version that its author never saw, which is not its parent.
+  const previous = log.latest(over);
+  if (kind === "append" || (previous !== undefined && covers(shadow, previous.shadow))) write.over = over;
+}
