@@ -71,7 +71,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
   let recorder: Recorder | null = null;
   let faults: FaultState | null = null;
   let peers: readonly Peer[] = [];
-  const sendReport = createReporter((payload) => control.emit("report", payload));
+  const sendReport = createReporter((payload) => control.emit("report", { ...payload, pod }));
   const stopReports = onReportTicks(time, time.wallMs, report);
   const process = createSiteProcess<BotSite>({
     async prepare(incarnation, isSuperseded) {

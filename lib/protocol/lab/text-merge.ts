@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { siteIdSchema } from "../ids";
+import { podIdSchema, siteIdSchema } from "../ids";
 import { limits } from "../limits";
 
 /** Consecutive characters that one city typed. `author` is null for text that was there from the start. */
@@ -39,6 +39,7 @@ export function authorsOf(runs: readonly TextRun[]): string[] {
 
 /** A site's copy of the shared page. `progress` grows with each edit, and `wall` is the last-write-wins timestamp. */
 export const pageReportSchema = z.object({
+  pod: z.optional(podIdSchema),
   generation: z.int(),
   progress: z.int().check(z.gte(0)),
   wall: z.number(),

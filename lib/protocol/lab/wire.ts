@@ -117,6 +117,8 @@ export type SignalFrom = { readonly from: SiteId; readonly fromIncarnation: numb
 
 /** A seat's status for the lab snapshot, sent at most once a second. */
 export const seatReportSchema = z.object({
+  /** The pod that it describes. A tab may still report on one that has been replaced. */
+  pod: z.optional(podIdSchema),
   links: z.array(z.omit(linkSnapshotSchema, { from: true })).check(z.maxLength(limits.linksPerTab)),
   lagOps: z.nullable(z.int()),
   /** The primary that it follows, which may be one that the server cannot hear. */

@@ -222,7 +222,11 @@ function createSeatPresenter(options: {
   const host = () => options.assigned().site?.process()?.running() ?? null;
   /** Between pods, the previous view is shown until the new site has started. */
   let last: RunningSeat | null = null;
-  const report = createReporter(connection.report);
+  function inPod<Report>(report: Report) {
+    const { place } = options.assigned();
+    return { ...report, ...(place.part !== "waiting" && { pod: place.pod }) };
+  }
+  const report = createReporter((status) => connection.report(inPod(status)));
   let lastPageReport = "";
 
   /** Only a lab without a lesson shows the page on its console. A seat's snapshot there has just its own pod. */
@@ -232,7 +236,7 @@ function createSeatPresenter(options: {
     const copy = sites && page.report(sites.map(({ id }) => id));
     if (!copy) return;
     const fingerprint = JSON.stringify([connection.connectionId(), connection.auth().incarnation, copy]);
-    if (fingerprint !== lastPageReport) connection.reportPage(copy);
+    if (fingerprint !== lastPageReport) connection.reportPage(inPod(copy));
     lastPageReport = fingerprint;
   }
 

@@ -60,7 +60,7 @@ export function createSite(options: SiteOptions) {
   const facts = ledger.of(pod);
   const clock = createSiteClock(epochMs);
   const recorder = createRecorder(options, () => clock.read(timing.now()).wall);
-  const sendReport = createReporter((status) => uplink.emit("report", [status]));
+  const sendReport = createReporter((status) => uplink.emit("report", [{ ...status, pod }]));
   const stopReports = every(timing, reportEveryMs, report);
   let faults: FaultState | null = null;
   let peers: readonly Peer[] = [];
