@@ -30,9 +30,10 @@ function recordConflict(write: Write, { op, over, shows, site, kind, atMs }: Arr
     one.lostTo.add(shows);
     one.beatenMs = Math.min(atMs, one.beatenMs ?? atMs);
     if (!isBeating) continue;
-    const winner = log.latest(shows);
+    // Yjs documents converge, but hide a write until all that it depends on has arrived.
+    const rule = write.era?.rule;
+    const winner = rule === "crdt" || rule === "bounded" ? log.latest(shows) : undefined;
     const reversedAt = [...(winner?.beatenAt ?? [])].filter(([, by]) => by === one.op);
-    // Sites cannot really disagree. Yjs hides a write until all that it depends on has arrived.
     if (reversedAt.length > 0 && one === write && isAheadOfItsPast(write, site, log)) continue;
     for (const [other] of reversedAt) winner?.beatenAt.delete(other);
     one.beatenAt.set(site, shows);
