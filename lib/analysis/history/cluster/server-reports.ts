@@ -15,13 +15,13 @@ const maxKept = 2_000;
 export function createServerReports() {
   const readings: AvailabilityPeriod[] = [];
   const serverOutages: Interval[] = [];
+  const stops: number[] = [];
   let isClass = false;
-  let stoppedMs = -Infinity;
   return {
     add(note: Note, atMs: number): void {
       if (note.is === "server-outage") {
         keep(serverOutages, { fromMs: atMs - note.forMs, toMs: atMs }, maxKept);
-        if (note.isRestart) stoppedMs = atMs - note.forMs;
+        if (note.isRestart) keep(stops, atMs - note.forMs, maxKept);
       }
       if (note.is !== "availability") return;
       isClass = !note.isScenario;
@@ -35,7 +35,13 @@ export function createServerReports() {
     wasServerDown: (fromMs: number, toMs: number) =>
       serverOutages.some((each) => each.fromMs < toMs && each.toMs >= fromMs),
     /** When the lab server last stopped before a restart, or minus infinity. */
-    stoppedMs: () => stoppedMs,
+    stoppedMs: () => stops.at(-1) ?? -Infinity,
+    /** From each such stop until the restarted server's first reading. */
+    unobserved: (): readonly Interval[] =>
+      stops.map((ms) => ({
+        fromMs: ms,
+        toMs: readings.find(({ fromMs }) => fromMs > ms)?.fromMs ?? Infinity,
+      })),
     serverOutages: serverOutages as readonly Interval[],
   };
 }

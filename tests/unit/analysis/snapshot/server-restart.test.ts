@@ -1,8 +1,11 @@
 import { expect, test } from "vitest";
+import { stateIntervalsOf } from "../../../../app/(class)/console/_components/details/lanes";
 import { createPodWatch } from "../../../../lib/analysis/results/pod-watch";
 import type { PodObservation } from "../../../../lib/analysis/snapshot/observation";
 import { timeOutage } from "../../../../lib/analysis/snapshot/outage";
 import { must } from "../../../../lib/kernel/assert";
+import { aSite } from "../../../pictures/lab-builders";
+import { site } from "../../../pictures/seat-fixtures";
 import { arrival, done, fault, invoke, type Line, role, traceOf, view } from "../history/events";
 
 function watchOf(...lines: readonly Line[]) {
@@ -39,6 +42,18 @@ test("[H12] the outage that a restarted server finds is not timed, but the next 
   expect(isTimed()).toBe(false);
   const next = [...saved("s:3", 40_000), reading(40_500, false), ...saved("s:4", 43_000)];
   expect(isTimed(...next, reading(43_100, true))).toBe(true);
+});
+
+test("the console's timeline is blank until a restarted server has heard from the sites", () => {
+  const { history } = watchOf(
+    reading(0, true),
+    [20_000, "coordinator", { kind: "note", text: "", serverDownMs: 19_000, isRestart: true }],
+    reading(30_000, true),
+  );
+  expect(stateIntervalsOf(history, { ...aSite(site("mumbai")), id: site("a") }, 40_000)).toMatchObject([
+    { fromMs: 0, toMs: 1000 },
+    { fromMs: 30_000, toMs: 40_000 },
+  ]);
 });
 
 test("the picture of a lost disk includes a write that only the replicas traced", () => {

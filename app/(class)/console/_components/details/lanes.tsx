@@ -203,7 +203,7 @@ function OutageBand({
   readonly x: Scale;
   readonly height: number;
 }) {
-  if (pod.outage === null) return null;
+  if (pod.outage === null || pod.outage.wasInterrupted) return null;
   const left = x(pod.outage.lastOkMs);
   const right = x(pod.outage.firstOkMs ?? pod.nowMs);
   if (right <= nameWidth) return null;
@@ -254,9 +254,20 @@ export function stateIntervalsOf(
       : { atMs, state: siteStateOf({ role: role ?? site.role, status }) };
   });
   const intervals = intervalsOf(steps, nowMs);
-  return hasRoles || intervals.length > 1
-    ? intervals
-    : [{ state: siteStateOf(site), fromMs: 0, toMs: nowMs }];
+  const known =
+    hasRoles || intervals.length > 1 ? intervals : [{ state: siteStateOf(site), fromMs: 0, toMs: nowMs }];
+  return history.reports.unobserved().reduce(withoutPeriod, known);
+}
+
+function withoutPeriod(intervals: StateInterval[], gap: Interval): StateInterval[] {
+  return intervals.flatMap((each) =>
+    each.toMs <= gap.fromMs || each.fromMs >= gap.toMs
+      ? each
+      : [
+          { ...each, toMs: gap.fromMs },
+          { ...each, fromMs: gap.toMs },
+        ].filter(({ fromMs, toMs }) => fromMs < toMs),
+  );
 }
 
 /** When each epoch began. */
