@@ -6,7 +6,7 @@ import { limits } from "../../lib/protocol/limits";
 import { seatNameOf } from "../../lib/protocol/seat-name";
 import { apiError } from "../api-error";
 import { tryLimits } from "../catalogue";
-import { type SeatState, seatsInCity } from "./seats";
+import { countStudents, type SeatState, seatsInCity } from "./seats";
 import { classPod, hasGroups, type LabState, seatAt } from "./state";
 
 /** Where a newcomer goes: a free site, in a pod that may have to be opened first, or a city of a class. */
@@ -44,7 +44,7 @@ export function findFreeSeat(
 }
 
 export function isClassFull(lab: LabState): boolean {
-  return lab.seats.filter(({ isBot }) => !isBot).length >= capacityOf(lab);
+  return countStudents(lab.seats) >= capacityOf(lab);
 }
 
 function findCityForBot(lab: LabState, live: LiveState): Result<FreeSeat, ApiError> {
@@ -65,7 +65,7 @@ function findCityForStudent(
     return {
       site,
       seats,
-      students: seats.filter(({ isBot }) => !isBot).length,
+      students: countStudents(seats),
       present: seats.filter(({ seatId }) => live.isHere(seatId)).length,
     };
   });

@@ -54,6 +54,10 @@ export function seatsInCity(lab: WithSeats, city: SiteId): readonly SeatState[] 
   return seatsByCity(lab).get(city) ?? [];
 }
 
+export function countStudents(seats: readonly SeatState[]): number {
+  return seats.filter(({ isBot }) => !isBot).length;
+}
+
 type SeatIndex = { readonly byId: Map<SeatId, SeatState>; readonly byCity: Map<SiteId, SeatState[]> };
 
 /** Every message looks up its seat. The list is immutable and rarely replaced, so its index is memoised. */

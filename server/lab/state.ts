@@ -21,7 +21,7 @@ import { cityById } from "../catalogue";
 import type { LabEvent, LabEventOf, Traffic } from "./events";
 import type { ExperimentLog } from "./experiment-log";
 import { noExperiments, withExperiment } from "./experiment-log";
-import { type Runners, runsSite, type SeatState, seatById, seatsInCity } from "./seats";
+import { countStudents, type Runners, runsSite, type SeatState, seatById, seatsInCity } from "./seats";
 
 export type { SeatState };
 
@@ -121,8 +121,10 @@ export function reduceLab(lab: LabState, event: LabEvent): LabState {
         pods: [...lab.pods, initialPodState(lab, event)],
         seats: seatsMovedInto(lab, event),
       };
+      // Up to format 6, a city's count of students included a bot that shared the city.
+      const attendance = Math.min(lab.class?.lessonState.run?.attendance ?? 0, countStudents(lab.seats));
       // In logs of format 3 and earlier, the server chose the pod's id and start time.
-      return withRun(opened, ({ run }) => run, { pod: event.pod, startedAtMs: event.atMs });
+      return withRun(opened, ({ run }) => run, { pod: event.pod, startedAtMs: event.atMs, attendance });
     }
     case "pod-closed": {
       const { pod: id, savedBy, missing } = event;

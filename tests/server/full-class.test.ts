@@ -46,6 +46,22 @@ test("a student who shares a city with a bot runs its site, unless the phone is 
   expect(classCities(lab, (seat) => seat === bot)).toMatchObject([{ runner: bot.number, isBot: true }]);
 });
 
+test("an older log's count of a city's students may include its bot, which is not counted", async () => {
+  const log = await logOfNewLesson();
+  const seating = seatingOf(log);
+  await Promise.all(Array.from({ length: 4 }, () => seating.claim({})));
+  const { cluster } = log.state();
+  const here = classCities(log.state(), () => true).map((city, i) => ({
+    ...city,
+    students: i === 0 ? 2 : 1,
+  }));
+  await log.commit({ type: "lesson", event: { type: "next", atMs: 0, here } });
+  const act = { id: "leader-dies", cluster, customers: [] };
+  const sites = here.map(({ site }) => site);
+  await log.commit({ type: "pod-opened", pod: "pod-1" as PodId, sites, atMs: 0, act });
+  expect(log.state().class?.lessonState.run?.attendance).toBe(4);
+});
+
 test("a city's site goes to whoever has had the fewest turns, unless its runner is to keep it", async () => {
   const log = await logOfNewLesson();
   await seatingOf(log).claim({});

@@ -9,6 +9,7 @@ import { actOf } from "../../../lib/teaching/lesson/runs";
 import type { Progress } from "../../../lib/teaching/lesson/state";
 import { timesAsked } from "../../../lib/teaching/lesson/turns";
 import type { Pod } from "../../pod/pod";
+import { countStudents } from "../seats";
 import { type LabState, podOf } from "../state";
 
 /** Long enough for a slow phone to load the page again. */
@@ -22,7 +23,7 @@ export function progressOf(pod: Pod, lab: LabState): Progress {
   const act = lab.class?.lesson.acts[run?.index ?? -1];
   const isUnderWay = act !== undefined && run?.isPlayed === true && run.step !== "explain";
   const awake = [...pod.awake()];
-  const students = lab.seats.filter(({ isBot }) => !isBot).length;
+  const students = countStudents(lab.seats);
   const turnMs = limitedTurnMsIn(lab) ?? (act && turnMsOf(act, view.cluster.mode, students));
   return {
     ...(turnMs !== undefined && { turnMs }),

@@ -10,7 +10,7 @@ import { lessonSnapshot } from "../../../lib/teaching/lesson/snapshot";
 import { submissionsIn } from "../../../lib/teaching/lesson/submissions";
 import { actNumber } from "../../../lib/teaching/lesson/upcoming";
 import { cityById } from "../../catalogue";
-import { seatsByCity, seatsInCity } from "../seats";
+import { countStudents, seatsByCity, seatsInCity } from "../seats";
 import type { ClassState, LabState } from "../state";
 
 /**
@@ -46,7 +46,7 @@ export function classReportOf(lab: LabState): ClassReport | null {
     expiresAt: new Date(lab.expiresAtMs).toISOString(),
     // A student who was removed later still took part, even one who came too late for an act's start but answered.
     students: Math.max(
-      lab.seats.filter(({ isBot }) => !isBot).length,
+      countStudents(lab.seats),
       ...played.flatMap(({ act, attendance = 0 }) => [attendance, total(act.expected ?? [])]),
     ),
     bots: lab.seats.filter(({ isBot }) => isBot).length,
@@ -55,7 +55,7 @@ export function classReportOf(lab: LabState): ClassReport | null {
     written: submissionsIn(classState.lesson, classState.lessonState),
     cities: [...sites].map((site) => {
       const seats = seatsInCity(lab, site);
-      const students = seats.filter(({ isBot }) => !isBot).length;
+      const students = countStudents(seats);
       const { city, lat, lon } = cityById(site);
       const deeds = played.map(({ act: { id, result }, tallies }) => {
         const { count: lost = 0, own = lost } = result?.lostBy.find((each) => each.site === site) ?? {};
