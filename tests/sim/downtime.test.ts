@@ -59,7 +59,7 @@ function play(text: string, writers: number, resume = false) {
 /** An idle site was last heard up to a heartbeat before the fault, so its timeout ends that much sooner. */
 const heartbeatMs = 1000;
 
-/** That lets an idle primary drop its standby just before it loses the coordinator, which a busy one cannot. */
+/** An idle primary's timeout ends sooner, so it drops its standby just before it loses the coordinator. A busy one cannot. */
 const timeoutDecides = "kafka 2 quiet | crash B | 1.5s | cut BA | 1.5s | lose-server A";
 
 test.each([...seedRange(presets.length).map(randomCase), timeoutDecides])(

@@ -4,6 +4,7 @@ import type { CityLoss } from "../../protocol/lab/seat";
 import type { PartitionPeriod } from "../history/cluster/partitions";
 import type { JudgedLoss } from "../history/writes/judge";
 import type { WinnerOver } from "../history/writes/winners";
+import { usesYjs } from "../history/writes/write-kind";
 import { copiesOf } from "./losses";
 
 type LossContext = {
@@ -51,7 +52,7 @@ const instantMs = 1_000;
 
 function describeOverwrite(context: LossContext): string {
   const { lost, winnerOver, cut, rule, fast, slow, nameOf } = context;
-  if (rule === "crdt" || rule === "bounded") return "A CRDT register keeps only one of two concurrent values";
+  if (usesYjs(rule)) return "A CRDT register keeps only one of two concurrent values";
   if (context.isByUpdates) return "The version with more updates wins, even if it is older";
   if (!rule.startsWith("lww")) return "Sites wrote concurrently, and the merge rule discarded some writes";
   // A hybrid logical clock never orders a write before one that its site has seen, so clock skew loses writes only

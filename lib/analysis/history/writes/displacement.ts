@@ -3,7 +3,7 @@
 import { covers } from "../../../cluster/clock/vector";
 import type { Arrival } from "../../../cluster/trace/outcomes";
 import { saw, type Write } from "./write";
-import { replacesWholeValue } from "./write-kind";
+import { replacesWholeValue, usesYjs } from "./write-kind";
 
 type Lookup = {
   readonly latest: (op: string) => Write | undefined;
@@ -31,8 +31,7 @@ function recordConflict(write: Write, { op, over, shows, site, kind, atMs }: Arr
     one.beatenMs = Math.min(atMs, one.beatenMs ?? atMs);
     if (!isBeating) continue;
     // Yjs documents converge, but hide a write until all that it depends on has arrived.
-    const rule = write.era?.rule;
-    const winner = rule === "crdt" || rule === "bounded" ? log.latest(shows) : undefined;
+    const winner = usesYjs(write.era?.rule) ? log.latest(shows) : undefined;
     const reversedAt = [...(winner?.beatenAt ?? [])].filter(([, by]) => by === one.op);
     if (reversedAt.length > 0 && one === write && isAheadOfItsPast(write, site, log)) continue;
     for (const [other] of reversedAt) winner?.beatenAt.delete(other);

@@ -47,9 +47,14 @@ export function fieldOf(arg: Json): string {
 /** The parts of a write that merge rules depend on. `over` is the version that it replaced. */
 type Kind = { readonly f: string; readonly arg: Json; readonly over: string | null };
 
+/** True for the merge rules that keep their data in a Yjs document. */
+export function usesYjs(rule: string | null | undefined): boolean {
+  return rule === "crdt" || rule === "bounded";
+}
+
 /** True when the merge rule keeps concurrent writes of this kind, all of them. */
 export function mergesConcurrent(rule: string, write: Kind): boolean {
-  if (rule !== "crdt" && rule !== "bounded") return false;
+  if (!usesYjs(rule)) return false;
   return scopeOf(write.f, null).type !== "key" || (rule === "bounded" && opensCount(write));
 }
 
