@@ -83,15 +83,15 @@ export function createHoldings({ evidence, view, heard, isReplacement, clock, on
     const [ahead] = current;
     const { key, totals } = ahead?.holding ?? {};
     if (key !== votesKey || !totals?.crdt || !evidence.isComplete() || isCut()) return undefined;
-    const isBehindSlowLink =
-      history.knownCondition().injected.links.length > 0 &&
-      current.some(({ seen }) => !covers(ahead?.seen ?? {}, seen));
-    if (isBehindSlowLink || isMerging()) return undefined;
+    const isBehind = current.some(({ seen }) => !covers(ahead?.seen ?? {}, seen));
+    if ((isBehind && history.knownCondition().injected.links.length > 0) || isMerging()) return undefined;
+    if (totals.crdt !== totals.lww) return totals;
     const sinceMs = generationIn(history).first?.atMs ?? 0;
     const wasRepaired = history
       .conditions()
       .some(({ atMs, fault }) => atMs > sinceMs && effectOf(fault?.do ?? "") === "repairs");
-    return totals.crdt !== totals.lww || wasRepaired ? totals : undefined;
+    // Writes that have yet to meet are concurrent, so the rules may be about to disagree.
+    return wasRepaired && !isBehind ? totals : undefined;
   }
 
   /** The causes speak of who wrote last, which does not decide in a system that counts updates. */

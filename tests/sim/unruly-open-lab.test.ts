@@ -14,8 +14,10 @@ const modes = ["active-passive", "active-active", "active-active", "consensus"] 
 const sameTotalAfterRewind = 196664724;
 /** A phone comes back after a switch of system, and reports on the old pod before it hears of the new one. */
 const reportFromOldPod = 192450653;
+/** A restarted site has as many votes as the others, but not the same ones. */
+const otherVotesAfterRestart = 856228562;
 
-test.each([...seedRange(24), sameTotalAfterRewind, reportFromOldPod])(
+test.each([...seedRange(24), sameTotalAfterRewind, reportFromOldPod, otherVotesAfterRestart])(
   "seed %i: an unruly class's board agrees with the ledger throughout, and every screen once it has healed",
   (seed) =>
     inOpenLab({ preset: seed % 3 === 0 ? "postgres-async" : "yjs", students: 3 }, async (lab) => {
