@@ -363,6 +363,8 @@ test.each([
     895240652,
   ],
   ["a patch that Yjs holds back at one site has not lost its field", "active-active crdt", 192450655],
+  ["a put that lost at a missing site is lost", "active-active crdt, a core healed", 856228580],
+  ["a patch that only its coordinator holds does not stand", "quorum R+W>N, every type", 856228586],
 ])("%s (swarm, %s, seed %i)", (_, row, seed) => {
   const { swarm, holds } = must(
     guaranteeRows.find(({ name }) => name === row),

@@ -22,7 +22,7 @@ import {
   type Writes,
   writeIn,
 } from "./write";
-import { keepsUnread } from "./write-kind";
+import { isFieldRegisterWrite, keepsUnread } from "./write-kind";
 
 /** Collects the writes of a whole trace. */
 export function writesOf(events: readonly TraceEvent[]): Writes {
@@ -186,7 +186,8 @@ export function createWriteLog(): WriteLog {
   /** A coordinator's timestamps increase, so its later write wins even if no conflict between the two is traced. */
   function supersedePrevious(write: Write, site: string): void {
     const before = byKey.get(write.key)?.findLast((other) => other !== write && other.author === site);
-    if (before?.era !== write.era || before.f === "patch" || write.f === "patch") return;
+    const isByField = ({ era, f }: Write) => isFieldRegisterWrite(era?.rule ?? "", f);
+    if (before?.era !== write.era || isByField(before) || isByField(write)) return;
     if (before.wallMs < write.wallMs) before.beatenAt.set(site, write.op);
   }
 

@@ -42,12 +42,14 @@ export function writeOutcomesOf(
     const fromTrace = keyWrites.every(isWitnessed)
       ? shown
       : outcomesForKey(keyWrites, inferKeyState(keyWrites));
+    // A missing site has replaced the final version with a write of its own, so the two cannot both survive.
+    const beaters = [...(writes.get(final.version ?? "")?.beatenAt.values() ?? [])];
+    const isOutdated = beaters.flatMap((op) => writes.get(op) ?? []).some((each) => !isWitnessed(each));
     for (const write of keyWrites) {
       const outcome = shown.get(write.op) ?? "erased";
-      outcomes.set(
-        write.op,
-        isLoss(outcome) && !isWitnessed(write) ? (fromTrace.get(write.op) ?? outcome) : outcome,
-      );
+      const traced = fromTrace.get(write.op) ?? outcome;
+      const isUnproven = isLoss(outcome) ? !isWitnessed(write) : isOutdated && traced === "silentlyLost";
+      outcomes.set(write.op, isUnproven ? traced : outcome);
     }
   }
   return outcomes;
