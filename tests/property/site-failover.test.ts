@@ -57,7 +57,9 @@ const votes = (sites: number, majority: boolean): ClusterPatch => ({
 describe("failover decided by the sites, under random faults", () => {
   test("[E132][E137][E138][E144] majority voting elects at most one monitor per epoch, and epochs never decrease", () => {
     let elections = 0;
-    for (const seed of seeds) {
+    // Most runs hold no election, so an unlucky range of seeds is extended.
+    for (const seed of [...seeds, ...seeds.map((each) => each + seeds.length)]) {
+      if (!seeds.includes(seed) && elections > 5) break;
       const { sites } = swarmPlan(seed, { preset: "keepalived-pair" }, features);
       const { events, report, lost } = swarm(seed, votes(Math.min(3, sites.length), true));
       for (const [epoch, leaders] of leadersOf(events)) {
