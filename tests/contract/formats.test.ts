@@ -16,6 +16,7 @@ const storeVersions = {
   "32f9329": 4,
   "64473bf": 5,
   e1af89b0: 6,
+  "179875f8": 7,
 } as const;
 /** The position of `user_version` in an SQLite file's header. */
 const userVersionOffset = 60;

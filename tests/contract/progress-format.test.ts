@@ -28,6 +28,20 @@ test.each(["progress.json", "progress-link.txt"])("%s from e1af89b0 keeps its fi
   expect(found.map(({ submission }) => submission)).toEqual([{ ok: true, value }]);
 });
 
+test.each(["progress.json", "progress-link.txt"])("%s from 179875f8 keeps its homework", async (name) => {
+  const text = releasedFile("179875f8", name).toString("utf8");
+  const found = await submissionsInFile(new File([text], name), 2);
+  const value = released<Submission>("179875f8", "progress");
+  expect(found.map(({ submission }) => submission)).toEqual([{ ok: true, value }]);
+  expect(value).toMatchObject({
+    name: "Zoë 李",
+    challenges: { "async-data-loss": { fix: "sync" } },
+    designs: { payments: { passed: { sites: ["frankfurt", "london", "dublin"] } } },
+    exercises: { trip: { solved: true } },
+    acts: ["leader-dies", "one-server"],
+  });
+});
+
 test("version 1 homework keeps its marks, or says why a design no longer passes", async () => {
   const outcomes: Record<string, string> = {};
   for (const answer of course.flatMap((item) => answerTo(item, saved) ?? [])) {

@@ -78,6 +78,17 @@ type ReleasedClass = Pick<ReleasedLessonLab, "code" | "key" | "reportToken" | "r
 
 export const classesOf = (release: Release) => released<readonly ReleasedClass[]>(release, "classes");
 
+/** A lab without a lesson, and what the release served for it. The title says what happened. */
+type ReleasedExperimentLab = Pick<ReleasedClass, "title" | "code" | "key" | "reportToken"> & {
+  /** Not typed as `Experiment`, because the recorded shape stays when that type changes. */
+  readonly report: { readonly experiments: readonly { readonly merges?: object }[] };
+  /** The result that was on the projector. */
+  readonly shown: { readonly id: number; readonly slide: string };
+};
+
+export const experimentLabsOf = (release: Release) =>
+  released<readonly ReleasedExperimentLab[]>(release, "experiments");
+
 /** Opens a release's data folder with the current store, after setting its labs to expire in an hour. */
 export async function openReleased(
   release: Release,

@@ -2,7 +2,7 @@ import type { Page } from "playwright";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { openConsole } from "../server/harness";
 import { createSeatRig, put, type Rig, ready, stateOf, viewOf } from "../unit/tab/seat-rig";
-import { type Release, releases } from "./released";
+import { type Release, releases, releasesSince } from "./released";
 import {
   classesOf,
   type Databases,
@@ -173,28 +173,31 @@ test("a class stopped at a prediction on e1af89b0 keeps its premises and its opt
     await expect.poll(() => viewOf(tab)).toMatchObject({ act: { id: "copy-first", step: "break" } });
 });
 
-test("a lab with one cluster on e1af89b0 keeps its sites, data and projector view, and still grows", async () => {
-  const lab = oneClusterLabOf("e1af89b0");
-  const rig = await upgrade("e1af89b0");
-  const teacher = await openConsole(rig, lab);
-  onTestFinished(() => void teacher.socket.close());
-  await expect.poll(() => teacher.picture).toMatchObject({ oneCluster: {}, projector: { view: "map" } });
-  const headers = { Authorization: `Bearer ${lab.replayToken}` };
-  const get = async (path: string): Promise<unknown> =>
-    (await fetch(`${rig.origin}/api/labs/${lab.code}${path}`, { headers })).json();
-  expect(await get("")).toMatchObject({
-    pods: [{ preset: lab.preset, sites: lab.sites.map((id) => ({ id })) }],
-  });
-  expect(await get("/recordings")).toMatchObject(lab.recordings);
+test.each(releasesSince("e1af89b0"))(
+  "a lab with one cluster on %s keeps its sites, data and projector view, and still grows",
+  async (release) => {
+    const lab = oneClusterLabOf(release);
+    const rig = await upgrade(release);
+    const teacher = await openConsole(rig, lab);
+    onTestFinished(() => void teacher.socket.close());
+    await expect.poll(() => teacher.picture).toMatchObject({ oneCluster: {}, projector: { view: "map" } });
+    const headers = { Authorization: `Bearer ${lab.replayToken}` };
+    const get = async (path: string): Promise<unknown> =>
+      (await fetch(`${rig.origin}/api/labs/${lab.code}${path}`, { headers })).json();
+    expect(await get("")).toMatchObject({
+      pods: [{ preset: lab.preset, sites: lab.sites.map((id) => ({ id })) }],
+    });
+    expect(await get("/recordings")).toMatchObject(lab.recordings);
 
-  await restoreDatabases(rig, lab.journals);
-  const tabs = await Promise.all(lab.urls.map((url) => rig.openSeat(`${rig.origin}${url}`)));
-  expect(await Promise.all(tabs.map(async (tab) => (await viewOf(tab)).site))).toEqual(lab.sites);
-  const newcomer = await rig.openSeat(lab.code);
-  await expect.poll(async () => (await put(newcomer, "after", "the upgrade")).status).toBe("ok");
-  for (const tab of [...tabs, newcomer])
-    await expect.poll(async () => (await stateOf(tab)).keys).toEqual({ ...lab.keys, after: "the upgrade" });
-});
+    await restoreDatabases(rig, lab.journals);
+    const tabs = await Promise.all(lab.urls.map((url) => rig.openSeat(`${rig.origin}${url}`)));
+    expect(await Promise.all(tabs.map(async (tab) => (await viewOf(tab)).site))).toEqual(lab.sites);
+    const newcomer = await rig.openSeat(lab.code);
+    await expect.poll(async () => (await put(newcomer, "after", "the upgrade")).status).toBe("ok");
+    for (const tab of [...tabs, newcomer])
+      await expect.poll(async () => (await stateOf(tab)).keys).toEqual({ ...lab.keys, after: "the upgrade" });
+  },
+);
 
 async function restoreDatabases({ context, origin }: Rig, databases: Databases): Promise<void> {
   const page = await context.newPage();

@@ -1,9 +1,9 @@
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { readHistories } from "../../lib/simulator/formats/histories/read-histories";
 import { openFile } from "../../lib/simulator/playback/replay";
 import { post, startServer, type TestServer } from "../server/harness";
 import { released, releasedFile, releases } from "./released";
-import { labsOf, openReleased } from "./released-labs";
+import { labsOf, oneClusterLabOf, openReleased } from "./released-labs";
 
 /** A recorded API request and its response. */
 type Exchange = {
@@ -83,15 +83,42 @@ test.each([
     "scenario-trace.jsonl",
     ['"cluster":{', '"isScenario":true', '"archived":1', '"endsRun":true'],
   ],
+  [
+    "179875f8",
+    "of Couchbase across a restart of the lab server",
+    "trace.jsonl",
+    ['"lww":{"order":"couchbase","edits":1}', '"lww":{"order":"couchbase","edits":2}', '"isRestart":true'],
+  ],
+  [
+    "179875f8",
+    "of a Cosmos DB scenario",
+    "scenario-trace.jsonl",
+    ['"lww":{"order":"cosmos","edits":0,"hlc":{"l":1767225602000,"c":0}}'],
+  ],
 ] as const)("a trace from %s, %s, is read with every field", (release, _, file, fields) => {
   const trace = releasedFile(release, file).toString("utf8");
-  const [, ...events] = trace
-    .trim()
-    .split("\n")
-    .map((line): unknown => JSON.parse(line));
+  const events = eventsIn(trace);
   for (const field of fields) expect(JSON.stringify(events)).toContain(field);
   expect(openFile(trace)).toMatchObject({ value: { run: { recording: { events } } } });
 });
+
+test("the database of 179875f8 serves the trace that the release served, with its stamps and its restart", async () => {
+  const { store, remove } = await openReleased("179875f8");
+  const server = await startServer({ store });
+  onTestFinished(() => server.close().then(remove));
+  const { code, key } = oneClusterLabOf("179875f8");
+  const headers = { Authorization: `Bearer ${key}` };
+  const served = await (await fetch(`${server.origin}/api/labs/${code}/trace`, { headers })).text();
+  expect(eventsIn(served)).toEqual(
+    expect.arrayContaining(eventsIn(releasedFile("179875f8", "trace.jsonl").toString("utf8"))),
+  );
+});
+
+/** Every line after the header. */
+function eventsIn(trace: string): unknown[] {
+  const [, ...lines] = trace.trim().split("\n");
+  return lines.map((line): unknown => JSON.parse(line));
+}
 
 async function read(response: Response): Promise<{ readonly status: number; readonly body: unknown }> {
   const text = await response.text();

@@ -13,6 +13,7 @@ export const releases = [
   "32f9329",
   "64473bf",
   "e1af89b0",
+  "179875f8",
 ] as const;
 export type Release = (typeof releases)[number];
 

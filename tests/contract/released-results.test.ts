@@ -1,0 +1,162 @@
+import { describe, expect, onTestFinished, test } from "vitest";
+import { must } from "../../lib/kernel/assert";
+import { openConsole, startServer, until } from "../server/harness";
+import { createManualClock } from "../server/manual-clock";
+import { classesOf, experimentLabsOf, openReleased } from "./released-labs";
+
+// Teachers have shown these figures to a class. If a record changes its shape, look for them in their new place, but
+// keep the numbers.
+
+const release = "179875f8";
+
+/** Opens the release's database. The clock stands still, so nothing is recomputed until the test advances it. */
+async function upgrade(lab: { readonly code: string; readonly reportToken: string; readonly key: string }) {
+  const { store, remove } = await openReleased(release);
+  const clock = createManualClock();
+  const server = await startServer({ store, clock });
+  onTestFinished(async () => {
+    await server.close();
+    remove();
+    expect(server.errors).toEqual([]);
+  });
+  async function get(path: string, token = lab.reportToken) {
+    const headers = { Authorization: `Bearer ${token}` };
+    return (await fetch(`${server.origin}/api/labs/${lab.code}/${path}`, { headers })).json();
+  }
+  return { server, clock, get };
+}
+
+const milliseconds = (ms: number) => expect.closeTo(ms, 0);
+const side = (name: string, cast: number, kept: number) => ({ name, cast, kept, crdt: cast });
+
+const failover = { kind: "failover", from: "mumbai", to: "frankfurt", trigger: "timeout" };
+const merge = { kind: "merge", isInjected: true, concurrent: { withinSides: 0, outside: 0 } };
+
+/** By the lab's title. Only each lab's last pod is still open. */
+const experimentFigures: Readonly<Record<string, readonly object[]>> = {
+  "One cluster that was reset twice": [
+    {
+      ...failover,
+      pod: "pod-1",
+      system: "PostgreSQL, asynchronous",
+      tookMs: milliseconds(2600),
+      lostWrites: 3,
+      mechanisms: [
+        { kind: "heartbeats", timeoutMs: 3000 },
+        { kind: "logs", missed: 3 },
+      ],
+    },
+    // The side with more updates won, although the other voted later.
+    {
+      ...merge,
+      pod: "pod-2",
+      system: "Couchbase",
+      isByUpdates: true,
+      lostWrites: 2,
+      merges: {
+        cast: 6,
+        lww: 4,
+        crdt: 6,
+        bySide: [side("The Frankfurt side", 4, 4), side("The Tokyo side", 2, 0)],
+      },
+    },
+    {
+      ...merge,
+      pod: "pod-3",
+      system: "Yjs, CRDT",
+      isByUpdates: false,
+      lostWrites: 0,
+      merges: {
+        cast: 5,
+        lww: 2,
+        crdt: 5,
+        bySide: [side("The Frankfurt side", 3, 0), side("The Tokyo side", 2, 2)],
+        before: { lww: 2, crdt: 2 },
+      },
+      undelivered: [],
+      missing: [],
+      mechanisms: [{ kind: "lww", copies: [{ value: 5, lostVotes: 3 }, { value: 4 }] }, { kind: "crdt" }],
+    },
+    // Mumbai voted three times alone, and its tab closed before the heal.
+    {
+      ...merge,
+      pod: "pod-3",
+      lostWrites: 0,
+      merges: {
+        cast: 4,
+        lww: 1,
+        crdt: 4,
+        bySide: [side("The rest", 1, 1), side("Mumbai", 0, 0), side("Frankfurt", 3, 0)],
+        before: { lww: 4, crdt: 7 },
+      },
+      undelivered: [{ site: "mumbai", count: 3 }],
+      missing: ["mumbai"],
+    },
+  ],
+  "A group that failed over": [{ ...failover, pod: "pod-1", tookMs: milliseconds(2532), lostWrites: 2 }],
+};
+
+describe.each(experimentLabsOf(release))(`a lab without a lesson on ${release}: $title`, (lab) => {
+  const figures = must(experimentFigures[lab.title], "the lab's figures");
+
+  test("its stored experiments open with the same figures and pictures", async () => {
+    const { get } = await upgrade(lab);
+    const { experiments } = await get("experiments");
+    expect(experiments).toMatchObject(figures);
+    expect(experiments).toMatchObject(lab.report.experiments.map(withoutLaterVotes));
+  });
+
+  test("reading its open pod's trace again neither changes nor repeats an experiment", async () => {
+    const { clock, get } = await upgrade(lab);
+    // The report waits until the stored trace has been read.
+    expect((await get("report", lab.key)).experiments).toMatchObject(figures);
+    clock.advance(10_000);
+    expect((await get("experiments")).experiments).toMatchObject(lab.report.experiments);
+  });
+
+  test("the same result and slide are on show", async () => {
+    const { server } = await upgrade(lab);
+    const teacher = await openConsole(server, lab);
+    const { pods } = await until("a snapshot", () => teacher.picture);
+    teacher.socket.close();
+    expect(pods[0]?.result).toMatchObject({ id: lab.shown.id, slide: lab.shown.slide });
+  });
+});
+
+test(`a lesson on ${release} keeps the figures of its failover and its merge`, async () => {
+  const { get } = await upgrade(must(classesOf(release)[0], "a class"));
+  expect((await get("lesson-report")).acts).toMatchObject([
+    {
+      id: "leader-dies",
+      expected: [1, 2, 0],
+      result: {
+        failover: { from: "mumbai", to: "frankfurt", tookMs: milliseconds(2996), timedOut: true },
+        downMs: milliseconds(3388),
+        saved: 57,
+        savedByStudents: 32,
+        lostWrites: 8,
+        lostBy: [{ site: "mumbai", count: 8, own: 4 }],
+        truth: 1,
+        mechanism: { kind: "logs" },
+      },
+    },
+    {
+      id: "room-splits",
+      expected: [1, 2, 0],
+      result: {
+        saved: 25,
+        lostWrites: 9,
+        merges: { cast: 25, lww: 16, crdt: 25, bySide: [side("The rest", 16, 16), side("Mumbai", 9, 0)] },
+        truth: 1,
+        mechanism: { kind: "lww" },
+      },
+    },
+  ]);
+});
+
+/** The votes cast after a merge are not stored. They are counted from the trace while its result is on show. */
+function withoutLaterVotes(experiment: { readonly merges?: object }): object {
+  if (experiment.merges === undefined) return experiment;
+  const { after: _, ...merges }: { readonly after?: object } = experiment.merges;
+  return { ...experiment, merges };
+}
