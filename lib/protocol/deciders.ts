@@ -78,6 +78,12 @@ export function usesLeases({ fencing }: Pick<Cluster, "fencing">): boolean {
   return fencing.includes("lease-request") || fencing.includes("lease-tick");
 }
 
+/** True if a write can be acknowledged while only one site has it. */
+export function mayAcknowledgeAlone(cluster: Cluster): boolean {
+  if (cluster.mode === "quorum") return cluster.quorum.w === 1 || cluster.quorum.sloppy;
+  return !usesConsensus(cluster) && !(hasSyncSet(cluster) && cluster.sync.strict);
+}
+
 /** True if every site acknowledges writes without contacting another. */
 export function writesOffline(cluster: { readonly mode: string; readonly merge: string }): boolean {
   return cluster.mode === "active-active" && hasNoLog(cluster);

@@ -78,3 +78,9 @@ export function listSides(sides: readonly { readonly name: string }[]): string {
   const names = sides.map(({ name }) => sideNameMidSentence(name));
   return listOf(names.sort((a, b) => Number(a === "the rest") - Number(b === "the rest")));
 }
+
+/** Names the absent sites that make a count of `lost` writes a lower bound. */
+export function describeUnseenWrites(cities: readonly string[], lost: number, unit = "write"): string {
+  const who = cities.length > 2 ? `${cities.length} absent sites` : listOf(cities);
+  return `${who} may have saved ${lost > 0 ? "more" : `${unit}s`} while out of contact.`;
+}

@@ -192,6 +192,8 @@ const baseReportSchema = z.object({
   /** Each site's busy share of the run and its `OVERLOADED` operations. Only if a capacity was set. */
   load: z.optional(z.record(z.string(), z.object({ utilization: z.number(), rejected: count }))),
   ledger: ledgerSchema,
+  /** The absent sites that may have saved more writes. The ledger and `lostWrites` are then lower bounds. */
+  mayHaveSaved: z.optional(z.array(z.string())),
   checks: z.array(checkResultSchema),
   expect: z.array(
     z.object({ expectation: z.record(z.string(), z.unknown()), ok: z.boolean(), actual: z.unknown() }),

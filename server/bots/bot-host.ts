@@ -211,7 +211,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
         await process.crash(command.disk);
       }
     },
-    inspect: () => inspectionOf(process.running()?.snapshot() ?? null),
+    inspect: () => inspectionOf(process.running()?.snapshot() ?? null, recorder?.lastChangeE()),
     flushTrace: () => recorder?.flush(),
     leave() {
       process.leave();

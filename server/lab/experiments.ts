@@ -38,7 +38,7 @@ function isSame(a: ExperimentFigures, b: ExperimentFigures): boolean {
 function essenceOf(figures: ExperimentFigures): string {
   const own =
     figures.kind === "failover"
-      ? [figures.tookMs, figures.trigger]
+      ? [figures.tookMs, figures.trigger, figures.isLowerBound]
       : [figures.merges?.bySide, figures.merges?.before, figures.undelivered, figures.missing];
   return JSON.stringify([figures.lostWrites, own]);
 }

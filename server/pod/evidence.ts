@@ -186,7 +186,7 @@ export function createPodEvidence(
       return {
         figures: { ...figures, ...watch.tally() },
         ...writes,
-        ...serviceFiguresOf(watch, trace.nowMs()),
+        ...serviceFiguresOf(watch, trace.nowMs(), uploading()),
         ...(buffered !== null && { outage: null, reported: null }),
       };
     },
@@ -214,7 +214,7 @@ export function createPodEvidence(
         ? watch.since({ ...context, uploading: uploading(), reportedUntilMs: context.nowMs - uploadLagMs })
         : null,
     ),
-    experiments: withVerdictCache(() => watch.experiments(trace.nowMs())),
+    experiments: withVerdictCache(() => watch.experiments(trace.nowMs(), uploading())),
     trackers: watch.trackers,
     wroteApart: withVerdictCache(watch.wroteApart),
     droppedVotes: withVerdictCache(watch.droppedVotes),

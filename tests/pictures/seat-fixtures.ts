@@ -281,7 +281,7 @@ function factsOf(id: SiteId, snapshot: LabSnapshot) {
 }
 
 function lossFacts({ lost = [] }: Partial<Pick<SiteSeat, "lost">>) {
-  return { lost, lostCount: lost.length, lossCauses: causesOf(lost.toReversed(), []) };
+  return { lost, lostCount: lost.length, lossCauses: causesOf(lost.toReversed()) };
 }
 
 type Change = Omit<Partial<SiteSeat>, "engine"> & { readonly engine?: Partial<EngineSnapshot> };

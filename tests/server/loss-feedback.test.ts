@@ -22,7 +22,7 @@ test("a seat is notified of a lost write once it is certain, again when the winn
     holdings: { droppedBySeat: () => new Map() },
     hasCaughtUp: () => true,
     receipts: () => ({
-      ...receiptsOf(Array.from({ length: count }, loss), { lima: count }, { lima: count }, []),
+      ...receiptsOf(Array.from({ length: count }, loss), { lima: count }, { lima: count }),
       mayReturn: () => false,
     }),
     reachability: { unseen: () => [] },

@@ -1,6 +1,13 @@
-import { expect } from "vitest";
+import { deepEqual, ok } from "node:assert/strict";
+import type { SiteAtEnd } from "@/lib/cluster/trace/evidence";
 import { must } from "@/lib/kernel/assert";
+import type { FullReport } from "@/lib/protocol/report";
 import { runCommand } from "@/server/lab/commands";
+import { podOf } from "@/server/lab/state";
+import { inspectSites } from "@/server/pod/connections";
+import { createReportBuilder } from "@/server/report/judge";
+import { metadataOf } from "@/server/report/live-report";
+import { traceLines } from "@/server/store/lab-store";
 import type { Command } from "../../lib/protocol/lab/command";
 import { createLedger } from "../soak/class/ledger";
 import { createMesh } from "../soak/class/mesh";
@@ -13,29 +20,32 @@ import { createDice, createTime } from "../soak/class/time";
 export type OpenLab = ReturnType<typeof openLabIn>;
 
 /** Runs the production server and real engines in virtual time. The lab has one cluster, unless `groupsOf` is given. */
-export function inOpenLab(
+export function inOpenLab<Result>(
   {
     preset,
     students,
     groupsOf,
     latencyMs,
+    isWatched = true,
   }: {
     readonly preset: string;
     readonly students: number;
     readonly groupsOf?: number;
     readonly latencyMs?: number;
+    readonly isWatched?: boolean;
   },
-  play: (lab: OpenLab) => Promise<void>,
-): Promise<void> {
+  play: (lab: OpenLab) => Promise<Result>,
+): Promise<Result> {
   const time = createTime();
   const ledger = createLedger(time);
-  async function run(): Promise<void> {
+  async function run(): Promise<Result> {
     const request = groupsOf ? { preset, sites: groupsOf } : { preset, latencyMs, oneCluster: true as const };
     const server = await startServer(request, time, createDice(1, "server"), ledger);
-    const lab = openLabIn({ time, server, ledger, isWatched: true, mesh: createMesh(time, 1) });
+    const lab = openLabIn({ time, server, ledger, isWatched, mesh: createMesh(time, 1) });
     await lab.join(students);
-    await play(lab);
-    expect([...ledger.errors, ...ledger.violations]).toEqual([]);
+    const result = await play(lab);
+    deepEqual([...ledger.errors, ...ledger.violations], []);
+    return result;
   }
   return time.run(run());
 }
@@ -58,8 +68,19 @@ function openLabIn(around: Surroundings) {
       await time.sleep(5_000);
     },
     async command(command: Command, settleMs = 5_000): Promise<void> {
-      expect(await runCommand(lab(), command)).toMatchObject({ ok: true });
+      const result = await runCommand(lab(), command);
+      ok(result.ok, JSON.stringify(result));
       await time.sleep(settleMs);
+    },
+    /** What `GET /report` answers, built on this thread. `alter` changes what the sites say that they hold. */
+    async report(alter = (site: SiteAtEnd) => site): Promise<FullReport> {
+      const own = must(lab().pods()[0], "a pod");
+      const { sites } = podOf(lab().state(), own.id);
+      const inspected = await inspectSites(own, sites);
+      await own.trace.flush();
+      const builder = createReportBuilder();
+      for await (const lines of traceLines(server.store, lab().code, own.id, sites)) builder.read(lines);
+      return JSON.parse(builder.report(metadataOf(lab(), own, inspected.map(alter), {})));
     },
     /** One after another, each once the one before has replicated. */
     async vote(...voters: readonly number[]): Promise<void> {

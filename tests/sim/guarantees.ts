@@ -5,9 +5,10 @@ import { checkNames } from "../../lib/protocol/report";
 import type { SimOptions } from "../../lib/simulator/sim/pod";
 import { guaranteeRows } from "../../lib/simulator/verify/guarantees";
 import type { GuaranteeRow, Violable } from "../../lib/simulator/verify/invariants";
-import { verifySeed, violableSwarm } from "../../lib/simulator/verify/soak";
+import { violableSwarm } from "../../lib/simulator/verify/soak";
+import { swarmScenario } from "../../lib/simulator/verify/swarm/swarm";
+import { judgeScenario } from "../oracle/in-simulator";
 import { firstSeed, isFullRun, swarmSeeds } from "../support/seeds";
-import { expectLiveMatchesReport } from "./judge-live";
 import {
   expectCoherentIncidents,
   expectReplayMatchesData,
@@ -31,9 +32,12 @@ async function checkSeed(row: GuaranteeRow, seed: number): Promise<void> {
   const options: SimOptions = isCompared
     ? { checks: checkNames, inspect: (_from, _to, message) => freeze(message) }
     : {};
-  const { plan, run, violations } = verifySeed(row.swarm, seed, row.holds, options);
-  expect(violations).toEqual([]);
-  expectLiveMatchesReport(run, seed);
+  const { plan, run, violations, finding } = judgeScenario(
+    swarmScenario(row.swarm, seed),
+    row.holds,
+    options,
+  );
+  expect([...violations, ...finding.faults]).toEqual([]);
   expectCoherentIncidents(run);
   if (!isCompared) return;
   expectSameInFullDetail(plan, run);
@@ -45,15 +49,16 @@ async function checkSeed(row: GuaranteeRow, seed: number): Promise<void> {
 export function testGuarantees(...modes: readonly ClusterMode[]): void {
   const rows = guaranteeRows.filter((row) => modes.includes(modeOf(row)));
   describe.each(rows)("$name", (row: GuaranteeRow) => {
-    test.each(swarmSeeds(row))("its guarantees hold, and all readings agree, with seed %i", (seed) =>
-      checkSeed(row, seed),
+    test.each(swarmSeeds(row))(
+      "its guarantees hold, and the oracle agrees with its counts, with seed %i",
+      (seed) => checkSeed(row, seed),
     );
 
     test.each(row.violable)("a swarm finds a violation of $property", (violable: Violable) => {
       const swarm = violableSwarm(row, violable);
       const isFound = (seed: number) => {
-        const { violations, run } = verifySeed(swarm, seed, [violable.property]);
-        expectLiveMatchesReport(run, seed);
+        const { violations, finding } = judgeScenario(swarmScenario(swarm, seed), [violable.property]);
+        expect(finding.faults, `seed ${seed}`).toEqual([]);
         return violations.length > 0;
       };
       const found = Array.from({ length: violable.within }, (_, i) => i + 1).find(isFound);

@@ -282,3 +282,21 @@ test("writes that time out on a slow disk are not blamed on a fault that was hea
   ]);
   expect(report.incidents).toMatchObject([{ fault: "disk", site: a }]);
 });
+
+test.each([
+  ["a switchover", { do: "promote", site: "frankfurt" }],
+  ["a change of settings", { do: "configure", cluster: { preset: "etcd-raft" } }],
+])("the pause of %s is not booked to an earlier fault", (_, verb) => {
+  const { report } = simulate({
+    durationMs: 30_000,
+    sites: ["mumbai", "frankfurt", "virginia"],
+    cluster: { preset: "postgres-async" },
+    traffic: [{ session: "ann", site: "mumbai", everyMs: 250, mix: { increment: 1 }, keys: ["votes"] }],
+    timeline: [
+      { atMs: 1000, do: "link", from: "mumbai", to: "frankfurt", delayMs: 800 },
+      { atMs: 20_000, ...verb },
+    ],
+  });
+  expect(report.ops.some(({ status }) => status !== "ok")).toBe(true);
+  expect(report.incidents).toEqual([]);
+});

@@ -1,40 +1,189 @@
-import { expect, test } from "vitest";
-import type { Json } from "../../lib/kernel/json";
-import { siblingValuesOf } from "../../lib/protocol/siblings";
-import { machineFaults, networkFaults } from "../../lib/simulator/verify/invariants";
-import { verifyScenario } from "../../lib/simulator/verify/soak";
-import { swarmScenario } from "../../lib/simulator/verify/swarm/swarm";
-import { expectLiveMatchesReport } from "./judge-live";
+/** Small runs whose lost writes can be counted by hand. The oracle judges each of them too. */
 
-/**
- * Checks the reported lost writes against the final data, independently of the trace. Odd seeds increment a counter;
- * even seeds add unique elements to a set.
- */
-function expectLossesMatchData(preset: string, seed: number): void {
-  const faults = [...networkFaults, ...machineFaults];
-  const swarm = { cluster: { preset }, durationMs: 9000, faults, work: "registers", core: null } as const;
-  const scenario = swarmScenario({ ...swarm, sites: [2, 5] }, seed);
-  const mix = seed % 2 === 1 ? { increment: 1 } : { add: 1 };
-  const traffic = (scenario.traffic ?? []).map((each) => ({
-    ...each,
-    everyMs: Math.max(300, each.everyMs),
-    mix,
-    keys: ["k"],
-  }));
-  const { run } = verifyScenario({ ...scenario, traffic, settleMs: 90_000 }, []);
-  expectLiveMatchesReport(run, seed);
-  const { final, ops, metrics } = run.report;
-  const value: Json = Object.values(final).find(({ keys }) => keys.k != null)?.keys.k ?? null;
-  expect(siblingValuesOf(value), "one value stands in the end").toBeNull();
-  const acked = ops.filter(({ status }) => status === "ok");
-  if (Array.isArray(value)) {
-    expect(metrics.lostWrites).toBe(acked.filter(({ arg }) => !value.includes(arg)).length);
-    return;
-  }
-  const unknown = ops.filter(({ status }) => status === "unknown").length;
-  expect(Number(value)).toBeGreaterThanOrEqual(acked.length - metrics.lostWrites);
-  expect(Number(value)).toBeLessThanOrEqual(acked.length - metrics.lostWrites + unknown);
+import { expect, test } from "vitest";
+import type { ClusterPatch } from "@/lib/protocol/cluster";
+import type { Operation } from "@/lib/protocol/operation";
+import type { ScenarioInput } from "@/lib/simulator/scenario/schema";
+import { machineFaults, networkFaults } from "@/lib/simulator/verify/invariants";
+import { swarmScenario } from "@/lib/simulator/verify/swarm/swarm";
+import { judgeScenario } from "../oracle/in-simulator";
+import { stock } from "../oracle/oracle";
+import { judgeSeed } from "../oracle/seed";
+import { seedRange } from "../support/seeds";
+
+const cities = ["mumbai", "frankfurt", "virginia", "london", "lima"];
+const at = (atMs: number, site: string, op: Operation) => ({ atMs, do: "op", session: site, site, op });
+const vote = { f: "increment", key: "votes", by: 1 } as const;
+const put = (value: string | number, key = "x") => ({ f: "put", key, value }) as const;
+const patch = (field: string, value: string) => ({ f: "patch", key: "record", field, value }) as const;
+const cart = (f: "add" | "remove", value: string) => ({ f, key: "cart", value });
+
+/** `lost` has the ids of the lost writes, such as `mumbai:1` for Mumbai's first, and `keys` the final data. */
+function play(
+  cluster: ClusterPatch,
+  sites: number,
+  timeline: readonly object[],
+  rest: Partial<ScenarioInput> = {},
+) {
+  const scenario = { name: "example", durationMs: 26_000, settleMs: 90_000, sites: cities.slice(0, sites) };
+  const { finding, claims, ending, run } = judgeScenario({
+    ...scenario,
+    cluster,
+    timeline: [...timeline],
+    ...rest,
+  });
+  expect(finding.faults).toEqual([]);
+  const keys = Object.fromEntries(
+    ending.engines.flatMap(({ keys }) => Object.entries(keys).map(([key, { value }]) => [key, value])),
+  );
+  return { lost: claims.live.lost, keys, experiments: claims.experiments, report: run.report };
 }
+
+test.each(seedRange(20))("the oracle agrees with every count in random run %i", async (seed) => {
+  expect((await judgeSeed(seed)).finding.faults).toEqual([]);
+});
+
+test("removing one item from a cart does not hide the loss of the others", () => {
+  const { lost, keys } = play({ preset: "dynamodb-global-tables" }, 2, [
+    { atMs: 1000, do: "partition", groups: [["mumbai"]] },
+    at(2000, "mumbai", cart("add", "Milk")),
+    at(2300, "mumbai", cart("add", "Bread")),
+    at(2600, "mumbai", cart("add", "Eggs")),
+    at(2900, "mumbai", cart("remove", "Eggs")),
+    at(4000, "frankfurt", cart("add", "Tent")),
+    { atMs: 5000, do: "heal" },
+  ]);
+  expect({ lost, keys }).toEqual({ lost: ["mumbai:1", "mumbai:2", "mumbai:4"], keys: { cart: ["Tent"] } });
+});
+
+test("[H20] a write is lost in the failover to the first primary that lacks it", () => {
+  const { experiments, report } = play({ preset: "postgres-async" }, 3, [
+    { atMs: 1000, do: "partition", groups: [["mumbai", "frankfurt"], ["virginia"]] },
+    ...[2000, 2300, 2600, 2900, 3200].map((atMs) => at(atMs, "mumbai", vote)),
+    { atMs: 4000, do: "crash", site: "mumbai" },
+    { atMs: 14_000, do: "crash", site: "frankfurt" },
+  ]);
+  expect(experiments).toMatchObject([
+    { to: "frankfurt", lostWrites: 0 },
+    { to: "virginia", lostWrites: 5 },
+  ]);
+  expect(report.incidents.map(({ site, lostOps }) => [site, lostOps.length])).toEqual([
+    ["mumbai", 0],
+    ["frankfurt", 5],
+  ]);
+});
+
+test("a delete that the new primary never received is lost, even if the key is absent", () => {
+  const { lost } = play({ preset: "postgres-async" }, 2, [
+    { atMs: 1000, do: "partition", groups: [["mumbai"]] },
+    at(2000, "mumbai", put("draft")),
+    at(2300, "mumbai", { f: "delete", key: "x" }),
+    { atMs: 3000, do: "crash", site: "mumbai" },
+  ]);
+  expect(lost).toEqual(["mumbai:1", "mumbai:2"]);
+});
+
+test("[H21] a double booking is lost, although the second booker's vector covers the first", () => {
+  const book = (key: string, to: string) => ({ f: "cas", key, from: null, to }) as const;
+  const { lost, keys } = play({ preset: "dynamodb-global-tables" }, 3, [
+    { atMs: 1000, do: "cut", from: "mumbai", to: "virginia" },
+    at(1100, "mumbai", book("seat-1", "Ann")),
+    at(1200, "frankfurt", book("seat-2", "Bob")),
+    at(1300, "virginia", book("seat-1", "Cy")),
+    { atMs: 3000, do: "heal" },
+  ]);
+  expect({ lost, keys }).toEqual({ lost: ["mumbai:1"], keys: { "seat-1": "Cy", "seat-2": "Bob" } });
+});
+
+test.each([
+  ["one is lost if the stock is a plain value", put(stock, "stock"), ["mumbai:2"], stock - 4],
+  ["both count if it is a counter", { f: "increment", key: "stock", by: stock } as const, [], stock - 5],
+])("of two concurrent reservations under Yjs, %s", (_, fill, lost, left) => {
+  const run = play({ preset: "yjs" }, 2, [
+    at(100, "mumbai", fill),
+    at(1000, "mumbai", { f: "reserve", key: "stock", amount: 1 }),
+    at(1000, "frankfurt", { f: "reserve", key: "stock", amount: 4 }),
+  ]);
+  expect(run).toMatchObject({ lost, keys: { stock: left } });
+});
+
+test("under Yjs, a put is lost if the put that beat it has been deleted", () => {
+  const { lost, keys } = play({ preset: "yjs" }, 3, [
+    { atMs: 3500, do: "cut", from: "virginia", to: "mumbai", oneWay: true },
+    at(4000, "virginia", put("old")),
+    at(4540, "frankfurt", { f: "delete", key: "x" }),
+    at(4560, "mumbai", put("new")),
+  ]);
+  expect({ lost, keys }).toEqual({ lost: ["mumbai:1"], keys: {} });
+});
+
+test("a patch that Yjs holds back at a site that never returns is not lost", () => {
+  const timeline = [
+    at(3840, "virginia", patch("f", "first")),
+    { atMs: 3894, do: "cut", from: "virginia", to: "frankfurt", oneWay: true },
+    at(6720, "virginia", patch("f", "second")),
+    at(6800, "mumbai", patch("f", "third")),
+  ];
+  const { lost, keys } = play({ preset: "yjs" }, 3, timeline, {
+    durationMs: 7000,
+    healOnly: ["mumbai", "virginia"],
+  });
+  expect({ lost, keys }).toEqual({ lost: [], keys: { record: { f: "third" } } });
+});
+
+test("a thirteenth field rewrites Cassandra's whole record, and loses a concurrent field", () => {
+  const { lost, keys } = play({ preset: "cassandra-one" }, 3, [
+    { atMs: 500, do: "isolate", site: "virginia" },
+    at(5000, "virginia", patch("apart", "here")),
+    ...Array.from({ length: 13 }, (_, i) => at(5500 + 200 * i, "mumbai", patch(`f${i}`, `v${i}`))),
+    { atMs: 9000, do: "heal" },
+  ]);
+  expect(lost).toEqual(["virginia:1"]);
+  expect(Object.keys(keys.record)).toHaveLength(13);
+});
+
+test("[M41] without an application rule, two equal totals stay as siblings", () => {
+  const votes = [at(1000, "mumbai", vote), at(1000, "frankfurt", vote)];
+  const { lost, keys } = play({ mode: "active-active", merge: "app" }, 2, votes);
+  expect({ lost, keys }).toEqual({ lost: [], keys: { votes: { siblings: [1, 1] } } });
+});
+
+test("two votes that CouchDB collapses into one revision count as one loss", () => {
+  const { lost } = play({ preset: "couchdb" }, 2, [
+    { atMs: 1000, do: "cut", from: "frankfurt", to: "mumbai" },
+    at(2000, "frankfurt", vote),
+    at(2500, "frankfurt", vote),
+    at(3000, "mumbai", vote),
+  ]);
+  expect(lost).toHaveLength(1);
+});
+
+test.each(["crdt", "siblings", "app", "revision-tree", "lww"] as const)(
+  "a lost disk loses all its unreplicated votes, not only the last (%s)",
+  (merge) => {
+    const { lost, keys } = play({ mode: "active-active", merge }, 2, [
+      { atMs: 1000, do: "cut", from: "frankfurt", to: "mumbai" },
+      ...[2000, 2300, 2600].map((atMs) => at(atMs, "frankfurt", vote)),
+      { atMs: 3000, do: "crash", site: "frankfurt", disk: "lost" },
+    ]);
+    expect({ lost: lost.length, keys }).toEqual({ lost: 3, keys: {} });
+  },
+);
+
+test.each([
+  { from: "redis-active-active", to: "cosmosdb-session", total: 2 },
+  { from: "cosmosdb-session", to: "redis-active-active", total: 1 },
+])(
+  "concurrent votes made under $from are still judged by it after a switch to $to",
+  ({ from, to, total }) => {
+    const { lost, keys } = play({ preset: from }, 2, [
+      at(1000, "mumbai", vote),
+      at(1000, "frankfurt", vote),
+      { atMs: 3000, do: "configure", cluster: { preset: to } },
+    ]);
+    expect({ lost: lost.length, keys }).toEqual({ lost: 2 - total, keys: { votes: total } });
+  },
+);
 
 test.each([
   ["a replica discards writes that the old primary restores", "keepalived-pair", 1052],
@@ -46,69 +195,15 @@ test.each([
   ["the older of two sibling counters is greater", "riak", 17],
   ["a slow clock puts a vote below the count that it replaced", "riak", 1431],
 ])("the lost count matches the data when %s (%s, seed %i)", (_, preset, seed) => {
-  expectLossesMatchData(preset, seed);
+  const faults = [...networkFaults, ...machineFaults];
+  const swarm = { cluster: { preset }, durationMs: 9000, faults, work: "registers", core: null } as const;
+  const scenario = swarmScenario({ ...swarm, sites: [2, 5] }, seed);
+  const mix = seed % 2 === 1 ? { increment: 1 } : { add: 1 };
+  const traffic = scenario.traffic?.map((each) => ({
+    ...each,
+    everyMs: Math.max(300, each.everyMs),
+    mix,
+    keys: ["k"],
+  }));
+  expect(judgeScenario({ ...scenario, traffic, settleMs: 90_000 }).finding.faults).toEqual([]);
 });
-
-test("two votes that CouchDB collapses into one revision count as one loss, live and in the report", () => {
-  const vote = { do: "op", op: { f: "increment", key: "k", by: 1 } } as const;
-  const timeline = [
-    { atMs: 1000, do: "cut", from: "london", to: "mumbai" } as const,
-    { ...vote, atMs: 2000, session: "l", site: "london" },
-    { ...vote, atMs: 2500, session: "l", site: "london" },
-    { ...vote, atMs: 3000, session: "m", site: "mumbai" },
-  ];
-  const { run } = verifyScenario(
-    {
-      name: "twins",
-      durationMs: 4000,
-      sites: ["mumbai", "london"],
-      cluster: { preset: "couchdb" },
-      timeline,
-    },
-    [],
-  );
-  expect(run.report.metrics.lostWrites).toBe(1);
-  expectLiveMatchesReport(run, 1);
-});
-
-test.each(["crdt", "siblings", "app", "revision-tree", "lww"] as const)(
-  "a lost disk loses all its unreplicated votes, not only the last (%s)",
-  (merge) => {
-    const vote = { do: "op", session: "p", site: "pune", op: { f: "increment", key: "k", by: 1 } } as const;
-    const timeline = [
-      { atMs: 1000, do: "cut", from: "pune", to: "mumbai" } as const,
-      ...[2000, 2300, 2600].map((atMs) => ({ ...vote, atMs })),
-      { atMs: 3000, do: "crash", site: "pune", disk: "lost" } as const,
-    ];
-    const cluster = { mode: "active-active", merge } as const;
-    const { run } = verifyScenario(
-      { name: "burnt", durationMs: 4000, sites: ["mumbai", "pune"], cluster, timeline },
-      [],
-    );
-    expect(run.report.final.mumbai?.keys).toEqual({});
-    expect(run.report.metrics.lostWrites).toBe(3);
-    expectLiveMatchesReport(run, 1);
-  },
-);
-
-test.each([
-  { from: "redis-active-active", to: "cosmosdb-session", total: 2 },
-  { from: "cosmosdb-session", to: "redis-active-active", total: 1 },
-])(
-  "concurrent votes made under $from are still judged by it after a switch to $to",
-  ({ from, to, total }) => {
-    const sites = ["mumbai", "london"];
-    const op = { f: "increment", key: "k", by: 1 } as const;
-    const timeline = [
-      ...sites.map((site) => ({ atMs: 1000, do: "op", session: site, site, op }) as const),
-      { atMs: 3000, do: "configure", cluster: { preset: to } } as const,
-    ];
-    const { run } = verifyScenario(
-      { name: "changed", durationMs: 6000, sites, cluster: { preset: from }, timeline },
-      [],
-    );
-    expect(run.report.final.mumbai?.keys).toEqual({ k: total });
-    expect(run.report.metrics.lostWrites).toBe(2 - total);
-    expectLiveMatchesReport(run, 1);
-  },
-);

@@ -5,7 +5,6 @@ import type { ReportOp } from "../../lib/protocol/report";
 import { planOf } from "../../lib/simulator/scenario/plan";
 import type { Machines } from "../../lib/simulator/sim/pod";
 import { type Run, runPlan } from "../../lib/simulator/sim/run";
-import { expectLiveMatchesReport } from "./judge-live";
 import { mutateMessages } from "./mutants/plant";
 
 const sites = ["mumbai", "pune", "delhi", "frankfurt", "lima", "tokyo"];
@@ -45,7 +44,6 @@ function classOf(
   if (!plan.ok) throw new Error(plan.error.expected);
   const run = runPlan(plan.value, { checks: [], ...(machines !== undefined && { machines }) });
   expect(run.report.ledger.unaccounted).toBe(0);
-  expectLiveMatchesReport(run, seed);
   return run;
 }
 

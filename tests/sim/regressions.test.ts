@@ -8,7 +8,8 @@ import type { ScenarioInput } from "../../lib/simulator/scenario/schema";
 import { runPlan } from "../../lib/simulator/sim/run";
 import { guaranteeRows } from "../../lib/simulator/verify/guarantees";
 import { verifyScenario, verifySeed } from "../../lib/simulator/verify/soak";
-import { expectLiveMatchesReport } from "./judge-live";
+import { swarmScenario } from "../../lib/simulator/verify/swarm/swarm";
+import { judgeScenario } from "../oracle/in-simulator";
 
 function reportOf(scenario: ScenarioInput): Report {
   const plan = planOf(scenario);
@@ -363,14 +364,18 @@ test.each([
     895240652,
   ],
   ["a patch that Yjs holds back at one site has not lost its field", "active-active crdt", 192450655],
-  ["a put that lost at a missing site is lost", "active-active crdt, a core healed", 856228580],
+  ["a put that lost only at a missing site is kept", "active-active crdt, a core healed", 856228580],
+  [
+    "a write that overtakes its predecessors in a heal is not lost [M27]",
+    "active-active crdt, a core healed",
+    13,
+  ],
   ["a patch that only its coordinator holds does not stand", "quorum R+W>N, every type", 856228586],
 ])("%s (swarm, %s, seed %i)", (_, row, seed) => {
   const { swarm, holds } = must(
     guaranteeRows.find(({ name }) => name === row),
     row,
   );
-  const { violations, run } = verifySeed(swarm, seed, holds);
-  expect(violations).toEqual([]);
-  expectLiveMatchesReport(run, seed);
+  const { violations, finding } = judgeScenario(swarmScenario(swarm, seed), holds);
+  expect([...violations, ...finding.faults]).toEqual([]);
 });

@@ -14,7 +14,7 @@ import { TimeBar } from "../player/time-bar";
 import { WhatIf } from "../player/what-if/what-if";
 import { WhatIfButton } from "../player/what-if/what-if-button";
 import { Why } from "../player/why";
-import { lostLabelOf } from "../site/situation-text";
+import { atLeastOf, lostLabelOf } from "../site/situation-text";
 import { AuthoredText } from "../ui/lesson-language";
 import { useWide } from "../ui/use-size";
 import type { OpenFile } from "./open-replay";
@@ -121,7 +121,8 @@ export function Recording({
         </h1>
         {others}
         <p className="min-w-36 flex-1 text-muted tabular-nums">
-          Writes: {writesOk} acknowledged, {lostWrites} {lostLabelOf(snapshot)}
+          Writes: {writesOk} acknowledged, {atLeastOf(snapshot)}
+          {lostWrites} {lostLabelOf(snapshot)}
         </p>
         <TruncationNote line={truncatedLine} />
         <div className="ml-auto flex flex-wrap gap-2.5">

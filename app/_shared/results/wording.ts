@@ -2,7 +2,7 @@
 
 import { type ClassResult, totalOf } from "@/lib/analysis/results/class-result";
 import { type Findings, findingsOf } from "@/lib/analysis/results/findings";
-import { formatCount, listOf } from "@/lib/protocol/format";
+import { describeUnseenWrites, formatCount, listOf } from "@/lib/protocol/format";
 import type { FigureName } from "@/lib/protocol/lab/figures";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import { describeInconclusive } from "@/lib/teaching/lesson/inconclusive";
@@ -90,6 +90,7 @@ function notesOn(result: ClassResult, unit: string, nameOf: NameOf): string {
       `There were ${naps.length} unplanned failovers, ${naps.length > maxNamed ? "including " : ""}${moves}.`,
     undelivered.length > 0 &&
       `Not counted: ${formatCount(totalOf(undelivered), unit)} from ${cities} had not been delivered when the act ended.`,
+    result.mayHaveSaved && describeUnseenWrites(result.mayHaveSaved.map(nameOf), result.lostWrites, unit),
     unknownWrites && `${formatCount(unknownWrites, "write is", "writes are")} unaccounted for.`,
   ];
   return notes.filter(Boolean).join(" ");

@@ -7,10 +7,9 @@ import type { TraceEvent } from "../../protocol/trace";
 import { operationsOf } from "../history/operations";
 import { type Acknowledgement, acknowledgements, splitBrainOf } from "../history/outages/split-brain";
 import { withPreResetKeysRenamed } from "../history/resets";
-import { keyStatesOf, keysOf, type LedgerOutcome, sitesShowing } from "../history/writes/key-state";
-import { saw, type Writes } from "../history/writes/write";
+import { checkWrites, type JudgedWrites, keysOf, sitesShowing } from "../history/writes/data-check";
+import { saw } from "../history/writes/write";
 import { writesOf } from "../history/writes/write-log";
-import { writeOutcomesOf } from "../history/writes/write-outcomes";
 import { checkCausality } from "./causal";
 import { type Finding, holds, noEvidence, unknown, violated } from "./finding";
 import { beforeLastChange, type GuaranteeStatus, guaranteesByCheck } from "./guarantees";
@@ -47,13 +46,6 @@ export type CheckInput = Pick<RunEvidence, "events" | "sites" | "config" | "auth
   readonly judgedWrites?: JudgedWrites;
 };
 
-type JudgedWrites = { readonly writes: Writes; readonly outcomes: ReadonlyMap<string, LedgerOutcome> };
-
-function judgeWrites(run: CheckInput, events: readonly TraceEvent[]): JudgedWrites {
-  const writes = writesOf(events);
-  return { writes, outcomes: writeOutcomesOf(writes, keyStatesOf(run, writes)) };
-}
-
 /** Like `checksOf`, but limits each search to `budget` steps and returns each check's cost. */
 export function judgementsOf(
   run: CheckInput,
@@ -82,7 +74,7 @@ export function judgementsOf(
     "writes-follow-reads": () => checkGuarantee("writes-follow-reads", history(), order()),
     convergence: () => checkConvergence(ops, sites, sitesShowing(run), run.isProvisional),
     "split-brain": () => checkSplitBrain(acknowledgements(events, ops)),
-    "lost-update": () => checkLostUpdate(ops, run.judgedWrites ?? judgeWrites(run, events)),
+    "lost-update": () => checkLostUpdate(ops, run.judgedWrites ?? checkWrites(run, writesOf(events))),
   };
   return wanted.map((check): Judgement => {
     const promised = guaranteesByCheck[check](config);

@@ -11,8 +11,9 @@ import { createDowntimeMeter } from "./outages/downtime";
 import { createStaleReads } from "./reads/stale-reads";
 import { createTally } from "./tally";
 import { createConflictTracker } from "./writes/conflicts";
-import { createJudge, createUnreportedWrites } from "./writes/judge";
+import { createJudge } from "./writes/judge";
 import { isLoss } from "./writes/key-state";
+import { createUnreportedWrites } from "./writes/unseen-writes";
 
 type Options = {
   readonly cities: readonly City[];

@@ -14,8 +14,9 @@ import type { OpFilter } from "../history/late-requests";
 import type { Downtime } from "../history/outages/downtime";
 import { quantilesOf } from "../history/outages/latencies";
 import type { StaleReads } from "../history/reads/stale-reads";
-import type { Judge, UnreportedWrites } from "../history/writes/judge";
+import type { Judge } from "../history/writes/judge";
 import { isLoss } from "../history/writes/key-state";
+import { mayHaveSaved, type UnreportedWrites } from "../history/writes/unseen-writes";
 import type { WinnerOver } from "../history/writes/winners";
 import { saw, type Write } from "../history/writes/write";
 import type { ActPlan, Attribution } from "./attribution";
@@ -165,6 +166,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       lostWrites,
       ...(lostToSimultaneous > 0 && { lostToSimultaneous }),
       ...(unknownWrites > 0 && { unknownWrites }),
+      ...mayHaveSaved(evidence.history),
       ...(outage?.firstOkMs === null && { isStillDown: true }),
       ...(wasInterrupted(evidence) && { wasInterrupted: true }),
       ...(failover !== null && { failover }),

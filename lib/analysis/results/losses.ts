@@ -14,8 +14,6 @@ type LossSources = {
   readonly rule: string;
   /** Last-write-wins compares update counts before timestamps. */
   readonly isByUpdates: boolean;
-  /** The successor of the site that was primary at `atMs`, if any. */
-  readonly primaryAfter: (site: SiteId, atMs: number) => SiteId | null;
   /** When each site's disk was last lost. */
   readonly diskLostMs: ReadonlyMap<SiteId | null, number>;
   /** When the loss was first detected. */
@@ -54,7 +52,7 @@ export function lossesOf(sources: LossSources): readonly CityLoss[] {
 
 /** `savedBy` acknowledged the lost write at `mineMs`. `theirsMs` is the time of the write that won. */
 function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: LossSources): LossReason {
-  const { primaryAfter, rule, isByUpdates, diskLostMs } = sources;
+  const { rule, isByUpdates, diskLostMs } = sources;
   if (write.isStranded) return { kind: "stranded" };
   if (write.outcome === "erased") {
     const copies = copiesOf(write, savedBy).length;
@@ -65,7 +63,9 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
     const lostDisk = (site: SiteId) => (diskLostMs.get(site) ?? -1) >= write.atMs - write.errMs;
     const site = write.discarded ? undefined : [savedBy, last ?? savedBy].find(lostDisk);
     if (site !== undefined) return { kind: "disk-lost", site, ...copied };
-    return { kind: "not-copied", leader: savedBy, by: primaryAfter(savedBy, mineMs), ...copied };
+    const { site: next = savedBy, epoch } = write.droppedBy ?? {};
+    const by = next === savedBy ? null : (siteIdSchema.safeParse(next).data ?? null);
+    return { kind: "not-copied", leader: savedBy, by, ...copied, ...(by !== null && { epoch }) };
   }
   const { write: winner, keptSide } = sources.winnerOver(write) ?? {};
   const by = siteIdSchema.safeParse(winner?.author);

@@ -15,7 +15,7 @@ import type { Fault } from "../history/cluster/faults";
 import { faultIn, intendedFault, lostDiskOf } from "../history/cluster/faults";
 import { type ClusterHistory, createClusterHistory } from "../history/cluster/history";
 import type { PartitionPeriod } from "../history/cluster/partitions";
-import { countsAsFailover, successorOf } from "../history/cluster/primaries";
+import { countsAsFailover } from "../history/cluster/primaries";
 import type { CompletedOp } from "../history/operations";
 import type { DowntimeMeter } from "../history/outages/downtime";
 import { homeOf } from "../history/outages/waits";
@@ -80,7 +80,7 @@ export type PodWatch = {
   readonly act: (nowMs: number, plan?: ActPlan) => ActMetrics;
   readonly latestResults: (nowMs: number) => NonNullable<PodSnapshot["latest"]>;
   readonly since: (context: SinceContext) => SinceFault | null;
-  readonly experiments: (nowMs: number) => ReturnType<typeof experimentsOf>;
+  readonly experiments: (nowMs: number, uploading?: readonly SiteId[]) => ReturnType<typeof experimentsOf>;
   readonly droppedVotes: () => ReturnType<VotesUnderLww["dropped"]>;
   /** True once two sides of a partition are known to have written. */
   readonly wroteApart: () => boolean;
@@ -126,7 +126,7 @@ export function createPodWatch(cities: readonly City[], actEndMs = () => Number.
     act: (nowMs, plan) => run.act(nowMs, plan),
     latestResults: (nowMs) => run.latestResults(nowMs),
     since: (context) => run.since(context),
-    experiments: (nowMs) => run.experiments(nowMs),
+    experiments: (nowMs, uploading) => run.experiments(nowMs, uploading),
     wroteApart: () => run.wroteApart(),
     trackers: () => run.trackers(),
     droppedVotes: () => run.droppedVotes(),
@@ -235,7 +235,6 @@ function watchRun(
       saved: writes,
       diskLostMs: new Map(history.conditions().map(({ fault, atMs }) => [lostDiskOf(fault), atMs])),
       winnerOver,
-      primaryAfter: (site, atMs) => successorOf(site, atMs, history.succession()),
       knownAtMs: (op) => knownAt.get(op) ?? nowMs,
     });
   }
@@ -305,7 +304,7 @@ function watchRun(
     losses,
     unlocatedLosses,
     receipts: (nowMs) => ({
-      ...receiptsOf(losses(nowMs), students.lostBy(), allClients.lostBy(), history.succession()),
+      ...receiptsOf(losses(nowMs), students.lostBy(), allClients.lostBy()),
       mayReturn: judge.mayReturn,
     }),
     droppedVotes() {
@@ -327,10 +326,10 @@ function watchRun(
       const writes = { judge, saved: saved.entries, isLate: late.has };
       return sinceFaultOf({ ...context, ...writes, anchor, history, partition: partitions.latest() });
     },
-    experiments(nowMs) {
+    experiments(nowMs, uploading) {
       const trackers = { cities, history, judge, partitions, votes, mechanisms, saved: saved.entries };
       const dropped = () => this.droppedVotes().votes;
-      return experimentsOf({ ...trackers, changes: changesUntil(Infinity), nowMs, dropped });
+      return experimentsOf({ ...trackers, changes: changesUntil(Infinity), nowMs, dropped, uploading });
     },
     latestResults(nowMs) {
       const change = changesUntil(Infinity).findLast(({ promotedMs }) => promotedMs !== null);

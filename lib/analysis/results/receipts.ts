@@ -6,7 +6,6 @@ import {
   type LostWrite,
   maxReportedLosses,
 } from "../../protocol/lab/seat";
-import type { PrimaryChange } from "../history/cluster/primaries";
 import { type CityCounts, type SeatCounts, seatOfWrite } from "./by-city";
 
 /** `count` is exact. `losses` explains them, oldest first, but may lack those that the trace no longer holds. */
@@ -18,21 +17,12 @@ export type PodReceipts = {
   readonly bySeat: ReadonlyMap<string, Receipts>;
   /** Every write from a city, including scripted writes and background traffic. */
   readonly byCity: ReadonlyMap<string, Receipts>;
-  /** Counts losses, given oldest first, by cause. */
-  readonly causesOf: (losses: readonly LostWrite[]) => LossCause[];
 };
-
-type Promotions = readonly Pick<PrimaryChange, "to" | "decidedMs">[];
 
 export const noReceipts: Receipts = { count: 0, losses: [] };
 
 /** Takes time in proportion to losses plus seats. */
-export function receiptsOf(
-  losses: readonly CityLoss[],
-  bySeat: SeatCounts,
-  byCity: CityCounts,
-  changes: Promotions,
-): PodReceipts {
+export function receiptsOf(losses: readonly CityLoss[], bySeat: SeatCounts, byCity: CityCounts): PodReceipts {
   function group(counts: SeatCounts, groupOf: (op: string, city: SiteId) => string | null) {
     const groups = new Map<string, { readonly count: number; readonly losses: LostWrite[] }>(
       Object.entries(counts).map(([name, count]) => [name, { count, losses: [] }]),
@@ -43,25 +33,24 @@ export function receiptsOf(
   return {
     bySeat: group(bySeat, seatOfWrite),
     byCity: group(byCity, (_, city) => city),
-    causesOf: (own) => causesOf(own, changes),
   };
 }
 
-/** Largest first. */
-export function causesOf(losses: readonly LostWrite[], changes: Promotions): LossCause[] {
+/** Counts losses, given oldest first, by cause. The largest comes first. */
+export function causesOf(losses: readonly LostWrite[]): LossCause[] {
   const causes = new Map<string, LossCause>();
   for (const loss of losses) {
-    const key = `${loss.why.kind} ${incidentOf(loss, changes)}`;
+    const key = `${loss.why.kind} ${incidentOf(loss)}`;
     causes.set(key, { count: (causes.get(key)?.count ?? 0) + 1, savedBy: loss.savedBy, why: loss.why });
   }
   return [...causes.values()].sort((a, b) => b.count - a.count);
 }
 
 /** Tells apart causes of the same kind. Chance conflicts are one cause, whoever won each. */
-function incidentOf({ why, savedAtMs }: LostWrite, changes: Promotions): string {
+function incidentOf({ why }: LostWrite): string {
   switch (why.kind) {
     case "not-copied":
-      return `${why.leader} ${changes.findLastIndex(({ to, decidedMs }) => to === why.leader && decidedMs <= savedAtMs)}`;
+      return `${why.leader} ${why.by} ${why.epoch}`;
     case "overwritten":
       return isLostToClock(why) ? why.by : "";
     case "other-side":

@@ -21,9 +21,9 @@ import { splitBrainMs } from "../history/outages/split-brain";
 import { writesAndReadsOf } from "../history/reads/stale-reads";
 import { withPreResetKeysRenamed } from "../history/resets";
 import { loadFieldOf } from "../history/site-loads";
-import { keyStatesOf, keysOf, sitesShowing } from "../history/writes/key-state";
+import { checkWrites, keysOf, sitesShowing } from "../history/writes/data-check";
 import { balanceLedger, conflictsOf } from "../history/writes/ledger";
-import { writeOutcomesOf } from "../history/writes/write-outcomes";
+import { mayHaveSaved } from "../history/writes/unseen-writes";
 
 /**
  * Builds a run's report, without the expectations and the merge replay (`replayOf`). `checks` selects the consistency
@@ -37,15 +37,19 @@ export function reportOf(
   const events = withPreResetKeysRenamed(run.events);
   const ops = operationsOf(events);
   const originalOps = events === run.events ? ops : operationsOf(run.events);
-  const { writes, staleReads } = writesAndReadsOf(events, history.resetMs());
-  const finalOf = keyStatesOf(run, writes);
-  const outcomes = writeOutcomesOf(writes, finalOf);
+  const { writes, droppedBy, staleReads } = writesAndReadsOf(events, history.resetMs());
+  const judgedWrites = checkWrites(run, writes);
+  const { outcomes } = judgedWrites;
+  const losses = ops.flatMap((op) => {
+    const write = op.status === "ok" && outcomes.get(op.id) === "erased" ? writes.get(op.id) : undefined;
+    return write === undefined ? [] : { op, droppedBy: droppedBy(write) };
+  });
   // The metrics and the ledger restart at a reset, like the live figures.
   const sinceMs = history.resetMs();
   const counted = ops.filter(({ callMs }) => callMs >= sinceMs);
   const recent = events.filter(({ atMs }) => atMs >= sinceMs);
   const changes = history.changes().filter(({ decidedMs }) => decidedMs > sinceMs);
-  const ledger = balanceLedger(counted, writes, outcomes, finalOf);
+  const ledger = balanceLedger(counted, judgedWrites);
   const statuses = new Map(ops.map((op) => [op.id, op.status]));
   const metrics: Metrics = {
     // While the run goes on, a request without an answer has not failed.
@@ -76,19 +80,12 @@ export function reportOf(
     ops: [...originalOps],
     roles: [...rolesOf(events)],
     final: Object.fromEntries(run.sites.map(({ site, state }) => [site, state])),
-    incidents: [
-      ...incidentsOf({
-        events,
-        ops,
-        history,
-        lostOps: ops.filter(({ id, status }) => status === "ok" && outcomes.get(id) === "erased"),
-        isProvisional: run.isProvisional,
-      }),
-    ],
+    incidents: [...incidentsOf({ events, ops, history, losses, isProvisional: run.isProvisional })],
     metrics,
     ...loadFieldOf(run, ops),
     ledger,
-    checks: checksOf({ ...run, judgedWrites: { writes, outcomes } }, originalOps, checks),
+    ...mayHaveSaved(history),
+    checks: checksOf({ ...run, judgedWrites }, originalOps, checks),
   };
 }
 

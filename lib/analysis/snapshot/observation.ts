@@ -9,6 +9,7 @@ import type { Role } from "../../protocol/view";
 import type { Stop } from "../history/cluster/conditions";
 import type { PartitionPeriod } from "../history/cluster/partitions";
 import type { DowntimeMeter } from "../history/outages/downtime";
+import { mayHaveSaved } from "../history/writes/unseen-writes";
 import type { PodWatch } from "../results/pod-watch";
 
 /** A pod's current state, whether it is live, simulated or recorded. */
@@ -93,7 +94,7 @@ export function writeFiguresOf(watch: PodWatch) {
   return { figures: watch.figures(), conflicts: watch.conflicts(conflictsShown), spansRestart };
 }
 
-export function serviceFiguresOf(watch: PodWatch, nowMs: number) {
+export function serviceFiguresOf(watch: PodWatch, nowMs: number, uploading?: readonly SiteId[]) {
   const { latest, state } = watch.downtime();
-  return { outage: latest(nowMs), reported: state(nowMs) };
+  return { outage: latest(nowMs), reported: state(nowMs), ...mayHaveSaved(watch.history, uploading) };
 }

@@ -118,6 +118,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     trafficPerSec: sources.trafficPerSec,
     outage: outage && history ? timeOutage(outage, history, sources) : outage,
     figures: sources.figures,
+    ...(sources.mayHaveSaved && { mayHaveSaved: sources.mayHaveSaved }),
     ...(sources.spansRestart && { spansRestart: true as const }),
     conflicts: conflicts.map((conflict) => conflictSnapshot(conflict, nameOf)),
     sides: knownSides(sides, linked, sources),

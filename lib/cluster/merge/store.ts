@@ -291,9 +291,8 @@ function transfer(state: State, { session, wall, key, to, amount }: TransferRequ
 }
 
 function versionReplacedBy(state: State, rule: MergeRule, op: WriteOperation): string | null {
-  const isPart = op.f === "patch" && !state.known.get(op.key);
-  const fieldVersion = isPart ? state.rules.by[rule].versionOfField?.(op) : undefined;
-  return fieldVersion === undefined ? versionOf(state, rule, op.key) : fieldVersion;
+  const own = state.known.get(op.key) ? undefined : state.rules.by[rule].versionReplacedBy?.(op);
+  return own === undefined ? versionOf(state, rule, op.key) : own;
 }
 
 function apply(state: State, op: ReplicatedOp, wall: number): Applied {

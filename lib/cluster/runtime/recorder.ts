@@ -5,7 +5,7 @@ import type { TraceBody, TraceEvent } from "../../protocol/trace";
 import type { Vector } from "../../protocol/vector";
 import { receiveHlc, sendHlc, zeroHlc } from "../clock/hlc";
 import type { Timing } from "../net/timing";
-import { isCompletion } from "../trace/outcomes";
+import { changesData, isCompletion } from "../trace/outcomes";
 import { isElectionMessage, maxDetailedSites } from "../trace/summaries/summarise";
 import { createShipping, type Shipping, type ShippingOptions } from "./shipping";
 
@@ -18,6 +18,8 @@ export type Recorder = Pick<Shipping, "stored" | "flush" | "close"> & {
   readonly dropped: (from: NodeId, to: NodeId, why: string, size: number) => void;
   /** The trace's current causal stamp, attached to every message. */
   readonly stamp: () => CausalStamp;
+  /** The number of the last event that changed the site's data. */
+  readonly lastChangeE: () => number;
 };
 
 type RecorderOptions = ShippingOptions & {
@@ -52,6 +54,7 @@ export function createRecorder(options: RecorderOptions): Recorder {
   let rowText: string | null = null;
   let hlc = zeroHlc;
   let unrecorded = 0;
+  let lastChangeE = 0;
   const allowLinkEvent = createRateLimiter(timing);
   // The vector clock grows to the size of the pod with the first messages.
   const isLargePod = () => row.length > maxDetailedSites;
@@ -82,6 +85,7 @@ export function createRecorder(options: RecorderOptions): Recorder {
     const { atMs, errMs, wallMs } = time();
     e += 1;
     row[index] = e;
+    if (changesData(body)) lastChangeE = e;
     hlc = sendHlc(hlc, wallMs);
     // A write's own `wallMs` takes the place of the observer's.
     const event: TraceEvent = {
@@ -133,6 +137,7 @@ export function createRecorder(options: RecorderOptions): Recorder {
     },
     dropped: (from, to, why, size) => linkEvent("drop", from, to, why, () => size),
     stamp: () => ({ vc: emptyVector, row: [...row], hlc }),
+    lastChangeE: () => lastChangeE,
     stored: shipping.stored,
     flush: shipping.flush,
     close: shipping.close,

@@ -9,7 +9,7 @@ import { ruleFor } from "../merge/rules/app";
 import { siblingWritesOf } from "../trace/evidence";
 
 /** A site's data for the lab report. Null if the site is down or the data exceeds one frame. */
-export function inspectionOf(engine: EngineSnapshot | null): SiteInspection {
+export function inspectionOf(engine: EngineSnapshot | null, lastChangeE?: number): SiteInspection {
   if (engine === null) return null;
   const { role, epoch, position, keys } = engine;
   const values = Object.entries(keys).map(([key, { value }]) => [key, value] as const);
@@ -19,6 +19,7 @@ export function inspectionOf(engine: EngineSnapshot | null): SiteInspection {
     state,
     versions: Object.fromEntries(versions),
     beside: siblingWritesOf(keys),
+    lastChangeE,
     ...valuesUnderOtherRules(engine),
     ...(sentenceKey in keys && sentenceIn(engine)),
   };

@@ -8,6 +8,8 @@ export type SiteAtEnd = {
   readonly state: FinalState;
   readonly versions: Readonly<Record<string, string | null>>;
   readonly beside?: Readonly<Record<string, readonly string[]>> | undefined;
+  /** In a live run, the number of the site's trace event that left the data in this state. */
+  readonly lastChangeE?: number | undefined;
 };
 
 /** The input of a report: identical in form for live runs, replays and simulations. */

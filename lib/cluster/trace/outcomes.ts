@@ -36,6 +36,11 @@ export function isArrival(event: TraceEvent): event is Arrival {
   return event.kind === "append" || event.kind === "apply";
 }
 
+/** True for an event that changes a site's data, or whether that data counts. */
+export function changesData(event: TraceBody): boolean {
+  return ["append", "apply", "discard", "role"].includes(event.kind) || "holds" in event;
+}
+
 /** True for operations that change nothing. */
 export function isRead(f: string): boolean {
   return f === "get";

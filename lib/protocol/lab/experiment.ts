@@ -13,6 +13,8 @@ const outcomeSchema = z.discriminatedUnion("kind", [
     /** Null if the old primary had not failed, or the lab did not see the whole failover. */
     tookMs: z.nullable(z.number()),
     trigger: z.nullable(z.enum(["election", "timeout", "release", "operator"])),
+    /** The old primary has not reported since, so `lostWrites` is a lower bound. */
+    isLowerBound: z.optional(z.boolean()),
   }),
   z.object({
     kind: z.literal("merge"),

@@ -149,6 +149,8 @@ export const actResultSchema = z.object({
   /** The same, without background traffic. Absent in older results. */
   savedByStudents: z.optional(count),
   lostWrites: count,
+  /** The absent sites that may have saved more writes, so that `lostWrites` is a lower bound. */
+  mayHaveSaved: z.optional(z.array(siteIdSchema)),
   /** The lost votes that crossed another in flight, rather than losing to a partition or a fast clock. */
   lostToSimultaneous: z.optional(count),
   /** Acknowledged writes with an unknown outcome, because their city left before uploading its whole trace. */

@@ -47,7 +47,13 @@ const copies = z.optional(z.int());
 /** Why an acknowledged write was lost. `by` is the site whose write or log replaced it. */
 const lossReasonSchema = z.discriminatedUnion("kind", [
   /** The old primary acknowledged it before the new primary had received it. */
-  z.object({ kind: z.literal("not-copied"), leader: siteIdSchema, by: z.nullable(siteIdSchema), copies }),
+  z.object({
+    kind: z.literal("not-copied"),
+    leader: siteIdSchema,
+    by: z.nullable(siteIdSchema),
+    copies,
+    epoch: z.optional(z.int()),
+  }),
   /**
    * A concurrent write won on its timestamp. `mineMs` and `theirsMs` are the real times of the lost and the winning
    * write. `aheadMs` is the winner's clock skew, which can make an older write look newer.

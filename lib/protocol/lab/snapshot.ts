@@ -129,6 +129,8 @@ export const podSnapshotSchema = z.object({
   figures: podMetricsSchema,
   /** The lab server has restarted since `figures` began. They may lack the last writes before it stopped. */
   spansRestart: z.optional(z.literal(true)),
+  /** The absent sites that may have saved more writes, so that the count of lost ones is a lower bound. */
+  mayHaveSaved: z.optional(z.array(siteIdSchema)),
   live: z.optional(liveReadingSchema),
   /** In a lab without a lesson: the last failover, the votes of the last partition once it has healed, and their diagrams. */
   latest: z.optional(

@@ -165,6 +165,8 @@ export const siteInspectionSchema = z.nullable(
     versions: z.record(z.string(), z.nullable(z.string())),
     /** The write ids of each key that has siblings. */
     beside: z.optional(z.record(z.string(), z.array(z.string()))),
+    /** The number of the trace event that left the data in this state. */
+    lastChangeE: z.optional(z.int()),
     /** The sentence of an `edit` task: its Yjs items in order, and its value under last-write-wins. */
     sentence: z.optional(z.object({ items: z.array(textItemSchema), lww: z.string() })),
     /** For keys merged by a user function: their values under other rules. */

@@ -2,6 +2,7 @@ import { type Plan, planOf } from "../scenario/plan";
 import type { ScenarioInput } from "../scenario/schema";
 import type { SimOptions } from "../sim/pod";
 import { type Run, runPlan } from "../sim/run";
+import type { World } from "../sim/world";
 import {
   type GuaranteeRow,
   isCheck,
@@ -25,11 +26,12 @@ export function verifyScenario(
   scenario: ScenarioInput,
   properties: readonly Property[],
   options?: SimOptions,
+  setup?: (world: World) => void,
 ): VerifiedRun {
   const checks = properties.filter(isCheck);
   const digests = properties.includes("strong-convergence");
   const plan = planFor(scenario);
-  const run = runPlan(plan, { detail: "outline", checks, digests, ...options });
+  const run = runPlan(plan, { detail: "outline", checks, digests, ...options }, setup);
   // The state machines' own invariants ("rules") are checked for every cluster type.
   return { scenario, plan, run, violations: violationsOf(run, ["rules", ...properties]) };
 }

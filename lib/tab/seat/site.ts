@@ -160,7 +160,7 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
       },
       onSignal: ({ from, fromIncarnation, signal }) =>
         process?.running()?.signal({ site: from, incarnation: fromIncarnation }, signal),
-      onInspect: () => inspectionOf(process?.running()?.snapshot() ?? null),
+      onInspect: () => inspectionOf(process?.running()?.snapshot() ?? null, recorder?.lastChangeE()),
       onCoordination: (message) => process?.running()?.coordination(message),
     },
     process: () => process,

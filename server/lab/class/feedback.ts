@@ -1,4 +1,4 @@
-import { noReceipts, type Receipts } from "../../../lib/analysis/results/receipts";
+import { causesOf, noReceipts, type Receipts } from "../../../lib/analysis/results/receipts";
 import type { PodId, SeatId, SiteId } from "../../../lib/protocol/ids";
 import { type LostWrite, maxReportedLosses, type PrivateSeatState } from "../../../lib/protocol/lab/seat";
 import { isBackground, seatNameOf } from "../../../lib/protocol/seat-name";
@@ -87,7 +87,7 @@ export function createFeedbackTracker(options: {
     if (!pod.isComplete() || !seats.some(({ seatId }) => options.isHere(seatId)))
       return lost.get(pod.id) ?? new Map();
     const receipts = pod.receipts();
-    const { bySeat, byCity, causesOf } = receipts;
+    const { bySeat, byCity } = receipts;
     const unseen = pod.reachability.unseen();
     const reviewed = review(pod, receipts, unseen);
     reviews.set(pod, reviewed);

@@ -1,6 +1,6 @@
 import type { ActMetrics } from "../../../lib/analysis/results/act-metrics";
 import { awayAtEnd } from "../../../lib/analysis/results/attribution";
-import { noReceipts } from "../../../lib/analysis/results/receipts";
+import { causesOf, noReceipts } from "../../../lib/analysis/results/receipts";
 import type { PodId, SiteId } from "../../../lib/protocol/ids";
 import type { MissedAct } from "../../../lib/protocol/lab/seat";
 import { authorOf, seatNameOf } from "../../../lib/protocol/seat-name";
@@ -152,7 +152,7 @@ export function createPastActs(options: PastActsOptions): PastActs {
       const name = seatNameOf(seat);
       const saved = evidence.counts().savedBySeat()[name] ?? 0;
       if (saved === 0) return null;
-      const { bySeat, causesOf } = evidence.receipts();
+      const { bySeat } = evidence.receipts();
       const { count, losses } = bySeat.get(name) ?? noReceipts;
       const undelivered = metrics.undelivered.filter(({ op }) => authorOf(op) === name);
       const delivered = losses.filter((loss) => !undelivered.some(({ op }) => op === loss.op));

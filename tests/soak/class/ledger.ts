@@ -1,3 +1,4 @@
+import type { EngineSnapshot } from "@/lib/cluster/engine/types";
 import type { Timing } from "@/lib/cluster/net/timing";
 import type { PodId, SiteId } from "@/lib/protocol/ids";
 import type { Outcome } from "@/lib/protocol/operation";
@@ -34,7 +35,7 @@ export type Held = Moment & {
 
 /** What really happened to the sites of one pod. */
 type PodFacts = {
-  readonly promotions: (Moment & { readonly epoch: number })[];
+  readonly promotions: (Moment & { readonly epoch: number; readonly engine: EngineSnapshot })[];
   readonly cleanShutdowns: Moment[];
   /** Read whenever a site could have reported. */
   readonly held: Held[];

@@ -11,6 +11,7 @@ import { createSiteHost, reasonOf, type SiteHost, type SiteRequest } from "@/lib
 import { inspectionOf } from "@/lib/cluster/runtime/site-inspection";
 import { createDirectLinkLog } from "@/lib/cluster/site/direct-link-log";
 import { createReporter, dataReportOf, reportEveryMs } from "@/lib/cluster/site/report";
+import { changesData } from "@/lib/cluster/trace/outcomes";
 import { err, ok } from "@/lib/kernel/result";
 import { type FaultState, noFaults, siteCondition } from "@/lib/protocol/faults";
 import type { SiteId } from "@/lib/protocol/ids";
@@ -78,8 +79,8 @@ export function createSite(options: SiteOptions) {
   };
 
   function record(body: TraceBody): void {
-    if (body.kind === "role" && body.role === "primary")
-      facts.promotions.push({ site, epoch: body.epoch, atMs: timing.now() });
+    if (body.kind === "role" && body.role === "primary" && host !== null)
+      facts.promotions.push({ site, epoch: body.epoch, atMs: timing.now(), engine: host.snapshot() });
     if (body.kind === "append")
       for (const peer of links?.unreachable() ?? [])
         facts.wroteWithout.set(site, (facts.wroteWithout.get(site) ?? new Set<SiteId>()).add(peer));
@@ -178,7 +179,7 @@ export function createSite(options: SiteOptions) {
     },
     skewMs: () => condition().skewMs,
     operate,
-    inspect: () => inspectionOf(host?.snapshot() ?? null),
+    inspect: () => inspectionOf(host?.snapshot() ?? null, recorder.lastChangeE()),
     setHidden: (isHidden: boolean) => host?.visibility(isHidden),
     radioChanged: () => links?.refresh(),
     setPeers(next: readonly Peer[]) {
@@ -217,6 +218,7 @@ function votesIn({ view, keys, merges }: EngineSnapshot) {
 
 /** Uploads as often as a tab does, but leaves out the events and vector clocks that no result depends on. */
 function createRecorder({ site, place, storage, timing, uplink }: SiteOptions, wall: () => number) {
+  let lastChangeE = 0;
   function upload(): void {
     if (storage.outbox.length === 0) return;
     const batch = storage.outbox.slice(0, maxBatchEvents);
@@ -228,10 +230,12 @@ function createRecorder({ site, place, storage, timing, uplink }: SiteOptions, w
   }
   return {
     upload,
+    lastChangeE: () => lastChangeE,
     close: every(timing, 1000, upload),
     record(body: TraceBody) {
       if (body.kind === "persist") return;
       storage.lastE += 1;
+      if (changesData(body)) lastChangeE = storage.lastE;
       const atMs = epochMs + timing.now() - place.openedAtMs;
       storage.outbox.push({
         site,

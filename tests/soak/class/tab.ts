@@ -150,8 +150,8 @@ export function openTab(options: TabOptions) {
     stored.delete(pod);
   }
 
-  async function run(op: Operation): Promise<void> {
-    if (place.part === "waiting") return;
+  async function run(op: Operation): Promise<Outcome | undefined> {
+    if (place.part === "waiting") return undefined;
     isRouted = site === null || isRoutedByAct(claim.site, feed, op);
     const write: Write = {
       site: claim.site,
@@ -162,8 +162,10 @@ export function openTab(options: TabOptions) {
       status: "unknown",
     };
     if (op.f !== "get" && (!isRouted || feed.status().server === "connected")) ledger.writes.push(write);
-    write.status = (await operations.run(op)).status;
+    const outcome = await operations.run(op);
+    write.status = outcome.status;
     write.endMs = time.now();
+    return outcome;
   }
 
   placed(claim);

@@ -14,7 +14,7 @@ type TaskPageOptions = {
   readonly isWatched: boolean;
   readonly timing: Timing;
   readonly view: () => RunningSeat | null;
-  readonly run: (op: Operation) => Promise<void>;
+  readonly run: (op: Operation) => Promise<unknown>;
 };
 
 /**

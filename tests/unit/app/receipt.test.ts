@@ -10,23 +10,19 @@ import type { RunningSeat } from "@/lib/tab/view-model";
 
 const [lima, pune, tokyo] = ["lima", "pune", "tokyo"] as [SiteId, SiteId, SiteId];
 
-function lose(count: number, why: LossReason, savedAtMs = 0): LostWrite[] {
-  return Array(count).fill({ what: { f: "increment", key: "votes", by: 1 }, savedBy: lima, savedAtMs, why });
+function lose(count: number, why: LossReason): LostWrite[] {
+  return Array(count).fill({ what: { f: "increment", key: "votes", by: 1 }, savedBy: lima, why });
 }
 
 /** The receipt's title and lines. */
-function receiptFor(
-  losses: LostWrite[],
-  changes: Parameters<typeof causesOf>[1] = [],
-  lostCount = losses.length,
-) {
+function receiptFor(losses: LostWrite[], lostCount = losses.length) {
   const seat: Partial<RunningSeat> = {
     part: "customer",
     city: "Lima",
     act: null,
     lost: losses.toReversed(),
     lostCount,
-    lossCauses: causesOf(losses, changes),
+    lossCauses: causesOf(losses),
   };
   const html = renderToStaticMarkup(
     createElement(LostScene, {
@@ -59,12 +55,10 @@ test("a receipt leads with the largest cause, not the latest", () => {
 
 test("a receipt counts each failover separately, even between the same cities", () => {
   const successors = [pune, tokyo, pune];
-  const changes = successors.flatMap((site, i) => [
-    { to: site, decidedMs: 10 * i + 1 },
-    { to: lima, decidedMs: 10 * i + 2 },
-  ]);
-  const losses = successors.flatMap((by, i) => lose(i + 1, { kind: "not-copied", leader: lima, by }, 10 * i));
-  expect(receiptFor(losses, changes)?.slice(1)).toEqual([
+  const losses = successors.flatMap((by, i) =>
+    lose(i + 1, { kind: "not-copied", leader: lima, by, epoch: 2 * i + 2 }),
+  );
+  expect(receiptFor(losses)?.slice(1)).toEqual([
     "Failover from Lima to Pune 3",
     "Failover from Lima to Tokyo 2",
     "Failover from Lima to Pune 1",
@@ -72,7 +66,7 @@ test("a receipt counts each failover separately, even between the same cities", 
 });
 
 test("a receipt adds up when the trace no longer explains every loss", () => {
-  expect(receiptFor(lose(4, { kind: "stranded" }), [], 7)?.slice(1)).toEqual([
+  expect(receiptFor(lose(4, { kind: "stranded" }), 7)?.slice(1)).toEqual([
     "Never replicated 4",
     "Earlier, cause no longer recorded 3",
   ]);

@@ -9,7 +9,7 @@ import { isToldByTotals, lostLabelOf } from "@/app/_shared/site/situation-text";
 import { ConfirmButton } from "@/app/_shared/ui/confirm";
 import { studentsHere } from "@/app/(class)/_shared/lab/attendance";
 import { findingsOf } from "@/lib/analysis/results/findings";
-import { abridge, formatCount, listOf } from "@/lib/protocol/format";
+import { abridge, cityOf, describeUnseenWrites, formatCount, listOf } from "@/lib/protocol/format";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
@@ -40,7 +40,7 @@ export function ConsoleFooter({
   const done = act === null || act.isReview ? null : progressLabel(act);
   const asleep = describeAsleep(lab);
   const pendingSites = lab.teacher === null || done === null ? [] : lab.teacher.quiet;
-  const lost = lostWritesOf(lab, pod);
+  const { lostWrites: lost, mayHaveSaved } = lossesOf(lab, pod) ?? {};
   const page = lab.pagePreviews?.find((each) => each.pod === pod?.id)?.merge;
   const dropped = page === undefined ? 0 : page.crdt.kept - page.lww.kept;
   const doneCount = act?.poll ? act.answered : Math.max(0, presentCount - pendingSites.length);
@@ -78,9 +78,13 @@ export function ConsoleFooter({
       {lost !== undefined && (lost > 0 || dropped === 0) && (
         <Count
           value={lost}
+          prefix={mayHaveSaved && lost > 0 && "at least "}
           label={`${plural(lost, "write")} ${act === null ? lostLabelOf(pod) : "lost in this act"}`}
           mark={lost > 0 && <LossMark className="mr-1.5 inline size-5 align-baseline" />}
         />
+      )}
+      {lost !== undefined && mayHaveSaved && (
+        <p className="text-muted">{describeUnseenWrites(mayHaveSaved.map(cityOf), lost)}</p>
       )}
       <div className="ml-auto flex flex-wrap gap-x-6">
         {children}
@@ -94,11 +98,11 @@ export function ConsoleFooter({
 }
 
 /** The pod's running count includes background traffic, so an act's losses are shown only with its result. */
-function lostWritesOf({ lesson }: LabSnapshot, pod: PodSnapshot | null): number | undefined {
-  if (lesson === null) return pod && !isToldByTotals(pod) ? pod.figures.lostWrites : undefined;
+function lossesOf({ lesson }: LabSnapshot, pod: PodSnapshot | null) {
+  if (lesson === null) return pod && !isToldByTotals(pod) ? { ...pod, ...pod.figures } : undefined;
   const act = lesson.acts[lesson.act?.index ?? -1];
   // A sentence has an outcome under each rule, and "0 lost" would deny what last-write-wins dropped.
-  return isPlayed(act) && act.result.sentence === undefined ? findingsOf(act).result.lostWrites : undefined;
+  return isPlayed(act) && act.result.sentence === undefined ? findingsOf(act).result : undefined;
 }
 
 /** "Lima (3), Tokyo, Lagos and 4 more", given each pending student's city. The cities with the most come first. */
@@ -118,14 +122,17 @@ function Count({
   value,
   label,
   mark,
+  prefix,
 }: {
   readonly value: number | string;
   readonly label: string;
   readonly mark?: React.ReactNode;
+  readonly prefix?: React.ReactNode;
 }) {
   return (
     <p>
       {mark}
+      {prefix}
       <b className="mr-1.5 text-[1.625rem] leading-none font-strong tracking-[-0.03em]">{value}</b>
       {label}
     </p>

@@ -21,14 +21,16 @@ import { Takeaways } from "./takeaways";
 import { scoresOf } from "./understanding";
 
 function headlineOf(acts: ClassReport["acts"], saved: number, lost: number): readonly [string, string] {
-  if (lost > 0) return [`We lost ${formatCount(lost, unitOf(acts))}.`, "On purpose."];
+  const isLowerBound = acts.some(({ result }) => result?.mayHaveSaved);
+  if (lost > 0)
+    return [`We lost ${isLowerBound ? "at least " : ""}${formatCount(lost, unitOf(acts))}.`, "On purpose."];
   const kept = (rule: "lww" | "crdt") =>
     acts.reduce((sum, { result }) => sum + (result?.sentence?.[rule].kept ?? 0), 0);
   if (kept("lww") < kept("crdt"))
     return [`Last-write-wins kept ${kept("lww")}.`, `Yjs kept ${kept("crdt")}.`];
   return saved === 0
     ? [`We saved no ${unitOf(acts)}s.`, "None to lose."]
-    : [`We lost no ${unitOf(acts)}s.`, "We tried."];
+    : [isLowerBound ? `We know of no lost ${unitOf(acts)}s.` : `We lost no ${unitOf(acts)}s.`, "We tried."];
 }
 
 /** Every act, preceded by its earlier attempts. */

@@ -10,7 +10,7 @@ import { describeSilence, liveSubjectOf } from "@/app/_shared/site/live-subject"
 import { namesOfClass } from "@/app/_shared/site/names";
 import { describeOutageReason, sitesInReason } from "@/app/_shared/site/outage-reason";
 import { isUnreachable } from "@/app/_shared/site/presence";
-import { isToldByTotals, lostLabelOf } from "@/app/_shared/site/situation-text";
+import { describeAbsentWriters, isToldByTotals, lostLabelOf } from "@/app/_shared/site/situation-text";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useLandscape } from "@/app/_shared/ui/use-size";
 import { useTicking } from "@/app/_shared/ui/use-store";
@@ -150,9 +150,10 @@ export function describeLiveLosses({ lesson }: LabSnapshot, pod: PodSnapshot): s
   if (lesson !== null || lostWrites === 0 || isToldByTotals(pod)) return null;
   const label = lostLabelOf(pod);
   const fate = label === "lost" ? "gone" : label;
-  const soFar = pod.sites.some(isUnreachable) ? " (provisional)" : "";
   const whose = pod.trafficPerSec > 0 ? ", counting background traffic" : "";
-  return `${lostWrites === 1 ? "1 saved write is" : `${lostWrites} saved writes are`} ${fate}${whose}${soFar}.`;
+  const count = `${formatCount(lostWrites, "saved write is", "saved writes are")} ${fate}${whose}`;
+  if (pod.mayHaveSaved) return `At least ${count}. ${describeAbsentWriters(pod)}`;
+  return `${count}${pod.sites.some(isUnreachable) ? " (provisional)" : ""}.`;
 }
 
 /** The unreachable cities that `connectedHeadline` reports. */

@@ -1,6 +1,11 @@
 import type { Commentary } from "@/app/_shared/site/commentary";
 import { commentaryOf } from "@/app/_shared/site/commentary";
-import { describeReason, lostLabelOf } from "@/app/_shared/site/situation-text";
+import {
+  atLeastOf,
+  describeAbsentWriters,
+  describeReason,
+  lostLabelOf,
+} from "@/app/_shared/site/situation-text";
 import { formatCount } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
@@ -46,11 +51,16 @@ function storyOf(lab: LabSnapshot, pod: PodSnapshot, drops: Drops): Commentary {
   const losses =
     !result &&
     figures.lostWrites > 0 &&
-    `So far, ${formatCount(figures.lostWrites, "saved vote is", "saved votes are")} ${lostLabelOf(pod)}.`;
+    `So far, ${atLeastOf(pod)}${formatCount(figures.lostWrites, "saved vote is", "saved votes are")} ${lostLabelOf(pod)}.`;
   return {
     headline,
     detail:
-      [detail ?? (result?.kind === "merge" ? mergeRules : absence), losses, ofText]
+      [
+        detail ?? (result?.kind === "merge" ? mergeRules : absence),
+        losses,
+        losses && describeAbsentWriters(pod),
+        ofText,
+      ]
         .filter(Boolean)
         .join(" ") || null,
   };

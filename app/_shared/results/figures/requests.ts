@@ -27,12 +27,12 @@ function describeSides(writing: readonly { readonly name: string }[], of: number
 export const requestFigures = {
   "lost-writes": {
     label: "writes lost",
-    read({ saved, lostWrites: lost, unknownWrites, missing, undelivered }, { unit }) {
+    read({ saved, lostWrites: lost, unknownWrites, missing, mayHaveSaved, undelivered }, { unit }) {
       if (saved + lost === 0) return null;
-      const isOpen = Boolean(unknownWrites || missing);
+      const isOpen = Boolean(unknownWrites || missing || mayHaveSaved);
       const figure = { ...counted(lost), label: `${plural(lost, unit)} lost${isOpen ? " so far" : ""}` };
       if (lost > 0) {
-        const sentence = `${formatCount(lost, `saved ${unit} is`, `saved ${unit}s are`)} gone.`;
+        const sentence = `${mayHaveSaved ? "At least " : ""}${formatCount(lost, `saved ${unit} is`, `saved ${unit}s are`)} gone.`;
         return { ...figure, sentence, isLoss: true };
       }
       const which = undelivered.length > 0 ? "delivered" : "saved";

@@ -135,10 +135,8 @@ function lostRace({ site, endedMs }: Tenure, rival: Tenure | undefined): boolean
 export const countsAsFailover = ({ command, wasUpgraded }: PrimaryChange) =>
   command?.do !== "promote" && !wasUpgraded;
 
-/** The site that took over from the one that was, or had been, the primary at `atMs`. */
-export function successorOf(site: SiteId, atMs: number, changes: readonly PrimaryChange[]): SiteId | null {
-  const promotion = changes.findLastIndex(({ to, decidedMs }) => to === site && decidedMs <= atMs);
-  const later = changes.slice(promotion + 1);
-  if (later[0]?.from !== site) return null;
-  return later.find(({ to, promotedMs }) => to !== site && promotedMs !== null)?.to ?? null;
-}
+/** A site's taking the role of primary. */
+export type Promotion = { readonly site: string; readonly epoch: number; readonly atMs: number };
+
+export const isPromotionOf = ({ to, epoch }: PrimaryChange, promotion: Promotion | undefined) =>
+  promotion?.site === to && promotion.epoch === epoch;

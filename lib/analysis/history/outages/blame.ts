@@ -42,12 +42,27 @@ export function causeOfFailure(
     (deposal && deposal.atMs <= dueMs ? deposal : undefined) ??
     (first.error === "NO_LEASE" ? inForce((now) => areSevered(now, server, "coordinator")) : undefined) ??
     inForce((now) => hasStalledDisk(now, server)) ??
-    faultDuring(failure, faults) ??
-    faults.findLast(({ atMs }) => atMs <= first.callMs)
+    faultDuring(failure, history, faults) ??
+    (isInPlannedPause(first, history) ? undefined : faults.findLast(({ atMs }) => atMs <= first.callMs))
   );
 }
 
-/** The first fault since the last write that was served. */
-export function faultDuring({ before, first }: Interruption, faults: readonly Fault[]): Fault | undefined {
+/** The first fault since the last write that was served, unless an operator caused the interruption. */
+export function faultDuring(
+  { before, first }: Interruption,
+  history: ClusterHistory,
+  faults: readonly Fault[],
+) {
+  if (isInPlannedPause(first, history)) return undefined;
   return faults.find(({ atMs }) => atMs > before.callMs && atMs <= (first.retMs ?? first.callMs));
+}
+
+/** True for a request during a switchover or a change of settings, from the drain until the new primary serves. */
+function isInPlannedPause({ callMs, retMs }: ReportOp, history: ClusterHistory): boolean {
+  return history.views().some(({ phase, atMs }, i, views) => {
+    if (phase !== "draining" || atMs > (retMs ?? callMs)) return false;
+    const next = views[i + 1];
+    const promotion = history.promotions().find(({ epoch }) => epoch === next?.epoch);
+    return callMs <= Math.max(next?.atMs ?? Infinity, promotion?.atMs ?? 0);
+  });
 }

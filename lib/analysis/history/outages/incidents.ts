@@ -6,15 +6,17 @@ import { harmfulFaults, stallThresholdMs } from "../cluster/conditions";
 import type { Fault } from "../cluster/faults";
 import { lostDiskOf } from "../cluster/faults";
 import type { ClusterHistory } from "../cluster/history";
-import { countsAsFailover } from "../cluster/primaries";
+import { countsAsFailover, isPromotionOf, type Promotion } from "../cluster/primaries";
 import { causeOfFailure, faultDuring, type Interruption } from "./blame";
 
-/** `lostOps` are the acknowledged writes that were erased. One that lost a conflict belongs to no incident. */
+/** An acknowledged write that was erased. One that lost a conflict belongs to no incident. */
+type Loss = { readonly op: ReportOp; readonly droppedBy: Promotion | undefined };
+
 type Evidence = {
   readonly events: readonly TraceEvent[];
   readonly ops: readonly ReportOp[];
   readonly history: ClusterHistory;
-  readonly lostOps: readonly ReportOp[];
+  readonly losses: readonly Loss[];
   /** True while the run goes on. */
   readonly isProvisional: boolean;
 };
@@ -24,7 +26,7 @@ type Evidence = {
  * fault to the first write served after it.
  */
 export function incidentsOf(evidence: Evidence): readonly Incident[] {
-  const { history, lostOps } = evidence;
+  const { history } = evidence;
   const faults = harmfulFaults(history.conditions());
   if (faults.length === 0) return [];
   const failovers = history.changes().filter(countsAsFailover);
@@ -33,44 +35,33 @@ export function incidentsOf(evidence: Evidence): readonly Incident[] {
     ...each,
     cause: causeOfFailure(each, history, faults),
   }));
-  const found = faults.map((fault) => ({
-    fault,
-    interruptions: interruptions.filter(({ cause }) => cause === fault),
-    failover: failovers.find(({ cause }) => cause === fault) ?? null,
-  }));
-  const wipes = new Set(lostOps.map((op) => wipeOf(op, faults, failovers)));
-  const opened = found.filter(
-    ({ fault, interruptions: own, failover }) => own.length > 0 || failover !== null || wipes.has(fault),
-  );
-  return found.flatMap((each) => {
-    if (opened.includes(each)) {
-      const own = lostOps.filter((op) => ownerOf(op, opened, failovers) === each);
-      const recovered = evidence.ops.filter((op) => isRecovery(op, each));
-      return [incident(each, recovered, own, evidence)];
+  const losses = evidence.losses.map((loss) => ({ op: loss.op, cause: causeOfLoss(loss, history, faults) }));
+  return faults.flatMap((fault) => {
+    const found = {
+      fault,
+      interruptions: interruptions.filter(({ cause }) => cause === fault),
+      failover: failovers.find(({ cause }) => cause === fault) ?? null,
+    };
+    const lost = losses.flatMap(({ op, cause }) => (cause === fault ? op : []));
+    if (found.interruptions.length > 0 || found.failover !== null || lost.length > 0) {
+      const recovered = evidence.ops.filter((op) => isRecovery(op, found));
+      return incident(found, recovered, lost, evidence);
     }
     // A stall loses nothing by itself, and ends when the stalled write is acknowledged.
-    const stalled = stalls
-      .filter((stall) => faultDuring(stall, faults) === each.fault)
-      .map(({ first }) => first);
-    return stalled.length === 0 ? [] : [incident(each, stalled, [], evidence)];
+    const stalled = stalls.flatMap((stall) =>
+      faultDuring(stall, history, faults) === fault ? stall.first : [],
+    );
+    return stalled.length === 0 ? [] : incident(found, stalled, [], evidence);
   });
 }
 
-/** Attributes a lost write to the failover that ended its epoch, its site's next crash, or the incident during which it completed. */
-function ownerOf(
-  op: ReportOp,
-  opened: readonly IncidentCandidate[],
-  failovers: readonly ExplainedChange[],
-): IncidentCandidate | undefined {
-  const deposal = failovers.find(({ epoch }) => epoch > op.epoch)?.cause;
-  return (
-    opened.find(({ fault }) => fault === deposal) ??
-    opened.find(
-      ({ fault }) => fault.do === "crash" && fault.site === op.servedBy && fault.atMs >= op.callMs,
-    ) ??
-    opened.findLast(({ fault }) => fault.atMs <= ackedMs(op)) ??
-    opened[0]
+/** The fault behind the change of primary that dropped a write, or else the crash that took it from its site. */
+function causeOfLoss({ op, droppedBy }: Loss, history: ClusterHistory, faults: readonly Fault[]) {
+  const change = history.changes().find((each) => isPromotionOf(each, droppedBy));
+  const crashes = faults.filter(
+    (each) => each.do === "crash" && each.site === op.servedBy && each.atMs >= op.callMs,
   );
+  return change === undefined ? (crashes.find(lostDiskOf) ?? crashes[0]) : change.cause;
 }
 
 /** A site that sheds load or rejects a conflicting write is still serving, so these interrupt nothing. */
@@ -104,16 +95,6 @@ function interruptionsOf(ops: readonly ReportOp[]): Record<"failures" | "stalls"
 function hasStalled(op: ReportOp, before: ReportOp): boolean {
   const waitedMs = ackedMs(op) - Math.max(op.callMs, ackedMs(before));
   return waitedMs > stallThresholdMs(ackedMs(before) - before.callMs);
-}
-
-/** The disk loss that took a write with it, unless a failover accounts for the write. */
-function wipeOf(
-  op: ReportOp,
-  faults: readonly Fault[],
-  failovers: readonly ExplainedChange[],
-): Fault | undefined {
-  if (failovers.some(({ epoch }) => epoch > op.epoch)) return undefined;
-  return faults.find((fault) => lostDiskOf(fault) === op.servedBy && fault.atMs >= op.callMs);
 }
 
 type IncidentCandidate = {

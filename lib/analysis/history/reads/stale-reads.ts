@@ -6,7 +6,7 @@ import type { OpFilter } from "../late-requests";
 import { createClientOps } from "../operations";
 import { isLoss, type LedgerOutcome } from "../writes/key-state";
 import type { Write, Writes } from "../writes/write";
-import { createWriteLog } from "../writes/write-log";
+import { createWriteLog, type WriteLog } from "../writes/write-log";
 import { createMissedWriteFinder, type MissedWriteFinder } from "./missed-writes";
 
 /** Tracks reads that missed a write acknowledged, at any site, before they began. */
@@ -116,6 +116,7 @@ export function createStaleReads(
 /** The writes and stale reads of a trace, collected in one pass. */
 type WritesAndReads = {
   readonly writes: Writes;
+  readonly droppedBy: WriteLog["droppedBy"];
   /**
    * Counts reads that missed a previously acknowledged write (A3). Missing a lost write is data loss rather than
    * replica lag, and is excluded.
@@ -139,6 +140,7 @@ export function writesAndReadsOf(events: readonly TraceEvent[], sinceMs = -Infin
   reads.settle(Number.POSITIVE_INFINITY);
   return {
     writes: log.all(),
+    droppedBy: log.droppedBy,
     staleReads: (outcomes) =>
       [...lacking.values()].filter((writes) => writes.some((op) => !isLoss(outcomes.get(op)))).length,
   };

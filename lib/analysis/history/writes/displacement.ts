@@ -3,7 +3,7 @@
 import { covers } from "../../../cluster/clock/vector";
 import type { Arrival } from "../../../cluster/trace/outcomes";
 import { saw, type Write } from "./write";
-import { replacesWholeValue, usesYjs } from "./write-kind";
+import { isRegisterWrite, replacesWholeValue, usesYjs } from "./write-kind";
 
 type Lookup = {
   readonly latest: (op: string) => Write | undefined;
@@ -33,7 +33,8 @@ function recordConflict(write: Write, { op, over, shows, site, kind, atMs }: Arr
     // Yjs documents converge, but hide a write until all that it depends on has arrived.
     const winner = usesYjs(write.era?.rule) ? log.latest(shows) : undefined;
     const reversedAt = [...(winner?.beatenAt ?? [])].filter(([, by]) => by === one.op);
-    if (reversedAt.length > 0 && one === write && isAheadOfItsPast(write, site, log)) continue;
+    const shouldWin = reversedAt.length > 0 || (winner !== undefined && saw(one, winner));
+    if (shouldWin && one === write && isAheadOfItsPast(write, site, log)) continue;
     for (const [other] of reversedAt) winner?.beatenAt.delete(other);
     one.beatenAt.set(site, shows);
   }
@@ -43,19 +44,19 @@ function isAheadOfItsPast(write: Write, site: string, { allAttempts }: Lookup): 
   return allAttempts().some((each) => each.era === write.era && saw(write, each) && !each.holders.has(site));
 }
 
+/** Only its author's site knows what a write replaced. Until that reports, a replica's view stands in. */
 function replace(write: Write, { op, over, shows, kind, shadow, atMs }: Arrival, log: Lookup): void {
-  // A partial update builds on the quorum read, even an empty one, whatever wins here. Only its author knows that.
-  if (write.era?.mode === "quorum" && !replacesWholeValue(write.f) && write.author !== null) {
-    if (kind === "append") write.over = over;
-    return;
-  }
+  const isQuorum = write.era?.mode === "quorum";
+  const previous = log.latest(over ?? "");
+  // A partial update builds on the quorum read, even an empty one, whatever wins here.
+  const isUpdate = isQuorum && !replacesWholeValue(write.f);
   // A write that lost on arrival, for example to a fast clock, replaced nothing.
-  if (over === null || shows !== op) return;
-  if (write.era?.mode === "quorum" && over !== op)
-    write.replacedAtMs.set(over, Math.min(atMs, write.replacedAtMs.get(over) ?? atMs));
-  // Live replicas may report a write before its author, which alone knows what it replaced.
-  if (write.over !== null && (kind !== "append" || write.era === null)) return;
-  // At a replica it may displace a version that its author never saw, which is not its parent.
-  const previous = log.latest(over);
-  if (kind === "append" || (previous !== undefined && covers(shadow, previous.shadow))) write.over = over;
+  const replaced = shows === op || (isUpdate && kind === "append") ? over : null;
+  if (isQuorum && !isUpdate && replaced !== null && replaced !== op)
+    write.replacedAtMs.set(replaced, Math.min(atMs, write.replacedAtMs.get(replaced) ?? atMs));
+  if (kind === "append") write.over = replaced;
+  else if (write.author === null && previous !== undefined && covers(shadow, previous.shadow))
+    write.over ??= replaced;
+  if (write.f === "reserve" && (kind === "append" || write.author === null))
+    write.isOnRegister = previous !== undefined && isRegisterWrite(write.era?.rule, previous);
 }

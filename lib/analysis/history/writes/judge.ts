@@ -2,7 +2,8 @@ import { isArrival, isRead } from "../../../cluster/trace/outcomes";
 import { createRecent } from "../../../kernel/recent";
 import type { PodMetrics } from "../../../protocol/lab/snapshot";
 import type { TraceEvent } from "../../../protocol/trace";
-import { type CompletedOp, createClientCompletions } from "../operations";
+import type { Promotion } from "../cluster/primaries";
+import { createClientCompletions } from "../operations";
 import { childrenIn, inferKeyState, isLoss, type LedgerOutcome } from "./key-state";
 import { createVoteArchive, type EvictedWrite, isLwwVote, keepsParent } from "./vote-archive";
 import type { Write } from "./write";
@@ -41,7 +42,11 @@ export type Judge = {
  * An acknowledged write that is lost: `erased` with the log or disk that had it, or `silentlyLost` to a write whose
  * author had not seen it.
  */
-export type JudgedLoss = Write & { readonly outcome: "erased" | "silentlyLost" };
+export type JudgedLoss = Write & {
+  readonly outcome: "erased" | "silentlyLost";
+  /** The promotion that dropped it from a single log, if one did. */
+  readonly droppedBy: Promotion | undefined;
+};
 
 /** Older writes are evicted and keep their last outcome, unless the vote archive takes them. */
 export const maxTrackedWrites = 20_000;
@@ -88,7 +93,7 @@ export function createJudge(
       const end = ends.get(write.op);
       if (isSilentConflict(outcome, write, end)) conflicts.push(write.op);
       // Tagged in place, since copying thousands of lost votes on every pass is slow.
-      if (end === "ok") lost.push(Object.assign(write, { outcome }));
+      if (end === "ok") lost.push(Object.assign(write, { outcome, droppedBy: log.droppedBy(write) }));
     }
     const totals = state.beside
       .flatMap((op) => log.get(op) ?? [])
@@ -202,34 +207,5 @@ export function createJudge(
       if (archived !== undefined) return archived.isLost ? "silentlyLost" : "surviving";
       return keys.get(log.get(op)?.key ?? "")?.outcomes.get(op);
     },
-  };
-}
-
-/**
- * Acknowledged writes that appear in no site's trace, because their holders failed before reporting. Their outcome is
- * unknown.
- */
-export type UnreportedWrites = {
-  readonly add: (event: TraceEvent) => void;
-  /** Records an acknowledged write. `isReported` is true if a site has already traced it. */
-  readonly saved: (write: CompletedOp, isReported: boolean) => void;
-  readonly ops: (nowMs: number) => readonly string[];
-};
-
-/** In a live run the sites' traces arrive later than the clients' answers, by up to this many ms. */
-const lateMs = 5_000;
-const maxUnreported = 20_000;
-
-export function createUnreportedWrites(): UnreportedWrites {
-  const ackedMs = createRecent<string, number>(maxUnreported);
-  return {
-    add(event) {
-      if (event.kind === "append" || event.kind === "apply") ackedMs.forget(event.op);
-    },
-    saved({ end }, isReported) {
-      // A no-op, such as deleting an absent key, is never logged.
-      if (!isReported && end.kind === "ok" && end.version === end.id) ackedMs.set(end.id, end.atMs);
-    },
-    ops: (nowMs) => [...ackedMs.entries].flatMap(([op, atMs]) => (atMs < nowMs - lateMs ? op : [])),
   };
 }

@@ -1,9 +1,7 @@
-import type { RunEvidence, SiteAtEnd } from "../../../cluster/trace/evidence";
 import type { Json } from "../../../kernel/json";
-import { placementOf } from "../../../protocol/ring";
 import { latestSeen } from "./latest-seen";
 import { byLwwOrder } from "./lww-order";
-import { hasRead, saw, type Write, type Writes } from "./write";
+import { hasRead, saw, type Write } from "./write";
 import { isFieldRegisterWrite, keepsUnread, mergesConcurrent, replacesWholeValue } from "./write-kind";
 
 /** A write's final outcome, as counted in a report's `ledger`. */
@@ -16,8 +14,6 @@ export type FinalKey = {
   readonly value: Json | undefined;
   /** The ids of the sibling writes. Empty for a single value. */
   readonly beside: readonly string[];
-  /** The sites that were inspected. */
-  readonly sites: readonly string[];
 };
 
 export function isLoss(outcome: LedgerOutcome | undefined): outcome is "silentlyLost" | "erased" {
@@ -28,9 +24,12 @@ export function isLoss(outcome: LedgerOutcome | undefined): outcome is "silently
 export function inferKeyState(keyWrites: readonly Write[], children = childrenIn(keyWrites)): FinalKey {
   const isGone = ({ discarded, absent, holders }: Write) => discarded || absent || holders.size === 0;
   const gone = new Set(keyWrites.filter(isGone).map(({ op }) => op));
+  const undelivered = new Set(keyWrites.filter(({ isUndelivered }) => isUndelivered).map(({ op }) => op));
   const heads = keyWrites.filter((write) => {
+    const canBeat = (other: string) => !gone.has(other) && (write.isUndelivered || !undelivered.has(other));
     const successors = children.get(write.op) ?? [];
-    const isBeaten = write.era !== null && !keepsUnread(write.era.rule) && isBehind(write, successors, gone);
+    const isBeaten =
+      write.era !== null && !keepsUnread(write.era.rule) && isBehind(write, successors, canBeat);
     // With a slow clock, a write can lose to its own parent.
     const isReplaced = successors.some((successor) => !isGone(successor) && !successor.lostTo.has(write.op));
     const isStanding = !isGone(write) && !isBeaten && !isReplaced;
@@ -39,7 +38,7 @@ export function inferKeyState(keyWrites: readonly Write[], children = childrenIn
     return isStanding && (write.era?.rule !== "siblings" || readerOf(write, keyWrites) === undefined);
   });
   const ops = heads.map(({ op }) => op);
-  return { version: ops.at(-1) ?? null, value: undefined, beside: ops, sites: [] };
+  return { version: ops.at(-1) ?? null, value: undefined, beside: ops };
 }
 
 /**
@@ -49,9 +48,9 @@ export function inferKeyState(keyWrites: readonly Write[], children = childrenIn
 function isBehind(
   { f, beatenAt, lostTo }: Write,
   successors: readonly Write[],
-  gone: ReadonlySet<string>,
+  canBeat: (other: string) => boolean,
 ): boolean {
-  for (const other of beatenAt.values()) if (!gone.has(other)) return true;
+  for (const other of beatenAt.values()) if (canBeat(other)) return true;
   return f === "delete" && [...lostTo].some((other) => successors.every(({ op }) => op !== other));
 }
 
@@ -195,65 +194,4 @@ function isInTime({ endedMs, errMs }: Write, atMs: number): boolean {
 
 function isBefore({ endedMs, errMs }: Write, later: Write): boolean {
   return endedMs !== null && endedMs <= later.atMs + errMs + later.errMs;
-}
-
-type Run = Pick<RunEvidence, "sites" | "authority" | "events" | "config" | "isProvisional">;
-
-/** The key states against which a run's writes are classified. */
-export function keyStatesOf(run: Run, writes: Writes): (key: string) => FinalKey {
-  return run.isProvisional ? keysSoFar(writes) : finalKeysOf(run);
-}
-
-/** Each key's final state at the authoritative site. */
-function finalKeysOf(run: Run): (key: string) => FinalKey {
-  const showing = sitesShowing(run);
-  // Without a primary, a site may expose less than is on disk, so its state proves no loss.
-  const hasPrimary = run.sites.some(({ state }) => state.role === "primary");
-  return (key) => {
-    const sites = showing(key);
-    const end = sites.find(({ site }) => site === run.authority) ?? sites[0];
-    return {
-      version: end?.versions[key] ?? null,
-      value: (end?.state.keys[key] ?? null) as Json,
-      beside: end?.beside?.[key] ?? [],
-      sites: hasPrimary ? sites.map(({ site }) => site) : [],
-    };
-  };
-}
-
-/**
- * During a run, state is inferred from the trace. The sites are ahead of it, and an unreported write would make all
- * its ancestors look lost.
- */
-function keysSoFar(writes: Writes): (key: string) => FinalKey {
-  const byKey = new Map<string, Write[]>();
-  for (const write of writes.values()) addToGroup(byKey, write.key, write);
-  return (key) => inferKeyState(byKey.get(key) ?? []);
-}
-
-/**
- * The sites that should hold each key at the end: its owners in quorum mode, otherwise all members. With a single
- * server, the other cities are only clients.
- */
-export function sitesShowing({
-  sites,
-  events,
-  config,
-}: Pick<RunEvidence, "sites" | "events" | "config">): (key: string) => readonly SiteAtEnd[] {
-  const view = events.findLast((event) => event.kind === "view");
-  if (view === undefined) return () => sites;
-  if (config.mode !== "quorum") {
-    const members = sites.filter(({ site }) => view.members.some((id) => id === site));
-    return () => members;
-  }
-  const owners = placementOf({ members: view.members, cluster: config, phase: "serving" });
-  return (key) => {
-    const of: readonly string[] = owners(key);
-    return sites.filter(({ site }) => of.includes(site));
-  };
-}
-
-/** The keys that any of the sites shows. */
-export function keysOf(sites: readonly SiteAtEnd[]): readonly string[] {
-  return [...new Set(sites.flatMap(({ state }) => Object.keys(state.keys)))];
 }

@@ -1,20 +1,16 @@
 import { isArrival, isRead } from "../../../cluster/trace/outcomes";
 import type { Ledger, Metrics, ReportOp } from "../../../protocol/report";
 import type { TraceEvent } from "../../../protocol/trace";
-import type { FinalKey, LedgerOutcome } from "./key-state";
+import type { JudgedWrites } from "./data-check";
+import type { LedgerOutcome } from "./key-state";
 import type { Writes } from "./write";
 import { isSilentConflict } from "./write-outcomes";
 
 /**
- * Counts acknowledged writes by outcome. One that no site traced is `unaccounted`, unless it was a no-op such as
+ * Counts acknowledged writes by outcome. One without an outcome is `unaccounted`, unless it was a no-op such as
  * deleting an absent key.
  */
-export function balanceLedger(
-  ops: readonly ReportOp[],
-  writes: Writes,
-  outcomes: ReadonlyMap<string, LedgerOutcome>,
-  finalOf: (key: string) => FinalKey,
-): Ledger {
+export function balanceLedger(ops: readonly ReportOp[], judged: JudgedWrites): Ledger {
   const acked = ops.filter((op) => op.status === "ok" && !isRead(op.f));
   const count: Record<LedgerOutcome | "unaccounted", number> = {
     surviving: 0,
@@ -24,14 +20,14 @@ export function balanceLedger(
     erased: 0,
     unaccounted: 0,
   };
-  for (const op of acked) count[outcomes.get(op.id) ?? outcomeOfUntraced(op, writes, finalOf(op.key))] += 1;
+  for (const op of acked) count[judged.outcomes.get(op.id) ?? outcomeOfUnjudged(op, judged)] += 1;
   return { ackedWrites: acked.length, ...count };
 }
 
-function outcomeOfUntraced(op: ReportOp, writes: Writes, final: FinalKey): LedgerOutcome | "unaccounted" {
+function outcomeOfUnjudged(op: ReportOp, { writes, versions }: JudgedWrites): LedgerOutcome | "unaccounted" {
   if (op.version === op.id) return "unaccounted";
-  const isUnchanged = final.version === op.version || !writes.has(final.version ?? "");
-  return isUnchanged ? "surviving" : "overwrittenKnowingly";
+  const version = versions.get(op.key);
+  return version === op.version || !writes.has(version ?? "") ? "surviving" : "overwrittenKnowingly";
 }
 
 /**

@@ -45,7 +45,12 @@ export function fieldOf(arg: Json): string {
 }
 
 /** The parts of a write that merge rules depend on. `over` is the version that it replaced. */
-type Kind = { readonly f: string; readonly arg: Json; readonly over: string | null };
+type Kind = {
+  readonly f: string;
+  readonly arg: Json;
+  readonly over: string | null;
+  readonly isOnRegister?: boolean;
+};
 
 /** True for the merge rules that keep their data in a Yjs document. */
 export function usesYjs(rule: string | null | undefined): boolean {
@@ -54,13 +59,18 @@ export function usesYjs(rule: string | null | undefined): boolean {
 
 /** True when the merge rule keeps concurrent writes of this kind, all of them. */
 export function mergesConcurrent(rule: string, write: Kind): boolean {
-  if (!usesYjs(rule)) return false;
-  return scopeOf(write.f, null).type !== "key" || (rule === "bounded" && opensCount(write));
+  return usesYjs(rule) && write.f !== "delete" && !isRegisterWrite(rule, write);
+}
+
+/** True for a write that leaves a plain value, of which Yjs keeps only one. */
+export function isRegisterWrite(rule: string | undefined, write: Kind): boolean {
+  if (write.f === "put") return rule !== "bounded" || !opensCount(write);
+  return write.f === "cas" || write.isOnRegister === true;
 }
 
 /** A put of a non-negative integer to an absent key creates a bounded counter. Concurrent ones add up (M30). */
-function opensCount({ f, arg, over }: Kind): boolean {
-  return f === "put" && over === null && Number.isSafeInteger(arg) && Number(arg) >= 0;
+function opensCount({ arg, over }: Kind): boolean {
+  return over === null && Number.isSafeInteger(arg) && Number(arg) >= 0;
 }
 
 /** True for a patch under a per-field rule, where writes to different fields never conflict. */

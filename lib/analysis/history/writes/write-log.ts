@@ -1,4 +1,5 @@
 import { covers } from "../../../cluster/clock/vector";
+import { isDisruptive } from "../../../cluster/faults/all";
 import {
   type Arrival,
   type Completion,
@@ -9,11 +10,12 @@ import {
 } from "../../../cluster/trace/outcomes";
 import { createRecent } from "../../../kernel/recent";
 import { noteIn } from "../../../protocol/note";
-import type { Position } from "../../../protocol/position";
 import type { TraceEvent } from "../../../protocol/trace";
-import { faultIn, lostDiskOf } from "../cluster/faults";
+import { type Fault, faultIn, lostDiskOf } from "../cluster/faults";
+import type { Promotion } from "../cluster/primaries";
 import { recordDisplacement } from "./displacement";
 import { createEras } from "./eras";
+import { createSurvivingLog } from "./surviving-log";
 import {
   recordCompletion,
   removeHolder,
@@ -42,6 +44,8 @@ export type WriteLog = {
    * by building on it before it merges.
    */
   readonly mayReturn: (op: string, unseen: readonly string[]) => boolean;
+  /** The promotion that dropped a lost write from a single log, if one did. */
+  readonly droppedBy: (write: Write) => Promotion | undefined;
   readonly size: () => number;
   readonly all: () => Writes;
   /** Includes every epoch's attempt at a retried write. */
@@ -71,18 +75,15 @@ export function createWriteLog(): WriteLog {
   const ends = createRecent<string, Completion>(maxCompletions);
   /** When a site's disk was lost. */
   const diskLostMs = new Map<string, number>();
-  /** The log position at which each epoch of this generation started. */
-  const epochStarts = new Map<number, Position>();
+  /** The sites that are out of contact, perhaps for good. */
+  const away = new Set<string>();
+  /** By generation. */
+  const logs = new WeakMap<object, ReturnType<typeof createSurvivingLog>>();
   /** The epoch of the last write that reached each site. */
   const lastEpochAt = new Map<string, number>();
   let changed = new Set<string>();
   let accepted = 0;
-  let memberCount = 0;
-  let epoch = 0;
-  /** Sites claiming to be primary in `epoch`. There may be several without a coordinator. */
-  const primaries = new Set<string>();
-  /** The site that was promoted in `epoch`, even if it has stopped since. */
-  let promoted: string | undefined;
+  let view: EventOf<"view"> | undefined;
   /** Set if this generation has only ever had one member. Other sites' data is then obsolete. */
   let sole: string | undefined;
 
@@ -94,6 +95,21 @@ export function createWriteLog(): WriteLog {
   const latest = (op: string | null) => (op === null ? undefined : attempts.get(op)?.at(-1));
   const attemptOf = (op: string, of: number) =>
     attempts.get(op)?.find((write) => write.era !== null || write.epoch === of);
+
+  const isVrrp = () => view?.cluster?.failover === "peer";
+
+  function changeAll(): void {
+    changed = new Set(byKey.keys());
+  }
+
+  function logOf(epoch = Infinity) {
+    const generation = eras.of(epoch);
+    const own = () =>
+      allAttempts().filter((write) => write.era === null && eras.of(write.epoch) === generation);
+    const log = logs.get(generation) ?? createSurvivingLog(own, away, changeAll);
+    logs.set(generation, log);
+    return log;
+  }
 
   function addAttempt(event: Arrival): Write {
     accepted += 1;
@@ -129,9 +145,9 @@ export function createWriteLog(): WriteLog {
       write.arg = event.arg;
       if (write.era?.mode === "quorum" && !keepsUnread(write.era.rule)) supersedePrevious(write, site);
     }
-    if (write.era === null && (known === undefined || kind === "append"))
-      write.place = { epoch: position.epoch, lsn: position.lsn, generation: eras.of(position.epoch).number };
-    write.absent ||= isAfterDeposal(write);
+    if (write.era === null && (known === undefined || kind === "append")) write.place = position;
+    if (write.era === null && logOf(write.epoch).onArrival(write, site)) write.absent = true;
+    markUndelivered(write);
     recordDisplacement(write, event, { latest, allAttempts });
   }
 
@@ -162,8 +178,11 @@ export function createWriteLog(): WriteLog {
     for (const write of allAttempts()) {
       const { author, era, holders } = write;
       // A primary that was never replaced, or was promoted again, still has the authoritative log.
+      const { epoch = 0, members = [] } = view ?? {};
       const isLeftBehind =
-        era === null ? write.epoch < epoch && site !== promoted : holders.size < memberCount;
+        era === null
+          ? write.epoch < epoch && !logOf().isPrimaryOf(site, epoch)
+          : holders.size < members.length;
       if (author !== site || !isLeftBehind || [...holders].some((holder) => !missing.includes(holder)))
         continue;
       write.absent = true;
@@ -180,7 +199,7 @@ export function createWriteLog(): WriteLog {
   /** Marks writes that a new generation omitted. Quorum sites report only their last discards, and spare sites report none. */
   function leaveOut(): void {
     for (const write of allAttempts()) write.absent ||= eras.isLeftOut(write.epoch, write.shadow);
-    changed = new Set(byKey.keys());
+    changeAll();
   }
 
   /** A coordinator's timestamps increase, so its later write wins even if no conflict between the two is traced. */
@@ -209,37 +228,23 @@ export function createWriteLog(): WriteLog {
     // A Raft follower traces an uncommitted entry only as it discards it.
     if (write.era === null && !write.formerHolders.includes(site)) write.holders.add(site);
     removeHolder(site, write);
-    write.discarded = !isWithPrimary(write);
-  }
-
-  /** A diverged site may discard writes that the primary holds, then regain them in an untraced full sync. */
-  function isWithPrimary({ holders }: Write): boolean {
-    return [...primaries].some((site) => holders.has(site));
-  }
-
-  function advanceEpoch(next: number): void {
-    if (next > epoch) {
-      primaries.clear();
-      promoted = undefined;
-    }
-    epoch = Math.max(epoch, next);
+    // A diverged site may discard writes that the primary holds, then regain them in an untraced full sync.
+    write.discarded = !logOf().isWithPrimary(write);
   }
 
   function onView(event: EventOf<"view">): void {
     const before = eras.now();
     eras.onView(event);
-    memberCount = event.members.length;
+    view = event;
     if (eras.now() !== before) beginWith(event.seed);
     if (event.members.some((member) => member !== sole)) sole = undefined;
-    advanceEpoch(event.epoch);
-    changed = new Set(byKey.keys());
+    changeAll();
   }
 
   /**
    * A generation starts with all of its seed's writes, even those that a later epoch or abandoned generation lacked.
    */
   function beginWith(seed: string | undefined): void {
-    epochStarts.clear();
     sole = seed;
     const source = eras.source();
     for (const write of allAttempts()) {
@@ -249,50 +254,27 @@ export function createWriteLog(): WriteLog {
     }
   }
 
-  /** Writes missing from a new primary's log are lost, unless a site that holds them later becomes primary. */
-  function onRole({ site, epoch: roleEpoch, end }: EventOf<"role">): void {
-    primaries.delete(site);
-    if (end === undefined) return;
-    // A partitioned coordinator may report no view for this epoch.
-    advanceEpoch(roleEpoch);
-    // Where two sites claim one epoch, nothing that either of them held counts as lost.
-    if (end.epoch < roleEpoch && end.lsn >= (epochStarts.get(roleEpoch)?.lsn ?? 0))
-      epochStarts.set(roleEpoch, end);
-    const isLatest = roleEpoch >= epoch;
-    if (isLatest) {
-      primaries.add(site);
-      promoted = site;
-    }
-    for (const write of allAttempts()) {
-      if (write.place?.generation !== eras.now().number) continue;
-      const isBeyond = !isWithin(write.place, end);
-      // Its own log ends before this write: a crash took it before it was durable.
-      const hasLost = isBeyond && write.holders.delete(site);
-      const isKept = isWithPrimary(write);
-      const isAbsent = isLatest ? !isKept && (isBeyond || write.absent) : write.absent;
-      if (hasLost || isAbsent !== write.absent || write.discarded) changed.add(write.key);
-      write.absent = isAbsent;
-      write.discarded &&= !isKept;
-    }
+  function onFault(fault: Fault): void {
+    if (fault.do === "heal" && fault.only !== undefined)
+      for (const site of view?.members ?? []) if (!fault.only.includes(site)) setAway(site, true, false);
+    if (fault.site === null) return;
+    if (lostDiskOf(fault) !== null) loseDisk(fault.site, fault.atMs);
+    if (fault.cause === "accident") setAway(fault.site, isDisruptive(fault.do), fault.do === "restart");
+    else if (fault.do === "crash") logOf().onPresence(fault.site, true, isVrrp());
   }
 
-  /** True for a write of an earlier epoch that is not in the current primary's log, as in a split brain. */
-  function isAfterDeposal(write: Write): boolean {
-    const { place } = write;
-    const start = epochStarts.get(epoch);
-    if (start === undefined || place?.generation !== eras.now().number || place.epoch >= epoch) return false;
-    return !isWithin(place, start) && !isWithPrimary(write);
+  function setAway(site: string, isAway: boolean, hasRestarted: boolean): void {
+    away[isAway ? "add" : "delete"](site);
+    logOf().onPresence(site, hasRestarted, isVrrp());
+    for (const write of allAttempts()) markUndelivered(write);
   }
 
-  /** True if a log ending at `end` contains the position. Each earlier epoch is truncated where the next began. */
-  function isWithin(place: Position, end: Position): boolean {
-    let last = end;
-    while (place.epoch < last.epoch) {
-      const before = epochStarts.get(last.epoch);
-      if (before === undefined) break;
-      last = before;
-    }
-    return place.epoch <= last.epoch && place.lsn <= last.lsn;
+  function markUndelivered(write: Write): void {
+    const { era, holders, key } = write;
+    const isUndelivered =
+      era !== null && holders.size <= away.size && [...holders].every((site) => away.has(site));
+    if (isUndelivered !== write.isUndelivered) changed.add(key);
+    write.isUndelivered = isUndelivered;
   }
 
   function loseDisk(site: string, atMs: number): void {
@@ -311,9 +293,10 @@ export function createWriteLog(): WriteLog {
       else if (isCompletion(event)) onEnd(event);
       else if (event.kind === "discard") onDiscard(event);
       else if (event.kind === "view") onView(event);
-      else if (event.kind === "role") onRole(event);
+      else if (event.kind === "role") logOf(event.epoch).onRole(event, isVrrp());
       else if (event.kind === "note") onNote(event);
-      else if (lostDiskOf(faultIn(event))) loseDisk(faultIn(event)?.site ?? "", event.atMs);
+      const fault = faultIn(event);
+      if (fault !== null) onFault(fault);
     },
     get,
     awaitsRetry(op) {
@@ -330,8 +313,11 @@ export function createWriteLog(): WriteLog {
       if (write === undefined || eras.of(write.epoch) !== eras.now()) return false;
       if (write.era !== null) return unseen.some((site) => write.holders.has(site));
       // A crash takes an unflushed write without a trace. A site that follows the current log no longer has it.
-      return [...write.holders].some((site) => lastEpochAt.get(site) !== epoch);
+      return [...write.holders].some(
+        (site) => lastEpochAt.get(site) !== Math.max(view?.epoch ?? 0, logOf().epoch()),
+      );
     },
+    droppedBy: (write) => (write.era === null ? logOf(write.epoch).droppedBy(write) : undefined),
     size: () => attempts.size,
     attempts: allAttempts,
     all() {

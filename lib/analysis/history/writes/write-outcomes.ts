@@ -6,13 +6,12 @@ import {
   childrenIn,
   type FinalKey,
   findAfter,
-  inferKeyState,
   isLoss,
   type LedgerOutcome,
   overwroteField,
   readerOf,
 } from "./key-state";
-import { hasRead, saw, type Write, type Writes } from "./write";
+import { hasRead, saw, type Write } from "./write";
 import {
   canEmpty,
   fieldOf,
@@ -22,38 +21,8 @@ import {
   preservesEffect,
   replacesWholeValue,
   slotOf,
+  usesYjs,
 } from "./write-kind";
-
-/**
- * Classifies every write of a run against its key's final state. That state proves a loss only if a site that held
- * the write still responds; otherwise the trace alone decides.
- */
-export function writeOutcomesOf(
-  writes: Writes,
-  finalOf: (key: string) => FinalKey,
-): ReadonlyMap<string, LedgerOutcome> {
-  const byKey = new Map<string, Write[]>();
-  for (const write of writes.values()) addToGroup(byKey, write.key, write);
-  const outcomes = new Map<string, LedgerOutcome>();
-  for (const [key, keyWrites] of byKey) {
-    const final = finalOf(key);
-    const shown = outcomesForKey(keyWrites, final);
-    const isWitnessed = ({ holders }: Write) => final.sites.some((site) => holders.has(site));
-    const fromTrace = keyWrites.every(isWitnessed)
-      ? shown
-      : outcomesForKey(keyWrites, inferKeyState(keyWrites));
-    // A missing site has replaced the final version with a write of its own, so the two cannot both survive.
-    const beaters = [...(writes.get(final.version ?? "")?.beatenAt.values() ?? [])];
-    const isOutdated = beaters.flatMap((op) => writes.get(op) ?? []).some((each) => !isWitnessed(each));
-    for (const write of keyWrites) {
-      const outcome = shown.get(write.op) ?? "erased";
-      const traced = fromTrace.get(write.op) ?? outcome;
-      const isUnproven = isLoss(outcome) ? !isWitnessed(write) : isOutdated && traced === "silentlyLost";
-      outcomes.set(write.op, isUnproven ? traced : outcome);
-    }
-  }
-  return outcomes;
-}
 
 /**
  * Classifies the writes to one key, given in acceptance order. They form a tree in which a write's children are those
@@ -92,7 +61,7 @@ export function outcomesForKey(
     }
     if (write.discarded || write.absent) return "erased";
     if (rule !== null && mergesConcurrent(rule, write)) return outcomeInMerge(write, final, key);
-    const childOutcomes = (children.get(write.op) ?? []).map((child) => inherit(write, child));
+    const childOutcomes = inheritedBy(write);
     if (rule !== null && isFieldRegisterWrite(rule, write.f))
       return outcomeInField(write, final, key, childOutcomes);
     for (const outcome of ["surviving", "overwrittenKnowingly", "silentlyLost"] as const) {
@@ -140,6 +109,7 @@ export function outcomesForKey(
     if (version === write.op || beside.includes(write.op)) return true;
     const isAbsent = version === null || isDeletion(version);
     if (!canEmpty(write.f) || !isAbsent || !yieldedToDeletionsOnly(write)) return false;
+    if (write.era === null && (write.discarded || write.absent)) return false;
     return (children.get(write.op) ?? []).every((child) => outcomeOf(child) === "erased");
   }
 
@@ -178,11 +148,26 @@ export function outcomesForKey(
     return byId.get(op)?.f === "delete";
   }
 
-  /** The outcome that a child implies for its parent. */
-  function inherit(write: Write, child: Write): LedgerOutcome {
-    const outcome = outcomeOf(child);
-    if (outcome === "erased" || preservesEffect(child, write)) return outcome;
-    return "overwrittenKnowingly";
+  /**
+   * The outcomes that the writes built on this one imply for it. Each of them passes on its own, unless some write may
+   * have undone the one's element or field and not the other's.
+   */
+  function inheritedBy(write: Write): readonly LedgerOutcome[] {
+    const hasRival = (one: Write) => {
+      const slot = slotOf(one);
+      return slot !== null && (key.overwriters.get(slot)?.length ?? 0) > 1;
+    };
+    const found: LedgerOutcome[] = [];
+    const heirs = new Set(children.get(write.op));
+    for (const heir of heirs) {
+      if (outcomeOf(heir) === "erased") continue;
+      const next = (children.get(heir.op) ?? []).filter((each) => outcomeOf(each) !== "erased");
+      if (!preservesEffect(heir, write)) found.push("overwrittenKnowingly");
+      else if (next.length === 0 || isShown(heir) || !(hasRival(write) || hasRival(heir)))
+        found.push(outcomeOf(heir));
+      else for (const each of next) heirs.add(each);
+    }
+    return found;
   }
 
   // Newest first: a write mostly comes after the one that it replaced, so this order keeps the recursion shallow.
@@ -287,11 +272,16 @@ function isUndone(write: Write, { overwriters }: KeyIndex): boolean {
   return slots.some((slot) => isSeenIn(overwriters.get(slot) ?? [], write));
 }
 
-/** True where a site shows another value of the same field, whose author had not seen this one. */
+/** True where a site shows another write's value in this field, and that write's author had not seen this one. */
 function isBeaten(write: Write, key: KeyIndex): boolean {
-  const beaters = knownAmong(write.beatenAt.values(), key).filter(({ holders }) => holders.size > 0);
-  return beaters.some(
-    (other) => !isAdditive(other.f) && !preservesEffect(other, write) && !saw(other, write),
+  return knownAmong(write.beatenAt.values(), key).some(
+    (other) =>
+      other.holders.size > 0 &&
+      (write.isUndelivered || !other.isUndelivered) &&
+      !isAdditive(other.f) &&
+      // A record that Yjs holds without conflicts has one version for all its fields.
+      !(usesYjs(write.era?.rule) && preservesEffect(other, write)) &&
+      !saw(other, write),
   );
 }
 

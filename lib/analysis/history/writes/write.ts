@@ -36,7 +36,7 @@ export type Write = {
   /** The epoch that executed it; the last one if it was retried at several primaries. */
   readonly epoch: number;
   /** Its log position, if there is a log. */
-  place: LogPlace | null;
+  place: Position | null;
   /** The site that accepted it. Null while only replicas have reported it. */
   author: string | null;
   /** The version that its author replaced; null when there was none, or its author's trace is missing. */
@@ -61,10 +61,11 @@ export type Write = {
   discarded: boolean;
   /** Missing from the start of the current epoch or generation, and so lost even if a site still holds it. */
   absent: boolean;
+  /** Only sites that are out of contact have it, so it has beaten nothing in the rest of the cluster. */
+  isUndelivered: boolean;
+  /** A `reserve` on a plain value, which it replaces. On a counter it is a decrement. */
+  isOnRegister: boolean;
 };
-
-/** A place in one log: positions of two generations cannot be compared. */
-type LogPlace = Position & { readonly generation: number };
 
 /** All writes of a run, by the operation's id, in the order in which they were accepted. */
 export type Writes = ReadonlyMap<string, Write>;
@@ -102,6 +103,8 @@ export function writeIn(event: Arrival, n: number, era: Era | null): Write {
     formerHolders: [],
     discarded: false,
     absent: false,
+    isUndelivered: false,
+    isOnRegister: false,
   };
 }
 

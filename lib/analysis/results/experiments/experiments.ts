@@ -3,6 +3,7 @@
 import { authorOf } from "../../../cluster/merge/write";
 import { assert } from "../../../kernel/assert";
 import { hasNoLog } from "../../../protocol/deciders";
+import type { SiteId } from "../../../protocol/ids";
 import type { ExperimentFigures } from "../../../protocol/lab/experiment";
 import type { Mechanism } from "../../../protocol/lab/mechanism";
 import { takeoverTimeline } from "../../diagrams/timelines/free-play";
@@ -11,8 +12,10 @@ import { stopOf } from "../../history/cluster/conditions";
 import { generationIn } from "../../history/cluster/history";
 import type { HealedPartition } from "../../history/cluster/partitions";
 import { sideAt, sideOf, wasApart } from "../../history/cluster/partitions";
+import { isPromotionOf } from "../../history/cluster/primaries";
 import { addToGroup } from "../../history/writes/key-state";
 import { byLwwOrder } from "../../history/writes/lww-order";
+import { mayHaveSaved } from "../../history/writes/unseen-writes";
 import type { Write } from "../../history/writes/write";
 import { isInPastOf, isVote, madeAtMs } from "../../history/writes/write";
 import type { ActEvidence } from "../act-metrics";
@@ -32,13 +35,14 @@ type Evidence = Pick<
   "cities" | "history" | "changes" | "judge" | "partitions" | "votes" | "saved" | "mechanisms"
 > & {
   readonly nowMs: number;
+  readonly uploading: readonly SiteId[] | undefined;
   readonly dropped: () => readonly DroppedVote[];
 };
 
 /** In the order in which they ended. */
 export function experimentsOf(evidence: Evidence) {
   const { history, judge, changes, partitions } = evidence;
-  const failovers = changes.flatMap((change, i) => failoverOf(change, changes[i - 1], evidence) ?? []);
+  const failovers = changes.flatMap((change) => failoverOf(change, evidence) ?? []);
   const { first, view } = generationIn(history);
   const healed =
     first && view && hasNoLog(view) ? partitions.healed().filter(({ sinceMs }) => sinceMs >= first.atMs) : [];
@@ -48,17 +52,12 @@ export function experimentsOf(evidence: Evidence) {
     .sort((a, b) => a.figures.toMs - b.figures.toMs);
 }
 
-function failoverOf(
-  change: ExplainedChange,
-  previous: ExplainedChange | undefined,
-  evidence: Evidence,
-): FoundExperiment | null {
+function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperiment | null {
   const { cities, history, judge, mechanisms, nowMs } = evidence;
   const { from, to, kind, epoch, promotedMs, failedMs, decidedMs, handover, verdict } = change;
   if (promotedMs === null || change.wasDrained || kind === "failback" || kind === "upgrade") return null;
-  const firstEpoch = Math.max(previous?.epoch ?? 0, generationIn(history, decidedMs).first?.epoch ?? 0);
-  const isOfOldPrimary = (write: Write) =>
-    write.era === null && write.epoch < epoch && write.epoch >= firstEpoch;
+  const hasLedSince = history.promotions().some(({ site, atMs }) => site === from && atMs > promotedMs);
+  const isUnheard = !hasLedSince && mayHaveSaved(history, evidence.uploading).mayHaveSaved?.includes(from);
   function triggerOf() {
     if (kind === "manual") return "operator";
     if (history.electionIn(epoch)) return "election";
@@ -74,7 +73,8 @@ function failoverOf(
       toMs: promotedMs,
       tookMs: timeFailover(change, [change])?.tookMs ?? null,
       trigger: triggerOf(),
-      lostWrites: judge.lost().filter(isOfOldPrimary).length,
+      lostWrites: judge.lost().filter(({ droppedBy }) => isPromotionOf(change, droppedBy)).length,
+      isLowerBound: isUnheard || undefined,
     },
     draw() {
       const wasUnseen = history.reports.wasServerDown(failedMs ?? decidedMs, promotedMs);

@@ -1,6 +1,6 @@
 /** An experiment's result in words, which are the same on every screen. */
 
-import { formatCount, formatDuration, listOf } from "../../../protocol/format";
+import { describeUnseenWrites, formatCount, formatDuration, listOf } from "../../../protocol/format";
 import type { SiteId } from "../../../protocol/ids";
 import type { ExperimentFigures } from "../../../protocol/lab/experiment";
 
@@ -12,7 +12,8 @@ export function summaryOf(figures: ExperimentFigures, nameOf: NameOf): Summary {
   return figures.kind === "failover" ? ofFailover(figures, nameOf) : ofMerge(figures, nameOf);
 }
 
-function ofFailover({ from, to, tookMs, trigger, lostWrites }: Of<"failover">, nameOf: NameOf): Summary {
+function ofFailover(figures: Of<"failover">, nameOf: NameOf): Summary {
+  const { from, to, tookMs, trigger, lostWrites, isLowerBound } = figures;
   const old = nameOf(from);
   const reasons = {
     election: `A majority of the sites stopped hearing from ${old}, and elected a new leader.`,
@@ -21,12 +22,11 @@ function ofFailover({ from, to, tookMs, trigger, lostWrites }: Of<"failover">, n
     operator: `${old} was replaced by hand.`,
   };
   const takeover = `${nameOf(to)} took over ${tookMs === null ? `from ${old}` : `in ${formatDuration(tookMs)}`}.`;
+  const lost = `It never received ${isLowerBound ? "at least " : ""}${formatCount(lostWrites, "saved write")}.`;
+  const detail = [trigger && reasons[trigger], isLowerBound && describeUnseenWrites([old], lostWrites)];
   return {
-    headline:
-      lostWrites === 0
-        ? [takeover]
-        : [takeover, `It never received ${formatCount(lostWrites, "saved write")}.`],
-    detail: trigger === null ? "" : reasons[trigger],
+    headline: lostWrites === 0 ? [takeover] : [takeover, lost],
+    detail: detail.filter(Boolean).join(" "),
   };
 }
 

@@ -34,6 +34,8 @@ function mergeValues(oldestFirst: readonly LiveSibling[], choose: Choose, sums: 
   const values = oldestFirst.map(({ value }) => value.value as Json);
   const whole = choose(null);
   if (whole !== null) return mergeOne(values, whole, sums[""]);
+  // Equal totals count different increments, so taking one would lose the others.
+  if (oldestFirst[0]?.value.type === "counter") return undefined;
   if (!values.every(isRecord)) return areEqual(values) ? values[0] : undefined;
   const fields = [...new Set(values.flatMap((value) => Object.keys(value)))].sort();
   const merged = fields.map((field) => {

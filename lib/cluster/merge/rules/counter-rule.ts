@@ -48,7 +48,7 @@ export function createCounterRule(site: RuleHost, crdt: () => Rule): Counters {
       const shown = crdt().show(key);
       return shown.type === "counter" ? { value: null, type: null, version: null } : shown;
     },
-    versionOfField: (op) => (accounts.has(op.key) ? undefined : crdt().versionOfField?.(op)),
+    versionReplacedBy: (op) => (accounts.has(op.key) ? undefined : crdt().versionReplacedBy?.(op)),
     isPlain: (op) => !isCounted(op),
     isOwn: isTransfer,
     mayAgree: (key, value) => !accounts.has(key) && !(value?.type === "counter" && value.value < 0),

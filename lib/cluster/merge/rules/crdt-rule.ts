@@ -28,6 +28,8 @@ export function createCrdtRule(site: RuleHost, observer: CrdtObserver): Rule {
   const crdt = createCrdt();
   /** Covers only writes applied to the document. */
   const frontier = createFrontier();
+  /** Each key's last delete. */
+  const deletions = new Map<string, OpId>();
 
   /** Caches the current write's plan, which the `bounded` rule also requests. */
   let latest: { readonly request: ProposedWrite; readonly result: Planned } | null = null;
@@ -44,6 +46,7 @@ export function createCrdtRule(site: RuleHost, observer: CrdtObserver): Rule {
   /** Records a write applied to the document and issues receipts for its conflicts. */
   function recordWrite(key: string, known: KnownWrite): void {
     touch(key);
+    if (known.op?.f === "delete") deletions.set(key, known.write.opId);
     const others = frontier.add(key, known);
     if (receipts === null || others.length === 0) return;
     const shows = crdt.typed(key)?.type ?? null;
@@ -99,7 +102,12 @@ export function createCrdtRule(site: RuleHost, observer: CrdtObserver): Rule {
     },
     stored: crdt.stored,
     version,
-    versionOfField: ({ key, field }) => crdt.author(key, field),
+    // A put that lost to one that has been deleted is not visible, although it may be the latest write.
+    versionReplacedBy(op) {
+      if (op.f === "patch") return crdt.author(op.key, op.field);
+      const deletion = deletions.get(op.key);
+      return deletion === undefined || crdt.isWaiting() || crdt.typed(op.key) !== null ? undefined : deletion;
+    },
     isPlain: () => !crdt.isWaiting(),
     // Yjs retains deletions that other rules have purged, so it would not show a resurrected value.
     mayAgree: (key, value) => value === undefined || canonicalJson(crdt.typed(key)) === canonicalJson(value),
@@ -109,6 +117,7 @@ export function createCrdtRule(site: RuleHost, observer: CrdtObserver): Rule {
     tombstonesOf: (key) => (crdt.typed(key) === null && !crdt.isWaiting() ? frontier.heads(key) : null),
     purge(key) {
       frontier.purge(key);
+      deletions.delete(key);
       touch(key);
     },
     seed(key, value, { opId }) {

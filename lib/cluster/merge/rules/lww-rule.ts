@@ -73,7 +73,7 @@ export function createLwwRule(site: RuleHost, rule: LwwRule): Rule {
       const { type, value } = held?.value ?? { type: null, value: null };
       return { type, value, version: held?.write.opId ?? null };
     },
-    versionOfField(op) {
+    versionReplacedBy(op) {
       const field = fieldOf(lwwSettings, op);
       return field === null ? undefined : (map.fieldTop(op.key, field)?.opId ?? null);
     },

@@ -45,8 +45,8 @@ export type Rule = {
   readonly winner?: (key: string) => Write | undefined;
   /** The last value lost to a concurrent write; of concurrent losers, this site's. Kept only with receipts. */
   readonly discarded?: (key: string) => Stamped | undefined;
-  /** The version that a patch overwrites. Undefined if versions are per key. */
-  readonly versionOfField?: (op: PatchOperation) => string | null | undefined;
+  /** For the trace: the version that a write overwrites. Undefined if that is the key's. */
+  readonly versionReplacedBy?: (op: WriteOperation) => string | null | undefined;
   /** The parts from which the rule computes that value, for display. */
   readonly stored?: (key: string) => readonly StoredEntry[];
   /** The causal context for a read of the key. */
@@ -113,8 +113,6 @@ export type Planned = Result<TypedValue | null, Refusal>;
 /** `carries` holds the fields that this rule adds to the replicated write. */
 export type Plan = { readonly result: Planned; readonly carries?: Partial<ReplicatedOp> };
 type LoggedWrite = { readonly op: ReplicatedOp; readonly write: Write };
-type PatchOperation = Extract<WriteOperation, { readonly f: "patch" }>;
-
 /** A client's write and its session's causal context. */
 export type ProposedWrite = {
   readonly op: WriteOperation;

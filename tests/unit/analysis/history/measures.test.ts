@@ -25,8 +25,11 @@ import {
 
 function incidents(events: readonly TraceEvent[], lost: readonly string[] = []) {
   const ops = operationsOf(events);
-  const lostOps = ops.filter(({ id }) => lost.includes(id));
-  return incidentsOf({ events, ops, history: historyOf(events), lostOps, isProvisional: false });
+  const history = historyOf(events);
+  const losses = ops
+    .filter(({ id }) => lost.includes(id))
+    .map((op) => ({ op, droppedBy: history.promotions().find(({ epoch }) => epoch > op.epoch) }));
+  return incidentsOf({ events, ops, history, losses, isProvisional: false });
 }
 
 function provisionalMetrics(events: readonly TraceEvent[]) {

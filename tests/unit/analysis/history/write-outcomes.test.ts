@@ -4,7 +4,7 @@ import { createJudge } from "../../../../lib/analysis/history/writes/judge";
 import type { FinalKey } from "../../../../lib/analysis/history/writes/key-state";
 import { balanceLedger } from "../../../../lib/analysis/history/writes/ledger";
 import { writesOf } from "../../../../lib/analysis/history/writes/write-log";
-import { writeOutcomesOf } from "../../../../lib/analysis/history/writes/write-outcomes";
+import { outcomesForKey } from "../../../../lib/analysis/history/writes/write-outcomes";
 import type { TraceEvent } from "../../../../lib/protocol/trace";
 import { arrival, discard, done, fault, invoke, traceOf, view } from "./events";
 
@@ -12,15 +12,15 @@ const activeActiveView = [0, "coordinator", view(null, 1, "active-active")] as c
 
 function ledgerOf(events: readonly TraceEvent[], final: FinalKey) {
   const writes = writesOf(events);
-  const outcomes = writeOutcomesOf(writes, () => final);
-  const ledger = balanceLedger(operationsOf(events), writes, outcomes, () => final);
+  const outcomes = outcomesForKey([...writes.values()], final);
+  const versions = new Map([["x", final.version]]);
+  const ledger = balanceLedger(operationsOf(events), { writes, outcomes, versions });
   return { outcomes: Object.fromEntries(outcomes), ledger };
 }
 const shown = (version: string | null, value: FinalKey["value"] = version): FinalKey => ({
   version,
   value,
   beside: [],
-  sites: ["a", "b"],
 });
 const writtenAt = (
   site: string,

@@ -8,7 +8,7 @@ test.each([
   ["another entry has taken its place", 60, true, true],
 ])("[H17] an entry whose leader lost its disk, when %s", (_, lsn, absent, expected) => {
   const entry: Partial<Write> = {
-    place: { epoch: 1, lsn: 60, generation: 0 },
+    place: { epoch: 1, lsn: 60 },
     holders: new Set(),
     formerHolders: ["a"],
     absent,

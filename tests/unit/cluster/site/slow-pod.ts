@@ -92,6 +92,7 @@ export function createSlowPod(size: number, patch: ClusterPatch) {
       parts: allParts,
       recorder: {
         record: ({ kind }) => kind === "append" && spend("appendMs"),
+        lastChangeE: () => 0,
         stamp: () => ({ vc: {}, hlc: { l: 0, c: 0 } }),
         sent: noop,
         received: noop,

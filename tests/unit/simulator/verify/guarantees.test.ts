@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { guaranteeRows } from "@/lib/simulator/verify/guarantees";
-import { verifySeed } from "@/lib/simulator/verify/soak";
-import { expectLiveMatchesReport } from "../../../sim/judge-live";
+import { swarmScenario } from "@/lib/simulator/verify/swarm/swarm";
+import { judgeScenario } from "../../../oracle/in-simulator";
 import { seedCount, seedRange } from "../../../support/seeds";
 
 describe.each(guaranteeRows)("$name", (row) => {
@@ -9,8 +9,7 @@ describe.each(guaranteeRows)("$name", (row) => {
   const ownSeeds = seedRange(3).map((seed) => seed + (seedCount ?? row.seeds));
 
   test.each(ownSeeds)("its guarantees hold with seed %i", (seed) => {
-    const { violations, run } = verifySeed(row.swarm, seed, row.holds);
-    expect(violations).toEqual([]);
-    expectLiveMatchesReport(run, seed);
+    const { violations, finding } = judgeScenario(swarmScenario(row.swarm, seed), row.holds);
+    expect([...violations, ...finding.faults]).toEqual([]);
   });
 });

@@ -2,13 +2,13 @@
 import { useState } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { LossMark } from "@/app/_shared/site/site-mark";
-import { lostLabelOf } from "@/app/_shared/site/situation-text";
+import { atLeastOf, describeAbsentWriters, lostLabelOf } from "@/app/_shared/site/situation-text";
 import { Button } from "@/app/_shared/ui/button";
 import { TextField } from "@/app/_shared/ui/field";
 import { clockTime } from "@/app/_shared/ui/format";
 import { Card } from "@/app/(class)/_shared/ui/section";
 import { formatCount, seconds } from "@/lib/protocol/format";
-import type { PodMetrics, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
 /** A pod's metrics, its latest outage as clients saw it, and recent write conflicts. */
 export function MetricsCard({ pod, isAct }: { readonly pod: PodSnapshot; readonly isAct: boolean }) {
@@ -20,7 +20,7 @@ export function MetricsCard({ pod, isAct }: { readonly pod: PodSnapshot; readonl
         <span className="text-note text-muted">{text}</span>
       </p>
       <dl className="grid grid-cols-[repeat(auto-fill,minmax(6.5rem,1fr))] gap-x-4 gap-y-2">
-        {metricRows(pod.figures, isAct, lostLabelOf(pod)).map(({ name, value, isLoss }) => (
+        {metricRows(pod, isAct).map(({ name, value, isLoss }) => (
           <div key={name} className={isLoss ? "border-l-4 border-diverged pl-2" : ""}>
             <dt className="text-caption text-muted">{name}</dt>
             <dd className="text-lg leading-tight font-semibold">{value}</dd>
@@ -28,7 +28,8 @@ export function MetricsCard({ pod, isAct }: { readonly pod: PodSnapshot; readonl
         ))}
       </dl>
       <p className="mt-2 text-caption text-muted">
-        Totals since this cluster started or you last reset it, across all its configurations.
+        Totals since this cluster started or you last reset it, across all its configurations.{" "}
+        {!isAct && describeAbsentWriters(pod)}
       </p>
       {pod.conflicts.length > 0 && (
         <section aria-label="Write conflicts" className="mt-3 border-t border-line pt-3">
@@ -126,13 +127,18 @@ export function TrafficCard({ pod, run }: { readonly pod: PodSnapshot; readonly 
 type MetricRow = { readonly name: string; readonly value: string; readonly isLoss: boolean };
 
 /** Metrics in display order. `isLoss` highlights data loss. An act's writes are counted by its result instead. */
-function metricRows(metrics: PodMetrics, isAct: boolean, lostLabel: string): readonly MetricRow[] {
+function metricRows(pod: PodSnapshot, isAct: boolean): readonly MetricRow[] {
+  const metrics = pod.figures;
   const { availabilityPct } = metrics;
   const writes = [
     { name: "acknowledged", value: String(metrics.writesOk), isLoss: false },
     { name: "failed", value: String(metrics.writesFailed), isLoss: false },
     { name: "unknown", value: String(metrics.writesUnknown), isLoss: false },
-    { name: lostLabel, value: String(metrics.lostWrites), isLoss: metrics.lostWrites > 0 },
+    {
+      name: lostLabelOf(pod),
+      value: `${atLeastOf(pod)}${metrics.lostWrites}`,
+      isLoss: metrics.lostWrites > 0,
+    },
     { name: "silent conflicts", value: String(metrics.silentConflicts), isLoss: metrics.silentConflicts > 0 },
   ];
   return [

@@ -1,0 +1,115 @@
+/** Holds what the product says about lost writes against the oracle's verdict. */
+
+import type { EngineSnapshot } from "@/lib/cluster/engine/types";
+import type { ExperimentFigures } from "@/lib/protocol/lab/experiment";
+import type { Report } from "@/lib/protocol/report";
+import { type Ending, fateAt, hasLog, judge, okOf, type Request, type Verdict } from "./oracle";
+
+/** A site as it became primary. */
+export type Promotion = { readonly atMs: number; readonly engine: EngineSnapshot };
+
+export type Claims = {
+  /** `lost` names the writes that `count` counts. */
+  readonly live: { readonly count: number; readonly lost: readonly string[] };
+  readonly report: Pick<Report, "metrics" | "ledger" | "incidents">;
+  readonly experiments: readonly ExperimentFigures[];
+  /** True if the lab cannot have heard of the write, and says that its site may have saved more. */
+  readonly isExcused: (write: Request) => boolean;
+};
+
+/** `isExact` if the oracle could decide the number of lost writes, and did not only give a range. */
+export type Finding = {
+  readonly lost: number;
+  readonly isExact: boolean;
+  readonly faults: readonly string[];
+};
+
+export function checkClaims(claims: Claims, ending: Ending, promotions: readonly Promotion[]): Finding {
+  const truth = judge(ending);
+  if (truth === null) return { lost: 0, isExact: false, faults: [] };
+  const { live, report, experiments, isExcused } = claims;
+  const excused = [...truth.fates.keys()].filter(isExcused);
+  const fates = new Map(
+    [...truth.fates].map(
+      ([write, fate]) => [write, fate === "lost" && isExcused(write) ? "undecided" : fate] as const,
+    ),
+  );
+  const verdict = { fates, least: truth.least - excused.length, most: truth.most };
+  const faults = [
+    ...outside("the live count", live.count, verdict.least, verdict.most),
+    ...outside("the report", report.metrics.lostWrites, verdict.least, verdict.most),
+    ...outside("the report, unlike the live count,", report.metrics.lostWrites, live.count, live.count),
+    ...(report.ledger.unaccounted > excused.length ? ["the report has writes that are unaccounted for"] : []),
+    ...misnamed(live.lost, verdict),
+    ...(hasLog(ending.cluster)
+      ? checkFailovers(claims, verdict, promotions)
+      : experiments.flatMap((each) => checkMerge(each, verdict, ending))),
+  ];
+  return { lost: truth.least, isExact: truth.least === truth.most, faults };
+}
+
+function outside(what: string, said: number, least: number, most: number): readonly string[] {
+  return said >= least && said <= most ? [] : [`${what} says ${said} lost, not ${least} to ${most}`];
+}
+
+function misnamed(lost: readonly string[], { fates }: Verdict): readonly string[] {
+  return [...fates].flatMap(([write, fate]) => {
+    const id = okOf(write)?.version ?? "";
+    const isWrong = fate === (lost.includes(id) ? "kept" : "lost");
+    return isWrong ? `${id} ${JSON.stringify(write.op)} was ${fate}, but the live count disagrees` : [];
+  });
+}
+
+/** A lost write belongs to the promotion that came after the last primary that had it. */
+function checkFailovers({ report, experiments }: Claims, { fates }: Verdict, taken: readonly Promotion[]) {
+  const nameOf = ({ engine }: Promotion) => `${engine.site} in epoch ${engine.epoch}`;
+  // A primary that was fenced for a while takes its role again in the same epoch.
+  const promotions = taken.filter((each) => each === taken.find((other) => nameOf(other) === nameOf(each)));
+  function promotionAfter(write: Request): Promotion | undefined {
+    const author = `${okOf(write)?.servedBy} in epoch ${okOf(write)?.epoch}`;
+    const last = promotions.findLastIndex(
+      (each) => nameOf(each) === author || fateAt(each.engine, write) === "kept",
+    );
+    return promotions[last + 1];
+  }
+  // A Raft leader's log cannot be read in full.
+  const readable = promotions.filter(({ engine }) => engine.reigns.length > 0);
+  return readable.flatMap((promotion) => {
+    const own = [...fates].filter(([write, fate]) => fate !== "kept" && promotionAfter(write) === promotion);
+    const least = own.filter(([, fate]) => fate === "lost").length;
+    const isThen = (atMs: number | null) => atMs !== null && Math.abs(atMs - promotion.atMs) < 1;
+    const experiment = experiments.find(
+      (each) => each.kind === "failover" && each.to === promotion.engine.site && isThen(each.toMs),
+    );
+    // One fault can cause several promotions, and its incident has the losses of them all.
+    const incident = report.incidents.find(({ promotedMs }) => isThen(promotedMs));
+    return [
+      ...(experiment
+        ? outside(`the failover to ${nameOf(promotion)}`, experiment.lostWrites, least, own.length)
+        : []),
+      ...(incident
+        ? outside(`the incident of ${nameOf(promotion)}`, incident.lostOps.length, least, Infinity)
+        : []),
+    ];
+  });
+}
+
+/** A merge has lost at least what was saved well inside its partition and is gone, and its votes add up to the sites'. */
+function checkMerge(merge: ExperimentFigures, { fates, most }: Verdict, ending: Ending): readonly string[] {
+  if (merge.kind !== "merge") return [];
+  const isInside = ({ callMs, end }: Request) =>
+    callMs > merge.fromMs + 100 && (end?.atMs ?? Infinity) < merge.toMs - 100;
+  const inside = [...fates].filter(([write, fate]) => fate === "lost" && isInside(write)).length;
+  const faults = outside(`the merge at ${merge.toMs}`, merge.lostWrites, merge.isInjected ? inside : 0, most);
+  const { merges, undelivered } = merge;
+  if (!merges?.before || !merges.after || undelivered.length > 0 || ending.hasAbsentSite) return faults;
+  const { before, after } = merges;
+  const sums = (["lww", "crdt"] as const).flatMap((rule) => {
+    const said = before[rule] + merges[rule] + after[rule];
+    const held = new Set(ending.engines.map((engine) => engine.merges[rule]?.votes ?? 0));
+    return held.size > 1 || held.has(said)
+      ? []
+      : `under ${rule} the merge adds up to ${said}, not ${[...held]}`;
+  });
+  return [...faults, ...sums];
+}

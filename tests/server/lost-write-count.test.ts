@@ -1,0 +1,130 @@
+/** Counts of lost writes in a class whose tabs close for good, and the report's check of the sites' data. */
+
+import { expect, test } from "vitest";
+import { describeLiveLosses } from "@/app/(class)/screen/_components/live-map";
+import type { SiteAtEnd } from "@/lib/cluster/trace/evidence";
+import type { Command } from "@/lib/protocol/lab/command";
+import { listenToClass } from "../oracle/in-class";
+import { inOpenLab, type OpenLab } from "./open-lab";
+
+function withOracle(lab: OpenLab) {
+  const { run, check } = listenToClass(lab);
+  return {
+    async vote(voter: number, times: number): Promise<void> {
+      for (let n = 0; n < times; n += 1) {
+        await run(lab.phone(voter), { f: "increment", key: "votes", by: 1 });
+        await lab.time.sleep(300);
+      }
+    },
+    /** What the projector and the report say, once the oracle has accepted it. */
+    async shown() {
+      const { finding, claims } = await check();
+      expect(finding.faults).toEqual([]);
+      const { headline = [], detail = "" } = lab.pod().result ?? {};
+      return { result: [...headline, detail].join(" "), report: claims.report };
+    },
+  };
+}
+
+test("[H20] under VRRP, a site that claims an absent primary's epoch has lost that primary's writes", () =>
+  inOpenLab({ preset: "keepalived-pair", students: 2 }, async (lab) => {
+    const { vote, shown } = withOracle(lab);
+    await lab.command({ do: "crash", site: lab.phone(0).site }, 8_000);
+    await vote(1, 3);
+    await lab.time.sleep(3_000);
+    lab.phone(1).close(false);
+    await lab.command({ do: "repair" }, 15_000);
+
+    const { result, report } = await shown();
+    expect(result).toMatch(/^Mumbai took over .* It never received at least 3 saved writes\./);
+    expect(report).toMatchObject({ ledger: { ackedWrites: 3, erased: 3 }, mayHaveSaved: ["frankfurt"] });
+    expect(describeLiveLosses(lab.lab().snapshot(), lab.pod())).toBe(
+      "At least 3 saved writes are gone. Frankfurt may have saved more while out of contact.",
+    );
+  }));
+
+test("[H20] under VRRP, the only primary that is left has lost none of its own writes", () =>
+  inOpenLab({ preset: "keepalived-pair", students: 2 }, async (lab) => {
+    const { vote, shown } = withOracle(lab);
+    await lab.command({ do: "isolate", site: lab.phone(0).site }, 8_000);
+    await vote(0, 3);
+    lab.phone(1).close(true);
+    await lab.command({ do: "repair" }, 15_000);
+    await vote(0, 2);
+    await lab.time.sleep(5_000);
+
+    const { result, report } = await shown();
+    expect(result).not.toMatch(/never received|may have/);
+    expect(report.ledger).toMatchObject({ ackedWrites: 5, surviving: 5 });
+  }));
+
+test("[H22] a primary that went offline is named until it returns, and its losses are then exact", () =>
+  inOpenLab({ preset: "postgres-async", students: 3 }, async (lab) => {
+    const { vote, shown } = withOracle(lab);
+    lab.phone(0).setOffline(true);
+    await vote(0, 3);
+    lab.phone(0).close(true);
+    await lab.time.sleep(15_000);
+    const absent = await shown();
+    expect(absent.result).toMatch(/ Mumbai may have saved writes while out of contact\.$/);
+    expect(absent.report).toMatchObject({ metrics: { lostWrites: 0 }, mayHaveSaved: ["mumbai"] });
+
+    lab.phone(0).setOffline(false);
+    await lab.phone(0).reopen();
+    for (let tick = 0; tick < 100; tick += 1) {
+      const { figures, mayHaveSaved } = lab.pod();
+      expect(mayHaveSaved ?? figures.lostWrites).toBeOneOf([["mumbai"], 3]);
+      await lab.time.sleep(100);
+    }
+    const { result, report } = await shown();
+    expect(result).toMatch(/It never received 3 saved writes\. Mumbai’s heartbeats stopped, [^.]*\.$/);
+    expect(report).not.toHaveProperty("mayHaveSaved");
+  }));
+
+test.each([
+  ["a primary that closes its tab while online", "postgres-async", true],
+  ["a synchronous primary, which saves nothing alone", "postgres-sync", false],
+  ["a Raft leader", "etcd-raft", false],
+])("[H22] the count is exact without %s", (_, preset, isClean) =>
+  inOpenLab({ preset, students: 3 }, async (lab) => {
+    await lab.vote(0, 1);
+    lab.phones.find(({ site }) => site === lab.pod().view.primary)?.close(isClean);
+    await lab.time.sleep(15_000);
+    expect(lab.pod().result?.kind).toBe("failover");
+    expect(lab.pod().mayHaveSaved).toBeUndefined();
+  }),
+);
+
+const withoutVotes = (site: SiteAtEnd): SiteAtEnd => ({
+  ...site,
+  state: { ...site.state, keys: {} },
+  versions: {},
+});
+
+test.each(["postgres-async", "dynamodb-global-tables", "yjs", "cassandra-one"])(
+  "[H23] a class's report finds that %s does not hold the votes that its trace has",
+  (preset) =>
+    inOpenLab({ preset, students: 3 }, async (lab) => {
+      await lab.vote(0, 1, 2);
+      await lab.time.sleep(3_000);
+      expect((await lab.report()).ledger).toMatchObject({ ackedWrites: 3, unaccounted: 0 });
+      const { ledger, metrics } = await lab.report(withoutVotes);
+      expect({ ...ledger, ...metrics }).toMatchObject({ ackedWrites: 3, unaccounted: 3, lostWrites: 0 });
+    }),
+);
+
+test.each(["postgres-async", "dynamodb-global-tables"])(
+  "[H23] data that is ahead of the trace is no disagreement (%s)",
+  (preset) =>
+    inOpenLab({ preset, students: 3 }, async (lab) => {
+      await lab.vote(0, 1, 2);
+      await lab.time.sleep(3_000);
+      // A script's events wait for the next upload.
+      const op = { f: "delete", key: "votes" } as const;
+      await lab.command({ do: "op", session: "script", site: lab.phone(0).site, op } as Command, 0);
+      for (let tick = 0; tick < 15; tick += 1) {
+        expect((await lab.report()).ledger.unaccounted).toBe(0);
+        await lab.time.sleep(100);
+      }
+    }),
+);
