@@ -52,6 +52,8 @@ export const limits = {
   /** Siblings per key: the first limit adds a note, and the second rejects writes. */
   siblingsWarn: 5,
   maxSiblings: 12,
+  /** A quorum read's context keeps this many of each stream's newest actor epochs. Riak keeps 50 entries in all. */
+  epochsPerStream: 12,
   /** Items in a Yjs document, including overwritten ones. Each takes about 190 bytes of memory. */
   documentItems: 250_000,
   /** A scenario's total traffic rate. */

@@ -47,7 +47,8 @@ const history: fc.Arbitrary<readonly Version[]> = fc
       const seen = contextOf(read.flatMap((i) => made[i] ?? []));
       const n = (counts[one.stream] ?? 0) + 1;
       counts[one.stream] = n;
-      made.push({ ...one, opId: `${one.opId}#${n}` as OpId, shadow: { [one.stream]: n }, context: seen });
+      const opId = `${one.opId}#${n}` as OpId;
+      made.push({ ...one, opId, shadow: { [one.stream]: n }, context: seen, previous: n - 1 });
     }
     return made;
   });

@@ -17,6 +17,7 @@ import { createWaits, type RequestCoordinator } from "./quorum/preference-list";
 import { createReachability, createReplicaRpc } from "./quorum/rpc";
 import {
   createQuorumState,
+  forgetLastWrites,
   isFull,
   isOwner,
   ownersIn,
@@ -48,7 +49,7 @@ type QuorumParts = RequestCoordinator & {
   readonly tombstones: Tombstones;
 };
 
-/** Timestamp of data inherited from another mode. Any write wins over it. */
+/** Timestamp of data inherited from another mode. Under `lww`, any write wins over it. */
 const inheritedStamp = -(2 ** 52);
 
 /**
@@ -229,6 +230,7 @@ function recover({ state, hints }: QuorumParts, records: readonly JournalRecord[
     if (record.type === "copy") install(state, record.copy);
     if (record.type === "quorum") replay({ state, hints }, record.record);
   }
+  forgetLastWrites(state);
 }
 
 /** In a `version` record, `guest` marks a key not owned here, and `owed` lists the sites with a pending hint. */

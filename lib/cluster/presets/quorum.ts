@@ -188,6 +188,11 @@ export const quorums: readonly Preset[] = [
         classroom: "for increment, add and remove: the union of sets, the larger of two counts",
       },
       { name: "dvv_enabled", real: "true: dotted version vectors", classroom: "the same" },
+      {
+        name: "small_vclock, big_vclock",
+        real: "50: the oldest entries beyond that are pruned",
+        classroom: "12 actor epochs per site",
+      },
       { name: "siblings: warn, max", real: "25, 100", classroom: "5, 12" },
       { name: "notfound_ok", real: "true: “not found” counts as a response", classroom: "the same" },
       { name: "handoff", real: "held until the owner recovers", classroom: "hints kept for an hour" },
@@ -201,6 +206,7 @@ export const quorums: readonly Preset[] = [
     ],
     leavesOut: [
       "Riak forwards a put to one of the key's owners, which versions it. Here any site coordinates, and holds writes for keys it does not own until the owners have them.",
+      "Riak starts a new actor epoch when a vnode writes a key that it does not hold. Here a site starts one after a restart, and a context is split wherever its reader has missed a write.",
       "Riak data types (maps, sets, counters, flags) are not modelled: a counter here is a single value, updated by read-modify-write.",
       "Vnodes are not modelled: each site has sixteen positions on the ring, and the whole site acts as a fallback.",
       "Strong consistency (riak_ensemble) and bitcask are not modelled.",

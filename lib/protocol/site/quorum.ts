@@ -31,6 +31,8 @@ const versionSchema = z.object({
   shadow: vectorSchema,
   /** For `siblings`: the causal context that the session had read. This write supersedes what it covers. */
   context: z.optional(vectorSchema),
+  /** For `siblings`: `stream` wrote nothing to this key between that sequence number and this write. */
+  previous: z.optional(z.int().check(z.gte(0))),
 });
 export type Version = z.infer<typeof versionSchema>;
 

@@ -1,3 +1,4 @@
+import { coversWrite } from "../../../cluster/clock/causal-context";
 import { covers } from "../../../cluster/clock/vector";
 import type { Arrival, Completion, EventOf } from "../../../cluster/trace/outcomes";
 import type { Json } from "../../../kernel/json";
@@ -127,8 +128,10 @@ export function isInPastOf(later: Write, { dot, era, holders, shadow }: Write): 
 
 /** True when the session of `later` had read `earlier`, or what had replaced it. For quorums, see E187. */
 export function hasRead(later: Write, { dot, key, era, read }: Write): boolean {
-  const hasDot = dot !== null && later.key === key && (later.read[dot.stream] ?? 0) >= dot.seq;
-  return hasDot && (era?.mode !== "quorum" || covers(later.read, read));
+  if (dot === null || later.key !== key) return false;
+  return era?.mode === "quorum"
+    ? coversWrite(later.read, dot, read)
+    : (later.read[dot.stream] ?? 0) >= dot.seq;
 }
 
 export const isVote = ({ key, f, arg }: Write) => key === votesKey && f === "increment" && arg === 1;

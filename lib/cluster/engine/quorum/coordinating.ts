@@ -24,11 +24,14 @@ import {
   requiredQuorum,
 } from "./preference-list";
 import { markOf, read } from "./reading";
-import { hasTooManySiblings, storeVersion, streamIn, versionsHere } from "./state";
+import { hasTooManySiblings, rememberWrite, storeVersion, streamIn, versionsHere } from "./state";
 import { contentOf, contextOf, join, none, presentIn, shownOf, type Versions, wholeOf } from "./version";
 
 /** Keeps one coordinator's timestamps strictly increasing, as in Cassandra. */
 const stampStepMs = 1 / 1024;
+
+/** A session's context names its generation in this entry, because the next one may use the same sequence numbers. */
+const generationEntry = "#generation";
 
 /** Coordinates a client request across the key's replicas, which need not include this site. */
 export function coordinate(by: RequestCoordinator, request: Request): void {
@@ -42,7 +45,10 @@ export function coordinate(by: RequestCoordinator, request: Request): void {
 
 function answerRead({ state }: RequestCoordinator, request: Request, found: Versions): void {
   const { value, version } = shownOf(found);
-  const context = state.rule === "siblings" ? { context: contextOf(found) } : {};
+  const context =
+    state.rule === "siblings"
+      ? { context: { ...contextOf(found), [generationEntry]: state.site.generation } }
+      : {};
   answer(state, request, value, version, { ...context, ...markOf(state, found[0] ?? null) });
 }
 
@@ -95,7 +101,9 @@ function writeContextOf(
   if (f !== "put" && f !== "delete") return null;
   if (state.rule === "lww") return {};
   if (token.context === "held") return null;
-  return token.context ?? (f === "put" ? {} : null);
+  const { [generationEntry]: generation, ...context } = token.context ?? {};
+  if (generation === state.site.generation) return context;
+  return f === "put" ? {} : null;
 }
 
 /** Second half of a read-modify-write. Not atomic: other writes may intervene. */
@@ -161,6 +169,7 @@ function write(by: RequestCoordinator, request: Request, preferred: PreferenceLi
     fail(site, request, tooManySiblingsError(version.key));
     return;
   }
+  if (state.rule === "siblings") rememberWrite(state, version);
   const value = returnsCount(made.op) ? (made.value?.value ?? null) : null;
   const needed = requiredQuorum(by, preferred, "w");
   const least = minAcks(by, preferred);
@@ -187,8 +196,7 @@ function write(by: RequestCoordinator, request: Request, preferred: PreferenceLi
     for (const owner of others) hints.add(owner, version, false);
   } else hints.host(version, others, "append", made.read);
   if (owners.includes(me) || standIns.has(me)) whenDurable(site, () => count(me));
-  // Siblings are told apart by version vectors, in which a coordinator's later write covers its earlier ones. So
-  // whoever gets the later one must have the earlier ones too.
+  // As in Riak, the replicas get the whole object, so they also learn of the versions that they have missed.
   const isWhole = state.rule === "lww" && version.field === undefined;
   const payload = isWhole ? [version] : join(state.rule, versionsHere(state, version.key), [version]);
   // Send only once durable: after a crash the sequence number would be reused.
@@ -225,6 +233,7 @@ function versionOf(
   const seen = [...versionsHere(state, op.key), ...(state.known.get(op.key) ?? none)];
   const now = seen.filter(({ stamp }) => stamp < wall + 1).map(({ stamp }) => stamp + stampStepMs);
   state.lastStamp = Math.max(wall, state.lastStamp + stampStepMs, ...now);
+  const previous = state.lastWrites.get(op.key) ?? state.forgottenUpTo;
   return {
     key: op.key,
     opId,
@@ -235,7 +244,7 @@ function versionOf(
     stream,
     shadow: { ...site.shadow, [stream]: (site.shadow[stream] ?? 0) + 1 },
     ...(field !== undefined && { field }),
-    ...(state.rule === "siblings" && { context }),
+    ...(state.rule === "siblings" && { context, previous }),
   };
 }
 

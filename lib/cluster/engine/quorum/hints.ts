@@ -3,6 +3,7 @@ import type { SiteId } from "../../../protocol/ids";
 import { limits } from "../../../protocol/limits";
 import type { Version } from "../../../protocol/site/quorum";
 import { batch } from "../log/window";
+import { whenDurable } from "../site";
 import type { Reachability, ReplicaRpc } from "./rpc";
 import { persistQuorumRecord, type Quorum, traceGuest, type VersionSource } from "./state";
 import { join, none, type Versions } from "./version";
@@ -138,10 +139,12 @@ function deliverHints(store: HintStore, to: SiteId, hints: Map<string, Hint>): v
   if (offered.length === 0) return;
   for (const { hint } of offered) hint.sentMono = store.state.site.now.mono;
   const versions = offered.flatMap((each) => each.versions);
-  store.rpc.write(to, versions, null, () => {
+  const onStored = () => {
     // The versions sent may be newer than the hinted one, in which case they supersede it.
     for (const { key, hint } of offered) if (hints.get(key) === hint) removeHint(store, hints, key);
-  });
+  };
+  // Send only once durable: after a crash the sequence number would be reused.
+  whenDurable(store.state.site, () => store.rpc.write(to, versions, null, onStored));
 }
 
 /** The hints due for delivery to a site. Drops expired ones. */

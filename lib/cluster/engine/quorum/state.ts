@@ -42,6 +42,10 @@ export type Quorum = {
   ring: Ring;
   /** The last timestamp issued here. Never decreases. */
   lastStamp: number;
+  /** Under `siblings`, the sequence number of this site's last write to each key, even one that it has handed off. */
+  readonly lastWrites: Map<string, number>;
+  /** Writes up to this sequence number are missing from `lastWrites`. */
+  forgottenUpTo: number;
 };
 
 const maxKnownKeys = 2000;
@@ -61,6 +65,8 @@ export function createQuorumState(site: Site): Quorum {
     merkle: createMerkle(held, (key, peer) => ownersIn(state, key).includes(peer)),
     ring: createRing(site.view?.members ?? []),
     lastStamp: Number.NEGATIVE_INFINITY,
+    lastWrites: new Map(),
+    forgottenUpTo: 0,
   };
   return state;
 }
@@ -96,6 +102,18 @@ export function isFull(state: Quorum, key: string): boolean {
 /** The name of this disk's write stream. */
 export function streamIn({ site: { identity }, diskIncarnation }: Quorum): string {
   return streamOf(identity.site, actorOf(identity.index, diskIncarnation));
+}
+
+/** Makes this site's next write to each key start a new actor epoch. */
+export function forgetLastWrites(state: Quorum): void {
+  state.lastWrites.clear();
+  state.forgottenUpTo = state.site.shadow[streamIn(state)] ?? 0;
+}
+
+/** Records a write that this site is about to store, so that its next one to the key continues the actor epoch. */
+export function rememberWrite(state: Quorum, { key, stream, shadow }: Version): void {
+  if (state.lastWrites.size >= limits.keysPerSite) forgetLastWrites(state);
+  state.lastWrites.set(key, shadow[stream] ?? 0);
 }
 
 /** Appends to this site's journal. */
@@ -135,7 +153,7 @@ export function storeVersion(
   const hasChanged = after !== before;
   const prior = priorVersionOf(state, before, version, source, read);
   if (hasChanged) {
-    assert(isNewer(rule, after, before), siteRules.versions);
+    assert(isNewer(rule, after, before, version), siteRules.versions);
     setVersions(state, key, after);
     persistQuorumRecord(state, { kind: "version", version, guest: false, owed: [] });
     warnOfSiblings(state, key, before, after);

@@ -3,7 +3,7 @@ import type { Cluster } from "../../../protocol/cluster";
 import type { Version } from "../../../protocol/site/quorum";
 import type { TypedValue } from "../../../protocol/site/replicated-op";
 import type { Vector } from "../../../protocol/vector";
-import { covers } from "../../clock/vector";
+import { type ActorEpoch, coversWrite, readContextOf } from "../../clock/causal-context";
 import type { ShownValue } from "../../merge/rule-view";
 
 /** `lww` keeps the newest version; `siblings` keeps all concurrent ones. */
@@ -71,35 +71,34 @@ export function join(rule: QuorumRule, here: Versions, there: Versions): Version
   return left.length === here.length && left.every(isHere) ? here : left;
 }
 
-/** True if `after` is at least as new as `before`: by timestamp under `lww`, causally under `siblings`. */
-export function isNewer(rule: QuorumRule, after: Versions, before: Versions): boolean {
-  if (rule === "siblings") return covers(contextOf(after), contextOf(before.filter(({ op }) => op !== null)));
+/** True if storing `added` lost nothing newer: by timestamp under `lww`, causally under `siblings`. */
+export function isNewer(rule: QuorumRule, after: Versions, before: Versions, added: Version): boolean {
+  if (rule === "siblings") return before.every((one) => after.includes(one) || replaces(added, one));
   const [[newest], [newestBefore]] = [after, before];
   return newestBefore === undefined || (newest !== undefined && compareVersions(newest, newestBefore) >= 0);
 }
 
-/**
- * True if the writer of `by` had read `one` (dotted version vectors: Preguiça et al., 2012). Comparing only the dot
- * would not be transitive: a non-owner forgets its writes, so reading its later ones covers their dots without their
- * contexts.
- */
+/** True if the writer of `by` had read `one` (dotted version vectors: Preguiça et al., 2012). */
 function replaces(by: Version, one: Version): boolean {
-  // Every write supersedes inherited data.
-  if (one.op === null) return by.op !== null;
-  return covers(by.context ?? {}, contextOf([one]));
+  // In older journals, every write has replaced the inherited value.
+  if (one.op === null && by.op !== null && by.previous === undefined) return true;
+  const { stream, last } = epochOf(one);
+  return coversWrite(by.context ?? {}, { stream, seq: last }, one.context ?? {});
 }
 
-/** The causal context of a read: these versions' dots and their own contexts. */
+/** The causal context of a read: these versions and what they had replaced. */
 export function contextOf(versions: Versions): Vector {
-  const context: Record<string, number> = {};
-  const raise = (stream: string, n: number) => {
-    context[stream] = Math.max(n, context[stream] ?? 0);
-  };
-  for (const { stream, shadow, context: read = {} } of versions) {
-    raise(stream, shadow[stream] ?? 0);
-    for (const [each, n] of Object.entries(read)) raise(each, n);
-  }
-  return context;
+  return readContextOf(
+    versions.map(epochOf),
+    versions.map(({ context = {} }) => context),
+  );
+}
+
+/** The sequence numbers that a version stands for: its own, and those before it that went to other keys. */
+function epochOf({ op, stream, shadow, previous }: Version): ActorEpoch {
+  if (op === null) return { stream: "#inherited", first: 1, last: 1 };
+  const last = shadow[stream] ?? 0;
+  return { stream, first: previous === undefined ? last : previous + 1, last };
 }
 
 /** The versions that hold a value. */

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { Cluster } from "../../../../lib/protocol/cluster";
+import { limits } from "../../../../lib/protocol/limits";
 import type { Vector } from "../../../../lib/protocol/vector";
 import { answer, get, put, quorumPod, shows } from "./quorum-pod";
 
@@ -128,22 +129,27 @@ test("[E187] hints for siblings never expire", () => {
   expect(shows(pod, owners, key)).toEqual(owners.map(() => shown));
 });
 
+/** A key whose owners, among the five sites, do not include Lima. */
+const notAtLima = "w";
+
+/** Isolates Lima, which writes "alone", reads only that and replaces it. Returns the value after the heal. */
+function valueAfterIsolation(pod: Pod): unknown {
+  pod.partition(["lima"], five.slice(0, 4));
+  pod.advance(4000);
+  answer(pod, "lima", put(notAtLima, "alone"));
+  answer(pod, "lima", put(notAtLima, "again"), read(pod, "lima", notAtLima).context);
+  pod.heal();
+  pod.advance(5000);
+  return read(pod, "mumbai", notAtLima).value;
+}
+
 /** Lima, a non-owner, writes "unread" and forgets it. Once isolated, it writes and replaces another value. */
 function valueAfterNonOwnerReturns(firstWriter: string): unknown {
   const pod = siblingsPod(five, { r: 2, w: 2, sloppy: true });
-  const key = ["x", "y", "z", "u", "v", "w"].find((each) => {
-    answer(pod, firstWriter, put(each, "first"));
-    return pod.snapshot("lima").keys[each] === undefined;
-  });
-  if (key === undefined) throw new Error("lima owns every key");
-  answer(pod, "lima", put(key, "unread"), read(pod, "lima", key).context);
-  pod.partition(["lima"], five.slice(0, 4));
-  pod.advance(4000);
-  answer(pod, "lima", put(key, "alone"));
-  answer(pod, "lima", put(key, "again"), read(pod, "lima", key).context);
-  pod.heal();
-  pod.advance(5000);
-  return read(pod, "mumbai", key).value;
+  answer(pod, firstWriter, put(notAtLima, "first"));
+  expect(shows(pod, ["lima"], notAtLima)).toEqual([null]);
+  answer(pod, "lima", put(notAtLima, "unread"), read(pod, "lima", notAtLima).context);
+  return valueAfterIsolation(pod);
 }
 const withUnread = { siblings: expect.arrayContaining(["unread", "again"]) };
 
@@ -151,9 +157,89 @@ test("[E187] a non-owner's forgotten write stays a sibling if it built on anothe
   expect(valueAfterNonOwnerReturns("mumbai")).toEqual(withUnread);
 });
 
-// The known limit of E187.
-test.fails("[E187] a non-owner's forgotten write stays a sibling if it built only on its own", () => {
+test("[E187] a non-owner's forgotten write stays a sibling if it built only on its own", () => {
   expect(valueAfterNonOwnerReturns("lima")).toEqual(withUnread);
+});
+
+test("[E187] a non-owner's write from before its restart stays a sibling", () => {
+  const pod = siblingsPod(five, { sloppy: true });
+  answer(pod, "lima", put(notAtLima, "unread"));
+  // This compacts the journal, which then has no record of the write.
+  pod.feed("lima", { type: "dismiss-discarded" });
+  pod.crash("lima");
+  pod.restart("lima");
+  expect(valueAfterIsolation(pod)).toEqual(withUnread);
+});
+
+test("[E187] a non-owner's write stays a sibling after it has written more keys than it remembers", () => {
+  const pod = siblingsPod(five, { sloppy: true });
+  answer(pod, "lima", put(notAtLima, "unread"));
+  for (let n = 0; n < limits.keysPerSite; n += 1) answer(pod, "lima", put(`key ${n}`, "filler"));
+  expect(valueAfterIsolation(pod)).toEqual(withUnread);
+});
+
+test("[E187] a non-owner's writes take one entry in a context once all have been read", () => {
+  const pod = siblingsPod(five);
+  const sizes = Array.from({ length: 30 }, (_, n) => {
+    answer(pod, "lima", put(notAtLima, `blind ${n}`));
+    answer(pod, "lima", put(`other ${n}`, "between"));
+    const { context } = read(pod, "lima", notAtLima);
+    answer(pod, "lima", put(notAtLima, `resolved ${n}`), context);
+    return Object.keys(context).length;
+  });
+  expect(new Set(sizes).size).toBe(1);
+  expect(read(pod, "mumbai", notAtLima).value).toBe("resolved 29");
+});
+
+test("[E187] a context stops growing however often its writer restarts", () => {
+  const pod = siblingsPod();
+  const sizes = Array.from({ length: 40 }, (_, n) => {
+    const { context } = read(pod, "pune");
+    answer(pod, "pune", put("x", `${n}`), context);
+    answer(pod, "pune", put(`other ${n}`, "between"));
+    pod.crash("pune");
+    pod.restart("pune");
+    return Object.keys(context).length;
+  });
+  expect(sizes.at(-1)).toBe(sizes.at(20));
+  expect(shows(pod, three, "x")).toEqual(["39", "39", "39"]);
+});
+
+test("[E187] a context from before a reset replaces nothing", () => {
+  const pod = siblingsPod();
+  answer(pod, "mumbai", put("x", "before"));
+  const { context } = read(pod, "pune");
+  pod.configure({}, 2, null);
+  answer(pod, "mumbai", put("x", "unread"));
+  answer(pod, "pune", put("x", "late"), context);
+  expect(read(pod, "delhi").value).toEqual({ siblings: ["unread", "late"] });
+});
+
+test("[E177] [E187] an inherited value is replaced only by a session that has read it", () => {
+  const pod = quorumPod(three);
+  answer(pod, "mumbai", put("x", "inherited"));
+  pod.configure({ merge: "siblings" }, 2, "mumbai");
+  pod.deliver();
+  answer(pod, "pune", put("x", "blind"));
+  const { value, context } = read(pod, "delhi");
+  expect(value).toEqual({ siblings: ["inherited", "blind"] });
+  answer(pod, "delhi", put("x", "both"), context);
+  expect(shows(pod, three, "x")).toEqual(["both", "both", "both"]);
+});
+
+test("[E162] [E187] a hint waits for the coordinator's disk, so no two writes share a sequence number", () => {
+  const pod = siblingsPod(three, {}, { hintMs: 10_000 });
+  pod.slowDisk(true);
+  pod.op("mumbai", put("x", "not on disk"));
+  pod.advance(2000);
+  pod.crash("mumbai");
+  pod.slowDisk(false);
+  pod.restart("mumbai");
+  pod.advance(100);
+  const { context } = read(pod, "pune");
+  answer(pod, "mumbai", put("x", "unread"));
+  answer(pod, "pune", put("x", "late"), context);
+  expect(read(pod, "delhi").value).toEqual({ siblings: ["unread", "late"] });
 });
 
 test("[E188] the number of siblings is bounded", () => {
