@@ -5,7 +5,7 @@ import type { Version } from "../../../protocol/site/quorum";
 import { batch } from "../log/window";
 import { whenDurable } from "../site";
 import type { Reachability, ReplicaRpc } from "./rpc";
-import { persistQuorumRecord, type Quorum, traceGuest, type VersionSource } from "./state";
+import { ownersIn, persistQuorumRecord, type Quorum, traceGuest, type VersionSource } from "./state";
 import { join, none, type Versions } from "./version";
 
 /** Hinted handoff (Dynamo, section 4.6): resends writes that a replica has not acknowledged. */
@@ -31,7 +31,8 @@ export type Hints = {
 };
 
 type Hint = {
-  readonly opId: string;
+  /** The local write whose confirmation ends the hint. Null for a guest from elsewhere, which was not sent with it. */
+  readonly opId: string | null;
   readonly sinceMono: number;
   readonly forever: boolean;
   sentMono: number;
@@ -66,7 +67,7 @@ export function createHints(state: Quorum, rpc: ReplicaRpc, reach: Reachability)
       for (const [to, hints] of owed) {
         if (site.view?.members.includes(to) === true && to !== site.identity.site)
           deliverHints(store, to, hints);
-        else owed.delete(to);
+        else redirect(store, to, hints);
       }
     },
     targetsByKey() {
@@ -81,7 +82,7 @@ export function createHints(state: Quorum, rpc: ReplicaRpc, reach: Reachability)
 function addHint(
   { state, owed }: HintStore,
   to: SiteId,
-  { key, opId }: Version,
+  { key, opId }: Pick<Hint, "opId"> & { readonly key: string },
   kind: Pick<Hint, "forever" | "isPersisted">,
 ): void {
   const hints = owed.get(to) ?? new Map<string, Hint>();
@@ -122,8 +123,17 @@ function host(
     ? version
     : must(after[0], "a superseded version must have a successor");
   const forever = source === "repair" || state.rule === "siblings";
-  for (const to of targets) addHint(store, to, kept, { forever, isPersisted: true });
+  const hinted = { key: kept.key, opId: source === "append" ? kept.opId : null };
+  for (const to of targets) addHint(store, to, hinted, { forever, isPersisted: true });
   persistQuorumRecord(state, { kind: "version", version: kept, guest: true, owed: targets.slice() });
+}
+
+/** Drops the hints for a site that has left. Its guests go to their present owners instead. */
+function redirect(store: HintStore, to: SiteId, hints: ReadonlyMap<string, Hint>): void {
+  const { state, owed } = store;
+  owed.delete(to);
+  for (const key of hints.keys())
+    for (const version of state.hinted.get(key) ?? none) host(store, version, ownersIn(state, key), "repair");
 }
 
 function dropSuperseded(store: HintStore, version: Version): void {

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Cluster } from "../../../../lib/protocol/cluster";
 import { limits } from "../../../../lib/protocol/limits";
+import { createRing } from "../../../../lib/protocol/ring";
 import type { Vector } from "../../../../lib/protocol/vector";
 import { answer, get, put, quorumPod, shows } from "./quorum-pod";
 
@@ -240,6 +241,54 @@ test("[E162] [E187] a hint waits for the coordinator's disk, so no two writes sh
   answer(pod, "mumbai", put("x", "unread"));
   answer(pod, "pune", put("x", "late"), context);
   expect(read(pod, "delhi").value).toEqual({ siblings: ["unread", "late"] });
+});
+
+test("[E187] a stand-in keeps a guest when the owners confirm only its own earlier write", () => {
+  const pod = siblingsPod(five, { sloppy: true });
+  for (const site of ["pune", "delhi", "lagos"]) pod.cut("mumbai", site);
+  pod.advance(4000);
+  pod.skew("mumbai", -1000);
+  pod.slowDisk(true);
+  const flush = (...sites: readonly string[]) => {
+    for (const site of sites) {
+      pod.settleDisk(site);
+      pod.deliver();
+    }
+  };
+  pod.op("lima", put(notAtLima, "own"));
+  flush("lima", "mumbai");
+  for (const value of ["first guest", "second guest"]) {
+    const id = pod.op("mumbai", put(notAtLima, value));
+    flush("mumbai", "lima");
+    expect(pod.outcomes.get(id)?.status).toBe("ok");
+  }
+  pod.restart("mumbai", "lost");
+  pod.slowDisk(false);
+  flush(...five);
+  pod.advance(3000);
+  expect(shows(pod, ["delhi"], notAtLima)).toEqual([{ siblings: ["own", "first guest", "second guest"] }]);
+});
+
+test("[E175] [E187] a guest goes to the new owners when the one it was kept for leaves", () => {
+  const pod = siblingsPod(five, { n: 2, sloppy: true });
+  const { view } = pod.snapshot("lima");
+  if (view === null) throw new Error("lima has no view");
+  const [first = "", second = ""] = createRing(view.members).from("x");
+  pod.crash(second);
+  pod.advance(4000);
+  expect(answer(pod, first, put("x", "guest"))?.status).toBe("ok");
+  pod.restart(first, "lost");
+  const members = view.members.filter((site) => site !== second);
+  // With one replica, the stand-in does not become an owner itself.
+  const next = {
+    ...view,
+    number: 2,
+    members,
+    cluster: { ...view.cluster, quorum: { ...view.cluster.quorum, n: 1, r: 1, w: 1 } },
+  };
+  for (const site of members) pod.feed(site, { type: "coordination", message: { type: "view", view: next } });
+  pod.advance(3000);
+  expect(shows(pod, [first], "x")).toEqual(["guest"]);
 });
 
 test("[E188] the number of siblings is bounded", () => {
