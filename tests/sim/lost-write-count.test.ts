@@ -131,6 +131,29 @@ test("a patch that Yjs holds back at a site that never returns is not lost", () 
   expect({ lost, keys }).toEqual({ lost: [], keys: { record: { f: "third" } } });
 });
 
+test("a sibling is kept if the put that would have replaced it dies with a disk", () => {
+  const { lost, keys } = play({ preset: "riak" }, 3, [
+    at(1000, "mumbai", put("first")),
+    { atMs: 2000, do: "disk", site: "mumbai", delayMs: 2500 },
+    at(2500, "mumbai", { f: "get", key: "x" }),
+    at(3000, "mumbai", put("second")),
+    { atMs: 3500, do: "crash", site: "mumbai", disk: "lost" },
+  ]);
+  expect({ lost, keys }).toEqual({ lost: [], keys: { x: "first" } });
+});
+
+test("[E187] Riak keeps a value that nobody read, although its coordinator has forgotten it", () => {
+  const { lost, keys } = play({ preset: "riak" }, 5, [
+    { ...at(1000, "mumbai", put("unread")), session: "ann" },
+    { atMs: 3000, do: "isolate", site: "mumbai" },
+    at(8000, "mumbai", put("alone")),
+    at(9000, "mumbai", { f: "get", key: "x" }),
+    at(10_000, "mumbai", put("again")),
+    { atMs: 11_000, do: "heal" },
+  ]);
+  expect({ lost, keys }).toEqual({ lost: [], keys: { x: { siblings: ["unread", "again"] } } });
+});
+
 test("a thirteenth field rewrites Cassandra's whole record, and loses a concurrent field", () => {
   const { lost, keys } = play({ preset: "cassandra-one" }, 3, [
     { atMs: 500, do: "isolate", site: "virginia" },
@@ -139,7 +162,31 @@ test("a thirteenth field rewrites Cassandra's whole record, and loses a concurre
     { atMs: 9000, do: "heal" },
   ]);
   expect(lost).toEqual(["virginia:1"]);
-  expect(Object.keys(keys.record)).toHaveLength(13);
+  expect(Object.keys(keys.record ?? {})).toHaveLength(13);
+});
+
+test("a rewrite of Cassandra's whole record loses an earlier rewrite that it had not read", () => {
+  const fields = Array.from({ length: 12 }, (_, i) => at(1000 + 200 * i, "mumbai", patch(`f${i}`, `v${i}`)));
+  const { lost, keys } = play({ preset: "cassandra-one", quorum: { r: 3, w: 3 } }, 3, [
+    ...fields,
+    at(6000, "mumbai", patch("first", "a")),
+    at(6010, "frankfurt", patch("second", "b")),
+  ]);
+  expect(lost).toEqual(["mumbai:13"]);
+  expect(keys.record).not.toHaveProperty("first");
+});
+
+test("a write that a crash took before it was durable does not keep its ancestors alive", () => {
+  const { lost, keys } = play({ preset: "pgactive" }, 3, [
+    { atMs: 1000, do: "crash", site: "mumbai" },
+    at(2000, "virginia", cart("add", "Milk")),
+    { atMs: 2500, do: "disk", site: "virginia", delayMs: 500 },
+    at(3000, "virginia", cart("add", "Bread")),
+    { atMs: 3100, do: "crash", site: "virginia" },
+    { atMs: 5000, do: "restart", site: "mumbai" },
+    at(5010, "mumbai", cart("add", "Tent")),
+  ]);
+  expect({ lost, keys }).toEqual({ lost: ["virginia:1"], keys: { cart: ["Tent"] } });
 });
 
 test("[M41] without an application rule, two equal totals stay as siblings", () => {

@@ -1,13 +1,11 @@
 import { expect, test } from "vitest";
 import { createJudge } from "../../lib/analysis/history/writes/judge";
 import type { ClusterPatch } from "../../lib/protocol/cluster";
-import type { Operation } from "../../lib/protocol/operation";
 import type { ReportOp } from "../../lib/protocol/report";
 import { planOf } from "../../lib/simulator/scenario/plan";
 import type { Machines } from "../../lib/simulator/sim/pod";
 import { type Run, runPlan } from "../../lib/simulator/sim/run";
 import { mutateMessages } from "./mutants/plant";
-import { simulate } from "./simulate";
 
 const sites = ["mumbai", "pune", "delhi", "frankfurt", "lima", "tokyo"];
 const sides = [sites.slice(0, 3), sites.slice(3)];
@@ -149,26 +147,4 @@ test("counts the earlier of two concurrent increments at one coordinator as lost
   const { report } = runPlan(plan.value);
   expect(report.final.mumbai?.keys).toEqual({ votes: 3 });
   expect(report.ledger).toMatchObject({ ackedWrites: 4, surviving: 3, silentlyLost: 1, unaccounted: 0 });
-});
-
-test("[E187] riak keeps a write that nobody read when its isolated coordinator replaces a later one", () => {
-  const opAt = (atMs: number, session: string, op: Operation) =>
-    ({ atMs, do: "op", session, site: "mumbai", op }) as const;
-  const { report } = simulate({
-    durationMs: 16_000,
-    sites: ["mumbai", "frankfurt", "virginia", "london", "lima"],
-    cluster: { preset: "riak" },
-    timeline: [
-      opAt(1000, "ann", { f: "put", key: "x", value: "unread" }),
-      { atMs: 3000, do: "isolate", site: "mumbai" },
-      opAt(8000, "bob", { f: "put", key: "x", value: "alone" }),
-      opAt(9000, "bob", { f: "get", key: "x" }),
-      opAt(10_000, "bob", { f: "put", key: "x", value: "again" }),
-      { atMs: 11_000, do: "heal" },
-    ],
-  });
-  const both = { siblings: ["unread", "again"] };
-  expect(Object.values(report.final).flatMap(({ keys }) => keys.x ?? [])).toEqual([both, both, both]);
-  expect(report.ledger).toMatchObject({ ackedWrites: 3, overwrittenKnowingly: 1, unaccounted: 0 });
-  expect(report.metrics.lostWrites).toBe(0);
 });

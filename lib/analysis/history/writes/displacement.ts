@@ -27,16 +27,16 @@ function recordConflict(write: Write, { op, over, shows, site, kind, atMs }: Arr
   const isBeating = hasPrevious && !(previous?.f === "delete" && write.f === "delete");
   for (const one of [write, previous]) {
     if (one === undefined || one.op === shows) continue;
-    one.lostTo.add(shows);
-    one.beatenMs = Math.min(atMs, one.beatenMs ?? atMs);
-    if (!isBeating) continue;
     // Yjs documents converge, but hide a write until all that it depends on has arrived.
-    const winner = usesYjs(write.era?.rule) ? log.latest(shows) : undefined;
+    const winner = isBeating && usesYjs(write.era?.rule) ? log.latest(shows) : undefined;
     const reversedAt = [...(winner?.beatenAt ?? [])].filter(([, by]) => by === one.op);
     const shouldWin = reversedAt.length > 0 || (winner !== undefined && saw(one, winner));
     if (shouldWin && one === write && isAheadOfItsPast(write, site, log)) continue;
     for (const [other] of reversedAt) winner?.beatenAt.delete(other);
-    one.beatenAt.set(site, shows);
+    winner?.lostTo.delete(one.op);
+    one.lostTo.add(shows);
+    one.beatenMs = Math.min(atMs, one.beatenMs ?? atMs);
+    if (isBeating) one.beatenAt.set(site, shows);
   }
 }
 

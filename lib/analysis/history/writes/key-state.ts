@@ -1,7 +1,7 @@
 import type { Json } from "../../../kernel/json";
 import { latestSeen } from "./latest-seen";
 import { byLwwOrder } from "./lww-order";
-import { hasRead, saw, type Write } from "./write";
+import { hasRead, isDropped, saw, type Write, type Writes } from "./write";
 import { isFieldRegisterWrite, keepsUnread, mergesConcurrent, replacesWholeValue } from "./write-kind";
 
 /** A write's final outcome, as counted in a report's `ledger`. */
@@ -22,17 +22,15 @@ export function isLoss(outcome: LedgerOutcome | undefined): outcome is "silently
 
 /** Infers a key's state from the trace alone: the writes that were neither replaced nor beaten in a conflict. */
 export function inferKeyState(keyWrites: readonly Write[], children = childrenIn(keyWrites)): FinalKey {
-  const isGone = ({ discarded, absent, holders }: Write) => discarded || absent || holders.size === 0;
-  const gone = new Set(keyWrites.filter(isGone).map(({ op }) => op));
-  const undelivered = new Set(keyWrites.filter(({ isUndelivered }) => isUndelivered).map(({ op }) => op));
+  const byId = new Map(keyWrites.map((write) => [write.op, write]));
   const heads = keyWrites.filter((write) => {
-    const canBeat = (other: string) => !gone.has(other) && (write.isUndelivered || !undelivered.has(other));
     const successors = children.get(write.op) ?? [];
-    const isBeaten =
-      write.era !== null && !keepsUnread(write.era.rule) && isBehind(write, successors, canBeat);
+    const isBeaten = write.era !== null && !keepsUnread(write.era.rule) && isBehind(write, successors, byId);
     // With a slow clock, a write can lose to its own parent.
-    const isReplaced = successors.some((successor) => !isGone(successor) && !successor.lostTo.has(write.op));
-    const isStanding = !isGone(write) && !isBeaten && !isReplaced;
+    const isReplaced = successors.some(
+      (successor) => !isDropped(successor) && !successor.lostTo.has(write.op),
+    );
+    const isStanding = !isDropped(write) && !isBeaten && !isReplaced;
     // A write that replaces siblings names only one of them as its parent, but its author had read all of them, and
     // so replaced them all.
     return isStanding && (write.era?.rule !== "siblings" || readerOf(write, keyWrites) === undefined);
@@ -41,22 +39,27 @@ export function inferKeyState(keyWrites: readonly Write[], children = childrenIn
   return { version: ops.at(-1) ?? null, value: undefined, beside: ops };
 }
 
+/** A write that only absent sites have does not count against one that the rest of the cluster has. */
+export const canBeat = (winner: Write, loser: Write) =>
+  !isDropped(winner) && (loser.isUndelivered || !winner.isUndelivered);
+
 /**
  * True if the write lost a conflict to one that still exists. Of two concurrent deletions neither is lost, but one
  * represents both.
  */
-function isBehind(
-  { f, beatenAt, lostTo }: Write,
-  successors: readonly Write[],
-  canBeat: (other: string) => boolean,
-): boolean {
-  for (const other of beatenAt.values()) if (canBeat(other)) return true;
+function isBehind(write: Write, successors: readonly Write[], byId: Writes): boolean {
+  const { f, beatenAt, lostTo } = write;
+  for (const op of beatenAt.values()) {
+    const other = byId.get(op);
+    if (other === undefined || canBeat(other, write)) return true;
+  }
   return f === "delete" && [...lostTo].some((other) => successors.every(({ op }) => op !== other));
 }
 
-/** The first write whose session had read `write`, ignoring those dropped by a reconfiguration. */
+/** The first write whose session had read `write`, ignoring those that a reconfiguration or a lost disk took. */
 export function readerOf(write: Write, keyWrites: readonly Write[]): Write | undefined {
-  return findAfter(keyWrites, write, (other) => other !== write && !other.absent && hasRead(other, write));
+  const exists = ({ absent, holders }: Write) => !absent && holders.size > 0;
+  return findAfter(keyWrites, write, (other) => other !== write && exists(other) && hasRead(other, write));
 }
 
 /**

@@ -15,6 +15,7 @@ import { type Fault, faultIn, lostDiskOf } from "../cluster/faults";
 import type { Promotion } from "../cluster/primaries";
 import { recordDisplacement } from "./displacement";
 import { createEras } from "./eras";
+import { addToGroup } from "./key-state";
 import { createSurvivingLog } from "./surviving-log";
 import {
   recordCompletion,
@@ -81,6 +82,8 @@ export function createWriteLog(): WriteLog {
   const logs = new WeakMap<object, ReturnType<typeof createSurvivingLog>>();
   /** The epoch of the last write that reached each site. */
   const lastEpochAt = new Map<string, number>();
+  /** Each active-active site's writes since the last that it acknowledged. They may not be on its disk. */
+  const unconfirmed = new Map<string, Write[]>();
   let changed = new Set<string>();
   let accepted = 0;
   let view: EventOf<"view"> | undefined;
@@ -116,12 +119,8 @@ export function createWriteLog(): WriteLog {
     const write = writeIn(event, accepted, eras.of(event.position.epoch).era);
     const end = ends.get(write.op);
     if (end !== undefined && write.era?.mode === "quorum") recordCompletion(write, end);
-    const before = attempts.get(write.op);
-    if (before === undefined) attempts.set(write.op, [write]);
-    else before.push(write);
-    const on = byKey.get(write.key);
-    if (on === undefined) byKey.set(write.key, [write]);
-    else on.push(write);
+    addToGroup(attempts, write.op, write);
+    addToGroup(byKey, write.key, write);
     return write;
   }
 
@@ -134,6 +133,8 @@ export function createWriteLog(): WriteLog {
     if (!isBeforeDiskLoss(event)) write.holders.add(site);
     // A late report from a finished era must not revive a write that the next one dropped.
     if (write.era?.isOver !== true) write.discarded = false;
+    const shown = write.era?.isOver === false ? latest(event.over) : undefined;
+    if (shown?.era === write.era) shown.discarded = false;
     if (kind === "append" && eras.onAppend(event)) leaveOut();
     write.absent = eras.isLeftOut(position.epoch, write.shadow);
     write.errMs = Math.max(write.errMs, event.errMs);
@@ -143,6 +144,7 @@ export function createWriteLog(): WriteLog {
       write.author = site;
       write.f = event.f;
       write.arg = event.arg;
+      if (write.era?.mode === "active-active") addToGroup(unconfirmed, site, write);
       if (write.era?.mode === "quorum" && !keepsUnread(write.era.rule)) supersedePrevious(write, site);
     }
     if (write.era === null && (known === undefined || kind === "append")) write.place = position;
@@ -213,6 +215,8 @@ export function createWriteLog(): WriteLog {
   /** The serving site and the client's node both trace the completion. The later one, the client's, counts. */
   function onEnd(end: Completion): void {
     const { era } = eras.now();
+    const own = end.kind === "ok" ? unconfirmed.get(end.site) : undefined;
+    own?.splice(0, own.findIndex(({ op }) => op === end.id) + 1);
     if (isRead(end.f) || (era === null ? end.kind !== "ok" : era.mode !== "quorum")) return;
     ends.set(end.id, end);
     const write = get(end.id);
@@ -254,6 +258,16 @@ export function createWriteLog(): WriteLog {
     }
   }
 
+  function onRole(event: EventOf<"role">): void {
+    logOf(event.epoch).onRole(event, isVrrp());
+    // A restart takes an unflushed write without a trace. If it was flushed after all, some site will show it.
+    for (const write of unconfirmed.get(event.site) ?? []) {
+      write.discarded ||= write.holders.size === 1;
+      changed.add(write.key);
+    }
+    unconfirmed.delete(event.site);
+  }
+
   function onFault(fault: Fault): void {
     if (fault.do === "heal" && fault.only !== undefined)
       for (const site of view?.members ?? []) if (!fault.only.includes(site)) setAway(site, true, false);
@@ -293,7 +307,7 @@ export function createWriteLog(): WriteLog {
       else if (isCompletion(event)) onEnd(event);
       else if (event.kind === "discard") onDiscard(event);
       else if (event.kind === "view") onView(event);
-      else if (event.kind === "role") logOf(event.epoch).onRole(event, isVrrp());
+      else if (event.kind === "role") onRole(event);
       else if (event.kind === "note") onNote(event);
       const fault = faultIn(event);
       if (fault !== null) onFault(fault);

@@ -3,6 +3,7 @@ import { canonicalJson, type Json } from "../../../kernel/json";
 import { siblingValuesOf } from "../../../protocol/siblings";
 import {
   addToGroup,
+  canBeat,
   childrenIn,
   type FinalKey,
   findAfter,
@@ -11,6 +12,7 @@ import {
   overwroteField,
   readerOf,
 } from "./key-state";
+import { byLwwOrder } from "./lww-order";
 import { hasRead, saw, type Write } from "./write";
 import {
   canEmpty,
@@ -21,7 +23,6 @@ import {
   preservesEffect,
   replacesWholeValue,
   slotOf,
-  usesYjs,
 } from "./write-kind";
 
 /**
@@ -35,7 +36,8 @@ export function outcomesForKey(
   children = childrenIn(keyWrites),
 ): ReadonlyMap<string, LedgerOutcome> {
   const byId = new Map(keyWrites.map((write) => [write.op, write]));
-  const key: KeyIndex = { writes: keyWrites, byId, overwriters: overwritersIn(keyWrites) };
+  const rewrites = keyWrites.filter(({ era, lww }) => era?.mode === "quorum" && lww).sort(byLwwOrder);
+  const key: KeyIndex = { writes: keyWrites, byId, overwriters: overwritersIn(keyWrites), rewrites };
   const sameAs = sameRevisions(keyWrites);
   const afterLog = keyWrites.filter(({ era }) => era !== null);
   const outcomes = new Map<string, LedgerOutcome>();
@@ -105,6 +107,7 @@ export function outcomesForKey(
     const { version, beside, value } = final;
     // A CRDT record's version is its latest write, which may have lost its field to a concurrent one.
     const isMergedField = write.f === "patch" && mergesConcurrent(write.era?.rule ?? "", write);
+    if (isLeftOutOfRewrite(write, key)) return false;
     if (isMergedField && value !== undefined && !isInForce(write, final, key)) return false;
     if (version === write.op || beside.includes(write.op)) return true;
     const isAbsent = version === null || isDeletion(version);
@@ -198,6 +201,8 @@ type KeyIndex = {
   readonly byId: ReadonlyMap<string, Write>;
   /** Writes that can undo others, by element or field. Whole-key writes are under null. */
   readonly overwriters: ReadonlyMap<string | null, readonly Write[]>;
+  /** Patches that store the whole record, in the order of last-write-wins. */
+  readonly rewrites: readonly Write[];
 };
 
 function overwritersIn(keyWrites: readonly Write[]): KeyIndex["overwriters"] {
@@ -249,7 +254,9 @@ function outcomeInField(
   key: KeyIndex,
   childOutcomes: readonly LedgerOutcome[],
 ): LedgerOutcome {
-  if (isInForce(write, final, key)) return outcomeInMerge(write, final, key);
+  const isLeftOut = isLeftOutOfRewrite(write, key);
+  if (isLeftOut && !childOutcomes.includes("overwrittenKnowingly")) return "silentlyLost";
+  if (!isLeftOut && isInForce(write, final, key)) return outcomeInMerge(write, final, key);
   for (const outcome of ["surviving", "overwrittenKnowingly", "silentlyLost"] as const)
     if (childOutcomes.includes(outcome)) return outcome;
   const isBeaten = knownAmong(write.lostTo, key).some((other) => !saw(other, write));
@@ -272,17 +279,19 @@ function isUndone(write: Write, { overwriters }: KeyIndex): boolean {
   return slots.some((slot) => isSeenIn(overwriters.get(slot) ?? [], write));
 }
 
-/** True where a site shows another write's value in this field, and that write's author had not seen this one. */
+/** True where a site shows another value of the same field, whose author had not seen this one. */
 function isBeaten(write: Write, key: KeyIndex): boolean {
   return knownAmong(write.beatenAt.values(), key).some(
     (other) =>
-      other.holders.size > 0 &&
-      (write.isUndelivered || !other.isUndelivered) &&
-      !isAdditive(other.f) &&
-      // A record that Yjs holds without conflicts has one version for all its fields.
-      !(usesYjs(write.era?.rule) && preservesEffect(other, write)) &&
-      !saw(other, write),
+      canBeat(other, write) && !isAdditive(other.f) && !preservesEffect(other, write) && !saw(other, write),
   );
+}
+
+/** With too many fields, a quorum patch rewrites the whole record, and so drops every older field that it had not read. */
+function isLeftOutOfRewrite(write: Write, { rewrites }: KeyIndex): boolean {
+  const last = rewrites.findLast(({ holders }) => [...write.holders].some((site) => holders.has(site)));
+  if (write.f !== "patch" || last === undefined || last.wallMs <= write.wallMs) return false;
+  return !isVisible(write, last.op, memberOf(last.lww?.value ?? null, "value"));
 }
 
 function knownAmong(ops: Iterable<string>, { byId }: KeyIndex): readonly Write[] {

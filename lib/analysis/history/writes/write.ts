@@ -134,6 +134,9 @@ export function hasRead(later: Write, { dot, key, era, read }: Write): boolean {
     : (later.read[dot.stream] ?? 0) >= dot.seq;
 }
 
+/** True if the write is no longer part of the cluster's data, although a site may still have it. */
+export const isDropped = ({ absent, discarded, holders }: Write) => absent || discarded || holders.size === 0;
+
 export const isVote = ({ key, f, arg }: Write) => key === votesKey && f === "increment" && arg === 1;
 
 /** On the pod's clock, which any `view` relates to wall time. Until its author reports a write, only its timestamp tells. */

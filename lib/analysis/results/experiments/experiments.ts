@@ -17,11 +17,11 @@ import { addToGroup } from "../../history/writes/key-state";
 import { byLwwOrder } from "../../history/writes/lww-order";
 import { mayHaveSaved } from "../../history/writes/unseen-writes";
 import type { Write } from "../../history/writes/write";
-import { isInPastOf, isVote, madeAtMs } from "../../history/writes/write";
+import { isDropped, isInPastOf, isVote, madeAtMs } from "../../history/writes/write";
 import type { ActEvidence } from "../act-metrics";
 import { timeFailover } from "../attribution";
 import { haveMet, mergesOf, wroteApart } from "../by-side";
-import { createHoldingTests, isDropped } from "../since/site-copy";
+import { createHoldingTests } from "../since/site-copy";
 import type { DroppedVote } from "../votes";
 
 /** Its pictures are costly, so they are drawn on demand. */

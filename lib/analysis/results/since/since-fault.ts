@@ -17,17 +17,11 @@ import { labelOfSide, sideAt, sidesToDraw } from "../../history/cluster/partitio
 import type { OpFilter } from "../../history/late-requests";
 import type { Judge } from "../../history/writes/judge";
 import type { Write } from "../../history/writes/write";
-import { isVote, madeAtMs } from "../../history/writes/write";
+import { isDropped, isVote, madeAtMs } from "../../history/writes/write";
 import type { AckedWrite } from "../by-side";
 import type { Anchor } from "./anchor";
 import type { ReportedLog } from "./site-copy";
-import {
-  createCommitTest,
-  createHoldingTests,
-  createLwwTotals,
-  isDropped,
-  withReportedHolders,
-} from "./site-copy";
+import { createCommitTest, createHoldingTests, createLwwTotals, withReportedHolders } from "./site-copy";
 
 /** What the trace does not say. */
 export type SinceContext = {

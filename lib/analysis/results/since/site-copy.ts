@@ -4,13 +4,10 @@ import type { Position } from "../../../protocol/position";
 import { addToGroup, childrenIn } from "../../history/writes/key-state";
 import { byLwwOrder } from "../../history/writes/lww-order";
 import type { Write } from "../../history/writes/write";
-import { isInPastOf } from "../../history/writes/write";
+import { isDropped, isInPastOf } from "../../history/writes/write";
 
 /** The end of a running Raft site's log, by its own report. A follower traces an entry only once it is committed. */
 export type ReportedLog = { readonly end: Position; readonly committed: number };
-
-/** True if the write is no longer part of the cluster's data, although a site may still have it. */
-export const isDropped = ({ absent, discarded, holders }: Write) => absent || discarded || holders.size === 0;
 
 /** A saved write whose leader has lost its disk seems lost, until the followers that have it learn that it is committed. */
 export function withReportedHolders(write: Write, logs: ReadonlyMap<string, ReportedLog>): Write {

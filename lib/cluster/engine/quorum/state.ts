@@ -13,6 +13,7 @@ import { note, persist, record, type Site } from "../site";
 import { createMerkle, type Merkle } from "./merkle";
 import {
   competingVersionIn,
+  contentOf,
   isFullyDeleted,
   isNewer,
   join,
@@ -254,6 +255,8 @@ function trace(
   if (op === null) return;
   const { epoch } = site.leadership;
   const shows = competingVersionIn(after, version);
+  const isByField = rule === "lww" && site.view?.cluster.lww.unit === "field";
+  const isRewrite = isByField && op.f === "patch" && version.field === undefined;
   const [{ beside: were }, { beside }] = [shownOf(before), shownOf(after)];
   record(site, {
     kind: source === "append" ? "append" : "apply",
@@ -264,6 +267,8 @@ function trace(
     wallMs: stamp,
     position: { epoch, lsn: shadow[stream] ?? 0 },
     ...(rule === "siblings" && { stream, read: context ?? {} }),
+    // Only its value tells which other fields a rewrite of the whole record has kept.
+    ...(isRewrite && { lww: { order: "cassandra", value: contentOf(version) } }),
     f: op.f,
     arg: argOf(op),
     over,
