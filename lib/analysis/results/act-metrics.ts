@@ -9,27 +9,20 @@ import { isBackground } from "../../protocol/seat-name";
 import type { Mechanisms } from "../diagrams/mechanisms/mechanisms";
 import type { ExplainedChange } from "../history/cluster/causes";
 import type { ClusterHistory } from "../history/cluster/history";
-import { areAcrossPartition, type PartitionTracker } from "../history/cluster/partitions";
+import { type PartitionTracker, sideAt, wasApart } from "../history/cluster/partitions";
 import type { OpFilter } from "../history/late-requests";
 import type { Downtime } from "../history/outages/downtime";
 import { quantilesOf } from "../history/outages/latencies";
 import type { StaleReads } from "../history/reads/stale-reads";
 import type { Judge } from "../history/writes/judge";
 import { isLoss } from "../history/writes/key-state";
+import { type Divergence, groupBySide, haveMet } from "../history/writes/sides";
 import { mayHaveSaved, type UnreportedWrites } from "../history/writes/unseen-writes";
 import type { WinnerOver } from "../history/writes/winners";
 import { saw, type Write } from "../history/writes/write";
 import type { ActPlan, Attribution } from "./attribution";
 import { type CityCounts, isScripted, isStudentWrite } from "./by-city";
-import {
-  type AckedWrite,
-  haveMet,
-  lostBySide,
-  mergesOf,
-  partitionSidesOf,
-  removedElementsOf,
-  wroteApart,
-} from "./by-side";
+import { type AckedWrite, lostBySide, mergesOf, partitionSidesOf, removedElementsOf } from "./by-side";
 import { causeOf, slowClockLosers } from "./causes";
 import { concurrentWritesOf } from "./concurrent-writes";
 import { failbackMsOf, operatorWaitOf, phasesOf, slowestReadBackOf } from "./episodes";
@@ -75,6 +68,8 @@ export type ActEvidence = Downtime & {
   readonly service: Service;
   readonly rerouting: Rerouting;
   readonly partitions: PartitionTracker;
+  /** The sides of the latest partition. */
+  readonly divergence: Divergence | null;
   readonly votes: VotesUnderLww;
   readonly staleReads: StaleReads;
   readonly unreported: UnreportedWrites;
@@ -101,7 +96,7 @@ export type ActEvidence = Downtime & {
 
 /** Computes an act's result, which is provisional until the act ends. */
 export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
-  const { cities, judge, partitions, votes, saved, outage, rule, isByUpdates, winnerOver } = evidence;
+  const { cities, judge, partitions, saved, outage, rule, isByUpdates, winnerOver } = evidence;
   const { failover, unplannedFailovers, hadAccident } = evidence.attribution;
   const counts = judge.counts();
   const { failovers, endMs, isLate, downMs, worstMs, worstCity, changes } = evidence;
@@ -141,18 +136,15 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     saved: saved.keys(),
     write: judge.write,
   });
-  const concurrent =
-    rule === "siblings" &&
-    lostWrites === 0 &&
-    concurrentWritesOf([...saved.keys()].flatMap((op) => judge.write(op) ?? []));
+  const savedWrites = [...saved.keys()].flatMap((op) => judge.write(op) ?? []);
+  const concurrent = rule === "siblings" && lostWrites === 0 && concurrentWritesOf(savedWrites);
   const ackSiteOf = (op: string) => (saved.get(op) ?? partitionVotes.get(op))?.servedBy ?? "";
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
-  const merges = mergesOf(cut, { saved: acked, gone, rule, keptUnderLww: () => votes.kept(apart) });
+  const merges = actMergesOf(evidence, acked, gone, apart);
   const lostToSimultaneous = lost.filter((write) => {
     if ((merges === null && fastClock === null) || saved.get(write.op)?.isVote !== true) return false;
-    const winner = winnerOver(write)?.write;
-    if (winner === undefined || areAcrossPartition(cut, write, winner)) return false;
-    return !saw(winner, write) && !saw(write, winner);
+    const { write: winner, keptSide } = winnerOver(write) ?? {};
+    return winner !== undefined && keptSide === undefined && !saw(winner, write) && !saw(write, winner);
   }).length;
   return {
     result: {
@@ -239,12 +231,33 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     },
     takenOut: removedElementsOf(cut, saved, judge.write),
     undelivered,
-    hasMerged: wroteApart(cut, saved, judge.write, haveMet),
+    hasMerged: haveMet(groupBySide(evidence.divergence, savedWrites)),
     hadAccident,
     leastServed: served.leastServed,
     mechanisms: () => evidence.mechanisms.all(endMs, merges),
     evidence: () => evidence,
   };
+}
+
+/** The cluster's own rule is measured, and the other is replayed. A vote that the judge has evicted goes by the clock. */
+function actMergesOf(
+  { divergence, judge, rule, votes }: ActEvidence,
+  acked: readonly [string, AckedWrite][],
+  gone: ReadonlySet<string>,
+  undelivered: ReadonlySet<string>,
+): ActResult["merges"] {
+  if (divergence === null) return null;
+  const { partition } = divergence;
+  const cast = acked.flatMap(([op, ack]) => {
+    const write = judge.write(op);
+    const byClock = () => (wasApart(partition, ack) ? sideAt(partition, ack.servedBy, ack.atMs) : undefined);
+    return ack.isVote ? { op, atMs: ack.atMs, side: write ? divergence.sideOf(write) : byClock() } : [];
+  });
+  const kept = rule.startsWith("lww") && partition.healedMs !== null ? null : votes.kept(undelivered);
+  return mergesOf(partition, cast, {
+    lww: (op) => kept?.has(op) ?? !gone.has(op),
+    crdt: (op) => rule !== "crdt" || !gone.has(op),
+  });
 }
 
 function wasInterrupted({ changes, outage, wait, history, endMs }: ActEvidence): boolean {

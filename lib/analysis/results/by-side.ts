@@ -5,12 +5,11 @@ import type { Vector } from "../../protocol/vector";
 import {
   labelOfSide,
   type PartitionPeriod,
-  sideAt,
+  type SideWrites,
   sideOf,
   sidesToDraw,
-  wasApart,
 } from "../history/cluster/partitions";
-import { saw, type Write } from "../history/writes/write";
+import type { Write } from "../history/writes/write";
 import { finalWindowStartOf } from "./service";
 
 /** An acknowledged write. */
@@ -50,71 +49,36 @@ export function removedElementsOf(
   return [...new Set(standing.map(({ element }) => element))];
 }
 
-type Ack = Pick<AckedWrite, "isVote" | "servedBy" | "atMs">;
+/** A vote, and the side that cast it apart, if any. */
+export type CastVote = { readonly op: string; readonly side: SideWrites | undefined; readonly atMs: number };
 
-/** The outcome of votes cast during a partition. `gone` holds the lost writes. */
-type Votes = {
-  readonly saved: readonly (readonly [op: string, write: Ack])[];
-  readonly gone: ReadonlySet<string>;
-  /** The merge rule. */
-  readonly rule: string;
-  readonly keptUnderLww: () => ReadonlySet<string>;
-};
-
-/**
- * Compares three merge rules on the same votes, if several sides of a partition accepted some. The cluster's own rule
- * is measured and the others are replayed. A CRDT sums all votes; siblings keep each side's total.
- */
+/** Compares the merge rules on the same votes, if several sides cast some apart. Siblings keep each side's total. */
 export function mergesOf(
-  partition: PartitionPeriod | null,
-  { saved, gone, rule, keptUnderLww }: Votes,
+  partition: PartitionPeriod,
+  votes: readonly CastVote[],
+  keeps: Record<"lww" | "crdt", (op: string) => boolean>,
 ): ActResult["merges"] {
-  if (partition === null) return null;
-  const { sinceMs, healedMs } = partition;
-  const isIn = (write: Ack) => write.isVote && wasApart(partition, write);
-  const cast = saved.filter(([, write]) => isIn(write));
-  const bySide = sidesToDraw(partition).map((side) => {
-    const own = cast.filter(([, { servedBy, atMs }]) => sideAt(partition, servedBy, atMs) === side);
-    return { name: labelOfSide(partition, side), own: own.map(([op]) => op) };
+  const cast = votes.filter(({ side }) => side !== undefined);
+  if (new Set(cast.map(({ side }) => side)).size < 2) return null;
+  const totalsOf = (some: readonly CastVote[]) => ({
+    lww: some.filter(({ op }) => keeps.lww(op)).length,
+    crdt: some.filter(({ op }) => keeps.crdt(op)).length,
   });
-  if (bySide.filter(({ own }) => own.length > 0).length < 2) return null;
-  const kept = rule.startsWith("lww") && healedMs !== null ? null : keptUnderLww();
-  const keptOf = (ops: readonly string[]) =>
-    ops.filter((op) => (kept === null ? !gone.has(op) : kept.has(op))).length;
-  const crdtOf = (ops: readonly string[]) => ops.filter((op) => rule !== "crdt" || !gone.has(op)).length;
-  function totalsOf(isWanted: (write: Ack) => boolean) {
-    const ops = saved.flatMap(([op, write]) => (write.isVote && isWanted(write) ? op : []));
-    return { lww: keptOf(ops), crdt: crdtOf(ops) };
-  }
+  const bySide = sidesToDraw(partition).map((side) => {
+    const own = cast.filter((vote) => vote.side === side);
+    const { lww, crdt } = totalsOf(own);
+    return { name: labelOfSide(partition, side), cast: own.length, kept: lww, crdt };
+  });
+  const others = votes.filter(({ side }) => side === undefined);
+  const isBefore = ({ atMs }: CastVote) => atMs < (partition.healedMs ?? Infinity);
   return {
     cast: cast.length,
-    ...totalsOf(isIn),
-    siblings: bySide.map(({ own }) => own.length).filter((count) => count > 0),
-    bySide: bySide.map(({ name, own }) => ({ name, cast: own.length, kept: keptOf(own), crdt: crdtOf(own) })),
-    before: totalsOf((write) => write.atMs < sinceMs && !isIn(write)),
-    after: totalsOf((write) => write.atMs > sinceMs && !isIn(write)),
+    ...totalsOf(cast),
+    siblings: bySide.map((side) => side.cast).filter((count) => count > 0),
+    bySide,
+    before: totalsOf(others.filter(isBefore)),
+    after: totalsOf(others.filter((vote) => !isBefore(vote))),
   };
-}
-
-export const haveMet = (a: Write, b: Write) => a.holders.has(b.author ?? "") || b.holders.has(a.author ?? "");
-
-/** True if two sides of the partition wrote without seeing each other, in a pair of writes that `counts` accepts. */
-export function wroteApart(
-  partition: PartitionPeriod | null,
-  saved: ReadonlyMap<string, AckedWrite>,
-  write: (op: string) => Write | undefined,
-  counts: (a: Write, b: Write) => boolean = () => true,
-): boolean {
-  if (partition === null) return false;
-  const bySide = new Map(partition.sides.map((side) => [side, [] as Write[]]));
-  for (const [op, { servedBy, atMs }] of saved) {
-    if (!wasApart(partition, { servedBy, atMs })) continue;
-    const [side, one] = [sideAt(partition, servedBy, atMs), write(op)];
-    if (side !== undefined && one !== undefined) bySide.get(side)?.push(one);
-  }
-  const lists = [...bySide.values()];
-  const conflict = (a: Write) => (b: Write) => !saw(a, b) && !saw(b, a) && counts(a, b);
-  return lists.some((own, i) => lists.slice(i + 1).some((other) => own.some((a) => other.some(conflict(a)))));
 }
 
 /** Which side of a partition lost the most writes: 0 for none, 1 for the side that wrote last, 2 for another. */

@@ -77,7 +77,7 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
   const theirsMs = winner.atMs;
   // If an older write won, the reason is clock skew, even during a partition.
   if (keptSide !== undefined && theirsMs >= write.atMs) {
-    const site = siteIdSchema.safeParse(keptSide.site).data ?? by.data;
+    const site = keptSide.sites.find((each) => each === by.data) ?? keptSide.sites[0] ?? by.data;
     return { kind: "other-side", by: site, side: keptSide.name, mineMs, theirsMs };
   }
   // How much further the winner's clock was ahead than the loser's, each measured against the observer's time.

@@ -25,6 +25,7 @@ import type { Tally } from "../history/tally";
 import type { WriteConflict } from "../history/writes/conflicts";
 import { type Judge, maxTrackedWrites } from "../history/writes/judge";
 import { isLoss } from "../history/writes/key-state";
+import { divergenceOf, groupBySide } from "../history/writes/sides";
 import { maxArchivedVotes } from "../history/writes/vote-archive";
 import { createWinners, type WinnerOver } from "../history/writes/winners";
 import { type ActEvidence, type ActMetrics, actMetricsOf } from "./act-metrics";
@@ -37,7 +38,7 @@ import {
   seatOfWrite,
   sumByCity,
 } from "./by-city";
-import { type AckedWrite, wroteApart } from "./by-side";
+import type { AckedWrite } from "./by-side";
 import { experimentsOf } from "./experiments/experiments";
 import { createLoadMeter } from "./load";
 import { lossesOf } from "./losses";
@@ -46,7 +47,7 @@ import { createRerouting } from "./rerouting";
 import { createService } from "./service";
 import { latestAnchor, plannedAnchor, separates } from "./since/anchor";
 import { type SinceContext, sinceFaultOf } from "./since/since-fault";
-import { createVotesUnderLww, type VotesUnderLww } from "./votes";
+import { createVotesUnderLww, type DroppedVote, type VotesUnderLww } from "./votes";
 
 /** Incremental analysis of a pod's trace, shared by live runs, replays and the simulator. */
 export type PodWatch = {
@@ -164,7 +165,7 @@ function watchRun(
     changes: changesUntil,
     judge,
     isLate: late.has,
-    partition: partitions.latest,
+    divergence,
     staleReads: staleReads.reads,
   });
   const parts = [mechanisms, loadMeter, votes, service, foregroundService, rerouting];
@@ -179,6 +180,11 @@ function watchRun(
   let lastExplained: readonly CityLoss[] = [];
   let firstFault: Fault | null = null;
   let merging = { rule: "", isByUpdates: false };
+
+  function divergence() {
+    const partition = partitions.latest();
+    return partition && divergenceOf(partition, judge.attempts(), history);
+  }
 
   function onEnd(operation: CompletedOp): void {
     const { call, end } = operation;
@@ -245,13 +251,10 @@ function watchRun(
       .map(
         ([op, write]) => [op, { ...write, by: sites.find((id) => id === write.servedBy) ?? null }] as const,
       );
-    return explain(new Map(placed), nowMs, createWinners(judge, partitions.latest()));
+    return explain(new Map(placed), nowMs, createWinners(judge, divergence()));
   }
 
-  function losses(
-    nowMs: number,
-    winnerOver = createWinners(judge, partitions.latest()),
-  ): readonly CityLoss[] {
+  function losses(nowMs: number, winnerOver = createWinners(judge, divergence())): readonly CityLoss[] {
     const found = explain(saved.entries, nowMs, winnerOver);
     const known = new Set<string>(found.map(({ op }) => op));
     const isStillLost = (op: string) => isLoss(judge.writeOutcomeOf(op) ?? "erased");
@@ -319,16 +322,21 @@ function watchRun(
       isLate: late.has,
       lostBySeat: students.lostBy,
     }),
-    wroteApart: () => wroteApart(partitions.latest(), saved.entries, judge.write),
+    wroteApart: () =>
+      groupBySide(
+        divergence(),
+        judge.attempts().filter(({ op }) => saved.get(op)),
+      ).size > 1,
     since(context) {
       const anchor = context.isAct ? firstFault && plannedAnchor(firstFault, history) : latestAnchor(history);
       if (anchor === null && !context.isAct) return null;
       const writes = { judge, saved: saved.entries, isLate: late.has };
-      return sinceFaultOf({ ...context, ...writes, anchor, history, partition: partitions.latest() });
+      return sinceFaultOf({ ...context, ...writes, anchor, history, divergence: divergence() });
     },
     experiments(nowMs, uploading) {
       const trackers = { cities, history, judge, partitions, votes, mechanisms, saved: saved.entries };
-      const dropped = () => this.droppedVotes().votes;
+      let known: readonly DroppedVote[] | undefined;
+      const dropped = () => (known ??= this.droppedVotes().votes);
       return experimentsOf({ ...trackers, changes: changesUntil(Infinity), nowMs, dropped, uploading });
     },
     latestResults(nowMs) {
@@ -350,7 +358,8 @@ function watchRun(
       const changes = changesUntil(endMs);
       const later = history.succession().filter((each) => each.decidedMs > endMs && countsAsFailover(each));
       const attribution = attribute(plan, history, changes);
-      const winnerOver = createWinners(judge, partitions.latest());
+      const apart = divergence();
+      const winnerOver = createWinners(judge, apart);
       return actMetricsOf(
         {
           ...merging,
@@ -366,6 +375,7 @@ function watchRun(
           history,
           changes,
           partitions,
+          divergence: apart,
           votes,
           staleReads,
           unreported,

@@ -37,13 +37,12 @@ export function reportOf(
   const events = withPreResetKeysRenamed(run.events);
   const ops = operationsOf(events);
   const originalOps = events === run.events ? ops : operationsOf(run.events);
-  const { writes, droppedBy, staleReads } = writesAndReadsOf(events, history.resetMs());
+  const { writes, staleReads } = writesAndReadsOf(events, history.resetMs());
   const judgedWrites = checkWrites(run, writes);
   const { outcomes } = judgedWrites;
-  const losses = ops.flatMap((op) => {
-    const write = op.status === "ok" && outcomes.get(op.id) === "erased" ? writes.get(op.id) : undefined;
-    return write === undefined ? [] : { op, droppedBy: droppedBy(write) };
-  });
+  const losses = ops
+    .filter(({ id, status }) => status === "ok" && outcomes.get(id) === "erased")
+    .map((op) => ({ op, droppedBy: writes.get(op.id)?.droppedBy }));
   // The metrics and the ledger restart at a reset, like the live figures.
   const sinceMs = history.resetMs();
   const counted = ops.filter(({ callMs }) => callMs >= sinceMs);

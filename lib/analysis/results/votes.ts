@@ -11,6 +11,7 @@ import { maxTrackedWrites } from "../history/writes/judge";
 import { latestSeen } from "../history/writes/latest-seen";
 import { byLwwOrder, type Ranked, rankedIn } from "../history/writes/lww-order";
 import { maxArchivedVotes } from "../history/writes/vote-archive";
+import { nextKeptIn } from "../history/writes/winners";
 
 /** A vote modelled as a write of a new total to a last-write-wins register. */
 type Vote = Ranked & {
@@ -116,7 +117,6 @@ export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => fa
   };
 }
 
-/** A dropped vote was replaced by the next one, in the order of last-write-wins, that was kept. */
 function explainDrops(
   all: readonly Vote[],
   kept: ReadonlySet<string>,
@@ -138,11 +138,8 @@ function explainDrops(
     const isInherited = over != null && drops.get(over)?.kind === "partition";
     return { ...drop, kind: wereApart || isInherited ? "partition" : "concurrency" };
   }
-  const waiting: Vote[] = [];
-  for (const vote of all.toSorted(byLwwOrder)) {
-    if (!kept.has(vote.op)) waiting.push(vote);
-    else for (const lost of waiting.splice(0)) drops.set(lost, explain(lost, vote));
-  }
+  for (const [vote, rival] of nextKeptIn(all.toSorted(byLwwOrder), ({ op }) => kept.has(op)))
+    drops.set(vote, explain(vote, rival));
   return [...drops.values()];
 }
 

@@ -2,8 +2,9 @@
 
 import type { Mechanism } from "../../../protocol/lab/mechanism";
 import type { ExplainedChange } from "../../history/cluster/causes";
-import { areAcrossPartition, type PartitionPeriod } from "../../history/cluster/partitions";
+import { isPromotionOf } from "../../history/cluster/primaries";
 import type { Judge, JudgedLoss } from "../../history/writes/judge";
+import type { Divergence } from "../../history/writes/sides";
 import { createWinners } from "../../history/writes/winners";
 import { type FreeRun, lossTimeline, takeoverTimeline } from "../timelines/free-play";
 import type { createLostConflicts } from "./lost-conflict";
@@ -14,7 +15,7 @@ type Pictures = readonly Mechanism[];
 type Sources = {
   readonly run: FreeRun;
   readonly judge: Judge;
-  readonly cut: PartitionPeriod | null;
+  readonly apart: Divergence | null;
   readonly changes: readonly ExplainedChange[];
   readonly ofPromotion: (change: ExplainedChange) => Pictures;
   /** The diagrams of the last healed partition. */
@@ -31,9 +32,9 @@ export type Explanations = {
 };
 
 export function createExplanations(sources: Sources): Explanations {
-  const { run, judge, cut, changes, ofPromotion, merged, raft, conflicts } = sources;
+  const { run, judge, apart, changes, ofPromotion, merged, raft, conflicts } = sources;
   const views = run.history.views();
-  const winnerOver = createWinners(judge, cut);
+  const winnerOver = createWinners(judge, apart);
   const byTenure = new Map<string, Pictures>();
 
   function ofChange(change: ExplainedChange): Pictures {
@@ -61,26 +62,20 @@ export function createExplanations(sources: Sources): Explanations {
       .lost()
       .filter((each) => each.epoch === epoch && authorOf(each) === author)
       .filter((each) => lostConflict(each) === lostConflict(loss));
-    const promotion = changes.find((each) => each.from === author && each.epoch === epoch + 1);
+    const promotion = changes.find((each) => isPromotionOf(each, loss.droppedBy));
     const own = promotion ? ofPromotion(promotion) : [];
     if (own.some((each) => each.kind === "logs" && each.missed === lost.length)) return own;
     return author === undefined ? [] : listOf(lossTimeline(run, author, lost));
   }
 
   function ofConflict(loss: JudgedLoss): Pictures {
-    const winner = winnerOver(loss)?.write;
+    const { write: winner, keptSide } = winnerOver(loss) ?? {};
     const isDiscardedCopy = (each: Mechanism) =>
       each.kind === "lww" &&
       each.didRun &&
       each.key === loss.key &&
       each.copies.slice(0, -1).some(({ sites }) => sites.includes(loss.author ?? ""));
-    if (
-      winner &&
-      isDuring(cut, loss) &&
-      areAcrossPartition(cut, loss, winner) &&
-      merged.some(isDiscardedCopy)
-    )
-      return merged;
+    if (keptSide !== undefined && merged.some(isDiscardedCopy)) return merged;
     const isByUpdates = views.findLast(({ atMs }) => atMs <= loss.atMs)?.byUpdates === true;
     return listOf(conflicts.diagram(loss, winner, isByUpdates));
   }
@@ -112,19 +107,19 @@ function regainedBy({ to, decidedMs }: ExplainedChange, { changes, judge }: Sour
 const mergingMs = 5_000;
 
 function latestOf(
-  { run, judge, cut, changes, merged, raft }: Sources,
+  { run, judge, apart, changes, merged, raft }: Sources,
   { ofChange, ofLoss }: Omit<Explanations, "latest">,
 ): Pictures {
   const views = run.history.views();
   const sinceMs = views.findLast(({ mode }) => mode !== views.at(-1)?.mode)?.atMs ?? Number.NEGATIVE_INFINITY;
   const change = changes.findLast(({ decidedMs }) => decidedMs > sinceMs);
   const lost = judge.lost().filter(({ atMs }) => atMs > sinceMs);
-  const healedMs = cut?.healedMs ?? null;
-  const apart = lost.findLast((each) => lostConflict(each) && isDuring(cut, each));
+  const healedMs = apart?.partition.healedMs ?? null;
+  const inMerge = lost.findLast((each) => lostConflict(each) && apart?.sideOf(each));
   const ofHeal =
-    merged.length > 0 || !apart || healedMs === null
+    merged.length > 0 || !inMerge || healedMs === null
       ? merged
-      : ofLoss(apart).map(
+      : ofLoss(inMerge).map(
           (each): Mechanism =>
             each.kind === "versions" ? { ...each, atMs: healedMs, isAfterHeal: true } : each,
         );
@@ -141,8 +136,5 @@ function latestOf(
 /** A write that vanished with its only disk before meeting a rival lost no conflict. */
 const lostConflict = ({ outcome, holders, formerHolders }: JudgedLoss) =>
   outcome === "silentlyLost" && (holders.size > 0 || formerHolders.length > 1);
-
-const isDuring = (cut: PartitionPeriod | null, { atMs }: JudgedLoss) =>
-  cut !== null && atMs >= cut.sinceMs && atMs <= (cut.healedMs ?? atMs);
 
 const listOf = (picture: Mechanism | null): Pictures => (picture === null ? [] : [picture]);

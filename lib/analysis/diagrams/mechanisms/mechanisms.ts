@@ -7,11 +7,12 @@ import type { Mechanism } from "../../../protocol/lab/mechanism";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { ExplainedChange } from "../../history/cluster/causes";
 import type { ClusterHistory } from "../../history/cluster/history";
-import { labelOfSide, type PartitionPeriod, sideOf } from "../../history/cluster/partitions";
+import { labelOfSide, sideOf } from "../../history/cluster/partitions";
 import type { OpFilter } from "../../history/late-requests";
 import type { CompletedOp } from "../../history/operations";
 import type { StaleRead } from "../../history/reads/stale-reads";
 import type { Judge } from "../../history/writes/judge";
+import type { Divergence } from "../../history/writes/sides";
 import type { Attribution } from "../../results/attribution";
 import { type Chronicle, createChronicle } from "../../results/chronicle";
 import type { FreeRun } from "../timelines/free-play";
@@ -32,7 +33,7 @@ type Sources = {
   readonly changes: (endMs: number) => readonly ExplainedChange[];
   readonly judge: Judge;
   readonly isLate: OpFilter;
-  readonly partition: () => PartitionPeriod | null;
+  readonly divergence: () => Divergence | null;
   readonly staleReads: (isWanted: OpFilter) => readonly StaleRead[];
 };
 
@@ -58,16 +59,14 @@ export type Mechanisms = {
     attribution?: Attribution,
     isShown?: OpFilter,
   ) => readonly Mechanism[];
-  readonly ofPartition: (cut: PartitionPeriod, merges: ActResult["merges"]) => readonly Mechanism[];
+  readonly ofPartition: (apart: Divergence, merges: ActResult["merges"]) => readonly Mechanism[];
   readonly explain: (nowMs: number, merges: ActResult["merges"]) => Explanations;
 };
 
-/** By this long after a heal the sides have merged and reported. */
-const settledMs = 15_000;
 const maxPromotions = 20;
 
 export function createMechanisms(sources: Sources): Mechanisms {
-  const { cities, history, changes, judge, isLate, partition, staleReads } = sources;
+  const { cities, history, changes, judge, isLate, divergence, staleReads } = sources;
   const conflicts = createLostConflicts(judge);
   const primaryReplica = createPrimaryReplicaTracker();
   const raft = createRaftTracker();
@@ -77,7 +76,6 @@ export function createMechanisms(sources: Sources): Mechanisms {
   const chronicle = createChronicle();
   const parts = [chronicle, scriptedPuts, primaryReplica, raft, quorum, copies, conflicts];
   let view: View = { mode: "", rule: "", primary: null, originMs: 0 };
-  let settled: { readonly healedMs: number; readonly diagrams: readonly Mechanism[] } | null = null;
 
   function writeFacts(isShown?: OpFilter): WriteFacts {
     const lost = new Map(judge.lost().map(({ op, atMs }) => [op, atMs]));
@@ -98,12 +96,15 @@ export function createMechanisms(sources: Sources): Mechanisms {
     nameOf: (site) => cities.find(({ id }) => id === site)?.city ?? site,
   });
 
-  function ofMerges(merges: ActResult["merges"], cut: PartitionPeriod | null): readonly Mechanism[] {
+  function ofMerges(merges: ActResult["merges"], apart: Divergence | null): readonly Mechanism[] {
     const { rule, originMs } = view;
+    const cut = apart?.partition ?? null;
+    const winner = merges?.bySide.toSorted((a, b) => b.kept - a.kept).find(({ kept }) => kept > 0);
     if (rule !== "lww" && rule !== "crdt") return [];
     const lost = () => judge.lost().filter(({ op, outcome }) => outcome === "silentlyLost" && !isLate(op));
-    const versions =
-      cut === null ? versionsInConflict(lost(), judge.write) : versionsApart(cut, copies.all());
+    const versions = apart
+      ? versionsApart(apart, copies.all(), winner?.name)
+      : versionsInConflict(lost(), judge.write);
     const past = versions[0] && copies.historyOf(versions[0].write.key);
     if (!past || versions.some(({ write }) => !past.writes.includes(write))) return [];
     // A counter can be drawn without its earlier count, and a put replaces whatever was there.
@@ -132,25 +133,16 @@ export function createMechanisms(sources: Sources): Mechanisms {
   }
 
   /** A lost write has its own picture, which takes precedence. */
-  function ofSiblings(cut: PartitionPeriod, healedMs: number): readonly Mechanism[] {
-    if (judge.lost().some(({ atMs }) => atMs >= cut.sinceMs)) return [];
-    const writes = versionsApart(cut, copies.all()).map(({ write }) => write);
-    return [conflicts.siblings(writes, healedMs)].filter(isDrawn);
+  function ofSiblings(apart: Divergence): readonly Mechanism[] {
+    const { sinceMs, healedMs } = apart.partition;
+    if (judge.lost().some(({ atMs }) => atMs >= sinceMs)) return [];
+    const writes = versionsApart(apart, copies.all()).map(({ write }) => write);
+    return [conflicts.siblings(writes, healedMs ?? 0)].filter(isDrawn);
   }
 
-  function ofPartition(cut: PartitionPeriod, merges: ActResult["merges"]): readonly Mechanism[] {
+  function ofPartition(apart: Divergence, merges: ActResult["merges"]): readonly Mechanism[] {
     const keepsSiblings = view.rule === "revision-tree" || view.rule === "siblings";
-    return keepsSiblings ? ofSiblings(cut, cut.healedMs ?? 0) : ofMerges(merges, cut);
-  }
-
-  function ofHeal(nowMs: number, merges: ActResult["merges"]): readonly Mechanism[] {
-    const cut = partition();
-    const healedMs = cut?.healedMs ?? null;
-    if (cut === null || healedMs === null) return [];
-    if (settled?.healedMs === healedMs) return settled.diagrams;
-    const diagrams = ofPartition(cut, merges);
-    if (nowMs - healedMs > settledMs) settled = { healedMs, diagrams };
-    return diagrams;
+    return keepsSiblings ? ofSiblings(apart) : ofMerges(merges, apart);
   }
 
   return {
@@ -177,6 +169,7 @@ export function createMechanisms(sources: Sources): Mechanisms {
     all(nowMs, merges, attribution, isShown = (op) => !isLate(op)) {
       const logFilter = attribution && isShown;
       const run = freeRun(nowMs);
+      const apart = divergence();
       const failed = attribution
         ? null
         : raft.failedElection(run, changes(nowMs).at(-1)?.decidedMs ?? 0, nowMs);
@@ -185,22 +178,24 @@ export function createMechanisms(sources: Sources): Mechanisms {
       return [
         ...ofPromotions(planned ?? changes(nowMs), logFilter),
         view.mode === "active-passive" ? primaryReplica.staleReadLogs(stale, writeFacts(logFilter)) : null,
-        ...ofMerges(merges, partition()),
-        failed ?? raft.diagram(run, partition(), attribution !== undefined, isShown),
+        ...ofMerges(merges, apart),
+        failed ?? raft.diagram(run, apart?.partition ?? null, attribution !== undefined, isShown),
         quorum.diagram(stale, isShown),
       ].filter(isDrawn);
     },
-    explain: (nowMs, merges) =>
-      createExplanations({
+    explain(nowMs, merges) {
+      const apart = divergence();
+      return createExplanations({
         run: freeRun(nowMs),
         judge,
         raft,
         conflicts,
-        cut: partition(),
+        apart,
         changes: changes(nowMs).filter(({ promotedMs }) => promotedMs !== null),
         ofPromotion: (promotion) => ofPromotions([promotion]).filter(isDrawn),
-        merged: view.mode === "active-active" ? ofHeal(nowMs, merges) : [],
-      }),
+        merged: apart?.partition.healedMs == null ? [] : ofPartition(apart, merges),
+      });
+    },
   };
 }
 

@@ -1,13 +1,12 @@
 /** What last-write-wins and the CRDT make of the same conflicting copies. */
 
 import { applyWrite } from "../../../cluster/merge/typed-value";
-import { authorOf } from "../../../cluster/merge/write";
 import { canonicalJson, type Json, jsonBytes } from "../../../kernel/json";
 import type { MechanismOf } from "../../../protocol/lab/mechanism";
 import type { TypedValue } from "../../../protocol/site/replicated-op";
 import { recordedOperation } from "../../history/operations";
 import { byLwwOrder } from "../../history/writes/lww-order";
-import type { Write } from "../../history/writes/write";
+import { siteOf, type Write } from "../../history/writes/write";
 import type { KeyHistory } from "./copies";
 import type { Version } from "./divergence";
 
@@ -111,8 +110,6 @@ function storedValueOf(write: Write, history: KeyHistory): Json {
   return value?.value ?? null;
 }
 
-const siteOf = ({ author, dot }: Write) => author ?? authorOf(dot?.stream ?? "");
-
 const writesOf = ({ sites, write }: Version, { writes }: KeyHistory) =>
   writes.filter(({ author, atMs }) => sites.includes(author ?? "") && atMs <= write.atMs);
 
@@ -157,7 +154,7 @@ function countsOf(
 ): Pick<Crdt, "copies" | "counts" | "sampledFrom"> {
   const countIn = (copy: Iterable<Write>, site: string) =>
     [...copy].reduce((sum, write) => (siteOf(write) === site ? sum + Number(write.arg) : sum), 0);
-  const authors = [...new Set([...merged].map(siteOf))];
+  const authors: readonly string[] = [...new Set([...merged].map(siteOf))];
   const overtaken = new Set(
     authors.filter((site) => new Set(sides.map(({ copy }) => countIn(copy, site)).filter(Boolean)).size > 1),
   );

@@ -6,7 +6,6 @@ import type { SiteId } from "../../../protocol/ids";
 import { isBackground } from "../../../protocol/seat-name";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { OpenInterval } from "../interval";
-import type { Write } from "../writes/write";
 import type { Condition } from "./conditions";
 import { allFaultsIn } from "./conditions";
 import { intendedFault } from "./faults";
@@ -29,8 +28,6 @@ export type PartitionPeriod = {
   readonly sinceMs: number;
   readonly healedMs: number | null;
   readonly sides: readonly SideWrites[];
-  /** If later faults changed the sides: what they were before, oldest first. */
-  readonly stages?: readonly Stage[];
 };
 
 export type HealedPartition = PartitionPeriod & { readonly healedMs: number; readonly isInjected: boolean };
@@ -43,8 +40,6 @@ type Injected = {
 };
 
 type Separation = NonNullable<ReturnType<typeof separationIn>>;
-
-type Stage = { readonly untilMs: number; readonly sides: readonly Side[] };
 
 /** Tracks the writes acknowledged on each side of a partition. */
 export type PartitionTracker = {
@@ -73,7 +68,6 @@ type AckCount = { readonly count: number; readonly background: number; readonly 
 /** Periods closer than this belong to one partition: a class does not go offline all at once. */
 const sameIncidentMs = 30_000;
 const maxEarlier = 10;
-const maxStages = 100;
 const maxAcksPerSite = 5_000;
 
 export function createPartitionTracker(
@@ -88,7 +82,6 @@ export function createPartitionTracker(
   const slow = new Set<SiteId>();
   const gone = new Set<SiteId>();
   let sides: readonly Side[] = [];
-  let stages: readonly Stage[] = [];
   let acksBySite = new Map<string, AckCount>();
 
   /** The faults behind the last partition, before its sites began to reconnect one by one. */
@@ -126,8 +119,6 @@ export function createPartitionTracker(
 
     const wasPartitioned = isPartitioned;
     isPartitioned = after.length > 0;
-    if (isPartitioned && verb !== "reconnect")
-      stages = wasPartitioned ? [...stages.slice(-maxStages), { untilMs: atMs, sides }] : [];
     if (isPartitioned) sides = after;
     if (isPartitioned && verb !== "reconnect") widest = { faults, sides };
     if (isPartitioned === wasPartitioned) return;
@@ -145,9 +136,7 @@ export function createPartitionTracker(
   }
 
   const injected = (of: readonly Side[]) =>
-    sinceMs === null
-      ? null
-      : { sinceMs, healedMs, sides: of.map(savedBy), ...(stages.length > 0 && { stages }) };
+    sinceMs === null ? null : { sinceMs, healedMs, sides: of.map(savedBy) };
 
   function acksIn({ fromMs, toMs }: OpenInterval, site: SiteId): readonly number[] {
     return (ackTimes.get(site) ?? []).filter((atMs) => atMs > fromMs && (toMs === null || atMs < toMs));
@@ -189,7 +178,7 @@ export function createPartitionTracker(
       const whole = intervalOf(each.partition);
       const own = [...unclaimed].filter((absence) => runsOf([whole, absence], 0).length === 1);
       for (const absence of own) unclaimed.delete(absence);
-      return combine(each, own, whole);
+      return combine(each, own, spanOf([whole, ...own]));
     });
     const physical = runsOf([...unclaimed], 0)
       .slice(-maxEarlier)
@@ -224,7 +213,6 @@ export function createPartitionTracker(
     );
     if (apart.length === 0) return partition;
     return {
-      ...partition,
       sinceMs: whole.fromMs,
       healedMs: whole.toMs,
       sides: apart.map((side) => {
@@ -341,19 +329,4 @@ export function labelOfSide({ sides }: PartitionPeriod, side: SideWrites): strin
   const isOnline =
     side.sites.length > 1 && sides.every((each) => (each === side) === (each.offline === undefined));
   return isOnline ? "Online" : side.name;
-}
-
-type WriteOrigin = Pick<Write, "author" | "atMs">;
-
-/** True if two writes were made on different sides, and neither both before nor both after the partition. */
-export function areAcrossPartition(cut: PartitionPeriod | null, a: WriteOrigin, b: WriteOrigin): boolean {
-  const [here, there] = [sideOf(cut, a.author ?? ""), sideOf(cut, b.author ?? "")];
-  if (cut === null || here === undefined || there === undefined || here === there) return false;
-  const wereTogether = ({ atMs }: WriteOrigin) => {
-    const stage = cut.stages?.find(({ untilMs }) => atMs < untilMs);
-    const hadLeft = [here, there].some(({ offline }) => offline !== undefined && offline.fromMs <= atMs);
-    return stage !== undefined && !hadLeft && sideOf(stage, a.author ?? "") === sideOf(stage, b.author ?? "");
-  };
-  if (wereTogether(a) && wereTogether(b)) return false;
-  return Math.max(a.atMs, b.atMs) >= cut.sinceMs && Math.min(a.atMs, b.atMs) < (cut.healedMs ?? Infinity);
 }

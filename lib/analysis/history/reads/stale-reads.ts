@@ -5,8 +5,8 @@ import type { TraceEvent } from "../../../protocol/trace";
 import type { OpFilter } from "../late-requests";
 import { createClientOps } from "../operations";
 import { isLoss, type LedgerOutcome } from "../writes/key-state";
-import type { Write, Writes } from "../writes/write";
-import { createWriteLog, type WriteLog } from "../writes/write-log";
+import type { Write } from "../writes/write";
+import { createWriteLog } from "../writes/write-log";
 import { createMissedWriteFinder, type MissedWriteFinder } from "./missed-writes";
 
 /** Tracks reads that missed a write acknowledged, at any site, before they began. */
@@ -113,18 +113,8 @@ export function createStaleReads(
   };
 }
 
-/** The writes and stale reads of a trace, collected in one pass. */
-type WritesAndReads = {
-  readonly writes: Writes;
-  readonly droppedBy: WriteLog["droppedBy"];
-  /**
-   * Counts reads that missed a previously acknowledged write (A3). Missing a lost write is data loss rather than
-   * replica lag, and is excluded.
-   */
-  readonly staleReads: (outcomes: ReadonlyMap<string, LedgerOutcome>) => number;
-};
-
-export function writesAndReadsOf(events: readonly TraceEvent[], sinceMs = -Infinity): WritesAndReads {
+/** The writes of a whole trace, and the number of stale reads (A3) once their outcomes are known. */
+export function writesAndReadsOf(events: readonly TraceEvent[], sinceMs = -Infinity) {
   const log = createWriteLog();
   const ops = createClientOps();
   const lacking = new Map<string, readonly string[]>();
@@ -140,8 +130,7 @@ export function writesAndReadsOf(events: readonly TraceEvent[], sinceMs = -Infin
   reads.settle(Number.POSITIVE_INFINITY);
   return {
     writes: log.all(),
-    droppedBy: log.droppedBy,
-    staleReads: (outcomes) =>
+    staleReads: (outcomes: ReadonlyMap<string, LedgerOutcome>) =>
       [...lacking.values()].filter((writes) => writes.some((op) => !isLoss(outcomes.get(op)))).length,
   };
 }

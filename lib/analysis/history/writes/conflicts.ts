@@ -8,7 +8,7 @@ import { listOf } from "../../../protocol/format";
 import { isBackground } from "../../../protocol/seat-name";
 import type { TraceEvent } from "../../../protocol/trace";
 import { createEras } from "./eras";
-import { isInPastOf, type Write } from "./write";
+import { areConcurrent, siteOf, type Write } from "./write";
 import { fieldOf, isFieldRegisterWrite, keepsUnread, mergesConcurrent, preservesEffect } from "./write-kind";
 
 /** `atMs` is observer time; `wallMs` is the originating site's clock. */
@@ -95,7 +95,7 @@ export function createConflictTracker(writeOf: (op: string) => Write | undefined
   }
 
   function onSiblings({ op, key, atMs }: Arrival, ops: readonly string[], rule: string): void {
-    const sites = [...new Set(ops.flatMap((op) => authorOf(writeOf(op)) ?? []))];
+    const sites = [...new Set(ops.flatMap((op) => writeOf(op) ?? []).map(siteOf))];
     const outcome = rule === "app" ? "ruled" : "beside";
     recordOnce(op, `beside ${[...ops].sort()}`, { atMs, key, outcome, sites, count: ops.length });
   }
@@ -103,7 +103,7 @@ export function createConflictTracker(writeOf: (op: string) => Write | undefined
   function onPair({ op, key, atMs, over, shows }: Arrival, rule: string): void {
     const shown = writeOf(shows ?? "");
     const other = writeOf(shows === op ? (over ?? "") : op);
-    if (shown === undefined || other === undefined || !isConcurrent(shown, other)) return;
+    if (shown === undefined || other === undefined || !areConcurrent(shown, other)) return;
     const outcome = outcomeOf(rule, shown, other);
     if (outcome === null) return;
     const name = outcome === "merged" ? [shown.op, other.op].sort().join(" ") : other.op;
@@ -126,19 +126,9 @@ export function createConflictTracker(writeOf: (op: string) => Write | undefined
   };
 }
 
-/** The site that made a write: its stream is named after it, with a number once a disk was lost. */
-function authorOf(write: Write | undefined): string | null {
-  return write?.dot?.stream.replace(/#\d+$/, "") ?? write?.author ?? null;
-}
-
 function conflictingWriteOf(write: Write): ConflictingWrite | null {
-  const site = authorOf(write);
   const { op, f, atMs, wallMs } = write;
-  return site === null ? null : { op, site, f, atMs, wallMs };
-}
-
-function isConcurrent(a: Write, b: Write): boolean {
-  return a.op !== b.op && !isInPastOf(a, b) && !isInPastOf(b, a);
+  return siteOf(write) === "" ? null : { op, site: siteOf(write), f, atMs, wallMs };
 }
 
 /** Null if the writes did not conflict, or the trace cannot show which took effect. */

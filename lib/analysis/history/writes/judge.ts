@@ -2,7 +2,6 @@ import { isArrival, isRead } from "../../../cluster/trace/outcomes";
 import { createRecent } from "../../../kernel/recent";
 import type { PodMetrics } from "../../../protocol/lab/snapshot";
 import type { TraceEvent } from "../../../protocol/trace";
-import type { Promotion } from "../cluster/primaries";
 import { createClientCompletions } from "../operations";
 import { childrenIn, inferKeyState, isLoss, type LedgerOutcome } from "./key-state";
 import { createVoteArchive, type EvictedWrite, isLwwVote, keepsParent } from "./vote-archive";
@@ -42,11 +41,7 @@ export type Judge = {
  * An acknowledged write that is lost: `erased` with the log or disk that had it, or `silentlyLost` to a write whose
  * author had not seen it.
  */
-export type JudgedLoss = Write & {
-  readonly outcome: "erased" | "silentlyLost";
-  /** The promotion that dropped it from a single log, if one did. */
-  readonly droppedBy: Promotion | undefined;
-};
+export type JudgedLoss = Write & { readonly outcome: "erased" | "silentlyLost" };
 
 /** Older writes are evicted and keep their last outcome, unless the vote archive takes them. */
 export const maxTrackedWrites = 20_000;
@@ -93,7 +88,7 @@ export function createJudge(
       const end = ends.get(write.op);
       if (isSilentConflict(outcome, write, end)) conflicts.push(write.op);
       // Tagged in place, since copying thousands of lost votes on every pass is slow.
-      if (end === "ok") lost.push(Object.assign(write, { outcome, droppedBy: log.droppedBy(write) }));
+      if (end === "ok") lost.push(Object.assign(write, { outcome }));
     }
     const totals = state.beside
       .flatMap((op) => log.get(op) ?? [])

@@ -1,4 +1,4 @@
-/** Which writes of one generation of a single log the primary still has, and which promotion dropped the others. */
+/** Which writes of a single log its primary still has, and which promotion dropped the others (H20). */
 
 import type { EventOf } from "../../../cluster/trace/outcomes";
 import type { Position } from "../../../protocol/position";
@@ -8,20 +8,25 @@ import type { Write } from "./write";
 /** A site's time as the primary of one epoch. Its log ended at `end` when it last took the role. */
 type Tenure = Promotion & { end: Position };
 
-/** `writes` are those of this generation. Sites that are `away` cannot be reached, and may have stopped. */
-export function createSurvivingLog(
-  writes: () => readonly Write[],
-  away: ReadonlySet<string>,
-  onChange: () => void,
-) {
-  /** In order of time. */
-  const tenures: Tenure[] = [];
-  /** The log position at which each epoch started. */
-  const starts = new Map<number, Position>();
+type Sources = {
+  /** Those of one generation. */
+  readonly writes: () => readonly Write[];
+  /** The sites that are out of contact. */
+  readonly away: ReadonlySet<string>;
+  readonly isVrrp: () => boolean;
+  readonly onChange: () => void;
+};
+
+const maxTenures = 4_000;
+
+export function createSurvivingLog({ writes, away, isVrrp, onChange }: Sources) {
+  let tenures: readonly Tenure[] = [];
   /** The sites that act as primary, by their own account. */
   const acting = new Map<string, Tenure>();
-  /** The last tenure that had a write. */
-  const keptBy = new WeakMap<Write, Tenure>();
+  /** The log position at which each epoch started. */
+  const starts = new Map<number, Position>();
+  /** When the last primary that had a write was promoted. */
+  const keptMs = new WeakMap<Write, number>();
   /** Whose log counts. Without a coordinator, several sites can claim one epoch. */
   let primaries: readonly Tenure[] = [];
 
@@ -29,13 +34,8 @@ export function createSurvivingLog(
 
   /** True if a log ending at `end` contains the position. Each earlier epoch is truncated where the next began. */
   function isWithin(place: Position, end: Position): boolean {
-    let last = end;
-    while (place.epoch < last.epoch) {
-      const before = starts.get(last.epoch);
-      if (before === undefined) break;
-      last = before;
-    }
-    return place.epoch <= last.epoch && place.lsn <= last.lsn;
+    const before = place.epoch < end.epoch ? starts.get(end.epoch) : undefined;
+    return before ? isWithin(place, before) : place.epoch <= end.epoch && place.lsn <= end.lsn;
   }
 
   /** A primary may have a write that it has not traced: one from a full sync, or its own while its trace is late. */
@@ -48,7 +48,38 @@ export function createSurvivingLog(
     return !isWithPrimary(write) && !primaries.some(has);
   }
 
-  function review(): void {
+  /** `keeper` is a primary that is now known to have had the write. */
+  function findDropper(write: Write, keeper: Tenure | undefined): void {
+    if (keeper !== undefined) keptMs.set(write, Math.max(keeper.atMs, keptMs.get(write) ?? 0));
+    const lastMs = keptMs.get(write);
+    write.droppedBy = tenures.find(({ atMs, epoch }) =>
+      lastMs === undefined ? epoch > write.epoch : atMs > lastMs,
+    );
+  }
+
+  function onPromotion({ site, epoch, atMs }: EventOf<"role">, end: Position): void {
+    const known = tenures.find((each) => each.site === site && each.epoch === epoch);
+    const tenure = Object.assign(known ?? { site, epoch, atMs }, { end });
+    if (known === undefined)
+      tenures = [...tenures, tenure].sort((a, b) => a.atMs - b.atMs).slice(-maxTenures);
+    if (end.epoch < epoch && end.lsn >= (starts.get(epoch)?.lsn ?? 0)) starts.set(epoch, end);
+    acting.set(site, tenure);
+    for (const write of writes()) {
+      // Its own log ends before this write: a crash took it before it was durable.
+      if (write.place !== null && !isWithin(write.place, end)) write.holders.delete(site);
+      findDropper(write, write.holders.has(site) ? tenure : undefined);
+    }
+    onChange();
+  }
+
+  /** The latest epoch counts. Under VRRP none fences another, so an older one counts again once its rival is gone. */
+  function choosePrimaries(promoted?: Tenure): void {
+    const claims = isVrrp() ? [...acting.values()].filter(({ site }) => !away.has(site)) : tenures;
+    const latest = Math.max(...claims.map(({ epoch }) => epoch));
+    const next = claims.filter(({ epoch }) => epoch === latest);
+    const isSame = next.length === primaries.length && next.every((each) => primaries.includes(each));
+    if (next.length === 0 || (isSame && promoted?.epoch !== latest)) return;
+    primaries = next;
     for (const write of writes()) {
       write.absent = lacks(write);
       write.discarded &&= !isWithPrimary(write);
@@ -56,63 +87,23 @@ export function createSurvivingLog(
     onChange();
   }
 
-  function onPromotion({ site, epoch, atMs }: EventOf<"role">, end: Position): void {
-    const known = tenures.find((each) => each.site === site && each.epoch === epoch);
-    const tenure = Object.assign(known ?? { site, epoch, atMs }, { end });
-    if (known === undefined)
-      tenures.splice(tenures.findLastIndex((each) => each.atMs <= atMs) + 1, 0, tenure);
-    if (end.epoch < epoch && end.lsn >= (starts.get(epoch)?.lsn ?? 0)) starts.set(epoch, end);
-    acting.set(site, tenure);
-    for (const write of writes()) {
-      // Its own log ends before this write: a crash took it before it was durable.
-      if (write.place !== null && !isWithin(write.place, end)) write.holders.delete(site);
-      if (write.holders.has(site)) keep(write, tenure);
-    }
-    onChange();
-  }
-
-  function keep(write: Write, tenure: Tenure | undefined): void {
-    if (tenure !== undefined && tenure.atMs >= (keptBy.get(write)?.atMs ?? 0)) keptBy.set(write, tenure);
-  }
-
-  /**
-   * The latest epoch rules. Under VRRP no epoch fences another, so an older primary that has never stepped down rules
-   * again once its rival is gone.
-   */
-  function choosePrimaries(isVrrp: boolean, promoted?: Tenure): void {
-    const claims = isVrrp ? [...acting.values()].filter(({ site }) => !away.has(site)) : tenures;
-    const latest = Math.max(...claims.map(({ epoch }) => epoch));
-    const next = claims.filter(({ epoch }) => epoch === latest);
-    const isSame = next.length === primaries.length && next.every((each) => primaries.includes(each));
-    if (next.length === 0 || (isSame && promoted?.epoch !== latest)) return;
-    primaries = next;
-    review();
-  }
-
   return {
     isWithPrimary,
-    epoch: () => primaries[0]?.epoch ?? 0,
-    isPrimaryOf: (site: string, of: number) =>
-      primaries.some((each) => each.site === site && each.epoch >= of),
-    onRole(event: EventOf<"role">, isVrrp: boolean): void {
+    primaries: () => primaries,
+    onRole(event: EventOf<"role">): void {
       acting.delete(event.site);
       if (event.end !== undefined) onPromotion(event, event.end);
-      choosePrimaries(isVrrp, acting.get(event.site));
+      choosePrimaries(acting.get(event.site));
     },
     /** A site has left or returned, or its process has ended. */
-    onPresence(site: string, hasEnded: boolean, isVrrp: boolean): void {
+    onPresence(site: string, hasEnded: boolean): void {
       if (hasEnded) acting.delete(site);
-      choosePrimaries(isVrrp);
+      choosePrimaries();
     },
-    /** Returns true for a write of a deposed primary that its successor lacks, as in a split brain. */
-    onArrival(write: Write, site: string): boolean {
-      keep(write, acting.get(site));
-      return primaries.some(({ epoch }) => epoch > write.epoch) && lacks(write);
-    },
-    /** The promotion after the last primary that had the write. */
-    droppedBy(write: Write): Promotion | undefined {
-      const last = keptBy.get(write);
-      return tenures.find(({ atMs, epoch }) => (last === undefined ? epoch > write.epoch : atMs > last.atMs));
+    /** A deposed primary may go on writing, as in a split brain. */
+    onArrival(write: Write, site: string): void {
+      findDropper(write, acting.get(site));
+      write.absent ||= primaries.some(({ epoch }) => epoch > write.epoch) && lacks(write);
     },
   };
 }

@@ -12,7 +12,6 @@ import { createRecent } from "../../../kernel/recent";
 import { noteIn } from "../../../protocol/note";
 import type { TraceEvent } from "../../../protocol/trace";
 import { type Fault, faultIn, lostDiskOf } from "../cluster/faults";
-import type { Promotion } from "../cluster/primaries";
 import { recordDisplacement } from "./displacement";
 import { createEras } from "./eras";
 import { addToGroup } from "./key-state";
@@ -45,8 +44,6 @@ export type WriteLog = {
    * by building on it before it merges.
    */
   readonly mayReturn: (op: string, unseen: readonly string[]) => boolean;
-  /** The promotion that dropped a lost write from a single log, if one did. */
-  readonly droppedBy: (write: Write) => Promotion | undefined;
   readonly size: () => number;
   readonly all: () => Writes;
   /** Includes every epoch's attempt at a retried write. */
@@ -101,15 +98,18 @@ export function createWriteLog(): WriteLog {
 
   const isVrrp = () => view?.cluster?.failover === "peer";
 
+  /** A partitioned coordinator may report no view for the latest epoch. */
+  const currentEpoch = () => Math.max(view?.epoch ?? 0, logOf().primaries()[0]?.epoch ?? 0);
+
   function changeAll(): void {
     changed = new Set(byKey.keys());
   }
 
   function logOf(epoch = Infinity) {
     const generation = eras.of(epoch);
-    const own = () =>
+    const writes = () =>
       allAttempts().filter((write) => write.era === null && eras.of(write.epoch) === generation);
-    const log = logs.get(generation) ?? createSurvivingLog(own, away, changeAll);
+    const log = logs.get(generation) ?? createSurvivingLog({ writes, away, isVrrp, onChange: changeAll });
     logs.set(generation, log);
     return log;
   }
@@ -148,7 +148,7 @@ export function createWriteLog(): WriteLog {
       if (write.era?.mode === "quorum" && !keepsUnread(write.era.rule)) supersedePrevious(write, site);
     }
     if (write.era === null && (known === undefined || kind === "append")) write.place = position;
-    if (write.era === null && logOf(write.epoch).onArrival(write, site)) write.absent = true;
+    if (write.era === null) logOf(write.epoch).onArrival(write, site);
     markUndelivered(write);
     recordDisplacement(write, event, { latest, allAttempts });
   }
@@ -177,14 +177,15 @@ export function createWriteLog(): WriteLog {
 
   /** Marks writes of `site` as lost if only the unreachable sites in `missing` hold them. */
   function strand({ site, missing }: { readonly site: string; readonly missing: readonly string[] }): void {
+    const epoch = currentEpoch();
+    const isPrimary = logOf()
+      .primaries()
+      .some((each) => each.site === site && each.epoch === epoch);
     for (const write of allAttempts()) {
       const { author, era, holders } = write;
       // A primary that was never replaced, or was promoted again, still has the authoritative log.
-      const { epoch = 0, members = [] } = view ?? {};
       const isLeftBehind =
-        era === null
-          ? write.epoch < epoch && !logOf().isPrimaryOf(site, epoch)
-          : holders.size < members.length;
+        era === null ? write.epoch < epoch && !isPrimary : holders.size < (view?.members.length ?? 0);
       if (author !== site || !isLeftBehind || [...holders].some((holder) => !missing.includes(holder)))
         continue;
       write.absent = true;
@@ -259,7 +260,7 @@ export function createWriteLog(): WriteLog {
   }
 
   function onRole(event: EventOf<"role">): void {
-    logOf(event.epoch).onRole(event, isVrrp());
+    logOf(event.epoch).onRole(event);
     // A restart takes an unflushed write without a trace. If it was flushed after all, some site will show it.
     for (const write of unconfirmed.get(event.site) ?? []) {
       write.discarded ||= write.holders.size === 1;
@@ -274,12 +275,12 @@ export function createWriteLog(): WriteLog {
     if (fault.site === null) return;
     if (lostDiskOf(fault) !== null) loseDisk(fault.site, fault.atMs);
     if (fault.cause === "accident") setAway(fault.site, isDisruptive(fault.do), fault.do === "restart");
-    else if (fault.do === "crash") logOf().onPresence(fault.site, true, isVrrp());
+    else if (fault.do === "crash") logOf().onPresence(fault.site, true);
   }
 
   function setAway(site: string, isAway: boolean, hasRestarted: boolean): void {
     away[isAway ? "add" : "delete"](site);
-    logOf().onPresence(site, hasRestarted, isVrrp());
+    logOf().onPresence(site, hasRestarted);
     for (const write of allAttempts()) markUndelivered(write);
   }
 
@@ -327,11 +328,8 @@ export function createWriteLog(): WriteLog {
       if (write === undefined || eras.of(write.epoch) !== eras.now()) return false;
       if (write.era !== null) return unseen.some((site) => write.holders.has(site));
       // A crash takes an unflushed write without a trace. A site that follows the current log no longer has it.
-      return [...write.holders].some(
-        (site) => lastEpochAt.get(site) !== Math.max(view?.epoch ?? 0, logOf().epoch()),
-      );
+      return [...write.holders].some((site) => lastEpochAt.get(site) !== currentEpoch());
     },
-    droppedBy: (write) => (write.era === null ? logOf(write.epoch).droppedBy(write) : undefined),
     size: () => attempts.size,
     attempts: allAttempts,
     all() {

@@ -1,10 +1,12 @@
 import { coversWrite } from "../../../cluster/clock/causal-context";
 import { covers } from "../../../cluster/clock/vector";
+import { authorOf } from "../../../cluster/merge/write";
 import type { Arrival, Completion, EventOf } from "../../../cluster/trace/outcomes";
 import type { Json } from "../../../kernel/json";
 import { votesKey } from "../../../protocol/lab/holding";
 import type { Position } from "../../../protocol/position";
 import type { Vector } from "../../../protocol/vector";
+import type { Promotion } from "../cluster/primaries";
 import type { Era } from "./eras";
 
 /** A write reconstructed from the trace: its origin, what it replaced and which sites hold it. */
@@ -62,6 +64,8 @@ export type Write = {
   discarded: boolean;
   /** Missing from the start of the current epoch or generation, and so lost even if a site still holds it. */
   absent: boolean;
+  /** If it is missing from a single log: the promotion that dropped it, if one did. */
+  droppedBy: Promotion | undefined;
   /** Only sites that are out of contact have it, so it has beaten nothing in the rest of the cluster. */
   isUndelivered: boolean;
   /** A `reserve` on a plain value, which it replaces. On a counter it is a decrement. */
@@ -104,6 +108,7 @@ export function writeIn(event: Arrival, n: number, era: Era | null): Write {
     formerHolders: [],
     discarded: false,
     absent: false,
+    droppedBy: undefined,
     isUndelivered: false,
     isOnRegister: false,
   };
@@ -125,6 +130,11 @@ export function isInPastOf(later: Write, { dot, era, holders, shadow }: Write): 
   const isDecided = era === later.era && era?.mode === "active-active" && holders.size > 1;
   return isDecided || covers(later.shadow, shadow);
 }
+
+export const areConcurrent = (a: Write, b: Write) => !isInPastOf(a, b) && !isInPastOf(b, a);
+
+/** The site that made a write. Until that site reports, only its stream tells. */
+export const siteOf = ({ author, dot }: Write) => authorOf(dot?.stream ?? author ?? "");
 
 /** True when the session of `later` had read `earlier`, or what had replaced it. For quorums, see E187. */
 export function hasRead(later: Write, { dot, key, era, read }: Write): boolean {

@@ -1,7 +1,5 @@
 /** Finds the experiments of a lab without a lesson: its failovers and its merged partitions (H19). */
 
-import { authorOf } from "../../../cluster/merge/write";
-import { assert } from "../../../kernel/assert";
 import { hasNoLog } from "../../../protocol/deciders";
 import type { SiteId } from "../../../protocol/ids";
 import type { ExperimentFigures } from "../../../protocol/lab/experiment";
@@ -11,16 +9,15 @@ import type { ExplainedChange } from "../../history/cluster/causes";
 import { stopOf } from "../../history/cluster/conditions";
 import { generationIn } from "../../history/cluster/history";
 import type { HealedPartition } from "../../history/cluster/partitions";
-import { sideAt, sideOf, wasApart } from "../../history/cluster/partitions";
 import { isPromotionOf } from "../../history/cluster/primaries";
-import { addToGroup } from "../../history/writes/key-state";
 import { byLwwOrder } from "../../history/writes/lww-order";
+import { divergenceOf, groupBySide, haveMet } from "../../history/writes/sides";
 import { mayHaveSaved } from "../../history/writes/unseen-writes";
 import type { Write } from "../../history/writes/write";
-import { isDropped, isInPastOf, isVote, madeAtMs } from "../../history/writes/write";
+import { isDropped, isVote, siteOf } from "../../history/writes/write";
 import type { ActEvidence } from "../act-metrics";
 import { timeFailover } from "../attribution";
-import { haveMet, mergesOf, wroteApart } from "../by-side";
+import { mergesOf } from "../by-side";
 import { createHoldingTests } from "../since/site-copy";
 import type { DroppedVote } from "../votes";
 
@@ -46,7 +43,10 @@ export function experimentsOf(evidence: Evidence) {
   const { first, view } = generationIn(history);
   const healed =
     first && view && hasNoLog(view) ? partitions.healed().filter(({ sinceMs }) => sinceMs >= first.atMs) : [];
-  const merges = healed.length === 0 ? [] : healed.map(mergeFinder(evidence)).flatMap((each) => each ?? []);
+  const delivery = first && healed.length > 0 ? deliveryOf(evidence, first.epoch) : null;
+  const merges = healed.flatMap(
+    (each) => (delivery && mergeOf(each, surroundingsOf(each, healed), delivery, evidence)) ?? [],
+  );
   return [...failovers, ...merges]
     .filter(({ figures }) => figures.fromMs >= judge.forgottenUntilMs())
     .sort((a, b) => a.figures.toMs - b.figures.toMs);
@@ -91,15 +91,15 @@ function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperimen
   };
 }
 
-/** Counts the votes as the best-informed site has them, so that the figures add up to a total that phones show. */
-function mergeFinder({ history, judge, votes, saved, mechanisms, nowMs, dropped }: Evidence) {
-  const { first, view } = generationIn(history);
-  assert(first !== undefined && view !== undefined, "a partitioned cluster has a view");
-  const lost = judge.lost();
-  const all = judge.attempts().filter(({ epoch }) => epoch >= first.epoch);
-  const cast = view.mode === "active-active" ? all.filter(isVote) : [];
-  const testFor = createHoldingTests(all);
-  const copies = view.members
+type Delivery = ReturnType<typeof deliveryOf>;
+
+/** Votes count as the best-informed site in contact has them, so that they add up to a total that phones show. */
+function deliveryOf({ history, judge, votes, nowMs }: Evidence, fromEpoch: number) {
+  const { members = [], mode } = history.views().at(-1) ?? {};
+  const writes = judge.attempts().filter(({ epoch }) => epoch >= fromEpoch);
+  const cast = mode === "active-active" ? writes.filter(isVote) : [];
+  const testFor = createHoldingTests(writes);
+  const copies = members
     .filter(
       (site) => history.lastSeenMs(site, nowMs) === undefined && !stopOf(history.knownCondition(), site),
     )
@@ -107,83 +107,76 @@ function mergeFinder({ history, judge, votes, saved, mechanisms, nowMs, dropped 
   const [fullest = []] = copies.map((holds) => cast.filter(holds)).sort((a, b) => b.length - a.length);
   const delivered = new Set(fullest);
   const elsewhere = cast.filter((vote) => !delivered.has(vote));
-  const kept = votes.kept(new Set(elsewhere.map(({ op }) => op)));
-  const gone = new Set(cast.flatMap(({ op }) => (kept.has(op) ? [] : op)));
-  const ackOf = (write: Write) => ({
-    isVote: true,
-    servedBy: authorOf(write.dot?.stream ?? ""),
-    atMs: saved.get(write.op)?.atMs ?? madeAtMs(write, view),
-  });
-  const concurrent = new Set(
-    dropped().flatMap(({ op, kind }) => (kind === "concurrency" && gone.has(op) ? op : [])),
-  );
-  const isWhole = first.seed === undefined && judge.forgottenUntilMs() === 0;
+  return { writes, copies, fullest, elsewhere, kept: votes.kept(new Set(elsewhere.map(({ op }) => op))) };
+}
 
-  return (
-    partition: HealedPartition,
-    _: number,
-    partitions: readonly HealedPartition[],
-  ): FoundExperiment | null => {
-    const firsts = partition.sides.flatMap(
-      (side) =>
-        fullest.find(
-          (vote) => sideOf(partition, ackOf(vote).servedBy) === side && wasApart(partition, ackOf(vote)),
-        ) ?? [],
+/** The time between a partition's neighbours, to which its writes and its chance conflicts belong. */
+function surroundingsOf({ sinceMs, healedMs }: HealedPartition, all: readonly HealedPartition[]) {
+  const fromMs = Math.max(0, ...all.map((each) => each.healedMs).filter((ms) => ms <= sinceMs));
+  const toMs = Math.min(...all.map((each) => each.sinceMs).filter((ms) => ms >= healedMs));
+  return ({ atMs }: Write) => atMs >= fromMs && atMs < toMs;
+}
+
+/** Null until the sides have merged. */
+function mergeOf(
+  partition: HealedPartition,
+  isNear: (write: Write) => boolean,
+  { writes, copies, fullest, elsewhere, kept }: Delivery,
+  evidence: Evidence,
+): FoundExperiment | null {
+  const { history, judge, votes, saved, mechanisms } = evidence;
+  const near = writes.filter(isNear);
+  const apart = divergenceOf(partition, near, history);
+  const sideOf = (write: Write) => (isNear(write) ? apart.sideOf(write) : undefined);
+  const awaited = elsewhere.filter((vote) => sideOf(vote) && !isDropped(vote));
+  const isMerging = copies.length === 0 || awaited.some((vote) => copies.some((holds) => holds(vote)));
+  if (
+    isMerging ||
+    !haveMet(
+      groupBySide(
+        apart,
+        near.filter(({ op }) => saved.has(op)),
+      ),
+    )
+  )
+    return null;
+
+  const cast = fullest.map((vote) => ({ op: vote.op, atMs: vote.atMs, side: sideOf(vote) }));
+  const merges = mergesOf(partition, cast, { lww: (op) => kept.has(op), crdt: () => true });
+  const { first, view } = generationIn(history);
+  const isWhole = first?.seed === undefined && judge.forgottenUntilMs() === 0;
+  const byChance = new Set(evidence.dropped().flatMap(({ op, kind }) => (kind === "concurrency" ? op : [])));
+  const outside = fullest.filter(
+    (vote) => isNear(vote) && !sideOf(vote) && !kept.has(vote.op) && byChance.has(vote.op),
+  );
+  const overwritten = [...groupBySide(apart, fullest.filter(isNear)).values()].flatMap((own) => {
+    const total = votes.totalOf(own.sort(byLwwOrder).at(-1)?.op ?? "");
+    return own.filter(({ op }) => !kept.has(op) && !total.has(op));
+  });
+  const { sinceMs, healedMs } = partition;
+  const missing = history
+    .absences()
+    .filter(
+      ({ fromMs, toMs, hasStopped }) =>
+        toMs === null && fromMs <= healedMs && (fromMs >= sinceMs || !hasStopped),
     );
-    /** A side is still apart just after the heal, until it has heard from another. The diagrams count the same way. */
-    function originOf(write: Write) {
-      const ack = ackOf(write);
-      if (ack.atMs <= partition.healedMs || firsts.length < 2) return ack;
-      const side = sideOf(partition, ack.servedBy);
-      const hasHeard = firsts.some(
-        (vote) => isInPastOf(write, vote) && sideOf(partition, ackOf(vote).servedBy) !== side,
-      );
-      return hasHeard || side === undefined ? ack : { ...ack, atMs: partition.healedMs };
-    }
-    const counted = fullest.map((vote) => [vote.op, originOf(vote)] as const);
-    const isApart = (write: Write) => wasApart(partition, originOf(write));
-    const awaited = elsewhere.filter((vote) => isApart(vote) && !isDropped(vote));
-    const isMerging = awaited.some((vote) => copies.some((holds) => holds(vote)));
-    if (isMerging || copies.length === 0 || !wroteApart(partition, saved, judge.write, haveMet)) return null;
-    const merges = mergesOf(partition, { saved: counted, gone, rule: "lww", keptUnderLww: () => kept });
-    const { sinceMs, healedMs } = partition;
-    const fromMs = Math.max(0, ...partitions.map((each) => each.healedMs).filter((ms) => ms <= sinceMs));
-    const untilMs = Math.min(...partitions.map((each) => each.sinceMs).filter((ms) => ms >= healedMs));
-    const outside = counted.filter(
-      ([op, origin]) =>
-        concurrent.has(op) && origin.atMs > fromMs && origin.atMs < untilMs && !wasApart(partition, origin),
-    );
-    const bySide = new Map<unknown, Write[]>();
-    for (const vote of fullest.filter(isApart))
-      addToGroup(bySide, sideAt(partition, originOf(vote).servedBy, originOf(vote).atMs), vote);
-    const overwritten = [...bySide.values()].flatMap((own) => {
-      const total = votes.totalOf(own.sort(byLwwOrder).at(-1)?.op ?? "");
-      return own.filter(({ op }) => gone.has(op) && !total.has(op));
-    });
-    const missing = history
-      .absences()
-      .filter(
-        (each) =>
-          each.toMs === null && each.fromMs <= healedMs && (each.fromMs >= sinceMs || !each.hasStopped),
-      );
-    const sites = awaited.map((vote) => originOf(vote).servedBy);
-    return {
-      figures: {
-        kind: "merge",
-        fromMs: sinceMs,
-        toMs: healedMs,
-        isInjected: partition.isInjected,
-        isByUpdates: view.byUpdates === true,
-        merges: merges && (isWhole ? merges : { ...merges, before: undefined, after: undefined }),
-        undelivered: [...new Set(sites)].map((site) => ({
-          site,
-          count: sites.filter((each) => each === site).length,
-        })),
-        missing: missing.map(({ site }) => site),
-        concurrent: { withinSides: overwritten.length, outside: outside.length },
-        lostWrites: lost.filter(isApart).length,
-      },
-      draw: () => mechanisms.ofPartition(partition, merges),
-    };
+  const holders = awaited.map(siteOf);
+  return {
+    figures: {
+      kind: "merge",
+      fromMs: sinceMs,
+      toMs: healedMs,
+      isInjected: partition.isInjected,
+      isByUpdates: view?.byUpdates === true,
+      merges: merges && (isWhole ? merges : { ...merges, before: undefined, after: undefined }),
+      undelivered: [...new Set(holders)].map((site) => ({
+        site,
+        count: holders.filter((each) => each === site).length,
+      })),
+      missing: missing.map(({ site }) => site),
+      concurrent: { withinSides: overwritten.length, outside: outside.length },
+      lostWrites: judge.lost().filter(sideOf).length,
+    },
+    draw: () => mechanisms.ofPartition({ partition, sideOf }, merges),
   };
 }

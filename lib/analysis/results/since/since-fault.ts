@@ -1,7 +1,6 @@
 /** Sorts each site's writes into those from before a fault, and those since by their outcome (H17). */
 
 import { authorOf } from "../../../cluster/merge/write";
-import type { EventOf } from "../../../cluster/trace/outcomes";
 import type { Cluster } from "../../../protocol/cluster";
 import { everySiteWrites, usesConsensus } from "../../../protocol/deciders";
 import type { SiteId } from "../../../protocol/ids";
@@ -12,12 +11,12 @@ import { healthyCondition, stalledMs, stopOf } from "../../history/cluster/condi
 import { lostDiskOf } from "../../history/cluster/faults";
 import type { ClusterHistory } from "../../history/cluster/history";
 import { generationIn } from "../../history/cluster/history";
-import type { PartitionPeriod } from "../../history/cluster/partitions";
 import { labelOfSide, sideAt, sidesToDraw } from "../../history/cluster/partitions";
 import type { OpFilter } from "../../history/late-requests";
 import type { Judge } from "../../history/writes/judge";
+import type { Divergence } from "../../history/writes/sides";
 import type { Write } from "../../history/writes/write";
-import { isDropped, isVote, madeAtMs } from "../../history/writes/write";
+import { isDropped, isVote, madeAtMs, siteOf } from "../../history/writes/write";
 import type { AckedWrite } from "../by-side";
 import type { Anchor } from "./anchor";
 import type { ReportedLog } from "./site-copy";
@@ -39,7 +38,7 @@ type Evidence = SinceContext & {
   readonly anchor: Anchor | null;
   readonly history: ClusterHistory;
   readonly judge: Judge;
-  readonly partition: PartitionPeriod | null;
+  readonly divergence: Divergence | null;
   readonly saved: ReadonlyMap<string, AckedWrite>;
   readonly isLate: OpFilter;
 };
@@ -69,7 +68,7 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
   const isCommon = commonTest(copies, evidence);
   const counted = shown.filter(({ op }) => !evidence.isLate(op));
   const common = counted.filter(isCommon);
-  const { sides, sideOf } = originsOf(evidence, view);
+  const { sides, sideOf } = originsOf(evidence);
   const added = counted.filter((write) => !isCommon(write)).map((write) => ({ write, side: sideOf(write) }));
   const stateOf = outcomeTest(all, lost, evidence);
   const isRecent = recencyTest(evidence);
@@ -169,30 +168,25 @@ function commonTest(copies: ReturnType<typeof copiesOf>, { anchor, history, clus
 /** False for a write that an earlier failover or lost disk took. */
 function recencyTest({ anchor, history }: Evidence) {
   const sinceMs = anchor?.atMs ?? Infinity;
-  const epoch = history.promotions().findLast(({ atMs }) => atMs < sinceMs)?.epoch ?? 0;
   const wiped = history
     .conditions()
     .flatMap(({ atMs, fault }) => (atMs >= sinceMs && lostDiskOf(fault)) || []);
   return (write: Write) =>
-    write.atMs >= sinceMs ||
-    (write.era === null ? write.epoch >= epoch : wiped.some((site) => write.formerHolders.includes(site)));
+    Math.max(write.atMs, write.droppedBy?.atMs ?? 0) >= sinceMs ||
+    wiped.some((site) => write.formerHolders.includes(site));
 }
 
-/** Attributes writes to sides as `mergesOf` does. */
-function originsOf({ anchor, partition, saved, cluster }: Evidence, view: EventOf<"view">) {
-  const healedMs = partition?.healedMs ?? Infinity;
-  if (!anchor || !partition || healedMs < anchor.atMs || !everySiteWrites(cluster.mode))
-    return { sides: [], sideOf: () => -1 };
-  const sides = sidesToDraw(partition);
+/** A write that was on its way at the fault is drawn on its own side, even if no other side has written. */
+function originsOf({ anchor, divergence, cluster }: Evidence) {
+  if (!anchor || !divergence || !everySiteWrites(cluster.mode)) return { sides: [], sideOf: () => -1 };
+  const { partition } = divergence;
+  const sides = (partition.healedMs ?? Infinity) < anchor.atMs ? [] : sidesToDraw(partition);
   return {
     sides: sides.map((side) => labelOfSide(partition, side)),
     sideOf(write: Write): number {
-      const { op, dot } = write;
-      const madeMs = saved.get(op)?.atMs ?? madeAtMs(write, view);
-      const side =
-        dot &&
-        madeMs <= healedMs &&
-        sideAt(partition, authorOf(dot.stream), Math.max(madeMs, partition.sinceMs));
+      const early =
+        write.atMs < partition.sinceMs ? sideAt(partition, siteOf(write), partition.sinceMs) : undefined;
+      const side = divergence.sideOf(write) ?? early;
       return side ? sides.indexOf(side) : -1;
     },
   };

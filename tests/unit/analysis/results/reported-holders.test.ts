@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { Write } from "../../../../lib/analysis/history/writes/write";
-import { isDropped, withReportedHolders } from "../../../../lib/analysis/results/since/site-copy";
+import { isDropped, type Write } from "../../../../lib/analysis/history/writes/write";
+import { withReportedHolders } from "../../../../lib/analysis/results/since/site-copy";
 
 test.each([
   ["a follower's log reaches it", 60, false, false],

@@ -1,0 +1,87 @@
+/** Which writes were made apart in a partition, and on which side (H24). Every count and picture of a merge asks here. */
+
+import { type ClusterHistory, generationIn } from "../cluster/history";
+import { type PartitionPeriod, type SideWrites, sideAt, sideOf, wasApart } from "../cluster/partitions";
+import { addToGroup } from "./key-state";
+import { areConcurrent, isInPastOf, madeAtMs, siteOf, type Write } from "./write";
+
+export type Divergence = {
+  readonly partition: PartitionPeriod;
+  /** Undefined for a write that was not made apart. */
+  readonly sideOf: (write: Write) => SideWrites | undefined;
+};
+
+export function divergenceOf(
+  partition: PartitionPeriod,
+  all: readonly Write[],
+  history: ClusterHistory,
+): Divergence {
+  const { view, first } = generationIn(history, partition.healedMs ?? Infinity);
+  const originOf = (write: Write) => ({
+    servedBy: siteOf(write),
+    atMs: view ? madeAtMs(write, view) : write.atMs,
+  });
+  const bySide = new Map<SideWrites | undefined, Write[]>();
+  // A quorum site sees only the keys that it owns, so its vectors say nothing about the network.
+  for (const write of view?.mode === "quorum" ? [] : all)
+    if (write.epoch >= (first?.epoch ?? 0)) addToGroup(bySide, sideOf(partition, siteOf(write)), write);
+  for (const own of bySide.values()) own.sort((a, b) => originOf(a).atMs - originOf(b).atMs);
+
+  /** The last write of one side before it could reach the other again. A phone's side ends when that phone returns. */
+  function lastOf(side: SideWrites, other: SideWrites): Write | undefined {
+    const { toMs } = side.offline ?? other.offline ?? { toMs: partition.healedMs };
+    return bySide.get(side)?.findLast((write) => originOf(write).atMs <= (toMs ?? Infinity));
+  }
+
+  /** The other sides' last writes. They are rivals where neither side had seen the other's, unless both are old. */
+  function othersOf(side: SideWrites) {
+    return partition.sides.flatMap((other) => {
+      const [own, last] = other === side ? [] : [lastOf(side, other), lastOf(other, side)];
+      if (own === undefined || last === undefined) return [];
+      const isRival =
+        areConcurrent(own, last) && [own, last].some((each) => wasApart(partition, originOf(each)));
+      return { other, last, isRival };
+    });
+  }
+
+  const others = new Map(partition.sides.map((side) => [side, othersOf(side)]));
+  return {
+    partition,
+    sideOf(write) {
+      const origin = originOf(write);
+      const side = sideOf(partition, origin.servedBy);
+      const known = (side && others.get(side)) ?? [];
+      const rivals = known.filter(({ isRival }) => isRival);
+      const unmet = rivals.filter(({ last }) => areConcurrent(write, last));
+      if (unmet.some(({ other }) => other.offline === undefined)) return side;
+      // Where no other side wrote, only the clock can tell.
+      const isApart =
+        rivals.length > 0
+          ? unmet.length > 0
+          : wasApart(partition, origin) && !known.some(({ last }) => isInPastOf(last, write));
+      return isApart ? sideAt(partition, origin.servedBy, origin.atMs) : undefined;
+    },
+  };
+}
+
+/** The sides that made any of these writes apart, each with its own. */
+export function groupBySide(
+  apart: Divergence | null,
+  writes: Iterable<Write>,
+): ReadonlyMap<SideWrites, Write[]> {
+  const bySide = new Map<SideWrites, Write[]>();
+  for (const write of writes) {
+    const side = apart?.sideOf(write);
+    if (side !== undefined) addToGroup(bySide, side, write);
+  }
+  return bySide;
+}
+
+/** True if two sides made writes apart, and one of those has reached the other side. */
+export function haveMet(bySide: ReadonlyMap<SideWrites, readonly Write[]>): boolean {
+  return [...bySide].some(([side, own]) =>
+    [...bySide.keys()].some(
+      (other) => other !== side && own.some(({ holders }) => other.sites.some((site) => holders.has(site))),
+    ),
+  );
+}
