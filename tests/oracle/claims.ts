@@ -1,12 +1,17 @@
 /** Holds what the product says about lost writes against the oracle's verdict. */
 
-import type { EngineSnapshot } from "@/lib/cluster/engine/types";
 import type { ExperimentFigures } from "@/lib/protocol/lab/experiment";
 import type { Report } from "@/lib/protocol/report";
-import { type Ending, fateAt, hasLog, judge, okOf, type Request, type Verdict } from "./oracle";
-
-/** A site as it became primary. */
-export type Promotion = { readonly atMs: number; readonly engine: EngineSnapshot };
+import {
+  type Ending,
+  fateAt,
+  hasLog,
+  judge,
+  okOf,
+  type Promotion,
+  type Request,
+  type Verdict,
+} from "./oracle";
 
 export type Claims = {
   /** `lost` names the writes that `count` counts. */
@@ -24,7 +29,7 @@ export type Finding = {
   readonly faults: readonly string[];
 };
 
-export function checkClaims(claims: Claims, ending: Ending, promotions: readonly Promotion[]): Finding {
+export function checkClaims(claims: Claims, ending: Ending): Finding {
   const truth = judge(ending);
   if (truth === null) return { lost: 0, isExact: false, faults: [] };
   const { live, report, experiments, isExcused } = claims;
@@ -42,7 +47,7 @@ export function checkClaims(claims: Claims, ending: Ending, promotions: readonly
     ...(report.ledger.unaccounted > excused.length ? ["the report has writes that are unaccounted for"] : []),
     ...misnamed(live.lost, verdict),
     ...(hasLog(ending.cluster)
-      ? checkFailovers(claims, verdict, promotions)
+      ? checkFailovers(claims, verdict, ending.promotions)
       : experiments.flatMap((each) => checkMerge(each, verdict, ending))),
   ];
   return { lost: truth.least, isExact: truth.least === truth.most, faults };
@@ -100,7 +105,12 @@ function checkMerge(merge: ExperimentFigures, { fates, most }: Verdict, ending: 
   const isInside = ({ callMs, end }: Request) =>
     callMs > merge.fromMs + 100 && (end?.atMs ?? Infinity) < merge.toMs - 100;
   const inside = [...fates].filter(([write, fate]) => fate === "lost" && isInside(write)).length;
-  const faults = outside(`the merge at ${merge.toMs}`, merge.lostWrites, merge.isInjected ? inside : 0, most);
+  const faults = outside(
+    `the merge at ${merge.toMs}`,
+    merge.lostWrites,
+    ending.hasOneSplit ? inside : 0,
+    most,
+  );
   const { merges, undelivered } = merge;
   if (!merges?.before || !merges.after || undelivered.length > 0 || ending.hasAbsentSite) return faults;
   const { before, after } = merges;

@@ -35,11 +35,20 @@ export function listenToClass(lab: OpenLab) {
     if (outcome !== undefined) request.end = { atMs: nowMs(), outcome };
   }
 
-  async function check() {
+  async function check(hasOneSplit = false) {
     const { id, view, figures, mayHaveSaved = [] } = lab.pod();
     const engines = lab.phones.flatMap((phone) => phone.tab()?.site()?.runtime()?.snapshot() ?? []);
     const hasAbsentSite = lab.phones.some((phone) => phone.tab() === null);
-    const ending = { cluster: view.cluster, requests, engines, hasAbsentSite, hasLostDisk: false };
+    const promotions = lab.ledger.of(id).promotions.map((each) => ({ ...each, atMs: each.atMs + offsetMs }));
+    const ending = {
+      cluster: view.cluster,
+      requests,
+      engines,
+      promotions,
+      hasAbsentSite,
+      hasOneSplit,
+      hasLostDisk: false,
+    };
     const receipts = must(lab.lab().pods()[0], "a pod").receipts();
     const lost = [...receipts.byCity.values()].flatMap(({ losses }) => losses.map(({ op }) => op));
     const claims = {
@@ -53,8 +62,7 @@ export function listenToClass(lab: OpenLab) {
       report: await lab.report(),
       experiments: lab.lab().snapshot().experiments ?? [],
     };
-    const promotions = lab.ledger.of(id).promotions.map((each) => ({ ...each, atMs: each.atMs + offsetMs }));
-    return { claims, ending, finding: checkClaims(claims, ending, promotions) };
+    return { claims, ending, finding: checkClaims(claims, ending) };
   }
 
   return { run, check };
@@ -82,7 +90,7 @@ export function judgeClass(seed: number) {
     await time.sleep(3000);
     // A quorum's anti-entropy is slow.
     await lab.command({ do: "repair" }, lab.pod().view.cluster.mode === "quorum" ? 70_000 : 20_000);
-    return { name: `${system.name}, ${name}, ${kind}`, ...(await check()) };
+    return { name: `${system.name}, ${name}, ${kind}`, ...(await check(kind === "split")) };
   });
 }
 

@@ -9,8 +9,8 @@ import { healedHosts } from "@/lib/simulator/sim/settle";
 import type { World } from "@/lib/simulator/sim/world";
 import type { Property } from "@/lib/simulator/verify/invariants";
 import { verifyScenario } from "@/lib/simulator/verify/soak";
-import { checkClaims, type Promotion } from "./claims";
-import type { Request } from "./oracle";
+import { checkClaims } from "./claims";
+import type { Promotion, Request } from "./oracle";
 
 /** As `verifyScenario`, and `finding` is the oracle's. It judges by the settings that the cluster began with. */
 export function judgeScenario(
@@ -38,7 +38,10 @@ export function judgeScenario(
     cluster: plan.cluster,
     requests,
     engines,
+    promotions,
     hasAbsentSite: engines.length < plan.sites.length,
+    hasOneSplit:
+      String(plan.timeline.flatMap((verb) => (verb.do === "op" ? [] : verb.do))) === "partition,heal",
     hasLostDisk: plan.timeline.some((verb) => verb.do === "crash" && verb.disk === "lost"),
   };
   const watch = createPodWatch(plan.sites);
@@ -51,7 +54,7 @@ export function judgeScenario(
     report: run.report,
     experiments: watch.experiments(nowMs).map(({ figures }) => figures),
   };
-  return { ...verified, claims, ending, finding: checkClaims(claims, ending, promotions) };
+  return { ...verified, claims, ending, finding: checkClaims(claims, ending) };
 }
 
 function listenToClients({ clients, schedule }: World, requests: Request[]): void {

@@ -22,14 +22,20 @@ export type Request = {
   end: { readonly atMs: number; readonly outcome: Outcome } | null;
 };
 
+/** A site as it became primary. */
+export type Promotion = { readonly atMs: number; readonly engine: EngineSnapshot };
+
 export type Ending = {
   readonly cluster: Cluster;
   readonly requests: readonly Request[];
   /** The sites that are running and connected at the end, once they have had time to catch up. */
   readonly engines: readonly EngineSnapshot[];
+  readonly promotions: readonly Promotion[];
   /** Some site never came back. */
   readonly hasAbsentSite: boolean;
   readonly hasLostDisk: boolean;
+  /** The only fault was one partition, so whatever was written during it was written apart. */
+  readonly hasOneSplit: boolean;
 };
 
 export type Fate = "kept" | "lost" | "undecided";
@@ -112,9 +118,11 @@ function fateInData(write: Request, copies: readonly (readonly Json[])[], ending
   return isRemoval(op) && (keepsSiblings(ending) || usesYjs(ending)) ? "undecided" : "lost";
 }
 
-/** In a single log, a client is told its write's position. */
-function fateInLog(write: Request, { cluster, engines: [primary] }: Ending): Fate {
-  return primary === undefined || !hasLog(cluster) ? "undecided" : fateAt(primary, write);
+/** In a single log, a client is told its write's position. One that waited through a promotion may be at two. */
+function fateInLog(write: Request, { cluster, engines: [primary], promotions }: Ending): Fate {
+  const fate = primary === undefined || !hasLog(cluster) ? "undecided" : fateAt(primary, write);
+  const mayBeRetried = promotions.some(({ atMs }) => atMs >= write.callMs && atMs <= (write.end?.atMs ?? 0));
+  return fate === "lost" && mayBeRetried ? "undecided" : fate;
 }
 
 /** Whether a site's log has the write. Raft does not list the terms of its log, so only the last can be decided. */

@@ -43,6 +43,14 @@ test.each(seedRange(20))("the oracle agrees with every count in random run %i", 
   expect((await judgeSeed(seed)).finding.faults).toEqual([]);
 });
 
+test.each([
+  ["under Yjs, a field is lost to patches that arrive before their past or after their deletion", 100_040],
+  ["of two votes that make one revision, the report and the live count keep the same one", 101_065],
+  ["a write that the cluster has dropped does not survive in an absent site's later write", 101_910],
+])("%s (seed %i)", async (_, seed) => {
+  expect((await judgeSeed(seed)).finding.faults).toEqual([]);
+});
+
 test("removing one item from a cart does not hide the loss of the others", () => {
   const { lost, keys } = play({ preset: "dynamodb-global-tables" }, 2, [
     { atMs: 1000, do: "partition", groups: [["mumbai"]] },
@@ -117,6 +125,16 @@ test("under Yjs, a put is lost if the put that beat it has been deleted", () => 
   expect({ lost, keys }).toEqual({ lost: ["mumbai:1"], keys: {} });
 });
 
+test.each([2000, 4000])("under Yjs, a delete and a concurrent patch at %i ms both take effect", (atMs) => {
+  const { lost, keys } = play({ preset: "yjs" }, 2, [
+    at(500, "mumbai", patch("old", "seen")),
+    { atMs: 1000, do: "isolate", site: "frankfurt" },
+    at(atMs, "frankfurt", patch("new", "unseen")),
+    at(3000, "mumbai", { f: "delete", key: "record" }),
+  ]);
+  expect({ lost, keys }).toEqual({ lost: [], keys: { record: { new: "unseen" } } });
+});
+
 test("a patch that Yjs holds back at a site that never returns is not lost", () => {
   const timeline = [
     at(3840, "virginia", patch("f", "first")),
@@ -152,6 +170,35 @@ test("[E187] Riak keeps a value that nobody read, although its coordinator has f
     { atMs: 11_000, do: "heal" },
   ]);
   expect({ lost, keys }).toEqual({ lost: [], keys: { x: { siblings: ["unread", "again"] } } });
+});
+
+test("[H21] under Yjs, a field is lost to a write that knew of it only through its vector", () => {
+  const { lost, keys } = play({ preset: "yjs" }, 3, [
+    { atMs: 1000, do: "cut", from: "mumbai", to: "virginia" },
+    at(1100, "mumbai", patch("seat", "Ann")),
+    at(1200, "frankfurt", put("other")),
+    at(1300, "virginia", patch("seat", "Cy")),
+  ]);
+  expect({ lost, record: keys.record }).toEqual({ lost: ["mumbai:1"], record: { seat: "Cy" } });
+});
+
+test("of two patches of a field that Cassandra's coordinator runs together, the first is lost", () => {
+  const { lost } = play({ preset: "cassandra-one" }, 3, [
+    { atMs: 1000, do: "isolate", site: "mumbai" },
+    { atMs: 6000, do: "pause", site: "mumbai", forMs: 1000 },
+    ...["other", "f", "f"].map((field, i) => at(6100 + i, "mumbai", patch(field, `v${i}`))),
+  ]);
+  expect(lost).toEqual(["mumbai:2"]);
+});
+
+test("a delete that beats a record's fields loses all that it had not seen, not only the newest", () => {
+  const { lost, keys } = play({ preset: "cassandra-one" }, 3, [
+    { atMs: 1000, do: "isolate", site: "virginia" },
+    at(6000, "mumbai", patch("a", "first")),
+    at(6500, "mumbai", patch("b", "second")),
+    at(7000, "virginia", { f: "delete", key: "record" }),
+  ]);
+  expect({ lost, keys }).toEqual({ lost: ["mumbai:1", "mumbai:2"], keys: {} });
 });
 
 test("a thirteenth field rewrites Cassandra's whole record, and loses a concurrent field", () => {

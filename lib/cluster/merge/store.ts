@@ -291,7 +291,7 @@ function transfer(state: State, { session, wall, key, to, amount }: TransferRequ
 }
 
 function versionReplacedBy(state: State, rule: MergeRule, op: WriteOperation): string | null {
-  const own = state.known.get(op.key) ? undefined : state.rules.by[rule].versionReplacedBy?.(op);
+  const own = state.rules.by[rule].versionReplacedBy?.(op);
   return own === undefined ? versionOf(state, rule, op.key) : own;
 }
 

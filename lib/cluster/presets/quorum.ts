@@ -16,6 +16,7 @@ const cassandraSources: readonly Source[] = [
 ];
 
 const cassandraLeavesOut = [
+  "A record keeps separate timestamps for at most 12 fields. A patch of a further field rewrites the whole record, and can lose a concurrent patch of another. Cassandra has no such limit.",
   "Record fields model columns. Here a set, text or counter is one value with one timestamp, whereas Cassandra timestamps each element and has a dedicated counter type.",
   "Updating one field first does a quorum read to check that the key is a record; Cassandra knows this from its schema.",
   "Lightweight transactions are not modelled: cas does a quorum read followed by a quorum write, and another write can occur in between.",

@@ -1,6 +1,7 @@
 /** Makes an act's result, whether the run is live, rehearsed or completed by a late trace. */
 
 import { illustrate } from "../../analysis/diagrams/mechanisms/pictures";
+import { isPromotionOf } from "../../analysis/history/cluster/primaries";
 import type { ActMetrics } from "../../analysis/results/act-metrics";
 import { classResultOf } from "../../analysis/results/class-result";
 import { mergedSentenceOf, type StoredSentence } from "../../analysis/results/sentence";
@@ -90,15 +91,14 @@ export function resultOf(written: Act, run: ActRun, evidence: Evidence): ActResu
 function betterChoiceOf({ steps }: ActRun, metrics: ActMetrics, lostWrites: number) {
   const best = steps.findLast((step) => step.do === "promote")?.decision?.behind;
   if (best === undefined) return null;
-  const { length: held } = metrics
-    .evidence()
-    .judge.lost()
-    .filter(
-      ({ op, holders, formerHolders }) =>
-        !isBackground(op) && [...holders, ...formerHolders].includes(best.site),
-    );
-  // Any more than the gap were lost in another failover.
-  if (held === 0 || held > Math.min(best.writes, lostWrites)) return null;
+  const { judge, changes } = metrics.evidence();
+  const chosen = changes.findLast(({ command }) => command !== null);
+  if (chosen === undefined) return null;
+  const { length: held } = judge
+    .lost()
+    .filter(({ op, droppedBy }) => !isBackground(op) && isPromotionOf(chosen, droppedBy))
+    .filter(({ holders, formerHolders }) => [...holders, ...formerHolders].includes(best.site));
+  if (held === 0) return null;
   const all = held === 1 ? "it" : "them";
   return {
     cause: `Promoting ${cityOf(best.site)} would have kept ${held < lostWrites ? `${held} of them` : all}`,

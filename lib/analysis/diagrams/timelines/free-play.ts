@@ -1,6 +1,5 @@
 /** Timelines that need no lesson plan and no particular system: any change of primary, and any lost writes. */
 
-import type { EventOf } from "../../../cluster/trace/outcomes";
 import { everySiteWrites } from "../../../protocol/deciders";
 import { formatCount, formatDuration } from "../../../protocol/format";
 import type { Role } from "../../../protocol/view";
@@ -80,8 +79,13 @@ export function lossTimeline(run: FreeRun, site: string, lost: readonly Write[])
     : history.conditions().find(({ fault, atMs }) => atMs >= last.atMs && lostDiskOf(fault) === site);
   const hasReached = (other: string) =>
     lost.some(({ holders, formerHolders }) => holders.has(other) || formerHolders.includes(other));
-  const rivals = first.era === null ? rivalsOf(run, site, last.atMs) : [];
-  const rival = rivals.find((each) => !hasReached(each.site)) ?? rivals[0];
+  // Under VRRP a write is also lost to a primary that had the role all along.
+  const ruling = history
+    .promotions()
+    .findLast(
+      (each) => each.site !== site && each.atMs <= last.atMs && isPrimaryAt(run, each.site, last.atMs),
+    );
+  const rival = [last.droppedBy, ruling].find((each) => first.era === null && each && each.site !== site);
   const unreached = rival && !hasReached(rival.site) ? ` that never reached ${nameOf(rival.site)}` : "";
   const isUndecided =
     !wipe &&
@@ -111,18 +115,6 @@ export function lossTimeline(run: FreeRun, site: string, lost: readonly Write[])
     marks,
     caption: `${nameOf(site)} acknowledged ${formatCount(lost.length, "write")}${unreached}, ${ending}.`,
   });
-}
-
-/** The promotions of the other sites that were primaries at `atMs`, then of those that followed the site's own. */
-function rivalsOf(run: FreeRun, site: string, atMs: number): readonly EventOf<"role">[] {
-  const promotions = run.history.promotions();
-  const latest = new Map(
-    promotions.filter((each) => each.atMs <= atMs).map((each) => [each.site as string, each]),
-  );
-  return [
-    ...[...latest.values()].filter((each) => isPrimaryAt(run, each.site, atMs)),
-    ...promotions.filter((each) => each.atMs > (latest.get(site)?.atMs ?? atMs)),
-  ].filter((each) => each.site !== site);
 }
 
 function isPrimaryAt(run: FreeRun, site: string, atMs: number): boolean {

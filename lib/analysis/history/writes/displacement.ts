@@ -3,7 +3,7 @@
 import { covers } from "../../../cluster/clock/vector";
 import type { Arrival } from "../../../cluster/trace/outcomes";
 import { saw, type Write } from "./write";
-import { isRegisterWrite, replacesWholeValue, usesYjs } from "./write-kind";
+import { isRegisterWrite, mergesConcurrent, replacesWholeValue, usesYjs } from "./write-kind";
 
 type Lookup = {
   readonly latest: (op: string) => Write | undefined;
@@ -16,19 +16,27 @@ export function recordDisplacement(write: Write, arrival: Arrival, log: Lookup):
 }
 
 /** Records which version won at a site. `over` was visible before the write arrived, `shows` after. */
-function recordConflict(write: Write, { op, over, shows, site, kind, atMs }: Arrival, log: Lookup): void {
-  if (kind === "append" && over === null && shows === op) write.createsKey = true;
-  if (shows === null) return;
+function recordConflict(write: Write, arrival: Arrival, log: Lookup): void {
+  const { op, over, site, kind, atMs } = arrival;
+  if (kind === "append" && over === null && arrival.shows === op) write.createsKey = true;
   const hasPrevious = over !== null && over !== op;
   const previous = hasPrevious ? log.latest(over) : undefined;
-  // The version that is shown is not beaten here: it may only have waited for the write that it builds on.
-  if (hasPrevious) (shows === over ? previous : log.latest(shows))?.beatenAt.delete(site);
+  // A patch that empties a field has won it, and its deletion arrived first.
+  const isPatchOverPatch = usesYjs(write.era?.rule) && write.f === "patch" && previous?.f === "patch";
+  const shows = arrival.shows ?? (isPatchOverPatch ? op : null);
+  if (shows === null) return;
+  const shown = hasPrevious ? log.latest(shows) : undefined;
+  // The version that is shown is not beaten here: it may only have waited for the write that it builds on. But a Yjs
+  // record's version is just its latest write, and only a patch reports who has a field.
+  if (shown?.f !== "patch" || write.f === "patch" || !usesYjs(write.era?.rule)) shown?.beatenAt.delete(site);
   // Two deletions have the same effect: neither is lost.
   const isBeating = hasPrevious && !(previous?.f === "delete" && write.f === "delete");
   for (const one of [write, previous]) {
     if (one === undefined || one.op === shows) continue;
+    // Under Yjs a delete can be a key's latest write, and yet remove only what it had seen.
+    if (write.f === "delete" && mergesConcurrent(write.era?.rule ?? "", one)) continue;
     // Yjs documents converge, but hide a write until all that it depends on has arrived.
-    const winner = isBeating && usesYjs(write.era?.rule) ? log.latest(shows) : undefined;
+    const winner = isBeating && usesYjs(write.era?.rule) ? shown : undefined;
     const reversedAt = [...(winner?.beatenAt ?? [])].filter(([, by]) => by === one.op);
     const shouldWin = reversedAt.length > 0 || (winner !== undefined && saw(one, winner));
     if (shouldWin && one === write && isAheadOfItsPast(write, site, log)) continue;

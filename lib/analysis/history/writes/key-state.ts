@@ -47,7 +47,7 @@ export const canBeat = (winner: Write, loser: Write) =>
  * True if the write lost a conflict to one that still exists. Of two concurrent deletions neither is lost, but one
  * represents both.
  */
-function isBehind(write: Write, successors: readonly Write[], byId: Writes): boolean {
+export function isBehind(write: Write, successors: readonly Write[], byId: Writes): boolean {
   const { f, beatenAt, lostTo } = write;
   for (const op of beatenAt.values()) {
     const other = byId.get(op);

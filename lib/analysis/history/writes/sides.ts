@@ -35,30 +35,32 @@ export function divergenceOf(
 
   /** The other sides' last writes. They are rivals where neither side had seen the other's, unless both are old. */
   function othersOf(side: SideWrites) {
-    return partition.sides.flatMap((other) => {
+    const known = partition.sides.flatMap((other) => {
       const [own, last] = other === side ? [] : [lastOf(side, other), lastOf(other, side)];
-      if (own === undefined || last === undefined) return [];
-      const isRival =
-        areConcurrent(own, last) && [own, last].some((each) => wasApart(partition, originOf(each)));
-      return { other, last, isRival };
+      return own && last ? { other, own, last } : [];
     });
+    const isRecent = (write: Write) => wasApart(partition, originOf(write));
+    const rivals = known.filter(
+      ({ own, last }) => areConcurrent(own, last) && (isRecent(own) || isRecent(last)),
+    );
+    return { known, rivals };
   }
 
+  const hasAbsence = partition.sides.some(({ offline }) => offline !== undefined);
   const others = new Map(partition.sides.map((side) => [side, othersOf(side)]));
   return {
     partition,
     sideOf(write) {
       const origin = originOf(write);
       const side = sideOf(partition, origin.servedBy);
-      const known = (side && others.get(side)) ?? [];
-      const rivals = known.filter(({ isRival }) => isRival);
+      const { known = [], rivals = [] } = (side && others.get(side)) ?? {};
       const unmet = rivals.filter(({ last }) => areConcurrent(write, last));
       if (unmet.some(({ other }) => other.offline === undefined)) return side;
-      // Where no other side wrote, only the clock can tell.
-      const isApart =
-        rivals.length > 0
-          ? unmet.length > 0
-          : wasApart(partition, origin) && !known.some(({ last }) => isInPastOf(last, write));
+      // Only the clock speaks for a side that did not write, and it dates the start of an absence too early.
+      const seenBy = () => known.filter(({ last }) => isInPastOf(last, write)).length;
+      const isUnseen = () =>
+        hasAbsence ? rivals.length + seenBy() === 0 : seenBy() < partition.sides.length - 1;
+      const isApart = unmet.length > 0 || (wasApart(partition, origin) && isUnseen());
       return isApart ? sideAt(partition, origin.servedBy, origin.atMs) : undefined;
     },
   };

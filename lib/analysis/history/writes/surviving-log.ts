@@ -100,9 +100,10 @@ export function createSurvivingLog({ writes, away, isVrrp, onChange }: Sources) 
       if (hasEnded) acting.delete(site);
       choosePrimaries();
     },
-    /** A deposed primary may go on writing, as in a split brain. */
+    /** A deposed primary may go on writing, as in a split brain. Under VRRP, one that gives way receives the write. */
     onArrival(write: Write, site: string): void {
-      findDropper(write, acting.get(site));
+      const keeper = tenures.findLast((each) => each.site === site && each.epoch >= write.epoch);
+      findDropper(write, keeper);
       write.absent ||= primaries.some(({ epoch }) => epoch > write.epoch) && lacks(write);
     },
   };

@@ -63,7 +63,7 @@ export function mergesConcurrent(rule: string, write: Kind): boolean {
 }
 
 /** True for a write that leaves a plain value, of which Yjs keeps only one. */
-export function isRegisterWrite(rule: string | undefined, write: Kind): boolean {
+export function isRegisterWrite(rule: string | null | undefined, write: Kind): boolean {
   if (write.f === "put") return rule !== "bounded" || !opensCount(write);
   return write.f === "cas" || write.isOnRegister === true;
 }

@@ -24,7 +24,7 @@ import {
   type Writes,
   writeIn,
 } from "./write";
-import { isFieldRegisterWrite, keepsUnread } from "./write-kind";
+import { isFieldRegisterWrite, keepsUnread, slotOf } from "./write-kind";
 
 /** Collects the writes of a whole trace. */
 export function writesOf(events: readonly TraceEvent[]): Writes {
@@ -133,8 +133,8 @@ export function createWriteLog(): WriteLog {
     if (!isBeforeDiskLoss(event)) write.holders.add(site);
     // A late report from a finished era must not revive a write that the next one dropped.
     if (write.era?.isOver !== true) write.discarded = false;
-    const shown = write.era?.isOver === false ? latest(event.over) : undefined;
-    if (shown?.era === write.era) shown.discarded = false;
+    const shown = latest(event.over);
+    if (shown?.era?.mode === "active-active" && !shown.era.isOver) shown.discarded = false;
     if (kind === "append" && eras.onAppend(event)) leaveOut();
     write.absent = eras.isLeftOut(position.epoch, write.shadow);
     write.errMs = Math.max(write.errMs, event.errMs);
@@ -207,10 +207,12 @@ export function createWriteLog(): WriteLog {
 
   /** A coordinator's timestamps increase, so its later write wins even if no conflict between the two is traced. */
   function supersedePrevious(write: Write, site: string): void {
-    const before = byKey.get(write.key)?.findLast((other) => other !== write && other.author === site);
-    const isByField = ({ era, f }: Write) => isFieldRegisterWrite(era?.rule ?? "", f);
-    if (before?.era !== write.era || isByField(before) || isByField(write)) return;
-    if (before.wallMs < write.wallMs) before.beatenAt.set(site, write.op);
+    const fieldOf = (each: Write) =>
+      isFieldRegisterWrite(each.era?.rule ?? "", each.f) ? slotOf(each) : null;
+    const isRival = (other: Write) =>
+      other !== write && other.author === site && fieldOf(other) === fieldOf(write);
+    const before = byKey.get(write.key)?.findLast(isRival);
+    if (before?.era === write.era && before.wallMs < write.wallMs) before.beatenAt.set(site, write.op);
   }
 
   /** The serving site and the client's node both trace the completion. The later one, the client's, counts. */

@@ -7,6 +7,7 @@ import {
   childrenIn,
   type FinalKey,
   findAfter,
+  isBehind,
   isLoss,
   type LedgerOutcome,
   overwroteField,
@@ -18,11 +19,13 @@ import {
   canEmpty,
   fieldOf,
   isFieldRegisterWrite,
+  isRegisterWrite,
   keepsUnread,
   mergesConcurrent,
   preservesEffect,
   replacesWholeValue,
   slotOf,
+  usesYjs,
 } from "./write-kind";
 
 /**
@@ -36,8 +39,8 @@ export function outcomesForKey(
   children = childrenIn(keyWrites),
 ): ReadonlyMap<string, LedgerOutcome> {
   const byId = new Map(keyWrites.map((write) => [write.op, write]));
-  const rewrites = keyWrites.filter(({ era, lww }) => era?.mode === "quorum" && lww).sort(byLwwOrder);
-  const key: KeyIndex = { writes: keyWrites, byId, overwriters: overwritersIn(keyWrites), rewrites };
+  const wholes = keyWrites.filter(replacesAllFields).sort(byLwwOrder);
+  const key: KeyIndex = { writes: keyWrites, byId, overwriters: overwritersIn(keyWrites), wholes };
   const sameAs = sameRevisions(keyWrites);
   const afterLog = keyWrites.filter(({ era }) => era !== null);
   const outcomes = new Map<string, LedgerOutcome>();
@@ -62,7 +65,7 @@ export function outcomesForKey(
       return isMerged && final.version !== write.op ? "merged" : "surviving";
     }
     if (write.discarded || write.absent) return "erased";
-    if (rule !== null && mergesConcurrent(rule, write)) return outcomeInMerge(write, final, key);
+    if (rule !== null && mergesConcurrent(rule, write)) return outcomeUnderYjs(write);
     const childOutcomes = inheritedBy(write);
     if (rule !== null && isFieldRegisterWrite(rule, write.f))
       return outcomeInField(write, final, key, childOutcomes);
@@ -80,10 +83,21 @@ export function outcomesForKey(
     // another value is left.
     if (isReplaced && write.holders.size > 0 && canEmpty(write.f)) return "surviving";
     if (write.holders.size === 0) return "erased";
+    // So does one under Yjs, unless a plain value has taken the key.
+    const lostToValue = () => knownAmong(write.lostTo, key).some((other) => isRegisterWrite(rule, other));
+    if (usesYjs(rule) && write.f === "delete" && !lostToValue()) return "merged";
     // The mode change carried over the application's merged value, which includes this write.
     if (rule === "app" && write.era?.isOver) return "merged";
     if (rule !== null) return "silentlyLost";
     return isReplacedAfterLog(write, afterLog) ? "overwrittenKnowingly" : "erased";
+  }
+
+  /** Yjs takes two patches of a field for concurrent unless the later one's site had shown the earlier. */
+  function outcomeUnderYjs(write: Write): LedgerOutcome {
+    const outcome = outcomeInMerge(write, final, key);
+    if (write.f !== "patch" || outcome !== "overwrittenKnowingly" || write.era?.isOver) return outcome;
+    const wasRead = inheritedBy(write).includes(outcome) || isSeenIn(key.overwriters.get(null) ?? [], write);
+    return wasRead ? outcome : "silentlyLost";
   }
 
   /** A partial update survives in the values derived from it, but a reconfiguration carries over only one sibling. */
@@ -107,7 +121,7 @@ export function outcomesForKey(
     const { version, beside, value } = final;
     // A CRDT record's version is its latest write, which may have lost its field to a concurrent one.
     const isMergedField = write.f === "patch" && mergesConcurrent(write.era?.rule ?? "", write);
-    if (isLeftOutOfRewrite(write, key)) return false;
+    if (isHiddenField(write, key)) return false;
     if (isMergedField && value !== undefined && !isInForce(write, final, key)) return false;
     if (version === write.op || beside.includes(write.op)) return true;
     const isAbsent = version === null || isDeletion(version);
@@ -116,12 +130,12 @@ export function outcomesForKey(
     return (children.get(write.op) ?? []).every((child) => outcomeOf(child) === "erased");
   }
 
-  /** Identical additions that collapsed into one revision count once, for the one that was built on or is shown. */
+  /** Identical additions that collapsed into one revision count once, for the one that was built on or won. */
   function isCountedByAnother(write: Write): boolean {
     const same = sameAs.get(write.op);
     if (same === undefined || hasSurvivingChild(write)) return false;
-    const counted = same.find(hasSurvivingChild) ?? same.find(({ op }) => op === final.version) ?? same[0];
-    return counted !== write;
+    const isUnbeaten = ({ lostTo }: Write) => !same.some(({ op }) => lostTo.has(op));
+    return write !== (same.find(hasSurvivingChild) ?? same.find(isUnbeaten) ?? same[0]);
   }
 
   function hasSurvivingChild({ op }: Write): boolean {
@@ -165,10 +179,15 @@ export function outcomesForKey(
     for (const heir of heirs) {
       if (outcomeOf(heir) === "erased") continue;
       const next = (children.get(heir.op) ?? []).filter((each) => outcomeOf(each) !== "erased");
+      // An absent site's copy does not keep a write that the rest of the cluster has dropped.
+      const isOnlyAway = heir.isUndelivered && !write.isUndelivered && isBehind(write, [], byId);
       if (!preservesEffect(heir, write)) found.push("overwrittenKnowingly");
-      else if (next.length === 0 || isShown(heir) || !(hasRival(write) || hasRival(heir)))
-        found.push(outcomeOf(heir));
-      else for (const each of next) heirs.add(each);
+      else if (isOnlyAway) found.push("silentlyLost");
+      else if (next.length === 0 || !(hasRival(write) || hasRival(heir))) found.push(outcomeOf(heir));
+      else {
+        if (isShown(heir)) found.push("surviving");
+        for (const each of next) heirs.add(each);
+      }
     }
     return found;
   }
@@ -201,8 +220,8 @@ type KeyIndex = {
   readonly byId: ReadonlyMap<string, Write>;
   /** Writes that can undo others, by element or field. Whole-key writes are under null. */
   readonly overwriters: ReadonlyMap<string | null, readonly Write[]>;
-  /** Patches that store the whole record, in the order of last-write-wins. */
-  readonly rewrites: readonly Write[];
+  /** Where fields have their own timestamps: the writes to the whole record, in the order of last-write-wins. */
+  readonly wholes: readonly Write[];
 };
 
 function overwritersIn(keyWrites: readonly Write[]): KeyIndex["overwriters"] {
@@ -254,11 +273,11 @@ function outcomeInField(
   key: KeyIndex,
   childOutcomes: readonly LedgerOutcome[],
 ): LedgerOutcome {
-  const isLeftOut = isLeftOutOfRewrite(write, key);
-  if (isLeftOut && !childOutcomes.includes("overwrittenKnowingly")) return "silentlyLost";
-  if (!isLeftOut && isInForce(write, final, key)) return outcomeInMerge(write, final, key);
+  const isHidden = isHiddenField(write, key);
+  if (!isHidden && isInForce(write, final, key)) return outcomeInMerge(write, final, key);
+  if (isHidden && childOutcomes.includes("overwrittenKnowingly")) return "overwrittenKnowingly";
   for (const outcome of ["surviving", "overwrittenKnowingly", "silentlyLost"] as const)
-    if (childOutcomes.includes(outcome)) return outcome;
+    if (!isHidden && childOutcomes.includes(outcome)) return outcome;
   const isBeaten = knownAmong(write.lostTo, key).some((other) => !saw(other, write));
   // Under another system a write of the same field names the record before it as its parent, not the field.
   const canReplace = (other: Write) =>
@@ -279,19 +298,27 @@ function isUndone(write: Write, { overwriters }: KeyIndex): boolean {
   return slots.some((slot) => isSeenIn(overwriters.get(slot) ?? [], write));
 }
 
-/** True where a site shows another value of the same field, whose author had not seen this one. */
+/** True where a site shows another value of the same field. */
 function isBeaten(write: Write, key: KeyIndex): boolean {
   return knownAmong(write.beatenAt.values(), key).some(
-    (other) =>
-      canBeat(other, write) && !isAdditive(other.f) && !preservesEffect(other, write) && !saw(other, write),
+    (other) => canBeat(other, write) && !isAdditive(other.f) && !preservesEffect(other, write),
   );
 }
 
-/** With too many fields, a quorum patch rewrites the whole record, and so drops every older field that it had not read. */
-function isLeftOutOfRewrite(write: Write, { rewrites }: KeyIndex): boolean {
-  const last = rewrites.findLast(({ holders }) => [...write.holders].some((site) => holders.has(site)));
-  if (write.f !== "patch" || last === undefined || last.wallMs <= write.wallMs) return false;
-  return !isVisible(write, last.op, memberOf(last.lww?.value ?? null, "value"));
+/** With too many fields, a quorum patch rewrites the whole record from what it has read, and traces that value. */
+function replacesAllFields({ era, f, lww }: Write): boolean {
+  return (
+    era?.rule === "lww by field" && (replacesWholeValue(f) || (era.mode === "quorum" && lww !== undefined))
+  );
+}
+
+/** A write to the whole record hides every older field that it lacks, but its trace names only one of them. */
+function isHiddenField(write: Write, { wholes }: KeyIndex): boolean {
+  const hasMet = (whole: Write) =>
+    whole.era === write.era && [...write.holders].some((site) => whole.holders.has(site));
+  const last = write.f === "patch" ? wholes.findLast(hasMet) : undefined;
+  if (last === undefined || byLwwOrder(last, write) <= 0 || last.lostTo.has(write.op)) return false;
+  return last.f !== "patch" || !isVisible(write, last.op, memberOf(last.lww?.value ?? null, "value"));
 }
 
 function knownAmong(ops: Iterable<string>, { byId }: KeyIndex): readonly Write[] {

@@ -102,11 +102,11 @@ export function createCrdtRule(site: RuleHost, observer: CrdtObserver): Rule {
     },
     stored: crdt.stored,
     version,
-    // A put that lost to one that has been deleted is not visible, although it may be the latest write.
+    // A put or patch that lost to one that has been deleted is not visible, although it may be the latest write.
     versionReplacedBy(op) {
-      if (op.f === "patch") return crdt.author(op.key, op.field);
-      const deletion = deletions.get(op.key);
-      return deletion === undefined || crdt.isWaiting() || crdt.typed(op.key) !== null ? undefined : deletion;
+      const deletion = site.agreed(op.key) || crdt.isWaiting() ? undefined : deletions.get(op.key);
+      if (op.f === "patch") return crdt.author(op.key, op.field) ?? deletion ?? null;
+      return deletion === undefined || crdt.typed(op.key) !== null ? undefined : deletion;
     },
     isPlain: () => !crdt.isWaiting(),
     // Yjs retains deletions that other rules have purged, so it would not show a resurrected value.
