@@ -97,7 +97,7 @@ test("without a lesson, writes made offline are counted although the page was re
   expect(await offline.scan(lab.code)).toBe(city);
   await expect(headline(offline.page())).toHaveText(/CRDT\D+21\D+Last-write-wins\D+2\b/);
   await expect(offline.page().locator("[data-result=merge]")).toBeVisible();
-  await offline.page().getByRole("button", { name: "19 lost. Why?" }).click();
+  await offline.page().getByRole("button", { name: "Lost writes" }).click();
   await expect(headline(offline.page())).toHaveText(/^19 writes.*lost/s);
 
   await expect

@@ -70,18 +70,25 @@ function checkFailovers({ report, experiments }: Claims, { fates }: Verdict, tak
   const nameOf = ({ engine }: Promotion) => `${engine.site} in epoch ${engine.epoch}`;
   // A primary that was fenced for a while takes its role again in the same epoch.
   const promotions = taken.filter((each) => each === taken.find((other) => nameOf(other) === nameOf(each)));
-  function promotionAfter(write: Request): Promotion | undefined {
+  /** Several only if sites claimed the same epoch, since one that gave way may have received the write afterwards. */
+  function promotionsAfter(write: Request): readonly Promotion[] {
     const author = `${okOf(write)?.servedBy} in epoch ${okOf(write)?.epoch}`;
     const last = promotions.findLastIndex(
       (each) => nameOf(each) === author || fateAt(each.engine, write) === "kept",
     );
-    return promotions[last + 1];
+    const later = promotions.slice(last + 1);
+    const newer = later.findIndex(({ engine }) => engine.epoch !== promotions[last]?.engine.epoch);
+    return newer === -1 ? later : later.slice(0, newer + 1);
   }
   // A Raft leader's log cannot be read in full.
   const readable = promotions.filter(({ engine }) => engine.reigns.length > 0);
   return readable.flatMap((promotion) => {
-    const own = [...fates].filter(([write, fate]) => fate !== "kept" && promotionAfter(write) === promotion);
-    const least = own.filter(([, fate]) => fate === "lost").length;
+    const own = [...fates].filter(
+      ([write, fate]) => fate !== "kept" && promotionsAfter(write).includes(promotion),
+    );
+    const least = own.filter(
+      ([write, fate]) => fate === "lost" && promotionsAfter(write).length === 1,
+    ).length;
     const isThen = (atMs: number | null) => atMs !== null && Math.abs(atMs - promotion.atMs) < 1;
     const experiment = experiments.find(
       (each) => each.kind === "failover" && each.to === promotion.engine.site && isThen(each.toMs),

@@ -1,5 +1,6 @@
 /** Plays a random class on the production server in virtual time, with phones that upload late, lock and close. */
 
+import { isDeepStrictEqual } from "node:util";
 import { every } from "@/lib/cluster/net/timing";
 import { must } from "@/lib/kernel/assert";
 import { type Random, randomStream } from "@/lib/kernel/random";
@@ -26,6 +27,34 @@ export function listenToClass(lab: OpenLab) {
       if (presentForMs() > uploadMs) heardUntilMs.set(site, nowMs() - uploadMs);
   });
 
+  // The client of a student without a site runs at the edge, and gets its answer even if their tab has closed.
+  const { edge } = must(lab.lab().pods()[0], "a pod");
+  const route = edge.run;
+  const routed: { readonly city: string; readonly op: Operation; readonly end: Request["end"] }[] = [];
+  Object.assign(edge, {
+    async run(...[operation, home]: Parameters<typeof route>) {
+      const outcome = await route(operation, home);
+      routed.push({
+        city: operation.session.split(".")[0] ?? "",
+        op: operation.op,
+        end: { atMs: nowMs(), outcome },
+      });
+      return outcome;
+    },
+  });
+
+  function addAnswersToClosedTabs(): void {
+    for (const { city, op, end } of routed) {
+      const version = end?.outcome.status === "ok" ? end.outcome.version : undefined;
+      const isDelivered = (each: Request) => each.op.f !== "get" && okOf(each)?.version === version;
+      if (op.f === "get" || version === undefined || requests.some(isDelivered)) continue;
+      const request = requests.find(
+        (each) => !each.end && each.session === city && isDeepStrictEqual(each.op, op),
+      );
+      if (request !== undefined) request.end = end;
+    }
+  }
+
   async function run(phone: Phone, op: Operation): Promise<void> {
     const tab = phone.tab();
     if (tab === null || phone.isLocked()) return;
@@ -36,6 +65,7 @@ export function listenToClass(lab: OpenLab) {
   }
 
   async function check(hasOneSplit = false) {
+    addAnswersToClosedTabs();
     const { id, view, figures, mayHaveSaved = [] } = lab.pod();
     const engines = lab.phones.flatMap((phone) => phone.tab()?.site()?.runtime()?.snapshot() ?? []);
     const hasAbsentSite = lab.phones.some((phone) => phone.tab() === null);

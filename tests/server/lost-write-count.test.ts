@@ -36,7 +36,7 @@ test("[H20] under VRRP, a site that claims an absent primary's epoch has lost th
     await lab.command({ do: "repair" }, 15_000);
 
     const { result, report } = await shown();
-    expect(result).toMatch(/^Mumbai took over .* It never received at least 3 saved writes\./);
+    expect(result).toMatch(/^Mumbai took over .* At least 3 saved writes never reached it\./);
     expect(report).toMatchObject({ ledger: { ackedWrites: 3, erased: 3 }, mayHaveSaved: ["frankfurt"] });
     expect(describeLiveLosses(lab.lab().snapshot(), lab.pod())).toBe(
       "At least 3 saved writes are gone. Frankfurt may have saved more while out of contact.",
@@ -79,6 +79,37 @@ test("[H22] a primary that went offline is named until it returns, and its losse
     const { result, report } = await shown();
     expect(result).toMatch(/It never received 3 saved writes\. Mumbai’s heartbeats stopped, [^.]*\.$/);
     expect(report).not.toHaveProperty("mayHaveSaved");
+  }));
+
+test("[H22] a count stays a lower bound when the absent primary's student is removed and replaced", () =>
+  inOpenLab({ preset: "postgres-async", students: 3 }, async (lab) => {
+    await lab.vote(0);
+    lab.phone(0).setOffline(true);
+    await lab.vote(0, 0);
+    lab.phone(0).close(false);
+    await lab.time.sleep(15_000);
+    await lab.command({ do: "kick", site: "mumbai" }, 5_000);
+    await lab.join(1);
+    await lab.time.sleep(15_000);
+
+    expect(lab.pod().mayHaveSaved).toEqual(["mumbai"]);
+    expect(lab.lab().snapshot().experiments).toMatchObject([{ kind: "failover", isLowerBound: true }]);
+    expect(await lab.report()).toMatchObject({ mayHaveSaved: ["mumbai"] });
+  }));
+
+test("[H22] the logs of a failover give a lower bound while the old primary is out of contact", () =>
+  inOpenLab({ preset: "postgres-async", students: 3 }, async (lab) => {
+    for (const to of ["frankfurt", "virginia"] as const)
+      await lab.command({ do: "cut", from: "mumbai", to }, 100);
+    await lab.vote(0, 0);
+    lab.phone(0).setOffline(true);
+    await lab.time.sleep(15_000);
+
+    const logs = lab
+      .lab()
+      .snapshot()
+      .experiments?.[0]?.mechanisms.find(({ kind }) => kind === "logs");
+    expect(logs).toMatchObject({ missed: 2, isLowerBound: true });
   }));
 
 test.each([

@@ -32,6 +32,10 @@ async function switchAndWrite(room: Room, preset: string): Promise<void> {
 
   const hasPrimary = cluster.mode === "active-passive" || cluster.mode === "consensus";
   const writers = members.filter((site) => !hasPrimary || site === primary || cluster.writeAt === "forward");
+  // Where siblings are kept, a put replaces only what its session has read.
+  if (cluster.merge === "siblings")
+    for (const site of [...members, "route"])
+      await send(room, { do: "op", session: site, site, op: { f: "get", key: site } });
   for (const site of members)
     expect(await put(room, site, site, preset), `${preset} at ${site}`).toBe(
       writers.includes(site) ? "ok" : "NOT_PRIMARY",

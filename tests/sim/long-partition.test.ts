@@ -93,7 +93,8 @@ test("old votes count again if their side writes last during the heal", () => {
   expect(pair.result()).toMatchObject({
     lostWrites: maxTrackedWrites,
     lostBy: [{ site: "mumbai", count: maxTrackedWrites }],
-    merges: { cast, lww: 500 },
+    // Pune had not yet seen Mumbai's votes, so its last one was cast apart too.
+    merges: { cast: cast + 1, lww: 501 },
   });
 });
 

@@ -47,6 +47,11 @@ test.each([
   ["under Yjs, a field is lost to patches that arrive before their past or after their deletion", 100_040],
   ["of two votes that make one revision, the report and the live count keep the same one", 101_065],
   ["a write that the cluster has dropped does not survive in an absent site's later write", 101_910],
+  ["a write that comes back past a collected tombstone is kept, whatever an absent site shows", 210_340],
+  ["a deletion that a write briefly got past is kept", 210_829],
+  ["a write is acknowledged to the edge even if its student's tab has closed", 211_650],
+  ["a primary that is offline may go on saving after an order to crash", 211_975],
+  ["an erasure is lost to a write that arrives once its tombstone has been forgotten", 243_775],
 ])("%s (seed %i)", async (_, seed) => {
   expect((await judgeSeed(seed)).finding.faults).toEqual([]);
 });
@@ -158,6 +163,17 @@ test("a sibling is kept if the put that would have replaced it dies with a disk"
     { atMs: 3500, do: "crash", site: "mumbai", disk: "lost" },
   ]);
   expect({ lost, keys }).toEqual({ lost: [], keys: { x: "first" } });
+});
+
+test("under Riak, a delete is lost when the value comes back past its collected tombstone", () => {
+  const { lost, keys } = play({ preset: "riak" }, 5, [
+    at(500, "mumbai", put("a", "k")),
+    { atMs: 1500, do: "partition", groups: [["mumbai", "lima"]] },
+    at(4000, "mumbai", { f: "get", key: "k" }),
+    at(7000, "mumbai", { f: "delete", key: "k" }),
+    { atMs: 15_000, do: "heal" },
+  ]);
+  expect({ lost, keys }).toEqual({ lost: ["mumbai:3"], keys: { k: "a" } });
 });
 
 test("[E187] Riak keeps a value that nobody read, although its coordinator has forgotten it", () => {

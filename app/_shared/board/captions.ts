@@ -12,6 +12,7 @@ import type { NameOf } from "../site/names";
 import { namesOf } from "../site/names";
 import { describeOutageReason } from "../site/outage-reason";
 import { mayBeWriting } from "../site/presence";
+import { atLeastOf } from "../site/situation-text";
 
 /** What has become of the writes since the fault. Null while there is nothing to tell. */
 export function describeOutcome(pod: PodSnapshot): string | null {
@@ -31,10 +32,12 @@ export function describeOutcome(pod: PodSnapshot): string | null {
   }
   if (situation.is === "split-brain") return null;
   if (lost > 0) {
-    if (promoted === undefined) return `The cluster has lost ${saved}.`;
+    if (promoted === undefined) return `The cluster has lost ${atLeastOf(pod)}${saved}.`;
     const [old, other] = promoted.after.map(namesOf(pod));
     const isPartial =
-      since.hasMoreLost || rows.some(({ site, isUnknown }) => isUnknown && promoted.after.includes(site));
+      since.hasMoreLost ||
+      pod.mayHaveSaved ||
+      rows.some(({ site, isUnknown }) => isUnknown && promoted.after.includes(site));
     const writes = other === undefined ? `${formatCount(lost, unit)} that ${old} saved` : saved;
     return `${namesOf(pod)(promoted.site)} lacks ${isPartial ? "at least " : ""}${writes}.`;
   }
@@ -47,7 +50,7 @@ export function describeNoLoss(pod: PodSnapshot): string | null {
   const { promoted, lost, rows = [], unit, fault } = pod.since ?? {};
   if (promoted === undefined || lost !== 0 || pod.situation.is === "split-brain") return null;
   const silent = rows.find(({ site, isUnknown }) => isUnknown && site === fault?.site);
-  return silent && !usesConsensus(pod.view.cluster)
+  return pod.mayHaveSaved || (silent && !usesConsensus(pod.view.cluster))
     ? `No ${unit} is known to be lost so far.`
     : `No saved ${unit} has been lost.`;
 }

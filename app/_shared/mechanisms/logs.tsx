@@ -1,4 +1,4 @@
-import { formatCount, formatDuration } from "@/lib/protocol/format";
+import { describeUnseenWrites, formatCount, formatDuration } from "@/lib/protocol/format";
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import type { NameOf } from "../site/names";
 import { SiteIcon } from "../site/site-mark";
@@ -70,7 +70,10 @@ function RowNote({ data, row }: { readonly data: Logs; readonly row: number }) {
   const distance = behind === 0 ? "up to date" : `${behind} behind`;
   if (about === "stale-read")
     return row === 0 ? "acknowledged the write" : <b className="font-strong">stale read</b>;
-  if (row === 0 && missed > 0) return <Lost>{`${formatCount(missed, "saved write")} lost`}</Lost>;
+  if (row === 0 && missed > 0)
+    return (
+      <Lost>{`${data.isLowerBound ? `at least ${missed}` : formatCount(missed, "saved write")} lost`}</Lost>
+    );
   if (row === 0)
     return unacknowledged ? (
       <b className="font-strong">{unacknowledged} never acknowledged</b>
@@ -93,6 +96,13 @@ function captionOf(data: Logs, nameOf: NameOf): string {
   const [first, other] = [nameOf(primary.site), nameOf(second.site)];
   if (about === "stale-read")
     return `${first} had acknowledged entry ${primary.lsn}, but ${other} answered a read before applying it.`;
+  if (data.isLowerBound) {
+    const known =
+      missed > 0
+        ? `${other} was promoted without at least ${formatCount(missed, "write")} that ${first} had acknowledged.`
+        : `${other} had every acknowledged write that we know of.`;
+    return `${known} ${describeUnseenWrites([first], missed)}`;
+  }
   if (missed > 0 && appendedLater)
     return `${first} accepted ${formatCount(appendedLater, "more write")} after ${other} was promoted. In all, it lost ${formatCount(missed, "acknowledged write")}.`;
   const span = lostSpanMs ? `: the last ${formatDuration(lostSpanMs)} of data` : "";

@@ -1,5 +1,4 @@
 import type { City } from "../../cluster/presets/cities";
-import type { SiteId } from "../../protocol/ids";
 import type { ActLoad } from "../../protocol/lab/act-load";
 import type { ActResult } from "../../protocol/lab/lesson";
 import type { Measures } from "../../protocol/lab/measures";
@@ -10,6 +9,7 @@ import type { Mechanisms } from "../diagrams/mechanisms/mechanisms";
 import type { ExplainedChange } from "../history/cluster/causes";
 import type { ClusterHistory } from "../history/cluster/history";
 import { type PartitionTracker, sideAt, wasApart } from "../history/cluster/partitions";
+import { isPromotionOf } from "../history/cluster/primaries";
 import type { OpFilter } from "../history/late-requests";
 import type { Downtime } from "../history/outages/downtime";
 import { quantilesOf } from "../history/outages/latencies";
@@ -19,9 +19,9 @@ import { isLoss } from "../history/writes/key-state";
 import { type Divergence, groupBySide, haveMet } from "../history/writes/sides";
 import { mayHaveSaved, type UnreportedWrites } from "../history/writes/unseen-writes";
 import type { WinnerOver } from "../history/writes/winners";
-import { saw, type Write } from "../history/writes/write";
+import { saw } from "../history/writes/write";
 import type { ActPlan, Attribution } from "./attribution";
-import { type CityCounts, isScripted, isStudentWrite } from "./by-city";
+import { type CityCounts, isStudentWrite } from "./by-city";
 import { type AckedWrite, lostBySide, mergesOf, partitionSidesOf, removedElementsOf } from "./by-side";
 import { causeOf, slowClockLosers } from "./causes";
 import { concurrentWritesOf } from "./concurrent-writes";
@@ -30,6 +30,7 @@ import { fastClockOf, fastSitesOf } from "./fast-clock";
 import { type LoadMeter, loadMeasuresOf } from "./load";
 import type { Rerouting } from "./rerouting";
 import { type Service, shareOf } from "./service";
+import { separateUndelivered } from "./undelivered";
 import type { VotesUnderLww } from "./votes";
 
 /** The results of an act so far. */
@@ -239,7 +240,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   };
 }
 
-/** The cluster's own rule is measured, and the other is replayed. A vote that the judge has evicted goes by the clock. */
+/** The cluster's own rule is measured, and the other is replayed. A vote whose origin the judge lacks goes by the clock. */
 function actMergesOf(
   { divergence, judge, rule, votes }: ActEvidence,
   acked: readonly [string, AckedWrite][],
@@ -251,13 +252,24 @@ function actMergesOf(
   const cast = acked.flatMap(([op, ack]) => {
     const write = judge.write(op);
     const byClock = () => (wasApart(partition, ack) ? sideAt(partition, ack.servedBy, ack.atMs) : undefined);
-    return ack.isVote ? { op, atMs: ack.atMs, side: write ? divergence.sideOf(write) : byClock() } : [];
+    return ack.isVote
+      ? { op, atMs: ack.atMs, side: write?.author ? divergence.sideOf(write) : byClock() }
+      : [];
   });
   const kept = rule.startsWith("lww") && partition.healedMs !== null ? null : votes.kept(undelivered);
   return mergesOf(partition, cast, {
     lww: (op) => kept?.has(op) ?? !gone.has(op),
     crdt: (op) => rule !== "crdt" || !gone.has(op),
   });
+}
+
+/** How many of the class's writes the operator's last promotion dropped, although they had reached `site`. */
+export function lostByOperatorAt(site: string, { judge, changes }: ActEvidence): number {
+  const chosen = changes.findLast(({ command }) => command !== null);
+  return judge
+    .lost()
+    .filter(({ op, droppedBy }) => !isBackground(op) && chosen && isPromotionOf(chosen, droppedBy))
+    .filter(({ holders, formerHolders }) => holders.has(site) || formerHolders.includes(site)).length;
 }
 
 function wasInterrupted({ changes, outage, wait, history, endMs }: ActEvidence): boolean {
@@ -338,63 +350,6 @@ const ownTotalOf = (cities: ActResult["lostBy"]) =>
 
 /** An unpartitioned network counts as one side. Null if there was no fault. */
 const onlySide = (isServing: boolean | null) => (isServing === null ? null : Number(isServing));
-
-/** No merge rule has seen a write that only absent sites hold, so it is neither kept nor lost. */
-function separateUndelivered({
-  judge,
-  saved,
-  cities,
-  attribution,
-  lostBy,
-  lostByStudents,
-  lostByScript,
-}: ActEvidence) {
-  const away = new Set<string>(attribution.awayAtEnd);
-  const isUndelivered = ({ isStranded, era, holders }: Write) =>
-    isStranded ||
-    (era !== null &&
-      holders.size > 0 &&
-      holders.size <= away.size &&
-      holders.size < cities.length &&
-      [...holders].every((site) => away.has(site)));
-  const undelivered = [...saved].flatMap(([op, { by }]) => {
-    const write = judge.write(op);
-    return by !== null && write !== undefined && isUndelivered(write)
-      ? { op, by, isWrittenOff: isLoss(judge.writeOutcomeOf(op)) }
-      : [];
-  });
-  function countAt(site: SiteId, writes: typeof undelivered) {
-    const ops = writes.filter(({ by }) => by === site);
-    const scripted = ops.filter(({ op }) => isScripted(op, site)).length;
-    return {
-      site,
-      count: ops.length,
-      ...(scripted > 0 && { scripted }),
-      own: ops.filter(({ op }) => isStudentWrite(op, site)).length,
-    };
-  }
-  const ranked = (rows: ActResult["lostBy"]) =>
-    rows.filter(({ count }) => count > 0).sort((a, b) => b.count - a.count);
-  const writtenOff = undelivered.filter(({ isWrittenOff }) => isWrittenOff);
-  return {
-    undelivered,
-    undeliveredBy: ranked(
-      [...new Set(undelivered.map(({ by }) => by))].map((site) => countAt(site, undelivered)),
-    ),
-    lostBy: ranked(
-      Object.entries(lostBy).map(([city, all]) => {
-        const { site, count, own, scripted: apart = 0 } = countAt(city as SiteId, writtenOff);
-        const scripted = (lostByScript[site] ?? 0) - apart;
-        return {
-          site,
-          count: all - count,
-          own: (lostByStudents[site] ?? 0) - own,
-          ...(scripted > 0 && { scripted }),
-        };
-      }),
-    ),
-  };
-}
 
 /** The number of sites that accepted writes, and the median latency of local and remote writes. */
 function localityOf(saved: ReadonlyMap<string, AckedWrite>): Pick<ActResult, "writers" | "nearMs" | "farMs"> {

@@ -345,8 +345,7 @@ function watchRun(
       // The full analysis is too costly to run when there is nothing to compare.
       const hasVotes =
         partitionVotes.entries.size > 0 || [...saved.entries.values()].some(({ isVote }) => isVote);
-      const hasMerged = hasVotes && partitions.latest()?.healedMs != null;
-      const merges = hasMerged ? this.act(nowMs).result.merges : null;
+      const merges = hasVotes && partitions.latest()?.healedMs != null ? this.act(nowMs).result.merges : null;
       const latest = [...mechanisms.explain(nowMs, merges).latest()];
       const primarySinceMs = change?.promotedMs ?? 0;
       const repairedMs =

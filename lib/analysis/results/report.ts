@@ -48,7 +48,9 @@ export function reportOf(
   const counted = ops.filter(({ callMs }) => callMs >= sinceMs);
   const recent = events.filter(({ atMs }) => atMs >= sinceMs);
   const changes = history.changes().filter(({ decidedMs }) => decidedMs > sinceMs);
-  const ledger = balanceLedger(counted, judgedWrites);
+  // A site that has not heard of the reset goes on writing to the old data, whose keys were renamed.
+  const onNewData = ops.filter(({ key, callMs }, i) => callMs >= sinceMs && key === originalOps[i]?.key);
+  const ledger = balanceLedger(onNewData, judgedWrites);
   const statuses = new Map(ops.map((op) => [op.id, op.status]));
   const metrics: Metrics = {
     // While the run goes on, a request without an answer has not failed.

@@ -82,6 +82,8 @@ const logsSchema = z.object({
   appendedLater: z.optional(count),
   /** From the first lost write to the last. */
   lostSpanMs: z.optional(z.number()),
+  /** The old primary is out of contact, and its log may be longer. */
+  isLowerBound: z.optional(z.boolean()),
 });
 
 /** The copy of a key at one side, or at several that are summed up. `name` is null for a single city or a summary. */

@@ -1,8 +1,7 @@
 /** Makes an act's result, whether the run is live, rehearsed or completed by a late trace. */
 
 import { illustrate } from "../../analysis/diagrams/mechanisms/pictures";
-import { isPromotionOf } from "../../analysis/history/cluster/primaries";
-import type { ActMetrics } from "../../analysis/results/act-metrics";
+import { type ActMetrics, lostByOperatorAt } from "../../analysis/results/act-metrics";
 import { classResultOf } from "../../analysis/results/class-result";
 import { mergedSentenceOf, type StoredSentence } from "../../analysis/results/sentence";
 import { canonicalJson } from "../../kernel/json";
@@ -10,7 +9,6 @@ import type { Cluster } from "../../protocol/cluster";
 import { cityOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { ActResult } from "../../protocol/lab/lesson";
-import { isBackground } from "../../protocol/seat-name";
 import { withOption } from "./choice";
 import { pictureOf } from "./defaults";
 import { offeredInsertions } from "./edits";
@@ -91,13 +89,7 @@ export function resultOf(written: Act, run: ActRun, evidence: Evidence): ActResu
 function betterChoiceOf({ steps }: ActRun, metrics: ActMetrics, lostWrites: number) {
   const best = steps.findLast((step) => step.do === "promote")?.decision?.behind;
   if (best === undefined) return null;
-  const { judge, changes } = metrics.evidence();
-  const chosen = changes.findLast(({ command }) => command !== null);
-  if (chosen === undefined) return null;
-  const { length: held } = judge
-    .lost()
-    .filter(({ op, droppedBy }) => !isBackground(op) && isPromotionOf(chosen, droppedBy))
-    .filter(({ holders, formerHolders }) => [...holders, ...formerHolders].includes(best.site));
+  const held = lostByOperatorAt(best.site, metrics.evidence());
   if (held === 0) return null;
   const all = held === 1 ? "it" : "them";
   return {

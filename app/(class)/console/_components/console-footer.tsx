@@ -79,7 +79,7 @@ export function ConsoleFooter({
         <Count
           value={lost}
           prefix={mayHaveSaved && lost > 0 && "at least "}
-          label={`${plural(lost, "write")} ${act === null ? lostLabelOf(pod) : "lost in this act"}`}
+          label={`${plural(lost, "write")} ${act === null ? lostLabelOf(pod) : `${mayHaveSaved && lost === 0 ? "known to be " : ""}lost in this act`}`}
           mark={lost > 0 && <LossMark className="mr-1.5 inline size-5 align-baseline" />}
         />
       )}

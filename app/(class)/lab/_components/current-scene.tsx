@@ -233,7 +233,7 @@ export function CurrentScene({
       );
     case "task": {
       const lossesButton = losses.length > 0 && view.act === null && (
-        <FooterButton onClick={() => setShowsLosses(true)}>{`${losses.length} lost. Why?`}</FooterButton>
+        <FooterButton onClick={() => setShowsLosses(true)}>Lost writes</FooterButton>
       );
       const taskFooter = (
         <>

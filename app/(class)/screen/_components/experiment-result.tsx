@@ -1,5 +1,6 @@
 import { groupNameOf } from "@/app/_shared/site/names";
 import { ExperimentPictures } from "@/app/(class)/_shared/results/experiment";
+import { cityOf, describeUnseenWrites } from "@/lib/protocol/format";
 import type { Experiment } from "@/lib/protocol/lab/experiment";
 import type { ShownResult } from "@/lib/protocol/lab/projector";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -14,6 +15,12 @@ export function ExperimentResult({ lab, experiment, result: { kind, headline, de
     slide === "result" ? headline : [kind === "merge" ? "How each rule merged" : "How it happened"];
   // A failover's diagram has a caption that says the same.
   const hasDetail = slide === "result" && (kind === "merge" || experiment.mechanisms.length === 0);
+  const unseen =
+    slide === "result" &&
+    experiment.kind === "failover" &&
+    experiment.isLowerBound &&
+    describeUnseenWrites([cityOf(experiment.from)], experiment.lostWrites);
+  const note = hasDetail ? detail : unseen;
   return (
     <ProjectorFrame isLong>
       <main data-result={kind} className="flex min-h-0 flex-1 flex-col px-24 pt-10 pb-8 portrait:px-10">
@@ -29,7 +36,7 @@ export function ExperimentResult({ lab, experiment, result: { kind, headline, de
         </h1>
         <ShrinkToFit className="flex flex-col justify-center gap-6 pt-6 text-[2.5rem]">
           <ExperimentPictures experiment={experiment} slide={slide} />
-          {hasDetail && <p className="leading-tight">{detail}</p>}
+          {note && <p className="leading-tight">{note}</p>}
         </ShrinkToFit>
       </main>
       <ActFooter

@@ -13,6 +13,7 @@ import type { CompletedOp } from "../../history/operations";
 import type { StaleRead } from "../../history/reads/stale-reads";
 import type { Judge } from "../../history/writes/judge";
 import type { Divergence } from "../../history/writes/sides";
+import { mayHaveLostMore } from "../../history/writes/unseen-writes";
 import type { Attribution } from "../../results/attribution";
 import { type Chronicle, createChronicle } from "../../results/chronicle";
 import type { FreeRun } from "../timelines/free-play";
@@ -77,17 +78,20 @@ export function createMechanisms(sources: Sources): Mechanisms {
   const parts = [chronicle, scriptedPuts, primaryReplica, raft, quorum, copies, conflicts];
   let view: View = { mode: "", rule: "", primary: null, originMs: 0 };
 
-  function writeFacts(isShown?: OpFilter): WriteFacts {
-    const lost = new Map(judge.lost().map(({ op, atMs }) => [op, atMs]));
-    return { lostWriteAtMs: (op) => lost.get(op), isShown };
-  }
+  const writeFacts = (isShown?: OpFilter): WriteFacts => ({ lost: judge.lost(), isShown });
 
   /** Only a promotion by the coordinator has heartbeats and logs to show. */
   function ofPromotions(all: readonly ExplainedChange[], isShown?: OpFilter): readonly (Mechanism | null)[] {
     const promotions = all.filter(({ handover }) => handover !== undefined).slice(-maxPromotions);
     if (promotions.length === 0) return [];
     const facts = writeFacts(isShown);
-    return promotions.flatMap((each) => [heartbeatsOf(each), primaryReplica.failoverLogs(each, facts)]);
+    return promotions.flatMap((each) => {
+      const logs = primaryReplica.failoverLogs(each, facts);
+      return [
+        heartbeatsOf(each),
+        logs && mayHaveLostMore(each, history) ? { ...logs, isLowerBound: true } : logs,
+      ];
+    });
   }
 
   const freeRun = (endMs: number): FreeRun => ({

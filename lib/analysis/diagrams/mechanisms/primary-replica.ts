@@ -7,16 +7,16 @@ import { noteIn } from "../../../protocol/note";
 import { isBackground } from "../../../protocol/seat-name";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { ExplainedChange } from "../../history/cluster/causes";
-import type { PrimaryChange } from "../../history/cluster/primaries";
+import { isPromotionOf, type PrimaryChange } from "../../history/cluster/primaries";
 import type { OpFilter } from "../../history/late-requests";
 import type { StaleRead } from "../../history/reads/stale-reads";
 import { maxTrackedWrites } from "../../history/writes/judge";
+import type { Write } from "../../history/writes/write";
 import { timeFailover } from "../../results/attribution";
 
 /** What became of a write, as the pod's other trackers know it. */
 export type WriteFacts = {
-  /** When a write was made, if it was lost. */
-  readonly lostWriteAtMs: (op: string) => number | undefined;
+  readonly lost: readonly Write[];
   /** If given, the logs are drawn and numbered as if they held only these writes. */
   readonly isShown: OpFilter | undefined;
 };
@@ -63,10 +63,8 @@ export function createPrimaryReplicaTracker() {
       isShown === undefined ? at : { ...at, lsn: shown.filter(([lsn]) => lsn <= at.lsn).length };
   }
 
-  function failoverLogs(
-    { from, to, epoch, decidedMs: atMs, handover }: PrimaryChange,
-    facts: WriteFacts,
-  ): MechanismOf<"logs"> | null {
+  function failoverLogs(change: PrimaryChange, facts: WriteFacts): MechanismOf<"logs"> | null {
+    const { from, to, epoch, decidedMs: atMs, handover } = change;
     const logs = handover?.logs ?? [];
     const winner = logs.find(({ site }) => site === to);
     const own = [...appended.entries.values()].filter(
@@ -77,8 +75,10 @@ export function createPrimaryReplicaTracker() {
     // A primary whose last reports never arrived still held whatever its replicas had.
     const end = own.reduce((max, { lsn }) => Math.max(max, lsn), Math.max(...logs.map(({ lsn }) => lsn)));
     const dropped = own.filter(({ op, lsn }) => lsn > winner.lsn && facts.isShown?.(op) !== false);
-    const lost = dropped.filter(({ op }) => facts.lostWriteAtMs(op) !== undefined);
-    const times = lost.flatMap(({ op }) => facts.lostWriteAtMs(op) ?? []);
+    const lostHere = facts.lost.filter(({ droppedBy }) => isPromotionOf(change, droppedBy));
+    const madeMs = new Map(lostHere.map((write) => [write.op, write.atMs]));
+    const lost = dropped.filter(({ op }) => madeMs.has(op));
+    const times = lost.flatMap(({ op }) => madeMs.get(op) ?? []);
     // Unless an act asks for the logs, a timeline shows what an unfenced primary acknowledged after the promotion.
     if (facts.isShown === undefined && times.some((ms) => ms > atMs)) return null;
     const appendedLater = dropped.filter((each) => each.atMs > atMs).length;

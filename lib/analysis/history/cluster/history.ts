@@ -10,7 +10,7 @@ import { createAbsences } from "./absences";
 import { type ExplainedChange, explainChanges } from "./causes";
 import type { Condition, Stop } from "./conditions";
 import { conditionAfter, healthyCondition, onsetOf, stopOf } from "./conditions";
-import { type Fault, faultIn } from "./faults";
+import { type Fault, faultIn, lostDiskOf } from "./faults";
 import type { Upgrade } from "./primaries";
 import { countsAsFailover, isMultiWriterEpoch, type PrimaryChange, primaryChangesOf } from "./primaries";
 import { createServerReports } from "./server-reports";
@@ -69,6 +69,10 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
   function onFault(fault: Fault, recordedMs: number): void {
     if (isDisruptive(fault.do)) lastFaultMs = recordedMs;
     if (fault.do === "reset") resetMs = recordedMs;
+    const role = currentRoles.get(lostDiskOf(fault) ?? "");
+    for (const absence of absences.all())
+      if (role && absence.site === fault.site && absence.toMs === null)
+        absence.wiped ??= { atMs: recordedMs, role };
     // The server's other observations are only evidence, from which `absences` infers the real faults.
     if (fault.cause === "accident" && fault.do !== "restart") return;
     knownCondition = after(knownCondition, fault);

@@ -2,6 +2,7 @@
 
 import { isDisruptive } from "../../../cluster/faults/all";
 import type { NodeId, SiteId } from "../../../protocol/ids";
+import type { Role } from "../../../protocol/view";
 import type { Interval, OpenInterval } from "../interval";
 import type { Condition } from "./conditions";
 import type { Fault } from "./faults";
@@ -14,6 +15,8 @@ export type Absence = OpenInterval & {
   hasStopped: boolean;
   /** The time of the last event that the site recorded before its return. */
   lastEventMs: number;
+  /** Its disk was lost before it could report, as when its student is removed. `role` is the last that it reported. */
+  wiped?: { readonly atMs: number; readonly role: Role };
 };
 
 /** The periods of an absence in which the site's direct link to a peer was down. */

@@ -41,7 +41,8 @@ function recordConflict(write: Write, arrival: Arrival, log: Lookup): void {
     const shouldWin = reversedAt.length > 0 || (winner !== undefined && saw(one, winner));
     if (shouldWin && one === write && isAheadOfItsPast(write, site, log)) continue;
     for (const [other] of reversedAt) winner?.beatenAt.delete(other);
-    winner?.lostTo.delete(one.op);
+    // A write that beat a collected tombstone loses again if another site still has that.
+    if (isBeating && ![...(shown?.beatenAt.values() ?? [])].includes(one.op)) shown?.lostTo.delete(one.op);
     one.lostTo.add(shows);
     one.beatenMs = Math.min(atMs, one.beatenMs ?? atMs);
     if (isBeating) one.beatenAt.set(site, shows);

@@ -2,7 +2,13 @@ import type { Json } from "../../../kernel/json";
 import { latestSeen } from "./latest-seen";
 import { byLwwOrder } from "./lww-order";
 import { hasRead, isDropped, saw, type Write, type Writes } from "./write";
-import { isFieldRegisterWrite, keepsUnread, mergesConcurrent, replacesWholeValue } from "./write-kind";
+import {
+  canEmpty,
+  isFieldRegisterWrite,
+  keepsUnread,
+  mergesConcurrent,
+  replacesWholeValue,
+} from "./write-kind";
 
 /** A write's final outcome, as counted in a report's `ledger`. */
 export type LedgerOutcome = "surviving" | "overwrittenKnowingly" | "merged" | "silentlyLost" | "erased";
@@ -25,7 +31,9 @@ export function inferKeyState(keyWrites: readonly Write[], children = childrenIn
   const byId = new Map(keyWrites.map((write) => [write.op, write]));
   const heads = keyWrites.filter((write) => {
     const successors = children.get(write.op) ?? [];
-    const isBeaten = write.era !== null && !keepsUnread(write.era.rule) && isBehind(write, successors, byId);
+    const isBeaten =
+      write.era !== null &&
+      (keepsUnread(write.era.rule) ? isReverted(write, byId) : isBehind(write, successors, byId));
     // With a slow clock, a write can lose to its own parent.
     const isReplaced = successors.some(
       (successor) => !isDropped(successor) && !successor.lostTo.has(write.op),
@@ -35,8 +43,18 @@ export function inferKeyState(keyWrites: readonly Write[], children = childrenIn
     // so replaced them all.
     return isStanding && (write.era?.rule !== "siblings" || readerOf(write, keyWrites) === undefined);
   });
-  const ops = heads.map(({ op }) => op);
+  const ops = heads
+    .filter((head) => !heads.some((other) => passedTombstone(other, head)))
+    .map(({ op }) => op);
   return { version: ops.at(-1) ?? null, value: undefined, beside: ops };
+}
+
+/** A restarted site has forgotten the tombstones that it collected, so it traces no conflict when a value takes the key. */
+function passedTombstone(value: Write, removal: Write): boolean {
+  const { era, f, holders } = removal;
+  if (!canEmpty(f) || canEmpty(value.f) || era !== value.era || !era?.rule.startsWith("lww")) return false;
+  const hasMet = holders.size > 0 && [...holders].every((site) => value.holders.has(site));
+  return hasMet && !isFieldRegisterWrite(era.rule, value.f) && !value.lostTo.has(removal.op);
 }
 
 /** A write that only absent sites have does not count against one that the rest of the cluster has. */
@@ -51,14 +69,22 @@ export function isBehind(write: Write, successors: readonly Write[], byId: Write
   const { f, beatenAt, lostTo } = write;
   for (const op of beatenAt.values()) {
     const other = byId.get(op);
-    if (other === undefined || canBeat(other, write)) return true;
+    // A site that has left does not know that the write has come back, past a collected tombstone.
+    const isUndone = other !== undefined && successors.includes(other) && other.lostTo.has(write.op);
+    if (other === undefined || (canBeat(other, write) && !isUndone)) return true;
   }
   return f === "delete" && [...lostTo].some((other) => successors.every(({ op }) => op !== other));
 }
 
+/** True if a version that the write had read and removed is back, because its tombstone was collected. */
+export function isReverted(write: Write, byId: Writes): boolean {
+  const winners = [...write.beatenAt.values()].flatMap((op) => byId.get(op) ?? []);
+  return canEmpty(write.f) && winners.some((other) => hasRead(write, other));
+}
+
 /** The first write whose session had read `write`, ignoring those that a reconfiguration or a lost disk took. */
 export function readerOf(write: Write, keyWrites: readonly Write[]): Write | undefined {
-  const exists = ({ absent, holders }: Write) => !absent && holders.size > 0;
+  const exists = ({ absent, holders, lostTo }: Write) => !absent && holders.size > 0 && !lostTo.has(write.op);
   return findAfter(keyWrites, write, (other) => other !== write && exists(other) && hasRead(other, write));
 }
 

@@ -1,5 +1,5 @@
 import { isAdditive } from "../../../cluster/merge/rules/revision-rule";
-import { canonicalJson, type Json } from "../../../kernel/json";
+import { canonicalJson } from "../../../kernel/json";
 import { siblingValuesOf } from "../../../protocol/siblings";
 import {
   addToGroup,
@@ -9,15 +9,16 @@ import {
   findAfter,
   isBehind,
   isLoss,
+  isReverted,
   type LedgerOutcome,
   overwroteField,
   readerOf,
 } from "./key-state";
 import { byLwwOrder } from "./lww-order";
+import { isVisible, memberOf } from "./visible";
 import { hasRead, saw, type Write } from "./write";
 import {
   canEmpty,
-  fieldOf,
   isFieldRegisterWrite,
   isRegisterWrite,
   keepsUnread,
@@ -79,9 +80,9 @@ export function outcomesForKey(
     const reader = rule === "siblings" ? readerOf(write, keyWrites) : undefined;
     if (reader !== undefined && !replacesWholeValue(reader.f)) return outcomeAfterResolve(write);
     if (isReplaced && isSeenByKept(keyWrites, write)) return "overwrittenKnowingly";
-    // A deletion removes only the versions that its author had read, so it took effect even where
-    // another value is left.
-    if (isReplaced && write.holders.size > 0 && canEmpty(write.f)) return "surviving";
+    // A deletion removes only the versions that its author had read, so it stands unless one of those is back.
+    if (isReplaced && write.holders.size > 0 && canEmpty(write.f) && !isReverted(write, byId))
+      return "surviving";
     if (write.holders.size === 0) return "erased";
     // So does one under Yjs, unless a plain value has taken the key.
     const lostToValue = () => knownAmong(write.lostTo, key).some((other) => isRegisterWrite(rule, other));
@@ -330,42 +331,6 @@ function isInForce(write: Write, { version, value }: FinalKey, key: KeyIndex): b
   if (value !== undefined)
     return (siblingValuesOf(value) ?? [value]).some((each) => isVisible(write, version, each));
   return !isUndone(write, key) && !(write.f === "patch" && isBeaten(write, key));
-}
-
-/** True when the final value shows what this write did, as far as the value itself can tell. */
-function isVisible(write: Write, version: string | null, value: Json): boolean {
-  if (version === null) return false;
-  const has = (element: Json) =>
-    Array.isArray(value) && value.some((each) => canonicalJson(each) === canonicalJson(element));
-  switch (write.f) {
-    case "add":
-      return has(write.arg);
-    case "patch":
-      return (
-        canonicalJson(memberOf(value, fieldOf(write.arg))) === canonicalJson(memberOf(write.arg, "value"))
-      );
-    case "insert":
-      return typeof value === "string" && isSubsequence(memberOf(write.arg, "text"), value);
-    default:
-      // An increment is in the sum, a removal or an erasure has removed what it saw.
-      return true;
-  }
-}
-
-/** Concurrent edits may split inserted text, but its characters must remain in order. */
-function isSubsequence(text: Json, whole: string): boolean {
-  let at = 0;
-  for (const letter of String(text)) {
-    const found = whole.indexOf(letter, at);
-    if (found === -1) return false;
-    at = found + 1;
-  }
-  return true;
-}
-
-function memberOf(value: Json, name: string): Json {
-  if (value === null || typeof value !== "object" || Array.isArray(value)) return null;
-  return (value as { readonly [key: string]: Json })[name] ?? null;
 }
 
 /**

@@ -12,7 +12,7 @@ import type { HealedPartition } from "../../history/cluster/partitions";
 import { isPromotionOf } from "../../history/cluster/primaries";
 import { byLwwOrder } from "../../history/writes/lww-order";
 import { divergenceOf, groupBySide, haveMet } from "../../history/writes/sides";
-import { mayHaveSaved } from "../../history/writes/unseen-writes";
+import { mayHaveLostMore } from "../../history/writes/unseen-writes";
 import type { Write } from "../../history/writes/write";
 import { isDropped, isVote, siteOf } from "../../history/writes/write";
 import type { ActEvidence } from "../act-metrics";
@@ -56,8 +56,6 @@ function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperimen
   const { cities, history, judge, mechanisms, nowMs } = evidence;
   const { from, to, kind, epoch, promotedMs, failedMs, decidedMs, handover, verdict } = change;
   if (promotedMs === null || change.wasDrained || kind === "failback" || kind === "upgrade") return null;
-  const hasLedSince = history.promotions().some(({ site, atMs }) => site === from && atMs > promotedMs);
-  const isUnheard = !hasLedSince && mayHaveSaved(history, evidence.uploading).mayHaveSaved?.includes(from);
   function triggerOf() {
     if (kind === "manual") return "operator";
     if (history.electionIn(epoch)) return "election";
@@ -74,7 +72,7 @@ function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperimen
       tookMs: timeFailover(change, [change])?.tookMs ?? null,
       trigger: triggerOf(),
       lostWrites: judge.lost().filter(({ droppedBy }) => isPromotionOf(change, droppedBy)).length,
-      isLowerBound: isUnheard || undefined,
+      isLowerBound: mayHaveLostMore(change, history, evidence.uploading) || undefined,
     },
     draw() {
       const wasUnseen = history.reports.wasServerDown(failedMs ?? decidedMs, promotedMs);

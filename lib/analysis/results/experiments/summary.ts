@@ -22,7 +22,8 @@ function ofFailover(figures: Of<"failover">, nameOf: NameOf): Summary {
     operator: `${old} was replaced by hand.`,
   };
   const takeover = `${nameOf(to)} took over ${tookMs === null ? `from ${old}` : `in ${formatDuration(tookMs)}`}.`;
-  const lost = `It never received ${isLowerBound ? "at least " : ""}${formatCount(lostWrites, "saved write")}.`;
+  const writes = formatCount(lostWrites, "saved write");
+  const lost = isLowerBound ? `At least ${writes} never reached it.` : `It never received ${writes}.`;
   const detail = [trigger && reasons[trigger], isLowerBound && describeUnseenWrites([old], lostWrites)];
   return {
     headline: lostWrites === 0 ? [takeover] : [takeover, lost],
