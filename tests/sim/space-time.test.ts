@@ -35,7 +35,7 @@ test("a lost vote shows its primary, the dropped replication and the message tha
   const [loss] = losses;
   if (loss === undefined) throw new Error("no loss");
   expect(loss).toMatchObject({ city: "lagos", savedBy: "frankfurt", count: run.result().lostWrites });
-  expect(loss.why).toEqual({ kind: "not-copied", leader: "frankfurt", by: "lagos" });
+  expect(loss.why).toEqual({ kind: "not-copied", leader: "frankfurt", by: "lagos", epoch: 2 });
   expect(lossAt(losses, run.lossMarkers()[0]?.atMs ?? 0)).toBe(0);
 
   const slice = run.spaceTime().slice({ fromMs: 1500, toMs: 11_000, ops: [loss.op], areLost: true });

@@ -21,6 +21,17 @@ export function createWinners(judge: Judge, apart: Divergence | null): WinnerOve
   const byKey = new Map<string, Write[]>();
   for (const write of lostOps.size === 0 ? [] : judge.attempts()) addToGroup(byKey, write.key, write);
   const known = new Map<string, ReturnType<typeof winnersAmong>>();
+  const lastBeforeHeal = new Map<SideWrites, Write | undefined>();
+
+  /** A partition may deepen, so two of its sides may still have been together when the write was made. */
+  function hadReached(lost: Write, side: SideWrites): boolean {
+    if (apart === null || apart.partition.sides.some(({ offline }) => offline)) return false;
+    const isOwn = (write: Write) =>
+      write.atMs < (apart.partition.healedMs ?? Infinity) && apart.sideOf(write) === side;
+    if (!lastBeforeHeal.has(side)) lastBeforeHeal.set(side, judge.attempts().findLast(isOwn));
+    const last = lastBeforeHeal.get(side);
+    return last !== undefined && saw(last, lost);
+  }
 
   return (lost) => {
     const winners = known.get(lost.key) ?? winnersAmong(byKey.get(lost.key) ?? [], isKept, apart);
@@ -28,7 +39,8 @@ export function createWinners(judge: Judge, apart: Divergence | null): WinnerOve
     const { nextKept, ofMerge } = winners;
     const hasMet = (write: Write) => write.holders.has(siteOf(lost)) || lost.holders.has(siteOf(write));
     const side = apart?.sideOf(lost);
-    if (ofMerge && side && side !== ofMerge.keptSide && hasMet(ofMerge.write)) return ofMerge;
+    const isAcross = ofMerge && side && side !== ofMerge.keptSide && !hadReached(lost, ofMerge.keptSide);
+    if (isAcross && hasMet(ofMerge.write)) return ofMerge;
     // A vote survives in every total built on it, so the write that beat it may never have met it.
     const rule = lost.era?.rule ?? "";
     const next =
