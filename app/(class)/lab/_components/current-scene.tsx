@@ -9,7 +9,6 @@ import { votesKey } from "@/lib/protocol/lab/holding";
 import { cityOfSeat } from "@/lib/protocol/seat-name";
 import type { RunningSeat, Seat } from "@/lib/tab/view-model";
 import { CityHeader, ownMarkOf } from "./city-header";
-import { CrashedScene, LessonOver, Lobby, PausedScene } from "./idle-scenes";
 import { OpenLabScene } from "./open-lab/open-lab-scene";
 import { offersDetails, type Seen, sceneOf, unseenDoubleBooking, unseenLosses } from "./scene";
 import { useSeatHistory } from "./seat-history";
@@ -22,6 +21,11 @@ const MissedActScene = lazyComponent(async () => (await import("./preloaded-view
 const ResultScene = lazyComponent(async () => (await import("./result-scene")).ResultScene);
 const TakeawayScene = lazyComponent(async () => (await import("./takeaway-scene")).TakeawayScene);
 const ReviewScene = lazyComponent(async () => (await import("./takeaway-scene")).ReviewScene);
+/** A seat that can write shows none of these. */
+const CrashedScene = lazyComponent(async () => (await import("./idle-scenes")).CrashedScene);
+const PausedScene = lazyComponent(async () => (await import("./idle-scenes")).PausedScene);
+const Lobby = lazyComponent(async () => (await import("./idle-scenes")).Lobby);
+const LessonOver = lazyComponent(async () => (await import("./idle-scenes")).LessonOver);
 /** Only a lesson needs these, and it preloads them in its lobby. */
 const TaskScene = lazyComponent(async () => (await import("./task-scene")).TaskScene);
 const QuestionScene = lazyComponent(async () => (await import("./question-scene")).QuestionScene);
@@ -92,6 +96,7 @@ export function CurrentScene({
     markSeen(losses.map(({ op }) => op));
   }
   const hasLesson = view.snapshot?.lesson != null;
+  usePreload(CrashedScene);
   usePreload(TaskScene, hasLesson, 0);
   usePreload(QuestionScene, hasLesson, 0);
   usePreload(PromptScene, hasLesson, 0);
