@@ -1,6 +1,6 @@
 /** Records the experiments of a lab without a lesson, and decides which result is on show. */
 
-import type { FoundExperiment } from "../../lib/analysis/results/experiments/experiments";
+import type { FoundExperiment } from "../../lib/analysis/results/experiments/evidence";
 import { summaryOf } from "../../lib/analysis/results/experiments/summary";
 import { every } from "../../lib/cluster/net/timing";
 import { cityOf } from "../../lib/protocol/format";
