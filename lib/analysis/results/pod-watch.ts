@@ -1,11 +1,10 @@
 import { effectOf } from "../../cluster/faults/all";
 import type { City } from "../../cluster/presets/cities";
-import { type EventOf, isRead, lowLevelKinds } from "../../cluster/trace/outcomes";
+import { isRead, lowLevelKinds } from "../../cluster/trace/outcomes";
 import { createRecent } from "../../kernel/recent";
 import type { SiteId } from "../../protocol/ids";
 import { votesKey } from "../../protocol/lab/holding";
 import type { CityLoss } from "../../protocol/lab/seat";
-import type { SinceFault } from "../../protocol/lab/since";
 import type { PodMetrics, PodSnapshot } from "../../protocol/lab/snapshot";
 import { noteIn } from "../../protocol/note";
 import { isBackground } from "../../protocol/seat-name";
@@ -14,85 +13,31 @@ import { createMechanisms } from "../diagrams/mechanisms/mechanisms";
 import type { Fault } from "../history/cluster/faults";
 import { faultIn, intendedFault, lostDiskOf } from "../history/cluster/faults";
 import { type ClusterHistory, createClusterHistory } from "../history/cluster/history";
-import type { PartitionPeriod } from "../history/cluster/partitions";
 import { countsAsFailover } from "../history/cluster/primaries";
 import type { CompletedOp } from "../history/operations";
-import type { DowntimeMeter } from "../history/outages/downtime";
 import { homeOf } from "../history/outages/waits";
-import type { StaleRead } from "../history/reads/stale-reads";
 import { createRunFacts } from "../history/run-facts";
-import type { Tally } from "../history/tally";
-import type { WriteConflict } from "../history/writes/conflicts";
-import { type Judge, maxTrackedWrites } from "../history/writes/judge";
+import { maxTrackedWrites } from "../history/writes/judge";
 import { isLoss } from "../history/writes/key-state";
 import { divergenceOf, groupBySide } from "../history/writes/sides";
 import { maxArchivedVotes } from "../history/writes/vote-archive";
 import { createWinners, type WinnerOver } from "../history/writes/winners";
-import { type ActEvidence, type ActMetrics, actMetricsOf } from "./act-metrics";
+import { type ActMetrics, actMetricsOf } from "./act-metrics";
 import { type ActPlan, attribute, timeFailover } from "./attribution";
-import {
-  type CityCounts,
-  createWriteCounts,
-  isScripted,
-  type SeatCounts,
-  seatOfWrite,
-  sumByCity,
-} from "./by-city";
+import { createWriteCounts, isScripted, seatOfWrite, sumByCity } from "./by-city";
 import type { AckedWrite } from "./by-side";
 import { experimentsOf } from "./experiments/experiments";
 import { createLoadMeter } from "./load";
 import { lossesOf } from "./losses";
-import { lossesToKeep, type PodReceipts, receiptsOf } from "./receipts";
+import { lossesToKeep, receiptsOf } from "./receipts";
 import { createRerouting } from "./rerouting";
 import { createService } from "./service";
 import { latestAnchor, plannedAnchor, separates } from "./since/anchor";
 import { type SinceContext, sinceFaultOf } from "./since/since-fault";
-import { createVotesUnderLww, type DroppedVote, type VotesUnderLww } from "./votes";
+import { createVotesUnderLww, type DroppedVote } from "./votes";
 
 /** Incremental analysis of a pod's trace, shared by live runs, replays and the simulator. */
-export type PodWatch = {
-  readonly add: (event: TraceEvent) => void;
-  /** The pod's metrics so far, including lost writes and conflicts. */
-  readonly figures: () => PodMetrics;
-  /** The subset of metrics that are plain counters, and so cheap to read. */
-  readonly tally: Tally["read"];
-  readonly hasCaughtUp: Judge["hasCaughtUp"];
-  /** The last few conflicts between writers, newest first. */
-  readonly conflicts: (count: number) => readonly WriteConflict[];
-  readonly history: ClusterHistory;
-  readonly downtime: () => DowntimeMeter;
-  /** The current partition, if any. */
-  readonly cut: () => PartitionPeriod | null;
-  /** Lost acknowledged writes, each with its reason. */
-  readonly losses: (nowMs: number) => readonly CityLoss[];
-  /** The lost writes that `losses` omits because their client has no city. Each is placed at the site that served it. */
-  readonly unlocatedLosses: (nowMs: number) => readonly CityLoss[];
-  readonly receipts: (nowMs: number) => PodReceipts & Pick<Judge, "mayReturn">;
-  /** A bounded list of stale reads, oldest first. */
-  readonly staleReads: () => readonly StaleRead[];
-  /** Acknowledged writes and stale reads, by city or seat. Only `savedBy` includes background traffic. */
-  readonly counts: () => Record<"savedBy" | "savedByStudents", () => CityCounts> &
-    Record<"savedBySeat" | "staleBySeat", () => SeatCounts>;
-  /** Pending operations. */
-  readonly pendingOps: () => readonly EventOf<"invoke">[];
-  /** A checkpoint of the metrics, which allows earlier events to be dropped from the trace. */
-  readonly counted: (nowMs: number) => TraceTotals;
-  /** The results of the pod's act so far. Without a plan, they cover the whole run and all its faults. */
-  readonly act: (nowMs: number, plan?: ActPlan) => ActMetrics;
-  readonly latestResults: (nowMs: number) => NonNullable<PodSnapshot["latest"]>;
-  readonly since: (context: SinceContext) => SinceFault | null;
-  readonly experiments: (nowMs: number, uploading?: readonly SiteId[]) => ReturnType<typeof experimentsOf>;
-  readonly droppedVotes: () => ReturnType<VotesUnderLww["dropped"]>;
-  /** True once two sides of a partition are known to have written. */
-  readonly wroteApart: () => boolean;
-  /** The trackers that a live screen reads, so that it agrees with the result. */
-  readonly trackers: () => Pick<
-    ActEvidence,
-    "staleReads" | "rerouting" | "service" | "mechanisms" | "isLate"
-  > & {
-    readonly lostBySeat: () => CityCounts;
-  };
-};
+export type PodWatch = Readonly<ReturnType<typeof watchRun>> & { readonly history: ClusterHistory };
 
 /**
  * `cities` are the pod's sites, in pod order. A reset restarts all counts. Requests made after `actEndMs` count in the
@@ -135,11 +80,7 @@ export function createPodWatch(cities: readonly City[], actEndMs = () => Number.
 }
 
 /** Builds results, receipts and diagrams on the facts between two resets. */
-function watchRun(
-  cities: readonly City[],
-  history: ClusterHistory,
-  actEndMs: () => number,
-): Omit<PodWatch, "history"> {
+function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: () => number) {
   const service = createService();
   const facts = createRunFacts({
     cities,
@@ -245,6 +186,7 @@ function watchRun(
     });
   }
 
+  /** The lost writes that `losses` omits because their client has no city. Each is placed at the site that served it. */
   function unlocatedLosses(nowMs: number): readonly CityLoss[] {
     const placed = [...saved.entries]
       .filter(([, { by }]) => by === null)
@@ -254,6 +196,7 @@ function watchRun(
     return explain(new Map(placed), nowMs, createWinners(judge, divergence()));
   }
 
+  /** Lost acknowledged writes, each with its reason. */
   function losses(nowMs: number, winnerOver = createWinners(judge, divergence())): readonly CityLoss[] {
     const found = explain(saved.entries, nowMs, winnerOver);
     const known = new Set<string>(found.map(({ op }) => op));
@@ -262,10 +205,10 @@ function watchRun(
     return lastExplained;
   }
 
-  const figures = () => ({ ...tally.read(), ...judge.counts() });
+  const figures = (): PodMetrics => ({ ...tally.read(), ...judge.counts() });
 
   return {
-    add(event) {
+    add(event: TraceEvent): void {
       if (lowLevelKinds.has(event.kind)) mechanisms.chronicle.add(event);
       else for (const part of parts) part.add(event);
       const operation = facts.add(event);
@@ -276,10 +219,12 @@ function watchRun(
       if (operation !== null) onEnd(operation);
     },
     figures,
+    /** The subset of `figures` that are plain counters, and so cheap to read. */
     tally: tally.read,
     hasCaughtUp: judge.hasCaughtUp,
     pendingOps: () => [...ops.open()],
-    counted(nowMs) {
+    /** A checkpoint of the metrics, which allows earlier events to be dropped from the trace. */
+    counted(nowMs: number): TraceTotals {
       const { outage, wait } = downtime.read(nowMs);
       return {
         figures: figures(),
@@ -291,12 +236,14 @@ function watchRun(
         students: { savedBy: students.savedBy(), lostBy: students.lostBy() },
       };
     },
-    conflicts(count) {
+    /** The last few conflicts between writers, newest first. */
+    conflicts(count: number) {
       judge.counts();
       return facts.conflicts.latest(count, (op) => judge.writeOutcomeOf(op) === "silentlyLost");
     },
     downtime: () => downtime,
     cut: partitions.now,
+    /** Acknowledged writes and stale reads, by city or seat. Only `savedBy` includes background traffic. */
     counts: () => ({
       savedBy: allClients.savedBy,
       savedByStudents: () => sumByCity(students.savedBy()),
@@ -306,7 +253,7 @@ function watchRun(
     staleReads: staleReads.reads,
     losses,
     unlocatedLosses,
-    receipts: (nowMs) => ({
+    receipts: (nowMs: number) => ({
       ...receiptsOf(losses(nowMs), students.lostBy(), allClients.lostBy()),
       mayReturn: judge.mayReturn,
     }),
@@ -314,6 +261,7 @@ function watchRun(
       const erased = judge.lost().flatMap(({ op, holders }) => (holders.size === 0 ? op : []));
       return votes.dropped(votesKey, history.conditions(), new Set(erased));
     },
+    /** The trackers that a live screen reads, so that it agrees with the result. */
     trackers: () => ({
       staleReads,
       rerouting,
@@ -322,24 +270,25 @@ function watchRun(
       isLate: late.has,
       lostBySeat: students.lostBy,
     }),
+    /** True once two sides of a partition are known to have written. */
     wroteApart: () =>
       groupBySide(
         divergence(),
         judge.attempts().filter(({ op }) => saved.get(op)),
       ).size > 1,
-    since(context) {
+    since(context: SinceContext) {
       const anchor = context.isAct ? firstFault && plannedAnchor(firstFault, history) : latestAnchor(history);
       if (anchor === null && !context.isAct) return null;
       const writes = { judge, saved: saved.entries, isLate: late.has };
       return sinceFaultOf({ ...context, ...writes, anchor, history, divergence: divergence() });
     },
-    experiments(nowMs, uploading) {
+    experiments(nowMs: number, uploading?: readonly SiteId[]) {
       const trackers = { cities, history, judge, partitions, votes, mechanisms, saved: saved.entries };
       let known: readonly DroppedVote[] | undefined;
       const dropped = () => (known ??= this.droppedVotes().votes);
       return experimentsOf({ ...trackers, changes: changesUntil(Infinity), nowMs, dropped, uploading });
     },
-    latestResults(nowMs) {
+    latestResults(nowMs: number): NonNullable<PodSnapshot["latest"]> {
       const change = changesUntil(Infinity).findLast(({ promotedMs }) => promotedMs !== null);
       const failover = change && timeFailover(change, [change]);
       // The full analysis is too costly to run when there is nothing to compare.
@@ -352,7 +301,8 @@ function watchRun(
         history.conditions().findLast(({ fault }) => effectOf(fault?.do ?? "") === "repairs")?.atMs ?? 0;
       return { ...(failover && { failover }), primarySinceMs, repairedMs, merges, mechanisms: latest };
     },
-    act(nowMs, plan) {
+    /** The results of the pod's act so far. Without a plan, they cover the whole run and all its faults. */
+    act(nowMs: number, plan?: ActPlan): ActMetrics {
       const endMs = plan?.watched.toMs ?? nowMs;
       const changes = changesUntil(endMs);
       const later = history.succession().filter((each) => each.decidedMs > endMs && countsAsFailover(each));
