@@ -135,6 +135,20 @@ test("a Raft result times its election, and calls only the vote of a term withou
     ).toHaveLength(1);
   }));
 
+test("a takeover's timeline calls no site cut off because its peer joined later, or is offline", () =>
+  inOpenLab({ preset: "keepalived-pair", students: 1 }, async (lab) => {
+    await lab.join(1);
+    await lab.vote(0, 1);
+    lab.phone(0).setOffline(true);
+    await lab.time.sleep(15_000);
+    const timeline = lab.lab().snapshot().experiments?.[0]?.mechanisms[0];
+    assert(timeline?.kind === "timeline", "a timeline");
+    expect(timeline.lanes.slice(0, 2).map(({ spans }) => spans.map(({ label }) => label))).toEqual([
+      ["primary", "offline"],
+      ["replica", "primary"],
+    ]);
+  }));
+
 test("overlapping absences are one experiment, and another is only listed while its result is up", () =>
   inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
     async function voteOffline(...voters: readonly number[]): Promise<void> {

@@ -4,7 +4,7 @@ import { everySiteWrites } from "../../../protocol/deciders";
 import { formatCount, formatDuration } from "../../../protocol/format";
 import type { Role } from "../../../protocol/view";
 import type { ExplainedChange } from "../../history/cluster/causes";
-import { conditionAt, isInMinority, sidesIn } from "../../history/cluster/conditions";
+import { type Condition, conditionAt, isInMinority, sidesIn, stopOf } from "../../history/cluster/conditions";
 import { lostDiskOf } from "../../history/cluster/faults";
 import type { Write } from "../../history/writes/write";
 import { timeFailover } from "../../results/attribution";
@@ -137,10 +137,16 @@ function stateLane({ history, nameOf }: FreeRun, site: string): Lane {
     if (stop !== null) return [[atMs, "idle", stopLabels[stop]]];
     if (role === null) return [[atMs]];
     const mode = history.views().findLast((view) => view.atMs <= atMs)?.mode ?? "";
-    const label = `${roleName(role, mode)}${isInMinority(site, sidesIn(condition), history.sites.length) ? ", cut off" : ""}`;
+    const label = `${roleName(role, mode)}${isCutOff(site, condition) ? ", cut off" : ""}`;
     return [[atMs, role === "primary" ? "primary" : role === "fenced" ? "idle" : "healthy", label]];
   });
   return { name: nameOf(site), site, steps };
+}
+
+/** Only running sites count: one whose peers have failed, or have yet to join, is not cut off from them. */
+function isCutOff(site: string, now: Condition): boolean {
+  const sides = sidesIn(now).map((side) => side.filter((each) => stopOf(now, each) === null));
+  return isInMinority(site, sides, sides.flat().length);
 }
 
 function roleName(role: Role, mode: string): string {
