@@ -79,6 +79,14 @@ export function listSides(sides: readonly { readonly name: string }[]): string {
   return listOf(names.sort((a, b) => Number(a === "the rest") - Number(b === "the rest")));
 }
 
+/** The words before and after a count of `lost` writes. A lower bound is "at least 3 lost", or "0 known to be lost". */
+export function lossWords(lost: number, isLowerBound: boolean, fate = "lost") {
+  return {
+    atLeast: isLowerBound && lost > 0 ? "at least " : "",
+    fate: isLowerBound && lost === 0 ? `known to be ${fate}` : fate,
+  };
+}
+
 /** Names the absent sites that make a count of `lost` writes a lower bound. */
 export function describeUnseenWrites(cities: readonly string[], lost: number, unit = "write"): string {
   const who = cities.length > 2 ? `${cities.length} absent sites` : listOf(cities);

@@ -1,10 +1,16 @@
 /** Counts of lost writes in a class whose tabs close for good, and the report's check of the sites' data. */
 
+import { createElement } from "react";
 import { expect, test } from "vitest";
+import { describeNoLoss } from "@/app/_shared/board/captions";
+import { ConsoleFooter } from "@/app/(class)/console/_components/console-footer";
 import { describeLiveLosses } from "@/app/(class)/screen/_components/live-map";
+import { ScreenView } from "@/app/(class)/screen/_components/screen-view";
 import type { SiteAtEnd } from "@/lib/cluster/trace/evidence";
 import type { Command } from "@/lib/protocol/lab/command";
 import { listenToClass } from "../oracle/in-class";
+import { textOf } from "../soak/class/pages";
+import { askedTo, inActOf, resultOf } from "./in-act";
 import { inOpenLab, type OpenLab } from "./open-lab";
 
 function withOracle(lab: OpenLab) {
@@ -123,7 +129,36 @@ test.each([
     await lab.time.sleep(15_000);
     expect(lab.pod().result?.kind).toBe("failover");
     expect(lab.pod().mayHaveSaved).toBeUndefined();
+    expect(describeNoLoss(lab.pod())).toBe("No saved vote is lost.");
   }),
+);
+
+test.each([
+  [0, /0 writes known to be lost in this act .*Mumbai may have saved writes while/],
+  [2, /at least \d+ writes? lost in this act .*Mumbai may have saved more while/],
+])(
+  "[H22] an act whose primary never returns, having reported %i unreplicated votes, gives a lower bound",
+  (votes, count) =>
+    inActOf("hands-on", "primary-offline", async (room) => {
+      await room.press({ do: "next" });
+      const primary = await askedTo(room, "isolate");
+      for (const { site: to } of votes > 0 ? room.phones.filter((each) => each !== primary) : [])
+        await room.press({ do: "cut", from: primary.site, to, oneWay: false });
+      for (let n = 0; n < votes; n += 1) await primary.tab()?.run({ f: "increment", key: "votes", by: 1 });
+      await room.time.sleep(votes * 1_000);
+      primary.setOffline(true);
+      primary.close(false);
+      await resultOf(room);
+
+      const lab = room.snapshot();
+      const run = async () => true;
+      const projector = textOf(
+        createElement(ScreenView, { lab, server: "connected", origin: "http://lab.test" }),
+      );
+      expect(textOf(ConsoleFooter({ lab, pod: null, run, onDetails: run, children: null }))).toMatch(count);
+      expect(projector).toContain("Mumbai may have saved");
+      expect(projector).not.toContain("survived");
+    }),
 );
 
 const withoutVotes = (site: SiteAtEnd): SiteAtEnd => ({

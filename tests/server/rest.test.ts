@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { lostLabelOf } from "../../app/_shared/site/situation-text";
+import { lossWordsOf } from "../../app/_shared/site/situation-text";
 import { must } from "../../lib/kernel/assert";
 import { ifPlaying } from "../../lib/teaching/lesson/phases";
 import { createBotClock } from "../../server/bots/bot-clock";
@@ -114,7 +114,7 @@ describe("a lab", () => {
     const headers = { Authorization: `Bearer ${lab.key}` };
     const trace = async () =>
       (await fetch(`${server.origin}/api/labs/${lab.code}/trace`, { headers })).text();
-    expect(lostLabelOf(pod().snapshot())).toBe("lost");
+    expect(lossWordsOf(pod().snapshot())).toEqual({ atLeast: "", fate: "lost" });
     await restart();
     await run({ do: "heal" });
     await until("the bots are back", () =>
@@ -123,7 +123,7 @@ describe("a lab", () => {
         .cities.every(({ isHere }) => isHere),
     );
     await expect.poll(() => pod().snapshot().figures.lostWrites).toBe(1);
-    expect(lostLabelOf(pod().snapshot())).toBe("known to be lost");
+    expect(lossWordsOf(pod().snapshot())).toEqual({ atLeast: "at least ", fate: "lost" });
     const verbs = (await trace()).match(/(?<="verb":")(crash|restart)/g);
     expect(verbs?.toSorted()).toEqual(["crash", "crash", "restart", "restart"]);
 

@@ -1,7 +1,7 @@
 /** What a board shows, in words. */
 
 import { everySiteWrites, usesConsensus } from "@/lib/protocol/deciders";
-import { formatCount } from "@/lib/protocol/format";
+import { formatCount, lossWords } from "@/lib/protocol/format";
 import type { Part } from "@/lib/protocol/lab/since";
 import { countIn } from "@/lib/protocol/lab/since";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -12,7 +12,6 @@ import type { NameOf } from "../site/names";
 import { namesOf } from "../site/names";
 import { describeOutageReason } from "../site/outage-reason";
 import { mayBeWriting } from "../site/presence";
-import { atLeastOf } from "../site/situation-text";
 
 /** What has become of the writes since the fault. Null while there is nothing to tell. */
 export function describeOutcome(pod: PodSnapshot): string | null {
@@ -32,14 +31,11 @@ export function describeOutcome(pod: PodSnapshot): string | null {
   }
   if (situation.is === "split-brain") return null;
   if (lost > 0) {
-    if (promoted === undefined) return `The cluster has lost ${atLeastOf(pod)}${saved}.`;
+    const { atLeast } = lossWords(lost, Boolean(since.hasMoreLost || pod.mayHaveSaved));
+    if (promoted === undefined) return `The cluster has lost ${atLeast}${saved}.`;
     const [old, other] = promoted.after.map(namesOf(pod));
-    const isPartial =
-      since.hasMoreLost ||
-      pod.mayHaveSaved ||
-      rows.some(({ site, isUnknown }) => isUnknown && promoted.after.includes(site));
     const writes = other === undefined ? `${formatCount(lost, unit)} that ${old} saved` : saved;
-    return `${namesOf(pod)(promoted.site)} lacks ${isPartial ? "at least " : ""}${writes}.`;
+    return `${namesOf(pod)(promoted.site)} lacks ${atLeast}${writes}.`;
   }
   const discarded = sides.length === 0 && usesConsensus(view.cluster) ? mostOf("discarded") : 0;
   return discarded > 0 ? `${formatCount(discarded, `${unit} was`, `${unit}s were`)} never committed.` : null;
@@ -47,12 +43,9 @@ export function describeOutcome(pod: PodSnapshot): string | null {
 
 /** After a failover that is not known to have lost anything. */
 export function describeNoLoss(pod: PodSnapshot): string | null {
-  const { promoted, lost, rows = [], unit, fault } = pod.since ?? {};
+  const { promoted, lost, unit } = pod.since ?? {};
   if (promoted === undefined || lost !== 0 || pod.situation.is === "split-brain") return null;
-  const silent = rows.find(({ site, isUnknown }) => isUnknown && site === fault?.site);
-  return pod.mayHaveSaved || (silent && !usesConsensus(pod.view.cluster))
-    ? `No ${unit} is known to be lost so far.`
-    : `No saved ${unit} has been lost.`;
+  return `No saved ${unit} is ${lossWords(lost, pod.mayHaveSaved !== undefined).fate}.`;
 }
 
 /** The words above and below an act's board. */

@@ -10,7 +10,7 @@ import type { Script } from "@/lib/simulator/playback/scripts";
 import { isAway } from "../board/rows";
 import { FaultMap, type MapSelection } from "../fault-controls/fault-map";
 import type { CutLine } from "../map/cut-line";
-import { lostLabelOf } from "../site/situation-text";
+import { lossWordsOf } from "../site/situation-text";
 import { Button } from "../ui/button";
 import { lazyComponent } from "../ui/lazy-component";
 import { MessagePage } from "../ui/message-page";
@@ -277,7 +277,8 @@ function PreviousRuns({ client, state }: { readonly client: SoloClient; readonly
       </p>
       <AvailabilityStrip served={last.served} className="h-6 w-28 max-w-60 grow" />
       <p>
-        <b className="font-strong">This run:</b> {describeResult(state.result, lostLabelOf(state.snapshot))}.
+        <b className="font-strong">This run:</b>{" "}
+        {describeResult(state.result, lossWordsOf(state.snapshot).fate)}.
       </p>
       <button
         type="button"

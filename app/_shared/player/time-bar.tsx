@@ -6,7 +6,7 @@ import type { SoloState } from "@/lib/simulator/playback/controller";
 import { resample } from "@/lib/simulator/playback/resample";
 import { speeds, stripMs } from "@/lib/simulator/playback/time";
 import { textWidth } from "../map/labels";
-import { lostLabelOf } from "../site/situation-text";
+import { lossWordsOf } from "../site/situation-text";
 import { cx } from "../ui/cx";
 import { clockTime } from "../ui/format";
 import { useDrawnWidth } from "../ui/use-size";
@@ -184,7 +184,7 @@ function Strip({
           <button
             key={atMs}
             type="button"
-            aria-label={`${lost} ${lostLabelOf(state.snapshot)} at ${clockTime(atMs)}: why?`}
+            aria-label={`${lost} ${lossWordsOf(state.snapshot).fate} at ${clockTime(atMs)}: why?`}
             className="absolute top-[6.1rem] h-8 w-20 cursor-pointer rounded-lg"
             style={{ left: `${(x(atMs) - 12) / 16}rem` }}
             onClick={() => onWhy(atMs)}
@@ -209,7 +209,7 @@ function Marks({
   });
   const lost = mergedLosses(state, x).map(({ atMs, lost: count }, i) => ({
     atMs,
-    label: i > 0 ? `${count} more` : `${formatCount(count, "write")} ${lostLabelOf(state.snapshot)}`,
+    label: i > 0 ? `${count} more` : `${formatCount(count, "write")} ${lossWordsOf(state.snapshot).fate}`,
   }));
   return (
     <>
@@ -240,7 +240,7 @@ function mergedLosses(
   x: (ms: number) => number,
 ): TimeState["lossMarkers"] {
   const total = markers.reduce((sum, { lost }) => sum + lost, 0);
-  const widest = lossIconPx + labelWidthOf(`${total} writes ${lostLabelOf(snapshot)}`);
+  const widest = lossIconPx + labelWidthOf(`${total} writes ${lossWordsOf(snapshot).fate}`);
   const shown = withoutOverlaps(markers, x, () => widest);
   return shown.map(({ atMs }, i) => {
     const own = markers.filter((each) => each.atMs >= atMs && each.atMs < (shown[i + 1]?.atMs ?? Infinity));

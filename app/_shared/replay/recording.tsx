@@ -14,7 +14,7 @@ import { TimeBar } from "../player/time-bar";
 import { WhatIf } from "../player/what-if/what-if";
 import { WhatIfButton } from "../player/what-if/what-if-button";
 import { Why } from "../player/why";
-import { atLeastOf, lostLabelOf } from "../site/situation-text";
+import { lossWordsOf } from "../site/situation-text";
 import { AuthoredText } from "../ui/lesson-language";
 import { useWide } from "../ui/use-size";
 import type { OpenFile } from "./open-replay";
@@ -112,6 +112,7 @@ export function Recording({
   const { writesOk, lostWrites } = snapshot.figures;
   const bar =
     "inline-flex min-h-11 items-center whitespace-nowrap rounded-[0.875rem] px-4 text-base font-city max-sm:px-2.5";
+  const { atLeast, fate } = lossWordsOf(snapshot);
   const quiet = `${bar} bg-surface inset-ring-[1.5px] inset-ring-outline`;
   return (
     <main className="board fitted flex min-h-page flex-col bg-canvas">
@@ -121,8 +122,7 @@ export function Recording({
         </h1>
         {others}
         <p className="min-w-36 flex-1 text-muted tabular-nums">
-          Writes: {writesOk} acknowledged, {atLeastOf(snapshot)}
-          {lostWrites} {lostLabelOf(snapshot)}
+          Writes: {writesOk} acknowledged, {`${atLeast}${lostWrites} ${fate}`}
         </p>
         <TruncationNote line={truncatedLine} />
         <div className="ml-auto flex flex-wrap gap-2.5">

@@ -2,7 +2,7 @@
 
 import { describeBalancers } from "@/lib/cluster/faults/balancer";
 import { isSeveredEitherWay } from "@/lib/protocol/faults";
-import { cityOf, describeUnseenWrites, seconds } from "@/lib/protocol/format";
+import { cityOf, describeUnseenWrites, lossWords, seconds } from "@/lib/protocol/format";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { describeUnreachable, spellCount } from "../results/result-text";
 import { primaryTermOf } from "./names";
@@ -74,16 +74,11 @@ function describeCutLinks({ sites, faults }: PodSnapshot): string {
 }
 
 /** While two primaries accept writes, it is not yet known whose will be discarded. */
-export function lostLabelOf(pod: PodSnapshot | null): string {
-  const fate = pod?.figures.lostWrites && pod.situation.is === "split-brain" ? "lost or at risk" : "lost";
-  return pod?.spansRestart || (pod?.mayHaveSaved && pod.figures.lostWrites === 0)
-    ? `known to be ${fate}`
-    : fate;
+export function lossWordsOf(pod: PodSnapshot | null) {
+  const lost = pod?.figures.lostWrites ?? 0;
+  const fate = lost > 0 && pod?.situation.is === "split-brain" ? "lost or at risk" : "lost";
+  return lossWords(lost, Boolean(pod?.mayHaveSaved || pod?.spansRestart), fate);
 }
-
-/** Goes before a count of lost writes, which is a lower bound if an absent site may have saved more. */
-export const atLeastOf = ({ mayHaveSaved, figures }: PodSnapshot) =>
-  mayHaveSaved && figures.lostWrites > 0 ? "at least " : "";
 
 /** Names the absent sites that may have saved writes. Null if there are none. */
 export function describeAbsentWriters({ mayHaveSaved, figures }: PodSnapshot): string | null {

@@ -19,7 +19,7 @@ const plain = (html: string) =>
     .replace(/<[^>]+>/g, " ")
     .replace(/\s+/g, " ")
     .trim();
-const textOf = (page: ReactElement) => plain(renderToStaticMarkup(page));
+export const textOf = (page: ReactElement) => plain(renderToStaticMarkup(page));
 
 /** Returns a disagreement, or null if there is none or no result is on screen. */
 export function checkPages(lab: LabSnapshot, report: ClassReport): string | null {

@@ -5,11 +5,11 @@ import { plural } from "@/app/_shared/results/figures/figure";
 import { isPlayed } from "@/app/_shared/results/wording";
 import { type NameOf, namesOfClass } from "@/app/_shared/site/names";
 import { LossMark } from "@/app/_shared/site/site-mark";
-import { isToldByTotals, lostLabelOf } from "@/app/_shared/site/situation-text";
+import { isToldByTotals, lossWordsOf } from "@/app/_shared/site/situation-text";
 import { ConfirmButton } from "@/app/_shared/ui/confirm";
 import { studentsHere } from "@/app/(class)/_shared/lab/attendance";
 import { findingsOf } from "@/lib/analysis/results/findings";
-import { abridge, cityOf, describeUnseenWrites, formatCount, listOf } from "@/lib/protocol/format";
+import { abridge, cityOf, describeUnseenWrites, formatCount, listOf, lossWords } from "@/lib/protocol/format";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
@@ -40,7 +40,7 @@ export function ConsoleFooter({
   const done = act === null || act.isReview ? null : progressLabel(act);
   const asleep = describeAsleep(lab);
   const pendingSites = lab.teacher === null || done === null ? [] : lab.teacher.quiet;
-  const { lostWrites: lost, mayHaveSaved } = lossesOf(lab, pod) ?? {};
+  const losses = lossCountOf(lab, pod);
   const page = lab.pagePreviews?.find((each) => each.pod === pod?.id)?.merge;
   const dropped = page === undefined ? 0 : page.crdt.kept - page.lww.kept;
   const doneCount = act?.poll ? act.answered : Math.max(0, presentCount - pendingSites.length);
@@ -75,16 +75,16 @@ export function ConsoleFooter({
           label={`page ${dropped === 1 ? "edit" : "edits"} dropped by last-write-wins`}
         />
       )}
-      {lost !== undefined && (lost > 0 || dropped === 0) && (
+      {losses && (losses.count > 0 || dropped === 0) && (
         <Count
-          value={lost}
-          prefix={mayHaveSaved && lost > 0 && "at least "}
-          label={`${plural(lost, "write")} ${act === null ? lostLabelOf(pod) : `${mayHaveSaved && lost === 0 ? "known to be " : ""}lost in this act`}`}
-          mark={lost > 0 && <LossMark className="mr-1.5 inline size-5 align-baseline" />}
+          value={losses.count}
+          prefix={losses.atLeast}
+          label={`${plural(losses.count, "write")} ${losses.fate}`}
+          mark={losses.count > 0 && <LossMark className="mr-1.5 inline size-5 align-baseline" />}
         />
       )}
-      {lost !== undefined && mayHaveSaved && (
-        <p className="text-muted">{describeUnseenWrites(mayHaveSaved.map(cityOf), lost)}</p>
+      {losses?.absent && (
+        <p className="text-muted">{describeUnseenWrites(losses.absent.map(cityOf), losses.count)}</p>
       )}
       <div className="ml-auto flex flex-wrap gap-x-6">
         {children}
@@ -98,11 +98,16 @@ export function ConsoleFooter({
 }
 
 /** The pod's running count includes background traffic, so an act's losses are shown only with its result. */
-function lossesOf({ lesson }: LabSnapshot, pod: PodSnapshot | null) {
-  if (lesson === null) return pod && !isToldByTotals(pod) ? { ...pod, ...pod.figures } : undefined;
+function lossCountOf({ lesson }: LabSnapshot, pod: PodSnapshot | null) {
+  if (lesson === null)
+    return pod && !isToldByTotals(pod)
+      ? { count: pod.figures.lostWrites, absent: pod.mayHaveSaved, ...lossWordsOf(pod) }
+      : null;
   const act = lesson.acts[lesson.act?.index ?? -1];
   // A sentence has an outcome under each rule, and "0 lost" would deny what last-write-wins dropped.
-  return isPlayed(act) && act.result.sentence === undefined ? findingsOf(act).result : undefined;
+  if (!isPlayed(act) || act.result.sentence !== undefined) return null;
+  const { lostWrites: count, mayHaveSaved: absent } = findingsOf(act).result;
+  return { count, absent, ...lossWords(count, absent !== undefined, "lost in this act") };
 }
 
 /** "Lima (3), Tokyo, Lagos and 4 more", given each pending student's city. The cities with the most come first. */

@@ -7,7 +7,7 @@ import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import { Wordmark } from "@/app/_shared/ui/wordmark";
 import { RiftEdge } from "@/app/(class)/_shared/phone/side-banner";
 import { cityWritesOf, classResultOf } from "@/lib/analysis/results/class-result";
-import { formatCount } from "@/lib/protocol/format";
+import { formatCount, lossWords } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { measuredClaims } from "@/lib/teaching/lesson/claims";
@@ -23,7 +23,10 @@ import { scoresOf } from "./understanding";
 function headlineOf(acts: ClassReport["acts"], saved: number, lost: number): readonly [string, string] {
   const isLowerBound = acts.some(({ result }) => result?.mayHaveSaved);
   if (lost > 0)
-    return [`We lost ${isLowerBound ? "at least " : ""}${formatCount(lost, unitOf(acts))}.`, "On purpose."];
+    return [
+      `We lost ${lossWords(lost, isLowerBound).atLeast}${formatCount(lost, unitOf(acts))}.`,
+      "On purpose.",
+    ];
   const kept = (rule: "lww" | "crdt") =>
     acts.reduce((sum, { result }) => sum + (result?.sentence?.[rule].kept ?? 0), 0);
   if (kept("lww") < kept("crdt"))

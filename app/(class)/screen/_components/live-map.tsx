@@ -10,13 +10,13 @@ import { describeSilence, liveSubjectOf } from "@/app/_shared/site/live-subject"
 import { namesOfClass } from "@/app/_shared/site/names";
 import { describeOutageReason, sitesInReason } from "@/app/_shared/site/outage-reason";
 import { isUnreachable } from "@/app/_shared/site/presence";
-import { describeAbsentWriters, isToldByTotals, lostLabelOf } from "@/app/_shared/site/situation-text";
+import { describeAbsentWriters, isToldByTotals, lossWordsOf } from "@/app/_shared/site/situation-text";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useLandscape } from "@/app/_shared/ui/use-size";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import { votersAmong } from "@/lib/analysis/snapshot/situation";
 import { usesConsensus, votersOf } from "@/lib/protocol/deciders";
-import { formatCount } from "@/lib/protocol/format";
+import { capitalise, formatCount } from "@/lib/protocol/format";
 import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { HowToJoin } from "./joining";
@@ -148,11 +148,11 @@ function clientsKey(cities: readonly MapCity[]): string {
 export function describeLiveLosses({ lesson }: LabSnapshot, pod: PodSnapshot): string | null {
   const { lostWrites } = pod.figures;
   if (lesson !== null || lostWrites === 0 || isToldByTotals(pod)) return null;
-  const label = lostLabelOf(pod);
-  const fate = label === "lost" ? "gone" : label;
+  const { atLeast, fate } = lossWordsOf(pod);
+  const writes = formatCount(lostWrites, "saved write is", "saved writes are");
   const whose = pod.trafficPerSec > 0 ? ", counting background traffic" : "";
-  const count = `${formatCount(lostWrites, "saved write is", "saved writes are")} ${fate}${whose}`;
-  if (pod.mayHaveSaved) return `At least ${count}. ${describeAbsentWriters(pod)}`;
+  const count = capitalise(`${atLeast}${writes} ${fate === "lost" ? "gone" : fate}${whose}`);
+  if (pod.mayHaveSaved) return `${count}. ${describeAbsentWriters(pod)}`;
   return `${count}${pod.sites.some(isUnreachable) ? " (provisional)" : ""}.`;
 }
 

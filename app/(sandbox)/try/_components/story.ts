@@ -1,11 +1,6 @@
 import type { Commentary } from "@/app/_shared/site/commentary";
 import { commentaryOf } from "@/app/_shared/site/commentary";
-import {
-  atLeastOf,
-  describeAbsentWriters,
-  describeReason,
-  lostLabelOf,
-} from "@/app/_shared/site/situation-text";
+import { describeAbsentWriters, describeReason, lossWordsOf } from "@/app/_shared/site/situation-text";
 import { formatCount } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
@@ -48,10 +43,11 @@ function storyOf(lab: LabSnapshot, pod: PodSnapshot, drops: Drops): Commentary {
   const { headline, detail } = commentaryOf(pod, lab.cities);
   const absence =
     situation.primary !== null && situation.reason?.kind === "absent" ? describeReason(pod) : null;
+  const { atLeast, fate } = lossWordsOf(pod);
   const losses =
     !result &&
     figures.lostWrites > 0 &&
-    `So far, ${atLeastOf(pod)}${formatCount(figures.lostWrites, "saved vote is", "saved votes are")} ${lostLabelOf(pod)}.`;
+    `So far, ${atLeast}${formatCount(figures.lostWrites, "saved vote is", "saved votes are")} ${fate}.`;
   return {
     headline,
     detail:

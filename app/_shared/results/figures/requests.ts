@@ -1,4 +1,4 @@
-import { formatCount, listSides } from "@/lib/protocol/format";
+import { capitalise, formatCount, listSides, lossWords } from "@/lib/protocol/format";
 import { counted, countOrNo, duration, type Figure, type FigureValue, plural, were } from "./figure";
 
 function share(
@@ -32,8 +32,9 @@ export const requestFigures = {
       const isOpen = Boolean(unknownWrites || missing || mayHaveSaved);
       const figure = { ...counted(lost), label: `${plural(lost, unit)} lost${isOpen ? " so far" : ""}` };
       if (lost > 0) {
-        const sentence = `${mayHaveSaved ? "At least " : ""}${formatCount(lost, `saved ${unit} is`, `saved ${unit}s are`)} gone.`;
-        return { ...figure, sentence, isLoss: true };
+        const { atLeast } = lossWords(lost, mayHaveSaved !== undefined);
+        const writes = formatCount(lost, `saved ${unit} is`, `saved ${unit}s are`);
+        return { ...figure, sentence: capitalise(`${atLeast}${writes} gone.`), isLoss: true };
       }
       const which = undelivered.length > 0 ? "delivered" : "saved";
       return {

@@ -2,23 +2,18 @@
 import { useState } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { LossMark } from "@/app/_shared/site/site-mark";
-import { atLeastOf, describeAbsentWriters, lostLabelOf } from "@/app/_shared/site/situation-text";
+import { describeAbsentWriters, lossWordsOf } from "@/app/_shared/site/situation-text";
 import { Button } from "@/app/_shared/ui/button";
 import { TextField } from "@/app/_shared/ui/field";
 import { clockTime } from "@/app/_shared/ui/format";
 import { Card } from "@/app/(class)/_shared/ui/section";
-import { formatCount, seconds } from "@/lib/protocol/format";
+import { formatCount } from "@/lib/protocol/format";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
-/** A pod's metrics, its latest outage as clients saw it, and recent write conflicts. */
+/** A pod's metrics and recent write conflicts. */
 export function MetricsCard({ pod, isAct }: { readonly pod: PodSnapshot; readonly isAct: boolean }) {
-  const { figure, text } = describeOutage(pod);
   return (
     <Card title="Measurements">
-      <p className="mb-3 flex flex-wrap items-baseline gap-x-3">
-        <span className="text-3xl font-semibold tracking-[-0.02em]">{figure}</span>
-        <span className="text-note text-muted">{text}</span>
-      </p>
       <dl className="grid grid-cols-[repeat(auto-fill,minmax(6.5rem,1fr))] gap-x-4 gap-y-2">
         {metricRows(pod, isAct).map(({ name, value, isLoss }) => (
           <div key={name} className={isLoss ? "border-l-4 border-diverged pl-2" : ""}>
@@ -49,18 +44,6 @@ export function MetricsCard({ pod, isAct }: { readonly pod: PodSnapshot; readonl
       )}
     </Card>
   );
-}
-
-function describeOutage(pod: PodSnapshot): { readonly figure: string; readonly text: string } {
-  const { outage, nowMs } = pod;
-  if (outage === null ? pod.spansRestart : outage.wasInterrupted)
-    return { figure: "Not timed", text: "the lab server lost contact with the class" };
-  if (outage === null) return { figure: "No downtime", text: "so far" };
-  const time = seconds((outage.firstOkMs ?? nowMs) - outage.lastOkMs);
-  const failed = formatCount(outage.failed, "unsuccessful write");
-  return outage.firstOkMs === null
-    ? { figure: `> ${time}`, text: `since the last acknowledged write; ${failed}` }
-    : { figure: time, text: `between acknowledged writes in the last outage; ${failed}` };
 }
 
 /** Controls the simulated clients. */
@@ -130,15 +113,12 @@ type MetricRow = { readonly name: string; readonly value: string; readonly isLos
 function metricRows(pod: PodSnapshot, isAct: boolean): readonly MetricRow[] {
   const metrics = pod.figures;
   const { availabilityPct } = metrics;
+  const { atLeast, fate } = lossWordsOf(pod);
   const writes = [
     { name: "acknowledged", value: String(metrics.writesOk), isLoss: false },
     { name: "failed", value: String(metrics.writesFailed), isLoss: false },
     { name: "unknown", value: String(metrics.writesUnknown), isLoss: false },
-    {
-      name: lostLabelOf(pod),
-      value: `${atLeastOf(pod)}${metrics.lostWrites}`,
-      isLoss: metrics.lostWrites > 0,
-    },
+    { name: fate, value: `${atLeast}${metrics.lostWrites}`, isLoss: metrics.lostWrites > 0 },
     { name: "silent conflicts", value: String(metrics.silentConflicts), isLoss: metrics.silentConflicts > 0 },
   ];
   return [
