@@ -1,4 +1,4 @@
-import { etcdDiskModel, type Preset } from "./preset";
+import { etcdDiskModel, noSwitchover, type Preset } from "./preset";
 import type { Source } from "./source";
 
 const mongoElections: readonly Source[] = [
@@ -62,6 +62,7 @@ export const consensus: readonly Preset[] = [
     leavesOut: [
       "Membership changes and key leases are not modelled.",
       "An etcd learner rejects everything except serializable reads; here a learner (see raft.voters) forwards requests.",
+      noSwitchover("etcdctl move-leader"),
       "On a clean shutdown, a real leader first transfers its leadership. Here the others wait for the election timeout.",
     ],
     sources: [
@@ -126,6 +127,7 @@ export const consensus: readonly Preset[] = [
       "The lab models one range. A real database has many, each with its own leaseholder.",
       "Follower reads (AS OF SYSTEM TIME, at least 4.2 s ago), which return historical data and keep working during a partition, are not modelled.",
       "Multi-row transactions and transaction retry errors (40001) are not modelled.",
+      noSwitchover("ALTER RANGE RELOCATE LEASE"),
       "On a clean shutdown, a real node first transfers its leases. Here the others wait for the election timeout.",
       "Re-replication of ranges after a node has been down for 5 minutes is not modelled.",
       etcdDiskModel,
@@ -206,6 +208,7 @@ export const consensus: readonly Preset[] = [
       { name: "median time to a new primary", real: "at most 12 s", classroom: "3 to 6 s" },
     ],
     leavesOut: [
+      noSwitchover("rs.stepDown"),
       "On a clean shutdown, a real primary hands over at once: in one run of MongoDB 8.3.7, writes paused for 0.2 s, against 10.1 s after a crash. Here the others wait for the election timeout.",
       "Real default reads show unacknowledged writes, which may be rolled back: in one run, a primary without its secondaries showed 13 such writes. Here reads show only majority-committed data.",
       "Lower write concerns (w: 1), whose writes a failover may roll back, are not modelled. Use postgres-async to see that kind of loss.",
@@ -284,6 +287,7 @@ export const consensus: readonly Preset[] = [
     ],
     leavesOut: [
       "Group Replication orders transactions with a Paxos variant; the lab uses Raft.",
+      noSwitchover("group_replication_set_as_primary"),
       "On a clean shutdown, a real member leaves the group, which reconfigures at once. Here the others wait for the election timeout.",
       "An expelled member leaves the group and must rejoin; here it remains a member and the others keep trying to reach it.",
       "A group that loses its majority to crashes stays blocked after the members restart, until an administrator forces a new membership (group_replication_force_members). Here it recovers automatically.",

@@ -1,4 +1,4 @@
-import { etcdDiskModel, type Preset } from "./preset";
+import { etcdDiskModel, noSwitchover, type Preset } from "./preset";
 import type { Source } from "./source";
 
 const zookeeperFailures: readonly Source[] = [
@@ -159,6 +159,7 @@ export const coordinationPresets: readonly Preset[] = [
     ],
     leavesOut: [
       "Client agents, which run alongside each application to forward requests and cache responses, are not modelled.",
+      noSwitchover("consul operator raft transfer-leader"),
       "On a clean shutdown with consul leave, a real leader first transfers its leadership. Here the others wait for the election timeout.",
       "Health checks, sessions and locks are not modelled.",
       "The lab models one Consul data centre. Each additional one has its own log.",

@@ -35,6 +35,7 @@ const patroniLeavesOut: readonly string[] = [
   "Patroni keeps its leader key in etcd, Consul or ZooKeeper; here the lab server plays that role.",
   "Patroni's replicas race for the leader key; here the coordinator compares their log positions and promotes one.",
   "With etcd's newer API (etcd3), Patroni 3.0.2 renews its leader key without a compare-and-set. In one of two runs, a paused primary reclaimed the key on resuming, and every write acknowledged by its successor was lost.",
+  "On a clean shutdown, a real primary first sends its remaining log to the connected replicas. Here it stops at once, so asynchronous replication can lose its last writes.",
   "maximum_lag_on_failover and replication slots are not modelled.",
 ];
 

@@ -60,3 +60,7 @@ export type Preset = {
 /** For `leavesOut`: every consensus preset runs the same Raft engine. */
 export const etcdDiskModel =
   "A leader with a slow disk behaves like etcd's: it sends nothing during a flush, and a long stall causes an election. This system's own handling is not modelled.";
+
+/** For `leavesOut`, where the sites choose the primary and the real system also has a command for it. */
+export const noSwitchover = (command: string) =>
+  `A planned switchover (${command}) is not modelled, so the lab refuses promote and failback.`;

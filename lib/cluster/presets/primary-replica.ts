@@ -1,4 +1,4 @@
-import type { Preset } from "./preset";
+import { noSwitchover, type Preset } from "./preset";
 import type { Source } from "./source";
 
 const oracleFailover: readonly Source[] = [
@@ -307,6 +307,7 @@ export const primaryReplicaPresets: readonly Preset[] = [
     ],
     leavesOut: [
       "VRRP only moves an IP address. The lab also replicates data, which keepalived leaves to other software.",
+      noSwitchover("changing a priority and reloading"),
       "Track scripts, sync groups and unicast peers are not modelled.",
     ],
     sources: [

@@ -1,4 +1,8 @@
-import type { Preset } from "./preset";
+import { noSwitchover, type Preset } from "./preset";
+
+const cleanShutdown =
+  "On a clean shutdown, a primary of Redis 7 or later waits for lagging replicas (shutdown-timeout). Here it stops at once, and can lose its last writes.";
+
 import type { Source } from "./source";
 
 const redisCluster: readonly Source[] = [
@@ -75,6 +79,8 @@ export const redis: readonly Preset[] = [
       },
     ],
     leavesOut: [
+      noSwitchover("SENTINEL FAILOVER"),
+      cleanShutdown,
       "parallel-syncs is not modelled: all replicas switch to the new primary at the same time.",
       "Partial resynchronisation with a secondary replication id is not modelled: a diverged site does a full resync.",
     ],
@@ -159,6 +165,8 @@ export const redis: readonly Preset[] = [
     leavesOut: [
       "The lab models one shard. A real cluster has several, and by default all of them stop serving if any has no primary (cluster-require-full-coverage).",
       "cluster-replica-validity-factor, which stops a long-disconnected replica from standing for election, is not modelled.",
+      noSwitchover("CLUSTER FAILOVER"),
+      cleanShutdown,
       "Hash slots and resharding are not modelled.",
     ],
     sources: [
