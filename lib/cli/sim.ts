@@ -15,6 +15,7 @@ import { bundledScenarios, findBundledScenario } from "../simulator/scenario/bun
 import { scenarioTitle } from "../simulator/scenario/bundled/titles";
 import { type Plan, planOf } from "../simulator/scenario/plan";
 import { scenarioSchema } from "../simulator/scenario/schema";
+import type { SimOptions } from "../simulator/sim/pod";
 import { runPlan } from "../simulator/sim/run";
 import { brokenExpectation, shrink } from "../simulator/verify/shrink";
 import type { Attempt } from "../teaching/challenge/attempt";
@@ -26,6 +27,7 @@ import { judgeFix } from "../teaching/challenge/fix";
 import { judgeAttempt } from "../teaching/challenge/verdict";
 import { bundledLessons } from "../teaching/lesson/bundled/all";
 import { hasPassed } from "../teaching/lesson/choice";
+import { describeRefusal } from "../teaching/lesson/labels";
 import { lessonSchema } from "../teaching/lesson/schema";
 import { type SimulatedRun, warningsOf } from "../teaching/lesson/warnings";
 import { playAct, tryAct } from "../teaching/rehearsal/play";
@@ -40,6 +42,12 @@ type RunArgs = Extract<CliArgs, { action: "run" }>;
 function fail(line: string): number {
   process.stderr.write(`${printable(line)}\n`);
   return 1;
+}
+
+function warnOfRefusals(where: string): SimOptions {
+  return {
+    onRefused: (verb, reason, atMs) => warn(`${where}: at ${atMs} ms: ${describeRefusal(verb, reason)}`),
+  };
 }
 
 function main(argv: readonly string[]): number | Promise<number> {
@@ -103,7 +111,7 @@ function compare({ files, bundled, presets: names }: Extract<CliArgs, { action: 
   for (const script of scripts) {
     for (const name of names) {
       const variant = underPreset(script, name);
-      const row = whatIf(variant, name);
+      const row = whatIf(variant, name, warnOfRefusals(`${script.name}, ${name}`));
       if (row.ok) {
         const { served: _, ...metrics } = row.value;
         const control = whatIf(withoutFaults(variant), name);
@@ -145,13 +153,21 @@ async function playLesson(args: Extract<CliArgs, { action: "lesson" }>): Promise
     const runs: SimulatedRun[] = [];
     for (const seed of seeds) {
       const where = `${name}, seed ${seed}: $.acts[${index}]`;
-      const played = playAct(read.value, index, { seed, students });
+      // The first option of a choice runs again below.
+      const onRefused = (text: string) => choice ?? warn(`${where}: ${text}`);
+      const played = playAct(read.value, index, { seed, students, onRefused });
       if (!played.ok) return reportInputError(`${name}: $.acts[${index}]: ${played.error}`);
       const { report, events } = played.value;
       runs.push({ measures: report.measures, hasPicture: report.result.mechanism !== undefined });
       const options = [];
       for (const [option, { label, passes }] of choice?.options.entries() ?? []) {
-        const tried = tryAct(read.value, index, { seed, students, option, isBrief: false });
+        const tried = tryAct(read.value, index, {
+          seed,
+          students,
+          option,
+          isBrief: false,
+          onRefused: (text) => warn(`${where}.choice.options[${option}]: ${text}`),
+        });
         if (!tried.ok)
           return reportInputError(`${name}: $.acts[${index}].choice.options[${option}]: ${tried.error}`);
         runs.push(tried.value);
@@ -218,12 +234,12 @@ function bundledPlan(name: string): Result<Plan, string> {
 }
 
 function runOne(plan: Plan, args: RunArgs): number {
-  const run = runPlan(plan);
+  const where = `${plan.name}, seed ${plan.seed}`;
+  const run = runPlan(plan, warnOfRefusals(where));
   const report: FullReport = { ...run.report, ...replayOf(run.events, run.report.config) };
   print(`${JSON.stringify(report)}\n`);
   if (args.reportFile !== null) writeFileSync(pathOf(args.reportFile), `${JSON.stringify(report)}\n`);
   if (args.traceFile !== null) writeFileSync(pathOf(args.traceFile), jsonLinesOf(run));
-  const where = `${plan.name}, seed ${plan.seed}`;
   const status = checkExpectations(`${where}: $`, report);
   const again = args.checkDeterminism ? runPlan(plan).report.digest : report.digest;
   if (again === report.digest) return status;

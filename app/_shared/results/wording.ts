@@ -83,7 +83,8 @@ function notesOn(result: ClassResult, unit: string, nameOf: NameOf): string {
     result.skippedFault && `The act ended before the step in which ${result.skippedFault}.`,
     result.decidedByLab &&
       `The lab ${listOf(result.decidedByLab.map((verb) => labActions[verb]))} in place of a student.`,
-    inconclusive && !result.skippedFault && describeInconclusive(inconclusive, result.wasInterrupted),
+    result.refusal ??
+      (inconclusive && !result.skippedFault && describeInconclusive(inconclusive, result.wasInterrupted)),
     shortfall && `This run had ${formatCount(shortfall.sites, "server")} instead of ${shortfall.planned}.`,
     naps.length === 1 && `There was 1 unplanned failover, ${moves}.`,
     naps.length > 1 &&

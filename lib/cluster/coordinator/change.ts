@@ -1,8 +1,9 @@
 import { unreachable } from "../../kernel/assert";
 import type { Cluster } from "../../protocol/cluster";
-import { hasNoLog, isDecidedBySites } from "../../protocol/deciders";
+import { isDecidedBySites } from "../../protocol/deciders";
 import { cityOf, listOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
+import { whyAlwaysRefused } from "../../protocol/refusals";
 import { finishConfigure, startOver, whyInterrupted } from "./configure";
 import { isPositionPollOver, vacate, whyTenureEnded } from "./decider";
 import { beginDrain, busy, drainTimeoutMs, isQuiet, isSettled, keepsAuthority } from "./drain";
@@ -28,12 +29,8 @@ export function promote(turn: Turn, to: SiteId): string | null {
   const { pod } = turn;
   const { view } = pod;
   const city = cityOf(to);
-  if (pod.change !== null) return busy;
-  if (hasNoLog(view.cluster)) return "Every site accepts writes, so there is no primary to choose.";
-  if (isDecidedBySites(view.cluster))
-    return "These sites elect their own primary, so you cannot promote one.";
-  if (view.cluster.failover === "none" && view.cluster.mode !== "single")
-    return "Failover is turned off. Set it to manual or lease first.";
+  const refusal = pod.change !== null ? busy : whyAlwaysRefused("promote", view.cluster);
+  if (refusal !== null) return refusal;
   const obstacle = whyIneligible(pod, memberOf(pod, to));
   if (view.primary === to && obstacle === null) return `${city} is already the primary.`;
   if (obstacle === "lacking") return `${city} cannot be promoted. ${whyLossy(pod)}`;
@@ -51,17 +48,21 @@ export function promote(turn: Turn, to: SiteId): string | null {
 
 /** Like `promote`, but only by switchover. Returns the reason for refusal, or null. */
 export function failback(turn: Turn, to: SiteId): string | null {
-  const { primary } = turn.pod.view;
+  const { primary, cluster } = turn.pod.view;
   const isLed = primary !== null && memberOf(turn.pod, primary).status === "alive";
   if (isLed) return promote(turn, to);
-  return `Failback needs a running primary. You can promote ${cityOf(to)} instead, but writes may be lost.`;
+  return (
+    whyAlwaysRefused("failback", cluster) ??
+    `Failback needs a running primary. You can promote ${cityOf(to)} instead, but writes may be lost.`
+  );
 }
 
 /** Asks a site to rejoin as a replica. Returns the reason for refusal, or null. */
 export function rejoin({ pod, outputs }: Turn, site: SiteId): string | null {
   const { view } = pod;
   const city = cityOf(site);
-  if (hasNoLog(view.cluster)) return "Every site accepts writes, so there is no primary to rejoin.";
+  const refusal = whyAlwaysRefused("rejoin", view.cluster);
+  if (refusal !== null) return refusal;
   if (view.primary === site) return `${city} is the primary, so it cannot rejoin as a replica.`;
   if (!view.members.includes(site)) return `${city} is a spare and holds no data.`;
   if (!memberOf(pod, site).connected) return `${city} is unreachable.`;

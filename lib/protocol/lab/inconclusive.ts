@@ -18,5 +18,7 @@ export const inconclusiveSchema = z.enum([
   "disturbed",
   /** The act ran with fewer cities than its question is about. */
   "too-few-cities",
+  /** The coordinator refused a step, so the experiment did not take place. */
+  "refused",
 ]);
 export type Inconclusive = z.infer<typeof inconclusiveSchema>;

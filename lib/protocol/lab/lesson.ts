@@ -238,6 +238,8 @@ export const actResultSchema = z.object({
   decidedByLab: z.optional(z.array(z.enum(operatorVerbs))),
   /** The first planned fault that the teacher did not wait for, such as "the primary crashes". */
   skippedFault: z.optional(text),
+  /** The first step that the coordinator refused, and why. */
+  refusal: z.optional(text),
   /** Why no answer is marked. */
   inconclusive: z.optional(inconclusiveSchema),
   /** The released name for `inconclusive: "cut-short"`. */

@@ -4,7 +4,7 @@ import { err, ok, type Result } from "../../kernel/result";
 import type { SiteId } from "../../protocol/ids";
 import type { TraceEvent } from "../../protocol/trace";
 import { type Plan, planOf } from "../scenario/plan";
-import type { Machines } from "../sim/pod";
+import type { Machines, SimOptions } from "../sim/pod";
 import { markEndOfRun, repairAndSettle } from "../sim/settle";
 import { startPlan } from "../sim/workload";
 import { createWorld } from "../sim/world";
@@ -41,15 +41,19 @@ const maxSettleMs = 20_000;
 const stepMs = 100;
 
 /** Runs a scenario to its end and until everything is healed; an error says why it cannot be run. */
-export function whatIf(scenario: Script, preset: string): Result<WhatIfRow, string> {
+export function whatIf(
+  scenario: Script,
+  preset: string,
+  options: SimOptions = {},
+): Result<WhatIfRow, string> {
   const read = planOf(scenario);
   if (!read.ok) return err(read.error.expected);
-  return ok(rowOf(read.value, preset, machinesFor(read.value)));
+  return ok(rowOf(read.value, preset, machinesFor(read.value), options));
 }
 
 /** Runs a plan and measures it. Optimised `machines` must give the same result as the default ones. */
-export function rowOf(plan: Plan, preset: string, machines: Machines): WhatIfRow {
-  const world = createWorld(plan, { detail: "outline", machines });
+export function rowOf(plan: Plan, preset: string, machines: Machines, options: SimOptions = {}): WhatIfRow {
+  const world = createWorld(plan, { ...options, detail: "outline", machines });
   startPlan(plan, world);
   world.schedule.runUntil(plan.durationMs);
   const watch = createPodWatch(plan.sites);

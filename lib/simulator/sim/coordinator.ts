@@ -1,9 +1,4 @@
-import type {
-  Coordinator,
-  CoordinatorInput,
-  CoordinatorMemory,
-  CoordinatorSnapshot,
-} from "../../cluster/coordinator/types";
+import type { Coordinator, CoordinatorMemory, CoordinatorSnapshot } from "../../cluster/coordinator/types";
 import { type CoordinatorHost, createCoordinatorHost } from "../../cluster/runtime/coordinator-host";
 import { must } from "../../kernel/assert";
 import type { Cluster } from "../../protocol/cluster";
@@ -16,7 +11,7 @@ import type { Schedule } from "./schedule";
 /** The simulated coordinator: a durable store and a restartable process. */
 export type SimCoordinator = {
   readonly start: (members: readonly SiteId[], cluster: Cluster) => void;
-  readonly input: (make: (mono: number) => CoordinatorInput) => void;
+  readonly input: CoordinatorHost["input"];
   /** The last persisted view. Views are published only once durable. */
   readonly view: () => View;
   /** Its in-memory state, for display. */
@@ -87,7 +82,7 @@ export function createSimCoordinator(options: {
       task = { sites, cluster };
       startProcess();
     },
-    input: (make) => must(host, "it has been started").input(make, refusalRecorder(record)),
+    input: (make, answer) => must(host, "it has been started").input(make, answer),
     view: () => must(stored, "the coordinator has stored its first view").view,
     snapshot: () => must(host, "it has been started").snapshot(),
     life: () => lives,
@@ -102,12 +97,5 @@ export function createSimCoordinator(options: {
     setFence(next) {
       fence = next;
     },
-  };
-}
-
-/** No caller awaits a simulated operator command, so a refusal goes into the trace. */
-function refusalRecorder(record: (body: TraceBody) => void) {
-  return (refused: string | null) => {
-    if (refused !== null) record({ kind: "note", text: `Refused: ${refused}`.slice(0, 500) });
   };
 }

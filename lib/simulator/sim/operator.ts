@@ -15,7 +15,7 @@ import type { NodeId, SiteId } from "../../protocol/ids";
 import type { Verb, VerbOf } from "../../protocol/verb";
 import type { ConnectionChange } from "./connections";
 import { homeOf } from "./endpoints";
-import type { SimPod } from "./pod";
+import type { SimOptions, SimPod } from "./pod";
 import type { SimSite } from "./site";
 
 /** Executes a timeline's verbs against a simulated pod. */
@@ -33,11 +33,23 @@ export type Operator = {
 
 type SiteVerb = Exclude<Verb, FaultVerb | VerbOf<"op">>;
 
+/** Receives the reason why a verb was refused, or null if it was accepted. */
+type Answer = (refusal: string | null) => void;
+
 /** `baseline` gives the fault-free link conditions. */
-export function createOperator(pod: SimPod, baseline: Baseline): Operator {
+export function createOperator(pod: SimPod, baseline: Baseline, { onRefused }: SimOptions): Operator {
   const { schedule, trace, coordinator, clients } = pod;
   const injector = createFaultInjector(pod, baseline);
   coordinator.setFence((site, incarnation) => fence(pod, injector, site, incarnation));
+
+  function answerTo(verb: Verb): Answer {
+    const atMs = schedule.nowMs();
+    return (reason) => {
+      if (reason === null) return;
+      trace.record("coordinator", { kind: "note", text: `Refused: ${reason}`.slice(0, 500) });
+      onRefused?.(verb, reason, atMs);
+    };
+  }
 
   function perform(verb: Verb): void {
     if (verb.do === "op") {
@@ -49,7 +61,7 @@ export function createOperator(pod: SimPod, baseline: Baseline): Operator {
     const plain = JSON.parse(JSON.stringify(fields));
     const node = "site" in verb ? verb.site : "coordinator";
     trace.record(node, { kind: "fault", verb: name, fields: plain, cause: "planned" });
-    if (!isFaultVerb(verb)) performSiteVerb(pod, injector, verb);
+    if (!isFaultVerb(verb)) performSiteVerb(pod, injector, verb, answerTo(verb));
     else {
       injector.apply(injector.after(verb));
       if (verb.do === "pause" && verb.forMs !== undefined) {
@@ -79,7 +91,7 @@ export function createOperator(pod: SimPod, baseline: Baseline): Operator {
   };
 }
 
-function performSiteVerb(pod: SimPod, injector: FaultInjector, verb: SiteVerb): void {
+function performSiteVerb(pod: SimPod, injector: FaultInjector, verb: SiteVerb, answer: Answer): void {
   const { coordinator, clients } = pod;
   switch (verb.do) {
     case "crash":
@@ -93,13 +105,13 @@ function performSiteVerb(pod: SimPod, injector: FaultInjector, verb: SiteVerb): 
     case "promote":
     case "failback":
     case "rejoin":
-      coordinator.input((mono) => ({ type: verb.do, mono, site: verb.site }));
+      coordinator.input((mono) => ({ type: verb.do, mono, site: verb.site }), answer);
       break;
     case "resolve":
       clients.settle(verb.site, verb.key, verb.value);
       break;
     case "configure":
-      configure(pod, verb);
+      configure(pod, verb, answer);
       break;
     default:
       unreachable(verb);
@@ -120,13 +132,13 @@ function crash(pod: SimPod, injector: FaultInjector, site: SiteId, disk: "kept" 
   } else injector.connect();
 }
 
-function configure({ coordinator, trace }: SimPod, { cluster: patch }: VerbOf<"configure">): void {
+function configure({ coordinator }: SimPod, { cluster: patch }: VerbOf<"configure">, answer: Answer): void {
   const before = coordinator.view().cluster;
   const after = resolveCluster(patch, before);
   if (after.ok) {
     const presets = presetChangeOf(before, after.value);
-    coordinator.input((mono) => ({ type: "configure", mono, cluster: after.value, presets }));
-  } else trace.record("coordinator", { kind: "note", text: `Refused: ${after.error.expected}` });
+    coordinator.input((mono) => ({ type: "configure", mono, cluster: after.value, presets }), answer);
+  } else answer(after.error.expected);
 }
 
 /**

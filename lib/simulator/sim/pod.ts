@@ -11,6 +11,7 @@ import type { Heartbeat, SiteToCoordinator } from "../../protocol/coordination/m
 import type { NodeId, SiteId } from "../../protocol/ids";
 import type { CheckName } from "../../protocol/report";
 import type { TraceBody, TraceHeader } from "../../protocol/trace";
+import type { Verb } from "../../protocol/verb";
 import type { Plan } from "../scenario/plan";
 import { createSessions, type Sessions } from "./clients";
 import { type Connections, createConnections } from "./connections";
@@ -53,6 +54,8 @@ export type SimPod = {
 
 /** Options for tracing and instrumenting a run. */
 export type SimOptions = {
+  /** The coordinator has refused a verb that was performed at `atMs`. */
+  readonly onRefused?: ((verb: Verb, reason: string, atMs: number) => void) | undefined;
   readonly detail?: Detail;
   readonly inspect?: Inspect;
   /** Defaults to "shared". */

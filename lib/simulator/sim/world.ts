@@ -18,7 +18,7 @@ export function createWorld(plan: Plan, options: SimOptions = {}): World {
     () => operator.connect(),
     options,
   );
-  const operator: Operator = createOperator(pod, baselineOf(plan));
+  const operator: Operator = createOperator(pod, baselineOf(plan), options);
   pod.coordinator.start(
     plan.sites.map((city) => city.id),
     plan.cluster,

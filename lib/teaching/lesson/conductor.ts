@@ -58,6 +58,10 @@ function transition(
       return ok({ ...state, includesOptional: event.include });
     case "congested":
       return ok(recordSlowSite(state, event));
+    case "refused":
+      return ok(
+        updateRun(state, event.round, (run) => (run.refusal ? run : { ...run, refusal: event.text })),
+      );
     case "review": {
       // An experiment cannot go on behind another act's result.
       const kept = state.run?.step === "predict" ? state : endRun(state);

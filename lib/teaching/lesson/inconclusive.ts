@@ -9,6 +9,7 @@ const explanations: Readonly<Record<Inconclusive, string>> = {
   "no-requests": "Nobody used the database during the fault, so there was nothing to measure.",
   disturbed: "Sites stalled, left or returned outside the plan, which may have changed the outcome.",
   "too-few-cities": "Too few sites took part to answer the question.",
+  refused: "The cluster refused one of the act’s steps.",
 };
 
 /** Tells the class why no answer is marked. */

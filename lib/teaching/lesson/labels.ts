@@ -1,8 +1,10 @@
 import { faultOf, isDisruptive, isFault } from "../../cluster/faults/all";
 import { unreachable } from "../../kernel/assert";
+import { cityOf } from "../../protocol/format";
 import type { SessionId } from "../../protocol/ids";
 import { isOperatorVerb } from "../../protocol/lab/hand-step";
 import type { HandStep } from "../../protocol/lab/lesson";
+import type { Verb } from "../../protocol/verb";
 import { actOf } from "./runs";
 import { type Act, type BreakVerb, isByHand, type Lesson, type PlacedVerb } from "./schema";
 import type { ActRun, LessonState } from "./state";
@@ -133,6 +135,13 @@ export function describeAction(line: PlacedVerb, name: (place: string | undefine
     default:
       return unreachable(line);
   }
+}
+
+/** Cut to the length that a stored result admits. */
+export function describeRefusal(verb: Verb, reason: string): string {
+  const city = () => ("site" in verb && verb.site !== "route" ? cityOf(verb.site) : "");
+  const step = verb.do === "failback" ? `Fail back to ${city()}` : describeAction(verb, city);
+  return `The step “${step}” was refused. ${reason}`.slice(0, 300);
 }
 
 function whoIsAsked(place: string, primary: string): string {

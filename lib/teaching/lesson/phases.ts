@@ -60,6 +60,7 @@ export function startExplaining(run: ActRun, atMs: number): ExplainingRun {
     ...outcome,
     option: run.option,
     ...(run.slowSites && { slowSites: run.slowSites }),
+    ...(run.refusal && { refusal: run.refusal }),
     step: "explain",
     sinceMs: atMs,
     autoAdvancedAtMs: null,

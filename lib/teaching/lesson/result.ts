@@ -57,6 +57,7 @@ export function resultOf(written: Act, run: ActRun, evidence: Evidence): ActResu
     ...(operatorMs !== undefined && !decidedByLab.includes("promote") && { operatorMs }),
     ...(decidedByLab.length > 0 && { decidedByLab }),
     ...(skipped && { skippedFault: `${skipped.subject} ${skipped.happens}` }),
+    ...(run.refusal && { refusal: run.refusal }),
     // An act's expectations apply only to its original system.
     ...verdictOf(switched ? { ...act, expect: [] } : act, switched ? { ...run, option: undefined } : run, {
       ...metrics,

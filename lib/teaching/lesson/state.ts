@@ -129,6 +129,8 @@ export const lessonEventSchema = z.discriminatedUnion("type", [
   }),
   /** The server has observed that this site's network is too slow for the current run. */
   z.object({ type: z.literal("congested"), site: siteIdSchema }),
+  /** The coordinator has refused a step of this round's script. `text` names the step and the reason. */
+  z.object({ type: z.literal("refused"), round: count, text: z.string() }),
   z.object({ type: z.literal("closeChoice"), atMs, here, option: z.optional(count) }),
   z.object({ type: z.literal("discuss") }),
   z.object({ type: z.literal("slide"), show: z.nullable(slideSchema), page: z.optional(count) }),
@@ -222,6 +224,8 @@ export type RunRecord = {
   readonly steps: readonly PlayedStep[];
   readonly done: number;
   readonly deviations: readonly Deviation[];
+  /** The first step that was refused, and why. */
+  readonly refusal?: string;
   /** The experiment has begun, so the run may have a result. */
   readonly isPlayed: boolean;
   readonly result: ActResult | null;

@@ -158,6 +158,7 @@ function teacherScript(polled: Polled): string {
 }
 
 function scriptWhilePlaying(act: Act, run: PlayingRun): string {
+  if (run.refusal !== undefined && run.manualStep === null) return run.refusal;
   const blocker = shownBlocker(run);
   if (blocker !== null) return describeBlocker(blocker).say;
   if (run.manualStep !== null) return requests[run.manualStep.do];

@@ -34,7 +34,7 @@ export function verdictOf(
   observed: Observed,
 ): Pick<ActResult, "truth" | "requirements" | "inconclusive" | "isTooShort"> {
   const { predict, choice } = act;
-  if (predict === null && choice === undefined) return { truth: null };
+  if (predict === null && choice === undefined && run.refusal === undefined) return { truth: null };
   const truth = predict && correctAnswerOf(predict, observed.measures);
   const requirements = judgeRequirements(act, run, observed);
   const passes = run.option === undefined ? undefined : choice?.options[run.option]?.passes;
@@ -97,6 +97,7 @@ function whyNoExperiment(
   run: ActRun,
   { cluster, result, measures, hasMerged, hadAccident }: Observed,
 ): Inconclusive | null {
+  if (run.refusal !== undefined) return "refused";
   if (pendingFaultOf(act, run) !== undefined) return "cut-short";
   if (run.deviations.includes("missed-target")) return "disturbed";
   // Nobody knows how long an outage lasted while the lab server was not watching.

@@ -7,6 +7,7 @@ import { must } from "../../kernel/assert";
 import type { Cluster } from "../../protocol/cluster";
 import type { MeasureName, Measures } from "../../protocol/lab/measures";
 import type { Judged } from "../../protocol/lab/poll";
+import { whyAlwaysRefused } from "../../protocol/refusals";
 import { correctAnswerOf } from "./answers";
 import { hasPassed, withOption } from "./choice";
 import { citiesWantedFor } from "./formation";
@@ -36,6 +37,9 @@ function* inFile(act: Act, earlier: readonly Act[]): Warnings {
     for (const text of unknownCities(step)) yield [`break[${i}]`, text];
     const ineffective = whyIneffective(step, clusters);
     if (ineffective !== undefined) yield [`break[${i}]`, ineffective];
+    const isReconfigured = steps.slice(0, i).some((each) => each.do === "configure");
+    const refusal = clusters.map((cluster) => whyAlwaysRefused(step.do, cluster)).find(Boolean);
+    if (refusal && !isReconfigured) yield [`break[${i}]`, refusal];
     if (choice && step.when && i > 0)
       yield [`break[${i}]`, `Step ${i + 1} will not wait for writes: every option must face the same fault.`];
   }

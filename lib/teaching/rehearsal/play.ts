@@ -29,6 +29,7 @@ import { offlineForMs } from "../lesson/by-hand";
 import { withOption } from "../lesson/choice";
 import { conduct } from "../lesson/conductor";
 import type { Formation } from "../lesson/formation";
+import { describeRefusal } from "../lesson/labels";
 import { asksToPromote } from "../lesson/operator";
 import { turnMsOf } from "../lesson/pace";
 import { resultOf, watchedUntilMs } from "../lesson/result";
@@ -77,6 +78,8 @@ type ClassOptions = {
   readonly isBrief?: boolean;
   /** Receives the messages of the run. */
   readonly flights?: Flight[];
+  /** Receives each step that the coordinator refuses, with the reason. */
+  readonly onRefused?: (text: string) => void;
   /** Observes the act on every tick, just before it performs `verbs`. */
   readonly look?: (state: LessonState, snapshot: () => PodSnapshot, verbs: readonly Verb[]) => void;
 };
@@ -153,8 +156,9 @@ type Simulation = {
 export function simulateAct(
   lesson: Lesson,
   index: number,
-  { seed, students, tapsPerSec = 1, delayMs = 2, option = 0, isBrief = false, look, flights }: ClassOptions,
+  classOptions: ClassOptions,
 ): Result<Simulation, string> {
+  const { seed, students, tapsPerSec = 1, delayMs = 2, option = 0, look, flights } = classOptions;
   const act = actOf(lesson, index, option);
   const here = seatClass(cities, students);
   const first = conduct(lesson, lobby, {
@@ -166,10 +170,17 @@ export function simulateAct(
     ...(act.choice && { option }),
   });
   if (!first.ok) return first;
-  const formation = must(first.value.state.run, "an act has begun").formation;
+  const { formation, round } = must(first.value.state.run, "an act has begun");
   const plan = planFor(`${lesson.name} ${index + 1}: ${act.title}`, formation, seed, delayMs);
   if (!plan.ok) return plan;
-  const world = createWorld(plan.value, { detail: isBrief ? "outline" : "whole" });
+  const world = createWorld(plan.value, {
+    detail: classOptions.isBrief ? "outline" : "whole",
+    onRefused(verb, reason) {
+      const text = describeRefusal(verb, reason);
+      dispatch({ type: "refused", round, text });
+      classOptions.onRefused?.(text);
+    },
+  });
   if (flights) recordFlights(world, flights);
   const turnMs = turnMsOf(act, formation.cluster.mode, students);
   const voting = () => votingOf(act, must(state.run, "the act's run"), { turnMs, isStopped: false });

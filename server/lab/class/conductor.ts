@@ -1,8 +1,10 @@
 import { must } from "../../../lib/kernel/assert";
 import type { PodId, SeatId, SiteId } from "../../../lib/protocol/ids";
 import type { MergeAttempt } from "../../../lib/protocol/lab/lesson";
+import type { Verb } from "../../../lib/protocol/verb";
 import { positionOf } from "../../../lib/teaching/lesson/buttons";
 import { conduct, interpret } from "../../../lib/teaching/lesson/conductor";
+import { describeRefusal } from "../../../lib/teaching/lesson/labels";
 import { ifPlaying } from "../../../lib/teaching/lesson/phases";
 import { openQuestionIn, polledIn, recordVote } from "../../../lib/teaching/lesson/polls";
 import { switchedClusterOf } from "../../../lib/teaching/lesson/result";
@@ -125,11 +127,20 @@ export function createConductor(options: ConductorOptions): Conductor {
 
   async function execute(pod: Pod, command: LessonCommand): Promise<unknown> {
     if (command.do === "heal") return runForPod(options, pod, { do: "repair" });
-    if (command.do === "perform") return void runForPod(options, pod, command.verb).catch(onError);
+    if (command.do === "perform") return void perform(pod, command.verb).catch(onError);
     if (command.do === "traffic") return runForPod(options, pod, { ...command, keys: [...command.keys] });
     const { verb, site } = command;
     const text = `${cityById(site).city} carried out the step "${verb}" by hand.`;
     return pod.trace.record("coordinator", { kind: "note", text, byHand: { verb, site } });
+  }
+
+  async function perform(pod: Pod, verb: Verb): Promise<void> {
+    const { round } = must(classState().lessonState.run, "a step belongs to a run");
+    const answer = await runForPod(options, pod, verb);
+    // A tab refuses these only if its site has already stopped or started, which the script allows for.
+    if (answer.ok || verb.do === "crash" || verb.do === "restart") return;
+    const text = describeRefusal(verb, answer.error.message);
+    await inTurn(() => dispatch({ type: "refused", round, text }));
   }
 
   /** Makes the current run's pod the only open one. Synchronous, so that nobody sees an act without its pod. */

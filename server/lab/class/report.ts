@@ -156,6 +156,7 @@ export function actRowsOf({ class: classState }: LabState) {
         ...(result.load && { load: result.load }),
         ...(result.undelivered && { undelivered: result.undelivered }),
         ...(result.inconclusive && { inconclusive: result.inconclusive }),
+        ...(result.refusal && { refusal: result.refusal }),
         ...(result.mayHaveSaved && { mayHaveSaved: result.mayHaveSaved }),
         ...(result.missing && { missing: result.missing }),
       },

@@ -29,7 +29,7 @@ test("[C80] the coordinator neither promotes nor grants leases when sites elect 
   claim(pod, "delhi", 50_000);
   expect(pod.view()).toMatchObject({ epoch: 3, primary: "pune" });
   pod.promote("delhi");
-  expect(pod.refused()).toContain("elect their own primary");
+  expect(pod.refused()).toContain("only the sites choose their primary");
 });
 
 test("[C81] the claim with the highest epoch wins, and a tie is noted", () => {

@@ -41,6 +41,11 @@ test.each([0, 1])("[L11] option %i is cut off for as long as the script says", (
   expect(crashMs - cutMs).toBe(3000);
 });
 
+const failbackInTime = { ...inTime, metric: "failbackMs" };
+const returnsSlowly = [
+  { afterMs: 5000, do: "restart", site: "$leader" },
+  { afterMs: 3000, do: "link", from: "$leader", to: "$replicas", delayMs: 5000 },
+];
 const failback = { afterMs: 5000, do: "failback", site: "$leader" };
 test.each([
   ["no failover", lessonWith(inTime), [false, true]],
@@ -48,9 +53,10 @@ test.each([
   ["no failover to predict", lessonWith(inTime, asking("failoverMs", [1, 1e6])), [false, true]],
   [
     "no failback",
-    lessonWith({ ...inTime, metric: "failbackMs" }, { break: [crash, failback] }),
+    lessonWith(failbackInTime, { break: [crash, ...returnsSlowly, failback] }, { preset: "postgres-async" }),
     [false, false],
   ],
+  ["a refused failback", lessonWith(failbackInTime, { break: [crash, failback] }), [null, null]],
   ["no client back", lessonWith({ metric: "lastClientMs", atMost: 1000 }), [false, false]],
   ["time left to fail over", lessonWith({ ...inTime, atMost: 20_000 }), [null, true]],
   ["clients still waiting", lessonWith({ metric: "customersWaitMs", atMost: 20_000 }), [null, true]],
