@@ -1,3 +1,4 @@
+import { addToGroup } from "../../kernel/lists";
 import { type Finding, holds, noEvidence, unknown, violated } from "./finding";
 import { type SessionOrder, sessionOrderOf, topologicalOrder } from "./orders";
 import { abortedRead, type CheckOp, describeCheckOp, type History, versionName } from "./record";
@@ -63,9 +64,7 @@ function writePlaces({ ops, sessions }: CausalGraph): Map<string, Map<number, nu
       if (op.isRead) continue;
       const chains = found.get(op.key) ?? new Map<number, number[]>();
       found.set(op.key, chains);
-      const places = chains.get(chain);
-      if (places === undefined) chains.set(chain, [place]);
-      else places.push(place);
+      addToGroup(chains, chain, place);
     }
   }
   return found;

@@ -1,6 +1,8 @@
 import { canonicalJson, type Json } from "../../kernel/json";
+import { addToGroup, maxBy } from "../../kernel/lists";
 import { type Contradiction, contradiction, type Finding, holds, noEvidence, violated } from "./finding";
-import { describeForeignOp, type ForeignOp, foreignByKey, placeOf, scopeOf } from "./model";
+import { describeForeignOp, type ForeignOp, placeOf, scopeOf } from "./model";
+import { byKey } from "./record";
 
 /**
  * Checks imported histories of sets, counters and queues, following Jepsen's checkers of the same names. Reads may be
@@ -17,7 +19,7 @@ function judge(
   without = "No completed operation observed the state.",
 ): Finding {
   if (!ops.some((op) => op.status === "ok" && isAnswer(op))) return noEvidence(without);
-  for (const [key, own] of foreignByKey(ops)) {
+  for (const [key, own] of byKey(ops)) {
     const found = rule(own);
     if (found !== null) return violated(scopeOf(key), found.ops, found.text, ops.length);
   }
@@ -62,10 +64,7 @@ function setRule(ops: readonly ForeignOp[]): Contradiction | null {
       return contradiction([failed?.id ?? op.id, op.id], `read (${placeOf(op)}) contains ${member}, ${why}.`);
     }
   }
-  const last = reads.reduce<(typeof reads)[number] | undefined>(
-    (latest, read) => (latest === undefined || read.op.call > latest.op.call ? read : latest),
-    undefined,
-  );
+  const last = maxBy(reads, ({ op }) => op.call);
   if (last === undefined) return null;
   const removed = new Set(
     changes("remove").flatMap((op) =>
@@ -171,7 +170,7 @@ function queueRule(ops: readonly ForeignOp[]): Contradiction | null {
   const put = new Map<string, ForeignOp[]>();
   for (const op of ops) {
     const member = canonicalJson(op.in);
-    if (op.f === "enqueue" && op.status !== "fail") put.set(member, [...(put.get(member) ?? []), op]);
+    if (op.f === "enqueue" && op.status !== "fail") addToGroup(put, member, op);
   }
   const taken = new Map<string, ForeignOp[]>();
   for (const op of [...ops].sort((a, b) => a.ret - b.ret)) {

@@ -8,7 +8,7 @@ import {
   unknown,
   violated,
 } from "./finding";
-import { describeForeignOp, type ForeignOp, foreignByKey, type Model, scopeOf, typedObject } from "./model";
+import { describeForeignOp, type ForeignOp, type Model, scopeOf, typedObject } from "./model";
 import { byKey, type CheckOp } from "./record";
 import { searchOrder, stuckText } from "./wgl";
 import { zoneContradiction } from "./zones";
@@ -34,7 +34,7 @@ export function checkForeign(history: ForeignHistory, budget: number): Finding {
   if (!evidence.some(({ f, status }) => status !== "info" && observingOps.has(f)))
     return noEvidence("No completed operation observed the state.");
   if (history.model === "register-unique") return byZones(history, evidence);
-  const keys = foreignByKey(evidence);
+  const keys = byKey(evidence);
   for (const [key, ops] of keys) {
     const found = thinAir(history, ops);
     if (found !== null) return violated(scopeOf(key), found.ops, found.text, ops.length);

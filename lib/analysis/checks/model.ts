@@ -53,17 +53,6 @@ export function describeForeignOp({ id, f, key, in: given, out, status, place }:
 
 export const placeOf = ({ id, place }: ForeignOp) => place ?? id;
 
-/** Groups operations by key, preserving order. An unkeyed object uses the empty key. */
-export function foreignByKey<Op extends ForeignOp>(ops: readonly Op[]): ReadonlyMap<string, readonly Op[]> {
-  const keys = new Map<string, Op[]>();
-  for (const op of ops) {
-    const list = keys.get(op.key);
-    if (list === undefined) keys.set(op.key, [op]);
-    else list.push(op);
-  }
-  return keys;
-}
-
 export const scopeOf = (key: string) => (key === "" ? "all" : `key ${key}`);
 
 /** Encodes an absent key in a Jepsen history, because Jepsen's checkers treat a nil read as a wildcard. */

@@ -1,5 +1,6 @@
 import { isArrival, isCompletion, isRead } from "../../cluster/trace/outcomes";
 import type { Json } from "../../kernel/json";
+import { groupBy } from "../../kernel/lists";
 import type { ReportOp } from "../../protocol/report";
 import { siblingValuesOf } from "../../protocol/siblings";
 import type { TraceEvent } from "../../protocol/trace";
@@ -141,15 +142,8 @@ export function versionName(version: string | null): string {
 }
 
 /** The operations of each key, in order. */
-export function byKey(ops: readonly CheckOp[]): ReadonlyMap<string, readonly CheckOp[]> {
-  const keys = new Map<string, CheckOp[]>();
-  for (const op of ops) {
-    const list = keys.get(op.key);
-    if (list === undefined) keys.set(op.key, [op]);
-    else list.push(op);
-  }
-  return keys;
-}
+export const byKey = <Op extends { readonly key: string }>(ops: readonly Op[]) =>
+  groupBy(ops, ({ key }) => key);
 
 /** Finds a read that returned a rejected write. */
 export function abortedRead({ ops, failed }: History): (Contradiction & { readonly key: string }) | null {

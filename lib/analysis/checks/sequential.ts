@@ -1,3 +1,4 @@
+import { addToGroup, groupBy } from "../../kernel/lists";
 import { comparePositions } from "../../protocol/position";
 import { checkCausality } from "./causal";
 import { type Finding, holds, unknown, violated } from "./finding";
@@ -71,12 +72,8 @@ function isAcyclic(ops: readonly CheckOp[], order: VersionOrder): boolean {
   const sessions = sessionOrderOf(ops);
   const indexOf = new Map(ops.map((op, i) => [op, i]));
   const extra = new Map<number, number[]>();
-  const link = (cause: CheckOp, effect: CheckOp) => {
-    const [from, to] = [indexOf.get(cause) as number, indexOf.get(effect) as number];
-    const list = extra.get(to);
-    if (list === undefined) extra.set(to, [from]);
-    else list.push(from);
-  };
+  const link = (cause: CheckOp, effect: CheckOp) =>
+    addToGroup(extra, indexOf.get(effect) as number, indexOf.get(cause) as number);
   for (const on of byKey(ops).values()) linkVersions(on, order, link);
   const before = (op: number) => [...sessions.before(op), ...(extra.get(op) ?? [])];
   return topologicalOrder(ops.length, before).order !== null;
@@ -87,13 +84,8 @@ function linkVersions(
   order: VersionOrder,
   link: (cause: CheckOp, effect: CheckOp) => void,
 ): void {
-  const readers = new Map<string | null, CheckOp[]>();
-  for (const op of ops) {
-    if (!op.isRead) continue;
-    const list = readers.get(op.version);
-    if (list === undefined) readers.set(op.version, [op]);
-    else list.push(op);
-  }
+  const reads = ops.filter((op) => op.isRead);
+  const readers = groupBy(reads, (op) => op.version);
   const writes = inOrder(
     ops.filter((op) => !op.isRead),
     order,

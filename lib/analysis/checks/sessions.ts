@@ -1,3 +1,4 @@
+import { groupBy } from "../../kernel/lists";
 import type { CheckName } from "../../protocol/report";
 import { type Constraints, createConstraints, type VersionSequence } from "./constraints";
 import {
@@ -245,15 +246,10 @@ type SessionLogs = {
 
 /** Groups operations, given in call order, by session. A response precedes a simultaneous call. */
 function sessionLogsOf(ops: readonly CheckOp[]): SessionLogs {
-  const bySession = new Map<string, CheckOp[]>();
-  for (const op of ops) {
-    const list = bySession.get(op.session);
-    if (list === undefined) bySession.set(op.session, [op]);
-    else list.push(op);
-  }
   const answersBefore = new Map<CheckOp, number>();
   const sessions = new Map<string, SessionLog>();
-  for (const [session, own] of bySession) sessions.set(session, logOf(own, answersBefore));
+  for (const [session, own] of groupBy(ops, (op) => op.session))
+    sessions.set(session, logOf(own, answersBefore));
   return { sessions, answersBefore };
 }
 

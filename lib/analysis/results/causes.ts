@@ -1,3 +1,4 @@
+import { groupBy, maxBy } from "../../kernel/lists";
 import { listOf, sideNameMidSentence } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { CityLoss } from "../../protocol/lab/seat";
@@ -103,7 +104,5 @@ export function slowClockLosers(slow: ReadonlySet<SiteId>, losses: readonly City
 }
 
 function mostCommon(names: readonly string[]): string {
-  const counts = new Map<string, number>();
-  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
-  return [...counts].reduce((a, b) => (b[1] > a[1] ? b : a), ["", 0] as [string, number])[0];
+  return maxBy([...groupBy(names, (name) => name).values()], ({ length }) => length)?.[0] ?? "";
 }

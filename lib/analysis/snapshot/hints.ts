@@ -82,20 +82,12 @@ function shortestPath(
   from: SiteId,
   to: SiteId,
 ): readonly SiteId[] | null {
-  const reached = new Set([from]);
-  let paths: (readonly SiteId[])[] = [[from]];
-  while (paths.length > 0) {
-    const longer: (readonly SiteId[])[] = [];
-    for (const path of paths) {
-      const end = path.at(-1) ?? from;
-      if (end === to) return path;
-      for (const next of live) {
-        if (reached.has(next) || isSevered(faults, end, next)) continue;
-        reached.add(next);
-        longer.push([...path, next]);
-      }
-    }
-    paths = longer;
+  // A map's iterator visits the entries that are added meanwhile, so it serves as the queue.
+  const paths = new Map([[from, [from]]]);
+  for (const [end, path] of paths) {
+    if (end === to) return path;
+    for (const next of live)
+      if (!paths.has(next) && !isSevered(faults, end, next)) paths.set(next, [...path, next]);
   }
   return null;
 }

@@ -16,11 +16,7 @@ import { origin } from "../../protocol/position";
 import type { Status } from "../../protocol/view";
 import { isSiteRunning } from "../../protocol/view";
 import type { Availability } from "../history/cluster/server-reports";
-import {
-  describeConflictPlainly,
-  describeWriteConflict,
-  type WriteConflict,
-} from "../history/writes/conflicts";
+import { describeConflict, type WriteConflict } from "../history/writes/conflicts";
 import type { PodWatch } from "../results/pod-watch";
 import type { ReportedLog } from "../results/since/site-copy";
 import { hintsFor, partitionedSites } from "./hints";
@@ -178,9 +174,14 @@ function countdownOf({
 
 /** Truncates the text, because names and keys come from untrusted tabs. */
 function conflictSnapshot(conflict: WriteConflict, nameOf: (site: string) => string): ConflictSnapshot {
-  const text = describeWriteConflict(conflict, nameOf).slice(0, maxConflictChars);
-  const plain = describeConflictPlainly(conflict, nameOf).slice(0, maxConflictChars);
-  return { atMs: conflict.atMs, text, plain, lost: conflict.outcome === "overwritten" };
+  const { text, plain } = describeConflict(conflict, nameOf);
+  const lost = conflict.outcome === "overwritten";
+  return {
+    atMs: conflict.atMs,
+    text: text.slice(0, maxConflictChars),
+    plain: plain.slice(0, maxConflictChars),
+    lost,
+  };
 }
 
 function linksOf(reports: ReadonlyMap<SiteId, SeatReport>): LinkSnapshot[] {

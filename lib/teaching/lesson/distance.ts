@@ -1,4 +1,5 @@
 import type { City } from "../../cluster/presets/cities";
+import { minBy } from "../../kernel/lists";
 
 export type GlobePoint = Pick<City, "lat" | "lon">;
 
@@ -13,11 +14,7 @@ export function squaredChordDistance(a: GlobePoint, b: GlobePoint): number {
 
 /** The nearest of `places`. Ties go to the first. */
 export function nearest<Place extends GlobePoint>(places: readonly Place[], to: GlobePoint): Place | null {
-  return places.reduce<Place | null>(
-    (best, each) =>
-      best === null || squaredChordDistance(each, to) < squaredChordDistance(best, to) ? each : best,
-    null,
-  );
+  return minBy(places, (each) => squaredChordDistance(each, to)) ?? null;
 }
 
 function toUnitVector({ lat, lon }: GlobePoint): { x: number; y: number; z: number } {

@@ -1,6 +1,7 @@
+import { addToGroup } from "../../../kernel/lists";
 import { placeOf } from "../model";
 import type { DependencyGraph } from "./order";
-import { type Anomaly, appendToGroup, shown, type Transaction } from "./transaction";
+import { type Anomaly, shown, type Transaction } from "./transaction";
 
 /** The transaction that made a version of a key. */
 export type WriterOf = (key: string, version: string) => number;
@@ -18,7 +19,7 @@ export function orderByLists(
 ): Anomaly | null {
   const writers = new Map<string, number[]>();
   for (const [by, { finalWrites }] of all.entries())
-    for (const key of finalWrites.keys()) appendToGroup(writers, key, by);
+    for (const key of finalWrites.keys()) addToGroup(writers, key, by);
   for (const [key, reads] of readsOf(all)) {
     const longest = reads.reduce((a, b) => (b.versions.length > a.versions.length ? b : a));
     const incompatible = reads.find(({ versions }) =>
@@ -51,7 +52,7 @@ function readsOf(all: readonly Transaction[]): ReadonlyMap<string, readonly Read
   const reads = new Map<string, Read[]>();
   for (const [by, { op, steps }] of all.entries()) {
     for (const { f, key, versions } of op.status === "ok" ? steps : []) {
-      if (f === "r") appendToGroup(reads, key, { by, versions });
+      if (f === "r") addToGroup(reads, key, { by, versions });
     }
   }
   return reads;

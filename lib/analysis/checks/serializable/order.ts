@@ -1,3 +1,4 @@
+import { minBy } from "../../../kernel/lists";
 import { topologicalOrder } from "../orders";
 
 /** `from` must precede `to`, for the reason in `why`. */
@@ -57,10 +58,7 @@ export function createDependencyGraph(size: number): DependencyGraph {
     sorted: () => sort().order,
     cycle() {
       const paths = sort().cycle.slice(0, 30).map(shortestCycleFrom);
-      const shortest = paths.reduce(
-        (best, path) => (path.length < best.length ? path : best),
-        paths[0] ?? [],
-      );
+      const shortest = minBy(paths, ({ length }) => length) ?? [];
       // Start the cycle at the earliest transaction.
       const first = shortest.findIndex(({ from }) => shortest.every((other) => other.from >= from));
       return [...shortest.slice(first), ...shortest.slice(0, Math.max(0, first))];

@@ -1,8 +1,9 @@
+import { addToGroup } from "../../../kernel/lists";
 import { placeOf } from "../model";
 import { topologicalOrder } from "../orders";
 import type { WriterOf } from "./lists";
 import type { DependencyGraph } from "./order";
-import { appendToGroup, type Transaction } from "./transaction";
+import type { Transaction } from "./transaction";
 
 /** A reads-from edge (`writer` is -1 for the initial state), with the key's other writers. */
 type ReadFrom = {
@@ -76,7 +77,7 @@ const endOf = (all: readonly Transaction[], at: number) => (all[at] as Transacti
 function readsFromOf(all: readonly Transaction[], writerOf: WriterOf): readonly ReadFrom[] {
   const writers = new Map<string, number[]>();
   for (const [at, { finalWrites }] of all.entries())
-    for (const key of finalWrites.keys()) appendToGroup(writers, key, at);
+    for (const key of finalWrites.keys()) addToGroup(writers, key, at);
   return all.flatMap(({ externalReads }, reader) =>
     [...externalReads].map(([key, [version]]) => {
       const writer = version === undefined ? -1 : writerOf(key, version);
@@ -91,11 +92,7 @@ function explains(candidate: readonly number[], seen: readonly ReadFrom[], order
   const place = new Map(candidate.map((at, i) => [at, i]));
   const later = (a: number, b: number) => (place.get(a) ?? -1) - (place.get(b) ?? -1);
   const more = new Map<number, number[]>();
-  const put = (from: number, to: number) => {
-    const list = more.get(to);
-    if (list === undefined) more.set(to, [from]);
-    else list.push(from);
-  };
+  const put = (from: number, to: number) => addToGroup(more, to, from);
   for (const { reader, writer, others } of seen) {
     if (writer < 0) continue;
     for (const other of others) {

@@ -106,9 +106,3 @@ export function describeTransaction(value: Json): string | null {
   const verbs = { append: "appends", w: "writes", r: "reads" } as const;
   return steps.map(({ f, key, versions }) => `${verbs[f]} ${key} ${shown(versions)}`).join(", ");
 }
-
-export function appendToGroup<Value>(lists: Map<string, Value[]>, name: string, value: Value): void {
-  const list = lists.get(name);
-  if (list === undefined) lists.set(name, [value]);
-  else list.push(value);
-}

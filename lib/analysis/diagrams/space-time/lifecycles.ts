@@ -1,6 +1,7 @@
 import { covers } from "../../../cluster/clock/vector";
 import { type Arrival, type EventOf, isArrival, isCompletion } from "../../../cluster/trace/outcomes";
-import type { Position } from "../../../protocol/position";
+import { addToGroup } from "../../../kernel/lists";
+import { comparePositions } from "../../../protocol/position";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { Vector } from "../../../protocol/vector";
 import { faultIn, lostDiskOf } from "../../history/cluster/faults";
@@ -28,30 +29,18 @@ export type OpLifecycle = {
   readonly gone: (TimePoint & { readonly vc: Vector }) | null;
 };
 
-type Lifecycles = {
-  readonly add: (event: TraceEvent) => void;
-  /** Null for an operation that the trace does not know. */
-  readonly of: (op: string) => OpLifecycle | null;
-};
-
 /** Indexes events by operation, without copying them. */
-export function createLifecycles(): Lifecycles {
+export function createLifecycles() {
   const eventsByOp = new Map<string, TraceEvent[]>();
   const promotions: EventOf<"role">[] = [];
   const diskLosses: TraceEvent[] = [];
   const values = createValues();
 
-  function note(op: string, event: TraceEvent): void {
-    const events = eventsByOp.get(op);
-    if (events === undefined) eventsByOp.set(op, [event]);
-    else events.push(event);
-  }
-
   function goneAt(events: readonly TraceEvent[], saved: Arrival): TraceEvent | null {
     const discarded = events.findLast(({ kind }) => kind === "discard");
     if (discarded !== undefined) return discarded;
     const lacksWrite = ({ atMs, end }: EventOf<"role">) =>
-      atMs > saved.atMs && end !== undefined && isBefore(end, saved.position);
+      atMs > saved.atMs && end !== undefined && comparePositions(end, saved.position) < 0;
     const losesOriginDisk = (event: TraceEvent) =>
       event.atMs > saved.atMs && faultIn(event)?.site === saved.site;
     // A quorum coordinator may not be a replica, so fall back to the sites that are.
@@ -64,23 +53,22 @@ export function createLifecycles(): Lifecycles {
   }
 
   return {
-    add(event) {
-      if (event.kind === "invoke" || isCompletion(event)) note(event.id, event);
-      else if (event.kind === "discard") note(event.op, event);
+    add(event: TraceEvent): void {
+      if (event.kind === "invoke" || isCompletion(event)) addToGroup(eventsByOp, event.id, event);
+      else if (event.kind === "discard") addToGroup(eventsByOp, event.op, event);
       else if (isArrival(event)) {
-        note(event.op, event);
+        addToGroup(eventsByOp, event.op, event);
         values.add(event);
       } else if (event.kind === "role" && event.role === "primary") promotions.push(event);
       else if (lostDiskOf(faultIn(event))) diskLosses.push(event);
     },
-    of(op) {
+    /** Null for an operation that the trace does not know. */
+    of(op: string): OpLifecycle | null {
       const events = eventsByOp.get(op) ?? [];
       const invoked = events.find((event) => event.kind === "invoke");
       if (invoked === undefined) return null;
-      const saved = events.find((event) => event.kind === "append" && event.op === op);
-      const answered = events.find(
-        (event) => isCompletion(event) && event.id === op && event.site === invoked.site,
-      );
+      const saved = events.find((event) => event.kind === "append");
+      const answered = events.find((event) => isCompletion(event) && event.site === invoked.site);
       const gone = saved !== undefined && isArrival(saved) ? goneAt(events, saved) : null;
       return {
         op,
@@ -88,9 +76,7 @@ export function createLifecycles(): Lifecycles {
         by: homeOf(invoked, []) ?? invoked.session.replace(/\..*$/, ""),
         asked: pointOf(invoked),
         saved: saved === undefined ? null : pointOf(saved),
-        copies: new Set(
-          events.flatMap((event) => (event.kind === "apply" && event.op === op ? [event.site] : [])),
-        ).size,
+        copies: new Set(events.flatMap(({ kind, site }) => (kind === "apply" ? site : []))).size,
         answered: answered === undefined ? null : { ...pointOf(answered), vc: answered.vc },
         gone: gone === null ? null : { ...pointOf(gone), vc: gone.vc },
       };
@@ -98,23 +84,16 @@ export function createLifecycles(): Lifecycles {
   };
 }
 
-/** The sequence of values of each key at each site. */
-type Values = {
-  readonly add: (event: Arrival) => void;
-  /** The first event at which the write's site showed a value that excludes it. */
-  readonly firstValueWithout: (saved: Arrival) => Arrival | undefined;
-};
-
 /**
- * An increment survives in the totals built on it, so only values that start a new chain are stored. An event's
- * `shows` is the id of the write visible after it.
+ * The values of each key at each site. An increment survives in the totals built on it, so only values that start a
+ * new chain are stored. An event's `shows` is the id of the write visible after it.
  */
-function createValues(): Values {
+function createValues() {
   const keys = new Map<string, { shown: Arrival; readonly chainStarts: Arrival[] }>();
   const buildsOn = (later: Arrival, earlier: Arrival) =>
     later.shows === later.op && !replacesWholeValue(later.f) && covers(later.shadow, earlier.shadow);
   return {
-    add(event) {
+    add(event: Arrival): void {
       const name = `${event.site} ${event.key}`;
       const key = keys.get(name);
       if (key === undefined) keys.set(name, { shown: event, chainStarts: [] });
@@ -122,7 +101,8 @@ function createValues(): Values {
       if (!buildsOn(event, key.shown)) key.chainStarts.push(event);
       key.shown = event;
     },
-    firstValueWithout(saved) {
+    /** The first event at which the write's site showed a value that excludes it. */
+    firstValueWithout(saved: Arrival): Arrival | undefined {
       if (saved.shows !== saved.op) return saved;
       const isLater = ({ atMs, e }: Arrival) => (atMs - saved.atMs || e - saved.e) > 0;
       const chainStarts = keys.get(`${saved.site} ${saved.key}`)?.chainStarts;
@@ -134,5 +114,3 @@ function createValues(): Values {
 }
 
 const pointOf = ({ site, atMs, e }: TraceEvent): TimePoint => ({ node: site, atMs, e });
-
-const isBefore = (a: Position, b: Position) => a.epoch < b.epoch || (a.epoch === b.epoch && a.lsn < b.lsn);

@@ -2,6 +2,7 @@ import { mergeVectors } from "../../../cluster/clock/vector";
 import type { City } from "../../../cluster/presets/cities";
 import { isArrival } from "../../../cluster/trace/outcomes";
 import { isElectionMessage, maxDetailedSites } from "../../../cluster/trace/summaries/summarise";
+import { maxBy, minBy } from "../../../kernel/lists";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { Vector } from "../../../protocol/vector";
 import type { ClusterHistory } from "../../history/cluster/history";
@@ -123,11 +124,7 @@ function nearestTo(
     if (from === node) return [{ node, atMs: sentMs, e: sentE, seen }];
     return to === node && arrival !== null ? [{ node, ...arrival }] : [];
   });
-  const distanceTo = (spot: Seen) => Math.abs(spot.atMs - atMs);
-  return spots.reduce<Seen | null>(
-    (best, spot) => (best && distanceTo(best) <= distanceTo(spot) ? best : spot),
-    null,
-  );
+  return minBy(spots, (spot) => Math.abs(spot.atMs - atMs)) ?? null;
 }
 
 /** Weighs messages around one event: those in its causal past, and those sent in its causal future. */
@@ -181,11 +178,9 @@ function ownOf({ op, saved, gone }: OpLifecycle, strokes: readonly Stroke[]): re
       sentE > saved.e &&
       sentE < (next?.arrival?.e ?? 0),
   );
-  const last = strokes.reduce<Stroke | null>((latest, stroke) => {
-    const e = stroke.to === gone?.node ? (stroke.arrival?.e ?? 0) : 0;
-    return gone !== null && e > (latest?.arrival?.e ?? 0) && e <= gone.e ? stroke : latest;
-  }, null);
-  return [...carried, ...copies, ...(last === null ? [] : [last])];
+  const before = strokes.filter(({ to, arrival }) => to === gone?.node && arrival && arrival.e <= gone.e);
+  const last = maxBy(before, ({ arrival }) => arrival?.e ?? 0);
+  return [...carried, ...copies, ...(last ? [last] : [])];
 }
 
 /** Messages that only show that a node is alive. */

@@ -1,4 +1,5 @@
 import type { EventOf } from "../../../cluster/trace/outcomes";
+import { minBy } from "../../../kernel/lists";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { Vector } from "../../../protocol/vector";
 
@@ -68,13 +69,10 @@ export function createStrokes(): Strokes {
     const knownE = vc[from] ?? 0;
     const exact = candidates.find(({ sentE }) => sentE === knownE);
     if (exact !== undefined || knownE > (seenBy.get(site)?.[from] ?? 0)) return exact;
-    const offBy = ({ sentMs }: Stroke) => Math.abs(atMs - sentMs - link.tookMs);
-    return candidates
-      .filter(({ sentE, sentMs }) => sentE < knownE && sentMs > link.latestMs - overtakenMs)
-      .reduce<Stroke | undefined>(
-        (best, each) => (best && offBy(best) <= offBy(each) ? best : each),
-        undefined,
-      );
+    const earlier = candidates.filter(
+      ({ sentE, sentMs }) => sentE < knownE && sentMs > link.latestMs - overtakenMs,
+    );
+    return minBy(earlier, ({ sentMs }) => Math.abs(atMs - sentMs - link.tookMs));
   }
 
   function send(event: LinkEvent): void {

@@ -1,6 +1,5 @@
 import { isAdditive } from "../../../cluster/merge/rules/revision-rule";
 import { type Arrival, type EventOf, isArrival } from "../../../cluster/trace/outcomes";
-import { unreachable } from "../../../kernel/assert";
 import { canonicalJson } from "../../../kernel/json";
 import { createRecent } from "../../../kernel/recent";
 import type { ErrorCode } from "../../../protocol/error-code";
@@ -36,16 +35,6 @@ export type WriteConflict = { readonly atMs: number; readonly key: string; reado
   | { readonly outcome: "refused"; readonly site: string; readonly f: string; readonly why: string }
 );
 
-/** Tracks a trace's write conflicts in bounded memory. */
-type ConflictTracker = {
-  readonly add: (event: TraceEvent) => void;
-  /**
-   * The latest conflicts, newest first. `isLost` filters out overwrites whose loser survives in a later write from
-   * its own site.
-   */
-  readonly latest: (count: number, isLost: (op: string) => boolean) => readonly WriteConflict[];
-};
-
 /** Sentence endings for rejections caused by another writer. */
 const rejectionReasons: Partial<Record<ErrorCode, string>> = {
   CERTIFICATION_FAILED: "a conflicting write committed first",
@@ -57,8 +46,8 @@ const rejectionReasons: Partial<Record<ErrorCode, string>> = {
 const maxSeen = 5_000;
 const maxConflicts = 60;
 
-/** The log behind `writeOf` must receive each event first. */
-export function createConflictTracker(writeOf: (op: string) => Write | undefined): ConflictTracker {
+/** Tracks a trace's write conflicts in bounded memory. The log behind `writeOf` must receive each event first. */
+export function createConflictTracker(writeOf: (op: string) => Write | undefined) {
   const eras = createEras();
   const seen = createRecent<string, true>(maxSeen);
   let conflicts: readonly WriteConflict[] = [];
@@ -107,28 +96,28 @@ export function createConflictTracker(writeOf: (op: string) => Write | undefined
     const outcome = outcomeOf(rule, shown, other);
     if (outcome === null) return;
     const name = outcome === "merged" ? [shown.op, other.op].sort().join(" ") : other.op;
-    if (seen.get(`${outcome} ${name}`) !== undefined) return;
     const [winner, loser] = [conflictingWriteOf(shown), conflictingWriteOf(other)];
-    if (winner === null || loser === null) return;
+    if (winner.site === "" || loser.site === "") return;
     recordOnce(op, `${outcome} ${name}`, { atMs, key, outcome, shown: winner, other: loser });
   }
 
   return {
-    add(event) {
+    add(event: TraceEvent): void {
       if (event.kind === "view") eras.onView(event);
       else if (isArrival(event)) onArrival(event);
       else if (event.kind === "fail") onRefusal(event);
     },
-    latest: (count, isLost) =>
+    /** Newest first. `isLost` filters out overwrites whose loser survives in a later write from its own site. */
+    latest: (count: number, isLost: (op: string) => boolean) =>
       conflicts
         .filter((conflict) => conflict.outcome !== "overwritten" || isLost(conflict.other.op))
         .slice(0, count),
   };
 }
 
-function conflictingWriteOf(write: Write): ConflictingWrite | null {
+function conflictingWriteOf(write: Write): ConflictingWrite {
   const { op, f, atMs, wallMs } = write;
-  return siteOf(write) === "" ? null : { op, site: siteOf(write), f, atMs, wallMs };
+  return { op, site: siteOf(write), f, atMs, wallMs };
 }
 
 /** Null if the writes did not conflict, or the trace cannot show which took effect. */
@@ -145,52 +134,52 @@ function outcomeOf(rule: string, shown: Write, other: Write): "overwritten" | "m
   return isSame ? "overwritten" : "hidden";
 }
 
-/** A one-sentence technical description. Omits values, which are shown only on the seats. */
-export function describeWriteConflict(conflict: WriteConflict, cityOf: (site: string) => string): string {
-  return `"${conflict.key}": ${describeOutcome(conflict, cityOf)}.`;
-}
-
-function describeOutcome(conflict: WriteConflict, cityOf: (site: string) => string): string {
-  switch (conflict.outcome) {
-    case "overwritten": {
-      const [shown, other] = describePair(conflict, cityOf);
-      return `${shown} silently overwrote ${other}`;
-    }
-    case "merged": {
-      const [shown, other] = describePair(conflict, cityOf);
-      return `${shown} and ${other} both count`;
-    }
-    case "hidden": {
-      const [shown, other] = describePair(conflict, cityOf);
-      return `${shown} is shown, ${other} is kept as a hidden conflict`;
-    }
-    case "beside":
-      return `${conflict.count} siblings from ${listCities(conflict.sites, cityOf)} are unresolved`;
-    case "ruled":
-      return `the application's rules merge ${conflict.count} writes from ${listCities(conflict.sites, cityOf)}`;
-    case "settled":
-      return `${cityOf(conflict.site)} resolved ${conflict.count} siblings into one value`;
-    case "refused":
-      return `${cityOf(conflict.site)}'s ${conflict.f} was rejected because ${conflict.why}`;
-    default:
-      return unreachable(conflict);
-  }
-}
-
 type Pair = { readonly shown: ConflictingWrite; readonly other: ConflictingWrite };
-
-/** E.g. "Virginia's put" and "Mumbai's". The second operation is named only if it differs. */
-function describePair({ shown, other }: Pair, cityOf: (site: string) => string): readonly [string, string] {
-  const verb = other.f === shown.f ? "" : ` ${other.f}`;
-  return [`${cityOf(shown.site)}'s ${shown.f}`, `${cityOf(other.site)}'s${verb}`];
-}
-
-function listCities(sites: readonly string[], cityOf: (site: string) => string): string {
-  return sites.length === 0 ? "several sessions" : listOf(sites.map(cityOf));
-}
 
 /** Writes to the shared counter, or to a student's own, are presented as votes. */
 const votesKey = /^votes(-|$)/;
+
+/** `text` names the key and the operations, and `plain`, for the projector, does not. Only the seats show values. */
+export function describeConflict(conflict: WriteConflict, cityOf: (site: string) => string) {
+  const thing = votesKey.test(conflict.key) ? "vote" : "write";
+  const both = (text: string, plain = text) => ({ text: `"${conflict.key}": ${text}.`, plain: `${plain}.` });
+  if (conflict.outcome === "settled")
+    return both(`${cityOf(conflict.site)} resolved ${conflict.count} siblings into one value`);
+  if (conflict.outcome === "refused") {
+    const { site, f, why } = conflict;
+    return both(
+      `${cityOf(site)}'s ${f} was rejected because ${why}`,
+      `${cityOf(site)}'s ${thing} was rejected: ${why}`,
+    );
+  }
+  if ("sites" in conflict) {
+    const { count, sites } = conflict;
+    const from = `from ${sites.length === 0 ? "several sessions" : listOf(sites.map(cityOf))}`;
+    return conflict.outcome === "beside"
+      ? both(`${count} siblings ${from} are unresolved`, `${count} versions ${from} are kept as siblings`)
+      : both(
+          `the application's rules merge ${count} writes ${from}`,
+          `The application chooses between ${count} ${thing}s ${from}`,
+        );
+  }
+  const { shown, other } = conflict;
+  const [winner, loser] = [`${cityOf(shown.site)}'s`, `${cityOf(other.site)}'s`];
+  const [first, second] = [`${winner} ${shown.f}`, other.f === shown.f ? loser : `${loser} ${other.f}`];
+  if (conflict.outcome === "merged")
+    return both(`${first} and ${second} both count`, `${winner} ${thing} and ${loser} both count`);
+  if (conflict.outcome === "hidden")
+    return both(
+      `${first} is shown, ${second} is kept as a hidden conflict`,
+      `${winner} ${thing} is shown, ${loser} is hidden`,
+    );
+  const why = isByClock(conflict) ? "their clocks disagree" : "they were concurrent";
+  return both(
+    `${first} silently overwrote ${second}`,
+    other.atMs - shown.atMs > muchOlderMs
+      ? `${winner} older ${thing} replaced ${loser} newer one`
+      : `${winner} ${thing} replaced ${loser}: ${why}`,
+  );
+}
 
 /** Beyond this gap, the order of two writes is obvious to the class and to correct clocks. */
 const muchOlderMs = 500;
@@ -200,32 +189,4 @@ function isByClock({ shown, other }: Pair): boolean {
   const laterMs = other.atMs - shown.atMs;
   const apartMs = shown.wallMs - shown.atMs - (other.wallMs - other.atMs);
   return laterMs > 0 && apartMs > Math.max(laterMs, muchOlderMs);
-}
-
-/** A description for the projector, without keys or operation names. */
-export function describeConflictPlainly(conflict: WriteConflict, cityOf: (site: string) => string): string {
-  const thing = votesKey.test(conflict.key) ? "vote" : "write";
-  switch (conflict.outcome) {
-    case "overwritten": {
-      const [shown, other] = [cityOf(conflict.shown.site), cityOf(conflict.other.site)];
-      if (conflict.other.atMs - conflict.shown.atMs > muchOlderMs)
-        return `${shown}'s older ${thing} replaced ${other}'s newer one.`;
-      if (isByClock(conflict)) return `${shown}'s ${thing} replaced ${other}'s: their clocks disagree.`;
-      return `${shown}'s ${thing} replaced ${other}'s: they were concurrent.`;
-    }
-    case "merged":
-      return `${cityOf(conflict.shown.site)}'s ${thing} and ${cityOf(conflict.other.site)}'s both count.`;
-    case "hidden":
-      return `${cityOf(conflict.shown.site)}'s ${thing} is shown, ${cityOf(conflict.other.site)}'s is hidden.`;
-    case "beside":
-      return `${conflict.count} versions from ${listCities(conflict.sites, cityOf)} are kept as siblings.`;
-    case "ruled":
-      return `The application chooses between ${conflict.count} ${thing}s from ${listCities(conflict.sites, cityOf)}.`;
-    case "settled":
-      return `${cityOf(conflict.site)} resolved ${conflict.count} siblings into one value.`;
-    case "refused":
-      return `${cityOf(conflict.site)}'s ${thing} was rejected: ${conflict.why}.`;
-    default:
-      return unreachable(conflict);
-  }
 }

@@ -3,10 +3,11 @@
 import type { RunEvidence, SiteAtEnd } from "../../../cluster/trace/evidence";
 import { changesData } from "../../../cluster/trace/outcomes";
 import { canonicalJson, type Json } from "../../../kernel/json";
+import { groupBy } from "../../../kernel/lists";
 import { everySiteWrites } from "../../../protocol/deciders";
 import { placementOf } from "../../../protocol/ring";
-import { addToGroup, type FinalKey, inferKeyState, isLoss, type LedgerOutcome } from "./key-state";
-import type { Write, Writes } from "./write";
+import { type FinalKey, inferKeyState, isLoss, type LedgerOutcome } from "./key-state";
+import type { Writes } from "./write";
 import { outcomesForKey } from "./write-outcomes";
 
 type Run = Pick<RunEvidence, "sites" | "authority" | "events" | "config" | "isProvisional">;
@@ -21,8 +22,7 @@ export type JudgedWrites = {
 
 /** The trace alone decides for a key that cannot be checked. A simulation's data overrules its trace. */
 export function checkWrites(run: Run, writes: Writes): JudgedWrites {
-  const byKey = new Map<string, Write[]>();
-  for (const write of writes.values()) addToGroup(byKey, write.key, write);
+  const byKey = groupBy(writes.values(), ({ key }) => key);
   const witnessesOf = witnessesIn(run);
   const outcomes = new Map<string, LedgerOutcome>();
   const versions = new Map<string, string | null>();

@@ -1,4 +1,5 @@
 import type { Json } from "../../../kernel/json";
+import { addToGroup } from "../../../kernel/lists";
 import { latestSeen } from "./latest-seen";
 import { byLwwOrder } from "./lww-order";
 import { hasRead, isDropped, saw, type Write, type Writes } from "./write";
@@ -9,6 +10,8 @@ import {
   mergesConcurrent,
   replacesWholeValue,
 } from "./write-kind";
+
+export { addToGroup };
 
 /** A write's final outcome, as counted in a report's `ledger`. */
 export type LedgerOutcome = "surviving" | "overwrittenKnowingly" | "merged" | "silentlyLost" | "erased";
@@ -141,12 +144,6 @@ function isAfter(fresh: Write, deletion: Write): boolean {
     saw(fresh, deletion) ||
     (fresh.era?.mode === "quorum" && !replacesWholeValue(fresh.f) && isBefore(deletion, fresh))
   );
-}
-
-export function addToGroup<Name, Item>(map: Map<Name, Item[]>, name: Name, write: Item): void {
-  const list = map.get(name);
-  if (list === undefined) map.set(name, [write]);
-  else list.push(write);
 }
 
 /**

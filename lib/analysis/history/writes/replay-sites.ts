@@ -3,11 +3,11 @@ import { createReceipts } from "../../../cluster/merge/receipts";
 import { createMergeStore, type MergeStore } from "../../../cluster/merge/store";
 import { actorOf, streamOf } from "../../../cluster/merge/write";
 import type { Arrival } from "../../../cluster/trace/outcomes";
+import { addToGroup } from "../../../kernel/lists";
 import type { Cluster } from "../../../protocol/cluster";
 import type { SiteId } from "../../../protocol/ids";
 import { limits } from "../../../protocol/limits";
 import type { ReplicatedOp } from "../../../protocol/site/replicated-op";
-import { addToGroup } from "./key-state";
 
 /** The simulated sites of a merge replay, each with a store that maintains every merge rule. */
 export type ReplaySites = {

@@ -8,13 +8,13 @@ import {
   isCompletion,
   isRead,
 } from "../../../cluster/trace/outcomes";
+import { addToGroup } from "../../../kernel/lists";
 import { createRecent } from "../../../kernel/recent";
 import { noteIn } from "../../../protocol/note";
 import type { TraceEvent } from "../../../protocol/trace";
 import { type Fault, faultIn, lostDiskOf } from "../cluster/faults";
 import { recordDisplacement } from "./displacement";
 import { createEras } from "./eras";
-import { addToGroup } from "./key-state";
 import { createSurvivingLog } from "./surviving-log";
 import {
   recordCompletion,

@@ -1,8 +1,8 @@
 import { isAdditive } from "../../../cluster/merge/rules/revision-rule";
 import { canonicalJson } from "../../../kernel/json";
+import { groupBy } from "../../../kernel/lists";
 import { siblingValuesOf } from "../../../protocol/siblings";
 import {
-  addToGroup,
   canBeat,
   childrenIn,
   type FinalKey,
@@ -41,7 +41,8 @@ export function outcomesForKey(
 ): ReadonlyMap<string, LedgerOutcome> {
   const byId = new Map(keyWrites.map((write) => [write.op, write]));
   const wholes = keyWrites.filter(replacesAllFields).sort(byLwwOrder);
-  const key: KeyIndex = { writes: keyWrites, byId, overwriters: overwritersIn(keyWrites), wholes };
+  const undoing = keyWrites.filter(({ f }) => !isAdditive(f));
+  const key: KeyIndex = { writes: keyWrites, byId, overwriters: groupBy(undoing, slotOf), wholes };
   const sameAs = sameRevisions(keyWrites);
   const afterLog = keyWrites.filter(({ era }) => era !== null);
   const outcomes = new Map<string, LedgerOutcome>();
@@ -224,12 +225,6 @@ type KeyIndex = {
   /** Where fields have their own timestamps: the writes to the whole record, in the order of last-write-wins. */
   readonly wholes: readonly Write[];
 };
-
-function overwritersIn(keyWrites: readonly Write[]): KeyIndex["overwriters"] {
-  const overwriters = new Map<string | null, Write[]>();
-  for (const write of keyWrites) if (!isAdditive(write.f)) addToGroup(overwriters, slotOf(write), write);
-  return overwriters;
-}
 
 /** True for a sibling that the next generation's seed held but could not carry over. */
 function isDroppedSibling({ era, discarded, formerHolders }: Write): boolean {

@@ -1,7 +1,8 @@
 import { checkCounter, checkQueue, checkSet, checkTotalQueue } from "../../../analysis/checks/collections";
 import type { Finding } from "../../../analysis/checks/finding";
 import { checkForeign } from "../../../analysis/checks/foreign";
-import { absent, foreignByKey } from "../../../analysis/checks/model";
+import { absent } from "../../../analysis/checks/model";
+import { byKey } from "../../../analysis/checks/record";
 import { checkSerializable } from "../../../analysis/checks/serializable/serializable";
 import { stepsOf } from "../../../analysis/checks/serializable/transaction";
 import type { Json } from "../../../kernel/json";
@@ -158,7 +159,7 @@ export function jepsenSubject(placed: readonly LocatedValue[]): Result<Checkable
   const calls = jepsenCalls(placed);
   if (!calls.ok) return calls;
   const found = new Map<Workload, JepsenCall[]>();
-  for (const own of foreignByKey(calls.value).values()) {
+  for (const own of byKey(calls.value).values()) {
     const workload = workloadOf(own);
     if (workload === null) return err(unsupportedError(own));
     const others = found.get(workload);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { describeWriteConflict } from "../../../../lib/analysis/history/writes/conflicts";
+import { describeConflict } from "../../../../lib/analysis/history/writes/conflicts";
 import { createPodWatch } from "../../../../lib/analysis/results/pod-watch";
 import { arrival, type Line, notDone, traceOf, view } from "./events";
 
@@ -8,7 +8,7 @@ function conflictTexts(...lines: readonly Line[]): readonly string[] {
   const watch = createPodWatch([]);
   for (const event of traceOf(...lines)) watch.add(event);
   const cityOf = (site: string) => site.toUpperCase();
-  return watch.conflicts(5).map((conflict) => describeWriteConflict(conflict, cityOf));
+  return watch.conflicts(5).map((conflict) => describeConflict(conflict, cityOf).text);
 }
 
 const activeActiveView = (merge: string) =>

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import type { WriteConflict } from "../../../../lib/analysis/history/writes/conflicts";
-import { describeConflictPlainly } from "../../../../lib/analysis/history/writes/conflicts";
+import { describeConflict } from "../../../../lib/analysis/history/writes/conflicts";
 
 const cities: Readonly<Record<string, string>> = { a: "Frankfurt", b: "Honolulu" };
-const textOf = (conflict: WriteConflict) => describeConflictPlainly(conflict, (site) => cities[site] ?? site);
+const textOf = (conflict: WriteConflict) => describeConflict(conflict, (site) => cities[site] ?? site).plain;
 const writeAt = (site: string, atMs = 0, aheadMs = 0) => ({
   op: `${site}:1`,
   site,
