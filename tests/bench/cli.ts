@@ -3,6 +3,7 @@ import { hasProgram } from "../support/programs";
 import { benchAbandoned } from "./abandoned";
 import { benchClass } from "./class";
 import { benchEngine } from "./engine";
+import { benchExperiments } from "./experiments";
 import { benchFailover } from "./failover";
 import { benchGrowth } from "./growth";
 import { hallParts } from "./hall";
@@ -57,6 +58,7 @@ const benches: Readonly<Record<string, Bench>> = {
   cut: { run: benchCutClass, needsBuild: true },
   long: { run: benchLong, needsBuild: true },
   report: { run: benchReport, needsBuild: true },
+  experiments: { run: benchExperiments },
   abandoned: { run: benchAbandoned },
   servers: { run: benchServers, program: "redis-server" },
   class: { run: benchClass, needsBuild: true },

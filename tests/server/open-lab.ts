@@ -15,7 +15,7 @@ import type { Phone } from "../soak/class/phone";
 import { seat } from "../soak/class/room";
 import { startServer } from "../soak/class/server";
 import type { Surroundings } from "../soak/class/tab";
-import { createDice, createTime } from "../soak/class/time";
+import { createDice, createTime, type Time } from "../soak/class/time";
 
 export type OpenLab = ReturnType<typeof openLabIn>;
 
@@ -27,12 +27,15 @@ export function inOpenLab<Result>(
     groupsOf,
     latencyMs,
     isWatched = true,
+    serverTime = (time) => time,
   }: {
     readonly preset: string;
     readonly students: number;
     readonly groupsOf?: number;
     readonly latencyMs?: number;
     readonly isWatched?: boolean;
+    /** Wraps the timers on which all of the server's work runs. */
+    readonly serverTime?: (time: Time) => Time;
   },
   play: (lab: OpenLab) => Promise<Result>,
 ): Promise<Result> {
@@ -40,7 +43,7 @@ export function inOpenLab<Result>(
   const ledger = createLedger(time);
   async function run(): Promise<Result> {
     const request = groupsOf ? { preset, sites: groupsOf } : { preset, latencyMs, oneCluster: true as const };
-    const server = await startServer(request, time, createDice(1, "server"), ledger);
+    const server = await startServer(request, serverTime(time), createDice(1, "server"), ledger);
     const lab = openLabIn({ time, server, ledger, isWatched, mesh: createMesh(time, 1) });
     await lab.join(students);
     const result = await play(lab);
