@@ -146,6 +146,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
         return { atMs: wallMs - options.openedAtMs, errMs: 1, wallMs };
       },
       ship: (...batch) => void (control.connected && control.emit("trace", pod, ...batch, created.stored)),
+      mark: (...mark) => void (control.connected && control.emit("traced", pod, ...mark)),
       // Without a connection id, outcomes wait for the next batch. Nobody is watching for a bot's vote.
       connectionId: () => null,
       onEvent: () => {},

@@ -31,6 +31,7 @@ const clockErrorMs = 10_000;
 /** In events. The burst matches what a tab buffers while the server is down. Rejected events are resent. */
 const traceRateLimit = { perSec: 5_000, burst: 20_000 };
 
+const markMessage = z.compile(z.tuple([podIdSchema, z.int(), z.number()]));
 const podMessage = z.tuple([podIdSchema]);
 
 /** The time of each event that a line stands for. */
@@ -68,6 +69,10 @@ export function serveTrace(lab: Lab, seat: SeatState, guard: Guard, currentPod: 
     if (pod === null || (id !== null && pod.id !== id)) return;
     if (events.length > 0) pod.reachability.recordContact(site);
     return store(pod.trace, batch, stored);
+  });
+  guard.on("traced", markMessage, ([id, e, atMs]) => {
+    const pod = currentPod();
+    if (pod?.id === id) pod.trace.mark(site, e, atMs);
   });
   guard.on("late-trace", traceMessage, async (batch, stored) => {
     const trace = await lab.pastActs.traceOf(batch[0], seat);

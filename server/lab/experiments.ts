@@ -1,5 +1,6 @@
 /** Records the experiments of a lab without a lesson, and decides which result is on show. */
 
+import { contextMs } from "../../lib/analysis/diagrams/timelines/free-play";
 import type { FoundExperiment } from "../../lib/analysis/results/experiments/evidence";
 import { summaryOf } from "../../lib/analysis/results/experiments/summary";
 import { every } from "../../lib/cluster/net/timing";
@@ -25,8 +26,9 @@ type Options = {
 };
 
 const pollEveryMs = 500;
-/** By then every site has uploaded its part of the trace, so the pictures are complete. */
-const settleMs = 3_000;
+
+/** The pictures are complete once the traces have caught up with the last change, and cover their context. */
+const completeAtMs = (pod: Pod, { toMs }: ExperimentFigures) => Math.max(pod.trace.nowMs(), toMs + contextMs);
 
 /** A late trace may move either end of an experiment, or join two absences into one. */
 function isSame(a: ExperimentFigures, b: ExperimentFigures): boolean {
@@ -51,7 +53,7 @@ function withoutLaterVotes(experiment: Experiment): Experiment {
 }
 
 export function createExperiments({ log, clock, pods, onChange, onError }: Options) {
-  /** Newer than the log. `dueMs` is when to store it, if that is needed. */
+  /** Newer than the log. `dueMs` is the watermark at which to store it, if that is needed. */
   const drafts = new Map<number, { readonly experiment: Experiment; readonly dueMs: number }>();
   const all = () => log.state().experiments.map((each) => drafts.get(each.id)?.experiment ?? each);
   /** One cluster keeps its results when a new pod replaces it. */
@@ -71,7 +73,7 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
     const system = chosenSystem(pod.coordinator.snapshot().view.cluster).words;
     const id = (all().at(-1)?.id ?? 0) + 1;
     const experiment = { ...figures, id, pod: pod.id, system, mechanisms: [...draw()] };
-    drafts.set(id, { experiment, dueMs: clock.now() + settleMs });
+    drafts.set(id, { experiment, dueMs: completeAtMs(pod, figures) });
     store(experiment);
     const { id: current = null, atMs = 0 } = shownIn(pod.id) ?? {};
     // The teacher may have gone on to the next fault before this result was known.
@@ -83,14 +85,15 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
   }
 
   function update(
+    pod: Pod,
     known: Experiment,
     absorbs: number[],
     { figures, draw }: FoundExperiment,
     isFinal: boolean,
   ): void {
     const hasChanged = essenceOf(known) !== essenceOf(figures);
-    const dueMs = hasChanged ? clock.now() + settleMs : (drafts.get(known.id)?.dueMs ?? Infinity);
-    const isDue = absorbs.length > 0 || (isFinal ? dueMs < Infinity : dueMs <= clock.now());
+    const dueMs = hasChanged ? completeAtMs(pod, figures) : (drafts.get(known.id)?.dueMs ?? Infinity);
+    const isDue = absorbs.length > 0 || (isFinal ? dueMs < Infinity : dueMs <= pod.watermark.untilMs());
     const experiment = { ...known, ...figures, ...((hasChanged || isDue) && { mechanisms: [...draw()] }) };
     const isCurrent = !isFinal && shownIn(known.pod)?.id === known.id;
     drafts.set(known.id, {
@@ -104,9 +107,11 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
   function refresh(pod: Pod, isFinal = false): void {
     if (!pod.isComplete()) return;
     for (const found of pod.experiments()) {
+      if (!isFinal && found.figures.toMs > pod.watermark.untilMs()) continue;
       const [known, ...others] = all().filter((each) => each.pod === pod.id && isSame(each, found.figures));
       if (known)
         update(
+          pod,
           known,
           others.map(({ id }) => id),
           found,

@@ -3,7 +3,6 @@ import type { ActMetrics } from "../../lib/analysis/results/act-metrics";
 import type { ActPlan } from "../../lib/analysis/results/attribution";
 import { createPodWatch, type PodWatch } from "../../lib/analysis/results/pod-watch";
 import { observeTrace, serviceFiguresOf, writeFiguresOf } from "../../lib/analysis/snapshot/observation";
-import { shipEveryMs } from "../../lib/cluster/runtime/shipping";
 import { isRead, lowLevelKinds } from "../../lib/cluster/trace/outcomes";
 import { createTraceExpander } from "../../lib/cluster/trace/summaries/expand";
 import type { SiteId } from "../../lib/protocol/ids";
@@ -16,18 +15,15 @@ import type { Metrics } from "../metrics";
 import { traceLines } from "../store/lab-store";
 import { createPodTrace, type PodTrace, type PodTraceOptions } from "./pod-trace";
 import { createTimeline, type Timeline } from "./timeline";
+import { createWatermark, type Watermark } from "./watermark";
 
 const interrupted = "The lab server stopped before it could forward the response.";
 /**
- * Each write re-evaluates all writes to its key, at 2 ms per thousand. Above this count, verdicts are cached for 1 ms
- * per write, or until the next key event, so the cost stays flat through a lesson.
+ * Each write re-evaluates all writes to its key, at 2 ms per thousand. Above this count, verdicts stand until the next
+ * key event, or until the watermark has moved on by 1 ms per write, so the cost stays flat through a lesson.
  */
 const manyWrites = 1_000;
 const maxVerdictAgeMs = 5_000;
-/** A site that has sent no events for this long has none left to send. */
-const uploadIdleMs = 3_000;
-/** By then a write has been replicated, and every connected site has uploaded that. */
-const uploadLagMs = 1.25 * shipEveryMs;
 
 /** A pod's trace and the live analysis derived from it. */
 export type PodEvidence = {
@@ -46,8 +42,7 @@ export type PodEvidence = {
   readonly hasCaughtUp: PodWatch["hasCaughtUp"];
   /** A write that the act counts is still unanswered, other than at these sites. */
   readonly hasOpenWrites: (except: readonly string[]) => boolean;
-  /** Sites that are back from an absence, and are still uploading what they recorded during it. */
-  readonly uploading: () => readonly SiteId[];
+  readonly watermark: Pick<Watermark, "untilMs" | "uploading">;
   readonly counts: PodWatch["counts"];
   /** The act's results so far. */
   readonly act: (plan?: ActPlan) => ActMetrics;
@@ -62,7 +57,7 @@ export type PodEvidence = {
 };
 
 export function createPodEvidence(
-  options: Omit<PodTraceOptions, "onEvents" | "counted"> & {
+  options: Omit<PodTraceOptions, "onEvents" | "onMark" | "counted"> & {
     readonly sites: readonly SiteId[];
     readonly metrics: Metrics;
     /** See `createPodWatch`. */
@@ -86,29 +81,37 @@ export function createPodEvidence(
   const trace: PodTrace = createPodTrace({
     ...options,
     onEvents,
+    onMark(site, atMs) {
+      watermark.advance(site, atMs);
+      renewVerdicts(false);
+    },
     counted: () => (buffered === null ? watch.counted(trace.nowMs()) : null),
   });
+  const watermark = createWatermark(history, trace.nowMs);
+  /** The costly figures expire together, and only as something arrives, so a snapshot shows a single moment. */
+  let moment = { untilMs: 0 };
 
-  let cacheVersion = 0;
-  /** Per site: the time of its latest event, and when that arrived. */
-  const latest = new Map<string, { readonly atMs: number; readonly arrivedMs: number }>();
+  function renewVerdicts(isUrgent: boolean): void {
+    const { writesOk } = watch.tally();
+    if (writesOk < manyWrites) return;
+    const untilMs = watermark.untilMs();
+    if (isUrgent || untilMs - moment.untilMs >= Math.min(writesOk, maxVerdictAgeMs)) moment = { untilMs };
+  }
 
-  function withVerdictCache<Args extends unknown[], T>(evaluate: (...args: Args) => T): (...args: Args) => T {
-    let last: { readonly value: T; readonly atMs: number; readonly version: number } | null = null;
+  function perMoment<Args extends unknown[], T>(evaluate: (...args: Args) => T): (...args: Args) => T {
+    let last: { readonly value: T; readonly moment: object } | null = null;
     return (...args) => {
-      const atMs = trace.nowMs();
-      const { writesOk } = watch.tally();
-      const lastsMs = Math.min(writesOk, maxVerdictAgeMs);
-      if (writesOk < manyWrites || last?.version !== cacheVersion || atMs - last.atMs >= lastsMs)
-        last = { value: evaluate(...args), atMs, version: cacheVersion };
+      if (watch.tally().writesOk < manyWrites || last?.moment !== moment)
+        last = { value: evaluate(...args), moment };
       return last.value;
     };
   }
-  const verdicts = withVerdictCache(() => writeFiguresOf(watch));
+  const verdicts = perMoment(() => writeFiguresOf(watch));
 
   function analyse(event: TraceEvent): void {
     if (event.kind === "view") cities.push(...options.sites.slice(cities.length).map(cityById));
     watch.add(event);
+    watermark.advance(event.site, event.atMs);
     options.onEvent?.(event);
   }
 
@@ -120,14 +123,12 @@ export function createPodEvidence(
   }
 
   function onEvents(events: readonly TraceEvent[]): void {
-    const last = events.at(-1);
-    if (last !== undefined) latest.set(last.site, { atMs: last.atMs, arrivedMs: trace.nowMs() });
     const savedMs = watch.downtime().lastSavedMs();
     if (buffered === null) analyseLive(events);
     else buffered.push(...events);
     options.metrics.count("faultline_trace_events_total", {}, events.length);
     const hasKeyEvent = timeline.add(events);
-    if (hasKeyEvent) cacheVersion += 1;
+    renewVerdicts(hasKeyEvent);
     for (const event of events)
       if (event.kind === "role" && event.role === "primary") options.onPrimary(event.site as SiteId);
     // An acknowledged write triggers one urgent update, although every replica traces it.
@@ -153,17 +154,9 @@ export function createPodEvidence(
     endInterrupted();
     analyseLive(buffered ?? []);
     buffered = null;
-    cacheVersion += 1;
+    renewVerdicts(true);
     options.onChange();
   }
-
-  const uploading = () =>
-    history.absences().flatMap(({ site, toMs }) => {
-      const { atMs = 0, arrivedMs = 0 } = latest.get(site) ?? {};
-      return toMs !== null && atMs < toMs && trace.nowMs() - Math.max(toMs, arrivedMs) < uploadIdleMs
-        ? [site]
-        : [];
-    });
 
   let isClosed = false;
   let replaying: Promise<void> | null = buffered === null ? Promise.resolve() : null;
@@ -186,14 +179,14 @@ export function createPodEvidence(
       return {
         figures: { ...figures, ...watch.tally() },
         ...writes,
-        ...serviceFiguresOf(watch, trace.nowMs(), uploading()),
+        ...serviceFiguresOf(watch, trace.nowMs(), watermark.uploading()),
         ...(buffered !== null && { outage: null, reported: null }),
       };
     },
     // Halfway through the stored trace, the watch still describes the past.
     now: () => ({ ...observeTrace(watch, trace.nowMs()), ...(buffered !== null && { cut: null }) }),
     history,
-    receipts: withVerdictCache(() => watch.receipts(trace.nowMs())),
+    receipts: perMoment(() => watch.receipts(trace.nowMs())),
     hasCaughtUp: watch.hasCaughtUp,
     hasOpenWrites: (except) =>
       watch
@@ -205,19 +198,19 @@ export function createPodEvidence(
             !except.includes(site) &&
             atMs <= (options.actEndMs?.() ?? atMs),
         ),
-    uploading,
+    watermark,
     counts: watch.counts,
     act: (plan) => watch.act(trace.nowMs(), plan),
-    latestResults: withVerdictCache(() => watch.latestResults(trace.nowMs())),
-    since: withVerdictCache((context) =>
+    latestResults: perMoment(() => watch.latestResults(trace.nowMs())),
+    since: perMoment((context) =>
       buffered === null
-        ? watch.since({ ...context, uploading: uploading(), reportedUntilMs: context.nowMs - uploadLagMs })
+        ? watch.since({ ...context, uploading: watermark.uploading(), tracedUntilMs: watermark.untilMs() })
         : null,
     ),
-    experiments: withVerdictCache(() => watch.experiments(trace.nowMs(), uploading())),
+    experiments: perMoment(() => watch.experiments(trace.nowMs(), watermark.uploading)),
     trackers: watch.trackers,
-    wroteApart: withVerdictCache(watch.wroteApart),
-    droppedVotes: withVerdictCache(watch.droppedVotes),
+    wroteApart: perMoment(watch.wroteApart),
+    droppedVotes: perMoment(watch.droppedVotes),
     async close() {
       isClosed = true;
       await replaying;

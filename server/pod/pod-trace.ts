@@ -25,6 +25,8 @@ export type PodTrace = {
     lines: readonly TraceLine[],
     rows?: readonly string[],
   ) => Promise<TraceReply | null>;
+  /** The site says that `e` is its last event up to `atMs`. That counts only if the event has arrived. */
+  readonly mark: (site: SiteId, e: number, atMs: number) => void;
   /** Ms since the pod began. */
   readonly nowMs: () => number;
   /** Writes pending events. */
@@ -40,6 +42,7 @@ export type PodTraceOptions = Omit<TraceValidatorOptions, "startedAtMs"> & {
   readonly clock: ServerClock;
   readonly summary: TraceSummary;
   readonly onEvents: (events: readonly TraceEvent[]) => void;
+  readonly onMark?: (site: SiteId, atMs: number) => void;
   readonly onError: (error: unknown) => void;
   /** Totals for the whole run, which outlive trimmed events. Nothing is trimmed while this returns null. */
   readonly counted: () => TraceTotals | null;
@@ -183,6 +186,7 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
       if (lines.length === 0) return Promise.resolve(last);
       return nextFlush.promise.then(() => storedE.get(site) ?? 0);
     },
+    mark: (site, e, atMs) => void (e <= (lastE.get(site) ?? 0) && options.onMark?.(site, atMs)),
     nowMs,
     flush,
     async close() {

@@ -80,8 +80,9 @@ export type Pod = {
   readonly isSplitBrain: () => boolean;
   /** How long writes have been unavailable; 0 while they are available. */
   readonly downForMs: () => number;
-  /** Sites whose record is incomplete: they are unreachable, or have only just returned. */
+  /** Sites whose record is incomplete: they are unreachable, or are still uploading. */
   readonly missing: () => readonly SiteId[];
+  readonly watermark: PodEvidence["watermark"];
   readonly hasOpenWrites: PodEvidence["hasOpenWrites"];
   readonly absences: ClusterHistory["absences"];
   /** The running sites, including any declared dead while busy merging. */
@@ -331,7 +332,8 @@ export function createPod(options: PodOptions): Pod {
     isSplitBrain: () => actingPrimariesOf(sources()).length > 1,
     reachability,
     downForMs: availability.downForMs,
-    missing: () => [...new Set([...reachability.unreachable(), ...evidence.uploading()])],
+    missing: () => [...new Set([...reachability.unreachable(), ...evidence.watermark.uploading()])],
+    watermark: evidence.watermark,
     hasOpenWrites: evidence.hasOpenWrites,
     absences: history.absences,
     runningSites,

@@ -10,8 +10,8 @@ import type { TraceEvent } from "../../lib/protocol/trace";
 
 /** Report inputs other than the trace. `extraFields` is copied into the report unchanged. */
 export type RunMetadata = Omit<RunEvidence, "events" | "digest" | "isProvisional"> & {
-  /** Connected sites, which may still have events to upload. */
-  readonly running: readonly string[];
+  /** The pod's watermark when its trace was read. */
+  readonly tracedUntilMs: number;
   readonly extraFields: object;
 };
 
@@ -28,8 +28,9 @@ export function createReportBuilder() {
     /** Loads the sandbox if the class uses custom merge functions. Call it before `report`. */
     prepare: ({ config }: RunMetadata) => loadSandboxIfNeeded(config.app.rules),
     /** The report, written as JSON here so that the server's own thread has nothing to serialise. */
-    report({ running, extraFields, ...known }: RunMetadata): string {
-      const settled = dropUnsettledCompletions(events, running, known.virtualMs);
+    report({ tracedUntilMs, extraFields, ...known }: RunMetadata): string {
+      // The server records its events at once, so the tail acknowledges writes that no site has reported yet.
+      const settled = events.filter((event) => !isCompletion(event) || event.atMs <= tracedUntilMs);
       const evidence = {
         ...known,
         digest: digest.copy().digest("hex").slice(0, 32),
@@ -40,23 +41,4 @@ export function createReportBuilder() {
       return JSON.stringify({ ...analysis, expect: [], ...extraFields });
     },
   };
-}
-
-/** A connected site that has sent no events for so long is frozen or idle: the report does not wait for it. */
-const silentMs = 3_000;
-
-/**
- * Drops completions later than the slowest connected site's last event. Server events are recorded at once but site
- * events arrive in batches, so the tail would otherwise acknowledge writes that no site has reported.
- */
-function dropUnsettledCompletions(
-  events: readonly TraceEvent[],
-  running: readonly string[],
-  nowMs: number,
-): readonly TraceEvent[] {
-  const lastMs = new Map<string, number>();
-  for (const { site, atMs } of events) lastMs.set(site, Math.max(atMs, lastMs.get(site) ?? 0));
-  const slowestMs = Math.min(...running.map((site) => lastMs.get(site) ?? 0));
-  const endMs = Math.max(slowestMs, nowMs - silentMs);
-  return events.filter((event) => !isCompletion(event) || event.atMs <= endMs);
 }

@@ -36,6 +36,7 @@ export function createLiveReports(store: LabStore): LiveReports {
 }
 
 async function makeReport(store: LabStore, lab: Lab, pod: Pod, extraFields: object): Promise<Uint8Array> {
+  const tracedUntilMs = pod.watermark.untilMs();
   await pod.trace.flush();
   const worker = new Worker(new URL("./report-worker.js", import.meta.url), {
     execArgv: [],
@@ -53,7 +54,7 @@ async function makeReport(store: LabStore, lab: Lab, pod: Pod, extraFields: obje
     const members = podOf(lab.state(), pod.id).sites;
     const sites = await inspectSites(pod, members);
     for await (const lines of traceLines(store, lab.code, pod.id, members)) worker.postMessage(lines);
-    worker.postMessage(metadataOf(lab, pod, sites, extraFields));
+    worker.postMessage(metadataOf(lab, pod, sites, extraFields, tracedUntilMs));
   }
 }
 
@@ -62,9 +63,9 @@ export function metadataOf(
   pod: Pod,
   sites: readonly SiteAtEnd[],
   extraFields: object,
+  tracedUntilMs = pod.watermark.untilMs(),
 ): RunMetadata {
   const { view } = pod.coordinator.snapshot();
-  const running = pod.connections.all().filter(({ sockets }) => sockets.coordination !== undefined);
   return {
     scenario: lab.state().title || lab.code,
     seed: seedOf(pod.id, podOf(lab.state(), pod.id).openedAtMs),
@@ -72,7 +73,7 @@ export function metadataOf(
     virtualMs: pod.trace.nowMs(),
     sites,
     authority: view.primary ?? sites[0]?.site ?? null,
-    running: running.map(({ site }) => site),
+    tracedUntilMs,
     extraFields,
   };
 }

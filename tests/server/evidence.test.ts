@@ -122,37 +122,44 @@ test.each([
   [1_000, 1_001],
   [3_000, 3_001],
   [8_000, 5_000],
-])("with %i writes, verdicts refresh after %i ms, or at once on a key event", async (writes, afterMs) => {
-  let wallMs = Date.now();
-  const { trace, read } = await restartable(100_000, {
-    ...createServerClock(),
-    wall: () => wallMs,
-  }).start();
-  const record = (site: "edge" | "coordinator", body: object) => trace.record(site, body as TraceBody);
-  record("coordinator", view(null, 1, "active-active"));
-  for (let n = 1; n <= writes; n += 1) record("edge", done(`old:${n}`, "mumbai"));
-  let e = 0;
-  /** Mumbai acknowledges a write that loses to another. */
-  function lose(op: string): void {
-    const events = traceOf([1, "mumbai", arrival("append", op, { [op]: 1 }, "other:1", "other:1")]);
-    e += 1;
-    void trace.accept(
-      "mumbai" as SiteId,
-      events.map((event) => ({ ...event, e })),
-    );
-    record("edge", done(op, "mumbai"));
-  }
-  expect(read().figures).toMatchObject({ writesOk: writes, lostWrites: 0 });
-  lose("a:1");
-  wallMs += afterMs - 1;
-  expect(read().figures).toMatchObject({ writesOk: writes + 1, lostWrites: 0 });
-  wallMs += 1;
-  expect(read().figures.lostWrites).toBe(1);
-  lose("b:1");
-  record("coordinator", { kind: "fault", verb: "heal", fields: {}, cause: "planned" });
-  expect(read().figures.lostWrites).toBe(2);
-  await trace.close();
-});
+])(
+  "with %i writes, verdicts refresh as the watermark moves %i ms, or at once on a key event",
+  async (writes, afterMs) => {
+    let wallMs = Date.now();
+    const { trace, read } = await restartable(100_000, {
+      ...createServerClock(),
+      wall: () => wallMs,
+    }).start();
+    const record = (site: "edge" | "coordinator", body: object) => trace.record(site, body as TraceBody);
+    record("coordinator", view(null, 1, "active-active"));
+    for (let n = 1; n <= writes; n += 1) record("edge", done(`old:${n}`, "mumbai"));
+    let e = 0;
+    /** Mumbai acknowledges a write that loses to another. */
+    function lose(op: string): void {
+      const events = traceOf([1, "mumbai", arrival("append", op, { [op]: 1 }, "other:1", "other:1")]);
+      e += 1;
+      void trace.accept(
+        "mumbai" as SiteId,
+        events.map((event) => ({ ...event, e })),
+      );
+      record("edge", done(op, "mumbai"));
+    }
+    function markAfter(ms: number): void {
+      wallMs += ms;
+      trace.mark("mumbai" as SiteId, e, trace.nowMs());
+    }
+    expect(read().figures).toMatchObject({ writesOk: writes, lostWrites: 0 });
+    lose("a:1");
+    markAfter(afterMs - 1);
+    expect(read().figures).toMatchObject({ writesOk: writes + 1, lostWrites: 0 });
+    markAfter(1);
+    expect(read().figures.lostWrites).toBe(1);
+    lose("b:1");
+    record("coordinator", { kind: "fault", verb: "heal", fields: {}, cause: "planned" });
+    expect(read().figures.lostWrites).toBe(2);
+    await trace.close();
+  },
+);
 
 test("metrics, per-city counts and losses survive a restart after the trace is trimmed", async () => {
   const { start, size } = restartable(100);

@@ -282,7 +282,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ()
       const writes = { judge, saved: saved.entries, isLate: late.has };
       return sinceFaultOf({ ...context, ...writes, anchor, history, divergence: divergence() });
     },
-    experiments(nowMs: number, uploading?: readonly SiteId[]) {
+    experiments(nowMs: number, uploading: (untilMs: number) => readonly SiteId[] = () => []) {
       const trackers = { cities, history, judge, partitions, votes, mechanisms, saved: saved.entries };
       let known: readonly DroppedVote[] | undefined;
       const dropped = () => (known ??= this.droppedVotes().votes);

@@ -22,7 +22,7 @@ export type Recorder = Pick<Shipping, "stored" | "flush" | "close"> & {
   readonly lastChangeE: () => number;
 };
 
-type RecorderOptions = ShippingOptions & {
+type RecorderOptions = Omit<ShippingOptions, "onTick"> & {
   readonly site: SiteId;
   /** The site's index in the pod. */
   readonly index: number;
@@ -30,6 +30,8 @@ type RecorderOptions = ShippingOptions & {
   readonly firstE: number;
   /** The observer's clock and its error bound, and the site's own (skewed) wall clock. */
   readonly time: () => { readonly atMs: number; readonly errMs: number; readonly wallMs: number };
+  /** Tells the server that `e` is the last event up to `atMs`. */
+  readonly mark?: (e: number, atMs: number) => void;
   /**
    * Called for each recorded event. Its `vc` is empty, because only the server can map `row` indexes to site names.
    */
@@ -58,7 +60,7 @@ export function createRecorder(options: RecorderOptions): Recorder {
   const allowLinkEvent = createRateLimiter(timing);
   // The vector clock grows to the size of the pod with the first messages.
   const isLargePod = () => row.length > maxDetailedSites;
-  const shipping = createShipping(options, isLargePod);
+  const shipping = createShipping({ ...options, onTick: () => options.mark?.(e, time().atMs) }, isLargePod);
 
   /** Rounded to 0.01 ms. Further digits are noise and compress badly. */
   function time(): ReturnType<RecorderOptions["time"]> {

@@ -26,6 +26,8 @@ export type ShippingOptions = {
   readonly timing: Timing;
   /** Sends a batch that fits one frame. Retried until `stored` acknowledges it. */
   readonly ship: (lines: readonly TraceLine[], rows: readonly string[]) => void;
+  /** Called after each periodic batch, and when there was nothing to send. */
+  readonly onTick: () => void;
   /**
    * Id of the current connection. Null while disconnected, or to turn `shipSoon` off. A batch in flight may be
    * lost with its connection.
@@ -56,7 +58,7 @@ const floodBackoffFactor = 4;
 
 /** Events must be added with consecutive numbers. While `summarises`, `apply` events are sent as summaries. */
 export function createShipping(
-  { timing, ship: send, connectionId, unsent = [] }: ShippingOptions,
+  { timing, ship: send, onTick, connectionId, unsent = [] }: ShippingOptions,
   summarises: () => boolean,
 ): Shipping {
   let backlog: (RecordedEvent & { readonly addedAt?: number; sentAt?: number })[] = [...unsent];
@@ -87,6 +89,7 @@ export function createShipping(
     sinceTick = 0;
     urgentCount = 0;
     if (timing.now() >= backoffUntil) ship();
+    onTick();
   }
 
   /** Sends the next batch, or resends an unacknowledged one after the timeout. */

@@ -217,7 +217,9 @@ export type LabClientEvents = {
   report: (report: SeatReport) => void;
   /** Uploads this site's trace events and their vector clock rows (`deflateBatch`). A closed pod accepts none. */
   trace: (pod: PodId, batch: string, stored: (reply: TraceReply) => void) => void;
-  /** The same for an act that ended while this seat was away. */
+  /** Every second: this site had recorded nothing after event `e` by `atMs`. Silence cannot tell idle from late. */
+  traced: (pod: PodId, e: number, atMs: number) => void;
+  /** Like `trace`, for an act that ended while this seat was away. */
   "late-trace": LabClientEvents["trace"];
   /** Sent after the last `late-trace`: corrects that act's result. `act` is null if the student saved nothing in it. */
   "missed-act": (pod: PodId, answer: (reply: { readonly act: MissedAct | null }) => void) => void;

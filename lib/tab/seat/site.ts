@@ -212,6 +212,7 @@ function startRecorder(
         if (typeof reply === "number") outbox.stored(reply);
       });
     },
+    mark: (e, atMs) => void (clock.hasJumped() || connection.traced(claim.pod, e, atMs)),
     // The connection id, by which the trace uploader detects a reconnection.
     connectionId: connection.connectionId,
     onEvent(event, row) {

@@ -112,6 +112,7 @@ export type Connection = {
     rows: readonly string[],
     stored: (reply: TraceReply) => void,
   ) => void;
+  readonly traced: LabClientEvents["traced"];
   /** The number of this site's last trace event that the server has stored. */
   readonly fetchLastStoredEvent: (pod: PodId) => Promise<number | null>;
   /** Uploads events of a finished act; resolves to the last number that the server has. */
@@ -246,6 +247,7 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     connectionId: () => control.id ?? null,
     trace: (pod, lines, rows, stored) =>
       void (control.connected && control.emit("trace", pod, deflateBatch(lines, rows), stored)),
+    traced: (...mark) => void (control.connected && control.emit("traced", ...mark)),
     fetchLastStoredEvent: (pod) =>
       call(z.int().check(z.gte(0)), (answer) => control.emit("trace", pod, deflateBatch([], []), answer)),
     lateTrace: (pod, batch) =>

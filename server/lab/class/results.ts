@@ -39,7 +39,7 @@ type Wait = {
   readonly round: number;
   readonly sinceMs: number;
   lookedAtMs: number;
-  /** When the pod was last seen unsettled. */
+  /** When the pod was last seen unsettled, on its own clock. */
   busyAtMs: number;
   /** The counts of writes at the last look. */
   counts: string;
@@ -50,8 +50,6 @@ type Wait = {
 const lookEveryMs = 400;
 /** A read is judged once every site has had this long to report the writes before it. */
 const minWaitMs = 2_000;
-/** Longer than the interval at which a site uploads its trace. */
-const quietMs = 1_200;
 /** How long to wait for sites that are still rejoining or merging and, in a large class, for counts that still move. */
 const recoveredByMs = 12_000;
 const maxWaitMs = 30_000;
@@ -106,7 +104,7 @@ export function createResults(options: ResultsOptions): Results {
       round: run.round,
       sinceMs: nowMs,
       lookedAtMs: nowMs,
-      busyAtMs: nowMs,
+      busyAtMs: 0,
       counts: "",
       merged: null,
     };
@@ -115,10 +113,11 @@ export function createResults(options: ResultsOptions): Results {
     const counts = JSON.stringify([pod.lostWrites(), pod.counts().savedByStudents(), wait.sentence]);
     const needsMerged = act.runs !== undefined && wait.merged?.isAgreed !== true;
     if (counts !== wait.counts || (waitedMs < recoveredByMs && (needsMerged || isRecovering(now))))
-      wait.busyAtMs = nowMs;
+      wait.busyAtMs = pod.trace.nowMs();
     wait.counts = counts;
     wait.lookedAtMs = nowMs;
-    if (waitedMs >= maxWaitMs || (waitedMs >= minWaitMs && nowMs - wait.busyAtMs >= quietMs)) measure();
+    const isQuiet = pod.watermark.untilMs() > wait.busyAtMs;
+    if (waitedMs >= maxWaitMs || (waitedMs >= minWaitMs && isQuiet)) measure();
     else if (needsMerged) void queryMergedValue(now, wait).catch(options.onError);
     else if (act.task.do === "edit") void querySentence(now, wait).catch(options.onError);
   }

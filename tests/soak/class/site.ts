@@ -179,6 +179,8 @@ export function createSite(options: SiteOptions) {
     },
     skewMs: () => condition().skewMs,
     operate,
+    /** Holds back its trace, while heartbeats and replication go on. */
+    delayUploads: recorder.delay,
     inspect: () => inspectionOf(host?.snapshot() ?? null, recorder.lastChangeE()),
     setHidden: (isHidden: boolean) => host?.visibility(isHidden),
     radioChanged: () => links?.refresh(),
@@ -219,8 +221,10 @@ function votesIn({ view, keys, merges }: EngineSnapshot) {
 /** Uploads as often as a tab does, but leaves out the events and vector clocks that no result depends on. */
 function createRecorder({ site, place, storage, timing, uplink }: SiteOptions, wall: () => number) {
   let lastChangeE = 0;
+  let delayedUntilMs = 0;
+  const podMs = () => epochMs + timing.now() - place.openedAtMs;
   function upload(): void {
-    if (storage.outbox.length === 0) return;
+    if (storage.outbox.length === 0 || timing.now() < delayedUntilMs) return;
     const batch = storage.outbox.slice(0, maxBatchEvents);
     uplink.emit("trace", [place.pod, batch, []], (upTo: number) => {
       const before = storage.outbox.length;
@@ -231,17 +235,22 @@ function createRecorder({ site, place, storage, timing, uplink }: SiteOptions, w
   return {
     upload,
     lastChangeE: () => lastChangeE,
-    close: every(timing, 1000, upload),
+    delay(ms: number) {
+      delayedUntilMs = timing.now() + ms;
+    },
+    close: every(timing, 1000, () => {
+      upload();
+      if (timing.now() >= delayedUntilMs) uplink.emit("traced", [place.pod, storage.lastE, podMs()]);
+    }),
     record(body: TraceBody) {
       if (body.kind === "persist") return;
       storage.lastE += 1;
       if (changesData(body)) lastChangeE = storage.lastE;
-      const atMs = epochMs + timing.now() - place.openedAtMs;
       storage.outbox.push({
         site,
         e: storage.lastE,
         vc: noStamp.vc,
-        atMs,
+        atMs: podMs(),
         errMs: 1,
         wallMs: wall(),
         hlc: [0, 0],

@@ -13,7 +13,7 @@ import { type Extent, type Lane, type Step, stopLabels, type Timeline, timeline 
 export type FreeRun = Extent & { readonly nameOf: (site: string) => string };
 
 /** The context on each side of what a picture is about. */
-const contextMs = 2_000;
+export const contextMs = 2_000;
 /** An older fault would squeeze the rest of the picture into a corner. */
 const maxLeadMs = 60_000;
 

@@ -15,6 +15,7 @@ export type Evidence = Pick<
   "cities" | "history" | "changes" | "judge" | "partitions" | "votes" | "saved" | "mechanisms"
 > & {
   readonly nowMs: number;
-  readonly uploading: readonly SiteId[] | undefined;
+  /** The sites in contact whose traces have yet to reach a time, or their return if they were away then. */
+  readonly uploading: (untilMs: number) => readonly SiteId[];
   readonly dropped: () => readonly DroppedVote[];
 };

@@ -48,7 +48,7 @@ function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperimen
       tookMs: timeFailover(change, [change])?.tookMs ?? null,
       trigger: triggerOf(),
       lostWrites: judge.lost().filter(({ droppedBy }) => isPromotionOf(change, droppedBy)).length,
-      isLowerBound: mayHaveLostMore(change, history, evidence.uploading) || undefined,
+      isLowerBound: mayHaveLostMore(change, history, evidence.uploading(promotedMs)) || undefined,
     },
     draw() {
       const wasUnseen = history.reports.wasServerDown(failedMs ?? decidedMs, promotedMs);

@@ -94,7 +94,7 @@ export function mergeOf(
         site,
         count: holders.filter((each) => each === site).length,
       })),
-      missing: missing.map(({ site }) => site),
+      missing: [...missing.map(({ site }) => site), ...evidence.uploading(healedMs)],
       concurrent: { withinSides: overwritten.length, outside: outside.length },
       lostWrites: judge.lost().filter(sideOf).length,
     },

@@ -28,10 +28,10 @@ export type SinceContext = {
   readonly cluster: Cluster;
   readonly isAct: boolean;
   readonly logs: ReadonlyMap<string, ReportedLog>;
-  /** Sites that are back, but whose traces of their absence have yet to arrive. */
+  /** Sites that are in contact, but whose traces are still on their way. */
   readonly uploading?: readonly SiteId[];
   /** Live sites upload at different moments. Later writes are left out, or every replica would seem to lag. */
-  readonly reportedUntilMs?: number;
+  readonly tracedUntilMs?: number;
 };
 
 type Evidence = SinceContext & {
@@ -43,9 +43,13 @@ type Evidence = SinceContext & {
   readonly isLate: OpFilter;
 };
 
+/** The traces rightly show a younger write at only some sites, which is not lag. */
+const replicationMs = 250;
+
 /** Null if the sites are not meant to hold the same data and, outside an act, if no fault has made them differ. */
 export function sinceFaultOf(evidence: Evidence): SinceFault | null {
-  const { anchor, history, judge, cluster, isAct, reportedUntilMs = Infinity } = evidence;
+  const { anchor, history, judge, cluster, isAct, tracedUntilMs = Infinity } = evidence;
+  const reportedUntilMs = tracedUntilMs - replicationMs;
   const { first, view } = generationIn(history);
   if (!view || !first || (cluster.mode === "quorum" && cluster.quorum.n < view.members.length)) return null;
   const lost = new Set<Write>(judge.lost());

@@ -14,6 +14,7 @@ function createRig(firstE = 1) {
   const shipped: TraceLine[][] = [];
   const rows: string[] = [];
   const skipped: string[] = [];
+  const marks: (readonly number[])[] = [];
   const connection: { id: string | null } = { id: "first" };
   const recorder = createRecorder({
     site: mumbai,
@@ -25,11 +26,12 @@ function createRig(firstE = 1) {
       shipped.push([...events]);
       rows.push(...clocks);
     },
+    mark: (e, atMs) => marks.push([e, atMs, shipped.length]),
     connectionId: () => connection.id,
     onEvent: () => {},
     onSkipped: (name) => skipped.push(name),
   });
-  return { recorder, timing, shipped, rows, skipped, connection };
+  return { recorder, timing, shipped, rows, skipped, marks, connection };
 }
 const note = (text: string) => ({ kind: "note", text }) as const;
 
@@ -41,6 +43,17 @@ test("events are valid and numbered consecutively from firstE", () => {
   expect(shipped[0]?.map(({ e }) => e)).toEqual([41, 42]);
   expect(rows).toEqual(["0,41", ""]);
   for (const event of shipped[0] ?? []) expect(traceEventSchema.safeParse(event).success).toBe(true);
+});
+
+test("each tick marks how far the trace is complete, after its batch and also while idle", () => {
+  const { recorder, timing, marks } = createRig(41);
+  timing.advance(shipEveryMs);
+  recorder.record(note("a"));
+  timing.advance(shipEveryMs);
+  expect(marks).toEqual([
+    [40, shipEveryMs, 0],
+    [41, 2 * shipEveryMs, 1],
+  ]);
 });
 
 test("a replicated write keeps its origin's wall time", () => {

@@ -1,0 +1,46 @@
+import { expect, test } from "vitest";
+import { inOpenLab, type OpenLab } from "./open-lab";
+
+/** Every headline that the projector's result has during the next `ms`, in order. */
+async function headlines(lab: OpenLab, ms: number): Promise<readonly string[]> {
+  const seen = new Set<string>();
+  for (let at = 0; at < ms; at += 100) {
+    seen.add(lab.pod().result?.headline[0] ?? "none");
+    await lab.time.sleep(100);
+  }
+  return [...seen];
+}
+
+const split = (lab: OpenLab) => lab.command({ do: "partition", groups: [["mumbai", "frankfurt"]] }, 1000);
+
+test("a result stays provisional until the trace of a phone that voted offline has arrived", () =>
+  inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
+    const phone = lab.phone(3);
+    await split(lab);
+    phone.setOffline(true);
+    await lab.time.sleep(10_000);
+    await lab.vote(3, 3, 3, 0, 1, 2);
+    await lab.command({ do: "repair" }, 8000);
+    const seen = headlines(lab, 12_000);
+    phone.tab()?.site()?.delayUploads(6000);
+    phone.setOffline(false);
+    expect(await seen).toEqual([
+      "The CRDT kept all 3 votes merged so far.",
+      "The CRDT kept all 6 votes merged so far.",
+      "The CRDT kept all 6 votes cast while apart.",
+    ]);
+  }));
+
+test("a result names a phone that is in contact, but whose trace has not reached the heal", () =>
+  inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
+    await split(lab);
+    await lab.vote(0, 1, 2);
+    lab.phone(3).tab()?.site()?.delayUploads(15_000);
+    await lab.command({ do: "repair" }, 8000);
+    expect(lab.pod().result?.detail).toBe("Tokyo may have more.");
+    await lab.time.sleep(10_000);
+    expect(lab.pod().result).toMatchObject({
+      headline: [expect.stringContaining("while apart"), expect.anything()],
+      detail: "",
+    });
+  }));
