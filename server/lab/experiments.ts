@@ -1,7 +1,7 @@
 /** Records the experiments of a lab without a lesson, and decides which result is on show. */
 
 import { contextMs } from "../../lib/analysis/diagrams/timelines/free-play";
-import type { FoundExperiment } from "../../lib/analysis/results/experiments/evidence";
+import type { FoundExperiment, Span } from "../../lib/analysis/results/experiments/evidence";
 import { summaryOf } from "../../lib/analysis/results/experiments/summary";
 import { every } from "../../lib/cluster/net/timing";
 import { cityOf } from "../../lib/protocol/format";
@@ -31,7 +31,7 @@ const pollEveryMs = 500;
 const completeAtMs = (pod: Pod, { toMs }: ExperimentFigures) => Math.max(pod.trace.nowMs(), toMs + contextMs);
 
 /** A late trace may move either end of an experiment, or join two absences into one. */
-function isSame(a: ExperimentFigures, b: ExperimentFigures): boolean {
+function isSame(a: Span, b: Span): boolean {
   if (a.kind === "failover" || b.kind === "failover") return a.kind === b.kind && a.toMs === b.toMs;
   return a.isInjected === b.isInjected && a.fromMs < b.toMs && b.fromMs < a.toMs;
 }
@@ -55,6 +55,7 @@ function withoutLaterVotes(experiment: Experiment): Experiment {
 export function createExperiments({ log, clock, pods, onChange, onError }: Options) {
   /** Newer than the log. `dueMs` is the watermark at which to store it, if that is needed. */
   const drafts = new Map<number, { readonly experiment: Experiment; readonly dueMs: number }>();
+  let queue: { readonly pod: Pod; readonly key: string }[] = [];
   const all = () => log.state().experiments.map((each) => drafts.get(each.id)?.experiment ?? each);
   /** One cluster keeps its results when a new pod replaces it. */
   const groupOf = (pod: PodId) => (hasGroups(log.state()) ? pod : "class");
@@ -103,23 +104,52 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
     if (isDue) store(experiment, absorbs);
   }
 
-  /** `isFinal` if the pod is about to close. */
-  function refresh(pod: Pod, isFinal = false): void {
-    if (!pod.isComplete()) return;
-    for (const found of pod.experiments()) {
-      if (!isFinal && found.figures.toMs > pod.watermark.untilMs()) continue;
-      const [known, ...others] = all().filter((each) => each.pod === pod.id && isSame(each, found.figures));
-      if (known)
-        update(
-          pod,
-          known,
-          others.map(({ id }) => id),
-          found,
-          isFinal,
-        );
-      else if (found.figures.toMs > (log.state().forgottenMs[pod.id] ?? 0)) begin(pod, found);
-    }
+  function record(pod: Pod, found: FoundExperiment | null | undefined, isFinal = false): void {
+    if (!found) return;
+    const [known, ...others] = all().filter((each) => each.pod === pod.id && isSame(each, found.figures));
+    const absorbs = others.map(({ id }) => id);
+    if (known) update(pod, known, absorbs, found, isFinal);
+    else if (found.figures.toMs > (log.state().forgottenMs[pod.id] ?? 0)) begin(pod, found);
     for (const id of drafts.keys()) if (id < (all()[0]?.id ?? 0)) drafts.delete(id);
+  }
+
+  /** What has ended by `untilMs` and is new or touched, or can now be drawn for good. */
+  function dueIn(pod: Pod, untilMs: number) {
+    if (!pod.isComplete()) return [];
+    const unstored = [...drafts.values()].flatMap(({ experiment, dueMs }) =>
+      experiment.pod === pod.id && dueMs <= untilMs ? experiment : [],
+    );
+    return pod
+      .experiments()
+      .filter(
+        (each) => each.toMs <= untilMs && (each.isDue || unstored.some((draft) => isSame(draft, each))),
+      );
+  }
+
+  /** Called as a pod closes. */
+  function finish(pod: Pod): void {
+    for (const { derive } of dueIn(pod, pod.trace.nowMs() + contextMs)) record(pod, derive(), true);
+  }
+
+  /** Derives one experiment in each turn, so that heartbeats are served in between. */
+  function deriveNext(): void {
+    const { pod, key } = queue.shift() ?? {};
+    if (queue.length > 0) clock.after(0, deriveNext);
+    if (pod === undefined || !pods().includes(pod)) return;
+    // Events may have arrived since the poll, so the candidate is looked up again.
+    const candidate = pod.experiments().find((each) => each.key === key);
+    record(pod, candidate?.derive());
+  }
+
+  const stopPolling = every(clock, pollEveryMs, () => {
+    if (queue.length > 0) return;
+    queue = pods().flatMap((pod) => dueIn(pod, pod.watermark.untilMs()).map(({ key }) => ({ pod, key })));
+    deriveNext();
+  });
+
+  function close(): void {
+    stopPolling();
+    queue = [];
   }
 
   /** The room must see a new outage, or two primaries. A pause stops the writes too, but is no news. */
@@ -146,8 +176,5 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
       if (shown.id !== null) await log.commit({ ...shown, atMs: clock.wall() });
   }
 
-  const close = every(clock, pollEveryMs, () => {
-    for (const pod of pods()) refresh(pod);
-  });
-  return { all, show, renew, refresh, withResult, close };
+  return { all, show, renew, finish, withResult, close };
 }

@@ -157,7 +157,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
   }
 
   async function closePod(pod: Pod): Promise<void> {
-    experiments?.refresh(pod, true);
+    experiments?.finish(pod);
     pods.delete(pod.id);
     pages.forget(pod);
     // A phone that has only just stalled also has a trace left to upload.

@@ -14,6 +14,7 @@ import { cityById } from "../catalogue";
 import type { Metrics } from "../metrics";
 import { traceLines } from "../store/lab-store";
 import { createPodTrace, type PodTrace, type PodTraceOptions } from "./pod-trace";
+import { createRevisions } from "./revisions";
 import { createTimeline, type Timeline } from "./timeline";
 import { createWatermark, type Watermark } from "./watermark";
 
@@ -48,7 +49,7 @@ export type PodEvidence = {
   readonly act: (plan?: ActPlan) => ActMetrics;
   readonly latestResults: () => ReturnType<PodWatch["latestResults"]>;
   readonly wroteApart: PodWatch["wroteApart"];
-  readonly experiments: () => ReturnType<PodWatch["experiments"]>;
+  readonly experiments: () => ReturnType<ReturnType<typeof createRevisions>["track"]>;
   readonly since: PodWatch["since"];
   readonly trackers: PodWatch["trackers"];
   readonly droppedVotes: PodWatch["droppedVotes"];
@@ -98,20 +99,26 @@ export function createPodEvidence(
     if (isUrgent || untilMs - moment.untilMs >= Math.min(writesOk, maxVerdictAgeMs)) moment = { untilMs };
   }
 
+  function stamp(): () => boolean {
+    const then = moment;
+    return () => then === moment && watch.tally().writesOk >= manyWrites;
+  }
+
   function perMoment<Args extends unknown[], T>(evaluate: (...args: Args) => T): (...args: Args) => T {
-    let last: { readonly value: T; readonly moment: object } | null = null;
+    let last: { readonly value: T; readonly isRecent: () => boolean } | null = null;
     return (...args) => {
-      if (watch.tally().writesOk < manyWrites || last?.moment !== moment)
-        last = { value: evaluate(...args), moment };
+      if (!last?.isRecent()) last = { value: evaluate(...args), isRecent: stamp() };
       return last.value;
     };
   }
+  const revisions = createRevisions({ nowMs: trace.nowMs, madeAtMs: watch.madeAtMs, stamp });
   const verdicts = perMoment(() => writeFiguresOf(watch));
 
   function analyse(event: TraceEvent): void {
     if (event.kind === "view") cities.push(...options.sites.slice(cities.length).map(cityById));
     watch.add(event);
     watermark.advance(event.site, event.atMs);
+    revisions.add(event);
     options.onEvent?.(event);
   }
 
@@ -207,7 +214,7 @@ export function createPodEvidence(
         ? watch.since({ ...context, uploading: watermark.uploading(), tracedUntilMs: watermark.untilMs() })
         : null,
     ),
-    experiments: perMoment(() => watch.experiments(trace.nowMs(), watermark.uploading)),
+    experiments: () => revisions.track(watch.experiments(trace.nowMs(), watermark.uploading)),
     trackers: watch.trackers,
     wroteApart: perMoment(watch.wroteApart),
     droppedVotes: perMoment(watch.droppedVotes),

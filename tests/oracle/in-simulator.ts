@@ -52,7 +52,7 @@ export function judgeScenario(
     live: { count: watch.figures().lostWrites, lost },
     isExcused: () => false,
     report: run.report,
-    experiments: watch.experiments(nowMs).map(({ figures }) => figures),
+    experiments: watch.experiments(nowMs).flatMap(({ derive }) => derive()?.figures ?? []),
   };
   return { ...verified, claims, ending, finding: checkClaims(claims, ending) };
 }

@@ -131,9 +131,9 @@ describe("a lab", () => {
     await until("it takes writes again", () => pod().isOperational());
     await run({ do: "crash", site: pod().snapshot().view.primary });
     await expect
-      .poll(() => pod().experiments()[0]?.figures, { timeout: 60_000 })
+      .poll(() => running().snapshot().experiments?.[0], { timeout: 60_000 })
       .toMatchObject({ kind: "failover" });
-    expect(pod().experiments()[0]?.figures.lostWrites).toBe(0);
+    expect(running().snapshot().experiments?.[0]?.lostWrites).toBe(0);
   });
 
   test.each([

@@ -59,6 +59,7 @@ export function createPodWatch(cities: readonly City[], actEndMs = () => Number.
     downtime: () => run.downtime(),
     figures: () => run.figures(),
     tally: () => run.tally(),
+    madeAtMs: (op) => run.madeAtMs(op),
     hasCaughtUp: (sites, untilMs) => run.hasCaughtUp(sites, untilMs),
     conflicts: (count) => run.conflicts(count),
     cut: () => run.cut(),
@@ -221,6 +222,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ()
     figures,
     /** The subset of `figures` that are plain counters, and so cheap to read. */
     tally: tally.read,
+    madeAtMs: (op: string) => judge.write(op)?.atMs,
     hasCaughtUp: judge.hasCaughtUp,
     pendingOps: () => [...ops.open()],
     /** A checkpoint of the metrics, which allows earlier events to be dropped from the trace. */

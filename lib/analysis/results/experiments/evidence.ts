@@ -10,6 +10,16 @@ export type FoundExperiment = {
   readonly draw: () => readonly Mechanism[];
 };
 
+/** A failover or a healed partition. Its fields are cheap to find, and change if its result may have. */
+export type Candidate = Span & {
+  /** Null if there is no result, or none yet. */
+  readonly derive: () => FoundExperiment | null;
+};
+
+/** What tells one experiment from another. */
+export type Span = Pick<ExperimentFigures, "fromMs" | "toMs"> &
+  ({ readonly kind: "failover" } | { readonly kind: "merge"; readonly isInjected: boolean });
+
 export type Evidence = Pick<
   ActEvidence,
   "cities" | "history" | "changes" | "judge" | "partitions" | "votes" | "saved" | "mechanisms"

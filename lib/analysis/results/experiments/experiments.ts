@@ -8,24 +8,35 @@ import { isPromotionOf } from "../../history/cluster/primaries";
 import { mayHaveLostMore } from "../../history/writes/unseen-writes";
 import { timeFailover } from "../attribution";
 
-import type { Evidence, FoundExperiment } from "./evidence";
+import type { Candidate, Evidence, FoundExperiment } from "./evidence";
 
 import { deliveryOf, mergeOf, surroundingsOf } from "./merges";
 
 /** In the order in which they ended. */
-export function experimentsOf(evidence: Evidence) {
+export function experimentsOf(evidence: Evidence): readonly Candidate[] {
   const { history, judge, changes, partitions } = evidence;
-  const failovers = changes.flatMap((change) => failoverOf(change, evidence) ?? []);
+  const failovers = changes
+    .flatMap((change) => failoverOf(change, evidence) ?? [])
+    .map((found) => ({ ...found.figures, derive: () => found }));
   const { first, view } = generationIn(history);
   const healed =
     first && view && hasNoLog(view) ? partitions.healed().filter(({ sinceMs }) => sinceMs >= first.atMs) : [];
-  const delivery = first && healed.length > 0 ? deliveryOf(evidence, first.epoch) : null;
-  const merges = healed.flatMap(
-    (each) => (delivery && mergeOf(each, surroundingsOf(each, healed), delivery, evidence)) ?? [],
-  );
+  const away = history.absences().filter(({ toMs }) => toMs === null);
+  const merges = healed.map((each) => ({
+    kind: "merge" as const,
+    fromMs: each.sinceMs,
+    toMs: each.healedMs,
+    isInjected: each.isInjected,
+    awaited: [
+      away.filter(({ fromMs }) => fromMs <= each.healedMs).map(({ site }) => site),
+      evidence.uploading(each.healedMs),
+    ],
+    derive: () =>
+      mergeOf(each, surroundingsOf(each, healed), deliveryOf(evidence, first?.epoch ?? 0), evidence),
+  }));
   return [...failovers, ...merges]
-    .filter(({ figures }) => figures.fromMs >= judge.forgottenUntilMs())
-    .sort((a, b) => a.figures.toMs - b.figures.toMs);
+    .filter(({ fromMs }) => fromMs >= judge.forgottenUntilMs())
+    .sort((a, b) => a.toMs - b.toMs);
 }
 
 function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperiment | null {
