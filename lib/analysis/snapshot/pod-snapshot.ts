@@ -4,6 +4,8 @@ import { presetOf } from "../../cluster/presets/preset-of";
 import { isDecidedBySites } from "../../protocol/deciders";
 import { isSevered, siteCondition } from "../../protocol/faults";
 import type { SiteId } from "../../protocol/ids";
+import type { SideSnapshot } from "../../protocol/lab/lesson";
+import { countIn, type SinceFault } from "../../protocol/lab/since";
 import type { Presence } from "../../protocol/lab/situation";
 import type {
   ConflictSnapshot,
@@ -13,7 +15,7 @@ import type {
 } from "../../protocol/lab/snapshot";
 import type { SeatReport } from "../../protocol/lab/wire";
 import { origin } from "../../protocol/position";
-import type { Status } from "../../protocol/view";
+import type { Status, View } from "../../protocol/view";
 import { isSiteRunning } from "../../protocol/view";
 import type { Availability } from "../history/cluster/server-reports";
 import { describeConflict, type WriteConflict } from "../history/writes/conflicts";
@@ -132,7 +134,20 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     isAct: sources.isAct === true,
     logs: raftLogsOf(sources),
   });
-  return { ...pod, situation, ...(isUnwritable && { isUnwritable }), ...(since && { since }) };
+  const snapshot = { ...pod, situation, ...(isUnwritable && { isUnwritable }) };
+  return since
+    ? { ...snapshot, since, sides: pod.sides.map((side) => sinceFork(side, since, view)) }
+    : snapshot;
+}
+
+/** A single log forks at the last write that got across, which is where the result starts to count too. */
+function sinceFork(side: SideSnapshot, { fault, rows }: SinceFault, { cluster }: View): SideSnapshot {
+  if (cluster.mode !== "active-passive" || (fault?.kind !== "cut" && fault?.kind !== "link")) return side;
+  const own = rows.filter(({ site }) => side.cities.includes(site));
+  return {
+    ...side,
+    saved: Math.max(0, ...own.map(({ parts }) => countIn(parts, "kept", "only-here", "lost"))),
+  };
 }
 
 function raftLogsOf({ running, holdingOf }: PodObservation): ReadonlyMap<string, ReportedLog> {
