@@ -1,7 +1,10 @@
+import { createElement } from "react";
 import { expect, test } from "vitest";
+import { RaftDiagram } from "@/app/_shared/mechanisms/raft";
 import { isAwaitingStudents, sceneOf } from "@/app/(class)/screen/_components/scene";
 import { assert, must } from "@/lib/kernel/assert";
 import type { Command } from "@/lib/protocol/lab/command";
+import { textOf } from "../soak/class/pages";
 import { inOpenLab, type OpenLab } from "./open-lab";
 
 const listed = (lab: OpenLab) => lab.lab().snapshot().experiments ?? [];
@@ -133,6 +136,28 @@ test("a Raft result times its election, and calls only the vote of a term withou
     expect(
       logs.voters.flatMap(({ entries }) => entries).filter(({ state }) => state !== "committed"),
     ).toHaveLength(1);
+  }));
+
+test("elections with no votes between them keep the votes in every log, also once the class votes again", () =>
+  inOpenLab({ preset: "etcd-raft", students: 3 }, async (lab) => {
+    const diagrams = () =>
+      listed(lab).flatMap(({ mechanisms }) => mechanisms.filter((each) => each.kind === "raft"));
+    const logs = () => diagrams().map(({ voters }) => voters.map(({ entries }) => entries));
+    await lab.vote(0, 1);
+    const held = lab
+      .pod()
+      .sites.map(({ holding }) => holding?.log?.epochs.map((term) => ({ term, state: "committed" })));
+    for (let n = 0; n < 4; n += 1) {
+      const site = must(lab.pod().situation.primary, "a leader");
+      await lab.command({ do: "crash", site }, 10_000);
+      await lab.command({ do: "restart", site });
+    }
+    expect(logs()).toEqual([held, held, held, held]);
+    await lab.vote(0, 1);
+    await lab.time.sleep(10_000);
+    expect(logs()).toEqual([held, held, held, held]);
+    const data = must(diagrams().at(-1), "a diagram");
+    expect(textOf(createElement(RaftDiagram, { data, nameOf: String }))).toContain("up to the last write");
   }));
 
 test("a takeover's timeline calls no site cut off because its peer joined later, or is offline", () =>

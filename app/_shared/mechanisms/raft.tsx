@@ -20,7 +20,7 @@ export function RaftDiagram({ data, nameOf, own }: DiagramProps<"raft">) {
     <Figure kind="raft" caption={captionOf(data, nameOf)}>
       <div className="grid gap-y-[0.3em]">
         <p className="text-[0.9em] text-muted">
-          Log entries, by term
+          Log entries{endsBeforeElection(data) && " up to the last write"}, by term
           {voters.some(({ entries }) => entries.some(({ state }) => state !== "committed")) &&
             " (dashed: not committed)"}
         </p>
@@ -84,9 +84,7 @@ export function RaftDiagram({ data, nameOf, own }: DiagramProps<"raft">) {
                     </span>
                   )}
                   {voter.entries.length === 0 && !isPartial(voter, data) && (
-                    <span className="col-span-full text-[0.9em]">
-                      {voter.isDown ? "last seen before these entries" : "not reported"}
-                    </span>
+                    <span className="col-span-full text-[0.9em]">{describeEmptyLog(voter, data)}</span>
                   )}
                 </LogRow>
               ))}
@@ -95,6 +93,17 @@ export function RaftDiagram({ data, nameOf, own }: DiagramProps<"raft">) {
       </div>
     </Figure>
   );
+}
+
+/** A term begins with an empty entry, which the trace shows only through a write that follows it. */
+function endsBeforeElection({ voters, newLeader }: Raft): boolean {
+  const leader = voters.find(({ site }) => site === newLeader?.site);
+  return leader?.more === 0 && leader.entries.every(({ term }) => term !== newLeader?.term);
+}
+
+function describeEmptyLog({ isDown }: Voter, { voters }: Raft): string {
+  if (voters.every(({ entries }) => entries.length === 0)) return "no writes yet";
+  return isDown ? "last seen before these entries" : "not reported";
 }
 
 /** The voters that are up, on the same side as `voter`. */

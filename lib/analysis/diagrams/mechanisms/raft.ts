@@ -180,7 +180,8 @@ function draw(record: RaftRecord, scene: Scene, isShown: OpFilter = () => true):
   if (before === undefined || latest === undefined) return null;
   const elected = latest === before ? null : latest;
   const log = createCommittedLog(sightings, terms, untilMs, isShown);
-  const pivot = elected?.index ?? log.committedIndex + 1;
+  // Elections with no writes between them add only empty entries, which nobody reports.
+  const pivot = Math.min(elected?.index ?? Infinity, log.committedIndex + 1);
   const earlier = log.shownBefore(pivot);
   const firstIndex = Math.max(
     earlier.at(-entriesBefore) ?? 1,
@@ -238,9 +239,8 @@ function createCommittedLog(
   /** The entries from `firstIndex` on that the site is known to have held at `untilMs`. Null if the record has a gap. */
   function heldBy(site: string, firstIndex: number): Pick<Raft["voters"][number], "entries" | "more"> | null {
     const own = (sightings.get(site) ?? []).filter(({ kind, atMs }) => kind === "discard" || atMs <= untilMs);
-    const ownTerms = terms.filter((each) => each.site === site && each.atMs <= untilMs);
     // What it discarded afterwards, it held until then.
-    const known = [...own.filter(({ kind, atMs }) => kind !== "discard" || atMs > untilMs), ...ownTerms];
+    const known = own.filter(({ kind, atMs }) => kind !== "discard" || atMs > untilMs);
     const goneEarlier = new Set(
       own.filter(({ kind, atMs }) => kind === "discard" && atMs <= untilMs).map(nameOf),
     );
@@ -257,9 +257,9 @@ function createCommittedLog(
     const tail = new Map(
       held.filter(({ index }) => index > sharedIndex).map(({ index, term }) => [index, term]),
     );
-    // If no write followed a leader's empty entry, nothing says whether it was committed.
-    const isUnknown = (index: number) => !termAt.has(index) && ownTerms.some((each) => each.index === index);
-    const end = Math.max(sharedIndex, ...[...tail.keys()].filter((index) => !isUnknown(index)));
+    // If no committed write followed a leader's empty entry, nothing says whether it was committed.
+    const isUnknown = (index: number) => !tail.has(index) && terms.some((each) => each.index === index);
+    const end = Math.max(sharedIndex, ...tail.keys());
     const entries: Raft["voters"][number]["entries"] = [];
     let more = 0;
     for (let index = firstIndex; index <= end; index += 1) {
