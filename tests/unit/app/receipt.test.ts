@@ -14,8 +14,7 @@ function lose(count: number, why: LossReason): LostWrite[] {
   return Array(count).fill({ what: { f: "increment", key: "votes", by: 1 }, savedBy: lima, why });
 }
 
-/** The receipt's title and lines. */
-function receiptFor(losses: LostWrite[], lostCount = losses.length) {
+function htmlFor(losses: LostWrite[], lostCount = losses.length) {
   const seat: Partial<RunningSeat> = {
     part: "customer",
     city: "Lima",
@@ -24,7 +23,7 @@ function receiptFor(losses: LostWrite[], lostCount = losses.length) {
     lostCount,
     lossCauses: causesOf(losses),
   };
-  const html = renderToStaticMarkup(
+  return renderToStaticMarkup(
     createElement(LostScene, {
       view: seat as RunningSeat,
       sides: [],
@@ -34,7 +33,13 @@ function receiptFor(losses: LostWrite[], lostCount = losses.length) {
       onContinue() {},
     }),
   );
-  return html.match(/<(h2|li) .*?<\/\1>/g)?.map((line) => line.replace(/<.*?>/g, ""));
+}
+
+/** The receipt's title and lines. */
+function receiptFor(losses: LostWrite[], lostCount = losses.length) {
+  return htmlFor(losses, lostCount)
+    .match(/<(h2|li) .*?<\/\1>/g)
+    ?.map((line) => line.replace(/<.*?>/g, ""));
 }
 
 test("a receipt leads with the largest cause, not the latest", () => {
@@ -70,4 +75,16 @@ test("a receipt adds up when the trace no longer explains every loss", () => {
     "Never replicated 4",
     "Earlier, cause no longer recorded 3",
   ]);
+});
+
+test.each<[LossReason, number, number, string]>([
+  [{ kind: "not-copied", leader: lima, by: pune }, 1, 1, "your write before any replica had it"],
+  [{ kind: "not-copied", leader: lima, by: pune }, 3, 3, "your writes before any replica had them"],
+  [{ kind: "not-copied", leader: lima, by: pune }, 25, 1, "×25"],
+  [{ kind: "disk-lost", site: lima }, 2, 2, "Your writes were saved by Lima"],
+  [{ kind: "rule", by: pune, rule: "app" }, 3, 1, "×3"],
+])("a receipt draws each lost write, or else their number: %j, %i times", (why, count, marks, text) => {
+  const html = htmlFor(lose(count, why));
+  expect(html.match(/<rect[^>]*stroke-diverged/g)).toHaveLength(marks);
+  expect(html.replace(/<.*?>/g, "")).toContain(text);
 });

@@ -40,31 +40,42 @@ export function nameCause({ why }: LossCause, nameOf: NameOf): string {
   }
 }
 
-/** Explains a lost write to its author. */
+/** Explains the writes that were lost to one cause, to their author. */
 export function explainLostWrite(
-  { why, savedBy }: Omit<LossCause, "count">,
+  { why, savedBy, count }: LossCause,
   { me, leader: currentPrimary, sides, nameOf }: LossContext,
 ): LossExplanation {
   const who = (site: SiteId) => (site === me ? "You" : nameOf(site));
+  const [writes, them, were] = count === 1 ? ["write", "it", "was"] : ["writes", "them", "were"];
   switch (why.kind) {
     case "not-copied": {
       const oldPrimary = who(why.leader);
       const by = why.by ?? (currentPrimary === why.leader ? null : currentPrimary);
       const next = by === null ? null : nameOf(by);
       const failoverText =
-        by === null ? "The cluster carried on without it." : `${who(by)} took over, and never received it.`;
+        by === null
+          ? `The cluster carried on without ${them}.`
+          : `${who(by)} took over, and never received ${them}.`;
       const [title, holdersText, replicationText] =
         why.copies === undefined
-          ? ["had the only copy", `${oldPrimary} had the only copy`, "before any replica had it"]
+          ? ["had the only copy", `${oldPrimary} had the only copy`, `before any replica had ${them}`]
           : [
               "reached too few replicas",
-              `Only ${why.copies + 1} sites had it`,
-              `but it reached only ${why.copies === 1 ? "one replica" : `${why.copies} replicas`}`,
+              `Only ${why.copies + 1} sites had ${them}`,
+              `but ${count === 1 ? "it" : "they"} reached only ${why.copies === 1 ? "one replica" : `${why.copies} replicas`}`,
             ];
       return {
-        title: why.copies === undefined || by === null ? `${oldPrimary} ${title}` : `${who(by)} never had it`,
-        diagram: <LogDiagram old={oldPrimary} next={next} altText={`${holdersText}. ${failoverText}`} />,
-        text: `${oldPrimary} acknowledged your write ${replicationText}. ${failoverText}`,
+        title:
+          why.copies === undefined || by === null ? `${oldPrimary} ${title}` : `${who(by)} never had ${them}`,
+        diagram: (
+          <LogDiagram
+            old={oldPrimary}
+            next={next}
+            count={count}
+            altText={`${holdersText}. ${failoverText}`}
+          />
+        ),
+        text: `${oldPrimary} acknowledged your ${writes} ${replicationText}. ${failoverText}`,
       };
     }
     case "overwritten":
@@ -85,33 +96,42 @@ export function explainLostWrite(
       };
     }
     case "rule":
-      return explainRuleChoice(why.by === null ? null : nameOf(why.by));
+      return explainRuleChoice(why.by === null ? null : nameOf(why.by), count);
     case "stranded":
       return {
-        title: "It was never replicated",
+        title: `${count === 1 ? "It was" : "They were"} never replicated`,
         diagram: null,
-        text: "Your write was saved on one device only, and the act ended before that device reconnected.",
+        text: `Your ${writes} ${were} saved on one device only, and the act ended before that device reconnected.`,
       };
     case "disk-lost":
       return {
         title: `${who(why.site)} lost ${why.site === me ? "your" : "its"} disk`,
-        diagram: <DiskDiagram owner={who(why.site)} altText="Your write was on a disk that was lost." />,
-        text: `Your write was saved by ${savedBy === me ? "you" : nameOf(savedBy)}, and ${why.copies === undefined ? "no replica had it" : "the copies on its replicas were lost too"}.`,
+        diagram: (
+          <DiskDiagram
+            owner={who(why.site)}
+            count={count}
+            altText={`Your ${writes} ${were} on a disk that was lost.`}
+          />
+        ),
+        text: `Your ${writes} ${were} saved by ${savedBy === me ? "you" : nameOf(savedBy)}, and ${why.copies === undefined ? `no replica had ${them}` : "the copies on its replicas were lost too"}.`,
       };
     default:
       return unreachable(why);
   }
 }
 
-/** A merge rule chose the other of two concurrent writes, for a reason unrelated to clocks. */
-/** If its author is unknown, the write that was kept may be another of this student's. */
-function explainRuleChoice(by: string | null): LossExplanation {
+/** A merge rule chose another write, whatever the clocks said. If its author is unknown, it may be this student's own. */
+function explainRuleChoice(by: string | null, count: number): LossExplanation {
   const text = "These were concurrent writes: neither had seen the other. The merge rule kept only one.";
   if (by === null) return { title: "Another write was kept", diagram: null, text };
   return {
     title: `${by}’s write was kept`,
     diagram: (
-      <SameKeyDiagram by={by} altText={`You and ${by} wrote to the same key. ${by}’s write was kept.`} />
+      <SameKeyDiagram
+        by={by}
+        count={count}
+        altText={`You and ${by} wrote to the same key. ${by}’s write was kept.`}
+      />
     ),
     text,
   };
@@ -156,36 +176,40 @@ function explainOverwrite(why: Overwritten, by: string): LossExplanation {
   };
 }
 
-/** Two logs with a common prefix. The old primary's ends with the write that the new one lacks. */
+type Losses = { readonly count: number; readonly altText: string };
+
+const markPitch = 34;
+
+/** Two logs with a common prefix. The old primary's ends with the writes that the new one lacks. */
 function LogDiagram({
   old,
   next,
+  count,
   altText,
-}: {
+}: Losses & {
   readonly old: string;
   /** The new primary's name, if known. */
   readonly next: string | null;
-  readonly altText: string;
 }) {
-  const cell = (i: number) => 2 + i * 34;
+  const cell = (i: number) => 2 + i * markPitch;
   return (
     <svg viewBox="0 0 306 148" role="img" aria-label={altText} className="mt-4 w-full">
       <text x="0" y="16" fontSize="17" className="fill-text font-semibold">
         {old}
       </text>
-      {[0, 1, 2, 3, 4].map((i) => (
+      {[0, 1, 2].map((i) => (
         <rect key={i} x={cell(i)} y="26" width="28" height="28" rx="5" className="fill-dead opacity-45" />
       ))}
-      <LostMark x={cell(5)} y={26} />
-      <text x={cell(6) + 4} y="45" fontSize="17" className="fill-text font-semibold">
+      <LostMarks x={cell(3) + 4} y={26} count={count} room={4} />
+      <text x={cell(3 + Math.min(count, 4)) + 6} y="45" fontSize="17" className="fill-text font-semibold">
         yours
       </text>
-      <path d="M171 62v54" className="stroke-text" strokeWidth="2.5" />
-      {[0, 1, 2, 3, 4].map((i) => (
+      <path d="M103 62v54" className="stroke-text" strokeWidth="2.5" />
+      {[0, 1, 2].map((i) => (
         <rect key={i} x={cell(i)} y="84" width="28" height="28" rx="5" className="fill-replica opacity-45" />
       ))}
       {next !== null &&
-        [5, 6, 7].map((i) => (
+        [3, 4, 5].map((i) => (
           <rect key={i} x={cell(i) + 4} y="84" width="28" height="28" rx="5" className="fill-replica" />
         ))}
       <text x="306" y="136" textAnchor="end" fontSize="17" className="fill-text font-semibold">
@@ -236,7 +260,7 @@ function SidesDiagram({
 }
 
 /** Two writes to the same key, and the one that was kept. */
-function SameKeyDiagram({ by, altText }: { readonly by: string; readonly altText: string }) {
+function SameKeyDiagram({ by, count, altText }: Losses & { readonly by: string }) {
   return (
     <svg viewBox="0 0 306 132" role="img" aria-label={altText} className="mt-4 w-full">
       <path
@@ -247,7 +271,7 @@ function SameKeyDiagram({ by, altText }: { readonly by: string; readonly altText
         strokeLinecap="round"
       />
       <path d="M261 49 194 92" className="stroke-text" strokeWidth="2.5" />
-      <LostMark x={1.5} y={21.5} />
+      <LostMarks x={1.5} y={21.5} count={count} room={1} />
       <rect x="276" y="21" width="29" height="29" rx="5" className="fill-replica" />
       <rect
         x="126"
@@ -272,13 +296,13 @@ function SameKeyDiagram({ by, altText }: { readonly by: string; readonly altText
 }
 
 /** A lost disk that held the write, beside two surviving disks that do not. */
-function DiskDiagram({ owner, altText }: { readonly owner: string; readonly altText: string }) {
+function DiskDiagram({ owner, count, altText }: Losses & { readonly owner: string }) {
   return (
     <svg viewBox="0 0 306 124" role="img" aria-label={altText} className="mt-4 w-full">
       <g className="fill-none stroke-diverged" strokeWidth="2.5" strokeDasharray="5 3.6">
         <Disk x={4} />
       </g>
-      <LostMark x={30} y={44} />
+      <LostMarks x={count === 1 ? 30 : 13} y={44} count={count} room={2} />
       <g className="fill-replica/45 stroke-replica" strokeWidth="2.5">
         <Disk x={122} />
         <Disk x={214} />
@@ -304,18 +328,28 @@ function Disk({ x }: { readonly x: number }) {
   );
 }
 
-/** The symbol for the lost write in these diagrams. */
-function LostMark({ x, y }: { readonly x: number; readonly y: number }) {
+/** One mark for each lost write or, if there is no `room` for that many, a single one with their number. */
+function LostMarks({ x, y, count, room }: Readonly<Record<"x" | "y" | "count" | "room", number>>) {
+  const fits = count <= room;
+  const width = (fits ? 1 : room) * markPitch - 6;
   return (
-    <rect
-      x={x}
-      y={y}
-      width="28"
-      height="28"
-      rx="5"
-      className="fill-none stroke-diverged"
-      strokeWidth="2.5"
-      strokeDasharray="5 3.6"
-    />
+    <>
+      <g className="fill-none" strokeWidth="2.5" strokeDasharray="5 3.6">
+        {Array.from({ length: fits ? count : 1 }, (_, i) => x + i * markPitch).map((left) => (
+          <rect key={left} x={left} y={y} width={width} height="28" rx="5" className="stroke-diverged" />
+        ))}
+      </g>
+      {!fits && (
+        <text
+          x={x + width / 2}
+          y={y + 19}
+          textAnchor="middle"
+          fontSize={room > 1 ? 17 : 13}
+          className="fill-text font-semibold"
+        >
+          ×{count}
+        </text>
+      )}
+    </>
   );
 }

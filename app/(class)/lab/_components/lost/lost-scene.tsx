@@ -40,7 +40,7 @@ export function LostScene({
   const [newest] = view.lost;
   const { lostCount: count, lossCauses: causes } = view;
   if (newest === undefined) return null;
-  const largest = causes[0] ?? newest;
+  const largest = causes[0] ?? { ...newest, count };
   const { title, diagram, text } = explainLostWrite(largest, {
     me: ownSiteOf(view),
     leader: view.podSnapshot?.view.primary ?? null,

@@ -69,7 +69,10 @@ export function FramedTab({ seat, view, nameOf, losses, onDismiss, onDetails }: 
             </b>
             {losses.length > 1 && loss.why.kind === "not-copied"
               ? `${nameOf(loss.savedBy)} acknowledged them, but the new primary never received them.`
-              : explainLostWrite(loss, { me: null, leader: engine.primary, sides: [], nameOf }).text}
+              : explainLostWrite(
+                  { ...loss, count: losses.length },
+                  { me: null, leader: engine.primary, sides: [], nameOf },
+                ).text}
           </p>
         ) : (
           <div hidden={isSentence}>

@@ -8,7 +8,7 @@ import { lost, sides, site } from "../../../../pictures/seat-fixtures";
 function coloursOf(savedBy: string, winner: string, known: readonly SeatSide[]) {
   const loss = lost(1, { kind: "other-side", by: site(winner), side: "Their side", mineMs: 1, theirsMs: 2 });
   const context = { me: null, leader: null, sides: known, nameOf: String };
-  const { diagram } = explainLostWrite({ ...loss, savedBy: site(savedBy) }, context);
+  const { diagram } = explainLostWrite({ ...loss, savedBy: site(savedBy), count: 1 }, context);
   return renderToStaticMarkup(diagram).match(/--[\w-]+/g);
 }
 

@@ -78,7 +78,7 @@ test("a student who enters their city's current price is asked for another", asy
 
 test("a vote that another replica had is shown as lost to the promotion", () => {
   const loss = lost(1, { kind: "not-copied", leader: site("mumbai"), by: site("virginia"), copies: 1 });
-  const { title } = explainLostWrite(loss, { me: null, leader: null, sides: [], nameOf });
+  const { title } = explainLostWrite({ ...loss, count: 1 }, { me: null, leader: null, sides: [], nameOf });
   expect(title).toBe("Virginia never had it");
   const view = { ...operatorViews.price, ops: [op(1, aVote, "mumbai")], lost: [loss] };
   expect(feedbackLines(view, { nameOf, cut: null, cutSince: null })).toMatchObject([{ icon: "lost" }]);
