@@ -4,12 +4,13 @@ import type { ReactNode } from "react";
 import { usesConsensus } from "@/lib/protocol/deciders";
 import { formatDuration } from "@/lib/protocol/format";
 import type { Holding } from "@/lib/protocol/lab/holding";
-import { maxNamedCounts } from "@/lib/protocol/lab/holding";
+import { maxNamedCounts, votesKey } from "@/lib/protocol/lab/holding";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { LiveReading } from "@/lib/protocol/lab/live";
 import type { SinceFault } from "@/lib/protocol/lab/since";
 import { totalIn } from "@/lib/protocol/lab/since";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { placementOf } from "@/lib/protocol/ring";
 import { Entry } from "../mechanisms/parts";
 import { liveSubjectOf } from "../site/live-subject";
 import { namesOf } from "../site/names";
@@ -177,6 +178,8 @@ function holdings(pod: PodSnapshot): BoardSubject {
   const model = modelIn(pod);
   const figuresIn = (holding?: Holding) =>
     holding ? heldFigures(holding, pod.view.cluster.merge, namesOf(pod)) : [];
+  const replicas = placementOf(pod.view)(model?.key ?? votesKey);
+  const lacksKey = ({ id }: PodSiteSnapshot) => pod.view.members.includes(id) && !replicas.includes(id);
   return {
     heading: model && (
       <div className="max-w-[18em]">
@@ -184,10 +187,11 @@ function holdings(pod: PodSnapshot): BoardSubject {
       </div>
     ),
     labels: figuresIn(model).map(({ label }) => label),
-    figuresOf: ({ holding }) => figuresIn(holding),
-    draw: ({ sites: [site], lag }) => (
+    figuresOf: (site) => (lacksKey(site) ? [] : figuresIn(site.holding)),
+    draw: ({ sites: [site, ...others], lag }) => (
       <>
         <div className={cx("max-w-[18em] flex-1", isAway(site) && "grayscale")}>
+          {[site, ...others].every(lacksKey) && "does not store this key "}
           {site.holding && <Detail holding={site.holding} pod={pod} />}
         </div>
         {lag && <span className="w-[5em] text-[0.875em]">{lag} </span>}

@@ -238,7 +238,10 @@ function allowForLateness(turn: Turn, lateMs: number): void {
 function diagnose(turn: Turn, member: Member): Diagnosis | null {
   const { pod, now } = turn;
   const { cluster } = pod.view;
-  const silence = findSilence(member, cluster.detector, now, member.report?.hidden ?? false);
+  const found = findSilence(member, cluster.detector, now, member.report?.hidden ?? false);
+  // After a release, the timeout decides nothing: the failover has not waited for it.
+  const hasShutDown = member.left && found?.state === "dead";
+  const silence = hasShutDown ? { ...found, evidence: "It shut down, and has not restarted." } : found;
   const isJudged = member.status === "alive" || member.status === "suspect";
   if (!isJudged || !needsWitnesses(cluster)) return silence;
   const witnesses = witnessVerdictOf(pod, member, now, silence);

@@ -141,7 +141,10 @@ function describeOutcome(
   const took = tookMs === null ? "" : ` in ${formatDuration(tookMs)}`;
   switch (outcome.status) {
     case "ok": {
-      const by = outcome.servedBy === me ? "here" : `by ${nameOf(outcome.servedBy)}`;
+      // A site that coordinates a quorum need not store the key itself.
+      const { servedBy, quorum } = outcome;
+      const site = quorum?.sites.find((each) => each === servedBy) ?? quorum?.sites[0] ?? servedBy;
+      const by = site === me ? "here" : `by ${nameOf(site)}`;
       if (op.f === "get")
         return { icon: "saved", text: `${shortValue(outcome.value, 60)}`, detail: `Read ${by}${took}` };
       return { icon: "saved", text: describeAcknowledged(taskWriteOf(op, task), `${by}${took}`), detail };
@@ -177,6 +180,8 @@ function describeFailure(
     const who = singleServer === me ? "your site" : nameOf(singleServer);
     return { icon: "refused", text: `Failed: ${who} is not responding`, detail: consequence };
   }
+  if (error === "UNREACHABLE" && servedBy === null)
+    return { icon: "refused", text: "Not sent: no connection", detail: consequence };
   if (error === "SITE_DOWN")
     return { icon: "refused", text: "Failed: the data centre is unreachable", detail: why };
   if (error === "NOT_PRIMARY" && servedBy !== null && servedBy !== me)

@@ -15,7 +15,7 @@ import { clockTime } from "@/app/_shared/ui/format";
 import { useLandscape } from "@/app/_shared/ui/use-size";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import { votersAmong } from "@/lib/analysis/snapshot/situation";
-import { usesConsensus, votersOf } from "@/lib/protocol/deciders";
+import { everySiteWrites, usesConsensus, votersOf } from "@/lib/protocol/deciders";
 import { capitalise, formatCount } from "@/lib/protocol/format";
 import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -144,13 +144,18 @@ function clientsKey(cities: readonly MapCity[]): string {
   return count === 0 ? "" : ` (+${count} means ${formatCount(count, "client")})`;
 }
 
-/** A running count of lost writes for labs without a lesson, which have no result screen. Otherwise null. */
+/** The running count of lost writes in a lab without a lesson. Null if the latest fault has added nothing to it. */
 export function describeLiveLosses({ lesson }: LabSnapshot, pod: PodSnapshot): string | null {
   const { lostWrites } = pod.figures;
   if (lesson !== null || lostWrites === 0 || isToldByTotals(pod)) return null;
+  const { since } = pod;
+  // A single log loses writes only through a fault, and `since` outlasts one that lost any.
+  const isOld = since ? since.lost === 0 && !since.hasMoreLost : !everySiteWrites(pod.view.cluster.mode);
+  if (isOld) return null;
   const { atLeast, fate } = lossWordsOf(pod);
+  const inAll = since?.hasMoreLost || since?.lost === lostWrites ? "" : " in all";
   const writes = formatCount(lostWrites, "saved write is", "saved writes are");
-  const whose = pod.trafficPerSec > 0 ? ", counting background traffic" : "";
+  const whose = pod.trafficPerSec > 0 ? ", counting background traffic" : inAll;
   const count = capitalise(`${atLeast}${writes} ${fate === "lost" ? "gone" : fate}${whose}`);
   if (pod.mayHaveSaved) return `${count}. ${describeAbsentWriters(pod)}`;
   return `${count}${pod.sites.some(isUnreachable) ? " (provisional)" : ""}.`;

@@ -14,6 +14,8 @@ import type { RunningSeat, Seat, SiteSeat } from "@/lib/tab/view-model";
 import { readingsOf } from "../site-panel/readings";
 
 const MergeRules = lazyComponent(async () => (await import("./merge-rules")).MergeRules);
+/** It needs the hash ring, which only a leaderless cluster loads. */
+const IfStored = lazyComponent(async () => (await import("./if-stored")).IfStored);
 /** It needs Yjs and y-webrtc, which a site loads only when it has somebody to merge with. */
 export const SharedSentence = lazyComponent(async () => (await import("./shared-sentence")).SharedSentence);
 
@@ -64,18 +66,7 @@ export function HoldingPanel({ seat, view, task, nameOf }: Props) {
       {view.part === "site" && holding?.counts && holding.totals ? (
         <MergeRules engine={view.engine} holding={holding} totals={holding.totals} nameOf={nameOf} />
       ) : (
-        holding && (
-          <dl className="flex gap-3">
-            {heldFigures(holding, view.podSnapshot?.view.cluster.merge, nameOf).map(({ label, text }) => (
-              <div key={label} className="min-w-0 flex-1">
-                <dt className="truncate text-muted">{label} </dt>
-                <dd translate="no" className="truncate text-5xl font-strong tracking-[-0.04em] tabular-nums">
-                  {text}{" "}
-                </dd>
-              </div>
-            ))}
-          </dl>
-        )
+        holding && <HeldValues view={view} holding={holding} nameOf={nameOf} />
       )}
       {dropped !== null && <p className="font-strong text-diverged">{dropped}</p>}
       {isMerging && hasClassmates && (
@@ -87,6 +78,32 @@ export function HoldingPanel({ seat, view, task, nameOf }: Props) {
         </details>
       )}
     </section>
+  );
+}
+
+function HeldValues({
+  view,
+  holding,
+  nameOf,
+}: Pick<Props, "view" | "nameOf"> & { readonly holding: Holding }) {
+  const known = view.podSnapshot?.view;
+  const values = (
+    <dl className="flex gap-3">
+      {heldFigures(holding, known?.cluster.merge, nameOf).map(({ label, text }) => (
+        <div key={label} className="min-w-0 flex-1">
+          <dt className="truncate text-muted">{label} </dt>
+          <dd translate="no" className="truncate text-5xl font-strong tracking-[-0.04em] tabular-nums">
+            {text}{" "}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+  if (known?.cluster.mode !== "quorum") return values;
+  return (
+    <IfStored view={known} site={view.serving?.site ?? view.site} name={holding.key} nameOf={nameOf}>
+      {values}
+    </IfStored>
   );
 }
 
