@@ -14,7 +14,7 @@ import type { RunningSeat, Seat, SiteSeat } from "@/lib/tab/view-model";
 import { readingsOf } from "../site-panel/readings";
 
 const MergeRules = lazyComponent(async () => (await import("./merge-rules")).MergeRules);
-/** It needs the hash ring, which only a leaderless cluster loads. */
+/** It needs the hash ring, which matters only where a key has fewer replicas than there are sites. */
 const IfStored = lazyComponent(async () => (await import("./if-stored")).IfStored);
 /** It needs Yjs and y-webrtc, which a site loads only when it has somebody to merge with. */
 export const SharedSentence = lazyComponent(async () => (await import("./shared-sentence")).SharedSentence);
@@ -99,7 +99,7 @@ function HeldValues({
       ))}
     </dl>
   );
-  if (known?.cluster.mode !== "quorum") return values;
+  if (known?.cluster.mode !== "quorum" || known.cluster.quorum.n >= known.members.length) return values;
   return (
     <IfStored view={known} site={view.serving?.site ?? view.site} name={holding.key} nameOf={nameOf}>
       {values}
