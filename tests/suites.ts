@@ -80,6 +80,7 @@ export function fullRunParts(seed: number): Suites {
       script("sim-soak", "lib/cli/soak.ts", `--seeds=${seed + 1_000}..${seed + 1_099}`),
       bundled("soak-claims", "tests/soak/claims.ts", range(1_000)),
       bundled("soak-oracle", "tests/soak/oracle.ts", range(1_000)),
+      bundled("soak-merges", "tests/soak/merges.ts", range(50)),
       bundled("soak-class", "tests/soak/class.ts", range(20)),
       script("soak-server", "tests/soak/server.ts", `--seed=${seed}`),
     ],

@@ -73,6 +73,9 @@ export function sideNameMidSentence(name: string): string {
   return name.replace(/^The /, "the ");
 }
 
+/** "East’s total", to begin a sentence. */
+export const describeTotalOf = (side: string) => (side === "Online" ? "The online total" : `${side}’s total`);
+
 /** Lists the sides of a partition for use mid-sentence: "Virginia and the rest". */
 export function listSides(sides: readonly { readonly name: string }[]): string {
   const names = sides.map(({ name }) => sideNameMidSentence(name));

@@ -41,7 +41,12 @@ function essenceOf(figures: ExperimentFigures): string {
   const own =
     figures.kind === "failover"
       ? [figures.tookMs, figures.trigger, figures.isLowerBound]
-      : [figures.merges?.bySide, figures.merges?.before, figures.undelivered, figures.missing];
+      : [
+          figures.merges?.bySide.map(({ name, cast, kept }) => [name, cast, kept]),
+          figures.merges?.before,
+          figures.undelivered,
+          figures.missing,
+        ];
   return JSON.stringify([figures.lostWrites, own]);
 }
 

@@ -150,7 +150,7 @@ export function createPod(options: PodOptions): Pod {
       trace.record("coordinator", { kind: "note", text, serverDownMs, isRestart: true });
     },
     onEvent: (event) => meter?.add(event),
-    actEndMs,
+    ...(act && { actEndMs }),
   });
   const { trace, timeline, history } = evidence;
   const edge: Edge = createEdge({

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import Database from "libsql";
 import type { ClassReport } from "../../lib/protocol/lab/class-report";
 import type { LessonSnapshot } from "../../lib/protocol/lab/lesson";
+import type { Mechanism } from "../../lib/protocol/lab/mechanism";
 import type { Recordings } from "../../lib/protocol/lab/recordings";
 import type { LabStore } from "../../server/store/lab-store";
 import { createSqliteStore } from "../../server/store/sqlite-store";
@@ -81,7 +82,9 @@ export const classesOf = (release: Release) => released<readonly ReleasedClass[]
 /** A lab without a lesson, and what the release served for it. The title says what happened. */
 type ReleasedExperimentLab = Pick<ReleasedClass, "title" | "code" | "key" | "reportToken"> & {
   /** Not typed as `Experiment`, because the recorded shape stays when that type changes. */
-  readonly report: { readonly experiments: readonly { readonly merges?: object }[] };
+  readonly report: {
+    readonly experiments: readonly { readonly merges?: object; readonly mechanisms: readonly Mechanism[] }[];
+  };
   /** The result that was on the projector. */
   readonly shown: { readonly id: number; readonly slide: string };
 };

@@ -1,5 +1,6 @@
 import { describe, expect, onTestFinished, test } from "vitest";
 import { must } from "../../lib/kernel/assert";
+import type { Mechanism } from "../../lib/protocol/lab/mechanism";
 import { openConsole, startServer, until } from "../server/harness";
 import { createManualClock } from "../server/manual-clock";
 import { classesOf, experimentLabsOf, openReleased } from "./released-labs";
@@ -96,6 +97,18 @@ const experimentFigures: Readonly<Record<string, readonly object[]>> = {
   "A group that failed over": [{ ...failover, pod: "pod-1", tookMs: milliseconds(2532), lostWrites: 2 }],
 };
 
+/** The release drew a CRDT's counts by site, and today's picture adds them up by side. */
+function withCountsAddedUp({ mechanisms, ...figures }: { readonly mechanisms: readonly Mechanism[] }) {
+  const totalOf = (counts: readonly { merged: number }[]) =>
+    counts.reduce((sum, { merged }) => sum + merged, 0);
+  return {
+    ...figures,
+    mechanisms: mechanisms.map((each) =>
+      each.kind === "crdt" ? { ...each, copies: each.copies.length, counts: totalOf(each.counts) } : each,
+    ),
+  };
+}
+
 describe.each(experimentLabsOf(release))(`a lab without a lesson on ${release}: $title`, (lab) => {
   const figures = must(experimentFigures[lab.title], "the lab's figures");
 
@@ -111,7 +124,8 @@ describe.each(experimentLabsOf(release))(`a lab without a lesson on ${release}: 
     // The report waits until the stored trace has been read.
     expect((await get("report", lab.key)).experiments).toMatchObject(figures);
     clock.advance(10_000);
-    expect((await get("experiments")).experiments).toMatchObject(lab.report.experiments);
+    const { experiments } = await get("experiments");
+    expect(experiments.map(withCountsAddedUp)).toMatchObject(lab.report.experiments.map(withCountsAddedUp));
   });
 
   test("the same result and slide are on show", async () => {

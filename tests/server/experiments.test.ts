@@ -2,7 +2,9 @@ import { createElement } from "react";
 import { expect, test } from "vitest";
 import { RaftDiagram } from "@/app/_shared/mechanisms/raft";
 import { isAwaitingStudents, sceneOf } from "@/app/(class)/screen/_components/scene";
+import { summaryOf } from "@/lib/analysis/results/experiments/summary";
 import { assert, must } from "@/lib/kernel/assert";
+import { cityOf } from "@/lib/protocol/format";
 import type { Command } from "@/lib/protocol/lab/command";
 import { textOf } from "../soak/class/pages";
 import { inOpenLab, type OpenLab } from "./open-lab";
@@ -29,8 +31,8 @@ async function watch(lab: OpenLab, ms: number): Promise<readonly string[]> {
 }
 
 const split = { do: "partition", groups: [["mumbai", "frankfurt"]] } satisfies Command;
-const kept = (cast: number, lww: number) =>
-  `The CRDT kept all ${cast} votes cast while apart. Last-write-wins kept ${lww}.`;
+const kept = (cast: number, lww: number, winner: string) =>
+  `The CRDT kept all ${cast} votes cast apart. Last-write-wins kept ${lww}. ${winner}’s total was written last.`;
 
 async function splitVoteAndHeal(lab: OpenLab): Promise<void> {
   await lab.command(split, 1000);
@@ -43,13 +45,13 @@ test("[H19] a merge's result outlasts a bystander, more votes, a pause and a res
     await lab.vote(0, 4);
     await splitVoteAndHeal(lab);
     expect(isAwaitingStudents(lab.lab().snapshot())).toBe(false);
-    expect(await watch(lab, 8000)).toEqual(["connected", kept(5, 2)]);
+    expect(await watch(lab, 8000)).toEqual(["connected", kept(5, 2, "The Lagos side")]);
 
     const seen = watch(lab, 30_000);
     lab.phone(4).setLocked(true);
     await lab.vote(1);
     for (const verb of ["freeze", "unfreeze", "repair"] as const) await lab.command({ do: verb });
-    expect(await seen).toEqual([kept(5, 2)]);
+    expect(await seen).toEqual([kept(5, 2, "The Lagos side")]);
     expect(lab.views()[0]?.podSnapshot?.result).toEqual(lab.pod().result);
     expect(listed(lab)).toMatchObject([
       {
@@ -60,7 +62,7 @@ test("[H19] a merge's result outlasts a bystander, more votes, a pause and a res
 
     lab.server.inject({ kind: "crash", forMs: 2000 });
     await lab.time.sleep(20_000);
-    expect(projected(lab)).toBe(kept(5, 2));
+    expect(projected(lab)).toBe(kept(5, 2, "The Lagos side"));
     expect(listed(lab)).toHaveLength(1);
 
     await lab.command(split, 0);
@@ -76,16 +78,16 @@ test("[H19] an absent phone's votes are listed apart, and its return updates its
     await lab.vote(1, 1, 2);
     await lab.command({ do: "repair" }, 8000);
     expect(projected(lab)).toBe(
-      "The CRDT kept all 3 votes merged so far. Last-write-wins kept 1. 3 more votes are still on Mumbai.",
+      "The CRDT kept all 3 votes merged so far. Last-write-wins kept 1. 3 more votes are still on Mumbai. The rest’s total was written last.",
     );
 
     await lab.command(split, 1000);
     await lab.vote(2, 1, 1, 1);
     await lab.command({ do: "repair" }, 8000);
     await lab.phone(0).reopen();
-    expect(await watch(lab, 15_000)).toEqual([kept(4, 3)]);
+    expect(await watch(lab, 15_000)).toEqual([kept(4, 3, "The Frankfurt side")]);
     await lab.command({ do: "showResult", id: 1 }, 0);
-    expect(projected(lab)).toBe(kept(6, 1));
+    expect(projected(lab)).toBe(kept(6, 1, "The rest"));
   }));
 
 test("a vote between the heal and the merge counts for its side on both slides", () =>
@@ -96,17 +98,18 @@ test("a vote between the heal and the merge counts for its side on both slides",
     await lab.command({ do: "reconnect", site: "frankfurt" }, 200);
     await lab.vote(1);
     await lab.time.sleep(8000);
-    expect(projected(lab)).toBe(kept(6, 3));
+    expect(projected(lab)).toBe(kept(6, 3, "Frankfurt"));
     expect(listed(lab)[0]?.mechanisms[0]).toMatchObject({ copies: [{ value: 3 }, { value: 3 }] });
   }));
 
-test("concurrent votes are a second figure", () =>
+test("votes that collide outside the partition are left to the console and the report", () =>
   inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
     await Promise.all([0, 1, 2, 3].map((voter) => lab.vote(voter)));
     await splitVoteAndHeal(lab);
     await lab.time.sleep(8000);
-    expect(projected(lab)).toBe(
-      `${kept(5, 2)} Outside the partition, last-write-wins dropped 3 concurrent votes.`,
+    expect(projected(lab)).toBe(kept(5, 2, "The Tokyo side"));
+    expect(summaryOf(must(listed(lab)[0], "an experiment"), cityOf).aside).toBe(
+      "Outside the partition, last-write-wins dropped 3 concurrent votes.",
     );
   }));
 
@@ -116,7 +119,9 @@ test("losses within a side are told from the partition's own", () =>
     await Promise.all([0, 1].map((voter) => lab.vote(voter)));
     await lab.vote(2, 3);
     await lab.command({ do: "repair" });
-    expect(projected(lab)).toBe(`${kept(4, 2)} Concurrent votes on the same side caused 1 of the losses.`);
+    expect(projected(lab)).toBe(
+      `${kept(4, 2, "The Tokyo side")} Concurrent votes had already overwritten 1 of the lost ones.`,
+    );
   }));
 
 test("a Raft result times its election, and calls only the vote of a term without commits uncommitted", () =>
@@ -186,10 +191,10 @@ test("overlapping absences are one experiment, and another is only listed while 
       }
     }
     await voteOffline(2, 3);
-    expect(projected(lab)).toBe(kept(4, 1));
+    expect(projected(lab)).toBe(kept(4, 1, "Tokyo"));
     await voteOffline(3);
     expect(listed(lab)).toMatchObject([{ merges: { cast: 4 } }, { isInjected: false, merges: { cast: 3 } }]);
-    expect(projected(lab)).toBe(kept(4, 1));
+    expect(projected(lab)).toBe(kept(4, 1, "Tokyo"));
     await lab.command({ do: "hideResult" });
     expect(projected(lab)).toBe("connected");
   }));
@@ -218,5 +223,17 @@ test("[H19] a failover's result survives a pause, and gives way to the next prim
     await lab.command({ do: "showResult", id: 1 }, 0);
     expect(projected(lab)).toMatch(
       /^Frankfurt took over in \d+ ms\. This was an earlier cluster \(PostgreSQL/,
+    );
+  }));
+
+test("a merge under quorums shows what last-write-wins kept, and no CRDT, since none ran", () =>
+  inOpenLab({ preset: "cassandra-one", students: 2 }, async (lab) => {
+    await lab.vote(0, 1);
+    await lab.command({ do: "partition", groups: [["mumbai"]] }, 1000);
+    await lab.vote(0, 0, 0, 1, 1);
+    await lab.command({ do: "repair" }, 70_000);
+    expect(lab.values()).toEqual([4, 4]);
+    expect(projected(lab)).toBe(
+      "5 votes were cast apart. Last-write-wins kept 2. Frankfurt’s total was written last.",
     );
   }));

@@ -27,7 +27,7 @@ test("a result stays provisional until the trace of a phone that voted offline h
     expect(await seen).toEqual([
       "The CRDT kept all 3 votes merged so far.",
       "The CRDT kept all 6 votes merged so far.",
-      "The CRDT kept all 6 votes cast while apart.",
+      "The CRDT kept all 6 votes cast apart.",
     ]);
   }));
 
@@ -37,10 +37,10 @@ test("a result names a phone that is in contact, but whose trace has not reached
     await lab.vote(0, 1, 2);
     lab.phone(3).tab()?.site()?.delayUploads(15_000);
     await lab.command({ do: "repair" }, 8000);
-    expect(lab.pod().result?.detail).toBe("Tokyo may have more.");
+    expect(lab.pod().result?.detail).toBe("Tokyo may have more. The Tokyo side’s total was written last.");
     await lab.time.sleep(10_000);
     expect(lab.pod().result).toMatchObject({
-      headline: [expect.stringContaining("while apart"), expect.anything()],
-      detail: "",
+      headline: [expect.stringContaining("cast apart"), expect.anything()],
+      detail: "The Tokyo side’s total was written last.",
     });
   }));

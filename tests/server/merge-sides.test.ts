@@ -105,3 +105,25 @@ test("[H24] a vote that got through just before its phone went offline is not ca
 
     expect(mergeIn(lab)).toMatchObject({ sides: { Mumbai: { cast: 2 }, Frankfurt: { cast: 1 } }, before: 3 });
   }));
+
+test("[H24] the board counts the losses of a phone that went offline before the partition", () =>
+  inOpenLab({ preset: "dynamodb-global-tables", students: 4 }, async (lab) => {
+    await lab.vote(0, 0);
+    lab.phone(3).setOffline(true);
+    await lab.time.sleep(6_000);
+    await lab.vote(3, 3, 0);
+    await lab.command({ do: "partition", groups: [["mumbai"]] } as Command, 1_000);
+    await lab.vote(0, 0, 0, 0, 1, 1, 1, 2, 2);
+    lab.phone(3).setOffline(false);
+    await lab.time.sleep(6_000);
+    await lab.command({ do: "repair" }, 10_000);
+
+    expect(lab.values()).toEqual([8, 8, 8, 8]);
+    expect(lab.pod().since?.lost).toBe(14 - 8);
+    expect(mergeIn(lab).sides).toEqual({
+      "The rest": { cast: 5, kept: 5 },
+      Mumbai: { cast: 4, kept: 0 },
+      Online: { cast: 1, kept: 1 },
+      Tokyo: { cast: 2, kept: 0 },
+    });
+  }));

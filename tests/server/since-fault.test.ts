@@ -1,11 +1,10 @@
 import { expect, test } from "vitest";
 import { describeOutcome } from "@/app/_shared/board/captions";
 import { boardSectionsOf } from "@/app/_shared/board/rows";
-import { mergedRowOf } from "@/app/(class)/_shared/board/merge-bars";
 import { cities } from "@/lib/cluster/presets/cities";
 import { assert, must } from "@/lib/kernel/assert";
 import { cityOf } from "@/lib/protocol/format";
-import type { SinceFault } from "@/lib/protocol/lab/since";
+import type { Part, SinceFault } from "@/lib/protocol/lab/since";
 import { countIn, totalIn } from "@/lib/protocol/lab/since";
 import type { Room } from "../soak/class/room";
 import { checkBoardAtEveryTick } from "./board-check";
@@ -121,7 +120,12 @@ test.each(["lww", "crdt"] as const)(
       `offline-${rule}`,
       async (room) => {
         const { board, saved, result } = await lastFrameOf(room);
-        const merged = mergedRowOf(must(result.merges, "a merge"), rule);
+        const { bySide, before } = must(result.merges, "a merge");
+        const parts = bySide.flatMap(({ cast, kept, crdt = 0 }, side): Part[] => [
+          { state: "kept", count: { lww: kept, crdt }[rule], side },
+          { state: "lost", count: cast - { lww: kept, crdt }[rule], side },
+        ]);
+        const merged = { before: before?.[rule], parts: parts.filter(({ count }) => count > 0) };
         for (const { before, parts } of board.rows) expect({ before, parts }).toEqual(merged);
         expect(merged.before).toBe(5);
         expect(countIn(merged.parts, "kept", "lost")).toBe(saved.length);
@@ -130,9 +134,9 @@ test.each(["lww", "crdt"] as const)(
 
         const { mechanism } = result;
         assert(mechanism?.kind === "lww" || mechanism?.kind === "crdt", "the act has its picture");
-        expect(mechanism.copies.map(({ sides }) => sides)).toEqual([1, 1, 1]);
-        if (mechanism.kind === "crdt")
-          expect(mechanism.counts.some(({ byCopy }) => new Set(byCopy.filter(Boolean)).size > 1)).toBe(true);
+        const drawn = must(mechanism.votes, "its votes");
+        expect(drawn.before).toBe(5);
+        expect(drawn.sides.reduce((sum, { cast }) => sum + cast, 0)).toBe(saved.length);
       },
       9,
     ),

@@ -45,7 +45,7 @@ test("a visitor is led through a failover and a merge", () =>
     expect(page()).toMatchObject({
       done: [1, 3, 4],
       hint: "Switch to active-passive first.",
-      headline: "The CRDT kept all 3 votes cast while apart. Last-write-wins kept 1.",
+      headline: "The CRDT kept all 3 votes cast apart. Last-write-wins kept 1.",
     });
   }));
 

@@ -76,18 +76,17 @@ test.each([4, 11])("[L30] the latest total is not the largest with %i students",
 test.each([4, 11])("[L32] a CRDT counts the votes of %i students at their own sites", (students) =>
   inAct("offline-crdt", { students }, async (room) => {
     const { mechanism } = await resultOf(room);
-    const counts = mechanism?.kind === "crdt" ? mechanism.counts : [];
+    const { sides, before } = must(mechanism?.kind === "crdt" ? mechanism.votes : null, "the merge's sides");
     const scripted = room.phones.map((phone) => {
       const view = must(phone.tab()?.view(), "an open page");
       const value = room.ledger.writes.filter(({ site }) => site === phone.site).length;
       const [reading] = readingsOf(view, must(view.act, "the act").task, String);
       const own = Number(reading?.cells?.find(({ name }) => name === "Your site")?.value ?? 0);
-      for (const { sites, merged } of counts) if (sites.includes(phone.site)) expect(merged).toBe(own);
+      for (const { total, crdt } of sides) if (total?.sites.join() === phone.site) expect(crdt).toBe(value);
       return own - value;
     });
     expect(scripted.filter((count) => count !== 0).sort()).toEqual([2, 3]);
-    // Adding the copies would give a different total.
-    expect(counts.some(({ byCopy, merged }) => byCopy.reduce((a, b) => a + b) > merged)).toBe(true);
+    expect(before).toBe(5);
   }),
 );
 

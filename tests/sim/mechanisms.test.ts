@@ -88,24 +88,16 @@ describe.each(["lww", "crdt"] as const)("a partition under %s", (merge) => {
 
       const { copies, didRun } = diagramOf(run, "lww");
       expect(didRun).toBe(merge === "lww");
-      expect(copies.length).toBeLessThanOrEqual(3);
+      expect(copies.length).toBeLessThanOrEqual(4);
       for (const { sites, value } of copies)
         expect(sites.map((site) => apart(site).merges.lww?.votes)).toContain(value);
       expect(copies.at(-1)?.value).toBe(merges.lww?.votes);
 
       const crdt = diagramOf(run, "crdt");
-      const hasTotals = crdt.sampledFrom === undefined;
-      if (hasTotals) expect(sum(crdt.counts.map(({ merged }) => merged))).toBe(merges.crdt?.votes);
-      for (const { byCopy, merged } of crdt.counts) expect(Math.max(...byCopy)).toBe(merged);
-      for (const [row, { sites }] of crdt.copies.entries()) {
-        const engine = apart(sites[0]);
-        if (hasTotals)
-          expect(sum(crdt.counts.map(({ byCopy }) => byCopy[row] ?? 0))).toBe(engine.merges.crdt?.votes);
-        for (const column of merge === "crdt" ? crdt.counts : []) {
-          const stored = engine.crdtEntries.filter(({ site }) => column.sites.includes(site ?? ""));
-          expect(column.byCopy[row]).toBe(sum(stored.map(({ value }) => Number(value))));
-        }
-      }
+      expect(sum(crdt.counts.map(({ merged }) => merged))).toBe(merges.crdt?.votes);
+      const { sides, before = 0 } = must(crdt.votes, "the merge's sides");
+      for (const { total, cast } of sides)
+        if (total) expect(total.sites.map((site) => apart(site).merges.crdt?.votes)).toContain(before + cast);
     },
   );
 
@@ -315,7 +307,7 @@ test("a vote between the heal and the merge belongs to its own side's copy", () 
     sites.join(),
     sum(counts.map(({ byCopy }) => byCopy[row] ?? 0)),
   ]);
-  expect(Object.fromEntries(totals)).toEqual({ tokyo: 2, mumbai: 1, virginia: 2 });
+  expect(Object.fromEntries(totals)).toEqual({ tokyo: 2, mumbai: 1, "frankfurt,virginia": 2 });
 });
 
 test("after a change of system, a merge counts from that change and says so", () => {

@@ -25,6 +25,11 @@ export const blockLooks = {
   open: `${outline} border-outline text-text`,
 } as const;
 
+const sideLooks = ["bg-ice-cliff", "bg-sand-cliff"];
+
+/** The sides after the second share a colour, and are told apart by their names. */
+export const sideLookOf = (side: number) => `${sideLooks[side] ?? "bg-heath-cliff"} text-canvas`;
+
 export const blockClass =
   "relative grid h-[1.85em] place-items-center rounded-[0.3em] px-[0.2em] font-strong whitespace-nowrap tabular-nums";
 

@@ -1,13 +1,7 @@
 /** Turns the parts of a site's writes into the labelled blocks of its bar. */
 
 import type { Part } from "@/lib/protocol/lab/since";
-import { type Block, blockLooks } from "./bar";
-
-const sideLooks = [
-  "bg-ice-cliff text-canvas",
-  "bg-sand-cliff text-canvas",
-  "bg-heath-cliff text-canvas",
-] as const;
+import { type Block, blockLooks, sideLookOf } from "./bar";
 
 /** `term` is what the cluster does to a write before it says "saved". */
 export function blocksOf(
@@ -15,15 +9,12 @@ export function blocksOf(
   sides: readonly string[],
   term = "confirmed",
 ): readonly Block[] {
-  // Offline phones share one colour, as they share one section of the board.
-  const lookOf = (side: number) =>
-    (sides.length > sideLooks.length && side > 0 ? undefined : sideLooks[side]) ?? sideLooks[1];
   return fold(parts, sides).map(({ state, count, side, origin }): Block => {
     const figure = `+${count}`;
     const block = { count, figure, origin };
     switch (state) {
       case "kept": {
-        const look = side === undefined ? blockLooks.kept : lookOf(side);
+        const look = side === undefined ? blockLooks.kept : sideLookOf(side);
         return { ...block, part: state, look, ...(term === "committed" && { label: term }) };
       }
       case "only-here":

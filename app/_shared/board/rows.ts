@@ -7,7 +7,7 @@ import type { CitySnapshot } from "@/lib/protocol/lab/city";
 import { totalIn } from "@/lib/protocol/lab/since";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { epochTerm, roleTerm } from "@/lib/protocol/primary-term";
-import { sideTints } from "../mechanisms/parts";
+import { sideTintOf } from "../mechanisms/parts";
 import { namesOf } from "../site/names";
 import { absenceOf, mayBeWriting } from "../site/presence";
 
@@ -128,6 +128,7 @@ function groupsOf(pod: PodSnapshot, cities: readonly CitySnapshot[]): readonly G
   const isWhole = pod.sides.length < 2;
   const hasOffline = away.some((site) => mayBeWriting(site, pod));
   const isCoordinated = !everySiteWrites(view.cluster.mode) && !isDecidedBySites(view.cluster);
+  const onlyIsolated = everySiteWrites(view.cluster.mode) && faults.isolated.length === pod.sides.length - 1;
   const ofSides = (isWhole ? [] : sides).map((side, i) => {
     const sites = here.filter(({ id }) => side.cities.includes(id));
     const status = [
@@ -138,9 +139,9 @@ function groupsOf(pod: PodSnapshot, cities: readonly CitySnapshot[]): readonly G
       side.why !== null && "cannot write",
     ];
     return {
-      name: sites.length > 1 && pod.since?.sides.includes("Online") ? "Online" : side.name,
+      name: sites.length > 1 && onlyIsolated ? "Online" : side.name,
       status: status.filter(Boolean).join(", "),
-      tint: sideTints[i] ?? "",
+      tint: sideTintOf(i),
       sites,
       isTogether: true,
     };

@@ -1,5 +1,6 @@
 import { formatCount } from "@/lib/protocol/format";
 import { describeElement } from "../site/names";
+import { VotesUnderCrdt } from "./merged-votes";
 import {
   cellClass,
   cityHeadClass,
@@ -15,11 +16,13 @@ import {
 
 /** What Yjs held at each side, and the merge of those copies. */
 export function CrdtDiagram(props: DiagramProps<"crdt">) {
+  if (props.data.votes) return <VotesUnderCrdt votes={props.data.votes} own={props.own} />;
   return props.data.counts.length > 0 ? <CounterMerge {...props} /> : <SetMerge {...props} />;
 }
 
 const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
 
+/** Only older results have counts without `votes`. */
 function CounterMerge({ data, nameOf, own }: DiagramProps<"crdt">) {
   const { copies, counts, didRun, omitsEarlier, sampledFrom } = data;
   // The sum of a few counts is no total that anybody has seen.

@@ -1,7 +1,8 @@
-import { formatCount, seconds } from "@/lib/protocol/format";
+import { seconds } from "@/lib/protocol/format";
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import { formatValueForDisplay } from "../site/names";
 import { formatTimestamp } from "../ui/format";
+import { VotesUnderLww } from "./merged-votes";
 import {
   cellClass,
   type DiagramProps,
@@ -21,10 +22,11 @@ const maxValueChars = 60;
 
 /** Each side's value and timestamp. The latest timestamp replaces the others. */
 export function LwwDiagram({
-  data: { key, copies, didRun, omitsEarlier, otherLostVotes, sampledFrom, originMs = 0 },
+  data: { key, copies, didRun, votes, omitsEarlier, sampledFrom, originMs = 0 },
   nameOf,
   own,
 }: DiagramProps<"lww">) {
+  if (votes) return <VotesUnderLww votes={votes} own={own} originMs={originMs} />;
   const winner = copies.at(-1);
   if (winner === undefined) return null;
   const show = ({ value }: Copy) =>
@@ -37,10 +39,6 @@ export function LwwDiagram({
   const isTie =
     !winner.isAdjusted && copies.some((copy) => copy !== winner && copy.stampMs === winner.stampMs);
   const surprise = wasOlder ? "latest write" : wasSmaller && "largest total";
-  // Only totals that began at zero can be checked against the votes that were lost, and only if no others were.
-  const countsVotes =
-    otherLostVotes === undefined &&
-    copies.every((copy) => copy === winner || copy.sides > 1 || copy.value === copy.lostVotes);
   return (
     <Figure
       kind="lww"
@@ -94,8 +92,10 @@ export function LwwDiagram({
                   <b className="font-strong">{isTie ? "wins the tie: kept" : "latest timestamp: kept"}</b>
                 ) : winner.isAdjusted ? (
                   "replaced"
+                ) : copy.isIncluded ? (
+                  "merged earlier"
                 ) : (
-                  <Outcome copy={copy} countsVotes={countsVotes} />
+                  <Lost>discarded</Lost>
                 )}
               </td>
             </tr>
@@ -114,15 +114,4 @@ export function LwwDiagram({
       </table>
     </Figure>
   );
-}
-
-function Outcome({
-  copy: { lostVotes, isIncluded },
-  countsVotes,
-}: {
-  readonly copy: Copy;
-  readonly countsVotes: boolean;
-}) {
-  if (countsVotes && lostVotes) return <Lost>{`${formatCount(lostVotes, "vote")} lost`}</Lost>;
-  return isIncluded ? "merged earlier" : <Lost>discarded</Lost>;
 }

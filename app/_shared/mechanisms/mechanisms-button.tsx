@@ -9,7 +9,7 @@ import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 export function MechanismsButton({ pod }: { readonly pod: PodSnapshot }) {
   const [isOpen, setOpen] = useState(false);
   // A total that leaves out the votes of an earlier system would contradict the phones.
-  const all = (pod.latest?.mechanisms ?? []).filter((each) => !("omitsEarlier" in each));
+  const all = pod.latest?.mechanisms ?? [];
   if (all.length === 0) return null;
   return (
     <>

@@ -2,7 +2,7 @@ import { Fragment } from "react";
 import { abridge, formatCount, listSides } from "@/lib/protocol/format";
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import { cx } from "../ui/cx";
-import { cellClass, type DiagramProps, Figure, Label, More, sideTints } from "./parts";
+import { cellClass, type DiagramProps, Figure, Label, More, sideTintOf } from "./parts";
 
 const maxSites = 3;
 const outcomes = { ok: "Saved", fail: "Rejected", unknown: "Not acknowledged" } as const;
@@ -20,7 +20,7 @@ export function QuorumSidesDiagram({ data, nameOf, own }: DiagramProps<"quorum-s
               <div
                 className={cx(
                   "grid flex-auto content-between gap-[0.6em] rounded-[0.4em] p-[0.7em]",
-                  sideTints[i],
+                  sideTintOf(i),
                 )}
               >
                 <p>

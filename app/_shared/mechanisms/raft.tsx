@@ -2,7 +2,7 @@ import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import type { NameOf } from "../site/names";
 import { SiteIcon } from "../site/site-mark";
 import { cx } from "../ui/cx";
-import { type DiagramProps, Entry, Figure, Label, LogRow, More, sideTints } from "./parts";
+import { type DiagramProps, Entry, Figure, Label, LogRow, More, sideTintOf } from "./parts";
 
 type Raft = MechanismOf<"raft">;
 type Voter = Raft["voters"][number];
@@ -29,7 +29,7 @@ export function RaftDiagram({ data, nameOf, own }: DiagramProps<"raft">) {
             key={side ?? "all"}
             className={cx(
               "grid gap-y-[0.2em]",
-              side !== undefined && `rounded-[0.4em] p-[0.3em] ${sideTints[side % sideTints.length]}`,
+              side !== undefined && `rounded-[0.4em] p-[0.3em] ${sideTintOf(side)}`,
             )}
           >
             {ordered

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import type { MechanismOf, WrittenValue } from "@/lib/protocol/lab/mechanism";
 import { formatValueForDisplay, type NameOf } from "../site/names";
 import { cx } from "../ui/cx";
-import { type DiagramProps, Figure, Label, sideTints } from "./parts";
+import { type DiagramProps, Figure, Label, sideTintOf } from "./parts";
 
 type Versions = MechanismOf<"versions">;
 
@@ -16,7 +16,7 @@ export function VersionsDiagram({ data, nameOf, own }: DiagramProps<"versions">)
     formatValueForDisplay(value, nameOf, maxValueChars);
   const tinted = versions.map((version, i) => ({
     ...version,
-    tint: sideTints[i],
+    tint: sideTintOf(i),
     isRejected: version.outcome === "rejected",
     isLost: version.outcome === "lost",
   }));

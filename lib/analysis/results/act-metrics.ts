@@ -7,8 +7,7 @@ import type { CityLoss } from "../../protocol/lab/seat";
 import { isBackground } from "../../protocol/seat-name";
 import type { Mechanisms } from "../diagrams/mechanisms/mechanisms";
 import type { ExplainedChange } from "../history/cluster/causes";
-import type { ClusterHistory } from "../history/cluster/history";
-import { type PartitionTracker, sideAt, wasApart } from "../history/cluster/partitions";
+import type { PartitionTracker } from "../history/cluster/partitions";
 import { isPromotionOf } from "../history/cluster/primaries";
 import type { OpFilter } from "../history/late-requests";
 import type { Downtime } from "../history/outages/downtime";
@@ -22,16 +21,16 @@ import type { WinnerOver } from "../history/writes/winners";
 import { saw } from "../history/writes/write";
 import type { ActPlan, Attribution } from "./attribution";
 import { type CityCounts, isStudentWrite } from "./by-city";
-import { type AckedWrite, lostBySide, mergesOf, partitionSidesOf, removedElementsOf } from "./by-side";
+import { type AckedWrite, lostBySide, partitionSidesOf, removedElementsOf } from "./by-side";
 import { causeOf, slowClockLosers } from "./causes";
 import { concurrentWritesOf } from "./concurrent-writes";
 import { failbackMsOf, operatorWaitOf, phasesOf, slowestReadBackOf } from "./episodes";
 import { fastClockOf, fastSitesOf } from "./fast-clock";
 import { type LoadMeter, loadMeasuresOf } from "./load";
+import { type MergeSources, mergeOf } from "./merge";
 import type { Rerouting } from "./rerouting";
 import { type Service, shareOf } from "./service";
 import { separateUndelivered } from "./undelivered";
-import type { VotesUnderLww } from "./votes";
 
 /** The results of an act so far. */
 export type ActMetrics = {
@@ -54,46 +53,40 @@ export type ActMetrics = {
 };
 
 /** Everything tracked during the act. */
-export type ActEvidence = Downtime & {
-  readonly history: ClusterHistory;
-  /** The changes of primary up to `endMs`. */
-  readonly changes: readonly ExplainedChange[];
-  /** The sites of its pod, in pod order. */
-  readonly cities: readonly City[];
-  readonly judge: Judge;
-  /** The end of the watched period. `isLate` is true for the requests made after it. */
-  readonly endMs: number;
-  readonly isLate: OpFilter;
-  readonly failovers: number;
-  readonly foregroundService: Service;
-  readonly service: Service;
-  readonly rerouting: Rerouting;
-  readonly partitions: PartitionTracker;
-  /** The sides of the latest partition. */
-  readonly divergence: Divergence | null;
-  readonly votes: VotesUnderLww;
-  readonly staleReads: StaleReads;
-  readonly unreported: UnreportedWrites;
-  /** Acknowledged writes, by operation id. */
-  readonly saved: ReadonlyMap<string, AckedWrite>;
-  /** The votes acknowledged during a partition, including those too old for `saved`. */
-  readonly partitionVotes: ReadonlyMap<string, AckedWrite>;
-  /** Lost acknowledged writes per city. */
-  readonly lostBy: CityCounts;
-  readonly lostByStudents: CityCounts;
-  readonly lostByScript: CityCounts;
-  readonly savedByStudents: CityCounts;
-  readonly attribution: Attribution;
-  readonly plan: ActPlan | undefined;
-  readonly mechanisms: Mechanisms;
-  readonly lagsAt: LoadMeter["lagsAt"];
-  readonly load: ActLoad | null;
-  readonly losses: readonly CityLoss[];
-  /** The merge rule. */
-  readonly rule: string;
-  readonly isByUpdates: boolean;
-  readonly winnerOver: WinnerOver;
-};
+export type ActEvidence = Downtime &
+  MergeSources & {
+    /** The changes of primary up to `endMs`. */
+    readonly changes: readonly ExplainedChange[];
+    /** The sites of its pod, in pod order. */
+    readonly cities: readonly City[];
+    /** The end of the watched period. `isLate` is true for the requests made after it. */
+    readonly endMs: number;
+    readonly isLate: OpFilter;
+    readonly failovers: number;
+    readonly foregroundService: Service;
+    readonly service: Service;
+    readonly rerouting: Rerouting;
+    readonly partitions: PartitionTracker;
+    /** The sides of the latest partition. */
+    readonly divergence: Divergence | null;
+    readonly staleReads: StaleReads;
+    readonly unreported: UnreportedWrites;
+    /** Lost acknowledged writes per city. */
+    readonly lostBy: CityCounts;
+    readonly lostByStudents: CityCounts;
+    readonly lostByScript: CityCounts;
+    readonly savedByStudents: CityCounts;
+    readonly attribution: Attribution;
+    readonly plan: ActPlan | undefined;
+    readonly mechanisms: Mechanisms;
+    readonly lagsAt: LoadMeter["lagsAt"];
+    readonly load: ActLoad | null;
+    readonly losses: readonly CityLoss[];
+    /** The merge rule. */
+    readonly rule: string;
+    readonly isByUpdates: boolean;
+    readonly winnerOver: WinnerOver;
+  };
 
 /** Computes an act's result, which is provisional until the act ends. */
 export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
@@ -125,7 +118,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const lastClientMs = evidence.rerouting.read(endMs, failover?.to ?? null)?.ms ?? null;
   const failbackMs = failbackMsOf(changes);
   const { plannedFailovers, ...primaryChanges } = primaryFiguresOf(evidence);
-  const cut = partitions.latest();
+  const cut = evidence.divergence?.partition ?? null;
   const ahead = fastSitesOf(partitions, evidence.losses);
   const fast = [...ahead.keys()];
   const sides = partitionSidesOf(cut, endMs, refused + failovers > 0);
@@ -141,7 +134,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const concurrent = rule === "siblings" && lostWrites === 0 && concurrentWritesOf(savedWrites);
   const ackSiteOf = (op: string) => (saved.get(op) ?? partitionVotes.get(op))?.servedBy ?? "";
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
-  const merges = actMergesOf(evidence, acked, gone, apart);
+  const merges = mergeOf(evidence.divergence, evidence, apart);
   const lostToSimultaneous = lost.filter((write) => {
     if ((merges === null && fastClock === null) || saved.get(write.op)?.isVote !== true) return false;
     const { write: winner, keptSide } = winnerOver(write) ?? {};
@@ -238,29 +231,6 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     mechanisms: () => evidence.mechanisms.all(endMs, merges),
     evidence: () => evidence,
   };
-}
-
-/** The cluster's own rule is measured, and the other is replayed. A vote whose origin the judge lacks goes by the clock. */
-function actMergesOf(
-  { divergence, judge, rule, votes }: ActEvidence,
-  acked: readonly [string, AckedWrite][],
-  gone: ReadonlySet<string>,
-  undelivered: ReadonlySet<string>,
-): ActResult["merges"] {
-  if (divergence === null) return null;
-  const { partition } = divergence;
-  const cast = acked.flatMap(([op, ack]) => {
-    const write = judge.write(op);
-    const byClock = () => (wasApart(partition, ack) ? sideAt(partition, ack.servedBy, ack.atMs) : undefined);
-    return ack.isVote
-      ? { op, atMs: ack.atMs, side: write?.author ? divergence.sideOf(write) : byClock() }
-      : [];
-  });
-  const kept = rule.startsWith("lww") && partition.healedMs !== null ? null : votes.kept(undelivered);
-  return mergesOf(partition, cast, {
-    lww: (op) => kept?.has(op) ?? !gone.has(op),
-    crdt: (op) => rule !== "crdt" || !gone.has(op),
-  });
 }
 
 /** How many of the class's writes the operator's last promotion dropped, although they had reached `site`. */

@@ -2,13 +2,7 @@ import { covers, mergeVectors } from "../../cluster/clock/vector";
 import type { SiteId } from "../../protocol/ids";
 import type { ActResult } from "../../protocol/lab/lesson";
 import type { Vector } from "../../protocol/vector";
-import {
-  labelOfSide,
-  type PartitionPeriod,
-  type SideWrites,
-  sideOf,
-  sidesToDraw,
-} from "../history/cluster/partitions";
+import { type PartitionPeriod, sideOf } from "../history/cluster/partitions";
 import type { Write } from "../history/writes/write";
 import { finalWindowStartOf } from "./service";
 
@@ -47,38 +41,6 @@ export function removedElementsOf(
     ({ element, shadow }) => !covers(knownToAdders.get(element) ?? {}, shadow),
   );
   return [...new Set(standing.map(({ element }) => element))];
-}
-
-/** A vote, and the side that cast it apart, if any. */
-export type CastVote = { readonly op: string; readonly side: SideWrites | undefined; readonly atMs: number };
-
-/** Compares the merge rules on the same votes, if several sides cast some apart. Siblings keep each side's total. */
-export function mergesOf(
-  partition: PartitionPeriod,
-  votes: readonly CastVote[],
-  keeps: Record<"lww" | "crdt", (op: string) => boolean>,
-): ActResult["merges"] {
-  const cast = votes.filter(({ side }) => side !== undefined);
-  if (new Set(cast.map(({ side }) => side)).size < 2) return null;
-  const totalsOf = (some: readonly CastVote[]) => ({
-    lww: some.filter(({ op }) => keeps.lww(op)).length,
-    crdt: some.filter(({ op }) => keeps.crdt(op)).length,
-  });
-  const bySide = sidesToDraw(partition).map((side) => {
-    const own = cast.filter((vote) => vote.side === side);
-    const { lww, crdt } = totalsOf(own);
-    return { name: labelOfSide(partition, side), cast: own.length, kept: lww, crdt };
-  });
-  const others = votes.filter(({ side }) => side === undefined);
-  const isBefore = ({ atMs }: CastVote) => atMs < (partition.healedMs ?? Infinity);
-  return {
-    cast: cast.length,
-    ...totalsOf(cast),
-    siblings: bySide.map((side) => side.cast).filter((count) => count > 0),
-    bySide,
-    before: totalsOf(others.filter(isBefore)),
-    after: totalsOf(others.filter((vote) => !isBefore(vote))),
-  };
 }
 
 /** Which side of a partition lost the most writes: 0 for none, 1 for the side that wrote last, 2 for another. */

@@ -27,8 +27,10 @@ import { type ActPlan, attribute, timeFailover } from "./attribution";
 import { createWriteCounts, isScripted, seatOfWrite, sumByCity } from "./by-city";
 import type { AckedWrite } from "./by-side";
 import { experimentsOf } from "./experiments/experiments";
+import { deliveryOf } from "./experiments/merges";
 import { createLoadMeter } from "./load";
 import { lossesOf } from "./losses";
+import { mergeOf } from "./merge";
 import { lossesToKeep, receiptsOf } from "./receipts";
 import { createRerouting } from "./rerouting";
 import { createService } from "./service";
@@ -43,7 +45,7 @@ export type PodWatch = Readonly<ReturnType<typeof watchRun>> & { readonly histor
  * `cities` are the pod's sites, in pod order. A reset restarts all counts. Requests made after `actEndMs` count in the
  * pod's live figures, but not in its act's result, tallies or receipts.
  */
-export function createPodWatch(cities: readonly City[], actEndMs = () => Number.POSITIVE_INFINITY): PodWatch {
+export function createPodWatch(cities: readonly City[], actEndMs?: () => number): PodWatch {
   const history = createClusterHistory(cities.map(({ id }) => id));
   let run = watchRun(cities, history, actEndMs);
   return {
@@ -81,12 +83,12 @@ export function createPodWatch(cities: readonly City[], actEndMs = () => Number.
 }
 
 /** Builds results, receipts and diagrams on the facts between two resets. */
-function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: () => number) {
+function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: (() => number) | undefined) {
   const service = createService();
   const facts = createRunFacts({
     cities,
     history,
-    actEndMs,
+    actEndMs: actEndMs ?? (() => Infinity),
     sinceMs: service.sinceMs,
     onSettled: settleLosses,
   });
@@ -123,9 +125,17 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ()
   let firstFault: Fault | null = null;
   let merging = { rule: "", isByUpdates: false };
 
+  const mergeSources = {
+    history,
+    judge,
+    votes,
+    saved: saved.entries,
+    partitionVotes: partitionVotes.entries,
+  };
+
   function divergence() {
-    const partition = partitions.latest();
-    return partition && divergenceOf(partition, judge.attempts(), history);
+    const partition = actEndMs ? partitions.ofAct() : partitions.all().at(-1);
+    return partition ? divergenceOf(partition, judge.attempts(), history) : null;
   }
 
   function onEnd(operation: CompletedOp): void {
@@ -281,11 +291,11 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ()
     since(context: SinceContext) {
       const anchor = context.isAct ? firstFault && plannedAnchor(firstFault, history) : latestAnchor(history);
       if (anchor === null && !context.isAct) return null;
-      const writes = { judge, saved: saved.entries, isLate: late.has };
+      const writes = { judge, votes, saved: saved.entries, isLate: late.has };
       return sinceFaultOf({ ...context, ...writes, anchor, history, divergence: divergence() });
     },
     experiments(nowMs: number, uploading: (untilMs: number) => readonly SiteId[] = () => []) {
-      const trackers = { cities, history, judge, partitions, votes, mechanisms, saved: saved.entries };
+      const trackers = { ...mergeSources, cities, partitions, mechanisms };
       let known: readonly DroppedVote[] | undefined;
       const dropped = () => (known ??= this.droppedVotes().votes);
       return experimentsOf({ ...trackers, changes: changesUntil(Infinity), nowMs, dropped, uploading });
@@ -293,10 +303,11 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ()
     latestResults(nowMs: number): NonNullable<PodSnapshot["latest"]> {
       const change = changesUntil(Infinity).findLast(({ promotedMs }) => promotedMs !== null);
       const failover = change && timeFailover(change, [change]);
-      // The full analysis is too costly to run when there is nothing to compare.
-      const hasVotes =
-        partitionVotes.entries.size > 0 || [...saved.entries.values()].some(({ isVote }) => isVote);
-      const merges = hasVotes && partitions.latest()?.healedMs != null ? this.act(nowMs).result.merges : null;
+      const apart = divergence();
+      const isHealed = apart?.partition.healedMs != null;
+      const merges = isHealed
+        ? mergeOf(apart, mergeSources, deliveryOf(mergeSources, nowMs).undelivered)
+        : null;
       const latest = [...mechanisms.explain(nowMs, merges).latest()];
       const primarySinceMs = change?.promotedMs ?? 0;
       const repairedMs =
@@ -314,8 +325,8 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ()
       return actMetricsOf(
         {
           ...merging,
+          ...mergeSources,
           cities,
-          judge,
           endMs,
           isLate: late.has,
           failovers: tally.read().failovers - later.length,
@@ -323,16 +334,12 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ()
           rerouting,
           lostByScript: scripted.lostBy(),
           service,
-          history,
           changes,
           partitions,
           divergence: apart,
-          votes,
           staleReads,
           unreported,
           winnerOver,
-          saved: saved.entries,
-          partitionVotes: partitionVotes.entries,
           ...downtime.read(endMs, attribution.isPlanned),
           lostBy: allClients.lostBy(),
           lostByStudents: sumByCity(students.lostBy()),

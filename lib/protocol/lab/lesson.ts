@@ -6,10 +6,10 @@ import { concurrentWritesSchema } from "./concurrent-writes";
 import { primaryChangeFields, readBackFields } from "./episodes";
 import { figureNames } from "./figures";
 import { handVerbs, operatorRequestSchema, operatorVerbs } from "./hand-step";
-import { totalsSchema } from "./holding";
 import { inconclusiveSchema } from "./inconclusive";
 import { measureNames } from "./measures";
 import { cityLatencySchema, mechanismSchema, writtenValueSchema } from "./mechanism";
+import { mergeSchema } from "./merge";
 import { diagramNames, pictureNames } from "./pictures";
 import {
   attemptSchema,
@@ -200,19 +200,7 @@ export const actResultSchema = z.object({
   /** The cluster's own merge rule, if `merges` compares it with others. */
   mergeRule: z.optional(z.string()),
   /** The vote total under each merge rule, for acts that count votes during a partition. */
-  merges: z.nullable(
-    z.object({
-      cast: count,
-      lww: count,
-      crdt: count,
-      siblings: z.array(count),
-      /** `kept` is under last-write-wins. Older results lack the optional fields. */
-      bySide: z.array(z.object({ name: text, cast: count, kept: count, crdt: z.optional(count) })),
-      /** The other votes in each rule's total. */
-      before: z.optional(totalsSchema),
-      after: z.optional(totalsSchema),
-    }),
-  ),
+  merges: z.nullable(mergeSchema),
   /**
    * The key's final value under the class's merge function (`own`), LWW and CRDT. `takenOut` lists the items that one
    * side removed.

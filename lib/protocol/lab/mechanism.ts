@@ -7,6 +7,7 @@ import * as z from "zod/mini";
 import { json } from "../trace-stamp";
 import { actLoadSchema } from "./act-load";
 import { concurrentWritesSchema } from "./concurrent-writes";
+import { drawnSideSchema } from "./merge";
 import { insertionSchema } from "./sentence";
 
 const atMs = z.number();
@@ -95,12 +96,16 @@ const omitsEarlier = z.optional(z.literal(true));
 /** How many copies or, for a counter, counts there were, if only some are shown. */
 const sampledFrom = z.optional(count);
 
+/** For votes: the merge's own sides, and the votes that they had in common. The other fields are computed from it. */
+const votes = z.optional(z.object({ sides: z.array(drawnSideSchema), before: z.optional(count) }));
+
 const lwwSchema = z.object({
   kind: z.literal("lww"),
   atMs,
   key: z.string(),
   /** False if the cluster ran a CRDT, and this is what last-write-wins made of the same writes. */
   didRun: z.boolean(),
+  votes,
   omitsEarlier,
   sampledFrom,
   /** The wall-clock time from which `stampMs` counts. Older results lack it. */
@@ -129,6 +134,7 @@ const crdtSchema = z.object({
   atMs,
   key: z.string(),
   didRun: z.boolean(),
+  votes,
   omitsEarlier,
   sampledFrom,
   copies: z.array(z.object(copyFields)),

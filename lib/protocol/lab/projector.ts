@@ -9,7 +9,8 @@ export type Projector = z.infer<typeof projectorSchema>;
 export const shownResultSchema = z.object({
   id: z.int(),
   kind: z.enum(["failover", "merge"]),
-  slide: z.enum(["result", "why"]),
+  /** For a merge, `why` shows last-write-wins and `why-crdt` the CRDT. */
+  slide: z.enum(["result", "why", "why-crdt"]),
   headline: z.array(z.string()),
   detail: z.string(),
 });

@@ -67,8 +67,8 @@ export function checkPages(lab: LabSnapshot, report: ClassReport): string | null
 
 /** The sum of the losses in a last-write-wins diagram. */
 function lossesInDiagram(html: string): number | undefined {
-  const diagram = plain(/<figure data-mechanism="lww".*<\/figure>/s.exec(html)?.[0] ?? "");
-  const counts = [...diagram.matchAll(/(\d+) (?:votes?|more votes? \w+) lost/g)];
+  const diagram = /<figure data-mechanism="lww".*<\/figure>/s.exec(html)?.[0] ?? "";
+  const counts = [...diagram.matchAll(/data-part="lost" data-count="(\d+)"/g)];
   if (counts.length === 0) return undefined;
   return counts.reduce((sum, [, count]) => sum + Number(count), 0);
 }

@@ -1,36 +1,55 @@
-import { MechanismDiagrams } from "@/app/_shared/mechanisms/mechanism-diagram";
+import { MechanismDiagram, MechanismDiagrams } from "@/app/_shared/mechanisms/mechanism-diagram";
+import { MergeBars } from "@/app/_shared/mechanisms/merged-votes";
 import { cityOf } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { Experiment } from "@/lib/protocol/lab/experiment";
 import type { Mechanism } from "@/lib/protocol/lab/mechanism";
 import type { ShownResult } from "@/lib/protocol/lab/projector";
-import { MergeBars } from "../board/merge-bars";
 
-/** A merge's result is its bars, and its diagrams say why. A failover's first diagram is its result. */
-export function diagramsOn(experiment: Experiment, slide: ShownResult["slide"]): readonly Mechanism[] {
-  // A total that leaves out the votes of an earlier system would contradict the phones.
-  const all = experiment.mechanisms.filter((each) => !("omitsEarlier" in each));
-  const inResult = experiment.kind === "merge" ? (experiment.merges ? 0 : all.length) : 1;
-  return slide === "result" ? all.slice(0, inResult) : all.slice(inResult);
+type Slide = ShownResult["slide"];
+
+/** The rule that a slide of a merge's votes is about. */
+export function ruleOn(experiment: Experiment, slide: Slide): "lww" | "crdt" | null {
+  if (experiment.kind !== "merge" || experiment.merges === null) return null;
+  return ({ result: null, why: "lww", "why-crdt": "crdt" } as const)[slide];
 }
 
-/** The pictures of one of an experiment's two slides, in the inherited font size. */
+/** A merge's result is its bars, and each rule has a slide. A failover's first diagram is its result. */
+function diagramsOn(experiment: Experiment, slide: Slide): readonly Mechanism[] {
+  const { mechanisms } = experiment;
+  if (experiment.kind === "failover")
+    return { result: mechanisms.slice(0, 1), why: mechanisms.slice(1), "why-crdt": [] }[slide];
+  if (experiment.merges === null) return slide === "result" ? mechanisms : [];
+  return mechanisms.filter(({ kind }) => kind === ruleOn(experiment, slide));
+}
+
+export function slidesOf(experiment: Experiment): readonly Slide[] {
+  const whys = (["why", "why-crdt"] as const).filter((slide) => diagramsOn(experiment, slide).length > 0);
+  return ["result", ...whys];
+}
+
+/** What a slide shows, to follow "Show" or "Next:". */
+export function describeSlide(experiment: Experiment, slide: Slide): string {
+  const rule = ruleOn(experiment, slide);
+  if (rule !== null) return rule === "lww" ? "how last-write-wins merged" : "how the CRDT merged";
+  return slide === "result" ? "the result" : "how it happened";
+}
+
+/** The pictures of one of an experiment's slides, in the inherited font size. */
 export function ExperimentPictures({
   experiment,
   slide,
 }: {
   readonly experiment: Experiment;
-  readonly slide: ShownResult["slide"];
+  readonly slide: Slide;
 }) {
-  if (slide === "result" && experiment.kind === "merge" && experiment.merges)
-    return (
-      <MergeBars merges={experiment.merges} rules={["crdt", "lww"]} isByUpdates={experiment.isByUpdates} />
-    );
+  const diagrams = diagramsOn(experiment, slide);
+  const nameOf = (site: string) => cityOf(site as SiteId);
+  if (experiment.kind === "failover" || experiment.merges === null)
+    return <MechanismDiagrams all={diagrams} nameOf={nameOf} className="" />;
+  const [diagram] = diagrams;
+  if (diagram) return <MechanismDiagram data={diagram} nameOf={nameOf} />;
   return (
-    <MechanismDiagrams
-      all={diagramsOn(experiment, slide)}
-      nameOf={(site) => cityOf(site as SiteId)}
-      className=""
-    />
+    <MergeBars merge={experiment.merges} rules={experiment.merges.isQuorum ? ["lww"] : ["crdt", "lww"]} />
   );
 }

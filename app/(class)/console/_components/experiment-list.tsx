@@ -2,7 +2,7 @@ import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { ignoreRepeatedClick } from "@/app/_shared/lesson-controls/next";
 import { groupNameOf } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
-import { diagramsOn } from "@/app/(class)/_shared/results/experiment";
+import { describeSlide, slidesOf } from "@/app/(class)/_shared/results/experiment";
 import { summaryOf } from "@/lib/analysis/results/experiments/summary";
 import { cityOf } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -13,16 +13,20 @@ type Props = { readonly lab: LabSnapshot; readonly pod: PodSnapshot; readonly ru
 export function ResultControls({ lab, pod: { result }, run }: Props) {
   const experiment = lab.experiments?.find(({ id }) => id === result?.id);
   if (result === undefined || experiment === undefined) return null;
-  const slide = result.slide === "result" ? "why" : "result";
+  const slides = slidesOf(experiment);
+  const slide = slides[slides.indexOf(result.slide) + 1] ?? "result";
   return (
     <div
       onClickCapture={ignoreRepeatedClick}
       className="mb-3 flex flex-wrap items-center gap-2 rounded-2xl bg-sunken px-3 py-2 text-base"
     >
-      <p className="mr-auto">The class sees the result of experiment {result.id}.</p>
-      {(slide === "result" || diagramsOn(experiment, slide).length > 0) && (
+      <p className="mr-auto">
+        The class sees the result of experiment {result.id}.{" "}
+        <span className="text-muted">{summaryOf(experiment, cityOf).aside}</span>
+      </p>
+      {slide !== result.slide && (
         <Button size="small" onClick={() => void run("", { do: "showResult", id: result.id, slide })}>
-          {slide === "why" ? "Show how it happened" : "Show the result"}
+          Show {describeSlide(experiment, slide)}
         </Button>
       )}
       <Button size="small" tone="main" onClick={() => void run("", { do: "hideResult" })}>

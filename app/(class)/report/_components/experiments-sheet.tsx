@@ -1,8 +1,9 @@
 import type { ReactNode } from "react";
-import { ExperimentPictures } from "@/app/(class)/_shared/results/experiment";
+import { ExperimentPictures, ruleOn, slidesOf } from "@/app/(class)/_shared/results/experiment";
 import { summaryOf } from "@/lib/analysis/results/experiments/summary";
 import { cityOf } from "@/lib/protocol/format";
 import type { ExperimentsReport } from "@/lib/protocol/lab/experiment";
+import { takeawayFor } from "@/lib/teaching/glossary/glossary";
 
 /** The class report of a lab without a lesson, for screen and print. */
 export function ExperimentsSheet({
@@ -32,7 +33,7 @@ export function ExperimentsSheet({
         <p>Nothing yet. Each failover and each healed partition will appear here.</p>
       )}
       {experiments.map((experiment) => {
-        const { headline, detail } = summaryOf(experiment, cityOf);
+        const { headline, detail, aside } = summaryOf(experiment, cityOf);
         return (
           <section
             key={experiment.id}
@@ -42,9 +43,18 @@ export function ExperimentsSheet({
               Experiment {experiment.id}: {experiment.system}
             </p>
             <h2 className="text-[1.625rem] leading-tight font-strong">{headline.join(" ")}</h2>
-            <p>{detail}</p>
-            <ExperimentPictures experiment={experiment} slide="result" />
-            <ExperimentPictures experiment={experiment} slide="why" />
+            <p>
+              {detail} {aside}
+            </p>
+            {slidesOf(experiment).map((slide) => {
+              const rule = ruleOn(experiment, slide);
+              return (
+                <div key={slide}>
+                  {rule && <h3 className="mt-3 font-strong">{takeawayFor(rule).term}</h3>}
+                  <ExperimentPictures experiment={experiment} slide={slide} />
+                </div>
+              );
+            })}
           </section>
         );
       })}

@@ -1,9 +1,15 @@
 import { groupNameOf } from "@/app/_shared/site/names";
-import { ExperimentPictures } from "@/app/(class)/_shared/results/experiment";
+import {
+  describeSlide,
+  ExperimentPictures,
+  ruleOn,
+  slidesOf,
+} from "@/app/(class)/_shared/results/experiment";
 import { cityOf, describeUnseenWrites } from "@/lib/protocol/format";
 import type { Experiment } from "@/lib/protocol/lab/experiment";
 import type { ShownResult } from "@/lib/protocol/lab/projector";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import { takeawayFor } from "@/lib/teaching/glossary/glossary";
 import { ActFooter, fitFontSize, ProjectorFrame } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
 
@@ -11,8 +17,11 @@ type Props = { readonly lab: LabSnapshot; readonly experiment: Experiment; reado
 
 /** The result on show in a lab without a lesson. */
 export function ExperimentResult({ lab, experiment, result: { kind, headline, detail, slide } }: Props) {
-  const lines =
-    slide === "result" ? headline : [kind === "merge" ? "How each rule merged" : "How it happened"];
+  const rule = ruleOn(experiment, slide);
+  const takeaway = rule && takeawayFor(rule);
+  const lines = slide === "result" ? headline : [takeaway?.term ?? "How it happened"];
+  const slides = slidesOf(experiment);
+  const next = rule && slides[slides.indexOf(slide) + 1];
   // A failover's diagram has a caption that says the same.
   const hasDetail = slide === "result" && (kind === "merge" || experiment.mechanisms.length === 0);
   const unseen =
@@ -25,7 +34,7 @@ export function ExperimentResult({ lab, experiment, result: { kind, headline, de
     <ProjectorFrame isLong>
       <main data-result={kind} className="flex min-h-0 flex-1 flex-col px-24 pt-10 pb-8 portrait:px-10">
         <h1
-          style={{ fontSize: fitFontSize(lines, slide === "result" ? 7 : 5) }}
+          style={{ fontSize: fitFontSize(lines, slide === "result" || rule ? 7 : 5) }}
           className="font-strong leading-[1.02] tracking-[-0.045em]"
         >
           {lines.map((line) => (
@@ -34,6 +43,9 @@ export function ExperimentResult({ lab, experiment, result: { kind, headline, de
             </span>
           ))}
         </h1>
+        {takeaway && (
+          <p className="mt-4 text-[3rem] leading-[1.15] tracking-[-0.02em] text-pretty">{takeaway.text}</p>
+        )}
         <ShrinkToFit className="flex flex-col justify-center gap-6 pt-6 text-[2.5rem]">
           <ExperimentPictures experiment={experiment} slide={slide} />
           {note && <p className="leading-tight">{note}</p>}
@@ -41,6 +53,7 @@ export function ExperimentResult({ lab, experiment, result: { kind, headline, de
       </main>
       <ActFooter
         lab={lab}
+        right={next ? `Next: ${describeSlide(experiment, next)}` : undefined}
         more={`${lab.oneCluster ? "" : `, ${groupNameOf(experiment.pod)}`}, experiment ${experiment.id}: ${experiment.system}`}
       />
     </ProjectorFrame>

@@ -1,8 +1,9 @@
+import { MergeBars } from "@/app/_shared/mechanisms/merged-votes";
 import { ruleNames, ruleOf } from "@/app/_shared/results/figures/merges";
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
-import { MergeBars } from "@/app/(class)/_shared/board/merge-bars";
+import { describeLww } from "@/lib/analysis/results/experiments/summary";
 import { itemsInValue, lostUnder, mergedItemsOf } from "@/lib/analysis/results/merged";
 import { abridge, listOf } from "@/lib/protocol/format";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
@@ -20,15 +21,14 @@ export function MergeResult({ lab, act }: Props) {
   const { figures, result } = accountOf(act, namesOfClass(lab));
   const { merges } = result;
   if (merges === null) return null;
-  // These diagrams are drawn only for a system that orders writes by their timestamps.
-  const isByTime = result.mechanism?.kind === "lww" || result.mechanism?.kind === "crdt";
   const rules = figures.flatMap(({ name }) =>
     name === "votes-kept" || name === "votes-kept-otherwise" ? ruleOf(name, result) : [],
   );
   return (
     <MergeFrame lab={lab} act={act}>
       <div className="in-turn" style={staggerDelay(3)}>
-        <MergeBars merges={merges} rules={rules} isByUpdates={isByTime ? false : undefined} />
+        <MergeBars merge={merges} rules={rules} />
+        {rules.includes("lww") && <p className="mt-[0.4em] leading-tight">{describeLww(merges)}</p>}
       </div>
       <div className="in-turn" style={staggerDelay(4)}>
         <PredictionSummary act={act} lab={lab} />

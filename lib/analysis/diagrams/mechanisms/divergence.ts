@@ -1,8 +1,7 @@
 /** Picks the copies of a key that show a conflict: one for each side of a partition, or else two concurrent writes. */
 
+import { addToGroup } from "../../../kernel/lists";
 import { isBackground } from "../../../protocol/seat-name";
-import { labelOfSide, sideOf } from "../../history/cluster/partitions";
-import { addToGroup } from "../../history/writes/key-state";
 import { byLwwOrder } from "../../history/writes/lww-order";
 import { type Divergence, groupBySide } from "../../history/writes/sides";
 import type { Write } from "../../history/writes/write";
@@ -14,29 +13,23 @@ export type Version = {
   readonly write: Write;
 };
 
-/**
- * The key that the most sides wrote apart, in each side's last version. Empty if there was no conflict. A later version
- * than that of the `winner` lost only after the merge, and is left out.
- */
-export function versionsApart(apart: Divergence, all: readonly Write[], winner?: string): readonly Version[] {
-  const { partition } = apart;
+/** The key that the most sides wrote apart, in each side's last version. Votes have the merge's record instead. */
+export function versionsApart(apart: Divergence, writes: readonly Write[]): readonly Version[] {
+  const all = writes.filter(({ f }) => f !== "increment");
   // A conflict between people matters more than one in the background traffic.
   const bySide =
     mostContested(
       apart,
       all.filter(({ op }) => !isBackground(op)),
     ) ?? mostContested(apart, all);
-  const won = partition.sides.find((side) => labelOfSide(partition, side) === winner);
-  const latest = won && bySide?.get(won)?.toSorted(byLwwOrder).at(-1);
-  const [main, ...others] = partition.sides.toSorted((a, b) => b.sites.length - a.sites.length);
+  const [main, ...others] = apart.sides.toSorted((a, b) => b.sites.length - a.sites.length);
   const versions = [...others, main].flatMap((side) => {
-    const own = (side && bySide?.get(side)) ?? [];
-    const write = own.toSorted(byLwwOrder).findLast((each) => !latest || byLwwOrder(each, latest) <= 0);
+    const write = side && bySide?.get(side)?.toSorted(byLwwOrder).at(-1);
+    if (!side || !write) return [];
+    const { name, sites } = side;
     // A copy that never reached another side was not merged.
-    const wasMerged =
-      side === main || [...(write?.holders ?? [])].some((site) => sideOf(partition, site) !== side);
-    if (!side || !write || !wasMerged) return [];
-    return { name: side.sites.length === 1 ? null : labelOfSide(partition, side), sites: side.sites, write };
+    const wasMerged = side === main || [...write.holders].some((site) => !sites.some((own) => own === site));
+    return wasMerged ? { name: sites.length === 1 ? null : name, sites, write } : [];
   });
   return versions.length > 1 ? versions : [];
 }

@@ -7,7 +7,6 @@ import type { Mechanism } from "../../../protocol/lab/mechanism";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { ExplainedChange } from "../../history/cluster/causes";
 import type { ClusterHistory } from "../../history/cluster/history";
-import { labelOfSide, sideOf } from "../../history/cluster/partitions";
 import type { OpFilter } from "../../history/late-requests";
 import type { CompletedOp } from "../../history/operations";
 import type { StaleRead } from "../../history/reads/stale-reads";
@@ -21,7 +20,7 @@ import { createCopyTracker } from "./copies";
 import { versionsApart, versionsInConflict } from "./divergence";
 import { createExplanations, type Explanations } from "./explanations";
 import { createLostConflicts } from "./lost-conflict";
-import { crdtOf, lwwOf } from "./merges";
+import { crdtOf, lwwOf, votesOf } from "./merges";
 import { createPrimaryReplicaTracker, heartbeatsOf, type WriteFacts } from "./primary-replica";
 import { createQuorumTracker } from "./quorum";
 import { createRaftTracker } from "./raft";
@@ -102,37 +101,19 @@ export function createMechanisms(sources: Sources): Mechanisms {
 
   function ofMerges(merges: ActResult["merges"], apart: Divergence | null): readonly Mechanism[] {
     const { rule, originMs } = view;
-    const cut = apart?.partition ?? null;
-    const winner = merges?.bySide.toSorted((a, b) => b.kept - a.kept).find(({ kept }) => kept > 0);
     if (rule !== "lww" && rule !== "crdt") return [];
+    const healedMs = apart?.partition.healedMs;
+    if (merges !== null) return votesOf(merges, healedMs ?? apart?.partition.sinceMs ?? 0, rule, originMs);
     const lost = () => judge.lost().filter(({ op, outcome }) => outcome === "silentlyLost" && !isLate(op));
-    const versions = apart
-      ? versionsApart(apart, copies.all(), winner?.name)
-      : versionsInConflict(lost(), judge.write);
+    const versions = apart ? versionsApart(apart, copies.all()) : versionsInConflict(lost(), judge.write);
     const past = versions[0] && copies.historyOf(versions[0].write.key);
     if (!past || versions.some(({ write }) => !past.writes.includes(write))) return [];
-    // A counter can be drawn without its earlier count, and a put replaces whatever was there.
-    const isOnly = (f: string) => past.writes.every((write) => write.f === f);
-    if (past.hasEarlierData && !isOnly("increment") && !isOnly("put")) return [];
-    const partial = past.hasEarlierData && isOnly("increment") && { omitsEarlier: true as const };
-    const atMs = cut?.healedMs ?? Math.max(...versions.map(({ write }) => write.atMs));
-    const sides = versions[0]?.write.f === "increment" ? (merges?.bySide ?? []) : [];
-    const lostVotes = sides.reduce((sum, { cast, kept }) => sum + cast - kept, 0);
-    function lostVotesAt(site: string): number | undefined {
-      const own = sideOf(cut, site);
-      const side = cut && own ? sides.find(({ name }) => name === labelOfSide(cut, own)) : undefined;
-      return side && side.cast - side.kept;
-    }
+    // A put replaces whatever was there.
+    if (past.hasEarlierData && past.writes.some(({ f }) => f !== "put")) return [];
+    const atMs = healedMs ?? Math.max(...versions.map(({ write }) => write.atMs));
     return [
-      lwwOf(versions, past, {
-        ...partial,
-        atMs,
-        didRun: rule === "lww",
-        originMs,
-        lostVotes,
-        lostVotesAt,
-      }),
-      cut && crdtOf(versions, past, { ...partial, atMs, didRun: rule === "crdt" }),
+      lwwOf(versions, past, { atMs, didRun: rule === "lww", originMs }),
+      apart && crdtOf(versions, past, { atMs, didRun: rule === "crdt" }),
     ].filter(isDrawn);
   }
 

@@ -1,12 +1,13 @@
-/** What last-write-wins and the CRDT make of the same conflicting copies. */
+/** What last-write-wins and the CRDT make of the same conflicting copies, or of the same votes. */
 
 import { applyWrite } from "../../../cluster/merge/typed-value";
 import { canonicalJson, type Json, jsonBytes } from "../../../kernel/json";
 import type { MechanismOf } from "../../../protocol/lab/mechanism";
+import { type DrawnSide, groupSides, type Merge, totalOfSide } from "../../../protocol/lab/merge";
 import type { TypedValue } from "../../../protocol/site/replicated-op";
 import { recordedOperation } from "../../history/operations";
 import { byLwwOrder } from "../../history/writes/lww-order";
-import { siteOf, type Write } from "../../history/writes/write";
+import { stampOf, type Write } from "../../history/writes/write";
 import type { KeyHistory } from "./copies";
 import type { Version } from "./divergence";
 
@@ -15,11 +16,8 @@ type Crdt = MechanismOf<"crdt">;
 type Group = Pick<Lww["copies"][number], "name" | "sites" | "sides">;
 
 const maxCopies = 3;
-const maxColumns = 5;
 const maxElements = 6;
 const maxValueBytes = 2_000;
-/** A smaller difference between a timestamp and the real time may be an error of measurement. */
-const noticeableSkewMs = 500;
 
 /** The largest side and the last of the others, in their order. The result has the totals of the whole class. */
 function sampleOf(versions: readonly Version[]): readonly Version[] {
@@ -34,18 +32,55 @@ const groupOf = ({ name, sites }: Pick<Version, "name" | "sites">): Group => ({
   sides: 1,
 });
 
-type LwwContext = Pick<Lww, "atMs" | "didRun" | "omitsEarlier"> & {
-  /** The wall-clock time at which the pod's clock reads 0. */
-  readonly originMs: number;
-  /** The votes that were lost during the partition: in all, and on a site's side. */
-  readonly lostVotes: number;
-  readonly lostVotesAt: (site: string) => number | undefined;
-};
+type Context = Pick<Lww, "atMs" | "didRun">;
+
+/** Both rules' diagrams of a merge's votes. The pictures draw `votes`, and programs read the older fields. */
+export function votesOf(merge: Merge, atMs: number, rule: string, originMs: number): readonly (Lww | Crdt)[] {
+  const { key = "", before } = merge;
+  const sides = groupSides(merge.bySide);
+  const copyOf = ({ name, total }: DrawnSide) =>
+    groupOf({ name: total?.sites.length === 1 ? null : name, sites: total?.sites ?? [] });
+  const shared = (kind: "lww" | "crdt") => ({
+    key,
+    atMs,
+    didRun: rule === kind,
+    votes: { sides, ...(before && { before: before[kind] }) },
+    ...(!before && { omitsEarlier: true as const }),
+  });
+  const copies = sides
+    .flatMap((side) => {
+      const { total, cast, kept, hasWon } = side;
+      if (total === undefined) return [];
+      const { stampMs, skewMs } = total;
+      const value = totalOfSide(side) ?? 0;
+      return { ...copyOf(side), value, stampMs, skewMs, ...(!hasWon && { lostVotes: cast - kept }) };
+    })
+    .sort(
+      (a, b) =>
+        Number(a.lostVotes === undefined) - Number(b.lostVotes === undefined) || a.stampMs - b.stampMs,
+    );
+  const otherLostVotes = copies.reduce((left, { lostVotes = 0 }) => left - lostVotes, merge.cast - merge.lww);
+  const counts = sides.map((side) => {
+    const merged = side.crdt ?? side.cast;
+    return { ...copyOf(side), byCopy: sides.map((each) => (each === side ? merged : 0)), merged };
+  });
+  const common = before?.crdt ?? 0;
+  if (common > 0)
+    counts.unshift({
+      ...groupOf({ name: "Before", sites: [] }),
+      byCopy: sides.map(() => common),
+      merged: common,
+    });
+  return [
+    { kind: "lww", ...shared("lww"), originMs, copies, ...(otherLostVotes > 0 && { otherLostVotes }) },
+    { kind: "crdt", ...shared("crdt"), copies: sides.map(copyOf), counts, elements: [], moreElements: 0 },
+  ];
+}
 
 export function lwwOf(
   versions: readonly Version[],
   history: KeyHistory,
-  { lostVotes, lostVotesAt, ...rest }: LwwContext,
+  rest: Context & { readonly originMs: number },
 ): Lww | null {
   // With a fast clock, a site may show somebody else's write even after making its own.
   const shown = ({ write }: Version) => {
@@ -62,29 +97,21 @@ export function lwwOf(
   const included = new Set(lineageOf(written(winner), history));
   const copies = sampleOf(ordered).map((latest) => {
     const write = written(latest);
-    const stampMs = write.wallMs - rest.originMs;
-    const lost = latest === winner ? undefined : lostVotesAt(latest.sites[0] ?? "");
     return {
       ...groupOf(latest),
       value: storedValueOf(write, history),
-      stampMs,
-      ...(Math.abs(stampMs - write.atMs) >= noticeableSkewMs + write.errMs && {
-        skewMs: stampMs - write.atMs,
-      }),
-      ...(lost !== undefined && { lostVotes: lost }),
+      ...stampOf(write, rest.originMs),
       ...(latest !== winner && included.has(write) && { isIncluded: true as const }),
     };
   });
   const isSmall = copies.every(({ value }) => jsonBytes(value) <= maxValueBytes);
   if (!isSmall) return null;
-  const otherLostVotes = copies.reduce((left, copy) => left - (copy.lostVotes ?? 0), lostVotes);
   return {
     kind: "lww",
     key: winner.write.key,
     ...rest,
     copies,
     ...(versions.length > copies.length && { sampledFrom: versions.length }),
-    ...(otherLostVotes > 0 && { otherLostVotes }),
   };
 }
 
@@ -113,76 +140,26 @@ function storedValueOf(write: Write, history: KeyHistory): Json {
 const writesOf = ({ sites, write }: Version, { writes }: KeyHistory) =>
   writes.filter(({ author, atMs }) => sites.includes(author ?? "") && atMs <= write.atMs);
 
-/** Null unless the key is a counter that only grows, or a set. */
-export function crdtOf(
-  versions: readonly Version[],
-  history: KeyHistory,
-  rest: Pick<Crdt, "atMs" | "didRun" | "omitsEarlier">,
-): Crdt | null {
+/** Null unless the key is a set. */
+export function crdtOf(versions: readonly Version[], history: KeyHistory, rest: Context): Crdt | null {
   const copyOf = (version: Version) => new Set(history.copyAfter(version.write, writesOf(version, history)));
-  const held = versions.map((version) => ({ ...version, copy: copyOf(version) }));
-  const merged = new Set(held.flatMap(({ copy }) => [...copy]));
+  const merged = new Set(versions.flatMap((version) => [...copyOf(version)]));
   const [first] = merged;
-  if (first === undefined) return null;
-  const base = { kind: "crdt", key: first.key, ...rest } as const;
-  if ([...merged].every(({ f, arg }) => f === "increment" && typeof arg === "number" && arg > 0))
-    return { ...base, ...countsOf(held, merged, history), elements: [], moreElements: 0 };
-  if (![...merged].every(({ f }) => f === "add" || f === "remove")) return null;
+  if (first === undefined || ![...merged].every(({ f }) => f === "add" || f === "remove")) return null;
   const sample = sampleOf(versions);
   const copies = sample.map(copyOf);
   const elements = elementsOf(copies, merged, history).filter(
     ({ value }) => jsonBytes(value) <= maxValueBytes,
   );
   return {
-    ...base,
+    kind: "crdt",
+    key: first.key,
+    ...rest,
     copies: sample.map(groupOf),
     ...(versions.length > sample.length && { sampledFrom: versions.length }),
     counts: [],
     elements: elements.slice(0, maxElements),
     moreElements: Math.max(0, elements.length - maxElements),
-  };
-}
-
-/**
- * A few sites' copies of one another's counts. It prefers sites that also voted before the partition: the other sides
- * have an older count for those, which shows that merging takes the larger one and does not add them.
- */
-function countsOf(
-  sides: readonly (Version & { readonly copy: ReadonlySet<Write> })[],
-  merged: ReadonlySet<Write>,
-  history: KeyHistory,
-): Pick<Crdt, "copies" | "counts" | "sampledFrom"> {
-  const countIn = (copy: Iterable<Write>, site: string) =>
-    [...copy].reduce((sum, write) => (siteOf(write) === site ? sum + Number(write.arg) : sum), 0);
-  const authors: readonly string[] = [...new Set([...merged].map(siteOf))];
-  const overtaken = new Set(
-    authors.filter((site) => new Set(sides.map(({ copy }) => countIn(copy, site)).filter(Boolean)).size > 1),
-  );
-  const byInterest = (a: string, b: string) => Number(overtaken.has(b)) - Number(overtaken.has(a));
-  const rows = sides
-    .toSorted((a, b) => b.sites.length - a.sites.length || b.copy.size - a.copy.size)
-    .map((side) => {
-      const own = writesOf(side, history);
-      const write = own.findLast(({ author }) => overtaken.has(author ?? "")) ?? side.write;
-      return { site: write.author ?? "", copy: history.copyAfter(write, own) };
-    })
-    .sort((a, b) => byInterest(a.site, b.site))
-    .slice(0, maxCopies);
-  const columns = new Set([
-    ...rows.map(({ site }) => site),
-    ...(authors.length <= maxColumns ? authors : []),
-  ]);
-  const counts = [...columns].flatMap((site) => {
-    const byCopy = rows.map(({ copy }) => countIn(copy, site));
-    const highest = Math.max(...byCopy);
-    // Its latest count may be in a copy that is not shown.
-    if (highest < countIn(merged, site) && !rows.some((row) => row.site === site)) return [];
-    return { ...groupOf({ name: null, sites: [site] }), byCopy, merged: highest };
-  });
-  return {
-    copies: rows.map(({ site }) => groupOf({ name: null, sites: [site] })),
-    counts,
-    ...(counts.length < authors.length && { sampledFrom: authors.length }),
   };
 }
 

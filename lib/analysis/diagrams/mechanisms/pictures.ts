@@ -23,10 +23,10 @@ function diagram(isWanted: (each: Mechanism) => boolean): Picture["draw"] {
 const lastWriteWins = diagram((each) => each.kind === "lww" && each.didRun);
 
 /** The act's partition or, without one, the time since its first fault. */
-function faultPeriodOf({ partitions, service, endMs, plan }: RunRecord): Interval {
+function faultPeriodOf({ divergence, service, endMs, plan }: RunRecord): Interval {
   // A phone that falls asleep also counts as a partition.
   const cut = plan?.steps.some((step) => step.do === "partition" || step.do === "isolate")
-    ? partitions.latest()
+    ? divergence?.partition
     : null;
   return { fromMs: cut?.sinceMs ?? service.sinceMs(), toMs: cut?.healedMs ?? endMs };
 }

@@ -5,7 +5,7 @@ import { type FaultState, noFaults } from "../../../protocol/faults";
 import type { SiteId } from "../../../protocol/ids";
 import { isBackground } from "../../../protocol/seat-name";
 import type { TraceEvent } from "../../../protocol/trace";
-import type { OpenInterval } from "../interval";
+import type { Interval, OpenInterval } from "../interval";
 import type { Condition } from "./conditions";
 import { allFaultsIn } from "./conditions";
 import { intendedFault } from "./faults";
@@ -30,7 +30,18 @@ export type PartitionPeriod = {
   readonly sides: readonly SideWrites[];
 };
 
-export type HealedPartition = PartitionPeriod & { readonly healedMs: number; readonly isInjected: boolean };
+/** Sites that were cut off from all the others: a group of a `partition`, an isolated site, or an absent one. */
+export type Separation = Side & OpenInterval & { readonly kind: "group" | "isolation" | "absence" };
+
+/** A partition together with the absences that belong to it. */
+export type Partition = PartitionPeriod & {
+  readonly isInjected: boolean;
+  readonly separations: readonly Separation[];
+  /** The time between its neighbours, if it has any. Only writes from then can belong to it. */
+  readonly surroundings?: Interval;
+};
+
+export type HealedPartition = Partition & { readonly healedMs: number };
 
 /** An injected partition at its widest, with the faults behind it and the period for which each site was isolated. */
 type Injected = {
@@ -39,7 +50,7 @@ type Injected = {
   readonly isolations: ReadonlyMap<SiteId, OpenInterval>;
 };
 
-type Separation = NonNullable<ReturnType<typeof separationIn>>;
+type Absence = NonNullable<ReturnType<typeof separationIn>>;
 
 /** Tracks the writes acknowledged on each side of a partition. */
 export type PartitionTracker = {
@@ -51,10 +62,10 @@ export type PartitionTracker = {
   readonly includes: (atMs: number) => boolean;
   /** The current partition, if any. */
   readonly now: () => PartitionPeriod | null;
-  /** The current or last partition. A site that acknowledged writes while unreachable shares a side with those that it still reached. */
-  readonly latest: () => PartitionPeriod | null;
-  /** The recent ones. An absence belongs to the injected partition or the other absences that it overlaps. */
-  readonly healed: () => readonly HealedPartition[];
+  /** The recent ones, as they ended. An absence belongs to the injected partition or the absences that it overlaps. */
+  readonly all: () => readonly Partition[];
+  /** An act's one partition, which includes the absences close to it: a class does not go offline all at once. */
+  readonly ofAct: () => Partition | null;
   /** Every site whose clock has been ahead, with its maximum skew in ms. */
   readonly fast: () => ReadonlyMap<SiteId, number>;
   /** Every site whose clock has been behind. */
@@ -65,7 +76,7 @@ export type PartitionTracker = {
 
 type AckCount = { readonly count: number; readonly background: number; readonly lastMs: number };
 
-/** Periods closer than this belong to one partition: a class does not go offline all at once. */
+/** In an act, periods closer than this belong to one partition. */
 const sameIncidentMs = 30_000;
 const maxEarlier = 10;
 const maxAcksPerSite = 5_000;
@@ -148,7 +159,7 @@ export function createPartitionTracker(
   }
 
   /** The absences in which a site was cut off and accepted writes. */
-  function separations(): readonly Separation[] {
+  function writingAbsences(): readonly Absence[] {
     const ids = cities.map(({ id }) => id);
     const hasWrites = (absence: SiteGap) => acksIn(absence, absence.site).length > 0;
     const absences = resolveAbsences();
@@ -158,10 +169,10 @@ export function createPartitionTracker(
       .filter(hasWrites);
   }
 
-  function latest(): PartitionPeriod | null {
+  function ofAct(): Partition | null {
     const last = allInjected().at(-1);
     const planned = last ? [intervalOf(last.partition)] : [];
-    const active = separations();
+    const active = writingAbsences();
     const incidents = runsOf([...planned, ...active], sameIncidentMs);
     // No later accident displaces the planned partition.
     const periods = incidents.findLast((each) => planned.every((period) => each.includes(period))) ?? [];
@@ -172,8 +183,8 @@ export function createPartitionTracker(
     );
   }
 
-  function healed(): readonly HealedPartition[] {
-    const unclaimed = new Set(separations().filter(({ toMs }) => toMs !== null));
+  function all(): readonly Partition[] {
+    const unclaimed = new Set(writingAbsences().filter(({ toMs }) => toMs !== null));
     const planned = allInjected().map((each) => {
       const whole = intervalOf(each.partition);
       const own = [...unclaimed].filter((absence) => runsOf([whole, absence], 0).length === 1);
@@ -183,23 +194,28 @@ export function createPartitionTracker(
     const physical = runsOf([...unclaimed], 0)
       .slice(-maxEarlier)
       .map((run) => combine(undefined, run, spanOf(run)));
-    return [...planned, ...physical].flatMap((each) =>
-      each?.healedMs == null ? [] : { ...each, healedMs: each.healedMs, isInjected: planned.includes(each) },
-    );
+    const endOf = ({ healedMs }: Partition) => healedMs ?? Number.MAX_VALUE;
+    const found = [...planned, ...physical]
+      .filter((each) => each !== null)
+      .sort((a, b) => endOf(a) - endOf(b));
+    return found.map((own) => {
+      const fromMs = Math.max(0, ...found.map(endOf).filter((ms) => ms <= own.sinceMs));
+      const toMs = Math.min(...found.map(({ sinceMs }) => sinceMs).filter((ms) => ms >= endOf(own)));
+      return { ...own, surroundings: { fromMs, toMs } };
+    });
   }
 
   /** Makes the sites that were `offline` further sides of the `planned` partition, if there is one. */
-  function combine(
-    planned: Injected | undefined,
-    offline: readonly Separation[],
-    whole: OpenInterval,
-  ): PartitionPeriod | null {
+  function combine(planned: Injected | undefined, offline: readonly Absence[], whole: OpenInterval) {
     const {
       partition = null,
       faults = noFaults,
       isolations = new Map<SiteId, OpenInterval>(),
     } = planned ?? {};
-    if (offline.length + isolations.size === 0) return partition;
+    const alone: Partition | null = planned
+      ? { ...planned.partition, isInjected: true, separations: separationsOf(planned) }
+      : null;
+    if (offline.length + isolations.size === 0) return alone;
     // No cut applies to a site that joined later, so it would seem to bridge the sides.
     const members = cities.filter(({ id }) => partition === null || sideOf(partition, id));
     const groups = offline.map((absence) => [absence.site, ...absence.reached]);
@@ -211,10 +227,16 @@ export function createPartitionTracker(
       ),
       members,
     );
-    if (apart.length === 0) return partition;
+    if (apart.length === 0) return alone;
+    const absences = offline.flatMap(({ site, fromMs, toMs }): Separation[] => {
+      const side = sideOf({ sides: apart }, site);
+      return side ? [{ ...side, fromMs, toMs, kind: "absence" }] : [];
+    });
     return {
       sinceMs: whole.fromMs,
       healedMs: whole.toMs,
+      isInjected: alone !== null,
+      separations: [...(alone?.separations ?? []), ...absences],
       sides: apart.map((side) => {
         const own = side.sites.flatMap((site) => {
           const isolation = isolations.get(site);
@@ -255,12 +277,22 @@ export function createPartitionTracker(
       });
     },
     now: () => (isPartitioned ? injected(sides) : null),
-    latest,
-    healed,
+    all,
+    ofAct,
     fast: () => fast,
     slow: () => slow,
     gone: () => [...gone],
   };
+}
+
+/** The sites that remain when others are isolated have not been cut off themselves. */
+function separationsOf({ partition, isolations }: Injected): readonly Separation[] {
+  const all = partition.sides.map(({ name, sites }): Separation => {
+    const isolation = sites.length === 1 ? sites.map((site) => isolations.get(site))[0] : undefined;
+    return { name, sites, ...(isolation ?? intervalOf(partition)), kind: isolation ? "isolation" : "group" };
+  });
+  const isolated = all.filter(({ kind }) => kind === "isolation");
+  return all.length - isolated.length > 1 ? all : isolated;
 }
 
 function spanOf(periods: readonly OpenInterval[]): OpenInterval {
@@ -288,15 +320,10 @@ function runsOf<Period extends OpenInterval>(periods: readonly Period[], gapMs: 
   return runs;
 }
 
-/** True for a write during the partition, or on a phone that was offline for longer. */
-export function wasApart(
-  partition: PartitionPeriod,
-  { servedBy, atMs }: { readonly servedBy: string; readonly atMs: number },
-): boolean {
-  return [intervalOf(partition), sideOf(partition, servedBy)?.offline].some(
-    (period) => period !== undefined && atMs >= period.fromMs && atMs <= (period.toMs ?? atMs),
-  );
-}
+export const isNear = ({ surroundings: near }: Partition, atMs: number) =>
+  near === undefined || (atMs >= near.fromMs && atMs < near.toMs);
+
+export const hasHealed = (partition: Partition): partition is HealedPartition => partition.healedMs !== null;
 
 /** The side that a site is on. */
 export function sideOf<On extends Side>(
@@ -304,29 +331,4 @@ export function sideOf<On extends Side>(
   site: string,
 ): On | undefined {
   return cut?.sides.find(({ sites }) => sites.includes(site as SiteId));
-}
-
-/** The side that a site was on at a time. Before it went offline and after it returned, that is the connected one. */
-export function sideAt(partition: PartitionPeriod, site: string, atMs: number): SideWrites | undefined {
-  const side = sideOf(partition, site);
-  const { fromMs = atMs, toMs } = side?.offline ?? {};
-  if (atMs >= fromMs && atMs <= (toMs ?? atMs)) return side;
-  return partition.sides.find(({ offline }) => offline === undefined) ?? side;
-}
-
-/** Groups keep their order. Of many single sites, those that wrote last come first, because only they are named. */
-export function sidesToDraw({ sides }: PartitionPeriod): readonly SideWrites[] {
-  const single = sides.filter(({ sites }) => sites.length === 1);
-  if (single.length <= 3) return sides;
-  return [
-    ...sides.filter(({ sites }) => sites.length > 1),
-    ...single.sort((a, b) => (b.lastMs ?? 0) - (a.lastMs ?? 0)),
-  ];
-}
-
-/** A side's name in a picture. */
-export function labelOfSide({ sides }: PartitionPeriod, side: SideWrites): string {
-  const isOnline =
-    side.sites.length > 1 && sides.every((each) => (each === side) === (each.offline === undefined));
-  return isOnline ? "Online" : side.name;
 }

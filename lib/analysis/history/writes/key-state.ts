@@ -11,8 +11,6 @@ import {
   replacesWholeValue,
 } from "./write-kind";
 
-export { addToGroup };
-
 /** A write's final outcome, as counted in a report's `ledger`. */
 export type LedgerOutcome = "surviving" | "overwrittenKnowingly" | "merged" | "silentlyLost" | "erased";
 

@@ -1,15 +1,15 @@
 /** What was kept in place of a write that lost a conflict. */
 
-import type { SideWrites } from "../cluster/partitions";
+import type { Side } from "../../../cluster/faults/sides";
+import { addToGroup } from "../../../kernel/lists";
 import type { Judge } from "./judge";
-import { addToGroup } from "./key-state";
 import { byLwwOrder } from "./lww-order";
 import { type Divergence, groupBySide } from "./sides";
 import { isDropped, saw, siteOf, type Write } from "./write";
 import { isFieldRegisterWrite } from "./write-kind";
 
 /** `keptSide` is the side that won, if the loser's whole side of a partition lost. */
-type Winner = { readonly write: Write; readonly keptSide?: SideWrites };
+type Winner = { readonly write: Write; readonly keptSide?: Side };
 
 /** Undefined if the trace does not show a winner yet. */
 export type WinnerOver = (lost: Write) => Winner | undefined;
@@ -21,26 +21,14 @@ export function createWinners(judge: Judge, apart: Divergence | null): WinnerOve
   const byKey = new Map<string, Write[]>();
   for (const write of lostOps.size === 0 ? [] : judge.attempts()) addToGroup(byKey, write.key, write);
   const known = new Map<string, ReturnType<typeof winnersAmong>>();
-  const lastBeforeHeal = new Map<SideWrites, Write | undefined>();
-
-  /** A partition may deepen, so two of its sides may still have been together when the write was made. */
-  function hadReached(lost: Write, side: SideWrites): boolean {
-    if (apart === null || apart.partition.sides.some(({ offline }) => offline)) return false;
-    const isOwn = (write: Write) =>
-      write.atMs < (apart.partition.healedMs ?? Infinity) && apart.sideOf(write) === side;
-    if (!lastBeforeHeal.has(side)) lastBeforeHeal.set(side, judge.attempts().findLast(isOwn));
-    const last = lastBeforeHeal.get(side);
-    return last !== undefined && saw(last, lost);
-  }
 
   return (lost) => {
     const winners = known.get(lost.key) ?? winnersAmong(byKey.get(lost.key) ?? [], isKept, apart);
     known.set(lost.key, winners);
-    const { nextKept, ofMerge } = winners;
+    const { nextKept, acrossOf } = winners;
     const hasMet = (write: Write) => write.holders.has(siteOf(lost)) || lost.holders.has(siteOf(write));
-    const side = apart?.sideOf(lost);
-    const isAcross = ofMerge && side && side !== ofMerge.keptSide && !hadReached(lost, ofMerge.keptSide);
-    if (isAcross && hasMet(ofMerge.write)) return ofMerge;
+    const across = acrossOf(lost);
+    if (across && hasMet(across.write)) return across;
     // A vote survives in every total built on it, so the write that beat it may never have met it.
     const rule = lost.era?.rule ?? "";
     const next =
@@ -54,12 +42,20 @@ export function createWinners(judge: Judge, apart: Divergence | null): WinnerOve
 
 function winnersAmong(writes: readonly Write[], isKept: (write: Write) => boolean, apart: Divergence | null) {
   const inOrder = writes.toSorted(byLwwOrder);
-  const bySide = groupBySide(apart, inOrder);
-  // A side that has returned goes on writing with the others, so the last writer's side is not always the winner.
-  const keptShare = (own: readonly Write[]) => own.filter(isKept).length / own.length;
-  const [[keptSide] = []] = [...bySide].sort(([, a], [, b]) => keptShare(b) - keptShare(a));
-  const write = inOrder.findLast((each) => isKept(each) && apart?.sideOf(each));
-  return { nextKept: nextKeptIn(inOrder, isKept), ofMerge: write && keptSide && { write, keptSide } };
+  const isKeptApart = (write: Write) => isKept(write) && apart?.sideOf(write) !== undefined;
+  const nextApart = nextKeptIn(inOrder, isKeptApart);
+  const kept = inOrder.filter(isKeptApart);
+  const keptBySide = groupBySide(apart, kept);
+
+  /** The other side's last write, unless that side had the lost write too: a partition may deepen. */
+  function acrossOf(lost: Write): Winner | undefined {
+    const side = apart?.sideOf(lost);
+    const rival = nextApart.get(lost) ?? kept.at(-1);
+    const keptSide = rival && apart?.sideOf(rival);
+    const write = keptSide && keptBySide.get(keptSide)?.at(-1);
+    return side && write && keptSide !== side && !saw(rival, lost) ? { write, keptSide } : undefined;
+  }
+  return { nextKept: nextKeptIn(inOrder, isKept), acrossOf };
 }
 
 /** Under last-write-wins, a lost write was replaced by the next one in order that was kept. */

@@ -139,6 +139,7 @@ export function createWriteLog(): WriteLog {
     write.absent = eras.isLeftOut(position.epoch, write.shadow);
     write.errMs = Math.max(write.errMs, event.errMs);
     write.spreadMs = Math.max(write.spreadMs, event.atMs);
+    if (kind !== "append") write.leftMs = Math.min(write.leftMs, event.atMs);
     if (kind === "append") {
       write.atMs = Math.min(write.atMs, event.atMs);
       write.author = site;
@@ -171,6 +172,7 @@ export function createWriteLog(): WriteLog {
       if (holders.size === 0 && !formerHolders.some(wasJustThere)) continue;
       holders.add(site);
       write.spreadMs = event.atMs;
+      write.leftMs = Math.min(write.leftMs, event.atMs);
       changed.add(write.key);
     }
   }

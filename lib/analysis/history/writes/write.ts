@@ -28,6 +28,8 @@ export type Write = {
   readonly lww: Arrival["lww"];
   /** When its origin accepted it, or else when a replica first reported it. */
   atMs: number;
+  /** When it first reached another site, if it has. */
+  leftMs: number;
   /** When it last reached a site. */
   spreadMs: number;
   /** When its client received the result. Null while pending. */
@@ -90,6 +92,7 @@ export function writeIn(event: Arrival, n: number, era: Era | null): Write {
     wallMs,
     lww,
     atMs,
+    leftMs: Infinity,
     spreadMs: atMs,
     endedMs: null,
     errMs,
@@ -152,6 +155,15 @@ export const isVote = ({ key, f, arg }: Write) => key === votesKey && f === "inc
 /** On the pod's clock, which any `view` relates to wall time. Until its author reports a write, only its timestamp tells. */
 export function madeAtMs({ author, atMs, wallMs }: Write, view: EventOf<"view">): number {
   return author === null ? wallMs - (view.wallMs - view.atMs) : atMs;
+}
+
+/** A smaller difference between a timestamp and the real time may be an error of measurement. */
+const noticeableSkewMs = 500;
+
+/** Its timestamp on the pod's clock, which reads 0 at `originMs`, and how far its author's clock was ahead. */
+export function stampOf({ wallMs, atMs, errMs }: Write, originMs: number) {
+  const stampMs = wallMs - originMs;
+  return { stampMs, ...(Math.abs(stampMs - atMs) >= noticeableSkewMs + errMs && { skewMs: stampMs - atMs }) };
 }
 
 /** Returns false if the site did not hold the write. */

@@ -22,7 +22,15 @@ export type Span = Pick<ExperimentFigures, "fromMs" | "toMs"> &
 
 export type Evidence = Pick<
   ActEvidence,
-  "cities" | "history" | "changes" | "judge" | "partitions" | "votes" | "saved" | "mechanisms"
+  | "cities"
+  | "history"
+  | "changes"
+  | "judge"
+  | "partitions"
+  | "votes"
+  | "saved"
+  | "partitionVotes"
+  | "mechanisms"
 > & {
   readonly nowMs: number;
   /** The sites in contact whose traces have yet to reach a time, or their return if they were away then. */

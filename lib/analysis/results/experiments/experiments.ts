@@ -4,13 +4,14 @@ import { hasNoLog } from "../../../protocol/deciders";
 import { takeoverTimeline } from "../../diagrams/timelines/free-play";
 import type { ExplainedChange } from "../../history/cluster/causes";
 import { generationIn } from "../../history/cluster/history";
+import { hasHealed } from "../../history/cluster/partitions";
 import { isPromotionOf } from "../../history/cluster/primaries";
 import { mayHaveLostMore } from "../../history/writes/unseen-writes";
 import { timeFailover } from "../attribution";
 
 import type { Candidate, Evidence, FoundExperiment } from "./evidence";
 
-import { deliveryOf, mergeOf, surroundingsOf } from "./merges";
+import { mergeExperimentOf } from "./merges";
 
 /** In the order in which they ended. */
 export function experimentsOf(evidence: Evidence): readonly Candidate[] {
@@ -20,7 +21,12 @@ export function experimentsOf(evidence: Evidence): readonly Candidate[] {
     .map((found) => ({ ...found.figures, derive: () => found }));
   const { first, view } = generationIn(history);
   const healed =
-    first && view && hasNoLog(view) ? partitions.healed().filter(({ sinceMs }) => sinceMs >= first.atMs) : [];
+    first && view && hasNoLog(view)
+      ? partitions
+          .all()
+          .filter(hasHealed)
+          .filter(({ sinceMs }) => sinceMs >= first.atMs)
+      : [];
   const away = history.absences().filter(({ toMs }) => toMs === null);
   const merges = healed.map((each) => ({
     kind: "merge" as const,
@@ -31,8 +37,7 @@ export function experimentsOf(evidence: Evidence): readonly Candidate[] {
       away.filter(({ fromMs }) => fromMs <= each.healedMs).map(({ site }) => site),
       evidence.uploading(each.healedMs),
     ],
-    derive: () =>
-      mergeOf(each, surroundingsOf(each, healed), deliveryOf(evidence, first?.epoch ?? 0), evidence),
+    derive: () => mergeExperimentOf(each, evidence),
   }));
   return [...failovers, ...merges]
     .filter(({ fromMs }) => fromMs >= judge.forgottenUntilMs())

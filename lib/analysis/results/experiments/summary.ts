@@ -1,10 +1,18 @@
 /** An experiment's result in words, which are the same on every screen. */
 
-import { describeUnseenWrites, formatCount, formatDuration, listOf } from "../../../protocol/format";
+import {
+  describeTotalOf,
+  describeUnseenWrites,
+  formatCount,
+  formatDuration,
+  listOf,
+} from "../../../protocol/format";
 import type { SiteId } from "../../../protocol/ids";
 import type { ExperimentFigures } from "../../../protocol/lab/experiment";
+import type { Merge } from "../../../protocol/lab/merge";
 
-type Summary = { readonly headline: string[]; readonly detail: string };
+/** `aside` is about writes outside the experiment, and so only for the console and the report. */
+type Summary = { readonly headline: string[]; readonly detail: string; readonly aside?: string };
 type Of<Kind> = Extract<ExperimentFigures, { kind: Kind }>;
 type NameOf = (site: SiteId) => string;
 
@@ -40,23 +48,44 @@ function ofMerge(
     sites.length > 2 ? `${sites.length} absent sites` : listOf(sites.map(nameOf));
   const holders = undelivered.map(({ site }) => site);
   const unknown = missing.filter((site) => !holders.includes(site));
-  const { withinSides, outside } = concurrent;
   const notes = [
     waiting > 0 && `${formatCount(waiting, "more vote is", "more votes are")} still on ${namesOf(holders)}.`,
     unknown.length > 0 && `${namesOf(unknown)} may have more.`,
-    withinSides > 0 && `Concurrent votes on the same side caused ${withinSides} of the losses.`,
-    outside > 0 &&
-      `Outside the partition, last-write-wins dropped ${formatCount(outside, "concurrent vote")}.`,
+    merges && describeLww(merges),
   ];
-  const which = waiting + unknown.length > 0 ? "merged so far" : "cast while apart";
+  const which = waiting + unknown.length > 0 ? "merged so far" : "cast apart";
   const headline = merges
     ? [
-        `The CRDT kept ${merges.crdt === 2 ? "both" : `all ${merges.crdt}`} votes ${which}.`,
+        merges.isQuorum
+          ? `${merges.cast} votes were ${which}.`
+          : `The CRDT kept ${merges.crdt === 2 ? "both" : `all ${merges.crdt}`} votes ${which}.`,
         `Last-write-wins kept ${merges.lww}.`,
       ]
     : [
         "The sides have merged.",
         `${lostWrites === 0 ? "No saved write was" : formatCount(lostWrites, "saved write was", "saved writes were")} lost.`,
       ];
-  return { headline, detail: notes.filter(Boolean).join(" ") };
+  const outside = formatCount(concurrent.outside, "concurrent vote");
+  return {
+    headline,
+    detail: notes.filter(Boolean).join(" "),
+    ...(concurrent.outside > 0 && { aside: `Outside the partition, last-write-wins dropped ${outside}.` }),
+  };
+}
+
+/** The caption of a merge's last-write-wins bar. */
+export function describeLww({ bySide, isByUpdates }: Merge): string {
+  const winner = bySide.find(({ hasWon }) => hasWon);
+  const overwritten = bySide.reduce((sum, side) => sum + (side.overwritten ?? 0), 0);
+  const isSkewed = bySide.some(({ total }) => total?.skewMs !== undefined);
+  const why = isByUpdates
+    ? "had the most updates"
+    : isSkewed
+      ? "had the latest timestamp"
+      : "was written last";
+  const sentences = [
+    winner && `${describeTotalOf(winner.name)} ${why}.`,
+    overwritten > 0 && `Concurrent votes had already overwritten ${overwritten} of the lost ones.`,
+  ];
+  return sentences.filter(Boolean).join(" ");
 }

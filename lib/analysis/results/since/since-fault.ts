@@ -1,5 +1,6 @@
 /** Sorts each site's writes into those from before a fault, and those since by their outcome (H17). */
 
+import type { Side } from "../../../cluster/faults/sides";
 import { authorOf } from "../../../cluster/merge/write";
 import type { Cluster } from "../../../protocol/cluster";
 import { everySiteWrites, usesConsensus } from "../../../protocol/deciders";
@@ -11,13 +12,13 @@ import { healthyCondition, stalledMs, stopOf } from "../../history/cluster/condi
 import { lostDiskOf } from "../../history/cluster/faults";
 import type { ClusterHistory } from "../../history/cluster/history";
 import { generationIn } from "../../history/cluster/history";
-import { labelOfSide, sideAt, sidesToDraw } from "../../history/cluster/partitions";
 import type { OpFilter } from "../../history/late-requests";
 import type { Judge } from "../../history/writes/judge";
 import type { Divergence } from "../../history/writes/sides";
 import type { Write } from "../../history/writes/write";
-import { isDropped, isVote, madeAtMs, siteOf } from "../../history/writes/write";
+import { isDropped, isVote, madeAtMs } from "../../history/writes/write";
 import type { AckedWrite } from "../by-side";
+import type { VotesUnderLww } from "../votes";
 import type { Anchor } from "./anchor";
 import type { ReportedLog } from "./site-copy";
 import { createCommitTest, createHoldingTests, createLwwTotals, withReportedHolders } from "./site-copy";
@@ -38,6 +39,7 @@ type Evidence = SinceContext & {
   readonly anchor: Anchor | null;
   readonly history: ClusterHistory;
   readonly judge: Judge;
+  readonly votes: VotesUnderLww;
   readonly divergence: Divergence | null;
   readonly saved: ReadonlyMap<string, AckedWrite>;
   readonly isLate: OpFilter;
@@ -67,12 +69,18 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
   const subject = countsVotes ? onVotes : isAct || byPeople.length > 0 ? byPeople : all;
   const shown = subject.filter((write) => madeAtMs(write, view) <= reportedUntilMs);
   const rule = shown[0]?.era?.rule ?? "crdt";
-  const lwwTotalOf = countsVotes && rule.startsWith("lww") ? createLwwTotals(shown) : null;
+  const lwwTotalOf = countsVotes && rule.startsWith("lww") ? createLwwTotals(shown, evidence.votes) : null;
   const copies = copiesOf(all, view.members, evidence);
-  const isCommon = commonTest(copies, evidence);
+  const apart = mergeOnBoard(evidence);
+  const sides = apart?.sides ?? [];
+  const isCommon =
+    apart && cluster.mode === "active-active"
+      ? (write: Write) => !apart.sideOf(write) && !apart.isLater(write) && !isDropped(write)
+      : commonTest(copies, evidence);
   const counted = shown.filter(({ op }) => !evidence.isLate(op));
   const common = counted.filter(isCommon);
-  const { sides, sideOf } = originsOf(evidence);
+  const indexes = new Map<Side | undefined, number>(sides.map((side, index) => [side, index]));
+  const sideOf = (write: Write) => indexes.get(apart?.sideOf(write)) ?? -1;
   const added = counted.filter((write) => !isCommon(write)).map((write) => ({ write, side: sideOf(write) }));
   const stateOf = outcomeTest(all, lost, evidence);
   const isRecent = recencyTest(evidence);
@@ -94,7 +102,7 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
     }
     return {
       site,
-      before: common.filter((write) => total?.has(write) ?? (holds(write) && !lost.has(write))).length,
+      before: common.filter((write) => total?.has(write.op) ?? (holds(write) && !lost.has(write))).length,
       parts: [...parts.values()].sort((a, b) => (a.side ?? sides.length) - (b.side ?? sides.length)),
       isUnknown,
     };
@@ -111,8 +119,8 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
     ...(anchor && reportedUntilMs < anchor.atMs && { isCounting: true }),
     unit: countsVotes ? "vote" : "write",
     isTotal: countsVotes && isWhole && (rule === "crdt" || lwwTotalOf !== null),
-    sides,
-    lost: added.filter(({ write }) => lost.has(write) && isRecent(write)).length,
+    sides: sides.map(({ name }) => name),
+    lost: added.filter(({ write, side }) => lost.has(write) && (side !== -1 || isRecent(write))).length,
     ...(subject.some((write) => lost.has(write) && madeAtMs(write, view) > reportedUntilMs) && {
       hasMoreLost: true,
     }),
@@ -180,20 +188,10 @@ function recencyTest({ anchor, history }: Evidence) {
     wiped.some((site) => write.formerHolders.includes(site));
 }
 
-/** A write that was on its way at the fault is drawn on its own side, even if no other side has written. */
-function originsOf({ anchor, divergence, cluster }: Evidence) {
-  if (!anchor || !divergence || !everySiteWrites(cluster.mode)) return { sides: [], sideOf: () => -1 };
-  const { partition } = divergence;
-  const sides = (partition.healedMs ?? Infinity) < anchor.atMs ? [] : sidesToDraw(partition);
-  return {
-    sides: sides.map((side) => labelOfSide(partition, side)),
-    sideOf(write: Write): number {
-      const early =
-        write.atMs < partition.sinceMs ? sideAt(partition, siteOf(write), partition.sinceMs) : undefined;
-      const side = divergence.sideOf(write) ?? early;
-      return side ? sides.indexOf(side) : -1;
-    },
-  };
+/** Null if the latest partition was over before the board's fault. */
+function mergeOnBoard({ anchor, divergence, cluster }: Evidence): Divergence | null {
+  if (!anchor || !divergence || !everySiteWrites(cluster.mode)) return null;
+  return (divergence.partition.healedMs ?? Infinity) < anchor.atMs ? null : divergence;
 }
 
 /** The state of a write at a site that has it or once had it. Null if there is nothing to draw. */
@@ -206,8 +204,8 @@ function outcomeTest(writes: readonly Write[], lost: ReadonlySet<Write>, evidenc
     cluster.mode === "quorum" ||
     (cluster.mode === "active-passive" && cluster.ack !== "off" && cluster.ack !== "async");
   const isCommitted = waits ? createCommitTest(writes, isSaved, [...logs.values()]) : () => true;
-  return (write: Write, isHeld: boolean, lwwTotal?: ReadonlySet<Write>): Part["state"] | null => {
-    if (isHeld && lwwTotal && isCommitted(write)) return lwwTotal.has(write) ? "kept" : "lost";
+  return (write: Write, isHeld: boolean, lwwTotal?: ReadonlySet<string>): Part["state"] | null => {
+    if (isHeld && lwwTotal && isCommitted(write)) return lwwTotal.has(write.op) ? "kept" : "lost";
     if (lost.has(write)) return isHeld && judge.mayReturn(write.op, []) ? "only-here" : "lost";
     if (isDropped(write)) return isHeld ? "pending" : "discarded";
     if (!isHeld) return null;

@@ -1,10 +1,11 @@
 /** Which writes one site has. Its own trace may be late or have gaps, so a later write vouches for earlier ones. */
 
+import { addToGroup } from "../../../kernel/lists";
 import type { Position } from "../../../protocol/position";
-import { addToGroup, childrenIn } from "../../history/writes/key-state";
 import { byLwwOrder } from "../../history/writes/lww-order";
 import type { Write } from "../../history/writes/write";
 import { isDropped, isInPastOf } from "../../history/writes/write";
+import type { VotesUnderLww } from "../votes";
 
 /** The end of a running Raft site's log, by its own report. A follower traces an entry only once it is committed. */
 export type ReportedLog = { readonly end: Position; readonly committed: number };
@@ -41,18 +42,13 @@ export function createHoldingTests(writes: readonly Write[]) {
 }
 
 /** Under last-write-wins, a site's total consists of its latest vote and the votes that this one was added to. */
-export function createLwwTotals(votes: readonly Write[]) {
-  const byOp = new Map(votes.map((vote) => [vote.op, vote]));
-  const parents = new Map<Write, Write | undefined>();
-  for (const [op, children] of childrenIn(votes))
-    for (const child of children) parents.set(child, byOp.get(op));
+export function createLwwTotals(votes: readonly Write[], { totalOf }: VotesUnderLww) {
   const inOrder = votes.toSorted(byLwwOrder);
-  const totals = new Map<Write | undefined, Set<Write>>();
-  return (holds: (write: Write) => boolean): ReadonlySet<Write> => {
-    const latest = inOrder.findLast(holds);
-    const total = totals.get(latest) ?? new Set();
+  const totals = new Map<string, ReadonlySet<string>>();
+  return (holds: (write: Write) => boolean): ReadonlySet<string> => {
+    const latest = inOrder.findLast(holds)?.op ?? "";
+    const total = totals.get(latest) ?? totalOf(latest);
     totals.set(latest, total);
-    for (let vote = latest; vote !== undefined && !total.has(vote); vote = parents.get(vote)) total.add(vote);
     return total;
   };
 }

@@ -31,7 +31,7 @@ function partitionOf(...links: readonly Line[]) {
     ...writes.flat(),
   ))
     watch.add(event);
-  return watch.act(41_000).evidence().partitions.latest();
+  return watch.act(41_000).evidence().partitions.ofAct();
 }
 
 test.each([

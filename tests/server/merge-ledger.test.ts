@@ -1,0 +1,17 @@
+import { expect, test } from "vitest";
+import { playMerge } from "../oracle/merge-in-class";
+
+test.each([
+  { seed: 1, students: 60 },
+  { seed: 7, students: 8 },
+  { seed: 23, students: 8 },
+  { seed: 26, students: 8 },
+  { seed: 41, students: 8 },
+  { seed: 80, students: 8 },
+])(
+  "[H24] every page agrees with the ledger when $students students vote through a heal (seed $seed)",
+  async ({ seed, students }) => {
+    const { bySide } = await playMerge(seed, students);
+    expect(bySide.length).toBeGreaterThan(1);
+  },
+);
