@@ -19,7 +19,7 @@ import { previewImageRoute } from "./http/preview-images";
 import { createRouter } from "./http/router";
 import { visitorOf } from "./http/visitor";
 import { WebServer } from "./http/web-server";
-import { type Labs, type LabsOptions, openLabs, reconnectGraceMs } from "./lab/labs";
+import { type Labs, type LabsOptions, openLabs } from "./lab/labs";
 import { createMetrics, type Metrics } from "./metrics";
 import type { Peers } from "./peers/peers";
 import { createRateLimits } from "./rate-limits";
@@ -74,9 +74,8 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
   const notReady = async () => dispatcher.notReady() ?? (await probeStore());
   const http = new WebServer(dispatcher.listener, dev);
   if (config.trustProxy > 0 || options.join !== undefined) http.keepAliveTimeout = proxyIdleMs;
-  /** When the server began accepting sockets; null during start-up. */
-  let openedAt: number | null = null;
-  const isOpen = () => openedAt !== null && member?.isLeased() !== false;
+  let hasStarted = false;
+  const isOpen = () => hasStarted && member?.isLeased() !== false;
   const botHttp = createServer((_, response) => response.writeHead(404).end());
   const isMultiServer = options.join !== undefined;
   const io = createSocketServer(http, botHttp, { hosts, metrics, isOpen, isMultiServer });
@@ -98,7 +97,6 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
   const control = io.of(planes.control);
   const botPort = await listen(botHttp, { port: 0, host: "127.0.0.1" });
   const bots = createBots({ origin: `http://127.0.0.1:${botPort}`, clock, onError: onError("bots") });
-  const isSettling = () => openedAt === null || clock.now() - openedAt < reconnectGraceMs;
   const labs: Labs = await openLabs({
     version,
     bots,
@@ -107,7 +105,6 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
     clock,
     control,
     metrics,
-    isSettling,
     ownership: member ?? null,
     onError: onError("lab"),
     onLifecycle: options.onLifecycle ?? (() => {}),
@@ -147,7 +144,7 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
     ]),
   );
   member?.forward(http, { open: labs.open, metrics });
-  openedAt = clock.now();
+  hasStarted = true;
   return {
     port,
     labs,

@@ -12,7 +12,7 @@ export function noteIn(event: TraceEvent): Note | null {
 }
 
 function fromServer(note: Recorded) {
-  const { canWrite, serverDownMs, outdated, counted, byHand, stranded } = note;
+  const { canWrite, serverDownMs, blackout, outdated, counted, byHand, stranded } = note;
   if (canWrite !== undefined) {
     const { isInDoubt, isScenario = false, wasUnseen = false } = note;
     const state = isInDoubt ? "unknown" : canWrite ? "up" : "down";
@@ -20,6 +20,7 @@ function fromServer(note: Recorded) {
   }
   if (serverDownMs !== undefined)
     return { is: "server-outage", forMs: serverDownMs, isRestart: note.isRestart ?? false } as const;
+  if (blackout) return { is: "blackout", ...blackout } as const;
   if (outdated) return { is: "upgrade", site: outdated } as const;
   if (counted) return { is: "checkpoint", totals: counted } as const;
   if (byHand) return { is: "by-hand", ...byHand } as const;

@@ -85,10 +85,17 @@ export function createBroadcast(options: {
     return opened;
   }
 
+  /** After a restart, pages keep what they last saw until the stored trace has been read. This starts reading it. */
+  function isKnown(): boolean {
+    const unread = options.pods().filter((pod) => !pod.isComplete());
+    for (const pod of unread) void pod.loadStoredTrace();
+    return unread.length === 0;
+  }
+
   /** Skips empty rooms, since Socket.IO encodes a message even if it has no recipients. */
   function show(rooms: readonly SubscriberGroup[]): void {
     const present = rooms.filter((room) => room.hasSubscribers());
-    if (present.length === 0) return;
+    if (present.length === 0 || !isKnown()) return;
     const snapshot = options.snapshot();
     for (const room of present) room.show(snapshot);
   }
@@ -115,7 +122,7 @@ export function createBroadcast(options: {
   function subscribe(socket: ControlSocket, subscriber: Subscriber): void {
     const isSeat = typeof subscriber === "object";
     const room = isSeat ? seatsIn(subscriber.seatIn) : subscriber === "console" ? consoles : screens;
-    room.enter(socket, options.snapshot);
+    room.enter(socket, isKnown() ? options.snapshot : null);
     if (room === screens) return;
     const isSubscribed = (pod: PodId) => !isSeat || subscriber.seatIn === null || subscriber.seatIn === pod;
     for (const { id, timeline } of options.pods().filter((pod) => isSubscribed(pod.id))) {
@@ -149,7 +156,7 @@ export function createBroadcast(options: {
 type SubscriberGroup = {
   readonly room: string;
   readonly hasSubscribers: () => boolean;
-  readonly enter: (socket: ControlSocket, snapshot: () => LabSnapshot) => void;
+  readonly enter: (socket: ControlSocket, snapshot: (() => LabSnapshot) | null) => void;
   readonly show: (snapshot: LabSnapshot) => void;
 };
 
@@ -180,6 +187,7 @@ function createSubscriberGroup(
         return;
       }
       void socket.join([room, isFirst ? first : newcomers]);
+      if (snapshot === null) return;
       const current = restrict(snapshot());
       socket.emit("picture", isFirst ? current : [project(current)]);
     },

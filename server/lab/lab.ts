@@ -7,7 +7,7 @@ import { pausable, type ServerClock } from "../clock";
 import { type ControlPlane, consolesRoom, screensRoom } from "../gateway/rooms";
 import type { Metrics } from "../metrics";
 import { closeSeat } from "../pod/connections";
-import { createPod, type Pod, type PodOptions } from "../pod/pod";
+import { createPod, type Pod } from "../pod/pod";
 import type { LabStore, TraceSummary } from "../store/lab-store";
 import { type Broadcast, createBroadcast, pruneHealthyLinks } from "./broadcast";
 import { type Conductor, createConductor } from "./class/conductor";
@@ -67,7 +67,6 @@ export type LabOptions = {
   readonly metrics: Metrics;
   readonly bots: Bots;
   readonly version: string;
-  readonly isSettling: PodOptions["isSettling"];
 };
 
 const emptyTraceSummary: TraceSummary = { events: 0, lastE: {} };

@@ -13,7 +13,7 @@ import { hashSecret, matchesHash, newCode, newSecret } from "../secrets";
 import type { LabStore } from "../store/lab-store";
 import { isFenced } from "../store/redis";
 import type { LabEventOf } from "./events";
-import { type Lab, type LabOptions, openLab } from "./lab";
+import { type Lab, openLab } from "./lab";
 import { createLabLog } from "./log";
 import { foldLab, initialLabState } from "./state";
 
@@ -59,14 +59,11 @@ export type LabsOptions = {
   readonly metrics: Metrics;
   readonly bots: Bots;
   readonly version: string;
-  readonly isSettling: LabOptions["isSettling"];
   /** Null in a single-server deployment, where this server owns every lab. */
   readonly ownership: Pick<Ownership, "reserve" | "release"> | null;
 };
 
 const sweepEveryMs = 5_000;
-/** Time for pages to reconnect: their longest retry interval plus connection set-up. */
-export const reconnectGraceMs = 3_000;
 
 const labMissingMessage =
   "The server cannot find this lab at the moment: it may have been started without its data. This tab's data is safe.";
@@ -164,13 +161,11 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
   }
 
   async function load(code: LabCode): Promise<void> {
-    const loadedAt = clock.now();
-    const isSettling = () => options.isSettling() || clock.now() - loadedAt < reconnectGraceMs;
     try {
       const events = await store.read(code);
       if (events.length === 0) return;
       const log = createLabLog(store, foldLab(events));
-      labs.set(code, await openLab({ ...options, onError: errorsOf(code), isSettling, log }));
+      labs.set(code, await openLab({ ...options, onError: errorsOf(code), log }));
       labs.get(code)?.rest.beginNow();
     } catch (error) {
       onError(error, code);

@@ -47,7 +47,7 @@ export type CoordinatorHostOptions = {
   /** Fences a site's incarnation. Resolves to true once it is known to have stopped. */
   readonly fence: (site: SiteId, incarnation: number) => Promise<boolean>;
   readonly onError: (error: unknown) => void;
-  readonly isAwaitingReconnects?: () => boolean;
+  readonly isBlackedOut?: () => boolean;
   /** Lets tests substitute the state machine. */
   readonly create?: () => Coordinator;
 };

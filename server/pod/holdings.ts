@@ -126,7 +126,7 @@ export function createHoldings({ evidence, view, heard, isReplacement, clock, on
       const before = reportOf(site, round) ?? reportOf(site);
       const seenApart = before?.isApart ? seen : (before?.seenApart ?? {});
       if (round.size === 0) cancelRound = clock.after(maxRoundMs, publishRound);
-      const report = { holding, seen, generation, isApart: isCut(), seenApart };
+      const report = { holding, seen, generation, isApart: evidence.isComplete() && isCut(), seenApart };
       round.set(site, report);
       // A site's first report is published at once, so that its row on the board is not empty.
       if (before === undefined) reports.set(site, report);

@@ -15,20 +15,13 @@ import type { TraceBody } from "../../lib/protocol/trace";
 import type { View } from "../../lib/protocol/view";
 import { offlineForMs } from "../../lib/teaching/lesson/by-hand";
 import { watchedUntilMs } from "../../lib/teaching/lesson/result";
+import { plannedAbsences } from "../../lib/teaching/lesson/runs";
 import { taskOf } from "../../lib/teaching/lesson/submissions";
 import { cityById } from "../catalogue";
 import type { ServerClock } from "../clock";
 import { hintsAboutOldTabs } from "../gateway/first-version";
 import type { LabLog } from "../lab/log";
-import {
-  type LabPod,
-  type LabState,
-  podOf,
-  runnersOf,
-  type SeatState,
-  seatsOf,
-  servedBy,
-} from "../lab/state";
+import { type LabPod, type LabState, podOf, runnersOf, seatsOf, servedBy } from "../lab/state";
 import type { Metrics } from "../metrics";
 import type { LabStore, TraceSummary } from "../store/lab-store";
 import { type Attendance, createAttendance } from "./attendance";
@@ -115,8 +108,6 @@ export type PodOptions = {
   readonly onMetricsChange: () => void;
   readonly onError: (error: unknown) => void;
   readonly metrics: Metrics;
-  /** True just after start-up, while pages are still reconnecting. */
-  readonly isSettling: () => boolean;
   readonly isAwake: () => boolean;
 };
 
@@ -166,9 +157,7 @@ export function createPod(options: PodOptions): Pod {
     isTaskLocal: () => (log.state().oneCluster ? cluster().writeAt !== "reject" : act?.task.by === "site"),
   });
   const relay = createRelay({ faults: state().faults, timing: clock });
-  const coordinator = startCoordinator(options, sites, { connections, trace, edge }, (site) =>
-    reachability.unseen().includes(site),
-  );
+  const coordinator = startCoordinator(options, sites, { connections, trace, edge }, () => reachability);
   const ageMs = memory === null ? 0 : trace.nowMs();
   const firstNumber = Math.floor(ageMs) + 1;
   const isEmpty = createIdleCheck(connections, clock.now);
@@ -224,7 +213,7 @@ export function createPod(options: PodOptions): Pod {
       .map(({ site }) => site);
   }
 
-  const reachability = createReachability({
+  const reachability: Reachability = createReachability({
     timing: clock,
     connections,
     trace,
@@ -233,7 +222,11 @@ export function createPod(options: PodOptions): Pod {
     heartbeatMs: () => cluster().detector.heartbeatMs,
     isPaused: (site) => siteCondition(state().faults, site).paused,
     recorded: () => (evidence.isComplete() ? history : null),
-    isSettling: options.isSettling,
+    isAskedAway(site) {
+      const run = log.state().class?.lessonState.run;
+      return run != null && plannedAbsences(run).includes(site);
+    },
+    isHidden: (site) => coordinator.snapshot().sites.some((each) => each.site === site && each.hidden),
   });
   const attendance = createAttendance({
     connections,
@@ -284,6 +277,7 @@ export function createPod(options: PodOptions): Pod {
     silentSinceMs: reachability.silentSinceMs,
     returning: sites.filter(reachability.isReturning),
     unseen: reachability.unseen(),
+    awaited: reachability.blackout.isOn() ? reachability.blackout.awaited() : undefined,
     reports,
     ...evidence.now(),
     // The class should watch the coordinator detect a crash. It knows at once only whom it has fenced.
@@ -375,17 +369,16 @@ function clientCitiesOf(lab: LabState, id: PodId): ReadonlyMap<SiteId, SiteId> {
 
 /** Wires the coordinator to the sockets, the lab's log and node fencing. */
 function startCoordinator(
-  { log, id, clock, onChange, onError, isSettling }: PodOptions,
+  { log, id, clock, onChange, onError }: PodOptions,
   sites: readonly SiteId[],
   { connections, trace, edge }: Pick<Pod, "connections" | "trace" | "edge">,
-  isUnseen: (site: SiteId) => boolean,
+  reachability: () => Reachability,
 ): CoordinatorHost {
   const state = () => podOf(log.state(), id);
   const { cluster, memory } = state();
   const record = (body: TraceBody) => trace.record("coordinator", body);
-  const isBack = ({ site }: SeatState) => connections.at(site)?.sockets.coordination !== undefined;
   const coordinator: CoordinatorHost = createCoordinatorHost({
-    isAwaitingReconnects: () => memory !== null && isSettling() && !runnersOf(log.state(), id).every(isBack),
+    isBlackedOut: () => reachability().blackout.isOn(),
     sites,
     cluster,
     memory,
@@ -402,7 +395,7 @@ function startCoordinator(
       connections,
       timing: clock,
       record,
-      isUnseen,
+      isUnseen: (site) => reachability().unseen().includes(site),
       faults: () => state().faults,
       cluster: () => coordinator.snapshot().view.cluster,
     }),

@@ -3,6 +3,7 @@ import { every, type Timing } from "../../lib/cluster/net/timing";
 import type { Json } from "../../lib/kernel/json";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { SeatState } from "../lab/state";
+import { type Blackout, createBlackout } from "./blackout";
 import type { Connections } from "./connections";
 import type { PodTrace } from "./pod-trace";
 
@@ -23,6 +24,7 @@ export type Reachability = {
   readonly unreachable: () => readonly SiteId[];
   /** The site has only just come back, so its first heartbeat may still be on its way. */
   readonly isReturning: (site: SiteId) => boolean;
+  readonly blackout: Pick<Blackout, "isOn" | "awaited">;
   readonly close: () => void;
 };
 
@@ -36,7 +38,9 @@ type ReachabilityOptions = {
   readonly isPaused: (site: SiteId) => boolean;
   /** Null until the trace from before a server restart has been read. */
   readonly recorded: () => ClusterHistory | null;
-  readonly isSettling: () => boolean;
+  /** The act has asked this site's student to close the tab or go offline. */
+  readonly isAskedAway: (site: SiteId) => boolean;
+  readonly isHidden: (site: SiteId) => boolean;
   readonly onChange: () => void;
 };
 
@@ -64,6 +68,25 @@ export function createReachability(options: ReachabilityOptions): Reachability {
   const isRestart = options.recorded() === null;
   const openedMs = trace.nowMs();
   const stopTicking = every(options.timing, tickMs, tick);
+  const heartbeatMs = () => Math.max(minHeartbeatMs, options.heartbeatMs());
+  const wasAbsent = (site: SiteId) =>
+    options
+      .recorded()
+      ?.absences()
+      .some((absence) => absence.site === site && absence.toMs === null) === true;
+  const blackout = createBlackout({
+    ...options,
+    isRestart,
+    wasAbsent,
+    silenceMs: () => overdueHeartbeats * heartbeatMs(),
+    isConnected: (site) => connections.at(site)?.sockets.coordination !== undefined,
+    isExcused: (site) =>
+      away.get(site) === "stopped" ||
+      isPaused(site) ||
+      options.isAskedAway(site) ||
+      options.recorded()?.knownCondition().crashed.has(site) === true,
+    record: (body) => trace.record("coordinator", body),
+  });
 
   function record(verb: string, fields: Json): void {
     trace.record("coordinator", { kind: "fault", verb, fields, cause: "accident" });
@@ -95,7 +118,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
 
   function missedHeartbeats(site: SiteId): number {
     const ticks = lastContact.get(site)?.ticks ?? 0;
-    return ticks === 0 ? 0 : ((ticks - 1) * tickMs) / Math.max(minHeartbeatMs, options.heartbeatMs());
+    return ticks === 0 ? 0 : ((ticks - 1) * tickMs) / heartbeatMs();
   }
 
   const isOverdue = (site: SiteId) => missedHeartbeats(site) >= overdueHeartbeats;
@@ -107,7 +130,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
       if (missedHeartbeats(site) >= unreachableHeartbeats)
         markUnreachable(site, "no heartbeat", contact.atMs);
     }
-    if (inherited !== null && !(isRestart && options.isSettling())) accountFor(inherited);
+    if (inherited !== null && !blackout.isOn()) accountFor(inherited);
   }
 
   /** Begins the absences of students who have not connected and, after a server restart, ends those of the others. */
@@ -117,7 +140,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
     inherited = null;
     for (const { site, incarnation, isBot } of seats) {
       if (away.has(site)) continue;
-      if (recorded.absences().some((absence) => absence.site === site && absence.toMs === null)) {
+      if (wasAbsent(site)) {
         away.set(site, "lost");
         markReachable(site, incarnation);
       } else if (!isBot && connections.at(site) === null)
@@ -132,6 +155,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
   return {
     recordContact(site) {
       lastContact.set(site, { atMs: trace.nowMs(), ticks: 0 });
+      blackout.recordContact(site);
       markReachable(site);
     },
     recordPause(site, isConfirmed) {
@@ -164,6 +188,10 @@ export function createReachability(options: ReachabilityOptions): Reachability {
     unreachable: () =>
       away.size === 0 ? [] : options.seats().flatMap(({ site }) => (away.has(site) ? [site] : [])),
     isReturning,
-    close: stopTicking,
+    blackout,
+    close() {
+      stopTicking();
+      blackout.close();
+    },
   };
 }

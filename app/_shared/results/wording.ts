@@ -7,6 +7,7 @@ import type { FigureName } from "@/lib/protocol/lab/figures";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import { describeInconclusive } from "@/lib/teaching/lesson/inconclusive";
 import type { NameOf } from "../site/names";
+import { blackoutText } from "../site/outage-reason";
 import { verdictOf } from "./attempts";
 import { figureTable } from "./figures/all";
 import type { FigureValue } from "./figures/figure";
@@ -86,6 +87,7 @@ function notesOn(result: ClassResult, unit: string, nameOf: NameOf): string {
     result.refusal ??
       (inconclusive && !result.skippedFault && describeInconclusive(inconclusive, result.wasInterrupted)),
     shortfall && `This run had ${formatCount(shortfall.sites, "server")} instead of ${shortfall.planned}.`,
+    naps.length > 0 && result.wasInterrupted && inconclusive !== "disturbed" && blackoutText,
     naps.length === 1 && `There was 1 unplanned failover, ${moves}.`,
     naps.length > 1 &&
       `There were ${naps.length} unplanned failovers, ${naps.length > maxNamed ? "including " : ""}${moves}.`,

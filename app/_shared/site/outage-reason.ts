@@ -1,6 +1,8 @@
 import { votersOf } from "@/lib/protocol/deciders";
 import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
 
+export const blackoutText = "The lab server lost contact with the class.";
+
 /** The sites that the situation's reason names. */
 export function sitesInReason({ sites, situation }: SeatPod): SeatPod["sites"] {
   return sites.filter(({ id }) => situation.reason?.sites.includes(id));
@@ -17,6 +19,8 @@ export function describeOutageReason(pod: SeatPod, ownSite?: string): string | n
   const [site] = sitesInReason(pod);
   if (is !== "outage") return null;
   switch (reason?.kind) {
+    case "blackout":
+      return blackoutText;
     case "balancer":
       return "The load balancer is down.";
     case "no-majority": {

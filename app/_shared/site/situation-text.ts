@@ -23,6 +23,8 @@ export function describeReason(pod: PodSnapshot): string | null {
   switch (kind) {
     case "starting":
       return "Starting the cluster…";
+    case "blackout":
+      return "Waiting for the sites to reconnect.";
     case "absent": {
       if (sites.every(isUnreachable)) return `${describeUnreachable(sites.map(({ city }) => city))}.`;
       const [absence, ...others] = new Set(sites.map(absenceOf));

@@ -48,8 +48,10 @@ export function attribute(
     ...(plan === undefined ? [] : history.reports.serverOutages),
   ];
 
-  function isUnplanned({ kind, cause, from, failedMs, decidedMs, handover }: ExplainedChange): boolean {
+  function isUnplanned(change: ExplainedChange): boolean {
+    const { kind, cause, from, failedMs, decidedMs, handover } = change;
     if (plan === undefined) return false;
+    if (change.isDueToBlackout) return true;
     const isPhysical = cause?.cause === "accident" && !wasAsked(cause.site, cause.atMs);
     if (failedMs === null)
       return cause === null ? kind === "false" && (!handover || handover.cause === "silent") : isPhysical;

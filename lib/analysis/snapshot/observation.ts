@@ -39,6 +39,8 @@ export type PodObservation = {
   readonly returning?: readonly SiteId[];
   /** Sites that may be running although the lab server has no current report from them. */
   readonly unseen?: readonly SiteId[];
+  /** Set in a blackout: the sites that the lab server is still waiting for. */
+  readonly awaited?: readonly SiteId[] | undefined;
   /** The peers that each site last said it heard without the lab server. */
   readonly directLinks?: ReadonlyMap<string, readonly SiteId[]>;
   /** The act sends students offline. A site that the lab isolates for its student is shown like one that is offline. */

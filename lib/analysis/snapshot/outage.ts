@@ -10,7 +10,11 @@ export function timeOutage(outage: Outage, history: ClusterHistory, pod: PodObse
   const { lastOkMs, firstOkMs } = outage;
   const failedMs = firstOkMs === null ? failedMsOf(outage, history, pod) : null;
   const fromMs = Math.min(lastOkMs, failedMs ?? lastOkMs);
-  if (history.wasInterrupted(fromMs, firstOkMs ?? pod.nowMs) || continuesRestart(outage, history))
+  if (
+    (pod.awaited && firstOkMs === null) ||
+    history.wasInterrupted(fromMs, firstOkMs ?? pod.nowMs) ||
+    continuesRestart(outage, history)
+  )
     return { ...outage, wasInterrupted: true };
   return failedMs === null ? outage : { ...outage, failedMs };
 }

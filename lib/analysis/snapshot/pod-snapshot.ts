@@ -71,6 +71,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
 
       function presenceOf(): Presence {
         if (!isHeld) return "empty";
+        if (sources.awaited?.includes(site)) return "reconnecting";
         if (unreachable.includes(site) || (status === "dead" && sources.overdue?.includes(site)))
           return "unreachable";
         if (stop !== undefined) return stop === "fenced" ? stop : "crashed";
@@ -121,12 +122,18 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     conflicts: conflicts.map((conflict) => conflictSnapshot(conflict, nameOf)),
     sides: knownSides(sides, linked, sources),
     ...(isBalancerDown(sources) && { isBalancerDown: true as const }),
-    ...countdownOf(sources),
+    ...(sources.awaited === undefined && countdownOf(sources)),
     cutSinceMs: sources.cut?.sinceMs ?? null,
     nowMs: sources.nowMs,
   };
   const isNew = sources.lastSavedMs === null && sources.lastFaultMs === null;
-  const situation = situationOf(pod, availabilityIn(sources), actingPrimariesOf(sources), isNew);
+  const situation = situationOf(
+    pod,
+    availabilityIn(sources),
+    actingPrimariesOf(sources),
+    isNew,
+    sources.awaited,
+  );
   const isUnwritable = situation.is === "outage" && sources.outage?.firstOkMs !== null;
   const since = sources.since?.({
     nowMs: pod.nowMs,
@@ -135,7 +142,8 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     logs: raftLogsOf(sources),
   });
   const snapshot = { ...pod, situation, ...(isUnwritable && { isUnwritable }) };
-  return since
+  const isOnlyBlackout = sources.awaited && since?.fault?.kind === "absence";
+  return since && !isOnlyBlackout
     ? { ...snapshot, since, sides: pod.sides.map((side) => sinceFork(side, since, view)) }
     : snapshot;
 }

@@ -143,11 +143,20 @@ export function knownSides(
   linked: readonly SiteId[],
   pod: PodObservation,
 ): SideSnapshot[] {
-  if (sides.length === 0 || mayBridgeCut(linked, pod)) return [];
-  const judged = sideSnapshots(sides, sidesFrom(pod, linked));
-  return judged.every(({ canWrite }) => !canWrite) && (mayWriteUnwitnessed(pod) || mayWriteOffline(pod))
+  const { awaited } = pod;
+  if (sides.length === 0 || (!awaited && mayBridgeCut(linked, pod))) return [];
+  // A blackout changes no link between the sites, so it ends no partition.
+  const judged = sideSnapshots(sides, sidesFrom(pod, awaited ?? linked), (site) => isStarting(site, pod));
+  const isInDoubt = () => mayWriteUnwitnessed(pod) || mayWriteOffline(pod);
+  return !awaited && judged.every(({ canWrite }) => !canWrite) && isInDoubt()
     ? []
     : sidesAsServed(judged, pod.cities, pod.isRouted);
+}
+
+/** The lab server has neither heard from the site nor given up on it, as with its bots after a restart. */
+function isStarting(site: SiteId, { held, unreachable, coordinator }: PodObservation): boolean {
+  const belief = coordinator.sites.find((each) => each.site === site);
+  return held.has(site) && unreachable?.includes(site) === false && belief?.incarnation === 0;
 }
 
 /** Puts each routed client on the side that serves it, since no partition lies between the two. */
@@ -176,9 +185,15 @@ export function sidesAsServed(
   }));
 }
 
-/** Snapshots of the sides that have a running site. Empty unless there are at least two. */
-export function sideSnapshots(sides: readonly SideWrites[], sources: SideSources): SideSnapshot[] {
-  const living = sides.filter(({ sites }) => sites.some((site) => sources.refusals.has(site)));
+/** Snapshots of the sides that have a running or starting site. Empty unless there are at least two. */
+export function sideSnapshots(
+  sides: readonly SideWrites[],
+  sources: SideSources,
+  isExpected = (_: SiteId) => false,
+): SideSnapshot[] {
+  const living = sides.filter(({ sites }) =>
+    sites.some((site) => sources.refusals.has(site) || isExpected(site)),
+  );
   return living.length > 1 ? evaluateSides(living, sources) : [];
 }
 

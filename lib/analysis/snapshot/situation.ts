@@ -15,12 +15,16 @@ import type { Availability } from "../history/cluster/server-reports";
 type Pod = Omit<PodSnapshot, "situation">;
 type Sites = readonly PodSiteSnapshot[];
 
-/** The `acting` sites say that they accept writes as the primary. A new cluster has had no fault and saved no write. */
+/**
+ * The `acting` sites say that they accept writes as the primary. A new cluster has had no fault and saved no write. The
+ * `awaited` sites have yet to reconnect after a blackout, which explains whatever else seems wrong.
+ */
 export function situationOf(
   pod: Pod,
   availability: Availability,
   acting: readonly SiteId[],
   isNew = false,
+  awaited?: readonly SiteId[],
 ): Situation {
   const primaries = primariesOf(pod, acting);
   const leading = everySiteWrites(pod.view.cluster.mode)
@@ -34,9 +38,11 @@ export function situationOf(
   const hasRole = only?.status === "partitioned" ? acting.includes(only.id) : only?.role === "primary";
   const primary = only && hasRole && rival === undefined ? only.id : null;
   const situation = (is: Situation["is"], reason: Reason | null) => ({ is, reason, primaries, primary });
-  const reason = seedWait(pod) ?? hiddenFault(pod) ?? writerFault(pod, leading, primary) ?? otherFault(pod);
+  const blackout: Reason | undefined = awaited && { kind: "blackout", sites: [...awaited] };
+  const reason =
+    blackout ?? seedWait(pod) ?? hiddenFault(pod) ?? writerFault(pod, leading, primary) ?? otherFault(pod);
   if (isNew && isStarting(pod, reason)) return situation("degraded", general("starting"));
-  if (availability === "down") return situation("outage", outageReasonOf(pod));
+  if (availability === "down") return situation("outage", blackout ?? outageReasonOf(pod));
   if (writers.length > 1) return situation("split-brain", at("rival-primaries", writers));
   if (pod.sides.length > 0) return situation("partition", reason);
   if (availability === "unknown") return situation("unknown", reason);

@@ -70,7 +70,7 @@ function handle(turn: Turn, input: CoordinatorInput): void {
       onDisconnected(turn, memberOf(pod, input.site));
       return;
     case "tick":
-      onTick(turn);
+      onTick(turn, input.isBlackedOut);
       return;
     case "configure":
       outputs.push({ type: "answer", refused: configure(turn, input.cluster, input.presets) });
@@ -203,15 +203,18 @@ function recordDiagnosis({ outputs }: Turn, member: Member, { state, evidence }:
   outputs.push({ type: "record", event: { kind: "detect", target: member.site, state, evidence } });
 }
 
-function onTick(turn: Turn): void {
+function onTick(turn: Turn, isBlackedOut = false): void {
   const { pod, now } = turn;
   const rule = pod.view.cluster.detector;
   const gapMs = now - pod.lastTick;
   pod.lastTick = now;
-  if (isLateTick(gapMs, tickMs, rule)) {
-    restartSilenceTimers(pod.sites.values(), now);
+  const isLate = isLateTick(gapMs, tickMs, rule);
+  if (isLate) {
     const text = `The coordinator was paused for ${seconds(gapMs)}, so failure timeouts were restarted.`;
     turn.outputs.push({ type: "record", event: { kind: "note", text, serverDownMs: gapMs } });
+  }
+  if (isLate || isBlackedOut) {
+    restartSilenceTimers(pod.sites.values(), now);
     return;
   }
   allowForLateness(turn, latenessOf(gapMs, tickMs));

@@ -45,8 +45,8 @@ export type CoordinatorInput =
   | { readonly type: "connected"; readonly mono: number; readonly site: SiteId; readonly incarnation: number }
   /** The connection closed: a hint (suspect), never a proof. */
   | { readonly type: "disconnected"; readonly mono: number; readonly site: SiteId }
-  /** Sent every `tickMs`. A late tick declares no site dead. */
-  | { readonly type: "tick"; readonly mono: number }
+  /** Sent every `tickMs`. It declares no site dead if it is late, or if the host `isBlackedOut` and cannot hear them. */
+  | { readonly type: "tick"; readonly mono: number; readonly isBlackedOut?: boolean | undefined }
   /** `presets` names the old and new configuration, for messages. */
   | {
       readonly type: "configure";

@@ -35,11 +35,8 @@ type CoordinatorHostOptions = {
   readonly sites: readonly SiteId[];
   readonly cluster: Cluster;
   readonly memory: CoordinatorMemory | null;
-  /**
-   * Suppresses ticks while sites are still reconnecting, as after a server restart, so that they are not declared
-   * dead.
-   */
-  readonly isAwaitingReconnects?: (() => boolean) | undefined;
+  /** True while the host has lost its sites through no fault of theirs, so that they are not declared dead. */
+  readonly isBlackedOut?: (() => boolean) | undefined;
   /** Overrides the state machine, so that tests can inject a faulty one. */
   readonly create?: (() => Coordinator) | undefined;
 };
@@ -156,9 +153,9 @@ export function createCoordinatorHost(
 
   begin();
   queue.drain();
-  const stopTicking = every(timing, tickMs, () => {
-    if (options.isAwaitingReconnects?.() !== true) input((mono) => ({ type: "tick", mono }));
-  });
+  const stopTicking = every(timing, tickMs, () =>
+    input((mono) => ({ type: "tick", mono, isBlackedOut: options.isBlackedOut?.() })),
+  );
   return {
     input,
     whenDone: queue.whenDone,

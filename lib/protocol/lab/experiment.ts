@@ -12,7 +12,7 @@ const outcomeSchema = z.discriminatedUnion("kind", [
     to: siteIdSchema,
     /** Null if the old primary had not failed, or the lab did not see the whole failover. */
     tookMs: z.nullable(z.number()),
-    trigger: z.nullable(z.enum(["election", "timeout", "release", "operator"])),
+    trigger: z.nullable(z.enum(["election", "timeout", "release", "operator", "lab-server"])),
     /** The old primary has not reported since, so `lostWrites` is a lower bound. */
     isLowerBound: z.optional(z.boolean()),
   }),

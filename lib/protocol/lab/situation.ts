@@ -13,7 +13,7 @@ export const presenceSchema = z.enum([
   "silent",
   /** The lab server cannot reach its tab, and cannot tell whether it has crashed or is offline. */
   "unreachable",
-  /** It is back, but the coordinator has not had a heartbeat from it yet. */
+  /** It is back, or expected back after a blackout, but the coordinator has not had a heartbeat from it yet. */
   "reconnecting",
   "asleep",
   /** A seat has claimed it, but it has never started. */
@@ -26,6 +26,8 @@ export type Presence = z.infer<typeof presenceSchema>;
 const reasonSchema = z.object({
   kind: z.enum([
     "starting",
+    /** The lab server has lost contact with the class, and is waiting for these sites to reconnect. */
+    "blackout",
     "balancer",
     /** Every site is waiting to copy the data from this one. */
     "awaiting-seed",

@@ -57,6 +57,8 @@ export const teacherSnapshotSchema = z.object({
   counts: z.array(count),
   /** The city of each present student who has not yet done what the act asks. All, before anything is asked. */
   quiet: z.array(siteIdSchema),
+  /** How many have done it. In a blackout, both count every student as present. */
+  done: z.optional(count),
   /** Attempts to join that were refused because the class is full. Absent once there is room again. */
   refusedJoins: z.optional(count),
   /** Newcomers, now in the city `from`, who ask for an absent student's `site`. Oldest first. */

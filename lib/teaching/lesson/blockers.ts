@@ -41,8 +41,9 @@ export function blockerOf(
   run: PlayingRun,
   atMs: number,
   { phones, failed }: Progress,
-): Blocker | null {
+): PlayingRun["blockedBy"] {
   if (phones === undefined || failed === undefined) return null;
+  if (phones.isBlackedOut) return "blackout";
   if (!run.isPlayed) {
     if (run.hasLeaderFailed) return null;
     const isReady = run.readiness === "ready";
@@ -82,7 +83,8 @@ export function describeBlocker(blocker: Blocker): (typeof texts)[Blocker] {
   return texts[blocker];
 }
 
-/** Nobody is told to vote while a button may be closed. */
+/** Nobody is told to vote while a button may be closed, and a blackout asks nothing of the class. */
 export function shownBlocker({ blockedBy, voting }: PlayingRun): Blocker | null {
+  if (blockedBy === "blackout") return null;
   return voting.is === "waiting" || voting.is === "extended" ? blockedBy : null;
 }

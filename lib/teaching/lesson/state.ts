@@ -74,6 +74,8 @@ const progressSchema = z.object({
     z.object({
       /** Sites that are running and whose heartbeats are on time. */
       awake: z.array(siteIdSchema),
+      /** The lab server has lost the whole class, so the other fields say nothing about the students. */
+      isBlackedOut: z.optional(z.literal(true)),
       /** Sites that announced their shutdown, which a sleeping phone never does. */
       shutDown: z.array(siteIdSchema),
       /** Sites away for longer than a reload takes. Absent in older logs, which asked only the sites that a step names. */
@@ -253,7 +255,7 @@ export type PlayingRun = RunRecord & {
   readonly hasLeaderFailed: boolean;
   /** Faults and timers wait until the pod has been ready once. */
   readonly readiness: "unchecked" | "starting" | "ready";
-  readonly blockedBy: Blocker | null;
+  readonly blockedBy: Blocker | "blackout" | null;
   /** The sites behind placeholders such as `$leader`. Null until the act's first verb needs them. */
   readonly places: ResolvedPlaceholders | null;
   /** When the latest step of the script began or was completed. Before the first, when the wait for it began. */

@@ -74,6 +74,7 @@ function healAtEnd(act: Act, run: ActRun): RunTurn<ActRun> {
 function playScript(act: Act, before: ActRun, atMs: number, progress: Progress): RunTurn<ActRun> {
   if (before.step === "explain") return { run: before, commands: [] };
   if (before.step === "predict") return { run: trackPrimary(act, before, progress), commands: [] };
+  if (progress.phones?.isBlackedOut) return { run: trackBlocker(act, before, atMs, progress), commands: [] };
   const checked =
     returnedEarly(before, atMs, progress).length > 0 ? withDeviation(before, "off-script") : before;
   const tracked = trackOfflinePhones(act, trackPrimary(act, checked, progress), progress);
@@ -217,7 +218,7 @@ function isDue(faultStep: BreakVerb, run: PlayingRun, atMs: number, progress: Pr
 
 /** When the act will advance to its next fault or its result. Null if that depends on more than time. */
 export function nextTransitionAt(act: Act, run: PlayingRun, progress: Progress): number | null {
-  if (run.readiness !== "ready") return null;
+  if (run.readiness !== "ready" || run.blockedBy === "blackout") return null;
   if (isHeldForVoting(run)) return null;
   const faultStep = act.break[run.done];
   if (faultStep === undefined) return resultDueAt(act, run, progress);

@@ -71,7 +71,6 @@ type ConductorOptions = {
   readonly openPod: (id: PodId, run: ActRun) => Promise<void>;
   readonly closePod: (pod: Pod) => Promise<void>;
   readonly currentPod: () => Pod | undefined;
-  readonly isSettling: () => boolean;
   readonly onChange: () => void;
   /** Broadcasts immediately, so that the teacher sees the effect of Next. */
   readonly broadcastNow: () => void;
@@ -170,11 +169,13 @@ export function createConductor(options: ConductorOptions): Conductor {
 
   /** Once a student has saved a write, only the teacher may discard the pod. */
   function needsOtherSites(): boolean {
-    // After a restart everybody seems asleep until they have reconnected.
-    if (ifPlaying(classState().lessonState.run)?.blockedBy !== "too-few-awake" || options.isSettling())
-      return false;
+    if (ifPlaying(classState().lessonState.run)?.blockedBy !== "too-few-awake") return false;
     const pod = currentPod();
-    return pod?.isComplete() === true && Object.keys(pod.counts().savedByStudents()).length === 0;
+    return (
+      pod?.isComplete() === true &&
+      !pod.reachability.blackout.isOn() &&
+      Object.keys(pod.counts().savedByStudents()).length === 0
+    );
   }
 
   /** Carries out whatever the lesson's state calls for. */

@@ -41,6 +41,7 @@ export function progressOf(pod: Pod, lab: LabState): Progress {
     },
     phones: {
       awake,
+      ...(pod.reachability.blackout.isOn() && { isBlackedOut: true }),
       shutDown: sites.flatMap(({ site, hasLeft }) => (hasLeft ? site : [])),
       gone: pod
         .absences()

@@ -23,8 +23,6 @@ type ResultsOptions = {
   readonly clock: ServerClock;
   readonly currentPod: () => Pod | undefined;
   readonly classState: () => ClassState;
-  /** True just after start-up, while pages are still reconnecting. */
-  readonly isSettling: () => boolean;
   readonly onMeasured: (event: LessonEventOf<"measured">) => void;
   readonly onError: (error: unknown) => void;
 };
@@ -95,7 +93,10 @@ export function createResults(options: ResultsOptions): Results {
   }
 
   function refresh(): void {
-    const now = classState().lessonState.run?.step === "explain" && !options.isSettling() ? due() : null;
+    const now =
+      classState().lessonState.run?.step === "explain" && !options.currentPod()?.reachability.blackout.isOn()
+        ? due()
+        : null;
     const nowMs = clock.now();
     if (now?.run.round !== wait?.round) wait = null;
     if (now === null) return;

@@ -1,7 +1,6 @@
 import type { SeatCounts } from "../../../lib/analysis/results/by-city";
 import { candidatesIn } from "../../../lib/cluster/coordinator/candidates";
 import { isDisruptive } from "../../../lib/cluster/faults/all";
-import type { SiteId } from "../../../lib/protocol/ids";
 import type { CitySnapshot } from "../../../lib/protocol/lab/city";
 import type { LabSnapshot } from "../../../lib/protocol/lab/snapshot";
 import type { SeatRequest, TeacherSnapshot } from "../../../lib/protocol/lab/teacher";
@@ -32,7 +31,8 @@ export function classSnapshot(
 ): Pick<LabSnapshot, "cities" | "students" | "oneCluster" | "lesson" | "teacher"> {
   const { class: classState } = lab;
   const students = lab.seats.filter(({ isBot }) => !isBot);
-  const asleep = classState === null ? 0 : absentStudentsOf(lab, seating, pod).length;
+  const isBlackedOut = pod?.reachability.blackout.isOn() === true;
+  const asleep = classState === null || isBlackedOut ? 0 : absentStudentsOf(lab, seating, pod).length;
   const run = classState?.lessonState.run;
   const switched = run && pod ? switchedClusterOf(run, pod.coordinator.snapshot().view.cluster) : null;
   const refusedJoins = seating.refusedJoins();
@@ -56,13 +56,13 @@ export function classSnapshot(
     },
     teacher: classState && {
       ...teacherSnapshot(classState.lesson, classState.lessonState, {
-        cities: citiesAwake(lab, seating, pod),
+        ...(!isBlackedOut && { cities: citiesAwake(lab, seating, pod) }),
         isSwitched: switched !== null,
       }),
-      quiet: inactiveStudents(lab, seating, pod?.counts().savedBySeat() ?? {}),
+      ...turnoutOf(lab, (seat) => isBlackedOut || seating.isHere(seat), pod?.counts().savedBySeat() ?? {}),
       ...(seatRequests.length > 0 && { seatRequests }),
       ...(refusedJoins > 0 && { refusedJoins }),
-      ...(pod && stallOf(lab, seating, pod)),
+      ...(pod && !isBlackedOut && stallOf(lab, seating, pod)),
     },
   };
 }
@@ -116,12 +116,12 @@ function canRecover(pod: Pod): boolean {
   return view.cluster.failover === "manual" && candidatesIn(pod.coordinator.snapshot()).length > 0;
 }
 
-/** Connected students who have not yet answered or have no acknowledged write. */
-function inactiveStudents(
+/** Which of the students who are here have answered, or have had a write acknowledged. */
+function turnoutOf(
   { class: classState, seats }: LabState,
-  { isHere }: Pick<Seating, "isHere">,
+  isHere: Seating["isHere"],
   savedBySeat: SeatCounts,
-): SiteId[] {
+): Pick<TeacherSnapshot, "done" | "quiet"> {
   const run = classState?.lessonState.run ?? null;
   const act = classState?.lesson.acts[run?.index ?? -1];
   const polled = classState && polledIn(classState.lesson, classState.lessonState);
@@ -134,7 +134,9 @@ function inactiveStudents(
       ? votes[seatId] !== undefined
       : (savedBySeat[seatNameOf({ site, number })] ?? 0) > 0;
   };
-  return seats.filter((seat) => !seat.isBot && isHere(seat.seatId) && !isDone(seat)).map(({ site }) => site);
+  const students = seats.filter(({ isBot, seatId }) => !isBot && isHere(seatId));
+  const quiet = students.filter((seat) => !isDone(seat)).map(({ site }) => site);
+  return { done: students.length - quiet.length, quiet };
 }
 
 /** A disconnected site keeps its role until the act ends. A disconnected client shows as waiting. */

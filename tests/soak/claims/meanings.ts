@@ -47,7 +47,7 @@ export const presences: Readonly<Record<Presence, (site: SiteTruth, pod: PodSnap
   unreachable: isOutOfReach,
   silent: isOutOfReach,
   asleep: isOutOfReach,
-  reconnecting: never,
+  reconnecting: (site, pod) => pod.situation.reason?.kind === "blackout" && isOutOfReach(site, pod),
   "not-connected": never,
   empty: never,
 };
@@ -70,6 +70,7 @@ export const reasons: Readonly<Record<Reason["kind"], Meaning>> = {
     named.length,
   starting: ({ pod }) => pod.figures.writesOk === 0,
   restoring: ({ all }) => mayWrite(all),
+  blackout: ({ all, pod }) => all.every((site) => isOutOfReach(site, pod)),
   suspected: areOutOfReach,
   "failover-pending": ({ pod }) => pod.waitingFor !== null,
   "no-site": ({ all }) => !all.some(isWorking),

@@ -4,7 +4,6 @@ import type { Lesson } from "@/lib/teaching/lesson/schema";
 import { planLab } from "@/server/catalogue";
 import type { LabEventOf } from "@/server/lab/events";
 import { type Lab, openLab } from "@/server/lab/lab";
-import { reconnectGraceMs } from "@/server/lab/labs";
 import { createLabLog } from "@/server/lab/log";
 import { foldLab } from "@/server/lab/state";
 import { createMetrics } from "@/server/metrics";
@@ -76,7 +75,6 @@ export async function startServer(
 
   async function boot(): Promise<void> {
     const timing = timers;
-    const bootedMs = time.now();
     const isServerAlive = () => timers === timing;
     async function write(isLog: boolean): Promise<void> {
       await new Promise<void>((resolve) => timing.after(1, resolve));
@@ -100,7 +98,6 @@ export async function startServer(
       onError,
       metrics,
       bots: noBots,
-      isSettling: () => time.now() - bootedMs < reconnectGraceMs,
     });
     // Stands in for the teacher's console.
     lab.rest.hold();

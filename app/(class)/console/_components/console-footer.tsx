@@ -43,7 +43,7 @@ export function ConsoleFooter({
   const losses = lossCountOf(lab, pod);
   const page = lab.pagePreviews?.find((each) => each.pod === pod?.id)?.merge;
   const dropped = page === undefined ? 0 : page.crdt.kept - page.lww.kept;
-  const doneCount = act?.poll ? act.answered : Math.max(0, presentCount - pendingSites.length);
+  const doneCount = act?.poll ? act.answered : (lab.teacher?.done ?? 0);
   return (
     <footer className="flex flex-wrap items-baseline gap-x-6 gap-y-1 text-base">
       <Count value={presentCount} label={bots === 0 ? here : `${here}, and ${formatCount(bots, "bot")}`} />

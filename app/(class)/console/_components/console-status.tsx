@@ -5,7 +5,12 @@ import { partitionHeadline } from "@/app/_shared/results/result-text";
 import { commentaryOf, connectedHeadline } from "@/app/_shared/site/commentary";
 import { describeData, disagreementOf } from "@/app/_shared/site/comparison-text";
 import { namesOf, primaryTermOf } from "@/app/_shared/site/names";
-import { describeOutageReason, describeSeedWait, sitesInReason } from "@/app/_shared/site/outage-reason";
+import {
+  blackoutText,
+  describeOutageReason,
+  describeSeedWait,
+  sitesInReason,
+} from "@/app/_shared/site/outage-reason";
 import { absenceOf } from "@/app/_shared/site/presence";
 import { describeReason } from "@/app/_shared/site/situation-text";
 import { describeHandStep } from "@/app/(class)/_shared/lab/hand-step";
@@ -78,6 +83,8 @@ export function ConsoleStatus({ lab, pod, server, latest }: ConsoleStatusProps) 
 function statusText({ lab, pod, server, latest }: ConsoleStatusProps, trouble: string | null): string {
   if (server === "away") return "The lab server is unreachable. Reconnecting…";
   if (latest?.state === "refused") return `That did not work. ${latest.note}`;
+  if (pod?.situation.reason?.kind === "blackout")
+    return `${blackoutText} Waiting for the sites to reconnect…`;
   if (lab.frozen) return ["The class is paused.", ...(pod?.result?.headline ?? [])].join(" ");
   // Lesson commands have no text, because the lesson plan already shows their effect.
   const hasActionText = latest !== undefined && latest.text !== "";

@@ -7,6 +7,7 @@ import { isPlayed } from "@/app/_shared/results/wording";
 import { commentaryOf, connectedHeadline } from "@/app/_shared/site/commentary";
 import { disagreementOf } from "@/app/_shared/site/comparison-text";
 import { namesOfClass } from "@/app/_shared/site/names";
+import { blackoutText } from "@/app/_shared/site/outage-reason";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { Narrator } from "@/app/_shared/ui/narrator";
 import { unreachable } from "@/lib/kernel/assert";
@@ -74,9 +75,11 @@ export function ScreenView({ lab: snapshot, server, origin }: ScreenProps) {
   );
 }
 
-function bannerOf({ lab: { frozen, lesson }, server, origin }: ScreenProps): string | null {
+function bannerOf({ lab: { frozen, lesson, pods }, server, origin }: ScreenProps): string | null {
   if (server === "away") return "Cannot reach the lab server. Direct links between sites do not need it.";
   if (origin === null) return tunnelDownText;
+  if (pods.some(({ situation }) => situation.reason?.kind === "blackout"))
+    return `${blackoutText} Keep your page open.`;
   if (frozen) return "Paused by the teacher";
   const blocker = lesson?.act?.blockedBy;
   return blocker === undefined ? null : blockerTexts[blocker].request;

@@ -149,7 +149,8 @@ function logsOf(
 /** Null unless the coordinator noticed the failure itself. */
 export function heartbeatsOf(change: ExplainedChange): MechanismOf<"heartbeats"> | null {
   const { from, to, decidedMs, promotedMs, failedMs, handover } = change;
-  if (handover?.cause === undefined || handover.oldBeatsMs.length === 0) return null;
+  if (handover?.cause === undefined || handover.oldBeatsMs.length === 0 || change.isDueToBlackout)
+    return null;
   const { cause, heartbeatMs, timeoutMs } = handover;
   const at = (agoMs: number) => decidedMs - agoMs;
   return {

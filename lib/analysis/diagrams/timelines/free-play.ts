@@ -16,6 +16,8 @@ export type FreeRun = Extent & { readonly nameOf: (site: string) => string };
 export const contextMs = 2_000;
 /** An older fault would squeeze the rest of the picture into a corner. */
 const maxLeadMs = 60_000;
+/** In a blackout, a site's absence is no sign that it has stopped. */
+const noContact = "no contact";
 
 /** `regained` counts the writes that an earlier failover had dropped, and that this one brought back. */
 export function takeoverTimeline(run: FreeRun, change: ExplainedChange, regained = 0): Timeline | null {
@@ -23,13 +25,18 @@ export function takeoverTimeline(run: FreeRun, change: ExplainedChange, regained
   if (atMs === null) return null;
   const isElected = run.history.electionIn(change.epoch) !== undefined;
   // The coordinator only watches an election.
-  const verdict = isElected ? null : change.verdict;
+  const verdict = isElected || change.isDueToBlackout ? null : change.verdict;
   const { nameOf } = run;
-  const old = stateLane(run, before);
+  const labels = change.isDueToBlackout
+    ? { ...stopLabels, closed: noContact, silent: noContact }
+    : stopLabels;
+  const old = stateLane(run, before, labels);
   const [from, to] = [nameOf(before), nameOf(site)];
   const wasPrimary = isPrimaryAt(run, site, atMs - 1);
   function cause(): string {
     if (command) return `An operator promoted ${to} in place of ${from}`;
+    if (change.isDueToBlackout)
+      return `The lab server lost contact with the class, and ${to} took over before ${from} had reconnected`;
     if (isElected) return `A majority elected ${to} in place of ${from}`;
     if (wasPrimary) return `${to} had never stepped down, and took the role back from ${from}`;
     if (!verdict) return `${to} took over from ${from}`;
@@ -57,10 +64,10 @@ export function takeoverTimeline(run: FreeRun, change: ExplainedChange, regained
       `${to} still had ${formatCount(regained, "write")} that ${from} lacked, so ${regained === 1 ? "it is" : "they are"} back.`,
   ];
   return draw(run, Math.min(fault?.atMs ?? decidedMs, vacatedMs, failedMs), atMs, {
-    lanes: [old, stateLane(run, site), ...(tookMs > 0 ? [failover] : [])],
+    lanes: [old, stateLane(run, site, labels), ...(tookMs > 0 ? [failover] : [])],
     marks: [
       ...(tookMs > 0 ? [{ atMs: failedMs, label: "failure" }] : []),
-      ...(fault?.do === "cut" ? [{ atMs: fault.atMs, label: "link cut" }] : []),
+      ...(fault?.do === "cut" && !change.isDueToBlackout ? [{ atMs: fault.atMs, label: "link cut" }] : []),
       ...(verdict ? [{ atMs: verdict.atMs, label: "declared dead" }] : []),
       { atMs, label: `${to} ${isElected ? "elected" : wasPrimary ? "takes over" : "promoted"}` },
     ],
@@ -132,9 +139,9 @@ function draw(
 }
 
 /** A site that is cut off keeps its role here, because a primary that carries on alone is what loses writes. */
-function stateLane({ history, nameOf }: FreeRun, site: string): Lane {
+function stateLane({ history, nameOf }: FreeRun, site: string, labels = stopLabels): Lane {
   const steps = history.momentsOf(site).flatMap(({ atMs, role, stop, condition }): Step[] => {
-    if (stop !== null) return [[atMs, "idle", stopLabels[stop]]];
+    if (stop !== null) return [[atMs, "idle", labels[stop]]];
     if (role === null) return [[atMs]];
     const mode = history.views().findLast((view) => view.atMs <= atMs)?.mode ?? "";
     const label = `${roleName(role, mode)}${isCutOff(site, condition) ? ", cut off" : ""}`;

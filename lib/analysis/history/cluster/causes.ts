@@ -16,6 +16,7 @@ import {
 } from "./conditions";
 import type { Fault } from "./faults";
 import type { PrimaryChange } from "./primaries";
+import type { Blackout } from "./server-reports";
 
 export type ExplainedChange = PrimaryChange & {
   /** A `false` failover deposes a healthy primary. In a `failback`, a healthy primary hands over. */
@@ -26,6 +27,8 @@ export type ExplainedChange = PrimaryChange & {
   readonly failedMs: number | null;
   /** The lab server was down or the room was empty meanwhile, so its duration says nothing about the system. */
   readonly wasInterrupted: boolean;
+  /** It was replaced because the lab server had lost the class, and it had not reconnected in time. */
+  readonly isDueToBlackout: boolean;
   /** The detection of its failure. Null if it handed over, or was replaced before any timeout. */
   readonly verdict: EventOf<"detect"> | null;
   /** When a detector or a Raft candidate first gave up on it. */
@@ -34,6 +37,7 @@ export type ExplainedChange = PrimaryChange & {
 
 type Records = {
   readonly wasInterrupted: (fromMs: number, toMs: number) => boolean;
+  readonly blackouts: readonly Blackout[];
   readonly conditions: readonly Condition[];
   readonly views: readonly EventOf<"view">[];
   readonly roles: readonly EventOf<"role">[];
@@ -88,15 +92,30 @@ export function explainChanges(
       (isRivalry ? split : null) ?? silence ?? split ?? indirectCause(change, isRaft, conditions, faults);
     const failure =
       silence?.site === from && cause === silence ? silence : onset((now) => hasFailed(now, from), deposedMs);
+    const isDueToBlackout =
+      cause?.cause !== "planned" && records.blackouts.some((each) => wasLostIn(each, change));
     return {
       ...change,
+      isDueToBlackout,
       kind: kindOf(change, conditions, isAway),
       cause,
       failedMs: failure && Math.min(failure.atMs, deposedMs),
-      wasInterrupted: records.wasInterrupted(failure?.atMs ?? deposedMs, decidedMs),
+      wasInterrupted: isDueToBlackout || records.wasInterrupted(failure?.atMs ?? deposedMs, decidedMs),
       ...detectionOf(change, Math.max(change.ledSinceMs, cause?.atMs ?? 0), isRaft, records),
     };
   });
+}
+
+/** True if the primary was deposed for its silence in this blackout, or afterwards without having been heard again. */
+function wasLostIn({ fromMs, toMs, away }: Blackout, change: PrimaryChange): boolean {
+  const { from, ledSinceMs, deposedMs, decidedMs, handover } = change;
+  if (change.command || change.wasDrained || deposedMs < fromMs || ledSinceMs > toMs) return false;
+  if (handover === undefined) return deposedMs <= toMs;
+  const lastBeatAgoMs = handover.oldBeatsMs.at(-1);
+  // A restarted coordinator that has never heard the primary gives no cause.
+  if (lastBeatAgoMs === undefined) return away.includes(from);
+  const hasStayedAway = away.includes(from) && decidedMs - lastBeatAgoMs <= toMs;
+  return handover.cause === "silent" && (deposedMs <= toMs || hasStayedAway);
 }
 
 /** Fencing stops a primary because it was deposed, not the other way round. */

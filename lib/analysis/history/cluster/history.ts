@@ -116,10 +116,11 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
     );
   }
 
-  /** True if the lab server was down, or the room was empty, for part of this time. */
+  /** True if the lab server was down or had lost the class, or the room was empty, for part of this time. */
   function wasInterrupted(fromMs: number, toMs: number): boolean {
     const departures = absences.all().flatMap(({ fromMs: ms }) => (ms > fromMs && ms < toMs ? ms : []));
-    return reports.wasServerDown(fromMs, toMs) || [fromMs, ...departures].some(wasEmpty);
+    const wasBlackedOut = reports.blackouts.some((each) => each.fromMs < toMs && each.toMs >= fromMs);
+    return wasBlackedOut || reports.wasServerDown(fromMs, toMs) || [fromMs, ...departures].some(wasEmpty);
   }
 
   const failovers = () => evictedFailovers + succession().filter(countsAsFailover).length;
@@ -183,7 +184,14 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
     succession,
     changes(): readonly ExplainedChange[] {
       if (succession().length === 0) return [];
-      const records = { conditions: conditions(), views, roles, detections, wasInterrupted };
+      const records = {
+        conditions: conditions(),
+        views,
+        roles,
+        detections,
+        wasInterrupted,
+        blackouts: reports.blackouts,
+      };
       explained ??= explainChanges(succession(), records);
       return explained;
     },

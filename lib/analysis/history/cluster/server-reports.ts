@@ -10,11 +10,15 @@ export type Availability = "up" | "down" | "unknown";
 /** `wasUnseen`: writes may have been acknowledged until it began, although the trace has none. */
 export type AvailabilityPeriod = OpenInterval & { readonly state: Availability; readonly wasUnseen: boolean };
 
+/** The lab server had lost its class. `away` are the sites that had not reconnected when it stopped waiting. */
+export type Blackout = Interval & { readonly away: readonly string[] };
+
 const maxKept = 2_000;
 
 export function createServerReports() {
   const readings: AvailabilityPeriod[] = [];
   const serverOutages: Interval[] = [];
+  const blackouts: Blackout[] = [];
   const stops: number[] = [];
   let isClass = false;
   return {
@@ -23,6 +27,8 @@ export function createServerReports() {
         keep(serverOutages, { fromMs: atMs - note.forMs, toMs: atMs }, maxKept);
         if (note.isRestart) keep(stops, atMs - note.forMs, maxKept);
       }
+      if (note.is === "blackout")
+        keep(blackouts, { fromMs: atMs - note.forMs, toMs: atMs, away: note.away }, maxKept);
       if (note.is !== "availability") return;
       isClass = !note.isScenario;
       const last = readings.at(-1);
@@ -42,6 +48,7 @@ export function createServerReports() {
         fromMs: ms,
         toMs: readings.find(({ fromMs }) => fromMs > ms)?.fromMs ?? Infinity,
       })),
+    blackouts: blackouts as readonly Blackout[],
     serverOutages: serverOutages as readonly Interval[],
   };
 }

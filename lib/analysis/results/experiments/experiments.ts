@@ -50,6 +50,7 @@ function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperimen
   if (promotedMs === null || change.wasDrained || kind === "failback" || kind === "upgrade") return null;
   function triggerOf() {
     if (kind === "manual") return "operator";
+    if (change.isDueToBlackout) return "lab-server";
     if (history.electionIn(epoch)) return "election";
     if (handover?.cause === "released") return "release";
     return verdict !== null || handover?.cause === "silent" ? "timeout" : null;
@@ -67,7 +68,8 @@ function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperimen
       isLowerBound: mayHaveLostMore(change, history, evidence.uploading(promotedMs)) || undefined,
     },
     draw() {
-      const wasUnseen = history.reports.wasServerDown(failedMs ?? decidedMs, promotedMs);
+      const wasUnseen =
+        !change.isDueToBlackout && history.reports.wasServerDown(failedMs ?? decidedMs, promotedMs);
       const own = mechanisms
         .explain(nowMs, null)
         .ofChange(change)

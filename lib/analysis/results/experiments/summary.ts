@@ -28,6 +28,7 @@ function ofFailover(figures: Of<"failover">, nameOf: NameOf): Summary {
     timeout: `${old}’s heartbeats stopped, so the cluster had to wait for a timeout.`,
     release: `${old} gave up its lease as it closed, so nobody waited for a timeout.`,
     operator: `${old} was replaced by hand.`,
+    "lab-server": `The lab server lost contact with the class, and ${old} was replaced before it had reconnected.`,
   };
   const takeover = `${nameOf(to)} took over ${tookMs === null ? `from ${old}` : `in ${formatDuration(tookMs)}`}.`;
   const writes = formatCount(lostWrites, "saved write");
