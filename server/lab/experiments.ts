@@ -36,7 +36,7 @@ function isSame(a: Span, b: Span): boolean {
   return a.isInjected === b.isInjected && a.fromMs < b.toMs && b.fromMs < a.toMs;
 }
 
-/** Leaves out what changes with every later vote, which is not worth a write to the log. */
+/** Leaves out the counts of later votes, which are no reason to draw and store a result again. */
 function essenceOf(figures: ExperimentFigures): string {
   const own =
     figures.kind === "failover"
@@ -47,21 +47,14 @@ function essenceOf(figures: ExperimentFigures): string {
           figures.undelivered,
           figures.missing,
         ];
-  return JSON.stringify([figures.lostWrites, own]);
-}
-
-/** Later votes belong only in a result that is on show beside the phones' present totals. */
-function withoutLaterVotes(experiment: Experiment): Experiment {
-  if (experiment.kind !== "merge" || experiment.merges === null) return experiment;
-  const { after: _, ...merges } = experiment.merges;
-  return { ...experiment, merges };
+  return JSON.stringify([figures.fromMs, figures.toMs, figures.lostWrites, own]);
 }
 
 export function createExperiments({ log, clock, pods, onChange, onError }: Options) {
-  /** Newer than the log. `dueMs` is the watermark at which to store it, if that is needed. */
-  const drafts = new Map<number, { readonly experiment: Experiment; readonly dueMs: number }>();
+  /** By id, the watermark at which an experiment's pictures are to be drawn once more. */
+  const redrawAtMs = new Map<number, number>();
   let queue: { readonly pod: Pod; readonly key: string }[] = [];
-  const all = () => log.state().experiments.map((each) => drafts.get(each.id)?.experiment ?? each);
+  const all = () => log.state().experiments;
   /** One cluster keeps its results when a new pod replaces it. */
   const groupOf = (pod: PodId) => (hasGroups(log.state()) ? pod : "class");
   const shownIn = (pod: PodId) => log.state().shown[groupOf(pod)];
@@ -71,16 +64,15 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
     log.commit({ type: "result-shown", group: groupOf(pod), id, slide, atMs: clock.wall() });
 
   function store(experiment: Experiment, absorbs: number[] = []): void {
-    log.commit({ type: "experiment", experiment: withoutLaterVotes(experiment), absorbs }).catch(onError);
+    log.commit({ type: "experiment", experiment, absorbs }).catch(onError);
     onChange();
   }
 
   function begin(pod: Pod, { figures, draw }: FoundExperiment): void {
     const system = chosenSystem(pod.coordinator.snapshot().view.cluster).words;
     const id = (all().at(-1)?.id ?? 0) + 1;
-    const experiment = { ...figures, id, pod: pod.id, system, mechanisms: [...draw()] };
-    drafts.set(id, { experiment, dueMs: completeAtMs(pod, figures) });
-    store(experiment);
+    redrawAtMs.set(id, completeAtMs(pod, figures));
+    store({ ...figures, id, pod: pod.id, system, mechanisms: [...draw()] });
     const { id: current = null, atMs = 0 } = shownIn(pod.id) ?? {};
     // The teacher may have gone on to the next fault before this result was known.
     const takesScreen =
@@ -90,50 +82,38 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
     if (takesScreen) show(pod.id, id).catch(onError);
   }
 
-  function update(
-    pod: Pod,
-    known: Experiment,
-    absorbs: number[],
-    { figures, draw }: FoundExperiment,
-    isFinal: boolean,
-  ): void {
-    const hasChanged = essenceOf(known) !== essenceOf(figures);
-    const dueMs = hasChanged ? completeAtMs(pod, figures) : (drafts.get(known.id)?.dueMs ?? Infinity);
-    const isDue = absorbs.length > 0 || (isFinal ? dueMs < Infinity : dueMs <= pod.watermark.untilMs());
-    const experiment = { ...known, ...figures, ...((hasChanged || isDue) && { mechanisms: [...draw()] }) };
-    const isCurrent = !isFinal && shownIn(known.pod)?.id === known.id;
-    drafts.set(known.id, {
-      experiment: isCurrent ? experiment : withoutLaterVotes(experiment),
-      dueMs: isDue ? Infinity : dueMs,
-    });
-    if (isDue) store(experiment, absorbs);
-  }
+  const isRedrawDue = ({ id }: Experiment, untilMs: number) => (redrawAtMs.get(id) ?? Infinity) <= untilMs;
 
-  function record(pod: Pod, found: FoundExperiment | null | undefined, isFinal = false): void {
+  /** `untilMs` is the watermark. */
+  function record(pod: Pod, found: FoundExperiment | null | undefined, untilMs: number): void {
     if (!found) return;
-    const [known, ...others] = all().filter((each) => each.pod === pod.id && isSame(each, found.figures));
+    const { figures, draw } = found;
+    const [known, ...others] = all().filter((each) => each.pod === pod.id && isSame(each, figures));
+    if (known === undefined) {
+      if (figures.toMs > (log.state().forgottenMs[pod.id] ?? 0)) begin(pod, found);
+      return;
+    }
     const absorbs = others.map(({ id }) => id);
-    if (known) update(pod, known, absorbs, found, isFinal);
-    else if (found.figures.toMs > (log.state().forgottenMs[pod.id] ?? 0)) begin(pod, found);
-    for (const id of drafts.keys()) if (id < (all()[0]?.id ?? 0)) drafts.delete(id);
+    if (absorbs.length > 0 || essenceOf(known) !== essenceOf(figures))
+      redrawAtMs.set(known.id, completeAtMs(pod, figures));
+    else if (isRedrawDue(known, untilMs)) redrawAtMs.delete(known.id);
+    else return;
+    store({ ...known, ...figures, mechanisms: [...draw()] }, absorbs);
   }
 
   /** What has ended by `untilMs` and is new or touched, or can now be drawn for good. */
   function dueIn(pod: Pod, untilMs: number) {
     if (!pod.isComplete()) return [];
-    const unstored = [...drafts.values()].flatMap(({ experiment, dueMs }) =>
-      experiment.pod === pod.id && dueMs <= untilMs ? experiment : [],
-    );
+    const redraws = all().filter((each) => each.pod === pod.id && isRedrawDue(each, untilMs));
     return pod
       .experiments()
-      .filter(
-        (each) => each.toMs <= untilMs && (each.isDue || unstored.some((draft) => isSame(draft, each))),
-      );
+      .filter((each) => each.toMs <= untilMs && (each.isDue || redraws.some((known) => isSame(known, each))));
   }
 
-  /** Called as a pod closes. */
+  /** Called as a pod closes, when no more of its trace will arrive. */
   function finish(pod: Pod): void {
-    for (const { derive } of dueIn(pod, pod.trace.nowMs() + contextMs)) record(pod, derive(), true);
+    const untilMs = pod.trace.nowMs() + contextMs;
+    for (const { derive } of dueIn(pod, untilMs)) record(pod, derive(), untilMs);
   }
 
   /** Derives one experiment in each turn, so that heartbeats are served in between. */
@@ -143,7 +123,7 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
     if (pod === undefined || !pods().includes(pod)) return;
     // Events may have arrived since the poll, so the candidate is looked up again.
     const candidate = pod.experiments().find((each) => each.key === key);
-    record(pod, candidate?.derive());
+    record(pod, candidate?.derive(), pod.watermark.untilMs());
   }
 
   const stopPolling = every(clock, pollEveryMs, () => {

@@ -181,7 +181,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
       ...classSnapshot(state(), seating, currentPod(), recovery.pending()),
       ...pages.snapshot(),
       ...(projector && { projector }),
-      ...(experiments && { experiments: experiments.all(), reportToken: reportTokenOf(state()) }),
+      ...(experiments && { experiments: [...experiments.all()], reportToken: reportTokenOf(state()) }),
       pods: allPods()
         .map((pod) => pruneHealthyLinks(pod.snapshot()))
         .map((pod) => experiments?.withResult(pod) ?? pod),

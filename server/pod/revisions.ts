@@ -47,8 +47,8 @@ export function createRevisions({ nowMs, madeAtMs, stamp }: Options) {
         const last = derived.get(key);
         function derive() {
           const found = candidate.derive();
-          // The latest result counts the votes that follow it.
-          const isTouched = i === candidates.length - 1 && candidate.kind === "merge";
+          // The latest merge may also end because a site that it waits for leaves.
+          const isTouched = found === null && i === candidates.length - 1;
           derived.set(key, {
             toMs: candidate.toMs,
             reachMs: last?.reachMs ?? nowMs(),

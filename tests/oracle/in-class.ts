@@ -90,7 +90,11 @@ export function listenToClass(lab: OpenLab) {
             (write.end?.atMs ?? 0) > (heardUntilMs.get(site) ?? 0),
         ),
       report: await lab.report(),
-      experiments: lab.lab().snapshot().experiments ?? [],
+      // A finished experiment counts no later votes, so only the live record adds up to the sites' totals.
+      experiments: (lab.lab().snapshot().experiments ?? []).map((each, i, all) => ({
+        ...each,
+        merges: (i === all.length - 1 && lab.pod().latest?.merges) || null,
+      })),
     };
     return { claims, ending, finding: checkClaims(claims, ending) };
   }

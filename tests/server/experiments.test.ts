@@ -47,18 +47,18 @@ test("[H19] a merge's result outlasts a bystander, more votes, a pause and a res
     expect(isAwaitingStudents(lab.lab().snapshot())).toBe(false);
     expect(await watch(lab, 8000)).toEqual(["connected", kept(5, 2, "The Lagos side")]);
 
+    const final = listed(lab);
     const seen = watch(lab, 30_000);
     lab.phone(4).setLocked(true);
     await lab.vote(1);
     for (const verb of ["freeze", "unfreeze", "repair"] as const) await lab.command({ do: verb });
     expect(await seen).toEqual([kept(5, 2, "The Lagos side")]);
     expect(lab.views()[0]?.podSnapshot?.result).toEqual(lab.pod().result);
-    expect(listed(lab)).toMatchObject([
-      {
-        merges: { before: { crdt: 2, lww: 2 }, after: { crdt: 1, lww: 1 } },
-        mechanisms: [{ kind: "lww" }, { kind: "crdt" }],
-      },
+    expect(listed(lab)).toEqual(final);
+    expect(final).toMatchObject([
+      { merges: { before: { crdt: 2, lww: 2 } }, mechanisms: [{ kind: "lww" }, { kind: "crdt" }] },
     ]);
+    expect(lab.pod().latest?.merges?.after).toEqual({ crdt: 1, lww: 1 });
 
     lab.server.inject({ kind: "crash", forMs: 2000 });
     await lab.time.sleep(20_000);

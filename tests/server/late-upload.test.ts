@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { must } from "@/lib/kernel/assert";
+import type { OpId } from "@/lib/protocol/ids";
 import { inOpenLab, type OpenLab } from "./open-lab";
 
 /** Every headline that the projector's result has during the next `ms`, in order. */
@@ -43,4 +45,28 @@ test("a result names a phone that is in contact, but whose trace has not reached
       headline: [expect.stringContaining("cast apart"), expect.anything()],
       detail: "The Tokyo side’s total was written last.",
     });
+  }));
+
+test("a finished merge is due again only when an event about its own time arrives", () =>
+  inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
+    await split(lab);
+    const outcome = await lab.phone(0).tab()?.run({ f: "increment", key: "votes", by: 1 });
+    await lab.vote(2);
+    await lab.command({ do: "repair" }, 8000);
+    const pod = must(lab.lab().pods()[0], "a pod");
+    const due = () => pod.experiments().map(({ isDue }) => isDue);
+    const id = must(outcome?.status === "ok" ? outcome.version : null, "a saved vote") as OpId;
+    const end = { session: "edge-1", f: "increment", key: "votes", arg: 1, value: 1, epoch: 1 } as const;
+    pod.trace.record("edge", {
+      ...end,
+      kind: "ok",
+      id: "edge-1:1" as OpId,
+      version: null,
+      servedBy: lab.phone(0).site,
+    });
+    expect(due()).toEqual([false]);
+    pod.trace.record("edge", { ...end, kind: "ok", id, version: id, servedBy: lab.phone(0).site });
+    expect(due()).toEqual([true]);
+    await lab.time.sleep(1000);
+    expect(due()).toEqual([false]);
   }));

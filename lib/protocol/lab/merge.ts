@@ -43,7 +43,7 @@ export const mergeSchema = z.object({
   crdt: count,
   siblings: z.array(count),
   bySide: z.array(mergeSideSchema),
-  /** The other votes in each rule's total. Absent if the counter holds more than the votes that the lab knows. */
+  /** The other votes in each rule's total. Absent if the counter holds more than the votes that the lab knows. An experiment stops counting once it is final. */
   before: z.optional(totalsSchema),
   after: z.optional(totalsSchema),
 });
