@@ -25,10 +25,10 @@ export const blockLooks = {
   open: `${outline} border-outline text-text`,
 } as const;
 
-const sideLooks = ["bg-ice-cliff", "bg-sand-cliff"];
+const sideLooks = ["bg-ice-cliff", "bg-sand-cliff", "bg-heath-cliff"];
 
-/** The sides after the second share a colour, and are told apart by their names. */
-export const sideLookOf = (side: number) => `${sideLooks[side] ?? "bg-heath-cliff"} text-canvas`;
+/** The sides after the third share a colour, and are told apart by their names. */
+export const sideLookOf = (side: number) => `${sideLooks[side] ?? "bg-muted"} text-canvas`;
 
 export const blockClass =
   "relative grid h-[1.85em] place-items-center rounded-[0.3em] px-[0.2em] font-strong whitespace-nowrap tabular-nums";

@@ -114,7 +114,7 @@ function inOrderOfData(sites: readonly PodSiteSnapshot[], { since }: PodSnapshot
 }
 
 const maxRowsApart = 3;
-const maxSides = 3;
+const maxSides = 4;
 
 function groupsOf(pod: PodSnapshot, cities: readonly CitySnapshot[]): readonly Group[] {
   const { faults, view } = pod;

@@ -36,21 +36,21 @@ function SideBlocks({ side, rule, sign = "" }: { side: DrawnSide; rule: Rule; si
 
 const rowClass = "col-span-full items-center rounded-[0.7em] px-[0.7em] py-[0.4em]";
 const headingClass = "col-span-full grid grid-cols-subgrid items-end px-[0.7em] text-[0.9em] text-muted";
-const totalClass = "text-right text-[1.6em] leading-none font-strong tabular-nums";
+const totalClass = "pl-[0.4em] text-right text-[1.6em] leading-none font-strong tabular-nums";
 
 /** The votes cast apart under each rule. A side has one column, so its name stays over its blocks. */
 export function MergeBars({ merge, rules }: { readonly merge: Merge; readonly rules: readonly Rule[] }) {
   const sides = groupSides(merge.bySide);
   const columns = sides.map(({ cast }) => `minmax(min-content, ${cast}fr)`).join(" ");
   return (
-    <div className="@container print-exact">
+    <div className="@container overflow-x-auto print-exact">
       <div
         style={{ gridTemplateColumns: `${columns} auto` }}
         className="grid gap-x-[0.15em] gap-y-[0.25em] leading-[1.15] @max-[26em]:text-[0.85em]"
       >
         <p className="col-span-full grid grid-cols-subgrid items-end px-[0.7em]">
           {sides.map(({ name, cast }) => (
-            <span key={name} className="pr-[0.5em] @max-[26em]:wrap-anywhere">
+            <span key={name} className="pr-[0.5em]">
               {name} <span className="whitespace-nowrap">cast {cast}</span>{" "}
             </span>
           ))}
@@ -162,6 +162,8 @@ export function VotesUnderLww({ votes, own, originMs }: Props & { readonly origi
     ...rowOf(side, own),
     before: side.total?.before,
     total: totalOfSide(side),
+    // A row adds up to its total, which never held the overwritten votes.
+    sides: [{ ...side, cast: side.cast - (side.overwritten ?? 0), overwritten: 0 }],
   }));
   return (
     <Figure kind="lww" caption={explainWinner(votes)}>
@@ -171,8 +173,8 @@ export function VotesUnderLww({ votes, own, originMs }: Props & { readonly origi
 }
 
 function Verdict({ side, originMs }: { readonly side: DrawnSide; readonly originMs: number }) {
-  const { total, hasWon, kept, cast, overwritten = 0 } = side;
-  const isMerged = kept > 0 && kept + overwritten === cast;
+  const { total, hasWon, kept, cast } = side;
+  const isMerged = kept > 0 && kept === cast;
   return (
     <div className="flex w-full items-center justify-between @[36em]:contents">
       <span className="font-strong tabular-nums @[36em]:px-[1.2em]">

@@ -37,7 +37,7 @@ export function Figure({
 /** Says what a counter's totals cover, since the figures beside them count only the partition's writes. */
 export const totalHeading = (omitsEarlier = false) => (omitsEarlier ? "Total on this system" : "Total");
 
-export const sideTintOf = (side: number) => ["bg-ice", "bg-sand"][side] ?? "bg-heath";
+export const sideTintOf = (side: number) => ["bg-ice", "bg-sand", "bg-heath"][side] ?? "bg-sunken";
 
 /** The name of a row or column, followed by "you" if it includes the reader's city. */
 export function Label({ text, isOwn }: { readonly text: string; readonly isOwn: boolean }) {

@@ -1,6 +1,7 @@
 /** Fills in the record of a merge: the votes that each side cast apart, and what each rule made of them. */
 
 import type { Side } from "../../cluster/faults/sides";
+import type { EventOf } from "../../cluster/trace/outcomes";
 import { groupBy, maxBy } from "../../kernel/lists";
 import { groupSides, type Merge, type MergeSide } from "../../protocol/lab/merge";
 import { type ClusterHistory, generationIn } from "../history/cluster/history";
@@ -40,7 +41,7 @@ export function mergeOf(
 
   const { view } = generationIn(sources.history, apart.partition.healedMs ?? Infinity);
   const isQuorum = view?.mode === "quorum";
-  const keeps = rulesOf(view?.merge ?? "", apart, sources, undelivered);
+  const keeps = rulesOf(view, sources, undelivered);
   const totalsOf = (some: readonly Vote[]) => ({
     lww: some.filter(keeps.lww).length,
     crdt: some.filter(keeps.crdt).length,
@@ -101,18 +102,18 @@ function votesOf(apart: Divergence, { history, judge, saved, partitionVotes }: M
   ];
 }
 
-/** The judge says what the cluster's own rule kept. What last-write-wins would keep is replayed. */
+/** An active site applies each vote under both rules, so last-write-wins can be replayed. Otherwise the judge knows. */
 function rulesOf(
-  rule: string,
-  { partition: { healedMs } }: Divergence,
+  view: EventOf<"view"> | undefined,
   { judge, votes }: MergeSources,
   undelivered: ReadonlySet<string>,
 ): Rules {
+  const { mode, merge = "" } = view ?? {};
   const survives = ({ op }: Vote) => !isLoss(judge.writeOutcomeOf(op));
-  const replayed = rule.startsWith("lww") && healedMs !== null ? null : votes.kept(undelivered);
+  const replayed = mode !== "active-active" && merge.startsWith("lww") ? null : votes.kept(undelivered);
   return {
     lww: replayed ? ({ op }) => replayed.has(op) : survives,
-    crdt: rule === "crdt" ? survives : () => true,
+    crdt: merge === "crdt" ? survives : () => true,
   };
 }
 

@@ -41,15 +41,11 @@ export function mergeExperimentOf(partition: HealedPartition, evidence: Evidence
   const { view } = generationIn(history);
   const runsLww = view?.mode === "active-active" || view?.merge.startsWith("lww");
   const merges = runsLww ? mergeOf(apart, evidence, undelivered) : null;
+  // The votes between two partitions count for the earlier one.
+  const fromMs = partition.surroundings?.fromMs ? partition.sinceMs : 0;
   const outside = evidence.dropped().filter(({ op, kind }) => {
-    const vote = judge.write(op);
-    return (
-      kind === "concurrency" &&
-      vote &&
-      isNear(partition, vote.atMs) &&
-      !apart.sideOf(vote) &&
-      !undelivered.has(op)
-    );
+    const vote = kind === "concurrency" && !undelivered.has(op) && judge.write(op);
+    return vote && vote.atMs >= fromMs && isNear(partition, vote.atMs) && !apart.sideOf(vote);
   });
   const withinSides = merges?.bySide.reduce((sum, { overwritten = 0 }) => sum + overwritten, 0) ?? 0;
   const { sinceMs, healedMs } = partition;
