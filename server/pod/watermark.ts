@@ -15,7 +15,7 @@ export type Watermark = {
 };
 
 /** One slow phone must not freeze the room's screens, so a site that is further behind is named instead of awaited. */
-const maxLagMs = 3_000;
+const maxLagMs = 2_000;
 
 export function createWatermark(history: ClusterHistory, nowMs: () => number): Watermark {
   const reachedMs = new Map<string, number>();
