@@ -1,5 +1,6 @@
 import { beforeAll, expect, test } from "vitest";
 import { firstVotes } from "@/lib/teaching/lesson/bundled/bundled-lesson";
+import { mismatchesIn } from "../storyboard/figures";
 import { projectorText, storyboard } from "../storyboard/golden";
 
 let played: Awaited<ReturnType<typeof storyboard>>;
@@ -12,6 +13,10 @@ const phonesIn = (id: string) => played.lines.filter(({ act, surface }) => act =
 test("the projector's text in hands-on matches its golden file", async () => {
   expect([played.status, played.stderr]).toEqual([0, ""]);
   await expect(projectorText(played.lines)).toMatchFileSnapshot("../golden/lessons/hands-on.txt");
+});
+
+test("the last live figure of each act is its result", () => {
+  expect(mismatchesIn("hands-on", played.lines)).toEqual([]);
 });
 
 test("a phone remembers the previous primary", () => {

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, test } from "vitest";
+import { mismatchesIn } from "../storyboard/figures";
 import { projectorText, storyboard } from "../storyboard/golden";
 import type { Line } from "../storyboard/text";
 
@@ -39,6 +40,10 @@ function playLecture(lecture: string) {
 
   test("the projector's text matches its golden file", async () => {
     await expect(projectorText(lines)).toMatchFileSnapshot(`../golden/lessons/${lecture}.txt`);
+  });
+
+  test("the last live figure of each default act is its result", () => {
+    expect(mismatchesIn(lecture, lines)).toEqual([]);
   });
 
   return (act: string, surface: Line["surface"], screens: RegExp) =>

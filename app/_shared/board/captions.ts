@@ -7,7 +7,7 @@ import { countIn } from "@/lib/protocol/lab/since";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { partitionHeadline, spellCount } from "../results/result-text";
 import { connectedHeadline } from "../site/commentary";
-import { describeSilence, liveSubjectOf } from "../site/live-subject";
+import { describeSilence, liveSubjectOf, tallyOf } from "../site/live-subject";
 import type { NameOf } from "../site/names";
 import { namesOf } from "../site/names";
 import { describeOutageReason } from "../site/outage-reason";
@@ -48,10 +48,17 @@ export function describeNoLoss(pod: PodSnapshot): string | null {
   return `No saved ${unit} is ${lossWords(lost, pod.mayHaveSaved !== undefined).fate}.`;
 }
 
+/** The headline while an act's result is measured. A tally stays, since late traces still add to it. */
+export function describeEnd(pod: PodSnapshot, nameOf: NameOf): string {
+  return tallyOf(pod.live ?? {}, nameOf)?.headline ?? describeOutcome(pod) ?? "The experiment is over.";
+}
+
 /** The words above and below an act's board. */
 export function boardCaptionsOf(pod: PodSnapshot, nameOf: NameOf, cities?: LabSnapshot["cities"]) {
   const subject = liveSubjectOf(pod, nameOf);
   const { length: offline } = pod.sites.filter((site) => mayBeWriting(site, pod));
+  const outcome = describeOutcome(pod);
+  const displaced = (tallyOf(pod.live ?? {}, nameOf) && outcome) ?? undefined;
   function describeCluster(): string {
     if (pod.sides.length > 1) return partitionHeadline(pod.sides);
     return offline > 0
@@ -59,7 +66,12 @@ export function boardCaptionsOf(pod: PodSnapshot, nameOf: NameOf, cities?: LabSn
       : connectedHeadline(pod, cities);
   }
   return {
-    headline: subject?.headline ?? describeOutcome(pod) ?? describeCluster(),
-    footer: describeSilence(pod) ?? describeOutageReason(pod) ?? subject?.footer,
+    headline: subject?.headline ?? outcome ?? describeCluster(),
+    footer:
+      describeSilence(pod) ??
+      describeOutageReason(pod) ??
+      subject?.footer ??
+      describeNoLoss(pod) ??
+      displaced,
   };
 }

@@ -15,12 +15,12 @@ type LiveSubject = {
 
 /** Null until there is something to report. */
 export function liveSubjectOf({ live = {}, view, sites }: PodSnapshot, nameOf: NameOf): LiveSubject | null {
-  const { values, writeWaits, readWaits, stranded, falseFailovers, stale, lag } = live;
+  const { writeWaits, readWaits, stranded, falseFailovers, lag } = live;
   const stopped = sites.find(({ presence }) => presence === "paused" || presence === "crashed");
   const news = stopped && { headline: `${stopped.city} is ${absenceOf(stopped)}.` };
-  if (values?.shown.length) return { ...describeValues(values, nameOf), ...news };
+  const tally = tallyOf(live, nameOf);
+  if (tally) return { ...tally, ...news };
   if (live.destroyed && stopped) return { headline: `${nameOf(live.destroyed)} and its disk are destroyed.` };
-  if (stale) return news ?? describeStale(stale);
   if (writeWaits?.length) return describeWaits("writes", writeWaits);
   if (readWaits?.length) return describeWaits("reads", readWaits);
   if (lag?.kind === "lag") return { headline: describeLag(lag, nameOf) };
@@ -33,6 +33,16 @@ export function liveSubjectOf({ live = {}, view, sites }: PodSnapshot, nameOf: N
   return {
     headline: `${clients} still ${stranded.clients === 1 ? "uses" : "use"} ${nameOf(stranded.site)}’s address.`,
     footer: `DNS now points to ${nameOf(view.primary)} (TTL ${formatSetting(route.dnsTtlMs)}).`,
+  };
+}
+
+/** The readings whose last value is the act's result. */
+export function tallyOf({ values, stale, refused }: LiveReading, nameOf: NameOf): LiveSubject | null {
+  if (values?.shown.length) return describeValues(values, nameOf);
+  if (stale) return describeStale(stale);
+  if (refused === undefined) return null;
+  return {
+    headline: `${refused === 0 ? "No write was" : formatCount(refused, "write was", "writes were")} refused.`,
   };
 }
 

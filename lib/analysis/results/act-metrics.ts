@@ -250,7 +250,9 @@ function wasInterrupted({ changes, outage, wait, history, endMs }: ActEvidence):
 }
 
 /** The class's own count comes first, but a class that happened to miss the fault must not hide its effect. */
-function refusedWritesOf(evidence: ActEvidence): number | null {
+export function refusedWritesOf(
+  evidence: Pick<ActEvidence, "foregroundService" | "service" | "outage" | "endMs" | "mechanisms">,
+): number | null {
   const { foregroundService, service, outage, endMs, mechanisms } = evidence;
   const byClass = foregroundService.read(endMs).refusedBySites ?? 0;
   if (byClass > 0) return byClass;

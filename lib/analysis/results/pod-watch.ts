@@ -22,7 +22,7 @@ import { isLoss } from "../history/writes/key-state";
 import { divergenceOf, groupBySide } from "../history/writes/sides";
 import { maxArchivedVotes } from "../history/writes/vote-archive";
 import { createWinners, type WinnerOver } from "../history/writes/winners";
-import { type ActMetrics, actMetricsOf } from "./act-metrics";
+import { type ActMetrics, actMetricsOf, refusedWritesOf } from "./act-metrics";
 import { type ActPlan, attribute, timeFailover } from "./attribution";
 import { createWriteCounts, isScripted, seatOfWrite, sumByCity } from "./by-city";
 import type { AckedWrite } from "./by-side";
@@ -281,6 +281,8 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
       mechanisms,
       isLate: late.has,
       lostBySeat: students.lostBy,
+      refusedWrites: (endMs: number) =>
+        refusedWritesOf({ ...downtime.read(endMs), foregroundService, service, mechanisms, endMs }),
     }),
     /** True once two sides of a partition are known to have written. */
     wroteApart: () =>

@@ -21,6 +21,7 @@ import type { PodWatch } from "../results/pod-watch";
 type Subject = {
   readonly figures?: readonly FigureName[] | undefined;
   readonly picture?: PictureName | null | undefined;
+  readonly choice?: { readonly requirements: readonly { readonly metric: string }[] } | undefined;
 };
 
 type Watch = Pick<PodWatch, "trackers"> & { readonly history: ClusterHistory };
@@ -49,10 +50,11 @@ export function createLiveMeter(subject: Subject, key: string, actEndMs: () => n
 }
 
 function followSubject(
-  { figures = [], picture }: Subject,
+  { figures = [], picture, choice }: Subject,
   key: string,
   actEndMs: () => number,
 ): LiveMeter | null {
+  if (choice?.requirements.some(({ metric }) => metric === "refusedWrites")) return followRefusals(actEndMs);
   if (picture === "rerouting" || figures.includes("last-client"))
     return followStranded(figures.includes("last-client"));
   if (picture === "logs" && figures[0] === "lost-writes") return lostInFailover;
@@ -190,6 +192,16 @@ function followStale(isOwn: boolean, asksOfOthers: boolean): LiveMeter {
         stale: staleReads.servedBy(site)[asksOfOthers ? "foreground" : kind],
       }));
       return { ...(sinceMs >= 0 && { stale }), reads: { isOwn: isOwn && !asksOfOthers, bySite } };
+    },
+  };
+}
+
+function followRefusals(actEndMs: () => number): LiveMeter {
+  return {
+    add() {},
+    read(nowMs, _coordinator, { trackers }) {
+      const { service, refusedWrites } = trackers();
+      return service.sinceMs() < 0 ? {} : { refused: refusedWrites(Math.min(nowMs, actEndMs())) ?? 0 };
     },
   };
 }

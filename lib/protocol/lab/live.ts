@@ -40,6 +40,8 @@ export const liveReadingSchema = z.object({
       bySite: z.array(z.object({ site: z.string(), all: z.int(), stale: z.int() })),
     }),
   ),
+  /** The writes that a running site has refused since the first fault. */
+  refused: z.optional(z.int()),
   /** The site that the latest fault crashed with the loss of its disk. */
   destroyed: z.optional(z.string()),
   /** The lag chart of the replica that is furthest behind. */

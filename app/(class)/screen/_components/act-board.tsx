@@ -1,5 +1,5 @@
 import { SiteBoard } from "@/app/_shared/board/board";
-import { boardCaptionsOf, describeOutcome } from "@/app/_shared/board/captions";
+import { boardCaptionsOf, describeEnd, describeOutcome } from "@/app/_shared/board/captions";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -25,7 +25,7 @@ export function ActBoardScreen({ lab, pod, outage }: Props & { readonly outage?:
           <OutageBanner lab={lab} pod={pod} outage={outage} />
         ) : (
           <Headline largest={7}>
-            {step === "explain" ? (outcome ?? "The experiment is over.") : prompt || headline}
+            {step === "explain" ? describeEnd(pod, namesOfClass(lab)) : prompt || headline}
           </Headline>
         )}
         <ProjectedBoard lab={lab} pod={pod} className="px-24 pt-10 pb-8" />

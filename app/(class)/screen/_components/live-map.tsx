@@ -1,4 +1,4 @@
-import { describeNoLoss, describeOutcome } from "@/app/_shared/board/captions";
+import { describeEnd, describeNoLoss, describeOutcome } from "@/app/_shared/board/captions";
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import type { MapCity } from "@/app/_shared/map/types";
@@ -79,7 +79,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
             ...(isPartitioned && { top: 6.3 }),
             ...(showsJoinPanel && { left: joinPanelMargin }),
           }}
-          head={<Headline>{isOver ? (outcome ?? "The experiment is over.") : headline}</Headline>}
+          head={<Headline>{isOver ? describeEnd(pod, namesOfClass(lab)) : headline}</Headline>}
           foot={
             <ActFooter
               lab={lab}
