@@ -2,7 +2,7 @@
 
 import type { Holding } from "@/lib/protocol/lab/holding";
 import { votesKey } from "@/lib/protocol/lab/holding";
-import { Entry, entryNumber } from "../mechanisms/parts";
+import { Entry, entryNumber } from "../mechanisms/entry";
 import type { NameOf } from "../site/names";
 import { formatValueForDisplay } from "../site/names";
 

@@ -11,7 +11,7 @@ import type { SinceFault } from "@/lib/protocol/lab/since";
 import { totalIn } from "@/lib/protocol/lab/since";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { placementOf } from "@/lib/protocol/ring";
-import { Entry } from "../mechanisms/parts";
+import { Entry } from "../mechanisms/entry";
 import { liveSubjectOf } from "../site/live-subject";
 import { namesOf } from "../site/names";
 import { cx } from "../ui/cx";

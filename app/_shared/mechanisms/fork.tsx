@@ -1,7 +1,8 @@
 import type { ComponentProps } from "react";
 import { formatCount, formatDuration } from "@/lib/protocol/format";
 import { SiteIcon } from "../site/site-mark";
-import { type DiagramProps, Entry, Figure, Label } from "./parts";
+import { Entry } from "./entry";
+import { type DiagramProps, Figure, Label } from "./parts";
 
 const branches = [
   { fate: "discarded", look: "wrong" },

@@ -2,7 +2,8 @@ import { describeUnseenWrites, formatCount, formatDuration } from "@/lib/protoco
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import type { NameOf } from "../site/names";
 import { SiteIcon } from "../site/site-mark";
-import { type DiagramProps, Entry, entryNumber, Figure, Label, LogRow, Lost, More } from "./parts";
+import { Entry, entryNumber } from "./entry";
+import { type DiagramProps, Figure, Label, LogRow, Lost, More } from "./parts";
 
 type Logs = MechanismOf<"logs">;
 

@@ -2,7 +2,8 @@ import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import type { NameOf } from "../site/names";
 import { SiteIcon } from "../site/site-mark";
 import { cx } from "../ui/cx";
-import { type DiagramProps, Entry, Figure, Label, LogRow, More, sideTintOf } from "./parts";
+import { Entry } from "./entry";
+import { type DiagramProps, Figure, Label, LogRow, More, sideTintOf } from "./parts";
 
 type Raft = MechanismOf<"raft">;
 type Voter = Raft["voters"][number];

@@ -68,7 +68,7 @@ export function Frame({
         </div>
         <footer
           aria-live="off"
-          className="flex shrink-0 items-center justify-between bg-canvas transition-colors duration-180 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))] text-words font-medium wide:col-span-2 framed:pt-1 framed:pb-3"
+          className="flex shrink-0 flex-wrap items-center justify-between gap-x-5 gap-y-3 bg-canvas transition-colors duration-180 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))] text-words font-medium wide:col-span-2 framed:pt-1 framed:pb-3"
         >
           {footer}
         </footer>

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { heldFigures } from "@/app/_shared/board/holding";
-import { Entry, entryNumber } from "@/app/_shared/mechanisms/parts";
+import { Entry, entryNumber } from "@/app/_shared/mechanisms/entry";
 import { toneClasses } from "@/app/_shared/phone/tone";
 import type { NameOf } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { Entry } from "@/app/_shared/mechanisms/parts";
+import { Entry } from "@/app/_shared/mechanisms/entry";
 import type { NameOf } from "@/app/_shared/site/names";
 import { formatTimestamp } from "@/app/_shared/ui/format";
 import type { EngineSnapshot } from "@/lib/cluster/engine/types";

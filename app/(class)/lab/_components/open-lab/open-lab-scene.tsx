@@ -6,6 +6,7 @@ import { describeData, describeTotals, disagreementOf } from "@/app/_shared/site
 import type { NameOf } from "@/app/_shared/site/names";
 import { groupNameOf, primaryTermOf } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
+import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { votesKey } from "@/lib/protocol/lab/holding";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { RunningSeat, Seat } from "@/lib/tab/view-model";
@@ -18,9 +19,9 @@ import { describeOthers, describeTakeover, useSince, useVibrateOnPromotion } fro
 import type { CitySituation } from "../situation";
 import { displayedSituation, seatPartitionOf, sideNoteOf, toneOf } from "../situation";
 import { SituationHeadline } from "../situation-headline";
-import { KeyValueForm } from "../tasks/task-control";
 import { useTurns } from "../tasks/use-turns";
 import { VoteButton } from "../tasks/vote-button";
+import { usePreload } from "../use-preload";
 import { HoldingPanel, shownHoldingOf } from "./holding-panel";
 
 type Props = {
@@ -31,11 +32,14 @@ type Props = {
   readonly footer: ReactNode;
 };
 
+const KeyValueForm = lazyComponent(async () => (await import("../tasks/task-control")).KeyValueForm);
+
 const voteTask: ActTask = { do: "vote", ask: "", key: votesKey, by: "site" };
 
 /** A seat in a lab without a lesson: what its site holds, above the Vote button or a form for any key. */
 export function OpenLabScene({ seat, view, past, nameOf, footer }: Props) {
   const [isVoting, setVoting] = useState(true);
+  usePreload(KeyValueForm);
   const { offline, podSnapshot: pod } = view;
   const situation = displayedSituation(view, view.part === "site" && view.engine.role === "primary", false);
   const cut = seatPartitionOf(situation);

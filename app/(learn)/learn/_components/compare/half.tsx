@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { LogEntries } from "@/app/_shared/board/holding";
-import { Entry } from "@/app/_shared/mechanisms/parts";
+import { Entry } from "@/app/_shared/mechanisms/entry";
 import { routeAcross } from "@/app/_shared/messages/routes";
 import type { MessageTraffic } from "@/app/_shared/messages/traffic";
 import { Wires } from "@/app/_shared/messages/wires";
