@@ -66,6 +66,16 @@ async function play(lab: OpenLab, ledger: Ledger, random: Random): Promise<Reado
       });
     });
   }
+  // A phone that is locked casts nothing apart, and so is no side.
+  const sleeper = pick(
+    phones.filter((phone) => !absent.has(phone)),
+    random,
+  );
+  const [lockMs, wakeMs] = [between(2000, healMs - 500), between(11_000, 16_000)];
+  const isAsleep = (phone: Phone, atMs: number) =>
+    phone === sleeper && atMs > lockMs - 200 && atMs < wakeMs + 2000;
+  time.after(lockMs, () => sleeper.setLocked(true));
+  time.after(wakeMs, () => sleeper.setLocked(false));
   for (let n = random.below(4); n > 0; n -= 1) {
     const [phone, forMs] = [pick(phones, random), between(1000, 8000)];
     time.after(between(0, healMs + 2000), () => phone.tab()?.site()?.delayUploads(forMs));
@@ -88,7 +98,8 @@ async function play(lab: OpenLab, ledger: Ledger, random: Random): Promise<Reado
 
   const headlines = new Set<string>();
   for (const startMs = time.now(); time.now() < startMs + lastMs + 8000; ) {
-    if (time.now() < startMs + lastMs) vote(pick(lab.phones, random));
+    const [voter, atMs] = [pick(lab.phones, random), time.now() - startMs];
+    if (atMs < lastMs && !isAsleep(voter, atMs)) vote(voter);
     await time.sleep(between(20, 400));
     const headline = lab.pod().result?.headline.join(" ");
     if (headline?.includes("cast apart")) headlines.add(headline);

@@ -62,7 +62,9 @@ export function createMergeLedger(phones: readonly Phone[], now: () => number) {
     cuts.push(own);
     return () => {
       const held = new Map(phones.map((phone) => [phone, engineOf(phone).seen]));
-      const away = phones.filter((phone) => phone.isOffline() && !(isAbsence && cutOff.includes(phone)));
+      const away = phones.filter(
+        (phone) => phone.isLocked() || (phone.isOffline() && !(isAbsence && cutOff.includes(phone))),
+      );
       own.end = { atMs: now(), held, away };
     };
   }
@@ -77,7 +79,9 @@ export function createMergeLedger(phones: readonly Phone[], now: () => number) {
     if (one.atMs <= atMs) return true;
     const news = votes.filter((each) => isAcross(each.phone) && !wasHeld(each, false));
     const isAwaited = news.some((each) => each.atMs <= atMs && !away.includes(each.phone));
-    return isAwaited && !news.some((each) => has(one.seen, each));
+    // A site may get a later vote ahead of those that it was built on.
+    const received = votes.filter((each) => has(one.seen, each));
+    return isAwaited && !news.some((each) => received.some(({ seen }) => has(seen, each)));
   }
 
   function sideOf(one: Vote): string | undefined {
