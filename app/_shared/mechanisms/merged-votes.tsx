@@ -208,7 +208,7 @@ function explainWinner({ sides, before }: Votes): string {
     return `${later.name} wrote later, but ${sideNameMidSentence(describeTotalOf(name))} had the later timestamp.`;
   const larger = losers.find((side) => (totalOfSide(side) ?? 0) > (totalOfSide(winner) ?? 0));
   return larger && before !== undefined
-    ? `${larger.name} had ${losers.length > 1 ? "a" : "the"} larger total, but ${sideNameMidSentence(name)} wrote later.`
+    ? `${larger.name} had ${sides.length > 2 ? "a" : "the"} larger total, but ${sideNameMidSentence(name)} wrote later.`
     : `${describeTotalOf(name)} has the latest timestamp, so every site keeps it.`;
 }
 
