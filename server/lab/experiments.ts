@@ -1,7 +1,7 @@
 /** Records the experiments of a lab without a lesson, and decides which result is on show. */
 
 import { contextMs } from "../../lib/analysis/diagrams/timelines/free-play";
-import type { FoundExperiment, Span } from "../../lib/analysis/results/experiments/evidence";
+import type { Candidate, FoundExperiment, Span } from "../../lib/analysis/results/experiments/evidence";
 import { summaryOf } from "../../lib/analysis/results/experiments/summary";
 import { every } from "../../lib/cluster/net/timing";
 import { cityOf } from "../../lib/protocol/format";
@@ -85,20 +85,21 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
   const isRedrawDue = ({ id }: Experiment, untilMs: number) => (redrawAtMs.get(id) ?? Infinity) <= untilMs;
 
   /** `untilMs` is the watermark. */
-  function record(pod: Pod, found: FoundExperiment | null | undefined, untilMs: number): void {
-    if (!found) return;
+  function record(pod: Pod, candidate: Candidate, untilMs: number): void {
+    const [known, ...others] = all().filter((each) => each.pod === pod.id && isSame(each, candidate));
+    const isRedraw = known !== undefined && isRedrawDue(known, untilMs);
+    if (isRedraw) redrawAtMs.delete(known.id);
+    const found = candidate.derive();
+    if (found === null) return;
     const { figures, draw } = found;
-    const [known, ...others] = all().filter((each) => each.pod === pod.id && isSame(each, figures));
     if (known === undefined) {
       if (figures.toMs > (log.state().forgottenMs[pod.id] ?? 0)) begin(pod, found);
       return;
     }
     const absorbs = others.map(({ id }) => id);
-    if (absorbs.length > 0 || essenceOf(known) !== essenceOf(figures))
-      redrawAtMs.set(known.id, completeAtMs(pod, figures));
-    else if (isRedrawDue(known, untilMs)) redrawAtMs.delete(known.id);
-    else return;
-    store({ ...known, ...figures, mechanisms: [...draw()] }, absorbs);
+    const hasChanged = absorbs.length > 0 || essenceOf(known) !== essenceOf(figures);
+    if (hasChanged) redrawAtMs.set(known.id, completeAtMs(pod, figures));
+    if (hasChanged || isRedraw) store({ ...known, ...figures, mechanisms: [...draw()] }, absorbs);
   }
 
   /** What has ended by `untilMs` and is new or touched, or can now be drawn for good. */
@@ -113,7 +114,7 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
   /** Called as a pod closes, when no more of its trace will arrive. */
   function finish(pod: Pod): void {
     const untilMs = pod.trace.nowMs() + contextMs;
-    for (const { derive } of dueIn(pod, untilMs)) record(pod, derive(), untilMs);
+    for (const candidate of dueIn(pod, untilMs)) record(pod, candidate, untilMs);
   }
 
   /** Derives one experiment in each turn, so that heartbeats are served in between. */
@@ -123,7 +124,7 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
     if (pod === undefined || !pods().includes(pod)) return;
     // Events may have arrived since the poll, so the candidate is looked up again.
     const candidate = pod.experiments().find((each) => each.key === key);
-    record(pod, candidate?.derive(), pod.watermark.untilMs());
+    if (candidate) record(pod, candidate, pod.watermark.untilMs());
   }
 
   const stopPolling = every(clock, pollEveryMs, () => {

@@ -111,6 +111,20 @@ export function createPodEvidence(
       return last.value;
     };
   }
+
+  /** Like an experiment, a later moment's value is derived in a turn of its own, so it is one snapshot late. */
+  function inOwnTurn<T>(evaluate: () => T): () => T {
+    const current = perMoment(evaluate);
+    let value: T | undefined;
+    return () => {
+      if (value === undefined || watch.tally().writesOk < manyWrites) value = current();
+      else
+        options.clock.after(0, () => {
+          value = current();
+        });
+      return value;
+    };
+  }
   const revisions = createRevisions({ nowMs: trace.nowMs, madeAtMs: watch.madeAtMs, stamp });
   const verdicts = perMoment(() => writeFiguresOf(watch));
 
@@ -208,7 +222,7 @@ export function createPodEvidence(
     watermark,
     counts: watch.counts,
     act: (plan) => watch.act(trace.nowMs(), plan),
-    latestResults: perMoment(() => watch.latestResults(trace.nowMs())),
+    latestResults: inOwnTurn(() => watch.latestResults(trace.nowMs())),
     since: perMoment((context) =>
       buffered === null
         ? watch.since({ ...context, uploading: watermark.uploading(), tracedUntilMs: watermark.untilMs() })
