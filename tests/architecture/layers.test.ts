@@ -44,7 +44,7 @@ const rules: Readonly<Record<string, readonly [parts: string, packages?: string]
   "analysis/snapshot": ["clock faults merge coordinator presets trace history diagrams results"],
   "simulator/scenario": ["faults presets", "zod"],
   "simulator/sim": [
-    "clock faults engine coordinator presets trace runtime net/link net/memory net/fault history results snapshot scenario",
+    "clock faults engine coordinator presets trace runtime net/link net/fault history results snapshot scenario",
   ],
   "simulator/formats": ["trace history checks", "yaml zod"],
   "simulator/playback": [

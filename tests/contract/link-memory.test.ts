@@ -1,4 +1,4 @@
-import { createMemoryNetwork } from "@/lib/cluster/net/memory";
+import { createMemoryNetwork } from "../unit/cluster/net/memory-network";
 import { linkContract } from "./link-suite";
 import { realTiming } from "./real-timing";
 

@@ -8,14 +8,7 @@ import { endRun, finishedRunOf, shownRun, updateRun } from "./runs";
 import type { Lesson } from "./schema";
 import { showSlide, showTakeaway } from "./slides";
 import { regroup, runOption, startRun } from "./start-run";
-import {
-  type ActRun,
-  type LessonEvent,
-  type LessonEventOf,
-  type LessonState,
-  type LessonTurn,
-  lobby,
-} from "./state";
+import type { ActRun, LessonEvent, LessonEventOf, LessonState, LessonTurn } from "./state";
 import { exerciseActFor } from "./submissions";
 import { applyTick } from "./tick";
 import { actAfter } from "./upcoming";
@@ -133,14 +126,6 @@ export function interpret(lesson: Lesson, state: LessonState, event: LessonEvent
   if (event.type === "act" && event.step === "explain")
     return reviewOf(lesson.acts.findIndex(({ id }) => id === event.id));
   return event;
-}
-
-/** Rebuilds the state from its events. Their commands have already run, and are discarded. */
-export function foldLesson(lesson: Lesson, events: readonly LessonEvent[]): LessonState {
-  return events.reduce((state, event) => {
-    const turn = conduct(lesson, state, event);
-    return turn.ok ? turn.value.state : state;
-  }, lobby);
 }
 
 /** Advances one step: out of the lobby, within an act, or into the next act. */

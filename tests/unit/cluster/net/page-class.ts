@@ -1,9 +1,9 @@
 import type { LinkInfo, Mesh } from "@/lib/cluster/net/link";
-import { createMemoryNetwork } from "@/lib/cluster/net/memory";
 import { createSharedPage, type SharedPage } from "@/lib/cluster/net/page";
 import { type FaultState, healthyLink, noFaults } from "@/lib/protocol/faults";
 import type { SiteId } from "@/lib/protocol/ids";
 import { realTiming } from "../../../contract/real-timing";
+import { createMemoryNetwork } from "./memory-network";
 
 /** One site's shared page and mesh, wired as in a live tab. */
 export type Pupil = {

@@ -3,10 +3,10 @@ import { must } from "../../../../lib/kernel/assert";
 import type { SeatId, SiteId } from "../../../../lib/protocol/ids";
 import { lessonSnapshotSchema } from "../../../../lib/protocol/lab/lesson";
 import { teacherSnapshotSchema } from "../../../../lib/protocol/lab/teacher";
-import { foldLesson } from "../../../../lib/teaching/lesson/conductor";
 import { lessonSnapshot } from "../../../../lib/teaching/lesson/snapshot";
 import { lessonEventSchema, lobby, type Progress } from "../../../../lib/teaching/lesson/state";
 import { teacherSnapshot } from "../../../../lib/teaching/lesson/teacher-snapshot";
+import { foldLesson } from "./fold-lesson";
 import { createClass, here, lesson, read, result } from "./two-acts";
 
 const traffic = { do: "traffic", ratePerSec: 5, keys: ["order-$client"] };

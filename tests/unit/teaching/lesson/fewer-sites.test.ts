@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { cities } from "@/lib/cluster/presets/cities";
 import { must } from "@/lib/kernel/assert";
-import { foldLesson } from "@/lib/teaching/lesson/conductor";
 import { limitedTurnMsOf } from "@/lib/teaching/lesson/load";
 import { actOf } from "@/lib/teaching/lesson/runs";
 import { lessonSchema } from "@/lib/teaching/lesson/schema";
 import { lessonEventSchema } from "@/lib/teaching/lesson/state";
 import { teacherSnapshot } from "@/lib/teaching/lesson/teacher-snapshot";
 import { applyTick } from "@/lib/teaching/lesson/tick";
+import { foldLesson } from "./fold-lesson";
 
 const here = cities.slice(0, 20).map(({ id, lat, lon }) => ({ site: id, lat, lon, isBot: false }));
 const start = { type: "act", id: "first", step: "predict", atMs: 0, here };

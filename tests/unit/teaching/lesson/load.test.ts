@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { cities } from "../../../../lib/cluster/presets/cities";
-import { conduct, foldLesson } from "../../../../lib/teaching/lesson/conductor";
+import { conduct } from "../../../../lib/teaching/lesson/conductor";
 import { newAct } from "../../../../lib/teaching/lesson/lesson-repair";
 import { lessonOf } from "../../../../lib/teaching/lesson/read";
 import { seatClass } from "../../../../lib/teaching/rehearsal/simulated-class";
+import { foldLesson } from "./fold-lesson";
 
 const read = (act: object) => lessonOf({ name: "Load", minutes: 10, acts: [{ ...newAct, ...act }] });
 

@@ -5,13 +5,13 @@ import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { ActResult } from "@/lib/protocol/lab/lesson";
 import type { Measures } from "@/lib/protocol/lab/measures";
 import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
-import { foldLesson } from "@/lib/teaching/lesson/conductor";
 import { recordVote } from "@/lib/teaching/lesson/polls";
 import { lessonOf } from "@/lib/teaching/lesson/read";
 import { lessonSnapshot } from "@/lib/teaching/lesson/snapshot";
 import { type Deviation, lessonEventSchema, lobby } from "@/lib/teaching/lesson/state";
 import { teacherSnapshot } from "@/lib/teaching/lesson/teacher-snapshot";
 import { verdictOf } from "@/lib/teaching/lesson/verdict";
+import { foldLesson } from "./fold-lesson";
 import { polledAct, polledLesson } from "./polled-lesson";
 import { createClass, here, read, result } from "./two-acts";
 

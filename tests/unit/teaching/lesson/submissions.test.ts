@@ -4,11 +4,12 @@ import { must } from "../../../../lib/kernel/assert";
 import type { SeatId } from "../../../../lib/protocol/ids";
 import { exercises } from "../../../../lib/teaching/exercise/exercises";
 import { lessonNamed } from "../../../../lib/teaching/lesson/bundled/all";
-import { conduct, foldLesson } from "../../../../lib/teaching/lesson/conductor";
+import { conduct } from "../../../../lib/teaching/lesson/conductor";
 import { lessonOf } from "../../../../lib/teaching/lesson/read";
 import { type LessonEvent, lessonEventSchema, lobby } from "../../../../lib/teaching/lesson/state";
 import { submissionsIn } from "../../../../lib/teaching/lesson/submissions";
 import { teacherSnapshot } from "../../../../lib/teaching/lesson/teacher-snapshot";
+import { foldLesson } from "./fold-lesson";
 
 const lesson = must(lessonNamed("write-your-own-merge"), "a bundled lesson");
 const here = cities.slice(0, 4).map(({ id, lat, lon }) => ({ site: id, lat, lon, isBot: false }));

@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
 import type { SiteId } from "../../../../lib/protocol/ids";
-import { conduct, foldLesson } from "../../../../lib/teaching/lesson/conductor";
+import { conduct } from "../../../../lib/teaching/lesson/conductor";
 import { lessonSchema } from "../../../../lib/teaching/lesson/schema";
 import { lessonSnapshot } from "../../../../lib/teaching/lesson/snapshot";
 import type { LessonEvent } from "../../../../lib/teaching/lesson/state";
 import { teacherSnapshot } from "../../../../lib/teaching/lesson/teacher-snapshot";
+import { foldLesson } from "./fold-lesson";
 
 const takeaway = { term: "Failover", text: "A replica is promoted." };
 const act = {

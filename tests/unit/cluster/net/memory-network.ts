@@ -1,9 +1,9 @@
-import { type FaultState, linkCondition, noFaults } from "../../protocol/faults";
-import type { SiteId } from "../../protocol/ids";
-import { limits } from "../../protocol/limits";
-import { createFaultPipe, type FaultPipe, isSilent } from "./fault";
-import type { Lane, LinkInfo, LinkStatus, Mesh, MeshEvents, Peer, Port } from "./link";
-import type { Timing } from "./timing";
+import { createFaultPipe, type FaultPipe, isSilent } from "@/lib/cluster/net/fault";
+import type { Lane, LinkInfo, LinkStatus, Mesh, MeshEvents, Peer, Port } from "@/lib/cluster/net/link";
+import type { Timing } from "@/lib/cluster/net/timing";
+import { type FaultState, linkCondition, noFaults } from "@/lib/protocol/faults";
+import type { SiteId } from "@/lib/protocol/ids";
+import { limits } from "@/lib/protocol/limits";
 
 /** An in-process network with fault injection and no real transport. */
 type MemoryNetwork = {
