@@ -8,7 +8,6 @@ import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 /** In a lab without a lesson, opens the diagrams of the last failover, election, merge or lost write. */
 export function MechanismsButton({ pod }: { readonly pod: PodSnapshot }) {
   const [isOpen, setOpen] = useState(false);
-  // A total that leaves out the votes of an earlier system would contradict the phones.
   const all = pod.latest?.mechanisms ?? [];
   if (all.length === 0) return null;
   return (

@@ -59,6 +59,7 @@ export type ActEvidence = Downtime &
     readonly changes: readonly ExplainedChange[];
     /** The sites of its pod, in pod order. */
     readonly cities: readonly City[];
+    readonly nameOf: (site: string) => string;
     /** The end of the watched period. `isLate` is true for the requests made after it. */
     readonly endMs: number;
     readonly isLate: OpFilter;
@@ -90,7 +91,7 @@ export type ActEvidence = Downtime &
 
 /** Computes an act's result, which is provisional until the act ends. */
 export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
-  const { cities, judge, partitions, saved, outage, rule, isByUpdates, winnerOver } = evidence;
+  const { cities, nameOf, judge, partitions, saved, outage, rule, isByUpdates, winnerOver } = evidence;
   const { failover, unplannedFailovers, hadAccident } = evidence.attribution;
   const counts = judge.counts();
   const { failovers, endMs, isLate, downMs, worstMs, worstCity, changes } = evidence;
@@ -133,7 +134,6 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const savedWrites = [...saved.keys()].flatMap((op) => judge.write(op) ?? []);
   const concurrent = rule === "siblings" && lostWrites === 0 && concurrentWritesOf(savedWrites);
   const ackSiteOf = (op: string) => (saved.get(op) ?? partitionVotes.get(op))?.servedBy ?? "";
-  const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
   const merges = mergeOf(evidence.divergence, evidence, apart);
   const lostToSimultaneous = lost.filter((write) => {
     if ((merges === null && fastClock === null) || saved.get(write.op)?.isVote !== true) return false;

@@ -96,6 +96,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
   const foregroundService = createService();
   const rerouting = createRerouting();
   const { sites } = history;
+  const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
   const changesUntil = (endMs: number) =>
     history.changes().filter(({ decidedMs }) => decidedMs > history.resetMs() && decidedMs <= endMs);
   /** The act's result compares these, however many writes follow them. */
@@ -104,7 +105,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
   const loadMeter = createLoadMeter(sites, history.roles);
   const saved = createRecent<string, AckedWrite>(maxTrackedWrites);
   const mechanisms = createMechanisms({
-    cities,
+    nameOf,
     history,
     changes: changesUntil,
     judge,
@@ -297,7 +298,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
       return sinceFaultOf({ ...context, ...writes, anchor, history, divergence: divergence() });
     },
     experiments(nowMs: number, uploading: (untilMs: number) => readonly SiteId[] = () => []) {
-      const trackers = { ...mergeSources, cities, partitions, mechanisms };
+      const trackers = { ...mergeSources, nameOf, partitions, mechanisms };
       let known: readonly DroppedVote[] | undefined;
       const dropped = () => (known ??= this.droppedVotes().votes);
       return experimentsOf({ ...trackers, changes: changesUntil(Infinity), nowMs, dropped, uploading });
@@ -329,6 +330,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
           ...merging,
           ...mergeSources,
           cities,
+          nameOf,
           endMs,
           isLate: late.has,
           failovers: tally.read().failovers - later.length,

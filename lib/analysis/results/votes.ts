@@ -57,7 +57,6 @@ export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => fa
     vote.shadow = {};
     evicted.set(vote.op, vote);
   });
-  const latest = new Map<string, Vote>();
   const shownAt = new Map<string, Map<string, Vote>>();
 
   function onVote(event: Arrival): void {
@@ -69,10 +68,8 @@ export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => fa
     if (known === undefined) votes.set(op, vote);
     vote.atMs = Math.min(vote.atMs, atMs);
     if (kind === "append") vote.over ??= shown.get(key) ?? null;
-    for (const register of [shown, latest]) {
-      const before = register.get(key);
-      if (before === undefined || isLater(vote, before)) register.set(key, vote);
-    }
+    const before = shown.get(key);
+    if (before === undefined || isLater(vote, before)) shown.set(key, vote);
   }
 
   /**
@@ -98,13 +95,9 @@ export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => fa
     },
     kept(undelivered = new Set()) {
       const kept = new Set<string>();
-      const latestDelivered = (key: string) =>
-        [...shownAt.values()]
-          .flatMap((shown) => shown.get(key) ?? [])
-          .filter(({ op }) => !undelivered.has(op))
-          .reduce<Vote | null>((a, b) => (a === null || isLater(b, a) ? b : a), null);
-      for (const last of latest.values())
-        collect(undelivered.has(last.op) ? latestDelivered(last.key) : last, kept);
+      const totals = [...shownAt.values()].flatMap((shown) => [...shown.values()]);
+      const delivered = totals.filter(({ op }) => !undelivered.has(op)).sort(byLwwOrder);
+      for (const last of new Map(delivered.map((vote) => [vote.key, vote])).values()) collect(last, kept);
       return kept;
     },
     dropped(key, conditions, undelivered) {

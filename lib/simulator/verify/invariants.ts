@@ -1,5 +1,6 @@
 import { covers } from "../../cluster/clock/vector";
 import { isArrival } from "../../cluster/trace/outcomes";
+import { groupBy } from "../../kernel/lists";
 import type { ClusterPatch } from "../../protocol/cluster";
 import type { CheckName, ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
@@ -156,7 +157,8 @@ function logMatching(events: readonly TraceEvent[]): string | null {
  * effect at any time, so it is concurrent with everything after it. Returns the first violation or null.
  */
 function irregularRead(ops: readonly ReportOp[]): string | null {
-  const writesOf = byKey(ops.filter(({ f, status }) => f !== "get" && status !== "fail"));
+  const attempts = ops.filter(({ f, status }) => f !== "get" && status !== "fail");
+  const writesOf = groupBy(attempts, ({ key }) => key);
   for (const read of ops) {
     if (read.f !== "get" || read.status !== "ok" || read.retMs === null) continue;
     const writes = writesOf.get(read.key) ?? [];
@@ -170,12 +172,6 @@ function irregularRead(ops: readonly ReportOp[]): string | null {
     return `${read.id} read ${read.version ?? "nothing"} of ${read.key}, after ${wanted} had been acknowledged.`;
   }
   return null;
-}
-
-function byKey(ops: readonly ReportOp[]): ReadonlyMap<string, readonly ReportOp[]> {
-  const keys = new Map<string, ReportOp[]>();
-  for (const op of ops) keys.set(op.key, [...(keys.get(op.key) ?? []), op]);
-  return keys;
 }
 
 /** The time by which a write has certainly taken effect. */

@@ -7,10 +7,10 @@ import { ShrinkToFit } from "./shrink-to-fit";
 type Props = { readonly lab: LabSnapshot; readonly act: PlayedAct };
 
 /** The notes under a result, if there are any. */
-export function Disruptions({ lab, act, className = "" }: Props & { readonly className?: string }) {
+export function Disruptions({ lab, act }: Props) {
   const text = accountOf(act, namesOfClass(lab)).notes;
   if (text === "") return null;
-  return <p className={`rounded-2xl bg-sand px-6 py-3 text-wall-foot leading-tight ${className}`}>{text}</p>;
+  return <p className="rounded-2xl bg-sand px-6 py-3 text-wall-foot leading-tight">{text}</p>;
 }
 
 /** Replaces the result of an act whose experiment did not take place. */

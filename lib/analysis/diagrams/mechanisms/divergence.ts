@@ -1,6 +1,6 @@
 /** Picks the copies of a key that show a conflict: one for each side of a partition, or else two concurrent writes. */
 
-import { addToGroup } from "../../../kernel/lists";
+import { groupBy } from "../../../kernel/lists";
 import { isBackground } from "../../../protocol/seat-name";
 import { byLwwOrder } from "../../history/writes/lww-order";
 import { type Divergence, groupBySide } from "../../history/writes/sides";
@@ -35,9 +35,7 @@ export function versionsApart(apart: Divergence, writes: readonly Write[]): read
 }
 
 function mostContested(apart: Divergence, writes: readonly Write[]) {
-  const byKey = new Map<string, Write[]>();
-  for (const write of writes) addToGroup(byKey, write.key, write);
-  return [...byKey.values()]
+  return [...groupBy(writes, ({ key }) => key).values()]
     .sort((a, b) => b.length - a.length)
     .map((own) => groupBySide(apart, own))
     .sort((a, b) => b.size - a.size)

@@ -1,6 +1,5 @@
 /** Derives the mechanism diagrams from a pod's trace. A trace that lacks the evidence for one yields none. */
 
-import type { City } from "../../../cluster/presets/cities";
 import { everySiteWrites } from "../../../protocol/deciders";
 import type { ActResult } from "../../../protocol/lab/lesson";
 import type { Mechanism } from "../../../protocol/lab/mechanism";
@@ -21,14 +20,14 @@ import { versionsApart, versionsInConflict } from "./divergence";
 import { createExplanations, type Explanations } from "./explanations";
 import { createLostConflicts } from "./lost-conflict";
 import { crdtOf, lwwOf, votesOf } from "./merges";
-import { createPrimaryReplicaTracker, heartbeatsOf, type WriteFacts } from "./primary-replica";
+import { createPrimaryReplicaTracker, heartbeatsOf } from "./primary-replica";
 import { createQuorumTracker } from "./quorum";
 import { createRaftTracker } from "./raft";
 import { createScriptedPuts } from "./scripted-puts";
 
 /** The pod's other trackers. */
 type Sources = {
-  readonly cities: readonly City[];
+  readonly nameOf: FreeRun["nameOf"];
   readonly history: ClusterHistory;
   readonly changes: (endMs: number) => readonly ExplainedChange[];
   readonly judge: Judge;
@@ -66,9 +65,9 @@ export type Mechanisms = {
 const maxPromotions = 20;
 
 export function createMechanisms(sources: Sources): Mechanisms {
-  const { cities, history, changes, judge, isLate, divergence, staleReads } = sources;
+  const { nameOf, history, changes, judge, isLate, divergence, staleReads } = sources;
   const conflicts = createLostConflicts(judge);
-  const primaryReplica = createPrimaryReplicaTracker();
+  const primaryReplica = createPrimaryReplicaTracker(judge);
   const raft = createRaftTracker();
   const quorum = createQuorumTracker();
   const copies = createCopyTracker(judge.write);
@@ -77,27 +76,17 @@ export function createMechanisms(sources: Sources): Mechanisms {
   const parts = [chronicle, scriptedPuts, primaryReplica, raft, quorum, copies, conflicts];
   let view: View = { mode: "", rule: "", primary: null, originMs: 0 };
 
-  const writeFacts = (isShown?: OpFilter): WriteFacts => ({ lost: judge.lost(), isShown });
-
   /** Only a promotion by the coordinator has heartbeats and logs to show. */
   function ofPromotions(all: readonly ExplainedChange[], isShown?: OpFilter): readonly (Mechanism | null)[] {
     const promotions = all.filter(({ handover }) => handover !== undefined).slice(-maxPromotions);
-    if (promotions.length === 0) return [];
-    const facts = writeFacts(isShown);
     return promotions.flatMap((each) => {
-      const logs = primaryReplica.failoverLogs(each, facts);
+      const logs = primaryReplica.failoverLogs(each, isShown);
       return [
         heartbeatsOf(each),
         logs && mayHaveLostMore(each, history) ? { ...logs, isLowerBound: true } : logs,
       ];
     });
   }
-
-  const freeRun = (endMs: number): FreeRun => ({
-    history,
-    endMs,
-    nameOf: (site) => cities.find(({ id }) => id === site)?.city ?? site,
-  });
 
   function ofMerges(merges: ActResult["merges"], apart: Divergence | null): readonly Mechanism[] {
     const { rule, originMs } = view;
@@ -153,7 +142,7 @@ export function createMechanisms(sources: Sources): Mechanisms {
     ofPartition,
     all(nowMs, merges, attribution, isShown = (op) => !isLate(op)) {
       const logFilter = attribution && isShown;
-      const run = freeRun(nowMs);
+      const run = { history, nameOf, endMs: nowMs };
       const apart = divergence();
       const failed = attribution
         ? null
@@ -162,7 +151,7 @@ export function createMechanisms(sources: Sources): Mechanisms {
       const planned = attribution?.subject ? [attribution.subject] : attribution?.planned.slice(0, 1);
       return [
         ...ofPromotions(planned ?? changes(nowMs), logFilter),
-        view.mode === "active-passive" ? primaryReplica.staleReadLogs(stale, writeFacts(logFilter)) : null,
+        view.mode === "active-passive" ? primaryReplica.staleReadLogs(stale, logFilter) : null,
         ...ofMerges(merges, apart),
         failed ?? raft.diagram(run, apart?.partition ?? null, attribution !== undefined, isShown),
         quorum.diagram(stale, isShown),
@@ -171,7 +160,7 @@ export function createMechanisms(sources: Sources): Mechanisms {
     explain(nowMs, merges) {
       const apart = divergence();
       return createExplanations({
-        run: freeRun(nowMs),
+        run: { history, nameOf, endMs: nowMs },
         judge,
         raft,
         conflicts,

@@ -2,6 +2,7 @@
 
 import { applyWrite } from "../../../cluster/merge/typed-value";
 import { canonicalJson, type Json, jsonBytes } from "../../../kernel/json";
+import { groupBy } from "../../../kernel/lists";
 import type { MechanismOf } from "../../../protocol/lab/mechanism";
 import { type DrawnSide, groupSides, type Merge, totalOfSide } from "../../../protocol/lab/merge";
 import type { TypedValue } from "../../../protocol/site/replicated-op";
@@ -169,9 +170,7 @@ function elementsOf(
   merged: ReadonlySet<Write>,
   history: KeyHistory,
 ): Crdt["elements"] {
-  const byElement = new Map<string, Write[]>();
-  for (const write of merged)
-    byElement.set(canonicalJson(write.arg), [...(byElement.get(canonicalJson(write.arg)) ?? []), write]);
+  const byElement = groupBy(merged, ({ arg }) => canonicalJson(arg));
   const isShared = (write: Write) => copies.every((copy) => copy.has(write));
   const elements = [...byElement.values()].map((writes) => {
     const removals = writes

@@ -10,18 +10,8 @@ import type { ExplainedChange } from "../../history/cluster/causes";
 import { isPromotionOf, type PrimaryChange } from "../../history/cluster/primaries";
 import type { OpFilter } from "../../history/late-requests";
 import type { StaleRead } from "../../history/reads/stale-reads";
-import { maxTrackedWrites } from "../../history/writes/judge";
-import type { Write } from "../../history/writes/write";
+import { type Judge, maxTrackedWrites } from "../../history/writes/judge";
 import { timeFailover } from "../../results/attribution";
-
-/** What became of a write, as the pod's other trackers know it. */
-export type WriteFacts = {
-  readonly lost: readonly Write[];
-  /** If given, the logs are drawn and numbered as if they held only these writes. */
-  readonly isShown: OpFilter | undefined;
-};
-
-type Appended = Log & { readonly op: string; readonly epoch: number; readonly atMs: number };
 
 const maxReads = 2_000;
 const entriesBefore = 4;
@@ -30,8 +20,7 @@ const maxLogs = 4;
 /** Collecting log positions and fencing the old primary normally take less than this. */
 const promptPromotionMs = 2_000;
 
-export function createPrimaryReplicaTracker() {
-  const appended = createRecent<string, Appended>(maxTrackedWrites);
+export function createPrimaryReplicaTracker(judge: Judge) {
   /** Each replica's last applied entry. Unknown after a full sync or a change of role, until it applies another. */
   const appliedLsn = new Map<string, number>();
   const reads = createRecent<string, { readonly site: string; readonly lsn: number }>(maxReads);
@@ -39,12 +28,10 @@ export function createPrimaryReplicaTracker() {
   let isActive = false;
 
   function add(event: TraceEvent): void {
-    const { site, atMs } = event;
+    const { site } = event;
     if (event.kind === "view") isActive = event.mode === "active-passive";
     if (!isActive) return;
-    if (event.kind === "append")
-      appended.set(`${event.epoch} ${event.op}`, { op: event.op, site, atMs, ...event.position });
-    else if (event.kind === "apply") appliedLsn.set(site, event.position.lsn);
+    if (event.kind === "apply") appliedLsn.set(site, event.position.lsn);
     else if (event.kind === "role" || noteIn(event)?.is === "full-copy") appliedLsn.delete(site);
     else if (event.kind === "ok" && !isRead(event.f)) acknowledged.set(`${event.servedBy} ${event.id}`, true);
     else if (event.kind === "ok" && event.servedBy === site) {
@@ -53,9 +40,17 @@ export function createPrimaryReplicaTracker() {
     }
   }
 
-  /** Returns a function that renumbers a position in the log of this epoch's primary. */
-  function numbering(epoch: number, { isShown }: WriteFacts) {
-    const inOrder = [...appended.entries.values()]
+  /** The log entries that their primaries have reported. */
+  const appended = () =>
+    judge
+      .attempts()
+      .flatMap(({ op, author, place, atMs }) =>
+        author && place ? { op, site: author, atMs, ...place } : [],
+      );
+
+  /** Returns a function that renumbers a position as if the log of this epoch's primary held only what `isShown`. */
+  function numbering(epoch: number, isShown?: OpFilter) {
+    const inOrder = appended()
       .filter((each) => each.epoch <= epoch)
       .sort((a, b) => a.epoch - b.epoch);
     const shown = [...new Map(inOrder.map(({ lsn, op }) => [lsn, op]))].filter(([, op]) => isShown?.(op));
@@ -63,26 +58,24 @@ export function createPrimaryReplicaTracker() {
       isShown === undefined ? at : { ...at, lsn: shown.filter(([lsn]) => lsn <= at.lsn).length };
   }
 
-  function failoverLogs(change: PrimaryChange, facts: WriteFacts): MechanismOf<"logs"> | null {
+  function failoverLogs(change: PrimaryChange, isShown?: OpFilter): MechanismOf<"logs"> | null {
     const { from, to, epoch, decidedMs: atMs, handover } = change;
     const logs = handover?.logs ?? [];
     const winner = logs.find(({ site }) => site === to);
-    const own = [...appended.entries.values()].filter(
-      (each) => each.site === from && each.epoch === epoch - 1,
-    );
+    const own = appended().filter((each) => each.site === from && each.epoch === epoch - 1);
     if (winner === undefined || own.length === 0) return null;
     const rivals = logs.filter((log) => log !== winner).sort((a, b) => b.lsn - a.lsn);
     // A primary whose last reports never arrived still held whatever its replicas had.
     const end = own.reduce((max, { lsn }) => Math.max(max, lsn), Math.max(...logs.map(({ lsn }) => lsn)));
-    const dropped = own.filter(({ op, lsn }) => lsn > winner.lsn && facts.isShown?.(op) !== false);
-    const lostHere = facts.lost.filter(({ droppedBy }) => isPromotionOf(change, droppedBy));
-    const madeMs = new Map(lostHere.map((write) => [write.op, write.atMs]));
-    const lost = dropped.filter(({ op }) => madeMs.has(op));
-    const times = lost.flatMap(({ op }) => madeMs.get(op) ?? []);
+    const dropped = own.filter(({ op, lsn }) => lsn > winner.lsn && isShown?.(op) !== false);
+    const lostHere = judge.lost().filter(({ droppedBy }) => isPromotionOf(change, droppedBy));
+    const lostOps = new Set(lostHere.map(({ op }) => op));
+    const lost = dropped.filter(({ op }) => lostOps.has(op));
+    const times = lost.map((each) => each.atMs);
     // Unless an act asks for the logs, a timeline shows what an unfenced primary acknowledged after the promotion.
-    if (facts.isShown === undefined && times.some((ms) => ms > atMs)) return null;
+    if (isShown === undefined && times.some((ms) => ms > atMs)) return null;
     const appendedLater = dropped.filter((each) => each.atMs > atMs).length;
-    const at = numbering(epoch - 1, facts);
+    const at = numbering(epoch - 1, isShown);
     const primary = at({ site: from, lsn: end });
     if (primary.lsn === 0) return null;
     return {
@@ -94,8 +87,8 @@ export function createPrimaryReplicaTracker() {
   }
 
   /** The primary's log is drawn up to the write that the read missed. */
-  function staleReadLogs(stale: readonly StaleRead[], facts: WriteFacts): MechanismOf<"logs"> | null {
-    const byOp = new Map([...appended.entries.values()].map((each) => [each.op, each]));
+  function staleReadLogs(stale: readonly StaleRead[], isShown?: OpFilter): MechanismOf<"logs"> | null {
+    const byOp = new Map(appended().map((each) => [each.op, each]));
     const known = stale.flatMap(({ op, missed, atMs }) => {
       const [reader, write] = [reads.get(op), byOp.get(missed)];
       return reader && write && write.site !== reader.site && write.lsn > reader.lsn
@@ -107,7 +100,7 @@ export function createPrimaryReplicaTracker() {
     const chosen = fitting ?? own.at(-1) ?? known.at(-1);
     if (chosen === undefined) return null;
     const { atMs, reader, write } = chosen;
-    const at = numbering(write.epoch, facts);
+    const at = numbering(write.epoch, isShown);
     return logsOf(
       { atMs, about: "stale-read" },
       [at({ site: write.site, lsn: write.lsn }), at(reader)],
@@ -123,7 +116,7 @@ type Log = MechanismOf<"logs">["logs"][number];
 function logsOf(
   moment: Pick<MechanismOf<"logs">, "atMs" | "about">,
   logs: readonly [primary: Log, second: Log, ...others: Log[]],
-  missed: readonly Appended[],
+  missed: readonly { readonly op: string; readonly lsn: number }[],
 ): MechanismOf<"logs"> {
   const [primary, second] = logs;
   const last = Math.min(primary.lsn, second.lsn + entriesAfter);

@@ -21,7 +21,6 @@ export type Story = RunRecord & {
   readonly old: EventOf<"role"> | undefined;
   readonly next: EventOf<"role"> | undefined;
   readonly unit: "vote" | "write";
-  readonly nameOf: (site: string) => string;
 };
 
 type LabelledFault = Fault & { readonly label: string };
@@ -56,7 +55,6 @@ export function fromStory(draw: (story: Story) => Mechanism | null): Picture["dr
       old,
       next: old && tenures.find(({ site, atMs }) => atMs > old.atMs && site !== old.site),
       unit: [...run.saved].some(([op, { isVote }]) => isVote && run.isShown(op)) ? "vote" : "write",
-      nameOf: (site) => run.cities.find(({ id }) => id === site)?.city ?? site,
     });
   };
 }

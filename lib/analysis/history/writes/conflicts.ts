@@ -6,7 +6,6 @@ import type { ErrorCode } from "../../../protocol/error-code";
 import { listOf } from "../../../protocol/format";
 import { isBackground } from "../../../protocol/seat-name";
 import type { TraceEvent } from "../../../protocol/trace";
-import { createEras } from "./eras";
 import { areConcurrent, siteOf, type Write } from "./write";
 import { fieldOf, isFieldRegisterWrite, keepsUnread, mergesConcurrent, preservesEffect } from "./write-kind";
 
@@ -48,7 +47,6 @@ const maxConflicts = 60;
 
 /** Tracks a trace's write conflicts in bounded memory. The log behind `writeOf` must receive each event first. */
 export function createConflictTracker(writeOf: (op: string) => Write | undefined) {
-  const eras = createEras();
   const seen = createRecent<string, true>(maxSeen);
   let conflicts: readonly WriteConflict[] = [];
 
@@ -63,7 +61,7 @@ export function createConflictTracker(writeOf: (op: string) => Write | undefined
   }
 
   function onArrival(event: Arrival): void {
-    const rule = eras.of(event.position.epoch).era?.rule;
+    const rule = writeOf(event.op)?.era?.rule;
     if (rule === undefined) return;
     if (event.settled !== undefined) onSettled(event, event.settled.length);
     else if (event.beside !== undefined && rule !== "revision-tree") onSiblings(event, event.beside, rule);
@@ -103,8 +101,7 @@ export function createConflictTracker(writeOf: (op: string) => Write | undefined
 
   return {
     add(event: TraceEvent): void {
-      if (event.kind === "view") eras.onView(event);
-      else if (isArrival(event)) onArrival(event);
+      if (isArrival(event)) onArrival(event);
       else if (event.kind === "fail") onRefusal(event);
     },
     /** Newest first. `isLost` filters out overwrites whose loser survives in a later write from its own site. */

@@ -1,7 +1,7 @@
 /** What was kept in place of a write that lost a conflict. */
 
 import type { Side } from "../../../cluster/faults/sides";
-import { addToGroup } from "../../../kernel/lists";
+import { groupBy } from "../../../kernel/lists";
 import type { Judge } from "./judge";
 import { byLwwOrder } from "./lww-order";
 import { type Divergence, groupBySide } from "./sides";
@@ -18,8 +18,7 @@ export type WinnerOver = (lost: Write) => Winner | undefined;
 export function createWinners(judge: Judge, apart: Divergence | null): WinnerOver {
   const lostOps = new Set(judge.lost().map(({ op }) => op));
   const isKept = (write: Write) => !lostOps.has(write.op) && !isDropped(write);
-  const byKey = new Map<string, Write[]>();
-  for (const write of lostOps.size === 0 ? [] : judge.attempts()) addToGroup(byKey, write.key, write);
+  const byKey = groupBy(lostOps.size === 0 ? [] : judge.attempts(), ({ key }) => key);
   const known = new Map<string, ReturnType<typeof winnersAmong>>();
 
   return (lost) => {

@@ -22,7 +22,7 @@ export type Span = Pick<ExperimentFigures, "fromMs" | "toMs"> &
 
 export type Evidence = Pick<
   ActEvidence,
-  | "cities"
+  | "nameOf"
   | "history"
   | "changes"
   | "judge"

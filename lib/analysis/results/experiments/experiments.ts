@@ -8,9 +8,7 @@ import { hasHealed } from "../../history/cluster/partitions";
 import { isPromotionOf } from "../../history/cluster/primaries";
 import { mayHaveLostMore } from "../../history/writes/unseen-writes";
 import { timeFailover } from "../attribution";
-
 import type { Candidate, Evidence, FoundExperiment } from "./evidence";
-
 import { mergeExperimentOf } from "./merges";
 
 /** In the order in which they ended. */
@@ -45,7 +43,7 @@ export function experimentsOf(evidence: Evidence): readonly Candidate[] {
 }
 
 function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperiment | null {
-  const { cities, history, judge, mechanisms, nowMs } = evidence;
+  const { nameOf, history, judge, mechanisms, nowMs } = evidence;
   const { from, to, kind, epoch, promotedMs, failedMs, decidedMs, handover, verdict } = change;
   if (promotedMs === null || change.wasDrained || kind === "failback" || kind === "upgrade") return null;
   function triggerOf() {
@@ -75,7 +73,6 @@ function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperimen
         .ofChange(change)
         .filter((each) => (each.kind === "logs" ? each.missed > 0 : each.kind === "raft" || !wasUnseen));
       // The first picture shows the interval in the headline, which Raft's logs do not.
-      const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
       const timeline =
         own[0]?.kind === "raft" && !wasUnseen && takeoverTimeline({ history, endMs: nowMs, nameOf }, change);
       return timeline ? [timeline, ...own.filter(({ kind }) => kind !== "timeline")] : own;

@@ -7,7 +7,6 @@ import { divergenceOf, groupBySide, haveMet } from "../../history/writes/sides";
 import { isDropped, isVote, siteOf } from "../../history/writes/write";
 import { type MergeSources, mergeOf } from "../merge";
 import { createHoldingTests } from "../since/site-copy";
-
 import type { Evidence, FoundExperiment } from "./evidence";
 
 /** Votes count as the best-informed site in contact has them, so that they add up to a total that phones show. */
