@@ -129,7 +129,9 @@ describe.each(experimentLabsOf(release))(`a lab without a lesson on ${release}: 
   });
 
   test("the same result and slide are on show", async () => {
-    const { server } = await upgrade(lab);
+    const { server, get } = await upgrade(lab);
+    // A console that joins before the stored trace has been read waits for a broadcast, and the clock stands still.
+    await get("report", lab.key);
     const teacher = await openConsole(server, lab);
     const { pods } = await until("a snapshot", () => teacher.picture);
     teacher.socket.close();
