@@ -52,7 +52,8 @@ test("[H12] the time that the server slept through has no duration", () =>
     await lab.vote(0);
     lab.phone(0).setOffline(true);
     await lab.server.sleep(18_000);
-    expect(await watchClock(lab, 6000)).toEqual([]);
+    // The primary first gets its time to reconnect.
+    expect(await watchClock(lab, 16_000)).toEqual([]);
     expect(lab.pod().figures.failovers).toBe(1);
     expect(lab.pod().latest?.failover).toBeUndefined();
   }));

@@ -7,6 +7,7 @@ import type { CityLoss } from "../../protocol/lab/seat";
 import { isBackground } from "../../protocol/seat-name";
 import type { Mechanisms } from "../diagrams/mechanisms/mechanisms";
 import type { ExplainedChange } from "../history/cluster/causes";
+import { conditionAt } from "../history/cluster/conditions";
 import type { PartitionTracker } from "../history/cluster/partitions";
 import { isPromotionOf } from "../history/cluster/primaries";
 import type { OpFilter } from "../history/late-requests";
@@ -243,8 +244,10 @@ export function lostByOperatorAt(site: string, { judge, changes }: ActEvidence):
 }
 
 function wasInterrupted({ changes, outage, wait, history, endMs }: ActEvidence): boolean {
-  // A server that was down for the whole outage saw only that its clients waited.
-  const down = outage ? { fromMs: outage.lastOkMs, toMs: outage.firstOkMs ?? endMs } : wait;
+  // A server that missed the outage saw only the fault, and that its clients waited once it was back.
+  const down = outage
+    ? { fromMs: outage.lastOkMs, toMs: outage.firstOkMs ?? endMs }
+    : wait && { fromMs: conditionAt(history.conditions(), wait.fromMs).atMs, toMs: wait.toMs };
   const isInOutage = down !== null && history.wasInterrupted(down.fromMs, down.toMs);
   return isInOutage || changes.some((change) => change.wasInterrupted);
 }

@@ -29,7 +29,7 @@ test.each<[string, Parameters<typeof aLesson>[1]]>([
 });
 
 test("the footer uses the singular for one student, and names a third city rather than counting it", () => {
-  const teacher = { say: "", next: "", counts: [], quiet: sites.slice(2), isStopped: false };
+  const teacher = { say: "", next: "", counts: [], done: 1, quiet: sites.slice(2), isStopped: false };
   const pod = aPod(sites.slice(1).map((id) => aSite(id)));
   const lab = aLab({ cities: [], pods: [pod], lesson: aLesson(0, { step: "break" }), teacher });
   const footer = renderToStaticMarkup(
