@@ -2,6 +2,7 @@
 
 import { contextMs } from "../../lib/analysis/diagrams/timelines/free-play";
 import type { Candidate, FoundExperiment, Span } from "../../lib/analysis/results/experiments/evidence";
+import { essenceOf } from "../../lib/analysis/results/experiments/experiments";
 import { summaryOf } from "../../lib/analysis/results/experiments/summary";
 import { every } from "../../lib/cluster/net/timing";
 import { cityOf } from "../../lib/protocol/format";
@@ -34,20 +35,6 @@ const completeAtMs = (pod: Pod, { toMs }: ExperimentFigures) => Math.max(pod.tra
 function isSame(a: Span, b: Span): boolean {
   if (a.kind === "failover" || b.kind === "failover") return a.kind === b.kind && a.toMs === b.toMs;
   return a.isInjected === b.isInjected && a.fromMs < b.toMs && b.fromMs < a.toMs;
-}
-
-/** Leaves out the counts of later votes, which are no reason to draw and store a result again. */
-function essenceOf(figures: ExperimentFigures): string {
-  const own =
-    figures.kind === "failover"
-      ? [figures.tookMs, figures.trigger, figures.isLowerBound]
-      : [
-          figures.merges?.bySide.map(({ name, cast, kept }) => [name, cast, kept]),
-          figures.merges?.before,
-          figures.undelivered,
-          figures.missing,
-        ];
-  return JSON.stringify([figures.fromMs, figures.toMs, figures.lostWrites, own]);
 }
 
 export function createExperiments({ log, clock, pods, onChange, onError }: Options) {

@@ -276,6 +276,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
     },
     /** The trackers that a live screen reads, so that it agrees with the result. */
     trackers: () => ({
+      judge,
       staleReads,
       rerouting,
       service,

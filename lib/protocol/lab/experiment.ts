@@ -55,6 +55,9 @@ export type Experiment = z.infer<typeof experimentSchema>;
 export type ExperimentFigures = z.infer<typeof outcomeSchema> &
   Pick<Experiment, "fromMs" | "toMs" | "lostWrites">;
 
+/** The same with its pictures. The sandbox has no lab to number it. */
+export type ExperimentRecord = ExperimentFigures & Pick<Experiment, "mechanisms">;
+
 export const experimentsReportSchema = z.object({
   code: labCodeSchema,
   title: z.string(),

@@ -1,8 +1,8 @@
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { ignoreRepeatedClick } from "@/app/_shared/lesson-controls/next";
+import { describeSlide, slidesOf } from "@/app/_shared/results/experiment";
 import { groupNameOf } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
-import { describeSlide, slidesOf } from "@/app/(class)/_shared/results/experiment";
 import { summaryOf } from "@/lib/analysis/results/experiments/summary";
 import { cityOf } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { ExperimentPictures, ruleOn, slidesOf } from "@/app/(class)/_shared/results/experiment";
+import { ExperimentPictures, ruleOn, slidesOf } from "@/app/_shared/results/experiment";
 import { summaryOf } from "@/lib/analysis/results/experiments/summary";
 import { cityOf } from "@/lib/protocol/format";
 import type { ExperimentsReport } from "@/lib/protocol/lab/experiment";

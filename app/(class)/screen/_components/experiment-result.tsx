@@ -1,10 +1,5 @@
+import { describeSlide, ExperimentPictures, ruleOn, slidesOf } from "@/app/_shared/results/experiment";
 import { groupNameOf } from "@/app/_shared/site/names";
-import {
-  describeSlide,
-  ExperimentPictures,
-  ruleOn,
-  slidesOf,
-} from "@/app/(class)/_shared/results/experiment";
 import { cityOf, describeUnseenWrites } from "@/lib/protocol/format";
 import type { Experiment } from "@/lib/protocol/lab/experiment";
 import type { ShownResult } from "@/lib/protocol/lab/projector";

@@ -1,6 +1,7 @@
 /** Finds the experiments of a lab without a lesson: its failovers and its merged partitions (H19). */
 
 import { hasNoLog } from "../../../protocol/deciders";
+import type { ExperimentFigures } from "../../../protocol/lab/experiment";
 import { takeoverTimeline } from "../../diagrams/timelines/free-play";
 import type { ExplainedChange } from "../../history/cluster/causes";
 import { generationIn } from "../../history/cluster/history";
@@ -40,6 +41,20 @@ export function experimentsOf(evidence: Evidence): readonly Candidate[] {
   return [...failovers, ...merges]
     .filter(({ fromMs }) => fromMs >= judge.forgottenUntilMs())
     .sort((a, b) => a.toMs - b.toMs);
+}
+
+/** Leaves out the counts of later votes, which are no reason to draw and store a result again. */
+export function essenceOf(figures: ExperimentFigures): string {
+  const own =
+    figures.kind === "failover"
+      ? [figures.tookMs, figures.trigger, figures.isLowerBound]
+      : [
+          figures.merges?.bySide.map(({ name, cast, kept }) => [name, cast, kept]),
+          figures.merges?.before,
+          figures.undelivered,
+          figures.missing,
+        ];
+  return JSON.stringify([figures.fromMs, figures.toMs, figures.lostWrites, own]);
 }
 
 function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperiment | null {

@@ -1,21 +1,21 @@
-import { MechanismDiagram, MechanismDiagrams } from "@/app/_shared/mechanisms/mechanism-diagram";
-import { MergeBars } from "@/app/_shared/mechanisms/merged-votes";
 import { cityOf } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { Experiment } from "@/lib/protocol/lab/experiment";
+import type { ExperimentRecord } from "@/lib/protocol/lab/experiment";
 import type { Mechanism } from "@/lib/protocol/lab/mechanism";
 import type { ShownResult } from "@/lib/protocol/lab/projector";
+import { MechanismDiagram, MechanismDiagrams } from "../mechanisms/mechanism-diagram";
+import { MergeBars } from "../mechanisms/merged-votes";
 
 type Slide = ShownResult["slide"];
 
 /** The rule that a slide of a merge's votes is about. */
-export function ruleOn(experiment: Experiment, slide: Slide): "lww" | "crdt" | null {
+export function ruleOn(experiment: ExperimentRecord, slide: Slide): "lww" | "crdt" | null {
   if (experiment.kind !== "merge" || experiment.merges === null) return null;
   return ({ result: null, why: "lww", "why-crdt": "crdt" } as const)[slide];
 }
 
 /** A merge's result is its bars, and each rule has a slide. A failover's first diagram is its result. */
-function diagramsOn(experiment: Experiment, slide: Slide): readonly Mechanism[] {
+function diagramsOn(experiment: ExperimentRecord, slide: Slide): readonly Mechanism[] {
   const { mechanisms } = experiment;
   if (experiment.kind === "failover")
     return { result: mechanisms.slice(0, 1), why: mechanisms.slice(1), "why-crdt": [] }[slide];
@@ -23,13 +23,13 @@ function diagramsOn(experiment: Experiment, slide: Slide): readonly Mechanism[] 
   return mechanisms.filter(({ kind }) => kind === ruleOn(experiment, slide));
 }
 
-export function slidesOf(experiment: Experiment): readonly Slide[] {
+export function slidesOf(experiment: ExperimentRecord): readonly Slide[] {
   const whys = (["why", "why-crdt"] as const).filter((slide) => diagramsOn(experiment, slide).length > 0);
   return ["result", ...whys];
 }
 
 /** What a slide shows, to follow "Show" or "Next:". */
-export function describeSlide(experiment: Experiment, slide: Slide): string {
+export function describeSlide(experiment: ExperimentRecord, slide: Slide): string {
   const rule = ruleOn(experiment, slide);
   if (rule !== null) return rule === "lww" ? "how last-write-wins merged" : "how the CRDT merged";
   return slide === "result" ? "the result" : "how it happened";
@@ -40,7 +40,7 @@ export function ExperimentPictures({
   experiment,
   slide,
 }: {
-  readonly experiment: Experiment;
+  readonly experiment: ExperimentRecord;
   readonly slide: Slide;
 }) {
   const diagrams = diagramsOn(experiment, slide);
