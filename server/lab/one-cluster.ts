@@ -1,6 +1,8 @@
 import { every } from "../../lib/cluster/net/timing";
+import { presets } from "../../lib/cluster/presets/all";
 import { resolveCluster } from "../../lib/cluster/presets/cluster";
 import { membershipProblem } from "../../lib/cluster/presets/combinations";
+import { presetOf } from "../../lib/cluster/presets/preset-of";
 import type { Cluster, ClusterPatch } from "../../lib/protocol/cluster";
 import { admitsMembers } from "../../lib/protocol/deciders";
 import type { PodId, SiteId } from "../../lib/protocol/ids";
@@ -37,9 +39,15 @@ type Options = {
 
 const admitEveryMs = 1_000;
 
-/** A cluster that can grow starts with as few sites as its settings allow, so that none of them stands empty. */
+/**
+ * A cluster that can grow starts with as few sites as its settings allow, so that none of them stands empty. One that
+ * cannot has room for the sites that its preset describes, because it may open before the students have come.
+ */
 function smallestSizeOf(cluster: Cluster, cities: readonly SiteId[]): number {
-  if (!admitsMembers({ cluster, phase: "serving" })) return minSitesFor(cluster) ?? 1;
+  if (!admitsMembers({ cluster, phase: "serving" })) {
+    const preset = presetOf(cluster);
+    return presets.find(({ name }) => name === preset)?.sites ?? minSitesFor(cluster) ?? 1;
+  }
   const sizes = cities.map((_, i) => i + 1);
   return sizes.find((size) => membershipProblem(cluster, cities.slice(0, size)) === null) ?? 0;
 }

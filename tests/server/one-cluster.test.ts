@@ -15,22 +15,22 @@ const rowsIn = ({ pod }: OpenLab) =>
     rows.map(({ sites, role, lag }) => [name, sites[0].city, role, lag].filter(Boolean).join(" | ")),
   );
 
-/** Pairs, and systems that count majorities or quorums, keep the size that they open with. */
+/** Pairs, and systems that count majorities or quorums, open with their preset’s size, and keep it. */
 const fixedSizes: Readonly<Record<string, number>> = {
   single: 1,
   "keepalived-pair": 2,
   "oracle-data-guard": 2,
   "rds-multi-az": 2,
-  "cassandra-local-quorum": 4,
-  "cassandra-one": 2,
+  "cassandra-local-quorum": 6,
+  "cassandra-one": 3,
   cockroachdb: 3,
   consul: 3,
   "etcd-raft": 3,
-  galera: 2,
+  galera: 3,
   "mongodb-replica-set": 3,
   "mysql-group-replication": 3,
-  "mysql-group-replication-multi": 2,
-  riak: 2,
+  "mysql-group-replication-multi": 3,
+  riak: 5,
   zookeeper: 3,
 };
 
