@@ -2,6 +2,7 @@ import { z } from "zod";
 import { problemOf } from "../../lib/cluster/presets/problem";
 import type { ApiError } from "../../lib/protocol/lab/api-error";
 import { limits } from "../../lib/protocol/limits";
+import { withoutDeadlines } from "../../lib/teaching/lesson/by-hand";
 import { labUrls } from "../addresses";
 import { apiError, bodyBytesMax } from "../api-error";
 import { formatProblem, type LessonLookup, planLab } from "../catalogue";
@@ -75,7 +76,9 @@ export async function tryAgain(options: CreationOptions, lab: Lab, exchange: Exc
   await sendNewLab(options, exchange, plan, null);
 }
 
-const againSchema = z.strictObject({ createKey: z.string().optional() });
+const againSchema = newLabSchema
+  .pick({ deadlines: true, ttlMinutes: true })
+  .extend({ createKey: z.string().optional() });
 
 /**
  * Creates a lab with the lesson that `lab` has stored. The lab's key does not replace `CREATE_KEY`: otherwise one
@@ -94,7 +97,9 @@ export async function teachAgain(options: CreationOptions, lab: Lab, exchange: E
   const { title, cluster, sites, class: taught } = lab.state();
   if (taught === null) return sendError(response, apiError("BAD_REQUEST", "This lab has no lesson."));
   const allowance = config.createKey === null ? rateLimits.newLabs : null;
-  await sendNewLab(options, exchange, { title, cluster, sites, lesson: taught.lesson }, allowance);
+  const { deadlines, ttlMinutes } = parsed.data;
+  const lesson = deadlines ? taught.lesson : withoutDeadlines(taught.lesson);
+  await sendNewLab(options, exchange, { title, cluster, sites, lesson, ttlMinutes }, allowance);
 }
 
 async function sendNewLab(

@@ -53,7 +53,7 @@ test("by default a class lasts 14 days, and a rehearsal one", async () => {
   await server.close();
   server = await startServer();
   const taught = await createLab(server, { lesson: "hands-on" });
-  const rehearsed = await createLab(server, rehearsalOf("hands-on"));
+  const rehearsed = await createLab(server, rehearsalOf({ lesson: "hands-on" }));
   vi.setSystemTime(Date.now() + dayMs);
   expect([await statusOf(taught), await statusOf(rehearsed)]).toEqual([200, 404]);
 });

@@ -54,6 +54,15 @@ test("a teacher's own lesson starts afresh in a new lab, and the first lab keeps
   expect(await readReport()).toEqual(report);
 });
 
+test("a rehearsal of a lab's lesson has no deadlines, and expires sooner", async () => {
+  const first = await create({ lesson: "hands-on" });
+  const { body: rehearsal } = await again(first, { createKey, deadlines: false, ttlMinutes: 60 });
+  const direct = await create({ lesson: "hands-on", deadlines: false });
+  expect(labOf(rehearsal).state().class?.lesson).toEqual(labOf(direct).state().class?.lesson);
+  expect(labOf(rehearsal).state().class?.lesson).not.toEqual(labOf(first).state().class?.lesson);
+  expect(labOf(rehearsal).state().expiresAtMs).toBeLessThanOrEqual(Date.now() + 3_600_000);
+});
+
 test("it needs both the lab's key and the server's", async () => {
   const lab = await create({ lesson: "taster" });
   const before = server.labs.all().length;

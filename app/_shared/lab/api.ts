@@ -18,25 +18,29 @@ const errorResponseSchema = z.object({
 });
 const unavailableError: ApiError = { code: "UNAVAILABLE", message: "The lab server cannot be reached." };
 
-/** A lab runs either a lesson or a preset on its own. `again` is the code of a lab to start afresh. */
+/** `again` is the code of a lab to start afresh. */
+type LessonSource =
+  | { readonly lesson: string | Lesson }
+  | { readonly again: string; readonly labKey: string };
+
+/** A lab runs either a lesson or a preset on its own. */
 export type NewLabRequest =
-  | { readonly lesson: string | Lesson; readonly deadlines?: false; readonly ttlMinutes?: number }
-  | { readonly again: string; readonly labKey: string }
+  | (LessonSource & { readonly deadlines?: false; readonly ttlMinutes?: number })
   | { readonly title?: string; readonly preset: string; readonly sites: number }
   | { readonly title?: string; readonly preset?: string; readonly oneCluster: true }
   | { readonly title: string; readonly kind: "try"; readonly latencyMs: number };
 
 /** A lab for `/practice`. It holds no class's work, so it is kept for only a day. */
-export function rehearsalOf(lesson: string | Lesson): NewLabRequest {
-  return { lesson, deadlines: false, ttlMinutes: 24 * 60 };
+export function rehearsalOf(source: LessonSource): NewLabRequest {
+  return { ...source, deadlines: false, ttlMinutes: 24 * 60 };
 }
 
 /** `serverKey` is needed only if the operator has restricted lab creation. */
 export function createLab(request: NewLabRequest, serverKey: string): Promise<Result<CreatedLab, ApiError>> {
   const createKey = serverKey.trim();
-  return "again" in request
-    ? postLab(`/api/labs/${request.again}/again`, request.labKey, { createKey })
-    : postLab("/api/labs", createKey, request);
+  if (!("again" in request)) return postLab("/api/labs", createKey, request);
+  const { again, labKey, ...settings } = request;
+  return postLab(`/api/labs/${again}/again`, labKey, { ...settings, createKey });
 }
 
 function postLab(path: string, key: string, body: object): Promise<Result<CreatedLab, ApiError>> {

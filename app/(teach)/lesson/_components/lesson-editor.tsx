@@ -76,7 +76,7 @@ export function LessonEditor({
   }
   function rehearse(): void {
     save();
-    void create(rehearsalOf(lesson), ({ code, key }) =>
+    void create(rehearsalOf({ lesson }), ({ code, key }) =>
       location.assign(`/practice?lab=${code}#key=${encodeURIComponent(key)}`),
     );
   }

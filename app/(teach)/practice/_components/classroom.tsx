@@ -6,6 +6,7 @@ import type { OpenedLab } from "@/app/_shared/framed-seats/own-lab";
 import { OwnLab } from "@/app/_shared/framed-seats/own-lab";
 import { classSize, useRoster } from "@/app/_shared/framed-seats/roster";
 import { type NewLabRequest, rehearsalOf } from "@/app/_shared/lab/api";
+import { findConsoleKey } from "@/app/_shared/lab/console-key";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
 import { LessonLanguage } from "@/app/_shared/ui/lesson-language";
@@ -18,9 +19,14 @@ export function PracticeEntry() {
 }
 
 function rehearsalIn(query: URLSearchParams): NewLabRequest | null {
-  // A lesson from the editor has no id: it exists only in its lab.
+  // A lesson from the editor has no id: it exists only in its lab. A console therefore links here with its lab's code.
+  const again = query.get("from");
+  if (again !== null) {
+    const labKey = findConsoleKey(again)?.key;
+    return labKey === undefined ? null : rehearsalOf({ again, labKey });
+  }
   const lesson = query.get("lesson") || (query.get("lab") ? null : "hands-on");
-  return lesson === null ? null : rehearsalOf(lesson);
+  return lesson === null ? null : rehearsalOf({ lesson });
 }
 
 function Classroom({ labKey, client, view: { snapshot: lab, server } }: OpenedLab) {
