@@ -5,7 +5,6 @@ import { openMergeCalls } from "../../lib/cluster/quickjs/for-rules";
 import { must } from "../../lib/kernel/assert";
 import { expectedAnswers } from "../../lib/teaching/lesson/answers";
 import { importableActs, lessonNamed } from "../../lib/teaching/lesson/bundled/all";
-import { claims } from "../../lib/teaching/lesson/claims";
 import { lectures } from "../../lib/teaching/lesson/course/lectures";
 import { playAct } from "../../lib/teaching/rehearsal/play";
 
@@ -54,9 +53,6 @@ test.each([...acts, ...courseVariants])(
     expect(report.expect.filter(({ ok }) => !ok)).toEqual([]);
     if (act.predict !== null) expect(expectedAnswers(act)).toEqual([report.result.truth]);
     expect(report.ledger.unaccounted).toBe(0);
-    // The textbook claims that this act is meant to measure.
-    const claimed = claims.filter(({ acts: [best] }) => best === act.id);
-    expect(claimed.filter(({ measured }) => measured(report.result) === null)).toEqual([]);
   },
 );
 

@@ -3,7 +3,7 @@ import type { ActResult } from "../../protocol/lab/lesson";
 import type { Act } from "./schema";
 
 /** How many outages of this length fit into a year at five nines. */
-export const outagesPerYear = (downMs: number) => Math.floor(315_000 / Math.max(1, downMs));
+const outagesPerYear = (downMs: number) => Math.floor(315_000 / Math.max(1, downMs));
 
 /** The first of the act's own headlines whose conditions hold for the figures that the class sees. */
 export function headlineOf(

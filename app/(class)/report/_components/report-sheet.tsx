@@ -10,7 +10,6 @@ import { cityWritesOf, classResultOf } from "@/lib/analysis/results/class-result
 import { formatCount, lossWords } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
-import { measuredClaims } from "@/lib/teaching/lesson/claims";
 import { Attempts } from "./attempts";
 import { LostWritesByCity } from "./lost-writes";
 import { runsInOrder } from "./runs";
@@ -68,7 +67,6 @@ export function ReportSheet({
   const unit = unitOf(acts);
   const saved = counted.reduce((sum, { result }) => sum + result.saved, 0);
   const headline = headlineOf(acts, saved, lost);
-  const claims = measuredClaims(counted.filter(({ result }) => result.inconclusive === undefined));
   return (
     <main className="paper mx-auto max-w-[85.4rem] overflow-hidden bg-surface box-decoration-clone px-6 pb-10 wrap-break-word sheet:px-[6.4rem] print:pt-12">
       <div className="-mx-6 flex flex-col bg-ice px-6 pt-6 pb-2 sheet:-mx-[6.4rem] sheet:px-[6.4rem] sheet:pt-8.5 print:-mt-12">
@@ -121,21 +119,6 @@ export function ReportSheet({
       {report.written !== undefined && report.written.length > 0 && (
         <ReportSection title="Your merge functions">
           <MergeFunctionList written={report.written} />
-        </ReportSection>
-      )}
-      {claims.length > 0 && (
-        <ReportSection title="What the textbook says, and what you measured">
-          <ul>
-            {claims.map(({ says, measured }) => (
-              <li
-                key={says}
-                className="grid gap-x-4 border-t border-line py-2 text-xl first:border-t-0 sheet:grid-cols-2"
-              >
-                <span className="text-muted">{says}</span>
-                <b className="font-strong tracking-[-0.02em]">{measured}</b>
-              </li>
-            ))}
-          </ul>
         </ReportSection>
       )}
       <UnderstandingSections acts={runs} />

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import type { SiteId } from "../../../../lib/protocol/ids";
 import { bundledLessons, importableActs, lessonNamed } from "../../../../lib/teaching/lesson/bundled/all";
-import { claims } from "../../../../lib/teaching/lesson/claims";
 import { lessonOf } from "../../../../lib/teaching/lesson/read";
 import type { Act, MeasureExpectation } from "../../../../lib/teaching/lesson/schema";
 import { actSystemLabel } from "../../../../lib/teaching/lesson/system-label";
@@ -66,11 +65,6 @@ test("a lesson that names a product cites a source", () => {
     for (const name of lines.join(" ").match(products) ?? []) expect(written, lesson.name).toContain(name);
     for (const { source } of facts) expect(source).toMatch(/documentation|manual|source|guide|report/);
   }
-});
-
-test("textbook claims refer to existing acts", () => {
-  const ids = bundledLessons.flatMap(({ lesson }) => lesson.acts.map(({ id }) => id));
-  for (const { says, acts } of claims) for (const act of acts) expect(ids, says).toContain(act);
 });
 
 test("an ack override replaces the preset's qualifier in the system label", () => {

@@ -5,9 +5,6 @@ import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import { LessonLanguage } from "../../../../../app/_shared/ui/lesson-language";
 import { csvOf, topPredictionsOf } from "../../../../../app/(class)/report/_components/report-csv";
 import { ReportSheet } from "../../../../../app/(class)/report/_components/report-sheet";
-import type { ActResult } from "../../../../../lib/protocol/lab/lesson";
-import { measuredClaims } from "../../../../../lib/teaching/lesson/claims";
-import { aResult } from "../../../../pictures/lab-builders";
 import { aReport, reportWithPolls } from "../../../../pictures/report-states";
 import { site } from "../../../../pictures/seat-fixtures";
 
@@ -37,31 +34,6 @@ test("an act keeps its number after a skip, and shows every prediction that ties
   expect(text).toContain(`4${tied[0]?.title}`);
   expect(text).toContain("Takeaways4");
   expect(text).toContain("A tie: “all votes survive”, “the truth”");
-});
-
-test("textbook claims are paired with the class's measurements, and omitted without any", () => {
-  expect(measuredClaims(acts).map(({ measured }) => measured)).toEqual([
-    "Yes. Everybody waited 21.0 s for it.",
-    "4.2 s, with timers ten times shorter.",
-    "21.0 s, with an operator standing by.",
-    "Until it crashes: the failover lost 3 saved writes.",
-    "41 ms per write, and nothing lost.",
-    "True. It cost 14 saved writes.",
-    "It kept 23 of 23 during the partition.",
-    "But we saw 11 stale reads.",
-  ]);
-  expect(measuredClaims([])).toEqual([]);
-  const measuredIn = (id: string, result: Partial<ActResult>) =>
-    measuredClaims([{ id, result: aResult(result) }]).map(({ measured }) => measured);
-  expect(measuredIn("by-itself", { nearMs: 4, farMs: 61 })).toEqual(["61 ms there, 4 ms at the primary."]);
-  expect(measuredIn("by-itself", { nearMs: 55, farMs: 41 })).toEqual([]);
-  const phases = { noticedMs: 3100, decidedMs: 100, savedMs: 1200 };
-  expect(measuredIn("by-name", { downMs: 4400, phases, customersWaitMs: 9500 })).toContain(
-    "It was promoted after 3.2 s, but clients found it after 9.5 s: DNS records are cached.",
-  );
-  expect(measuredIn("nobody-takes-over", { writers: 5, saved: 80 })).toContain(
-    "5 sites accepted writes, and each has to store all 80.",
-  );
 });
 
 test("the CSV export quotes fields and neutralises formulas", () => {
