@@ -50,12 +50,14 @@ test("five lessons have pictures, and the rest unfold by hand or by link", async
   await expect(page.getByRole("region", { name: card.title })).toBeVisible();
   await expect(rows).toHaveCount(20);
   await page.getByText("15 more lessons").click();
-  await expect(page.getByRole("link", { name: "Take it alone" })).toBeVisible();
+  await expect(page.getByRole("region", { name: "Failover, hands on" })).toBeVisible();
   await page.reload();
   await expect(rows).toHaveCount(5);
   await expect(rows.locator("svg[role=img]")).toHaveCount(5);
-  await page.getByRole("button", { name: "Failover, hands on" }).click();
+  await expect(rows.first()).toContainText("Failover, hands on");
   await expect(page.getByRole("link", { name: "Watch a simulation" })).toBeInViewport();
+  await rows.nth(1).click();
+  await expect(page.getByRole("link", { name: "Take it alone" })).toBeInViewport();
 });
 
 test("the sandbox features twelve runs and six systems, and search finds the others", async ({

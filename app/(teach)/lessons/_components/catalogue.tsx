@@ -20,9 +20,12 @@ export function Catalogue({
   const { query, lesson, update } = useSelection();
   const isSearching = query.trim() !== "";
   const all = groups.flatMap(({ entries }) => entries);
-  const found = isSearching ? search(all, query) : all;
-  const ids = found.map(({ id }) => id);
   const folded = all.filter(({ diagram }) => diagram === undefined);
+  const introductionFirst = all
+    .filter((entry) => !folded.includes(entry))
+    .toSorted((a, b) => Number(a.isLecture) - Number(b.isLecture));
+  const listed = isSearching ? search(all, query) : introductionFirst;
+  const ids = (isSearching ? listed : [...listed, ...folded]).map(({ id }) => id);
   const shown = [...ids, noLesson].find((id) => id === lesson) ?? ids[0] ?? noLesson;
   const rowState = (id: string) => ({
     isShown: id === shown,
@@ -60,8 +63,8 @@ export function Catalogue({
         {isSearching && <ResultCount count={ids.length} />}
       </p>
       {!isSearching && <StoredLessons />}
-      <Group title={isSearching ? "Best matches first" : "Four lectures and an introduction"}>
-        {found.filter((entry) => isSearching || !folded.includes(entry)).map(rowOf)}
+      <Group title={isSearching ? "Best matches first" : "An introduction and four lectures"}>
+        {listed.map(rowOf)}
       </Group>
       {!isSearching && (
         <details open={isOpen || isShownFolded} onToggle={toggle} className="border-t border-line">
