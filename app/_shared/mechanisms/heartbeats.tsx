@@ -13,7 +13,7 @@ const minMissedPct = 55;
 
 /** The old primary's last heartbeats, the coordinator's wait and the promotion, to scale. */
 export function HeartbeatsDiagram({ data, nameOf, own }: DiagramProps<"heartbeats">) {
-  const { from, to, atMs, cause, failedMs, removedMs, oldBeatsMs, newBeatsMs, heartbeatMs } = data;
+  const { from, to, atMs, cause, failedMs, removedMs, oldBeatsMs, newBeatsMs, heartbeatMs, timeoutMs } = data;
   const lastMs = oldBeatsMs.at(-1) ?? removedMs;
   const startMs = Math.min(oldBeatsMs.at(-2) ?? lastMs, failedMs ?? lastMs) - heartbeatMs / 2;
   const pct = (ms: number) => (usedPct * (ms - startMs)) / (atMs - startMs);
@@ -45,16 +45,18 @@ export function HeartbeatsDiagram({ data, nameOf, own }: DiagramProps<"heartbeat
         </Lane>
         <Lane label="Coordinator">
           {isSilent ? (
-            <Span fromPct={pct(lastMs)} toPct={pct(removedMs)} className="inset-y-0 rounded-[0.35em] bg-text">
+            <Span
+              fromPct={pct(lastMs)}
+              toPct={pct(removedMs)}
+              className="inset-y-0 rounded-[0.35em] border-[0.07em] border-text bg-surface"
+            >
               <b
                 className={cx(
                   "absolute top-1/2 -translate-y-1/2 font-strong whitespace-nowrap",
-                  pct(removedMs) - pct(lastMs) > 40
-                    ? "inset-x-0 text-center text-canvas"
-                    : "left-full pl-[0.4em]",
+                  pct(removedMs) - pct(lastMs) > 40 ? "inset-x-0 text-center" : "left-full pl-[0.4em]",
                 )}
               >
-                waits
+                {timeoutMs !== undefined && `${formatSetting(timeoutMs)} `}timeout
               </b>
             </Span>
           ) : (
@@ -122,23 +124,14 @@ function FailoverLane({
   );
 }
 
-/** The page gives the failover time. A second time, measured from another moment, would seem to contradict it. */
-function captionOf(
-  { cause, timeoutMs, stalledMs, failedMs }: MechanismOf<"heartbeats">,
-  from: string,
-  to: string,
-): string {
-  const wait =
-    timeoutMs === undefined || failedMs !== undefined
-      ? "the timeout"
-      : `the ${formatSetting(timeoutMs)} timeout`;
+function captionOf({ cause, stalledMs }: MechanismOf<"heartbeats">, from: string, to: string): string {
   if (stalledMs !== undefined) {
-    const removal = cause === "released" ? "released its lease" : `was declared dead after ${wait}`;
+    const removal = cause === "released" ? "released its lease" : "was declared dead after the timeout";
     return `${from} ${removal}, but at first no replica could be promoted.`;
   }
   if (cause === "released")
     return `${from} released its lease as it shut down, so ${to} was promoted without a timeout.`;
-  return `${from} went silent, and ${to} was promoted after ${wait}, which runs from the last heartbeat.`;
+  return `${from} went silent, and ${to} was promoted after the timeout, which runs from the last heartbeat.`;
 }
 
 function Lane({
