@@ -73,7 +73,7 @@ test("a student who shuts down and never closes the tab comes back by a button",
     context,
   );
   await button(primary.page, "Shut down my site").tap();
-  await expect(headline(primary.page)).toContainText("Close this tab");
+  await expect(headline(primary.page)).toContainText("Your site has shut down");
   await askedBack();
   await button(primary.page, "Come back as Mumbai").tap();
   await expectFastFailover();

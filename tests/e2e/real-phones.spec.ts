@@ -77,7 +77,7 @@ async function stallThePrimary(room: Room): Promise<void> {
   await voteUntilShown(stalled.page(), projector, "Close your tab");
   const [successor] = await waitForPrompt(except(phones, stalled), "close-tab", 1);
   await button(successor.page(), "Shut down my site").tap();
-  await expect(headline(successor.page())).toContainText("Close this tab");
+  await expect(headline(successor.page())).toContainText("Your site has shut down");
   await successor.page().close();
   await voteUntilShown(stalled.page(), projector, "Come back");
   await expect(headline(projector)).toContainText("Come back");

@@ -33,8 +33,12 @@ export const hasTallScript = (text: string) =>
 /** Isolates lesson text inside an English sentence, so that their text directions do not interfere. */
 export function AuthoredText({ children }: { readonly children: ReactNode }) {
   const lang = useContext(Language);
-  return lang === undefined ? children : <bdi lang={lang}>{children}</bdi>;
+  const text = typeof children === "string" ? bindUnits(children) : children;
+  return lang === undefined ? text : <bdi lang={lang}>{text}</bdi>;
 }
+
+/** Stops a line from breaking inside a duration such as "3 s". */
+export const bindUnits = (text: string) => text.replace(/(\d) (m?s|min)\b/g, "$1\u00a0$2");
 
 /** Converts double quotes to single ones, for text that will itself be quoted. */
 export const quotable = (text: string) => text.replaceAll("“", "‘").replaceAll("”", "’");

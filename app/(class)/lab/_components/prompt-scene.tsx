@@ -31,7 +31,8 @@ export function PromptScene({
 }) {
   const { device } = seat;
   const isPrimary = view.podSnapshot?.view.primary === view.site;
-  const stakes = isPrimary && `Every ${unitOfTask(view.act?.task.do)} goes through you. `;
+  const stakes =
+    isPrimary && `Your site is the ${primaryTermOf(view.podSnapshot)}, so the class depends on it. `;
   const secondsLeft = useSecondsLeft(view);
   const top =
     prompt === "go-offline" ? (
@@ -47,7 +48,7 @@ export function PromptScene({
     ) : device === "touch" ? (
       <>
         <Headline>Shut down, then close this tab.</Headline>
-        <Subtext>{stakes}This stops your site. Its disk is kept.</Subtext>
+        <Subtext>{stakes}You can bring it back later, with its data.</Subtext>
       </>
     ) : device === "frame" ? (
       <>
@@ -98,7 +99,7 @@ function PromptButton({ prompt, seat }: Pick<ComponentProps<typeof PromptScene>,
   );
 }
 
-/** The page has left the lab, so only the projector can say when to come back. */
+/** The page has left the lab, so its words must stay true after the projector has asked the student back. */
 export function ShutDownScene({
   city,
   onComeBack,
@@ -113,9 +114,11 @@ export function ShutDownScene({
       top={
         <>
           <BrowserTab title={city} />
-          <Headline>Close this tab now.</Headline>
-          <Subtext>Your site has shut down. Watch the projector.</Subtext>
-          <Subtext>When it asks you to come back, scan the code again or use this button.</Subtext>
+          <Headline>Your site has shut down.</Headline>
+          <Subtext>You can close this tab.</Subtext>
+          <Subtext>
+            When the projector asks you to come back, press this button or scan the code again.
+          </Subtext>
         </>
       }
     >

@@ -1,6 +1,6 @@
 import { textWidth } from "@/app/_shared/map/labels";
 import { cx } from "@/app/_shared/ui/cx";
-import { AuthoredText, quotable, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import { AuthoredText, bindUnits, quotable, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -44,7 +44,7 @@ export function Mistake({ lab, act }: Props) {
   return (
     <p {...langProps} className="in-turn text-[2.75rem] leading-tight" style={staggerDelay(4)}>
       {areLong(rows) ? <b translate="no">{letter}?</b> : `“${quotable(answer)}”?`}{" "}
-      <span className="text-muted">{act.whyNot?.[index]}</span>
+      <span className="text-muted">{bindUnits(act.whyNot?.[index] ?? "")}</span>
     </p>
   );
 }

@@ -2,7 +2,7 @@ import { primaryTermOf } from "@/app/_shared/site/names";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { markVariantOf } from "@/app/_shared/site/site-state";
 import { cx } from "@/app/_shared/ui/cx";
-import { hasTallScript, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import { bindUnits, hasTallScript, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
 import { studentsPolled } from "@/app/(class)/_shared/lab/attendance";
 import { Tally } from "@/app/(class)/_shared/results/tally";
 import { everySiteWrites } from "@/lib/protocol/deciders";
@@ -65,7 +65,7 @@ function Premises({ all }: { readonly all: readonly string[] }) {
       className="mb-3 space-y-2 border-s-[0.6rem] border-primary ps-8 text-[3rem] leading-[1.15] tracking-[-0.02em] wrap-anywhere"
     >
       {all.map((premise) => (
-        <li key={premise}>{premise}</li>
+        <li key={premise}>{bindUnits(premise)}</li>
       ))}
     </ul>
   );
@@ -126,7 +126,10 @@ function Answers({ question }: { readonly question: Asked }) {
           <span className="leading-[1.1] wrap-anywhere">
             {text}
             {solution && (
-              <span className="mt-2 block text-[2.75rem] font-medium"> {solution.why[index]}</span>
+              <span className="mt-2 block text-[2.75rem] font-medium">
+                {" "}
+                {bindUnits(solution.why[index] ?? "")}
+              </span>
             )}
           </span>
           {solution?.counts.some(Boolean) && <span className="ms-auto">{solution.counts[index]}</span>}

@@ -88,7 +88,7 @@ export function taskParts(
       return { hint: null, middle: <LocalKeys held={watchedKeys(view, task, value)} nameOf={nameOf} /> };
     case "vote":
       if (view.part === "customer") return { hint: describeClientRole(view, nameOf) };
-      return { hint: describeVoterRole(view) };
+      return { hint: describeVoterRole(view) ?? "Each vote is one write to the class’s database." };
     case "book":
       return { hint: describeBookings(view, task.key) };
     case "write": {
