@@ -57,6 +57,17 @@ test.each(presets.map(({ name }) => name))(
     }),
 );
 
+test.each([
+  [3, ["Mumbai", "Frankfurt", "Virginia"]],
+  [6, ["Mumbai", "Frankfurt", "Virginia", "Tokyo", "Lagos", "Sydney"]],
+  [12, ["Mumbai", "Frankfurt", "Virginia", "Tokyo", "Lagos", "7 more"]],
+])("%i sites use as many of six rows as they can", (students, names) =>
+  inOpenLab({ preset: "postgres-async", students }, async (lab) => {
+    const rows = boardSectionsOf(lab.pod(), [], 6).flatMap(({ rows }) => rows);
+    expect(rows.map(({ name }) => name)).toEqual(names);
+  }),
+);
+
 test("a latecomer can become primary, and the board keeps what the closed tabs held", () =>
   inOpenLab({ preset: "postgres-async", students: 2 }, async (lab) => {
     await lab.vote(...Array(20).fill(0));
@@ -163,7 +174,11 @@ test(
         snapshot: { oneCluster: { turnMs: 1_000 } },
       });
       const [{ status = "", rows = [] } = {}] = boardSectionsOf(lab.pod(), lab.lab().snapshot().cities, 10);
-      expect([status, ...rows.map(({ sites }) => sites.length)]).toEqual(["20 clients", 1, 39]);
+      expect([status, ...rows.map(({ sites }) => sites.length)]).toEqual([
+        "20 clients",
+        ...Array(9).fill(1),
+        31,
+      ]);
     }),
   120_000,
 );

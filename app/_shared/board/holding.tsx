@@ -2,13 +2,14 @@
 
 import type { Holding } from "@/lib/protocol/lab/holding";
 import { votesKey } from "@/lib/protocol/lab/holding";
-import { Entry, entryNumber } from "../mechanisms/entry";
+import { Entry } from "../mechanisms/entry";
 import type { NameOf } from "../site/names";
 import { formatValueForDisplay } from "../site/names";
 
 type Log = NonNullable<Holding["log"]>;
 
-const shownEntries = 7;
+/** Longer numbers get fewer and wider cells. */
+const entriesFor = (digits: number) => Math.min(7, Math.floor(16 / digits));
 
 /** `epoch` is the newest one. Logs line up with one that ends at `longest`, unless they are too far behind it. */
 export function LogEntries({
@@ -21,9 +22,10 @@ export function LogEntries({
   readonly longest: number;
 }) {
   const { end, epochs, committed } = log;
+  const shownEntries = entriesFor(String(committed === undefined ? longest : epoch).length);
   const last = Math.max(shownEntries, longest - end.lsn < shownEntries ? longest : end.lsn);
   return (
-    <span className="grid max-w-[18em] grid-cols-7 gap-[0.2em] tabular-nums">
+    <span className="grid max-w-[18em] auto-cols-fr grid-flow-col gap-[0.2em] tabular-nums">
       {Array.from({ length: shownEntries }, (_, i) => last - shownEntries + 1 + i).map((lsn) => {
         if (lsn > end.lsn) return <Entry key={lsn} look="blank" />;
         const own = lsn === end.lsn ? end.epoch : epochs.at(lsn - end.lsn - 1);
@@ -34,7 +36,7 @@ export function LogEntries({
             look={isPending ? "pending" : own === epoch && epoch > 1 ? "newer" : "held"}
             meaning={isPending ? "not known to be committed" : undefined}
           >
-            {committed === undefined ? entryNumber(lsn) : own}{" "}
+            {committed === undefined ? lsn : own}{" "}
           </Entry>
         );
       })}

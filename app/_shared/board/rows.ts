@@ -50,8 +50,8 @@ export function boardSectionsOf(
   const groups = groupsOf(pod, cities).filter(({ sites }) => sites.length > 0);
   const siteCount = groups.flatMap(({ sites }) => sites).length;
   // In a merge, it is the sides that differ.
-  const isBySide =
-    isAct && pod.view.cluster.mode === "active-active" && pod.since?.unit === "vote" && !pod.live;
+  const isMerge = pod.view.cluster.mode === "active-active" && pod.since !== undefined;
+  const isBySide = isAct && isMerge && pod.since?.unit === "vote" && !pod.live;
   const rows = groups.map(({ sites, isTogether }) =>
     siteCount > maxRows || (isBySide && isTogether)
       ? byKind(sites, pod, isTogether)
@@ -62,12 +62,9 @@ export function boardSectionsOf(
     const [first, ...others] = longest.splice(-2).flat();
     if (first) longest.push([first, ...others]);
   }
-  for (const own of rows.filter((_, i) => !groups[i]?.isTogether))
-    while (own.length < maxRowsApart && rows.flat().length < maxRows) {
-      const [first, second, ...others] = own.at(-1) ?? [];
-      if (!first || !second) break;
-      own.splice(-1, 1, [first], [second, ...others]);
-    }
+  // An act or a merge compares the sides, so only the sites that are apart get the spare rows.
+  const splittable = rows.filter((_, i) => !(isAct || isMerge) || !groups[i]?.isTogether);
+  while (rows.flat().length < maxRows && splitOneRow(splittable, isAct ? maxRowsApart : maxRows));
   return groups.map(({ name, status, tint, sites: side, isTogether }, i) => ({
     name: rows[i]?.length === 1 ? null : name,
     status,
@@ -101,6 +98,18 @@ export function boardSectionsOf(
       return { ...row, name: count, role: [...roles].slice(0, 2).join(" or ") };
     }),
   }));
+}
+
+/** Gives one more site a row of its own, in the section that has the fewest rows. Returns false if none can have one. */
+function splitOneRow(sections: readonly Sites[][], maxRowsEach: number): boolean {
+  for (const rows of sections.toSorted((a, b) => a.length - b.length)) {
+    const at = rows.findIndex(({ length }) => length > 1);
+    const [first, second, ...others] = rows[at] ?? [];
+    if (!first || !second || rows.length >= maxRowsEach) continue;
+    rows.splice(at, 1, [first], [second, ...others]);
+    return true;
+  }
+  return false;
 }
 
 /** The site that has seen the most writes comes first. Among sites that are apart, no bar may stand for an unknown one. */

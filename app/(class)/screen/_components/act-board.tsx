@@ -1,5 +1,6 @@
 import { SiteBoard } from "@/app/_shared/board/board";
 import { boardCaptionsOf, describeEnd, describeOutcome } from "@/app/_shared/board/captions";
+import { boardSectionsOf } from "@/app/_shared/board/rows";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -36,12 +37,21 @@ export function ActBoardScreen({ lab, pod, outage }: Props & { readonly outage?:
 }
 
 /** As many as fit at the smallest size that the back row can read. */
-const maxRows = 5;
+const maxRows = 6;
+/** Without a lesson, a few rows spread out to fill the screen. */
+const spreadRowEm = 5;
+const spreadBoardEm = 15;
 
 export function ProjectedBoard({ lab, pod, className = "" }: Props & { readonly className?: string }) {
+  const rows = lab.lesson ? [] : boardSectionsOf(pod, lab.cities, maxRows).flatMap(({ rows }) => rows);
   return (
     <ShrinkToFit className={`text-wall-words portrait:px-10 ${className}`}>
-      <SiteBoard pod={pod} cities={lab.cities} task={lab.lesson?.act?.task.do} maxRows={maxRows} />
+      <div
+        style={{ minHeight: `${Math.min(rows.length * spreadRowEm, spreadBoardEm)}em` }}
+        className="grid grid-cols-1 *:grid-rows-[min-content]"
+      >
+        <SiteBoard pod={pod} cities={lab.cities} task={lab.lesson?.act?.task.do} maxRows={maxRows} />
+      </div>
     </ShrinkToFit>
   );
 }

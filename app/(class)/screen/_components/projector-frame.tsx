@@ -39,7 +39,7 @@ export function Headline({
   return (
     <h1
       style={{ "--fitted": fitFontSize([children], largest) } as CSSProperties}
-      className="px-24 pt-12 font-strong text-(length:--fitted) leading-[1.02] tracking-[-0.045em] portrait:px-10 portrait:text-[5.5rem]"
+      className="px-24 pt-12 font-strong text-(length:--fitted) leading-[1.02] tracking-[-0.045em] text-balance portrait:px-10 portrait:text-[5.5rem]"
     >
       {children}
     </h1>
