@@ -210,18 +210,26 @@ function OwnCitySummary({
     </Fragment>
   ));
   return (
-    <div className="mt-6 flex items-center gap-4 text-[min(1.4375rem,5vw)] leading-snug tracking-[-0.015em] paper:mt-32 paper:w-[35.5rem] paper:self-end paper:justify-self-end print:text-field">
+    <div
+      // Until a site is chosen this is only a control, which a printed or saved report leaves out.
+      data-live={city === undefined || undefined}
+      className="mt-6 flex items-center gap-4 text-[min(1.4375rem,5vw)] leading-snug tracking-[-0.015em] paper:mt-32 paper:w-[35.5rem] paper:self-end paper:justify-self-end print:text-field print:data-live:hidden"
+    >
       {saved > 0 && <FeedbackIcon icon={lost > 0 ? "lost" : "saved"} className="size-12 shrink-0" />}
       <p className="min-w-0">
-        <label className="font-strong">
-          {others > 0 ? "You shared" : "You were"}{" "}
+        <label className={city && "font-strong"}>
+          {city === undefined
+            ? `To see what happened to your ${unit}s,`
+            : others > 0
+              ? "You shared"
+              : "You were"}{" "}
           <select
             value={mine ?? ""}
             onChange={(event) => onSelectCity(event.target.value as SiteId)}
             className="cursor-pointer appearance-none bg-transparent [field-sizing:content] font-strong underline decoration-1 underline-offset-4 print:no-underline"
           >
             <option value="" disabled>
-              which site?
+              choose your site
             </option>
             {report.cities
               .toSorted((a, b) => a.city.localeCompare(b.city))
@@ -231,8 +239,7 @@ function OwnCitySummary({
                 </option>
               ))}
           </select>
-          {others > 0 && ` with ${formatCount(others, "other")}`}
-          {city !== undefined && "."}
+          {others > 0 && ` with ${formatCount(others, "other")}`}.
         </label>
         <span className={cx(city === undefined && "hidden")}>
           {saved === 0 ? (
