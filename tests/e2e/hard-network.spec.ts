@@ -77,8 +77,8 @@ test("behind a proxy that silently drops WebSockets, pages use polling and upgra
     return page;
   }
   const teacher = await open(`/console/${lab.code}#key=${lab.key}`);
-  const heal = teacher.getByRole("button", { name: "Heal everything" });
-  await expect(heal).toBeVisible();
+  const projectorLink = teacher.getByRole("link", { name: "Open the projector" });
+  await expect(projectorLink).toBeVisible();
   const projector = await open(`/screen/${lab.code}`);
   await expect(projector.getByRole("heading", { name: "Scan to join" })).toBeVisible();
   const seats: Page[] = [];
@@ -100,7 +100,7 @@ test("behind a proxy that silently drops WebSockets, pages use polling and upgra
   // The working transport is remembered across a reload.
   const before = tried.length;
   await teacher.reload();
-  await expect(heal).toBeVisible();
+  await expect(projectorLink).toBeVisible();
   await expect.poll(() => tried.slice(before)).toEqual(["polling", "polling"]);
 
   const connections = () =>

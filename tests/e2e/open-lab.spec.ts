@@ -33,12 +33,12 @@ test("in six actions, a class sees a failover and a merge, and the totals also h
     expect(await phone.scan(code)).toBe(site);
     return phone;
   }
-  const phones = [
-    await join("mumbai"),
-    await join("frankfurt"),
-    await join("virginia"),
-    await join("tokyo"),
-  ] as const;
+  const firstTwo = [await join("mumbai"), await join("frankfurt")] as const;
+  const offerOfBots = page.getByRole("button", { name: "bots that vote" });
+  await expect(row(page, "frankfurt")).toBeVisible();
+  await expect(offerOfBots).toBeVisible();
+  const phones = [...firstTwo, await join("virginia"), await join("tokyo")] as const;
+  await expect(offerOfBots).toBeHidden();
   const [mumbai, frankfurt, , tokyo] = phones;
 
   async function expectMerge(cast: number, kept: number, totals: readonly number[]): Promise<void> {

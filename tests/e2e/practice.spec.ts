@@ -162,6 +162,25 @@ test("practice asks for the server's key, and fetching the page creates no lab",
   }
 });
 
+test("the lobby offers the projector and a rehearsal, and nothing to pause or heal", async ({
+  page,
+  context,
+  server,
+}) => {
+  const lab = await createLab(server, { lesson: "taster" });
+  await page.goto(lab.consoleUrl);
+  const [rehearsal] = await Promise.all([
+    context.waitForEvent("page"),
+    page.getByRole("link", { name: "Rehearse" }).click(),
+  ]);
+  await expect(page.getByRole("button", { name: /Pause|Heal|Student text/ })).toHaveCount(0);
+  await expect(rehearsal.getByRole("heading", { name: "Two ways to lose a write" })).toBeVisible();
+  await expect(nextButton(rehearsal)).toBeEnabled();
+  expect(rehearsal.url()).toMatch(/\/practice\?lab=\w{6}$/);
+  expect(rehearsal.url()).not.toContain(lab.code);
+  await expect(page.getByText("0students here")).toBeVisible();
+});
+
 test("a clicker works only in the projector window that the teacher opened", async ({
   page,
   context,

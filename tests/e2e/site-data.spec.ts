@@ -21,12 +21,12 @@ test("with site data blocked, console, projector, seat and lesson editor work, a
   const teacher = await context.newPage();
   await teacher.goto(server.origin);
   await teacher.getByRole("button", { name: /Two ways to lose a write/ }).click();
-  const heal = teacher.getByRole("button", { name: "Heal everything" });
-  await expect(heal).toBeVisible();
+  const rehearse = teacher.getByRole("link", { name: "Rehearse" });
+  await expect(rehearse).toBeVisible();
   await expect(teacher.evaluate(() => sessionStorage.length)).rejects.toThrow("Access is denied");
   await expect(teacher.getByText("full link")).toBeVisible();
   await teacher.reload();
-  await expect(heal).toBeVisible();
+  await expect(rehearse).toBeVisible();
 
   const opening = context.waitForEvent("page");
   await teacher.getByRole("link", { name: "Open the projector" }).click();

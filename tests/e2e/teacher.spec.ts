@@ -41,6 +41,7 @@ test("a teacher rehearses an act with bots and the space bar, while a student us
   await expect(nextButton(page)).toContainText("Do it for them");
   await pressNext(page);
   await step("See");
+  await page.getByRole("button", { name: "Show the map" }).click();
   await expect(page.getByRole("button", { name: /leads to|, primary, epoch 2/ }).first()).toBeVisible();
   // A presenter's clicker sends this.
   await pressNext(page, "PageDown");
@@ -98,5 +99,6 @@ test("an act with too few cities says so and offers to add bots", async ({ page,
   await expect(now).toContainText("designed for 5 sites.");
   await now.getByRole("button", { name: "Add 2 bots" }).click();
   await expect(now).not.toContainText("designed for");
+  await page.getByRole("button", { name: "Show the map" }).click();
   await expect(page.getByRole("button", { name: /, (leader|follower), term/ })).toHaveCount(5);
 });

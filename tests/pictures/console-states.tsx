@@ -163,11 +163,19 @@ export const consoleStates: readonly PageState[] = [
     draw: () => (
       <Console
         lab={inAct}
-        setup={[{ key: "ArrowDown", on: "Partition line" }, { press: "Mumbai, replica" }]}
+        setup={[
+          { press: "Show the map" },
+          { key: "ArrowDown", on: "Partition line" },
+          { press: "Mumbai, replica" },
+        ]}
       />
     ),
   },
-  { name: "console-leader-alone", on: ["window", "phone"], draw: () => <Console lab={isolatedPrimary} /> },
+  {
+    name: "console-leader-alone",
+    on: ["window", "phone"],
+    draw: () => <Console lab={isolatedPrimary} setup={[{ press: "Show the map" }]} />,
+  },
   { name: "console-disrupted-blocked", on: ["window", "phone"], draw: () => <Console lab={blocked} /> },
   { name: "console-disrupted-review", on: ["window"], draw: () => <Console lab={inconclusive} /> },
   { name: "console-slow-network", on: ["window", "phone"], draw: () => <Console lab={slowNetwork} /> },

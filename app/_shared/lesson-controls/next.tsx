@@ -8,10 +8,13 @@ import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 /** Advances the lesson. */
 export function NextButton({
   step,
+  isQuiet,
   className,
   children,
 }: {
   readonly step: Step | null;
+  /** The teacher has something else to do first. */
+  readonly isQuiet?: boolean;
   readonly className?: string;
   /** Rendered below the step's label. */
   readonly children?: ReactNode;
@@ -22,7 +25,12 @@ export function NextButton({
         type="button"
         disabled={step === null}
         aria-disabled={step?.isGuarded}
-        className="aria-disabled:opacity-70 flex min-h-18 min-w-0 flex-1 items-center justify-between gap-4 rounded-[1.625rem] bg-text px-5 text-left text-[2.125rem] lg:px-6 font-strong tracking-[-0.03em] text-canvas disabled:bg-sunken disabled:text-muted lg:min-h-21"
+        className={cx(
+          "flex min-h-18 min-w-0 flex-1 items-center justify-between gap-4 rounded-[1.625rem] px-5 text-left font-strong tracking-[-0.03em] disabled:bg-sunken disabled:text-muted aria-disabled:opacity-70 lg:px-6",
+          isQuiet
+            ? "border border-outline bg-surface text-xl"
+            : "bg-text text-[2.125rem] text-canvas lg:min-h-21",
+        )}
         onClick={() => void step?.perform()}
       >
         <span className="shrink-0 leading-none">

@@ -59,7 +59,7 @@ function troubleOf({ lesson }: LabSnapshot, pod: PodSnapshot | null): string | n
     : describeTrouble(pod, lesson?.act ?? null);
 }
 
-/** The status line above the map: what is wrong with the cluster now, or else the last action or the act's step. */
+/** The status line: what is wrong with the cluster now, or else the last action or the act's step. */
 export function ConsoleStatus({ lab, pod, server, latest }: ConsoleStatusProps) {
   const text = statusText({ lab, pod, server, latest }, troubleOf(lab, pod));
   const detail =

@@ -1,5 +1,5 @@
 "use client";
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import { joinOrigin, useJoinOrigins } from "@/app/_shared/join/join-origins";
 import { displayUrl, isLoopback, originOf } from "@/app/_shared/join/join-url";
 import { Address, QrCode } from "@/app/_shared/join/qr-code";
@@ -50,6 +50,22 @@ export function useJoinAddress(code: string): JoinAddress {
 }
 
 type JoinProps = { readonly code: string; readonly address: JoinAddress };
+
+/** How to join, followed by the offer of bots in `children`. */
+export function JoinCard({
+  className,
+  children,
+  ...join
+}: JoinProps & { readonly className: string; readonly children: ReactNode }) {
+  return (
+    <div
+      className={`grid h-fit justify-items-start gap-4 rounded-2xl border border-line bg-surface p-5 ${className}`}
+    >
+      <JoinPanel {...join} />
+      {children}
+    </div>
+  );
+}
 
 /** The lab code, join link and QR code, with an address picker. */
 export function JoinPanel({ code, address }: JoinProps) {

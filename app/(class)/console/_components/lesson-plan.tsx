@@ -166,14 +166,16 @@ function ActList({
           <button
             type="button"
             title={`Go to “${act.title}”`}
-            className="-mx-2 flex min-h-8 w-[calc(100%+1rem)] items-center gap-2.5 rounded-lg px-2 text-left hover:bg-sunken"
+            className="-mx-2 flex min-h-8 w-[calc(100%+1rem)] items-baseline gap-2.5 rounded-lg px-2 py-1 text-left hover:bg-sunken"
             onClick={() => onJump(act)}
           >
             <span className="min-w-4 shrink-0 font-medium text-muted">{actNumber(acts, from + i)}</span>
-            <span className="min-w-0 truncate">
-              <AuthoredText>{act.title}</AuthoredText>
+            <span className="flex min-w-0 flex-1 flex-wrap items-baseline justify-between gap-x-2.5 leading-tight">
+              <span>
+                <AuthoredText>{act.title}</AuthoredText>
+              </span>
+              <span className="text-note text-muted">{summariseResult(act)}</span>
             </span>
-            <span className="ml-auto text-note whitespace-nowrap text-muted">{summariseResult(act)}</span>
           </button>
         </li>
       ))}
@@ -181,7 +183,7 @@ function ActList({
   );
 }
 
-/** Rarely used controls. On a phone they go under "All acts", so that the map is visible without scrolling. */
+/** Rarely used controls. On a phone they go under "All acts", so that the large panel is visible without scrolling. */
 export function ActControls({
   act,
   teacher,

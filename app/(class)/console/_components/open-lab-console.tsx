@@ -15,10 +15,9 @@ import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { ConsoleBoard } from "./console-board";
 import type { Section } from "./details/details";
 import { ExperimentList, ResultControls } from "./experiment-list";
-import type { JoinAddress } from "./join-panel";
-import { JoinPanel } from "./join-panel";
+import { type JoinAddress, JoinCard } from "./join-panel";
 import { SharedPagePanel } from "./shared-page-panel";
-import { Brand } from "./toolbar";
+import { Brand, Toolbar } from "./toolbar";
 import { usualFaults } from "./usual-faults";
 
 type Props = {
@@ -29,7 +28,7 @@ type Props = {
   readonly address: JoinAddress;
   readonly map: ComponentProps<typeof FaultMap>;
   readonly status: ReactNode;
-  readonly toolbar: ReactNode;
+  readonly toolbar: ComponentProps<typeof Toolbar>;
   readonly footer: ReactNode;
   readonly run: RunCommands;
   readonly onPod: (id: string) => void;
@@ -38,13 +37,17 @@ type Props = {
 };
 
 const firstBots = 5;
-const mapMargins = { top: 2, right: 1.5, bottom: 1.5, left: 1.5 };
+/** With fewer, a partition leaves no side with a majority, or with a replica. */
+const sitesForFaults = 3;
 
 /** The console of a lab without a lesson: what each site holds, and how to break it. */
 export function OpenLabConsole(props: Props) {
   const { lab, pod, targets, address, map, status, toolbar, footer, run, onDetails } = props;
   const [isMapLarge, setMapLarge] = useState(false);
   const preview = lab.pagePreviews?.find((each) => each.pod === pod.id);
+  // Students whose tabs are closed still count, because closing a tab is one of the faults.
+  const needsSites =
+    lab.cities.length < sitesForFaults || pod.sites.some(({ presence }) => presence === "empty");
   // Without groups, a command names no pod: a switch that is still under way would replace it.
   const commandsOf = (commandFor: (pod: PodSnapshot) => Command | null) =>
     targets.flatMap((each) => {
@@ -61,7 +64,7 @@ export function OpenLabConsole(props: Props) {
             onChoose={(mode) => run("", ...commandsOf(() => switchCommand(mode)))}
           />
         </div>
-        {toolbar}
+        <Toolbar {...toolbar} />
       </header>
       <div className="flex min-h-18 items-start justify-between gap-x-6 max-lg:flex-col-reverse">
         <div className="min-w-0 lg:[&_p[role=status]]:text-[2.125rem]">{status}</div>
@@ -79,11 +82,11 @@ export function OpenLabConsole(props: Props) {
         )}
       >
         <div className={cx("relative lg:overflow-y-auto", isMapLarge ? "lg:col-start-2" : "lg:row-span-2")}>
-          {lab.cities.length === 0 && (
-            <div className="mb-4 w-fit rounded-3xl border border-line bg-surface p-5">
-              <JoinPanel code={lab.code} address={address} />
+          <ResultControls lab={lab} pod={pod} run={run} />
+          <ConsoleBoard lab={lab} pod={pod} run={map.run} />
+          {needsSites && (
+            <JoinCard code={lab.code} address={address} className="mt-4 w-fit max-w-full">
               <Button
-                className="mt-4"
                 onClickCapture={ignoreRepeatedClick}
                 onClick={() =>
                   void run(`${firstBots} bots added`, { do: "addBots", count: firstBots, vote: true })
@@ -91,10 +94,8 @@ export function OpenLabConsole(props: Props) {
               >
                 Try it with {firstBots} bots that vote
               </Button>
-            </div>
+            </JoinCard>
           )}
-          <ResultControls lab={lab} pod={pod} run={run} />
-          <ConsoleBoard lab={lab} pod={pod} run={map.run} />
           <ExperimentList lab={lab} run={run} />
         </div>
         <div
@@ -103,7 +104,7 @@ export function OpenLabConsole(props: Props) {
             isMapLarge ? "lg:col-start-1 lg:row-span-2 lg:row-start-1" : "lg:text-caption",
           )}
         >
-          <FaultMap {...map} margins={mapMargins} />
+          <FaultMap {...map} />
           <Button
             size="small"
             className="absolute top-2 right-2 max-lg:hidden"
