@@ -6,8 +6,12 @@ export function primaryTerm(mode: ClusterMode): "leader" | "primary" {
   return mode === "consensus" ? "leader" : "primary";
 }
 
-/** A leaderless site that accepts requests has the role `primary`, but is one replica among equals. */
-export function roleTerm(role: Role, mode: ClusterMode | undefined): Role | "leader" | "follower" {
+/** Where every site accepts writes, each has the role `primary` but is one among equals. */
+export function roleTerm(
+  role: Role,
+  mode: ClusterMode | undefined,
+): Role | "leader" | "follower" | "active site" {
+  if (role === "primary" && mode === "active-active") return "active site";
   if (role === "primary" && mode === "quorum") return "replica";
   if (role === "primary" && mode !== undefined) return primaryTerm(mode);
   return role === "replica" && mode === "consensus" ? "follower" : role;

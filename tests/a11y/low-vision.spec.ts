@@ -104,7 +104,7 @@ test("high contrast keeps selections and bars, in the user's palette whatever th
   await press("Yes, saved is saved");
   for (const name of ["Cut off Mumbai", "Crash Mumbai", "Show the result"]) {
     await page.getByRole("slider", { name: "Time" }).press("End");
-    if (name === "Crash Mumbai") await expectFilled(page.locator("[data-site] .bg-primary").first());
+    if (name === "Crash Mumbai") await expectFilled(page.locator("[data-site] [data-part=kept]").first());
     await press(name);
   }
   await press("Check your understanding");

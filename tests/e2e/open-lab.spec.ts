@@ -74,7 +74,7 @@ test("in six actions, a class sees a failover and a merge, and the totals also h
   await expect(projector.getByRole("complementary")).toBeVisible();
   await expect(headline(projector)).toContainText("all 5 votes");
   await press("Back to live");
-  await expect(row(projector, "tokyo").locator("[data-part=unknown]")).toBeVisible();
+  await expect(row(projector, "tokyo").locator("[data-part=pending]")).toHaveText("?");
   await expect(headline(projector)).toHaveText(/^Tokyo \w+ unreachable/);
   await vote(mumbai, 5, 6);
   await vote(tokyo, 5, 9);

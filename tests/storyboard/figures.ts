@@ -24,7 +24,7 @@ const wordings: Readonly<Record<string, readonly [live: RegExp, result: RegExp]>
   load: [/is at (\d+)%/, /was at (\d+)%/],
   "writable side": [/(\w+) can write\. \w+ cannot/, /Only (\w+) could keep writing/],
   "votes cast apart": [
-    /Votes P \D*(?:\d+ sites \D*)?\d+ ((?:\+\d+ |\d+ lost )+)/,
+    /Votes A \D*(?:\d+ sites \D*)?\d+ ((?:\+\d+ |\d+ lost )+)/,
     /(\d+) votes during the partition/,
   ],
   "votes that last-write-wins kept": [/has dropped \d+ [^+]*\+(\d+)/, /Last-write-wins kept (\d+)\./],

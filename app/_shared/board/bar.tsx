@@ -2,36 +2,20 @@
 
 import { useRef } from "react";
 import { textWidth } from "../map/labels";
+import { type Fate, WriteMark } from "../site/write-mark";
 import { cx } from "../ui/cx";
 import { useSize } from "../ui/use-size";
 
 /** One block of a bar. Its `label` follows its figure inside if that fits, and otherwise after the bar. */
 export type Block = {
   readonly count: number;
-  readonly look: string;
+  readonly fate: Fate;
+  readonly side?: number | undefined;
   readonly figure: string;
   readonly label?: string | undefined;
   /** Where its writes came from, which is written under it. */
   readonly origin?: string | undefined;
-  readonly part?: "before" | "kept" | "pending" | "lost" | "unknown";
 };
-
-const outline = "border-[0.1em] border-dashed";
-
-export const blockLooks = {
-  past: "bg-line text-text",
-  kept: "bg-primary text-primary-ink",
-  lost: `${outline} border-diverged text-diverged`,
-  open: `${outline} border-outline text-text`,
-} as const;
-
-const sideLooks = ["bg-ice-cliff", "bg-sand-cliff", "bg-heath-cliff"];
-
-/** The sides after the third share a colour, and are told apart by their names. */
-export const sideLookOf = (side: number) => `${sideLooks[side] ?? "bg-muted"} text-canvas`;
-
-export const blockClass =
-  "relative grid h-[1.85em] place-items-center rounded-[0.3em] px-[0.2em] font-strong whitespace-nowrap tabular-nums";
 
 type Props = {
   readonly blocks: readonly Block[];
@@ -46,35 +30,33 @@ export function Bar({ blocks, scale }: Props) {
   const widthEm = size === null ? 0 : size.width / size.em;
   const fits = ({ count, figure, label }: Block) =>
     textWidth(`${figure} ${label}`) <= (widthEm * count) / scale;
-  const isExplained = ({ look }: Block) =>
-    blocks.some((each) => each.look === look && each.label && fits(each));
+  const isExplained = ({ fate, side }: Block) =>
+    blocks.some((each) => each.fate === fate && each.side === side && each.label && fits(each));
   const notes = new Map<string, Block[]>();
   for (const block of blocks)
     if (block.label && !isExplained(block))
       notes.set(block.label, [...(notes.get(block.label) ?? []), block]);
   return (
-    <div
-      ref={track}
-      className="@container flex min-w-0 flex-1 flex-wrap items-center gap-x-[0.5em] print-exact"
-    >
+    <div ref={track} className="@container flex min-w-0 flex-1 flex-wrap items-center gap-x-[0.5em]">
       <div className="flex max-w-full gap-[0.12em] empty:hidden">
         {blocks.map((block, i) => (
-          <span
+          <WriteMark
             // biome-ignore lint/suspicious/noArrayIndexKey: a block stays in place when its outcome changes.
             key={i}
-            data-part={block.part}
-            data-count={block.part === "unknown" ? undefined : block.count}
+            fate={block.fate}
+            side={block.side}
+            count={block.count}
             style={{ width: `${(100 * block.count) / scale}cqw` }}
-            className={`${blockClass} min-w-max ${block.look}`}
+            className={cx(block.count === 0 && "px-[0.6em]!")}
           >
             {block.figure} {fits(block) && block.label}{" "}
-          </span>
+          </WriteMark>
         ))}
       </div>
       {[...notes].map(([label, own]) => (
         <span
           key={label}
-          className={cx("whitespace-nowrap", own[0]?.part === "lost" && "font-strong text-diverged")}
+          className={cx("whitespace-nowrap", own[0]?.fate === "lost" && "font-strong text-diverged")}
         >
           {(notes.size > 1 || own[0] !== blocks.at(-1)) && own.reduce((sum, { count }) => sum + count, 0)}{" "}
           {label}{" "}

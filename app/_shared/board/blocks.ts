@@ -1,7 +1,7 @@
 /** Turns the parts of a site's writes into the labelled blocks of its bar. */
 
 import type { Part } from "@/lib/protocol/lab/since";
-import { type Block, blockLooks, sideLookOf } from "./bar";
+import type { Block } from "./bar";
 
 /** `term` is what the cluster does to a write before it says "saved". */
 export function blocksOf(
@@ -13,17 +13,15 @@ export function blocksOf(
     const figure = `+${count}`;
     const block = { count, figure, origin };
     switch (state) {
-      case "kept": {
-        const look = side === undefined ? blockLooks.kept : sideLookOf(side);
-        return { ...block, part: state, look, ...(term === "committed" && { label: term }) };
-      }
+      case "kept":
+        return { ...block, fate: state, side, ...(term === "committed" && { label: term }) };
       case "only-here":
-        return { ...block, part: "lost", look: blockLooks.lost, label: "only here" };
+        return { ...block, fate: "lost", label: "only here" };
       case "lost":
-        return { ...block, part: state, look: blockLooks.lost, figure: `${count}`, label: "lost" };
+        return { ...block, fate: state, figure: `${count}`, label: "lost" };
       default: {
         const label = `${state === "pending" ? "not" : "never"} ${term}`;
-        return { ...block, part: "pending", look: blockLooks.open, figure: `${count}`, label };
+        return { ...block, fate: "pending", figure: `${count}`, label };
       }
     }
   });

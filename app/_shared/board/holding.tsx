@@ -2,9 +2,9 @@
 
 import type { Holding } from "@/lib/protocol/lab/holding";
 import { votesKey } from "@/lib/protocol/lab/holding";
-import { Entry } from "../mechanisms/entry";
 import type { NameOf } from "../site/names";
 import { formatValueForDisplay } from "../site/names";
+import { WriteMark } from "../site/write-mark";
 
 type Log = NonNullable<Holding["log"]>;
 
@@ -27,17 +27,17 @@ export function LogEntries({
   return (
     <span className="grid max-w-[18em] auto-cols-fr grid-flow-col gap-[0.2em] tabular-nums">
       {Array.from({ length: shownEntries }, (_, i) => last - shownEntries + 1 + i).map((lsn) => {
-        if (lsn > end.lsn) return <Entry key={lsn} look="blank" />;
+        if (lsn > end.lsn) return <WriteMark key={lsn} fate="absent" />;
         const own = lsn === end.lsn ? end.epoch : epochs.at(lsn - end.lsn - 1);
         const isPending = lsn > (committed ?? lsn);
         return (
-          <Entry
+          <WriteMark
             key={lsn}
-            look={isPending ? "pending" : own === epoch && epoch > 1 ? "newer" : "held"}
+            fate={isPending ? "pending" : own === epoch && epoch > 1 ? "newer" : "kept"}
             meaning={isPending ? "not known to be committed" : undefined}
           >
             {committed === undefined ? lsn : own}{" "}
-          </Entry>
+          </WriteMark>
         );
       })}
     </span>

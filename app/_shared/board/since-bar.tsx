@@ -1,5 +1,5 @@
-import type { Block } from "./bar";
-import { Bar, blockClass, blockLooks } from "./bar";
+import { WriteMark } from "../site/write-mark";
+import { Bar, type Block } from "./bar";
 
 export const beforeWidth = "w-[4em] shrink-0";
 
@@ -16,14 +16,9 @@ export function SinceBar({ before, blocks, scale }: Props) {
     <div className="flex min-w-0 flex-1 items-start gap-[0.12em] text-[0.9em]">
       {before === 0 && <span className={beforeWidth} />}
       {before !== null && before > 0 && (
-        <span
-          data-part="before"
-          data-count={before}
-          className={`${blockClass} ${beforeWidth} ${blockLooks.past}`}
-        >
+        <WriteMark fate="before" count={before} meaning="before" className={beforeWidth}>
           {before}
-          <span className="sr-only"> before, </span>
-        </span>
+        </WriteMark>
       )}
       <Bar blocks={blocks} scale={scale} />
     </div>

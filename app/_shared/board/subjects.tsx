@@ -11,12 +11,12 @@ import type { SinceFault } from "@/lib/protocol/lab/since";
 import { totalIn } from "@/lib/protocol/lab/since";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { placementOf } from "@/lib/protocol/ring";
-import { Entry } from "../mechanisms/entry";
 import { liveSubjectOf } from "../site/live-subject";
 import { namesOf } from "../site/names";
+import { WriteMark } from "../site/write-mark";
 import { cx } from "../ui/cx";
 import { formatTimestamp } from "../ui/format";
-import { Bar, type Block, blockLooks } from "./bar";
+import { Bar, type Block } from "./bar";
 import { blocksOf } from "./blocks";
 import type { HeldFigure } from "./holding";
 import { heldFigures, LogEntries } from "./holding";
@@ -50,7 +50,7 @@ const heading = (text: string) => <span className="text-[0.9em]">{text}</span>;
 /** Leaves room to grow. All bars shrink together as the longest does, and a few writes never fill a row. */
 const scaleFor = (counts: readonly number[]) => Math.max(0, ...counts) + 20;
 
-const unknown: Block = { part: "unknown", count: 0, figure: "?", look: `${blockLooks.open} px-[0.7em]!` };
+const unknown: Block = { fate: "pending", count: 0, figure: "?" };
 
 function describeAnchor({ kind, site }: NonNullable<SinceFault["fault"]>, pod: PodSnapshot): string {
   if (kind === "link") return "Since a link was cut";
@@ -116,9 +116,9 @@ function readsByReplica(
     figuresOf: (site) => [{ label, text: String(readsAt(site).stale) }],
     draw({ sites: [site] }) {
       const { all, stale } = readsAt(site);
-      const blocks = [
-        { count: stale, figure: String(stale), look: "bg-diverged text-diverged-ink" },
-        { count: all - stale, figure: String(all - stale), look: "bg-replica text-replica-ink" },
+      const blocks: Block[] = [
+        { count: stale, figure: String(stale), fate: "stale" },
+        { count: all - stale, figure: String(all - stale), fate: "kept" },
       ];
       return (
         <Bar blocks={blocks.filter(({ count }) => count > 0)} scale={scaleFor(reads.map(({ all }) => all))} />
@@ -127,7 +127,7 @@ function readsByReplica(
   };
 }
 
-/** In ms. A local answer should look instant, even if no city has a slow one. */
+/** In ms. A local answer should fate instant, even if no city has a slow one. */
 const minLatencyScale = 500;
 
 function latencyByCity(waits: NonNullable<LiveReading["writeWaits"]>, request: string): BoardSubject {
@@ -141,7 +141,7 @@ function latencyByCity(waits: NonNullable<LiveReading["writeWaits"]>, request: s
         scale={scale}
         blocks={waits
           .filter(({ site }) => site === id)
-          .map(({ ms }) => ({ count: ms, figure: "", label: formatDuration(ms), look: blockLooks.kept }))}
+          .map(({ ms }) => ({ count: ms, figure: "", label: formatDuration(ms), fate: "kept" }))}
       />
     ),
   };
@@ -236,9 +236,9 @@ function Detail({ holding: { log, counts, stamp }, pod }: DetailProps) {
   return (
     <span className={`${countColumns} tabular-nums`}>
       {countNamesOf(pod).map((name, i) => (
-        <Entry key={name} look={counts[i] ? "held" : "blank"} meaning={`from ${name}`}>
+        <WriteMark key={name} fate={counts[i] ? "kept" : "absent"} meaning={`from ${name}`}>
           {counts[i] ?? 0}
-        </Entry>
+        </WriteMark>
       ))}
     </span>
   );

@@ -43,7 +43,7 @@ export function ActNotices({
   return (
     <>
       {act.blockedBy !== undefined && (
-        <p role="alert" className="mt-3 rounded-2xl border-3 border-text bg-sand px-4 py-3">
+        <p role="alert" className="mt-3 rounded-2xl border-3 border-text bg-line px-4 py-3">
           <b className="block text-lead leading-tight font-strong">{blockerTexts[act.blockedBy].problem}</b>{" "}
           {blockerTexts[act.blockedBy].remedy}
         </p>

@@ -70,7 +70,7 @@ export function AlternativeButton({
       title="B, or the clicker’s blank-screen button"
       className={cx(
         "min-h-11 shrink-0 rounded-[0.875rem] border px-4 py-1.5 text-base leading-tight font-city wrap-anywhere",
-        step.reason ? "border-text bg-sand" : "border-outline bg-surface hover:bg-sunken",
+        step.reason ? "border-text bg-line" : "border-outline bg-surface hover:bg-sunken",
         className,
       )}
       onClick={() => void step.perform()}

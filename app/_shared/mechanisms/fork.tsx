@@ -1,12 +1,11 @@
-import type { ComponentProps } from "react";
 import { formatCount, formatDuration } from "@/lib/protocol/format";
 import { SiteIcon } from "../site/site-mark";
-import { Entry } from "./entry";
+import { type Fate, WriteMark } from "../site/write-mark";
 import { type DiagramProps, Figure, Label } from "./parts";
 
 const branches = [
-  { fate: "discarded", look: "wrong" },
-  { fate: "kept", look: "newer" },
+  { branch: "discarded", fate: "lost" },
+  { branch: "kept", fate: "kept" },
 ] as const;
 
 /** One history that splits in two. Each box is one acknowledged write, numbered within its history. */
@@ -20,7 +19,7 @@ export function ForkDiagram({ data, nameOf, own }: DiagramProps<"fork">) {
           <p className="mb-[0.3em] text-muted">
             {shared === 0 ? "an empty history" : `one history of ${unit}s`}
           </p>
-          <Entries after={0} count={shared} room={3} look="held" />
+          <Entries after={0} count={shared} room={3} fate="before" />
         </div>
         <div className="relative self-stretch">
           <svg
@@ -38,11 +37,11 @@ export function ForkDiagram({ data, nameOf, own }: DiagramProps<"fork">) {
           </svg>
         </div>
         <ul className="grid gap-[0.5em]">
-          {branches.map(({ fate, look }) => {
-            const { site, writes } = data[fate];
+          {branches.map(({ branch, fate }) => {
+            const { site, writes } = data[branch];
             return (
               <li
-                key={fate}
+                key={branch}
                 className="flex flex-wrap items-center gap-x-[0.8em] gap-y-[0.3em] rounded-[0.4em] p-[0.5em] font-strong bg-sunken"
               >
                 <p className="flex w-full items-center gap-[0.35em]">
@@ -52,9 +51,9 @@ export function ForkDiagram({ data, nameOf, own }: DiagramProps<"fork">) {
                     isOwn={own === site}
                   />
                 </p>
-                <Entries after={shared} count={writes} room={5} look={look} />
+                <Entries after={shared} count={writes} room={5} fate={fate} />
                 <p>
-                  {formatCount(writes, unit)} {fate}
+                  {formatCount(writes, unit)} {branch}
                 </p>
               </li>
             );
@@ -65,21 +64,22 @@ export function ForkDiagram({ data, nameOf, own }: DiagramProps<"fork">) {
   );
 }
 
-type EntriesProps = Pick<ComponentProps<typeof Entry>, "look"> & {
+type EntriesProps = {
+  readonly fate: Fate;
   readonly after: number;
   readonly count: number;
   readonly room: number;
 };
 
-function Entries({ after, count, room, look }: EntriesProps) {
+function Entries({ after, count, room, fate }: EntriesProps) {
   const first = (length: number) => Array.from({ length }, (_, i) => after + i + 1);
   const shown = count <= room ? first(count) : [...first(room - 2), "…", after + count];
   return (
     <div className="grid auto-cols-[3em] grid-flow-col gap-[0.2em] text-[0.9em]">
       {shown.map((text) => (
-        <Entry key={text} look={look}>
+        <WriteMark key={text} fate={fate}>
           {text}{" "}
-        </Entry>
+        </WriteMark>
       ))}
     </div>
   );

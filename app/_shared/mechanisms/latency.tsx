@@ -60,7 +60,7 @@ export function LatencyDiagram({ data, nameOf, own }: DiagramProps<"latency">) {
                         style={{ width: `calc(${room} * ${ms / totalMs})` }}
                         className={cx(
                           "h-[1.4em] min-w-[0.25em] rounded-[0.25em]",
-                          run === data ? "bg-primary" : "bg-outline",
+                          run === data ? "bg-text" : "bg-outline",
                         )}
                       />
                       <span className={cx(run === data && "font-strong")}>{formatDuration(ms)}</span>{" "}

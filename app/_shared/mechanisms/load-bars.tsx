@@ -8,7 +8,7 @@ const fullLoad = 1.5;
 const widthOf = (load: number) => `${(100 * load) / fullLoad}%`;
 
 const tones: Readonly<Record<Work, string>> = {
-  clients: "bg-primary text-primary-ink",
+  clients: "bg-newer text-newer-ink",
   headroom: "outline-[0.1em] -outline-offset-[0.1em] outline-dashed",
   replication: "bg-replica text-replica-ink",
   rejected: "bg-suspect text-suspect-ink",

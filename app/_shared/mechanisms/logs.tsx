@@ -2,7 +2,7 @@ import { describeUnseenWrites, formatCount, formatDuration } from "@/lib/protoco
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import type { NameOf } from "../site/names";
 import { SiteIcon } from "../site/site-mark";
-import { Entry, entryNumber } from "./entry";
+import { entryNumber, WriteMark } from "../site/write-mark";
 import { type DiagramProps, Figure, Label, LogRow, Lost, More } from "./parts";
 
 type Logs = MechanismOf<"logs">;
@@ -31,18 +31,18 @@ export function LogsDiagram({ data, nameOf, own }: DiagramProps<"logs">) {
             note={<RowNote data={data} row={row} />}
           >
             {entries.map(({ lsn, isMissed }) => {
-              if (lsn > end) return <Entry key={lsn} look="empty" />;
+              if (lsn > end) return <WriteMark key={lsn} fate="absent" />;
               const isDropped = isFailover && lsn > (logs[1]?.lsn ?? 0);
               const missed = isFailover ? "acknowledged and lost" : "acknowledged and missed";
-              const missedLook = isFailover ? "wrong" : "newer";
+              const missedFate = isFailover ? "lost" : "newer";
               return (
-                <Entry
+                <WriteMark
                   key={lsn}
-                  look={isMissed ? missedLook : isDropped ? "pending" : "held"}
+                  fate={isMissed ? missedFate : isDropped ? "pending" : "kept"}
                   meaning={isMissed ? missed : isDropped ? "dropped" : "held"}
                 >
                   {entryNumber(lsn)}
-                </Entry>
+                </WriteMark>
               );
             })}
             <More count={end - lastShown} />

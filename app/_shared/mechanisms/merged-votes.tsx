@@ -3,7 +3,7 @@
 import { describeTotalOf, seconds, sideNameMidSentence } from "@/lib/protocol/format";
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import { type DrawnSide, groupSides, type Merge, totalOfSide } from "@/lib/protocol/lab/merge";
-import { blockClass, blockLooks, sideLookOf } from "../board/bar";
+import { WriteMark } from "../site/write-mark";
 import { cx } from "../ui/cx";
 import { formatTimestamp } from "../ui/format";
 import { Figure, Label, sideTintOf } from "./parts";
@@ -21,15 +21,15 @@ function SideBlocks({ side, rule, sign = "" }: { side: DrawnSide; rule: Rule; si
   return Object.entries(blocks).map(
     ([fate, count]) =>
       count > 0 && (
-        <span
+        <WriteMark
           key={fate}
-          data-part={fate === "kept" ? "kept" : "lost"}
-          data-count={count}
+          fate={fate === "kept" ? fate : "lost"}
+          side={side.index}
+          count={count}
           style={{ flex: `${count} 1 0` }}
-          className={cx(blockClass, "min-w-max", fate === "kept" ? sideLookOf(side.index) : blockLooks.lost)}
         >
           <span className="px-[0.15em]">{fate === "kept" ? `${sign}${count}` : `${count} lost`} </span>
-        </span>
+        </WriteMark>
       ),
   );
 }
@@ -114,18 +114,11 @@ function Copies(props: { rows: readonly Row[]; rule: Rule; hasTotals: boolean; o
           </b>
           <div className="flex min-w-min flex-1 gap-[0.15em]">
             {hasBefore && (
-              <span
-                className={cx(
-                  blockClass,
-                  "w-[4em] shrink-0 @max-[36em]:w-[2.6em]",
-                  !!row.before && blockLooks.past,
-                )}
-              >
+              <span className="w-[4em] shrink-0 @max-[36em]:w-[2.6em]">
                 {!!row.before && (
-                  <>
+                  <WriteMark fate="before" meaning="before">
                     {row.before}
-                    <span className="sr-only"> before, </span>
-                  </>
+                  </WriteMark>
                 )}
               </span>
             )}

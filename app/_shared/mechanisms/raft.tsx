@@ -1,8 +1,8 @@
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import type { NameOf } from "../site/names";
 import { SiteIcon } from "../site/site-mark";
+import { WriteMark } from "../site/write-mark";
 import { cx } from "../ui/cx";
-import { Entry } from "./entry";
 import { type DiagramProps, Figure, Label, LogRow, More, sideTintOf } from "./parts";
 
 type Raft = MechanismOf<"raft">;
@@ -58,17 +58,17 @@ export function RaftDiagram({ data, nameOf, own }: DiagramProps<"raft">) {
                   note={noteOn(voter, data, nameOf)}
                 >
                   {voter.entries.map(({ term, state }, i) => (
-                    <Entry
+                    <WriteMark
                       // biome-ignore lint/suspicious/noArrayIndexKey: an entry is identified by its place in the log.
                       key={i}
-                      look={state !== "committed" ? "pending" : term > oldLeader.term ? "newer" : "held"}
+                      fate={state !== "committed" ? "pending" : term > oldLeader.term ? "newer" : "kept"}
                       meaning={state}
                     >
                       {term}
                       {state === "replaced" && (
                         <i className="absolute h-[0.1em] w-[1.6em] -rotate-30 bg-text" />
                       )}
-                    </Entry>
+                    </WriteMark>
                   ))}
                   {/* Committed entries go on growing after this moment, so a count would clash with the board's. */}
                   {voter.more > 0 && voter.entries.at(-1)?.state === "committed" ? (

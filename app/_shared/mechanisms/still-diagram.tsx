@@ -152,7 +152,7 @@ const diagrams: Record<DiagramName, { readonly description: string; readonly dra
             <Site at={[x, 190]} state="customer" />
             <Arrow from={[x, 242]} to={[x, 385]} />
             <Words at={[x + 75, 320]} lines={["writes"]} />
-            <Site at={[x, 460]} state="primary" name="Active site" />
+            <Site at={[x, 460]} state="primary" variant="active" name="Active site" />
           </g>
         ))}
         <Words at={[450, 415]} lines={["copies"]} />

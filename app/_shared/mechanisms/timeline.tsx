@@ -1,5 +1,6 @@
 import { type CSSProperties, Fragment } from "react";
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
+import { fateLooks } from "../site/write-mark";
 import { cx } from "../ui/cx";
 import { type DiagramProps, Figure, Label } from "./parts";
 import { columns, placeLabel } from "./timeline-layout";
@@ -12,7 +13,7 @@ const looks: Readonly<Record<Span["look"], { readonly fill: string; readonly ink
   healthy: { fill: "bg-replica", ink: "text-replica-ink" },
   idle: { fill: "bg-line", ink: "text-text" },
   wait: { fill: "bg-text", ink: "text-canvas" },
-  lost: { fill: "bg-diverged", ink: "text-diverged-ink" },
+  lost: { fill: `border-[0.1em] ${fateLooks.lost}`, ink: "text-diverged" },
 };
 
 const axisStyle = { gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` };

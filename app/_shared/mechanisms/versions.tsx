@@ -73,7 +73,7 @@ export function VersionsDiagram({ data, nameOf, own }: DiagramProps<"versions">)
         {resolution && (
           <>
             <Connector shape="line" />
-            <Card value={show(resolution)} className="bg-primary text-primary-ink">
+            <Card value={show(resolution)} className="bg-newer text-newer-ink">
               <Label text={`chosen in ${nameOf(resolution.site)}`} isOwn={resolution.site === own} />
             </Card>
           </>

@@ -15,6 +15,13 @@ export function SiteMark({ state, variant }: MarkProps) {
   switch (state) {
     case "primary":
       if (variant === "leaderless") return <SiteMark state="replica" />;
+      if (variant === "active")
+        return (
+          <g key={variant} className="pulse-once">
+            <path d={hexagon} transform="scale(1.15)" className={stateColours.replica.fill} />
+            <Glyph text="A" ink={stateColours.replica.ink} />
+          </g>
+        );
       return (
         <g key={state} className="crown-once">
           <path d={outerHexagon} className={`fill-none ${stroke}`} strokeWidth="1.4" />

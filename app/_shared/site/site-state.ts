@@ -21,14 +21,15 @@ export type SiteState =
   | "dead"
   | "empty";
 
-/** Raft has a leader and followers, a quorum has only replicas, and a cold standby only stores backups. */
-export type MarkVariant = "raft" | "leaderless" | "cold";
+/** Raft has a leader and followers, a quorum only replicas, and active-active only active sites. A cold standby stores backups. */
+export type MarkVariant = "raft" | "leaderless" | "active" | "cold";
 
 export function markVariantOf({
   cluster: { mode, standby },
 }: Pick<View, "cluster">): MarkVariant | undefined {
   if (mode === "consensus") return "raft";
   if (mode === "quorum") return "leaderless";
+  if (mode === "active-active") return "active";
   return mode === "active-passive" && standby === "cold" ? "cold" : undefined;
 }
 

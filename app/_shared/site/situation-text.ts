@@ -82,9 +82,10 @@ export function lossWordsOf(pod: PodSnapshot | null) {
   return lossWords(lost, Boolean(pod?.mayHaveSaved || pod?.spansRestart), fate);
 }
 
-/** Names the absent sites that may have saved writes. Null if there are none. */
-export function describeAbsentWriters({ mayHaveSaved, figures }: PodSnapshot): string | null {
-  return mayHaveSaved ? describeUnseenWrites(mayHaveSaved.map(cityOf), figures.lostWrites) : null;
+/** Why the count of lost writes is a lower bound. Null if it is exact. */
+export function describeLowerBound({ mayHaveSaved, spansRestart, figures }: PodSnapshot): string | null {
+  if (mayHaveSaved) return describeUnseenWrites(mayHaveSaved.map(cityOf), figures.lostWrites);
+  return spansRestart ? "The lab server restarted, and may have missed some writes." : null;
 }
 
 /** Where the board's two totals differ, a count of lost writes would repeat or deny that. A CRDT loses only with a disk. */

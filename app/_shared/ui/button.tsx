@@ -3,7 +3,7 @@ import { cx } from "./cx";
 
 const tones = {
   /** The primary action. */
-  main: "bg-accent text-accent-ink border-transparent hover:opacity-90",
+  main: "bg-text text-canvas border-transparent hover:opacity-90",
   plain: "bg-surface text-text border-outline hover:bg-sunken",
   /** A destructive action. Not red, which is reserved for incorrect data. */
   strong: "bg-text text-canvas border-transparent hover:opacity-90",

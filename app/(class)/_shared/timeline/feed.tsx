@@ -103,6 +103,7 @@ function describeEvent(event: TraceEvent, nameOf: NameOf, mode: ClusterMode | un
 
 const roleLabels = {
   primary: "primary",
+  "active site": "an active site",
   replica: "a replica",
   leader: "the leader",
   follower: "a follower",

@@ -48,7 +48,7 @@ export function ConsoleFooter({
     <footer className="flex flex-wrap items-baseline gap-x-6 gap-y-1 text-base">
       <Count value={presentCount} label={bots === 0 ? here : `${here}, and ${formatCount(bots, "bot")}`} />
       {asleep !== null && (
-        <div className="flex items-baseline gap-2 rounded-lg bg-sand ps-2.5">
+        <div className="flex items-baseline gap-2 rounded-lg bg-line ps-2.5">
           <p className="py-1 font-strong">{asleep}</p>
           <ConfirmButton
             size="small"

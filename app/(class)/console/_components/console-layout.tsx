@@ -116,7 +116,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
     <>
       {statusLine}
       {address.isTunnelDown && (
-        <p role="alert" className="mt-1 w-fit rounded-lg bg-sand px-2 py-1 text-note">
+        <p role="alert" className="mt-1 w-fit rounded-lg bg-line px-2 py-1 text-note">
           <b className="font-strong">{tunnelDownText}</b> {!lab.frozen && !isLobby && "Pause the class. "}The
           terminal says what to do.
         </p>

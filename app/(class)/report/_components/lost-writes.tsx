@@ -1,4 +1,5 @@
 import type { PlayedAct } from "@/app/_shared/results/wording";
+import { fateLooks } from "@/app/_shared/site/write-mark";
 import { cx } from "@/app/_shared/ui/cx";
 import { formatCount } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
@@ -63,8 +64,9 @@ function Boxes({ count, isMine }: { readonly count: number; readonly isMine: boo
           // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
           key={i}
           className={cx(
-            "h-full w-[0.6875rem] rounded-[0.1875rem] border-2 border-diverged print:print-exact",
-            isMine ? "bg-diverged" : "border-dashed",
+            "h-full w-[0.6875rem] rounded-[0.1875rem] border-2 print:print-exact",
+            fateLooks.lost,
+            isMine && "bg-diverged/25",
           )}
         />
       ))}

@@ -10,7 +10,7 @@ type Props = { readonly lab: LabSnapshot; readonly act: PlayedAct };
 export function Disruptions({ lab, act }: Props) {
   const text = accountOf(act, namesOfClass(lab)).notes;
   if (text === "") return null;
-  return <p className="rounded-2xl bg-sand px-6 py-3 text-wall-foot leading-tight">{text}</p>;
+  return <p className="rounded-2xl bg-line px-6 py-3 text-wall-foot leading-tight">{text}</p>;
 }
 
 /** Replaces the result of an act whose experiment did not take place. */
@@ -21,7 +21,7 @@ export function NoResult({ lab, act }: Props) {
       <main className="flex min-h-0 flex-1 flex-col pt-6 pb-10">
         <Headline>{headline.join(" ")}</Headline>
         <ShrinkToFit className="flex flex-col justify-center gap-12 py-10">
-          <p className="bg-sand px-24 py-14 text-[4.125rem] leading-[1.15] tracking-[-0.02em] text-pretty portrait:px-10">
+          <p className="bg-line px-24 py-14 text-[4.125rem] leading-[1.15] tracking-[-0.02em] text-pretty portrait:px-10">
             {notes}
           </p>
           <p className="px-24 text-muted portrait:px-10">No prediction is marked right or wrong.</p>

@@ -10,7 +10,7 @@ import { describeSilence, liveSubjectOf } from "@/app/_shared/site/live-subject"
 import { namesOfClass } from "@/app/_shared/site/names";
 import { describeOutageReason, sitesInReason } from "@/app/_shared/site/outage-reason";
 import { isUnreachable } from "@/app/_shared/site/presence";
-import { describeAbsentWriters, isToldByTotals, lossWordsOf } from "@/app/_shared/site/situation-text";
+import { describeLowerBound, isToldByTotals, lossWordsOf } from "@/app/_shared/site/situation-text";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useLandscape } from "@/app/_shared/ui/use-size";
 import { useTicking } from "@/app/_shared/ui/use-store";
@@ -157,7 +157,8 @@ export function describeLiveLosses({ lesson }: LabSnapshot, pod: PodSnapshot): s
   const writes = formatCount(lostWrites, "saved write is", "saved writes are");
   const whose = pod.trafficPerSec > 0 ? ", counting background traffic" : inAll;
   const count = capitalise(`${atLeast}${writes} ${fate === "lost" ? "gone" : fate}${whose}`);
-  if (pod.mayHaveSaved) return `${count}. ${describeAbsentWriters(pod)}`;
+  const doubt = describeLowerBound(pod);
+  if (doubt) return `${count}. ${doubt}`;
   return `${count}${pod.sites.some(isUnreachable) ? " (provisional)" : ""}.`;
 }
 

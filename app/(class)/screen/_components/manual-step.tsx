@@ -118,7 +118,7 @@ export function ManualStep({ lab, step, pod, outage }: Props) {
           {lines[1]}
         </h1>
         {!isMerging && (
-          <div className="row-start-2 flex min-h-0 flex-col bg-sand">
+          <div className="row-start-2 flex min-h-0 flex-col bg-line">
             {outage && <OutageClock lab={lab} pod={pod} outage={outage} />}
             <Progress lab={lab} step={step} />
           </div>

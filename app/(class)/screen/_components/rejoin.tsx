@@ -66,7 +66,7 @@ export function RejoinBar({ lab, scene, text }: RejoinBarProps) {
     <aside
       aria-label="How to rejoin"
       className={cx(
-        "fixed inset-x-0 top-0 z-10 flex flex-col bg-sand px-24 text-[2.25rem] leading-[3rem] font-medium text-text portrait:static portrait:px-10 landscape:h-12",
+        "fixed inset-x-0 top-0 z-10 flex flex-col bg-line px-24 text-[2.25rem] leading-[3rem] font-medium text-text portrait:static portrait:px-10 landscape:h-12",
         isLive && "landscape:[&+div_.stage]:pt-12",
       )}
     >
@@ -112,7 +112,7 @@ export function RejoinPanel({
     <>
       <div className={cx(request !== null && "origin-left landscape:scale-78")}>{children}</div>
       {request !== null && (
-        <aside className="inset-y-0 right-0 flex flex-col justify-center gap-8 bg-sand px-6 py-10 text-[2.25rem] leading-tight font-medium text-text landscape:fixed landscape:w-[22%] landscape:pt-0 landscape:pb-24">
+        <aside className="inset-y-0 right-0 flex flex-col justify-center gap-8 bg-line px-6 py-10 text-[2.25rem] leading-tight font-medium text-text landscape:fixed landscape:w-[22%] landscape:pt-0 landscape:pb-24">
           <h2 className="font-strong text-[3.75rem] tracking-[-0.04em]">{request.title}</h2>
           <p>{request.text}</p>
           <RejoinCode className="w-full" />

@@ -23,7 +23,7 @@ export function editingHeadline({ lesson }: LabSnapshot): string {
 export function Editing({ lab, pod }: { readonly lab: LabSnapshot; readonly pod: PodSnapshot }) {
   return (
     <Slide lab={lab} headline={[editingHeadline(lab)]} note="Each author edits their own copy">
-      <figure className="rounded-[2rem] bg-sand px-16 py-12">
+      <figure className="rounded-[2rem] bg-line px-16 py-12">
         <figcaption>The original</figcaption>
         <p translate="no" className="text-[5.5rem] leading-tight">
           <AuthoredText>{lab.lesson?.act?.task.sentence ?? ""}</AuthoredText>

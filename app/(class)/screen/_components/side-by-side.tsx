@@ -1,6 +1,7 @@
 import { comparisonOf } from "@/app/_shared/results/comparison";
 import type { PlayedAct } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
+import { fateLooks } from "@/app/_shared/site/write-mark";
 import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -29,7 +30,10 @@ export function SideBySide({ lab, act }: { readonly lab: LabSnapshot; readonly a
                 <i
                   aria-hidden="true"
                   style={{ width: `${amount > 0 ? Math.max(1, (100 * amount) / largestIn(column)) : 0}%` }}
-                  className={cx("mt-2 block h-5", isLoss ? "bg-diverged" : "bg-text")}
+                  className={cx(
+                    "mt-2 block h-5",
+                    isLoss && amount > 0 ? `border-3 ${fateLooks.lost}` : "bg-text",
+                  )}
                 />
               </span>
             ))}

@@ -1,6 +1,6 @@
 import type { Commentary } from "@/app/_shared/site/commentary";
 import { commentaryOf } from "@/app/_shared/site/commentary";
-import { describeAbsentWriters, describeReason, lossWordsOf } from "@/app/_shared/site/situation-text";
+import { describeLowerBound, describeReason, lossWordsOf } from "@/app/_shared/site/situation-text";
 import { formatCount } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
@@ -54,7 +54,7 @@ function storyOf(lab: LabSnapshot, pod: PodSnapshot, drops: Drops): Commentary {
       [
         detail ?? (result?.kind === "merge" ? mergeRules : absence),
         losses,
-        losses && describeAbsentWriters(pod),
+        losses && describeLowerBound(pod),
         ofText,
       ]
         .filter(Boolean)

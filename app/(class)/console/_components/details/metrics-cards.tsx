@@ -2,7 +2,7 @@
 import { useState } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { LossMark } from "@/app/_shared/site/site-mark";
-import { describeAbsentWriters, lossWordsOf } from "@/app/_shared/site/situation-text";
+import { describeLowerBound, lossWordsOf } from "@/app/_shared/site/situation-text";
 import { Button } from "@/app/_shared/ui/button";
 import { TextField } from "@/app/_shared/ui/field";
 import { clockTime } from "@/app/_shared/ui/format";
@@ -24,7 +24,7 @@ export function MetricsCard({ pod, isAct }: { readonly pod: PodSnapshot; readonl
       </dl>
       <p className="mt-2 text-caption text-muted">
         Totals since this cluster started or you last reset it, across all its configurations.{" "}
-        {!isAct && describeAbsentWriters(pod)}
+        {!isAct && describeLowerBound(pod)}
       </p>
       {pod.conflicts.length > 0 && (
         <section aria-label="Write conflicts" className="mt-3 border-t border-line pt-3">

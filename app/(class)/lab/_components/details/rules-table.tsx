@@ -1,6 +1,7 @@
 "use client";
 import { useEffect, useMemo, useRef, useState } from "react";
 import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
+import { fateLooks } from "@/app/_shared/site/write-mark";
 import { cx } from "@/app/_shared/ui/cx";
 import { Section } from "@/app/(class)/_shared/ui/section";
 import type { EngineSnapshot } from "@/lib/cluster/engine/types";
@@ -79,8 +80,8 @@ export function RulesTable({
         <p className="flex flex-wrap items-center gap-x-5 gap-y-1 pt-1 text-label text-muted">
           {barsOf(merges, key, merges.crdt?.[key] ?? null).length > 1 && (
             <>
-              <LegendItem className="bg-replica">kept by last-write-wins</LegendItem>
-              <LegendItem className="bg-diverged">lost by last-write-wins</LegendItem>
+              <LegendItem className={fateLooks.kept}>kept by last-write-wins</LegendItem>
+              <LegendItem className={fateLooks.lost}>lost by last-write-wins</LegendItem>
             </>
           )}
           {!isOpen && (
@@ -101,7 +102,10 @@ export function RulesTable({
 function LegendItem({ className, children }: { readonly className: string; readonly children: string }) {
   return (
     <span>
-      <span aria-hidden="true" className={`mr-1.5 inline-block h-3 w-5 rounded-[3px] ${className}`} />
+      <span
+        aria-hidden="true"
+        className={`mr-1.5 inline-block h-3 w-5 rounded-[3px] border-2 ${className}`}
+      />
       {children}
     </span>
   );
@@ -142,8 +146,8 @@ function RuleRow({
                   key={i}
                   style={{ width: `${bar.share * 100}%` }}
                   className={cx(
-                    "h-3 rounded-[3px] wide:h-4",
-                    bar.isKept ? "bg-replica" : "bg-diverged",
+                    "h-3 rounded-[3px] border-2 wide:h-4",
+                    fateLooks[bar.isKept ? "kept" : "lost"],
                     bar.apart && "ml-2",
                   )}
                 />

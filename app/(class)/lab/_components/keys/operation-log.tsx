@@ -1,5 +1,6 @@
 import { Check, CircleQuestionMark, EqualNot, LoaderCircle, X } from "lucide-react";
 import type { NameOf } from "@/app/_shared/site/names";
+import { fateLooks } from "@/app/_shared/site/write-mark";
 import { operationText, shortValue } from "@/app/_shared/ui/format";
 import { FoldedSection } from "@/app/(class)/_shared/ui/section";
 import { type Outcome, returnsCount } from "@/lib/protocol/operation";
@@ -87,12 +88,12 @@ function kindOf({ id, outcome }: OpLine, { lost }: Props["view"]): Kind {
 
 /** Each outcome has its own shape and label, so that `unknown` cannot be mistaken for success or failure. */
 const outcomeStyles: Record<Kind, { icon: typeof Check; className: string; word: string }> = {
-  ok: { icon: Check, className: "border-transparent bg-replica text-replica-ink rounded-full", word: "ok" },
-  lost: { icon: EqualNot, className: "border-transparent bg-diverged text-diverged-ink", word: "lost" },
+  ok: { icon: Check, className: `${fateLooks.kept} rounded-full`, word: "ok" },
+  lost: { icon: EqualNot, className: fateLooks.lost, word: "lost" },
   fail: { icon: X, className: "border-dead text-text rounded-[3px]", word: "failed" },
   unknown: {
     icon: CircleQuestionMark,
-    className: "border-dashed border-suspect text-text rounded-full",
+    className: `${fateLooks.pending} rounded-full`,
     word: "unknown",
   },
   waiting: { icon: LoaderCircle, className: "border-transparent text-muted", word: "pending" },

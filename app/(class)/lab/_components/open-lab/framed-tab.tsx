@@ -1,8 +1,8 @@
 import { useEffect, useState } from "react";
 import { heldFigures } from "@/app/_shared/board/holding";
-import { Entry, entryNumber } from "@/app/_shared/mechanisms/entry";
 import { toneClasses } from "@/app/_shared/phone/tone";
 import type { NameOf } from "@/app/_shared/site/names";
+import { entryNumber, WriteMark } from "@/app/_shared/site/write-mark";
 import { cx } from "@/app/_shared/ui/cx";
 import type { EngineSnapshot } from "@/lib/cluster/engine/types";
 import { holdingOf } from "@/lib/cluster/runtime/holding";
@@ -159,9 +159,9 @@ function OwnLog({
       >
         {Array.from({ length: shownEntries }, (_, i) => Math.max(0, end - shownEntries) + i + 1).map(
           (lsn) => (
-            <Entry key={lsn} look={lsn > end ? "blank" : lsn > settled ? "pending" : "held"}>
+            <WriteMark key={lsn} fate={lsn > end ? "absent" : lsn > settled ? "pending" : "kept"}>
               {lsn <= end && entryNumber(lsn)}
-            </Entry>
+            </WriteMark>
           ),
         )}
       </p>

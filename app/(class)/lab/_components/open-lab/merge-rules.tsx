@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { Entry } from "@/app/_shared/mechanisms/entry";
 import type { NameOf } from "@/app/_shared/site/names";
+import { WriteMark } from "@/app/_shared/site/write-mark";
 import { formatTimestamp } from "@/app/_shared/ui/format";
 import type { EngineSnapshot } from "@/lib/cluster/engine/types";
 import type { KeyStamp } from "@/lib/cluster/merge/key-stamps";
@@ -30,7 +30,7 @@ export function MergeRules({ engine, holding: { key, counts = [] }, totals, name
       <ul className="mb-2 flex gap-1 text-center tiny:mb-0">
         {members.slice(0, counts.length).map((site, i) => (
           <li key={site} className="min-w-0 flex-1">
-            <Entry look={counts[i] ? "held" : "blank"}>{counts[i]} </Entry>
+            <WriteMark fate={counts[i] ? "kept" : "absent"}>{counts[i]} </WriteMark>
             <p className="truncate text-note text-muted tiny:sr-only">
               {i === counts.length - 1 && members.length > counts.length ? "Others" : nameOf(site)}{" "}
             </p>

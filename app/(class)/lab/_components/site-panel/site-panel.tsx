@@ -1,3 +1,4 @@
+import { fateLooks } from "@/app/_shared/site/write-mark";
 import { cx } from "@/app/_shared/ui/cx";
 import type { Cell, Reading } from "./readings";
 
@@ -48,7 +49,7 @@ function Cells({ cells }: { readonly cells: readonly Cell[] }) {
           key={i}
           className={cx(
             "flex items-center justify-center gap-1.5 rounded-lg border-2 font-strong",
-            isPending ? "border-dashed border-text" : "border-transparent bg-replica text-replica-ink",
+            fateLooks[isPending ? "pending" : "kept"],
             name !== undefined && "col-span-2 px-1",
           )}
         >

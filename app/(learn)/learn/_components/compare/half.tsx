@@ -1,12 +1,12 @@
 import { useEffect, useState } from "react";
 import { LogEntries } from "@/app/_shared/board/holding";
-import { Entry } from "@/app/_shared/mechanisms/entry";
 import { routeAcross } from "@/app/_shared/messages/routes";
 import type { MessageTraffic } from "@/app/_shared/messages/traffic";
 import { Wires } from "@/app/_shared/messages/wires";
 import { encodeRunLink, sharedWriteCountsOf } from "@/app/_shared/player/run-link";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { stateByRole } from "@/app/_shared/site/site-state";
+import { WriteMark } from "@/app/_shared/site/write-mark";
 import { cx } from "@/app/_shared/ui/cx";
 import { shortValue } from "@/app/_shared/ui/format";
 import { pageHref, presetDocsAt } from "@/app/_shared/ui/page-links";
@@ -174,9 +174,9 @@ function Site({ site, pod }: { readonly site: PodSiteSnapshot; readonly pod: Pod
           {counts && (
             <p className="grid gap-[0.2em] @[11rem]:grid-cols-2">
               {pod.sites.map((origin, i) => (
-                <Entry key={origin.id} look="held">
+                <WriteMark key={origin.id} fate="kept">
                   {counts[i]} via {origin.city}
-                </Entry>
+                </WriteMark>
               ))}
             </p>
           )}
