@@ -29,6 +29,8 @@ export type { SeatState };
 export type LabPod = {
   readonly id: PodId;
   readonly sites: readonly SiteId[];
+  /** How many of them it opened with. The others joined later. */
+  readonly founders: number;
   readonly runners: Runners;
   /** Wall clock of the server when the pod opened; its clock counts from here. */
   readonly openedAtMs: number;
@@ -301,6 +303,7 @@ function initialPodState(lab: LabState, event: LabEventOf<"pod-opened">): LabPod
     formation === undefined ? [] : seatsMovedInto(lab, event).filter((seat) => runsSite(members, seat));
   return {
     ...members,
+    founders: event.sites.length,
     firstLives: Object.fromEntries(moved.map(({ site, incarnation }) => [site, incarnation])),
     id: event.pod,
     openedAtMs: event.atMs,

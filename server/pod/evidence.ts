@@ -60,6 +60,8 @@ export type PodEvidence = {
 export function createPodEvidence(
   options: Omit<PodTraceOptions, "onEvents" | "onMark" | "counted"> & {
     readonly sites: readonly SiteId[];
+    /** How many of them were there from the start, if not all. The trace says when the others joined. */
+    readonly founders?: number;
     readonly metrics: Metrics;
     /** See `createPodWatch`. */
     readonly actEndMs?: () => number;
@@ -74,7 +76,7 @@ export function createPodEvidence(
   },
 ): PodEvidence {
   const timeline = createTimeline();
-  const cities = options.sites.map(cityById);
+  const cities = options.sites.slice(0, options.founders).map(cityById);
   const watch = createPodWatch(cities, options.actEndMs);
   const { history } = watch;
   /** Live events buffered until the stored trace has been replayed; null afterwards. */

@@ -132,6 +132,7 @@ export function createPod(options: PodOptions): Pod {
     pod: id,
     openedAtMs,
     sites,
+    founders: state().founders,
     currentTenure: () => assignedTenure(state()),
     onPrimary: (site) => edge.announce(site),
     onResume(lastMs) {

@@ -59,6 +59,37 @@ test("[L41] losses that returning phones reveal are marked, however late", () =>
     expect(room.result()?.truth).toBe(1);
   }));
 
+test("[L41] a receipt names the side that won in the end, when a late phone changes the winner", () =>
+  inAct("offline-lww", async (room) => {
+    await room.press({ do: "next" });
+    await askedTo(room, "isolate");
+    const away = room.phones.filter(({ site }) => room.act()?.byHand?.sites.includes(site));
+    const [early, late] = [must(away[0], "a phone"), must(away[1], "another")];
+    const online = must(
+      room.phones.find((phone) => !away.includes(phone)),
+      "a phone that stays online",
+    );
+    const winners = () =>
+      online
+        .tab()
+        ?.view()
+        ?.lossCauses.map(({ why }) => "by" in why && why.by);
+    await room.time.sleep(1000);
+    for (const phone of away) phone.setOffline(true);
+    await room.until(() => room.act()?.byHand?.do === "reconnect", 300_000);
+    for (const phone of [early, late]) {
+      await phone.tab()?.run({ f: "increment", key: "votes", by: 1 });
+      await room.time.sleep(500);
+    }
+    early.setOffline(false);
+    await resultOf(room);
+    expect(winners()).toContain(early.site);
+    late.setOffline(false);
+    await room.time.sleep(20_000);
+    expect(winners()).toContain(late.site);
+    expect(winners()).not.toContain(early.site);
+  }));
+
 test.each(["during", "after"])("[L41] a site that returns %s its act is named, and the times stay", (when) =>
   inAct("leader-dies", async (room) => {
     await room.press({ do: "next" });

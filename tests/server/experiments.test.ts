@@ -102,14 +102,15 @@ test("a vote between the heal and the merge counts for its side on both slides",
     expect(listed(lab)[0]?.mechanisms[0]).toMatchObject({ copies: [{ value: 3 }, { value: 3 }] });
   }));
 
-test("votes that collide outside the partition are left to the console and the report", () =>
+test("votes that collide before the partition are left to the console and the report", () =>
   inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
     await Promise.all([0, 1, 2, 3].map((voter) => lab.vote(voter)));
     await splitVoteAndHeal(lab);
+    await Promise.all([0, 1, 2, 3].map((voter) => lab.vote(voter)));
     await lab.time.sleep(8000);
     expect(projected(lab)).toBe(kept(5, 2, "The Tokyo side"));
     expect(summaryOf(must(listed(lab)[0], "an experiment"), cityOf).aside).toBe(
-      "Outside the partition, last-write-wins dropped 3 concurrent votes.",
+      "Before the partition, last-write-wins dropped 3 concurrent votes.",
     );
   }));
 

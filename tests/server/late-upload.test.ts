@@ -28,7 +28,6 @@ test("a result stays provisional until the trace of a phone that voted offline h
     phone.setOffline(false);
     expect(await seen).toEqual([
       "The CRDT kept all 3 votes merged so far.",
-      "The CRDT kept all 6 votes merged so far.",
       "The CRDT kept all 6 votes cast apart.",
     ]);
   }));
@@ -69,4 +68,22 @@ test("a finished merge is due again only when an event about its own time arrive
     expect(due()).toEqual([true]);
     await lab.time.sleep(1000);
     expect(due()).toEqual([false]);
+  }));
+
+test("a restarted server does not count a latecomer among the sides of an earlier partition", () =>
+  inOpenLab({ preset: "yjs", students: 3 }, async (lab) => {
+    await split(lab);
+    await lab.vote(0, 1, 2);
+    await lab.command({ do: "repair" }, 8000);
+    await lab.join(1);
+    const merges = () =>
+      lab
+        .lab()
+        .snapshot()
+        .experiments?.map((each) => each.kind === "merge" && each.merges);
+    const before = merges();
+    expect(before).toMatchObject([{ bySide: [{ cast: 2 }, { cast: 1 }] }]);
+    lab.server.inject({ kind: "crash", forMs: 2000 });
+    await lab.time.sleep(20_000);
+    expect(merges()).toEqual(before);
   }));

@@ -28,7 +28,7 @@ const outcomeSchema = z.discriminatedUnion("kind", [
     undelivered: z.array(z.object({ site: siteIdSchema, count })),
     /** The sites that have been out of contact since before the heal, and so may have cast more. */
     missing: z.array(siteIdSchema),
-    /** What last-write-wins lost to concurrent votes: within a side, and outside this partition until the result was final. */
+    /** What last-write-wins lost to concurrent votes: within a side, and between the previous partition and this one. */
     concurrent: z.object({ withinSides: count, outside: count }),
   }),
 ]);

@@ -74,8 +74,7 @@ export function createFeedbackTracker(options: {
       const receipt = before.issued.get(loss.op);
       const isInDoubt = isContested || mayReturn(loss.op, unseen);
       const wasSuspected = before.suspected.has(loss.op);
-      // A receipt keeps its cause, but may still learn who won.
-      if (receipt) issued.set(loss.op, "by" in receipt.why && receipt.why.by === null ? loss : receipt);
+      if (receipt) issued.set(loss.op, mayRevise(receipt, loss) ? loss : receipt);
       else if (result || (wasSuspected && !isWaiting && !isInDoubt)) issued.set(loss.op, loss);
       else if (!isInDoubt && (wasSuspected || !isWaiting)) suspected.add(loss.op);
     }
@@ -137,6 +136,10 @@ export function createFeedbackTracker(options: {
     close: () => cancel(),
   };
 }
+
+/** A receipt keeps its cause, but may still learn who won, or that a site which returned late has won instead. */
+const mayRevise = ({ why }: LostWrite, latest: LostWrite) =>
+  why.kind === latest.why.kind || ("by" in why && why.by === null);
 
 /** What a client's site holds. It is sent to that client alone, so that no phone gets the whole board. */
 function servingOf(lab: LabState, seat: SeatState, pod: Pod): Pick<Losses, "serving"> {

@@ -81,8 +81,9 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
 
   function onView(view: EventOf<"view">): void {
     insert(views, view);
+    // A trimmed trace may lack the view with which a member joined.
+    sites.push(...view.members.filter((site) => !sites.includes(site)));
     if (view.joined === undefined) return;
-    if (!sites.includes(view.joined)) sites.push(view.joined);
     joinedMs.set(view.joined, view.atMs);
     timeline = [];
   }

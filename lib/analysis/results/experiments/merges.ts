@@ -4,7 +4,7 @@ import { stopOf } from "../../history/cluster/conditions";
 import { generationIn } from "../../history/cluster/history";
 import { type HealedPartition, isNear } from "../../history/cluster/partitions";
 import { divergenceOf, groupBySide, haveMet } from "../../history/writes/sides";
-import { isDropped, isVote, siteOf } from "../../history/writes/write";
+import { isDropped, isVote, siteOf, type Write } from "../../history/writes/write";
 import { type MergeSources, mergeOf } from "../merge";
 import { createHoldingTests } from "../since/site-copy";
 import type { Evidence, FoundExperiment } from "./evidence";
@@ -35,19 +35,22 @@ export function mergeExperimentOf(partition: HealedPartition, evidence: Evidence
   const awaited = elsewhere.filter((vote) => apart.sideOf(vote) && !isDropped(vote));
   const isMerging = copies.length === 0 || awaited.some((vote) => copies.some((holds) => holds(vote)));
   const acked = writes.filter(({ op }) => saved.has(op));
-  if (isMerging || !haveMet(groupBySide(apart, acked))) return null;
+  const uploading = evidence.uploading(partition.healedMs);
+  // A returning site's votes may arrive before its trace, which alone says that it cast them on a side of its own.
+  const returning = history.absences().filter(({ site }) => uploading.includes(site));
+  const isUnplaced = (write: Write) =>
+    !saved.has(write.op) && returning.some(({ site }) => site === siteOf(write));
+  if (isMerging || writes.some(isUnplaced) || !haveMet(groupBySide(apart, acked))) return null;
 
   const { view } = generationIn(history);
   const runsLww = view?.mode === "active-active" || view?.merge.startsWith("lww");
   const merges = runsLww ? mergeOf(apart, evidence, undelivered) : null;
-  // The votes between two partitions count for the earlier one.
-  const fromMs = partition.surroundings?.fromMs ? partition.sinceMs : 0;
+  const { sinceMs, healedMs } = partition;
   const outside = evidence.dropped().filter(({ op, kind }) => {
     const vote = kind === "concurrency" && !undelivered.has(op) && judge.write(op);
-    return vote && vote.atMs >= fromMs && isNear(partition, vote.atMs) && !apart.sideOf(vote);
+    return vote && vote.atMs < sinceMs && isNear(partition, vote.atMs) && !apart.sideOf(vote);
   });
   const withinSides = merges?.bySide.reduce((sum, { overwritten = 0 }) => sum + overwritten, 0) ?? 0;
-  const { sinceMs, healedMs } = partition;
   const missing = history
     .absences()
     .filter(
@@ -67,7 +70,7 @@ export function mergeExperimentOf(partition: HealedPartition, evidence: Evidence
         site,
         count: holders.filter((each) => each === site).length,
       })),
-      missing: [...missing.map(({ site }) => site), ...evidence.uploading(healedMs)],
+      missing: [...missing.map(({ site }) => site), ...uploading],
       concurrent: { withinSides, outside: outside.length },
       lostWrites: judge.lost().filter(apart.sideOf).length,
     },

@@ -70,7 +70,7 @@ function ofMerge(
   return {
     headline,
     detail: notes.filter(Boolean).join(" "),
-    ...(concurrent.outside > 0 && { aside: `Outside the partition, last-write-wins dropped ${outside}.` }),
+    ...(concurrent.outside > 0 && { aside: `Before the partition, last-write-wins dropped ${outside}.` }),
   };
 }
 
