@@ -76,7 +76,7 @@ test("[L41] a receipt names the side that won in the end, when a late phone chan
         ?.lossCauses.map(({ why }) => "by" in why && why.by);
     await room.time.sleep(1000);
     for (const phone of away) phone.setOffline(true);
-    await room.until(() => room.act()?.byHand?.do === "reconnect", 300_000);
+    await room.until(() => room.act()?.byHand?.do === "heal", 300_000);
     for (const phone of [early, late]) {
       await phone.tab()?.run({ f: "increment", key: "votes", by: 1 });
       await room.time.sleep(500);

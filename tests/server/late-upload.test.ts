@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
 import type { OpId } from "@/lib/protocol/ids";
+import { seat } from "../soak/class/room";
 import { inOpenLab, type OpenLab } from "./open-lab";
 
 /** Every headline that the projector's result has during the next `ms`, in order. */
@@ -83,6 +84,33 @@ test("a restarted server does not count a latecomer among the sides of an earlie
         .experiments?.map((each) => each.kind === "merge" && each.merges);
     const before = merges();
     expect(before).toMatchObject([{ bySide: [{ cast: 2 }, { cast: 1 }] }]);
+    lab.server.inject({ kind: "crash", forMs: 2000 });
+    await lab.time.sleep(20_000);
+    expect(merges()).toEqual(before);
+  }));
+
+test("a site that joins after the heal, and votes before it has caught up, leaves the result as it was", () =>
+  inOpenLab({ preset: "dynamodb-global-tables", students: 3, latencyMs: 400 }, async (lab) => {
+    await split(lab);
+    await lab.vote(0, 1, 2, 2, 2);
+    await lab.command({ do: "repair" }, 8000);
+    const merges = () =>
+      lab
+        .lab()
+        .snapshot()
+        .experiments?.map((each) => each.kind === "merge" && each.merges?.bySide);
+    const before = merges();
+    expect(before).toMatchObject([
+      [
+        { cast: 2, kept: 0 },
+        { cast: 3, kept: 3 },
+      ],
+    ]);
+    const late = await seat(lab, false);
+    while (!late.tab()?.view()?.podSnapshot?.view.members.includes(late.site)) await lab.time.sleep(10);
+    await late.tab()?.run({ f: "increment", key: "votes", by: 1 });
+    await lab.time.sleep(8000);
+    expect(lab.values()).toEqual([1, 1, 1, 1]);
     lab.server.inject({ kind: "crash", forMs: 2000 });
     await lab.time.sleep(20_000);
     expect(merges()).toEqual(before);

@@ -9,7 +9,7 @@ import type { Judge } from "../history/writes/judge";
 import { isLoss } from "../history/writes/key-state";
 import { byLwwOrder } from "../history/writes/lww-order";
 import type { Divergence } from "../history/writes/sides";
-import { isDropped, stampOf, type Write } from "../history/writes/write";
+import { isDropped, saw, stampOf, type Write } from "../history/writes/write";
 import type { AckedWrite } from "./by-side";
 import type { VotesUnderLww } from "./votes";
 
@@ -41,7 +41,7 @@ export function mergeOf(
 
   const { view } = generationIn(sources.history, apart.partition.healedMs ?? Infinity);
   const isQuorum = view?.mode === "quorum";
-  const keeps = rulesOf(view, sources, undelivered);
+  const keeps = rulesOf(view, sources, undelivered, lastBeforeLatecomer(votes, apart));
   const totalsOf = (some: readonly Vote[]) => ({
     lww: some.filter(keeps.lww).length,
     crdt: some.filter(keeps.crdt).length,
@@ -102,15 +102,25 @@ function votesOf(apart: Divergence, { history, judge, saved, partitionVotes }: M
   ];
 }
 
+/** A latecomer that votes before it has caught up replaces the merged total, which is no doing of the merge. */
+function lastBeforeLatecomer(votes: readonly Vote[], { isByLatecomer }: Divergence): Write | undefined {
+  const last = lastOf(votes.filter(({ side }) => side));
+  const inOrder = votes.flatMap(({ write }) => write ?? []).sort(byLwwOrder);
+  const stale = inOrder.findIndex((write) => last && isByLatecomer(write) && !saw(write, last));
+  return inOrder[stale - 1];
+}
+
 /** An active site applies each vote under both rules, so last-write-wins can be replayed. Otherwise the judge knows. */
 function rulesOf(
   view: EventOf<"view"> | undefined,
   { judge, votes }: MergeSources,
   undelivered: ReadonlySet<string>,
+  last: Write | undefined,
 ): Rules {
   const { mode, merge = "" } = view ?? {};
   const survives = ({ op }: Vote) => !isLoss(judge.writeOutcomeOf(op));
-  const replayed = mode !== "active-active" && merge.startsWith("lww") ? null : votes.kept(undelivered);
+  const isJudged = mode !== "active-active" && merge.startsWith("lww");
+  const replayed = isJudged ? null : last ? votes.totalOf(last.op) : votes.kept(undelivered);
   return {
     lww: replayed ? ({ op }) => replayed.has(op) : survives,
     crdt: merge === "crdt" ? survives : () => true,

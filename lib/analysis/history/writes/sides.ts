@@ -21,6 +21,8 @@ export type Divergence = {
   readonly sideAt: (site: string, atMs: number) => Side | undefined;
   /** True for a write that was made once the sides had merged, and false for one that they had in common. */
   readonly isLater: (write: Write) => boolean;
+  /** Its site joined after the heal, and so was on no side, however little it had seen. */
+  readonly isByLatecomer: (write: Write) => boolean;
 };
 
 /** A write with the place and time at which it was made. */
@@ -46,8 +48,11 @@ export function divergenceOf(
   history: ClusterHistory,
 ): Divergence {
   const { view, first } = generationIn(history, partition.healedMs ?? Infinity);
+  const latecomers = new Set<string>(history.sites);
+  for (const site of history.sitesAt(partition.healedMs ?? Infinity)) latecomers.delete(site);
+  const isByLatecomer = (write: Write) => latecomers.has(siteOf(write));
   const made = all
-    .filter(({ epoch }) => epoch >= (first?.epoch ?? 0))
+    .filter((write) => write.epoch >= (first?.epoch ?? 0) && !isByLatecomer(write))
     .map((write) => ({ write, site: siteOf(write), atMs: view ? madeAtMs(write, view) : write.atMs }))
     .sort((a, b) => a.atMs - b.atMs);
   // A quorum site sees only the keys that it owns, so its vectors say nothing about the network.
@@ -71,7 +76,9 @@ export function divergenceOf(
     sideOf: ({ op }) => apart.get(op),
     sideAt: (site, atMs) => sideFor(site, (divide) => lasts(divide, atMs)),
     isLater: (write) =>
-      causal ? firsts.some((each) => isInPastOf(write, each)) : write.atMs > partition.sinceMs,
+      isByLatecomer(write) ||
+      (causal ? firsts.some((each) => isInPastOf(write, each)) : write.atMs > partition.sinceMs),
+    isByLatecomer,
   };
 }
 
