@@ -8,13 +8,15 @@ test("a user overloads the primary, relieves it with active-active and reloads",
     page.getByLabel("Capacity of each site"),
     page.getByLabel("Traffic from all clients"),
   ];
-  await page.getByRole("button", { name: "Capacity: unlimited" }).click();
+  await page.getByRole("button", { name: "Inspect Frankfurt" }).click();
+  await page.getByRole("button", { name: "Set a capacity" }).click();
   await capacity.fill("lots");
   await capacity.press("Enter");
   await expect(page.getByRole("dialog").getByRole("alert")).toContainText("from 0.1");
   await capacity.fill("8");
   await traffic.fill("16");
   await page.getByRole("button", { name: "Restart the run" }).click();
+  await page.getByRole("button", { name: "Close", exact: true }).click();
   await expect(frankfurt).toHaveText(/\d{3}% load, rejecting requests/);
   await expect(page.getByText("Frankfurt is overloaded")).toBeVisible();
 

@@ -154,6 +154,9 @@ test("a loss marker opens its explanation: a diagram, an event list and the viol
     run.perform({ do: "crash", site: "frankfurt", disk: "kept" });
     run.goTo(12_000);
   });
+  const result = page.getByRole("region", { name: "Latest result" });
+  await expect(result.getByRole("heading")).toHaveText(/took over.*never received \d+ saved writes/);
+  await expect(result.getByText("acknowledged and lost").first()).toBeAttached();
   await page.getByRole("button", { name: /lost at .*: why\?$/ }).click();
   const headline = page.getByRole("heading", { level: 1 });
   await expect(headline).toContainText("never crossed");
@@ -263,7 +266,7 @@ test("the Save menu works where buttons take no focus, and shows its errors", as
   await expect(csv).toBeHidden();
 });
 
-test("What if? states its workload, shows no-fault losses and fits ten rows on a laptop", async ({
+test("What if? states its workload, blames a shared key for its losses and fits ten rows on a laptop", async ({
   server,
   page,
 }) => {
@@ -279,8 +282,8 @@ test("What if? states its workload, shows no-fault losses and fits ten rows on a
   await expect(page.getByRole("row", { name: /^Raft consensus/ })).toContainText("still down");
   await page.getByLabel("What to compare").selectOption("Compare all systems");
   const dynamo = page.getByRole("row", { name: /^DynamoDB/ }).getByRole("cell");
-  const [lost, lostWithNoFault] = [dynamo.nth(1), dynamo.nth(2)];
-  await expect(lostWithNoFault).toHaveText(/^[1-9]\d*$/, { timeout: 150_000 });
+  const lost = dynamo.nth(1);
+  await expect(lost).toHaveText(/^\s*[1-9]\d*$/, { timeout: 150_000 });
   const systems = page.getByRole("row").filter({ has: page.getByRole("cell") });
   await expect(systems.nth(9)).toBeInViewport({ ratio: 1 });
   await page.getByLabel("One key per client").check();

@@ -3,6 +3,7 @@
 import { createPodWatch } from "@/lib/analysis/results/pod-watch";
 import type { Engine } from "@/lib/cluster/engine/types";
 import { must } from "@/lib/kernel/assert";
+import type { Script } from "@/lib/simulator/playback/scripts";
 import type { ScenarioInput } from "@/lib/simulator/scenario/schema";
 import { productionMachines, type SimOptions } from "@/lib/simulator/sim/pod";
 import { healedHosts } from "@/lib/simulator/sim/settle";
@@ -56,6 +57,10 @@ export function judgeScenario(
   };
   return { ...verified, claims, ending, finding: checkClaims(claims, ending) };
 }
+
+/** What the clients were told and what the engines hold, at the end of a sandbox run or a challenge. */
+export const endingOf = ({ timeline = [], ...script }: Script) =>
+  judgeScenario({ ...script, timeline: [...timeline] }).ending;
 
 function listenToClients({ clients, schedule }: World, requests: Request[]): void {
   const { invoke } = clients;

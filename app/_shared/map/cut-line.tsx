@@ -246,20 +246,14 @@ export function CutHandle({
   );
 }
 
-/** Buttons on the middle of the line, kept clear of the map's edges. */
+/** Buttons in the map's bottom margin, where they cover no city. */
 export function CutButtons({
   cut,
   onCut,
   onPartition,
 }: Pick<CutProps, "onCut"> & { readonly cut: CutLine; readonly onPartition: (cut: CutLine) => void }) {
-  const middle = (axis: keyof Point) =>
-    (100 * cut.line.reduce((sum, point) => sum + point[axis], 0)) / cut.line.length;
-  const place = (axis: keyof Point) => `clamp(7rem, ${middle(axis)}%, 100% - 7rem)`;
   return (
-    <div
-      className="absolute flex -translate-1/2 gap-1.5 rounded-xl bg-canvas p-1 text-base"
-      style={{ left: place("x"), top: place("y") }}
-    >
+    <div className="absolute right-2 bottom-1 z-10 flex gap-1.5 rounded-xl bg-canvas p-1 text-base">
       <Button tone="strong" disabled={cut.tones === undefined} onClick={() => onPartition(cut)}>
         Partition
       </Button>

@@ -5,7 +5,8 @@
  */
 
 export { decodeRunLink, parseSharedMoment } from "./decode-run-link";
-export { LoadDialog } from "./load-dialog";
+export { LatestResult } from "./latest-result";
+export { LoadButton } from "./load-dialog";
 export { ScenarioListPage } from "./scenario-list-page";
 export { ScenarioNarration } from "./scenario-narration";
 export { SiteInspector } from "./site-inspector";

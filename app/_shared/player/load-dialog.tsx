@@ -1,4 +1,5 @@
 import { type FormEvent, useState } from "react";
+import type { Capacity } from "@/lib/protocol/cluster";
 import {
   type LoadProblem,
   loadSettingsOf,
@@ -11,9 +12,34 @@ import { Button } from "../ui/button";
 import { TextField } from "../ui/field";
 import { Modal } from "../ui/modal";
 import { Notice } from "../ui/notice";
+import type { SoloClient } from "./solo-client";
 
-/** Edits a scenario's capacity and traffic rate. */
-export function LoadDialog({
+/** Restarts the run with another capacity or traffic rate. */
+export function LoadButton({
+  client,
+  capacity,
+}: {
+  readonly client: SoloClient;
+  readonly capacity: Capacity | undefined;
+}) {
+  const [scenario, setScenario] = useState<Script | null>(null);
+  return (
+    <>
+      <Button aria-haspopup="dialog" onClick={() => void client.scenario().then(setScenario)}>
+        {capacity === undefined ? "Set a capacity" : `Capacity: ${capacity.opsPerSec} a second`}
+      </Button>
+      {scenario !== null && (
+        <LoadDialog
+          scenario={scenario}
+          onApply={(changed) => client.do({ do: "open", scenario: changed, atMs: 0 })}
+          onClose={() => setScenario(null)}
+        />
+      )}
+    </>
+  );
+}
+
+function LoadDialog({
   scenario,
   onApply,
   onClose,

@@ -7,6 +7,7 @@ import { VersionsKept } from "../results/versions-kept";
 import { describeSiteLoad } from "../site/site-load";
 import { describeSiteStatus } from "../site/site-state";
 import { shortValue } from "../ui/format";
+import { LoadButton } from "./load-dialog";
 import type { SoloClient } from "./solo-client";
 
 const userSession = "you" as SessionId;
@@ -50,6 +51,7 @@ export function SiteInspector({
           `, ${inside.lagOps === null || inside.lagOps === 0 ? "up to date" : `${formatCount(inside.lagOps, "write")} behind`}`}
       </p>
       {site.load !== undefined && <p>{describeSiteLoad(site.load)}</p>}
+      {pod.view.cluster.capacity === undefined && <LoadButton client={client} capacity={undefined} />}
       {site.cannotWrite !== null && <p>{site.cannotWrite}</p>}
       {keys.length === 0 ? (
         <p className="text-muted">{inside === null ? "This site is down." : "No data yet."}</p>

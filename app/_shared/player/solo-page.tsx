@@ -17,7 +17,6 @@ import { MessagePage } from "../ui/message-page";
 import { Narrator } from "../ui/narrator";
 import { useStore } from "../ui/use-store";
 import { AvailabilityStrip } from "./availability-strip";
-import { LoadButton } from "./load-button";
 import { MapAndBoard } from "./map-and-board";
 import { marginsBelowOutageCard, OutageCard } from "./outage-card";
 import { describeVersionMismatch, type SharedMoment } from "./run-link";
@@ -30,9 +29,13 @@ import { TimeBar } from "./time-bar";
 
 /** How often the run is saved to the URL, in simulated time. A reload loses at most this much. */
 const urlSaveIntervalMs = 3000;
+/** Sites that are alike share a row, to leave room for the result. */
+const rowsAboveResult = 3;
 const noLab = { cities: [] };
 
 const loadDeferredChunk = () => import("./deferred-chunk");
+const LatestResult = lazyComponent(async () => (await loadDeferredChunk()).LatestResult);
+const LoadButton = lazyComponent(async () => (await loadDeferredChunk()).LoadButton);
 const ScenarioNarration = lazyComponent(async () => (await loadDeferredChunk()).ScenarioNarration);
 const SiteInspector = lazyComponent(async () => (await loadDeferredChunk()).SiteInspector);
 const WhatIf = lazyComponent(async () => (await loadDeferredChunk()).WhatIf, <SimulationLoading />);
@@ -171,6 +174,7 @@ function SandboxView({
     client.do({ do: "pause" });
     setWhyAtMs(atMs);
   }
+  const { capacity } = pod.view.cluster;
   const inspectedSite = pod.sites.find(({ id }) => id === inside);
   const renderButtons = (row: PodSiteSnapshot) => (
     <>
@@ -215,9 +219,18 @@ function SandboxView({
           {difference}
         </p>
       )}
-      <MapAndBoard pod={pod} controls={{ renderButtons, onChoose: ({ id }) => inspect(id) }}>
+      <MapAndBoard
+        pod={pod}
+        controls={{ renderButtons, onChoose: ({ id }) => inspect(id) }}
+        {...(state.experiment && { maxRows: rowsAboveResult })}
+        result={state.experiment && <LatestResult experiment={state.experiment} />}
+      >
         <div className="absolute inset-0">{map}</div>
-        {!isEmbedded && <LoadButton client={client} capacity={pod.view.cluster.capacity} />}
+        {!isEmbedded && capacity !== undefined && (
+          <div className="absolute bottom-2 left-6 text-base max-lg:left-4">
+            <LoadButton client={client} capacity={capacity} />
+          </div>
+        )}
         <OutageCard isCompact pod={pod} atMs={state.atMs} />
         {inspectedSite !== undefined && (
           <SiteInspector

@@ -159,7 +159,7 @@ export function Why({
       <div className="mt-3 h-[min(46rem,55*var(--vh))] min-h-80">
         {slice !== null && (
           <SpaceTimeDiagram
-            slice={slice}
+            slice={index === null ? slice : causesIn(slice)}
             sites={state.snapshot.sites.map(({ id }) => id)}
             primary={primary}
             isEverySiteWritable={everySiteWrites(state.snapshot.view.cluster.mode)}
@@ -200,6 +200,14 @@ export function Why({
     </main>
   );
 }
+
+/** Later and unrelated traffic would bury a stop's explanation. Selecting a point shows every message. */
+const causesIn = (slice: SpaceTimeWindow): SpaceTimeWindow => ({
+  ...slice,
+  strokes: slice.strokes.filter(
+    ({ weight, isDropped }) => isDropped || weight === "own" || weight === "past",
+  ),
+});
 
 /** For a stop that has no pictures of its own. */
 function nearestOfEachKind(all: readonly Mechanism[], atMs: number): readonly Mechanism[] {

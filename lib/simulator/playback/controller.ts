@@ -1,5 +1,6 @@
 import { presetLabel } from "../../cluster/presets/all";
 import { unreachable } from "../../kernel/assert";
+import type { ExperimentRecord } from "../../protocol/lab/experiment";
 import type { PodSnapshot } from "../../protocol/lab/snapshot";
 import type { Verb } from "../../protocol/verb";
 import type { Script, TimedAction } from "./scripts";
@@ -51,6 +52,8 @@ export type SoloState = {
   readonly served: readonly number[];
   readonly actions: readonly TimedAction[];
   readonly lossMarkers: readonly LossMarker[];
+  /** The last failover or merge before the playhead. */
+  readonly experiment: ExperimentRecord | null;
   readonly result: SoloResult;
   readonly archivedRuns: readonly ArchivedRun[];
 };
@@ -208,6 +211,7 @@ function stateOf(
     served: run.served(),
     actions: actionsOf(scenario),
     lossMarkers: run.lossMarkers(),
+    experiment: run.experiment(shown.atMs),
     result: run.result(),
   };
 }

@@ -3,6 +3,7 @@ import { createSpaceTime, type SpaceTime } from "../../analysis/diagrams/space-t
 import { createPodWatch, type PodWatch } from "../../analysis/results/pod-watch";
 import type { Flight } from "../../cluster/runtime/flights";
 import { must } from "../../kernel/assert";
+import type { ExperimentRecord } from "../../protocol/lab/experiment";
 import type { ActResult } from "../../protocol/lab/lesson";
 import type { PodSnapshot } from "../../protocol/lab/snapshot";
 import type { Report } from "../../protocol/report";
@@ -13,6 +14,7 @@ import { type Plan, planOf } from "../scenario/plan";
 import { runPlan } from "../sim/run";
 import { startPlan } from "../sim/workload";
 import { createWorld, type World } from "../sim/world";
+import { createLatestExperiment } from "./latest-experiment";
 import { recordFlights } from "./record-flights";
 import { createRejectionCounter, type Rejections } from "./rejections";
 import type { Script, TimedAction } from "./scripts";
@@ -47,6 +49,8 @@ export type SoloRun = {
   /** Write availability from the start until now. */
   readonly served: () => readonly number[];
   readonly lossMarkers: () => readonly LossMarker[];
+  /** The last failover or merge that had ended by `atMs`. */
+  readonly experiment: (atMs: number) => ExperimentRecord | null;
   readonly events: () => readonly TraceEvent[];
   /** The space-time diagram of the run so far. */
   readonly spaceTime: () => SpaceTime;
@@ -117,6 +121,7 @@ export function createSoloRun(scenario: Script, atMs = 0, boardKey?: string, fli
   const moments: Moment[] = [];
   const lossMarkers: LossMarker[] = [];
   const diagram = createSpaceTime(plan.sites, watch.history);
+  const latestExperiment = createLatestExperiment(watch);
   let read = 0;
   let drawn = 0;
 
@@ -177,6 +182,7 @@ export function createSoloRun(scenario: Script, atMs = 0, boardKey?: string, fli
       return watch.downtime().served(servedSteps, world.schedule.nowMs());
     },
     lossMarkers: () => lossMarkers,
+    experiment: (untilMs) => latestExperiment(untilMs, moments.at(-1)?.atMs ?? 0),
     events: world.trace.events,
     spaceTime,
     stops: () => stopsOf(watch, world.schedule.nowMs(), spaceTime()),

@@ -24,7 +24,7 @@ const stillDown = (pct: number) => (
 );
 
 const rejectedColumn: Column = { head: "Rejected", cell: ({ row }) => row.rejections?.count ?? 0 };
-/** A phone shows the first three without scrolling. */
+/** A phone shows the first two without scrolling. */
 const mainColumns: readonly Column[] = [
   {
     head: "Writes\nlost",
@@ -34,10 +34,6 @@ const mainColumns: readonly Column[] = [
           <LossMark className="inline size-4 align-[-0.1em]" /> {row.lostWrites}
         </>
       ),
-  },
-  {
-    head: "Lost with\nno fault",
-    cell: ({ row, lostWithoutFaults }) => lostWithoutFaults ?? (row.lostWrites > 0 ? "…" : null),
   },
   {
     head: "Longest\nwait",
@@ -128,8 +124,8 @@ export function WhatIfTable({
         </table>
       </div>
       <p className="mt-3 text-note text-muted">
-        Lost writes were acknowledged but did not survive. Systems that lost any are simulated again with no
-        fault. Longest wait is the longest time for which one city’s clients could not write.{" "}
+        Lost writes were acknowledged but did not survive. Longest wait is the longest time for which one
+        city’s clients could not write.{" "}
         {hasMoreColumns &&
           "Downtime is the longest observed time in which no client could. Write latency is the median over the whole run. "}
         Select a system to watch its run.

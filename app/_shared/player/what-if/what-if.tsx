@@ -20,10 +20,6 @@ const noFilter: SystemFilter = { query: "", grouping: fewestLostLabel };
 
 const control =
   "min-h-11 shrink-0 rounded-[0.875rem] bg-surface px-4 font-city inset-ring-[1.5px] inset-ring-outline";
-const progressText = {
-  systems: "Simulating the other systems…",
-  controls: "Simulating again with no fault…",
-};
 
 type Props = {
   readonly scenario: Script;
@@ -63,7 +59,7 @@ export function WhatIf({
     () => changes.find((each) => each.title === title)?.variants ?? [],
     [changes, title],
   );
-  const { rows, phase, error } = useWhatIfRows(variants, owner === "recording" ? measured : null);
+  const { rows, isDone, error } = useWhatIfRows(variants, owner === "recording" ? measured : null);
   const isSystems = title === allSystemsLabel;
   const [filter, setFilter] = useState<SystemFilter>({ query: "", grouping: whoWrites.title });
   const groups = filterAndGroupRows(rows, isSystems ? filter : noFilter);
@@ -72,7 +68,7 @@ export function WhatIf({
   const spans = useMemo(() => labelledFaultSpansOf(scenario, nameOf), [scenario, nameOf]);
   return (
     <main className="board fitted mx-auto min-h-page w-full max-w-[86rem] px-6 pt-3 pb-7 max-lg:px-4">
-      <Header headline={headlineOf(rows, phase === "done", owner, nameOf)} onClose={onClose} />
+      <Header headline={headlineOf(rows, isDone, owner, nameOf)} onClose={onClose} />
       <div className="mt-2 flex flex-wrap items-center gap-2">
         <select
           aria-label="What to compare"
@@ -100,15 +96,13 @@ export function WhatIf({
         owner={owner}
         onOpen={({ script }) => onOpen(script)}
       />
-      {phase !== "systems" && error === null && !hasOthers && (
-        <p className="p-3 text-muted">No other system matches.</p>
-      )}
-      {phase !== "done" && (
+      {isDone && error === null && !hasOthers && <p className="p-3 text-muted">No other system matches.</p>}
+      {!isDone && (
         <p role="status" className="p-3 text-muted">
-          {progressText[phase]}
+          Simulating the other systems…
         </p>
       )}
-      {phase === "done" && own !== undefined && (
+      {isDone && own !== undefined && (
         <RepeatedRuns
           key={`${title} ${own.id}`}
           scenario={own.script}

@@ -1,0 +1,29 @@
+import { summaryOf } from "@/lib/analysis/results/experiments/summary";
+import { cityOf } from "@/lib/protocol/format";
+import type { ExperimentRecord } from "@/lib/protocol/lab/experiment";
+import { ExperimentPictures } from "../results/experiment";
+import { clockTime } from "../ui/format";
+
+/** The last failover or merge, in the words and pictures of a lab's projector. */
+export function LatestResult({ experiment }: { readonly experiment: ExperimentRecord }) {
+  const { kind, toMs, lostWrites, mechanisms } = experiment;
+  const { headline, detail } = summaryOf(experiment, cityOf);
+  // There is room for one slide, and the lost writes matter more than the delay.
+  const slide = kind === "failover" && lostWrites > 0 && mechanisms.length > 1 ? "why" : "result";
+  return (
+    <section
+      aria-label="Latest result"
+      data-result={kind}
+      className="mt-3 grid grid-cols-1 gap-2 rounded-2xl bg-surface px-4 py-3 inset-ring inset-ring-line"
+    >
+      <div className="flex flex-wrap items-baseline justify-between gap-x-4">
+        <h2 className="text-words leading-tight font-strong">{headline.join(" ")}</h2>
+        <p className="text-muted">
+          {kind === "failover" ? "Failover" : "Merge"} at {clockTime(toMs)}
+        </p>
+      </div>
+      <ExperimentPictures experiment={experiment} slide={slide} />
+      {(kind === "merge" || mechanisms.length === 0) && <p className="empty:hidden">{detail}</p>}
+    </section>
+  );
+}
