@@ -19,15 +19,20 @@ test("a student fails, reloads, breaks the claim and fixes the cluster", async (
 
   await button(page, "Edit my moves").click();
   await button(page, "Undo").click();
-  await button(page, "Cut the link between Virginia and London").click();
-  const london = page.getByRole("group", { name: "London" });
-  await expect(london).toContainText("4 writes behind");
+  await button(page, "Cut the link between Virginia and London").press("Enter");
+  const link = page.getByRole("group", { name: "Virginia–London link" });
+  await expect(link).toContainText("4 writes from Virginia stopped here");
   await page.reload();
-  await expect(london).toContainText("4 writes behind");
+  await expect(link).toContainText("4 writes from Virginia stopped here");
   expect(await axeViolations(page)).toEqual([]);
   await button(page, "Crash Virginia").click();
   await button(page, "Run to the end").click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(/^4 .*lost/);
+  const lost = page.locator("[data-site=virginia] [data-part=lost]");
+  await expect(lost).toHaveText("4 lost");
+  await cards.first().getByRole("button").click();
+  await expect(page.locator("[data-site=virginia] [data-part=kept]")).toHaveText("+4");
+  await expect(lost).toHaveCount(0);
 
   await button(page, "Synchronous replication").click();
   await expect(page.getByRole("row", { name: "writes lost" }).getByRole("cell")).toHaveText(["4", "0"]);
@@ -42,18 +47,19 @@ test("on a phone, a revealed solution is marked and a partial fix meets its coun
   await page.setViewportSize({ width: 375, height: 667 });
   await page.goto(`${server.origin}/challenges/quorum-overlap`);
   await button(page, "Crash London").click();
-  await expect(page.getByRole("group", { name: "London" })).toHaveText("London, down");
-  await expect(page.getByRole("region", { name: "Cluster" })).toBeInViewport({ ratio: 0.95 });
+  await expect(page.locator("[data-site=london]")).toContainText("down");
+  await expect(page.getByRole("status").filter({ hasText: "Crash London" })).toBeInViewport({ ratio: 0.95 });
 
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await button(page, "It holds").click();
+  await button(page, "The claim is true").click();
   await expect(page.getByText("can be broken")).toBeVisible();
   await button(page, "Show the solution").click();
   await button(page, "Show it").click();
   await expect(page.getByText("Solution revealed")).toBeVisible();
   await button(page, "R = 2, W = 1").click();
   await button(page, "Watch this attack").click();
-  await expect(page.getByRole("group", { name: "Virginia" })).toContainText("address: new, isolated");
+  await expect(page.locator("[data-site=virginia]")).toContainText("Address: new");
+  await expect(page.getByRole("group", { name: "Virginia–London link" })).toContainText("is cut");
 });
 
 test("an unknown challenge leads back to the list", async ({ server, page }) => {

@@ -58,7 +58,7 @@ export const liveShots: Readonly<Record<string, (page: Page, server: LabServer) 
   async challenge(page) {
     await page.goto("/challenges/async-data-loss");
     await press(page, "Cut the link between Virginia and London");
-    await page.getByRole("group", { name: "London" }).filter({ hasText: "writes behind" }).waitFor();
+    await page.getByText("4 writes from Virginia stopped here").waitFor();
   },
   async "merge-exercise"(page) {
     await page.goto("/merge?exercise=cart");

@@ -33,36 +33,17 @@ const columns =
 const wideColumn = "@max-[27em]:order-1 @max-[27em]:col-span-full";
 const figureWidth = "w-(--figure) truncate pl-[0.3em] text-right";
 const buttonsWidth = "w-[8em]";
+export const sectionClass =
+  "grid grid-cols-1 gap-y-[max(0.2em,7px)] rounded-[0.7em] px-[0.7em] py-[max(0.25em,9px)]";
 
 /** A row for each site or group of sites, by side of the partition. It is drawn in the inherited font size. */
 export function SiteBoard({ pod, cities = [], maxRows = 10, task, controls }: BoardProps) {
   const subject = boardSubjectOf(pod, task);
-  const { labels } = subject;
   const free = pod.sites.filter(({ presence }) => presence === "empty");
   return (
-    <section
-      data-board
-      aria-label="What each site holds"
-      style={{ "--figure": labels.length > 1 ? "7.2em" : "4.8em" } as CSSProperties}
-      className="@container grid grid-cols-1 gap-y-[0.3em] leading-[1.1]"
-    >
-      <div className={`${columns} items-end px-[0.7em] text-muted`}>
-        <span />
-        <div className={wideColumn}>{subject.heading}</div>
-        <span aria-hidden="true" className="flex">
-          {labels.map((label) => (
-            <span key={label} className={figureWidth}>
-              <small className="text-[0.875em]">{label}</small>
-            </span>
-          ))}
-        </span>
-        {controls && <span className={buttonsWidth} />}
-      </div>
+    <BoardGrid subject={subject} hasButtons={controls !== undefined}>
       {boardSectionsOf(pod, cities, maxRows, task !== undefined).map(({ name, status, tint, rows }) => (
-        <div
-          key={rows[0]?.sites[0].id}
-          className={`grid grid-cols-1 gap-y-[max(0.2em,7px)] rounded-[0.7em] px-[0.7em] py-[max(0.25em,9px)] ${tint}`}
-        >
+        <div key={rows[0]?.sites[0].id} className={`${sectionClass} ${tint}`}>
           {(name !== null || status !== "") && (
             <p className="flex gap-[0.6em] text-[0.875em]">
               <b className="font-strong empty:hidden">{name}</b> {status}
@@ -83,6 +64,40 @@ export function SiteBoard({ pod, cities = [], maxRows = 10, task, controls }: Bo
           ))}
         </p>
       )}
+    </BoardGrid>
+  );
+}
+
+type GridProps = {
+  readonly subject: BoardSubject;
+  readonly hasButtons?: boolean;
+  readonly className?: string;
+  readonly children: ReactNode;
+};
+
+/** The column headings, above the board's sections. */
+export function BoardGrid({ subject, hasButtons, className, children }: GridProps) {
+  const { labels } = subject;
+  return (
+    <section
+      data-board
+      aria-label="What each site holds"
+      style={{ "--figure": labels.length > 1 ? "7.2em" : "4.8em" } as CSSProperties}
+      className={cx("@container grid grid-cols-1 gap-y-[0.3em] leading-[1.1]", className)}
+    >
+      <div className={`${columns} items-end px-[0.7em] text-muted`}>
+        <span />
+        <div className={wideColumn}>{subject.heading}</div>
+        <span aria-hidden="true" className="flex">
+          {labels.map((label) => (
+            <span key={label} className={figureWidth}>
+              <small className="text-[0.875em]">{label}</small>
+            </span>
+          ))}
+        </span>
+        {hasButtons && <span className={buttonsWidth} />}
+      </div>
+      {children}
     </section>
   );
 }
@@ -93,7 +108,7 @@ type RowProps = {
   readonly row: BoardRow;
   readonly pod: PodSnapshot;
   readonly subject: BoardSubject;
-  readonly controls: BoardProps["controls"];
+  readonly controls?: BoardProps["controls"];
 };
 
 /** The figure that a row's sites share, or else its range. */
@@ -104,7 +119,7 @@ function rangeOf(texts: readonly string[]): string {
   return `${Math.min(...numbers)}–${Math.max(...numbers)}`;
 }
 
-function Row({ row, pod, subject, controls }: RowProps) {
+export function Row({ row, pod, subject, controls }: RowProps) {
   const { sites, name, role } = row;
   const [site] = sites;
   const isSingle = sites.length === 1;

@@ -48,7 +48,7 @@ export function boardSubjectOf(pod: PodSnapshot, task?: ActTask["do"]): BoardSub
 const heading = (text: string) => <span className="text-[0.9em]">{text}</span>;
 
 /** Leaves room to grow. All bars shrink together as the longest does, and a few writes never fill a row. */
-const scaleFor = (counts: readonly number[]) => Math.max(0, ...counts) + 20;
+const scaleFor = (counts: readonly number[], room = 20) => Math.max(0, ...counts) + room;
 
 const unknown: Block = { fate: "pending", count: 0, figure: "?" };
 
@@ -62,14 +62,18 @@ function describeAnchor({ kind, site }: NonNullable<SinceFault["fault"]>, pod: P
 }
 
 /** With a `label`, a row's figure is the sum of its bar. Otherwise it is the site's value. */
-function sinceFault(
+export function sinceFault(
   pod: PodSnapshot,
   { fault, rows, sides, unit, isCounting }: SinceFault,
   label: string | null,
+  room?: number,
 ): BoardSubject {
   const rowOf = ({ id }: PodSiteSnapshot) => rows.find(({ site }) => site === id);
   const hasBefore = rows.some(({ before }) => before > 0);
-  const scale = scaleFor(rows.map(({ parts }) => parts.reduce((sum, { count }) => sum + count, 0)));
+  const scale = scaleFor(
+    rows.map(({ parts }) => parts.reduce((sum, { count }) => sum + count, 0)),
+    room,
+  );
   const term = usesConsensus(pod.view.cluster) ? "committed" : "confirmed";
   const valueIn = (holding?: Holding) =>
     holding ? heldFigures({ ...holding, totals: undefined }, undefined, namesOf(pod)) : [];

@@ -6,7 +6,6 @@ export type MapLabel = {
   readonly text: string;
   readonly size: number;
   readonly suffix?: string;
-  readonly notes?: readonly string[];
 };
 /** A label with its bounding box and the final position of its marker. */
 export type PlacedLabel = MapLabel & { readonly box: Rect; readonly spot: CitySpot };
@@ -18,8 +17,6 @@ type LabelConstraints = {
 };
 
 const lineHeight = 1.16;
-/** The font size and line height of a label's notes, in multiples of the label's font size. */
-export const noteScale = { size: 0.76, line: 0.95 } as const;
 /** Gaps between a marker and its label, and the distances that a marker may move, in multiples of the font size. */
 const gaps = [0.28, 0.7];
 const shifts = [0, 0.5, 1, 1.6, 2.3, 3.1, 4, 5.5, 7, 9, 12];
@@ -178,11 +175,8 @@ function createCandidateSource(
   home: CitySpot,
   { spots, fixed, frame, allows = () => true, lines = [] }: Surroundings,
 ): CandidateSource {
-  const { id, text, size, notes = [] } = name;
-  const extent = {
-    width: size * Math.max(labelWidth(name), ...notes.map((note) => textWidth(note) * noteScale.size)),
-    height: size * (lineHeight + notes.length * noteScale.line),
-  };
+  const { id, text, size } = name;
+  const extent = { width: size * labelWidth(name), height: size * lineHeight };
   const cache = new Map<number, readonly Candidate[]>();
   const isAllowed = (box: Rect) => isInside(box, frame) && allows(id, box);
 

@@ -63,7 +63,6 @@ export function withoutCounts(input: MapLayoutInput): MapLayoutInput {
       ...(city.clients !== undefined && { clients: 10 ** (String(city.clients).length - 1) }),
       ...(city.headcount !== undefined && { headcount: 1 }),
       ...(city.loadPct !== undefined && { loadPct: 0 }),
-      ...(city.notes && { notes: city.notes.map((note) => note.replace(/\d/g, "0")) }),
     })),
     links: input.links.map(({ senders: _, ...link }) => link),
     sides: input.sides.map(({ name, cities, reserved, figure }) => ({
@@ -197,10 +196,10 @@ function arrangeIsland(contents: MapContents, canvas: Canvas): Arrangement | nul
 }
 
 function labelOf(city: MapCity, unit: number): MapLabel {
-  const { id, name, label, isHighlighted, notes } = city;
+  const { id, name, label, isHighlighted } = city;
   const size = unit * (isHighlighted === true ? 1.6 : label === undefined ? 1 : 1.26);
   const suffix = clientsSuffix(city) + (city.loadPct === undefined ? "" : gaugePlaceholder);
-  return { id, text: label ?? name, size, suffix, ...(notes && { notes }) };
+  return { id, text: label ?? name, size, suffix };
 }
 
 /** The area inside the margins, narrowed so that the sides of a partition stay visible when they slide apart. */

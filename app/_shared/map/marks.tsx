@@ -1,7 +1,7 @@
 import type { MouseEvent } from "react";
 import { SiteMark } from "../site/site-mark";
 import { stateColours } from "../site/site-state";
-import { noteScale, type PlacedLabel } from "./labels";
+import type { PlacedLabel } from "./labels";
 import type { Layout } from "./layout";
 import { gaugeSlotWidth, gaugeWidth, LoadGauge } from "./load-gauge";
 import { type CitySpot, controlPointOf } from "./place";
@@ -98,7 +98,7 @@ function HeadcountMark({
   );
 }
 
-/** A city's label, client count, notes and load, with a halo in the background colour. */
+/** A city's label, client count and load, with a halo in the background colour. */
 export function CityName({
   name,
   city,
@@ -112,9 +112,8 @@ export function CityName({
   const isQuiet = city.isBot === true && !isStrong;
   const { spot } = name;
   const { left, right, top, bottom } = name.box;
-  const { loadPct, notes = [] } = city;
-  const noteHeight = name.size * noteScale.line;
-  const middle = (top + bottom - notes.length * noteHeight) / 2;
+  const { loadPct } = city;
+  const middle = (top + bottom) / 2;
   // The name's width is only an estimate, so it is aligned against the gauge, which is at the marker's end.
   const slot = loadPct === undefined ? 0 : gaugeSlotWidth * name.size;
   const anchor = spot.x < left ? "start" : spot.x > right || slot > 0 ? "end" : "middle";
@@ -133,17 +132,6 @@ export function CityName({
         {city.clients !== undefined && (
           <tspan className="fill-muted font-normal">{clientsSuffix(city)}</tspan>
         )}
-        {notes.map((note) => (
-          <tspan
-            key={note}
-            x={round(x)}
-            dy={round(noteHeight)}
-            fontSize={round(name.size * noteScale.size)}
-            className="fill-muted font-normal"
-          >
-            {note}
-          </tspan>
-        ))}
       </text>
       {loadPct !== undefined && (
         <LoadGauge

@@ -12,8 +12,6 @@ export type MapCity = {
   readonly description: string;
   /** Shown instead of the name, such as "London (primary)". */
   readonly label?: string;
-  /** Lines of smaller text below the name. Only a map of a few cities has room for them. */
-  readonly notes?: readonly string[];
   /** Enlarges the marker and label of the city involved in the latest event. */
   readonly isHighlighted?: boolean;
   /** Bots are labelled in italics. */
@@ -43,8 +41,6 @@ export type MapLink = {
    * `cut`: a replication link that has been cut.
    */
   readonly kind: "replication" | "waiting" | "client" | "cut";
-  /** A few characters drawn on the link, such as its delay. */
-  readonly badge?: string;
   /** The ends that are sending data over a replication link. */
   readonly senders?: readonly string[];
 };

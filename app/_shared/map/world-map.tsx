@@ -7,7 +7,6 @@ import { orient } from "./axis";
 import { Coordinator, coordinatorHeight } from "./coordinator";
 import { CutButtons, CutHandle, type CutLine, CutLineDrawing, halvesOf, useCutLine } from "./cut-line";
 import { type Layout, layOut, type MapLayoutInput, withoutCounts } from "./layout";
-import { LinkBadges } from "./link-badges";
 import { CityLights, CityMark, CityName, LinkLine, OutageMark } from "./marks";
 import type { Box } from "./place";
 import type { RiftPiece } from "./rift";
@@ -311,7 +310,6 @@ function Cities({
           );
         })}
       </g>
-      {ids === null && <LinkBadges links={links} layout={layout} em={em} />}
       {own.map((city) => {
         const spot = layout.spots.get(city.id);
         if (spot === undefined) return null;

@@ -28,11 +28,16 @@ export type AttemptRun = Pick<Run, "report" | "events" | "measured"> & {
   readonly backgroundWrites: readonly ReportOp[];
 };
 
+export function planOfAttempt(attempt: Attempt): Plan {
+  const read = planOf(scenarioOf(attempt));
+  if (!read.ok)
+    throw new AssertionError(`${attempt.challenge.id}: ${read.error.path}: ${read.error.expected}`);
+  return read.value;
+}
+
 export function runAttempt(attempt: Attempt): AttemptRun {
   const { challenge, moves } = attempt;
-  const read = planOf(scenarioOf(attempt));
-  if (!read.ok) throw new AssertionError(`${challenge.id}: ${read.error.path}: ${read.error.expected}`);
-  const plan = read.value;
+  const plan = planOfAttempt(attempt);
   const checks = challenge.goal.flatMap((goal) => ("check" in goal ? [goal.check] : []));
   const pausesMs = Array.from({ length: moves.length + 1 }, (_, i) => moveAtMs(challenge, i));
   const checkpoints: Checkpoint[] = [];

@@ -150,7 +150,8 @@ function describeWrites({ run, before, after }: Turn): string {
 
 /** Each background key has one writer, so the version that a site shows says how far behind it is. */
 function describeLag({ run: { plan, backgroundWrites }, after }: Turn): string | null {
-  if (plan.cluster.mode === "single") return null;
+  // A Raft follower has entries that it has not applied, which the board counts as its own.
+  if (plan.cluster.mode === "single" || plan.cluster.mode === "consensus") return null;
   const written = [...new Set(backgroundWrites.map(({ key }) => key))];
   const clauses = after.sites.flatMap(({ site, keys }) => {
     const lag = written

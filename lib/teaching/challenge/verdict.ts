@@ -43,7 +43,7 @@ export function verdictOf(run: AttemptRun): Verdict {
   };
 }
 
-/** Judges the answer "It holds". No single run can confirm it, so this relies on the exhaustive proof. */
+/** Judges the answer "The claim is true". No single run can confirm it, so this relies on the exhaustive proof. */
 export function judgeHolds({ answer, moves, winsByLength }: Challenge): {
   readonly isCorrect: boolean;
   readonly text: string;

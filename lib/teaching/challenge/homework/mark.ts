@@ -38,9 +38,11 @@ function markChallenge({ id, moves, holds, fix }: AnswerOf<"challenge">): Mark {
   const attempt = readAttempt(id, moves ?? []);
   if (!attempt.ok) return unsolved(attempt.error);
   const { challenge } = attempt.value;
-  if (holds && challenge.answer === "holds") return solved("Answered “It holds”.");
+  if (holds && challenge.answer === "holds") return solved("Answered “The claim is true”.");
   if (moves === undefined)
-    return unsolved(holds ? "Answered “It holds”, but the claim can be broken." : "No winning attack.");
+    return unsolved(
+      holds ? "Answered “The claim is true”, but the claim can be broken." : "No winning attack.",
+    );
   const played = `Moves: ${attempt.value.moves.map(({ label }) => label).join(" → ") || "none"}`;
   if (!wins(attempt.value)) return unsolved(`${played}. They do not reach the goal.`);
   const { outcome, detail } = markFix({

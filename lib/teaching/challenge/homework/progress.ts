@@ -12,7 +12,7 @@ export const challengeProgressSchema = z.object({
   revealed: flag,
   /** The shortest attack that won. */
   moves: z.optional(ids),
-  /** The student answered "It holds". */
+  /** The student answered "The claim is true". */
   holds: flag,
   fix: z.optional(id),
 });

@@ -24,7 +24,7 @@ test.each<[string, string, Answer]>([
   ["a revealed solution", "revealed", { ...dataLoss, ...dataLossSolution, revealed: true }],
   ["a losing attack with the right fix", "unsolved", { ...dataLoss, moves: ["wait"], fix: "sync" }],
   ["an unknown move", "unsolved", { ...dataLoss, moves: ["flood"] }],
-  ["a wrong “It holds”", "unsolved", { ...dataLoss, holds: true }],
+  ["a wrong “The claim is true”", "unsolved", { ...dataLoss, holds: true }],
   [
     "the starting design",
     "unsolved",

@@ -52,7 +52,7 @@ describe("breaking a claim", () => {
     expect(judgeAttempt(attempt("async-data-loss", "crash-virginia", "sync")).aside).toBeNull();
   });
 
-  test("“It holds” is correct only where no sequence wins", () => {
+  test("“The claim is true” is correct only where no sequence wins", () => {
     expect(judgeHolds(attempt("split-brain", "wait").challenge).isCorrect).toBe(false);
     expect(judgeHolds(attempt("raft-durability", "wait").challenge)).toEqual({
       isCorrect: true,

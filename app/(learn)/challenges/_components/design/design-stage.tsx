@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import { WorldMap } from "@/app/_shared/map/world-map";
 import { encodeRunLink } from "@/app/_shared/player/run-link";
@@ -6,12 +7,12 @@ import { cx } from "@/app/_shared/ui/cx";
 import { pageHref } from "@/app/_shared/ui/page-links";
 import { formatCount, seconds } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
+import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { serversOf } from "@/lib/teaching/challenge/design/design";
 import type { Counterexample } from "@/lib/teaching/challenge/design/judge";
 import type { Brief } from "@/lib/teaching/challenge/design/schema";
 import type { Step } from "@/lib/teaching/challenge/design/story";
 import { focusOnMount, headline, plainButton, stageColumn, textButton } from "../play/board";
-import type { AttemptFrame } from "../play/frames";
 import { ProgressBar } from "../progress/progress-bar";
 import { mapCitiesOf, SitePicker, toggled } from "./site-picker";
 import type { DesignState } from "./use-design";
@@ -88,7 +89,7 @@ function Attack({
   frames,
   counterexample,
 }: {
-  readonly frames: readonly AttemptFrame[];
+  readonly frames: readonly PodSnapshot[];
   readonly counterexample: Counterexample;
 }) {
   const { steps, scenario } = counterexample;
@@ -96,7 +97,7 @@ function Attack({
   const indexAt = (ms: number) =>
     Math.max(
       0,
-      frames.findLastIndex(({ atMs }) => atMs <= ms + 250),
+      frames.findLastIndex(({ nowMs }) => nowMs <= ms + 250),
     );
   // It stops on the last step, before the repair makes everything look well again.
   const last = indexAt(Math.max(...steps.map(({ fromMs }) => fromMs)));
@@ -107,6 +108,7 @@ function Attack({
     return () => clearTimeout(timer);
   }, [index, last]);
   const frame = frames[index];
+  const map = frame && mapModelOf([], frame);
   const [href, setHref] = useState<string>();
   useEffect(() => {
     void encodeRunLink({ scenario, atMs: 0 }).then((fragment) => setHref(`${pageHref("solo")}#${fragment}`));
@@ -114,10 +116,10 @@ function Attack({
   return (
     <>
       <div className={mapClass}>
-        {frame && <WorldMap cities={frame.cities} links={frame.links} margins={margins} mark={0.7} />}
-        {frame && <ScreenReaderCities cities={frame.cities} />}
+        {map && <WorldMap {...map} margins={margins} mark={0.7} />}
+        {map && <ScreenReaderCities cities={map.cities} />}
         <p aria-hidden className="absolute top-2 left-5 text-muted tabular-nums lg:left-10">
-          {seconds(frame?.atMs ?? 0)}
+          {seconds(frame?.nowMs ?? 0)}
         </p>
       </div>
       <div className={panelClass}>

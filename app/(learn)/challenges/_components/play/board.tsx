@@ -12,6 +12,8 @@ const action = `${control} inline-flex min-h-12 items-center justify-center px-3
 export const plainButton = `${action} border-outline bg-surface hover:bg-sunken`;
 export const mainButton = `${action} grow border-transparent bg-text text-canvas hover:opacity-90`;
 export const choiceButton = `${control} min-h-11 w-full border-outline bg-surface px-4.5 py-1.5 text-left hover:bg-sunken aria-pressed:border-transparent aria-pressed:bg-text aria-pressed:text-canvas`;
+export const moveButton =
+  "relative min-h-11 rounded-xl border border-outline bg-surface px-3 text-left text-[0.875em] font-strong hover:bg-sunken aria-disabled:cursor-not-allowed aria-disabled:opacity-50 lg:min-h-[2.1em]";
 export const textButton =
   "inline-flex min-h-8 items-center text-label text-muted underline underline-offset-4 hover:text-text max-lg:min-h-11";
 export const headline =
@@ -19,6 +21,22 @@ export const headline =
 export const subheading = "text-says font-strong tracking-[-0.025em] outline-none";
 
 export const countMoves = (count: number) => formatCount(count, "move");
+
+/** Uses `aria-disabled`, because `disabled` would drop the focus from the button that was just pressed. */
+export function Action({
+  isEnabled,
+  onClick,
+  ...button
+}: {
+  readonly isEnabled: boolean;
+  readonly onClick: () => void;
+  readonly className: string;
+  readonly children: ReactNode;
+}) {
+  return (
+    <button type="button" aria-disabled={!isEnabled} onClick={isEnabled ? onClick : undefined} {...button} />
+  );
+}
 
 /** A ref for a result. Screen readers then announce it, and a phone scrolls to it. */
 export function focusOnMount(element: HTMLElement | null): void {
@@ -64,7 +82,7 @@ export function Intro({
     <header className="space-y-2 px-5 pt-5 pb-4 text-base leading-snug *:scroll-mt-28 lg:pr-8 lg:pl-10">
       <p className="text-muted">
         <a href={listHref} className="underline decoration-outline underline-offset-4">
-          {placeInSet ?? `Challenge ${challenges.indexOf(challenge) + 1} of ${challenges.length}`}
+          {placeInSet ?? `Challenge ${challenges.indexOf(challenge) + 1}`}
         </a>{" "}
         · {step}
       </p>
@@ -73,7 +91,7 @@ export function Intro({
   );
 }
 
-/** Scroll margins keep the focus clear of what is sticky: `actions`, and the map on a phone. */
+/** Scroll margins keep the focus clear of what is sticky: `actions`, and the last move on a phone. */
 export function Controls({
   actions,
   isPinned = true,
@@ -86,7 +104,7 @@ export function Controls({
 }) {
   return (
     <div className="flex flex-col text-base leading-snug *:px-5 lg:*:pr-8 lg:*:pl-10">
-      <div className="flex grow flex-col gap-2 max-lg:pt-4 tall:**:scroll-mb-24 max-lg:portrait:**:scroll-mt-88">
+      <div className="flex grow flex-col gap-2 max-lg:pt-4 tall:**:scroll-mb-24 max-lg:portrait:**:scroll-mt-28">
         {children}
       </div>
       <div
@@ -98,17 +116,5 @@ export function Controls({
         {actions}
       </div>
     </div>
-  );
-}
-
-/** A list of moves or fixes. More than six take two columns. */
-export function Choices({ label, children }: { readonly label: string; readonly children: ReactNode }) {
-  return (
-    <fieldset
-      aria-label={label}
-      className="flex grow grid-cols-2 flex-col gap-1.5 has-[>:nth-child(7)]:grid lg:*:min-h-9 lg:*:grow lg:not-has-[>:nth-child(7)]:*:max-h-13.5"
-    >
-      {children}
-    </fieldset>
   );
 }

@@ -3,8 +3,8 @@ import { WithTerms } from "@/app/_shared/glossary/term";
 import { Modal } from "@/app/_shared/ui/modal";
 import { type Challenge, maxMoves } from "@/lib/teaching/challenge/schema";
 import {
+  Action,
   Board,
-  Choices,
   Controls,
   choiceButton,
   countMoves,
@@ -12,80 +12,59 @@ import {
   headline,
   Intro,
   mainButton,
+  moveButton,
   plainButton,
   subheading,
   textButton,
 } from "./board";
+import { MoveButtons } from "./move-buttons";
 import type { RepairedRun } from "./repaired-run";
-import { MoveCards, Stage } from "./stage";
+import { Stage } from "./stage";
 import type { Game } from "./use-game";
 
 type Props = { readonly game: Game; readonly onExplain: (run: RepairedRun) => void };
 
-/** The student plays moves against the claim, or answers that it holds. */
+/** The student plays moves against the claim, or answers that it is true. */
 export function BreakIt({ game, onExplain }: Props) {
   const isRefuted = game.result !== null || game.state.answer === "holds";
   return (
     <Board>
-      <Claim challenge={game.challenge} />
-      <Stage {...game.playback} />
+      <Claim challenge={game.challenge}>{!isRefuted && <Goal game={game} />}</Claim>
+      <Stage
+        {...game.playback}
+        renderMoves={(...sites) =>
+          !isRefuted && <MoveButtons game={game} sites={sites} className={moveButton} />
+        }
+      />
       {isRefuted ? <FailedAttempt game={game} onExplain={onExplain} /> : <MovePicker game={game} />}
-      <MoveCards {...game.playback} className="p-5 lg:hidden" />
     </Board>
   );
 }
 
-export function Claim({ challenge }: { readonly challenge: Challenge }) {
+export function Claim({
+  challenge,
+  children,
+}: {
+  readonly challenge: Challenge;
+  readonly children?: ReactNode;
+}) {
   return (
     <Intro challenge={challenge} step="Break it">
       <h1 className={headline}>“{challenge.claim}”</h1>
       <p className="text-muted">
         <WithTerms text={challenge.setup} />
       </p>
+      {children}
     </Intro>
   );
 }
 
-/** Uses `aria-disabled`, because `disabled` would drop the focus from the button that was just pressed. */
-function Action({
-  isEnabled,
-  onClick,
-  ...button
-}: {
-  readonly isEnabled: boolean;
-  readonly onClick: () => void;
-  readonly className: string;
-  readonly children: ReactNode;
-}) {
-  return (
-    <button type="button" aria-disabled={!isEnabled} onClick={isEnabled ? onClick : undefined} {...button} />
-  );
-}
-
-function MovePicker({ game }: { readonly game: Game }) {
+function Goal({ game }: { readonly game: Game }) {
   const { challenge, state } = game;
-  const isOpen = state.answer === null;
-  const hasMoves = state.moves.length > 0;
-  // When the picker replaces a result, the focused button has gone with it.
+  // When the goal replaces a result, the focused button has gone with it.
   const [takesFocus] = useState(game.hasPlayed);
-  const actions = (
-    <>
-      <Action className={plainButton} isEnabled={isOpen && hasMoves} onClick={game.undo}>
-        Undo
-      </Action>
-      <Action className={plainButton} isEnabled={isOpen && !state.isHintShown} onClick={game.showHint}>
-        Hint
-      </Action>
-      <Action className={plainButton} isEnabled={isOpen} onClick={game.answerHolds}>
-        It holds
-      </Action>
-      <Action className={mainButton} isEnabled={isOpen && hasMoves} onClick={game.run}>
-        {isOpen ? "Run to the end" : "Running…"}
-      </Action>
-    </>
-  );
   return (
-    <Controls actions={actions} isPinned={game.state.moves.length > 0}>
+    <>
       <h2 ref={takesFocus ? focusOnMount : null} tabIndex={-1} className={subheading}>
         {challenge.goalText} <span className="block text-muted">{describeBudget(game)}</span>
       </h2>
@@ -94,18 +73,37 @@ function MovePicker({ game }: { readonly game: Game }) {
           <b className="font-strong">Hint:</b> {challenge.hint}
         </p>
       )}
-      <Choices label="Moves">
-        {challenge.moves.map((move) => (
-          <Action
-            key={move.id}
-            className={choiceButton}
-            isEnabled={isOpen && state.moves.length < maxMoves}
-            onClick={() => game.play(move)}
-          >
-            {move.label}
-          </Action>
-        ))}
-      </Choices>
+    </>
+  );
+}
+
+function MovePicker({ game }: { readonly game: Game }) {
+  const { state } = game;
+  const isOpen = state.answer === null;
+  const hasMoves = state.moves.length > 0;
+  const actions = (
+    <>
+      <Action className={plainButton} isEnabled={isOpen && hasMoves} onClick={game.undo}>
+        Undo
+      </Action>
+      <Action className={plainButton} isEnabled={isOpen && !state.isHintShown} onClick={game.showHint}>
+        Hint
+      </Action>
+      <Action className={mainButton} isEnabled={isOpen && hasMoves} onClick={game.run}>
+        {isOpen ? "Run to the end" : "Running…"}
+      </Action>
+    </>
+  );
+  return (
+    <Controls actions={actions} isPinned={game.state.moves.length > 0}>
+      <p className="text-muted max-lg:hidden">Choose a move on a site or link of the board, or:</p>
+      <div className="flex gap-1.5 *:w-auto *:grow">
+        <MoveButtons game={game} sites={[]} className={choiceButton} />
+      </div>
+      <p className="mt-2 text-muted">Do you think that no attack can work?</p>
+      <Action className={choiceButton} isEnabled={isOpen} onClick={game.answerHolds}>
+        The claim is true
+      </Action>
       {game.progress.attempted && <RevealButton game={game} />}
     </Controls>
   );
@@ -119,7 +117,7 @@ function describeBudget({ challenge: { par }, state, progress }: Game): string {
   return left === maxMoves ? `You have up to ${maxMoves} moves.` : `You have ${countMoves(left)} left.`;
 }
 
-/** Follows an attack that missed the goal, or a wrong "It holds". */
+/** Follows an attack that missed the goal, or a wrong "The claim is true". */
 function FailedAttempt({ game, onExplain }: Props) {
   const { challenge, state, result } = game;
   const diagram = result?.diagram;
@@ -132,7 +130,7 @@ function FailedAttempt({ game, onExplain }: Props) {
       )}
       {result !== null && (
         <button type="button" className={plainButton} onClick={game.answerHolds}>
-          It holds
+          The claim is true
         </button>
       )}
       <button type="button" className={mainButton} onClick={game.restart}>

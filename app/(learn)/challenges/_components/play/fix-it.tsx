@@ -6,7 +6,6 @@ import { shownFixes } from "@/lib/teaching/challenge/wording";
 import type { Simulation } from "./attempt-worker";
 import {
   Board,
-  Choices,
   Controls,
   choiceButton,
   countMoves,
@@ -20,7 +19,7 @@ import {
 import { FixResult } from "./fix-result";
 import type { RepairedRun } from "./repaired-run";
 import { isRevealed, NextSteps } from "./solved";
-import { MoveCards, Stage } from "./stage";
+import { Stage } from "./stage";
 import type { Game } from "./use-game";
 import { usePlayhead } from "./use-playhead";
 import { type Simulate, useSimulation } from "./use-simulation";
@@ -90,7 +89,6 @@ export function FixIt({
           </button>
         </div>
       </Controls>
-      {chosen === undefined && <MoveCards {...game.playback} className="p-5 lg:hidden" />}
     </Board>
   );
 }
@@ -98,7 +96,10 @@ export function FixIt({
 function FixChoices({ game, chosen }: { readonly game: Game; readonly chosen: Fix | undefined }) {
   const { challenge, state } = game;
   return (
-    <Choices label="Fixes">
+    <fieldset
+      aria-label="Fixes"
+      className="flex grow flex-col gap-1.5 lg:*:max-h-13.5 lg:*:min-h-9 lg:*:grow"
+    >
       {shownFixes(challenge).map((fix) => (
         <button
           key={fix.id}
@@ -116,7 +117,7 @@ function FixChoices({ game, chosen }: { readonly game: Game; readonly chosen: Fi
           )}
         </button>
       ))}
-    </Choices>
+    </fieldset>
   );
 }
 

@@ -32,7 +32,7 @@ export function ClaimHolds({ game }: { readonly game: Game }) {
     <Board>
       <Intro challenge={challenge} step={isRevealed(game) ? "Solution revealed" : "Solved"}>
         <h1 ref={focusOnMount} tabIndex={-1} className={headline}>
-          {game.state.isRevealed ? "It holds." : "You’re right: it holds."}
+          {game.state.isRevealed ? "The claim is true." : "You’re right: the claim is true."}
         </h1>
         <p className="font-strong">“{challenge.claim}”</p>
         <p className="text-muted">

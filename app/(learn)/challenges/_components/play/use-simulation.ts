@@ -24,7 +24,7 @@ export function useSimulator(): { readonly simulate: Simulate; readonly error: s
 
 /**
  * Simulates a memoised attempt. Until that finishes, `current` is null and `latest` is the previous result, so that the
- * map does not go blank.
+ * board does not go blank.
  */
 export function useSimulation(simulate: Simulate, attempt: Attempt | null) {
   const [latest, setLatest] = useState<Simulation | null>(null);

@@ -1,0 +1,39 @@
+import type { SiteId } from "@/lib/protocol/ids";
+import { type Move, maxMoves } from "@/lib/teaching/challenge/schema";
+import { nodeName } from "@/lib/teaching/challenge/wording";
+import { Action } from "./board";
+import type { Game } from "./use-game";
+
+/** The coordinator has no row, so a move on its link belongs to the site at the other end. */
+function targetsOf({ verb }: Move): readonly string[] {
+  if ("from" in verb && "to" in verb) return [verb.from, verb.to].filter((node) => node !== "coordinator");
+  return "site" in verb && verb.site !== undefined ? [verb.site] : [];
+}
+
+type Props = {
+  readonly game: Pick<Game, "challenge" | "state" | "play">;
+  readonly sites: readonly SiteId[];
+  readonly className: string;
+};
+
+/** The moves that act on exactly these sites: one site, the link between two or, with none, the whole cluster. */
+export function MoveButtons({ game: { challenge, state, play }, sites, className }: Props) {
+  const isOwn = (move: Move) => String(targetsOf(move).toSorted()) === String(sites.toSorted());
+  // A button's place shows its target, so only screen readers need these words.
+  const place = new RegExp(`( (?:in|from|between) ${sites.map(nodeName).join(" and ")}(?! and))`);
+  return challenge.moves.filter(isOwn).map((move) => {
+    const [start, hidden, end] = move.label.split(place);
+    return (
+      <Action
+        key={move.id}
+        className={className}
+        isEnabled={state.answer === null && state.moves.length < maxMoves}
+        onClick={() => play(move)}
+      >
+        {start}
+        <span className="sr-only">{hidden}</span>
+        {end}
+      </Action>
+    );
+  });
+}
