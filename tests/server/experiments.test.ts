@@ -228,13 +228,13 @@ test("[H19] a failover's result survives a pause, and gives way to the next prim
   }));
 
 test("a merge under quorums shows what last-write-wins kept, and no CRDT, since none ran", () =>
-  inOpenLab({ preset: "cassandra-one", students: 2 }, async (lab) => {
+  inOpenLab({ preset: "cassandra-one", students: 3 }, async (lab) => {
     await lab.vote(0, 1);
     await lab.command({ do: "partition", groups: [["mumbai"]] }, 1000);
     await lab.vote(0, 0, 0, 1, 1);
     await lab.command({ do: "repair" }, 70_000);
-    expect(lab.values()).toEqual([4, 4]);
+    expect(lab.values()).toEqual([4, 4, 4]);
     expect(projected(lab)).toBe(
-      "5 votes were cast apart. Last-write-wins kept 2. Frankfurt’s total was written last.",
+      "5 votes were cast apart. Last-write-wins kept 2. The rest’s total was written last.",
     );
   }));

@@ -115,3 +115,24 @@ test("a site that joins after the heal, and votes before it has caught up, leave
     await lab.time.sleep(20_000);
     expect(merges()).toEqual(before);
   }));
+
+test("the side that a returning phone joins is not named after the one city that stayed", () =>
+  inOpenLab({ preset: "dynamodb-global-tables", students: 3 }, async (lab) => {
+    for (const index of [1, 2]) lab.phone(index).setOffline(true);
+    await lab.time.sleep(6000);
+    await lab.vote(0, 1, 1, 2, 2, 2);
+    lab.phone(1).setOffline(false);
+    await lab.time.sleep(10_000);
+    await lab.vote(0, 1);
+    lab.phone(2).setOffline(false);
+    await lab.time.sleep(15_000);
+    expect(lab.lab().snapshot().experiments?.at(-1)).toMatchObject({
+      merges: {
+        bySide: [
+          { name: "Online", cast: 3, hasWon: true },
+          { name: "Frankfurt", cast: 2 },
+          { name: "Virginia", cast: 3 },
+        ],
+      },
+    });
+  }));

@@ -1,6 +1,5 @@
 import { type ReactNode, useState } from "react";
 import { unitOfTask } from "@/app/_shared/results/result-text";
-import { describeTotals } from "@/app/_shared/site/comparison-text";
 import { clockTime } from "@/app/_shared/ui/format";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { useTicking } from "@/app/_shared/ui/use-store";
@@ -111,13 +110,9 @@ export function SavedHereOnly({ saved, task }: Pick<Offline, "saved"> & { readon
 
 const ClassHeadline = lazyComponent(async () => (await import("./class-figures")).ClassHeadline);
 
-/** The result of an act about merging or load. Without a lesson, the votes under both rules. */
+/** The result of an act about merging or load. */
 export function comparisonOf(view: RunningSeat): ReactNode {
   const act = shownAct(view);
-  if (act !== undefined) {
-    const isCompared = act.shows === "load" ? act.result?.load : act.shows === "merge" && act.result?.merges;
-    return isCompared ? <ClassHeadline view={view} /> : null;
-  }
-  const { result, comparison } = view.podSnapshot ?? {};
-  return result?.kind === "merge" ? result.headline.join(" ") : comparison && describeTotals(comparison);
+  const isCompared = act?.shows === "load" ? act.result?.load : act?.shows === "merge" && act.result?.merges;
+  return isCompared ? <ClassHeadline view={view} /> : null;
 }

@@ -192,7 +192,11 @@ function sidesAmong(partition: Partition, divides: readonly Divide[]) {
   }
   const ofGroups = groups.map(sideOf);
   const stayed = partition.sides.flatMap(({ sites }) => sites).filter((site) => !away.has(site));
-  const only = stayed.length === 1 && partition.sides.find(({ sites }) => sites.join() === stayed.join());
+  // Of several absent sites, one that returns early votes with those that stayed, so no city can lend them its name.
+  const only =
+    stayed.length === 1 &&
+    away.size === 1 &&
+    partition.sides.find(({ sites }) => sites.join() === stayed.join());
   const online = sideOf(only || { name: "Online", sites: stayed });
   const placeOf = ({ sites: [site] }: Side) =>
     partition.sides.findIndex((side) => site && isIn(side, { site }));
