@@ -48,8 +48,9 @@ export function ActNotices({
           {blockerTexts[act.blockedBy].remedy}
         </p>
       )}
+      {/* A laptop shows it on the copy of the projector, which a screen reader cannot enter. */}
       {headline && !isBrief && (
-        <p role="status" aria-label="Result" className="mt-3 text-lead leading-tight font-strong">
+        <p role="status" aria-label="Result" className="mt-3 text-lead leading-tight font-strong lg:sr-only">
           {headline.join(" ")}
         </p>
       )}
