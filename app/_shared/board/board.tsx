@@ -164,14 +164,18 @@ export function Row({ row, pod, subject, controls }: RowProps) {
         </p>
       </div>
       <div className={`${wideColumn} flex items-center gap-[0.5em]`}>{subject.draw(row)}</div>
-      <p className={cx("flex tabular-nums", isAway(site) && "text-muted")}>
+      <p className={cx("flex items-center tabular-nums", isAway(site) && "text-muted")}>
         {figures.map(({ label, text }) => (
           <span key={label} className={`relative ${figureWidth}`}>
             <small className={subject.labels.includes(label) ? "sr-only" : "block truncate"}>{label}: </small>
             <b
               translate="no"
               title={text}
-              className={cx("font-strong", text.length <= 4 && "@[27em]:text-[1.6em]")}
+              className={cx(
+                "font-strong",
+                text.length <= 4 && "@[27em]:text-[1.6em]",
+                !isSingle && "whitespace-normal",
+              )}
             >
               {text}
             </b>{" "}

@@ -198,7 +198,12 @@ function holdings(pod: PodSnapshot): BoardSubject {
           {[site, ...others].every(lacksKey) && "does not store this key "}
           {site.holding && <Detail holding={site.holding} pod={pod} />}
         </div>
-        {lag && <span className="w-[5em] text-[0.875em]">{lag} </span>}
+        {/* At a medium width it would squeeze the log's numbers, which show the lag too. */}
+        {lag && (
+          <span className={cx("w-[5em] text-[0.875em]", site.holding?.log && "@[27em]:@max-[34em]:sr-only")}>
+            {lag}{" "}
+          </span>
+        )}
       </>
     ),
   };
