@@ -2,6 +2,7 @@
 
 import type { CoordinatorToSite, SiteToCoordinator } from "../../protocol/coordination/message";
 import type { NodeId } from "../../protocol/ids";
+import type { WriteOperation } from "../../protocol/operation";
 import type { SiteMessage } from "../../protocol/site/message";
 import type { EngineSnapshot } from "../engine/types";
 
@@ -71,6 +72,12 @@ const heartbeat: Meaning = { kind: "heartbeat", label: "heartbeat" };
 const sync: Meaning = { kind: "sync", label: "sync" };
 const ackOf = (lsn: number): Meaning => ({ kind: "ack", label: `got ${lsn}`, subject: lsn });
 
+/** A write that sets a name is labelled with it, which says more than its number. */
+function nameSetBy(op: WriteOperation | null | undefined): string | null {
+  const value = op?.f === "put" ? op.value : op?.f === "cas" ? op.to : null;
+  return typeof value === "string" ? `${op?.key}: ${value}` : null;
+}
+
 function meaningOf(message: Transmission["message"], to: NodeId): Meaning | null {
   switch (message.type) {
     case "heartbeat":
@@ -83,11 +90,17 @@ function meaningOf(message: Transmission["message"], to: NodeId): Meaning | null
       return message.view.primary === to ? { kind: "promotion", label: "you are primary" } : null;
     case "append":
     case "entries": {
-      const lsn = message.entries.at(-1)?.lsn;
-      return lsn === undefined ? heartbeat : { kind: "write", label: String(lsn), subject: lsn };
+      const last = message.entries.at(-1);
+      if (last === undefined) return heartbeat;
+      const name = "op" in last ? nameSetBy(last.op) : null;
+      return { kind: "write", label: name ?? String(last.lsn), subject: last.lsn };
     }
     case "ops":
-      return message.ops.length === 0 ? sync : { kind: "write", label: `+${message.ops.length}` };
+      return message.ops.length === 0
+        ? sync
+        : { kind: "write", label: nameSetBy(message.ops.at(-1)?.op) ?? `+${message.ops.length}` };
+    case "quorum-write":
+      return { kind: "write", label: `+${message.versions.length}` };
     case "ack":
       return ackOf(message.received.lsn);
     case "entries-reply":

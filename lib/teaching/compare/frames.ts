@@ -42,7 +42,10 @@ export function* framesOf(id: SituationId, architecture: Architecture): Generato
     const hasPrimary = pod.sites.some(({ role, presence }) => role === "primary" && presence === "running");
     yield {
       pod,
-      flights: flights.splice(0),
+      flights: flights.splice(0).map((flight) =>
+        // A seat has no log on show for the number to refer to.
+        id === "same-row" && flight.kind === "ack" ? { ...flight, label: "got it" } : flight,
+      ),
       system: presetLabel(scenario.cluster.preset),
       sentence: sentences[id][architecture]({ pod, mumbai, lima, result, ops: operationsOf(run.events()) }),
       downMs: hasPrimary || result.downMs > 0 ? result.downMs : null,
@@ -84,12 +87,12 @@ const sentences: Record<SituationId, Record<Architecture, (observed: Observed) =
         return "Nobody can write: Mumbai is down, and Lima is still only a standby.";
       if (!pod.outage?.firstOkMs)
         return "Lima is now the primary, but the load balancer has not sent it a write yet.";
-      return `Nobody could write for ${seconds(result.downMs)}, until Lima took over as the primary. This is a failover.`;
+      return `Nobody could write for ${seconds(result.downMs)}, until the failover to Lima. ${formatCount(pod.figures.lostWrites, "saved like was", "saved likes were")} lost, because replication is asynchronous.`;
     },
     "active-active"({ pod: { figures }, mumbai }) {
       if (mumbai.presence === "running") return twoPrimaries;
       if (figures.writesUnknown === 0) return "Lima keeps saving writes. Those sent to Mumbai get no answer.";
-      return `Lima never stopped, but clients gave up on ${formatCount(figures.writesUnknown, "write")} sent to Mumbai before the load balancer noticed.`;
+      return `Lima never stopped, but clients gave up on ${formatCount(figures.writesUnknown, "write")} sent to Mumbai before the load balancer noticed. What only Mumbai has can be merged if it returns.`;
     },
   },
   "network-splits": {

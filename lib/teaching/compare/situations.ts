@@ -56,14 +56,19 @@ export const situations: Record<SituationId, Situation> = {
   "site-fails": {
     title: "A data centre fails",
     setup:
-      "Mumbai stops responding at 0:05. A load balancer directs each write to a data centre, and checks both twice a second. Clients wait up to 2 s.",
+      "Mumbai loses power at 0:05, and what it was sending to Lima never arrives. A load balancer directs each write to a data centre, and checks both twice a second. Clients wait up to 2 s.",
     script: {
       durationMs: 12_000,
       timeoutMs: 2000,
       cluster: { route: { proxyCheckMs: 500, fall: 2, rise: 2 } },
       traffic: likes(250).map((client) => ({ ...client, site: "route", home: client.site })),
       // A failed data centre is silent. A crash would close its ports, which the load balancer notices at once.
-      timeline: [{ atMs: faultMs, do: "pause", site: mumbai }],
+      timeline: [
+        // Only for long enough to drop the write in flight, because Mumbai's clients use this link too.
+        { atMs: faultMs, do: "cut", from: mumbai, to: lima, oneWay: true },
+        { atMs: faultMs, do: "pause", site: mumbai },
+        { atMs: faultMs + 100, do: "mend", from: mumbai, to: lima, oneWay: true },
+      ],
     },
   },
   "network-splits": {

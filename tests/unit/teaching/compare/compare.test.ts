@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { decodeRunLink } from "@/app/_shared/player/decode-run-link";
 import { encodeRunLink } from "@/app/_shared/player/run-link";
 import { operationsOf } from "@/lib/analysis/history/operations";
+import { countIn } from "@/lib/protocol/lab/since";
 import { createSoloRun, type SoloRun } from "@/lib/simulator/playback/solo";
 import { framesOf } from "@/lib/teaching/compare/frames";
 import { architectures, type SituationId, scenarioOf, situationIds } from "@/lib/teaching/compare/situations";
@@ -12,15 +13,21 @@ function factsOf(run: SoloRun) {
   const events = run.events();
   const ops = operationsOf(events);
   const saved = ops.filter(({ status }) => status === "ok");
-  const fault = events.findLast((event) => event.kind === "fault");
+  const fault = events.filter((event) => event.kind === "fault").findLast(({ verb }) => verb !== "mend");
   const from = (city: string) => saved.filter(({ session }) => session === city);
   const values = ["mumbai", "lima"].map((id) => Object.values(run.site(id)?.keys ?? {})[0]?.value);
   const sinceFault = saved.filter(({ callMs }) => callMs > (fault?.atMs ?? 0));
+  const atLima = new Set<string>(
+    events.flatMap((event) =>
+      (event.kind === "append" || event.kind === "apply") && event.site === "lima" ? event.op : [],
+    ),
+  );
   return {
     saved,
     from,
     values,
     sinceFault,
+    missingAtLima: saved.filter(({ id }) => !atLima.has(id)).length,
     fault: fault?.verb,
     failed: ops.filter(({ error }) => error !== null),
     limaRole: run.site("lima")?.role,
@@ -65,18 +72,17 @@ const claims: Record<string, Claim> = {
     f.fault === "pause" && f.servers === "" && f.limaRole === "replica",
   "Lima is now the primary, but the load balancer has not sent it a write yet.": (f) =>
     f.limaRole === "primary" && f.received("lima") === 0,
-  "Nobody could write for # s, until Lima took over as the primary. This is a failover.": (f, s) =>
-    f.servers === "lima" && isNear(f.gapSeconds(f.saved), s, 0.05),
+  "Nobody could write for # s, until the failover to Lima. # saved like was lost, because replication is asynchronous.":
+    (f, s, n) => f.servers === "lima" && isNear(f.gapSeconds(f.saved), s, 0.05) && f.missingAtLima === n,
   "Lima keeps saving writes. Those sent to Mumbai get no answer.": (f) =>
     f.fault === "pause" && f.isSaving("lima") && !f.servers.includes("mumbai"),
-  "Lima never stopped, but clients gave up on # writes sent to Mumbai before the load balancer noticed.": (
-    f,
-    n,
-  ) =>
-    // The second failed health check is at 6 s.
-    f.isSaving("lima") &&
-    f.failed.length === n &&
-    f.failed.every((op) => op.error === "TIMEOUT" && op.callMs < 6000),
+  "Lima never stopped, but clients gave up on # writes sent to Mumbai before the load balancer noticed. What only Mumbai has can be merged if it returns.":
+    (f, n) =>
+      // The second failed health check is at 6 s.
+      f.isSaving("lima") &&
+      f.missingAtLima > 0 &&
+      f.failed.length === n &&
+      f.failed.every((op) => op.error === "TIMEOUT" && op.callMs < 6000),
   "Mumbai keeps saving writes. Lima’s clients cannot reach the primary, so they cannot write.": (f) =>
     f.fault === "partition" && f.isSaving("mumbai") && f.sinceFault.every((op) => op.session === "mumbai"),
   "The network is back. Lima’s clients went # s without a saved write.": (f, s) =>
@@ -106,7 +112,7 @@ const claims: Record<string, Claim> = {
 /** The point that each half must have made by its end. */
 const endings: Record<SituationId, readonly string[]> = {
   "normal-day": ["and 301 ms in Lima", "and 1 ms in Lima"],
-  "site-fails": ["Nobody could write", "clients gave up"],
+  "site-fails": ["1 saved like was lost", "clients gave up"],
   "network-splits": ["The network is back", "each has all"],
   "same-row": ["sold once", "booking is gone"],
   "traffic-doubles": ["Mumbai has refused", "88%. No write"],
@@ -133,6 +139,8 @@ describe.each(situationIds)("%s", (id) => {
         ).toBe(true);
         expect(pod.figures).toEqual(run.moments().at(-1)?.snapshot.figures);
         expect(pod.figures.writesFailed + pod.figures.writesUnknown).toBe(facts.failed.length);
+        const parts = pod.since?.rows.flatMap((row) => row.parts) ?? [];
+        if (id !== "same-row") expect(countIn(parts, "only-here", "lost")).toBe(pod.figures.lostWrites);
         const gap = facts.gapSeconds(facts.saved);
         if (downMs === null) expect(sentence).toContain("Nobody can write");
         else expect(downMs / 1000).toBeCloseTo(gap < 0.5 ? 0 : gap);
@@ -140,6 +148,12 @@ describe.each(situationIds)("%s", (id) => {
       expect(frames.at(-1)?.sentence).toContain(endings[id][architectures.indexOf(architecture)]);
     },
   );
+});
+
+test.each(architectures)("%s: a booking travels under its name, and no message has a number", (half) => {
+  const labels = [...framesOf("same-row", half)].flatMap(({ flights }) => flights.map(({ label }) => label));
+  expect(labels).toContain("seat: Asha");
+  expect(labels.join()).not.toMatch(/\d/);
 });
 
 test("the essay has under 700 words", () => {

@@ -3,7 +3,7 @@ import { Pause, Play } from "lucide-react";
 import { useEffect, useState } from "react";
 import { WithTerms } from "@/app/_shared/glossary/term";
 import { clockTime } from "@/app/_shared/ui/format";
-import { capitalise, seconds } from "@/lib/protocol/format";
+import { seconds } from "@/lib/protocol/format";
 import type { ComparisonFrame } from "@/lib/teaching/compare/frames";
 import { architectures, type SituationId, situationIds, situations } from "@/lib/teaching/compare/situations";
 import type { FramePair } from "./compare-worker";
@@ -92,30 +92,30 @@ const figures: Record<string, (frame: ComparisonFrame) => string | number> = {
   "Writes lost after “saved”": ({ pod }) => pod.figures.lostWrites,
 };
 
+/** The names are in the middle column, so that each half's figures stand under its panel. */
 function Figures({ pair }: { readonly pair: FramePair | undefined }) {
   return (
-    <table className="w-full table-fixed max-md:order-1 text-left tabular-nums max-sm:text-note [&_th]:font-medium [&_th]:text-muted [&_tr]:border-b [&_tr]:border-line [&_tr>*]:py-1 [&_tr>*]:pr-2">
+    <table className="w-full table-fixed max-md:order-1 text-center tabular-nums max-sm:text-note [&_td]:font-city [&_th]:font-medium [&_th]:text-muted [&_tr]:border-b [&_tr]:border-line [&_tr>*]:p-1">
       <thead>
         <tr>
-          {["So far", ...architectures].map((heading) => (
-            <th key={heading}>{capitalise(heading)}</th>
-          ))}
+          <th scope="col">Active-passive</th>
+          <th scope="col" className="md:w-1/5">
+            So far
+          </th>
+          <th scope="col">Active-active</th>
         </tr>
       </thead>
       <tbody>
         {Object.entries(figures).map(([label, read]) => (
           <tr key={label}>
+            <td>{pair && read(pair["active-passive"])}</td>
             <th scope="row">{label}</th>
-            {architectures.map((each) => (
-              <td key={each} className="font-city">
-                {pair && read(pair[each])}
-              </td>
-            ))}
+            <td>{pair && read(pair["active-active"])}</td>
           </tr>
         ))}
         <tr>
-          <th scope="row">Choose it when</th>
           <td>A short wait is better than a wrong answer: a bank</td>
+          <th scope="row">Choose it when</th>
           <td>Writes must not stop, and can be merged: a cart</td>
         </tr>
       </tbody>

@@ -16,14 +16,9 @@ export function LearnPage({ essay, lectures }: LearnContent) {
   const course = lectures.map(({ id, title }) => ({ title, href: lectureHref(id) }));
   return (
     <main className="mx-auto max-w-[90rem] px-4 pt-4 pb-20 text-base sm:px-6 lg:px-10">
-      <div className="flex flex-wrap items-baseline justify-between gap-x-8 gap-y-1">
-        <h1 className="text-says leading-[1.1] font-strong tracking-[-0.045em] sm:text-[2.375rem]">
-          Active-passive or <span className="inline-block">active-active?</span>
-        </h1>
-        <a href="#lectures" className="max-sm:text-note underline underline-offset-2">
-          Lectures and exercises
-        </a>
-      </div>
+      <h1 className="text-says leading-[1.1] font-strong tracking-[-0.045em] sm:text-[2.375rem]">
+        Active-passive or <span className="inline-block">active-active?</span>
+      </h1>
       <Comparison />
       <div className="grid items-start gap-x-16 lg:grid-cols-[minmax(0,46rem)_22rem] lg:justify-between">
         <div id="lectures" className="lg:order-last">
