@@ -9,6 +9,8 @@ test("/learn opens a linked situation, scrubs both halves and opens one in the s
   const sentences = page.getByRole("main").getByRole("status");
   // With reduced motion, a run opens on its result.
   await expect(sentences).toHaveText([/Nobody could write for/, /Lima never stopped/]);
+  await expect(page.getByRole("row", { name: /Writes lost/ }).getByRole("cell")).toHaveText(["1", "0"]);
+  await expect(page.locator("[data-node=mumbai] [data-part=lost]")).toHaveAttribute("data-count", "1");
   await page.getByRole("slider").fill("5000");
   await expect(sentences).toHaveText([/saves every write/, /Both data centres save/]);
   await page.getByRole("slider").press("ArrowRight");

@@ -17,6 +17,7 @@ test("a reader breaks a cluster on a phone, and the board, result and conclusion
 }, async ({ page, server }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(`${server.origin}/learn/lecture-1#leader-dies`);
+  await expect(page.getByRole("figure", { name: "The cluster" }).locator("[data-site]")).toHaveCount(3);
   await button(page, "Yes, saved is saved").click();
   await skipTo(page, "Cut off Mumbai");
   await expect(page.getByText("Your turn")).toBeVisible();
@@ -26,7 +27,13 @@ test("a reader breaks a cluster on a phone, and the board, result and conclusion
   expect(lost).toBeGreaterThan(1);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   expect(await axeViolations(page)).toEqual([]);
-  await skipTo(page, "Crash Mumbai", "Show the result");
+  await expect(page.locator("[data-message][data-from=mumbai][data-lost]").first()).toBeAttached();
+  await skipTo(page, "Crash Mumbai");
+  await page.getByRole("slider", { name: "Time" }).press("End");
+  await expect(page.getByRole("main").locator("[aria-current=step]")).toHaveText("See");
+  await expect(page.locator("[data-site=mumbai] [data-part=lost]")).toHaveAttribute("data-count", `${lost}`);
+  await button(page, "Show the result").click();
+  await expect(page.getByText("Your prediction was wrong")).toBeVisible();
   await expect(heading(page)).toContainText(new RegExp(`^${lost} .*gone`));
   await expect(heading(page)).toBeFocused();
   await button(page, "Check your understanding").click();

@@ -8,6 +8,7 @@ const tab = (page: Page, city: string) => page.frameLocator(`[title="${city}’s
 const wifi = (page: Page, city: string) => page.getByRole("switch", { name: `Wi-Fi ${city}` });
 const headline = (page: Page) => page.getByRole("heading", { level: 1 });
 const mark = (page: Page, selector: string) => page.locator(`[data-message]${selector}`).first();
+const wanted = (page: Page) => page.locator("[data-wanted]");
 const ticks = (page: Page) => page.getByRole("img", { name: "Done:" });
 
 async function expectTotals(
@@ -25,12 +26,17 @@ test("a visitor sees a failover on the second click, and then votes and words un
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto(server.origin);
   await page.getByRole("link", { name: "Try it alone" }).click();
-  await page.getByRole("button", { name: "Close Mumbai" }).click();
+  await expect(headline(page)).toHaveText("Close Mumbai’s tab.");
+  await expect(wanted(page)).toHaveAccessibleName("Close Mumbai");
+  await wanted(page).click();
   await expect(headline(page)).toHaveText(/^\w+ took over in /);
   await expect(page.getByText(/Mumbai gave up.*lease/)).toBeVisible();
   await expectTotals(page, cities.slice(1), 3);
   await expect(page.locator("[data-result=failover]")).toBeVisible();
   await expect(page.locator("[data-timer=mumbai]")).toContainText("said goodbye");
+  await page.getByRole("button", { name: "Next: Lose a saved vote" }).click();
+  await expect(headline(page)).toHaveText(/^Turn off \w+’s Wi-Fi/);
+  await expect(wanted(page)).toHaveRole("switch");
 
   await page.getByRole("radio", { name: "Active-active" }).check();
   await expect(page.getByText("empty data")).toBeVisible();
@@ -39,7 +45,7 @@ test("a visitor sees a failover on the second click, and then votes and words un
   await expect(page.getByRole("img", { name: "6 links, of which 3 are down" })).toBeVisible();
   for (const name of ["Vote", "Vote", "Sentence", "soggy"])
     await tab(page, "Tokyo").getByRole("button", { name }).click();
-  await expect(page.getByText("Now vote in Mumbai,")).toBeVisible();
+  await expect(headline(page)).toHaveText("Now vote in Mumbai too.");
   for (const name of ["polite", "Back to the counter", "Vote"])
     await tab(page, "Mumbai").getByRole("button", { name }).click();
   await expectTotals(page, ["Mumbai"], 1, 1);
@@ -47,8 +53,7 @@ test("a visitor sees a failover on the second click, and then votes and words un
   await wifi(page, "Tokyo").click();
   await expect(headline(page)).toHaveText(/CRDT\D+3\D+Last-write-wins\D+1\b/);
   await expectTotals(page, cities, 3, 1);
-  for (const city of cities)
-    await expect(tab(page, city).getByRole("deletion")).toContainText("2 from Tokyo at");
+  await expect(page.locator("[data-rule=lww] [data-part=lost]")).toHaveText("2 lost");
   await tab(page, "Virginia").getByRole("button", { name: "Sentence" }).click();
   for (const city of cities) {
     await expect(tab(page, city).getByRole("figure", { name: "CRDT" }).locator("p")).toHaveText(
@@ -67,12 +72,12 @@ test("a visitor sees a failover on the second click, and then votes and words un
 test("it works on a phone, by keyboard and in another order", async ({ page, server }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(`${server.origin}/try`);
-  await expect(headline(page)).toHaveText(/^Mumbai .*primary/);
+  await expect(headline(page)).toHaveText("Close Mumbai’s tab.");
   await page.getByRole("radio", { name: "Active-passive" }).press("ArrowRight");
   await expect(ticks(page)).toHaveCount(1);
   await page.keyboard.press("ArrowRight");
-  await expect(headline(page)).toHaveText(/ is the leader\.$/);
-  const [leader = ""] = (await headline(page).textContent())?.split(" ") ?? [];
+  await expect(page.getByText(/ is the leader\./)).toBeVisible();
+  const [, leader] = /^Close (\w+)’s tab/.exec((await headline(page).textContent()) ?? "") ?? [];
   await page.getByRole("button", { name: `Close ${leader}` }).press("Enter");
   await expect(headline(page)).toContainText("took over in");
   await expect(headline(page)).toBeInViewport();
@@ -92,7 +97,7 @@ test("a vote's marks are the messages that were sent, and one at an offline prim
 }, async ({ page, server }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.goto(`${server.origin}/try`);
-  await expect(headline(page)).toHaveText(/^Mumbai .*primary/);
+  await expect(headline(page)).toHaveText("Close Mumbai’s tab.");
   // A keep-alive shows that the first votes are no longer being resent.
   for (const to of ["coordinator", "frankfurt", "virginia", "tokyo"])
     await page.waitForFunction(
@@ -121,12 +126,17 @@ test("a vote's marks are the messages that were sent, and one at an offline prim
   }).toPass({ timeout: 10_000 });
 
   await wifi(page, "Mumbai").click();
+  // A slow reader votes only after the failover.
+  await expect(page.locator("[data-timer=mumbai]")).toContainText("timed out");
+  await expect(headline(page)).toHaveText("Now vote in Mumbai.");
+  await expect(tab(page, "Mumbai").locator("html")).toHaveAttribute("data-wants-vote");
   await vote.click();
   await expect(mark(page, "[data-message=write][data-lost]")).toBeAttached();
   await expect(mark(page, "[data-to=coordinator][data-lost]")).toBeAttached();
   await expect(page.getByText("Now turn Mumbai’s Wi-Fi back on.")).toBeVisible();
   await wifi(page, "Mumbai").click();
   await expect(tab(page, "Mumbai").getByText("1 vote was saved, then lost.")).toBeVisible();
+  await expect(tab(page, "Mumbai").locator("[data-part=lost]")).toHaveAttribute("data-count", "1");
   await tab(page, "Mumbai").getByRole("button", { name: "Continue" }).click();
   await expectTotals(page, cities, 4);
   await expect(ticks(page)).toHaveCount(1);

@@ -31,7 +31,7 @@ async function film(page: Page, play: () => Promise<void>): Promise<readonly Sho
 }
 
 async function playTry(page: Page): Promise<void> {
-  // A real click waits for the page to settle, which can outlast the lease.
+  // A real click waits for the page to settle, which would lengthen the film.
   const wifi = (city: string) => page.getByRole("switch", { name: `Wi-Fi ${city}` }).dispatchEvent("click");
   async function vote(...cities: readonly string[]): Promise<void> {
     for (const city of cities) {
@@ -54,7 +54,7 @@ async function playTry(page: Page): Promise<void> {
   await wifi("Mumbai");
   await hold("before any replica", 3);
   await page.getByRole("radio", { name: "Active-active" }).check();
-  await hold("Every site takes writes.", 1);
+  await hold("Turn off Tokyo’s Wi-Fi.", 1);
   await wifi("Tokyo");
   await hold("Now vote in", 0.5);
   await vote("Tokyo", "Tokyo", "Tokyo", "Mumbai", "Mumbai");

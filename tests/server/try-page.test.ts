@@ -1,75 +1,113 @@
 import { expect, test } from "vitest";
 import { switchCommand } from "@/app/_shared/fault-controls/architecture";
-import { progressOf } from "@/app/(sandbox)/try/_components/progress";
-import { dropsAfter, headerOf, noDrops } from "@/app/(sandbox)/try/_components/story";
+import { guideOf } from "@/app/(sandbox)/try/_components/guide";
+import { steps, withoutFencing } from "@/app/(sandbox)/try/_components/steps";
+import { dropsAfter, noDrops, storyOf } from "@/app/(sandbox)/try/_components/story";
 import { checkBoardAtEveryTick } from "./board-check";
 import { inOpenLab, type OpenLab } from "./open-lab";
 
-/** Returns a reader of the page, which remembers what has been done as the page does. */
+/** Returns a reader of the page, which remembers what has been done and read as the page does. */
 function openPage(lab: OpenLab) {
-  let tried: readonly string[] = [];
-  return (state = { isServerAway: false, isReady: true }) => {
-    const snapshot = lab.lab().snapshot();
-    const { all, next, done } = progressOf(snapshot, lab.pod(), tried);
-    tried = done;
-    return {
-      ...headerOf(snapshot, lab.pod(), { ...state, drops: noDrops }),
-      done: all.flatMap(({ title }, i) => (done.includes(title) ? i + 1 : [])),
-      hint: next?.hint,
-    };
-  };
+  let done: readonly string[] = [];
+  let read: string | null = null;
+  function page(state = { isServerAway: false, isReady: true }) {
+    const guide = guideOf(lab.lab().snapshot(), lab.pod(), { ...state, drops: noDrops, done, read });
+    done = guide.done;
+    return { ...guide, done: steps.flatMap(({ title }, i) => (done.includes(title) ? i + 1 : [])) };
+  }
+  function next() {
+    read = page().outcome ?? null;
+    return page();
+  }
+  return Object.assign(page, { next });
 }
 
-test("a visitor is led through a failover and a merge", () =>
-  inOpenLab({ preset: "postgres-async", students: 4 }, async (lab) => {
+const inTryLab = (play: (lab: OpenLab, page: ReturnType<typeof openPage>) => Promise<void>) =>
+  inOpenLab({ preset: "postgres-async", students: 4, latencyMs: 400 }, async (lab) => {
+    await lab.command({ do: "configure", cluster: withoutFencing });
+    await play(lab, openPage(lab));
+  });
+
+test("the headline leads a visitor through a failover and a merge, and each outcome waits to be read", () =>
+  inTryLab(async (lab, page) => {
     checkBoardAtEveryTick(lab);
-    const page = openPage(lab);
-    expect(page()).toMatchObject({ done: [], hint: "Press ✕ on Mumbai, and watch the other tabs." });
-    expect(page().filler).toContain("Each tab is a data centre");
+    expect(page()).toMatchObject({
+      done: [],
+      context: "Step 1 of 4 · Mumbai is the primary.",
+      headline: "Close Mumbai’s tab.",
+      press: { site: "mumbai", control: "crash" },
+    });
     lab.phone(0).close(true);
-    await lab.time.sleep(3_000);
-    expect(page()).toMatchObject({ done: [1], hint: "Turn off Frankfurt’s Wi-Fi, and vote there at once." });
-    expect(page().headline).toMatch(/^Frankfurt took over/);
+    await lab.time.sleep(30_000);
+    expect(page()).toMatchObject({ done: [1], headline: expect.stringMatching(/^Frankfurt took over/) });
     expect(page().detail).not.toContain("So far");
+    expect(page.next()).toMatchObject({
+      context: expect.stringMatching(/^Step 2 of 4 · Frankfurt took over/),
+      headline: "Turn off Frankfurt’s Wi-Fi, and vote there.",
+      press: { site: "frankfurt", control: "isolate" },
+    });
 
     await lab.phone(0).reopen();
     await lab.time.sleep(2_000);
     await lab.command(switchCommand("active-active"));
-    expect(page().hint).toContain("Turn off one tab’s Wi-Fi");
+    expect(page().headline).toBe("Turn off Tokyo’s Wi-Fi.");
     await lab.command({ do: "isolate", site: "tokyo" });
-    await lab.vote(0, 1);
-    expect(page().hint).toContain("Now vote in Tokyo,");
+    await lab.vote(0);
+    await lab.vote(1);
+    expect(page()).toMatchObject({ headline: "Now vote in Tokyo too.", press: { control: "vote" } });
     await lab.vote(3);
-    expect(page()).toMatchObject({ done: [1, 3], hint: expect.stringContaining("turn the Wi-Fi back on") });
+    expect(page()).toMatchObject({ done: [1, 3], headline: "Now turn Tokyo’s Wi-Fi back on." });
     await lab.command({ do: "reconnect", site: "tokyo" });
     expect(page()).toMatchObject({
       done: [1, 3, 4],
-      hint: "Switch to active-passive first.",
       headline: "The CRDT kept all 3 votes cast apart. Last-write-wins kept 1.",
     });
+    expect(page.next()).toMatchObject({ headline: "Switch to active-passive.", mode: "active-passive" });
   }));
 
 test("a visitor who switches first is asked to go offline, and simultaneous votes do not count as that", () =>
   inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
     await Promise.all([lab.vote(0), lab.vote(1)]);
     expect(openPage(lab)()).toMatchObject({
-      headline: "The CRDT kept 2 votes. Last-write-wins kept 1.",
+      context: expect.stringContaining("The CRDT kept 2 votes. Last-write-wins kept 1."),
       done: [3],
-      hint: expect.stringContaining("Turn off"),
+      headline: "Turn off Tokyo’s Wi-Fi.",
     });
   }));
 
-test("a vote at an offline primary is lost once it reconnects, which does not count as closing its tab", () =>
-  inOpenLab({ preset: "postgres-async", students: 4 }, async (lab) => {
-    const page = openPage(lab);
-    await lab.command({ do: "isolate", site: "mumbai" }, 0);
-    await lab.vote(0);
+test.each([0, 10_000, 120_000])(
+  "a vote cast %i ms after the primary went offline is lost, which counts only once it has reconnected",
+  (waitMs) =>
+    inTryLab(async (lab, page) => {
+      await lab.command({ do: "isolate", site: "mumbai" }, waitMs);
+      expect(page()).toMatchObject({
+        headline: "Now vote in Mumbai.",
+        detail: expect.stringContaining("no fencing"),
+      });
+      await lab.vote(0);
+      await lab.time.sleep(3_000);
+      expect(page()).toMatchObject({ done: [], headline: "Now turn Mumbai’s Wi-Fi back on." });
+      await lab.command({ do: "reconnect", site: "mumbai" });
+      expect(page().done).toEqual([2]);
+      expect(page().headline).toContain("It never received 1 saved write.");
+    }),
+);
+
+test("a visitor who reconnects without voting is asked to try again with the new primary", () =>
+  inTryLab(async (lab, page) => {
+    lab.phone(0).close(true);
     await lab.time.sleep(3_000);
-    expect(page()).toMatchObject({ done: [], hint: "Now turn Mumbai’s Wi-Fi back on." });
-    expect(page().filler).toBeUndefined();
-    await lab.command({ do: "reconnect", site: "mumbai" });
-    expect(page().done).toEqual([2]);
-    expect(page().headline).toContain("It never received 1 saved write.");
+    page();
+    await lab.command({ do: "isolate", site: "frankfurt" });
+    await lab.command({ do: "reconnect", site: "frankfurt" });
+    expect(page.next()).toMatchObject({ done: [1], headline: "Turn off Virginia’s Wi-Fi, and vote there." });
+  }));
+
+test("a visitor with one tab left is asked to reopen another", () =>
+  inTryLab(async (lab, page) => {
+    for (const replica of [1, 2, 3]) lab.phone(replica).close(true);
+    await lab.time.sleep(5_000);
+    expect(page()).toMatchObject({ headline: "Reopen Frankfurt.", press: { control: "restart" } });
   }));
 
 test("the cluster is not described while its tabs start or the server is unreachable", () =>
@@ -78,17 +116,6 @@ test("the cluster is not described while its tabs start or the server is unreach
     expect(page({ isServerAway: false, isReady: false }).headline).toBe("Starting four data centres…");
     for (const isReady of [true, false])
       expect(page({ isServerAway: true, isReady }).headline).toBe("The lab server is unreachable.");
-  }));
-
-test("a visitor who votes too late learns that the lease expired, and can try again", () =>
-  inOpenLab({ preset: "postgres-async", students: 4, latencyMs: 400 }, async (lab) => {
-    const page = openPage(lab);
-    await lab.command({ do: "isolate", site: "mumbai" });
-    await lab.vote(0);
-    expect(page().hint).toMatch(/^Too late: its lease/);
-    await lab.command({ do: "reconnect", site: "mumbai" });
-    expect(page().done).toEqual([]);
-    expect(progressOf(lab.lab().snapshot(), lab.pod(), []).all[1]?.hint).toContain("Turn off Frankfurt’s");
   }));
 
 test("the headline describes whichever of the votes and the sentence was merged last", () =>
@@ -102,7 +129,7 @@ test("the headline describes whichever of the votes and the sentence was merged 
         pagePreviews: pod.sites.map(({ id }) => ({ pod: pod.id, site: id, merge })),
       };
       drops = dropsAfter(drops, snapshot, pod);
-      return headerOf(snapshot, pod, { isServerAway: false, isReady: true, drops }).headline;
+      return storyOf(snapshot, pod, drops).headline;
     }
     await Promise.all([lab.vote(0), lab.vote(1)]);
     expect(headlineWith(1)).toContain("2 votes");

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import type { ClusterMode } from "@/lib/protocol/cluster";
+import type { ClusterMode, ClusterPatch } from "@/lib/protocol/cluster";
 import type { Command } from "@/lib/protocol/lab/command";
 import { Choice } from "../ui/choice";
 
@@ -11,16 +11,19 @@ const architectures = [
 ] as const;
 
 /** Starts the same students on empty data, under the architecture's usual system. */
-export function switchCommand(mode: ClusterMode): Command {
-  return { do: "reset", cluster: { preset: architectures.find(({ value }) => value === mode)?.preset } };
+export function switchCommand(mode: ClusterMode, settings: ClusterPatch = {}): Command {
+  const preset = architectures.find(({ value }) => value === mode)?.preset;
+  return { do: "reset", cluster: { preset, ...settings } };
 }
 
 /** Shows a choice from the click until `onChoose` has carried it out. Nothing is selected under any other kind of system. */
 export function ArchitectureChoice({
   mode,
+  wanted,
   onChoose,
 }: {
   readonly mode: ClusterMode;
+  readonly wanted?: ClusterMode | undefined;
   readonly onChoose: (mode: ClusterMode) => Promise<boolean>;
 }) {
   const [chosen, setChosen] = useState<ClusterMode | null>(null);
@@ -36,6 +39,7 @@ export function ArchitectureChoice({
       size="toolbar"
       options={architectures}
       value={chosen ?? mode}
+      wanted={wanted}
       onChange={(next) => void choose(next)}
     />
   );

@@ -14,13 +14,15 @@ import { type FrameRef, SeatFrame, scriptIn } from "./seat-frame";
 /** How long a closed tab's frame is kept if the server never confirms that its seat has left. */
 const farewellMs = 1_000;
 
+export type Control = HandStep["do"] | "vote";
+
 type Props = {
   readonly lab: LabSnapshot;
   readonly frame: FrameRef;
   /** Undefined until the frame has a seat. */
   readonly student: Student | undefined;
-  /** What the lesson is asking this student to do. */
-  readonly request: HandStep["do"] | undefined;
+  /** What the lesson or the guide is asking this student to do. */
+  readonly request: Control | undefined;
   readonly run: RunCommands;
   readonly onChange: (student: Student) => void;
 };
@@ -41,6 +43,10 @@ export function StudentTab({ lab, frame, student, request, run, onChange }: Prop
   }
   const [isUnplugged, setUnplugged] = useState(false);
   const keyboard = useFocusHandOver(isClosed);
+  // The Vote button is in the frame, whose document is replaced when the tab is reopened.
+  useEffect(() => {
+    frame.current?.contentDocument?.documentElement?.toggleAttribute("data-wants-vote", request === "vote");
+  });
 
   function setClosed(event: MouseEvent, shouldClose: boolean): void {
     if (student === undefined) return;
@@ -76,14 +82,14 @@ export function StudentTab({ lab, frame, student, request, run, onChange }: Prop
       data-node={student?.site}
       className={cx(
         "@container flex size-full min-h-0 flex-col overflow-hidden rounded-2xl border border-outline bg-surface",
-        request !== undefined && "ring-4 ring-text",
+        lab.lesson !== null && request !== undefined && "ring-4 ring-text",
         lab.lesson === null &&
           !isClosed &&
           lab.pods[0]?.situation.primary === student?.site &&
           "ring-3 ring-primary",
       )}
     >
-      <div className="flex h-11 @max-[13rem]:h-9 @max-[13rem]:px-0.5 shrink-0 items-center bg-sunken pr-1 pl-2">
+      <div className="flex h-11 @max-[13rem]:pl-0.5 shrink-0 items-center bg-sunken pr-1 pl-2">
         <SiteIcon
           state={isClosed ? "dead" : markOf(lab, student)}
           variant={lab.pods[0] && markVariantOf(lab.pods[0].view)}
@@ -105,11 +111,8 @@ export function StudentTab({ lab, frame, student, request, run, onChange }: Prop
               type="button"
               aria-label={`Close ${name}`}
               title={`Close ${name}`}
-              className={cx(
-                controlClass,
-                "w-9 justify-center",
-                request === "crash" ? wantedClass : "hover:bg-line",
-              )}
+              data-wanted={request === "crash" || undefined}
+              className={`${controlClass} w-9 justify-center`}
               onClick={(event) => setClosed(event, true)}
             >
               <X aria-hidden="true" className="size-4.5" />
@@ -140,10 +143,8 @@ export function StudentTab({ lab, frame, student, request, run, onChange }: Prop
           <button
             ref={keyboard.target}
             type="button"
-            className={cx(
-              "min-h-12 rounded-2xl border-2 border-text px-5 text-words font-strong @max-[13rem]:px-2 @max-[13rem]:text-note",
-              request === "restart" || request === "heal" ? wantedClass : "bg-surface",
-            )}
+            data-wanted={request === "restart" || request === "heal" || undefined}
+            className="min-h-12 rounded-2xl border-2 border-text bg-surface px-5 text-words font-strong data-wanted:bg-text data-wanted:text-canvas @max-[13rem]:px-2 @max-[13rem]:text-note"
             onClick={(event) => !isLeaving && setClosed(event, false)}
           >
             Reopen {name}
@@ -154,8 +155,8 @@ export function StudentTab({ lab, frame, student, request, run, onChange }: Prop
   );
 }
 
-const controlClass = "flex h-9 shrink-0 items-center rounded-full";
-const wantedClass = "bg-text text-canvas";
+const controlClass =
+  "flex h-9 shrink-0 items-center rounded-full hover:bg-line data-wanted:bg-surface data-wanted:ring-3";
 
 function WifiSwitch({
   city,
@@ -174,11 +175,8 @@ function WifiSwitch({
       role="switch"
       aria-checked={isOn}
       aria-label={`Wi-Fi ${city}`}
-      className={cx(
-        controlClass,
-        "gap-x-1 px-1.5 text-base @max-[13rem]:flex-col @max-[13rem]:text-xs",
-        isWanted ? wantedClass : "hover:bg-line",
-      )}
+      data-wanted={isWanted || undefined}
+      className={`${controlClass} gap-x-1 px-2 text-base @max-[13rem]:flex-col @max-[13rem]:text-xs`}
       onClick={onToggle}
     >
       Wi-Fi

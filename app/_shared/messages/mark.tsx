@@ -4,7 +4,7 @@ import type { Flight } from "@/lib/cluster/runtime/flights";
 import { must } from "@/lib/kernel/assert";
 import { cx } from "../ui/cx";
 import { follow, type Point } from "./routes";
-import { isPulse, shownMsOf } from "./traffic";
+import { shownMsOf, travelMsOf } from "./traffic";
 
 type Props = {
   readonly flight: Flight;
@@ -27,10 +27,9 @@ function Mark({ flight, isLabelled, path, nowMs, speed }: Props) {
   const { kind, label, from, to, isLost, isRoutine } = flight;
   const element = useRef<HTMLSpanElement>(null);
   const isControl = from === "coordinator" || to === "coordinator";
-  const travels = speed > 0 && !isPulse(flight);
   // Short of the middle of a shared wire, so that the two directions do not cover each other.
   const rest = path.length > 2 ? 0.35 : 0.5;
-  const corners = follow(path, travels && !isLost ? 1 : rest);
+  const corners = follow(path, speed > 0 && !isLost ? 1 : rest);
   const transform = translate(must(corners.at(-1), "a path has an end").at);
   useLayoutEffect(() => {
     if (speed === 0) return;
@@ -38,15 +37,15 @@ function Mark({ flight, isLabelled, path, nowMs, speed }: Props) {
     const journey = corners.map(({ at, share }) => ({
       transform: translate(at),
       opacity: 1,
-      offset: Math.min(1, (share * flight.tookMs) / shownMs),
+      offset: Math.min(1, (share * travelMsOf(flight)) / shownMs),
     }));
-    const animation = element.current?.animate(
-      travels ? [...journey, { transform, opacity: 1 }] : { opacity: [1, 1, 1, 0] },
-      { delay: (flight.sentMs - nowMs) / speed, duration: shownMs / speed },
-    );
+    const animation = element.current?.animate([...journey, { transform, opacity: 1 }], {
+      delay: (flight.sentMs - nowMs) / speed,
+      duration: shownMs / speed,
+    });
     return () => animation?.cancel();
   });
-  const hasChip = isLabelled && !(isRoutine && isControl);
+  const hasChip = isLabelled && label !== "" && !(isRoutine && isControl);
   const isNewWrite = kind === "write" && !isRoutine;
   const text = kind === "write" && isRoutine ? "resend" : label;
   const arrow = arrowOf(path);
@@ -69,7 +68,7 @@ function Mark({ flight, isLabelled, path, nowMs, speed }: Props) {
         <span
           className={cx(
             "rounded-md px-1.5",
-            isRoutine && "max-md:hidden",
+            !isNewWrite && "max-md:hidden",
             isNewWrite
               ? "bg-replica py-0.5 font-strong text-replica-ink"
               : "border border-outline bg-surface",
@@ -79,7 +78,7 @@ function Mark({ flight, isLabelled, path, nowMs, speed }: Props) {
         </span>
       )}
       {isLost && <X className="size-4.5 rounded-full bg-text stroke-3 p-0.5 text-canvas" />}
-      {!isLost && (!hasChip || isRoutine) && (
+      {!isLost && (!hasChip || !isNewWrite) && (
         <span
           className={cx(
             "rounded-full",
@@ -105,6 +104,6 @@ function Mark({ flight, isLabelled, path, nowMs, speed }: Props) {
 function arrowOf(path: readonly Point[]): string {
   const [x, y] = must(path[0], "a path has a start");
   const [endX, endY] = must(path.at(-1), "a path has an end");
-  if (x === endX) return endY > y ? "↓" : "↑";
+  if (Math.abs(endX - x) < Math.abs(endY - y)) return endY > y ? "↓" : "↑";
   return endX > x ? "→" : "←";
 }

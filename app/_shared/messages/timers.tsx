@@ -34,7 +34,7 @@ export function Timers({ pod, sites, traffic, className }: Props) {
         className,
       )}
     >
-      <div className="px-4 text-muted @max-3xs:text-center">
+      <div className="px-2.5 text-muted @2xl:px-4">
         <b className="mr-1 font-strong text-text md:text-base">
           {isRaft ? (
             <Term id="leader-election">Election timers</Term>
@@ -42,13 +42,13 @@ export function Timers({ pod, sites, traffic, className }: Props) {
             <Term id="coordinator">Coordinator</Term>
           )}
         </b>{" "}
-        <span className="@max-3xs:sr-only">
+        <span className={isRaft ? "@max-md:sr-only" : undefined}>
           {isRaft
             ? "restart at each heartbeat from the leader. The first site to time out asks the others to elect it."
-            : `gives up on a site that sends no heartbeat (“I am alive”) for ${timeoutMs / 1000} s.`}
+            : `gives up on a site after ${timeoutMs / 1000}\u00a0s without a heartbeat.`}
         </span>
       </div>
-      <div className="grid gap-x-1 gap-y-0.5 @2xl:gap-x-3.5 @max-3xs:grid-cols-2 @max-3xs:px-1.5 @3xs:mt-1 @3xs:auto-cols-fr @3xs:grid-flow-col">
+      <div className="mt-1 grid gap-x-2 gap-y-0.5 @max-2xl:grid-cols-2 @max-2xl:px-1.5 @2xl:auto-cols-fr @2xl:grid-flow-col @2xl:gap-x-3.5">
         {timers.map(({ site, share, text }) => (
           <p
             key={site}
@@ -62,8 +62,8 @@ export function Timers({ pod, sites, traffic, className }: Props) {
                 text === "" ? "bg-outline/60" : "bg-suspect/45",
               )}
             />
-            <span className={text === "" ? "@3xs:sr-only" : "sr-only"}>{namesOf(pod)(site)} </span>
-            {text}
+            {namesOf(pod)(site)}
+            {text && `: ${text}`}
           </p>
         ))}
       </div>

@@ -13,16 +13,12 @@ export type MessageTraffic = {
   readonly speed: number;
 };
 
-/** The eye cannot follow a faster message, so it pulses in place. */
-export const isPulse = ({ tookMs }: Flight) => tookMs < 100;
-const pulseMs = 450;
+/** The eye cannot follow a message that takes under 100 ms, so it is drawn as if it took longer. */
+export const travelMsOf = ({ tookMs }: Flight) => (tookMs < 100 ? 400 : tookMs);
 /** How long a lost message rests at the cut, and a still picture prefers news to keep-alives. */
 export const lingerMs = 1000;
 
-export function shownMsOf(flight: Flight): number {
-  if (flight.isLost) return lingerMs;
-  return isPulse(flight) ? pulseMs : flight.tookMs;
-}
+export const shownMsOf = (flight: Flight) => (flight.isLost ? lingerMs : travelMsOf(flight));
 
 export function movingFlights({ flights, nowMs, untilMs }: MessageTraffic): readonly Flight[] {
   return flights.filter((flight) => flight.sentMs <= untilMs && nowMs < flight.sentMs + shownMsOf(flight));

@@ -6,7 +6,7 @@ import type { NodeId, SiteId } from "@/lib/protocol/ids";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { useMotion, useSize } from "../ui/use-size";
 import { MessageMark } from "./mark";
-import { type Box, type Point, type Route, routeToCoordinator } from "./routes";
+import type { Box, Point, Routes } from "./routes";
 import type { MessageTraffic } from "./traffic";
 import { lastFlights, movingFlights } from "./traffic";
 
@@ -14,7 +14,7 @@ type Props = {
   readonly pod: PodSnapshot;
   readonly sites: readonly SiteId[];
   readonly traffic: MessageTraffic;
-  readonly route: Route;
+  readonly routes: Routes;
 };
 
 /** Two directions that follow the same line have the same `id`. */
@@ -25,16 +25,19 @@ type Wire = {
   readonly path: readonly Point[];
 };
 
-/** Draws links and their messages between the elements of its parent that have a `data-node`, and behind them. */
-export function Wires({ pod, sites, traffic, route }: Props) {
+/** Draws links and their messages between the elements of its parent that have a `data-node`, or a board's rows. */
+export function Wires({ pod, sites, traffic, routes }: Props) {
   const layer = useRef<HTMLDivElement>(null);
   const size = useSize(layer);
   const [wires, setWires] = useState<readonly Wire[]>([]);
   const { mode } = pod.view.cluster;
   // biome-ignore lint/correctness/useExhaustiveDependencies: these are what moves the nodes.
   useLayoutEffect(() => {
-    if (layer.current) setWires(measureWires(layer.current, sites, route));
-  }, [size, sites.join(), mode, route]);
+    if (layer.current === null) return;
+    const measured = measureWires(layer.current, sites, routes);
+    // New paths would restart every message's animation.
+    setWires((old) => (JSON.stringify(old) === JSON.stringify(measured) ? old : measured));
+  }, [size, sites.join(), pod, routes]);
 
   const speed = useMotion() ? traffic.speed : 0;
   const wireOf = ({ from, to }: Flight) => wires.find((wire) => wire.from === from && wire.to === to);
@@ -98,17 +101,21 @@ export function Wires({ pod, sites, traffic, route }: Props) {
   );
 }
 
-function measureWires(layer: HTMLElement, sites: readonly SiteId[], route: Route): readonly Wire[] {
-  const { x, y, height } = layer.getBoundingClientRect();
+function measureWires(layer: HTMLElement, sites: readonly SiteId[], routes: Routes): readonly Wire[] {
+  const { x, y, width, height } = layer.getBoundingClientRect();
   function boxOf(node: NodeId): Box | undefined {
-    const box = layer.parentElement?.querySelector(`[data-node="${node}"]`)?.getBoundingClientRect();
+    const element = layer.parentElement?.querySelector(`[data-node="${node}"], [data-site="${node}"]`);
+    const box = element?.getBoundingClientRect();
     return box && { left: box.left - x, top: box.top - y, bottom: box.bottom - y, width: box.width };
   }
-  const ends = sites.flatMap((site, index) => {
-    const box = boxOf(site);
-    return box ? { ...box, site, index } : [];
-  });
-  const space = { count: ends.length, height, rows: new Set(ends.map(({ top }) => top)).size };
+  const ends = sites
+    .flatMap((site) => {
+      const box = boxOf(site);
+      return box ? { ...box, site } : [];
+    })
+    .sort((a, b) => a.top - b.top || a.left - b.left)
+    .map((end, index) => ({ ...end, index }));
+  const space = { count: ends.length, width, height, rows: new Set(ends.map(({ top }) => top)).size };
   const coordinator = boxOf("coordinator");
   const wire = (from: NodeId, to: NodeId, path: readonly Point[]) => ({
     from,
@@ -117,9 +124,9 @@ function measureWires(layer: HTMLElement, sites: readonly SiteId[], route: Route
     id: path.toSorted().join(),
   });
   return ends.flatMap((a) => {
-    const peers = ends.filter((b) => b !== a).map((b) => wire(a.site, b.site, route(a, b, space)));
-    if (coordinator === undefined) return peers;
-    const path = routeToCoordinator(a, coordinator);
+    const peers = ends.filter((b) => b !== a).map((b) => wire(a.site, b.site, routes.between(a, b, space)));
+    const path = coordinator && routes.toCoordinator?.(a, coordinator, space);
+    if (!path) return peers;
     return [...peers, wire(a.site, "coordinator", path), wire("coordinator", a.site, path.toReversed())];
   });
 }

@@ -40,11 +40,3 @@ export function commentaryOf(pod: PodSnapshot, cities: LabSnapshot["cities"] = [
   if (isMerging) return { headline: "The sides are merging.", detail };
   return { headline: comparison ? describeTotals(comparison) : connectedHeadline(pod, cities), detail };
 }
-
-/** The last failover, unless something has been repaired since the primary failed: that would be the newer story. */
-export function currentFailoverOf({ latest, situation }: PodSnapshot) {
-  const { failover, primarySinceMs = 0, repairedMs = 0 } = latest ?? {};
-  return failover?.to === situation.primary && repairedMs < primarySinceMs - failover.tookMs
-    ? failover
-    : null;
-}

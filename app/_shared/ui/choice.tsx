@@ -12,6 +12,7 @@ export function Choice<T extends string>({
   label,
   options,
   value,
+  wanted,
   onChange,
   hideLabel = false,
   size = "normal",
@@ -19,6 +20,8 @@ export function Choice<T extends string>({
   readonly label: string;
   readonly options: readonly { readonly value: T; readonly text: string }[];
   readonly value: T;
+  /** The option that a guide asks for. */
+  readonly wanted?: T | undefined;
   readonly onChange: (value: T) => void;
   readonly hideLabel?: boolean;
   /** `thumb` has touch-sized targets. */
@@ -40,8 +43,9 @@ export function Choice<T extends string>({
         {options.map((option) => (
           <label
             key={option.value}
+            data-wanted={option.value === wanted || undefined}
             className={cx(
-              "relative inline-flex items-center",
+              "relative inline-flex items-center data-wanted:text-text data-wanted:inset-ring-3",
               sizes[size],
               "has-focus-visible:outline-2 has-focus-visible:outline-offset-2 has-focus-visible:outline-accent",
               option.value === value ? "bg-text text-canvas" : "text-muted hover:text-text",

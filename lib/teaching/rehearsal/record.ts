@@ -8,17 +8,20 @@ import type { ActSnapshot } from "../../protocol/lab/lesson";
 import type { PodSnapshot } from "../../protocol/lab/snapshot";
 import type { Verb } from "../../protocol/verb";
 import { describeAction } from "../lesson/labels";
-import type { Act, Lesson } from "../lesson/schema";
+import type { Lesson } from "../lesson/schema";
 import { lessonSnapshot } from "../lesson/snapshot";
 import type { ActRun } from "../lesson/state";
 import { lobby } from "../lesson/state";
 import { resultIn, simulateAct } from "./play";
 
 /** Playback waits at a frame with an `action`, which is what happens next. */
-export type ActFrame = { readonly pod: PodSnapshot; readonly action?: string };
+export type ActFrame = {
+  readonly pod: PodSnapshot;
+  readonly step: "break" | "see";
+  readonly action?: string;
+};
 export type RecordedAct = {
   readonly frames: readonly ActFrame[];
-  /** Empty unless the act is about heartbeats, leases or elections. */
   readonly flights: readonly Flight[];
   readonly run: ActRun;
 };
@@ -26,7 +29,6 @@ export type RecordedAct = {
 /** As many as the largest cluster in the course needs. */
 const students = 5;
 const ticksPerFrame = 3;
-const picturesOfMessages: readonly Act["picture"][] = ["heartbeats", "flapping", "lease", "pause", "raft"];
 
 export function recordAct(lesson: Lesson, id: string, option = 0): RecordedAct {
   const index = lesson.acts.findIndex((act) => act.id === id);
@@ -39,28 +41,30 @@ export function recordAct(lesson: Lesson, id: string, option = 0): RecordedAct {
     students,
     option,
     isBrief: true,
-    ...(picturesOfMessages.includes(act.picture) && { flights }),
+    flights,
     look({ run }, snapshot, verbs) {
       ticks += 1;
       if (verbs.length === 0 && ticks % ticksPerFrame > 0 && run?.step !== "explain") return;
-      frames.push({ pod: snapshot(), ...(verbs.length > 0 && { action: actionLabel(verbs) }) });
+      // A frame is taken before its verbs are performed, so the last fault still belongs to the break.
+      const step = run?.step === "break" || verbs.length > 0 ? "break" : "see";
+      frames.push({ pod: snapshot(), step, ...(verbs.length > 0 && { action: actionLabel(verbs) }) });
     },
   });
   assert(simulation.ok, "every act of the course runs with this class");
   const result = resultIn(act, simulation.value);
   const last = withStaleReadsOf(simulation.value.snapshot(), must(frames.pop(), "a frame").pod);
   return {
-    frames: [...frames, { pod: last }],
+    frames: [...frames, { pod: last, step: "see" }],
     flights: flights.flatMap(asShownInAct),
     run: { ...simulation.value.run, result },
   };
 }
 
-/** Clients' requests would bury the heartbeats, and entry numbers count background writes, which the board leaves out. */
+/** Clients' requests would bury the heartbeats. A whole class writes, so only the rare messages have room for a label. */
 function asShownInAct(flight: Flight): readonly Flight[] {
   const { kind } = flight;
   if (kind === "request" || kind === "reply") return [];
-  return [kind === "write" || kind === "ack" ? { ...flight, label: kind } : flight];
+  return [["election", "release", "promotion"].includes(kind) ? flight : { ...flight, label: "" }];
 }
 
 /** A read is judged some time after it ends, so the live count lacks the last ones. */

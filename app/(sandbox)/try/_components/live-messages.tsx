@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import { routeAround } from "@/app/_shared/messages/routes";
+import { aroundTabs } from "@/app/_shared/messages/routes";
 import { Timers } from "@/app/_shared/messages/timers";
 import type { MessageTraffic } from "@/app/_shared/messages/traffic";
 import { Wires } from "@/app/_shared/messages/wires";
@@ -49,9 +49,9 @@ export function LiveMessages({
         pod={pod}
         sites={sites}
         traffic={traffic}
-        className="col-span-full row-start-2 max-md:w-48 max-md:place-self-center md:row-start-1 md:mb-2 md:data-node:mb-10"
+        className="col-span-full row-start-1 mb-2 md:data-node:mb-10"
       />
-      <Wires pod={pod} sites={sites} traffic={traffic} route={routeAround} />
+      <Wires pod={pod} sites={sites} traffic={traffic} routes={aroundTabs} />
     </>
   );
 }

@@ -4,31 +4,21 @@ import { describeLowerBound, describeReason, lossWordsOf } from "@/app/_shared/s
 import { formatCount } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
-const introduction =
-  "Each tab is a data centre with its own disk. Vote, and watch the real messages travel between them.";
-
 const mergeRules =
   "A CRDT adds up every site’s count. Last-write-wins keeps only the newest total, and discards the others.";
 
-type PageState = { readonly isServerAway: boolean; readonly isReady: boolean; readonly drops: Drops };
-
-/** `filler` takes the place of a missing `detail`. */
-export function headerOf(
+/**
+ * The commentary, with what a class would read in the projector's footer or on the console. `outcome` names the
+ * result that it reports, if any.
+ */
+export function storyOf(
   lab: LabSnapshot,
   pod: PodSnapshot,
-  { isServerAway, isReady, drops }: PageState,
-): Commentary & { readonly filler?: string } {
-  if (isServerAway)
-    return { headline: "The lab server is unreachable.", detail: "This page will reconnect automatically." };
-  if (!isReady) return { headline: "Starting four data centres…", detail: null, filler: introduction };
-  return { ...storyOf(lab, pod, drops), ...(pod.situation.is === "healthy" && { filler: introduction }) };
-}
-
-/** The commentary, with what a class would read in the projector's footer or on the console. */
-function storyOf(lab: LabSnapshot, pod: PodSnapshot, drops: Drops): Commentary {
+  drops: Drops,
+): Commentary & { readonly outcome?: string } {
   const { situation, result, figures } = pod;
   const offline = offlinePrimaryOf(pod);
-  if (offline?.canWrite)
+  if (offline?.canWrite && offline.successor === null)
     return {
       headline: `${offline.city} ${offline.saved > 0 ? "still says “saved”" : "still takes votes"}. Nobody hears it.`,
       detail: "The coordinator cannot tell a silent primary from a slow one, so it waits for the timeout.",
@@ -36,6 +26,7 @@ function storyOf(lab: LabSnapshot, pod: PodSnapshot, drops: Drops): Commentary {
   const ofText = drops.textVersion === pod.faults.version && describeTextMerge(lab, pod);
   if (ofText && !result)
     return {
+      outcome: `${pod.id} text ${drops.textVersion}`,
       headline: ofText,
       detail:
         "Last-write-wins stores the sentence as one value, so it keeps only the copy that was edited last.",
@@ -49,6 +40,7 @@ function storyOf(lab: LabSnapshot, pod: PodSnapshot, drops: Drops): Commentary {
     figures.lostWrites > 0 &&
     `So far, ${atLeast}${formatCount(figures.lostWrites, "saved vote is", "saved votes are")} ${fate}.`;
   return {
+    ...(result && { outcome: `result ${result.id}` }),
     headline,
     detail:
       [
@@ -62,6 +54,10 @@ function storyOf(lab: LabSnapshot, pod: PodSnapshot, drops: Drops): Commentary {
   };
 }
 
+/** The record of the result that is on show, unless it belongs to an earlier cluster. */
+export const shownExperimentOf = ({ experiments }: LabSnapshot, { id, result }: PodSnapshot) =>
+  experiments?.find((each) => each.id === result?.id && each.pod === id);
+
 /** Null unless the cluster is whole and last-write-wins has dropped an edit. */
 export function describeTextMerge({ pagePreviews }: LabSnapshot, { situation }: PodSnapshot): string | null {
   const merge = pagePreviews?.[0]?.merge;
@@ -70,7 +66,7 @@ export function describeTextMerge({ pagePreviews }: LabSnapshot, { situation }: 
 }
 
 /** How much last-write-wins has dropped. If edits were the last to go, `textVersion` is the fault version at that time. */
-type Drops = { readonly votes: number; readonly edits: number; readonly textVersion: number | null };
+export type Drops = { readonly votes: number; readonly edits: number; readonly textVersion: number | null };
 export const noDrops: Drops = { votes: 0, edits: 0, textVersion: null };
 
 /** The sentence is not in the trace, so only a page that watches both kinds of merge can order them. */
@@ -93,9 +89,10 @@ export function offlinePrimaryOf({ view, faults, sites, sides }: PodSnapshot) {
     offline.find(({ id }) => id === view.primary) ?? offline.find(({ holding }) => holding?.log?.inherited);
   if (site === undefined || view.cluster.mode !== "active-passive") return null;
   return {
+    site: site.id,
     city: site.city,
     saved: sides.find(({ cities }) => cities.includes(site.id))?.saved ?? 0,
-    canWrite: view.primary === site.id && site.cannotWrite === null,
-    isReplaced: view.primary !== null && view.primary !== site.id,
+    canWrite: site.role === "primary" && site.cannotWrite === null,
+    successor: sites.find(({ id }) => id === view.primary && id !== site.id)?.city ?? null,
   };
 }

@@ -1,6 +1,6 @@
 "use client";
 
-import { createRef, useState } from "react";
+import { createRef, useRef, useState } from "react";
 import { ArchitectureChoice, switchCommand } from "@/app/_shared/fault-controls/architecture";
 import { useCommands } from "@/app/_shared/fault-controls/commands";
 import { AddPhoneButton } from "@/app/_shared/framed-seats/add-phone";
@@ -10,18 +10,20 @@ import type { Student } from "@/app/_shared/framed-seats/roster";
 import { classSize, useRoster } from "@/app/_shared/framed-seats/roster";
 import { StudentTab } from "@/app/_shared/framed-seats/student-tab";
 import { WithTerms } from "@/app/_shared/glossary/term";
-import { consolePath } from "@/app/_shared/lab/console-link";
 import { MechanismsButton } from "@/app/_shared/mechanisms/mechanisms-button";
+import { MergeBars } from "@/app/_shared/mechanisms/merged-votes";
 import { namesOfClass } from "@/app/_shared/site/names";
+import { Button } from "@/app/_shared/ui/button";
 import { cx } from "@/app/_shared/ui/cx";
 import { must } from "@/lib/kernel/assert";
 import type { ClusterMode } from "@/lib/protocol/cluster";
-import { seconds } from "@/lib/protocol/format";
 import type { LabClient } from "@/lib/tab/view-model";
 import { LiveMessages } from "./live-messages";
-import { dropsAfter, headerOf, noDrops } from "./story";
-import { Suggestions } from "./suggestions";
+import { StepList } from "./step-list";
+import { withoutFencing } from "./steps";
+import { shownExperimentOf } from "./story";
 import { useFirstVotes } from "./use-first-votes";
+import { useGuide } from "./use-guide";
 
 /** Slow enough to watch, and well within the timeouts of all three architectures. */
 const latencyMs = 400;
@@ -31,11 +33,20 @@ export function TryEntry() {
   return <OwnLab noun="cluster" requestFor={() => request} page={TryLab} />;
 }
 
-const linkClass = "min-h-6 content-center underline";
 const longHeadlineChars = 50;
 
-/** Four real tabs, one sentence about what has just happened, and four things to try. */
-function TryLab({ labKey, client, view: { snapshot: lab, server } }: OpenedLab) {
+const furtherReading = (
+  <p className="*:underline">
+    <a href="/learn/lecture-3#offline-lww" target="_blank" rel="noreferrer">
+      Learn why
+    </a>{" "}
+    · <a href="/lessons?lesson=none">Teach this to a class</a>
+  </p>
+);
+
+/** Four real tabs, under a headline that says what to try or what has just happened. */
+function TryLab({ client, view }: OpenedLab) {
+  const { snapshot: lab, server } = view;
   const { students, setStudent } = useRoster(lab.code);
   const {
     run,
@@ -50,26 +61,25 @@ function TryLab({ labKey, client, view: { snapshot: lab, server } }: OpenedLab) 
     for (const [i, student] of students.entries())
       if (student.isClosed) setStudent(i, { ...student, isClosed: false });
     await untilPresent(client, students);
-    return run("", switchCommand(mode));
+    return run("", switchCommand(mode, mode === "active-passive" ? withoutFencing : {}));
   }
 
-  const [lastDrops, setDrops] = useState(noDrops);
-  const drops = dropsAfter(lastDrops, lab, pod);
-  if (drops !== lastDrops) setDrops(drops);
-  const { headline, detail, filler } = headerOf(lab, pod, {
-    isServerAway: server === "away",
-    isReady,
-    drops,
-  });
+  const { guide, moveOn } = useGuide(view, pod, isReady);
+  const { context, headline, detail, step, outcome, press } = guide;
+  const header = useRef<HTMLDivElement>(null);
+  const shown = outcome === undefined ? undefined : shownExperimentOf(lab, pod);
+  const merge = shown?.kind === "merge" && shown.merges;
   return (
-    <main className="board fitted grid min-h-page grid-cols-1 grid-rows-[auto_auto_1fr_auto_auto] gap-x-6 gap-y-1.5 px-3 md:gap-y-2 md:pb-4 lg:grid-cols-[minmax(0,1fr)_auto] lg:grid-rows-[auto_auto_1fr_auto] lg:px-10">
+    <main className="board fitted grid min-h-page grid-cols-[minmax(0,1fr)_auto] grid-rows-[auto_auto_1fr_auto] gap-x-3 gap-y-1.5 px-3 pb-1 md:gap-y-2 md:pb-4 lg:gap-x-6 lg:px-10">
       {/* Its height is fixed, so that a longer sentence does not move the buttons in the middle of an experiment. */}
       <div
+        ref={header}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
         tabIndex={0}
-        data-result={pod.result?.kind}
-        className="h-26 overflow-y-auto pt-2 lg:row-span-2 lg:h-28 lg:pt-4"
+        data-result={outcome && pod.result?.kind}
+        className="h-30 overflow-y-auto pt-1.5 max-lg:col-span-full lg:row-span-2 lg:h-32 lg:pt-3"
       >
+        <p className="h-lh truncate text-caption text-muted lg:text-label">{context}</p>
         <h1
           aria-live="polite"
           className={cx(
@@ -80,51 +90,75 @@ function TryLab({ labKey, client, view: { snapshot: lab, server } }: OpenedLab) 
           {headline}
         </h1>
         <div className="mt-1 text-caption leading-tight md:text-base lg:text-words">
-          <WithTerms text={detail ?? filler ?? ""} />{" "}
+          <WithTerms text={detail ?? ""} />{" "}
           <span className="[&>button]:min-h-0 [&>button]:underline">
-            {detail !== null && <MechanismsButton pod={pod} />}
+            {outcome !== undefined && <MechanismsButton pod={pod} />}
           </span>
         </div>
         {latest?.state === "refused" && <p role="alert">That did not work. {latest.note}</p>}
       </div>
       <fieldset role="none" disabled={!isReady} className="contents">
-        <div className="justify-self-center lg:justify-self-end lg:pt-3">
-          <ArchitectureChoice mode={pod.view.cluster.mode} onChoose={switchTo} />
+        <div className="justify-self-center max-lg:col-span-full lg:justify-self-end lg:pt-3">
+          <ArchitectureChoice mode={pod.view.cluster.mode} wanted={guide.mode} onChoose={switchTo} />
         </div>
-        <div className="flex flex-wrap items-center justify-center gap-x-3 text-xs max-lg:order-last md:text-note lg:max-w-80 lg:justify-end lg:justify-self-end">
-          <span className="text-muted lg:w-full lg:text-right">Links slowed to {seconds(latencyMs)}</span>
-          <AddPhoneButton code={lab.code} className={linkClass} />
-          <a href={consolePath(lab.code, labKey)} target="_blank" rel="noreferrer" className={linkClass}>
-            Open the console
-          </a>
-        </div>
-        <div
-          className={cx(
-            "relative isolate [&>section]:contain-size col-span-full grid grid-cols-2 gap-x-2 md:grid-cols-4 md:grid-rows-[auto_minmax(13rem,1fr)_9rem] md:gap-x-3.5 max-md:[&>section:nth-of-type(n+3)]:row-start-3 md:[&>section]:row-start-2",
-            pod.view.cluster.mode === "active-active"
-              ? "grid-rows-[minmax(11.5rem,1fr)_3.25rem_minmax(11.5rem,1fr)]"
-              : "grid-rows-[minmax(10rem,1fr)_6.25rem_minmax(10rem,1fr)]",
-          )}
-        >
-          {/* They join one after another, so that the first frame is always the first city. */}
-          {frames.slice(0, students.length + 1).map((frame, i) => (
-            <StudentTab
-              // biome-ignore lint/suspicious/noArrayIndexKey: a frame exists before its seat does.
-              key={i}
-              lab={lab}
-              frame={frame}
-              student={students[i]}
-              request={undefined}
-              run={run}
-              onChange={(student) => setStudent(i, student)}
-            />
-          ))}
-          {server !== "away" && (
-            <LiveMessages key={pod.id} pod={pod} sites={students.map(({ site }) => site)} />
+        <div className="min-h-10 content-center max-lg:order-1 max-lg:text-note lg:justify-self-end">
+          {step === undefined && furtherReading}
+          {step !== undefined && outcome !== undefined && (
+            <Button
+              tone="strong"
+              onClick={() => {
+                moveOn();
+                header.current?.focus();
+              }}
+            >
+              Next: {step.title}
+            </Button>
           )}
         </div>
+        <div className="col-span-full flex flex-col gap-2">
+          {merge && (
+            <section
+              aria-label="Result of the merge"
+              className="rounded-2xl border border-line bg-surface p-2 lg:text-words"
+            >
+              <MergeBars merge={merge} rules={["crdt", "lww"]} />
+            </section>
+          )}
+          <div
+            className={cx(
+              "relative isolate grid flex-1 grid-cols-2 gap-x-2 md:grid-cols-4 md:gap-x-3.5 [&>section]:contain-size [&>section]:row-start-2 max-md:[&>section:nth-of-type(n+3)]:row-start-4",
+              pod.view.cluster.mode === "active-active"
+                ? "grid-rows-[auto_minmax(13rem,1fr)_minmax(4.5rem,0.45fr)_minmax(13rem,1fr)]"
+                : "grid-rows-[auto_minmax(9rem,1fr)_minmax(4.5rem,0.5fr)_minmax(9rem,1fr)]",
+              merge
+                ? "md:grid-rows-[auto_minmax(16.5rem,1fr)_4.5rem]"
+                : "md:grid-rows-[auto_minmax(13rem,1fr)_9rem]",
+            )}
+          >
+            {/* They join one after another, so that the first frame is always the first city. */}
+            {frames.slice(0, students.length + 1).map((frame, i) => (
+              <StudentTab
+                // biome-ignore lint/suspicious/noArrayIndexKey: a frame exists before its seat does.
+                key={i}
+                lab={lab}
+                frame={frame}
+                student={students[i]}
+                request={press?.site === students[i]?.site ? press?.control : undefined}
+                run={run}
+                onChange={(student) => setStudent(i, student)}
+              />
+            ))}
+            {server !== "away" && (
+              <LiveMessages key={pod.id} pod={pod} sites={students.map(({ site }) => site)} />
+            )}
+          </div>
+        </div>
+        <StepList guide={guide} />
+        <AddPhoneButton
+          code={lab.code}
+          className="min-h-6 justify-self-end text-note underline max-lg:order-2"
+        />
       </fieldset>
-      <Suggestions lab={lab} pod={pod} />
     </main>
   );
 }

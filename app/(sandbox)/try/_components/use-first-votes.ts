@@ -5,11 +5,12 @@ import { votesKey } from "@/lib/protocol/lab/holding";
 import { tabMemory } from "@/lib/tab/disk/tab-memory";
 import type { SeatScript } from "@/lib/tab/scripting";
 import type { LabClient } from "@/lib/tab/view-model";
+import { withoutFencing } from "./steps";
 
 const firstVotes = 3;
 const pollMs = 100;
 
-/** Casts a few votes in a new lab, so that there is something to lose. True once every tab has held them. */
+/** Casts a few votes in a new lab and turns off its fencing, so that there is something to lose. True once done. */
 export function useFirstVotes(code: string, client: LabClient, frames: readonly FrameRef[]): boolean {
   const slot = `voted:${code}`;
   const [isDone, setDone] = useState(() => tabMemory.find(slot) !== null);
@@ -29,6 +30,7 @@ export function useFirstVotes(code: string, client: LabClient, frames: readonly 
           op: { f: "increment", key: votesKey, by: 1 },
         });
       if (scripts.filter(hasVotes).length < frames.length) return;
+      await client.command({ do: "configure", cluster: withoutFencing });
       tabMemory.save(slot, "true");
       setDone(true);
     }

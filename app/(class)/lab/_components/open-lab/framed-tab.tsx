@@ -63,21 +63,26 @@ export function FramedTab({ seat, view, nameOf, losses, onDismiss, onDetails }: 
         className="relative min-h-0 flex-1 overflow-y-auto"
       >
         {loss ? (
-          <p role="alert" className="tiny:text-note tiny:leading-tight">
+          <div role="alert" className="grid gap-1 tiny:text-note tiny:leading-tight">
+            <WriteMark fate="lost" count={losses.length}>
+              {losses.length} lost
+            </WriteMark>
             <b className="block text-words tiny:text-note leading-tight font-strong text-diverged">
               {formatCount(losses.length, "vote was", "votes were")} saved, then lost.
             </b>
-            {losses.length > 1 && loss.why.kind === "not-copied"
-              ? `${nameOf(loss.savedBy)} acknowledged them, but the new primary never received them.`
-              : explainLostWrite(
-                  { ...loss, count: losses.length },
-                  { me: null, leader: engine.primary, sides: [], nameOf },
-                ).text}
-          </p>
+            <p className="tiny:sr-only">
+              {losses.length > 1 && loss.why.kind === "not-copied"
+                ? `${nameOf(loss.savedBy)} acknowledged them, but the new primary never received them.`
+                : explainLostWrite(
+                    { ...loss, count: losses.length },
+                    { me: null, leader: engine.primary, sides: [], nameOf },
+                  ).text}
+            </p>
+          </div>
         ) : (
           <div hidden={isSentence}>
             {totals ? (
-              <MergeRules engine={engine} holding={holding} totals={totals} nameOf={nameOf} />
+              <MergeRules engine={engine} holding={holding} totals={totals} nameOf={nameOf} hidesDiscarded />
             ) : (
               <OwnLog engine={engine} holding={holding} nameOf={nameOf} />
             )}
@@ -105,7 +110,7 @@ export function FramedTab({ seat, view, nameOf, losses, onDismiss, onDetails }: 
       <div className="flex h-11 shrink-0 gap-2">
         <button
           type="button"
-          className="flex-1 rounded-2xl bg-(--do) text-words font-strong text-(--do-ink) select-none active:scale-[0.98]"
+          className="flex-1 rounded-2xl bg-(--do) text-words font-strong text-(--do-ink) select-none ring-text ring-offset-2 ring-offset-canvas in-data-wants-vote:ring-3 active:scale-[0.98]"
           onClick={action.run}
         >
           {action.name}

@@ -11,10 +11,12 @@ type Props = {
   readonly holding: Holding;
   readonly totals: Totals;
   readonly nameOf: NameOf;
+  /** The page around the tab shows the loss. */
+  readonly hidesDiscarded?: boolean;
 };
 
 /** What each merge rule stores for a counter, which is why their totals can differ. */
-export function MergeRules({ engine, holding: { key, counts = [] }, totals, nameOf }: Props) {
+export function MergeRules({ engine, holding: { key, counts = [] }, totals, nameOf, hidesDiscarded }: Props) {
   const members = engine.view?.members ?? [];
   const stamp = engine.stamps?.find((each) => each.key === key);
   const discarded = stamp?.discarded;
@@ -27,11 +29,14 @@ export function MergeRules({ engine, holding: { key, counts = [] }, totals, name
   return (
     <div>
       <Total name="CRDT" note="adds up each site’s count" value={totals.crdt} />
-      <ul className="mb-2 flex gap-1 text-center tiny:mb-0">
+      <ul className="mb-2 flex gap-1 text-center tiny:mb-0 tiny:grid tiny:grid-cols-2 tiny:gap-y-0.5">
         {members.slice(0, counts.length).map((site, i) => (
-          <li key={site} className="min-w-0 flex-1">
+          <li
+            key={site}
+            className="min-w-0 flex-1 tiny:grid tiny:grid-cols-[2em_1fr] tiny:items-center tiny:gap-1 tiny:text-left tiny:text-note"
+          >
             <WriteMark fate={counts[i] ? "kept" : "absent"}>{counts[i]} </WriteMark>
-            <p className="truncate text-note text-muted tiny:sr-only">
+            <p className="truncate text-note text-muted">
               {i === counts.length - 1 && members.length > counts.length ? "Others" : nameOf(site)}{" "}
             </p>
           </li>
@@ -43,8 +48,8 @@ export function MergeRules({ engine, holding: { key, counts = [] }, totals, name
           {totals.lww} {origin(stamp)}
         </p>
       )}
-      {discarded && (
-        <p className="text-diverged tiny:text-note tiny:leading-none">
+      {discarded && !hidesDiscarded && (
+        <p className="text-diverged">
           <del>
             {discarded.total} {origin(discarded)}
           </del>{" "}

@@ -1,17 +1,19 @@
 import { useEffect, useState } from "react";
 import { LogEntries } from "@/app/_shared/board/holding";
-import { routeAcross } from "@/app/_shared/messages/routes";
+import { acrossGap } from "@/app/_shared/messages/routes";
 import type { MessageTraffic } from "@/app/_shared/messages/traffic";
 import { Wires } from "@/app/_shared/messages/wires";
 import { encodeRunLink, sharedWriteCountsOf } from "@/app/_shared/player/run-link";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
-import { stateByRole } from "@/app/_shared/site/site-state";
+import { markVariantOf, stateByRole } from "@/app/_shared/site/site-state";
 import { WriteMark } from "@/app/_shared/site/write-mark";
 import { cx } from "@/app/_shared/ui/cx";
 import { shortValue } from "@/app/_shared/ui/format";
 import { pageHref, presetDocsAt } from "@/app/_shared/ui/page-links";
 import { capitalise } from "@/lib/protocol/format";
+import { countIn } from "@/lib/protocol/lab/since";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { roleTerm } from "@/lib/protocol/primary-term";
 import type { ComparisonFrame } from "@/lib/teaching/compare/frames";
 import { type Architecture, type SituationId, scenarioOf } from "@/lib/teaching/compare/situations";
 
@@ -120,7 +122,7 @@ function Diagram({
       {pod.sites.map((site) => (
         <Site key={site.id} site={site} pod={pod} />
       ))}
-      <Wires pod={pod} sites={pod.sites.map(({ id }) => id)} traffic={traffic} route={routeAcross} />
+      <Wires pod={pod} sites={pod.sites.map(({ id }) => id)} traffic={traffic} routes={acrossGap} />
     </div>
   );
 }
@@ -128,6 +130,9 @@ function Diagram({
 function Site({ site, pod }: { readonly site: PodSiteSnapshot; readonly pod: PodSnapshot }) {
   const { city, role, holding, load } = site;
   const { log, counts, key, value } = holding ?? {};
+  const { mode } = pod.view.cluster;
+  const parts = pod.since?.rows.find((row) => row.site === site.id)?.parts ?? [];
+  const lost = key === "likes" ? countIn(parts, "only-here", "lost") : 0;
   const busyPct = Math.round((load?.utilization ?? 0) * 100);
   return (
     <div
@@ -138,10 +143,10 @@ function Site({ site, pod }: { readonly site: PodSiteSnapshot; readonly pod: Pod
       )}
     >
       <div className="flex flex-wrap items-center gap-x-2">
-        <SiteIcon state={isUp(site) ? stateByRole[role] : "dead"} />
+        <SiteIcon state={isUp(site) ? stateByRole[role] : "dead"} variant={markVariantOf(pod.view)} />
         <p className="grow text-note text-muted">
           <b className="block md:text-lg leading-tight font-strong text-text">{city}</b>
-          {!isUp(site) ? "down" : role === "primary" ? "primary" : "standby"}
+          {!isUp(site) ? "down" : role === "primary" ? roleTerm(role, mode) : "standby"}
         </p>
         <p className="text-note text-muted @max-[11rem]:w-full @[11rem]:grid @[11rem]:text-right">
           <b
@@ -181,6 +186,11 @@ function Site({ site, pod }: { readonly site: PodSiteSnapshot; readonly pod: Pod
             </p>
           )}
         </div>
+      )}
+      {lost > 0 && (
+        <WriteMark fate="lost" count={lost}>
+          {lost} lost
+        </WriteMark>
       )}
       {load && (
         <p className="text-note tabular-nums">

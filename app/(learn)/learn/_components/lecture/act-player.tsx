@@ -1,20 +1,29 @@
-import { Fragment, useMemo, useState } from "react";
+import { useMemo, useState } from "react";
 import { isPlayed } from "@/app/_shared/results/wording";
 import { Button, buttonClass } from "@/app/_shared/ui/button";
 import type { ReaderAct, ReaderLecture } from "@/lib/teaching/lesson/course/reading";
 import { ActExplanation } from "./explanation";
-import { actionsClass, Definition, mainActionClass, Prose, ReaderQuestion, StepHeading } from "./parts";
-import { isUnsolvedChoice, nextAct, playsOf, questionOf, stepsOf } from "./path";
+import {
+  actionsClass,
+  Definition,
+  mainActionClass,
+  Prose,
+  ReaderQuestion,
+  StepHeading,
+  StepTrail,
+} from "./parts";
+import { isUnsolvedChoice, nextAct, playsOf, questionOf, type Step, stepsOf } from "./path";
 import { ActPlayback } from "./playback";
+import { ActStage } from "./stage";
 import { usePlays } from "./use-plays";
 
 type Props = { readonly lecture: ReaderLecture; readonly act: ReaderAct; readonly onFinish: () => void };
 
 export function ActPlayer({ lecture, act, onFinish }: Props) {
   const { choice, check } = act;
-  const steps = stepsOf(act);
-  const [first] = steps;
-  const [step, setStep] = useState(first);
+  const steps: readonly Step[] = stepsOf(act).filter((each) => each !== "See");
+  const [first] = stepsOf(act);
+  const [step, setStep] = useState<Step>(first);
   const [answer, setAnswer] = useState(0);
   /** The options whose result the reader has seen. */
   const [tried, setTried] = useState<readonly number[]>([]);
@@ -23,6 +32,7 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
   const plays = useMemo(() => playsOf(act, tried, option), [act, tried, option]);
   const { played, fallback } = usePlays(lecture, plays);
   const shown = played?.acts.find(({ id }) => id === act.id);
+  const opening = played?.frames[0]?.pod;
   const question = questionOf(act);
   const isUnsolved = isUnsolvedChoice(act, shown);
   const next = nextAct(lecture, act);
@@ -42,7 +52,7 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
 
   function start(index: number): void {
     setAnswer(index);
-    setStep("Watch");
+    setStep("Break");
   }
   function explain(): void {
     if (!isUnsolved) onFinish();
@@ -55,22 +65,11 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
 
   return (
     <>
-      <p className="-mb-2 text-base text-muted">
-        {steps.map((each, i) => (
-          <Fragment key={each}>
-            {i > 0 && " · "}
-            <span
-              aria-current={each === step ? "step" : undefined}
-              className="aria-[current]:font-strong aria-[current]:text-text"
-            >
-              {each}
-            </span>
-          </Fragment>
-        ))}
-      </p>
+      {(step !== "Break" || !played) && <StepTrail act={act} step={step} />}
       {step === first ? (
         <>
           <StepHeading>{act.title}</StepHeading>
+
           <Prose text={act.intro} />
           {act.terms?.map((term) => (
             <Definition key={term.term} {...term} />
@@ -87,12 +86,36 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
               </li>
             ))}
           </ul>
-          {question && <ReaderQuestion question={question} onAnswer={start} />}
+          <div className="grid grid-cols-1 items-start gap-x-8 gap-y-4 @4xl/reader:grid-cols-[2fr_3fr]">
+            {/* Its room is reserved, so that the answers do not move when the simulation arrives. */}
+            <figure aria-label="The cluster" className="min-h-72 @4xl/reader:order-last">
+              {opening ? (
+                <ActStage
+                  act={act}
+                  pod={opening}
+                  traffic={{
+                    flights: played.flights,
+                    nowMs: opening.nowMs,
+                    untilMs: opening.nowMs,
+                    speed: 0,
+                  }}
+                />
+              ) : (
+                fallback
+              )}
+              {opening && choice && (
+                <figcaption className="mt-2 text-base text-muted">
+                  The cluster with “{question?.answers[option]}”.
+                </figcaption>
+              )}
+            </figure>
+            {question && <ReaderQuestion question={question} onAnswer={start} />}
+          </div>
         </>
       ) : (
         fallback
       )}
-      {step === "Watch" && played && (
+      {step === "Break" && played && (
         <ActPlayback act={act} frames={played.frames} flights={played.flights} back={back} onEnd={explain}>
           {question?.ask} You {choice ? "chose" : "predicted"}:{" "}
           <b className="font-strong text-text">{question?.answers[answer]}</b>

@@ -24,6 +24,21 @@ export function ActExplanation({ act, shown, acts, answer, isUnsolved }: Props) 
   return (
     <>
       <StepHeading>{headline.join(" ")}</StepHeading>
+      {!choice && (
+        <div className="max-w-3xl rounded-2xl bg-sunken px-4 py-3">
+          <p className="text-base text-muted">{solution?.ask}</p>
+          {answer !== result.truth && (
+            <p>
+              <b className="font-strong">✗ Your prediction was wrong:</b>{" "}
+              <s>{act.predict?.answers[answer]}.</s> {whyNot?.[answer]}
+            </p>
+          )}
+          <p>
+            <b className="font-strong">✓ {answer === result.truth ? "You were right" : "The answer"}:</b>{" "}
+            {solution?.answer}.
+          </p>
+        </div>
+      )}
       {comparisonOf(acts, shown, simulatedNameOf)
         .slice(0, -1)
         .map(({ act: { title }, figures }) => (
@@ -32,7 +47,7 @@ export function ActExplanation({ act, shown, acts, answer, isUnsolved }: Props) 
           </p>
         ))}
       <Prose text={notes} />
-      {choice ? (
+      {choice && (
         <>
           <Prose text={choice.reasons?.[answer]?.why} />
           <AttemptsTable
@@ -41,14 +56,6 @@ export function ActExplanation({ act, shown, acts, answer, isUnsolved }: Props) 
             className="wrap-normal! max-sm:text-note"
           />
         </>
-      ) : (
-        <p className="max-w-3xl">
-          <span className="text-muted">{solution?.ask}</span>{" "}
-          <b className="font-strong">{solution?.answer}.</b>{" "}
-          {answer === result.truth
-            ? "You were right."
-            : `You predicted “${act.predict?.answers[answer]}”. ${whyNot?.[answer] ?? ""}`}
-        </p>
       )}
       {!isUnsolved && (
         <>

@@ -1,11 +1,13 @@
-import type { ReactNode } from "react";
+import { Fragment, type ReactNode } from "react";
 import { WithTerms } from "@/app/_shared/glossary/term";
 import { StillDiagram } from "@/app/_shared/mechanisms/still-diagram";
 import { Button, buttonClass } from "@/app/_shared/ui/button";
 import { mayMoveFocus } from "@/app/(learn)/_shared/ui/focus";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { SlideTerm } from "@/lib/protocol/lab/lesson";
+import type { ReaderAct } from "@/lib/teaching/lesson/course/reading";
 import type { Prediction } from "@/lib/teaching/lesson/schema";
+import { type Step, stepsOf } from "./path";
 
 export const mainActionClass = `${buttonClass("strong", "large")} font-strong aria-disabled:opacity-50`;
 export const actionsClass = "flex flex-wrap items-center gap-3";
@@ -15,6 +17,24 @@ function startHere(heading: HTMLElement | null): void {
   if (heading === null || !mayMoveFocus()) return;
   heading.focus({ preventScroll: true });
   scrollTo(0, 0);
+}
+
+export function StepTrail({ act, step }: { readonly act: ReaderAct; readonly step: Step }) {
+  return (
+    <p className="-mb-2 text-base text-muted">
+      {stepsOf(act).map((each, i) => (
+        <Fragment key={each}>
+          {i > 0 && " · "}
+          <span
+            aria-current={each === step ? "step" : undefined}
+            className="aria-[current]:font-strong aria-[current]:text-text"
+          >
+            {each}
+          </span>
+        </Fragment>
+      ))}
+    </p>
+  );
 }
 
 export function StepHeading({ children }: { readonly children: ReactNode }) {

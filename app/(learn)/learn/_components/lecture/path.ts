@@ -6,7 +6,8 @@ import { actAfter } from "@/lib/teaching/lesson/upcoming";
 import type { ActFrame } from "@/lib/teaching/rehearsal/record";
 import type { ActPlay } from "./lecture-worker";
 
-type Step = "Choose" | "Predict" | "Watch" | "Explain" | "Check";
+/** The names that a class sees. The playback runs through both Break and See. */
+export type Step = "Choose" | "Predict" | "Break" | "See" | "Explain" | "Check";
 
 /** Undefined once only the conclusion is left. */
 export const actToResume = ({ acts }: ReaderLecture, finished: readonly string[]) =>
@@ -16,7 +17,7 @@ export const nextAct = ({ acts }: ReaderLecture, act: ReaderAct) =>
   acts[actAfter(acts, acts.indexOf(act), true)];
 
 export function stepsOf({ choice, check }: ReaderAct): readonly [Step, ...Step[]] {
-  return [choice ? "Choose" : "Predict", "Watch", "Explain", ...(check ? (["Check"] as const) : [])];
+  return [choice ? "Choose" : "Predict", "Break", "See", "Explain", ...(check ? (["Check"] as const) : [])];
 }
 
 /** Choosing an option already predicts that it will pass. */

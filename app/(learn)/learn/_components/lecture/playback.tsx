@@ -1,20 +1,16 @@
 import { Pause, Play } from "lucide-react";
 import { type ReactNode, useEffect, useState } from "react";
-import { SiteBoard } from "@/app/_shared/board/board";
-import { LoadBars } from "@/app/_shared/mechanisms/load-bars";
-import { liveLoadsOf, loadRowsOf } from "@/app/_shared/mechanisms/load-rows";
 import { Button } from "@/app/_shared/ui/button";
-import { cx } from "@/app/_shared/ui/cx";
 import { clockTime } from "@/app/_shared/ui/format";
 import { Narrator } from "@/app/_shared/ui/narrator";
 import type { Flight } from "@/lib/cluster/runtime/flights";
 import { must } from "@/lib/kernel/assert";
 import type { ReaderAct } from "@/lib/teaching/lesson/course/reading";
 import type { ActFrame } from "@/lib/teaching/rehearsal/record";
-import { ActMessages } from "./act-messages";
-import { frameCaptionsOf, simulatedNameOf } from "./captions";
-import { actionsClass, mainActionClass, Prose, StepHeading } from "./parts";
+import { frameCaptionsOf } from "./captions";
+import { actionsClass, mainActionClass, Prose, StepHeading, StepTrail } from "./parts";
 import { buttonLabelAt, stopFrom } from "./path";
+import { ActStage } from "./stage";
 
 type Props = {
   readonly act: ReaderAct;
@@ -54,33 +50,22 @@ export function ActPlayback({ act, frames, flights, back, onEnd, children }: Pro
   const time = clockTime(pod.nowMs);
   return (
     <>
+      <StepTrail act={act} step={must(frames[at], "a frame").step === "break" ? "Break" : "See"} />
       <div className="max-lg:min-h-22">
         <StepHeading>{headline}</StepHeading>
         <p className="mt-2 min-h-lh">{footer}</p>
       </div>
-      <div
-        className={cx(
-          "min-h-64",
-          flights.length > 0 &&
-            "flex flex-col gap-4 text-base @4xl/reader:grid @4xl/reader:grid-cols-[6fr_5fr] @4xl/reader:items-start",
-        )}
-      >
-        {act.result === "load" ? (
-          <LoadBars rows={loadRowsOf(liveLoadsOf(pod), simulatedNameOf)} className="text-base" />
-        ) : (
-          <SiteBoard pod={pod} task={act.task.do} />
-        )}
-        {flights.length > 0 && (
-          <ActMessages
-            pod={pod}
-            traffic={{
-              flights,
-              nowMs: pod.nowMs,
-              untilMs: pod.nowMs + (frameMs ?? 0),
-              speed: frameMs === null ? 0 : 1,
-            }}
-          />
-        )}
+      <div className="min-h-64">
+        <ActStage
+          act={act}
+          pod={pod}
+          traffic={{
+            flights,
+            nowMs: pod.nowMs,
+            untilMs: pod.nowMs + (frameMs ?? 0),
+            speed: frameMs === null ? 0 : 1,
+          }}
+        />
       </div>
       <Prose text={act.intro} />
       <p className="text-base text-muted">{children}</p>

@@ -46,11 +46,11 @@ test("a reader resumes at the first default act that they have not finished", ()
 });
 
 test("an act opens with its prediction or choice, and ends with its check if it has one", () => {
-  expect(stepsOf(act("one-server"))).toEqual(["Predict", "Watch", "Explain"]);
+  expect(stepsOf(act("one-server"))).toEqual(["Predict", "Break", "See", "Explain"]);
   expect(questionOf(act("one-server"))?.answers).toContain("When somebody restarts it");
   expect(stepsOf(act("choose-a-timeout"))[0]).toBe("Choose");
   expect(questionOf(act("choose-a-timeout"))?.answers[1]).toBe("8 seconds");
-  expect(lecture.acts.filter((each) => stepsOf(each)[3] === "Check")).toHaveLength(3);
+  expect(lecture.acts.filter((each) => stepsOf(each)[4] === "Check")).toHaveLength(3);
 });
 
 test("the run to watch comes after those that it is compared with", () => {
@@ -70,6 +70,14 @@ test("a choice is solved by an option that passes, and stays solved", () => {
     false,
   ]);
   expect(isUnsolvedChoice(act("one-server"), undefined)).toBe(false);
+});
+
+test("a recording has the act's messages, and is in the Break step until its last fault", () => {
+  const { frames, flights } = recordAct(lecture, "leader-dies", 0);
+  expect(flights.filter(({ kind, isLost }) => kind === "write" && isLost)).not.toEqual([]);
+  expect(frames.findIndex(({ step }) => step === "see")).toBe(
+    frames.findLastIndex(({ action }) => action) + 1,
+  );
 });
 
 test("playback waits before each fault, and at the end", () => {
