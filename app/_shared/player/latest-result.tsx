@@ -14,7 +14,7 @@ export function LatestResult({ experiment }: { readonly experiment: ExperimentRe
     <section
       aria-label="Latest result"
       data-result={kind}
-      className="mt-3 grid grid-cols-1 gap-2 rounded-2xl bg-surface px-4 py-3 inset-ring inset-ring-line"
+      className="mt-2 grid grid-cols-1 gap-1 rounded-2xl bg-surface px-4 py-2 text-[0.875rem] inset-ring inset-ring-line"
     >
       <div className="flex flex-wrap items-baseline justify-between gap-x-4">
         <h2 className="text-words leading-tight font-strong">{headline.join(" ")}</h2>

@@ -118,7 +118,10 @@ function Attack({
       <div className={mapClass}>
         {map && <WorldMap {...map} margins={margins} mark={0.7} />}
         {map && <ScreenReaderCities cities={map.cities} />}
-        <p aria-hidden className="absolute top-2 left-5 text-muted tabular-nums lg:left-10">
+        <p
+          aria-hidden
+          className="absolute top-2 left-5 rounded-lg bg-canvas px-1.5 text-muted tabular-nums lg:left-10"
+        >
           {seconds(frame?.nowMs ?? 0)}
         </p>
       </div>

@@ -63,10 +63,12 @@ export function ClusterBoard(props: Props) {
 const ringLine =
   "-top-[0.3em] bottom-1/2 -left-[0.8em] w-[calc(2.25em+1px)] rounded-b-lg border-2 border-t-0";
 
-function faultsAt(site: SiteId, { faults }: PodSnapshot): readonly string[] {
+function faultsAt(site: SiteId, { faults, view }: PodSnapshot): readonly string[] {
   const { skewMs, diskDelayMs, applyPerSec } = siteCondition(faults, site);
   return [
-    isSevered(faults, site, "coordinator") && "No link to the coordinator",
+    view.cluster.mode === "active-passive" &&
+      isSevered(faults, site, "coordinator") &&
+      "No link to the coordinator",
     skewMs !== 0 && `Clock ${formatSetting(Math.abs(skewMs))} ${skewMs > 0 ? "ahead" : "behind"}`,
     diskDelayMs > 0 && "Slow disk",
     applyPerSec !== null && "Throttled",

@@ -26,14 +26,20 @@ export function subjectOf({ pod, played }: AttemptFrame): BoardSubject {
       { label, text: holding?.key === played.key ? String(holding.value ?? "none") : "none" },
     ],
     draw: ({ sites: [{ id }] }) => (
-      <Bar blocks={played.writes.filter(({ sites }) => sites.includes(id)).map(blockOf)} scale={maxMoves} />
+      <div className="flex min-w-0 flex-1 text-[0.9em]">
+        <Bar blocks={played.writes.filter(({ sites }) => sites.includes(id)).map(blockOf)} scale={maxMoves} />
+      </div>
     ),
   };
 }
 
 function blockOf({ op, f, arg, state }: PlayedWrite): Block {
   const change = { increment: "+", reserve: "−" }[f] ?? "";
-  const write = `${capitalise(op.split(":")[0] ?? "")}: ${change}${shortValue(arg, 12)}`;
-  const figure = { kept: write, lost: `${write} lost`, pending: `${write}, not confirmed` }[state];
-  return { count: 1, fate: state, figure };
+  const figure = `${capitalise(op.split(":")[0] ?? "")}: ${change}${shortValue(arg, 12)}`;
+  return {
+    count: 1,
+    fate: state,
+    figure,
+    label: { kept: undefined, lost: "lost", pending: "not confirmed" }[state],
+  };
 }
