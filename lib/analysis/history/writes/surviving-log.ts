@@ -57,12 +57,22 @@ export function createSurvivingLog({ writes, away, isVrrp, onChange }: Sources) 
     );
   }
 
+  /** A new primary executes the requests that it was holding before it traces its role, so its log ends after them. */
+  function inheritedBy(site: string, epoch: number): Position | undefined {
+    const held = writes().flatMap(({ place, holders }) => (place && holders.has(site) ? place : []));
+    const first = held.find((place) => place.epoch === epoch);
+    if (first === undefined) return undefined;
+    const lsn = first.lsn - 1;
+    return held.findLast((place) => place.lsn === lsn) ?? { epoch: epoch - 1, lsn };
+  }
+
   function onPromotion({ site, epoch, atMs }: EventOf<"role">, end: Position): void {
     const known = tenures.find((each) => each.site === site && each.epoch === epoch);
     const tenure = Object.assign(known ?? { site, epoch, atMs }, { end });
     if (known === undefined)
       tenures = [...tenures, tenure].sort((a, b) => a.atMs - b.atMs).slice(-maxTenures);
-    if (end.epoch < epoch && end.lsn >= (starts.get(epoch)?.lsn ?? 0)) starts.set(epoch, end);
+    const start = end.epoch < epoch ? end : (starts.get(epoch) ?? inheritedBy(site, epoch));
+    if (start !== undefined && start.lsn >= (starts.get(epoch)?.lsn ?? 0)) starts.set(epoch, start);
     acting.set(site, tenure);
     for (const write of writes()) {
       // Its own log ends before this write: a crash took it before it was durable.

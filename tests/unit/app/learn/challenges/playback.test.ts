@@ -102,10 +102,12 @@ test.each(challenges)("every move of $id has exactly one button", (challenge) =>
   expect(labels.toSorted()).toEqual(challenge.moves.map(({ label }) => label).toSorted());
 });
 
-test("a split brain shows both primaries, and both cuts", () => {
-  expect(draw(attemptOf("split-brain"), 2).text).toMatch(
-    /Virginia, primary.*No link to the coordinator.*link is cut.*London, primary/,
-  );
+test("a split brain shows both primaries, both cuts and every write that only the old primary has", () => {
+  const attempt = attemptOf("split-brain");
+  const { text, lost } = draw(attempt, 2);
+  expect(text).toMatch(/Virginia, primary.*No link to the coordinator.*link is cut.*London, primary/);
+  const [atCut, , now] = runAttempt(attempt).checkpoints.map(({ sites }) => sites[0]?.position.lsn ?? 0);
+  expect(lost).toBe(Number(now) - Number(atCut));
 });
 
 test.each(["async-data-loss", "semi-sync-fallback", "lost-update"])(
