@@ -70,15 +70,18 @@ function ScoreCell({ score }: { readonly score: Score | null }) {
   );
 }
 
-/** Each check question, with the count and the explanation for every answer. */
+/** Each check question, which unfolds to the count and the explanation for every answer. */
 export function CheckQuestions({ acts }: Props) {
   return acts.map(
     ({ id, check }) =>
       check && (
-        <div key={id} className="break-inside-avoid border-t border-line py-3 text-words first:border-t-0">
-          <h3 className="text-xl font-strong tracking-[-0.02em]">
+        <details
+          key={id}
+          className="break-inside-avoid border-t border-line py-2 text-words first:border-t-0 print:details-content:[content-visibility:visible]"
+        >
+          <summary className="cursor-pointer text-xl font-strong tracking-[-0.02em]">
             <AuthoredText>{check.ask}</AuthoredText>
-          </h3>
+          </summary>
           <ol>
             {displayedAnswers(check).map(({ index, letter, text }) => (
               <li key={index} className="mt-2 grid grid-cols-1 gap-x-4 sheet:grid-cols-2">
@@ -92,7 +95,7 @@ export function CheckQuestions({ acts }: Props) {
               </li>
             ))}
           </ol>
-        </div>
+        </details>
       ),
   );
 }

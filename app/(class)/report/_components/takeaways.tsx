@@ -18,7 +18,7 @@ export function Takeaways({
   readonly own: string | undefined;
 }) {
   return (
-    <ol>
+    <ol className="grid grid-cols-1 gap-x-12 paper:grid-cols-2">
       {acts.map((act, i) => (
         <Takeaway key={act.id} act={act} nth={act.number ?? i + 1} nameOf={nameOf} own={own} />
       ))}
@@ -41,11 +41,11 @@ function Takeaway({
   if (act.takeaway === undefined) return null;
   const summary = accountOf(act, nameOf);
   return (
-    <li className="grid break-inside-avoid grid-cols-1 gap-x-4 gap-y-2 border-t border-line py-3 text-words first:border-t-0 sheet:grid-cols-[1.5rem_minmax(0,1fr)_minmax(0,1fr)] sheet:items-baseline">
+    <li className="grid break-inside-avoid grid-cols-1 content-start gap-x-4 gap-y-2 border-b border-line py-3 text-words sheet:grid-cols-[1.5rem_minmax(0,1fr)] sheet:items-baseline">
       <span className="hidden text-xl whitespace-nowrap text-muted sheet:block">
         {act.shownNumber ?? nth}
       </span>
-      <div {...langProps} className="sheet:pr-6">
+      <div {...langProps}>
         <h3 className="text-xl font-strong tracking-[-0.02em]">
           <WithTerms text={act.takeaway.term} />
         </h3>
@@ -54,7 +54,7 @@ function Takeaway({
         </p>
       </div>
       {act.does !== "merge" && summary.mechanism === null && (
-        <p>
+        <p className="sheet:col-start-2">
           {summary.figures.map(({ name, value, label }) => (
             <span key={name}>
               <b className="font-strong">{value}</b> {label}.{" "}
@@ -63,7 +63,7 @@ function Takeaway({
         </p>
       )}
       {summary.mechanism !== null && (
-        <div className="max-w-200 text-label sheet:col-span-2 sheet:col-start-2 sheet:text-words">
+        <div className="max-w-200 text-label sheet:col-start-2">
           {act.result.sentence && (
             <div className="mb-4">
               <TextMergeFigure merge={act.result.sentence} nameOf={nameOf} own={own} />
