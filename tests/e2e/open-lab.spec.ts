@@ -46,7 +46,7 @@ test("in six actions, a class sees a failover and a merge, and the totals also h
     for (const screen of [page, projector, ...phones.map((phone) => phone.page())])
       await expect(screen.locator("[data-result=merge]")).toContainText(result);
     for (const phone of phones) await expect(totalsOn(phone)).toHaveText(totals.map(String));
-    await expect(projector.locator("[data-rule] div > b")).toHaveText(totals.map(String));
+    await expect(projector.locator("[data-rule] > b")).toHaveText([cast, kept].map(String));
   }
 
   await vote(mumbai, 0, 2);
