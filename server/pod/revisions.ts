@@ -48,7 +48,7 @@ export function createRevisions({ nowMs, madeAtMs, stamp }: Options) {
         function derive() {
           const found = candidate.derive();
           // The latest merge may also end because a site that it waits for leaves.
-          const isTouched = found === null && i === candidates.length - 1;
+          const isTouched = found === null ? i === candidates.length - 1 : found.isSettling === true;
           derived.set(key, {
             toMs: candidate.toMs,
             reachMs: last?.reachMs ?? nowMs(),

@@ -123,7 +123,7 @@ function checkMerge(merge: ExperimentFigures, { fates, most }: Verdict, ending: 
   const { before, after } = merges;
   const sums = (["lww", "crdt"] as const).flatMap((rule) => {
     const said = before[rule] + merges[rule] + after[rule];
-    const held = new Set(ending.engines.map((engine) => engine.merges[rule]?.votes ?? 0));
+    const held = new Set(ending.engines.map((engine) => engine.merges[rule]?.[merges.key ?? "votes"] ?? 0));
     return held.size > 1 || held.has(said)
       ? []
       : `under ${rule} the merge adds up to ${said}, not ${[...held]}`;

@@ -136,3 +136,19 @@ test("the side that a returning phone joins is not named after the one city that
       },
     });
   }));
+
+test("a result is provisional while a lagging site can still change the winner", () =>
+  inOpenLab({ preset: "dynamodb-global-tables", students: 4 }, async (lab) => {
+    await split(lab);
+    await lab.vote(2, 2, 0);
+    const slowLinks = (["mumbai", "frankfurt", "virginia"] as const).map(
+      (from) => ({ do: "link", from, to: "tokyo", oneWay: true, delayMs: 5000 }) as const,
+    );
+    await Promise.all([{ do: "heal" } as const, ...slowLinks].map((command) => lab.command(command, 100)));
+    const seen = headlines(lab, 20_000);
+    await lab.time.sleep(3500);
+    await lab.vote(3);
+    expect([...(await seen)].filter((each) => each.includes("cast apart"))).toEqual([
+      "The CRDT kept all 4 votes cast apart.",
+    ]);
+  }));

@@ -60,8 +60,13 @@ test.each([
       expect(sides).toHaveLength(returningOrder.length + 1);
       const kept = sides.filter((side) => !lostBy.some(({ site }) => side.sites.includes(site)));
       expect(kept).toHaveLength(1);
-      const named = watch.losses(endMs).map(({ why }) => (why.kind === "other-side" ? why.side : why.kind));
-      expect([...new Set(named)]).toEqual(kept.map(({ name }) => name));
+      // A site that writes on its return joins those that stayed online, and their total beats the later arrivals.
+      const winner = writesOnReturn || kept[0]?.sites.length !== 1 ? "Online" : kept[0].name;
+      const named = watch
+        .losses(endMs)
+        .filter(({ city }) => !writesOnReturn || returningOrder.indexOf(city) > 0)
+        .map(({ why }) => (why.kind === "other-side" ? why.side : why.kind));
+      expect([...new Set(named)]).toEqual([winner]);
     });
     fc.assert(property, { numRuns: 20, endOnFailure: true });
   },

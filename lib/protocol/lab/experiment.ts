@@ -26,7 +26,7 @@ const outcomeSchema = z.discriminatedUnion("kind", [
     isByUpdates: z.boolean(),
     /** The votes cast while apart that only absent sites have, which `merges` leaves out. */
     undelivered: z.array(z.object({ site: siteIdSchema, count })),
-    /** The sites that have been out of contact since before the heal, and so may have cast more. */
+    /** The sites that may have cast more: those out of contact since before the heal, and those still catching up. */
     missing: z.array(siteIdSchema),
     /** What last-write-wins lost to concurrent votes: within a side, and between the previous partition and this one. */
     concurrent: z.object({ withinSides: count, outside: count }),

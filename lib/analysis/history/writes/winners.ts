@@ -19,6 +19,7 @@ export function createWinners(judge: Judge, apart: Divergence | null): WinnerOve
   const lostOps = new Set(judge.lost().map(({ op }) => op));
   const isKept = (write: Write) => !lostOps.has(write.op) && !isDropped(write);
   const byKey = groupBy(lostOps.size === 0 ? [] : judge.attempts(), ({ key }) => key);
+  const hadSeen = createSeenTest(lostOps.size === 0 ? [] : judge.attempts(), apart);
   const known = new Map<string, ReturnType<typeof winnersAmong>>();
 
   return (lost) => {
@@ -27,7 +28,7 @@ export function createWinners(judge: Judge, apart: Divergence | null): WinnerOve
     const { nextKept, acrossOf } = winners;
     const hasMet = (write: Write) => write.holders.has(siteOf(lost)) || lost.holders.has(siteOf(write));
     const across = acrossOf(lost);
-    if (across && hasMet(across.write)) return across;
+    if (across?.keptSide && hasMet(across.write) && !hadSeen(across.keptSide, lost)) return across;
     // A vote survives in every total built on it, so the write that beat it may never have met it.
     const rule = lost.era?.rule ?? "";
     const next =
@@ -39,6 +40,19 @@ export function createWinners(judge: Judge, apart: Divergence | null): WinnerOve
   };
 }
 
+/** True if a side had a write before anything was repaired, and so was not yet apart from it: a partition may deepen. */
+function createSeenTest(writes: readonly Write[], apart: Divergence | null) {
+  const endMs = Math.min(...(apart?.partition.separations ?? []).map(({ toMs }) => toMs ?? Infinity));
+  const bySide = groupBySide(
+    apart,
+    writes.filter(({ atMs }) => atMs < endMs),
+  );
+  return (side: Side, write: Write) => {
+    const last = bySide.get(side)?.at(-1);
+    return last !== undefined && saw(last, write);
+  };
+}
+
 function winnersAmong(writes: readonly Write[], isKept: (write: Write) => boolean, apart: Divergence | null) {
   const inOrder = writes.toSorted(byLwwOrder);
   const isKeptApart = (write: Write) => isKept(write) && apart?.sideOf(write) !== undefined;
@@ -46,13 +60,15 @@ function winnersAmong(writes: readonly Write[], isKept: (write: Write) => boolea
   const kept = inOrder.filter(isKeptApart);
   const keptBySide = groupBySide(apart, kept);
 
-  /** The other side's last write, unless that side had the lost write too: a partition may deepen. */
+  /** The last write of the side that won in the end or, if that side had the lost write, of the one that beat it first. */
   function acrossOf(lost: Write): Winner | undefined {
     const side = apart?.sideOf(lost);
-    const rival = nextApart.get(lost) ?? kept.at(-1);
+    const rival = [kept.at(-1), nextApart.get(lost)].find(
+      (each) => each && apart?.sideOf(each) !== side && !saw(each, lost),
+    );
     const keptSide = rival && apart?.sideOf(rival);
     const write = keptSide && keptBySide.get(keptSide)?.at(-1);
-    return side && write && keptSide !== side && !saw(rival, lost) ? { write, keptSide } : undefined;
+    return side && write ? { write, keptSide } : undefined;
   }
   return { nextKept: nextKeptIn(inOrder, isKept), acrossOf };
 }

@@ -7,6 +7,8 @@ import type { DroppedVote } from "../votes";
 /** Its pictures are costly, so they are drawn on demand. */
 export type FoundExperiment = {
   readonly figures: ExperimentFigures;
+  /** Any later event may change it. */
+  readonly isSettling?: boolean;
   readonly draw: () => readonly Mechanism[];
 };
 

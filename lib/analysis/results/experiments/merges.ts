@@ -1,13 +1,15 @@
 /** The experiment of a healed partition. */
 
-import { stopOf } from "../../history/cluster/conditions";
+import { conditionAt, stopOf } from "../../history/cluster/conditions";
 import { generationIn } from "../../history/cluster/history";
 import { type HealedPartition, isNear } from "../../history/cluster/partitions";
-import { divergenceOf, groupBySide, haveMet } from "../../history/writes/sides";
+import { type Divergence, divergenceOf, groupBySide, haveMet } from "../../history/writes/sides";
 import { isDropped, isVote, siteOf, type Write } from "../../history/writes/write";
 import { type MergeSources, mergeOf } from "../merge";
-import { createHoldingTests } from "../since/site-copy";
+import { createHoldingTests, createLwwTotals } from "../since/site-copy";
 import type { Evidence, FoundExperiment } from "./evidence";
+
+type Delivery = ReturnType<typeof deliveryOf>;
 
 /** Votes count as the best-informed site in contact has them, so that they add up to a total that phones show. */
 export function deliveryOf({ history, judge }: MergeSources, nowMs: number) {
@@ -20,20 +22,46 @@ export function deliveryOf({ history, judge }: MergeSources, nowMs: number) {
     .filter(
       (site) => history.lastSeenMs(site, nowMs) === undefined && !stopOf(history.knownCondition(), site),
     )
-    .map((site) => testFor(site, () => false));
-  const [fullest = []] = copies.map((holds) => cast.filter(holds)).sort((a, b) => b.length - a.length);
+    .map((site) => ({ site, holds: testFor(site, () => false) }));
+  const [fullest = []] = copies.map(({ holds }) => cast.filter(holds)).sort((a, b) => b.length - a.length);
   const delivered = new Set(fullest);
   const elsewhere = cast.filter((vote) => !delivered.has(vote));
-  return { writes, copies, elsewhere, undelivered: new Set(elsewhere.map(({ op }) => op)) };
+  return { writes, copies, fullest, elsewhere, undelivered: new Set(elsewhere.map(({ op }) => op)) };
+}
+
+/**
+ * The sites that can still change the result. One that lacks a vote cast apart may cast more, and one whose total grew
+ * from another side's may yet have the last word.
+ */
+function unsettledSites(apart: Divergence, { copies, fullest }: Delivery, { history, votes }: MergeSources) {
+  const own = fullest.filter(apart.sideOf);
+  const ops = new Set(own.map(({ op }) => op));
+  const totalAt = createLwwTotals(
+    fullest.filter(({ key }) => key === own.at(-1)?.key),
+    votes,
+  );
+  /** A total lists its votes from the latest back. */
+  const rootIn = (total: ReadonlySet<string>) => [...total].find((op) => ops.has(op));
+  const winning = rootIn(totalAt(() => true));
+  const healedMs = apart.partition.healedMs ?? Infinity;
+  const atHeal = conditionAt(history.conditions(), healedMs);
+  const members = history.sitesAt(healedMs).filter((site) => stopOf(atHeal, site) === null);
+  return copies
+    .filter(
+      ({ site, holds }) =>
+        members.includes(site) && !(own.every(holds) && rootIn(totalAt(holds)) === winning),
+    )
+    .map(({ site }) => site);
 }
 
 /** Null until the sides have merged. */
 export function mergeExperimentOf(partition: HealedPartition, evidence: Evidence): FoundExperiment | null {
   const { history, judge, saved, mechanisms } = evidence;
-  const { writes, copies, elsewhere, undelivered } = deliveryOf(evidence, evidence.nowMs);
+  const delivery = deliveryOf(evidence, evidence.nowMs);
+  const { writes, copies, elsewhere, undelivered } = delivery;
   const apart = divergenceOf(partition, writes, history);
   const awaited = elsewhere.filter((vote) => apart.sideOf(vote) && !isDropped(vote));
-  const isMerging = copies.length === 0 || awaited.some((vote) => copies.some((holds) => holds(vote)));
+  const isMerging = copies.length === 0 || awaited.some((vote) => copies.some(({ holds }) => holds(vote)));
   const acked = writes.filter(({ op }) => saved.has(op));
   const uploading = evidence.uploading(partition.healedMs);
   // A returning site's votes may arrive before its trace, which alone says that it cast them on a side of its own.
@@ -57,6 +85,7 @@ export function mergeExperimentOf(partition: HealedPartition, evidence: Evidence
       ({ fromMs, toMs, hasStopped }) =>
         toMs === null && fromMs <= healedMs && (fromMs >= sinceMs || !hasStopped),
     );
+  const unsettled = unsettledSites(apart, delivery, evidence);
   const holders = awaited.map(siteOf);
   return {
     figures: {
@@ -70,10 +99,11 @@ export function mergeExperimentOf(partition: HealedPartition, evidence: Evidence
         site,
         count: holders.filter((each) => each === site).length,
       })),
-      missing: [...missing.map(({ site }) => site), ...uploading],
+      missing: [...new Set([...missing.map(({ site }) => site), ...uploading, ...unsettled])],
       concurrent: { withinSides, outside: outside.length },
       lostWrites: judge.lost().filter(apart.sideOf).length,
     },
+    isSettling: unsettled.length > 0,
     draw: () => mechanisms.ofPartition(apart, merges),
   };
 }

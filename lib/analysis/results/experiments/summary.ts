@@ -46,7 +46,7 @@ function ofMerge(
 ): Summary {
   const waiting = undelivered.reduce((sum, { count }) => sum + count, 0);
   const namesOf = (sites: readonly SiteId[]) =>
-    sites.length > 2 ? `${sites.length} absent sites` : listOf(sites.map(nameOf));
+    sites.length > 2 ? `${sites.length} sites` : listOf(sites.map(nameOf));
   const holders = undelivered.map(({ site }) => site);
   const unknown = missing.filter((site) => !holders.includes(site));
   const notes = [
