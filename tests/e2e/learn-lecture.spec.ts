@@ -86,3 +86,19 @@ test("a lecture follows the progress made and deleted in another tab", async ({ 
   });
   for (const each of [other, page]) await expect(ticks(each)).toHaveCount(0);
 });
+
+test("an active-active act gives each site a row, and its writes move between them", async ({
+  page,
+  server,
+}) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.goto(`${server.origin}/learn/lecture-3#offline-lww`);
+  await expect(page.locator("div[data-site]")).toHaveCount(5);
+  await button(page, "Some of them").click();
+  await page.waitForFunction(() =>
+    document
+      .querySelector("[data-message=write]")
+      ?.getAnimations()
+      .some(({ playState }) => playState === "running"),
+  );
+});

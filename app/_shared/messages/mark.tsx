@@ -91,7 +91,7 @@ function Mark({ flight, isLabelled, path, nowMs, speed }: Props) {
           )}
         />
       )}
-      {isControl && !hasChip && (
+      {isControl && !hasChip && label !== "" && (
         <span className="absolute left-3.5 text-muted @max-2xl:hidden">
           {label}
           {isLost && " lost"}

@@ -18,7 +18,9 @@ type Props = {
 export function Timers({ pod, sites, traffic, className }: Props) {
   const { cluster } = pod.view;
   const isRaft = cluster.mode === "consensus";
-  if (!isRaft && (cluster.mode !== "active-passive" || isDecidedBySites(cluster))) return null;
+  const isCoordinated =
+    cluster.mode === "active-passive" && cluster.failover !== "manual" && !isDecidedBySites(cluster);
+  if (!isRaft && !isCoordinated) return null;
   const { timeoutMs } = cluster.detector;
   function timerOf(site: SiteId) {
     if (!isRaft) return failureTimerOf(site, traffic, timeoutMs);

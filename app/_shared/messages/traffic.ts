@@ -44,7 +44,7 @@ export function failureTimerOf(site: string, { flights, nowMs }: MessageTraffic,
     ({ from, to, isLost, sentMs, tookMs }) =>
       from === site && to === "coordinator" && !isLost && sentMs + tookMs <= nowMs,
   );
-  if (heard === undefined) return { share: 0, text: "no heartbeat" };
+  if (heard === undefined) return { share: 0, text: nowMs < timeoutMs ? "" : "no heartbeat" };
   if (heard.kind === "release") return { share: 0, text: "said goodbye" };
   const silentMs = nowMs - heard.sentMs - heard.tookMs;
   if (silentMs >= timeoutMs) return { share: 1, text: "timed out" };

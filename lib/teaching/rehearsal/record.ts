@@ -64,7 +64,8 @@ export function recordAct(lesson: Lesson, id: string, option = 0): RecordedAct {
 function asShownInAct(flight: Flight): readonly Flight[] {
   const { kind } = flight;
   if (kind === "request" || kind === "reply") return [];
-  return [["election", "release", "promotion"].includes(kind) ? flight : { ...flight, label: "" }];
+  const isRare = !flight.isLost && ["election", "release", "promotion"].includes(kind);
+  return [isRare ? flight : { ...flight, label: "" }];
 }
 
 /** A read is judged some time after it ends, so the live count lacks the last ones. */

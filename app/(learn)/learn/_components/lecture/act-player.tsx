@@ -90,16 +90,7 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
             {/* Its room is reserved, so that the answers do not move when the simulation arrives. */}
             <figure aria-label="The cluster" className="min-h-72 @4xl/reader:order-last">
               {opening ? (
-                <ActStage
-                  act={act}
-                  pod={opening}
-                  traffic={{
-                    flights: played.flights,
-                    nowMs: opening.nowMs,
-                    untilMs: opening.nowMs,
-                    speed: 0,
-                  }}
-                />
+                <ActStage act={act} pod={opening} flights={played.flights} frameMs={null} />
               ) : (
                 fallback
               )}

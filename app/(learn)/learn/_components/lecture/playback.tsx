@@ -56,16 +56,7 @@ export function ActPlayback({ act, frames, flights, back, onEnd, children }: Pro
         <p className="mt-2 min-h-lh">{footer}</p>
       </div>
       <div className="min-h-64">
-        <ActStage
-          act={act}
-          pod={pod}
-          traffic={{
-            flights,
-            nowMs: pod.nowMs,
-            untilMs: pod.nowMs + (frameMs ?? 0),
-            speed: frameMs === null ? 0 : 1,
-          }}
-        />
+        <ActStage act={act} pod={pod} flights={flights} frameMs={frameMs} />
       </div>
       <Prose text={act.intro} />
       <p className="text-base text-muted">{children}</p>

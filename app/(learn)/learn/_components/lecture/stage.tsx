@@ -3,20 +3,31 @@ import { LoadBars } from "@/app/_shared/mechanisms/load-bars";
 import { liveLoadsOf, loadRowsOf } from "@/app/_shared/mechanisms/load-rows";
 import { besideBoard } from "@/app/_shared/messages/routes";
 import { Timers } from "@/app/_shared/messages/timers";
-import type { MessageTraffic } from "@/app/_shared/messages/traffic";
 import { Wires } from "@/app/_shared/messages/wires";
 import { cx } from "@/app/_shared/ui/cx";
+import type { Flight } from "@/lib/cluster/runtime/flights";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { ReaderAct } from "@/lib/teaching/lesson/course/reading";
 import { simulatedNameOf } from "./captions";
 
-type Props = { readonly act: ReaderAct; readonly pod: PodSnapshot; readonly traffic: MessageTraffic };
+type Props = {
+  readonly act: ReaderAct;
+  readonly pod: PodSnapshot;
+  readonly flights: readonly Flight[];
+  /** How long until the next frame. Null while time stands still. */
+  readonly frameMs: number | null;
+};
 
 /** An act's cluster at one moment: the board, with its links and their messages in the margins. */
-export function ActStage({ act, pod, traffic }: Props) {
+export function ActStage({ act, pod, flights, frameMs }: Props) {
   if (act.result === "load")
     return <LoadBars rows={loadRowsOf(liveLoadsOf(pod), simulatedNameOf)} className="text-base" />;
   const sites = pod.view.members;
+  // A frame is taken before the fault of the same millisecond, so that fault's messages must not show yet.
+  const nowMs = pod.nowMs - 1;
+  const traffic = { flights, nowMs, untilMs: nowMs + (frameMs ?? 0), speed: frameMs === null ? 0 : 1 };
+  // The wires need a row for each site, which is how the board draws an act that has a live reading.
+  const withRows = { ...pod, live: pod.live ?? {} };
   return (
     <div className="@container group relative isolate grid grid-cols-1 gap-y-2">
       <Timers pod={pod} sites={sites} traffic={traffic} />
@@ -26,7 +37,7 @@ export function ActStage({ act, pod, traffic }: Props) {
           sites.length > 1 && "pe-[20%] @2xl:[&_[data-site]]:min-h-12",
         )}
       >
-        <SiteBoard pod={{ ...pod, live: pod.live ?? {} }} task={act.task.do} />
+        <SiteBoard pod={withRows} task={act.task.do} />
       </div>
       <Wires pod={pod} sites={sites} traffic={traffic} routes={besideBoard} />
       {sites.length > 1 && (
