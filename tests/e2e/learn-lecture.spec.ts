@@ -95,6 +95,7 @@ test("an active-active act gives each site a row, and its writes move between th
   await page.goto(`${server.origin}/learn/lecture-3#offline-lww`);
   await expect(page.locator("div[data-site]")).toHaveCount(5);
   await button(page, "Some of them").click();
+  await skipTo(page, "Cast 3 votes at Frankfurt");
   await page.waitForFunction(() =>
     document
       .querySelector("[data-message=write]")
