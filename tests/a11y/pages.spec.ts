@@ -81,9 +81,9 @@ test("a running seat, console and projector have no axe violations", { tag: "@ga
 
   const console = await context.newPage();
   await console.goto(lab.consoleUrl);
-  await expect(console.getByRole("group", { name: "Mumbai" })).toContainText("Mumbai, primary, epoch 1");
+  await expect(console.getByRole("group", { name: "Mumbai" })).toContainText("Mumbai, active site, epoch 1");
   expect(await axeViolations(console)).toEqual([]);
-  await console.getByRole("button", { name: /^Mumbai, primary/ }).click();
+  await console.getByRole("button", { name: /^Mumbai, active site/ }).click();
   await expect(console.getByRole("region", { name: "Faults for Mumbai" })).toBeVisible();
   expect(await axeViolations(console)).toEqual([]);
   for (const section of ["Sites", "Network", "Traffic", "Timeline", "This lab", "Cluster"]) {
@@ -105,7 +105,7 @@ test("a running seat, console and projector have no axe violations", { tag: "@ga
 
   const screen = await context.newPage();
   await screen.goto(`${server.origin}/screen/${lab.code}`);
-  await expect(screen.getByRole("group", { name: "Mumbai" })).toContainText("Mumbai, primary, epoch 2");
+  await expect(screen.getByRole("group", { name: "Mumbai" })).toContainText("Mumbai, active site, epoch 2");
   expect(await axeViolations(screen)).toEqual([]);
   await screen.keyboard.press("t");
   await expect(screen.locator("[data-theme=projector-dark]")).toBeVisible();
