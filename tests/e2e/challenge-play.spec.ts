@@ -10,7 +10,7 @@ test("a student fails, reloads, breaks the claim and fixes the cluster", async (
   await expect(page.getByText("up to 4 moves")).toBeVisible();
   await button(page, "Crash Virginia").dblclick();
   const cards = page.getByRole("list", { name: "Moves played" }).getByRole("listitem");
-  await expect(cards).toHaveText([/Crash Virginia/, /Your turn/, "Move 3", "Move 4"]);
+  await expect(cards).toHaveText([/Crash Virginia/]);
   await expect(page.getByText("3 moves left")).toBeVisible();
   await button(page, "Run to the end").press("Enter");
   const verdict = page.getByRole("region", { name: "survived" });

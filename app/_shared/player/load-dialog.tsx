@@ -14,14 +14,10 @@ import { Modal } from "../ui/modal";
 import { Notice } from "../ui/notice";
 import type { SoloClient } from "./solo-client";
 
+type Props = { readonly client: SoloClient; readonly capacity?: Capacity };
+
 /** Restarts the run with another capacity or traffic rate. */
-export function LoadButton({
-  client,
-  capacity,
-}: {
-  readonly client: SoloClient;
-  readonly capacity: Capacity | undefined;
-}) {
+export function LoadButton({ client, capacity }: Props) {
   const [scenario, setScenario] = useState<Script | null>(null);
   return (
     <>

@@ -51,7 +51,7 @@ export function SiteInspector({
           `, ${inside.lagOps === null || inside.lagOps === 0 ? "up to date" : `${formatCount(inside.lagOps, "write")} behind`}`}
       </p>
       {site.load !== undefined && <p>{describeSiteLoad(site.load)}</p>}
-      {pod.view.cluster.capacity === undefined && <LoadButton client={client} capacity={undefined} />}
+      {pod.view.cluster.capacity === undefined && <LoadButton client={client} />}
       {site.cannotWrite !== null && <p>{site.cannotWrite}</p>}
       {keys.length === 0 ? (
         <p className="text-muted">{inside === null ? "This site is down." : "No data yet."}</p>

@@ -1,5 +1,4 @@
 import type { MouseEvent, ReactNode } from "react";
-import { cx } from "@/app/_shared/ui/cx";
 import { mayMoveFocus } from "@/app/(learn)/_shared/ui/focus";
 import { formatCount } from "@/lib/protocol/format";
 import { challenges } from "@/lib/teaching/challenge/bundled/all";
@@ -94,12 +93,9 @@ export function Intro({
 /** Scroll margins keep the focus clear of what is sticky: `actions`, and the last move on a phone. */
 export function Controls({
   actions,
-  isPinned = true,
   children,
 }: {
   readonly actions: ReactNode;
-  /** False while the next step is among `children`, which the actions would cover on a phone. */
-  readonly isPinned?: boolean;
   readonly children?: ReactNode;
 }) {
   return (
@@ -107,12 +103,7 @@ export function Controls({
       <div className="flex grow flex-col gap-2 max-lg:pt-4 tall:**:scroll-mb-24 max-lg:portrait:**:scroll-mt-28">
         {children}
       </div>
-      <div
-        className={cx(
-          "bottom-0 z-20 flex flex-wrap gap-1.5 border-line bg-surface py-2.5 lg:sticky lg:gap-2 lg:pb-6",
-          isPinned && "max-lg:tall:fixed max-lg:inset-x-0 max-lg:border-t",
-        )}
-      >
+      <div className="bottom-0 z-20 flex flex-wrap gap-1.5 border-line bg-surface py-2.5 max-lg:inset-x-0 max-lg:border-t max-lg:tall:fixed lg:sticky lg:gap-2 lg:pb-6">
         {actions}
       </div>
     </div>

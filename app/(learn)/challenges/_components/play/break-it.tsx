@@ -95,7 +95,7 @@ function MovePicker({ game }: { readonly game: Game }) {
     </>
   );
   return (
-    <Controls actions={actions} isPinned={game.state.moves.length > 0}>
+    <Controls actions={actions}>
       <p className="text-muted max-lg:hidden">Choose a move on a site or link of the board, or:</p>
       <div className="flex gap-1.5 *:w-auto *:grow">
         <MoveButtons game={game} sites={[]} className={choiceButton} />

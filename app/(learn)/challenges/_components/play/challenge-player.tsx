@@ -28,7 +28,7 @@ export function ChallengePlayer({ id }: { readonly id: string }) {
   return (
     <Board>
       <Claim challenge={challenge} />
-      <Stage simulation={null} atMs={0} isOpen={false} />
+      <Stage simulation={null} atMs={0} />
     </Board>
   );
 }

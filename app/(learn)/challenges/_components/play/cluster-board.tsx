@@ -50,15 +50,16 @@ export function ClusterBoard(props: Props) {
                 ))}
               </div>
             </div>
-            {next && <Link {...props} ends={[site, next]} line="inset-y-0 left-[1.45em] -ml-px border-l-2" />}
+            {next && <Link {...props} ends={[site, next]} />}
           </Fragment>
         );
       })}
-      {first && third && <Link {...props} ends={[first, third]} line={ringLine} isRing />}
+      {first && third && <Link {...props} ends={[first, third]} isRing />}
     </BoardGrid>
   );
 }
 
+const straightLine = "inset-y-0 left-[1.45em] -ml-px border-l-2";
 /** From the last site, round the left of the board, to the first. */
 const ringLine =
   "-top-[0.3em] bottom-1/2 -left-[0.8em] w-[calc(2.25em+1px)] rounded-b-lg border-2 border-t-0";
@@ -77,11 +78,10 @@ function faultsAt(site: SiteId, { faults, view }: PodSnapshot): readonly string[
 
 type LinkProps = Props & {
   readonly ends: readonly [PodSiteSnapshot, PodSiteSnapshot];
-  readonly line: string;
   readonly isRing?: boolean;
 };
 
-function Link({ challenge, frame: { pod, unreceived }, renderMoves, ends, line, isRing }: LinkProps) {
+function Link({ challenge, frame: { pod, unreceived }, renderMoves, ends, isRing }: LinkProps) {
   const [a, b] = ends;
   const isCut = isSevered(pod.faults, a.id, b.id);
   const { delayMs } = linkCondition(pod.faults, a.id, b.id);
@@ -106,7 +106,7 @@ function Link({ challenge, frame: { pod, unreceived }, renderMoves, ends, line, 
         aria-label={`${name} link`}
         className="relative flex min-h-[var(--link,3rem)] flex-wrap items-center gap-x-4 gap-y-1 py-1 leading-tight pl-[2.6em]"
       >
-        <span className={`${stroke} ${line}`} />
+        <span className={`${stroke} ${isRing ? ringLine : straightLine}`} />
         {isCut && (
           <X
             aria-hidden="true"

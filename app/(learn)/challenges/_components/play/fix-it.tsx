@@ -189,5 +189,5 @@ function Replay({
       </button>
     </div>
   );
-  return <Stage simulation={simulation} atMs={atMs} isOpen={false} banner={bar} />;
+  return <Stage simulation={simulation} atMs={atMs} banner={bar} />;
 }

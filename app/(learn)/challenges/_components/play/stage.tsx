@@ -7,17 +7,10 @@ import type { Simulation } from "./attempt-worker";
 import { stageColumn } from "./board";
 import { ClusterBoard } from "./cluster-board";
 
-type Playback = {
-  readonly simulation: Simulation | null;
-  readonly atMs: number;
-  /** Whether the student can add a move. */
-  readonly isOpen: boolean;
-};
+type Playback = { readonly simulation: Simulation | null; readonly atMs: number };
 
-/** A move that has begun. `change` is null until its turn is over. */
-type Turn = { readonly label: string; readonly change: string | null; readonly endMs: number };
-
-function turnsOf({ simulation, atMs }: Playback): readonly Turn[] {
+/** The moves that have begun. `change` is null until a move's turn is over. */
+function turnsOf({ simulation, atMs }: Playback) {
   if (simulation === null) return [];
   const { challenge, moves } = simulation.attempt;
   return moves
@@ -33,14 +26,16 @@ type Props = Playback &
 
 /** The board at the playhead, and the moves so far. Once the run is over, selecting a move goes back to it. */
 export function Stage({ banner, renderMoves = () => null, ...playback }: Props) {
-  const { simulation, atMs, isOpen } = playback;
+  const { simulation, atMs } = playback;
   const isOver = atMs === simulation?.frames.at(-1)?.atMs;
   const [selectedMs, select] = useState<number | null>(null);
   if (!isOver && selectedMs !== null) select(null);
   const frame = simulation?.frames.findLast((each) => each.atMs <= (selectedMs ?? atMs));
   const turns = turnsOf(playback);
   const last = turns.at(-1);
-  const isPaused = isOpen && last?.change !== null;
+  const selection =
+    selectedMs === null ? "a move to see the cluster after it" : "it again to return to the end";
+  const hint = isOver ? `Select ${selection}.` : "Time is paused between moves.";
   return (
     <section
       aria-label="Cluster"
@@ -79,12 +74,12 @@ export function Stage({ banner, renderMoves = () => null, ...playback }: Props) 
       >
         <ol aria-label="Moves played" className="flex gap-2.5 leading-snug text-muted max-lg:flex-col">
           {turns.map(({ label, change, endMs }, i) => (
-            <li key={endMs} className="grid lg:grow-3 lg:basis-0">
+            <li key={endMs} className="grid lg:grow lg:basis-0">
               <button
                 type="button"
                 disabled={!isOver}
                 aria-pressed={isOver ? endMs === selectedMs : undefined}
-                className={`${card} border-outline enabled:hover:bg-sunken aria-pressed:border-text aria-pressed:inset-ring-2 aria-pressed:inset-ring-text`}
+                className="flex flex-col rounded-2xl border border-outline px-3 py-2 text-left enabled:hover:bg-sunken aria-pressed:border-text aria-pressed:inset-ring-2 aria-pressed:inset-ring-text"
                 onClick={() => select(endMs === selectedMs ? null : endMs)}
               >
                 <b className="font-strong text-text">
@@ -94,32 +89,9 @@ export function Stage({ banner, renderMoves = () => null, ...playback }: Props) 
               </button>
             </li>
           ))}
-          {!isOver &&
-            Array.from({ length: maxMoves - turns.length }, (_, i) => turns.length + i + 1).map((n, i) => (
-              <li
-                key={n}
-                className={`${card} border-dashed border-outline lg:min-h-28 lg:min-w-24 lg:grow lg:basis-0`}
-              >
-                {isPaused && i === 0 ? (
-                  <>
-                    <b className="font-strong text-text">{n}. Your turn</b> Time is paused
-                  </>
-                ) : (
-                  `Move ${n}`
-                )}
-              </li>
-            ))}
         </ol>
-        {isOver && (
-          <p className="mt-2 text-muted">
-            {selectedMs === null
-              ? "Select a move to see the cluster after it."
-              : "Select it again to return to the end."}
-          </p>
-        )}
+        <p className="mt-2 text-muted">{hint}</p>
       </div>
     </section>
   );
 }
-
-const card = "flex flex-col rounded-2xl border px-3 py-2 text-left";

@@ -43,7 +43,7 @@ export function useGame(challenge: Challenge) {
     error,
     hasPlayed: state !== loaded,
     simulate,
-    playback: { simulation: latest, atMs, isOpen: answer === null },
+    playback: { simulation: latest, atMs },
     /** The attack, once it has played to the end. */
     result,
     play: (move: Move) => update({ moves: [...moves, move.id] }),
