@@ -200,7 +200,7 @@ test("a lone student can vote, and one who has left gets no site in the next clu
     lab.phone(0).close(true);
     await lab.time.sleep(1_000);
     await lab.command(switchCommand("active-active"));
-    expect(rowsIn(lab)).toEqual(["Frankfurt | primary"]);
+    expect(rowsIn(lab)).toEqual(["Frankfurt | active site"]);
     await lab.vote(1, 1);
     await lab.phone(0).reopen();
     await lab.time.sleep(5_000);
