@@ -114,8 +114,11 @@ test("a partition drawn on the enlarged map keeps its colours, and its merge is 
   await page.getByRole("button", { name: "Heal everything" }).click();
   await expect(page.getByRole("status")).toHaveText(/CRDT kept both\D+Last-write-wins\D+1\b/);
   await page.getByRole("button", { name: "Why?" }).click();
-  await expect(page.locator("[data-mechanism=lww] tfoot")).toHaveText("After the merge1");
-  await expect(page.locator("[data-mechanism=crdt] tfoot")).toContainText("= 2");
+  const parts = (rule: string, fate: string) => page.locator(`[data-mechanism=${rule}] [data-part=${fate}]`);
+  await expect(parts("lww", "kept")).toHaveText("+1");
+  await expect(parts("lww", "lost")).toHaveText("1 lost");
+  // Each side's vote, and both in the merged row.
+  await expect(parts("crdt", "kept")).toHaveText(["+1", "+1", "+1", "+1"]);
 });
 
 test("the projector shows the timeout running out and then its diagram, and Details shows the log", async ({

@@ -37,6 +37,10 @@ export function playMerge(seed: number, students: number) {
     const expected = ledger.expected();
     for (const phone of sitesOf(lab))
       deepEqual({ crdt: totalAt(phone, "crdt"), lww: totalAt(phone, "lww") }, expected.totals);
+    if (expected.bySide.length < 2) {
+      deepEqual(lab.lab().snapshot().experiments ?? [], [], "the votes of a single side make no merge");
+      return expected;
+    }
     checkRecord(lab, expected);
     checkBoard(lab, expected, preset === "yjs" ? "crdt" : "lww");
     deepEqual([...finalHeadlines], [headlineOf(expected)], "a result that is not provisional never changes");
