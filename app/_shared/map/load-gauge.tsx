@@ -27,7 +27,7 @@ export function LoadGauge({
       <rect
         {...bar}
         width={width * Math.min(1, (pct ?? 0) / 100)}
-        className={isOver ? "fill-suspect" : "fill-primary opacity-35"}
+        className={isOver ? "fill-suspect" : "fill-replica opacity-45"}
       />
       <text
         x={left + width / 2}

@@ -198,5 +198,5 @@ function describeGate(
   if (more > 0) return `Waiting for ${formatCount(more, "more write")}.`;
   const cities = gate.fromCities - fromCities;
   if (cities <= 0) return null;
-  return cities === 1 ? "Waiting for 1 more city to write." : `Waiting for ${cities} more cities to write.`;
+  return cities === 1 ? "Waiting for 1 more site to write." : `Waiting for ${cities} more sites to write.`;
 }

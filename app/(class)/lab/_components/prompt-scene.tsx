@@ -65,7 +65,7 @@ export function PromptScene({
     );
   return (
     <Frame
-      tone={isPrimary ? "primary" : "sand"}
+      tone={isPrimary ? "primary" : "plain"}
       header={
         <CityHeader
           city={view.city}

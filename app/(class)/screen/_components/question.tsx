@@ -62,7 +62,7 @@ function Premises({ all }: { readonly all: readonly string[] }) {
   return (
     <ul
       {...langProps}
-      className="mb-3 space-y-2 border-s-[0.6rem] border-primary ps-8 text-[3rem] leading-[1.15] tracking-[-0.02em] wrap-anywhere"
+      className="mb-3 space-y-2 border-s-[0.6rem] border-outline ps-8 text-[3rem] leading-[1.15] tracking-[-0.02em] wrap-anywhere"
     >
       {all.map((premise) => (
         <li key={premise}>{bindUnits(premise)}</li>

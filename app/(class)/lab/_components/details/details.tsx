@@ -147,7 +147,7 @@ function Notices({ seat, onRejoin }: { readonly seat: SiteSeat; readonly onRejoi
       ))}
       {seat.freshSeat && (
         <Notice title={`This tab has a new site: ${seat.city}`}>
-          The city in your link is open in another tab, or has expired.
+          The site in your link is open in another tab, or has expired.
         </Notice>
       )}
     </div>
