@@ -46,7 +46,6 @@ async function playTry(page: Page): Promise<void> {
     await page.getByText(text).waitFor();
     await page.waitForTimeout(seconds * 1000);
   }
-  await vote("Mumbai", "Mumbai");
   await hold("Mumbai is the primary.", 1);
   await wifi("Mumbai");
   await vote("Mumbai");

@@ -87,7 +87,9 @@ test.each([0, 10_000, 120_000])(
       await lab.vote(0);
       await lab.time.sleep(3_000);
       expect(page()).toMatchObject({ done: [], headline: "Now turn Mumbai’s Wi-Fi back on." });
-      await lab.command({ do: "reconnect", site: "mumbai" });
+      await lab.command({ do: "reconnect", site: "mumbai" }, 100);
+      expect(page()).toMatchObject({ done: [], headline: "Watch Mumbai rejoin." });
+      await lab.time.sleep(5_000);
       expect(page().done).toEqual([2]);
       expect(page().headline).toContain("It never received 1 saved write.");
     }),

@@ -63,6 +63,18 @@ function secondTabOf(lab: LabSnapshot, pod: PodSnapshot): Instruction | null {
   return closed && lab.cities.filter(({ isHere }) => isHere).length < 2 ? reopen(pod, closed.site) : null;
 }
 
+/** A former primary shows its losses only once it has discarded the entries that its successor never had. */
+function rejoiningCityOf({ sites, view }: PodSnapshot): string | undefined {
+  const fork = sites.find(({ id }) => id === view.primary)?.holding?.log?.inherited;
+  if (fork === undefined || view.cluster.mode !== "active-passive") return undefined;
+  return sites.find(({ presence, holding }) => {
+    const end = holding?.log?.end;
+    return (
+      ["running", "reconnecting"].includes(presence) && end && end.epoch < fork.epoch && end.lsn > fork.lsn
+    );
+  })?.city;
+}
+
 const closePrimary: Step = {
   title: "Close the primary’s tab",
   begin(lab, pod) {
@@ -100,7 +112,11 @@ const loseVote: Step = {
   },
   proceed(lab, pod) {
     const offline = offlinePrimaryOf(pod);
-    if (offline === null) return null;
+    if (offline === null) {
+      const city = rejoiningCityOf(pod);
+      const detail = "It is comparing its log with the new primary’s, and must drop whatever only it has.";
+      return city === undefined ? null : { headline: `Watch ${city} rejoin.`, detail };
+    }
     const { site, city, saved, canWrite, successor } = offline;
     if (isClosed(lab, site)) return reopen(pod, site);
     if (saved === 0 && canWrite)

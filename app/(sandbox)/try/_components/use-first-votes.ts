@@ -10,19 +10,23 @@ import { withoutFencing } from "./steps";
 const firstVotes = 3;
 const pollMs = 100;
 
-/** Casts a few votes in a new lab and turns off its fencing, so that there is something to lose. True once done. */
+/** Turns off a new lab's fencing and casts a few votes, so that there is something to lose. True once done. */
 export function useFirstVotes(code: string, client: LabClient, frames: readonly FrameRef[]): boolean {
   const slot = `voted:${code}`;
   const [isDone, setDone] = useState(() => tabMemory.find(slot) !== null);
   useEffect(() => {
     if (isDone) return;
     let isBusy = false;
+    let configured: Promise<unknown> | undefined;
     async function advance(): Promise<void> {
       const scripts = frames.flatMap((frame) => scriptIn(frame) ?? []);
       await Promise.all(scripts.map(({ ready }) => ready));
       const hasVotes = (script: SeatScript) => Number(script.state().keys[votesKey]) >= firstVotes;
       const primary = scripts.find((script) => script.state().role === "primary");
-      if (primary !== undefined && !hasVotes(primary))
+      if (primary === undefined) return;
+      configured ??= client.command({ do: "configure", cluster: withoutFencing });
+      await configured;
+      if (!hasVotes(primary))
         await client.command({
           do: "op",
           session: "first-votes",
@@ -30,7 +34,6 @@ export function useFirstVotes(code: string, client: LabClient, frames: readonly 
           op: { f: "increment", key: votesKey, by: 1 },
         });
       if (scripts.filter(hasVotes).length < frames.length) return;
-      await client.command({ do: "configure", cluster: withoutFencing });
       tabMemory.save(slot, "true");
       setDone(true);
     }
