@@ -171,7 +171,7 @@ export function ExerciseWorkspace({
               {exercise.remedy?.name}
             </Button>
           )}
-          <Button tone="strong" size="large" className={mainButton} onClick={canAdvance ? onNext : runTests}>
+          <Button tone="main" size="large" className={mainButton} onClick={canAdvance ? onNext : runTests}>
             {canAdvance ? "Next" : "Run tests"}
           </Button>
         </div>

@@ -45,7 +45,7 @@ export function StartLesson({
             {keyField}
             <div className="flex justify-end gap-2">
               <Button onClick={dismiss}>Cancel</Button>
-              <Button type="submit" tone="strong" disabled={isBusy}>
+              <Button type="submit" tone="main" disabled={isBusy}>
                 Start
               </Button>
             </div>

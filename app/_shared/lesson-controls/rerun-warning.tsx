@@ -77,7 +77,7 @@ function RerunWarning({
             Show its result
           </Button>
         )}
-        <Button type="submit" value="rerun" tone="strong">
+        <Button type="submit" value="rerun" tone="main">
           Run it again
         </Button>
       </form>

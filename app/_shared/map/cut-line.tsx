@@ -254,7 +254,7 @@ export function CutButtons({
 }: Pick<CutProps, "onCut"> & { readonly cut: CutLine; readonly onPartition: (cut: CutLine) => void }) {
   return (
     <div className="absolute right-2 bottom-1 z-10 flex gap-1.5 rounded-xl bg-canvas p-1 text-base">
-      <Button tone="strong" disabled={cut.tones === undefined} onClick={() => onPartition(cut)}>
+      <Button tone="main" disabled={cut.tones === undefined} onClick={() => onPartition(cut)}>
         Partition
       </Button>
       <Button onClick={() => onCut(null)}>Cancel</Button>

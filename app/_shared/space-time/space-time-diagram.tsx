@@ -87,7 +87,7 @@ export function SpaceTimeDiagram({
                 isAlone={slice.lifecycles.length === 1}
               />
             ))}
-            <PrimaryMarks slice={slice} layout={layout} primary={primary} />
+            {!isEverySiteWritable && <PrimaryMarks slice={slice} layout={layout} primary={primary} />}
             {slice.chosen !== null && <SelectedEvent {...slice.chosen} layout={layout} />}
           </g>
           {layout.rows.map(({ node, y }) => (

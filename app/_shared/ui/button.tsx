@@ -2,11 +2,9 @@ import type { ButtonHTMLAttributes } from "react";
 import { cx } from "./cx";
 
 const tones = {
-  /** The primary action. */
+  /** Ink, because blue marks the primary site and red incorrect data. */
   main: "bg-text text-canvas border-transparent hover:opacity-90",
   plain: "bg-surface text-text border-outline hover:bg-sunken",
-  /** A destructive action. Not red, which is reserved for incorrect data. */
-  strong: "bg-text text-canvas border-transparent hover:opacity-90",
   quiet: "border-transparent text-muted hover:bg-sunken hover:text-text",
 } as const;
 const sizes = {

@@ -18,7 +18,7 @@ export function ConfirmButton({
   readonly explain: string;
   readonly confirm: string;
   readonly onConfirm: () => void;
-  readonly tone?: "plain" | "strong" | "quiet";
+  readonly tone?: "plain" | "main" | "quiet";
   readonly size?: "small" | "normal" | "large";
   readonly label?: string;
 }) {
@@ -37,7 +37,7 @@ export function ConfirmButton({
         <p className="mt-1 text-muted">{explain}</p>
         <form method="dialog" className="mt-5 flex flex-wrap justify-end gap-2">
           <Button type="submit">Cancel</Button>
-          <Button type="submit" tone="strong" onClick={onConfirm}>
+          <Button type="submit" tone="main" onClick={onConfirm}>
             {confirm}
           </Button>
         </form>

@@ -46,7 +46,7 @@ function RequestCard({
       </p>
       <div className="mt-3 flex flex-wrap items-center gap-2">
         <Button
-          tone="strong"
+          tone="main"
           disabled={!isReady}
           onClick={() => decide(`The student has ${city} back`, "allowSeat")}
         >

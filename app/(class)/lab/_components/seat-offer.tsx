@@ -41,7 +41,7 @@ export function SeatOffer({
             </p>
             <form method="dialog" className="mt-5 grid gap-2">
               {sites.map((site) => (
-                <Button key={site} type="submit" value={site} tone="strong" size="large">
+                <Button key={site} type="submit" value={site} tone="main" size="large">
                   {`Ask for ${nameOf(site)}`}
                 </Button>
               ))}

@@ -79,7 +79,7 @@ function RunLoader({
   return (
     <MessagePage title="This run cannot be opened">
       <p>{opened.problem}</p>
-      <Button tone="strong" onClick={() => setOpened(fresh)}>
+      <Button tone="main" onClick={() => setOpened(fresh)}>
         Start a new run
       </Button>
     </MessagePage>

@@ -105,7 +105,7 @@ function TryLab({ client, view }: OpenedLab) {
           {step === undefined && furtherReading}
           {step !== undefined && outcome !== undefined && (
             <Button
-              tone="strong"
+              tone="main"
               onClick={() => {
                 moveOn();
                 header.current?.focus();

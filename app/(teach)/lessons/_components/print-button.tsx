@@ -5,7 +5,7 @@ import { useHydrated } from "@/app/_shared/ui/use-hydrated";
 export function PrintButton() {
   const isHydrated = useHydrated();
   return (
-    <Button tone="strong" disabled={!isHydrated} onClick={() => print()}>
+    <Button tone="main" disabled={!isHydrated} onClick={() => print()}>
       Print
     </Button>
   );

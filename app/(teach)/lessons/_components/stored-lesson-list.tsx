@@ -73,7 +73,7 @@ function DraftRow({ draft, onDelete }: { readonly draft: StoredLessonDraft; read
         </p>
       </div>
       <div>
-        <StartLesson lesson={lesson} className={buttonClass("strong", "normal")}>
+        <StartLesson lesson={lesson} className={buttonClass("main", "normal")}>
           Start<span className="sr-only"> “{lesson.name}”</span>
         </StartLesson>
       </div>

@@ -271,7 +271,7 @@ function DiscardedWrites({
         >
           Download
         </Button>
-        <Button tone="strong" onClick={seat.dismissDiscarded}>
+        <Button tone="main" onClick={seat.dismissDiscarded}>
           Dismiss
         </Button>
       </div>

@@ -42,7 +42,7 @@ export function ChallengeList() {
           {next !== undefined && (
             <a
               href={itemHref(next, ids)}
-              className={cx(buttonClass("strong", "large"), "py-2 text-center max-sm:w-full")}
+              className={cx(buttonClass("main", "large"), "py-2 text-center max-sm:w-full")}
             >
               {hasStarted ? "Continue" : "Start"}: {next.title}
             </a>

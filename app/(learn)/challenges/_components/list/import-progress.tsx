@@ -87,7 +87,7 @@ function ImportForm({ input }: { readonly input: string | File }) {
             <Button onClick={() => void openReview(read.value)}>Review as a teacher</Button>
             <Button
               type="submit"
-              tone="strong"
+              tone="main"
               onClick={(event) => {
                 if (importProgress(read.value, course)) return;
                 event.preventDefault();

@@ -28,7 +28,7 @@ export function ProgressPanel({ solved, total, setIds }: Props) {
           " A browser may delete it without warning, as Safari does after a week without a visit, so keep a link or file."}
       </p>
       <div className="mt-4 flex flex-wrap gap-2">
-        <ShareProgress className={buttonClass("strong", "normal")} />
+        <ShareProgress className={buttonClass("main", "normal")} />
         <ImportProgress />
         <ConfirmButton
           text="Start again"

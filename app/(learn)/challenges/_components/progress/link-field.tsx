@@ -18,7 +18,7 @@ export function LinkField({ label, link }: { readonly label: string; readonly li
           className="flex-1"
           onFocus={(event) => event.target.select()}
         />
-        <Button tone="strong" disabled={link === ""} onClick={() => void copy()}>
+        <Button tone="main" disabled={link === ""} onClick={() => void copy()}>
           Copy link
         </Button>
       </div>

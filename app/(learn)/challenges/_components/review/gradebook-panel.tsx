@@ -103,7 +103,7 @@ function GradebookForm({
       {filled && (
         <>
           <Button
-            tone="strong"
+            tone="main"
             disabled={filled.points.size === 0}
             onClick={() =>
               download(

@@ -67,7 +67,7 @@ export function SubmissionForm({ onReceive }: { readonly onReceive: (received: r
         Brightspace or Blackboard.
       </p>
       <fieldset disabled={!isHydrated} className="mt-3 flex flex-wrap items-center gap-2">
-        <Button tone="strong" onClick={() => review([])}>
+        <Button tone="main" onClick={() => review([])}>
           Review
         </Button>
         <FileButton label="Add files" picks="files" onFiles={review} />

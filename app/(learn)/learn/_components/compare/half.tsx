@@ -196,7 +196,7 @@ function Site({ site, pod }: { readonly site: PodSiteSnapshot; readonly pod: Pod
         <p className="text-note tabular-nums">
           {busyPct}% busy
           <span className="block h-2 rounded-full bg-line">
-            <span className="block h-full rounded-full bg-primary" style={{ width: `${busyPct}%` }} />
+            <span className="block h-full rounded-full bg-text" style={{ width: `${busyPct}%` }} />
           </span>
         </p>
       )}

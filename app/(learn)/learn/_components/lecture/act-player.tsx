@@ -123,7 +123,7 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
           />
           <div className={actionsClass}>
             {choice && (
-              <Button size="large" tone={isUnsolved ? "strong" : "plain"} onClick={chooseAgain}>
+              <Button size="large" tone={isUnsolved ? "main" : "plain"} onClick={chooseAgain}>
                 Choose again
               </Button>
             )}

@@ -9,7 +9,7 @@ import type { ReaderAct } from "@/lib/teaching/lesson/course/reading";
 import type { Prediction } from "@/lib/teaching/lesson/schema";
 import { type Step, stepsOf } from "./path";
 
-export const mainActionClass = `${buttonClass("strong", "large")} font-strong aria-disabled:opacity-50`;
+export const mainActionClass = `${buttonClass("main", "large")} font-strong aria-disabled:opacity-50`;
 export const actionsClass = "flex flex-wrap items-center gap-3";
 
 /** Each step replaces the last, so the reader and the keyboard start again from its heading. */
@@ -85,7 +85,7 @@ export function ReaderQuestion({ question, chosen, onAnswer }: QuestionProps) {
         <Button
           key={letter}
           size="large"
-          tone={index === chosen ? "strong" : "plain"}
+          tone={index === chosen ? "main" : "plain"}
           aria-pressed={chosen === undefined ? undefined : index === chosen}
           className="justify-start! text-start"
           onClick={() => onAnswer(index)}
