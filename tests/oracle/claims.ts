@@ -121,9 +121,16 @@ function checkMerge(merge: ExperimentFigures, { fates, most }: Verdict, ending: 
   const { merges, undelivered } = merge;
   if (!merges?.before || !merges.after || undelivered.length > 0 || ending.hasAbsentSite) return faults;
   const { before, after } = merges;
-  const sums = (["lww", "crdt"] as const).flatMap((rule) => {
+  const key = merges.key ?? "votes";
+  // A quorum store runs only its own rule, and only the key's replicas have a value.
+  const rules = merges.isQuorum ? (["lww"] as const) : (["lww", "crdt"] as const);
+  const sums = rules.flatMap((rule) => {
     const said = before[rule] + merges[rule] + after[rule];
-    const held = new Set(ending.engines.map((engine) => engine.merges[rule]?.[merges.key ?? "votes"] ?? 0));
+    const held = new Set(
+      ending.engines.flatMap((engine) =>
+        merges.isQuorum ? (engine.keys[key] ?? []) : (engine.merges[rule]?.[key] ?? 0),
+      ),
+    );
     return held.size > 1 || held.has(said)
       ? []
       : `under ${rule} the merge adds up to ${said}, not ${[...held]}`;
