@@ -148,12 +148,13 @@ function Lines({
       ))}
       {slice.roleSpans.map(({ node, role, fromMs, toMs, epoch }) => {
         const [from, to] = [Math.max(left, x(fromMs)), Math.min(right, x(toMs))];
+        const shown = role === "primary" && isEverySiteWritable ? "replica" : role;
         return (
           <path
             key={`${node} ${fromMs} ${role} ${epoch}`}
             d={`M${from} ${y(node) ?? 0}H${to}`}
-            className={roleClasses[role] ?? "stroke-replica"}
-            strokeWidth={role === "primary" && !isEverySiteWritable ? 10 : 3}
+            className={roleClasses[shown] ?? "stroke-replica"}
+            strokeWidth={shown === "primary" ? 10 : 3}
           />
         );
       })}
