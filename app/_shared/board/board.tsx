@@ -8,7 +8,7 @@ import { describeSiteLoad } from "../site/site-load";
 import { SiteIcon } from "../site/site-mark";
 import { describeSite, describeSiteStatus, markVariantOf, siteStateIn } from "../site/site-state";
 import { cx } from "../ui/cx";
-import type { BoardRow } from "./rows";
+import type { BoardRow, RowLimit } from "./rows";
 import { boardSectionsOf, isAway } from "./rows";
 import type { BoardSubject } from "./subjects";
 import { boardSubjectOf } from "./subjects";
@@ -17,7 +17,7 @@ type BoardProps = {
   readonly pod: PodSnapshot;
   /** The class, whose clients are counted on their sides. */
   readonly cities?: readonly CitySnapshot[];
-  readonly maxRows?: number;
+  readonly maxRows?: RowLimit;
   /** What the students of an act do. */
   readonly task?: ActTask["do"] | undefined;
   readonly controls?: {

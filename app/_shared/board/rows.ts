@@ -40,18 +40,22 @@ type Group = Omit<BoardSection, "rows"> & {
 export const isAway = ({ presence }: PodSiteSnapshot) =>
   !["running", "paused", "reconnecting", "empty"].includes(presence);
 
-/** At most `maxRows` rows, or one for each section if that is more. An act's rows leave out epochs and ages. */
+/** The most rows to draw, although every section gets one. With `each-site`, no sites share a row. */
+export type RowLimit = number | "each-site";
+
+/** An act's rows leave out epochs and ages. */
 export function boardSectionsOf(
   pod: PodSnapshot,
   cities: readonly CitySnapshot[],
-  maxRows: number,
+  limit: RowLimit,
   isAct = false,
 ): readonly BoardSection[] {
   const groups = groupsOf(pod, cities).filter(({ sites }) => sites.length > 0);
   const siteCount = groups.flatMap(({ sites }) => sites).length;
+  const maxRows = limit === "each-site" ? siteCount : limit;
   // In a merge, it is the sides that differ.
   const isMerge = pod.view.cluster.mode === "active-active" && pod.since !== undefined;
-  const isBySide = isAct && isMerge && pod.since?.unit === "vote" && !pod.live;
+  const isBySide = limit !== "each-site" && isAct && isMerge && pod.since?.unit === "vote" && !pod.live;
   const rows = groups.map(({ sites, isTogether }) =>
     siteCount > maxRows || (isBySide && isTogether)
       ? byKind(sites, pod, isTogether)

@@ -23,7 +23,7 @@ export function ClusterBoard(props: Props) {
   const { frame, renderMoves } = props;
   const { pod } = frame;
   const subject = subjectOf(frame);
-  const sections = boardSectionsOf(pod, [], pod.sites.length, true);
+  const sections = boardSectionsOf(pod, [], "each-site", true);
   const cards = pod.sites.flatMap((site) =>
     sections.flatMap(({ rows, tint }) =>
       rows.filter(({ sites }) => sites[0].id === site.id).map((row) => ({ site, row, tint })),

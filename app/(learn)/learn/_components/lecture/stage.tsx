@@ -26,8 +26,6 @@ export function ActStage({ act, pod, flights, frameMs }: Props) {
   // A frame is taken before the fault of the same millisecond, so that fault's messages must not show yet.
   const nowMs = pod.nowMs - 1;
   const traffic = { flights, nowMs, untilMs: nowMs + (frameMs ?? 0), speed: frameMs === null ? 0 : 1 };
-  // The wires need a row for each site, which is how the board draws an act that has a live reading.
-  const withRows = { ...pod, live: pod.live ?? {} };
   return (
     <div className="@container group relative isolate grid grid-cols-1 gap-y-2">
       <Timers pod={pod} sites={sites} traffic={traffic} />
@@ -37,7 +35,7 @@ export function ActStage({ act, pod, flights, frameMs }: Props) {
           sites.length > 1 && "pe-[20%] @2xl:[&_[data-site]]:min-h-12",
         )}
       >
-        <SiteBoard pod={withRows} task={act.task.do} />
+        <SiteBoard pod={pod} task={act.task.do} maxRows="each-site" />
       </div>
       <Wires pod={pod} sites={sites} traffic={traffic} routes={besideBoard} />
       {sites.length > 1 && (
