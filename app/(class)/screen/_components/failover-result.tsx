@@ -1,15 +1,15 @@
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { type NameOf, namesOfClass, primaryTermOf } from "@/app/_shared/site/names";
-import { SiteIcon } from "@/app/_shared/site/site-mark";
+import { LossMark } from "@/app/_shared/site/site-mark";
 import { primaryCityNameOf } from "@/app/_shared/site/situation-text";
 import type { ActResult } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { Disruptions } from "./disruptions";
 import { explanationOf } from "./explanation";
 import { commonMistake, Mistake, Predictions } from "./predictions";
-import { ActFooter, fitFontSize, ProjectorFrame, StaggeredLines, staggerDelay } from "./projector-frame";
-import { ShrinkToFit } from "./shrink-to-fit";
+import { staggerDelay } from "./projector-frame";
 import { SideBySide } from "./side-by-side";
+import { Slide } from "./slide";
 
 const maxListedCities = 3;
 /** The height that the lines of the headline share. */
@@ -36,40 +36,26 @@ export function FailoverResult({
   const explanation = explanationOf(act, result, pod, nameOf);
   const primaryName = pod === null ? null : primaryCityNameOf(pod);
   return (
-    <ProjectorFrame isLong>
-      <main className="flex min-h-0 flex-1 flex-col px-24 pt-12 pb-8 portrait:px-10">
-        <ShrinkToFit className="flex flex-col justify-between gap-6">
-          {/* Each sentence must fit on one line, or the predictions would be pushed off the screen. */}
-          <h1
-            style={{
-              fontSize: fitFontSize(
-                headline,
-                Math.min(commonMistake(act) === null ? 9.25 : 8.5, headlineRem / headline.length),
-              ),
-            }}
-            className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
-          >
-            <StaggeredLines lines={headline} />
-          </h1>
-          <SideBySide lab={lab} act={act} />
-          <div className="in-turn flex gap-20 portrait:flex-col" style={staggerDelay(3)}>
-            {explanation ?? (showsLosses && <LostWrites act={act} nameOf={nameOf} result={result} />)}
-            <Predictions lab={lab} act={act} isWide={explanation === null && !showsLosses} />
-          </div>
-          <Mistake act={act} lab={lab} />
-          <Disruptions lab={lab} act={act} />
-        </ShrinkToFit>
-      </main>
-      <ActFooter
-        lab={lab}
-        right={
-          pod &&
-          !result.isStillDown &&
-          primaryName &&
-          `${primaryName} is ${result.leaderChanges || result.failover || result.phases ? "now " : ""}the ${primaryTermOf(pod)}`
-        }
-      />
-    </ProjectorFrame>
+    <Slide
+      lab={lab}
+      headline={headline}
+      // Each sentence must fit on one line, or the predictions would be pushed off the screen.
+      largest={Math.min(commonMistake(act) === null ? 9.25 : 8.5, headlineRem / headline.length)}
+      note={
+        pod &&
+        !result.isStillDown &&
+        primaryName &&
+        `${primaryName} is ${result.leaderChanges || result.failover || result.phases ? "now " : ""}the ${primaryTermOf(pod)}`
+      }
+    >
+      <SideBySide lab={lab} act={act} />
+      <div className="in-turn flex gap-20 portrait:flex-col" style={staggerDelay(3)}>
+        {explanation ?? (showsLosses && <LostWrites act={act} nameOf={nameOf} result={result} />)}
+        <Predictions lab={lab} act={act} isWide={explanation === null && !showsLosses} />
+      </div>
+      <Mistake act={act} lab={lab} />
+      <Disruptions lab={lab} act={act} />
+    </Slide>
   );
 }
 
@@ -85,7 +71,7 @@ function LostWrites({ act, nameOf, result }: LostWritesProps) {
       <ul className="font-semibold text-[3.5rem] leading-[1.25] tracking-[-0.02em]">
         {result.lostBy.slice(0, rest === 1 ? maxListedCities + 1 : maxListedCities).map(({ site, count }) => (
           <li key={site} className="flex items-center gap-5.5">
-            <SiteIcon state="diverged" className="size-15 shrink-0" />
+            <LossMark className="size-15 shrink-0" />
             {`${count} ${act.does === "vote" ? "cast" : "written"} in ${nameOf(site)}`}
           </li>
         ))}

@@ -10,9 +10,9 @@ import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { Disruptions } from "./disruptions";
 import { PredictionSummary } from "./predictions";
-import { ActFooter, fitFontSize, ProjectorFrame, StaggeredLines, staggerDelay } from "./projector-frame";
-import { ShrinkToFit } from "./shrink-to-fit";
+import { staggerDelay } from "./projector-frame";
 import { SideBySide } from "./side-by-side";
+import { Slide } from "./slide";
 
 type Props = { readonly lab: LabSnapshot; readonly act: PlayedAct };
 
@@ -43,23 +43,16 @@ const headlineRem = 15;
 function MergeFrame({ lab, act, children }: Props & { readonly children: React.ReactNode }) {
   const { headline } = accountOf(act, namesOfClass(lab));
   return (
-    <ProjectorFrame isLong>
-      <main className="flex min-h-0 flex-1 flex-col px-24 pt-12 pb-10 portrait:px-10">
-        <ShrinkToFit className="flex flex-col justify-between gap-5">
-          <p className="sr-only">{act.title}</p>
-          <h1
-            style={{ fontSize: fitFontSize(headline, Math.min(9.25, headlineRem / headline.length)) }}
-            className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
-          >
-            <StaggeredLines lines={headline} />
-          </h1>
-          <SideBySide lab={lab} act={act} />
-          {children}
-          <Disruptions lab={lab} act={act} />
-        </ShrinkToFit>
-      </main>
-      <ActFooter lab={lab} right={describeHealing(lab, act)} />
-    </ProjectorFrame>
+    <Slide
+      lab={lab}
+      headline={headline}
+      largest={Math.min(9.25, headlineRem / headline.length)}
+      note={describeHealing(lab, act)}
+    >
+      <SideBySide lab={lab} act={act} />
+      {children}
+      <Disruptions lab={lab} act={act} />
+    </Slide>
   );
 }
 
