@@ -28,7 +28,7 @@ type SiteFaultAction = {
 const clockAheadMs = 4_000;
 
 /** The common site faults, in menu order. */
-export const siteFaultActions: readonly SiteFaultAction[] = [
+const siteFaultActions: readonly SiteFaultAction[] = [
   {
     name: "Crash",
     icon: Power,
@@ -138,33 +138,33 @@ const linkFaultActions: readonly LinkFaultAction[] = [
   },
 ];
 
-/** Fault toggles for one site, shown beside it on the map. */
-export function CityMenu({
-  pod,
-  site,
-  run,
-  onDetails,
-  onClose,
-}: {
+export type SiteFaultProps = {
   readonly pod: PodSnapshot;
   readonly site: PodSiteSnapshot;
   readonly run: RunCommands;
-  readonly onDetails: () => void;
-  readonly onClose: () => void;
-}) {
+};
+
+export function SiteFaultToggles({ pod, site, run }: SiteFaultProps) {
+  return siteFaultActions.map(({ name, icon: Icon, isActive, commands, messages }) => (
+    <FaultToggle
+      key={name}
+      isActive={isActive(pod, site)}
+      onToggle={(isOn) => run(`${site.city} ${messages[isOn ? 1 : 0]}`, ...commands(pod, site, isOn))}
+    >
+      <Icon aria-hidden="true" className="size-5 shrink-0" strokeWidth={2} />
+      {name}
+    </FaultToggle>
+  ));
+}
+
+type MenuProps = { readonly onDetails: () => void; readonly onClose: () => void };
+
+/** Fault toggles for one site, shown beside it on the map. */
+export function CityMenu({ pod, site, run, onDetails, onClose }: SiteFaultProps & MenuProps) {
   const caveat = siteCondition(pod.faults, site.id).skewMs !== 0 && whyNoEffect("clock", pod.view.cluster);
   return (
     <MenuFrame name={site.city} onDetails={onDetails} onClose={onClose}>
-      {siteFaultActions.map(({ name, icon: Icon, isActive, commands, messages }) => (
-        <FaultToggle
-          key={name}
-          isActive={isActive(pod, site)}
-          onToggle={(isOn) => run(`${site.city} ${messages[isOn ? 1 : 0]}`, ...commands(pod, site, isOn))}
-        >
-          <Icon aria-hidden="true" className="size-5 shrink-0" strokeWidth={2} />
-          {name}
-        </FaultToggle>
-      ))}
+      <SiteFaultToggles pod={pod} site={site} run={run} />
       {caveat && <p className="col-span-full text-caption text-muted">{caveat}</p>}
     </MenuFrame>
   );
@@ -178,13 +178,11 @@ export function LinkMenu({
   run,
   onDetails,
   onClose,
-}: {
+}: MenuProps & {
   readonly pod: PodSnapshot;
   readonly from: PodSiteSnapshot;
   readonly to: PodSiteSnapshot;
   readonly run: RunCommands;
-  readonly onDetails: () => void;
-  readonly onClose: () => void;
 }) {
   const forward = linkCondition(pod.faults, from.id, to.id);
   const reverse = linkCondition(pod.faults, to.id, from.id);
@@ -211,12 +209,7 @@ function MenuFrame({
   onDetails,
   onClose,
   children,
-}: {
-  readonly name: string;
-  readonly onDetails: () => void;
-  readonly onClose: () => void;
-  readonly children: ReactNode;
-}) {
+}: MenuProps & { readonly name: string; readonly children: ReactNode }) {
   return (
     <section
       aria-label={`Faults for ${name}`}
@@ -247,7 +240,7 @@ function MenuFrame({
 const optimisticTimeoutMs = 6_000;
 
 /** Toggles a fault. Clicks are ignored while a request is pending, so that a double click cannot undo itself. */
-export function FaultToggle({
+function FaultToggle({
   isActive,
   onToggle,
   children,

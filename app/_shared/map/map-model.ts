@@ -1,4 +1,5 @@
 import { everySiteWrites } from "@/lib/protocol/deciders";
+import { isSeveredEitherWay } from "@/lib/protocol/faults";
 import { formatCount } from "@/lib/protocol/format";
 import type { CitySnapshot } from "@/lib/protocol/lab/city";
 import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
@@ -163,12 +164,7 @@ function replicationLinks(sites: readonly MapSite[], leaders: readonly string[],
 }
 
 function kindOfLink(a: MapSite, b: MapSite, { faults }: MapPod): MapLink["kind"] {
-  const isCut = faults?.links.some(
-    ({ from, to, condition }) =>
-      (condition.cut || condition.pulled) &&
-      ((from === a.id && to === b.id) || (from === b.id && to === a.id)),
-  );
-  return isCut ? "cut" : "replication";
+  return faults && isSeveredEitherWay(faults, a.id, b.id) ? "cut" : "replication";
 }
 
 const maxMeshSites = 6;

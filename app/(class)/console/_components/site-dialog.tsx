@@ -1,6 +1,5 @@
 import { useState } from "react";
-import type { RunCommands } from "@/app/_shared/fault-controls/commands";
-import { FaultToggle, siteFaultActions } from "@/app/_shared/fault-controls/fault-menus";
+import { type SiteFaultProps, SiteFaultToggles } from "@/app/_shared/fault-controls/fault-menus";
 import { describeSiteStatus } from "@/app/_shared/site/site-state";
 import { Button } from "@/app/_shared/ui/button";
 import { ConfirmButton } from "@/app/_shared/ui/confirm";
@@ -8,7 +7,7 @@ import { TextField } from "@/app/_shared/ui/field";
 import { Modal } from "@/app/_shared/ui/modal";
 import { transportLabels } from "@/app/(class)/_shared/site/display-text";
 import { whyNoEffect } from "@/lib/cluster/faults/no-effect";
-import { isSevered } from "@/lib/protocol/faults";
+import { isSevered, isSeveredEitherWay, siteCondition } from "@/lib/protocol/faults";
 import { formatCount } from "@/lib/protocol/format";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -20,7 +19,7 @@ export function SiteDialog({
   clients,
   run,
   onClose,
-}: ActionProps & { readonly clients: number; readonly onClose: () => void }) {
+}: SiteFaultProps & { readonly clients: number; readonly onClose: () => void }) {
   return (
     <Modal title={site.city} onClose={onClose}>
       <SiteFacts pod={pod} site={site} clients={clients} />
@@ -57,22 +56,12 @@ function SiteFacts({
   );
 }
 
-type ActionProps = { readonly pod: PodSnapshot; readonly site: PodSiteSnapshot; readonly run: RunCommands };
-
-function SiteActions({ pod, site, run }: ActionProps) {
+function SiteActions({ pod, site, run }: SiteFaultProps) {
   if (site.status === "empty") return null;
   return (
     <>
-      <div className="mt-2 grid grid-cols-[repeat(auto-fill,minmax(7rem,1fr))] gap-1.5">
-        {siteFaultActions.map(({ name, isActive, commands, messages }) => (
-          <FaultToggle
-            key={name}
-            isActive={isActive(pod, site)}
-            onToggle={(isOn) => run(`${site.city} ${messages[isOn ? 1 : 0]}`, ...commands(pod, site, isOn))}
-          >
-            {name}
-          </FaultToggle>
-        ))}
+      <div className="mt-2 grid grid-cols-2 gap-1.5">
+        <SiteFaultToggles pod={pod} site={site} run={run} />
       </div>
       <div className="mt-2 space-y-3">
         <AdvancedActions pod={pod} site={site} run={run} />
@@ -112,7 +101,7 @@ function advancedActions(
   ];
 }
 
-function AdvancedActions({ pod, site, run }: ActionProps) {
+function AdvancedActions({ pod, site, run }: SiteFaultProps) {
   return (
     <div className="flex flex-wrap gap-1.5">
       {advancedActions(pod, site).map(([label, text, command]) => (
@@ -125,7 +114,7 @@ function AdvancedActions({ pod, site, run }: ActionProps) {
   );
 }
 
-export function RemoveButton({ site, run }: Omit<ActionProps, "pod">) {
+export function RemoveButton({ site, run }: Omit<SiteFaultProps, "pod">) {
   return (
     <ConfirmButton
       size="small"
@@ -139,15 +128,9 @@ export function RemoveButton({ site, run }: Omit<ActionProps, "pod">) {
   );
 }
 
-type ConditionProps = {
-  readonly pod: PodSnapshot;
-  readonly site: PodSiteSnapshot;
-  readonly run: RunCommands;
-};
-
 /** Faults that degrade a running site: clock skew, disk latency and a limited apply rate. */
-function ConditionForms({ pod, site, run }: ConditionProps) {
-  const condition = pod.faults.sites.find((entry) => entry.site === site.id)?.condition;
+function ConditionForms({ pod, site, run }: SiteFaultProps) {
+  const condition = siteCondition(pod.faults, site.id);
   const { id, city } = site;
   return (
     <>
@@ -156,7 +139,7 @@ function ConditionForms({ pod, site, run }: ConditionProps) {
         submit="Set clock"
         caveat={whyNoEffect("clock", pod.view.cluster)}
         range={[-86_400, 86_400]}
-        initial={(condition?.skewMs ?? 0) / 1000}
+        initial={condition.skewMs / 1000}
         onSubmit={(seconds) =>
           run(`${city}'s clock skew is ${signedSeconds(Math.round(seconds * 1000))}`, {
             do: "clock",
@@ -170,7 +153,7 @@ function ConditionForms({ pod, site, run }: ConditionProps) {
         submit="Set latency"
         caveat={whyNoEffect("disk", pod.view.cluster)}
         range={[0, 60_000]}
-        initial={condition?.diskDelayMs ?? 0}
+        initial={condition.diskDelayMs}
         onSubmit={(delayMs) =>
           run(`${city}'s disk takes ${delayMs} ms per write`, { do: "disk", site: id, delayMs })
         }
@@ -180,7 +163,7 @@ function ConditionForms({ pod, site, run }: ConditionProps) {
         submit="Set limit"
         caveat={whyNoEffect("apply", pod.view.cluster)}
         range={[0, 100_000]}
-        initial={condition?.applyPerSec ?? 0}
+        initial={condition.applyPerSec ?? 0}
         onSubmit={(perSec) => {
           const label =
             perSec === 0 ? "writes at full speed" : `at most ${formatCount(perSec, "write")} per second`;
@@ -237,25 +220,16 @@ function NumberForm({
 }
 
 /** Describes a site's active faults. */
-function siteNotes(pod: PodSnapshot, site: PodSiteSnapshot): string[] {
-  if (site.status === "empty") return [];
-  const condition = pod.faults.sites.find((entry) => entry.site === site.id)?.condition;
-  const cutFrom = (outsider: string) =>
-    pod.faults.links.some(
-      ({ from, to, condition: link }) =>
-        (link.cut || link.pulled) &&
-        ((from === site.id && to === outsider) || (from === outsider && to === site.id)),
-    );
+function siteNotes({ faults }: PodSnapshot, { id }: PodSiteSnapshot): string[] {
+  const { paused, skewMs, driftPpm, diskDelayMs, applyPerSec } = siteCondition(faults, id);
   const notes = [
-    condition?.paused === true && "paused",
-    cutFrom("coordinator") && "cut off from the coordinator",
-    cutFrom("edge") && "cut off from clients",
-    condition !== undefined && condition.skewMs !== 0 && `clock ${signedSeconds(condition.skewMs)}`,
-    condition !== undefined && condition.driftPpm !== 0 && "clock drifts",
-    condition !== undefined && condition.diskDelayMs > 0 && `disk latency ${condition.diskDelayMs} ms`,
-    condition !== undefined &&
-      condition.applyPerSec !== null &&
-      `apply limit of ${formatCount(condition.applyPerSec, "write")} per second`,
+    paused && "paused",
+    isSeveredEitherWay(faults, id, "coordinator") && "cut off from the coordinator",
+    isSeveredEitherWay(faults, id, "edge") && "cut off from clients",
+    skewMs !== 0 && `clock ${signedSeconds(skewMs)}`,
+    driftPpm !== 0 && "clock drifts",
+    diskDelayMs > 0 && `disk latency ${diskDelayMs} ms`,
+    applyPerSec !== null && `apply limit of ${formatCount(applyPerSec, "write")} per second`,
   ];
   return notes.filter((note) => typeof note === "string");
 }
