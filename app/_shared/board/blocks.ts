@@ -4,11 +4,7 @@ import type { Part } from "@/lib/protocol/lab/since";
 import type { Block } from "./bar";
 
 /** `term` is what the cluster does to a write before it says "saved". */
-export function blocksOf(
-  parts: readonly Part[],
-  sides: readonly string[],
-  term = "confirmed",
-): readonly Block[] {
+export function blocksOf(parts: readonly Part[], sides: readonly string[], term: string): readonly Block[] {
   return fold(parts, sides).map(({ state, count, side, origin }): Block => {
     const figure = `+${count}`;
     const block = { count, figure, origin };

@@ -1,7 +1,7 @@
 /** How a site's data is drawn, on the board and on its own phone. Sized in em. */
 
 import type { Holding } from "@/lib/protocol/lab/holding";
-import { votesKey } from "@/lib/protocol/lab/holding";
+import { maxNamedCounts, votesKey } from "@/lib/protocol/lab/holding";
 import type { NameOf } from "../site/names";
 import { formatValueForDisplay } from "../site/names";
 import { WriteMark } from "../site/write-mark";
@@ -42,6 +42,12 @@ export function LogEntries({
       })}
     </span>
   );
+}
+
+/** Whose each of a holding's `counts` is. */
+export function countNamesOf(members: readonly string[], nameOf: NameOf): readonly string[] {
+  const names = members.map(nameOf);
+  return names.length <= maxNamedCounts ? names : [...names.slice(0, maxNamedCounts - 1), "Others"];
 }
 
 export type HeldFigure = { readonly label: string; readonly text: string };

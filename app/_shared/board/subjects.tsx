@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { usesConsensus } from "@/lib/protocol/deciders";
 import { formatDuration } from "@/lib/protocol/format";
 import type { Holding } from "@/lib/protocol/lab/holding";
-import { maxNamedCounts, votesKey } from "@/lib/protocol/lab/holding";
+import { votesKey } from "@/lib/protocol/lab/holding";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { LiveReading } from "@/lib/protocol/lab/live";
 import type { SinceFault } from "@/lib/protocol/lab/since";
@@ -19,7 +19,7 @@ import { formatTimestamp } from "../ui/format";
 import { Bar, type Block } from "./bar";
 import { blocksOf } from "./blocks";
 import type { HeldFigure } from "./holding";
-import { heldFigures, LogEntries } from "./holding";
+import { countNamesOf, heldFigures, LogEntries } from "./holding";
 import type { BoardRow } from "./rows";
 import { isAway } from "./rows";
 import { SinceBar, SinceHeading } from "./since-bar";
@@ -131,7 +131,7 @@ function readsByReplica(
   };
 }
 
-/** In ms. A local answer should fate instant, even if no city has a slow one. */
+/** In ms. A local answer should look instant, even if no city has a slow one. */
 const minLatencyScale = 500;
 
 function latencyByCity(waits: NonNullable<LiveReading["writeWaits"]>, request: string): BoardSubject {
@@ -214,17 +214,12 @@ type DetailProps = { readonly holding: Holding; readonly pod: PodSnapshot };
 /** At a medium width, the two totals leave no room for the counts. */
 const countColumns = "grid grid-cols-4 gap-[0.2em] @[27em]:@max-[40em]:hidden";
 
-function countNamesOf(pod: PodSnapshot): readonly string[] {
-  const names = pod.view.members.map(namesOf(pod));
-  return names.length <= maxNamedCounts ? names : [...names.slice(0, maxNamedCounts - 1), "Others"];
-}
-
 function DetailHeading({ holding: { log, counts, stamp }, pod }: DetailProps) {
   if (counts)
     return (
       <small className={`${countColumns} text-center text-[0.875em]`}>
         <span className="col-span-full text-left">The CRDT’s count for each site</span>
-        {countNamesOf(pod).map((name) => (
+        {countNamesOf(pod.view.members, namesOf(pod)).map((name) => (
           <span key={name} className="truncate">
             {name}
           </span>
@@ -244,7 +239,7 @@ function Detail({ holding: { log, counts, stamp }, pod }: DetailProps) {
   if (!counts) return stamp && `${namesOf(pod)(stamp.site)}, ${formatTimestamp(stamp.wallMs)} UTC `;
   return (
     <span className={`${countColumns} tabular-nums`}>
-      {countNamesOf(pod).map((name, i) => (
+      {countNamesOf(pod.view.members, namesOf(pod)).map((name, i) => (
         <WriteMark key={name} fate={counts[i] ? "kept" : "absent"} meaning={`from ${name}`}>
           {counts[i] ?? 0}
         </WriteMark>

@@ -2,7 +2,7 @@ import type { Json } from "@/lib/kernel/json";
 import { cityOf } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { Merge } from "@/lib/teaching/exercise/exercise-judge";
-import { SiteIcon } from "../site/site-mark";
+import { LossMark } from "../site/site-mark";
 import { cx } from "../ui/cx";
 
 type ForkAndJoinProps = {
@@ -79,7 +79,7 @@ export function ForkAndJoin({ merge, wrong, isProjector = false, isStale = false
         ) : null}
         {!isProjector && (fault !== null || wrong !== null) && (
           <p className="mt-3 flex gap-2 text-words font-strong">
-            <SiteIcon state="diverged" className="mt-0.5 size-5 shrink-0" />
+            <LossMark className="mt-0.5 size-5 shrink-0" />
             {fault === null ? wrong : `Your function failed: ${fault.why}`}
           </p>
         )}
@@ -164,7 +164,7 @@ export function MergeRows({ merge, wrong }: { readonly merge: Merge; readonly wr
       </dl>
       {wrong !== null && (
         <p className="mt-3 flex gap-2 text-words font-strong">
-          <SiteIcon state="diverged" className="size-5 shrink-0" />
+          <LossMark className="size-5 shrink-0" />
           {wrong}
         </p>
       )}

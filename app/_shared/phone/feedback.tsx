@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { SiteMark } from "../site/site-mark";
 import { cx } from "../ui/cx";
 
 /** Feedback on one operation. `icon` does not rely on colour; `detail` is a muted second line. */
@@ -81,14 +82,9 @@ const marks: Readonly<Record<FeedbackLine["icon"], ReactNode>> = {
     />
   ),
   lost: (
-    <>
-      <path d="M18 1 35 18 18 35 1 18Z" className="fill-diverged" />
-      <path
-        d="M11.5 15h13M11.5 21h13M21.8 10.8l-7.6 14.4"
-        className="fill-none stroke-diverged-ink"
-        strokeWidth="2.3"
-      />
-    </>
+    <g transform="translate(18 18) scale(1.48)" className="*:animate-none">
+      <SiteMark state="diverged" />
+    </g>
   ),
 };
 

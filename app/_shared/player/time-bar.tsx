@@ -6,6 +6,7 @@ import type { SoloState } from "@/lib/simulator/playback/controller";
 import { resample } from "@/lib/simulator/playback/resample";
 import { speeds, stripMs } from "@/lib/simulator/playback/time";
 import { textWidth } from "../map/labels";
+import { SiteMark } from "../site/site-mark";
 import { lossWordsOf } from "../site/situation-text";
 import { cx } from "../ui/cx";
 import { clockTime } from "../ui/format";
@@ -223,8 +224,9 @@ function Marks({
       ))}
       {lost.map(({ atMs, label }) => (
         <g key={atMs} transform={`translate(${x(atMs)} 111)`}>
-          <path d="M0-8 8 0 0 8-8 0Z" className="fill-diverged" />
-          <path d="M-3-1.4H3M-3 1.4H3M1.8-3.4-1.8 3.4" className="stroke-diverged-ink" strokeWidth="1.1" />
+          <g transform="scale(0.7)">
+            <SiteMark state="diverged" />
+          </g>
           <text x="13" y="5" fontSize={labelSizePx} className="fill-text font-city">
             {label}
           </text>

@@ -1,4 +1,5 @@
 import type { ReactNode } from "react";
+import { countNamesOf } from "@/app/_shared/board/holding";
 import type { NameOf } from "@/app/_shared/site/names";
 import { WriteMark } from "@/app/_shared/site/write-mark";
 import { formatTimestamp } from "@/app/_shared/ui/format";
@@ -17,7 +18,7 @@ type Props = {
 
 /** What each merge rule stores for a counter, which is why their totals can differ. */
 export function MergeRules({ engine, holding: { key, counts = [] }, totals, nameOf, hidesDiscarded }: Props) {
-  const members = engine.view?.members ?? [];
+  const names = countNamesOf(engine.view?.members ?? [], nameOf).slice(0, counts.length);
   const stamp = engine.stamps?.find((each) => each.key === key);
   const discarded = stamp?.discarded;
   const origin = ({ site, wallMs }: Pick<KeyStamp, "site" | "wallMs">) => (
@@ -30,15 +31,13 @@ export function MergeRules({ engine, holding: { key, counts = [] }, totals, name
     <div>
       <Total name="CRDT" note="adds up each site’s count" value={totals.crdt} />
       <ul className="mb-2 flex gap-1 text-center tiny:mb-0 tiny:grid tiny:grid-cols-2 tiny:gap-y-0.5">
-        {members.slice(0, counts.length).map((site, i) => (
+        {names.map((name, i) => (
           <li
-            key={site}
+            key={name}
             className="min-w-0 flex-1 tiny:grid tiny:grid-cols-[2em_1fr] tiny:items-center tiny:gap-1 tiny:text-left tiny:text-note"
           >
             <WriteMark fate={counts[i] ? "kept" : "absent"}>{counts[i]} </WriteMark>
-            <p className="truncate text-note text-muted">
-              {i === counts.length - 1 && members.length > counts.length ? "Others" : nameOf(site)}{" "}
-            </p>
+            <p className="truncate text-note text-muted">{name} </p>
           </li>
         ))}
       </ul>

@@ -1,4 +1,4 @@
-import { fateLooks } from "@/app/_shared/site/write-mark";
+import { WriteMark } from "@/app/_shared/site/write-mark";
 import { cx } from "@/app/_shared/ui/cx";
 import type { Cell, Reading } from "./readings";
 
@@ -44,18 +44,15 @@ function Cells({ cells }: { readonly cells: readonly Cell[] }) {
   return (
     <div className="mt-1 grid h-[clamp(1.625rem,28cqh,3.25rem)] grid-cols-6 gap-1 [@container(height<5.25rem)]:hidden">
       {cells.map(({ name, value, isPending }, i) => (
-        <span
+        <WriteMark
           // biome-ignore lint/suspicious/noArrayIndexKey: cells are identified by position.
           key={i}
-          className={cx(
-            "flex items-center justify-center gap-1.5 rounded-lg border-2 font-strong",
-            fateLooks[isPending ? "pending" : "kept"],
-            name !== undefined && "col-span-2 px-1",
-          )}
+          fate={isPending ? "pending" : "kept"}
+          className={cx("flex! h-auto! justify-center gap-1.5", name !== undefined && "col-span-2 px-1")}
         >
           {name !== undefined && <span className="truncate text-base font-medium">{name} </span>}
           {value}{" "}
-        </span>
+        </WriteMark>
       ))}
     </div>
   );
