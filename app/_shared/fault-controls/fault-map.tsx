@@ -7,6 +7,7 @@ import type { SiteId } from "@/lib/protocol/ids";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { CutLine } from "../map/cut-line";
 import { mapModelOf } from "../map/map-model";
+import type { MapMargins } from "../map/types";
 import { WorldMap } from "../map/world-map";
 import { useWide } from "../ui/use-size";
 import type { RunCommands } from "./commands";
@@ -15,8 +16,6 @@ import { CityMenu, LinkMenu } from "./fault-menus";
 /** A city, or the link between two cities. */
 export type MapSelection = readonly [city: string] | readonly [from: string, to: string];
 
-/** Margins that leave space for the header and footer, in label heights. */
-const wideMargins = { top: 6.5, right: 2.5, bottom: 5, left: 2.5 };
 const phoneMargins = { top: 1.5, right: 2, bottom: 1.5, left: 2 };
 
 /**
@@ -41,8 +40,8 @@ export function FaultMap({
   readonly cut: CutLine | null;
   readonly onCut: (cut: CutLine | null) => void;
   readonly onDetails: () => void;
-  /** Overrides the margins on a wide screen. */
-  readonly margins?: Partial<typeof wideMargins>;
+  /** For a wide screen. */
+  readonly margins: MapMargins;
 }) {
   const isWide = useWide();
   const { cities, links, sides } = mapModelOf(lab.cities, pod);
@@ -61,7 +60,7 @@ export function FaultMap({
       cities={cities}
       links={links}
       sides={sides}
-      margins={isWide ? { ...wideMargins, ...margins } : phoneMargins}
+      margins={isWide ? margins : phoneMargins}
       mark={0.68}
       chosen={chosen?.length === 1 ? chosen[0] : null}
       onChoose={(id) => onChoose(chosen?.length === 1 && chosen[0] === id ? null : [id])}

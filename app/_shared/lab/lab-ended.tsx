@@ -18,23 +18,25 @@ export function LabEnded() {
   );
 }
 
-/** Error page for a link to a lab. It retries by reloading, which keeps the key or token in the fragment. */
+/** Retries by reloading, which keeps the key or token in the fragment. */
+export function RetryActions() {
+  return (
+    <>
+      <Button tone="main" onClick={() => location.reload()}>
+        Try again
+      </Button>
+      <a href="/" className={buttonClass("plain", "normal")}>
+        Go to the home page
+      </a>
+    </>
+  );
+}
+
+/** Error page for a link to a lab. */
 export function LabUnavailable({ error }: { readonly error: ApiError }) {
   if (error.ended) return <LabEnded />;
   return (
-    <MessagePage
-      title="This lab could not be opened"
-      actions={
-        <>
-          <Button tone="main" onClick={() => location.reload()}>
-            Try again
-          </Button>
-          <a href="/" className={buttonClass("plain", "normal")}>
-            Go to the home page
-          </a>
-        </>
-      }
-    >
+    <MessagePage title="This lab could not be opened" actions={<RetryActions />}>
       <p>{error.message}</p>
       {error.code === "UNAVAILABLE" && <p>Are you still on the same network as the server?</p>}
       {error.code === "LAB_NOT_FOUND" && (

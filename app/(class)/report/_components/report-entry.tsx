@@ -1,6 +1,6 @@
 "use client";
 import { useEffect, useRef, useState } from "react";
-import { LabUnavailable } from "@/app/_shared/lab/lab-ended";
+import { LabUnavailable, RetryActions } from "@/app/_shared/lab/lab-ended";
 import { readReport } from "@/app/_shared/lab/records";
 import { Button, buttonClass } from "@/app/_shared/ui/button";
 import { download } from "@/app/_shared/ui/download";
@@ -88,19 +88,7 @@ function ReportError({ error }: { readonly error: ApiError }) {
   if (!["UNAUTHORIZED", "FORBIDDEN", "NOT_FOUND"].includes(error.code))
     return <LabUnavailable error={error} />;
   return (
-    <MessagePage
-      title="There is no report at this address"
-      actions={
-        <>
-          <Button tone="main" onClick={() => location.reload()}>
-            Try again
-          </Button>
-          <a href="/" className={buttonClass("plain", "normal")}>
-            Go to the home page
-          </a>
-        </>
-      }
-    >
+    <MessagePage title="There is no report at this address" actions={<RetryActions />}>
       <p>Scan the QR code on the projector again, or ask your teacher for the full link.</p>
     </MessagePage>
   );

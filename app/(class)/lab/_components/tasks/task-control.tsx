@@ -46,9 +46,6 @@ export function TaskControl({
     case "write":
       return (
         <LineForm
-          label="Your line"
-          placeholder="Type a line"
-          button="Write"
           isSaving={isSavingLine(task, view.ops)}
           onWrite={(line) => onAction({ do: "write", line })}
         />
@@ -134,15 +131,9 @@ export function KeyValueForm({ onRun }: { readonly onRun: (op: Operation) => voi
 
 /** Submits one line of text, and clears the field if it was sent. */
 function LineForm({
-  label,
-  button,
-  placeholder,
   isSaving,
   onWrite,
 }: {
-  readonly label: string;
-  readonly button: string;
-  readonly placeholder: string;
   readonly isSaving: boolean;
   readonly onWrite: (text: string) => boolean;
 }) {
@@ -152,10 +143,10 @@ function LineForm({
     if (line !== "" && !isSaving && onWrite(line)) setText("");
   }
   return (
-    <JoinedForm button={isSaving ? "Saving…" : button} onSubmit={submit}>
+    <JoinedForm button={isSaving ? "Saving…" : "Write"} onSubmit={submit}>
       <input
-        aria-label={label}
-        placeholder={placeholder}
+        aria-label="Your line"
+        placeholder="Type a line"
         required
         maxLength={80}
         autoComplete="off"
