@@ -136,7 +136,10 @@ test("a vote's marks are the messages that were sent, and one at an offline prim
   await expect(page.getByText("Now turn Mumbai’s Wi-Fi back on.")).toBeVisible();
   await wifi(page, "Mumbai").click();
   await expect(tab(page, "Mumbai").getByText("1 vote was saved, then lost.")).toBeVisible();
-  await expect(tab(page, "Mumbai").locator("[data-part=lost]")).toHaveAttribute("data-count", "1");
+  await expect(tab(page, "Mumbai").getByRole("alert").locator("[data-part=lost]")).toHaveAttribute(
+    "data-count",
+    "1",
+  );
   await tab(page, "Mumbai").getByRole("button", { name: "Continue" }).click();
   await expectTotals(page, cities, 4);
   await expect(ticks(page)).toHaveCount(1);

@@ -44,7 +44,7 @@ export function useCommands(
             ? rejection.error.message
             : unresponsive.length === 0
               ? null
-              : `${listOf(unresponsive)} did not respond.`,
+              : `${unresponsive.length > 3 ? `${unresponsive.length} sites` : listOf(unresponsive)} did not respond.`,
       };
       setActions((old) => old.map((action) => (action.id === id ? { ...action, ...result } : action)));
       return rejection === undefined;

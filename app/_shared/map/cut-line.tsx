@@ -110,27 +110,13 @@ export function halvesOf(cut: CutLine, box: Box): readonly [string, string] {
 const toPixels = ({ line }: CutLine, { width, height }: Box) =>
   line.map(({ x, y }) => ({ x: x * width, y: y * height }));
 
-/**
- * The partition line: solid where it was drawn, dashed where it is extended, with the sides labelled at its left end.
- */
-export function CutLineDrawing({
-  cut,
-  width,
-  height,
-  em,
-}: Box & { readonly cut: CutLine; readonly em: number }) {
+/** The partition line: solid where it was drawn, and dashed where it is extended. */
+export function CutLineDrawing({ cut, width, height }: Box & { readonly cut: CutLine }) {
   const drawn = toPixels(cut, { width, height });
   const path = (points: readonly Point[]) =>
     `M${points.map(({ x, y }) => `${Math.round(x)} ${Math.round(y)}`).join("L")}`;
   const end = drawn.at(-1);
-  const [begin] = [...drawn].sort((a, b) => a.x - b.x || a.y - b.y);
-  if (end === undefined || begin === undefined) return null;
-  const [first = "", second = ""] = cutSideLabels(cut);
-  const from = {
-    x: Math.min(Math.max(begin.x, em), width * 0.7),
-    y: Math.min(Math.max(begin.y, em * 3), height - em * 3),
-  };
-  const normal = normalOf(drawn);
+  if (end === undefined) return null;
   return (
     <g className="pointer-events-none fill-none" strokeLinejoin="round">
       <path
@@ -143,26 +129,6 @@ export function CutLineDrawing({
       <path d={path(drawn)} className="stroke-canvas" strokeWidth="11" />
       <path d={path(drawn)} className="stroke-text" strokeWidth="5" />
       <circle cx={end.x} cy={end.y} r="11" className="fill-text stroke-canvas" strokeWidth="3" />
-      <g
-        // Smaller on a phone.
-        fontSize={em * (width < em * 40 ? 1.1 : 1.45)}
-        strokeWidth={em * 0.4}
-        className="fill-text stroke-canvas font-strong tracking-[-0.02em] [paint-order:stroke]"
-      >
-        {[first, second].map((label, i) => {
-          const sign = i === 0 ? 1 : -1;
-          return (
-            <text
-              key={sign}
-              x={from.x + normal.x * sign * em}
-              y={from.y + normal.y * sign * em * 1.7 + em * 0.5}
-              textAnchor={normal.x * sign < -0.5 ? "end" : "start"}
-            >
-              {label}
-            </text>
-          );
-        })}
-      </g>
     </g>
   );
 }
@@ -246,14 +212,17 @@ export function CutHandle({
   );
 }
 
-/** Buttons in the map's bottom margin, where they cover no city. */
+/** The sides and the buttons, in the map's bottom margin, where they cover no city. */
 export function CutButtons({
   cut,
   onCut,
   onPartition,
 }: Pick<CutProps, "onCut"> & { readonly cut: CutLine; readonly onPartition: (cut: CutLine) => void }) {
   return (
-    <div className="absolute right-2 bottom-1 z-10 flex gap-1.5 rounded-xl bg-canvas p-1 text-base">
+    <div className="absolute right-2 bottom-1 z-10 ml-2 flex items-center gap-1.5 rounded-xl bg-canvas p-1 text-base">
+      <p className="px-1.5 text-note leading-tight font-strong whitespace-pre-line">
+        {cutSideLabels(cut).join("\n").trim()}
+      </p>
       <Button tone="main" disabled={cut.tones === undefined} onClick={() => onPartition(cut)}>
         Partition
       </Button>

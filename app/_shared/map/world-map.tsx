@@ -132,7 +132,7 @@ function Drawing(props: MapProps & Size) {
           />
         ))}
         {hasColumns && <TextBands margins={margins} width={width} height={height} em={em} />}
-        {cut !== null && <CutLineDrawing cut={cut} width={width} height={height} em={em} />}
+        {cut !== null && <CutLineDrawing cut={cut} width={width} height={height} />}
       </svg>
       {canDrawPartition && <CutHandle cut={cut} onKeyDown={line.onKeyDown} />}
       {cut && props.onPartition && <CutButtons cut={cut} onCut={onCut} onPartition={props.onPartition} />}

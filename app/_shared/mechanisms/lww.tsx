@@ -1,6 +1,7 @@
 import { seconds } from "@/lib/protocol/format";
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import { formatValueForDisplay } from "../site/names";
+import { fateLooks } from "../site/write-mark";
 import { formatTimestamp } from "../ui/format";
 import { VotesUnderLww } from "./merged-votes";
 import {
@@ -38,6 +39,10 @@ export function LwwDiagram({
     key.startsWith("votes") && copies.some(({ value }) => Number(value) > Number(winner.value));
   const isTie =
     !winner.isAdjusted && copies.some((copy) => copy !== winner && copy.stampMs === winner.stampMs);
+  const lookOf = (copy: Copy) =>
+    copy === winner || copy.isIncluded || winner.isAdjusted
+      ? cellClass(copy === winner)
+      : `rounded-[0.35em] border-[0.1em] px-[0.3em] py-[0.25em] font-strong ${fateLooks.lost}`;
   const surprise = wasOlder ? "latest write" : wasSmaller && "largest total";
   return (
     <Figure
@@ -72,11 +77,11 @@ export function LwwDiagram({
                 <GroupLabel group={copy} nameOf={nameOf} own={own} />
               </th>
               <td
-                className={`${cellClass(copy === winner)} rounded-r-none ${isNumber ? "whitespace-nowrap" : "wrap-anywhere"}`}
+                className={`${lookOf(copy)} rounded-r-none border-r-0 ${isNumber ? "whitespace-nowrap" : "wrap-anywhere"}`}
               >
                 {copy.sides > 1 ? "…" : show(copy)}
               </td>
-              <td className={`${cellClass(copy === winner)} rounded-l-none`}>
+              <td className={`${lookOf(copy)} rounded-l-none border-l-0`}>
                 {copy.isAdjusted && "just after "}
                 <span className="font-medium @max-[20em]:wrap-anywhere">
                   {copy.sides > 1 && copy.stampMs < winner.stampMs

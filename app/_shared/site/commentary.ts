@@ -32,10 +32,11 @@ export type Commentary = { readonly headline: string; readonly detail: string | 
 /** What has just happened in a lab without a lesson, and why. */
 export function commentaryOf(pod: PodSnapshot, cities: LabSnapshot["cities"] = []): Commentary {
   const { situation, sides, result, isMerging } = pod;
-  const comparison = disagreementOf(pod);
+  // The bars since a fault come from the trace, which is older than the totals that the sites report.
+  const comparison = pod.since ? undefined : disagreementOf(pod);
   if (result) return { headline: result.headline.join(" "), detail: result.detail || null };
   if (situation.is === "outage") return { headline: "Nobody can write.", detail: describeOutageReason(pod) };
-  const detail = describeData(pod);
+  const detail = pod.since && !pod.dataChange ? null : describeData(pod);
   if (sides.length > 0) return { headline: partitionHeadline(sides), detail: null };
   if (isMerging) return { headline: "The sides are merging.", detail };
   return { headline: comparison ? describeTotals(comparison) : connectedHeadline(pod, cities), detail };

@@ -127,6 +127,10 @@ function describeFallback({ before, after }: Turn): readonly string[] {
 /** A write that has been pending for less than this is simply in flight. */
 const waitingMs = 200;
 
+/** The board leaves the traffic out if the student has requests of their own to play. */
+const trafficUnitOf = ({ attempt }: AttemptRun) =>
+  attempt.challenge.moves.some(({ verb }) => verb.do === "op") ? "background write" : "write";
+
 function describeWrites({ run, before, after }: Turn): string {
   const open = run.backgroundWrites.filter((op) => !endedBefore(op, before.atMs));
   const ended = open.filter((op) => endedBefore(op, after.atMs));
@@ -138,9 +142,8 @@ function describeWrites({ run, before, after }: Turn): string {
   ).length;
   const slowestMs = Math.max(0, ...acknowledged.map(latencyOf));
   const latency = slowestMs < waitingMs ? "" : ` (in up to ${formatDuration(slowestMs)})`;
-  const hasOwnRequests = run.attempt.challenge.moves.some(({ verb }) => verb.do === "op");
   const clauses = [
-    `${countedSubject(acknowledged.length, hasOwnRequests ? "background write" : "write")} acknowledged${latency}`,
+    `${countedSubject(acknowledged.length, trafficUnitOf(run))} acknowledged${latency}`,
     failed > 0 ? `${failed} failed` : null,
     timedOut > 0 ? `${timedOut} timed out` : null,
     waiting > 0 ? `${waiting} ${waiting === 1 ? "is" : "are"} still waiting` : null,
@@ -149,7 +152,8 @@ function describeWrites({ run, before, after }: Turn): string {
 }
 
 /** Each background key has one writer, so the version that a site shows says how far behind it is. */
-function describeLag({ run: { plan, backgroundWrites }, after }: Turn): string | null {
+function describeLag({ run, after }: Turn): string | null {
+  const { plan, backgroundWrites } = run;
   // A Raft follower has entries that it has not applied, which the board counts as its own.
   if (plan.cluster.mode === "single" || plan.cluster.mode === "consensus") return null;
   const written = [...new Set(backgroundWrites.map(({ key }) => key))];
@@ -157,7 +161,7 @@ function describeLag({ run: { plan, backgroundWrites }, after }: Turn): string |
     const lag = written
       .map((key) => countNewerWrites(backgroundWrites, key, keys[key]?.version ?? null, after.atMs))
       .reduce((sum, count) => sum + count, 0);
-    return lag === 0 ? [] : [`${nodeName(site)} is ${formatCount(lag, "write")} behind`];
+    return lag === 0 ? [] : [`${nodeName(site)} is ${formatCount(lag, trafficUnitOf(run))} behind`];
   });
   return clauses.length === 0 ? null : `${listOf(clauses)}.`;
 }

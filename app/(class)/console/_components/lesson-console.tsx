@@ -90,6 +90,8 @@ export function LessonConsole(props: Props) {
           back={back}
           className="border-t border-line max-lg:hidden"
         />
+        {/* On a phone, the page scrolls behind the fixed buttons. */}
+        <div className="fixed inset-x-0 bottom-0 z-10 h-26 bg-canvas lg:hidden" />
         <AlternativeButton step={alternative} className="mt-1" />
         <NextButton
           step={next}
@@ -109,7 +111,7 @@ export function LessonConsole(props: Props) {
         ) : (
           <Toolbar {...toolbar}>
             <button type="button" className={`${toolbarButtonClass} lg:ml-auto`} onClick={props.onToggleMap}>
-              {showsMap ? "Show the projector" : "Show the map"}
+              {showsMap ? "Hide the map" : "Show the map"}
             </button>
           </Toolbar>
         )}

@@ -147,9 +147,15 @@ function OwnLog({
   readonly holding: Holding;
   readonly nameOf: NameOf;
 }) {
-  const { role, view, replication, lease } = engine;
+  const { role, view, discarded, lease } = engine;
   const end = holding.log?.end.lsn ?? 0;
-  const settled = replication?.settledLsn ?? end;
+  const committed = holding.log?.committed ?? end;
+  const dropped = discarded.flatMap(({ acknowledged, position: { lsn } }) =>
+    acknowledged && lsn > end ? lsn : [],
+  );
+  const last = Math.max(shownEntries, Math.min(Math.max(end, ...dropped), end + shownEntries - 1));
+  const fateOf = (lsn: number) =>
+    lsn <= committed ? "kept" : lsn <= end ? "pending" : dropped.includes(lsn) ? "lost" : "absent";
   return (
     <>
       <Total
@@ -159,16 +165,14 @@ function OwnLog({
       />
       <p
         role="img"
-        aria-label={`Its log has ${end} entries, ${end - settled} unconfirmed`}
+        aria-label={`Its log has ${end} entries, ${end - committed} unconfirmed, and has dropped ${dropped.length}`}
         className="grid grid-cols-7 gap-[0.2em] tiny:text-note"
       >
-        {Array.from({ length: shownEntries }, (_, i) => Math.max(0, end - shownEntries) + i + 1).map(
-          (lsn) => (
-            <WriteMark key={lsn} fate={lsn > end ? "absent" : lsn > settled ? "pending" : "kept"}>
-              {lsn <= end && entryNumber(lsn)}
-            </WriteMark>
-          ),
-        )}
+        {Array.from({ length: shownEntries }, (_, i) => last - shownEntries + i + 1).map((lsn) => (
+          <WriteMark key={lsn} fate={fateOf(lsn)}>
+            {fateOf(lsn) !== "absent" && entryNumber(lsn)}
+          </WriteMark>
+        ))}
       </p>
       {engine.ballot && role === "primary" && (
         <p className="mt-1 text-note text-muted">A new leader logs one empty entry.</p>

@@ -36,10 +36,6 @@ export function subjectOf({ pod, played }: AttemptFrame): BoardSubject {
 function blockOf({ op, f, arg, state }: PlayedWrite): Block {
   const change = { increment: "+", reserve: "−" }[f] ?? "";
   const figure = `${capitalise(op.split(":")[0] ?? "")}: ${change}${shortValue(arg, 12)}`;
-  return {
-    count: 1,
-    fate: state,
-    figure,
-    label: { kept: undefined, lost: "lost", pending: "not confirmed" }[state],
-  };
+  const outcome = { kept: "", lost: ", lost", pending: ", not confirmed" }[state];
+  return { count: 1, fate: state, figure: figure + outcome };
 }
