@@ -227,6 +227,17 @@ test("[H19] a failover's result survives a pause, and gives way to the next prim
     );
   }));
 
+test("a merge under quorums has a result although the class votes on before any repair", () =>
+  inOpenLab({ preset: "cassandra-one", students: 3 }, async (lab) => {
+    await lab.command({ do: "partition", groups: [["mumbai"]] } as Command, 1000);
+    await lab.vote(0, 0, 0, 1, 2);
+    await lab.command({ do: "repair" }, 200);
+    await lab.vote(1, 2, 0, 1, 2, 0);
+    await lab.time.sleep(3000);
+    expect(lab.values()).toEqual([8, 8, 8]);
+    expect(projected(lab)).toMatch(/^5 votes were cast apart\. Last-write-wins kept 2\./);
+  }));
+
 test("a merge under quorums shows what last-write-wins kept, and no CRDT, since none ran", () =>
   inOpenLab({ preset: "cassandra-one", students: 3 }, async (lab) => {
     await lab.vote(0, 1);

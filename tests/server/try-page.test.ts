@@ -28,6 +28,15 @@ const inTryLab = (play: (lab: OpenLab, page: ReturnType<typeof openPage>) => Pro
     await play(lab, openPage(lab));
   });
 
+test("with every tab closed, the headline no longer tells of the last failover", () =>
+  inTryLab(async (lab, page) => {
+    for (const phone of lab.phones) {
+      phone.close(true);
+      await lab.time.sleep(2000);
+    }
+    expect(page().headline).toBe("Nobody can write.");
+  }));
+
 test("the headline leads a visitor through a failover and a merge, and each outcome waits to be read", () =>
   inTryLab(async (lab, page) => {
     checkBoardAtEveryTick(lab);

@@ -163,7 +163,7 @@ function groupsOf(pod: PodSnapshot, cities: readonly CitySnapshot[]): readonly G
   const connected = {
     name: hasOffline ? "Online" : null,
     status: describeClients(cities),
-    tint: away.length > 0 ? "bg-ice" : "bg-surface inset-ring inset-ring-line",
+    tint: hasOffline ? "bg-ice" : "bg-surface inset-ring inset-ring-line",
   };
   const apart = { name: pod.sides.length > maxSides ? "Other sides" : null, status: "", tint: "bg-sand" };
   return [

@@ -200,7 +200,12 @@ function holdings(pod: PodSnapshot): BoardSubject {
         </div>
         {/* At a medium width it would squeeze the log's numbers, which show the lag too. */}
         {lag && (
-          <span className={cx("w-[5em] text-[0.875em]", site.holding?.log && "@[27em]:@max-[34em]:sr-only")}>
+          <span
+            className={cx(
+              "w-[5.6em] shrink-0 text-[0.875em]",
+              site.holding?.log && "@[27em]:@max-[34em]:sr-only",
+            )}
+          >
             {lag}{" "}
           </span>
         )}

@@ -37,6 +37,8 @@ export function guideOf(lab: LabSnapshot, pod: PodSnapshot, page: PageState): Gu
       detail: "This page will reconnect automatically.",
     };
   if (!page.isReady) return { ...waiting, headline: "Starting four data centres…", detail: null };
+  if (!lab.cities.some(({ isHere }) => isHere))
+    return { ...waiting, headline: "Nobody can write.", detail: "Every tab is closed. Reopen one." };
 
   const { outcome, ...story } = storyOf(lab, pod, page.drops);
   const ask = (step: Step, instruction: Instruction, done: readonly string[]): Guide => ({

@@ -54,6 +54,18 @@ function unsettledSites(apart: Divergence, { copies, fullest }: Delivery, { hist
     .map(({ site }) => site);
 }
 
+/** A quorum store sends only a key's newest version, so a write from after the heal may cross in place of the sides' own. */
+function haveMerged(apart: Divergence, acked: readonly Write[]): boolean {
+  const bySide = groupBySide(apart, acked);
+  const isShared = ({ key, holders }: Write) =>
+    [...bySide].every(
+      ([{ sites }, own]) => own.some((each) => each.key === key) && sites.some((site) => holders.has(site)),
+    );
+  const isLater = (write: Write) =>
+    write.era?.mode === "quorum" && !apart.sideOf(write) && apart.isLater(write);
+  return haveMet(bySide) || (bySide.size > 1 && acked.filter(isLater).some(isShared));
+}
+
 /** Null until the sides have merged. */
 export function mergeExperimentOf(partition: HealedPartition, evidence: Evidence): FoundExperiment | null {
   const { history, judge, saved, mechanisms } = evidence;
@@ -68,7 +80,7 @@ export function mergeExperimentOf(partition: HealedPartition, evidence: Evidence
   const returning = history.absences().filter(({ site }) => uploading.includes(site));
   const isUnplaced = (write: Write) =>
     !saved.has(write.op) && returning.some(({ site }) => site === siteOf(write));
-  if (isMerging || writes.some(isUnplaced) || !haveMet(groupBySide(apart, acked))) return null;
+  if (isMerging || writes.some(isUnplaced) || !haveMerged(apart, acked)) return null;
 
   const { view } = generationIn(history);
   const runsLww = view?.mode === "active-active" || view?.merge.startsWith("lww");
