@@ -70,7 +70,7 @@ test("each student tab opened from the console is a new student, even after one 
   for (const [i, site] of ["mumbai", "frankfurt", "virginia"].entries()) {
     const [tab] = await Promise.all([
       context.waitForEvent("page"),
-      page.locator("footer").getByRole("link", { name: "Open a student tab" }).click(),
+      page.getByRole("link", { name: "Open a student tab" }).first().click(),
     ]);
     expect(await siteOf(tab)).toBe(site);
     await tab.reload();
