@@ -31,8 +31,7 @@ export function PromptScene({
 }) {
   const { device } = seat;
   const isPrimary = view.podSnapshot?.view.primary === view.site;
-  const stakes =
-    isPrimary && `Your site is the ${primaryTermOf(view.podSnapshot)}, so the class depends on it. `;
+  const stakes = isPrimary && `Your site is the ${primaryTermOf(view.podSnapshot)}. `;
   const secondsLeft = useSecondsLeft(view);
   const top =
     prompt === "go-offline" ? (

@@ -124,7 +124,7 @@ export function ActFooter({
 /** The projector's width without its margins. */
 const contentWidthRem = 108;
 /** Upper estimate of a headline's width in em. Headlines have tighter letter spacing than map labels. */
-const headlineWidth = (line: string) => (textWidth(line) - 0.045 * line.length) * 0.97;
+const headlineWidth = (line: string) => textWidth(line) - 0.045 * line.length;
 
 /** The font size at which the longest line fits the projector, between 5 rem and `largest` rem. */
 export function fitFontSize(lines: readonly string[], largest: number): string {
