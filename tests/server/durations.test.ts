@@ -43,7 +43,7 @@ test.each([
     const mechanism = must(mechanisms?.[0], "a diagram");
     const text = textOf(createElement(MechanismDiagram, { data: mechanism, nameOf: String }));
     expect(text).toMatch(/failure.*promoted/s);
-    expect([...new Set(text.match(/[\d.]+ m?s\b/g))]).toEqual([formatDuration(tookMs)]);
+    expect([...new Set(text.match(/[\d.]+ m?s\b(?!\stimeout)/g))]).toEqual([formatDuration(tookMs)]);
   }),
 );
 

@@ -76,7 +76,7 @@ test("the write that a fast clock overwrites is named, and is the one that no en
   const attempt = attemptOf("clock-skew");
   const { fates } = must(judge(endingOf(scenarioOf(attempt))), "a verdict");
   expect([...fates].flatMap(([{ session }, fate]) => (fate === "lost" ? session : []))).toEqual(["alice"]);
-  expect(draw(attempt).text).toMatch(/Bob: 20\s+Alice: 10\s+lost/);
+  expect(draw(attempt).text).toMatch(/Bob: 20\s+Alice: 10, lost/);
 });
 
 test("a cut link counts the writes that the replica's engine lacks", () => {
