@@ -60,10 +60,10 @@ export function createSurvivingLog({ writes, away, isVrrp, onChange }: Sources) 
   /** A new primary executes the requests that it was holding before it traces its role, so its log ends after them. */
   function inheritedBy(site: string, epoch: number): Position | undefined {
     const held = writes().flatMap(({ place, holders }) => (place && holders.has(site) ? place : []));
-    const first = held.find((place) => place.epoch === epoch);
-    if (first === undefined) return undefined;
-    const lsn = first.lsn - 1;
-    return held.findLast((place) => place.lsn === lsn) ?? { epoch: epoch - 1, lsn };
+    const own = held.filter((place) => place.epoch === epoch);
+    if (own.length === 0) return undefined;
+    const lsn = Math.min(...own.map((place) => place.lsn)) - 1;
+    return held.findLast((place) => place.lsn === lsn && place.epoch < epoch) ?? { epoch: epoch - 1, lsn };
   }
 
   function onPromotion({ site, epoch, atMs }: EventOf<"role">, end: Position): void {
