@@ -127,6 +127,14 @@ describe.each(Object.entries(absences))("when %s", (_, absence) => {
       }
     }));
 
+  test("the board does not count from a site that is back, while another stays away", () =>
+    inOpenLab({ preset: "yjs", students: 3 }, async (lab) => {
+      await lab.vote(0, 1);
+      const screens = watch(lab, projectorOf);
+      await suffer(lab, absence, [0, 1, 25]);
+      expect([...screens].join()).not.toMatch(/Since (Mumbai|Frankfurt) was last heard/);
+    }));
+
   test("a primary that fails afterwards is replaced after its own timeout, and is named as the cause", () =>
     inOpenLab({ preset: "postgres-async", students: 3 }, async (lab) => {
       await suffer(lab, absence, [0, 0, 0]);

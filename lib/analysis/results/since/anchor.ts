@@ -3,7 +3,7 @@
 import { siteIdSchema } from "../../../protocol/ids";
 import type { SinceFault } from "../../../protocol/lab/since";
 import type { Condition } from "../../history/cluster/conditions";
-import { conditionAt, onsetOf, stopOf } from "../../history/cluster/conditions";
+import { conditionAt, isUnheard, onsetOf, stopOf } from "../../history/cluster/conditions";
 import type { Fault } from "../../history/cluster/faults";
 import type { ClusterHistory } from "../../history/cluster/history";
 
@@ -56,7 +56,12 @@ export function latestAnchor(history: ClusterHistory): Anchor | null {
   const now = conditionAt(conditions, Infinity);
   const anchors = [hasAnyFault, hasInjectedFault, isCut].flatMap((holds) => {
     const fault = onsetOf(conditions, holds, 0, Infinity);
-    return fault === null ? [] : anchorAt(fault, holds(now));
+    if (fault === null) return [];
+    const anchor = anchorAt(fault, holds(now));
+    // The first site to leave may have been heard again, while others are still away.
+    const site = anchor.site ?? "";
+    const isBack = anchor.kind === "absence" && !stopOf(now, site) && !isUnheard(now, site);
+    return isBack && anchor.isInForce ? { ...anchor, site: null } : anchor;
   });
   const { cause = null } = history.changes().at(-1) ?? {};
   if (separates(cause) && !isCut(conditionAt(conditions, cause.atMs)))
