@@ -18,8 +18,9 @@ export type WinnerOver = (lost: Write) => Winner | undefined;
 export function createWinners(judge: Judge, apart: Divergence | null): WinnerOver {
   const lostOps = new Set(judge.lost().map(({ op }) => op));
   const isKept = (write: Write) => !lostOps.has(write.op) && !isDropped(write);
-  const byKey = groupBy(lostOps.size === 0 ? [] : judge.attempts(), ({ key }) => key);
-  const hadSeen = createSeenTest(lostOps.size === 0 ? [] : judge.attempts(), apart);
+  const writes = lostOps.size === 0 ? [] : judge.attempts();
+  const byKey = groupBy(writes, ({ key }) => key);
+  const hadSeen = createSeenTest(writes, apart);
   const known = new Map<string, ReturnType<typeof winnersAmong>>();
 
   return (lost) => {
@@ -40,7 +41,7 @@ export function createWinners(judge: Judge, apart: Divergence | null): WinnerOve
   };
 }
 
-/** True if a side had a write before anything was repaired, and so was not yet apart from it: a partition may deepen. */
+/** Tests whether a side had received a write before the first repair. If so, a later cut separated it from the writer. */
 function createSeenTest(writes: readonly Write[], apart: Divergence | null) {
   const endMs = Math.min(...(apart?.partition.separations ?? []).map(({ toMs }) => toMs ?? Infinity));
   const bySide = groupBySide(
@@ -60,7 +61,7 @@ function winnersAmong(writes: readonly Write[], isKept: (write: Write) => boolea
   const kept = inOrder.filter(isKeptApart);
   const keptBySide = groupBySide(apart, kept);
 
-  /** The last write of the side that won in the end or, if that side had the lost write, of the one that beat it first. */
+  /** The final winner's last write. If that side made or saw the lost write, the side that first overwrote it is used. */
   function acrossOf(lost: Write): Winner | undefined {
     const side = apart?.sideOf(lost);
     const rival = [kept.at(-1), nextApart.get(lost)].find(
