@@ -123,11 +123,14 @@ export function createReachability(options: ReachabilityOptions): Reachability {
 
   const isOverdue = (site: SiteId) => missedHeartbeats(site) >= overdueHeartbeats;
 
+  /** A bot runs inside the lab server, so its silence means that the server is busy, and not that it has left. */
+  const isBot = (site: SiteId) => options.seats().some((seat) => seat.site === site && seat.isBot);
+
   function tick(): void {
     for (const [site, contact] of lastContact) {
       const sendsHeartbeats = connections.at(site)?.sockets.coordination !== undefined && !isPaused(site);
       contact.ticks = sendsHeartbeats ? contact.ticks + 1 : 0;
-      if (missedHeartbeats(site) >= unreachableHeartbeats)
+      if (missedHeartbeats(site) >= unreachableHeartbeats && !isBot(site))
         markUnreachable(site, "no heartbeat", contact.atMs);
     }
     if (inherited !== null && !blackout.isOn()) accountFor(inherited);
@@ -138,12 +141,12 @@ export function createReachability(options: ReachabilityOptions): Reachability {
     const recorded = options.recorded();
     if (recorded === null) return;
     inherited = null;
-    for (const { site, incarnation, isBot } of seats) {
+    for (const { site, incarnation } of seats) {
       if (away.has(site)) continue;
       if (wasAbsent(site)) {
         away.set(site, "lost");
         markReachable(site, incarnation);
-      } else if (!isBot && connections.at(site) === null)
+      } else if (!isBot(site) && connections.at(site) === null)
         markUnreachable(
           site,
           isRestart ? "did not reconnect after a server restart" : "away since the act started",

@@ -266,3 +266,17 @@ test("an act's result names the lab server beside the unplanned failover that it
     await resultOf(room);
     expect(projectorOf(room.snapshot())).toMatch(/lab server lost contact.*1 unplanned failover/);
   }));
+
+test("a bot that a busy server holds up is no side of a partition", () =>
+  inOpenLab({ preset: "yjs", students: 2 }, async (lab) => {
+    const bot = await seat(lab, true);
+    await lab.time.sleep(5_000);
+    await lab.command({ do: "partition", groups: [[lab.phone(0).site]] });
+    bot.setOffline(true);
+    await lab.vote(0, 1);
+    await bot.tab()?.run({ f: "increment", key: "votes", by: 1 });
+    await lab.time.sleep(2_500);
+    bot.setOffline(false);
+    await lab.time.sleep(5_000);
+    expect(lab.pod().since?.sides).toEqual(lab.pod().sides.map(({ name }) => name));
+  }));
