@@ -22,6 +22,7 @@ type Cut = {
   readonly name: string;
   readonly phones: readonly Phone[];
   readonly isAbsence: boolean;
+  readonly fromMs: number;
   end?: { readonly atMs: number; readonly held: ReadonlyMap<Phone, Vector>; readonly away: readonly Phone[] };
 };
 
@@ -58,7 +59,7 @@ export function createMergeLedger(phones: readonly Phone[], now: () => number) {
 
   /** Returns a function to call just before the cut is repaired. */
   function cut(name: string, cutOff: readonly Phone[], isAbsence: boolean): () => void {
-    const own: Cut = { name, phones: cutOff, isAbsence };
+    const own: Cut = { name, phones: cutOff, isAbsence, fromMs: now() };
     cuts.push(own);
     return () => {
       const held = new Map(phones.map((phone) => [phone, engineOf(phone).seen]));
@@ -69,13 +70,20 @@ export function createMergeLedger(phones: readonly Phone[], now: () => number) {
     };
   }
 
+  const wasOffline = (phone: Phone) => cuts.some((each) => each.isAbsence && each.phones.includes(phone));
+
   /** Nobody across the cut had the vote when it ended, and its voter had yet to hear from them. */
-  function wasApart(one: Vote, { phones: cutOff, end }: Cut): boolean {
+  function wasApart(one: Vote, { phones: cutOff, isAbsence, fromMs, end }: Cut): boolean {
     const { atMs, held, away } = must(end, "the cut has ended");
     const isAcross = (phone: Phone) => cutOff.includes(phone) !== cutOff.includes(one.phone);
     const wasHeld = (vote: Vote, across: boolean) =>
       phones.some((phone) => isAcross(phone) === across && has(held.get(phone), vote));
-    if (wasHeld(one, true)) return false;
+    // A phone that was offline at the split has not heard of it, and may take a vote across. Its group still lacks it.
+    const isLeak =
+      !isAbsence &&
+      one.atMs > fromMs &&
+      phones.every((phone) => !isAcross(phone) || !has(held.get(phone), one) || wasOffline(phone));
+    if (wasHeld(one, true) && !isLeak) return false;
     if (one.atMs <= atMs) return true;
     const news = votes.filter((each) => isAcross(each.phone) && !wasHeld(each, false));
     const isAwaited = news.some((each) => each.atMs <= atMs && !away.includes(each.phone));
@@ -95,9 +103,7 @@ export function createMergeLedger(phones: readonly Phone[], now: () => number) {
 
   /** The phones that never went offline. If they are just one group of the partition, they keep its name. */
   function online() {
-    const stayed = phones.filter(
-      (phone) => !cuts.some((each) => each.isAbsence && each.phones.includes(phone)),
-    );
+    const stayed = phones.filter((phone) => !wasOffline(phone));
     return cuts.find((each) => stayed.every((phone) => each.phones.includes(phone))) ?? { name: "Online" };
   }
 

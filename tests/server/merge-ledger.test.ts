@@ -8,6 +8,7 @@ test.each([
   { seed: 26, students: 8 },
   { seed: 41, students: 8 },
   { seed: 80, students: 8 },
+  { seed: 140, students: 9 },
 ])(
   "[H24] every page agrees with the ledger when $students students vote through a heal (seed $seed)",
   async ({ seed, students }) => {
