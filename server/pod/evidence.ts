@@ -233,7 +233,7 @@ export function createPodEvidence(
     experiments: () => revisions.track(watch.experiments(trace.nowMs(), watermark.uploading)),
     trackers: watch.trackers,
     wroteApart: perMoment(watch.wroteApart),
-    droppedVotes: perMoment(watch.droppedVotes),
+    droppedVotes: inOwnTurn(watch.droppedVotes),
     async close() {
       isClosed = true;
       await replaying;

@@ -105,9 +105,17 @@ function votesOf(apart: Divergence, { history, judge, saved, partitionVotes }: M
 /** A latecomer that votes before it has caught up replaces the merged total, which is no doing of the merge. */
 function lastBeforeLatecomer(votes: readonly Vote[], { isByLatecomer }: Divergence): Write | undefined {
   const last = lastOf(votes.filter(({ side }) => side));
-  const inOrder = votes.flatMap(({ write }) => write ?? []).sort(byLwwOrder);
-  const stale = inOrder.findIndex((write) => last && isByLatecomer(write) && !saw(write, last));
-  return inOrder[stale - 1];
+  const writes = votes.flatMap(({ write }) => write ?? []);
+  const [stale] = writes
+    .filter((write) => last && isByLatecomer(write) && !saw(write, last))
+    .sort(byLwwOrder);
+  return (
+    stale &&
+    writes
+      .filter((write) => byLwwOrder(write, stale) < 0)
+      .sort(byLwwOrder)
+      .at(-1)
+  );
 }
 
 /** An active site applies each vote under both rules, so last-write-wins can be replayed. Otherwise the judge knows. */

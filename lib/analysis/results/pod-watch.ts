@@ -36,7 +36,7 @@ import { createRerouting } from "./rerouting";
 import { createService } from "./service";
 import { latestAnchor, plannedAnchor, separates } from "./since/anchor";
 import { type SinceContext, sinceFaultOf } from "./since/since-fault";
-import { createVotesUnderLww, type DroppedVote } from "./votes";
+import { createVotesUnderLww } from "./votes";
 
 /** Incremental analysis of a pod's trace, shared by live runs, replays and the simulator. */
 export type PodWatch = Readonly<ReturnType<typeof watchRun>> & { readonly history: ClusterHistory };
@@ -270,9 +270,9 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
       ...receiptsOf(losses(nowMs), students.lostBy(), allClients.lostBy()),
       mayReturn: judge.mayReturn,
     }),
-    droppedVotes() {
+    droppedVotes(fromMs?: number) {
       const erased = judge.lost().flatMap(({ op, holders }) => (holders.size === 0 ? op : []));
-      return votes.dropped(votesKey, history.conditions(), new Set(erased));
+      return votes.dropped(votesKey, history.conditions(), new Set(erased), fromMs);
     },
     /** The trackers that a live screen reads, so that it agrees with the result. */
     trackers: () => ({
@@ -300,8 +300,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
     },
     experiments(nowMs: number, uploading: (untilMs: number) => readonly SiteId[] = () => []) {
       const trackers = { ...mergeSources, nameOf, partitions, mechanisms };
-      let known: readonly DroppedVote[] | undefined;
-      const dropped = () => (known ??= this.droppedVotes().votes);
+      const dropped = (fromMs?: number) => this.droppedVotes(fromMs).votes;
       return experimentsOf({ ...trackers, changes: changesUntil(Infinity), nowMs, dropped, uploading });
     },
     latestResults(nowMs: number): NonNullable<PodSnapshot["latest"]> {

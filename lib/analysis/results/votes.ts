@@ -32,11 +32,12 @@ export type VotesUnderLww = {
   readonly kept: (undelivered?: ReadonlySet<string>) => ReadonlySet<string>;
   /** The votes in the total that this one wrote. */
   readonly totalOf: (op: string) => ReadonlySet<string>;
-  /** The other votes for a key, oldest first. Unless `isComplete`, the earliest have been forgotten. */
+  /** The other votes for a key since `fromMs`, oldest first. Unless `isComplete`, the earliest have been forgotten. */
   readonly dropped: (
     key: string,
     conditions: readonly Condition[],
     undelivered: ReadonlySet<string>,
+    fromMs?: number,
   ) => { readonly votes: readonly DroppedVote[]; readonly isComplete: boolean };
 };
 
@@ -100,8 +101,10 @@ export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => fa
       for (const last of new Map(delivered.map((vote) => [vote.key, vote])).values()) collect(last, kept);
       return kept;
     },
-    dropped(key, conditions, undelivered) {
-      const all = [...votes.entries.values()].filter((vote) => vote.key === key && !undelivered.has(vote.op));
+    dropped(key, conditions, undelivered, fromMs = -Infinity) {
+      const all = [...votes.entries.values()].filter(
+        (vote) => vote.key === key && vote.atMs >= fromMs && !undelivered.has(vote.op),
+      );
       return {
         votes: explainDrops(all, this.kept(undelivered), conditions),
         isComplete: evicted.entries.size === 0,

@@ -70,14 +70,15 @@ export function divergenceOf(
     lastMs.set(side, each.atMs);
   }
   const firsts = [...firstApart.values()];
+  const isBuiltOnAny = (write: Write) =>
+    write.atMs >= (partition.surroundings?.fromMs ?? 0) && firsts.some((each) => isInPastOf(write, each));
   return {
     partition,
     sides: sides(lastMs),
     sideOf: ({ op }) => apart.get(op),
     sideAt: (site, atMs) => sideFor(site, (divide) => lasts(divide, atMs)),
     isLater: (write) =>
-      isByLatecomer(write) ||
-      (causal ? firsts.some((each) => isInPastOf(write, each)) : write.atMs > partition.sinceMs),
+      isByLatecomer(write) || (causal ? isBuiltOnAny(write) : write.atMs > partition.sinceMs),
     isByLatecomer,
   };
 }

@@ -37,5 +37,5 @@ export type Evidence = Pick<
   readonly nowMs: number;
   /** The sites in contact whose traces have yet to reach a time, or their return if they were away then. */
   readonly uploading: (untilMs: number) => readonly SiteId[];
-  readonly dropped: () => readonly DroppedVote[];
+  readonly dropped: (fromMs?: number) => readonly DroppedVote[];
 };

@@ -2,7 +2,7 @@
 
 import { conditionAt, stopOf } from "../../history/cluster/conditions";
 import { generationIn } from "../../history/cluster/history";
-import { type HealedPartition, isNear } from "../../history/cluster/partitions";
+import type { HealedPartition } from "../../history/cluster/partitions";
 import { type Divergence, divergenceOf, groupBySide, haveMet } from "../../history/writes/sides";
 import { isDropped, isVote, siteOf, type Write } from "../../history/writes/write";
 import { type MergeSources, mergeOf } from "../merge";
@@ -86,9 +86,9 @@ export function mergeExperimentOf(partition: HealedPartition, evidence: Evidence
   const runsLww = view?.mode === "active-active" || view?.merge.startsWith("lww");
   const merges = runsLww ? mergeOf(apart, evidence, undelivered) : null;
   const { sinceMs, healedMs } = partition;
-  const outside = evidence.dropped().filter(({ op, kind }) => {
+  const outside = evidence.dropped(partition.surroundings?.fromMs).filter(({ op, kind }) => {
     const vote = kind === "concurrency" && !undelivered.has(op) && judge.write(op);
-    return vote && vote.atMs < sinceMs && isNear(partition, vote.atMs) && !apart.sideOf(vote);
+    return vote && vote.atMs < sinceMs && !apart.sideOf(vote);
   });
   const withinSides = merges?.bySide.reduce((sum, { overwritten = 0 }) => sum + overwritten, 0) ?? 0;
   const missing = history
