@@ -34,6 +34,7 @@ test("a visitor sees a failover on the second click, and then votes and words un
   await expectTotals(page, cities.slice(1), 3);
   await expect(page.locator("[data-result=failover]")).toBeVisible();
   await expect(page.locator("[data-timer=mumbai]")).toContainText("said goodbye");
+  await expect(page.locator("[data-message][data-from=mumbai]")).toHaveCount(0);
   await page.getByRole("button", { name: "Next: Lose a saved vote" }).click();
   await expect(headline(page)).toHaveText(/^Turn off \w+’s Wi-Fi/);
   await expect(wanted(page)).toHaveRole("switch");

@@ -49,15 +49,15 @@ export function Wires({ pod, sites, traffic, routes }: Props) {
     (wire) => everySiteWrites(mode) || sites.length === 2 || hubs.includes(wire.from) || busy.includes(wire),
   );
   const lines = new Map(used.map((wire) => [wire.id, wire]));
+  const isStopped = (node: NodeId) =>
+    pod.sites.some(({ id, presence }) => id === node && presence !== "running" && presence !== "silent");
   const isDown = ({ from, to }: Wire) =>
-    isSeveredEitherWay(pod.faults, from, to) ||
-    pod.sites.some(
-      ({ id, presence }) => (id === from || id === to) && presence !== "running" && presence !== "silent",
-    );
+    isSeveredEitherWay(pod.faults, from, to) || [from, to].some(isStopped);
   const down = [...lines.values()].filter(isDown);
   const lineOf = (flight: Flight) => wireOf(flight)?.id ?? "";
-  // At rest on a broken link, a message from before the fault would seem to be crossing it.
-  const isCurrent = (flight: Flight) => flight.isLost || !down.some(({ id }) => id === lineOf(flight));
+  // At rest on a broken link, a message from before the fault would seem to be crossing it, or its sender running.
+  const isCurrent = (flight: Flight) =>
+    flight.isLost ? !isStopped(flight.from) : !down.some(({ id }) => id === lineOf(flight));
   const marks = speed > 0 ? moving : lastFlights(traffic, lineOf).filter(isCurrent);
   // One label on each wire. A message that is only scheduled does not take it from one under way.
   const flights = marks.filter(({ isRoutine }) => speed === 0 || !isRoutine);
