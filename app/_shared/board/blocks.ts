@@ -1,10 +1,16 @@
 /** Turns the parts of a site's writes into the labelled blocks of its bar. */
 
+import { usesConsensus } from "@/lib/protocol/deciders";
 import type { Part } from "@/lib/protocol/lab/since";
+import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { Block } from "./bar";
 
-/** `term` is what the cluster does to a write before it says "saved". */
-export function blocksOf(parts: readonly Part[], sides: readonly string[], term: string): readonly Block[] {
+export function blocksOf(
+  parts: readonly Part[],
+  sides: readonly string[],
+  { view, situation }: PodSnapshot,
+): readonly Block[] {
+  const term = usesConsensus(view.cluster) ? "committed" : "confirmed";
   return fold(parts, sides).map(({ state, count, side, origin }): Block => {
     const figure = `+${count}`;
     const block = { count, figure, origin };
@@ -12,7 +18,12 @@ export function blocksOf(parts: readonly Part[], sides: readonly string[], term:
       case "kept":
         return { ...block, fate: state, side, ...(term === "committed" && { label: term }) };
       case "only-here":
-        return { ...block, fate: "lost", label: "only here" };
+        // Both primaries of a split brain still serve their writes, and no result counts them as lost yet.
+        return {
+          ...block,
+          fate: "lost",
+          label: situation.is === "split-brain" ? "only here" : "lost (only here)",
+        };
       case "lost":
         return { ...block, fate: state, figure: `${count}`, label: "lost" };
       default: {

@@ -18,7 +18,8 @@ export function describeOutcome(pod: PodSnapshot): string | null {
   const { since, view, sides, situation } = pod;
   if (since?.fault == null) return null;
   const { lost, unit, promoted, rows } = since;
-  const saved = formatCount(lost, `saved ${unit}`);
+  const { atLeast } = lossWords(lost, Boolean(since.hasMoreLost || pod.mayHaveSaved));
+  const saved = atLeast + formatCount(lost, `saved ${unit}`);
   const mostOf = (state: Part["state"]) => Math.max(0, ...rows.map(({ parts }) => countIn(parts, state)));
   if (everySiteWrites(view.cluster.mode)) {
     const hasMerged = rows.some(({ parts }) => new Set(parts.flatMap(({ side }) => side ?? [])).size > 1);
@@ -31,11 +32,10 @@ export function describeOutcome(pod: PodSnapshot): string | null {
   }
   if (situation.is === "split-brain") return null;
   if (lost > 0) {
-    const { atLeast } = lossWords(lost, Boolean(since.hasMoreLost || pod.mayHaveSaved));
-    if (promoted === undefined) return `The cluster has lost ${atLeast}${saved}.`;
+    if (promoted === undefined) return `The cluster has lost ${saved}.`;
     const [old, other] = promoted.after.map(namesOf(pod));
-    const writes = other === undefined ? `${formatCount(lost, unit)} that ${old} saved` : saved;
-    return `${namesOf(pod)(promoted.site)} lacks ${atLeast}${writes}.`;
+    const writes = other === undefined ? `${atLeast}${formatCount(lost, unit)} that ${old} saved` : saved;
+    return `${namesOf(pod)(promoted.site)} lacks ${writes}.`;
   }
   const discarded = sides.length === 0 && usesConsensus(view.cluster) ? mostOf("discarded") : 0;
   return discarded > 0 ? `${formatCount(discarded, `${unit} was`, `${unit}s were`)} never committed.` : null;

@@ -1,7 +1,6 @@
 /** What the board draws beside each site's name. */
 
 import type { ReactNode } from "react";
-import { usesConsensus } from "@/lib/protocol/deciders";
 import { formatDuration } from "@/lib/protocol/format";
 import type { Holding } from "@/lib/protocol/lab/holding";
 import { votesKey } from "@/lib/protocol/lab/holding";
@@ -74,7 +73,6 @@ export function sinceFault(
     rows.map(({ parts }) => parts.reduce((sum, { count }) => sum + count, 0)),
     room,
   );
-  const term = usesConsensus(pod.view.cluster) ? "committed" : "confirmed";
   const valueIn = (holding?: Holding) =>
     holding ? heldFigures({ ...holding, totals: undefined }, undefined, namesOf(pod)) : [];
   return {
@@ -102,7 +100,7 @@ export function sinceFault(
       const isMixed = others.some((other) => rowOf(other)?.parts[0]?.side !== row.parts[0]?.side);
       const blocks = isMixed
         ? [unknown]
-        : [...blocksOf(row.parts, sides, term), ...(row.isUnknown ? [unknown] : [])];
+        : [...blocksOf(row.parts, sides, pod), ...(row.isUnknown ? [unknown] : [])];
       return <SinceBar before={hasBefore ? row.before : null} blocks={blocks} scale={scale} />;
     },
   };

@@ -129,13 +129,7 @@ const isSetup = (op: string) => op.startsWith("setup:");
 function endingOf({ goal: [goal] }: Challenge, broken: AttemptFrame, repaired: AttemptFrame): AttemptFrame {
   const resultIn = ({ pod }: AttemptFrame) =>
     JSON.stringify([pod.figures.lostWrites, "key" in goal && pod.sites.map(({ holding }) => holding?.value)]);
-  if (resultIn(broken) !== resultIn(repaired)) return { ...repaired, atMs: broken.atMs, isRepaired: true };
-  const { since } = broken.pod;
-  if (since === undefined) return broken;
-  // The repair brought none of these writes back.
-  const rows = since.rows.map((row) => ({
-    ...row,
-    parts: row.parts.map((part) => (part.state === "only-here" ? { ...part, state: "lost" as const } : part)),
-  }));
-  return { ...broken, pod: { ...broken.pod, since: { ...since, rows } } };
+  return resultIn(broken) === resultIn(repaired)
+    ? broken
+    : { ...repaired, atMs: broken.atMs, isRepaired: true };
 }

@@ -176,7 +176,7 @@ function splitBrainOutcome(run: AttemptRun): Outcome {
     detail: paragraph(
       describeFailover(run),
       replaced.length > 0 ? `By the end of the attack, ${listOf(replaced)}.` : null,
-      lostWrites > 0 ? `${countedSubject(lostWrites, "acknowledged write")} lost.` : null,
+      lostWrites > 0 ? `${countedSubject(lostWrites, "acknowledged write")} lost in the end.` : null,
     ),
     label: "Time with two primaries",
     figure: periodFigure(splitBrainMs),
