@@ -76,8 +76,9 @@ export function sideNameMidSentence(name: string): string {
 /** "East’s total", to begin a sentence. */
 export const describeTotalOf = (side: string) => (side === "Online" ? "The online total" : `${side}’s total`);
 
-/** Lists the sides of a partition for use mid-sentence: "Virginia and the rest". */
+/** Lists the sides of a partition for use mid-sentence: "Virginia and the rest". Many are only counted. */
 export function listSides(sides: readonly { readonly name: string }[]): string {
+  if (sides.length > 3) return `${sides.length} sides`;
   const names = sides.map(({ name }) => sideNameMidSentence(name));
   return listOf(names.sort((a, b) => Number(a === "the rest") - Number(b === "the rest")));
 }

@@ -44,13 +44,13 @@ test("two offline phones and a bot edit one sentence, and the teacher reads the 
   // It ignores a press that comes just after an automatic step.
   await expect(async () => {
     await projector.keyboard.press("PageDown");
-    await expect(projector.locator("[data-mechanism=text]")).toContainText(/[A-F]9.*•.*[A-F]10/, {
+    await expect(projector.locator("[data-mechanism=text]")).toContainText(/Gap.*robot •+ate/, {
       timeout: 5000,
     });
   }).toPass();
   await expect(teacher.getByLabel("Preview")).toContainText(typed);
   await teacher.getByRole("button", { name: "Show the typed words" }).click();
-  await expect(projector.locator("[data-mechanism=text]")).toContainText(/[A-F]9.*猫.*[A-F]10/);
+  await expect(projector.locator("[data-mechanism=text]")).toContainText(/Gap.*robot \S+猫ate/);
   await command(server, lab, { do: "takeaway", show: false });
   await expect(merged).toContainText(typed);
   await expect(projector.locator("[data-rule=lww] blockquote")).toHaveText(

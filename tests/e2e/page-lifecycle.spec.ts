@@ -171,7 +171,9 @@ test("without a wake lock, a phone that runs a site in a watched act asks to be 
   await command(server, lab, { do: "act", id: "read-replicas", step: "break" });
   const requests = [];
   for (const { page } of seats) {
-    await expect(page.getByText(/^Your site: \d+% load/)).toBeVisible();
+    await expect(
+      page.getByText(/^Your site: (within capacity|over capacity|rejecting requests)/),
+    ).toBeVisible();
     requests.push(await page.getByText(/^If this phone locks/).allTextContents());
   }
   expect(requests).toEqual([[expect.stringContaining("Mumbai")], [], []]);

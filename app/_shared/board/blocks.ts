@@ -25,7 +25,7 @@ export function blocksOf(
           label: situation.is === "split-brain" ? "only here" : "lost (only here)",
         };
       case "lost":
-        return { ...block, fate: state, figure: `${count}`, label: "lost" };
+        return { ...block, fate: state, figure: `${count} lost` };
       default: {
         const label = `${state === "pending" ? "not" : "never"} ${term}`;
         return { ...block, fate: "pending", figure: `${count}`, label };

@@ -1,74 +1,71 @@
 import type { ReactNode } from "react";
-import type { CharacterId, Insertion } from "@/lib/protocol/lab/sentence";
+import type { Insertion } from "@/lib/protocol/lab/sentence";
 import { authorsOf } from "@/lib/protocol/lab/text-merge";
+import type { NameOf } from "../site/names";
 import { type DiagramProps, Figure, footClass, headClass, Label, rowHeadClass, tableClass } from "./parts";
 import { markClass } from "./text-merge";
 
 const maxRows = 3;
-const placeOf = ({ left, right }: Insertion) => JSON.stringify([left?.id, right?.id]);
+const gapOf = ({ left, right }: Insertion) => JSON.stringify([left?.id, right?.id]);
 
-/** Yjs client ids have eight digits, so letters in the same order stand for them. */
-function shortId({ client, clock }: CharacterId, insertions: readonly Insertion[]): string {
-  const typed = insertions.map(({ id }) => id);
-  const firstClock = Math.min(...typed.flatMap((id) => (id.client === client ? id.clock : [])));
-  // The starting sentence is stored through a student's site, but is not that student's edit.
-  if (clock < firstClock) return `A${clock}`;
-  const rank = new Set(typed.flatMap((id) => (id.client <= client ? id.client : []))).size;
-  return `${String.fromCharCode(65 + (rank % 26)).repeat(1 + rank / 26)}${clock - firstClock}`;
+/** The fewest insertions that claim one gap, in their merged order. Empty if each has a gap to itself. */
+function rivalsIn(insertions: readonly Insertion[]): readonly Insertion[] {
+  const contests = insertions
+    .map((each) => insertions.filter((other) => gapOf(other) === gapOf(each)))
+    .filter(({ length }) => length > 1);
+  return contests.sort((a, b) => a.length - b.length)[0] ?? [];
 }
 
-/** Insertions as Yjs stores them: each between the ids of the two characters that its author saw. */
+function captionOf([first, ...others]: readonly Insertion[], nameOf: NameOf): string {
+  if (first === undefined) return "No two authors chose the same gap, so there was no tie to break.";
+  if (others.every(({ text }) => text === first.text))
+    return "The insertions look the same, but each has its own id, so Yjs keeps them all.";
+  const [all, lowest] = others.length > 1 ? ["All", "lowest"] : ["Both", "lower"];
+  return `${all} claim the same gap: ${nameOf(first.author ?? "")}’s has the ${lowest} id, so every site puts it first.`;
+}
+
+/** Insertions between the neighbours that their authors saw, and the order that Yjs gave those in the same gap. */
 export function InsertionsDiagram({ data: { insertions }, nameOf, own }: DiagramProps<"text">) {
-  const places = insertions.map(placeOf);
-  const isOnePlace = places.length > 1 && new Set(places).size === 1;
-  const examples = insertions
-    .filter((each, i) => isOnePlace || places.length <= maxRows || places.indexOf(placeOf(each)) === i)
-    .slice(0, maxRows);
-  const rows = insertions.filter((each) => examples.includes(each) || each.author === own);
-  const idOf = (id: CharacterId) => shortId(id, insertions);
-  const [first] = insertions;
-  const caption = isOnePlace
-    ? "The neighbours are the same but the ids differ, so Yjs keeps every insertion."
-    : "An id is an author’s letter (A is the original) and a counter. It never changes, so each word finds its place.";
+  const rivals = rivalsIn(insertions);
+  const [first] = rivals;
+  const rows = (first ? rivals : insertions).filter(({ author }, i) => i < maxRows || author === own);
+  const authors = authorsOf(insertions);
+  const mark = ({ id, text, author }: Insertion) => (
+    <mark
+      key={`${id.client} ${id.clock}`}
+      className={`mx-[0.1em] inline-block px-[0.25em] font-strong ${markClass(authors.indexOf(author ?? ""))}`}
+    >
+      <bdi>{text.trim()}</bdi>
+    </mark>
+  );
   return (
-    <Figure kind="text" caption={caption}>
+    <Figure kind="text" caption={captionOf(rivals, nameOf)}>
       <table className={tableClass}>
         <thead>
           <tr>
-            <th className={`${headClass} text-left`}>
-              {rows.length < insertions.length ? `${rows.length} of ${insertions.length} authors` : "Author"}
-            </th>
-            <th className={headClass}>Left neighbour</th>
-            <th className={`${headClass} w-1/4`}>Insertion</th>
-            <th className={headClass}>Right neighbour</th>
+            <td />
+            <th className={`${headClass} text-right`}>Left neighbour</th>
+            <th className={headClass}>Gap</th>
+            <th className={`${headClass} text-left`}>Right neighbour</th>
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ id, text, author, left, right }) => (
-            <tr key={idOf(id)}>
+          {rows.map((each) => (
+            <tr key={`${each.id.client} ${each.id.clock}`}>
               <th scope="row" className={rowHeadClass}>
-                <Label text={nameOf(author ?? "")} isOwn={author === own} />
+                <Label text={nameOf(each.author ?? "")} isOwn={each.author === own} />
               </th>
-              <Neighbour piece={left} side="left" idOf={idOf} />
-              <Cell
-                id={idOf(id)}
-                className={`font-strong ${markClass(authorsOf(insertions).indexOf(author ?? ""))}`}
-              >
-                {text.trim()}
-              </Cell>
-              <Neighbour piece={right} side="right" idOf={idOf} />
+              <Gap at={each}>{mark(each)}</Gap>
             </tr>
           ))}
         </tbody>
-        {isOnePlace && (
+        {first && (
           <tfoot>
             <tr className={footClass}>
               <th scope="row" className={rowHeadClass}>
-                After the merge
+                {rows.length < rivals.length ? `All ${rivals.length} merged` : "Merged"}
               </th>
-              <td colSpan={3} translate="no" className="text-[1.6em] wrap-anywhere">
-                {[first?.left, ...insertions, first?.right].map((piece) => piece?.text).join("")}
-              </td>
+              <Gap at={first}>{rivals.map(mark)}</Gap>
             </tr>
           </tfoot>
         )}
@@ -77,40 +74,11 @@ export function InsertionsDiagram({ data: { insertions }, nameOf, own }: Diagram
   );
 }
 
-type NeighbourProps = {
-  readonly piece: Insertion["left"];
-  readonly side: "left" | "right";
-  readonly idOf: (id: CharacterId) => string;
-};
-
-function Neighbour({ piece, side, idOf }: NeighbourProps) {
-  if (piece === null) return <td className="text-muted">none</td>;
-  const characters = [...piece.text];
-  const at = side === "left" ? characters.length - 1 : 0;
-  return (
-    <Cell id={idOf(piece.id)}>
-      {characters.slice(0, at).join("")}
-      <b className="mx-[0.08em] rounded-[0.2em] border-[0.07em] px-[0.15em] font-strong whitespace-pre">
-        {characters[at] === " " ? <span className="text-[0.8em] font-normal">space</span> : characters[at]}
-      </b>
-      {characters.slice(at + 1).join("")}
-    </Cell>
-  );
-}
-
-function Cell({
-  id,
-  className = "",
-  children,
-}: {
-  readonly id: string;
-  readonly className?: string;
-  readonly children: ReactNode;
-}) {
-  return (
-    <td translate="no" className={`p-[0.2em] wrap-anywhere @[36em]:text-[1.25em] ${className}`}>
-      <bdi>{children}</bdi>{" "}
-      <span className="block font-normal tabular-nums @[36em]:ml-[0.4em] @[36em]:inline">{id}</span>
+function Gap({ at: { left, right }, children }: { readonly at: Insertion; readonly children: ReactNode }) {
+  const cells = { "text-right": left?.text, "bg-sunken": children, "text-left": right?.text };
+  return Object.entries(cells).map(([look, content]) => (
+    <td key={look} translate="no" className={`p-[0.25em] wrap-anywhere @[36em]:text-[1.4em] ${look}`}>
+      {content}
     </td>
-  );
+  ));
 }

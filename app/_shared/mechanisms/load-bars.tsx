@@ -32,7 +32,10 @@ export function LoadBars({
         {rows.map((row, i) => (
           <li key={row.name} className="contents">
             <b className="flex items-center gap-[0.35em] font-strong @[36em]:text-[1.55em] tracking-[-0.02em] @max-[36em]:col-start-1">
-              <SiteIcon state={row.state} className="size-[1.57em] shrink-0" />
+              <SiteIcon
+                {...(row.state === "active" ? { state: "primary", variant: "active" } : { state: row.state })}
+                className="size-[1.57em] shrink-0"
+              />
               {row.name}
             </b>
             <div

@@ -22,13 +22,14 @@ export type LoadRow = {
 type SiteLoad = ActSiteLoad & { readonly lagOps?: number | null };
 
 /** The pod's current load, in the form of a result. */
-export function liveLoadsOf({ sites }: PodSnapshot): readonly SiteLoad[] {
+export function liveLoadsOf({ sites, view }: PodSnapshot): readonly SiteLoad[] {
+  const writer = view.cluster.mode === "active-active" ? "active" : "primary";
   return sites.flatMap((site): SiteLoad[] => {
     const state = siteStateOf(site);
     if (state === "dead") return [{ site: site.id, state, ...loadOf([]) }];
     if (site.load === undefined) return [];
     return [
-      { site: site.id, state: state === "primary" ? state : "replica", ...site.load, lagOps: site.lagOps },
+      { site: site.id, state: state === "primary" ? writer : "replica", ...site.load, lagOps: site.lagOps },
     ];
   });
 }
@@ -52,7 +53,7 @@ export function loadRowsOf(sites: readonly SiteLoad[], nameOf: NameOf): readonly
   const groups =
     sites.length <= maxRows
       ? sites.map((site) => [site])
-      : [busiest ? [busiest] : [], others("primary"), others("replica"), others("dead")];
+      : [busiest ? [busiest] : [], ...(["primary", "active", "replica", "dead"] as const).map(others)];
   return groups.flatMap((group) => {
     const [first] = group;
     if (first === undefined) return [];
@@ -85,7 +86,7 @@ export function headroomRowsOf(sites: readonly SiteLoad[], nameOf: NameOf): read
   ];
 }
 
-const groupNames = { primary: "others", replica: "replicas", dead: "sites" } as const;
+const groupNames = { primary: "others", active: "others", replica: "replicas", dead: "sites" } as const;
 
 function meanOf(group: readonly ActSiteLoad[], measure: (site: ActSiteLoad) => number): number {
   return group.reduce((sum, site) => sum + measure(site), 0) / group.length;

@@ -87,6 +87,38 @@ function Arrow({
   );
 }
 
+/** Two active sites change the same data during a partition. */
+function Divergence({
+  before,
+  writes,
+  after,
+  children,
+}: {
+  readonly before: string;
+  readonly writes: readonly [string, string];
+  readonly after: string;
+  readonly children?: ReactNode;
+}) {
+  return (
+    <>
+      <Box at={[450, 50]} name={before} />
+      <Arrow from={[370, 108]} to={[260, 185]} />
+      <Arrow from={[530, 108]} to={[640, 185]} />
+      <rect x="10" y="200" width="340" height="240" rx="24" className="fill-ice" />
+      <rect x="550" y="200" width="340" height="240" rx="24" className="fill-sand" />
+      <Site at={[180, 295]} state="primary" variant="active" name={writes[0]} />
+      <Site at={[720, 295]} state="primary" variant="active" name={writes[1]} />
+      <path d="m455 190-18 50 26 8-13 42m0 62-13 42 26 8-18 50" className="fill-none stroke-text stroke-4" />
+      <Words at={[450, 332]} lines={["partition"]} />
+      <Arrow from={[230, 455]} to={[340, 545]} />
+      <Arrow from={[670, 455]} to={[560, 545]} />
+      <Words at={[450, 530]} lines={["merge"]} />
+      <Box at={[450, 605]} name={after} />
+      {children}
+    </>
+  );
+}
+
 const replicas = (
   <>
     <Site at={[450, 40]} state="customer" />
@@ -210,25 +242,14 @@ const diagrams: Record<DiagramName, { readonly description: string; readonly dra
     description:
       "During a partition, one site sells the last seat to Asha and another to Luis. The merge keeps both sales, so the seat has two owners.",
     drawing: (
-      <>
-        <Box at={[450, 50]} name="One seat left" />
-        <Arrow from={[370, 108]} to={[260, 185]} />
-        <Arrow from={[530, 108]} to={[640, 185]} />
-        <rect x="10" y="200" width="340" height="240" rx="24" className="fill-ice" />
-        <rect x="550" y="200" width="340" height="240" rx="24" className="fill-sand" />
-        <Site at={[180, 295]} state="primary" name="Sold to Asha" />
-        <Site at={[720, 295]} state="primary" name="Sold to Luis" />
-        <path
-          d="m455 190-18 50 26 8-13 42m0 62-13 42 26 8-18 50"
-          className="fill-none stroke-text stroke-4"
-        />
-        <Words at={[450, 332]} lines={["partition"]} />
-        <Arrow from={[230, 455]} to={[340, 545]} />
-        <Arrow from={[670, 455]} to={[560, 545]} />
-        <Words at={[450, 530]} lines={["merge"]} />
-        <Box at={[450, 605]} name="Both sales kept" />
+      <Divergence before="One seat left" writes={["Sold to Asha", "Sold to Luis"]} after="Both sales kept">
         <Words at={[450, 702]} lines={["One seat, two owners"]} className="fill-diverged font-strong" />
-      </>
+      </Divergence>
     ),
+  },
+  "write-conflict": {
+    description:
+      "The total is 5. During a partition, one site writes 8 and another writes 6. The merge must decide what the total is.",
+    drawing: <Divergence before="The total is 5" writes={["Sets it to 8", "Sets it to 6"]} after="8 or 6?" />,
   },
 };

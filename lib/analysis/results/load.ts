@@ -27,7 +27,7 @@ export type LoadMeter = {
 
 /** What a site did since its last sample. `homes` has the client's city for each request served. */
 type Activity = { readonly homes: (SiteId | null)[]; lagMs: number | null };
-type Sample = LoadSample & Interval & Activity & { readonly isPrimary: boolean };
+type Sample = LoadSample & Interval & Activity & Pick<ActSiteLoad, "state">;
 type SiteHistory = { readonly samples: Sample[]; activity: Activity };
 
 /** Ten minutes for each site. */
@@ -41,12 +41,13 @@ export function createLoadMeter(sites: readonly SiteId[], roles: ReadonlyMap<str
   const histories = new Map<string, SiteHistory>();
   const appends = createRecent<string, { site: string; atMs: number }>(maxTrackedAppends);
   let fault: { readonly site: string | null; readonly fromMs: number; toMs: number } | null = null;
+  let writer: ActSiteLoad["state"] = "primary";
 
   function onSample(event: EventOf<"load">): void {
     const { site, atMs, forMs } = event;
     const { samples, activity } = histories.get(site) ?? { samples: [], activity: noActivity() };
-    const isPrimary = roles.get(site) === "primary";
-    samples.push({ ...event, ...activity, fromMs: atMs - forMs, toMs: atMs, isPrimary });
+    const state = roles.get(site) === "primary" ? writer : "replica";
+    samples.push({ ...event, ...activity, fromMs: atMs - forMs, toMs: atMs, state });
     if (samples.length > maxSamples) samples.shift();
     histories.set(site, { samples, activity: noActivity() });
   }
@@ -72,6 +73,7 @@ export function createLoadMeter(sites: readonly SiteId[], roles: ReadonlyMap<str
       if (event.kind === "load") onSample(event);
       else if (event.kind === "append" && histories.size > 0) appends.set(event.op, { site, atMs });
       else if (event.kind === "apply") onApply(site, event.op, atMs);
+      else if (event.kind === "view") writer = event.mode === "active-active" ? "active" : "primary";
       else trackFault(event);
     },
     ended({ call, end }) {
@@ -144,7 +146,7 @@ function runningSiteLoad(site: SiteId, samples: readonly Sample[], down: readonl
   const inherited = homes.filter((home) => home !== null && down.includes(home)).length;
   return {
     site,
-    state: samples.at(-1)?.isPrimary ? "primary" : "replica",
+    state: samples.at(-1)?.state ?? "replica",
     ...loadOf(samples),
     ...(inherited > 0 && { inheritedShare: inherited / homes.length }),
     ...(lags.length > 0 && { lagMs: Math.max(...lags) }),

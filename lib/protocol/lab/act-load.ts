@@ -5,7 +5,7 @@ import { siteLoadSchema } from "../load";
 const actSiteLoadSchema = z.extend(siteLoadSchema, {
   site: siteIdSchema,
   /** The figures of a `dead` site are from before the fault. */
-  state: z.enum(["primary", "replica", "dead"]),
+  state: z.enum(["primary", "active", "replica", "dead"]),
   /** Of the requests that it served, the share from clients of the sites that were down. */
   inheritedShare: z.optional(z.number()),
   /** This site's offered load before another site failed. */

@@ -37,5 +37,6 @@ export const diagramNames = [
   "quorums",
   "raft-roles",
   "last-seat",
+  "write-conflict",
 ] as const;
 export type DiagramName = (typeof diagramNames)[number];

@@ -42,7 +42,6 @@ export function LiveMap({ lab, pod }: LiveProps) {
   const cities = places.map((city) => withReading(city, subject?.byCity?.get(city.id), places.length));
   const parts = pod.sides;
   const isPartitioned = parts.length > 0;
-  const voting = lab.lesson?.act?.voting;
   const now = useTicking(pod.nowMs, isPartitioned);
   const unit = unitOfTask(lab.lesson?.act?.task.do);
   // Offline phones each have a countdown of their own.
@@ -85,8 +84,8 @@ export function LiveMap({ lab, pod }: LiveProps) {
               lab={lab}
               more={durationText + clientsKey(cities)}
               right={
-                (!isPartitioned &&
-                  voting === undefined &&
+                (lab.lesson === null &&
+                  !isPartitioned &&
                   subject === null &&
                   !pod.comparison &&
                   pod.conflicts[0]?.plain) ||
@@ -131,7 +130,7 @@ export function describeVoting({ lesson, frozen }: LabSnapshot, nowMs?: number):
   if (lesson?.act?.voting === undefined || frozen) return null;
   const { is, untilMs } = lesson.act.voting;
   if (is === "waiting") return "Voting opens during the partition.";
-  if (is === "last-call") return "Offline phones vote last.";
+  if (is === "last-call") return "Online voting has closed.";
   if (is === "closed") return "Voting has closed.";
   if (is === "opening") return "Vote when your phone says so.";
   if (untilMs === undefined || nowMs === undefined) return "Vote now.";

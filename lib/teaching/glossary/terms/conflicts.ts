@@ -37,7 +37,7 @@ export const conflictsTerms = [
     id: "sequence-crdt",
     name: "Sequence CRDT",
     definition:
-      "A CRDT for text: every character has an id, and an insertion is attached to its neighbours’ ids.",
+      "A CRDT for text: an insertion remembers its two neighbours, and has a unique id that breaks ties.",
     synonyms: ["text CRDT"],
     example: { lesson: "offline-text", act: "offline-text" },
   },

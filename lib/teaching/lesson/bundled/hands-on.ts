@@ -211,7 +211,7 @@ export const handsOn: BundledLesson = {
     minutes: 30,
     opening: "A server disappears. How soon does another take over, and which writes survive?",
     conclusion:
-      "As soon as the failure is noticed. A write survives if it is replicated, and no merge drops it.",
+      "As soon as the failure is noticed. A write survives if it was replicated and the merge keeps it.",
     summary: {
       columns: ["Measured"],
       rows: [

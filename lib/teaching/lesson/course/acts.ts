@@ -186,8 +186,8 @@ export const writeAnywhere: ActInput = {
   title: "The same, active-active",
   terms: [
     {
-      ...takeawayFor("write-conflict"),
-      heading: "The risk if every site accepts writes",
+      ...takeawayFor("active-active"),
+      heading: "What if every site accepts writes?",
       diagram: "active-active",
     },
   ],
@@ -213,7 +213,10 @@ export const writeAnywhere: ActInput = {
   },
   break: [farPrimary, farReplicas],
   harmless: true,
-  takeaway: takeawayFor("active-active"),
+  takeaway: {
+    term: "Local writes",
+    text: "The nearest site answers by itself, so no write waits for a distant one.",
+  },
   expect: [{ metric: "answeredWithin1sShare", atLeast: 0.95 }],
 };
 

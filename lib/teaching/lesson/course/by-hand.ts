@@ -1,7 +1,7 @@
 /** Turns acts whose steps the lab injects into ones that students carry out, seconds apart. */
 
 import { must } from "../../../kernel/assert";
-import { type ActInput, afterArchive, afterFirstWrites } from "../bundled/bundled-lesson";
+import { type ActInput, afterArchive, afterFirstWrites, firstVotes } from "../bundled/bundled-lesson";
 import { byHand, setPrice } from "./steps";
 
 const questionOf = ({ predict }: ActInput) => must(predict, "the act's question");
@@ -98,6 +98,18 @@ export function withOfflinePrimary(act: ActInput): ActInput {
   };
 }
 
+/** Spares the class a third trip offline in a row. */
+export function withInjectedPartition(act: ActInput): ActInput {
+  return {
+    ...act,
+    say: {
+      ...act.say,
+      break: "Stay online: this time the lab cuts the sites off. Keep voting until your button closes.",
+    },
+    break: [...firstVotes, { afterMs: 2000, do: "isolate", site: "$few" }, { do: "heal" }],
+  };
+}
+
 /** The skew exceeds the time that the second student is given. */
 export function withStudentsPrices(act: ActInput): ActInput {
   return {
@@ -107,6 +119,8 @@ export function withStudentsPrices(act: ActInput): ActInput {
       predict:
         "Back to last-write-wins. Two of you run branches of a shop. One sets a price, and then the other changes it.",
       break: "The first branch’s clock is 45 seconds fast. Watch the price at your site.",
+      explain:
+        "“Last” means the highest timestamp. The remedy is to stamp each write later than every write that its site has seen.",
     },
     premises: [
       "Last-write-wins compares timestamps from each site’s own clock.",

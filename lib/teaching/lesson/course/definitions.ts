@@ -9,6 +9,11 @@ export const definitions = {
     term: "Availability",
     text: `${takeawayFor("availability").text} A target of 99.99% allows 53 minutes of downtime a year.`,
   },
+  writeConflict: {
+    ...takeawayFor("write-conflict"),
+    heading: "The price of local writes",
+    diagram: "write-conflict",
+  },
   eventualConsistency: {
     heading: "What the sites did achieve",
     term: "Eventual consistency",
@@ -19,10 +24,6 @@ export const definitions = {
     term: "Invariant",
     text: `${takeawayFor("invariant").text} No merge can undo a second sale. The sites must agree who may sell the seat before either says “saved”.`,
     diagram: "last-seat",
-  },
-  logicalClock: {
-    term: "Logical clock",
-    text: "A site stamps each write later than every write that it has seen, whatever the time of day. The second branch had seen the first price, so its change would have won. Writes that have not seen each other still conflict.",
   },
   linearizability: {
     heading: "What overlap does not promise",

@@ -28,6 +28,7 @@ import {
 } from "./acts";
 import {
   withClosedTabs,
+  withInjectedPartition,
   withOfflineAddress,
   withOfflinePrimary,
   withSilentCrash,
@@ -197,7 +198,7 @@ const outlines: readonly Lecture[] = [
     topics: ["Active-active", "Network partition", "Last-write-wins", "CRDT", "Clock skew", "Headroom"],
     objectives: [
       "State what active-active gains in latency and availability, and why each site needs spare capacity.",
-      "Predict which writes survive a partition in a register and in a counter, and say what no CRDT can do.",
+      "Predict which writes survive a partition under last-write-wins and in a CRDT counter, and say what no CRDT can do.",
       "Explain how a wrong clock makes last-write-wins keep an older write.",
     ],
     acts: [
@@ -211,11 +212,10 @@ const outlines: readonly Lecture[] = [
             "The delay is gone, and a site accepts votes even while it is cut off. When two totals conflict, the last write wins.",
           ),
         ),
-        // The course has defined both by now.
-        terms: undefined,
+        terms: [definitions.writeConflict],
         remedy: definitions.eventualConsistency,
       },
-      reversed(from(handsOn, "offline-crdt")),
+      { ...reversed(withInjectedPartition(from(handsOn, "offline-crdt"))), remedy: undefined },
       {
         ...from(
           offlineText,
@@ -228,7 +228,6 @@ const outlines: readonly Lecture[] = [
       {
         ...reversed(withStudentsPrices(from(clocks, "old-price"))),
         takeaway: takeawayFor("clock-skew"),
-        remedy: definitions.logicalClock,
       },
       optional(reversed(keptConflict)),
       optional(reversed(rejectedConflict)),

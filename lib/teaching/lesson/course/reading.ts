@@ -105,9 +105,9 @@ const readings: Readonly<Record<string, ActText>> = {
     explanation: "A nearby replica helps only with reads.",
   },
   "write-anywhere": {
-    title: "Every site is a primary",
+    title: "Every site accepts writes",
     intro:
-      "Now every site is a primary, and the distances are the same. Watch both the waiting times and the totals.",
+      "Now there is no primary, and the distances are the same. Watch both the waiting times and the totals.",
   },
   "offline-lww": {
     title: "Two sites go offline",
@@ -129,6 +129,8 @@ const readings: Readonly<Record<string, ActText>> = {
   "old-price": {
     intro:
       "Back to last-write-wins, with a healthy network. Two sites serve two branches of a shop, and one of them has a wrong clock.",
+    explanation:
+      "The remedy, a logical clock, stamps each write later than every write that its site has seen.",
   },
   survivor: {
     intro:

@@ -31,12 +31,22 @@ test("a last-write-wins row for several sides shows no one side's value or clock
   expect(textOf({ kind: "lww", copies })).toContain("2 other sides … not the latest discarded");
 });
 
-test("the starting sentence shares no letter or counter with the author whose site stored it", () => {
-  const original = (text: string, clock: number) => ({ text, author: null, id: { client: 8, clock } });
-  const place = { text: "r", left: original("b", 17), right: original("a", 18) };
-  const insertions = [
-    { ...place, author: "lima", id: { client: 7, clock: 0 } },
-    { ...place, author: "pune", id: { client: 8, clock: 22 } },
-  ];
-  expect(textOf({ kind: "text", insertions })).toContain("lima b A17 r B0 a A18 pune b A17 r C0 a A18");
+const original = (text: string, clock: number) => ({ text, author: null, id: { client: 1, clock } });
+const beforeRobot = { left: original("The ", 3), right: original("robot", 4) };
+const beforePizza = { left: original("a ", 15), right: original("pizza", 16) };
+const giant = { ...beforeRobot, text: "giant ", author: "lima", id: { client: 7, clock: 0 } };
+const spicy = { ...beforePizza, text: "spicy ", author: "pune", id: { client: 8, clock: 0 } };
+const stolen = { ...beforePizza, text: "stolen ", author: "tokyo", id: { client: 9, clock: 0 } };
+
+test("of all insertions, those that claim the same gap are drawn, and then merged", () => {
+  const text = textOf({ kind: "text", insertions: [giant, spicy, stolen] });
+  expect(text).toContain("pune a spicy pizza tokyo a stolen pizza Merged a spicy stolen pizza");
+  expect(text).toContain("pune’s has the lower id");
+  expect(text).not.toContain("giant");
+});
+
+test("insertions in different gaps are not drawn as a tie", () => {
+  expect(textOf({ kind: "text", insertions: [giant, spicy] })).toContain(
+    "lima The giant robot pune a spicy pizza No two authors chose the same gap",
+  );
 });

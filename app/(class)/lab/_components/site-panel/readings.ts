@@ -1,11 +1,11 @@
 import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
-import { describeSiteLoad, loadPctOf } from "@/app/_shared/site/site-load";
 import { formatTimestamp } from "@/app/_shared/ui/format";
 import type { ClassWrites, EngineSnapshot, Replication } from "@/lib/cluster/engine/types";
 import { countsOf, logEndOf } from "@/lib/cluster/runtime/holding";
 import { isCertified, isDecidedBySites } from "@/lib/protocol/deciders";
 import { formatCount } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
+import type { SiteLoad } from "@/lib/protocol/load";
 import { isBackground } from "@/lib/protocol/seat-name";
 import type { RunningSeat, SiteSeat } from "@/lib/tab/view-model";
 import { isAbout } from "../scene";
@@ -30,9 +30,14 @@ export function readingsOf(view: RunningSeat, task: ActTask, nameOf: NameOf): re
   const readings = replication
     ? [logReading(view, replication, nameOf), leadershipReading(engine, nameOf)]
     : [valueReading(engine, task, nameOf), timestampReading(engine, task.key)];
-  if (load && !isAbout(view, "lag"))
-    readings.unshift({ label: "Your site:", status: describeSiteLoad(load), bar: loadPctOf(load) / 100 });
+  if (load && !isAbout(view, "lag")) readings.unshift(loadReading(load));
   return readings.filter((reading) => reading !== null).slice(0, 2);
+}
+
+/** The percentage is left to the projector. It hears of a sample later, so the two would differ while load rises. */
+function loadReading({ offered, rejected }: SiteLoad): Reading {
+  const status = rejected > 0 ? "rejecting requests" : `${offered > 1 ? "over" : "within"} capacity`;
+  return { label: "Your site:", status, bar: offered };
 }
 
 /** A client learns where it is routed only from the answers that it gets. */
