@@ -129,9 +129,13 @@ export function createMergeLedger(phones: readonly Phone[], now: () => number) {
     const names = [...new Set(sides.values())].filter((name) => name !== undefined);
     const bySide = names.map((name) => {
       const own = inOrder.filter((each) => sides.get(each) === name);
-      const last = own.findLast((each) => !winner || byTimestamp(each, winner) <= 0);
-      const kept = own.filter((each) => surviving.includes(each)).length;
-      return { name, cast: own.length, kept, total: last?.total };
+      const kept = own.filter((each) => surviving.includes(each));
+      const last = own.findLast(
+        (each) =>
+          (!winner || byTimestamp(each, winner) <= 0) &&
+          kept.every((one) => chainOf(each, inOrder).includes(one)),
+      );
+      return { name, cast: own.length, kept: kept.length, total: last?.total };
     });
     return {
       bySide,

@@ -135,7 +135,10 @@ function rulesOf(
   };
 }
 
-/** The total that a side brought to the merge. A later one than the `winner` lost only afterwards. */
+/**
+ * The total that a side brought to the merge, which has all its kept votes. A later one than the `winner` lost only
+ * afterwards.
+ */
 function lastTotalOf(
   { sites }: Side,
   own: readonly Vote[],
@@ -143,7 +146,11 @@ function lastTotalOf(
   keeps: Rules,
   { history, votes }: MergeSources,
 ): Pick<MergeSide, "total" | "overwritten"> {
-  const last = lastOf(own.filter(({ write }) => write && (!winner || byLwwOrder(write, winner) <= 0)));
+  const lastKept = lastOf(own.filter(keeps.lww));
+  const last = own
+    .flatMap(({ write }) => (write && (!winner || byLwwOrder(write, winner) <= 0) ? write : []))
+    .sort(byLwwOrder)
+    .findLast(({ op }) => !lastKept || votes.totalOf(op).has(lastKept.op));
   const view = history.views().at(-1);
   if (last === undefined || view === undefined) return {};
   const included = votes.totalOf(last.op);
