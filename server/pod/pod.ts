@@ -14,9 +14,9 @@ import type { SeatReport } from "../../lib/protocol/lab/wire";
 import type { TraceBody } from "../../lib/protocol/trace";
 import type { View } from "../../lib/protocol/view";
 import { offlineForMs } from "../../lib/teaching/lesson/by-hand";
+import { liveScriptOf } from "../../lib/teaching/lesson/live-script";
 import { watchedUntilMs } from "../../lib/teaching/lesson/result";
 import { plannedAbsences } from "../../lib/teaching/lesson/runs";
-import { taskOf } from "../../lib/teaching/lesson/submissions";
 import { cityById } from "../catalogue";
 import type { ServerClock } from "../clock";
 import { hintsAboutOldTabs } from "../gateway/first-version";
@@ -123,8 +123,9 @@ export function createPod(options: PodOptions): Pod {
   const reports = new Map<SiteId, SeatReport>();
   const lab = log.state().code;
   const act = log.state().class?.lesson.acts.find((each) => each.id === state().act);
-  const actEndMs = () => watchedUntilMs(log.state().class?.lessonState.run);
-  const meter = act && createLiveMeter(act, taskOf(act).key, actEndMs);
+  const run = () => log.state().class?.lessonState.run;
+  const actEndMs = () => watchedUntilMs(run());
+  const meter = act && createLiveMeter(act, liveScriptOf(act, run));
   const resultMs = actEndMs();
   const evidence: PodEvidence = createPodEvidence({
     ...options,
@@ -224,8 +225,8 @@ export function createPod(options: PodOptions): Pod {
     isPaused: (site) => siteCondition(state().faults, site).paused,
     recorded: () => (evidence.isComplete() ? history : null),
     isAskedAway(site) {
-      const run = log.state().class?.lessonState.run;
-      return run != null && plannedAbsences(run).includes(site);
+      const now = run();
+      return now != null && plannedAbsences(now).includes(site);
     },
     isHidden: (site) => coordinator.snapshot().sites.some((each) => each.site === site && each.hidden),
   });

@@ -25,6 +25,7 @@ const exampleActs: Readonly<Record<PictureName, string>> = {
   fork: "no-fencing",
   heartbeats: "primary-offline",
   logs: "leader-dies",
+  "recovery-point": "leader-dies",
   "stale-log": "missing",
   lww: "room-splits",
   crdt: "same-with-a-crdt",
@@ -39,8 +40,10 @@ const exampleActs: Readonly<Record<PictureName, string>> = {
 };
 
 /** The act's board, or the lobby of its lesson. */
-async function play(act: string, isLobby = false): Promise<Board> {
-  const bundled = bundledLessons.find(({ lesson }) => lesson.acts.some(({ id }) => id === act));
+async function play(act: string, isLobby = false, picture?: string): Promise<Board> {
+  const bundled = bundledLessons.find(({ lesson }) =>
+    lesson.acts.some((each) => each.id === act && each.picture === (picture ?? each.picture)),
+  );
   const lesson = must(lessonNamed(bundled?.id ?? ""), `a lesson with the act ${act}`);
   // Only a whole lesson has a lobby. Optional acts are skipped, which saves playing them.
   const acts = lesson.acts.map((each) => ({ ...each, optional: each.id !== act }));
@@ -74,9 +77,9 @@ const wholePage =
   };
 
 const diagram =
-  (act: string): Shot =>
+  (act: string, picture: string): Shot =>
   async (player) => {
-    await show(player, await play(act), "takeaway");
+    await show(player, await play(act, false, picture), "takeaway");
     const figure = await player.locator("[data-mechanism]").first().screenshot({ animations: "disabled" });
     return sharp(figure).extend({ top: 20, right: 20, bottom: 20, left: 20, background: "white" }).toBuffer();
   };
@@ -85,5 +88,7 @@ export const simulatedShots: Readonly<Record<string, Shot>> = {
   "projector-lobby": wholePage("close-the-tab", "lobby", "projector"),
   "projector-result": wholePage("leader-dies", "result", "projector"),
   phone: wholePage("room-splits", "partition", "phone"),
-  ...Object.fromEntries(Object.entries(exampleActs).map(([name, act]) => [`diagram-${name}`, diagram(act)])),
+  ...Object.fromEntries(
+    Object.entries(exampleActs).map(([name, act]) => [`diagram-${name}`, diagram(act, name)]),
+  ),
 };

@@ -5,10 +5,10 @@ import { runPlan } from "@/lib/simulator/sim/run";
 import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { chooseArchitecture } from "@/lib/teaching/lesson/course/choices";
 
-/** The first site goes offline while its own clients send 15 writes, and is then destroyed. */
-function simulate(cluster: object, seed: number) {
+/** The first site goes offline while its own clients send 15 writes, and then returns or is destroyed. */
+function simulate(cluster: object, seed: number, ending: object) {
   const plan = planOf({
-    name: "Offline, then a fire",
+    name: "Offline",
     seed,
     sites: ["frankfurt", "london", "dublin"],
     durationMs: 40_000,
@@ -22,7 +22,7 @@ function simulate(cluster: object, seed: number) {
         site: "frankfurt",
         op: { f: "increment", key: "orders", by: 1 },
       })),
-      { atMs: 30_000, do: "crash", site: "frankfurt", disk: "lost" },
+      { atMs: 30_000, ...ending },
     ],
   });
   if (!plan.ok) throw new Error(`${plan.error.path}: ${plan.error.expected}`);
@@ -32,8 +32,12 @@ function simulate(cluster: object, seed: number) {
 
 test.each([1, 2, 3])("with seed %i, the conclusion of lecture 4 says what each system does", (seed) => {
   const rows = must(chooseArchitecture.choice, "a choice").options.map(({ label, cluster }) => {
-    const { refused, lost } = simulate(cluster, seed);
-    return { label, cells: [{ passed: refused === 0 }, { passed: lost === 0 }, expect.any(String)] };
+    const healed = simulate(cluster, seed, { do: "heal" });
+    const burnt = simulate(cluster, seed, { do: "crash", site: "frankfurt", disk: "lost" });
+    return {
+      label,
+      cells: [healed.refused, healed.lost, burnt.lost].map((count) => ({ passed: count === 0 })),
+    };
   });
   expect(lessonNamed("lecture-4")?.summary?.rows).toMatchObject(rows);
 });

@@ -106,7 +106,7 @@ test("a comparison follows the chain of compared acts", () => {
 });
 
 test("a cold standby's loss is put down to the archive", () => {
-  expect(loadAct("cold").result?.cause).toBe("Saved after the last log archive");
+  expect(loadAct("cold").result?.cause).toBe("They were saved after the last log archive");
 });
 
 test("the CSV has load columns only if an act measured load", () => {

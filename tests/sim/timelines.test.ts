@@ -83,8 +83,14 @@ describe.each([
 
   test("the operator's time is part of the downtime, and ends with the promotion", () => {
     const { result, span, timed } = draw("a-copy-by-hand", "operator");
-    expect(timed(1, result.operatorMs).toMs).toBeCloseTo(span(2, "primary").fromMs, -2);
-    expect(result.operatorMs).toBeLessThan(result.downMs);
+    const [wait, down, target] = [
+      timed(1, result.operatorMs),
+      timed(2, result.downMs),
+      span(3, "target: 5 s"),
+    ];
+    expect(wait.fromMs).toBeGreaterThan(down.fromMs);
+    expect(Math.abs(wait.toMs - down.toMs)).toBeLessThan(1000);
+    expect([target.fromMs, target.toMs - target.fromMs]).toEqual([down.fromMs, expect.closeTo(5000)]);
   });
 
   test.each([

@@ -74,7 +74,7 @@ function keyOf({ screen, lab, phones }: Moment, seats: readonly string[]): strin
   return JSON.stringify([
     [screen, step, byHand?.do, blockedBy, lab.teacher?.say, prompts],
     [pod?.view.primary, pod?.outage?.firstOkMs === null, pod?.faults.sites.length],
-    [pod?.live?.stranded?.site, pod?.live?.values?.writes.length],
+    [pod?.live?.stranded?.site, pod?.live?.values?.writes.length, pod?.live?.values?.waiting],
     [...new Set(pod?.sites.map(({ role, status }) => `${role} ${status}`))].sort(),
     [...new Set(pod?.sides.map(({ canWrite }) => canWrite))].sort(),
   ]);

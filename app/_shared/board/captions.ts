@@ -70,7 +70,8 @@ export function boardCaptionsOf(pod: PodSnapshot, nameOf: NameOf, cities?: LabSn
     footer:
       describeSilence(pod) ??
       describeOutageReason(pod) ??
-      subject?.footer ??
+      // The rows show the writes of an act about one value.
+      (pod.live?.values ? undefined : subject?.footer) ??
       describeNoLoss(pod) ??
       displaced,
   };

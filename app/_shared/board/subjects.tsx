@@ -10,7 +10,7 @@ import type { SinceFault } from "@/lib/protocol/lab/since";
 import { totalIn } from "@/lib/protocol/lab/since";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { placementOf } from "@/lib/protocol/ring";
-import { liveSubjectOf } from "../site/live-subject";
+import { liveSubjectOf, scriptedWritesOf } from "../site/live-subject";
 import { namesOf } from "../site/names";
 import { WriteMark } from "../site/write-mark";
 import { cx } from "../ui/cx";
@@ -150,21 +150,34 @@ function latencyByCity(waits: NonNullable<LiveReading["writeWaits"]>, request: s
 }
 
 function values(pod: PodSnapshot, task: ActTask["do"]): BoardSubject {
-  const traced = pod.live?.values && (liveSubjectOf(pod, namesOf(pod))?.byCity ?? new Map<string, string>());
+  const { values, leases = [] } = pod.live ?? {};
+  const traced = values && (liveSubjectOf(pod, namesOf(pod))?.byCity ?? new Map<string, string>());
+  const writes = values ? scriptedWritesOf(values, namesOf(pod)) : [];
   return {
     heading: null,
-    labels: [],
-    figuresOf: () => [],
+    labels: leases.length > 0 ? ["Lease"] : [],
+    figuresOf: ({ id }) =>
+      leases.flatMap(({ site, isExpired }) =>
+        site === id ? { label: "Lease", text: isExpired ? "expired" : "valid" } : [],
+      ),
     draw({ sites: [{ id, holding }] }) {
       if (holding === undefined) return null;
       if (task === "edit") return typeof holding.value === "string" && holding.value;
       const value = traced ? traced.get(id) : heldFigures(holding, undefined, namesOf(pod))[0]?.text;
+      const write = writes.findLast(({ site }) => site === id);
       return (
-        value && (
-          <p>
-            {holding.key} <b className="font-strong text-[1.4em]">{value}</b>
-          </p>
-        )
+        <>
+          {value && (
+            <p>
+              {holding.key} <b className="font-strong text-[1.4em]">{value}</b>{" "}
+            </p>
+          )}
+          {write && (
+            <WriteMark fate={write.fate} count={1} className="px-[0.6em]!">
+              {write.text}{" "}
+            </WriteMark>
+          )}
+        </>
       );
     },
   };

@@ -37,7 +37,7 @@ export type MapLink = {
   /**
    * `replication`: replica to primary, or between two sites that both accept writes.
    * `waiting`: replica or client to a primary that is down or cannot write.
-   * `client`: client to the site that saved its latest write.
+   * `client`: client to the site that saved its latest write, or coordinator to primary.
    * `cut`: a replication link that has been cut.
    */
   readonly kind: "replication" | "waiting" | "client" | "cut";

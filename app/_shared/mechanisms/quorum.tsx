@@ -47,7 +47,7 @@ export function QuorumDiagram({ data, nameOf, own }: DiagramProps<"quorum">) {
         ? `${nameOf(first)}${standIns.includes(first) ? " (stand-in)" : ""}`
         : `${count} sites`;
   const rows = [
-    { title: "Write", letter: "W", access: write, part: "wrote", verb: "acknowledged" },
+    { title: "Write", letter: "W", access: write, part: "wrote", verb: "confirmed" },
     { title: "Later read", letter: "R", access: read, part: "read", verb: "answered" },
   ] as const;
   const shared = both.length > maxNamed ? `${both.length} replicas` : listOf(both.map(nameOf));
@@ -74,7 +74,7 @@ export function QuorumDiagram({ data, nameOf, own }: DiagramProps<"quorum">) {
         <tbody>
           {rows.map(({ title, letter, access, part, verb }) => (
             <tr key={part}>
-              <th scope="row" className={rowHeadClass}>
+              <th scope="row" className={`${rowHeadClass} @[36em]:whitespace-nowrap`}>
                 {title}{" "}
                 <span className="block text-[0.9em] font-normal text-muted">
                   at {nameOf(access.coordinator)}

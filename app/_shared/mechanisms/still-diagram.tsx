@@ -119,6 +119,30 @@ function Divergence({
   );
 }
 
+/** Both sides of a partition, each with a remark and an outcome. */
+function Sides({
+  y,
+  title,
+  north,
+  south,
+}: { readonly y: number; readonly title: string } & Record<"north" | "south", readonly [string, string]>) {
+  return (
+    <g transform={`translate(0 ${y})`}>
+      <Words at={[450, 50]} lines={[title]} className="font-strong" />
+      <rect x="10" y="85" width="340" height="220" rx="24" className="fill-ice" />
+      <rect x="550" y="85" width="340" height="220" rx="24" className="fill-sand" />
+      <path d="m455 70-18 50 26 8-13 42m0 50-13 42 26 8-18 50" className="fill-none stroke-text stroke-4" />
+      <Words at={[450, 206]} lines={["partition"]} />
+      {[north, south].map(([remark, outcome], i) => (
+        <g key={remark} transform={`translate(${180 + 540 * i} 175)`}>
+          <Words at={[0, 0]} lines={[outcome]} className="font-strong" />
+          <Words at={[0, 66]} lines={[remark]} />
+        </g>
+      ))}
+    </g>
+  );
+}
+
 const replicas = (
   <>
     <Site at={[450, 40]} state="customer" />
@@ -213,6 +237,43 @@ const diagrams: Record<DiagramName, { readonly description: string; readonly dra
         <Arrow from={[680, 600]} to={[635, 502]} />
         <Arrow from={[760, 600]} to={[805, 502]} />
         <Box at={[720, 660]} name="A read" />
+      </>
+    ),
+  },
+  cap: {
+    description:
+      "In a partition, etcd saves a write on its larger side and refuses one on the other. A CRDT counter saves both, and its copies differ.",
+    drawing: (
+      <>
+        <Sides
+          y={0}
+          title="Consistent, such as the database etcd"
+          north={["3 of 5 servers", "✓ saved"]}
+          south={["2 of 5 servers", "✗ refused"]}
+        />
+        <Sides
+          y={390}
+          title="Available, such as a CRDT counter"
+          north={["reads 7", "✓ saved"]}
+          south={["reads 4", "✓ saved"]}
+        />
+      </>
+    ),
+  },
+  "two-majorities": {
+    description:
+      "Three of five servers have a committed write, and three elect the next leader. The server in both groups backs no candidate that lacks the write.",
+    drawing: (
+      <>
+        <Words at={[270, 130]} lines={["3 have the committed write"]} className="font-strong" />
+        <rect x="20" y="160" width="520" height="190" rx="24" className="fill-line" />
+        <rect x="360" y="200" width="520" height="190" rx="24" className="fill-none stroke-text stroke-4" />
+        {[90, 270, 450, 630, 810].map((x) => (
+          <circle key={x} cx={x} cy="275" r="40" className="fill-replica" />
+        ))}
+        <Words at={[690, 445]} lines={["3 elect a leader"]} className="font-strong" />
+        <Arrow from={[450, 540]} to={[450, 330]} />
+        <Words at={[450, 590]} lines={["This server backs no candidate", "that lacks the write."]} />
       </>
     ),
   },

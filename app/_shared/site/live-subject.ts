@@ -4,6 +4,7 @@ import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { formatValueForDisplay, type NameOf } from "./names";
 import { absenceOf } from "./presence";
+import type { Fate } from "./write-mark";
 
 /** What an act asks about, in words for the live map or board. */
 type LiveSubject = {
@@ -17,7 +18,8 @@ type LiveSubject = {
 export function liveSubjectOf({ live = {}, view, sites }: PodSnapshot, nameOf: NameOf): LiveSubject | null {
   const { writeWaits, readWaits, stranded, falseFailovers, lag } = live;
   const stopped = sites.find(({ presence }) => presence === "paused" || presence === "crashed");
-  const news = stopped && { headline: `${stopped.city} is ${absenceOf(stopped)}.` };
+  const queue = live.values?.waiting ? " A write is waiting." : "";
+  const news = stopped && { headline: `${stopped.city} is ${absenceOf(stopped)}.${queue}` };
   const tally = tallyOf(live, nameOf);
   if (tally) return { ...tally, ...news };
   if (live.destroyed && stopped) return { headline: `${nameOf(live.destroyed)} and its disk are destroyed.` };
@@ -71,6 +73,20 @@ function describeStale({
 }
 
 const maxValueChars = 16;
+
+/** The script's writes, oldest first, and what has become of each. */
+export function scriptedWritesOf({ writes, waiting }: NonNullable<LiveReading["values"]>, nameOf: NameOf) {
+  const mark = ({ site, value }: NonNullable<typeof waiting>, fate: Fate, state: string) => ({
+    site,
+    fate,
+    text: `write of ${formatValueForDisplay(value, nameOf, maxValueChars)}: ${state}`,
+  });
+  const answered = writes.map((write) => {
+    if (write.isRejected) return mark(write, "pending", "rejected");
+    return write.isLost ? mark(write, "lost", "saved, then lost") : mark(write, "kept", "saved");
+  });
+  return waiting ? [...answered, mark(waiting, "pending", "waiting")] : answered;
+}
 
 function describeValues(
   { key, writes, shown }: NonNullable<LiveReading["values"]>,

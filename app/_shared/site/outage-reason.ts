@@ -43,7 +43,9 @@ export function describeOutageReason(pod: SeatPod, ownSite?: string): string | n
       return `${side?.name}: ${side?.why}`;
     }
     case "refusing":
-      return site?.cannotWrite ?? null;
+      return site?.presence === "paused"
+        ? `${site.city} cannot handle requests.`
+        : (site?.cannotWrite ?? null);
     default:
       return describeSeedWait(pod);
   }

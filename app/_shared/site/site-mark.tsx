@@ -30,6 +30,8 @@ export function SiteMark({ state, variant }: MarkProps) {
         </g>
       );
     case "replica":
+      if (variant === "coordinator")
+        return <rect x="-9" y="-9" width="18" height="18" rx="3" className="fill-text" />;
       if (variant === "cold")
         return (
           <g key={variant} className="pulse-once">

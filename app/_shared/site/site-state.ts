@@ -22,7 +22,7 @@ export type SiteState =
   | "empty";
 
 /** Raft has a leader and followers, a quorum only replicas, and active-active only active sites. A cold standby stores backups. */
-export type MarkVariant = "raft" | "leaderless" | "active" | "cold";
+export type MarkVariant = "raft" | "leaderless" | "active" | "cold" | "coordinator";
 
 export function markVariantOf({
   cluster: { mode, standby },

@@ -2,9 +2,9 @@
 
 import type { CoordinatorSnapshot } from "../../cluster/coordinator/types";
 import { isRead } from "../../cluster/trace/outcomes";
-import type { Json } from "../../kernel/json";
+import { canonicalJson, type Json } from "../../kernel/json";
 import { createRecent } from "../../kernel/recent";
-import { isDecidedBySites } from "../../protocol/deciders";
+import { isDecidedBySites, usesLeases } from "../../protocol/deciders";
 import type { FigureName } from "../../protocol/lab/figures";
 import type { LiveReading } from "../../protocol/lab/live";
 import type { PictureName } from "../../protocol/lab/pictures";
@@ -12,6 +12,7 @@ import { noteIn } from "../../protocol/note";
 import { authorOf, cityOfSeat, isBackground } from "../../protocol/seat-name";
 import type { TraceEvent } from "../../protocol/trace";
 import { lagChartOf } from "../diagrams/mechanisms/lag";
+import { stopOf } from "../history/cluster/conditions";
 import { lostDiskOf } from "../history/cluster/faults";
 import type { ClusterHistory } from "../history/cluster/history";
 import { createClientOps } from "../history/operations";
@@ -31,37 +32,56 @@ type LiveMeter = {
   readonly read: (nowMs: number, coordinator: CoordinatorSnapshot, watch: Watch) => LiveReading;
 };
 
-/** `key` is the task's. Null if the map already shows the act's subject. */
-export function createLiveMeter(subject: Subject, key: string, actEndMs: () => number): LiveMeter | null {
-  const meter = followSubject(subject, key, actEndMs);
-  if (
-    subject.picture !== "heartbeats" &&
-    subject.picture !== "flapping" &&
-    !subject.figures?.includes("false-failovers")
-  )
-    return meter;
+/** `key` is the task's. `lastSent` is the script's latest put, which a paused site cannot trace. */
+type Script = {
+  readonly key: string;
+  readonly actEndMs: () => number;
+  readonly lastSent: () => Values["waiting"];
+};
+
+const fencingPictures: readonly Subject["picture"][] = ["fork", "lease", "pause"];
+
+/** Null if the map already shows the act's subject. */
+export function createLiveMeter(subject: Subject, script: Script): LiveMeter | null {
+  const meter = followSubject(subject, script);
+  const { picture, figures } = subject;
+  const isFencing = fencingPictures.includes(picture);
+  const isDetection =
+    picture === "heartbeats" || picture === "flapping" || figures?.includes("false-failovers");
+  if (!isFencing && !isDetection) return meter;
   return {
     add: (event) => meter?.add(event),
-    read: (nowMs, coordinator, watch) => ({
-      ...meter?.read(nowMs, coordinator, watch),
-      ...heartbeatsAt(coordinator),
-    }),
+    read(nowMs, coordinator, watch) {
+      const heartbeats = heartbeatsAt(coordinator);
+      return {
+        ...meter?.read(nowMs, coordinator, watch),
+        ...heartbeats,
+        ...(heartbeats && isFencing && { leases: leasesIn(coordinator, watch.history) }),
+      };
+    },
   };
 }
 
-function followSubject(
-  { figures = [], picture, choice }: Subject,
-  key: string,
-  actEndMs: () => number,
-): LiveMeter | null {
+/** The coordinator names another primary, or none, only once the lease has run out. */
+function leasesIn({ view }: CoordinatorSnapshot, { roles }: ClusterHistory): LiveReading["leases"] {
+  return [...(usesLeases(view.cluster) ? roles : [])].flatMap(([site, role]) =>
+    role === "primary" || role === "fenced"
+      ? { site, isExpired: role === "fenced" || site !== view.primary }
+      : [],
+  );
+}
+
+function followSubject({ figures = [], picture, choice }: Subject, script: Script): LiveMeter | null {
+  const { actEndMs } = script;
   if (choice?.requirements.some(({ metric }) => metric === "refusedWrites")) return followRefusals(actEndMs);
   if (picture === "rerouting" || figures.includes("last-client"))
     return followStranded(figures.includes("last-client"));
-  if (picture === "logs" && figures[0] === "lost-writes") return lostInFailover;
+  if ((picture === "logs" || picture === "recovery-point") && figures[0] === "lost-writes")
+    return lostInFailover;
   if (picture === null && figures[0] === "lost-writes") return destroyedSite;
   if (picture === "lag") return followLag();
   for (const figure of figures) {
-    if (figure === "values") return followValues(key);
+    if (figure === "values") return followValues(script);
     if (figure === "false-failovers") return falseFailovers;
     if (figure === "read-wait") return followWaits("readWaits", actEndMs);
     if (figure === "stale-reads" || figure === "own-stale-reads")
@@ -90,11 +110,12 @@ type Values = NonNullable<LiveReading["values"]>;
 const maxShownWrites = 3;
 const maxVersions = 100;
 
-function followValues(key: string): LiveMeter {
+function followValues({ key, lastSent }: Script): LiveMeter {
   const ops = createClientOps();
   const versions = createRecent<string, { value: Json; over: string | null }>(maxVersions);
   const shownAt = new Map<string, string | null>();
-  let writes: Values["writes"] = [];
+  let lastEnded = "";
+  let writes: readonly (Values["writes"][number] & { readonly op: string })[] = [];
   return {
     add(event) {
       // A full sync does not say which version the site shows afterwards.
@@ -106,16 +127,31 @@ function followValues(key: string): LiveMeter {
       } else if (event.kind === "discard" && shownAt.get(event.site) === event.op)
         shownAt.set(event.site, versions.get(event.op)?.over ?? null);
       const end = ops.add(event)?.end;
+      if (end?.f === "put") lastEnded = canonicalJson(end.arg);
       if (end?.f !== "put" || end.kind === "unknown" || end.servedBy === null) return;
       const site = end.site === "edge" ? end.servedBy : end.site;
-      writes = [...writes, { site, value: end.arg, isRejected: end.kind === "fail" }].slice(-maxShownWrites);
+      writes = [...writes, { op: end.id, site, value: end.arg, isRejected: end.kind === "fail" }].slice(
+        -maxShownWrites,
+      );
     },
-    read() {
+    read(_nowMs, _coordinator, { trackers, history }) {
+      const lost = new Set(
+        trackers()
+          .judge.lost()
+          .map(({ op }) => op),
+      );
+      const answered = writes.map(({ op, ...write }) => ({
+        ...write,
+        ...(lost.has(op) && shownAt.get(write.site) !== op && { isLost: true }),
+      }));
+      const sent = lastSent();
+      const wasPaused = history.conditions().some((now) => stopOf(now, sent?.site ?? "") === "paused");
+      const waiting = sent && wasPaused && canonicalJson(sent.value) !== lastEnded && sent;
       const shown = [...shownAt].flatMap(([site, op]) => {
         const version = versions.get(op ?? "");
         return version === undefined ? [] : { site, value: version.value };
       });
-      return { values: { key, writes, shown } };
+      return { values: { key, writes: answered, shown, ...(waiting && { waiting }) } };
     },
   };
 }

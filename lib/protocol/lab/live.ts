@@ -11,7 +11,10 @@ export const liveReadingSchema = z.object({
   values: z.optional(
     z.object({
       key: z.string(),
-      writes: z.array(z.extend(siteValue, { isRejected: z.boolean() })),
+      /** A write `isLost` once its own site has dropped it. */
+      writes: z.array(z.extend(siteValue, { isRejected: z.boolean(), isLost: z.optional(z.boolean()) })),
+      /** It has been sent to a paused site. */
+      waiting: z.optional(siteValue),
       shown: z.array(siteValue),
     }),
   ),
@@ -48,6 +51,8 @@ export const liveReadingSchema = z.object({
   lag: z.optional(mechanismSchema),
   /** In an act about failure detection: whose heartbeats are reaching the coordinator. */
   heartbeats: z.optional(z.array(z.object({ site: z.string(), isOverdue: z.boolean() }))),
+  /** In an act about fencing: the sites that have been granted a lease, and have not yet become replicas. */
+  leases: z.optional(z.array(z.object({ site: z.string(), isExpired: z.boolean() }))),
   /** For scripts: the class's saved writes that the new primary lacks. */
   lost: z.optional(z.int()),
   falseFailovers: z.optional(z.int()),

@@ -2,6 +2,7 @@
 export const pictureNames = [
   "outage",
   "operator",
+  "recovery-point",
   "flapping",
   "failback",
   "reads",
@@ -35,7 +36,9 @@ export const diagramNames = [
   "fencing-token",
   "active-active",
   "quorums",
+  "cap",
   "raft-roles",
+  "two-majorities",
   "last-seat",
   "write-conflict",
 ] as const;

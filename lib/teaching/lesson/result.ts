@@ -35,7 +35,7 @@ type Evidence = {
 };
 
 /** A cold standby receives the log only at each archive interval. */
-const notArchived = "Saved after the last log archive";
+const notArchived = "They were saved after the last log archive";
 
 export function resultOf(written: Act, run: ActRun, evidence: Evidence): ActResult {
   const act = withOption(written, run.option);

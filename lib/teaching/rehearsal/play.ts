@@ -30,6 +30,7 @@ import { withOption } from "../lesson/choice";
 import { conduct } from "../lesson/conductor";
 import type { Formation } from "../lesson/formation";
 import { describeRefusal } from "../lesson/labels";
+import { liveScriptOf } from "../lesson/live-script";
 import { asksToPromote } from "../lesson/operator";
 import { turnMsOf } from "../lesson/pace";
 import { resultOf, watchedUntilMs } from "../lesson/result";
@@ -186,7 +187,12 @@ export function simulateAct(
   const voting = () => votingOf(act, must(state.run, "the act's run"), { turnMs, isStopped: false });
   const room = createSimClass(world, formation, { seed, here, turnMs, tapsPerSec, voting });
   const task = taskOf(act);
-  const meter = look && createLiveMeter(act, task.key, () => watchedUntilMs(state.run));
+  const meter =
+    look &&
+    createLiveMeter(
+      act,
+      liveScriptOf(act, () => state.run),
+    );
   const watch = createWatch(world, plan.value, () => watchedUntilMs(state.run), meter?.add);
   let state: LessonState = first.value.state;
 

@@ -1,7 +1,8 @@
 import { SiteBoard } from "@/app/_shared/board/board";
 import { boardCaptionsOf, describeEnd, describeOutcome } from "@/app/_shared/board/captions";
 import { boardSectionsOf } from "@/app/_shared/board/rows";
-import { namesOfClass } from "@/app/_shared/site/names";
+import { namesOf, namesOfClass } from "@/app/_shared/site/names";
+import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { describeVoting } from "./live-map";
@@ -29,10 +30,22 @@ export function ActBoardScreen({ lab, pod, outage }: Props & { readonly outage?:
             {step === "explain" ? describeEnd(pod, namesOfClass(lab)) : prompt || headline}
           </Headline>
         )}
+        {pod.live?.leases && <CoordinatorBar pod={pod} />}
         <ProjectedBoard lab={lab} pod={pod} className="px-24 pt-10 pb-8" />
       </main>
       <ActFooter lab={lab} right={footer ?? (prompt ? headline : undefined)} />
     </ProjectorFrame>
+  );
+}
+
+function CoordinatorBar({ pod }: Pick<Props, "pod">) {
+  const holder = pod.live?.leases?.find(({ isExpired }) => !isExpired);
+  return (
+    <p className="mx-24 mt-10 flex items-center gap-[0.4em] rounded-[0.5em] bg-sunken px-[0.7em] py-[0.4em] text-wall-words portrait:mx-10">
+      <SiteIcon state="replica" variant="coordinator" className="size-[1.5em] shrink-0" />
+      <b className="font-strong">Coordinator</b>{" "}
+      {holder ? `has granted the lease to ${namesOf(pod)(holder.site)}` : "listens for heartbeats"}
+    </p>
   );
 }
 

@@ -132,7 +132,7 @@ function QuorumOverlapDiagram({
         className="grid gap-x-5 gap-y-4 text-wall-says leading-tight"
         style={{ gridTemplateColumns: `repeat(${all}, minmax(0, 1fr))` }}
       >
-        <Bracket label={`Write to W = ${w}`} from={0} count={w} />
+        <Bracket label={`W = ${w} ${w === 1 ? "confirms" : "confirm"} a write`} from={0} count={w} />
         {Array.from({ length: all }, (_, i) => {
           const [isWritten, isRead] = [i < w, i >= all - r];
           return (
@@ -148,7 +148,7 @@ function QuorumOverlapDiagram({
             />
           );
         })}
-        <Bracket label={`Read from R = ${r}`} from={all - r} count={r} isBelow />
+        <Bracket label={`A read asks R = ${r}`} from={all - r} count={r} isBelow />
       </div>
     </section>
   );

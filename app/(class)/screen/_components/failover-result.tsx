@@ -1,8 +1,6 @@
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
-import { type NameOf, namesOfClass, primaryTermOf } from "@/app/_shared/site/names";
-import { LossMark } from "@/app/_shared/site/site-mark";
+import { namesOfClass, primaryTermOf } from "@/app/_shared/site/names";
 import { primaryCityNameOf } from "@/app/_shared/site/situation-text";
-import type { ActResult } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { Disruptions } from "./disruptions";
 import { explanationOf } from "./explanation";
@@ -11,13 +9,10 @@ import { staggerDelay } from "./projector-frame";
 import { SideBySide } from "./side-by-side";
 import { Slide } from "./slide";
 
-const maxListedCities = 3;
 /** The height that the lines of the headline share. */
 const headlineRem = 20;
 
-/**
- * An act's default result screen: the headline, the acts that it is compared with, lost writes and the class's predictions.
- */
+/** An act's default result screen: the headline, the acts that it is compared with and the class's predictions. */
 export function FailoverResult({
   lab,
   act,
@@ -29,11 +24,13 @@ export function FailoverResult({
 }) {
   const nameOf = namesOfClass(lab);
   const { headline, figures, result } = accountOf(act, nameOf);
-  const showsLosses =
-    act.compareWith === undefined &&
-    result.lostBy.length > 0 &&
-    figures.some(({ name }) => name === "lost-writes");
   const explanation = explanationOf(act, result, pod, nameOf);
+  const hasCause =
+    !explanation &&
+    !act.compareWith &&
+    result.lostBy.length > 0 &&
+    result.cause &&
+    figures.some(({ name }) => name === "lost-writes");
   const primaryName = pod === null ? null : primaryCityNameOf(pod);
   return (
     <Slide
@@ -48,39 +45,14 @@ export function FailoverResult({
         `${primaryName} is ${result.leaderChanges || result.failover || result.phases ? "now " : ""}the ${primaryTermOf(pod)}`
       }
     >
+      {hasCause && <p className="text-muted">{result.cause}.</p>}
       <SideBySide lab={lab} act={act} />
       <div className="in-turn flex gap-20 portrait:flex-col" style={staggerDelay(3)}>
-        {explanation ?? (showsLosses && <LostWrites act={act} nameOf={nameOf} result={result} />)}
-        <Predictions lab={lab} act={act} isWide={explanation === null && !showsLosses} />
+        {explanation}
+        <Predictions lab={lab} act={act} isWide={explanation === null} />
       </div>
       <Mistake act={act} lab={lab} />
       <Disruptions lab={lab} act={act} />
     </Slide>
-  );
-}
-
-type LostWritesProps = { readonly act: PlayedAct; readonly nameOf: NameOf; readonly result: ActResult };
-
-/** Lost writes by their authors' city, under a heading that gives the cause. */
-function LostWrites({ act, nameOf, result }: LostWritesProps) {
-  const rest = result.lostBy.length - maxListedCities;
-  const restLost = result.lostBy.slice(maxListedCities).reduce((sum, { count }) => sum + count, 0);
-  return (
-    <section className="min-w-0 flex-1">
-      <h2 className="mb-4 text-muted">{result.cause}</h2>
-      <ul className="font-semibold text-[3.5rem] leading-[1.25] tracking-[-0.02em]">
-        {result.lostBy.slice(0, rest === 1 ? maxListedCities + 1 : maxListedCities).map(({ site, count }) => (
-          <li key={site} className="flex items-center gap-5.5">
-            <LossMark className="size-15 shrink-0" />
-            {`${count} ${act.does === "vote" ? "cast" : "written"} in ${nameOf(site)}`}
-          </li>
-        ))}
-      </ul>
-      {rest > 1 && (
-        <p className="mt-1 pl-20.5">
-          and {restLost} in {rest} other cities
-        </p>
-      )}
-    </section>
   );
 }

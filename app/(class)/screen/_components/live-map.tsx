@@ -19,6 +19,7 @@ import { everySiteWrites, usesConsensus, votersOf } from "@/lib/protocol/decider
 import { capitalise, formatCount } from "@/lib/protocol/format";
 import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { withFencing } from "./fencing";
 import { HowToJoin } from "./joining";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
 import { isAwaitingStudents } from "./scene";
@@ -39,17 +40,19 @@ export function LiveMap({ lab, pod }: LiveProps) {
   const isOver = lab.lesson?.act?.step === "explain";
   const subject = isOver ? null : liveSubjectOf(pod, namesOfClass(lab));
   const outcome = lab.lesson && describeOutcome(pod);
-  const cities = places.map((city) => withReading(city, subject?.byCity?.get(city.id), places.length));
+  const named = places.map((city) => withReading(city, subject?.byCity?.get(city.id), places.length));
   const parts = pod.sides;
   const isPartitioned = parts.length > 0;
   const now = useTicking(pod.nowMs, isPartitioned);
   const unit = unitOfTask(lab.lesson?.act?.task.do);
   // Offline phones each have a countdown of their own.
   const votingText = describeVoting(lab, isPartitioned ? now : undefined);
-  const sides = parts.map((side) => ({
+  const captioned = parts.map((side) => ({
     ...side,
     figure: sideValue(side, pod, subject?.byCity) ?? sideFigure(side, unit, pod),
   }));
+  const model = withFencing({ cities: named, links: flowing, sides: captioned }, pod);
+  const { cities } = model;
   const durationText =
     isPartitioned && pod.cutSinceMs !== null ? `, partitioned for ${clockTime(now - pod.cutSinceMs)}` : "";
   const showsJoinPanel = useLandscape() && isAwaitingStudents(lab);
@@ -69,10 +72,8 @@ export function LiveMap({ lab, pod }: LiveProps) {
     <ProjectorFrame>
       <main className="min-h-0 flex-1 text-wall-city">
         <WorldMap
-          cities={cities}
-          links={flowing}
+          {...model}
           heartbeats={pod.live?.heartbeats}
-          sides={sides}
           margins={{
             ...mapMargins,
             ...(isPartitioned && { top: 6.3 }),
@@ -82,7 +83,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
           foot={
             <ActFooter
               lab={lab}
-              more={durationText + clientsKey(cities)}
+              more={(footerNote ? "" : durationText) + clientsKey(cities)}
               right={
                 (lab.lesson === null &&
                   !isPartitioned &&

@@ -1,12 +1,13 @@
 import type { Picture } from "../mechanisms/picture";
 import { readsTimeline, reroutingTimeline, waitingReadTimeline } from "./clients";
 import { failbackTimeline, flappingTimeline, forkOf, leaseTimeline, pauseTimeline } from "./primaries";
-import { operatorTimeline, outageTimeline, restoreTimeline } from "./recovery";
+import { operatorTimeline, outageTimeline, recoveryPointTimeline, restoreTimeline } from "./recovery";
 import { fromStory } from "./story";
 
 export const timelinePictures = {
   outage: { label: "Timeline of an outage", draw: fromStory(outageTimeline) },
   operator: { label: "Timeline of a manual failover", draw: fromStory(operatorTimeline) },
+  "recovery-point": { label: "Timeline of lost writes, with an RPO", draw: fromStory(recoveryPointTimeline) },
   flapping: { label: "Timeline of lost heartbeats", draw: fromStory(flappingTimeline) },
   failback: { label: "Timeline of a failback", draw: fromStory(failbackTimeline) },
   reads: { label: "Timeline of reads during an outage", draw: fromStory(readsTimeline) },

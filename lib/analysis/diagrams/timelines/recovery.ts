@@ -2,7 +2,7 @@
 
 import { runningBalancers } from "../../../protocol/balancers";
 import { votersOf } from "../../../protocol/deciders";
-import { capitalise, formatCount, formatDuration } from "../../../protocol/format";
+import { capitalise, formatCount, formatDuration, formatSetting } from "../../../protocol/format";
 import type { Interval } from "../../history/interval";
 import { operatorWaitOf } from "../../results/episodes";
 import { cityLane, downtimeOf, siteLane, writesLane } from "./lanes";
@@ -65,32 +65,74 @@ function balancerLanes({ cluster, conditions }: Story): readonly Lane[] {
   });
 }
 
+/** RTO and RPO are targets. These examples are on the scale of what a class measures. */
+const exampleRtoMs = 5_000;
+const exampleRpoMs = 2_000;
+
+const targetLane = (name: string, fromMs: number, lengthMs: number): Lane => ({
+  name: `Example ${name}`,
+  steps: [[fromMs, "idle", `target: ${formatSetting(lengthMs)}`], [fromMs + lengthMs]],
+});
+
 export function operatorTimeline(story: Story): Timeline | null {
-  const { fault, old, next, nameOf } = story;
+  const { fault, old, next, nameOf, result } = story;
   const wait = operatorWaitOf(story.changes);
   if (!fault || !old || !next || !wait) return null;
-  const isByLab = story.result.decidedByLab?.includes("promote");
+  const isByLab = result.decidedByLab?.includes("promote");
   const steps: Step[] = [
     [wait.fromMs, "wait", isByLab ? "no decision" : `reacts in ${formatDuration(wait.toMs - wait.fromMs)}`],
     [wait.toMs],
   ];
+  const down = downtimeOf(story);
+  const included = isByLab
+    ? `went on until the lab promoted ${nameOf(next.site)}`
+    : "included the wait for the operator";
+  const verdict = down && `, and ${result.downMs > exampleRtoMs ? "missed" : "met"} the target`;
   return timeline(story, {
     fromMs: fault.atMs,
-    toMs: next.atMs,
+    toMs: Math.max(next.atMs, (down?.fromMs ?? 0) + exampleRtoMs),
     lanes: [
       siteLane(story, old.site),
       { name: "Operator", steps },
-      siteLane(story, next.site),
       writesLane(story),
+      down ? targetLane("RTO", down.fromMs, exampleRtoMs) : siteLane(story, next.site),
     ],
     marks: [
       fault,
       ...(wait.fromMs > fault.atMs ? [{ atMs: wait.fromMs, label: "alert" }] : []),
       { atMs: wait.toMs, label: "promotion" },
     ],
-    caption: isByLab
-      ? `No operator decided, so the outage went on until the lab promoted ${nameOf(next.site)}.`
-      : `The recovery time included waiting for the operator to promote ${nameOf(next.site)}.`,
+    caption: `The outage ${included}${verdict ?? ""}.`,
+  });
+}
+
+/** The lost writes as a length of time, which ends with the last of them. */
+export function recoveryPointTimeline(story: Story): Timeline | null {
+  const { old, next, judge, result, unit, faults } = story;
+  const lost = judge.lost().filter(({ op }) => story.isShown(op));
+  const [first, last] = [lost[0], lost.at(-1)];
+  if (!old || !next || !first || !last || lost.length !== result.lostWrites) return null;
+  const spanMs = last.atMs - first.atMs;
+  const down = downtimeOf(story);
+  const writes: Step[] = [
+    [0, "healthy", "kept"],
+    [first.atMs, "lost", `${formatCount(lost.length, `saved ${unit}`)} lost`],
+    [Math.max(last.atMs, first.atMs + 1), "wait", "none saved"],
+    [down?.toMs ?? next.atMs, "healthy", "kept"],
+  ];
+  const amount = lost.length === 1 ? `one ${unit}` : `the last ${formatDuration(spanMs)} of ${unit}s`;
+  return timeline(story, {
+    fromMs: Math.min(first.atMs, last.atMs - exampleRpoMs),
+    toMs: Math.max(last.atMs, next.atMs),
+    margin: 0.2,
+    lanes: [
+      siteLane(story, old.site),
+      siteLane(story, next.site),
+      { name: capitalise(`${unit}s`), steps: writes },
+      targetLane("RPO", last.atMs - exampleRpoMs, exampleRpoMs),
+    ],
+    marks: faults.filter((fault) => faults.find(({ label }) => label === fault.label) === fault),
+    caption: `The failure cost ${amount}, which ${spanMs > exampleRpoMs ? "misses" : "meets"} the target.`,
   });
 }
 

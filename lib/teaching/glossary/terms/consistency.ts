@@ -93,6 +93,13 @@ export const consistencyTerms = [
     example: { scenario: "a16-prevented" },
   },
   {
+    id: "partial-quorum",
+    name: "Partial quorum",
+    definition: "If R + W ≤ N, every replica that a read asks may lack the latest acknowledged write.",
+    synonyms: [],
+    example: { lesson: "quorums", act: "one-is-enough" },
+  },
+  {
     id: "quorum-overlap",
     name: "Quorum overlap",
     definition: "If R + W > N, every read asks at least one replica that has the latest acknowledged write.",

@@ -13,7 +13,7 @@ const slowLinks = (delayMs: number): ActInput["break"] => [
 const readOneWriteOne: ActInput = {
   id: "one-is-enough",
   title: "Read one, write one",
-  terms: [{ ...takeawayFor("quorum"), heading: "A database with no primary", diagram: "quorums" }],
+  terms: [{ ...takeawayFor("leaderless-replication"), diagram: "quorums" }, takeawayFor("quorum")],
   figures: ["stale-reads", "latency-by-city"],
   picture: "quorum",
   minutes: 6,
@@ -49,7 +49,7 @@ const readOneWriteOne: ActInput = {
   // The distance is not a fault, so it holds for the last line too.
   heal: false,
   result: "failover",
-  takeaway: takeawayFor("leaderless-replication"),
+  takeaway: takeawayFor("partial-quorum"),
   expect: [{ metric: "staleShare", atLeast: 0.03, atMost: 0.5 }],
 };
 
@@ -112,7 +112,7 @@ const smallerSide: ActInput = {
     break: "The partition leaves two replicas on one side and three on the other. Keep writing.",
     see: "Who still gets “saved”?",
     explain:
-      "Two of five are no quorum, so they refuse. CAP’s C is linearizability: it requires that refusal, and more than overlap.",
+      "Two of five are no quorum, so they refuse. The two sides cannot disagree, but one of them is unavailable.",
   },
   premises: [
     "A write waits for W = 3 of the N = 5 replicas.",
@@ -131,7 +131,8 @@ const smallerSide: ActInput = {
   break: [{ ...afterFirstWrites, do: "partition", groups: [["$few"]] }],
   seeMs: 15_000,
   result: "failover",
-  takeaway: takeawayFor("cap-theorem"),
+  takeaway: takeawayFor("majority"),
+  remedy: { ...takeawayFor("cap-theorem"), heading: "No system avoids this choice", diagram: "cap" },
   expect: [
     { metric: "sidesThatSaved", equals: 1 },
     { metric: "refusedShare", atLeast: 0.02 },

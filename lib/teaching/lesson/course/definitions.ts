@@ -30,6 +30,12 @@ export const definitions = {
     term: "Linearizability",
     text: "The system acts as one copy: once a write is saved, or any read has seen it, no later read returns older data. Overlap alone falls short: while a write is still spreading, one read can see it and the next can miss it.",
   },
+  electionRestriction: {
+    heading: "Why no saved vote was lost",
+    term: "Election restriction",
+    text: "A server backs only a candidate whose log is at least as up to date as its own. Any two majorities overlap, so every new leader has every committed write.",
+    diagram: "two-majorities",
+  },
   raft: {
     heading: "If the coordinator fails, who chooses the primary?",
     term: "Raft",

@@ -61,12 +61,14 @@ function reversed(act: ActInput): ActInput {
 const optional = (act: ActInput): ActInput => ({ ...act, optional: true });
 
 /** `tests/sim/four-systems.test.ts` simulates each row. Counts would clash with those that the class measured. */
-const simulated = (label: string, failover: string, { refuses = false, loses = false }) => ({
+const simulated = (label: string, { refuses = false, losesAtHeal = false, losesInFire = false }) => ({
   label,
   cells: [
     { text: refuses ? "refuses writes" : "none refused", passed: !refuses },
-    { text: loses ? "loses writes" : "none lost", passed: !loses },
-    failover,
+    ...[losesAtHeal, losesInFire].map((isLost) => ({
+      text: isLost ? "loses writes" : "none lost",
+      passed: !isLost,
+    })),
   ],
 });
 
@@ -133,6 +135,7 @@ const outlines: readonly Lecture[] = [
           ),
         ),
         title: "Asynchronous replication",
+        picture: "recovery-point",
         takeaway: takeawayFor("rpo"),
         terms: define("async-replication", "network-partition"),
         check: checks.lostWrites,
@@ -259,12 +262,12 @@ const outlines: readonly Lecture[] = [
     opening: "Can a system never lose a write, and never refuse one?",
     conclusion: "No. A site that is cut off must refuse, or hold the only copy.",
     summary: {
-      columns: ["A site is cut off", "Then it burns", "Failover by"],
+      columns: ["A site is cut off", "If it returns", "If it burns"],
       rows: [
-        simulated("Active-passive, asynchronous", "coordinator", { refuses: true, loses: true }),
-        simulated("Consensus with Raft", "election", { refuses: true }),
-        simulated("Active-active with a CRDT", "not needed", { loses: true }),
-        simulated("Active-passive, synchronous", "coordinator", { refuses: true }),
+        simulated("Active-passive, asynchronous", { refuses: true, losesAtHeal: true, losesInFire: true }),
+        simulated("Consensus with Raft", { refuses: true }),
+        simulated("Active-active with a CRDT", { losesInFire: true }),
+        simulated("Active-passive, synchronous", { refuses: true }),
       ],
       source: "Simulated: the same faults for all four",
     },
@@ -282,6 +285,7 @@ const outlines: readonly Lecture[] = [
       {
         ...inOrder(from(consensus, "leader-with-the-few"), [2, 0, 1]),
         terms: [definitions.raft, takeawayFor("raft-term")],
+        remedy: definitions.electionRestriction,
         check: checks.evenSplit,
       },
       optional(withClosedTabs(from(consensus, "four-lose-two"))),

@@ -1,0 +1,16 @@
+import { watchedUntilMs } from "./result";
+import type { Act } from "./schema";
+import type { ActRun } from "./state";
+import { taskOf } from "./submissions";
+
+/** What a live meter needs to know of an act's current `run`, besides its trace. */
+export function liveScriptOf(act: Act, run: () => ActRun | null | undefined) {
+  function lastSent() {
+    const steps = run()?.steps ?? [];
+    const index = steps.findLastIndex((each) => each.do === "op");
+    const step = act.break[index];
+    const site = steps[index]?.sites[0];
+    return step?.do === "op" && step.op.f === "put" && site ? { site, value: step.op.value } : undefined;
+  }
+  return { key: taskOf(act).key, actEndMs: () => watchedUntilMs(run()), lastSent };
+}
