@@ -31,7 +31,7 @@ test("a primary without replicas hears of the outage, and is not the one called 
       before: null,
       nameOf: String,
     });
-    expect(textOf(headline)).toContain("Nobody can write.");
+    expect(textOf(headline)).toContain("Nobody here can write.");
     expect(JSON.stringify(teacherTexts(lab.snapshot()))).not.toContain("Mumbai is cut off");
   }));
 

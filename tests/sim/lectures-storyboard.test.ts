@@ -46,6 +46,13 @@ function playLecture(lecture: string) {
     expect(mismatchesIn(lecture, lines)).toEqual([]);
   });
 
+  test("no cut-off phone knows who took over, or that the whole cluster is down", () => {
+    const cutOff = lines.filter(
+      ({ surface, text }) => surface === "phone" && /cit(y|ies) unreachable/.test(text),
+    );
+    expect(cutOff.filter(({ text }) => /took over|Nobody can write/.test(text))).toEqual([]);
+  });
+
   return (act: string, surface: Line["surface"], screens: RegExp) =>
     lines
       .filter((line) => line.act === act && line.surface === surface && screens.test(line.screen))
@@ -64,6 +71,12 @@ describe.each(Object.entries(liveTexts))("%s", (lecture, acts) => {
 
 describe("lecture-4", () => {
   const textOf = playLecture("lecture-4");
+
+  test("an isolated leader that has stepped down is told that it is cut off", () => {
+    const outage = textOf("leader-with-the-few", "phone", /outage/);
+    expect(outage).toMatch(/You are cut off from .* Your log following nobody/);
+    expect(outage).not.toMatch(/is not responding|no longer the leader/);
+  });
 
   test.each([
     ["one-is-enough", /Your stale reads [1-9]/],

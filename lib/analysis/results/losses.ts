@@ -67,7 +67,7 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
     const by = next === savedBy ? null : (siteIdSchema.safeParse(next).data ?? null);
     return { kind: "not-copied", leader: savedBy, by, ...copied, ...(by !== null && { epoch }) };
   }
-  const { write: winner, keptSide } = sources.winnerOver(write) ?? {};
+  const { write: winner, keptSide, lostSide } = sources.winnerOver(write) ?? {};
   const by = siteIdSchema.safeParse(winner?.author);
   if (!by.success || winner === undefined) return { kind: "rule", by: null, rule };
   // Some vendors let a deletion beat whatever was written meanwhile.
@@ -78,7 +78,7 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
   // If an older write won, the reason is clock skew, even during a partition.
   if (keptSide !== undefined && theirsMs >= write.atMs) {
     const site = keptSide.sites.find((each) => each === by.data) ?? keptSide.sites[0] ?? by.data;
-    return { kind: "other-side", by: site, side: keptSide.name, mineMs, theirsMs };
+    return { kind: "other-side", by: site, side: keptSide.name, lostSide: lostSide?.name, mineMs, theirsMs };
   }
   // How much further the winner's clock was ahead than the loser's, each measured against the observer's time.
   const aheadMs = winner.wallMs - theirsMs - (write.wallMs - write.atMs);

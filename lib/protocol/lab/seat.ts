@@ -70,6 +70,8 @@ const lossReasonSchema = z.discriminatedUnion("kind", [
     kind: z.literal("other-side"),
     by: siteIdSchema,
     side: z.string(),
+    /** The side of the site that saved the lost write, which for a client need not be its own city's. */
+    lostSide: z.optional(z.string()),
     mineMs: z.number(),
     theirsMs: z.number(),
   }),

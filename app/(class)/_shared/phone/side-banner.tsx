@@ -16,13 +16,13 @@ export function SideBanner({
 }) {
   return (
     <div
-      className={`relative -mx-6 -mt-5 mb-1 h-[clamp(11.5rem,24dvh,12.5rem)] short:h-32 framed:hidden overflow-hidden wide:h-34 wide:-mx-10 wide:-mt-7 ${toneClasses[tone]}`}
+      className={`relative -mx-6 -mt-5 mb-1 h-[clamp(11.5rem,24dvh,12.5rem)] portrait:[@media(height<50rem)]:h-32 framed:hidden overflow-hidden wide:h-34 wide:-mx-10 wide:-mt-7 ${toneClasses[tone]}`}
     >
       <svg
         viewBox="0 0 1599 215"
         preserveAspectRatio="none"
         aria-hidden="true"
-        className="absolute bottom-0 left-0 h-53.75 w-[99.9375rem] max-w-none min-w-full origin-bottom-left short:scale-60 wide:scale-y-60"
+        className="absolute bottom-0 left-0 h-53.75 w-[99.9375rem] max-w-none min-w-full origin-bottom-left portrait:[@media(height<50rem)]:scale-60 wide:scale-y-60"
       >
         <path d={edgePath} transform="translate(6 22)" fill="var(--rift)" />
         <path d={edgePath} transform="translate(-6 -38)" fill="var(--ice-cliff)" />

@@ -39,6 +39,7 @@ export function CityHeader({
 /** The icon for the student's own city, matching the map. The red `diverged` icon is used only if writes were lost. */
 export function ownMarkOf(view: RunningSeat): SiteState {
   if (view.part === "customer") return "customer";
+  if (view.part === "site" && view.state === "crashed") return "dead";
   const ownSite = view.podSnapshot?.sites.find(({ id }) => id === view.site);
   const hasLost = (view.podSnapshot?.figures.lostWrites ?? 0) > 0;
   if (ownSite?.status === "diverged" && hasLost) return "diverged";

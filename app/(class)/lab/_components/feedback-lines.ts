@@ -7,7 +7,6 @@ import { formatDuration, listSides } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { Operation, Outcome } from "@/lib/protocol/operation";
 import type { OpLine, RunningSeat } from "@/lib/tab/view-model";
-import { tasks } from "@/lib/teaching/lesson/tasks";
 import { findSide, ownSiteOf, type SeatPartition, sideOf, singleServerOf } from "./situation";
 import { lineWrittenBy } from "./tasks/lines";
 import { isTooEarly } from "./tasks/too-early";
@@ -19,53 +18,42 @@ type FeedbackOptions = {
   readonly cutSince: number | null;
 };
 
-/**
- * Feedback on the student's latest write, or the latest two during a partition. Starts with a notice if the lab
- * server is unreachable.
- */
-export function feedbackLines(
-  view: RunningSeat,
-  { nameOf, cut, cutSince }: FeedbackOptions,
-): readonly FeedbackLine[] {
+/** Feedback on the student's latest write. Starts with a notice if the lab server is unreachable. */
+export function feedbackLines(view: RunningSeat, options: FeedbackOptions): readonly FeedbackLine[] {
+  const line = latestWriteLine(view, options);
+  const lines = line === null ? [] : [line];
+  // An earlier acknowledgement would contradict the advice that writes need a connection.
+  if (view.offline !== null) return lines.filter(({ icon }) => icon !== "saved" && icon !== "lost");
+  if (view.server === "away") return [serverUnreachableLine, ...lines];
+  return isTooEarly(view) || view.podSnapshot?.situation.reason?.kind === "starting" ? [startingLine] : lines;
+}
+
+function latestWriteLine(view: RunningSeat, { nameOf, cut, cutSince }: FeedbackOptions): FeedbackLine | null {
   // Once the site is running, hide writes that failed while it was switching acts: "is down" would be misleading.
   const isUp = view.part === "site" && view.state === "running" && view.act?.task.by !== "route";
-  const writes = view.ops.filter(
+  const line = view.ops.find(
     ({ op, outcome }) =>
       op.f !== "get" && !(isUp && outcome?.status === "fail" && outcome.error === "SITE_DOWN"),
   );
-  const isAway = view.server === "away" && view.offline === null;
-  // The booking and cart grids leave space for only one line, and show earlier results themselves.
-  const isGrid = tasks[view.act?.task.do ?? "none"].isGrid === true;
-  const recentWrites = writes.slice(0, cut === null || isAway || isGrid ? 1 : 2).reverse();
-  const isOutage = view.server === "connected" && view.podSnapshot?.situation.is === "outage";
-  const lines = recentWrites.flatMap((line, i) => {
-    if (line.isOutdated) return [];
-    const isDuringPartition = cut !== null && cutSince !== null && line.startedAt >= cutSince;
-    const detail = isDuringPartition ? describeUnreachedSides(line, cut) : describeVoteCount(line, view);
-    const singleServer = singleServerOf(view.podSnapshot);
-    // The lab carries these votes to one site at no cost, so their time says nothing about distance.
-    const isCarried = view.act?.voting !== undefined && line.outcome?.servedBy !== ownSiteOf(view);
-    const feedback = describeOutcome(isCarried ? { ...line, tookMs: null } : line, {
-      me: ownSiteOf(view),
-      nameOf,
-      singleServer,
-      detail,
-      primary: primaryTermOf(view.podSnapshot),
-      task: view.act?.task ?? null,
-    });
-    const current: FeedbackLine =
-      line.outcome?.status === "ok" && view.lost.some(({ op }) => op === line.id)
-        ? { ...feedback, icon: "lost", detail: "The cluster has since lost it." }
-        : feedback;
-    // "Saved" would contradict "Nobody can write", unless the write was routed to a side that still can.
-    const side = isDuringPartition ? findSide(cut.sides, line.outcome?.servedBy ?? "") : cut?.mine;
-    if (current.icon === "saved" && (isOutage || (!isAway && side?.canWrite === false))) return [];
-    return i < recentWrites.length - 1 ? { ...current, isEarlier: true } : current;
+  if (line === undefined || line.isOutdated) return null;
+  const isDuringPartition = cut !== null && cutSince !== null && line.startedAt >= cutSince;
+  // The lab carries these votes to one site at no cost, so their time says nothing about distance.
+  const isCarried = view.act?.voting !== undefined && line.outcome?.servedBy !== ownSiteOf(view);
+  const feedback = describeOutcome(isCarried ? { ...line, tookMs: null } : line, {
+    me: ownSiteOf(view),
+    nameOf,
+    singleServer: singleServerOf(view.podSnapshot),
+    detail: isDuringPartition ? describeUnreachedSides(line, cut) : describeVoteCount(line, view),
+    primary: primaryTermOf(view.podSnapshot),
+    task: view.act?.task ?? null,
   });
-  // An earlier acknowledgement would contradict the advice that writes need a connection.
-  if (view.offline !== null) return lines.filter(({ icon }) => icon !== "saved" && icon !== "lost");
-  if (isAway) return [serverUnreachableLine, ...lines];
-  return isTooEarly(view) || view.podSnapshot?.situation.reason?.kind === "starting" ? [startingLine] : lines;
+  if (line.outcome?.status !== "ok") return feedback;
+  if (view.lost.some(({ op }) => op === line.id))
+    return { ...feedback, icon: "lost", detail: "The cluster has since lost it." };
+  // "Saved" would contradict "Nobody can write", unless the write was routed to a side that still can.
+  const isOutage = view.server === "connected" && view.podSnapshot?.situation.is === "outage";
+  const side = isDuringPartition ? findSide(cut.sides, line.outcome.servedBy) : cut?.mine;
+  return isOutage || (view.server !== "away" && side?.canWrite === false) ? null : feedback;
 }
 
 /** Names the sides that are cut off from the acknowledging site, which need not be on the student's side. */

@@ -3,6 +3,7 @@ import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
 import { formatDuration, formatSetting } from "@/lib/protocol/format";
 import type { RunningSeat } from "@/lib/tab/view-model";
 import { isAbout, shownAct } from "./scene";
+import { ownSiteOf } from "./situation";
 
 /** What this phone can see, right now, of the thing that its act asks about. */
 export function liveLine(view: RunningSeat, nameOf: NameOf): FeedbackLine | null {
@@ -54,8 +55,8 @@ function latencyLine({ ops }: RunningSeat): FeedbackLine | null {
   };
 }
 
-function scriptedWriteLine({ podSnapshot, site }: RunningSeat, nameOf: NameOf): FeedbackLine | null {
-  const write = podSnapshot?.live?.values?.writes.findLast((each) => each.site === site);
+function scriptedWriteLine(view: RunningSeat, nameOf: NameOf): FeedbackLine | null {
+  const write = view.podSnapshot?.live?.values?.writes.findLast(({ site }) => site === ownSiteOf(view));
   if (write === undefined) return null;
   const text = `Your site wrote ${formatValueForDisplay(write.value, nameOf, 30)}`;
   return write.isRejected

@@ -57,6 +57,7 @@ function waitsOf(view: RunningSeat): readonly Row[] {
 }
 
 function valuesOf(view: RunningSeat, nameOf: NameOf): readonly Row[] {
+  if (view.part !== "site" || view.act === null) return [];
   const rows: Row[] = [];
   const write = view.podSnapshot?.live?.values?.writes.findLast(({ site }) => site === view.site);
   if (write !== undefined) {
@@ -64,7 +65,6 @@ function valuesOf(view: RunningSeat, nameOf: NameOf): readonly Row[] {
     const fate = write.isRejected ? ", rejected" : view.lostCount > 0 ? ", lost" : "";
     rows.push({ label: "Your site wrote", value: value + fate, isLoss: fate !== "" });
   }
-  if (view.part !== "site" || view.act === null) return rows;
   const { do: does, key } = view.act.task;
   const held = view.engine.keys[key];
   const isTotal = does === "vote" && shownAct(view)?.shows === "merge";

@@ -3,7 +3,7 @@ import { type NameOf, primaryTermOf } from "@/app/_shared/site/names";
 import { describeHandStep } from "@/app/(class)/_shared/lab/hand-step";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import type { RunningSeat } from "@/lib/tab/view-model";
-import { citySituationOf } from "./situation";
+import { ownSiteOf } from "./situation";
 
 /** What a seat remembers about the current act, because server snapshots describe only the present. */
 export type SeatHistory = {
@@ -46,29 +46,25 @@ export function describeTakeover(
   return leader === site && before !== null && hasFollowed ? `You took over from ${nameOf(before)}.` : null;
 }
 
-/** What the other cities are doing: who has taken over as primary, and whom the class is waiting for. */
+/**
+ * What the other cities are doing: who has taken over as primary, and whom the class is waiting for. The lab knows of
+ * a takeover at once, but a phone reports it only when the network is whole and its own site has heard.
+ */
 export function describeOthers(
-  { leader, before, hasFollowed }: SeatHistory,
+  { leader, before }: SeatHistory,
   view: RunningSeat,
   nameOf: NameOf,
 ): string | null {
   if (view.server !== "connected") return null;
   const step = view.snapshot?.lesson?.act?.byHand;
-  const isRival = view.part === "site" && view.engine.role === "primary";
-  // A site knows of its own promotion before the server does.
-  const isOwnNews = (view.part === "site" && leader === view.site) || (isRival && hasFollowed);
-  const situation = citySituationOf(view.podSnapshot, view.site, isRival);
-  const isInHeadline =
-    situation.is === "primary" && situation.cut === null && Boolean(situation.rivals?.length);
-  const term = primaryTermOf(view.podSnapshot);
+  const hasHeard = view.part !== "site" || (view.engine.primary === leader && view.engine.role !== "primary");
   const sentences = [
     leader !== null &&
       before !== null &&
-      !isOwnNews &&
-      !isInHeadline &&
-      (isRival || view.podSnapshot?.situation.is === "split-brain"
-        ? `${nameOf(leader)} has become a ${term} too.`
-        : `${nameOf(leader)} took over from ${nameOf(before)} as ${term}.`),
+      leader !== ownSiteOf(view) &&
+      hasHeard &&
+      view.podSnapshot?.sides.length === 0 &&
+      `${nameOf(leader)} took over from ${nameOf(before)} as ${primaryTermOf(view.podSnapshot)}.`,
     step !== undefined && !step.sites.includes(view.site) && describeHandStep(step, nameOf),
   ];
   return sentences.filter(Boolean).join(" ") || null;

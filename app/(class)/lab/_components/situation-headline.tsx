@@ -45,7 +45,7 @@ export function SituationHeadline({
             <Headline size="small" className="mt-4">
               {isAlone ? `You are an isolated ${primary}.` : `You are the ${primary} on your side.`}
             </Headline>
-            {!isAlone && situation.outage !== null && <Subtext>Nobody can write.</Subtext>}
+            {!isAlone && situation.outage !== null && <Subtext>Nobody here can write.</Subtext>}
             {/* If the side lists no primary, the snapshot predates this site's promotion. */}
             {isAlone && leaders.length > 0 && (
               <Subtext>
@@ -77,7 +77,10 @@ export function SituationHeadline({
       const otherSides = listSides(others);
       return (
         <>
-          <Headline className="mt-4">{`You are cut off from ${otherSides}.`}</Headline>
+          <Headline
+            size={mine.canWrite ? "auto" : "small"}
+            className="mt-4"
+          >{`You are cut off from ${otherSides}.`}</Headline>
           {!mine.canWrite && <Subtext>{describeBlockedSide(situation.cut)}</Subtext>}
         </>
       );
@@ -102,7 +105,7 @@ function describeRole(
   if (outage !== null) return outage.refusal;
   if (rivals === null) return null;
   if (rivals.length === 0) return "Every write now goes through you.";
-  return `${listOf(rivals.map(nameOf))} also ${rivals.length === 1 ? "acts" : "act"} as primary.`;
+  return `The lab can see that ${listOf(rivals.map(nameOf))} also ${rivals.length === 1 ? "acts" : "act"} as primary.`;
 }
 
 /** Why this side cannot write. A client-only seat may still be routed to a side that can. */

@@ -28,7 +28,7 @@ export type CitySituation =
     }
   | { readonly is: "cut"; readonly cut: SeatPartition }
   /**
-   * No site can write, on any side.
+   * No site can write, and there is no partition.
    * `singleServer`: the server, in single-server mode.
    * `obstacle`: the reason, in the projector's wording.
    */
@@ -55,6 +55,7 @@ export function citySituationOf(
   city: SiteId,
   isPrimary: boolean,
   refusal: string | null = null,
+  ownSite: SiteId | null = city,
 ): CitySituation {
   if (pod === null) return { is: "plain" };
   const { mode } = pod.view.cluster;
@@ -74,10 +75,13 @@ export function citySituationOf(
       rivals: rivalsOf(pod, city),
       outage: isDown ? { refusal: refusal ?? obstacle } : null,
     };
+  // A cut-off site cannot know whether the other sides can write.
+  if (cut !== null)
+    return { is: "cut", cut: isDown ? { ...cut, mine: { ...cut.mine, canWrite: false } } : cut };
   // The projector reports the same outage.
-  if (isDown)
-    return { is: "dark", singleServer: singleServerOf(pod), obstacle: describeOutageReason(pod, city) };
-  return cut === null ? { is: "plain" } : { is: "cut", cut };
+  return isDown
+    ? { is: "dark", singleServer: singleServerOf(pod), obstacle: describeOutageReason(pod, ownSite) }
+    : { is: "plain" };
 }
 
 /** What still holds once the lab server is out of reach. The site keeps applying the faults that it last heard of. */
@@ -94,7 +98,9 @@ function rivalsOf(pod: SeatPod, city: SiteId): readonly string[] | null {
   const stopped = pod.sites.filter(({ presence }) => ["paused", "crashed", "fenced"].includes(presence));
   const rivals = others.filter((site) => !stopped.some(({ id }) => id === site));
   // A primary that has lost only the lab server may still be accepting writes.
-  const isInDoubt = pod.sites.some(({ id, role, isLinked }) => id !== city && role === "primary" && isLinked);
+  const isInDoubt =
+    pod.view.primary !== city ||
+    pod.sites.some(({ id, role, isLinked }) => id !== city && role === "primary" && isLinked);
   return rivals.length === 0 && (isInDoubt || others.length > 0) ? null : rivals;
 }
 
@@ -107,7 +113,7 @@ function partitionSeenFrom(pod: SeatPod, city: SiteId): SeatPartition | null {
   return { sides, mine, others: sides.filter((other) => other !== side) };
 }
 
-/** Null without a partition, and during a total outage. */
+/** Null without a partition. */
 export function seatPartitionOf(situation: CitySituation): SeatPartition | null {
   return situation.is === "cut" || situation.is === "primary" ? situation.cut : null;
 }
@@ -156,13 +162,14 @@ export function landColourOf(sides: readonly SeatSide[], city: string): string {
 
 /** Having no primary while an act's cluster is starting does not count as an outage. */
 export function displayedSituation(
-  { podSnapshot, site, offline, server, cannotWrite }: RunningSeat,
+  view: RunningSeat,
   isPrimary: boolean,
   isStarting: boolean,
 ): CitySituation {
+  const { podSnapshot, site, offline, server, cannotWrite } = view;
   // An offline phone's last snapshot is stale.
   if (offline !== null) return { is: "plain" };
-  const situation = citySituationOf(podSnapshot, site, isPrimary, cannotWrite);
+  const situation = citySituationOf(podSnapshot, site, isPrimary, cannotWrite, ownSiteOf(view));
   if (server !== "connected") return withoutServer(situation);
   return isStarting && situation.is === "dark" ? { is: "plain" } : situation;
 }

@@ -43,7 +43,6 @@ export function TakeawayScene({
       />
     );
   const { term, text } = act.takeaway;
-  const isDown = view.part === "site" && view.state === "crashed";
   return (
     <Frame
       grows
@@ -51,7 +50,7 @@ export function TakeawayScene({
         <CityHeader
           city={view.city}
           pod={view.podSnapshot}
-          mark={isReview(view) ? null : isDown ? "dead" : ownMarkOf(view)}
+          mark={isReview(view) ? null : ownMarkOf(view)}
           note="Takeaway"
         />
       }

@@ -8,8 +8,8 @@ import { type Divergence, groupBySide } from "./sides";
 import { isDropped, saw, siteOf, type Write } from "./write";
 import { isFieldRegisterWrite } from "./write-kind";
 
-/** `keptSide` is the side that won, if the loser's whole side of a partition lost. */
-type Winner = { readonly write: Write; readonly keptSide?: Side };
+/** `keptSide` is the side that won, if the loser's whole side of a partition, `lostSide`, lost. */
+type Winner = { readonly write: Write; readonly keptSide?: Side; readonly lostSide?: Side };
 
 /** Undefined if the trace does not show a winner yet. */
 export type WinnerOver = (lost: Write) => Winner | undefined;
@@ -69,7 +69,7 @@ function winnersAmong(writes: readonly Write[], isKept: (write: Write) => boolea
     );
     const keptSide = rival && apart?.sideOf(rival);
     const write = keptSide && keptBySide.get(keptSide)?.at(-1);
-    return side && write ? { write, keptSide } : undefined;
+    return side && write ? { write, keptSide, lostSide: side } : undefined;
   }
   return { nextKept: nextKeptIn(inOrder, isKept), acrossOf };
 }

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import type { NameOf } from "@/app/_shared/site/names";
+import { SiteMark } from "@/app/_shared/site/site-mark";
 import { ClockDiagram } from "@/app/(class)/_shared/results/clock-diagram";
 import { unreachable } from "@/lib/kernel/assert";
 import { seconds, sideNameMidSentence } from "@/lib/protocol/format";
@@ -51,7 +52,6 @@ export function explainLostWrite(
     case "not-copied": {
       const oldPrimary = who(why.leader);
       const by = why.by ?? (currentPrimary === why.leader ? null : currentPrimary);
-      const next = by === null ? null : nameOf(by);
       const failoverText =
         by === null
           ? `The cluster carried on without ${them}.`
@@ -67,15 +67,15 @@ export function explainLostWrite(
       return {
         title:
           why.copies === undefined || by === null ? `${oldPrimary} ${title}` : `${who(by)} never had ${them}`,
-        diagram: (
-          <LogDiagram
+        diagram: by !== null && (
+          <FailoverDiagram
             old={oldPrimary}
-            next={next}
+            next={who(by)}
             count={count}
             altText={`${holdersText}. ${failoverText}`}
           />
         ),
-        text: `${oldPrimary} acknowledged your ${writes} ${replicationText}. ${failoverText}`,
+        text: `${why.leader === me ? "Your site" : oldPrimary} acknowledged your ${writes} ${replicationText}. ${failoverText}`,
       };
     }
     case "overwritten":
@@ -83,16 +83,20 @@ export function explainLostWrite(
       return explainOverwrite(why, nameOf(why.by));
     case "other-side": {
       const by = who(why.by);
+      const kept = sideNameMidSentence(why.side);
       return {
         title: `${why.side} wrote later`,
         diagram: (
           <SidesDiagram
-            lost={{ side: "your side", who: "You", colour: landColourOf(sides, savedBy) }}
+            lost={{ side: why.lostSide ?? nameOf(savedBy), who: "You", colour: landColourOf(sides, savedBy) }}
             kept={{ side: why.side, who: by, colour: landColourOf(sides, why.by) }}
-            altText={`The writes from ${sideNameMidSentence(why.side)} were kept, and yours were lost.`}
+            altText={`The writes from ${kept} were kept, and yours were lost.`}
           />
         ),
-        text: `Each side of the partition had its own version. Last-write-wins kept the one from ${sideNameMidSentence(why.side)}.`,
+        text:
+          savedBy === me
+            ? `Each side of the partition had its own version. Last-write-wins kept the one from ${kept}.`
+            : `${nameOf(savedBy)} saved your ${writes}, on its side of the partition. Last-write-wins kept the version from ${kept}.`,
       };
     }
     case "rule":
@@ -108,12 +112,12 @@ export function explainLostWrite(
         title: `${who(why.site)} lost ${why.site === me ? "your" : "its"} disk`,
         diagram: (
           <DiskDiagram
-            owner={who(why.site)}
+            owner={why.site === me ? "Your disk" : `${nameOf(why.site)}’s disk`}
             count={count}
             altText={`Your ${writes} ${were} on a disk that was lost.`}
           />
         ),
-        text: `Your ${writes} ${were} saved by ${savedBy === me ? "you" : nameOf(savedBy)}, and ${why.copies === undefined ? `no replica had ${them}` : "the copies on its replicas were lost too"}.`,
+        text: `Your ${writes} ${were} saved by ${savedBy === me ? "your site" : nameOf(savedBy)}, and ${why.copies === undefined ? `no replica had ${them}` : "the copies on its replicas were lost too"}.`,
       };
     default:
       return unreachable(why);
@@ -180,41 +184,31 @@ type Losses = { readonly count: number; readonly altText: string };
 
 const markPitch = 34;
 
-/** Two logs with a common prefix. The old primary's ends with the writes that the new one lacks. */
-function LogDiagram({
-  old,
-  next,
-  count,
-  altText,
-}: Losses & {
-  readonly old: string;
-  /** The new primary's name, if known. */
-  readonly next: string | null;
-}) {
-  const cell = (i: number) => 2 + i * markPitch;
+/** The writes that the old primary saved, which never reached the new one. A receipt knows nothing else of their logs. */
+function FailoverDiagram({ old, next, count, altText }: Losses & Readonly<Record<"old" | "next", string>>) {
+  const marksEnd = Math.min(count, 4) * markPitch;
   return (
-    <svg viewBox="0 0 306 148" role="img" aria-label={altText} className="mt-4 w-full">
-      <text x="0" y="16" fontSize="17" className="fill-text font-semibold">
-        {old}
-      </text>
-      {[0, 1, 2].map((i) => (
-        <rect key={i} x={cell(i)} y="26" width="28" height="28" rx="5" className="fill-dead opacity-45" />
-      ))}
-      <LostMarks x={cell(3) + 4} y={26} count={count} room={4} />
-      <text x={cell(3 + Math.min(count, 4)) + 6} y="45" fontSize="17" className="fill-text font-semibold">
-        yours
-      </text>
-      <path d="M103 62v54" className="stroke-text" strokeWidth="2.5" />
-      {[0, 1, 2].map((i) => (
-        <rect key={i} x={cell(i)} y="84" width="28" height="28" rx="5" className="fill-replica opacity-45" />
-      ))}
-      {next !== null &&
-        [3, 4, 5].map((i) => (
-          <rect key={i} x={cell(i) + 4} y="84" width="28" height="28" rx="5" className="fill-replica" />
-        ))}
-      <text x="306" y="136" textAnchor="end" fontSize="17" className="fill-text font-semibold">
-        {next === null ? "replicas" : `${next} took over`}
-      </text>
+    <svg viewBox="0 0 306 96" role="img" aria-label={altText} className="mt-4 w-full">
+      <LostMarks x={2} y={31} count={count} room={4} />
+      <g className="stroke-text" strokeWidth="2.5" strokeLinecap="round">
+        <path d={`M${marksEnd + 8} 45H196`} strokeDasharray="1 7" />
+        <path d="m204 37 16 16m0-16-16 16" />
+      </g>
+      <g transform="translate(284 45) scale(1.2)" className="*:animate-none">
+        <SiteMark state="primary" />
+      </g>
+      <g fontSize="17" className="fill-text">
+        <text y="16" className="font-semibold">
+          {old}
+        </text>
+        <text y="89">saved {count === 1 ? "it" : "them"}</text>
+        <text x="306" y="16" textAnchor="end" className="font-semibold">
+          {next}
+        </text>
+        <text x="306" y="89" textAnchor="end">
+          took over
+        </text>
+      </g>
     </svg>
   );
 }
@@ -295,36 +289,19 @@ function SameKeyDiagram({ by, count, altText }: Losses & { readonly by: string }
   );
 }
 
-/** A lost disk that held the write, beside two surviving disks that do not. */
+/** A lost disk and the writes that it held. */
 function DiskDiagram({ owner, count, altText }: Losses & { readonly owner: string }) {
   return (
-    <svg viewBox="0 0 306 124" role="img" aria-label={altText} className="mt-4 w-full">
+    <svg viewBox="0 0 306 98" role="img" aria-label={altText} className="mt-4 w-full">
       <g className="fill-none stroke-diverged" strokeWidth="2.5" strokeDasharray="5 3.6">
-        <Disk x={4} />
+        <path d="M4 15V82C4 89 22 95 44 95S84 89 84 82V15" />
+        <ellipse cx="44" cy="15" rx="40" ry="12" />
       </g>
       <LostMarks x={count === 1 ? 30 : 13} y={44} count={count} room={2} />
-      <g className="fill-replica/45 stroke-replica" strokeWidth="2.5">
-        <Disk x={122} />
-        <Disk x={214} />
-      </g>
-      <g fontSize="17" className="fill-text font-semibold">
-        <text x="4" y="119">
-          {owner}
-        </text>
-        <text x="122" y="119">
-          other sites
-        </text>
-      </g>
+      <text x="100" y="63" fontSize="17" className="fill-text font-semibold">
+        {owner}
+      </text>
     </svg>
-  );
-}
-
-function Disk({ x }: { readonly x: number }) {
-  return (
-    <g transform={`translate(${x} 2)`}>
-      <path d="M0 13V80C0 87 18 93 40 93S80 87 80 80V13" />
-      <ellipse cx="40" cy="13" rx="40" ry="12" />
-    </g>
   );
 }
 

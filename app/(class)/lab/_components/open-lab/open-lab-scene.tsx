@@ -53,7 +53,7 @@ export function OpenLabScene({ seat, view, past, nameOf, footer }: Props) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: it is the latest write at the time of the drop.
   const lastBeforeDrop = useMemo(() => (view.droppedVotes ? view.ops[0]?.id : null), [view.droppedVotes]);
   const lines = feedbackLines(view, { nameOf, cut, cutSince }).filter(
-    ({ isEarlier, icon }) => !isEarlier && !(icon === "saved" && view.ops[0]?.id === lastBeforeDrop),
+    ({ icon }) => !(icon === "saved" && view.ops[0]?.id === lastBeforeDrop),
   );
   const group =
     !view.snapshot?.oneCluster && (view.snapshot?.cities.length ?? 0) > (pod?.sites.length ?? 0)

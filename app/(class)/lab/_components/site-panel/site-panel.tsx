@@ -42,13 +42,13 @@ export function SitePanel({
 
 function Cells({ cells }: { readonly cells: readonly Cell[] }) {
   return (
-    <div className="mt-1 grid h-[clamp(1.625rem,28cqh,3.25rem)] grid-cols-6 gap-1 [@container(height<5.25rem)]:hidden">
+    <div className="mt-1 grid h-[clamp(2.25rem,28cqh,3.25rem)] grid-cols-6 gap-1 [@container(height<5.75rem)]:hidden">
       {cells.map(({ name, value, isPending }, i) => (
         <WriteMark
           // biome-ignore lint/suspicious/noArrayIndexKey: cells are identified by position.
           key={i}
           fate={isPending ? "pending" : "kept"}
-          className={cx("flex! h-auto! justify-center gap-1.5", name !== undefined && "col-span-2 px-1")}
+          className={cx("flex! h-auto! justify-center gap-1", name !== undefined && "col-span-2 px-0.5")}
         >
           {name !== undefined && <span className="truncate text-base font-medium">{name} </span>}
           {value}{" "}

@@ -177,7 +177,7 @@ export function PageSheet({
                   <small
                     className={cx("ml-auto shrink-0 text-label", isMissing ? "font-medium" : "text-muted")}
                   >
-                    {isMissing ? "not replicated yet" : nameOf(by)}
+                    {isMissing ? "missing" : nameOf(by)}
                   </small>
                 )}
               </li>

@@ -85,7 +85,12 @@ export function taskParts(
   switch (task.do) {
     case "merge":
     case "none":
-      return { hint: null, middle: <LocalKeys held={watchedKeys(view, task, value)} nameOf={nameOf} /> };
+      return {
+        hint: null,
+        middle: (
+          <LocalKeys held={watchedKeys(view, task, value)} isOwn={view.part === "site"} nameOf={nameOf} />
+        ),
+      };
     case "vote":
       if (view.part === "customer") return { hint: describeClientRole(view, nameOf) };
       return { hint: describeVoterRole(view) ?? "Each vote is one write to the class’s database." };
@@ -135,13 +140,21 @@ function watchedKeys(view: RunningSeat, { key }: ActTask, value: Json): KeyValue
  * Up to three local keys, for acts without a task, so that each side of a partition sees its own values. Entries that
  * do not fit are hidden entirely.
  */
-function LocalKeys({ held, nameOf }: { readonly held: KeyValues; readonly nameOf: NameOf }) {
+function LocalKeys({
+  held,
+  isOwn,
+  nameOf,
+}: {
+  readonly held: KeyValues;
+  readonly isOwn: boolean;
+  readonly nameOf: NameOf;
+}) {
   return (
     <div className="flex min-h-0 grow basis-0 flex-col flex-wrap content-start justify-center gap-5 overflow-hidden py-4">
       {held.map(([key, { value, conflicts = [] }]) => (
         <p key={key} className="w-full">
           <span className="block truncate text-aside text-muted">
-            Your site’s <span translate="no">{key}</span>
+            {isOwn ? "Your site’s" : "You last read this"} <span translate="no">{key}</span>
             {conflicts.length > 0 && ", in conflict"}
           </span>
           <b

@@ -20,3 +20,25 @@ test("a receipt draws each side in the colour that it had during the partition",
 test("a page that missed the partition draws neutral sides", () => {
   expect(coloursOf("lima", "tokyo", [])).toEqual(["--land", "--land"]);
 });
+
+test("a client in the city that won is told which side its writes were on", () => {
+  const why = {
+    kind: "other-side",
+    by: site("lima"),
+    side: "Lima",
+    lostSide: "Online",
+    mineMs: 1,
+    theirsMs: 2,
+  } as const;
+  const context = { me: null, leader: null, sides: [], nameOf: String };
+  const { diagram, text } = explainLostWrite({ why, savedBy: site("tokyo"), count: 2 }, context);
+  expect(renderToStaticMarkup(diagram)).toMatch(/Online, lost.*Lima, kept/);
+  expect(text).toMatch(/^tokyo saved your writes/);
+});
+
+test("a failover's receipt draws the lost writes and no other log entry", () => {
+  const why = { kind: "not-copied", leader: site("tokyo"), by: site("lima") } as const;
+  const context = { me: null, leader: null, sides: [], nameOf: String };
+  const { diagram } = explainLostWrite({ why, savedBy: site("tokyo"), count: 2 }, context);
+  expect(renderToStaticMarkup(diagram).match(/<rect/g)).toHaveLength(2);
+});

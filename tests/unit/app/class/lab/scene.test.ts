@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { EngineSnapshot } from "@/lib/cluster/engine/types";
 import { decided } from "@/tests/pictures/lab-builders";
 import { namesOfClass } from "../../../../../app/_shared/site/names";
 import { ownMarkOf } from "../../../../../app/(class)/lab/_components/city-header";
@@ -141,12 +142,6 @@ test("a write during a partition is reported as not yet replicated to the other 
   const view = siteSeat("sydney", partitioned, { ops: [since, before] });
   const cut = seatPartitionOf(citySituationOf(view.podSnapshot, view.site, false));
   expect(feedbackLines(view, { ...contextOf(partitioned), cut, cutSince: 500 })).toEqual([
-    {
-      icon: "refused",
-      text: "Rejected: there is no primary",
-      detail: "This vote was not counted.",
-      isEarlier: true,
-    },
     { icon: "saved", text: "Saved by Mumbai in 41 ms", detail: "Not yet replicated to North" },
   ]);
   // A routed client can reach a primary on the other side; then its own side lacks the write.
@@ -316,5 +311,17 @@ test("a site that knows of its promotion before the server does is told of no ri
   const first = updateSeatHistory(null, seatUnder("mumbai", "primary"));
   const followed = updateSeatHistory(first, seatUnder("tokyo", "replica"));
   expect(describeOthers(updateSeatHistory(followed, now), now, String)).toBeNull();
-  expect(describeOthers(updateSeatHistory(first, now), now, String)).toBe("tokyo has become a primary too.");
+});
+
+test("a phone reports a takeover only once its own site has heard of it", () => {
+  const first = updateSeatHistory(null, siteSeat("mumbai", lab([pod("postgres-async", "mumbai")])));
+  function newsWith(engine: Partial<EngineSnapshot>) {
+    const now = siteSeat("mumbai", lab([pod("postgres-async", "tokyo")]), { engine });
+    return describeOthers(updateSeatHistory(first, now), now, String);
+  }
+  expect(newsWith({ role: "primary", primary: site("mumbai") })).toBeNull();
+  expect(newsWith({ role: "replica", primary: site("mumbai") })).toBeNull();
+  expect(newsWith({ role: "replica", primary: site("tokyo") })).toBe(
+    "tokyo took over from mumbai as primary.",
+  );
 });
