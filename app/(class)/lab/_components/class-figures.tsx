@@ -5,6 +5,7 @@ import { AttemptsTable } from "@/app/_shared/results/attempts-table";
 import { accountOf, describeUpdate, isPlayed } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
+import { bindUnits } from "@/app/_shared/ui/lesson-language";
 import type { RunningSeat } from "@/lib/tab/view-model";
 
 type Props = { readonly view: Pick<RunningSeat, "snapshot"> };
@@ -20,7 +21,7 @@ export function ClassHeadline({ view }: Props) {
   if (account === null) return null;
   const { headline, result } = account;
   const update = describeUpdate(result, namesOfClass(view.snapshot));
-  return [...headline, update, result.missing && "This is provisional."].filter(Boolean).join(" ");
+  return bindUnits([...headline, update, result.missing && "This is provisional."].filter(Boolean).join(" "));
 }
 
 /** The act's picture, or else its attempts or figures. `own` is the student's city, which the diagram marks. */

@@ -80,7 +80,11 @@ export function citySituationOf(
     return { is: "cut", cut: isDown ? { ...cut, mine: { ...cut.mine, canWrite: false } } : cut };
   // The projector reports the same outage.
   return isDown
-    ? { is: "dark", singleServer: singleServerOf(pod), obstacle: describeOutageReason(pod, ownSite) }
+    ? {
+        is: "dark",
+        singleServer: singleServerOf(pod),
+        obstacle: describeOutageReason(pod, ownSite ?? undefined),
+      }
     : { is: "plain" };
 }
 
