@@ -57,7 +57,10 @@ export function describeOthers(
 ): string | null {
   if (view.server !== "connected") return null;
   const step = view.snapshot?.lesson?.act?.byHand;
-  const hasHeard = view.part !== "site" || (view.engine.primary === leader && view.engine.role !== "primary");
+  const isPrimary = view.part === "site" && view.engine.role === "primary";
+  const hasHeard = view.part !== "site" || (view.engine.primary === leader && !isPrimary);
+  // A site knows of its own promotion before the lab ends the step.
+  const isStepDone = step?.do === "promote" && isPrimary;
   const sentences = [
     leader !== null &&
       before !== null &&
@@ -65,7 +68,7 @@ export function describeOthers(
       hasHeard &&
       view.podSnapshot?.sides.length === 0 &&
       `${nameOf(leader)} took over from ${nameOf(before)} as ${primaryTermOf(view.podSnapshot)}.`,
-    step !== undefined && !step.sites.includes(view.site) && describeHandStep(step, nameOf),
+    step !== undefined && !isStepDone && !step.sites.includes(view.site) && describeHandStep(step, nameOf),
   ];
   return sentences.filter(Boolean).join(" ") || null;
 }
