@@ -59,7 +59,7 @@ export function ownOrigin({ peerUrl, host }: Pick<Config, "peerUrl" | "host">, p
   return httpOrigin(name, port);
 }
 
-function httpOrigin(host: string, port: number): string {
+export function httpOrigin(host: string, port: number): string {
   return `http://${host.includes(":") ? `[${host}]` : host}:${port}`;
 }
 

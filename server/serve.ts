@@ -1,9 +1,11 @@
+import type { EventEmitter } from "node:events";
 import pino, { type DestinationStream, type Logger } from "pino";
 import { showBanner } from "./banner";
 import { type Config, readConfig } from "./config";
 import { limitHeapGrowth } from "./heap";
 import { startPages } from "./http/pages";
 import { type LabServerOptions, startLabServer } from "./lab-server";
+import { checkPortIsFree, localOrigin } from "./local-address";
 import { explainStartError } from "./start-error";
 import { createSqliteStore } from "./store/sqlite-store";
 import { startStun, stunHost } from "./stun";
@@ -47,9 +49,12 @@ async function start(given: Config, { dev, version, hasTunnel }: ServeOptions): 
   // Log escaped errors and carry on: exiting would interrupt a running class.
   process.on("uncaughtException", (err) => log.error({ err }, "uncaught exception"));
   process.on("unhandledRejection", (err) => log.error({ err }, "unhandled rejection"));
+  const storage = await openStore(config);
+  close = () => storage.store.close();
+  await checkPortIsFree(config);
   const server = await startLabServer({
     config,
-    ...(await openStore(config)),
+    ...storage,
     dev,
     version,
     onError: (err, place, lab) => log.error({ err, place, lab }, "unexpected error"),
@@ -61,9 +66,9 @@ async function start(given: Config, { dev, version, hasTunnel }: ServeOptions): 
     return null;
   });
   close = () => Promise.all([server.close(), stun?.close()]);
+  const local = await localOrigin({ host: config.host, port: server.port });
   server.setPages(pages);
-  showBanner(config, server.port);
-  if (tunnel !== null) process.stdout.write(tunnel.instructions);
+  showBanner(config, server.port, local, tunnel);
 }
 
 function fail(why: string, status: number): never {
@@ -72,8 +77,16 @@ function fail(why: string, status: number): never {
 }
 
 /** Creates the JSON logger. Failed Redis commands are redacted, since they may contain the password or class data. */
-export function createLog(level: Config["logLevel"], to: DestinationStream = pino.destination(2)): Logger {
+export function createLog(
+  level: Config["logLevel"],
+  to: DestinationStream = ignoreWriteErrors(pino.destination(2)),
+): Logger {
   return pino({ level, redact: { paths: ["err.command"], remove: true } }, to);
+}
+
+/** Writing to a closed terminal fails, which must not end the process before the labs are stored. */
+function ignoreWriteErrors<Output extends EventEmitter>(output: Output): Output {
+  return output.on("error", () => {});
 }
 
 /** Shutdown normally takes milliseconds. After this, the process exits anyway. */
@@ -91,8 +104,9 @@ export function stopOnSignals(close: () => Promise<unknown>): void {
       () => process.exit(1),
     );
   };
-  process.on("SIGINT", stop);
-  process.on("SIGTERM", stop);
+  // Closing the terminal raises SIGHUP, on Windows too. SIGBREAK is Ctrl+Break there.
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"]) process.on(signal, stop);
+  for (const output of [process.stdout, process.stderr]) ignoreWriteErrors(output);
   onOrphaned(stop);
 }
 

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { createInterface } from "node:readline";
 import type { Config } from "./config";
+import { checkPortIsFree } from "./local-address";
 import { newSecret } from "./secrets";
 import { codeOf } from "./start-error";
 
@@ -30,7 +31,12 @@ const installCommands: Partial<Record<NodeJS.Platform, string>> = {
   win32: "winget install --id Cloudflare.cloudflared",
 };
 
-type Tunnel = { readonly config: Config; readonly instructions: string };
+/** `local` is the server's origin on this computer. */
+export type Tunnel = {
+  readonly config: Config;
+  readonly teachingLink: (local: string) => string;
+  readonly instructions: (local: string) => string;
+};
 
 /** Opens a Cloudflare quick tunnel, which lasts until `stopping` or exit, and returns the settings to serve it with. */
 export async function openTunnel(given: Config, stopping: AbortSignal): Promise<Tunnel> {
@@ -41,21 +47,27 @@ export async function openTunnel(given: Config, stopping: AbortSignal): Promise<
   const warnings = given.warnings.concat(given.publicUrl ? "PUBLIC_URL is ignored with --tunnel." : []);
   const openTry = given.openTry ?? true;
   // Every visitor arrives over loopback, so only a key can identify the teacher. A permanent one is never printed.
-  const howToTeach =
+  const teachingLink = (local: string) =>
+    given.createKey === null ? `${local}/#create-key=${createKey}` : local;
+  const howToTeach = (local: string) =>
     given.createKey === null
-      ? `To teach, open this link, and keep it to yourself:\n  http://localhost:${port}/#create-key=${createKey}`
-      : `To teach, open http://localhost:${port} and enter your CREATE_KEY when asked.`;
+      ? `To teach, open this link, and keep it to yourself:\n  ${teachingLink(local)}`
+      : `To teach, open ${local} and enter your CREATE_KEY when asked.`;
   return {
     config: { ...given, ...entrance, host, port, trustProxy: 1, createKey, openTry, warnings },
-    instructions: `  Anyone can open the class's address, and Cloudflare can read the traffic through it.
+    teachingLink,
+    instructions: (
+      local,
+    ) => `  Anyone can open the class's address, and Cloudflare can read the traffic through it.
   A new address may take a moment to work. If the tunnel drops, this terminal says what to do.
 
-  ${howToTeach}\n\n`,
+  ${howToTeach(local)}\n\n`,
   };
 }
 
 /** Rejects if the port is taken, because the tunnel would publish the other program. Resolves port 0 to a free one. */
 async function checkPort(wanted: number): Promise<number> {
+  await checkPortIsFree({ host, port: wanted });
   const probe = createServer((socket) => socket.destroy());
   await once(probe.listen(wanted, host), "listening");
   const { port } = probe.address() as AddressInfo;
@@ -74,8 +86,6 @@ function runCloudflared(
   // After SIGTERM it would linger for its grace period.
   const kill = () => void child.kill("SIGKILL");
   process.once("exit", kill);
-  // By default, a hang-up ends Node without the exit event.
-  process.once("SIGHUP", () => process.emit("SIGTERM") || process.exit(1));
   stopping.addEventListener("abort", kill);
   let phase: "opening" | "connected" | "dropped" = "opening";
   let address: string | undefined;

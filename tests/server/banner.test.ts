@@ -1,8 +1,8 @@
 import { networkInterfaces } from "node:os";
+import { resolve } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
-import { bannerText } from "@/server/banner";
 import { lanAddresses } from "../../server/addresses";
-import { showBanner } from "../../server/banner";
+import { bannerText, showBanner } from "../../server/banner";
 import { readConfig } from "../../server/config";
 
 vi.mock("node:os");
@@ -11,6 +11,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
+const local = "http://localhost:3000";
 const adapter = (address: string, mac = "3c:22:fb:00:00:01") => [
   { address, mac, family: "IPv4", internal: false, netmask: "255.255.255.0", cidr: null } as const,
 ];
@@ -31,7 +32,7 @@ test("the terminal prints one new QR code when the address changes", () => {
   vi.useFakeTimers();
   const write = vi.spyOn(process.stdout, "write").mockReturnValue(true);
   vi.mocked(networkInterfaces).mockReturnValue({ en0: adapter("10.4.0.9") });
-  showBanner(config.value, 3000);
+  expect(showBanner(config.value, 3000, local)).toBe(local);
   vi.mocked(networkInterfaces).mockReturnValue({ en0: adapter("10.5.0.2") });
   vi.advanceTimersByTime(60_000);
   expect(write).toHaveBeenCalledTimes(2);
@@ -43,5 +44,16 @@ test.each([
   ["/", false],
 ])("a PUBLIC_URL that ends in %s gets a warning: %s", (path, isWarned) => {
   const config = readConfig({ PUBLIC_URL: `https://school.example${path}`, HOST: "127.0.0.1" });
-  expect(config.ok && bannerText(config.value, 3000).includes("needs its own host name")).toBe(isWarned);
+  expect(config.ok && bannerText(config.value, 3000, local).includes("needs its own host name")).toBe(
+    isWarned,
+  );
+});
+
+test.each([
+  [{}, `Labs are kept in:  ${resolve(".data")}\n`],
+  [{ REDIS_URL: "redis://:secret@10.0.0.2" }, "Labs are kept in:  Redis (REDIS_URL)\n"],
+  [{ HOST: "10.0.0.5" }, "This QR code opens http://10.0.0.5:3000\n"],
+])("with %j the banner says %s", (env, line) => {
+  const config = readConfig({ HOST: "127.0.0.1", ...env });
+  expect(config.ok && bannerText(config.value, 3000, local)).toContain(line);
 });

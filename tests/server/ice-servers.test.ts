@@ -50,7 +50,7 @@ test("an invalid ICE server is skipped with a start-up warning", () => {
   if (!config.ok) throw new Error(config.error);
   expect(config.value.iceServers).toEqual([good]);
   expect(config.value.turn?.urls).toEqual(["turn:192.0.2.9"]);
-  const banner = bannerText(config.value, 3000);
+  const banner = bannerText(config.value, 3000, "http://localhost:3000");
   expect(banner).toMatch(/ICE_SERVERS: entry 1 \(turn:192\.0\.2\.8\) was skipped/);
   expect(banner).toMatch(/TURN_URL: entry 1 \(turn:\/\/192\.0\.2\.9\) was skipped/);
   expect(banner).not.toContain("secret of the school");

@@ -10,6 +10,7 @@ import { startServer } from "./harness";
 
 const { connected, retrying } = cloudflaredLog;
 const created = cloudflaredLog.created("https://four-words.example");
+const local = "http://localhost:3000";
 let folder: string;
 let stopping: AbortController;
 const printed = () => vi.mocked(process.stdout.write).mock.calls.join("");
@@ -48,10 +49,11 @@ test("no tunnel opens to another program's port", async () => {
 describe.skipIf(process.platform === "win32")("with a stand-in", () => {
   test("the tunnel supplies the settings and a key, and ends quietly with the server", async () => {
     writeFakeCloudflared(folder, [...created, retrying, connected], "stay");
-    const { config, instructions } = await open();
+    const { config, instructions, teachingLink } = await open();
     expect(config).toMatchObject({ host: "127.0.0.1", trustProxy: 1, openTry: true });
     expect(config.publicUrl?.host).toBe("four-words.example");
-    expect(instructions).toContain(`localhost:${config.port}/#create-key=${config.createKey}`);
+    expect(teachingLink(local)).toBe(`${local}/#create-key=${config.createKey}`);
+    expect(instructions(local)).toContain(teachingLink(local));
     const { pid, args } = JSON.parse(readFileSync(join(folder, "started.json"), "utf8"));
     expect(args).toContain(`--url=http://127.0.0.1:${config.port}`);
     stopping.abort();
@@ -63,7 +65,7 @@ describe.skipIf(process.platform === "win32")("with a stand-in", () => {
     writeFakeCloudflared(folder, [...created, connected], "stay");
     const { config, instructions } = await open({ CREATE_KEY: "a-key-for-this-test", OPEN_TRY: "false" });
     expect(config).toMatchObject({ createKey: "a-key-for-this-test", openTry: false });
-    expect(instructions).not.toContain(config.createKey);
+    expect(instructions(local)).not.toContain(config.createKey);
   });
 
   test("an address without a connection is a failure", async () => {
