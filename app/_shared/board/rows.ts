@@ -94,6 +94,8 @@ export function boardSectionsOf(
         sites.every(({ presence }) => presence !== "paused")
       )
         return { ...row, name: count, role: isMerging ? "merging" : "connected" };
+      if (isBySide && !isTogether && sites.every(({ presence }) => presence === "running"))
+        return { ...row, name: count, role: "active sites" };
       const roles = new Set(
         sites.map((each) =>
           isAway(each) ? roleOf(each, pod, true) : roleTerm(each.role, pod.view.cluster.mode),

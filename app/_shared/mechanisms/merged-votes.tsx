@@ -64,7 +64,12 @@ export function MergeBars({ merge, rules }: { readonly merge: Merge; readonly ru
           >
             <h2 className="col-span-full font-strong">{rule === "lww" ? "Last-write-wins" : "CRDT"} </h2>
             {sides.map((side) => (
-              <div key={side.name} className="flex gap-[0.15em] @max-[26em]:flex-wrap">
+              <div
+                key={side.name}
+                // A long name widens its column, but must not stretch its blocks.
+                style={{ maxWidth: `${(100 * side.cast) / merge.cast}cqw` }}
+                className="flex min-w-min gap-[0.15em] @max-[26em]:flex-wrap"
+              >
                 <SideBlocks side={side} rule={rule} />
               </div>
             ))}
