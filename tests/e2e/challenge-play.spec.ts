@@ -29,7 +29,7 @@ test("a student fails, reloads, breaks the claim and fixes the cluster", async (
   await button(page, "Run to the end").click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(/^4 .*lost/);
   const lost = page.locator("[data-site=virginia] [data-part=lost]");
-  await expect(lost).toHaveText("+4 lost (only here)");
+  await expect(lost.locator("..")).toHaveText("+4 lost (only here)");
   await cards.first().getByRole("button").click();
   await expect(page.locator("[data-site=virginia] [data-part=kept]")).toHaveText("+4");
   await expect(lost).toHaveCount(0);
