@@ -64,8 +64,7 @@ export function explainStoreError(error: unknown, dataDir: string): string {
   const elsewhere = `Choose another: ${commandWith("DATA_DIR", "FOLDER")}`;
   if (code === "SQLITE_FULL" || code === "ENOSPC")
     return `The disk containing the data folder ${dataDir} is full: nothing more can be stored. Free some space, and the labs will resume automatically.`;
-  if (code === "SQLITE_NO_DRIVER")
-    return `${message}. Reinstall with optional dependencies; on Windows on ARM, install the x64 build of Node.js first.`;
+  if (code === "SQLITE_NO_DRIVER") return `${message}. Install a current Node.js from https://nodejs.org.`;
   if (code === "SQLITE_BUSY")
     return `Another Faultline server is using the data folder ${dataDir}. Stop it, or give this one a folder of its own: ${commandWith("DATA_DIR", ".data2")}`;
   if (isDamaged(code))

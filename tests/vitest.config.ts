@@ -11,7 +11,7 @@ import { firstSeed } from "./support/seeds.ts";
 const integration = [
   "tests/contract/{lab-store,progress-format,released-merge,released-seats,released-server}.test.ts",
   "tests/server/{capacity,deploy,fewer-sites,hall-seating,lesson,long-trace,peers,storage,subscribers,trace}.test.ts",
-  "tests/server/{backup,full-disk}.test.ts",
+  "tests/server/{backup,full-disk,sqlite-drivers}.test.ts",
   "tests/unit/tab/{changed-clock,class}.test.ts",
 ];
 /** These run in real time, and wait more than they compute. */

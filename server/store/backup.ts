@@ -39,7 +39,7 @@ function withCopy(source: string, folder: string, use: (copy: string) => void): 
   const temporary = mkdtempSync(join(folder, "faultline-partial-"));
   try {
     const copy = join(temporary, "copy.db");
-    withAttached(source, (database) => database.prepare("VACUUM attached INTO ?").run(copy));
+    withAttached(source, (database) => database.run("VACUUM attached INTO ?", copy));
     sync(copy);
     use(copy);
   } finally {
@@ -94,9 +94,9 @@ function validateBackup(file: string): void {
   let version: number;
   try {
     version = withAttached(file, (database) => {
-      integritySchema.parse(database.prepare("PRAGMA attached.quick_check").all());
-      database.prepare("SELECT lab, n, json FROM events LIMIT 1").all();
-      return versionSchema.parse(database.prepare("PRAGMA attached.user_version").all())[0].user_version;
+      integritySchema.parse(database.run("PRAGMA attached.quick_check"));
+      database.run("SELECT lab, n, json FROM events LIMIT 1");
+      return versionSchema.parse(database.run("PRAGMA attached.user_version"))[0].user_version;
     });
   } catch (cause) {
     throw new Error(`${file} is not a readable Faultline backup.`, { cause });

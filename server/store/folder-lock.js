@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { loadDriver } from "./sqlite.js";
+import { loadDriver, openDatabase } from "./sqlite.js";
 
 /**
  * Locks the data folder, or throws `SQLITE_BUSY`. Two servers on one folder would issue conflicting
@@ -17,11 +17,11 @@ export function lockFolder(dataDir) {
   return lock;
 }
 
-/** The driver's error has no code if the file cannot be created, so supply one. */
+/** libsql's error has no code if the file cannot be created, so supply one. */
 function open(file) {
-  const Database = loadDriver();
+  loadDriver();
   try {
-    return new Database(file);
+    return openDatabase(file);
   } catch {
     throw Object.assign(new Error("cannot create files in it"), { code: "SQLITE_CANTOPEN" });
   }

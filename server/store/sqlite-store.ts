@@ -26,7 +26,7 @@ const sql = {
   endOf:
     "SELECT json_extract(json, '$.expiresAtMs') AS endsAtMs FROM events WHERE lab = ? AND json_valid(json) AND json_extract(json, '$.type') = 'created'",
   addEvent:
-    "INSERT INTO events (lab, n, json) SELECT ?1, COALESCE(MAX(n), 0) + 1, ?2 FROM events WHERE lab = ?1",
+    "INSERT INTO events (lab, n, json) SELECT ?, COALESCE(MAX(n), 0) + 1, ? FROM events WHERE lab = ?",
   addBatch: "INSERT INTO trace_batch (lab, pod, events, lines) VALUES (?, ?, ?, ?)",
   // Without a WHERE, SQLite would read the ON as part of a join.
   addCounters:
@@ -78,7 +78,7 @@ export async function createSqliteStore(
       rows.json.parse(await queryOne("durable", sql.events, lab)).map(({ json }) => eventOf(json)),
     endOf: async (lab) => rows.end.parse(await queryOne("durable", sql.endOf, lab))[0]?.endsAtMs ?? null,
     async append(lab, events) {
-      const steps = events.map((event) => ({ sql: sql.addEvent, values: [lab, JSON.stringify(event)] }));
+      const steps = events.map((event) => ({ sql: sql.addEvent, values: [lab, JSON.stringify(event), lab] }));
       await run("durable", ...steps);
     },
     async appendTrace(lab, pod, chunks) {
@@ -299,7 +299,7 @@ function startSqliteThread({ dataDir, maxPages = 0 }: SqliteOptions): SqliteThre
     run: (lane, ...steps) => sendTask({ lane, steps }),
     eraseIn: async (copies, lab) => void (await sendTask({ copies, lab })),
     async close() {
-      // Only the end of the thread frees the prepared statements, which keep the files open.
+      // Only the end of the thread frees libsql's prepared statements, which keep the files open.
       await sendTask({ isLast: true }).finally(() => worker.terminate());
     },
   };

@@ -2,18 +2,17 @@ import { accessSync, constants, mkdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
 import { lockFolder } from "./folder-lock.js";
-import { loadDriver, withAttached } from "./sqlite.js";
+import { openDatabase, withAttached } from "./sqlite.js";
 
 // SQLite runs in a worker because an fsync can take seconds and would block heartbeats. This is plain JavaScript
 // because a worker's entry file loads before the TypeScript loader.
 const { dataDir, maxPages } = workerData;
 
 function open(file, synchronous) {
-  const Database = loadDriver();
-  const database = new Database(file);
+  const database = openDatabase(file);
   database.exec(`PRAGMA busy_timeout = 5000; PRAGMA journal_mode = WAL; PRAGMA synchronous = ${synchronous}`);
   if (maxPages !== null) database.exec(`PRAGMA max_page_count = ${maxPages}`);
-  return { database, statements: new Map() };
+  return database;
 }
 
 function makeFolder() {
@@ -49,21 +48,15 @@ function checkFileIntact(opened) {
   opened.size = found.size;
 }
 
-function runStep({ database, statements }, { sql, values }) {
-  const statement = statements.get(sql) ?? database.prepare(sql);
-  statements.set(sql, statement);
-  return statement.reader ? statement.all(...values) : statement.run(...values).changes;
-}
-
 function runAll(lane, steps) {
-  lane.database.exec("BEGIN IMMEDIATE");
+  lane.exec("BEGIN IMMEDIATE");
   try {
-    const results = steps.map((step) => runStep(lane, step));
-    lane.database.exec("COMMIT");
+    const results = steps.map(({ sql, values }) => lane.run(sql, ...values));
+    lane.exec("COMMIT");
     return results;
   } catch (error) {
     // A full disk may have ended the transaction already.
-    if (lane.database.inTransaction) lane.database.exec("ROLLBACK");
+    if (lane.inTransaction()) lane.exec("ROLLBACK");
     throw error;
   }
 }
@@ -85,9 +78,8 @@ const tablesOfLabs =
 
 function eraseIn(copy, lab) {
   const isEmpty = withAttached(copy, (database) => {
-    for (const { name } of database.prepare(tablesOfLabs).all())
-      database.prepare(`DELETE FROM ${name} WHERE lab = ?`).run(lab);
-    return database.prepare("SELECT lab FROM events LIMIT 1").all().length === 0;
+    for (const { name } of database.run(tablesOfLabs)) database.run(`DELETE FROM ${name} WHERE lab = ?`, lab);
+    return database.run("SELECT lab FROM events LIMIT 1").length === 0;
   });
   if (isEmpty) rmSync(copy);
 }
@@ -107,7 +99,7 @@ parentPort.on("message", ({ id, lane, steps, copies = [], lab, isLast }) => {
     if (lane !== undefined) return runChecked(opened, lane, steps);
     for (const copy of copies) eraseIn(copy, lab);
     if (isLast) {
-      for (const { database } of Object.values(opened.lanes)) database.close();
+      for (const database of Object.values(opened.lanes)) database.close();
       opened.lock.close();
     }
     return [];

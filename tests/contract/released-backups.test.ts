@@ -26,13 +26,13 @@ function folderOf(release: Release) {
     run: (sql: string) => withAttached(file, (database) => database.exec(sql)),
     contents: () =>
       withAttached(file, (database) => {
-        const all = (sql: string) => database.prepare(sql).all();
+        const all = (sql: string) => database.run(sql) as readonly object[];
         const tables = all("SELECT name, sql FROM attached.sqlite_master WHERE type = 'table' ORDER BY name");
         return {
           version: all("PRAGMA attached.user_version"),
           tables: tablesSchema.parse(tables).map(({ name, sql }) => ({
             sql,
-            rows: all(`SELECT * FROM ${name}`).map((row) => Object.values(row as object).map(hex)),
+            rows: all(`SELECT * FROM ${name}`).map((row) => Object.values(row).map(hex)),
           })),
         };
       }),

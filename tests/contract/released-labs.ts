@@ -1,12 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import Database from "libsql";
 import type { ClassReport } from "../../lib/protocol/lab/class-report";
 import type { LessonSnapshot } from "../../lib/protocol/lab/lesson";
 import type { Mechanism } from "../../lib/protocol/lab/mechanism";
 import type { Recordings } from "../../lib/protocol/lab/recordings";
 import type { LabStore } from "../../server/store/lab-store";
+import { openDatabase } from "../../server/store/sqlite.js";
 import { createSqliteStore } from "../../server/store/sqlite-store";
 import { type Release, released, releasedFile } from "./released";
 
@@ -99,12 +99,11 @@ export async function openReleased(
   const folder = mkdtempSync(join(tmpdir(), "faultline-released-"));
   const file = join(folder, "faultline.db");
   writeFileSync(file, releasedFile(release, "faultline.db"));
-  const database = new Database(file);
-  database
-    .prepare(
-      "UPDATE events SET json = json_set(json, '$.expiresAtMs', ?) WHERE json_extract(json, '$.type') = 'created'",
-    )
-    .run(Date.now() + 3_600_000);
+  const database = openDatabase(file);
+  database.run(
+    "UPDATE events SET json = json_set(json, '$.expiresAtMs', ?) WHERE json_extract(json, '$.type') = 'created'",
+    Date.now() + 3_600_000,
+  );
   database.close();
   const store = await createSqliteStore(folder);
   return { store, folder, remove: () => rmSync(folder, { recursive: true, force: true }) };

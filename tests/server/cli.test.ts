@@ -6,6 +6,7 @@ import { afterAll, expect, test } from "vitest";
 import { commandWith } from "@/server/cli-args";
 import { parseCommandLine } from "../../server/cli-args";
 import { packageVersion, root } from "../../server/place";
+import { hasOwnSqlite } from "../support/nodes";
 
 const folder = mkdtempSync(join(tmpdir(), "faultline-cli-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -47,11 +48,12 @@ test("check reads the trace that sim writes", () => {
   expect(faultline(["check", trace]).stdout).toContain('"verdict":');
 });
 
-test("a missing SQLite binary is explained in one line", () => {
+test("if no SQLite driver loads, one line gives the cause", () => {
   // With this variable libsql looks for a local build of its binary, and finds none.
-  const { status, stderr } = faultline(["restore", "LICENSE", "--data-dir", folder], { LIBSQL_JS_DEV: "1" });
+  const env = { LIBSQL_JS_DEV: "1", NODE_OPTIONS: hasOwnSqlite ? "--no-experimental-sqlite" : "" };
+  const { status, stderr } = faultline(["restore", "LICENSE", "--data-dir", folder], env);
   expect(status).toBe(1);
-  expect(stderr).toMatch(/^The SQLite driver .* x64 build of Node.*\n$/);
+  expect(stderr).toMatch(/^Node \S+ has no usable SQLite .* \(.*'databaseOpen'.*\)\. Install .*\n$/);
 });
 
 test("a suggested command keeps the other flags, but not their secrets", () => {

@@ -1,12 +1,12 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import Database from "libsql";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import type { LabCode } from "../../lib/protocol/ids";
 import type { ClaimReply } from "../../lib/protocol/lab/wire";
 import { explainStoreError } from "../../server/start-error";
 import { restore } from "../../server/store/backup";
+import { openDatabase } from "../../server/store/sqlite.js";
 import { createSqliteStore } from "../../server/store/sqlite-store";
 import { storeVersion } from "../../server/store/version";
 import { claimSeat, connect, followSnapshots, startServer, until } from "./harness";
@@ -37,7 +37,7 @@ function oldFolder(
 ): string {
   const path = join(folder, name);
   mkdirSync(path);
-  const database = new Database(join(path, "faultline.db"));
+  const database = openDatabase(join(path, "faultline.db"));
   database.exec(`
     CREATE TABLE events (lab TEXT, n INTEGER, json TEXT NOT NULL, PRIMARY KEY (lab, n)) WITHOUT ROWID;
     CREATE TABLE trace (lab TEXT, pod TEXT, row INTEGER, site TEXT, e INTEGER, json TEXT NOT NULL,
@@ -52,7 +52,7 @@ function oldFolder(
           ? change(String(value).replace(/"expiresAtMs":[\d.]+/, ends))
           : value,
       );
-      database.prepare(`INSERT INTO ${table} VALUES (${values.map(() => "?").join(",")})`).run(...values);
+      database.run(`INSERT INTO ${table} VALUES (${values.map(() => "?").join(",")})`, ...values);
     }
   }
   database.close();
@@ -112,7 +112,7 @@ test("a newer data folder is refused with both versions and a restore command", 
   const opened = await createSqliteStore(path);
   await opened.close();
   const set = (version: number) => {
-    const database = new Database(join(path, "faultline.db"));
+    const database = openDatabase(join(path, "faultline.db"));
     database.exec(`PRAGMA user_version = ${version}`);
     database.close();
   };

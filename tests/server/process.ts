@@ -20,9 +20,10 @@ const script = fileURLToPath(new URL("./serve.ts", import.meta.url));
 /** Starts it, on a free port unless `PORT` names one; resolves when it listens and its labs are open. */
 export async function startProcess(
   env: { readonly DATA_DIR: string } & Record<string, string>,
+  node = process.execPath,
 ): Promise<ServerProcess> {
   // From the sources: a test needs no build.
-  const child = spawn(process.execPath, ["--max-semi-space-size=64", "--import", "tsx", script], {
+  const child = spawn(node, ["--max-semi-space-size=64", "--import", "tsx", script], {
     env: { ...process.env, PORT: String(await freePort()), HOST: "127.0.0.1", ...env },
     stdio: ["ignore", "pipe", "pipe"],
   });
