@@ -1,7 +1,8 @@
 #!/usr/bin/env node
 import { existsSync, readFileSync } from "node:fs";
 import { helpText, parseCommandLine } from "./cli-args";
-import { commands, isPackage, packageVersion, sourceDigestPath } from "./place";
+import { openInBrowser, userDataFolder } from "./desktop";
+import { commands, isPackage, isPortable, packageVersion, sourceDigestPath } from "./place";
 
 /** The `faultline` command. Each subcommand loads only the modules it needs. */
 async function run(args: readonly string[]): Promise<void> {
@@ -13,6 +14,7 @@ async function run(args: readonly string[]): Promise<void> {
   }
   const { command, env } = parsed.value;
   Object.assign(process.env, env);
+  if (isPortable) process.env.DATA_DIR ||= userDataFolder();
   switch (command) {
     case "serve":
       return serveBuilt(parsed.value.hasTunnel === true);
@@ -57,7 +59,8 @@ async function serveBuilt(hasTunnel: boolean): Promise<void> {
   const { serve } = await import("./serve");
   // Append the source digest, so that every distinct build is a distinct version.
   const version = `${packageVersion}+${readFileSync(sourceDigestPath, "utf8").slice(0, 8)}`;
-  await serve({ dev: false, version, hasTunnel });
+  const address = await serve({ dev: false, version, hasTunnel });
+  if (isPortable) openInBrowser(address);
 }
 
 await run(process.argv.slice(2));

@@ -18,18 +18,18 @@ type ServeOptions = {
   readonly hasTunnel?: boolean;
 };
 
-/** Starts the server from the environment's settings, or exits with an explanation. */
-export async function serve(options: ServeOptions): Promise<void> {
+/** Starts the server from the environment's settings, or exits with an explanation. Returns the address to open. */
+export async function serve(options: ServeOptions): Promise<string> {
   const config = readConfig(process.env);
   if (!config.ok) return fail(config.error, 2);
   try {
-    await start(config.value, options);
+    return await start(config.value, options);
   } catch (error) {
-    fail(explainStartError(error, config.value), 1);
+    return fail(explainStartError(error, config.value), 1);
   }
 }
 
-async function start(given: Config, { dev, version, hasTunnel }: ServeOptions): Promise<void> {
+async function start(given: Config, { dev, version, hasTunnel }: ServeOptions): Promise<string> {
   limitHeapGrowth();
   // Signals are handled from the outset, so that an interrupted start leaves no tunnel behind.
   const stopping = new AbortController();
@@ -68,7 +68,7 @@ async function start(given: Config, { dev, version, hasTunnel }: ServeOptions): 
   close = () => Promise.all([server.close(), stun?.close()]);
   const local = await localOrigin({ host: config.host, port: server.port });
   server.setPages(pages);
-  showBanner(config, server.port, local, tunnel);
+  return showBanner(config, server.port, local, tunnel);
 }
 
 function fail(why: string, status: number): never {

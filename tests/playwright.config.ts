@@ -15,6 +15,9 @@ const timed = /@timed/;
 /** These keep a core busy but run no cluster, so they alone may run two at a time. */
 const untimed = /@untimed/;
 
+/** These run Windows' Node under Wine. */
+const wine = /@wine/;
+
 /** Slow variants of a path that another test covers. */
 const skipped = isFullRun ? [] : [/@full/];
 
@@ -29,7 +32,7 @@ const headless = {
 
 const projects: NonNullable<PlaywrightTestConfig["projects"]> = [
   { name: "windows", ...inWindows, grepInvert: [long, timed] },
-  { name: "stories", ...headless, grepInvert: [long, timed, untimed] },
+  { name: "stories", ...headless, grepInvert: [long, timed, untimed, wine] },
   {
     name: "untimed",
     ...headless,
@@ -40,6 +43,7 @@ const projects: NonNullable<PlaywrightTestConfig["projects"]> = [
   },
   { name: "long", ...headless, grep: long },
   { name: "long in windows", ...inWindows, grep: long },
+  { name: "wine", ...headless, grep: wine, timeout: 1_200_000 },
   { name: "timed", ...headless, grep: timed },
 ];
 

@@ -46,7 +46,7 @@ const layout = playwright("layout", [...projects("untimed"), "--workers=2"]);
 const long = playwright("long", projects("long", "long in windows"));
 const timed = playwright("timed-browsers", projects("timed"));
 
-/** `.ci/run` has `code` and `node`, and then `classes`, `seeds` and `smoke`. */
+/** `.ci/run` has `code` and `node`, and then `classes`, `seeds`, `drivers` and `smoke`. */
 export const suites = {
   code: [
     { name: "types", args: ["node_modules/typescript/bin/tsc", "--incremental", "false"] },
@@ -57,6 +57,7 @@ export const suites = {
   node: [vitest("node", projects("unit", "server"))],
   classes: [vitest("classes")],
   seeds: [seeds],
+  drivers: [vitest("drivers", ["tests/server/sqlite-drivers.test.ts"])],
   smoke: [build, playwright("smoke", ["--grep=@gate", "--max-failures=1"])],
   sim: [seeds, lessons, systems],
   start: [script("start", "tests/start-up.ts")],
@@ -89,5 +90,6 @@ export function fullRunParts(seed: number): Suites {
     "stories-2": [build, stories(2)],
     acts: [build, long],
     layout: [build, layout],
+    windows: [build, playwright("windows", projects("wine"))],
   };
 }

@@ -1,56 +1,15 @@
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "@playwright/test";
-import { topicNames, topicUrl } from "../../app/docs/_components/topics";
-import { sampleOf } from "../support/seeds";
+import { openEveryPage } from "./every-page";
 import { test } from "./fixtures";
-import { createLab, reportToken } from "./lab-server";
-import { gotoHydrated } from "./tabs";
 
 test("every page hydrates without errors, policy violations or external requests", { tag: "@gate" }, async ({
   context,
   server,
 }) => {
   test.slow();
-  const lab = await createLab(server, { lesson: "hands-on" });
-  const paths = [
-    "/",
-    "/lessons",
-    "/lessons/taster",
-    "/lesson",
-    "/learn",
-    "/learn/lecture-1#one-server",
-    "/check",
-    "/solo",
-    "/solo?embed",
-    "/merge",
-    "/replay",
-    "/news",
-    "/news/pagerduty-2013",
-    `/lab/${lab.code}`,
-    `/console/${lab.code}#key=${lab.key}`,
-    `/screen/${lab.code}`,
-    `/report/${lab.code}#${reportToken(lab)}`,
-    `/replay/${lab.code}#${lab.replayToken}`,
-    // One component renders them all.
-    ...sampleOf(topicNames, 5).map(topicUrl),
-    "/docs/presets/etcd-raft",
-  ];
-  const problems: string[] = [];
-  for (const path of paths) {
-    const page = await context.newPage();
-    page.on("pageerror", (error) => problems.push(`${path}: ${error.message}`));
-    page.on("console", (message) => {
-      if (message.type() === "error") problems.push(`${path}: ${message.text()}`);
-    });
-    page.on("request", (request) => {
-      if (new URL(request.url()).origin !== server.origin) problems.push(`${path}: ${request.url()}`);
-    });
-    await gotoHydrated(page, `${server.origin}${path}`);
-    await expect(page.locator("main[aria-busy=true]"), path).toHaveCount(0);
-    await page.close();
-  }
-  expect(problems).toEqual([]);
+  expect(await openEveryPage(context, server)).toEqual([]);
 });
 
 test("inline scripts carry the nonce of their own response, whatever the request says", async ({
