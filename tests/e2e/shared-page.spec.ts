@@ -217,3 +217,28 @@ classroomTest(
     await expect(preview.getByRole("button", { name: "Unmask Mumbai" })).toBeVisible();
   },
 );
+
+test("a classmate's name stays inside the box, at every width", async ({ context, server }) => {
+  const { a, b } = await openTwoSeats(context, server);
+  await b.page.setViewportSize({ width: 480, height: 844 });
+  await b.page.getByRole("heading", { name: "Shared page" }).click();
+  const overhang = () =>
+    mergedEditor(b).evaluate((editor) => {
+      const box = editor.getBoundingClientRect();
+      const name = editor.querySelector(".cm-ySelectionInfo")?.getBoundingClientRect();
+      return (
+        name && Math.floor(Math.max(0, name.right - box.right, box.left - name.left, box.top - name.top))
+      );
+    });
+  // The cursor of a right-to-left line starts at the right edge, whatever the width.
+  await mergedEditor(a).fill("א");
+  await expectText(mergedEditor(b), "א");
+  await expect.poll(overhang).toBe(0);
+  const line = "first line goes on as far as the right edge";
+  await mergedEditor(a).fill(line);
+  await expectText(mergedEditor(b), line);
+  for (let width = 480; width >= 320; width -= 10) {
+    await b.page.setViewportSize({ width, height: 844 });
+    await expect.poll(overhang, `at ${width} px`).toBe(0);
+  }
+});

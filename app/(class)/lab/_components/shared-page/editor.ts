@@ -5,6 +5,7 @@ import { yCollab, ySyncAnnotation, yUndoManagerKeymap } from "y-codemirror.next"
 import type { PageDocument } from "@/lib/cluster/net/page";
 import { limits } from "@/lib/protocol/limits";
 import { keepComposition } from "./composition";
+import { keepNamesInside } from "./cursor-names";
 
 export const editorLabel = "Merged by a CRDT (Yjs over y-webrtc)";
 
@@ -56,6 +57,7 @@ export function createPageEditor(
       EditorView.perLineTextDirection.of(true),
       lineDirections,
       keepComposition,
+      keepNamesInside,
       EditorView.cspNonce.of(document.querySelector<HTMLElement>("script[nonce]")?.nonce ?? ""),
       EditorView.contentAttributes.of({ "aria-label": editorLabel, tabindex: "0" }),
       yCollab(text, awareness, { undoManager }),
