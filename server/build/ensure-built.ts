@@ -16,6 +16,9 @@ const sources = [
   "tsconfig.json",
 ];
 
+/** What file managers and editors leave in a folder. No source is a hidden file. */
+const litter = /^\.|~$|^#.*#$|^(thumbs\.db|ehthumbs\.db|desktop\.ini|icon\r)$/i;
+
 /** Separate processes, because `server` may not import `app` and an up-to-date build should load no bundler. */
 const steps = [
   [createRequire(import.meta.url).resolve("next/dist/bin/next"), "build"],
@@ -41,11 +44,11 @@ export function ensureBuilt(): boolean {
 }
 
 /** Hashes contents, so that changed modification times alone do not trigger a rebuild. */
-function digestOfSources(): string {
+export function digestOfSources(folder = root): string {
   const hash = createHash("sha256");
-  for (const file of sources.flatMap((name) => filesUnder(join(root, name))).sort()) {
+  for (const file of sources.flatMap((name) => filesUnder(join(folder, name))).sort()) {
     hash
-      .update(`${file.slice(root.length)}\0`)
+      .update(`${file.slice(folder.length)}\0`)
       .update(readFileSync(file))
       .update("\0");
   }
@@ -55,5 +58,7 @@ function digestOfSources(): string {
 function filesUnder(path: string): string[] {
   if (!existsSync(path)) return [];
   if (statSync(path).isFile()) return [path];
-  return readdirSync(path).flatMap((name) => filesUnder(join(path, name)));
+  return readdirSync(path)
+    .filter((name) => !litter.test(name))
+    .flatMap((name) => filesUnder(join(path, name)));
 }

@@ -92,8 +92,11 @@ async function main(): Promise<number> {
     return false;
   });
   if (runnable.some(([, { needsBuild }]) => needsBuild === true)) {
-    // Build output goes to stderr: stdout carries only JSON results.
-    const { status } = spawnSync("npm", ["run", "build"], { stdio: ["ignore", process.stderr, "inherit"] });
+    // Build output goes to stderr: stdout carries only JSON results. On Windows, npm needs a shell.
+    const { status } = spawnSync("npm run build", {
+      shell: true,
+      stdio: ["ignore", process.stderr, "inherit"],
+    });
     if (status !== 0) return 2;
   }
   for (const [, { run }] of runnable) await run();

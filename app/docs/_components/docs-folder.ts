@@ -7,5 +7,5 @@ export const docsFolder = join(process.cwd(), "app", "docs");
 export const readDocsFile = (file: string) => readFileSync(join(docsFolder, file), "utf8");
 
 export const imageNames = () =>
-  readdirSync(join(docsFolder, "images")).filter((name) => name.endsWith(".webp"));
+  readdirSync(join(docsFolder, "images")).filter((name) => /^[^.].*\.webp$/.test(name));
 export const readImage = (name: string) => readFileSync(join(docsFolder, "images", name));
