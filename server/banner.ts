@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import { renderUnicodeCompact } from "uqr";
-import { httpOrigin, isLoopbackHost, isWildcardHost, lanAddresses } from "./addresses";
+import { lanAddresses } from "./adapters";
+import { httpOrigin, isLoopbackHost, isWildcardHost } from "./addresses";
 import type { Config } from "./config";
 import type { Tunnel } from "./tunnel";
 

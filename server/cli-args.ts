@@ -1,4 +1,5 @@
 import { parseArgs } from "node:util";
+import { typedPath } from "../lib/cli/typed-values";
 import { err, ok, type Result } from "../lib/kernel/result";
 import { type SettingName, settingTexts } from "../lib/protocol/settings";
 import { isSecret, settingProblem } from "./config";
@@ -25,14 +26,14 @@ export function parseCommandLine(args: readonly string[]): Result<Invocation, st
   for (const name of settingNames) {
     const value = values[flagOf(name)];
     if (typeof value !== "string") continue;
-    const problem = value === "" ? "expected a value" : settingProblem(name, value);
+    const problem = settingProblem(name, value);
     if (problem !== null) return usageError(`--${flagOf(name)}: ${problem}`);
     env[name] = value;
   }
   const [command = "serve", file, ...extra] = positionals;
   if (command === "backup" || command === "restore")
     return file && extra.length === 0
-      ? ok({ command, file, env })
+      ? ok({ command, file: typedPath(file), env })
       : usageError(`${command}: expected one FILE`);
   if (command !== "serve" && command !== "healthy") return usageError(`Unexpected argument '${command}'`);
   if (file !== undefined) return usageError(`Unexpected argument '${file}'`);

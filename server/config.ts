@@ -1,7 +1,12 @@
+import { existsSync } from "node:fs";
+import { isIP } from "node:net";
+import { resolve } from "node:path";
 import { z } from "zod";
+import { typedPath, unquote } from "../lib/cli/typed-values";
 import { err, ok, type Result } from "../lib/kernel/result";
 import type { ClaimReply } from "../lib/protocol/lab/wire";
 import type { SettingName } from "../lib/protocol/settings";
+import { allowedHostOf, nameOf } from "./host-names";
 import { commands } from "./place";
 import type { TurnServer } from "./turn";
 
@@ -16,6 +21,21 @@ const jsonText = z.string().transform((text, context) => {
 
 const number = (low: number, high: number) => z.coerce.number().min(low).max(high);
 
+/** No entry can contain a quotation mark, so all are dropped. */
+const list = z
+  .string()
+  .default("")
+  .transform((text): string[] => text.replace(/["'“”‘’]/g, "").match(/[^\s,;]+/g) ?? []);
+
+/** URL parsers accept quotation marks and asterisks in a host name, but no request can have such a host. */
+const url = (protocol: RegExp) =>
+  z
+    .url({ protocol, abort: true })
+    .refine(
+      (text) => nameOf(new URL(text).host) !== null,
+      "expected a host name without quotation marks or symbols",
+    );
+
 const serverKey = z
   .string()
   .regex(/^[!-~]{12,200}$/, "expected 12 to 200 letters, digits or symbols without spaces")
@@ -24,22 +44,22 @@ const serverKey = z
 /** Every setting, read from the environment variable of its name. */
 const settings = {
   PORT: number(0, 65_535).int().default(3000),
-  HOST: z.string().min(1).default("0.0.0.0"),
-  DATA_DIR: z.string().min(1).default(".data"),
-  REDIS_URL: z.url({ protocol: /^rediss?$/ }).optional(),
-  PEER_URL: z.url({ protocol: /^http$/ }).optional(),
-  PUBLIC_URL: z.url({ protocol: /^https?$/ }).optional(),
-  ALLOWED_HOSTS: z
+  HOST: z
     .string()
-    .default("")
-    .transform((text) => text.split(",").flatMap((name) => name.trim().toLowerCase() || [])),
+    .transform((text) => text.replace(/^\[(.*)\]$/, "$1"))
+    .refine(
+      (host) => isIP(host) !== 0 || /^[\w.-]+$/.test(host),
+      "expected an IP address or host name, without a port",
+    )
+    .default("0.0.0.0"),
+  DATA_DIR: z.string().min(1).transform(typedPath).default(".data"),
+  REDIS_URL: z.url({ protocol: /^rediss?$/ }).optional(),
+  PEER_URL: url(/^http$/).optional(),
+  PUBLIC_URL: url(/^https?$/).optional(),
+  ALLOWED_HOSTS: list,
   TRUST_PROXY: number(0, 9).int().default(0),
   ICE_SERVERS: jsonText.pipe(z.array(z.unknown()).max(8)).default([]),
-  TURN_URL: z
-    .string()
-    .default("")
-    .transform((text) => text.split(",").flatMap((url) => url.trim() || []))
-    .pipe(z.array(z.string().regex(/^turns?:\S+$/, "expected turn:HOST:PORT")).max(8)),
+  TURN_URL: list.pipe(z.array(z.string().regex(/^turns?:\S+$/, "expected turn:HOST:PORT")).max(8)),
   TURN_SECRET: z.string().min(1).optional(),
   LAB_TTL_HOURS: number(0.01, 24 * 90).default(24 * 14),
   CREATE_KEY: serverKey,
@@ -81,9 +101,9 @@ export type Config = {
 /** Reads the settings; the error names each bad one, what was expected, and where help is. */
 export function readConfig(env: Readonly<Record<string, string | undefined>>): Result<Config, string> {
   const given = Object.fromEntries(
-    Object.keys(settings).flatMap((name) =>
-      env[name] === undefined || env[name] === "" ? [] : [[name, env[name]]],
-    ),
+    Object.keys(settings)
+      .map((name) => [name, unquote(env[name] ?? "")] as const)
+      .filter(([, value]) => value !== ""),
   );
   const parsed = settingsSchema.safeParse(given);
   if (!parsed.success) {
@@ -103,7 +123,16 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): R
     "TURN_URL",
     values.TURN_URL.map((urls) => ({ urls, ...credentials })),
   );
-  const warnings = [...ice.refused, ...turn.refused];
+  const warnings = [
+    ...ice.refused,
+    ...turn.refused,
+    ...values.ALLOWED_HOSTS.filter((entry) => allowedHostOf(entry) === null).map(
+      (entry) =>
+        `ALLOWED_HOSTS: ${entry} was skipped. Write a name such as lab.school.example, or *.school.example.`,
+    ),
+    ...literalWarnings(values),
+    ...formerFolderWarnings(env.DATA_DIR, values.DATA_DIR),
+  ];
   if (turn.valid.length > 0 && !turn.valid.some(({ urls }) => /^turns:|=tcp$/i.test(urls)))
     warnings.push("TURN_URL: for networks that block UDP, list the address again with ?transport=tcp.");
   const publicUrl = values.PUBLIC_URL === undefined ? null : new URL(values.PUBLIC_URL);
@@ -115,7 +144,7 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): R
     redisUrl: values.REDIS_URL ?? null,
     peerUrl: values.PEER_URL ?? null,
     publicUrl,
-    allowedHosts: values.ALLOWED_HOSTS,
+    allowedHosts: values.ALLOWED_HOSTS.flatMap((entry) => allowedHostOf(entry) ?? []),
     trustProxy: values.TRUST_PROXY,
     iceServers: ice.valid,
     turn:
@@ -130,6 +159,28 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): R
     metricsKey: values.METRICS_KEY ?? null,
     logLevel: values.LOG_LEVEL,
   });
+}
+
+/** Any quotation mark but an apostrophe inside a word. */
+const quotationMark = /["“”‘]|(?<!\p{L})['’]|['’](?!\p{L})/u;
+
+/** Paths and secrets may contain any character, so a likely mistake in one is used as it is, with a warning. */
+function literalWarnings(values: Settings): readonly string[] {
+  const warnings = (["DATA_DIR", "REDIS_URL", "TURN_SECRET", "CREATE_KEY", "METRICS_KEY"] as const)
+    .filter((name) => quotationMark.test(values[name] ?? ""))
+    .map((name) => `${name} contains a quotation mark, which counts as part of its value.`);
+  const shorthand = /^~[^/\\]+|\$[{A-Za-z_][^/\\]*|%\w+%/.exec(values.DATA_DIR)?.[0];
+  return warnings.concat(
+    shorthand ? `DATA_DIR: ${shorthand} was not expanded, and names a folder as it is.` : [],
+  );
+}
+
+/** Earlier versions took `~` and quotation marks literally, and kept labs in a folder of that name. */
+function formerFolderWarnings(typed: string | undefined, dataDir: string): readonly string[] {
+  if (!typed || resolve(typed) === resolve(dataDir) || !existsSync(resolve(typed))) return [];
+  return [
+    `DATA_DIR: earlier labs may be in ${resolve(typed)}. To keep them, stop Faultline and move its files to ${resolve(dataDir)}.`,
+  ];
 }
 
 /** Shown at start and on the console. */
@@ -147,7 +198,8 @@ export function isSecret(name: string): boolean {
 
 /** Why `value` is invalid for one setting, or null. */
 export function settingProblem(name: SettingName, value: string): string | null {
-  return settings[name].safeParse(value).error?.issues[0]?.message ?? null;
+  if (unquote(value) === "") return "expected a value";
+  return settings[name].safeParse(unquote(value)).error?.issues[0]?.message ?? null;
 }
 
 type IceServer = ClaimReply["iceServers"][number];
@@ -165,7 +217,7 @@ const entrySchema = z.object({
  * to the page's. URLs that only one browser rejects (`stuns:` in Firefox) are filtered out in the tab.
  */
 const address =
-  /^(stuns?|turns?):(?=[^?])(?:\[[\da-f:.]+\]|[^\s/?#@:[\]]+)?(?::(\d+))?(\?transport=(?:udp|tcp))?$/i;
+  /^(stuns?|turns?):(?=[^?])(?:\[[\da-f:.]+\]|[^\s/?#@:[\]"'“”‘’]+)?(?::(\d+))?(\?transport=(?:udp|tcp))?$/i;
 /** Maximum STUN username length (RFC 8489, 14.3). */
 const usernameMax = 509;
 

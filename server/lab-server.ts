@@ -3,14 +3,15 @@ import type { AddressInfo } from "node:net";
 import type { LabCode } from "../lib/protocol/ids";
 import { planes } from "../lib/protocol/lab/wire";
 import { lessonNamed } from "../lib/teaching/lesson/bundled/all";
-import { createHostPolicy, originsOf } from "./addresses";
+import { originsOf } from "./addresses";
 import { createBots } from "./bots/bots";
 import type { LessonLookup } from "./catalogue";
 import { createServerClock, type ServerClock } from "./clock";
 import type { Config } from "./config";
 import { servePlanes } from "./gateway/planes";
 import { serveRoomCheck } from "./gateway/room-check";
-import { createSocketServer, endConnections } from "./gateway/socket-server";
+import { countConnections, createSocketServer, endConnections } from "./gateway/socket-server";
+import { createHostPolicy } from "./host-policy";
 import { labRoutes } from "./http/api";
 import { createRequestDispatcher, type PageHandler } from "./http/dispatcher";
 import { createStoreProbe, healthRoutes } from "./http/health";
@@ -45,6 +46,7 @@ export type LabServerOptions = {
   readonly version: string;
   /** `lab` is set if the error belongs to one. */
   readonly onError: (error: unknown, place: string, lab?: LabCode) => void;
+  readonly onWarning?: (message: string) => void;
   readonly onLifecycle?: LabsOptions["onLifecycle"];
   /** Lets tests supply their own lessons. */
   readonly lessonNamed?: LessonLookup;
@@ -62,7 +64,7 @@ const proxyIdleMs = 150_000;
 export async function startLabServer(options: LabServerOptions): Promise<LabServer> {
   const { config, store, dev, version } = options;
   const metrics = createMetrics();
-  const hosts = createHostPolicy(config);
+  const hosts = createHostPolicy(config, options.onWarning);
   const rateLimits = createRateLimits(config.labsPerHour);
   const onError = (place: string) => (error: unknown, lab?: LabCode) => {
     metrics.count("faultline_errors_total", { place });
@@ -79,6 +81,8 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
   const botHttp = createServer((_, response) => response.writeHead(404).end());
   const isMultiServer = options.join !== undefined;
   const io = createSocketServer(http, botHttp, { hosts, metrics, isOpen, isMultiServer });
+  const tunnelHost = config.isTunnelDown && config.publicUrl?.host;
+  const tunnelConnections = tunnelHost ? countConnections(io, tunnelHost) : null;
   // Bind first, so that a second server started by mistake fails before it touches the labs.
   const port = await listen(http, config);
   const member = await options.join?.({
@@ -136,6 +140,7 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
         rateLimits,
         metrics,
         port,
+        tunnelConnections,
         lessonNamed: options.lessonNamed ?? lessonNamed,
       }),
       ...healthRoutes({ version, config, hosts, metrics, store, rateLimits, notReady }),

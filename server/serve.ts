@@ -58,6 +58,7 @@ async function start(given: Config, { dev, version, hasTunnel }: ServeOptions): 
     dev,
     version,
     onError: (err, place, lab) => log.error({ err, place, lab }, "unexpected error"),
+    onWarning: (message) => log.warn(message),
     onLifecycle: (event, lab) => log.info({ lab }, event),
   });
   const stun = await startStun({ port: server.port, host: stunHost(config) }).catch((error: unknown) => {
@@ -68,6 +69,7 @@ async function start(given: Config, { dev, version, hasTunnel }: ServeOptions): 
   close = () => Promise.all([server.close(), stun?.close()]);
   const local = await localOrigin({ host: config.host, port: server.port });
   server.setPages(pages);
+  tunnel?.watch();
   return showBanner(config, server.port, local, tunnel);
 }
 

@@ -2,10 +2,13 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { createInterface } from "node:readline";
+import { tunnelCapacityText, tunnelDomain } from "../lib/protocol/tunnel";
 import type { Config } from "./config";
 import { checkPortIsFree } from "./local-address";
 import { newSecret } from "./secrets";
 import { codeOf } from "./start-error";
+import { waitUntilPublished } from "./tunnel-dns";
+import { print, TunnelStatus } from "./tunnel-status";
 
 const host = "127.0.0.1";
 const connectWithinMs = 60_000;
@@ -23,9 +26,6 @@ const logged = {
   dropped: /Lost connection with the edge|Retrying connection/,
 };
 
-const restartAdvice =
-  "pause the class, restart Faultline and open the new link. Your labs and results are kept, but students must join again at the new address, without their sites' data. Once they have, resume, press Restart act and remove the absent students. Without a lesson, start a new lab.";
-
 const installCommands: Partial<Record<NodeJS.Platform, string>> = {
   darwin: "brew install cloudflared",
   win32: "winget install --id Cloudflare.cloudflared",
@@ -36,13 +36,19 @@ export type Tunnel = {
   readonly config: Config;
   readonly teachingLink: (local: string) => string;
   readonly instructions: (local: string) => string;
+  /** Starts probing the public address. Call it once the server listens. */
+  readonly watch: () => void;
 };
 
-/** Opens a Cloudflare quick tunnel, which lasts until `stopping` or exit, and returns the settings to serve it with. */
-export async function openTunnel(given: Config, stopping: AbortSignal): Promise<Tunnel> {
+/**
+ * Opens a Cloudflare quick tunnel, which lasts until `stopping` or exit, and returns the settings to serve it with.
+ * It resolves only once the address is safe to look up, so no QR code can show it sooner.
+ */
+export async function openTunnel(given: Config, stopping: AbortSignal, dnsPort = 53): Promise<Tunnel> {
   const port = await checkPort(given.port);
   print("Opening a tunnel with cloudflared …");
-  const entrance = await runCloudflared(port, stopping);
+  const { publicUrl, status, ended } = await runCloudflared(port, stopping, dnsPort);
+  const entrance = { publicUrl, isTunnelDown: status.isDown };
   const createKey = given.createKey ?? newSecret();
   const warnings = given.warnings.concat(given.publicUrl ? "PUBLIC_URL is ignored with --tunnel." : []);
   const openTry = given.openTry ?? true;
@@ -56,10 +62,12 @@ export async function openTunnel(given: Config, stopping: AbortSignal): Promise<
   return {
     config: { ...given, ...entrance, host, port, trustProxy: 1, createKey, openTry, warnings },
     teachingLink,
+    watch: () => status.watch(publicUrl, ended),
     instructions: (
       local,
     ) => `  Anyone can open the class's address, and Cloudflare can read the traffic through it.
-  A new address may take a moment to work. If the tunnel drops, this terminal says what to do.
+  ${tunnelCapacityText}
+  Let about 15 phones scan at a time. If the tunnel drops, this terminal says what to do.
 
   ${howToTeach(local)}\n\n`,
   };
@@ -75,11 +83,10 @@ async function checkPort(wanted: number): Promise<number> {
   return port;
 }
 
-/** Resolves to the public address once the tunnel is connected. cloudflared prints it before it tries to connect. */
-function runCloudflared(
-  port: number,
-  stopping: AbortSignal,
-): Promise<Pick<Config, "publicUrl" | "isTunnelDown">> {
+type Cloudflared = { readonly publicUrl: URL; readonly status: TunnelStatus; readonly ended: AbortSignal };
+
+/** Resolves once the tunnel is connected and its name published. cloudflared prints the address before either. */
+function runCloudflared(port: number, stopping: AbortSignal, dnsPort: number): Promise<Cloudflared> {
   const child = spawn("cloudflared", ["tunnel", ...flags, `--url=http://${host}:${port}`], {
     stdio: ["ignore", "ignore", "pipe"],
   });
@@ -87,40 +94,46 @@ function runCloudflared(
   const kill = () => void child.kill("SIGKILL");
   process.once("exit", kill);
   stopping.addEventListener("abort", kill);
-  let phase: "opening" | "connected" | "dropped" = "opening";
+  const closing = new AbortController();
+  const ended = closing.signal;
+  const status = new TunnelStatus();
+  let phase: "connecting" | "publishing" | "open" = "connecting";
   let address: string | undefined;
   let lastLines: string[] = [];
 
   return new Promise((resolve, reject) => {
     const deadline = setTimeout(kill, connectWithinMs);
+    async function publish(publicUrl: URL): Promise<void> {
+      phase = "publishing";
+      clearTimeout(deadline);
+      if (publicUrl.hostname.endsWith(`.${tunnelDomain}`)) {
+        print("Waiting for Cloudflare to publish the address, usually for less than a minute …");
+        await waitUntilPublished(publicUrl.hostname, ended, dnsPort);
+      }
+      phase = "open";
+      resolve({ publicUrl, status, ended });
+    }
     createInterface(child.stderr).on("line", (line) => {
       if (stopping.aborted) return;
       lastLines = [...lastLines.slice(-2), line];
       address ??= logged.address.exec(line)?.[1];
       if (address !== undefined && logged.connected.test(line)) {
-        if (phase === "dropped") print("The tunnel is back, at the same address.");
-        phase = "connected";
-        clearTimeout(deadline);
-        resolve({ publicUrl: new URL(address), isTunnelDown: () => phase === "dropped" });
-      } else if (phase === "connected" && logged.dropped.test(line)) {
-        phase = "dropped";
-        print(
-          `The tunnel has dropped. Check your internet connection. If it is not back in a minute, ${restartAdvice}`,
-        );
-      }
+        if (phase !== "connecting") status.onConnected();
+        else publish(new URL(address)).catch((error) => stopping.aborted || reject(error));
+      } else if (phase !== "connecting" && logged.dropped.test(line)) status.onDropped();
     });
     child.on("error", (error) => reject(codeOf(error) === "ENOENT" ? new Error(installAdvice()) : error));
     child.on("close", () => {
       clearTimeout(deadline);
+      closing.abort();
       process.off("exit", kill);
       if (stopping.aborted) return;
       const output = ["cloudflared's last output:", ...lastLines].join("\n    ");
-      if (phase === "opening")
+      if (phase === "open") status.onClosed(output);
+      else
         reject(
           new Error(`the tunnel did not open. It needs the internet, and outgoing TCP port 7844. ${output}`),
         );
-      else print(`The tunnel has closed. To go on, ${restartAdvice}\n  ${output}`);
-      phase = "dropped";
     });
   });
 }
@@ -128,8 +141,4 @@ function runCloudflared(
 function installAdvice(): string {
   const command = installCommands[process.platform];
   return `--tunnel needs the program cloudflared. Install it ${command ? `with \`${command}\` or ` : ""}from https://github.com/cloudflare/cloudflared/releases, then try again in a new terminal.`;
-}
-
-function print(text: string): void {
-  process.stdout.write(`  ${text}\n`);
 }

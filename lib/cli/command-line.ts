@@ -12,10 +12,11 @@ import { bundledLessons, lessonNamed } from "../teaching/lesson/bundled/all";
 import { parseLessonYaml } from "../teaching/lesson/files/lesson-yaml";
 import { lessonOf } from "../teaching/lesson/read";
 import type { Lesson } from "../teaching/lesson/schema";
+import { typedPath } from "./typed-values";
 
 /** Resolves a path against the caller's directory (INIT_CWD), since npm runs scripts in the project root. */
 export function pathOf(file: string): string {
-  return resolve(process.env.INIT_CWD ?? ".", file);
+  return resolve(process.env.INIT_CWD ?? ".", typedPath(file));
 }
 
 /** Reads a text file, decompressing gzip even if it is truncated. Errors are user-facing. */

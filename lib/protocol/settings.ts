@@ -13,7 +13,7 @@ export const settingTexts = {
   PUBLIC_URL:
     "The URL in students' links, e.g. `https://lab.school.example`. It cannot have a path: the server needs its own host name. Default: the console's address, or a LAN address in place of localhost.",
   ALLOWED_HOSTS:
-    "Additional host names to accept, separated by commas. IP addresses, localhost, this machine's name and local domains (.local, .lan …) are always accepted.",
+    "Additional host names to accept, separated by commas. `*.school.example` covers a whole domain. IP addresses, localhost, this machine's name and local domains (.local, .lan …) are always accepted.",
   TRUST_PROXY:
     "Number of reverse proxies in front of the server. Rate limits and links then use X-Forwarded-For and X-Forwarded-Proto. Default 0, which ignores those headers.",
   ICE_SERVERS:

@@ -1,12 +1,12 @@
 import type { Server as HttpServer } from "node:http";
-import { Server } from "socket.io";
+import { Server, type Socket } from "socket.io";
 import { Decoder } from "socket.io-parser";
 import { RelayDecoder, RelayEncoder } from "../../lib/cluster/net/relay-parser";
 import { nestsDeeper } from "../../lib/kernel/json";
 import { roomCheckPlane } from "../../lib/protocol/lab/room-check";
 import { planes, socketPath } from "../../lib/protocol/lab/wire";
 import { limits } from "../../lib/protocol/limits";
-import type { HostPolicy } from "../addresses";
+import type { HostPolicy } from "../host-policy";
 import type { Metrics } from "../metrics";
 
 /** Attaches Socket.IO to both HTTP servers. Connections are refused while `isOpen` returns false. */
@@ -49,6 +49,19 @@ export function createSocketServer(
     http,
     isMultiServer ? { pingInterval: 500, pingTimeout: 1800 } : { pingInterval: 3000, pingTimeout: 4000 },
   );
+}
+
+/** Returns a function that counts the open connections made under `host`. Each holds a WebSocket or a long poll. */
+export function countConnections(io: Server, host: string): () => number {
+  let open = 0;
+  io.engine.on("connection", (connection: Socket["conn"]) => {
+    if (connection.request.headers.host !== host) return;
+    open += 1;
+    connection.once("close", () => {
+      open -= 1;
+    });
+  });
+  return () => open;
 }
 
 /** Closes the transports. If the server closed the namespaces instead, Socket.IO's clients would not reconnect. */

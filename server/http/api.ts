@@ -8,7 +8,7 @@ import { type SeatAssignment, seedOf } from "../../lib/protocol/lab/seat";
 import type { LabSnapshot } from "../../lib/protocol/lab/snapshot";
 import { claimRequestSchema } from "../../lib/protocol/lab/wire";
 import type { TraceHeader } from "../../lib/protocol/trace";
-import { joinUrls } from "../addresses";
+import { adaptersOf, joinUrls } from "../addresses";
 import { apiError } from "../api-error";
 import { formatProblem } from "../catalogue";
 import { publicUrlWarnings } from "../config";
@@ -33,6 +33,8 @@ type ApiOptions = CreationOptions & {
   readonly store: LabStore;
   /** Port that this server listens on, for the built-in STUN responder. */
   readonly port: number;
+  /** Counts the connections of all labs through the tunnel. Null without one. */
+  readonly tunnelConnections: (() => number) | null;
 };
 
 /** The public HTTP API for labs. */
@@ -108,8 +110,10 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
         sendJson(response, 200, {
           ...publicState(lab.snapshot()),
           joinUrls: urls,
+          joinAdapters: adaptersOf(urls),
           joinWarning,
           isTunnelDown,
+          tunnelConnections: options.tunnelConnections?.(),
         });
       }),
     },

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { HostPolicy } from "../addresses";
 import { apiError } from "../api-error";
+import { type HostPolicy, proxyRemedy } from "../host-policy";
 import type { Metrics } from "../metrics";
 import { publicStoreMessage } from "../start-error";
 import { sendError } from "./respond";
@@ -52,7 +52,10 @@ export function createRequestDispatcher(options: {
     }
     const nonce = setSecurityHeaders(request, response, options);
     if (isMutation && !hosts.isSameOrigin(headers.origin, headers.host)) {
-      return sendError(response, apiError("FORBIDDEN", "Cross-origin requests are not allowed."));
+      return sendError(
+        response,
+        apiError("FORBIDDEN", `Cross-origin requests are not allowed. ${proxyRemedy}`),
+      );
     }
     if (api !== null && (await api(request, response))) {
       metrics.count("faultline_requests_total", { status: String(response.statusCode) });

@@ -1,6 +1,6 @@
 import { monitorEventLoopDelay } from "node:perf_hooks";
-import type { HostPolicy } from "../addresses";
 import type { Config } from "../config";
+import type { HostPolicy } from "../host-policy";
 import type { Metrics } from "../metrics";
 import type { RateLimits } from "../rate-limits";
 import { publicStoreMessage } from "../start-error";

@@ -1,4 +1,5 @@
 import { expect, test } from "@playwright/test";
+import { lanAddresses } from "../../server/adapters";
 import { command, createLab, lessonReport, startLabServer } from "./lab-server";
 import { openSeat, putUntilOk, type Tab } from "./tabs";
 
@@ -22,6 +23,20 @@ test("console and projector follow a change of the server's address", async ({ c
     }
     host = "192.0.2.2";
     for (const page of context.pages()) await expect(page.locator("body")).toContainText(host);
+  } finally {
+    await server.close();
+  }
+});
+
+test("the console names the adapter behind each address", async ({ page }) => {
+  const [best] = lanAddresses();
+  test.skip(best === undefined, "this machine has no network address");
+  const server = await startLabServer();
+  try {
+    await page.goto((await createLab(server, { lesson: "hands-on" })).consoleUrl);
+    await page.getByText("Use another address").click();
+    const options = page.getByLabel("Address for students").getByRole("option");
+    await expect(options.first()).toHaveText(`${best?.address}:${server.port} (${best?.label})`);
   } finally {
     await server.close();
   }

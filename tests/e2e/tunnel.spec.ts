@@ -1,6 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { type Browser, test as base, expect, type Page } from "@playwright/test";
+import { io } from "socket.io-client";
+import { socketPath } from "../../lib/protocol/lab/wire";
 import { hasNginx, startNginx } from "../server/proxies";
 import { cloudflaredLog, writeFakeCloudflared } from "../support/fake-cloudflared";
 import { headlessShell } from "../support/find-chromium";
@@ -9,7 +11,14 @@ import { hasProgram } from "../support/programs";
 import { command, type LabServer, startLabServer } from "./lab-server";
 import { openSeat, primaryOf, putUntilOk, type Tab, until, waitForMesh } from "./tabs";
 
-type Tunnel = { readonly server: LabServer; readonly publicUrl: string; readonly pid: number };
+type Tunnel = {
+  readonly server: LabServer;
+  readonly publicUrl: string;
+  readonly pid: number;
+  readonly cutSilently: () => Promise<void>;
+};
+
+const fakeHosts = new URL("../support/fake-hosts.js", import.meta.url);
 
 /** nginx plays the tunnel: it terminates TLS, and reports every visitor at the campus's public address. */
 const test = base.extend<{ tunnel: Tunnel }>({
@@ -22,15 +31,21 @@ const test = base.extend<{ tunnel: Tunnel }>({
     const publicUrl = `https://tunnel.example:${port}`;
     const folder = testInfo.outputPath("bin");
     writeFakeCloudflared(folder, [...cloudflaredLog.created(publicUrl), cloudflaredLog.connected], "stay");
-    const server = await startLabServer({ PATH: folder }, "dist/main.js", ["--tunnel"]);
+    const server = await startLabServer(
+      { PATH: folder, NODE_EXTRA_CA_CERTS: certificate, NODE_OPTIONS: `--import=${fakeHosts}` },
+      "dist/main.js",
+      ["--tunnel"],
+    );
     const proxy = await startNginx("nginx.conf", {
       "127.0.0.1:3000": `127.0.0.1:${server.port}`,
       "location /": `listen 127.0.0.1:${port} ssl http2; ssl_certificate "${certificate}"; ssl_certificate_key "${key}"; location /`,
       $proxy_add_x_forwarded_for: "198.51.100.7",
     });
     const { pid } = JSON.parse(readFileSync(`${folder}/started.json`, "utf8"));
-    await use({ server, publicUrl, pid });
-    await proxy.stop();
+    let stopped: Promise<void> | undefined;
+    const cutSilently = () => (stopped ??= proxy.stop());
+    await use({ server, publicUrl, pid, cutSilently });
+    await cutSilently();
     await server.kill("SIGTERM");
     await server.close();
     await expect(() => expect(() => process.kill(pid, 0)).toThrow()).toPass();
@@ -131,6 +146,60 @@ test("the pages withdraw the address of a tunnel that has closed", async ({ page
   }
   await page.goto(`${tunnel.server.origin}/check`);
   await expect(page.getByText("The tunnel is down.")).toBeVisible();
+});
+
+async function startLesson(page: Page, server: LabServer) {
+  await page.goto(keyLink(server));
+  await page.getByRole("button", { name: /Failover, hands on/ }).click();
+  await page.waitForURL(/console/, { waitUntil: "commit" });
+  const [, code = "", key = ""] = /console\/(\w+)#key=(.+)/.exec(page.url()) ?? [];
+  return { code, key };
+}
+
+test("a silent drop in an act is noticed, and not blamed on the phones", async ({
+  browser,
+  page,
+  tunnel,
+}) => {
+  await expect.poll(tunnel.server.stdout, { timeout: 30_000 }).toContain("Looked up tunnel.example");
+  const lab = await startLesson(page, tunnel.server);
+  const tabs: Tab[] = [];
+  for (let n = 0; n < 3; n += 1)
+    tabs.push(await openSeat(await isolatedPhone(browser), `${tunnel.publicUrl}/lab/${lab.code}`));
+  await command(tunnel.server, lab, { do: "next" });
+  await waitForMesh(tabs, "relay");
+  await command(tunnel.server, lab, { do: "next" });
+
+  await tunnel.cutSilently();
+  await expect(page.getByText("The tunnel is down, so phones cannot")).toBeVisible({ timeout: 60_000 });
+  expect(tunnel.server.stdout()).toContain("The tunnel has dropped");
+  await expect(page.getByText("Our lab server has lost contact with you")).toBeVisible();
+  await expect(page.getByText(/unlock (your|their) phone/i)).toHaveCount(0);
+});
+
+test("the console warns before the class fills the tunnel", async ({
+  page,
+  tunnel: { server, publicUrl },
+}) => {
+  const { code } = await startLesson(page, server);
+  const sockets = Array.from({ length: 120 }, () =>
+    io(server.origin, {
+      path: socketPath,
+      transports: ["websocket"],
+      forceNew: true,
+      extraHeaders: { host: new URL(publicUrl).host },
+    }),
+  );
+  const warning = page.getByText("The tunnel is getting full.");
+  try {
+    await expect(warning).toBeVisible({ timeout: 30_000 });
+    // The console and its projector are on this computer, and do not count.
+    const state = await (await fetch(`${server.origin}/api/labs/${code}`)).json();
+    expect(state.tunnelConnections).toBe(120);
+  } finally {
+    for (const socket of sockets) socket.close();
+  }
+  await expect(warning).toBeHidden({ timeout: 30_000 });
 });
 
 test("a link that was pasted as the key also serves the next lab", async ({ page, tunnel }) => {

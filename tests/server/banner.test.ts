@@ -1,7 +1,7 @@
 import { networkInterfaces } from "node:os";
 import { resolve } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
-import { lanAddresses } from "../../server/addresses";
+import { lanAddresses } from "../../server/adapters";
 import { bannerText, showBanner } from "../../server/banner";
 import { readConfig } from "../../server/config";
 
@@ -24,6 +24,20 @@ test("Wi-Fi ranks above the virtual adapters of Windows", () => {
     "Wi-Fi": adapter("10.4.0.9"),
   });
   expect(lanAddresses()[0]?.label).toBe("Wi-Fi");
+});
+
+test.each([
+  ["NordLynx", "10.5.0.2", "00:00:00:00:00:00", "Wi-Fi", "10.20.1.14"],
+  ["Ethernet 3", "10.99.0.7", "00:05:9a:3c:7a:00", "Wi-Fi", "10.20.1.14"],
+  ["Ethernet", "192.168.7.2", "54:a1:b2:00:00:01", "WLAN", "203.0.113.9"],
+  ["Ethernet 2", "10.99.0.7", "54:a1:b2:00:00:01", "Ethernet", "203.0.113.9"],
+  ["Ethernet", "10.99.0.7", "02:12:34:00:00:01", "Ethernet 4", "10.20.1.14"],
+  ["Campus", "192.168.7.2", "54:a1:b2:00:00:01", "Ethernet 2", "100.70.1.14"],
+  ["en-office", "192.168.7.2", "00:00:00:00:00:00", "wlp2s0", "10.20.1.14"],
+  ["Acme", "10.5.0.2", "00:ff:12:34:56:78", "Беспроводная сеть", "203.0.113.9"],
+])("a VPN called %s (%s, %s) ranks below %s", (vpn, vpnAddress, mac, real, address) => {
+  vi.mocked(networkInterfaces).mockReturnValue({ [vpn]: adapter(vpnAddress, mac), [real]: adapter(address) });
+  expect(lanAddresses()[0]).toEqual({ address, label: real });
 });
 
 test("the terminal prints one new QR code when the address changes", () => {

@@ -18,7 +18,7 @@ export type ServerAddress = Pick<TestServer, "origin"> & {
 };
 
 export async function startServer(
-  options: Partial<Pick<LabServerOptions, "store" | "join" | "clock">> & {
+  options: Partial<Pick<LabServerOptions, "store" | "join" | "clock" | "onWarning">> & {
     readonly config?: Partial<Config>;
   } = {},
 ): Promise<TestServer> {

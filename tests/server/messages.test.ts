@@ -9,7 +9,7 @@ import { noFaults } from "../../lib/protocol/faults";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { View } from "../../lib/protocol/view";
 import { bundledScenarios } from "../../lib/simulator/scenario/bundled/all";
-import { rankAddresses } from "../../server/addresses";
+import { rankAddresses } from "../../server/adapters";
 import { planLab } from "../../server/catalogue";
 import { helpText } from "../../server/cli-args";
 import { readConfig } from "../../server/config";

@@ -10,7 +10,7 @@ import {
   roomCheckPlane,
 } from "../../lib/protocol/lab/room-check";
 import { socketPath } from "../../lib/protocol/lab/wire";
-import { lanAddresses } from "../../server/addresses";
+import { lanAddresses } from "../../server/adapters";
 import { networkOf, remoteAddressOf, serveRoomCheck } from "../../server/gateway/room-check";
 import { createMetrics } from "../../server/metrics";
 import { counterValue, startServer, type TestServer, until } from "./harness";

@@ -1,6 +1,6 @@
 import { createSocket } from "node:dgram";
 import { afterEach, expect, test, vi } from "vitest";
-import { lanAddresses } from "@/server/addresses";
+import { lanAddresses } from "@/server/adapters";
 import { readConfig } from "@/server/config";
 import { iceServersOf, type Stun, startStun, stunHost } from "@/server/stun";
 import { canBind } from "../support/loopback";

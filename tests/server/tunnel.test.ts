@@ -6,6 +6,7 @@ import { originsOf } from "../../server/addresses";
 import { readConfig } from "../../server/config";
 import { openTunnel } from "../../server/tunnel";
 import { cloudflaredLog, writeFakeCloudflared } from "../support/fake-cloudflared";
+import { startFakeDns } from "../support/fake-dns";
 import { startServer } from "./harness";
 
 const { connected, retrying } = cloudflaredLog;
@@ -24,15 +25,16 @@ beforeEach(() => {
 afterEach(() => {
   stopping.abort();
   vi.unstubAllEnvs();
+  vi.unstubAllGlobals();
   vi.restoreAllMocks();
   vi.useRealTimers();
   rmSync(folder, { recursive: true });
 });
 
-function open(env: Record<string, string> = {}) {
+function open(env: Record<string, string> = {}, dnsPort = 0) {
   const config = readConfig({ PORT: "0", ...env });
   if (!config.ok) throw new Error(config.error);
-  return openTunnel(config.value, stopping.signal);
+  return openTunnel(config.value, stopping.signal, dnsPort);
 }
 
 test("a missing cloudflared is explained", async () => {
@@ -54,6 +56,7 @@ describe.skipIf(process.platform === "win32")("with a stand-in", () => {
     expect(config.publicUrl?.host).toBe("four-words.example");
     expect(teachingLink(local)).toBe(`${local}/#create-key=${config.createKey}`);
     expect(instructions(local)).toContain(teachingLink(local));
+    expect(instructions(local)).toContain("80 students");
     const { pid, args } = JSON.parse(readFileSync(join(folder, "started.json"), "utf8"));
     expect(args).toContain(`--url=http://127.0.0.1:${config.port}`);
     stopping.abort();
@@ -92,6 +95,93 @@ describe.skipIf(process.platform === "win32")("with a stand-in", () => {
     await expect.poll(printed).toContain(news);
     const origins = originsOf(config, { host: "localhost:3000", isSecure: false });
     expect(origins.includes("https://four-words.example")).toBe(isOffered);
+  });
+
+  describe("a new name", () => {
+    const name = "four-words.trycloudflare.com";
+
+    /** Opens a tunnel, and returns once the name server has been asked twice. */
+    async function openUnpublished(state: "missing" | "intercepted") {
+      const dns = await startFakeDns();
+      dns.state = state;
+      writeFakeCloudflared(folder, [...cloudflaredLog.created(`https://${name}`), connected], "stay");
+      vi.useFakeTimers({ toFake: ["performance"] });
+      const onSettled = vi.fn();
+      const opening = open({}, dns.port);
+      opening.then(onSettled, onSettled);
+      const lookups = () => dns.queries.filter((query) => query.name === name);
+      await expect.poll(() => lookups().length > 1 || onSettled.mock.calls.length > 0).toBe(true);
+      expect(onSettled).not.toHaveBeenCalled();
+      return { dns, opening, lookups };
+    }
+
+    test("is held back until it is published, and no resolver is asked to look for it", async () => {
+      const { dns, opening, lookups } = await openUnpublished("missing");
+      expect(printed()).not.toContain(name);
+      dns.state = "published";
+      expect((await opening).config.publicUrl?.host).toBe(name);
+      expect(lookups().filter(({ isRecursive }) => isRecursive)).toEqual([]);
+    });
+
+    test("is held back for 40 s if the network keeps its name servers out of reach", async () => {
+      const { opening } = await openUnpublished("intercepted");
+      vi.advanceTimersByTime(40_000);
+      expect((await opening).config.publicUrl?.host).toBe(name);
+    });
+
+    test("that is never published fails the start", async () => {
+      const { opening } = await openUnpublished("missing");
+      vi.advanceTimersByTime(180_000);
+      await expect(opening).rejects.toThrow("has not published");
+    });
+
+    test("is not waited for once cloudflared has ended", async () => {
+      const { opening } = await openUnpublished("missing");
+      process.kill(JSON.parse(readFileSync(join(folder, "started.json"), "utf8")).pid);
+      await expect(opening).rejects.toThrow("did not open");
+    });
+  });
+
+  describe("while cloudflared logs nothing", () => {
+    const silence = () => new Promise<Response>(() => {});
+    const status = (code: number) => async () => new Response(null, { status: code });
+
+    async function watch() {
+      writeFakeCloudflared(folder, [...created, connected], "stay");
+      const tunnel = await open();
+      vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+      tunnel.watch();
+      return async function isDownAfter(ms: number, answer: () => Promise<Response>) {
+        vi.stubGlobal("fetch", answer);
+        await vi.advanceTimersByTimeAsync(ms);
+        return tunnel.config.isTunnelDown?.();
+      };
+    }
+
+    test.each([
+      ["no answer", silence],
+      ["Cloudflare's error page", status(530)],
+    ])("%s is noticed as a drop, and so is the return", async (_, failure) => {
+      const isDownAfter = await watch();
+      expect(await isDownAfter(5_000, status(200))).toBe(false);
+      expect(await isDownAfter(20_000, failure)).toBe(true);
+      expect(await isDownAfter(5_000, status(200))).toBe(false);
+      expect(printed().match(/(?<=The tunnel )\w+ \w+/g)).toEqual(["has dropped", "is back"]);
+    });
+
+    test("neither one lost probe nor a full tunnel is a drop", async () => {
+      const isDownAfter = await watch();
+      await isDownAfter(5_000, status(200));
+      await isDownAfter(5_000, silence);
+      await isDownAfter(60_000, status(429));
+      expect(printed()).not.toContain("The tunnel");
+    });
+
+    test("an address that this computer could never open is reported once, and still offered", async () => {
+      const isDownAfter = await watch();
+      expect(await isDownAfter(60_000, () => Promise.reject(new Error("ENOTFOUND")))).toBe(false);
+      expect(printed().match(/cannot open the class's address/g)).toHaveLength(1);
+    });
   });
 
   test("a drop, a recovery and the end are each reported once", async () => {

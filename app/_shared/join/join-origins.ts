@@ -6,7 +6,10 @@ import { originOf, reachableOrigin } from "./join-url";
 type JoinOrigins = {
   readonly current: readonly string[];
   readonly seen: readonly string[];
+  /** The network adapter behind each origin that has one. */
+  readonly adapters?: Readonly<Record<string, string>> | undefined;
   readonly warning?: string | undefined;
+  readonly tunnelConnections?: number | undefined;
   readonly isTunnelDown?: boolean | undefined;
 };
 
@@ -27,11 +30,13 @@ export function useJoinOrigins(code: string): JoinOrigins {
       timer = setTimeout(refresh, refreshMs);
       if (!found.ok) return;
       const current = (found.value.joinUrls ?? []).flatMap((url) => originOf(url) ?? []);
-      const { joinWarning: warning, isTunnelDown } = found.value;
+      const { joinAdapters: adapters, joinWarning: warning, isTunnelDown, tunnelConnections } = found.value;
       setOrigins(({ seen }) => ({
         current,
+        adapters,
         warning,
         isTunnelDown,
+        tunnelConnections,
         seen: [...new Set([...seen, ...current])],
       }));
     }

@@ -54,7 +54,9 @@ function postLab(path: string, key: string, body: object): Promise<Result<Create
 const publicSchema = z.object({
   code: z.string(),
   joinUrls: z.optional(z.array(z.string())),
+  joinAdapters: z.optional(z.record(z.string(), z.string())),
   joinWarning: z.optional(z.string()),
+  tunnelConnections: z.optional(z.number()),
   isTunnelDown: z.optional(z.boolean()),
 });
 

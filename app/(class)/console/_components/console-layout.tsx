@@ -2,7 +2,6 @@
 import { useCallback, useEffect, useMemo, useState } from "react";
 import { type RunCommands, useCommands } from "@/app/_shared/fault-controls/commands";
 import type { MapSelection } from "@/app/_shared/fault-controls/fault-map";
-import { tunnelDownText } from "@/app/_shared/join/join-origins";
 import { shownPods } from "@/app/_shared/lab/shown-pods";
 import { usePresenterKeys } from "@/app/_shared/lesson-controls/next";
 import { useLessonSteps } from "@/app/_shared/lesson-controls/use-lesson-steps";
@@ -23,6 +22,7 @@ import { OpenLabConsole } from "./open-lab-console";
 import { SeatRequests } from "./seat-requests";
 import { SlowPhoneNotice } from "./slow-phone-notice";
 import { StudentTextButton } from "./student-text";
+import { TunnelNotice } from "./tunnel-notice";
 
 const mapMargins = { top: 2, right: 1.5, bottom: 1.5, left: 1.5 };
 
@@ -115,12 +115,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
   const status = (
     <>
       {statusLine}
-      {address.isTunnelDown && (
-        <p role="alert" className="mt-1 w-fit rounded-lg bg-line px-2 py-1 text-note">
-          <b className="font-strong">{tunnelDownText}</b> {!lab.frozen && !isLobby && "Pause the class. "}The
-          terminal says what to do.
-        </p>
-      )}
+      <TunnelNotice address={address} isPlaying={!lab.frozen && !isLobby} />
       <LabFullNotice lab={lab} />
       <SlowPhoneNotice lab={lab} />
       <SeatRequests lab={lab} run={run} />

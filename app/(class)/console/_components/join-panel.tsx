@@ -16,8 +16,9 @@ export type JoinAddress = {
   /** The teacher has not chosen an address, so `origin` follows the network. */
   readonly isAutomatic: boolean;
   readonly warning?: string | undefined;
+  readonly tunnelConnections?: number | undefined;
   readonly isTunnelDown?: boolean | undefined;
-  readonly known: readonly string[];
+  readonly known: readonly { readonly value: string; readonly text: string }[];
   readonly picked: string;
   readonly typed: string;
   readonly pick: (choice: string) => void;
@@ -40,8 +41,9 @@ export function useJoinAddress(code: string): JoinAddress {
     origin: picked === otherAddress ? (typedOrigin ?? best) : picked,
     isAutomatic: picked !== choice,
     warning: origins.warning,
+    tunnelConnections: origins.tunnelConnections,
     isTunnelDown: origins.isTunnelDown,
-    known,
+    known: known.map((value) => ({ value, text: addressText(value, origins.adapters?.[value]) })),
     picked,
     typed,
     pick: setChoice,
@@ -97,10 +99,7 @@ export function JoinPanel({ code, address }: JoinProps) {
             label="Address for students"
             value={address.picked}
             onChange={(event) => address.pick(event.target.value)}
-            options={[
-              ...address.known.map((value) => ({ value, text: addressText(value) })),
-              { value: otherAddress, text: "another address…" },
-            ]}
+            options={[...address.known, { value: otherAddress, text: "another address…" }]}
           />
           {address.picked === otherAddress && (
             <TextField
@@ -145,8 +144,9 @@ export function StudentTabLink({ code, address, className }: JoinProps & { reado
   );
 }
 
-function addressText(origin: string): string {
-  return isLoopback(origin) ? `${displayUrl(origin)} (this computer only)` : displayUrl(origin);
+function addressText(origin: string, adapter: string | undefined): string {
+  const note = isLoopback(origin) ? "this computer only" : adapter;
+  return note === undefined ? displayUrl(origin) : `${displayUrl(origin)} (${note})`;
 }
 
 function CopyButton({ text }: { readonly text: string }) {

@@ -2,6 +2,7 @@ import { isLoopback } from "@/app/_shared/join/join-url";
 import type { FeedbackLine } from "@/app/_shared/phone/feedback";
 import { formatDuration } from "@/lib/protocol/format";
 import type { PathMeasurement, Room } from "@/lib/protocol/lab/room-check";
+import { tunnelDomain } from "@/lib/protocol/tunnel";
 
 type Row = { readonly icon: FeedbackLine["icon"]; readonly name: string; readonly value: string };
 type Verdict = {
@@ -108,11 +109,17 @@ function withoutPhones({ origin, isOverdue }: Invitation, hasSeveralTabs: boolea
   return {
     headline: "No phone has arrived.",
     advice: "Does the page fail to load?",
-    detail: origin.startsWith("https:")
-      ? "Sign the phone in to the Wi-Fi. If you use a tunnel, check that it is still running at this address."
-      : "Allow Node.js through the firewall, and “Nearby devices” on Android. If that fails, use a tunnel: npm start -- --tunnel (npm.cmd in PowerShell).",
+    detail: loadingAdvice(origin),
     hasGuide: true,
   };
+}
+
+function loadingAdvice(origin: string): string {
+  if (origin.endsWith(`.${tunnelDomain}`))
+    return `Sign the phone in to the Wi-Fi. If only mobile data works, the Wi-Fi’s DNS may block ${tunnelDomain}, or remember an early “no such name” for 30 minutes. Restart Faultline for a new name.`;
+  return origin.startsWith("https:")
+    ? "Sign the phone in to the Wi-Fi. If you use a tunnel, check that it is still running at this address."
+    : "Allow Node.js through the firewall, and “Nearby devices” on Android. If that fails, use a tunnel: npm start -- --tunnel (npm.cmd in PowerShell).";
 }
 
 /** Word joiners stop a headline from wrapping at the hyphen. */

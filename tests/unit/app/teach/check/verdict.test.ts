@@ -88,6 +88,8 @@ test("three computers, or two phones behind one address, are enough", () => {
 test.each([
   ["http://192.168.1.20:3000", "npm start -- --tunnel"],
   ["https://lab.school.example", "Sign the phone in"],
+  ["https://four-words.trycloudflare.com", "block trycloudflare.com"],
+  ["https://four-words.trycloudflare.com", "30 minutes"],
   ["http://localhost:3000", "Connect this computer to a network"],
 ])("when no phone reaches %s, the advice fits that address", (origin, advice) => {
   const verdict = verdictOf(
