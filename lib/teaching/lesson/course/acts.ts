@@ -91,9 +91,9 @@ export const pausedPrimary: ActInput = {
     { afterMs: 3000, when: { saved: 1, byMs: 8000 }, do: "pause", site: "$leader" },
     // Otherwise the news of its successor would be ahead of the write in its queue.
     { do: "cut", from: "$leader", to: "coordinator" },
-    { afterMs: 7500, ...setPrice("next-branch", "$leader", 12) },
-    // The client gives up after two seconds.
-    { afterMs: 1500, do: "resume", site: "$leader" },
+    { afterMs: 5500, ...setPrice("next-branch", "$leader", 12) },
+    // The client gives up after five seconds.
+    { afterMs: 3500, do: "resume", site: "$leader" },
     { afterMs: 3000, do: "heal" },
   ],
   seeMs: 6000,
