@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 import { existsSync, readFileSync } from "node:fs";
+import { unquote } from "../lib/cli/typed-values";
 import { helpText, parseCommandLine } from "./cli-args";
 import { openInBrowser, userDataFolder } from "./desktop";
 import { commands, isPackage, isPortable, packageVersion, sourceDigestPath } from "./place";
@@ -14,7 +15,7 @@ async function run(args: readonly string[]): Promise<void> {
   }
   const { command, env } = parsed.value;
   Object.assign(process.env, env);
-  if (isPortable) process.env.DATA_DIR ||= userDataFolder();
+  if (isPortable && !unquote(process.env.DATA_DIR ?? "")) process.env.DATA_DIR = userDataFolder();
   switch (command) {
     case "serve":
       return serveBuilt(parsed.value.hasTunnel === true);
@@ -42,7 +43,7 @@ async function run(args: readonly string[]): Promise<void> {
 
 /** Container health check: whether the local server is ready. */
 async function isReady(): Promise<boolean> {
-  return fetch(`http://127.0.0.1:${process.env.PORT || 3000}/readyz`).then(
+  return fetch(`http://127.0.0.1:${unquote(process.env.PORT ?? "") || 3000}/readyz`).then(
     ({ ok }) => ok,
     () => false,
   );

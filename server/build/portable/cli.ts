@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { type Zippable, zipSync } from "fflate";
+import { typedPath } from "../../../lib/cli/typed-values";
 import { manifest, root } from "../../place";
 import { ensureBuilt } from "../ensure-built";
 import { bundleServer } from "../server-bundle";
@@ -41,7 +42,7 @@ const archive = zipSync({
   },
 });
 // npm runs a script in the project's folder, and not in the user's.
-const file = resolve(process.env.INIT_CWD ?? "", target);
+const file = resolve(process.env.INIT_CWD ?? "", typedPath(target));
 try {
   writeFileSync(file, archive);
   process.stdout.write(`Wrote ${file} (${(archive.length / 1e6).toFixed(1)} MB).\n`);
