@@ -19,7 +19,11 @@ const jsonText = z.string().transform((text, context) => {
   }
 });
 
-const number = (low: number, high: number) => z.coerce.number().min(low).max(high);
+const number = (low: number, high: number) =>
+  z.coerce
+    .number({ error: `expected a number from ${low} to ${high}` })
+    .min(low)
+    .max(high);
 
 /** No entry can contain a quotation mark, so all are dropped. */
 const list = z
@@ -28,9 +32,9 @@ const list = z
   .transform((text): string[] => text.replace(/["'“”‘’]/g, "").match(/[^\s,;]+/g) ?? []);
 
 /** URL parsers accept quotation marks and asterisks in a host name, but no request can have such a host. */
-const url = (protocol: RegExp) =>
+const url = (protocol: RegExp, example: string) =>
   z
-    .url({ protocol, abort: true })
+    .url({ protocol, abort: true, error: `expected a URL such as ${example}` })
     .refine(
       (text) => nameOf(new URL(text).host) !== null,
       "expected a host name without quotation marks or symbols",
@@ -54,8 +58,8 @@ const settings = {
     .default("0.0.0.0"),
   DATA_DIR: z.string().min(1).transform(typedPath).default(".data"),
   REDIS_URL: z.url({ protocol: /^rediss?$/ }).optional(),
-  PEER_URL: url(/^http$/).optional(),
-  PUBLIC_URL: url(/^https?$/).optional(),
+  PEER_URL: url(/^http$/, "http://10.0.0.5:3000").optional(),
+  PUBLIC_URL: url(/^https?$/, "https://lab.school.example").optional(),
   ALLOWED_HOSTS: list,
   TRUST_PROXY: number(0, 9).int().default(0),
   ICE_SERVERS: jsonText.pipe(z.array(z.unknown()).max(8)).default([]),

@@ -31,7 +31,9 @@ async function run(args: readonly string[]): Promise<void> {
     case "restore":
       return (await import("./store/backup")).copyLabs(command, parsed.value.file);
     case "healthy":
-      process.exitCode = (await isReady()) ? 0 : 1;
+      if (await isReady()) return;
+      process.stderr.write("No Faultline server is ready on this port.\n");
+      process.exitCode = 1;
       return;
     case "help":
       process.stdout.write(`${helpText()}\n`);

@@ -11,7 +11,7 @@ export function explainStartError(error: unknown, { port, host, dataDir }: Confi
     error instanceof Error ? (error as NodeJS.ErrnoException) : { code: "", message: String(error) };
   switch (code) {
     case "EADDRINUSE":
-      return `Port ${port} is in use: Faultline may already be running. Stop the other program, or choose another port: ${commandWith("PORT", port + 1)}`;
+      return `Port ${port} is in use: Faultline may already be running. Stop the other program. Or choose another port, where your earlier labs open only by their console links: ${commandWith("PORT", port + 1)}`;
     case "EACCES":
     case "EPERM":
       if (!message.startsWith("listen")) return explainStoreError(error, dataDir);
@@ -66,7 +66,7 @@ export function explainStoreError(error: unknown, dataDir: string): string {
     return `The disk containing the data folder ${dataDir} is full: nothing more can be stored. Free some space, and the labs will resume automatically.`;
   if (code === "SQLITE_NO_DRIVER") return `${message}. Install a current Node.js from https://nodejs.org.`;
   if (code === "SQLITE_BUSY")
-    return `Another Faultline server is using the data folder ${dataDir}. Stop it, or give this one a folder of its own: ${commandWith("DATA_DIR", ".data2")}`;
+    return `Another Faultline server is using the data folder ${dataDir}. Its terminal shows its address. Use that server or stop it. A second one would need its own --data-dir and --port.`;
   if (isDamaged(code))
     return `The database in the data folder ${dataDir} is damaged (${message}). Move the folder away to start afresh, or restore a backup.`;
   if (code === "DATA_NEWER")

@@ -5,7 +5,8 @@
 export const settingTexts = {
   PORT: "Port for the web server (TCP) and the built-in STUN responder (UDP). Default 3000; 0 picks a free one.",
   HOST: "Address to listen on. Default 0.0.0.0 (all interfaces). 127.0.0.1 accepts local connections only; behind a local proxy, the STUN responder still listens on all interfaces.",
-  DATA_DIR: "Folder for the database. Default .data. Deleting it deletes all labs.",
+  DATA_DIR:
+    "Folder for the database. Default .data or, with the zip, a folder in the user's profile. Deleting it deletes all labs.",
   REDIS_URL:
     "Shared store for running several servers, e.g. `redis://:PASSWORD@10.0.0.2:6379` (Redis 7 or Valkey, not in cluster mode). Replaces DATA_DIR.",
   PEER_URL:

@@ -10,6 +10,7 @@ import {
   readFileSync,
   rmSync,
   statSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -163,6 +164,9 @@ test("a lecturer unzips it, teaches, downloads it again, backs up and restores",
     },
     context,
   );
+  symlinkSync(join(download("linked"), "faultline.sh"), join(bin, "link"));
+  const PATH = [dirname(node ?? ""), process.env.PATH].join(delimiter);
+  expect(await launch([join(bin, "link"), "--version"], { PATH }).ended).toMatchObject({ status: 0 });
   expect(output).toContain(readFileSync(opened, "utf8"));
   expect(existsSync(join(home, ".local", "share", "faultline", "faultline.db"))).toBe(true);
 });

@@ -1,6 +1,6 @@
 @echo off
 if not exist "%~dp0app\dist\main.js" (
-  echo Extract the whole zip file first: right-click it, and choose Extract All.
+  echo Keep this launcher beside the folder app. If it is still in the zip file, right-click that and choose Extract All.
   goto failed
 )
 for %%p in (node.exe) do if "%%~$PATH:p"=="" goto needs_node

@@ -111,7 +111,7 @@ export function Lobby({ view }: { readonly view: RunningSeat }) {
             aria-hidden="true"
             className="mt-[min(3rem,5dvh)] size-[min(11rem,22*var(--vh))] wide:hidden framed:hidden"
           >
-            <circle r="12" className="pulse-once fill-replica" />
+            <circle r="12" className={view.server === "away" ? "fill-line" : "pulse-once fill-replica"} />
           </svg>
           <Headline
             size="huge"
@@ -131,7 +131,11 @@ export function Lobby({ view }: { readonly view: RunningSeat }) {
         {presentCount === 1
           ? "You are the first one here."
           : `${presentCount} sites have joined${bots === 0 ? "" : `, including ${formatCount(bots, "bot")}`}.`}
-        <small className="block text-base font-normal text-muted">The lesson will start soon.</small>
+        <small className="block text-base font-normal text-muted">
+          {view.server === "away"
+            ? "The lab server is unreachable. Trying again…"
+            : "The lesson will start soon."}
+        </small>
       </p>
     </Frame>
   );

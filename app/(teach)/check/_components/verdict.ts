@@ -119,7 +119,7 @@ function loadingAdvice(origin: string): string {
     return `Sign the phone in to the Wi-Fi. If only mobile data works, the Wi-Fi’s DNS may block ${tunnelDomain}, or remember an early “no such name” for 30 minutes. Restart Faultline for a new name.`;
   return origin.startsWith("https:")
     ? "Sign the phone in to the Wi-Fi. If you use a tunnel, check that it is still running at this address."
-    : "Allow Node.js through the firewall, and “Nearby devices” on Android. If that fails, use a tunnel: npm start -- --tunnel (npm.cmd in PowerShell).";
+    : "Allow Node.js through the firewall, and “Nearby devices” on Android. If that fails, start Faultline with --tunnel, as the manual’s Deployment page explains.";
 }
 
 /** Word joiners stop a headline from wrapping at the hyphen. */

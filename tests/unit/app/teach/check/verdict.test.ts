@@ -86,7 +86,7 @@ test("three computers, or two phones behind one address, are enough", () => {
 });
 
 test.each([
-  ["http://192.168.1.20:3000", "npm start -- --tunnel"],
+  ["http://192.168.1.20:3000", "start Faultline with --tunnel"],
   ["https://lab.school.example", "Sign the phone in"],
   ["https://four-words.trycloudflare.com", "block trycloudflare.com"],
   ["https://four-words.trycloudflare.com", "30 minutes"],
