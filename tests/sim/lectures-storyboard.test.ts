@@ -17,7 +17,11 @@ const liveTexts: Readonly<Record<string, readonly (readonly [string, RegExp, Reg
       /Your read took \d\.\d s/,
     ],
     ["single-thread-replay", /is [\d.]+ s behind/, /Your log \d+ writes behind/],
-    ["fencing-with-a-lease", /\(cannot write\)/, /Your lease expires in \d s.*Your lease expired/s],
+    [
+      "fencing-with-a-lease",
+      /\(has the lease\).*Coordinator.*\(lease expired\)/s,
+      /Your lease expires in \d s.*Your lease expired/s,
+    ],
     ["by-name", /still uses? Frankfurt’s address/, /You still use Frankfurt’s address/],
     ["cold-standby", /is restoring its backup\./, /is restoring its backup\./],
   ],
@@ -80,10 +84,10 @@ describe("lecture-4", () => {
 
   test.each([
     ["one-is-enough", /Your stale reads [1-9]/],
-    ["they-meet", /Your stale reads 0/],
-  ])("%s: students make the reads, lose no line and see no primary", (act, staleReads) => {
+    ["they-meet", /Your saved writes [1-9]/],
+  ])("%s: students make the requests, lose no line and see no primary", (act, figure) => {
     const results = textOf(act, "phone", /result/);
-    expect(results).toMatch(staleReads);
+    expect(results).toMatch(figure);
     expect(textOf(act, "phone", live) + results).not.toContain("then lost");
     expect(textOf(act, "projector", live)).not.toMatch(/\bP\b/);
   });

@@ -126,7 +126,7 @@ const partitionedPrimary = {
 test("counts replicas that were rewound after the heal", () => {
   const { reasons, cause } = explainLosses(partitionedPrimary);
   expect(reasons.at(0)).toMatchObject({ kind: "not-copied", leader: "mumbai", copies: 2 });
-  expect(cause).toMatch(/^Mumbai had replicated them only to \w+ and \w+$/);
+  expect(cause).toMatch(/^\w+ took over without them, so every copy was discarded$/);
 });
 
 test("does not blame a disk lost before the write was made", () => {

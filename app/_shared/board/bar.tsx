@@ -33,11 +33,19 @@ export function Bar({ blocks, scale }: Props) {
   const track = useRef<HTMLDivElement>(null);
   const size = useSize(track);
   const widthEm = size === null ? 0 : size.width / size.em;
+  const isInside = ({ count, figure, label }: Block) =>
+    label === undefined || textWidth(`${figure} ${label}`) <= (widthEm * count) / scale;
+  /** A label runs on under the last block if nothing stands there, because a gap in the bar would look like writes. */
+  const mayOverhang = (i: number) => {
+    const next = blocks[i + 1];
+    return i === blocks.length - 2 && next !== undefined && !next.origin && isInside(next);
+  };
   return (
     <div ref={track} className="@container flex min-w-0 flex-1 flex-wrap items-start gap-[0.12em]">
-      {blocks.map(({ count, fate, side, figure, label, origin }, i) => {
+      {blocks.map((block, i) => {
+        const { count, fate, side, figure, label, origin } = block;
         const width = `${(100 * count) / scale}cqw`;
-        const fits = textWidth(`${figure} ${label}`) <= (widthEm * count) / scale;
+        const fits = isInside(block);
         return (
           <div
             // biome-ignore lint/suspicious/noArrayIndexKey: a block stays in place when its outcome changes.
@@ -56,7 +64,15 @@ export function Bar({ blocks, scale }: Props) {
               {figure} {fits && label}{" "}
             </WriteMark>
             {label && !fits && (
-              <span className={cx(wordsClass, fate === "lost" && "font-strong text-diverged")}>{label} </span>
+              <span
+                className={cx(
+                  wordsClass,
+                  fate === "lost" && "font-strong text-diverged",
+                  mayOverhang(i) && "w-full contain-inline-size",
+                )}
+              >
+                {label}{" "}
+              </span>
             )}
             {origin && <span className={`${wordsClass} w-full text-muted`}>{origin} </span>}
           </div>

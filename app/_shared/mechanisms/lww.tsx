@@ -52,14 +52,14 @@ export function LwwDiagram({
           ? "The second writer had seen the first timestamp, so its clock chose a later one."
           : isTie
             ? "The latest timestamps are equal, so every site breaks the tie by the same rule."
-            : `Last-write-wins ${didRun ? "keeps" : "would keep only"} the copy with the latest timestamp${surprise ? `, which here was not the ${surprise}` : ""}.`
+            : `Last-write-wins ${didRun ? "keeps" : "would keep only"} the value with the latest timestamp${surprise ? `, which here was not the ${surprise}` : ""}.`
       }
     >
       <table className={tableClass}>
         <thead>
           <tr>
             <th className={`${headClass} pl-0 text-left`}>
-              {sampledFrom ? `${copies.length} of the copies` : "Copy at"}
+              {sampledFrom ? `${copies.length} of the copies` : "Written at"}
             </th>
             <th className={headClass}>
               {omitsEarlier || key.startsWith("votes") ? totalHeading(omitsEarlier) : "Value"}
@@ -109,7 +109,7 @@ export function LwwDiagram({
         <tfoot>
           <tr className={footClass}>
             <th scope="row" className={rowHeadClass}>
-              After the merge
+              {didRun ? "Every site keeps" : "After the merge"}
             </th>
             <td colSpan={3} className={`text-left wrap-anywhere ${isNumber ? "text-[1.6em]" : ""}`}>
               {show(winner)}

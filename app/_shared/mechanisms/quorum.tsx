@@ -57,7 +57,7 @@ export function QuorumDiagram({ data, nameOf, own }: DiagramProps<"quorum">) {
       caption={
         both.length === 0
           ? "No server answered both requests, so the read missed an acknowledged write."
-          : `The quorums overlap at ${shared}, ${isStale ? "but the read missed" : "so the read returned"} the write.`
+          : `The quorums overlap at ${shared}, ${isStale ? "but the read missed" : "so the read could not miss"} the write.`
       }
     >
       <table className={`${tableClass} border-spacing-x-[0.2em]`}>

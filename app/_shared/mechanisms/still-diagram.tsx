@@ -279,7 +279,7 @@ const diagrams: Record<DiagramName, { readonly description: string; readonly dra
   },
   "raft-roles": {
     description:
-      "A follower that hears no leader becomes a candidate in a new term. A candidate that a majority elects becomes the leader. A leader that sees a newer term, or loses its majority, becomes a follower.",
+      "A follower that hears no leader becomes a candidate for a new term. A candidate that a majority elects becomes the leader. A leader that sees a newer term, or loses its majority, becomes a follower.",
     drawing: (
       <>
         <Site at={[190, 70]} state="replica" variant="raft" name="Follower" />
@@ -289,7 +289,7 @@ const diagrams: Record<DiagramName, { readonly description: string; readonly dra
         <circle cx="710" cy="70" r="40" className="fill-surface stroke-replica stroke-6" />
         <Words at={[710, 84]} lines={["C"]} className="font-strong" />
         <Words at={[710, 168]} lines={["Candidate"]} className="font-strong" />
-        <Words at={[710, 214]} lines={["starts a new term"]} className="fill-muted" />
+        <Words at={[710, 214]} lines={["seeks a new term"]} className="fill-muted" />
         <Arrow from={[690, 245]} to={[510, 495]} />
         <Words at={[725, 400]} lines={["a majority", "elects it"]} />
         <Site at={[450, 550]} state="primary" variant="raft" name="Leader" />

@@ -28,7 +28,7 @@ export function AttemptsTable({
             <span className="sr-only">Option</span>
           </th>
           {requirements.map(({ text, metric }) => (
-            <th key={text + metric} scope="col" className="font-medium">
+            <th key={text + metric} scope="col" className="pr-[1em] font-medium">
               <AuthoredText>{text}</AuthoredText>
             </th>
           ))}

@@ -43,6 +43,8 @@ function describeErasure({ lost, ackSiteOf, nameOf, hasReplicas }: LossContext):
   const others = lost.map((write) => copiesOf(write, ackSiteOf(write.op)));
   if (2 * others.filter((sites) => sites.length === 0).length >= lost.length)
     return `${nameOf(author)} had not replicated ${them} yet`;
+  const successor = mostCommon(lost.flatMap(({ droppedBy }) => droppedBy?.site ?? []));
+  if (successor !== "") return `${nameOf(successor)} took over without ${them}, so every copy was discarded`;
   const few = others.reduce((a, b) => (b.length > a.length ? b : a));
   const whom = few.length > 2 ? `${few.length} sites` : listOf(few.map(nameOf));
   return `${nameOf(author)} had replicated ${them} only to ${whom}`;

@@ -154,7 +154,10 @@ function sinceFork(side: SideSnapshot, { fault, rows }: SinceFault, { cluster }:
   const own = rows.filter(({ site }) => side.cities.includes(site));
   return {
     ...side,
-    saved: Math.max(0, ...own.map(({ parts }) => countIn(parts, "kept", "only-here", "lost"))),
+    saved: Math.max(
+      0,
+      ...own.map(({ parts, recent = 0 }) => recent + countIn(parts, "kept", "only-here", "lost")),
+    ),
   };
 }
 

@@ -38,7 +38,14 @@ export const sinceFaultSchema = z.object({
   ),
   /** A site that is out of contact may have more than it has reported, so its row `isUnknown`. */
   rows: z.array(
-    z.object({ site: siteIdSchema, before: count, parts: z.array(partSchema), isUnknown: z.boolean() }),
+    z.object({
+      site: siteIdSchema,
+      before: count,
+      parts: z.array(partSchema),
+      isUnknown: z.boolean(),
+      /** The saved writes that it has, and that are too recent for the parts. */
+      recent: z.optional(count),
+    }),
   ),
 });
 export type SinceFault = z.infer<typeof sinceFaultSchema>;

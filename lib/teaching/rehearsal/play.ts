@@ -185,7 +185,14 @@ export function simulateAct(
   if (flights) recordFlights(world, flights);
   const turnMs = turnMsOf(act, formation.cluster.mode, students);
   const voting = () => votingOf(act, must(state.run, "the act's run"), { turnMs, isStopped: false });
-  const room = createSimClass(world, formation, { seed, here, turnMs, tapsPerSec, voting, script: act.break });
+  const room = createSimClass(world, formation, {
+    seed,
+    here,
+    turnMs,
+    tapsPerSec,
+    voting,
+    script: act.break,
+  });
   const task = taskOf(act);
   const meter =
     look &&

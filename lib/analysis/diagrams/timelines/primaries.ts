@@ -1,6 +1,6 @@
 /** Pictures of who was the primary, and when. */
 
-import { formatDuration, formatSetting } from "../../../protocol/format";
+import { formatCount, formatDuration, formatSetting } from "../../../protocol/format";
 import type { MechanismOf } from "../../../protocol/lab/mechanism";
 import { isBackground } from "../../../protocol/seat-name";
 import { areSevered } from "../../history/cluster/conditions";
@@ -71,6 +71,9 @@ export function leaseTimeline(story: Story): Timeline | null {
     .momentsOf(old.site)
     .find(({ role, atMs }) => role === "fenced" && atMs > fault.atMs)?.atMs;
   if (expiredMs === undefined || expiredMs >= next.atMs) return null;
+  const { lostWrites } = story.result;
+  const lost: Step[] =
+    lostWrites > 0 ? [[fault.atMs, "lost", `${formatCount(lostWrites, story.unit)} lost`]] : [];
   const left = `${formatDuration(expiredMs - fault.atMs)} left`;
   return timeline(story, {
     fromMs: fault.atMs,
@@ -79,6 +82,7 @@ export function leaseTimeline(story: Story): Timeline | null {
     lanes: [
       cityLane(story, old.site, [
         [old.atMs, "primary", "primary"],
+        ...lost,
         [expiredMs, "idle", "rejects writes"],
       ]),
       { name: "Its lease", steps: [[old.atMs, "idle", "renewed"], [fault.atMs, "wait", left], [expiredMs]] },

@@ -82,6 +82,13 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
   const indexes = new Map<Side | undefined, number>(sides.map((side, index) => [side, index]));
   const sideOf = (write: Write) => indexes.get(apart?.sideOf(write)) ?? -1;
   const added = counted.filter((write) => !isCommon(write)).map((write) => ({ write, side: sideOf(write) }));
+  const tooRecent = subject.filter(
+    (write) =>
+      madeAtMs(write, view) > reportedUntilMs &&
+      evidence.saved.has(write.op) &&
+      !evidence.isLate(write.op) &&
+      !isCommon(write),
+  );
   const stateOf = outcomeTest(all, lost, evidence);
   const isRecent = recencyTest(evidence);
 
@@ -100,8 +107,10 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
       parts.set(`${side} ${state}`, part);
       part.count += 1;
     }
+    const { length: recent } = tooRecent.filter(holds);
     return {
       site,
+      ...(recent > 0 && { recent }),
       before: common.filter((write) => total?.has(write.op) ?? (holds(write) && !lost.has(write))).length,
       parts: [...parts.values()].sort((a, b) => (a.side ?? sides.length) - (b.side ?? sides.length)),
       isUnknown,

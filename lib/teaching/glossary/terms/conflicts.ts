@@ -12,7 +12,7 @@ export const conflictsTerms = [
     id: "lww",
     name: "Last-write-wins",
     definition:
-      "Of two conflicting writes, the one with the later timestamp is kept and the other is silently discarded.",
+      "Of two writes to the same data, the one with the later timestamp is kept and the other is silently discarded.",
     synonyms: ["LWW", "last writer wins"],
     example: { scenario: "votes-lww" },
   },

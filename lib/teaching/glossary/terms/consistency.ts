@@ -18,6 +18,21 @@ export const consistencyTerms = [
     example: { lesson: "carts", act: "one-seat-one-owner" },
   },
   {
+    id: "write-availability",
+    name: "Write availability",
+    definition:
+      "Every site takes writes, even while it is cut off. Its copy differs until the network heals: CAP’s A, at the cost of C.",
+    synonyms: [],
+    example: { lesson: "lecture-4", act: "choose-for-a-shop" },
+  },
+  {
+    id: "local-writes",
+    name: "Local writes",
+    definition: "The nearest site answers by itself, so no write waits for a distant one.",
+    synonyms: [],
+    example: { lesson: "lecture-3", act: "write-anywhere" },
+  },
+  {
     id: "ap-system",
     name: "AP system",
     definition:
@@ -139,8 +154,9 @@ export const consistencyTerms = [
   {
     id: "majority",
     name: "Majority",
-    definition: "More than half of the voting servers, which at most one side of a partition can have.",
+    definition: "More than half of the servers, which at most one side of a partition can have.",
     synonyms: [],
+    note: "Learners do not count.",
     example: { lesson: "consensus", act: "two-halves" },
   },
   {

@@ -116,7 +116,7 @@ const syncReplication: ActInput = {
     break: "Again the primary is cut off from its replicas, and then it crashes. What happens when you vote?",
     see: "Your votes had to wait, because the primary will not acknowledge a write that it cannot replicate.",
     explain:
-      "No saved vote was lost. The price is downtime: nobody can write from the moment that the primary loses its replicas.",
+      "The replica with the longest log was promoted, so no saved vote was lost. The price is downtime, from the partition on.",
   },
   premises: [
     "The primary says “saved” only once a replica has confirmed the vote.",

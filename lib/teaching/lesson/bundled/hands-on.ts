@@ -213,7 +213,7 @@ export const handsOn: BundledLesson = {
     conclusion:
       "As soon as the failure is noticed. A write survives if it was replicated and the merge keeps it.",
     summary: {
-      columns: ["Measured"],
+      columns: ["In this class"],
       rows: [
         { label: "Failover after a clean shutdown", cells: measured("close-the-tab", "failover-time") },
         { label: "Failover after a silent failure", cells: measured("primary-offline", "failover-time") },

@@ -58,7 +58,7 @@ const majorityQuorums: ActInput = {
   id: "they-meet",
   title: "Majority quorums",
   terms: undefined,
-  figures: ["latency-by-city", "stale-reads"],
+  figures: ["latency-by-city"],
   picture: "quorum",
   minutes: 5,
   cluster: { preset: "cassandra-one", quorum: { n: "all", r: "majority", w: "majority" } },
@@ -132,7 +132,12 @@ const smallerSide: ActInput = {
   seeMs: 15_000,
   result: "failover",
   takeaway: takeawayFor("majority"),
-  remedy: { ...takeawayFor("cap-theorem"), heading: "No system avoids this choice", diagram: "cap" },
+  remedy: {
+    heading: "No system avoids this choice",
+    term: "CAP theorem",
+    text: `${takeawayFor("cap-theorem").text} Our quorums gave up A, and still fall short of C.`,
+    diagram: "cap",
+  },
   expect: [
     { metric: "sidesThatSaved", equals: 1 },
     { metric: "refusedShare", atLeast: 0.02 },

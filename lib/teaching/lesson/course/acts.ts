@@ -214,10 +214,7 @@ export const writeAnywhere: ActInput = {
   },
   break: [farPrimary, farReplicas],
   harmless: true,
-  takeaway: {
-    term: "Local writes",
-    text: "The nearest site answers by itself, so no write waits for a distant one.",
-  },
+  takeaway: takeawayFor("local-writes"),
   expect: [{ metric: "answeredWithin1sShare", atLeast: 0.95 }],
 };
 

@@ -56,6 +56,7 @@ export function withOfflineAddress(act: ActInput): ActInput {
     premises: [
       "DNS points to the new primary within 3 s of the failure.",
       "Clients cache an address for 30 s (the TTL).",
+      "Every city has clients, even one with a site of its own.",
     ],
     predict: {
       ...questionOf(act),
@@ -102,11 +103,18 @@ export function withOfflinePrimary(act: ActInput): ActInput {
 export function withInjectedPartition(act: ActInput): ActInput {
   return {
     ...act,
+    title: "A partition with a CRDT",
     say: {
       ...act.say,
-      break: "Stay online: this time the lab cuts the sites off. Keep voting until your button closes.",
+      predict:
+        "Another partition, but now the total is a different data type: a CRDT counter, with a separate count for each site.",
+      break: "Stay online: this time the lab splits the sites in two. Keep voting until your button closes.",
     },
-    break: [...firstVotes, { afterMs: 2000, do: "isolate", site: "$few" }, { do: "heal" }],
+    predict: {
+      ...questionOf(act),
+      ask: "Another partition, but with a CRDT counter. How many saved votes survive?",
+    },
+    break: [...firstVotes, { afterMs: 2000, do: "partition", groups: [["$few"]] }, { do: "heal" }],
   };
 }
 
@@ -122,6 +130,8 @@ export function withStudentsPrices(act: ActInput): ActInput {
       explain:
         "“Last” means the highest timestamp. The remedy is to stamp each write later than every write that its site has seen.",
     },
+    cities: 3,
+    view: "board",
     premises: [
       "Last-write-wins compares timestamps from each site’s own clock.",
       "The first branch’s clock is 45 s fast.",

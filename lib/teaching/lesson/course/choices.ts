@@ -249,6 +249,6 @@ export const chooseForShop: ActInput = {
   ],
   seeMs: 8000,
   result: "failover",
-  takeaway: takeawayFor("ap-system"),
+  takeaway: takeawayFor("write-availability"),
   expect: [{ metric: "refusedWrites", atLeast: 1 }],
 };

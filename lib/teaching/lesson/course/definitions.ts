@@ -36,6 +36,10 @@ export const definitions = {
     text: "A server backs only a candidate whose log is at least as up to date as its own. Any two majorities overlap, so every new leader has every committed write.",
     diagram: "two-majorities",
   },
+  raftTerm: {
+    term: "Raft term",
+    text: "A numbered period with at most one leader. Here, a candidate starts one only if a majority would back it (pre-vote).",
+  },
   raft: {
     heading: "If the coordinator fails, who chooses the primary?",
     term: "Raft",

@@ -142,6 +142,7 @@ const outlines: readonly Lecture[] = [
       },
       {
         ...reversed(withSilentCrash(from(activePassiveOrActiveActive, "copy-first"))),
+        figures: ["fast-writes", "lost-writes"],
         check: checks.lostReplica,
       },
     ],
@@ -187,9 +188,9 @@ const outlines: readonly Lecture[] = [
     title: "Active-active",
     line: "Local writes, conflicts, last-write-wins, CRDTs",
     opening: "Why not let every site accept writes?",
-    conclusion: "You can: writes stay fast and available, but no merge repairs every conflict.",
+    conclusion: "You can: writes stay fast and available, but a merge can lose some.",
     summary: {
-      columns: ["Measured"],
+      columns: ["In this class"],
       rows: [
         { label: "Write latency with one primary", cells: measured("distant-primary", "latency-by-city") },
         { label: "Write latency at an active site", cells: measured("write-anywhere", "latency-by-city") },
@@ -284,7 +285,7 @@ const outlines: readonly Lecture[] = [
       from(quorums, "the-smaller-side"),
       {
         ...inOrder(from(consensus, "leader-with-the-few"), [2, 0, 1]),
-        terms: [definitions.raft, takeawayFor("raft-term")],
+        terms: [definitions.raft, definitions.raftTerm],
         remedy: definitions.electionRestriction,
         check: checks.evenSplit,
       },

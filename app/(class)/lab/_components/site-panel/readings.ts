@@ -6,7 +6,6 @@ import { isCertified, isDecidedBySites } from "@/lib/protocol/deciders";
 import { formatCount } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { SiteLoad } from "@/lib/protocol/load";
-import { isBackground } from "@/lib/protocol/seat-name";
 import type { RunningSeat, SiteSeat } from "@/lib/tab/view-model";
 import { isAbout } from "../scene";
 
@@ -137,12 +136,8 @@ function leadershipReading(
 }
 
 function valueReading(engine: EngineSnapshot, task: ActTask, nameOf: NameOf): Reading | null {
-  // An act without a task already shows the site's values, if it has any.
-  if (task.do === "none") return null;
-  if (task.do !== "vote") {
-    const { length } = Object.values(engine.keys).filter(({ version }) => !isBackground(version ?? ""));
-    return { label: "Your site stores", status: formatCount(length, "key") };
-  }
+  // Other tasks already show the site's data, if it has any.
+  if (task.do !== "vote") return null;
   const status = `total ${formatValueForDisplay(engine.keys[task.key]?.value ?? 0, nameOf, 16)}`;
   return engine.view?.cluster.merge === "crdt"
     ? { label: "Your copy, by site", status, cells: crdtCounts(engine, task.key, nameOf) }
