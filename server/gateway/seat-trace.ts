@@ -75,6 +75,8 @@ export function serveTrace(lab: Lab, seat: SeatState, guard: Guard, currentPod: 
     if (pod?.id === id) pod.trace.mark(site, e, atMs);
   });
   guard.on("late-trace", traceMessage, async (batch, stored) => {
+    // The pod opened after the backup from which this lab was restored, so the tab may discard all of its trace.
+    if (!lab.state().pods.some(({ id }) => id === batch[0])) return stored(Number.MAX_SAFE_INTEGER);
     const trace = await lab.pastActs.traceOf(batch[0], seat);
     return trace === null ? guard.drop("NOT_ALLOWED") : store(trace, batch, stored);
   });

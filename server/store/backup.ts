@@ -15,6 +15,7 @@ import { basename, dirname, join } from "node:path";
 import { z } from "zod";
 import { readConfig } from "../config";
 import { codeOf, explainStoreError, isStoreError } from "../start-error";
+import { advanceCounters } from "./advance-counters";
 import { lockFolder } from "./folder-lock.js";
 import { loadDriver, withAttached } from "./sqlite.js";
 import { checkVersion } from "./version";
@@ -64,6 +65,8 @@ export function restore(file: string, dataDir: string): string | null {
       existsSync(join(dataDir, name)),
     );
     withCopy(file, dataDir, (copy) => {
+      advanceCounters(copy, target);
+      sync(copy);
       if (present.length > 0) mkdirSync(before);
       for (const name of present) renameSync(join(dataDir, name), join(before, name));
       renameSync(copy, target);

@@ -52,3 +52,53 @@ test.runIf(process.platform === "linux")(
     expect(open.filter((file) => file.startsWith(folder))).toEqual([]);
   },
 );
+
+test.each([
+  ["is intact", "", { incarnation: 1_007, number: 1_009, epoch: 105 }],
+  ["is damaged", "not a database", { incarnation: 1_002, number: 1_003, epoch: 101 }],
+])(
+  "a restore passes the numbers that tabs may hold, if the database that it replaces %s",
+  (_, damage, numbers) => {
+    const seat = (seatId: string, incarnation: number) => ({
+      type: "incarnated",
+      seatId,
+      incarnation,
+      isClaim: false,
+    });
+    const view = (pod: string, number: number, epoch: number) => ({
+      type: "remembered",
+      pod,
+      memory: { view: { number, epoch, primary: "lima" }, quietMs: 0 },
+    });
+    const run = (sql: string, ...values: unknown[]) =>
+      withAttached(path("faultline.db"), (database) => database.run(sql, ...values));
+    const append = (...events: readonly object[]) => {
+      for (const event of events)
+        run("INSERT INTO events SELECT 'LAB', COUNT(*), ? FROM events", JSON.stringify(event));
+    };
+    const ended = [
+      seat("left", 1),
+      { type: "seat-freed", seatId: "left" },
+      view("pod-1", 1, 1),
+      { type: "pod-closed", pod: "pod-1" },
+    ];
+    const backedUp = [...ended, seat("here", 2), view("pod-2", 3, 1)];
+    append(...backedUp);
+    backUp(folder, path("copy.db"));
+    const late = { type: "seat-claimed", seatId: "late", site: "osaka" };
+    append(seat("here", 7), late, seat("late", 1), view("pod-2", 9, 5));
+    if (damage !== "") writeFileSync(path("faultline.db"), damage);
+    const replaced = readFileSync(path("faultline.db"));
+    const before = restore(path("copy.db"), folder) ?? "";
+    const events = [
+      ...backedUp,
+      seat("here", numbers.incarnation),
+      view("pod-2", numbers.number, numbers.epoch),
+      ...(damage === "" ? [late, seat("late", 1_001), { type: "seat-freed", seatId: "late" }] : []),
+    ];
+    expect(run("SELECT json FROM events ORDER BY n")).toEqual(
+      events.map((each) => ({ json: JSON.stringify(each) })),
+    );
+    expect(readFileSync(join(before, "faultline.db")).equals(replaced)).toBe(true);
+  },
+);

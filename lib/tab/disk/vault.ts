@@ -10,6 +10,8 @@ const seatSecretSchema = z.object({
   code: labCodeSchema,
   /** Id of the disk stored in this browser. Absent until one is opened. */
   disk: z.optional(z.string()),
+  /** When that disk's pod opened. A server that was restored from a backup uses the same pod ids again. */
+  openedAtMs: z.optional(z.number()),
   /** Assignments whose outcome the student has not seen: the current one, and acts that ended while they were away. */
   unsettled: z.optional(z.array(z.object({ pod: podIdSchema, part: z.enum(["site", "customer"]) }))),
 });

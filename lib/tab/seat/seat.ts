@@ -91,11 +91,11 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
     writeSeatFragment(seatId);
     const started = createActiveSeat(claim, freshSeat, {
       onChange: store.touch,
-      async openDisk(name, wipe) {
+      async openDisk({ disk, openedAtMs }, wipe) {
         await pendingSave;
         // A disk with no id comes from a version in which each seat had only one.
-        if (entry.disk !== undefined && name !== entry.disk) await wipe();
-        await updateEntry({ disk: name });
+        if ((entry.disk ?? disk) !== disk || (entry.openedAtMs ?? openedAtMs) !== openedAtMs) await wipe();
+        await updateEntry({ disk, openedAtMs });
       },
       unsettled: { get: () => entry.unsettled ?? [], set: (unsettled) => void updateEntry({ unsettled }) },
       onRefused: (error) => {

@@ -47,8 +47,8 @@ export type SeatSiteOptions = {
   readonly feed: SeatFeed;
   /** Reports a corrupt journal. Resolves once the coordinator no longer relies on its contents. */
   readonly reportDiskLost: () => Promise<void>;
-  /** Switches to the disk with this id, calling `wipe` if the browser holds a different one. */
-  readonly openDisk: (disk: string, wipe: () => Promise<void>) => Promise<void>;
+  /** Switches to the claim's disk, calling `wipe` if the browser holds a different one. */
+  readonly openDisk: (claim: SiteClaim, wipe: () => Promise<void>) => Promise<void>;
   readonly onOver: (why: OverReason) => void;
   /** The site has started and the page is responsive, or its last status report is out of date. */
   readonly onReportDue: () => void;
@@ -81,7 +81,7 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
     if (begun) return;
     begun = true;
     const opener = createJournalOpener(claim, feed.notice, outbox);
-    const diskReady = options.openDisk(claim.disk, opener.wipe);
+    const diskReady = options.openDisk(claim, opener.wipe);
     const received = await retryUntilAnswered(() => connection.fetchLastStoredEvent(claim.pod));
     const unsent = await outbox.restore(received);
     await retryUntilAnswered(async () => {
