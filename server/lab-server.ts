@@ -26,6 +26,7 @@ import type { Peers } from "./peers/peers";
 import { createRateLimits } from "./rate-limits";
 import type { LabStore } from "./store/lab-store";
 import { iceServersOf } from "./stun";
+import { createVisitorBudgets } from "./visitor-budget";
 
 export type LabServer = {
   readonly port: number;
@@ -113,9 +114,11 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
     onError: onError("lab"),
     onLifecycle: options.onLifecycle ?? (() => {}),
   });
+  const budgets = createVisitorBudgets(labs, clock.now);
   servePlanes(io, {
     config,
     labs,
+    budgets,
     rateLimits,
     metrics,
     version,
@@ -138,6 +141,7 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
         labs,
         store,
         rateLimits,
+        budgets,
         metrics,
         port,
         tunnelConnections,

@@ -68,6 +68,10 @@ function createAllowance(what: string, points: number, seconds: number): Allowan
 export type TokenBucket = {
   /** Takes `tokens` if available. Otherwise takes none and returns false. */
   readonly take: (tokens?: number) => boolean;
+  /** Takes `tokens` even if that leaves a debt. */
+  readonly borrow: (tokens: number) => void;
+  /** The time until it holds a whole token. */
+  readonly waitMs: () => number;
 };
 
 /** A full bucket of `burst` tokens that refills at `perSec`. `now` gives monotonic ms. */
@@ -79,14 +83,23 @@ export function createTokenBucket(options: {
   const { perSec, burst, now } = options;
   let tokens = burst;
   let filledAt = now();
+
+  function refill(): number {
+    const at = now();
+    tokens = Math.min(burst, tokens + ((at - filledAt) * perSec) / 1000);
+    filledAt = at;
+    return tokens;
+  }
+
   return {
     take(wanted = 1) {
-      const at = now();
-      tokens = Math.min(burst, tokens + ((at - filledAt) * perSec) / 1000);
-      filledAt = at;
-      if (tokens < wanted) return false;
+      if (refill() < wanted) return false;
       tokens -= wanted;
       return true;
     },
+    borrow(wanted) {
+      tokens = refill() - wanted;
+    },
+    waitMs: () => Math.max(0, (1000 * (1 - refill())) / perSec),
   };
 }

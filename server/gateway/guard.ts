@@ -4,6 +4,7 @@ import { err, ok, type Result } from "../../lib/kernel/result";
 import type { LabCode } from "../../lib/protocol/ids";
 import type { ApiError } from "../../lib/protocol/lab/api-error";
 import { socketAuthSchema } from "../../lib/protocol/lab/wire";
+import { unserved } from "../../lib/protocol/operation";
 import { apiError } from "../api-error";
 import type { Lab } from "../lab/lab";
 import type { Labs } from "../lab/labs";
@@ -12,6 +13,7 @@ import type { Metrics } from "../metrics";
 import type { Plane } from "../pod/connections";
 import { createTokenBucket } from "../rate-limits";
 import { matchesHash } from "../secrets";
+import type { VisitorBudget } from "../visitor-budget";
 
 /** A socket's authenticated identity. */
 export type SocketIdentity =
@@ -107,25 +109,27 @@ export function guardSocket(
     readonly plane: Plane | "check";
     readonly perSec: number;
     readonly burst: number;
+    readonly budget?: VisitorBudget | null;
     readonly metrics: Metrics;
     readonly onError: (error: unknown) => void;
     /** Called when so many messages are dropped that the connection should be closed. */
     readonly onFlood: () => void;
   },
 ): Guard {
-  const { plane, metrics, perSec, burst, onError } = options;
+  const { plane, metrics, perSec, burst, budget, onError } = options;
   const now = () => performance.now();
   const bucket = createTokenBucket({ perSec, burst, now });
   const dropBudget = createTokenBucket({ perSec: 2 * perSec, burst: toleratedBursts * burst, now });
   const handlers = new Map<unknown, (args: readonly unknown[]) => void>();
-  const drop: Drop = (error) => {
-    metrics.count("faultline_messages_dropped_total", { plane, error });
-    if (!dropBudget.take()) options.onFlood();
-  };
 
-  function admits(messages: number): boolean {
+  function drop(error: DropReason, args?: unknown): void {
+    metrics.count("faultline_messages_dropped_total", { plane, error });
+    if (!dropBudget.take() || budget?.tolerates(args) === false) options.onFlood();
+  }
+
+  function admits(messages: number, args?: unknown): boolean {
     const isWithinLimit = bucket.take(messages);
-    if (!isWithinLimit) drop("RATE");
+    if (!isWithinLimit) drop("RATE", args);
     return isWithinLimit;
   }
 
@@ -134,8 +138,8 @@ export function guardSocket(
   socket.onAny((event: unknown, ...args: unknown[]) => {
     if (!socket.connected) return;
     const handler = handlers.get(event);
-    if (handler === undefined) drop("UNKNOWN_EVENT");
-    else if (admits(1)) handler(args);
+    if (handler === undefined) drop("UNKNOWN_EVENT", args);
+    else if (admits(1, args)) handler(args);
   });
 
   /** Sends both exceptions and rejections to `onError`. */
@@ -157,7 +161,15 @@ export function guardSocket(
         const last = args.at(-1);
         const answer = typeof last === "function" ? (last as (...reply: unknown[]) => void) : () => {};
         attempt(() => {
+          const refusal = budget?.message(event, args);
+          if (refusal) {
+            // Somebody is waiting for these two. A tab repeats the others by itself.
+            if (event === "command") answer(err(refusal));
+            if (event === "run") answer(unserved("fail", "THROTTLED", refusal.message));
+            return drop("RATE", args);
+          }
           const parsed = schema.safeParse(typeof last === "function" ? args.slice(0, -1) : args);
+          budget?.parsed(event, parsed.data);
           return parsed.success ? handle(parsed.data, answer) : drop("MALFORMED");
         });
       });

@@ -15,6 +15,7 @@ import type { Metrics } from "../metrics";
 import type { Plane, PlaneSocket } from "../pod/connections";
 import type { Pod } from "../pod/pod";
 import type { RateLimits } from "../rate-limits";
+import { type VisitorBudgets, visitorLimits } from "../visitor-budget";
 import { isFirstReleaseClient, scheduleReload } from "./first-version";
 import { authenticate, type Guard, guardSocket, type SocketIdentity } from "./guard";
 import { openRelayOutlet, pingBrowser, type RelayOutlet } from "./relay-outlet";
@@ -25,6 +26,7 @@ type GatewayOptions = {
   readonly config: Pick<Config, "trustProxy">;
   readonly labs: Labs;
   readonly rateLimits: RateLimits;
+  readonly budgets: VisitorBudgets;
   readonly metrics: Metrics;
   readonly version: string;
   readonly wallMs: () => number;
@@ -88,11 +90,12 @@ function openPlane(io: Server, plane: Plane, options: GatewayOptions, serve: Ser
     };
     const isBot = identity.value.as === "seat" && identity.value.seat.isBot;
     if (!isBot) socket.once("disconnect", identity.value.lab.rest.hold());
+    const budget = options.budgets.of(identity.value.lab, addressOf(options, socket));
     try {
       serve(
         socket,
         identity.value,
-        guardSocket(socket, { ...options, ...planeRateLimits[plane], plane, onFlood, onError }),
+        guardSocket(socket, { ...options, ...planeRateLimits[plane], plane, budget, onFlood, onError }),
       );
       const limit = connectionLimitOf(options, socket, identity.value);
       if (limit !== null) limiter.take(...limit, socket);
@@ -114,6 +117,7 @@ function connectionLimitOf(
   identity: SocketIdentity,
 ): [name: string, max: number] | null {
   if (identity.as === "seat") return [identity.seat.seatId, 1];
+  if (identity.lab.state().isVisitor) return [`${identity.lab.code} ${identity.as}`, visitorLimits.pages];
   if (identity.as === "console") return null;
   return [`${identity.lab.code} ${addressOf(options, socket)}`, screensPerAddress];
 }
@@ -139,6 +143,8 @@ async function admit(socket: Socket, plane: Plane, options: GatewayOptions): Pro
   const flooding = as === "seat" && (await rateLimits.floods.check(identity.value.seat.seatId));
   if (flooding) return err(flooding);
   rateLimits.recordSuccess(address, lab.code);
+  const overBudget = options.budgets.of(lab, address)?.request();
+  if (overBudget) return err(overBudget);
   if (plane === "control") return ok(null);
   if (identity.value.as !== "seat") return err(apiError("FORBIDDEN"));
   return identity.value.isCurrent ? ok(null) : err(apiError("SEAT_TAKEN"));

@@ -39,7 +39,7 @@ type ApiOptions = CreationOptions & {
 
 /** The public HTTP API for labs. */
 export function labRoutes(options: ApiOptions): readonly Route[] {
-  const { labs, rateLimits, store } = options;
+  const { labs, rateLimits, budgets, store } = options;
   const liveReport = createLiveReports(store);
 
   /** Resolves the route's lab. An unknown code counts towards the guess limit. */
@@ -76,8 +76,20 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
 
   async function visitLab(exchange: Exchange, hasSeat = false): Promise<Result<Lab, ApiError>> {
     const lab = await findLab(exchange, hasSeat);
-    if (lab.ok) lab.value.rest.wake();
+    if (!lab.ok) return lab;
+    const refusal = budgets.of(lab.value, exchange.visitor.address)?.request();
+    if (refusal) return err(refusal);
+    lab.value.rest.wake();
     return lab;
+  }
+
+  /** For a handler that reads a whole trace. */
+  function asReport(handle: (lab: Lab, exchange: Exchange) => Promise<void>) {
+    return async (lab: Lab, exchange: Exchange) => {
+      const refusal = budgets.of(lab, exchange.visitor.address)?.report();
+      if (refusal) sendError(exchange.response, refusal);
+      else await handle(lab, exchange);
+    };
   }
 
   /** `hasSeat`: the caller claims to have a seat in the lab. */
@@ -147,7 +159,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
       ),
     },
     { method: "POST", path: "/api/labs/:code/command", handle: withKey(command) },
-    { method: "GET", path: "/api/labs/:code/student-text", handle: withKey(sendStudentText) },
+    { method: "GET", path: "/api/labs/:code/student-text", handle: withKey(asReport(sendStudentText)) },
     {
       method: "GET",
       path: "/api/labs/:code/lesson-report",
@@ -156,11 +168,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
     {
       method: "GET",
       path: "/api/labs/:code/trace",
-      handle: withRecordings(async (lab, exchange) => {
-        const pod = recordedPod(lab, exchange.request.url);
-        if (pod.ok) await sendTrace(exchange, store, lab, pod.value);
-        else sendError(exchange.response, pod.error);
-      }),
+      handle: withRecordings(asReport((lab, exchange) => sendTrace(exchange, store, lab))),
     },
     {
       method: "GET",
@@ -180,23 +188,25 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
     {
       method: "GET",
       path: "/api/labs/:code/report",
-      handle: withKey(async (lab, { request, response }) => {
-        await lab.conductor?.measured();
-        const acts = actRowsOf(lab.state());
-        // Between acts there is no pod to report on.
-        if (acts !== null && lab.pods().length === 0) return sendJson(response, 200, { acts });
-        const pod = requestedPod(lab, request.url);
-        if (pod.ok)
-          sendRawJson(
-            response,
-            200,
-            await liveReport(lab, pod.value, {
-              missing: pod.value.missing(),
-              ...(acts ? { acts } : { experiments: lab.snapshot().experiments }),
-            }),
-          );
-        else sendError(response, pod.error);
-      }),
+      handle: withKey(
+        asReport(async (lab, { request, response }) => {
+          await lab.conductor?.measured();
+          const acts = actRowsOf(lab.state());
+          // Between acts there is no pod to report on.
+          if (acts !== null && lab.pods().length === 0) return sendJson(response, 200, { acts });
+          const pod = requestedPod(lab, request.url);
+          if (pod.ok)
+            sendRawJson(
+              response,
+              200,
+              await liveReport(lab, pod.value, {
+                missing: pod.value.missing(),
+                ...(acts ? { acts } : { experiments: lab.snapshot().experiments }),
+              }),
+            );
+          else sendError(response, pod.error);
+        }),
+      ),
     },
   ];
 }
@@ -343,8 +353,11 @@ function traceHeader(lab: Lab, pod: PodId): TraceHeader {
 }
 
 /** Streams a pod's trace as JSON lines, with back-pressure. */
-async function sendTrace(exchange: Exchange, store: LabStore, lab: Lab, pod: PodId): Promise<void> {
-  const { response } = exchange;
+async function sendTrace(exchange: Exchange, store: LabStore, lab: Lab): Promise<void> {
+  const { request, response } = exchange;
+  const recorded = recordedPod(lab, request.url);
+  if (!recorded.ok) return sendError(response, recorded.error);
+  const pod = recorded.value;
   // Students can open the replay from the report. Only the teacher's own download keeps removed text.
   const masked = matchesHash(bearerTokenOf(exchange) ?? "", lab.state().keyHash)
     ? []

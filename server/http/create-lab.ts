@@ -11,6 +11,7 @@ import type { Lab } from "../lab/lab";
 import type { Labs, NewLab } from "../lab/labs";
 import type { Metrics } from "../metrics";
 import type { Allowance, RateLimits } from "../rate-limits";
+import type { VisitorBudgets } from "../visitor-budget";
 import { readJson, sendError, sendJson } from "./respond";
 import type { Exchange } from "./router";
 import { checkServerKey } from "./server-key";
@@ -19,6 +20,7 @@ export type CreationOptions = {
   readonly config: Config;
   readonly labs: Labs;
   readonly rateLimits: RateLimits;
+  readonly budgets: VisitorBudgets;
   readonly metrics: Metrics;
   readonly lessonNamed: LessonLookup;
 };
@@ -57,22 +59,35 @@ export async function createLab(options: CreationOptions, exchange: Exchange): P
   if (!plan.ok) return sendError(response, apiError("BAD_REQUEST", plan.error));
   const title = parsed.data.title || (plan.value.lesson?.name ?? parsed.data.scenario ?? "");
   const { ttlMinutes, latencyMs } = parsed.data;
-  const hasKey = config.createKey !== null && refusal === null;
+  const isVisitor = refusal !== null;
+  const noRoom = isVisitor && options.budgets.checkRoom(exchange.visitor.address);
+  if (noRoom) return sendError(response, noRoom);
+  const hasKey = config.createKey !== null && !isVisitor;
   const allowance = kind === "try" ? rateLimits.tryLabs : rateLimits.newLabs;
   await sendNewLab(
     options,
     exchange,
-    { ...plan.value, title, ttlMinutes, latencyMs },
+    { ...plan.value, title, ttlMinutes, latencyMs, isVisitor },
     hasKey ? null : allowance,
   );
 }
 
 /** Replaces a visitor's lab with an empty one. It costs no allowance, so it gets only the time that was left. */
 export async function tryAgain(options: CreationOptions, lab: Lab, exchange: Exchange): Promise<void> {
-  const { kind, title, cluster, sites, latencyMs, expiresAtMs } = lab.state();
+  const { kind, isVisitor, title, cluster, sites, latencyMs, expiresAtMs } = lab.state();
   await options.labs.erase(lab);
   const ttlMinutes = (expiresAtMs - Date.now()) / 60_000;
-  const plan = { kind, title, cluster, sites, latencyMs, ttlMinutes, lesson: null, oneCluster: true };
+  const plan = {
+    kind,
+    isVisitor,
+    title,
+    cluster,
+    sites,
+    latencyMs,
+    ttlMinutes,
+    lesson: null,
+    oneCluster: true,
+  };
   await sendNewLab(options, exchange, plan, null);
 }
 

@@ -56,6 +56,8 @@ export const labEventSchema = z.discriminatedUnion("type", [
   z.object({
     type: z.literal("created"),
     kind: z.literal("try").optional(),
+    /** It was created without the server's key, so it has a budget. */
+    isVisitor: z.literal(true).optional(),
     code: labCodeSchema,
     title: z.string(),
     cluster: clusterSchema,

@@ -43,6 +43,7 @@ export type Labs = {
 };
 export type NewLab = NewLabPlan & {
   readonly title: string;
+  readonly isVisitor?: boolean | undefined;
   readonly ttlMinutes?: number | undefined;
   readonly latencyMs?: number | undefined;
 };
@@ -116,6 +117,7 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
 
   async function create({
     kind,
+    isVisitor,
     title,
     cluster,
     sites,
@@ -135,6 +137,7 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
       sites: [...sites],
       lesson,
       ...(kind && { kind }),
+      ...(isVisitor && { isVisitor }),
       ...(oneCluster && { oneCluster }),
       ...(latencyMs && { latencyMs }),
       keyHash: hashSecret(key),
@@ -156,6 +159,8 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
           log: createLabLog(store, initialLabState(created)),
         }),
       );
+    // Only waking it counts towards the visitor's budget.
+    if (isVisitor) labs.get(code)?.rest.beginNow();
     options.onLifecycle("created", code);
     return { code, key, replayToken };
   }

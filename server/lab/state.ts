@@ -66,6 +66,7 @@ export type LabState = ExperimentLog & {
   /** Without a lesson, bots only run their sites unless this is set. */
   readonly botsVote?: true;
   readonly kind?: "try" | undefined;
+  readonly isVisitor?: true | undefined;
   readonly latencyMs?: number | undefined;
   readonly projector?: Projector;
   readonly keyHash: string;

@@ -24,6 +24,7 @@ import { benchSim } from "./sim";
 import { benchFewerSites, benchSlowPrimary } from "./slow-primary";
 import { benchSolo } from "./solo";
 import { benchVerdict } from "./verdict";
+import { benchVisitor } from "./visitor";
 import { benchHeal, benchWifi } from "./wifi";
 
 type Bench = {
@@ -60,6 +61,7 @@ const benches: Readonly<Record<string, Bench>> = {
   report: { run: benchReport, needsBuild: true },
   experiments: { run: benchExperiments },
   abandoned: { run: benchAbandoned },
+  visitor: { run: benchVisitor, needsBuild: true },
   servers: { run: benchServers, program: "redis-server" },
   class: { run: benchClass, needsBuild: true },
   solo: { run: benchSolo },

@@ -1,7 +1,24 @@
 import { expect, type Page } from "@playwright/test";
 import { axeViolations } from "../a11y/axe-violations";
-import { test } from "./fixtures";
+import { test as base } from "./fixtures";
 import { startLabServer } from "./lab-server";
+
+/** These visitors lack the server's key, so all that the page does has to fit their budget. */
+const test = base.extend({
+  server: [
+    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the parameter list.
+    async ({}, use) => {
+      const server = await startLabServer({ CREATE_KEY: "a-key-for-this-test", OPEN_TRY: "true" });
+      await use(server);
+      await server.close();
+    },
+    { scope: "worker" },
+  ],
+});
+
+test.afterEach(async ({ server }) => {
+  expect(await (await fetch(`${server.origin}/metrics`)).text()).not.toContain('error="RATE"');
+});
 
 const cities = ["Mumbai", "Frankfurt", "Virginia", "Tokyo"];
 const tab = (page: Page, city: string) => page.frameLocator(`[title="${city}’s tab"]`);
