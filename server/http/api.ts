@@ -173,7 +173,8 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
     {
       method: "GET",
       path: "/api/labs/:code/experiments",
-      handle: withRecordings((lab, { response }) => {
+      handle: withRecordings(async (lab, { response }) => {
+        await lab.experiments?.catchUp();
         const { code, title, expiresAt, experiments } = lab.snapshot();
         const beganAt = new Date(lab.state().createdAtMs).toISOString();
         if (experiments) sendJson(response, 200, { code, title, beganAt, expiresAt, experiments });
@@ -191,6 +192,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
       handle: withKey(
         asReport(async (lab, { request, response }) => {
           await lab.conductor?.measured();
+          await lab.experiments?.catchUp();
           const acts = actRowsOf(lab.state());
           // Between acts there is no pod to report on.
           if (acts !== null && lab.pods().length === 0) return sendJson(response, 200, { acts });

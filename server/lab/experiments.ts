@@ -5,6 +5,7 @@ import type { Candidate, FoundExperiment, Span } from "../../lib/analysis/result
 import { essenceOf } from "../../lib/analysis/results/experiments/experiments";
 import { summaryOf } from "../../lib/analysis/results/experiments/summary";
 import { every } from "../../lib/cluster/net/timing";
+import type { Cluster } from "../../lib/protocol/cluster";
 import { cityOf } from "../../lib/protocol/format";
 import type { PodId } from "../../lib/protocol/ids";
 import type { Experiment, ExperimentFigures } from "../../lib/protocol/lab/experiment";
@@ -13,6 +14,7 @@ import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
 import { chosenSystem } from "../../lib/teaching/lesson/system-label";
 import type { ServerClock } from "../clock";
 import type { Pod } from "../pod/pod";
+import type { PastActs } from "./class/past-acts";
 import type { LabLog } from "./log";
 import { hasGroups, podOf } from "./state";
 
@@ -22,6 +24,7 @@ type Options = {
   readonly log: LabLog;
   readonly clock: ServerClock;
   readonly pods: () => readonly Pod[];
+  readonly pastActs: Pick<PastActs, "evidenceOf">;
   readonly onChange: () => void;
   readonly onError: (error: unknown) => void;
 };
@@ -37,11 +40,14 @@ function isSame(a: Span, b: Span): boolean {
   return a.isInjected === b.isInjected && a.fromMs < b.toMs && b.fromMs < a.toMs;
 }
 
-export function createExperiments({ log, clock, pods, onChange, onError }: Options) {
+export function createExperiments({ log, clock, pods, pastActs, onChange, onError }: Options) {
   /** By id, the watermark at which an experiment's pictures are to be drawn once more. */
   const redrawAtMs = new Map<number, number>();
   let queue: { readonly pod: Pod; readonly key: string }[] = [];
   const all = () => log.state().experiments;
+  /** Formats 6 and earlier stored no experiments, so their closed pods have yet to be read. */
+  let unread = all().length === 0 ? log.state().pods.filter(({ isClosed }) => isClosed) : [];
+  let reading: Promise<void> | null = null;
   /** One cluster keeps its results when a new pod replaces it. */
   const groupOf = (pod: PodId) => (hasGroups(log.state()) ? pod : "class");
   const shownIn = (pod: PodId) => log.state().shown[groupOf(pod)];
@@ -55,11 +61,37 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
     onChange();
   }
 
-  function begin(pod: Pod, { figures, draw }: FoundExperiment): void {
-    const system = chosenSystem(pod.coordinator.snapshot().view.cluster).words;
+  /** Returns the new experiment's id. */
+  function add(pod: PodId, cluster: Cluster, { figures, draw }: FoundExperiment): number {
     const id = (all().at(-1)?.id ?? 0) + 1;
+    store({ ...figures, id, pod, system: chosenSystem(cluster).words, mechanisms: [...draw()] });
+    return id;
+  }
+
+  async function readClosedPods(): Promise<void> {
+    for (const pod of unread) {
+      const evidence = await pastActs.evidenceOf(pod);
+      // The lab has closed meanwhile.
+      if (unread.length === 0) return;
+      for (const found of evidence.experiments().flatMap((each) => each.derive() ?? []))
+        add(pod.id, (pod.memory?.view ?? pod).cluster, found);
+    }
+  }
+
+  /** Resolves once the experiments of the closed pods are stored. */
+  function catchUp(): Promise<void> {
+    reading ??= readClosedPods()
+      .catch(onError)
+      .then(() => {
+        unread = [];
+      });
+    return reading;
+  }
+
+  function begin(pod: Pod, found: FoundExperiment): void {
+    const { figures } = found;
+    const id = add(pod.id, pod.coordinator.snapshot().view.cluster, found);
     redrawAtMs.set(id, completeAtMs(pod, figures));
-    store({ ...figures, id, pod: pod.id, system, mechanisms: [...draw()] });
     const { id: current = null, atMs = 0 } = shownIn(pod.id) ?? {};
     // The teacher may have gone on to the next fault before this result was known.
     const takesScreen =
@@ -115,6 +147,8 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
   }
 
   const stopPolling = every(clock, pollEveryMs, () => {
+    // Earlier clusters come first, since experiments are numbered as they are stored.
+    if (unread.length > 0) return void catchUp();
     if (queue.length > 0) return;
     queue = pods().flatMap((pod) => dueIn(pod, pod.watermark.untilMs()).map(({ key }) => ({ pod, key })));
     deriveNext();
@@ -123,6 +157,7 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
   function close(): void {
     stopPolling();
     queue = [];
+    unread = [];
   }
 
   /** The room must see a new outage, or two primaries. A pause stops the writes too, but is no news. */
@@ -149,5 +184,5 @@ export function createExperiments({ log, clock, pods, onChange, onError }: Optio
       if (shown.id !== null) await log.commit({ ...shown, atMs: clock.wall() });
   }
 
-  return { all, show, renew, finish, withResult, close };
+  return { all, catchUp, show, renew, finish, withResult, close };
 }

@@ -120,9 +120,11 @@ export async function openLab(given: LabOptions): Promise<Lab> {
 
   const labBots = createLabBots({ ...options, seating, currentPod });
   const pages = createSharedPages(broadcast.metricsChanged);
-  const experiments = state().class ? null : createExperiments({ ...options, pods: allPods, onChange });
   let closing: Promise<unknown> = Promise.resolve();
   const pastActs = createPastActs({ ...options, onChange, closing: () => closing });
+  const experiments = state().class
+    ? null
+    : createExperiments({ ...options, pods: allPods, pastActs, onChange });
   const feedback = createFeedbackTracker({
     state,
     clock,

@@ -92,9 +92,10 @@ type ReleasedExperimentLab = Pick<ReleasedClass, "title" | "code" | "key" | "rep
 export const experimentLabsOf = (release: Release) =>
   released<readonly ReleasedExperimentLab[]>(release, "experiments");
 
-/** Opens a release's data folder with the current store, after setting its labs to expire in an hour. */
+/** Opens a release's data folder with the current store, after setting its labs to expire in an hour and running `sql`. */
 export async function openReleased(
   release: Release,
+  sql = "",
 ): Promise<{ readonly store: LabStore; readonly folder: string; readonly remove: () => void }> {
   const folder = mkdtempSync(join(tmpdir(), "faultline-released-"));
   const file = join(folder, "faultline.db");
@@ -104,6 +105,7 @@ export async function openReleased(
     "UPDATE events SET json = json_set(json, '$.expiresAtMs', ?) WHERE json_extract(json, '$.type') = 'created'",
     Date.now() + 3_600_000,
   );
+  database.exec(sql);
   database.close();
   const store = await createSqliteStore(folder);
   return { store, folder, remove: () => rmSync(folder, { recursive: true, force: true }) };

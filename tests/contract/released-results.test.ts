@@ -11,8 +11,11 @@ import { classesOf, experimentLabsOf, openReleased } from "./released-labs";
 const release = "179875f8";
 
 /** Opens the release's database. The clock stands still, so nothing is recomputed until the test advances it. */
-async function upgrade(lab: { readonly code: string; readonly reportToken: string; readonly key: string }) {
-  const { store, remove } = await openReleased(release);
+async function upgrade(
+  lab: { readonly code: string; readonly reportToken: string; readonly key: string },
+  sql?: string,
+) {
+  const { store, remove } = await openReleased(release, sql);
   const clock = createManualClock();
   const server = await startServer({ store, clock });
   onTestFinished(async () => {
@@ -137,6 +140,30 @@ describe.each(experimentLabsOf(release))(`a lab without a lesson on ${release}: 
     teacher.socket.close();
     expect(pods[0]?.result).toMatchObject({ id: lab.shown.id, slide: lab.shown.slide });
   });
+});
+
+test("a lab from before experiments were stored gets those of its earlier clusters, once and in order", async () => {
+  const title = "One cluster that was reset twice";
+  const lab = must(
+    experimentLabsOf(release).find((each) => each.title === title),
+    "the lab",
+  );
+  const asInFormat6 =
+    "DELETE FROM events WHERE json_extract(json, '$.type') IN ('experiment', 'result-shown')";
+  const { server, clock, get } = await upgrade(lab, asInFormat6);
+  expect((await get("experiments")).experiments).toMatchObject(experimentFigures[title]?.slice(0, 2) ?? []);
+  expect(
+    server.labs
+      .all()
+      .find(({ code }) => code === lab.code)
+      ?.state().shown,
+  ).toEqual({});
+  await get("report", lab.key);
+  clock.advance(10_000);
+  const { experiments } = await get("experiments");
+  expect(experiments).toMatchObject(
+    ["pod-1", "pod-2", "pod-3", "pod-3"].map((pod, i) => ({ pod, id: i + 1 })),
+  );
 });
 
 test(`a lesson on ${release} keeps the figures of its failover and its merge`, async () => {

@@ -25,6 +25,8 @@ export type PastActs = {
    * null if none was acknowledged.
    */
   readonly settle: (pod: PodId, seat: SeatState) => Promise<MissedAct | null>;
+  /** The analysis of a closed pod's stored trace. */
+  readonly evidenceOf: (pod: LabPod) => Promise<PodEvidence>;
   readonly close: () => Promise<void>;
 };
 
@@ -62,7 +64,7 @@ export function createPastActs(options: PastActsOptions): PastActs {
   }
 
   async function read(pod: LabPod): Promise<PodEvidence> {
-    const { id, sites, openedAtMs } = pod;
+    const { id, sites, founders, openedAtMs } = pod;
     const lab = log.state().code;
     await options.closing();
     const summary = await store.traceSummary(lab, id).catch((error: unknown) => {
@@ -76,6 +78,7 @@ export function createPastActs(options: PastActsOptions): PastActs {
       lab,
       pod: id,
       sites,
+      founders,
       openedAtMs,
       summary,
       actEndMs: () => run?.result?.untilMs ?? watchedUntilMs(run),
@@ -135,6 +138,7 @@ export function createPastActs(options: PastActsOptions): PastActs {
   }
 
   return {
+    evidenceOf,
     async traceOf(id, seat) {
       const pod = finished(id);
       return pod !== undefined && runsSite(pod, seat) ? (await evidenceOf(pod)).trace : null;
