@@ -1,4 +1,5 @@
 import * as z from "zod/mini";
+import type { CitySnapshot } from "./city";
 import { lessonSnapshotSchema, sideSnapshotSchema } from "./lesson";
 import { liveReadingSchema } from "./live";
 import {
@@ -24,7 +25,6 @@ const picked = {
     dataChange: true,
   },
   outage: { firstOkMs: true },
-  figures: { lostWrites: true },
   live: { values: true },
   act: {
     id: true,
@@ -72,7 +72,8 @@ export type SeatSide = z.infer<typeof sideSchema>;
 const podSchema = z.extend(z.pick(podSnapshotSchema, picked.pod), {
   sites: z.array(z.omit(podSiteSnapshotSchema, omitted.site)),
   outage: z.nullable(z.pick(outageSchema, picked.outage)),
-  figures: z.pick(podMetricsSchema, picked.figures),
+  /** Stops at 1: a seat shows only whether any write was lost. */
+  figures: z.pick(podMetricsSchema, { lostWrites: true }),
   sides: z.array(sideSchema),
   live: z.optional(z.pick(liveReadingSchema, picked.live)),
 });
@@ -90,14 +91,23 @@ export const seatSnapshotSchema = z.extend(z.omit(labSnapshotSchema, omitted.lab
 });
 export type SeatSnapshot = z.infer<typeof seatSnapshotSchema>;
 
-/** Equivalent to parsing with the schema, but faster: the server runs it twice a second for each class. */
+/** Avoids parsing with the schema, because the server runs it twice a second for each class. */
 export function seatSnapshotOf(lab: LabSnapshot): SeatSnapshot {
   const { lesson, pods, teacher: _, experiments: _experiments, reportToken: _token, ...shared } = lab;
   return {
     ...omit(shared, omitted.lab),
+    cities: shared.cities.map(seatCityOf),
     lesson: lesson && { ...lesson, act: lesson.act && pick(lesson.act, picked.act) },
     pods: pods.map(seatPodOf),
   };
+}
+
+/**
+ * A seat's map shows the route of a client city only. An unknown route is empty rather than absent, because a delta
+ * that adds a field repeats the whole city.
+ */
+function seatCityOf({ savedBy = "", sentTo = "", ...city }: CitySnapshot): CitySnapshot {
+  return city.part === "customer" ? { ...city, savedBy, sentTo } : city;
 }
 
 function seatPodOf(pod: PodSnapshot): SeatPod {
@@ -105,7 +115,7 @@ function seatPodOf(pod: PodSnapshot): SeatPod {
     ...pick(pod, picked.pod),
     sites: pod.sites.map((site) => omit(site, omitted.site)),
     outage: pod.outage && pick(pod.outage, picked.outage),
-    figures: pick(pod.figures, picked.figures),
+    figures: { lostWrites: Math.min(pod.figures.lostWrites, 1) },
     sides: pod.sides.map((side) => omit(side, omitted.side)),
     ...(pod.live && { live: pick(pod.live, picked.live) }),
   };
