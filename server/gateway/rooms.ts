@@ -17,7 +17,7 @@ export function screensRoom(lab: LabCode): string {
   return `${lab}:screens`;
 }
 
-/** The room of a pod's seats. `pod` is null in a lab with a lesson, where all seats share a room. */
-export function seatsRoom(lab: LabCode, pod: PodId | null): string {
-  return `${lab}:${pod ?? "class"}`;
+/** The room of a pod's phones, or of its other seats. `pod` is null in a lab with a lesson, where the whole class shares one. */
+export function seatsRoom(lab: LabCode, pod: PodId | null, isPhone = false): string {
+  return `${lab}:${pod ?? "class"}${isPhone ? ":phones" : ""}`;
 }

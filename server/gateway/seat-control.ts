@@ -39,7 +39,8 @@ function serveSeat(
   lab.seating.enter(seatId, socket);
   guard.onClose((reason) => lab.seating.leave(seatId, socket.id, reason));
   // Bots need no snapshots.
-  if (!seat.isBot) lab.subscribe(socket, { seatIn: seat.pod });
+  if (!seat.isBot)
+    lab.subscribe(socket, { seatIn: seat.pod, isPhone: socket.handshake.auth.isPhone === true });
   serveClass(lab, seat, guard);
 
   /** The pod of this tab's site. Null if there is none, or another tab has taken the seat. */

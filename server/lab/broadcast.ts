@@ -16,7 +16,7 @@ import type { Pod } from "../pod/pod";
 import type { Audience } from "../pod/timeline";
 
 /** A page that receives updates. A seat sees only its pod, or every pod (`null`) in a lab without groups. */
-type Subscriber = "console" | "screen" | { readonly seatIn: PodId | null };
+type Subscriber = "console" | "screen" | { readonly seatIn: PodId | null; readonly isPhone: boolean };
 
 /** Keeps every page of a lab up to date. */
 export type Broadcast = {
@@ -70,18 +70,19 @@ export function createBroadcast(options: {
   const { lab, clock, control, isClass, onError } = options;
   const consoles = createSubscriberGroup(control, consolesRoom(lab), (snapshot) => snapshot);
   const screens = createSubscriberGroup(control, screensRoom(lab), withoutTeacherData);
-  const seats = new Map<PodId | null, SubscriberGroup>();
+  const seats = new Map<string, SubscriberGroup>();
 
-  function seatsIn(pod: PodId | null): SubscriberGroup {
-    const known = seats.get(pod);
+  function seatsIn(pod: PodId | null, isPhone: boolean): SubscriberGroup {
+    const room = seatsRoom(lab, pod, isPhone);
+    const known = seats.get(room);
     if (known !== undefined) return known;
     const opened = createSubscriberGroup(
       control,
-      seatsRoom(lab, pod),
+      room,
       (snapshot) => withPod(snapshot, pod),
-      seatSnapshotOf,
+      (snapshot) => seatSnapshotOf(snapshot, isPhone),
     );
-    seats.set(pod, opened);
+    seats.set(room, opened);
     return opened;
   }
 
@@ -107,7 +108,7 @@ export function createBroadcast(options: {
 
   function updateSeats(): void {
     show([...seats.values()]);
-    sendTimeline("seats", (pod) => [seatsIn(isClass ? null : pod)]);
+    sendTimeline("seats", (pod) => [true, false].map((isPhone) => seatsIn(isClass ? null : pod, isPhone)));
   }
 
   function sendTimeline(audience: Audience, roomsOf: (pod: PodId) => readonly SubscriberGroup[]): void {
@@ -121,7 +122,9 @@ export function createBroadcast(options: {
 
   function subscribe(socket: ControlSocket, subscriber: Subscriber): void {
     const isSeat = typeof subscriber === "object";
-    const room = isSeat ? seatsIn(subscriber.seatIn) : subscriber === "console" ? consoles : screens;
+    const room = isSeat
+      ? seatsIn(subscriber.seatIn, subscriber.isPhone)
+      : { console: consoles, screen: screens }[subscriber];
     room.enter(socket, isKnown() ? options.snapshot : null);
     if (room === screens) return;
     const isSubscribed = (pod: PodId) => !isSeat || subscriber.seatIn === null || subscriber.seatIn === pod;

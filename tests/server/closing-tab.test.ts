@@ -9,12 +9,13 @@ import { createLab, startServer } from "./harness";
 
 function openWindow(url: string): Window {
   const window = new Window({ url });
-  const { document, navigator, sessionStorage } = window;
+  const { document, navigator, screen, sessionStorage } = window;
   const { fetch } = globalThis;
   const globals = {
     window,
     document,
     navigator,
+    screen,
     sessionStorage,
     indexedDB: new IDBFactory(),
     matchMedia: (query: string) => window.matchMedia(query),

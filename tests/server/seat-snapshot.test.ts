@@ -6,7 +6,7 @@ import { seatSnapshotOf } from "@/lib/protocol/lab/seat-snapshot";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { inAct } from "./in-act";
 
-test("a seat gets the routes that its map draws, and only whether writes were lost", () =>
+test("a laptop gets the routes that its map draws, a phone none, and both only whether writes were lost", () =>
   inAct(
     "leader-dies",
     async (room) => {
@@ -24,6 +24,10 @@ test("a seat gets the routes that its map draws, and only whether writes were lo
       const route = { savedBy: [pod.view.primary], sentTo: [pod.view.primary] };
       const client = lab.cities.findIndex(({ part }) => part === "customer");
       expect(changesBetween(seatSnapshotOf(unrouted), seat)).toEqual({ cities: { [client]: route } });
+
+      expect(seatSnapshotOf(lab, true).cities).toEqual(unrouted.cities);
+      await room.time.sleep(1000);
+      for (const phone of room.phones) expect(phone.tab()?.view()?.snapshot?.cities).toEqual(unrouted.cities);
 
       const withLosses = (lostWrites: number): LabSnapshot => ({
         ...lab,

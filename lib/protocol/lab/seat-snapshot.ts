@@ -92,22 +92,22 @@ export const seatSnapshotSchema = z.extend(z.omit(labSnapshotSchema, omitted.lab
 export type SeatSnapshot = z.infer<typeof seatSnapshotSchema>;
 
 /** Avoids parsing with the schema, because the server runs it twice a second for each class. */
-export function seatSnapshotOf(lab: LabSnapshot): SeatSnapshot {
+export function seatSnapshotOf(lab: LabSnapshot, isPhone = false): SeatSnapshot {
   const { lesson, pods, teacher: _, experiments: _experiments, reportToken: _token, ...shared } = lab;
   return {
     ...omit(shared, omitted.lab),
-    cities: shared.cities.map(seatCityOf),
+    cities: shared.cities.map((city) => seatCityOf(city, isPhone)),
     lesson: lesson && { ...lesson, act: lesson.act && pick(lesson.act, picked.act) },
     pods: pods.map(seatPodOf),
   };
 }
 
 /**
- * A seat's map shows the route of a client city only. An unknown route is empty rather than absent, because a delta
- * that adds a field repeats the whole city.
+ * Routes can change with every write. A phone has no map, and a laptop's draws those of client cities only. An unknown
+ * route is empty rather than absent, because a delta that adds a field repeats the whole city.
  */
-function seatCityOf({ savedBy = "", sentTo = "", ...city }: CitySnapshot): CitySnapshot {
-  return city.part === "customer" ? { ...city, savedBy, sentTo } : city;
+function seatCityOf({ savedBy = "", sentTo = "", ...city }: CitySnapshot, isPhone: boolean): CitySnapshot {
+  return city.part === "customer" && !isPhone ? { ...city, savedBy, sentTo } : city;
 }
 
 function seatPodOf(pod: PodSnapshot): SeatPod {

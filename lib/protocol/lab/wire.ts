@@ -44,6 +44,8 @@ export const socketAuthSchema = z.discriminatedUnion("as", [
     seatId: seatIdSchema,
     secret: secretSchema,
     incarnation: z.int().check(z.gte(1)),
+    /** Its screen is too small for the map, so its snapshots leave out what only the map draws. */
+    isPhone: z.optional(z.boolean()),
   }),
   z.object({
     as: z.literal("console"),

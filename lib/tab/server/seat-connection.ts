@@ -19,13 +19,17 @@ export type SeatConnection = Connection & {
 
 const retryMs = 500;
 
+/** As in `useLaptop`. */
+const minMapHeightPx = 576;
+
 /** Nothing is connected before `open`. */
 export function createSeatConnection(claim: ClaimReply, events: ConnectionEvents): SeatConnection {
   const { code, seatId, secret } = claim;
   let { incarnation } = claim;
   const clock = createSiteClock(platformReadings);
   const timing = createWorkerTiming(clock.raw);
-  const auth = () => ({ as: "seat", code, seatId, secret, incarnation }) as const;
+  const isPhone = Math.min(screen.width, screen.height) < minMapHeightPx;
+  const auth = () => ({ as: "seat", code, seatId, secret, incarnation, isPhone }) as const;
   const connection = createConnection(auth, {
     ...events,
     onConnectionChange(connected, sinceMs) {

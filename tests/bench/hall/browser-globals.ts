@@ -66,6 +66,7 @@ export function installBrowserGlobals(origin: string): void {
   Object.assign(globalThis, {
     window: { ...events, location: new URL(origin), history: { replaceState() {} } },
     document: { ...events, hidden: false, documentElement: { dataset: {} } },
+    screen: { width: 390, height: 844 },
     RTCPeerConnection: PeerConnection,
     fetch: (path: string, init?: RequestInit) => fetch(new URL(path, origin), init),
   });
