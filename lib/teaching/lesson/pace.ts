@@ -6,6 +6,8 @@ import { tasks } from "./tasks";
 
 /** Writes a second that one access point and a primary on a slow phone can carry. */
 const classBudget = 60;
+/** The same where a write costs more: under consensus, and for votes that replicas in every city forward. */
+const costlyWriteBudget = 35;
 /**
  * Votes that cross in flight overwrite each other under last-write-wins, without any fault. At this rate and 20 ms
  * between sites that is about a fifth of them, which still lets a partition stand out.
@@ -19,16 +21,17 @@ const maxOfflineTurnMs = 3_000;
 const reactionMs = 3_000;
 
 /** The time between one student's writes, or undefined if they may write at will. */
-export function turnMsOf(
-  { task: { do: task }, writesPerSec }: Act,
-  mode: string,
-  students: number,
-): number | undefined {
-  const budget =
-    writesPerSec ?? (task === "vote" && everySiteWrites(mode) ? concurrentVoteBudget : classBudget);
-  return tasks[task].botAction === null || tasks[task].isOncePerSite
-    ? undefined
-    : turnMsWithin(students, budget);
+export function turnMsOf(act: Act, mode: string, students: number): number | undefined {
+  const { botAction, isOncePerSite } = tasks[act.task.do];
+  if (botAction === null || isOncePerSite) return undefined;
+  return turnMsWithin(students, act.writesPerSec ?? defaultBudgetOf(act, mode));
+}
+
+function defaultBudgetOf({ task, cities }: Act, mode: string): number {
+  const isVote = task.do === "vote";
+  if (everySiteWrites(mode)) return isVote ? concurrentVoteBudget : classBudget;
+  const isForwarded = isVote && task.by === "site" && cities === undefined;
+  return mode === "consensus" || isForwarded ? costlyWriteBudget : classBudget;
 }
 
 /** The same for a budget in writes a second. */

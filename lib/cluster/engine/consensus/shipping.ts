@@ -1,3 +1,4 @@
+import { shippingBatchMs } from "../../../protocol/deciders";
 import type { SiteId } from "../../../protocol/ids";
 import { limits } from "../../../protocol/limits";
 import type { ConsensusEntry } from "../../../protocol/site/consensus";
@@ -5,6 +6,7 @@ import type { SiteMessageOf } from "../../../protocol/site/message";
 import { endOf, entriesFrom, positionAt } from "../log/log";
 import { backlogBatchMs, batch, beginCopy, firstWaitMs, hasRoom, timesOut } from "../log/window";
 import { send, setTimer } from "../site";
+import { isCertifying } from "./certifying";
 import { commit } from "./leader";
 import { servePendingReads } from "./reading";
 import {
@@ -56,8 +58,21 @@ export function shipBatch(state: Consensus): void {
 /** Sends each follower its missing entries, within its window, and the commit index. */
 function ship(state: Consensus, stage: PrimaryStage): void {
   for (const [peer, progress] of stage.progress) {
-    if (progress.matched && !shipTo(state, stage, peer, progress)) append(state, stage, peer, progress, []);
+    if (!waitsForTick(state, progress)) update(state, stage, peer, progress);
   }
+}
+
+function update(state: Consensus, leader: PrimaryStage, peer: SiteId, progress: Progress): void {
+  if (progress.matched && !shipTo(state, leader, peer, progress)) append(state, leader, peer, progress, []);
+}
+
+/**
+ * In a large pod, four messages for each write and learner would swamp the Wi-Fi. No acknowledgement waits for a
+ * learner, except under certification.
+ */
+function waitsForTick(state: Consensus, { votes }: Progress): boolean {
+  const { view } = state.site;
+  return !votes && view !== null && shippingBatchMs(view) > 0 && !isCertifying(state);
 }
 
 /** Retransmits at once when a link comes up. */
@@ -66,7 +81,7 @@ export function resume(state: Consensus, leader: PrimaryStage, peer: SiteId): vo
   if (progress !== undefined) retransmit(state, leader, peer, progress);
 }
 
-/** Retransmits timed-out appends and sends due heartbeats. */
+/** Retransmits timed-out appends, sends due heartbeats and updates a large pod's learners. */
 export function tickShipping(state: Consensus, leader: PrimaryStage): void {
   const { site } = state;
   const lastMono = leader.sentMono.get(leader.round) ?? leader.quorum.sentMono;
@@ -77,6 +92,8 @@ export function tickShipping(state: Consensus, leader: PrimaryStage): void {
   for (const [peer, progress] of leader.progress) {
     const isOpen = !progress.matched || progress.next - 1 > progress.acked;
     if (isOpen && timesOut(progress, progress.sentMono, site)) retransmit(state, leader, peer, progress);
+    const isBehind = progress.next <= endOf(state.log).lsn || progress.sentCommitted < state.committed;
+    if (isBehind && waitsForTick(state, progress)) update(state, leader, peer, progress);
   }
 }
 
@@ -100,7 +117,7 @@ export function onEntriesReply(
     progress.next = progress.matched ? Math.max(progress.next, position.lsn + 1) : position.lsn + 1;
     progress.matched = true;
     if (hasAdvanced) commit(state, leader);
-    if (!leader.isBatching) shipTo(state, leader, from, progress);
+    if (!leader.isBatching && !waitsForTick(state, progress)) shipTo(state, leader, from, progress);
     return;
   }
   // Return to probing, even if the rejection is stale or comes from a disk that has since been lost.
@@ -162,6 +179,7 @@ function append(
   const { round } = leader;
   send(site, peer, { type: "entries", epoch, generation, round, prev, committed, entries }, "replication");
   progress.sentMono = site.now.mono;
+  progress.sentCommitted = committed;
   // `next` does not advance while probing.
   if (progress.matched) progress.next = prev.lsn + entries.length + 1;
 }

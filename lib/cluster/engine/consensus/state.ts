@@ -49,6 +49,8 @@ export type Progress = SendWindow & {
   readonly votes: boolean;
   /** Raft's matchIndex: the last durable entry known to match the leader's. */
   acked: number;
+  /** The commit index that it was last sent. */
+  sentCommitted: number;
   /** The latest heartbeat round it has acknowledged. */
   round: number;
 };
@@ -60,6 +62,7 @@ export function newProgress(votes: boolean, next: number, now: number): Progress
     matched: false,
     next,
     acked: 0,
+    sentCommitted: 0,
     round: 0,
     sentMono: now,
     waitMs: firstWaitMs,

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { cities } from "@/lib/cluster/presets/cities";
 import { modeDefaults } from "@/lib/cluster/presets/cluster";
 import type { Cluster } from "@/lib/protocol/cluster";
 import { consensus, get, primaries, put, reasons } from "./consensus-pod";
@@ -47,3 +48,30 @@ test("[E126] a leader left with only learners is replaced, and learners never ca
   );
   expect(learning.flatMap((name) => reasons(world, name)).join()).not.toContain("started an election");
 });
+
+test.each([
+  { sites: 12, appends: 20 },
+  { sites: 13, appends: 1 },
+])(
+  "[E126] ten writes cost a learner $appends appends in a pod of $sites, and no commit waits",
+  ({ sites, appends }) => {
+    const names = cities.slice(0, sites).map(({ id }) => id);
+    const [leader = "", learner = ""] = [names[0], names.at(-1)];
+    let received = 0;
+    const world = consensus(names, withLearners, {
+      onDeliver({ to, message }) {
+        if (to === learner && message.type === "entries") received += 1;
+      },
+    });
+    world.advance(300);
+    received = 0;
+    for (let n = 0; n < 10; n += 1) {
+      const write = world.client(leader, put("x", String(n)));
+      world.settle();
+      expect(world.outcome(write)?.status).toBe("ok");
+    }
+    world.advance(500);
+    expect(world.snapshot(learner).keys.x?.value).toBe("9");
+    expect(received).toBe(appends);
+  },
+);
