@@ -42,8 +42,8 @@ export function checksOf(
 }
 
 export type CheckInput = Pick<RunEvidence, "events" | "sites" | "config" | "authority" | "isProvisional"> & {
-  /** Saves a pass over the trace, if the caller has them already. */
-  readonly judgedWrites?: JudgedWrites;
+  /** Saves a pass over the trace, if the caller needs them too. */
+  readonly judgedWrites?: () => JudgedWrites;
 };
 
 /** Like `checksOf`, but limits each search to `budget` steps and returns each check's cost. */
@@ -74,7 +74,7 @@ export function judgementsOf(
     "writes-follow-reads": () => checkGuarantee("writes-follow-reads", history(), order()),
     convergence: () => checkConvergence(ops, sites, sitesShowing(run), run.isProvisional),
     "split-brain": () => checkSplitBrain(acknowledgements(events, ops)),
-    "lost-update": () => checkLostUpdate(ops, run.judgedWrites ?? checkWrites(run, writesOf(events))),
+    "lost-update": () => checkLostUpdate(ops, run.judgedWrites?.() ?? checkWrites(run, writesOf(events))),
   };
   return wanted.map((check): Judgement => {
     const promised = guaranteesByCheck[check](config);

@@ -1,8 +1,8 @@
 import { limits } from "../../protocol/limits";
 import type { TraceEvent } from "../../protocol/trace";
 
-/** One node's events, and how many of them have been emitted. */
-type NodeLog = { readonly events: TraceEvent[]; placed: number };
+/** The indices of one node's events, and how many of them have been emitted. */
+type NodeLog = { readonly indices: number[]; placed: number };
 
 /** The sites of a pod, its coordinator and its edge. */
 const maxNodes = limits.sitesPerPod + 2;
@@ -13,50 +13,55 @@ const maxNodes = limits.sitesPerPod + 2;
  * trace is unchanged.
  */
 export function inCausalOrder(received: readonly TraceEvent[]): TraceEvent[] {
+  const eventAt = (i: number) => received[i] as TraceEvent;
   const causeOf = causesIn(received);
   const logs = new Map<string, NodeLog>();
-  for (const event of received) {
-    const log = logs.get(event.site) ?? { events: [], placed: 0 };
-    log.events.push(event);
-    logs.set(event.site, log);
+  for (const [i, { site }] of received.entries()) {
+    const log = logs.get(site) ?? { indices: [], placed: 0 };
+    log.indices.push(i);
+    logs.set(site, log);
   }
-  const placed = new Set<TraceEvent>();
+  const ordered: TraceEvent[] = [];
+  // A set of the events would take forty times the memory.
+  const isPlaced = new Uint8Array(received.length);
   /** Nodes whose next event waits for its cause. */
   const waiting = new Set<NodeLog>();
 
-  function placeUpTo(last: TraceEvent | undefined): void {
-    const log = logs.get(last?.site ?? "");
-    if (last === undefined || log === undefined) return;
+  function placeUpTo(last: number | undefined): void {
+    if (last === undefined || isPlaced[last] === 1) return;
+    const log = logs.get(eventAt(last).site);
     // Only a malformed trace has a causal cycle, or a chain through more nodes than a pod has.
-    if (waiting.has(log) || waiting.size === maxNodes) return;
+    if (log === undefined || waiting.has(log) || waiting.size === maxNodes) return;
     waiting.add(log);
-    while (!placed.has(last)) {
-      const event = log.events[log.placed] ?? last;
+    while (isPlaced[last] === 0) {
+      const next = log.indices[log.placed] ?? last;
       log.placed += 1;
-      placeUpTo(causeOf(event));
-      placed.add(event);
+      placeUpTo(causeOf(eventAt(next)));
+      isPlaced[next] = 1;
+      ordered.push(eventAt(next));
     }
     waiting.delete(log);
   }
 
   // Sort by latest possible time, so that a view precedes the sites' reactions to it.
-  for (const event of received.toSorted((a, b) => a.atMs + a.errMs - (b.atMs + b.errMs))) placeUpTo(event);
-  return [...placed];
+  const latestMs = (i: number) => eventAt(i).atMs + eventAt(i).errMs;
+  for (const i of Array.from(received, (_, i) => i).sort((a, b) => latestMs(a) - latestMs(b))) placeUpTo(i);
+  return ordered;
 }
 
 /**
- * Maps an event to its cause: send before receive, append before apply or read, and the edge's invocation before the
- * site's. Vector clocks are not enough: they omit the edge, and a busy site records no messages.
+ * Maps an event to the index of its cause: send before receive, append before apply or read, and the edge's invocation
+ * before the site's. Vector clocks are not enough: they omit the edge, and a busy site records no messages.
  */
-function causesIn(events: readonly TraceEvent[]): (event: TraceEvent) => TraceEvent | undefined {
-  const accepted = new Map<string, TraceEvent>();
-  const invoked = new Map<string, TraceEvent>();
-  const sent = new Map<string, TraceEvent>();
-  for (const event of events) {
-    if (event.kind === "send") sent.set(`${event.site} ${event.e}`, event);
-    else if (event.kind === "append" && !accepted.has(event.op)) accepted.set(event.op, event);
+function causesIn(events: readonly TraceEvent[]): (event: TraceEvent) => number | undefined {
+  const accepted = new Map<string, number>();
+  const invoked = new Map<string, number>();
+  const sent = new Map<string, number>();
+  for (const [i, event] of events.entries()) {
+    if (event.kind === "send") sent.set(`${event.site} ${event.e}`, i);
+    else if (event.kind === "append" && !accepted.has(event.op)) accepted.set(event.op, i);
     else if (event.kind === "invoke" && event.site === "edge" && !invoked.has(event.id))
-      invoked.set(event.id, event);
+      invoked.set(event.id, i);
   }
   return (event) => {
     if (event.kind === "recv") return sent.get(`${event.from} ${event.vc[event.from]}`);

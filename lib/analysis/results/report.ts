@@ -2,6 +2,7 @@ import { effectOf } from "../../cluster/faults/all";
 import type { RunEvidence } from "../../cluster/trace/evidence";
 import { isArrival, isRead, isServed } from "../../cluster/trace/outcomes";
 import { canonicalJson } from "../../kernel/json";
+import { once } from "../../kernel/once";
 import {
   type CheckName,
   checkNames,
@@ -37,8 +38,12 @@ export function reportOf(
   const events = withPreResetKeysRenamed(run.events);
   const ops = operationsOf(events);
   const originalOps = events === run.events ? ops : operationsOf(run.events);
-  const { writes, staleReads } = writesAndReadsOf(events, history.resetMs());
-  const judgedWrites = checkWrites(run, writes);
+  // Only the last check needs the writes, so the others have freed their memory before these take theirs.
+  const traced = once(() => writesAndReadsOf(events, history.resetMs()));
+  const judged = once(() => checkWrites(run, traced().writes));
+  const verdicts = checksOf({ ...run, judgedWrites: judged }, originalOps, checks);
+  const { writes, staleReads } = traced();
+  const judgedWrites = judged();
   const { outcomes } = judgedWrites;
   const losses = ops
     .filter(({ id, status }) => status === "ok" && outcomes.get(id) === "erased")
@@ -86,7 +91,7 @@ export function reportOf(
     ...loadFieldOf(run, ops),
     ledger,
     ...mayHaveSaved(history),
-    checks: checksOf({ ...run, judgedWrites }, originalOps, checks),
+    checks: verdicts,
   };
 }
 

@@ -20,6 +20,8 @@ export function createReportedWrites(limit = maxReportedWrites): ReportedWrites 
   const reports = createRecent<string, readonly { checksum: number; write: Arrival }[]>(limit);
   const find = (op: string, checksum: number) =>
     reports.get(op)?.find((report) => report.checksum === checksum)?.write;
+  /** The write's own id is shared by all sites, whereas each entry's copy would stay in memory. */
+  const shared = (op: string | null) => (op === null ? null : (reports.get(op)?.[0]?.write.op ?? op));
 
   return {
     add(event) {
@@ -33,8 +35,7 @@ export function createReportedWrites(limit = maxReportedWrites): ReportedWrites 
       let shown: string | null = null;
       return writes.map(([name, checksum, atMs, after, over = shown, beside], i) => {
         const write = find(name, checksum);
-        // The write's own id is shared by all sites, whereas each entry's copy would stay in memory.
-        shown = after === undefined ? (write?.op ?? name) : after === over ? over : after;
+        shown = shared(after === undefined ? name : after);
         if (write === undefined) return null;
         const { op, key, position, shadow, stream, read, f, arg, wallMs, lww, epoch } = write;
         return {
@@ -56,7 +57,7 @@ export function createReportedWrites(limit = maxReportedWrites): ReportedWrites 
           arg,
           lww,
           epoch,
-          over,
+          over: shared(over),
           shows: shown,
           beside,
         };
