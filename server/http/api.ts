@@ -197,16 +197,16 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
           // Between acts there is no pod to report on.
           if (acts !== null && lab.pods().length === 0) return sendJson(response, 200, { acts });
           const pod = requestedPod(lab, request.url);
-          if (pod.ok)
-            sendRawJson(
-              response,
-              200,
-              await liveReport(lab, pod.value, {
-                missing: pod.value.missing(),
-                ...(acts ? { acts } : { experiments: lab.snapshot().experiments }),
-              }),
-            );
-          else sendError(response, pod.error);
+          if (!pod.ok) return sendError(response, pod.error);
+          const extraFields = {
+            missing: pod.value.missing(),
+            ...(acts ? { acts } : { experiments: lab.snapshot().experiments }),
+          };
+          const client = new AbortController();
+          response.once("close", () => client.abort());
+          const report = await liveReport(lab, pod.value, extraFields, client.signal);
+          if (report.ok) sendRawJson(response, 200, report.value);
+          else sendError(response, report.error);
         }),
       ),
     },

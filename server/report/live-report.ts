@@ -1,6 +1,4 @@
-import { Worker } from "node:worker_threads";
 import type { SiteAtEnd } from "../../lib/cluster/trace/evidence";
-import type { LabCode } from "../../lib/protocol/ids";
 import { seedOf } from "../../lib/protocol/lab/seat";
 import type { Lab } from "../lab/lab";
 import { podOf } from "../lab/state";
@@ -8,54 +6,33 @@ import { inspectSites } from "../pod/connections";
 import type { Pod } from "../pod/pod";
 import { type LabStore, traceLines } from "../store/lab-store";
 import type { RunMetadata } from "./judge";
+import { type BuiltReport, createReportQueue } from "./report-queue";
+import { runWorker } from "./run-worker";
+import { spareMemoryMb } from "./spare-memory";
 
-/** Builds a pod's report as JSON, with `extraFields` merged in. */
-type LiveReports = (lab: Lab, pod: Pod, extraFields: object) => Promise<Uint8Array>;
+/** Builds a pod's report as JSON, with `extraFields` merged in, unless `signal` aborts first. */
+type LiveReports = (lab: Lab, pod: Pod, extraFields: object, signal: AbortSignal) => Promise<BuiltReport>;
 
-/** Worker heap limit, ample for the longest trace. Exceeding it fails only that report. */
-const maxHeapMb = 1_500;
-
-/** Bounds the memory that reports take together. */
-const maxWorkers = 4;
-
-/**
- * Reports on a live pod from the same inputs as a simulated run: its trace and the sites' current data. Each lab has
- * one report built at a time, so it cannot keep the others waiting.
- */
+/** Reports on a live pod from the same inputs as a simulated run: its trace and the sites' current data. */
 export function createLiveReports(store: LabStore): LiveReports {
-  const running = new Map<LabCode, Promise<unknown>>();
-  return async (lab, pod, extraFields) => {
-    while (running.has(lab.code) || running.size >= maxWorkers) await Promise.race(running.values());
-    const report = makeReport(store, lab, pod, extraFields);
-    running.set(
-      lab.code,
-      Promise.allSettled([report]).then(() => running.delete(lab.code)),
-    );
-    return report;
-  };
+  const enqueue = createReportQueue(spareMemoryMb);
+  return (lab, pod, extraFields, signal) =>
+    enqueue({
+      lab: lab.code,
+      isVisitor: lab.state().kind === "try",
+      signal,
+      build: (memoryMb, stop) => runWorker(inputOf(store, lab, pod, extraFields), memoryMb, stop),
+    });
 }
 
-async function makeReport(store: LabStore, lab: Lab, pod: Pod, extraFields: object): Promise<Uint8Array> {
+/** The trace stays text, since parsing it on this thread would delay heartbeats. */
+async function* inputOf(store: LabStore, lab: Lab, pod: Pod, extraFields: object): AsyncGenerator<string> {
   const tracedUntilMs = pod.watermark.untilMs();
   await pod.trace.flush();
-  const worker = new Worker(new URL("./report-worker.js", import.meta.url), {
-    execArgv: [],
-    resourceLimits: { maxOldGenerationSizeMb: maxHeapMb },
-  });
-  const answer = new Promise<Uint8Array>((resolve, reject) => {
-    worker.once("message", resolve);
-    worker.once("error", reject);
-  });
-  const [report] = await Promise.all([answer, sendInputs()]);
-  return report;
-
-  /** Sends the trace as text, since parsing it on this thread would delay heartbeats. */
-  async function sendInputs(): Promise<void> {
-    const members = podOf(lab.state(), pod.id).sites;
-    const sites = await inspectSites(pod, members);
-    for await (const lines of traceLines(store, lab.code, pod.id, members)) worker.postMessage(lines);
-    worker.postMessage(metadataOf(lab, pod, sites, extraFields, tracedUntilMs));
-  }
+  const members = podOf(lab.state(), pod.id).sites;
+  const sites = await inspectSites(pod, members);
+  yield* traceLines(store, lab.code, pod.id, members);
+  yield JSON.stringify(metadataOf(lab, pod, sites, extraFields, tracedUntilMs));
 }
 
 export function metadataOf(

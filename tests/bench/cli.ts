@@ -58,7 +58,7 @@ const benches: Readonly<Record<string, Bench>> = {
   school: { run: benchSchool, needsBuild: true },
   cut: { run: benchCutClass, needsBuild: true },
   long: { run: benchLong, needsBuild: true },
-  report: { run: benchReport, needsBuild: true },
+  report: { run: benchReport, needsBuild: true, program: "prlimit" },
   experiments: { run: benchExperiments },
   abandoned: { run: benchAbandoned },
   visitor: { run: benchVisitor, needsBuild: true },

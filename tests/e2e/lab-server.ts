@@ -13,6 +13,7 @@ export type LabServer = {
   readonly origin: string;
   readonly port: number;
   readonly stdout: () => string;
+  readonly pid: () => number | undefined;
   /** By default it sends SIGKILL, so there is no graceful shutdown. */
   readonly kill: (signal?: NodeJS.Signals) => Promise<void>;
   /** Suspends or resumes the process, as a laptop's sleep does. */
@@ -78,7 +79,7 @@ export async function startLabServer(
 
   await start();
   const setAsleep = (isAsleep: boolean) => void child?.kill(isAsleep ? "SIGSTOP" : "SIGCONT");
-  return { origin, port, kill, setAsleep, start, close, stdout: () => stdout };
+  return { origin, port, kill, setAsleep, start, close, stdout: () => stdout, pid: () => child?.pid };
 }
 
 /** Creates a lab over the public API. */
