@@ -27,8 +27,9 @@ function history(): readonly TraceEvent[] {
   }).flat() as unknown as readonly TraceEvent[];
 }
 
+/** All within the pod's first millisecond, since a report leaves out answers that lie in its future. */
 function stamp(e: number) {
-  return { site: "edge", e, vc: { edge: e }, atMs: e, errMs: 0, wallMs: e, hlc: [e, 0] };
+  return { site: "edge", e, vc: { edge: e }, atMs: e / (2 * writes), errMs: 0, wallMs: e, hlc: [e, 0] };
 }
 
 /** Awaits `work`. `heldUp` is the longest event-loop stall as a fraction of its duration. */
