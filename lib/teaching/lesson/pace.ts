@@ -6,7 +6,7 @@ import { tasks } from "./tasks";
 
 /** Writes a second that one access point and a primary on a slow phone can carry. */
 const classBudget = 60;
-/** The same where a write costs more: under consensus, and for votes that replicas in every city forward. */
+/** The same for writes that cost more: those that are larger than a vote, need consensus or are forwarded from every city. */
 const costlyWriteBudget = 35;
 /**
  * Votes that cross in flight overwrite each other under last-write-wins, without any fault. At this rate and 20 ms
@@ -28,9 +28,9 @@ export function turnMsOf(act: Act, mode: string, students: number): number | und
 }
 
 function defaultBudgetOf({ task, cities }: Act, mode: string): number {
-  const isVote = task.do === "vote";
-  if (everySiteWrites(mode)) return isVote ? concurrentVoteBudget : classBudget;
-  const isForwarded = isVote && task.by === "site" && cities === undefined;
+  if (task.do !== "vote") return costlyWriteBudget;
+  if (everySiteWrites(mode)) return concurrentVoteBudget;
+  const isForwarded = task.by === "site" && cities === undefined;
   return mode === "consensus" || isForwarded ? costlyWriteBudget : classBudget;
 }
 

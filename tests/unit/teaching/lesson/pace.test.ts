@@ -9,6 +9,8 @@ test.each([
   ["close-the-tab", "active-passive", 5_000],
   ["distant-primary", "active-passive", 5_000],
   ["no-fencing", "active-passive", 8_571],
+  ["missing", "active-passive", 8_571],
+  ["they-meet", "quorum", 8_571],
   ["leader-freezes", "consensus", 8_571],
   ["offline-lww", "active-active", 20_000],
   ["open-connection", "active-passive", 2_000],
