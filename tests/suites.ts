@@ -85,6 +85,7 @@ export function fullRunParts(seed: number): Suites {
       bundled("soak-class", "tests/soak/class.ts", range(20)),
       script("soak-server", "tests/soak/server.ts", `--seed=${seed}`),
     ],
+    wifi: [bundled("wifi-budget", "tests/bench/cli.ts", "hall:air")],
     servers: [...suites.start, ...suites.integration, build, timed],
     "stories-1": [build, stories(1)],
     "stories-2": [build, stories(2)],

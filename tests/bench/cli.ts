@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { hasProgram } from "../support/programs";
 import { benchAbandoned } from "./abandoned";
+import { benchAir } from "./air";
 import { benchClass } from "./class";
 import { benchEngine } from "./engine";
 import { benchExperiments } from "./experiments";
@@ -68,6 +69,7 @@ const benches: Readonly<Record<string, Bench>> = {
   verdict: { run: benchVerdict },
   review: { run: benchReview },
   screen: { run: benchScreen },
+  "hall:air": { run: benchAir },
   ...Object.fromEntries(
     Object.entries(hallParts).map(([part, run]) => [`hall:${part}`, { run, needsBuild: true }]),
   ),

@@ -1,4 +1,3 @@
-import { benchAir } from "./hall/air";
 import { benchBaselineCpu, benchSitesCpu } from "./hall/cpu";
 import { benchFortySites, benchFrantic } from "./hall/frantic";
 import { benchJoins } from "./hall/joins";
@@ -8,7 +7,6 @@ import { benchSlowPhone } from "./hall/slow-phone";
 
 /** A lecture hall of 300 students on one server. The method is described in `tests/bench/README.md`. */
 export const hallParts = {
-  air: benchAir,
   cpu: benchSitesCpu,
   baseline: benchBaselineCpu,
   latency: benchLatency,

@@ -1,4 +1,6 @@
-import { countDirect } from "./air-meter";
+/** `sdp` identifies the sender's peer connection. */
+type FrameListener = (frame: Uint8Array, sdp: string) => void;
+let onDirectFrame: FrameListener | undefined;
 
 /** An in-memory data channel. Frames arrive in a later task, as they do in a browser. */
 class Channel {
@@ -11,7 +13,7 @@ class Channel {
   onmessage: ((event: { data: ArrayBuffer | string }) => void) | null = null;
 
   send(frame: Uint8Array | string): void {
-    countDirect(typeof frame === "string" ? Buffer.from(frame) : frame, this.sdp);
+    onDirectFrame?.(typeof frame === "string" ? Buffer.from(frame) : frame, this.sdp);
     const data = typeof frame === "string" ? frame : new Uint8Array(frame).buffer;
     setImmediate(() => this.remote?.onmessage?.({ data }));
   }
@@ -60,7 +62,8 @@ class PeerConnection {
 }
 
 /** Gives Node what a seat needs of a browser. There is no IndexedDB, so seats keep their journals in memory. */
-export function installBrowserGlobals(origin: string): void {
+export function installBrowserGlobals(origin: string, listener?: FrameListener): void {
+  onDirectFrame = listener;
   const { fetch } = globalThis;
   const events = { addEventListener() {}, removeEventListener() {} };
   Object.assign(globalThis, {

@@ -1,6 +1,7 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { basename, join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
 import { build, type Plugin } from "esbuild";
 
 /** The server and the load generator of one version of Faultline. */
@@ -61,13 +62,24 @@ export async function buildBaseline(): Promise<Programs | null> {
   };
 }
 
-/** Bundles the load generator around the session code under `root`. */
-async function bundleStudents(root: string, outfile: string): Promise<string> {
+/** The class of `hall:air`, which includes its server. */
+export function buildAirClass(): Promise<string> {
+  return bundleStudents(resolve("."), join(cache, "air.mjs"), "tests/bench/air/main.ts");
+}
+
+/** Bundles a load generator around the session code under `root`. */
+async function bundleStudents(
+  root: string,
+  outfile: string,
+  entry = join(here, "students.ts"),
+): Promise<string> {
   const store = resolve(here, "on-demand-store.ts");
   const session: Plugin = {
     name: "session",
     setup({ onResolve }) {
-      onResolve({ filter: /\/seat-snapshot$/ }, () => ({ path: resolve(here, "trusted-snapshot.ts") }));
+      onResolve({ filter: /\/seat-snapshot$/ }, ({ importer }) =>
+        basename(importer) === "connection.ts" ? { path: resolve(here, "trusted-snapshot.ts") } : null,
+      );
       onResolve({ filter: /\/session\/seat\/seat$/ }, () => ({
         path: join(root, "lib/tab/seat/seat.ts"),
       }));
@@ -76,6 +88,8 @@ async function bundleStudents(root: string, outfile: string): Promise<string> {
       );
     },
   };
-  await build({ ...forNode, entryPoints: [join(here, "students.ts")], outfile, plugins: [session] });
+  // The server finds its `package.json` from the location of its own code.
+  const define = { "import.meta.url": JSON.stringify(pathToFileURL(join(root, "server/main.ts"))) };
+  await build({ ...forNode, entryPoints: [entry], outfile, define, plugins: [session] });
   return outfile;
 }

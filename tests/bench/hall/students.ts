@@ -4,7 +4,6 @@ import { limits } from "../../../lib/protocol/limits";
 import { createSeat } from "../../../lib/tab/seat/seat";
 import type { Seat, SeatView } from "../../../lib/tab/view-model";
 import { createTurns, type Turns } from "../../../lib/teaching/lesson/pace";
-import { meterWebSockets, startMeter, stopMeter } from "./air-meter";
 import { installBrowserGlobals } from "./browser-globals";
 import { heldBack, type Tap, tapOf } from "./ledger";
 
@@ -12,7 +11,6 @@ import { heldBack, type Tap, tapOf } from "./ledger";
 
 const [, , origin = "", code = ""] = process.argv;
 installBrowserGlobals(origin);
-meterWebSockets();
 
 const vote = { f: "increment", key: "votes", by: 1 } as const;
 
@@ -108,8 +106,6 @@ const commands = {
     }
   },
   castVotes,
-  startMeter,
-  stopMeter,
   stopVoting(): void {
     for (const { timer } of students) clearTimeout(timer);
   },

@@ -59,20 +59,29 @@ function kindOf(text: string): string {
       : (event ?? namespace);
 }
 
-/** Counts what every WebSocket of this process sends and receives. Only the relay uses binary messages. */
+/** The server's end of a connection has no URL. */
+const isPhone = (socket: WebSocket) => socket.url !== undefined;
+
+/** Counts what every phone's WebSockets send and receive. Only the relay uses binary messages. */
 export function meterWebSockets(): void {
   const { send, emit } = WebSocket.prototype;
   WebSocket.prototype.send = function (this: WebSocket, data: string | Uint8Array, ...rest: unknown[]) {
-    if (typeof data === "string") identify(this, data);
-    count(typeof data === "string" ? kindOf(data) : "relay up", Buffer.byteLength(data), this);
+    if (isPhone(this) && typeof data === "string") identify(this, data);
+    if (isPhone(this))
+      count(typeof data === "string" ? kindOf(data) : "relay up", Buffer.byteLength(data), this);
     Reflect.apply(send, this, [data, ...rest]);
   };
   WebSocket.prototype.emit = function (this: WebSocket, event: string, ...args: unknown[]) {
     const [data, isBinary] = args as [Buffer, boolean];
-    if (event === "message")
+    if (event === "message" && isPhone(this))
       count(isBinary ? "relay down" : kindOf(data.toString("utf8", 0, 60)), data.byteLength, null);
     return emit.call(this, event, ...args);
   };
+}
+
+/** A site that leaves its pod sends no last heartbeat, so call this at the start of each act. */
+export function forgetPrimaries(): void {
+  primaries.clear();
 }
 
 export function startMeter(): void {

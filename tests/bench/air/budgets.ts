@@ -1,0 +1,35 @@
+import type { AirCounts } from "./meter";
+
+/** Upper limits, in messages a second and Mbit/s. */
+export type Budget = Partial<AirCounts[string]>;
+
+export const classBudgets = {
+  steady: { messages: 2_500, bytes: 3, primaryBytes: 0.9 },
+  heal: { messages: 4_500, bytes: 12 },
+} satisfies Record<string, Budget>;
+
+const hallSteady: Budget = { messages: 2_500, bytes: 3 };
+
+/** The acts that need more in a hall, with a little room over what they measured. The README gives each cause. */
+const exceptions: readonly (Budget & { readonly acts: readonly string[] })[] = [
+  { messages: 2_600, bytes: 3.5, acts: ["one-fast-clock"] },
+  {
+    messages: 3_600,
+    bytes: 4.5,
+    acts: ["one-is-enough", "they-meet", "the-smaller-side", "stand-ins", "choose-quorums"],
+  },
+  {
+    messages: 4_000,
+    bytes: 4.2,
+    acts: ["your-own-system", "cloudflare-2020", "stripe-2019", "pagerduty-2013", "one-seat-one-owner"],
+  },
+  { messages: 4_000, bytes: 5.3, acts: ["open-connection"] },
+  { messages: 4_400, bytes: 9.2, acts: ["one-cart-two-halves", "the-shop-merges", "your-merge-runs"] },
+];
+
+export function hallBudgetsOf(act: string): Record<keyof typeof classBudgets, Budget> {
+  return {
+    steady: exceptions.find(({ acts }) => acts.includes(act)) ?? hallSteady,
+    heal: { messages: 6_200, bytes: 24 },
+  };
+}
