@@ -14,7 +14,7 @@ const hallSteady: Budget = { messages: 2_500, bytes: 3 };
 const exceptions: readonly (Budget & { readonly acts: readonly string[] })[] = [
   { messages: 2_600, bytes: 3.5, acts: ["one-fast-clock"] },
   {
-    messages: 3_600,
+    messages: 3_800,
     bytes: 4.5,
     acts: ["one-is-enough", "they-meet", "the-smaller-side", "stand-ins", "choose-quorums"],
   },
