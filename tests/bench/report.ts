@@ -71,13 +71,21 @@ async function withBots<Result>(root: string, use: (bots: Bots) => Promise<Resul
   const server = await startLabServer(env, join(root, "dist/main.js"));
   try {
     const lab = await createLab(server, cluster);
-    await command(server, lab, { do: "addBots", count: sites });
-    // A small cluster traces every message, so traffic must wait until all have joined.
-    while ((await podOf(server, lab)).sites.length < sites) await pause(100);
+    await addBots(server, lab, sites);
     return await use({ server, lab, dataDir });
   } finally {
     await server.close();
     rmSync(dataDir, { recursive: true });
+  }
+}
+
+/** Waits for the cluster to form, since earlier traffic would fill the trace with failures. */
+async function addBots(server: LabServer, lab: CreatedLab, count: number): Promise<void> {
+  await command(server, lab, { do: "addBots", count });
+  for (;;) {
+    const alive = (await podOf(server, lab)).sites.filter(({ status }) => status === "alive");
+    if (alive.length === count && alive.some(({ role }) => role === "primary")) return;
+    await pause(100);
   }
 }
 
@@ -129,9 +137,8 @@ async function measureFourAtOnce(bots: Bots): Promise<void> {
   await server.start();
   execFileSync("prlimit", [`--pid=${server.pid()}`, `--data=${capMb * 2 ** 20}`]);
   const running = await createLab(server, cluster);
-  await command(server, running, { do: "addBots", count: 5 });
+  await addBots(server, running, 5);
   await command(server, running, { do: "traffic", ratePerSec: 10 });
-  while ((await podOf(server, running)).primary === null) await pause(100);
   const before = await podOf(server, running);
   const outcomes = Promise.all(labs.map(async (lab) => outcomeOf(await request(server, lab, "/report"))));
   const { totalMb } = await peaksDuring(server, outcomes);
@@ -146,7 +153,7 @@ async function measureFourAtOnce(bots: Bots): Promise<void> {
 }
 
 async function podOf(server: LabServer, lab: CreatedLab) {
-  type Pod = { id: PodId; epoch: number; primary: string | null; sites: unknown[] };
+  type Pod = { id: PodId; epoch: number; sites: { role: string; status: string }[] };
   return (await readLab<{ pods: [Pod] }>(server, lab)).pods[0];
 }
 
