@@ -89,7 +89,7 @@ test("a primary that closes early is the only one to fail, and projector, phone 
   await primaryOf(tabs.filter((tab) => tab !== primary));
   const back = await openSeat(context, lab.seatUrl);
   await expect(headline(projector)).toContainText(/^3 .*gone/);
-  await expect(projector.getByText(/3 (cast|written) in Mumbai/)).toBeVisible();
+  await expect(projector.getByText("Mumbai had not replicated them yet.")).toBeVisible();
   await expect(projector.getByText(/background traffic/i)).toHaveCount(0);
   await expect(headline(back.page)).toHaveText(/^3 votes.*lost/s);
   expect((await lessonReport(server, lab)).acts[0]?.result).toMatchObject({
