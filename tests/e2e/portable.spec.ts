@@ -75,13 +75,15 @@ async function serve(system: System, folder: string) {
 
 async function failOverAndMerge(page: Page, origin: string): Promise<void> {
   const headline = page.getByRole("heading", { level: 1 });
-  const vote = (city: string) =>
-    page.frameLocator(`[title="${city}’s tab"]`).getByRole("button", { name: "Vote" });
+  const tab = (city: string) => page.frameLocator(`[title="${city}’s tab"]`);
+  const vote = (city: string) => tab(city).getByRole("button", { name: "Vote" });
   await page.goto(`${origin}/try`);
   await page.getByRole("button", { name: "Close Mumbai" }).click();
   await expect(headline).toHaveText(/^\w+ took over in /);
   await page.getByRole("radio", { name: "Active-active" }).check();
-  await expect(page.getByText("empty data")).toBeVisible();
+  // A site that goes offline before it hears of the change stays in the old cluster.
+  for (const city of ["Tokyo", "Mumbai"])
+    await expect(tab(city).getByRole("definition")).toHaveText(["0", "0"]);
   await page.getByRole("switch", { name: "Wi-Fi Tokyo" }).click();
   await expect(page.getByRole("img", { name: "6 links, of which 3 are down" })).toBeVisible();
   for (const city of ["Tokyo", "Tokyo", "Mumbai"]) await vote(city).click();
