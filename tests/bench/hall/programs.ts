@@ -80,9 +80,10 @@ async function bundleStudents(
       onResolve({ filter: /\/seat-snapshot$/ }, ({ importer }) =>
         basename(importer) === "connection.ts" ? { path: resolve(here, "trusted-snapshot.ts") } : null,
       );
-      onResolve({ filter: /\/session\/seat\/seat$/ }, () => ({
-        path: join(root, "lib/tab/seat/seat.ts"),
-      }));
+      // The baseline keeps its seat in another folder.
+      onResolve({ filter: /\/tab\/seat\/seat$/ }, () =>
+        root === resolve(".") ? null : { path: join(root, "lib/session/seat/seat.ts") },
+      );
       onResolve({ filter: /\/paced-store$/ }, ({ importer }) =>
         importer === store ? null : { path: store },
       );
