@@ -74,6 +74,35 @@ test("the headline leads a visitor through a failover and a merge, and each outc
     expect(page.next()).toMatchObject({ headline: "Switch to active-passive.", mode: "active-passive" });
   }));
 
+test("a tab that goes offline before it has joined the new cluster is not said to accept votes", () =>
+  inTryLab(async (lab, page) => {
+    lab.phone(3).close(true);
+    await lab.command(switchCommand("active-active"));
+    await lab.command({ do: "isolate", site: "tokyo" });
+    await lab.phone(3).reopen();
+    await lab.time.sleep(5_000);
+    const advice = { headline: "Turn Tokyo’s Wi-Fi back on.", press: { site: "tokyo", control: "heal" } };
+    expect(page()).toMatchObject(advice);
+    await lab.vote(3);
+    expect(lab.pod().figures.writesOk).toBe(0);
+    expect(page()).toMatchObject(advice);
+    await lab.command({ do: "reconnect", site: "tokyo" }, 5_000);
+    expect(page().headline).toBe("Turn off Tokyo’s Wi-Fi.");
+  }));
+
+test("a visitor who closes either side of the partition is asked to reopen a tab, and not to vote", () =>
+  inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
+    const page = openPage(lab);
+    await lab.command({ do: "isolate", site: "tokyo" });
+    lab.phone(3).close(true);
+    await lab.time.sleep(5_000);
+    expect(page().headline).toBe("Reopen Tokyo.");
+    await lab.phone(3).reopen();
+    for (const other of [0, 1, 2]) lab.phone(other).close(true);
+    await lab.time.sleep(5_000);
+    expect(page().headline).toBe("Reopen Mumbai.");
+  }));
+
 test("a visitor who switches first is asked to go offline, and simultaneous votes do not count as that", () =>
   inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
     await Promise.all([lab.vote(0), lab.vote(1)]);

@@ -51,6 +51,10 @@ const toActiveActive: Instruction = {
 const isClosed = ({ cities }: LabSnapshot, id: SiteId) =>
   cities.some(({ site, isHere }) => site === id && !isHere);
 
+/** Why the site would not accept a vote now, or null. */
+const obstacleAt = ({ sites }: PodSnapshot, site: SiteId) =>
+  sites.find(({ id }) => id === site)?.cannotWrite ?? null;
+
 const reopen = (pod: PodSnapshot, site: SiteId): Instruction => ({
   headline: `Reopen ${namesOf(pod)(site)}.`,
   detail: "This step needs its tab.",
@@ -151,7 +155,7 @@ const merge: Step = {
     if (pod.view.cluster.mode !== "active-active") return toActiveActive;
     const site = lab.cities.slice(0, classSize).findLast(({ isHere }) => isHere)?.site;
     // A tab that is cut off before it has joined the new cluster cannot take votes.
-    if (site === undefined || !pod.sites.find(({ id }) => id === site)?.holding) return null;
+    if (site === undefined || obstacleAt(pod, site) !== null) return null;
     return (
       secondTabOf(lab, pod) ?? {
         headline: `Turn off ${namesOf(pod)(site)}’s Wi-Fi.`,
@@ -160,9 +164,19 @@ const merge: Step = {
       }
     );
   },
-  proceed(_, pod) {
+  proceed(lab, pod) {
     const [offline] = pod.faults.isolated;
     if (pod.view.cluster.mode !== "active-active" || offline === undefined) return null;
+    const closed = isClosed(lab, offline) ? reopen(pod, offline) : secondTabOf(lab, pod);
+    if (closed) return closed;
+    const heal = { site: offline, control: "heal" } as const;
+    const obstacle = obstacleAt(pod, offline);
+    if (obstacle !== null)
+      return {
+        headline: `Turn ${namesOf(pod)(offline)}’s Wi-Fi back on.`,
+        detail: `It cannot take votes. ${obstacle}`,
+        press: heal,
+      };
     const voted = pod.sides.filter(({ saved }) => saved > 0);
     const idle = pod.sides.flatMap(({ saved, leaders }) => (saved === 0 ? leaders.slice(0, 1) : []));
     const site = idle.includes(offline) ? offline : idle[0];
@@ -176,7 +190,7 @@ const merge: Step = {
     return {
       headline: `Now turn ${namesOf(pod)(offline)}’s Wi-Fi back on.`,
       detail: "The sides will merge their votes. Watch what each rule keeps.",
-      press: { site: offline, control: "heal" },
+      press: heal,
     };
   },
   isOutcome(lab, pod) {
