@@ -24,7 +24,7 @@ export function cityById(site: SiteId): City {
   return must(byId.get(site), `no city ${site}`);
 }
 
-/** Geographic one-way latency between two cities, in ms. */
+/** Geographic one-way latency between two cities, in ms, by which clients choose the nearest site. */
 export function delayMs(from: SiteId, to: SiteId): number {
   return from === to ? 0 : geographicMs(cityById(from), cityById(to));
 }

@@ -218,11 +218,8 @@ function createEdgeLinks(options: {
   function condition(home: SiteId | null, site: SiteId, heading: "there" | "back"): LinkCondition {
     if (home === null)
       return heading === "there" ? linkCondition(faults, "edge", site) : linkCondition(faults, site, "edge");
-    const cityClients = {
-      id: home,
-      isSite: sites.includes(home),
-      distanceMs: (to: SiteId) => delayMs(home, to),
-    };
+    // A lab's sites do not pay for the distance between their cities, so neither do its clients.
+    const cityClients = { id: home, isSite: sites.includes(home), delayMs: () => 1 };
     return clientPathOf(faults, cityClients, site, heading);
   }
 

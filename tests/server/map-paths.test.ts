@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { mapModelOf } from "@/app/_shared/map/map-model";
+import { must } from "@/lib/kernel/assert";
 import { inActOf } from "./in-act";
 import { inOpenLab } from "./open-lab";
 
@@ -16,10 +17,9 @@ test.each([
       await room.press({ do: "next" });
       while (room.result() === null) {
         await room.time.sleep(500);
-        const {
-          cities,
-          pods: [pod = null],
-        } = room.snapshot();
+        // The room's own snapshot may be older than a phone's last reply.
+        const { cities, pods } = must(room.server.process(), "a running server").lab.snapshot();
+        const [pod = null] = pods;
         const { links } = mapModelOf(cities, pod);
         for (const phone of room.phones) {
           const view = phone.tab()?.view();
@@ -74,3 +74,22 @@ test("a site that is reconnecting after a partition does not have the mark of a 
     expect(lab.pod().sites[0]?.presence).toBe("reconnecting");
     expect(mapModelOf([], lab.pod()).cities[0]?.state).toBe("syncing");
   }));
+
+test("a client in a city without a site waits only for the delays that the act states", () =>
+  inActOf(
+    "lecture-4",
+    "they-meet",
+    async (room) => {
+      await room.press({ do: "next" });
+      await room.time.sleep(15_000);
+      const waits = room.phones.flatMap((phone) => {
+        const view = phone.tab()?.view();
+        return (view?.part === "customer" ? view.ops : []).flatMap(({ op, outcome, tookMs }) =>
+          op.f === "put" && outcome?.status === "ok" ? tookMs : [],
+        );
+      });
+      expect(waits.length).toBeGreaterThan(8);
+      for (const ms of waits) expect(ms).toBeLessThan(700);
+    },
+    13,
+  ));

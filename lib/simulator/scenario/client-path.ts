@@ -7,7 +7,7 @@ export type Home = {
   /** Whether the pod has a site in this city. If so, its clients use that site's links. */
   readonly isSite: boolean;
   /** One-way latency to a site, used when the city has no site of its own. */
-  readonly distanceMs: (site: SiteId) => number;
+  readonly delayMs: (site: SiteId) => number;
 };
 
 const localLink: LinkCondition = { ...healthyLink, delayMs: 1 };
@@ -33,7 +33,7 @@ export function clientPathOf(
       ? localLink
       : home.isSite
         ? condition(home.id)
-        : { ...healthyLink, delayMs: home.distanceMs(site) };
+        : { ...healthyLink, delayMs: home.delayMs(site) };
   return inSeries(path, ignoresEdgeCut ? { ...edge, cut: false } : edge);
 }
 

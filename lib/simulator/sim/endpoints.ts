@@ -23,14 +23,14 @@ export function homeOf(end: Endpoint): SiteId | null {
 export type Conditions = (faults: FaultState, from: Endpoint, to: Endpoint) => LinkCondition;
 
 /** Covers links between nodes and between client cities and sites. */
-export function createConditions(sites: readonly City[]): Conditions {
+export function createConditions(sites: readonly City[], clientDelayMs?: number): Conditions {
   const homes = new Map<SiteId, Home>();
 
   function homeFor(id: SiteId): Home {
     const home = homes.get(id) ?? {
       id,
       isSite: sites.some((site) => site.id === id),
-      distanceMs: (site) => distanceMs(sites, id, site),
+      delayMs: (site) => clientDelayMs ?? distanceMs(sites, id, site),
     };
     homes.set(id, home);
     return home;

@@ -66,6 +66,8 @@ export type SimOptions = {
   readonly machines?: Machines | undefined;
   /** Inbox capacity per site. Defaults to that of a tab. */
   readonly inboxItems?: number | undefined;
+  /** One-way delay for the clients of a city without a site. Defaults to that of the distance. */
+  readonly clientDelayMs?: number;
   /** Whether to check strong convergence after every step. */
   readonly digests?: boolean;
 };
@@ -92,6 +94,7 @@ export function createPod(
     machines = productionMachines,
     frames = "shared",
     inboxItems,
+    clientDelayMs,
   }: SimOptions,
 ): SimPod {
   const { seed, timeoutMs } = plan;
@@ -135,7 +138,7 @@ export function createPod(
   function host(node: NodeId): SimSite | undefined {
     return byId.get(node);
   }
-  const conditions = createConditions(plan.sites);
+  const conditions = createConditions(plan.sites, clientDelayMs);
   const connections = createConnections(
     sites,
     (node) => (node === "coordinator" ? () => coordinator.life() : incarnationOf(host(node))),

@@ -40,19 +40,10 @@ export function isSavingLine(task: ActTask, ops: readonly SentOperation[]): bool
   return isOneAtATime && ops.some(({ op, outcome }) => op.f !== "get" && outcome === null);
 }
 
-/**
- * True if the clients of `own` are confined to that site. An offline phone takes no clients with it. If the `script`
- * has a partition, they are confined from the start, or it would shorten their trips.
- */
-export function keepsClients(
-  own: SiteId,
-  faults: FaultState,
-  sites: readonly SiteId[],
-  script: readonly { readonly do: string }[],
-): boolean {
+/** True if a partition confines the clients of `own` to that site. An offline phone takes no clients with it. */
+export function keepsClients(own: SiteId, faults: FaultState, sites: readonly SiteId[]): boolean {
   const online = sites.filter((site) => !faults.isolated.includes(site));
-  const isPlanned = script.some((step) => step.do === "partition");
-  return online.includes(own) && (isPlanned || online.some((site) => isSevered(faults, own, site)));
+  return online.includes(own) && online.some((site) => isSevered(faults, own, site));
 }
 
 /** False if the class only watches or writes a merge function. */

@@ -176,6 +176,7 @@ export function simulateAct(
   if (!plan.ok) return plan;
   const world = createWorld(plan.value, {
     detail: classOptions.isBrief ? "outline" : "whole",
+    clientDelayMs: delayMs,
     onRefused(verb, reason) {
       const text = describeRefusal(verb, reason);
       dispatch({ type: "refused", round, text });
@@ -191,7 +192,6 @@ export function simulateAct(
     turnMs,
     tapsPerSec,
     voting,
-    script: act.break,
   });
   const task = taskOf(act);
   const meter =

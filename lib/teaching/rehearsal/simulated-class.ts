@@ -11,7 +11,6 @@ import type { World } from "../../simulator/sim/world";
 import { isUnedited } from "../lesson/edits";
 import type { Formation } from "../lesson/formation";
 import { createTurns } from "../lesson/pace";
-import type { Act } from "../lesson/schema";
 import type { LessonCommand, LessonEventOf } from "../lesson/state";
 import {
   backgroundOperation,
@@ -47,7 +46,6 @@ export type SimClass = {
 };
 
 type SimClassOptions = {
-  readonly script: Act["break"];
   readonly seed: number;
   readonly here: Seating;
   readonly turnMs: number | undefined;
@@ -59,7 +57,7 @@ type SimClassOptions = {
 export function createSimClass(
   world: World,
   { sites, customers, cluster }: Formation,
-  { seed, here, turnMs, tapsPerSec, voting, script }: SimClassOptions,
+  { seed, here, turnMs, tapsPerSec, voting }: SimClassOptions,
 ): SimClass {
   const { schedule, clients } = world;
   const routeVote = createVoteRouter();
@@ -119,7 +117,7 @@ export function createSimClass(
 
         if (phase?.is === "last-call" && (voter.isClient || !phase.offline.includes(site))) return;
         const isRouted = phase !== undefined && (voter.isClient || votesThroughOneSite(phase, cluster.merge));
-        const isConfined = task.by === "site" && keepsClients(servedBy, world.faults(), sites, script);
+        const isConfined = task.by === "site" && keepsClients(servedBy, world.faults(), sites);
         const usual = isConfined ? { site: servedBy } : at;
         const target = isRouted ? { site: routeVote(voter, world.faults(), sites) } : usual;
         const isCutOff = world.faults().isolated.some((each) => each === target.site);

@@ -22,10 +22,10 @@ export function servingSiteOf(lab: LabState, { site }: SeatState, pod: Pod): Sit
 export function clientHomeOf(lab: LabState, seat: SeatState, pod: Pod): SiteId {
   if (lab.oneCluster) return servingSiteOf(lab, seat, pod);
   const { act, faults } = podOf(lab, pod.id);
-  const { task, break: script = [] } = lab.class?.lesson.acts.find(({ id }) => id === act) ?? {};
+  const task = lab.class?.lesson.acts.find(({ id }) => id === act)?.task;
   const own = servedBy(lab, seat.site) ?? seat.site;
   if (task?.apartMs === undefined)
-    return task?.by === "site" && keepsClients(own, faults, pod.awake(), script) ? own : seat.site;
+    return task?.by === "site" && keepsClients(own, faults, pod.awake()) ? own : seat.site;
   const route = routers.get(pod) ?? createVoteRouter();
   routers.set(pod, route);
   const voter = { site: own, isClient: placeOf(lab, seat).part !== "site" };

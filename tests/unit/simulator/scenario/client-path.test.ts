@@ -6,7 +6,7 @@ import { verbSchema } from "../../../../lib/protocol/verb";
 import { clientPathOf, type Home } from "../../../../lib/simulator/scenario/client-path";
 
 const [mumbai, pune, lima] = ["mumbai", "pune", "lima"] as SiteId[] as [SiteId, SiteId, SiteId];
-const clientsIn = (id: SiteId, isSite = true): Home => ({ id, isSite, distanceMs: () => 90 });
+const clientsIn = (id: SiteId, isSite = true): Home => ({ id, isSite, delayMs: () => 90 });
 
 /** Request and response delays between a client and a site after these faults; null for a blocked direction. */
 function pathDelays(home: Home, site: SiteId, ...verbs: object[]) {
