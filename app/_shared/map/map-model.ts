@@ -200,7 +200,9 @@ function clientLink(client: CitySnapshot, pod: MapPod): MapLink | [] {
   const isBlocked = pod.sides.some(({ cities, why }) => cities.includes(server.id) && why !== null);
   const isServing = server.presence === "running" && !isBlocked && pod.situation.is !== "outage";
   const forwarder = pod.sites.find(({ id, role }) => id === client.sentTo && role === "replica" && isServing);
-  return { from: client.site, to: (forwarder ?? server).id, kind: isServing ? "client" : "waiting" };
+  const kind = isServing ? "client" : "waiting";
+  const isBesideSite = client.part !== "customer";
+  return { from: client.site, to: (forwarder ?? server).id, kind, ...(isBesideSite && { isBesideSite }) };
 }
 
 function serverSuffix(client: CitySnapshot, pod: MapPod): string {

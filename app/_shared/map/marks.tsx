@@ -204,6 +204,22 @@ export function LinkLine(props: LinkProps) {
   );
 }
 
+/** The link of the clients in a site's city. They get a marker beside the site, facing the server that they use. */
+export function LocalClients(props: LinkProps) {
+  const { from: site, to, em } = props;
+  const r = em * 0.36;
+  const part = (site.r + r * 1.2) / Math.max(1, Math.hypot(to.x - site.x, to.y - site.y));
+  const from = { id: site.id, x: site.x + (to.x - site.x) * part, y: site.y + (to.y - site.y) * part, r };
+  return (
+    <>
+      <Line {...props} from={from} />
+      <g transform={`translate(${round(from.x)} ${round(from.y)}) scale(${round(r / markRadius.customer)})`}>
+        <SiteMark state="customer" />
+      </g>
+    </>
+  );
+}
+
 function Line({ kind, senders, from, to, em, equator, colour }: LinkProps) {
   switch (kind) {
     case "replication":

@@ -41,6 +41,8 @@ export type MapLink = {
    * `cut`: a replication link that has been cut.
    */
   readonly kind: "replication" | "waiting" | "client" | "cut";
+  /** It starts at the clients of a city that also has a site, and not at that site. */
+  readonly isBesideSite?: boolean;
   /** The ends that are sending data over a replication link. */
   readonly senders?: readonly string[];
 };

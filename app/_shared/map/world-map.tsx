@@ -7,7 +7,7 @@ import { orient } from "./axis";
 import { Coordinator, coordinatorHeight } from "./coordinator";
 import { CutButtons, CutHandle, type CutLine, CutLineDrawing, halvesOf, useCutLine } from "./cut-line";
 import { type Layout, layOut, type MapLayoutInput, withoutCounts } from "./layout";
-import { CityLights, CityMark, CityName, LinkLine, OutageMark } from "./marks";
+import { CityLights, CityMark, CityName, LinkLine, LocalClients, OutageMark } from "./marks";
 import type { Box } from "./place";
 import type { RiftPiece } from "./rift";
 import {
@@ -290,12 +290,13 @@ function Cities({
   return (
     <>
       <g clipPath={within} strokeOpacity={layout.scale ** 2}>
-        {links.map(({ from, to, kind, senders }) => {
+        {links.map(({ from, to, kind, senders, isBesideSite }) => {
           const [a, b] = [layout.spots.get(from), layout.spots.get(to)];
           // Links between sides are not drawn.
           if (a === undefined || b === undefined || !isOnThisSide(from) || !isOnThisSide(to)) return null;
+          const Link = isBesideSite ? LocalClients : LinkLine;
           return (
-            <LinkLine
+            <Link
               key={`${from} ${to}`}
               kind={kind}
               senders={senders}

@@ -56,7 +56,6 @@ export function withOfflineAddress(act: ActInput): ActInput {
     premises: [
       "DNS points to the new primary within 3 s of the failure.",
       "Clients cache an address for 30 s (the TTL).",
-      "Every city has clients, even one with a site of its own.",
     ],
     predict: {
       ...questionOf(act),
