@@ -39,5 +39,10 @@ test.each([1, 2, 3])("with seed %i, the conclusion of lecture 4 says what each s
       cells: [healed.refused, healed.lost, burnt.lost].map((count) => ({ passed: count === 0 })),
     };
   });
-  expect(lessonNamed("lecture-4")?.summary?.rows).toMatchObject(rows);
+  const shown = must(lessonNamed("lecture-4")?.summary, "a summary").rows;
+  const rowOf = (label: string) =>
+    shown.find(
+      (row) => row.label === (/Raft|, synchronous/.test(label) ? "Synchronous replication or Raft" : label),
+    );
+  for (const { label, cells } of rows) expect(rowOf(String(label))).toMatchObject({ cells });
 });

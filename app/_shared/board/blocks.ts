@@ -44,7 +44,7 @@ function fold(parts: readonly Part[], sides: readonly string[]) {
   const folded = new Map<string, Part & { readonly origin: string | undefined }>();
   for (const part of parts) {
     const { side = -1, state, count } = part;
-    const origin = others.includes(side) ? `The other ${others.length}` : (sides[side] ?? "Later");
+    const origin = others.includes(side) ? `${others.length} others` : (sides[side] ?? "Later");
     const key = `${origin} ${state}`;
     folded.set(key, {
       ...part,

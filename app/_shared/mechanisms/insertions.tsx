@@ -77,8 +77,8 @@ export function InsertionsDiagram({ data: { insertions }, nameOf, own }: Diagram
 function Gap({ at: { left, right }, children }: { readonly at: Insertion; readonly children: ReactNode }) {
   const cells = { "text-right": left?.text, "bg-sunken": children, "text-left": right?.text };
   return Object.entries(cells).map(([look, content]) => (
-    <td key={look} translate="no" className={`p-[0.25em] wrap-anywhere @[36em]:text-[1.4em] ${look}`}>
-      {content}
+    <td key={look} translate="no" className={`p-[0.25em] wrap-anywhere ${look}`}>
+      <span className="@[36em]:text-[1.4em]">{content}</span>
     </td>
   ));
 }

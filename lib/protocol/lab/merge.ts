@@ -63,7 +63,7 @@ export function groupSides(bySide: readonly MergeSide[]): DrawnSide[] {
   const others = sides.filter((side) => !named.includes(side));
   const sumOf = (of: (side: MergeSide) => number) => others.reduce((sum, side) => sum + of(side), 0);
   const group = {
-    name: `The other ${others.length}`,
+    name: `${others.length} others`,
     index: bySide.length,
     cast: sumOf(({ cast }) => cast),
     kept: sumOf(({ kept }) => kept),

@@ -11,7 +11,7 @@ import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
  * none applies.
  */
 export function explanationOf(
-  { picture }: Pick<ActSnapshot, "picture">,
+  { picture, figures }: Pick<ActSnapshot, "picture" | "figures">,
   result: ActResult,
   pod: PodSnapshot | null,
   nameOf: NameOf,
@@ -19,7 +19,9 @@ export function explanationOf(
   const clock = clockDiagramOf(result, nameOf);
   if (clock !== null || pod === null) return clock;
   const { mode, quorum } = pod.view.cluster;
-  if (mode === "quorum" && picture === "quorum") return <QuorumOverlapDiagram {...quorum} />;
+  // The overlap explains what reads return, and not how long a write takes.
+  if (mode === "quorum" && picture === "quorum")
+    return figures?.[0] === "latency-by-city" ? null : <QuorumOverlapDiagram {...quorum} />;
   const voterSplit = voterSplitOf(result, pod);
   return voterSplit && <MajorityDiagram {...voterSplit} />;
 }

@@ -8,7 +8,7 @@ const noticeableMs = 300;
 const maxValueChars = 16;
 
 const latencyByCity: Figure = {
-  label: "write latency by site",
+  label: "write latency at the sites",
   read({ latencies = [] }, { nameOf }) {
     const [fastest] = latencies;
     if (fastest === undefined) return null;

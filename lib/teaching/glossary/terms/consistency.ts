@@ -117,7 +117,8 @@ export const consistencyTerms = [
   {
     id: "quorum-overlap",
     name: "Quorum overlap",
-    definition: "If R + W > N, every read asks at least one replica that has the latest acknowledged write.",
+    definition:
+      "A read returns the newest of its R answers. If R + W > N, at least one of them has the latest acknowledged write.",
     synonyms: ["R + W > N"],
     example: { scenario: "a16-prevented" },
   },

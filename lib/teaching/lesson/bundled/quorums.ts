@@ -4,7 +4,6 @@ import { type ActInput, afterFirstWrites, type BundledLesson } from "./bundled-l
 const line = { do: "write", ask: "Write a line.", by: "site" } as const;
 const traffic = { ratePerSec: 4 } as const;
 
-/** Slow enough to feel, and to outweigh a client's trip to its nearest replica. */
 const slowLinks = (delayMs: number): ActInput["break"] => [
   { do: "link", from: "$leader", to: "$replicas", delayMs },
   { do: "link", from: "$replicas", to: "$replicas", delayMs },
@@ -59,6 +58,7 @@ const majorityQuorums: ActInput = {
   title: "Majority quorums",
   terms: undefined,
   figures: ["latency-by-city"],
+  compareWith: readOneWriteOne.id,
   picture: "quorum",
   minutes: 5,
   cluster: { preset: "cassandra-one", quorum: { n: "all", r: "majority", w: "majority" } },
@@ -67,13 +67,11 @@ const majorityQuorums: ActInput = {
       "Now a write waits for three replicas, and a read asks three. Follow the messages, and work out what that costs.",
     break: "Messages between replicas take 0.3 seconds this time. Keep writing.",
     see: "Write a line. How long does your phone take to say “saved”?",
-    explain:
-      "A write costs one round trip, plus your own trip to a replica. In return, 3 + 3 > 5: every read meets every saved write.",
+    explain: "A write costs one round trip. In return, 3 + 3 > 5: every read meets every saved write.",
   },
   premises: [
     "There are N = 5 replicas. A message between two takes 0.3 s.",
     "Your replica sends a write to all, and waits until W = 3 confirm it.",
-    "A read asks R = 3.",
   ],
   predict: {
     ask: "You write at your nearest replica. How long until it says “saved”?",

@@ -64,9 +64,9 @@ const optional = (act: ActInput): ActInput => ({ ...act, optional: true });
 const simulated = (label: string, { refuses = false, losesAtHeal = false, losesInFire = false }) => ({
   label,
   cells: [
-    { text: refuses ? "refuses writes" : "none refused", passed: !refuses },
+    { text: refuses ? "some refused" : "none refused", passed: !refuses },
     ...[losesAtHeal, losesInFire].map((isLost) => ({
-      text: isLost ? "loses writes" : "none lost",
+      text: isLost ? "some lost" : "none lost",
       passed: !isLost,
     })),
   ],
@@ -266,9 +266,8 @@ const outlines: readonly Lecture[] = [
       columns: ["A site is cut off", "If it returns", "If it burns"],
       rows: [
         simulated("Active-passive, asynchronous", { refuses: true, losesAtHeal: true, losesInFire: true }),
-        simulated("Consensus with Raft", { refuses: true }),
+        simulated("Synchronous replication or Raft", { refuses: true }),
         simulated("Active-active with a CRDT", { losesInFire: true }),
-        simulated("Active-passive, synchronous", { refuses: true }),
       ],
       source: "Simulated: the same faults for all four",
     },
