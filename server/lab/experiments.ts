@@ -1,9 +1,9 @@
 /** Records the experiments of a lab without a lesson, and decides which result is on show. */
 
 import { contextMs } from "../../lib/analysis/diagrams/timelines/free-play";
-import type { Candidate, FoundExperiment, Span } from "../../lib/analysis/results/experiments/evidence";
-import { essenceOf } from "../../lib/analysis/results/experiments/experiments";
-import { summaryOf } from "../../lib/analysis/results/experiments/summary";
+import type { Candidate, FoundExperiment, Span } from "../../lib/analysis/watch/experiments/evidence";
+import { essenceOf } from "../../lib/analysis/watch/experiments/experiments";
+import { summaryOf } from "../../lib/analysis/watch/experiments/summary";
 import { every } from "../../lib/cluster/net/timing";
 import type { Cluster } from "../../lib/protocol/cluster";
 import { cityOf } from "../../lib/protocol/format";

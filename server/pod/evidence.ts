@@ -1,8 +1,8 @@
 import type { ClusterHistory } from "../../lib/analysis/history/cluster/history";
-import type { ActMetrics } from "../../lib/analysis/results/act-metrics";
 import type { ActPlan } from "../../lib/analysis/results/attribution";
-import { createPodWatch, type PodWatch } from "../../lib/analysis/results/pod-watch";
 import { observeTrace, serviceFiguresOf, writeFiguresOf } from "../../lib/analysis/snapshot/observation";
+import type { WatchedAct } from "../../lib/analysis/watch/pod-watch";
+import { createPodWatch, type PodWatch } from "../../lib/analysis/watch/pod-watch";
 import { isRead, lowLevelKinds } from "../../lib/cluster/trace/outcomes";
 import { createTraceExpander } from "../../lib/cluster/trace/summaries/expand";
 import type { SiteId } from "../../lib/protocol/ids";
@@ -46,7 +46,7 @@ export type PodEvidence = {
   readonly watermark: Pick<Watermark, "untilMs" | "uploading">;
   readonly counts: PodWatch["counts"];
   /** The act's results so far. */
-  readonly act: (plan?: ActPlan) => ActMetrics;
+  readonly act: (plan?: ActPlan) => WatchedAct;
   readonly latestResults: () => ReturnType<PodWatch["latestResults"]>;
   readonly wroteApart: PodWatch["wroteApart"];
   readonly experiments: () => ReturnType<ReturnType<typeof createRevisions>["track"]>;

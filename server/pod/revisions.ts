@@ -1,4 +1,4 @@
-import type { Candidate } from "../../lib/analysis/results/experiments/evidence";
+import type { Candidate } from "../../lib/analysis/watch/experiments/evidence";
 import { isCompletion } from "../../lib/cluster/trace/outcomes";
 import { noteIn } from "../../lib/protocol/note";
 import type { TraceEvent } from "../../lib/protocol/trace";

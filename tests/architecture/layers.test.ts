@@ -40,15 +40,16 @@ const rules: Readonly<Record<string, readonly [parts: string, packages?: string]
   "analysis/history": ["clock faults merge presets trace"],
   "analysis/checks": ["clock merge trace history"],
   "analysis/diagrams": ["clock faults merge presets trace history results"],
-  "analysis/results": ["clock faults merge presets trace history checks diagrams"],
-  "analysis/snapshot": ["clock faults merge coordinator presets trace history diagrams results"],
+  "analysis/results": ["clock faults merge presets trace history checks"],
+  "analysis/watch": ["faults presets trace history results diagrams"],
+  "analysis/snapshot": ["clock faults merge coordinator presets trace history diagrams results watch"],
   "simulator/scenario": ["faults presets", "zod"],
   "simulator/sim": [
     "clock faults engine coordinator presets trace runtime net/link net/fault history results snapshot scenario",
   ],
   "simulator/formats": ["trace history checks", "yaml zod"],
   "simulator/playback": [
-    "faults presets runtime history checks diagrams results snapshot scenario sim formats",
+    "faults presets runtime history checks diagrams results watch snapshot scenario sim formats",
     "zod",
   ],
   "simulator/verify": ["clock faults presets trace scenario sim", "node: zod ioredis mysql2 postgres"],
@@ -57,17 +58,17 @@ const rules: Readonly<Record<string, readonly [parts: string, packages?: string]
   "teaching/exercise/exercise-judge": ["merge scenario sim playback exercise"],
   "teaching/lesson": [
     `faults merge presets scenario exercise glossary diagrams/mechanisms/latency diagrams/mechanisms/pictures
-    results/act-metrics results/class-result results/findings results/sentence`,
+    results/act-metrics results/class-result results/findings results/sentence watch/pod-watch`,
     "zod",
   ],
   "teaching/lesson/files": ["presets formats lesson", "yaml"],
   "teaching/lesson/outage-strips": ["playback lesson"],
   "teaching/rehearsal": [
-    "faults coordinator presets runtime results snapshot scenario sim formats playback lesson",
+    "faults coordinator presets runtime results watch snapshot scenario sim formats playback lesson",
   ],
   "teaching/compare": ["presets runtime history playback"],
   "teaching/challenge": [
-    "faults engine presets trace quickjs history results scenario sim playback exercise exercise/exercise-judge",
+    "faults engine presets trace quickjs history results watch scenario sim playback exercise exercise/exercise-judge",
     "zod",
   ],
   tab: ["faults merge engine net runtime site quickjs lesson", "idb socket.io-client zod yjs"],
@@ -116,6 +117,12 @@ test("every part of lib imports only what the table allows", () => {
     return [`lib/${partOf(name)}`, name].some((path) => parts.includes(path.replace(/^lib\/\w+\//, "")));
   }
   expect(importsWhere("lib", (file, name) => !isAllowed(file, name))).toEqual([]);
+});
+
+test("the parts of lib/analysis depend on each other in order, so results never import diagrams", () => {
+  const parts = ["history", "checks", "results", "diagrams", "watch", "snapshot"];
+  const rankOf = (path: string) => parts.findIndex((part) => partOf(path) === `analysis/${part}`);
+  expect(importsWhere("lib/analysis", (file, name) => rankOf(name) > rankOf(file))).toEqual([]);
 });
 
 test("server never imports app or session, app never imports server or the simulator", () => {

@@ -1,5 +1,5 @@
 import { replayOf } from "../../lib/analysis/history/writes/replay";
-import { createPodWatch } from "../../lib/analysis/results/pod-watch";
+import { createPodWatch } from "../../lib/analysis/watch/pod-watch";
 import { readLesson } from "../../lib/cli/command-line";
 import { must } from "../../lib/kernel/assert";
 import { readHistories } from "../../lib/simulator/formats/histories/read-histories";

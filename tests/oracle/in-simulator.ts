@@ -1,6 +1,6 @@
 /** Plays a scenario in the simulator, with the oracle listening to its clients. */
 
-import { createPodWatch } from "@/lib/analysis/results/pod-watch";
+import { createPodWatch } from "@/lib/analysis/watch/pod-watch";
 import type { Engine } from "@/lib/cluster/engine/types";
 import { must } from "@/lib/kernel/assert";
 import type { Script } from "@/lib/simulator/playback/scripts";

@@ -2,7 +2,7 @@ import { createElement } from "react";
 import { expect, test } from "vitest";
 import { RaftDiagram } from "@/app/_shared/mechanisms/raft";
 import { isAwaitingStudents, sceneOf } from "@/app/(class)/screen/_components/scene";
-import { summaryOf } from "@/lib/analysis/results/experiments/summary";
+import { summaryOf } from "@/lib/analysis/watch/experiments/summary";
 import { assert, must } from "@/lib/kernel/assert";
 import { cityOf } from "@/lib/protocol/format";
 import type { Command } from "@/lib/protocol/lab/command";

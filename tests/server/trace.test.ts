@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createPodWatch } from "../../lib/analysis/results/pod-watch";
+import { createPodWatch } from "../../lib/analysis/watch/pod-watch";
 import { covers } from "../../lib/cluster/clock/vector";
 import type { OpId, PodId } from "../../lib/protocol/ids";
 import { reportSchema } from "../../lib/protocol/report";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { ActMetrics } from "../../lib/analysis/results/act-metrics";
-import { createPodWatch } from "../../lib/analysis/results/pod-watch";
+import { createPodWatch } from "../../lib/analysis/watch/pod-watch";
 import type { Report } from "../../lib/protocol/report";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import { planOf } from "../../lib/simulator/scenario/plan";

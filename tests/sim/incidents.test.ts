@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createPodWatch } from "@/lib/analysis/results/pod-watch";
+import { createPodWatch } from "@/lib/analysis/watch/pod-watch";
 import { presets } from "@/lib/cluster/presets/all";
 import { cities } from "@/lib/cluster/presets/cities";
 import { must } from "@/lib/kernel/assert";

@@ -5,7 +5,7 @@ import { inCausalOrder } from "../../lib/analysis/history/causal-order";
 import { historyOf } from "../../lib/analysis/history/cluster/history";
 import { operationsOf } from "../../lib/analysis/history/operations";
 import { replayOf } from "../../lib/analysis/history/writes/replay";
-import { createPodWatch } from "../../lib/analysis/results/pod-watch";
+import { createPodWatch } from "../../lib/analysis/watch/pod-watch";
 import { cities } from "../../lib/cluster/presets/cities";
 import { shipEveryMs } from "../../lib/cluster/runtime/shipping";
 import { isArrival } from "../../lib/cluster/trace/outcomes";

@@ -1,4 +1,4 @@
-import { createPodWatch } from "../../lib/analysis/results/pod-watch";
+import { createPodWatch } from "../../lib/analysis/watch/pod-watch";
 import type { City } from "../../lib/cluster/presets/cities";
 import type { ActResult } from "../../lib/protocol/lab/lesson";
 import type { FullReport } from "../../lib/protocol/report";

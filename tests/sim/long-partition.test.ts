@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { maxTrackedWrites } from "../../lib/analysis/history/writes/judge";
-import { createPodWatch } from "../../lib/analysis/results/pod-watch";
+import { createPodWatch } from "../../lib/analysis/watch/pod-watch";
 import { cities } from "../../lib/cluster/presets/cities";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import { arrival, done, fault, invoke, view } from "../unit/analysis/history/events";

@@ -3,9 +3,9 @@
 import { createElement } from "react";
 import { describe, expect, test } from "vitest";
 import { LwwDiagram } from "@/app/_shared/mechanisms/lww";
-import { createPodWatch } from "@/lib/analysis/results/pod-watch";
 import { createVotesUnderLww } from "@/lib/analysis/results/votes";
 import { createRecordedHoldings } from "@/lib/analysis/snapshot/recorded-holdings";
+import { createPodWatch } from "@/lib/analysis/watch/pod-watch";
 import { assert, must } from "@/lib/kernel/assert";
 import { randomStream } from "@/lib/kernel/random";
 import { type LwwOrder, lwwOrderNames, ordersByUpdateCount } from "@/lib/protocol/cluster";

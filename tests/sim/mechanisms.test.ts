@@ -1,7 +1,7 @@
 /** Compares each diagram's data, which comes from the trace, with what the engines really held. */
 
 import { describe, expect, test } from "vitest";
-import { createPodWatch } from "../../lib/analysis/results/pod-watch";
+import { createPodWatch } from "../../lib/analysis/watch/pod-watch";
 import type { EngineSnapshot } from "../../lib/cluster/engine/types";
 import { cities } from "../../lib/cluster/presets/cities";
 import { must } from "../../lib/kernel/assert";

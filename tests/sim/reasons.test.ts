@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createPodWatch } from "../../lib/analysis/results/pod-watch";
+import { createPodWatch } from "../../lib/analysis/watch/pod-watch";
 import { cities } from "../../lib/cluster/presets/cities";
 import { planOf } from "../../lib/simulator/scenario/plan";
 import { runPlan } from "../../lib/simulator/sim/run";

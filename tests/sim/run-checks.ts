@@ -1,7 +1,7 @@
 /** Checks that the different ways of running, storing and reading one simulation agree. */
 import { expect } from "vitest";
 import { replayOf } from "../../lib/analysis/history/writes/replay";
-import { createPodWatch } from "../../lib/analysis/results/pod-watch";
+import { createPodWatch } from "../../lib/analysis/watch/pod-watch";
 import { cities } from "../../lib/cluster/presets/cities";
 import { createTraceExpander } from "../../lib/cluster/trace/summaries/expand";
 import { canonicalJson } from "../../lib/kernel/json";

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
 import type { Loss } from "@/lib/analysis/diagrams/space-time/losses";
 import { faultIn } from "@/lib/analysis/history/cluster/faults";
-import { createPodWatch } from "@/lib/analysis/results/pod-watch";
+import { createPodWatch } from "@/lib/analysis/watch/pod-watch";
 import { presets } from "@/lib/cluster/presets/all";
 import { cities, cityName } from "@/lib/cluster/presets/cities";
 import { isArrival } from "@/lib/cluster/trace/outcomes";

@@ -1,4 +1,4 @@
-import { summaryOf } from "@/lib/analysis/results/experiments/summary";
+import { summaryOf } from "@/lib/analysis/watch/experiments/summary";
 import { cityOf } from "@/lib/protocol/format";
 import type { ExperimentRecord } from "@/lib/protocol/lab/experiment";
 import { ExperimentPictures } from "../results/experiment";

@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import type { Stops } from "@/lib/analysis/diagrams/space-time/losses";
+import type { Stops } from "@/lib/analysis/watch/stops";
 import type { Json } from "@/lib/kernel/json";
 import { capitalise } from "@/lib/protocol/format";
 import { primaryTerm } from "@/lib/protocol/primary-term";

@@ -1,5 +1,5 @@
-import type { Stops } from "@/lib/analysis/diagrams/space-time/losses";
 import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/analysis/diagrams/space-time/space-time";
+import type { Stops } from "@/lib/analysis/watch/stops";
 import type { EngineSnapshot } from "@/lib/cluster/engine/types";
 import { err, type Result } from "@/lib/kernel/result";
 import type { Command } from "@/lib/protocol/lab/command";

@@ -1,6 +1,6 @@
 import { serve } from "@/app/_shared/worker/serve";
-import type { Stops } from "@/lib/analysis/diagrams/space-time/losses";
 import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/analysis/diagrams/space-time/space-time";
+import type { Stops } from "@/lib/analysis/watch/stops";
 import type { EngineSnapshot } from "@/lib/cluster/engine/types";
 import { loadSandboxIfNeeded } from "@/lib/cluster/quickjs/for-rules";
 import { must, unreachable } from "@/lib/kernel/assert";

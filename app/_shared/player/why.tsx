@@ -1,8 +1,9 @@
 "use client";
 import { ChevronLeft, Minus, Plus } from "lucide-react";
 import { useEffect, useMemo, useRef, useState } from "react";
-import type { Loss, Stops } from "@/lib/analysis/diagrams/space-time/losses";
+import type { Loss } from "@/lib/analysis/diagrams/space-time/losses";
 import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/analysis/diagrams/space-time/space-time";
+import type { Stops } from "@/lib/analysis/watch/stops";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { Mechanism } from "@/lib/protocol/lab/mechanism";
 import { primaryTerm } from "@/lib/protocol/primary-term";

@@ -1,6 +1,7 @@
 import type { TimePoint } from "@/lib/analysis/diagrams/space-time/lifecycles";
-import { type Loss, lossAt, type Stops } from "@/lib/analysis/diagrams/space-time/losses";
+import { type Loss, lossAt } from "@/lib/analysis/diagrams/space-time/losses";
 import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/analysis/diagrams/space-time/space-time";
+import type { Stops } from "@/lib/analysis/watch/stops";
 import { unreachable } from "@/lib/kernel/assert";
 import { formatCount, listSides, seconds } from "@/lib/protocol/format";
 import type { Mechanism } from "@/lib/protocol/lab/mechanism";

@@ -2,10 +2,8 @@ import type { City } from "../../cluster/presets/cities";
 import type { ActLoad } from "../../protocol/lab/act-load";
 import type { ActResult } from "../../protocol/lab/lesson";
 import type { Measures } from "../../protocol/lab/measures";
-import type { Mechanism } from "../../protocol/lab/mechanism";
 import type { CityLoss } from "../../protocol/lab/seat";
 import { isBackground } from "../../protocol/seat-name";
-import type { Mechanisms } from "../diagrams/mechanisms/mechanisms";
 import type { ExplainedChange } from "../history/cluster/causes";
 import { conditionAt } from "../history/cluster/conditions";
 import type { PartitionTracker } from "../history/cluster/partitions";
@@ -24,6 +22,7 @@ import type { ActPlan, Attribution } from "./attribution";
 import { type CityCounts, isStudentWrite } from "./by-city";
 import { type AckedWrite, lostBySide, partitionSidesOf, removedElementsOf } from "./by-side";
 import { causeOf, slowClockLosers } from "./causes";
+import type { Chronicle } from "./chronicle";
 import { concurrentWritesOf } from "./concurrent-writes";
 import { failbackMsOf, operatorWaitOf, phasesOf, slowestReadBackOf } from "./episodes";
 import { fastClockOf, fastSitesOf } from "./fast-clock";
@@ -47,10 +46,6 @@ export type ActMetrics = {
   readonly hadAccident: boolean;
   /** The requests that `measures.servedShare` is a share of. Undefined if it holds for both. */
   readonly leastServed: "reads" | "writes" | undefined;
-  /** The diagrams of how it happened. Computed on demand, and only valid until the trace grows. */
-  readonly mechanisms: () => readonly Mechanism[];
-  /** What an act's picture is drawn from. Valid for as long. */
-  readonly evidence: () => ActEvidence;
 };
 
 /** Everything tracked during the act. */
@@ -80,7 +75,7 @@ export type ActEvidence = Downtime &
     readonly savedByStudents: CityCounts;
     readonly attribution: Attribution;
     readonly plan: ActPlan | undefined;
-    readonly mechanisms: Mechanisms;
+    readonly chronicle: Chronicle;
     readonly lagsAt: LoadMeter["lagsAt"];
     readonly load: ActLoad | null;
     readonly losses: readonly CityLoss[];
@@ -229,8 +224,6 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     hasMerged: haveMet(groupBySide(evidence.divergence, savedWrites)),
     hadAccident,
     leastServed: served.leastServed,
-    mechanisms: () => evidence.mechanisms.all(endMs, merges),
-    evidence: () => evidence,
   };
 }
 
@@ -254,15 +247,15 @@ function wasInterrupted({ changes, outage, wait, history, endMs }: ActEvidence):
 
 /** The class's own count comes first, but a class that happened to miss the fault must not hide its effect. */
 export function refusedWritesOf(
-  evidence: Pick<ActEvidence, "foregroundService" | "service" | "outage" | "endMs" | "mechanisms">,
+  evidence: Pick<ActEvidence, "foregroundService" | "service" | "outage" | "endMs" | "chronicle">,
 ): number | null {
-  const { foregroundService, service, outage, endMs, mechanisms } = evidence;
+  const { foregroundService, service, outage, endMs, chronicle } = evidence;
   const byClass = foregroundService.read(endMs).refusedBySites ?? 0;
   if (byClass > 0) return byClass;
   const byAnyone = service.read(endMs).refusedBySites;
   if ((byAnyone ?? 0) > 0 || outage === null) return byAnyone;
   // No site could take these when they were sent, although a client's retry may have succeeded later.
-  return mechanisms.chronicle
+  return chronicle
     .requests()
     .filter(
       ({ isRead, fromMs }) => !isRead && fromMs > outage.lastOkMs && fromMs < (outage.firstOkMs ?? endMs),
@@ -276,13 +269,13 @@ function editsKeptOf(acked: readonly [string, AckedWrite][], lost: ReadonlySet<s
   return edits.length === 0 ? null : edits.filter(([op]) => !lost.has(op)).length;
 }
 
-function primaryFiguresOf({ mechanisms, changes, attribution: { planned } }: ActEvidence) {
+function primaryFiguresOf({ chronicle, changes, attribution: { planned } }: ActEvidence) {
   const countOf = (wanted: ExplainedChange["kind"]) => planned.filter(({ kind }) => kind === wanted).length;
   const operator = operatorWaitOf(changes);
   return {
     plannedFailovers: countOf("failover") + countOf("false"),
     falseFailovers: countOf("false"),
-    twoPrimariesMs: mechanisms.chronicle.splitBrain()?.ms ?? 0,
+    twoPrimariesMs: chronicle.splitBrain()?.ms ?? 0,
     ...(operator && { operatorMs: operator.toMs - operator.fromMs }),
   };
 }
@@ -291,7 +284,7 @@ function requestCountsOf(evidence: ActEvidence, nowMs: number) {
   const { judge, outage, endMs, isLate } = evidence;
   const stale = evidence.staleReads.count(nowMs);
   function count(service: Service, staleReads: number, ownStaleReads: number, isLeftOut: OpFilter) {
-    const requests = evidence.mechanisms.chronicle.requests().filter(({ id }) => !isLeftOut(id));
+    const requests = evidence.chronicle.requests().filter(({ id }) => !isLeftOut(id));
     const readBack = slowestReadBackOf(requests, service.sinceMs());
     const { saved, refused, reads, atOnce } = service.read(endMs);
     return {

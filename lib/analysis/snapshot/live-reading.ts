@@ -17,7 +17,7 @@ import { lostDiskOf } from "../history/cluster/faults";
 import type { ClusterHistory } from "../history/cluster/history";
 import { createClientOps } from "../history/operations";
 import { createLoadMeter } from "../results/load";
-import type { PodWatch } from "../results/pod-watch";
+import type { PodWatch } from "../watch/pod-watch";
 
 type Subject = {
   readonly figures?: readonly FigureName[] | undefined;

@@ -10,7 +10,7 @@ import type { Stop } from "../history/cluster/conditions";
 import type { PartitionPeriod } from "../history/cluster/partitions";
 import type { DowntimeMeter } from "../history/outages/downtime";
 import { mayHaveSaved } from "../history/writes/unseen-writes";
-import type { PodWatch } from "../results/pod-watch";
+import type { PodWatch } from "../watch/pod-watch";
 
 /** A pod's current state, whether it is live, simulated or recorded. */
 export type PodObservation = {

@@ -17,7 +17,7 @@ import { historyOf } from "../history/cluster/history";
 import { createPartitionTracker } from "../history/cluster/partitions";
 import { settingsAfter } from "../history/cluster/settings";
 import { createClientCompletions } from "../history/operations";
-import { createPodWatch, type PodWatch } from "../results/pod-watch";
+import { createPodWatch, type PodWatch } from "../watch/pod-watch";
 import { observeTrace, serviceFiguresOf, writeFiguresOf } from "./observation";
 import { podSnapshotOf } from "./pod-snapshot";
 import { createRecordedHoldings } from "./recorded-holdings";

@@ -1,6 +1,6 @@
 import { contextMs } from "../../analysis/diagrams/timelines/free-play";
-import { essenceOf } from "../../analysis/results/experiments/experiments";
-import type { PodWatch } from "../../analysis/results/pod-watch";
+import { essenceOf } from "../../analysis/watch/experiments/experiments";
+import type { PodWatch } from "../../analysis/watch/pod-watch";
 import type { ExperimentRecord } from "../../protocol/lab/experiment";
 
 /** Returns a function for the last failover or merge that had ended by `atMs`, as the trace up to `nowMs` shows it. */

@@ -1,5 +1,4 @@
 import { checksOf } from "../../analysis/checks/checks";
-import { type Stops, stopsOf } from "../../analysis/diagrams/space-time/losses";
 import { createSpaceTime, type SpaceTime } from "../../analysis/diagrams/space-time/space-time";
 import { inCausalOrder } from "../../analysis/history/causal-order";
 import { verbOf } from "../../analysis/history/cluster/faults";
@@ -8,6 +7,7 @@ import { scriptedFaults } from "../../analysis/history/cluster/physical-faults";
 import { settingsAfter } from "../../analysis/history/cluster/settings";
 import { operationsOf, recordedOperation } from "../../analysis/history/operations";
 import { createPodPlayback } from "../../analysis/snapshot/recorded";
+import { type Stops, stopsOf } from "../../analysis/watch/stops";
 import { type City, cities } from "../../cluster/presets/cities";
 import { once } from "../../kernel/once";
 import type { PodId, SessionId, SiteId } from "../../protocol/ids";

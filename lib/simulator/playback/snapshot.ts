@@ -1,6 +1,6 @@
-import type { PodWatch } from "../../analysis/results/pod-watch";
 import { serviceFiguresOf, writeFiguresOf } from "../../analysis/snapshot/observation";
 import { podSnapshotOf } from "../../analysis/snapshot/pod-snapshot";
+import type { PodWatch } from "../../analysis/watch/pod-watch";
 import type { City } from "../../cluster/presets/cities";
 import { holdingOf, taskHoldingOf } from "../../cluster/runtime/holding";
 import type { SiteId } from "../../protocol/ids";

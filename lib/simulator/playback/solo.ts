@@ -1,6 +1,6 @@
-import { type Stops, stopsOf } from "../../analysis/diagrams/space-time/losses";
 import { createSpaceTime, type SpaceTime } from "../../analysis/diagrams/space-time/space-time";
-import { createPodWatch, type PodWatch } from "../../analysis/results/pod-watch";
+import { createPodWatch, type PodWatch } from "../../analysis/watch/pod-watch";
+import { type Stops, stopsOf } from "../../analysis/watch/stops";
 import type { Flight } from "../../cluster/runtime/flights";
 import { must } from "../../kernel/assert";
 import type { ExperimentRecord } from "../../protocol/lab/experiment";

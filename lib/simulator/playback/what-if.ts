@@ -1,5 +1,5 @@
-import type { PodWatch } from "../../analysis/results/pod-watch";
-import { createPodWatch } from "../../analysis/results/pod-watch";
+import type { PodWatch } from "../../analysis/watch/pod-watch";
+import { createPodWatch } from "../../analysis/watch/pod-watch";
 import { err, ok, type Result } from "../../kernel/result";
 import type { SiteId } from "../../protocol/ids";
 import type { TraceEvent } from "../../protocol/trace";

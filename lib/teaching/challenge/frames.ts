@@ -2,8 +2,8 @@
 
 import { stalledMs } from "../../analysis/history/cluster/conditions";
 import type { Write } from "../../analysis/history/writes/write";
-import { createPodWatch, type PodWatch } from "../../analysis/results/pod-watch";
 import { createHoldingTests } from "../../analysis/results/since/site-copy";
+import { createPodWatch, type PodWatch } from "../../analysis/watch/pod-watch";
 import { isRead } from "../../cluster/trace/outcomes";
 import { must } from "../../kernel/assert";
 import type { Json } from "../../kernel/json";

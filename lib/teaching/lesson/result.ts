@@ -1,9 +1,10 @@
 /** Makes an act's result, whether the run is live, rehearsed or completed by a late trace. */
 
 import { illustrate } from "../../analysis/diagrams/mechanisms/pictures";
-import { type ActMetrics, lostByOperatorAt } from "../../analysis/results/act-metrics";
+import { lostByOperatorAt } from "../../analysis/results/act-metrics";
 import { classResultOf } from "../../analysis/results/class-result";
 import { mergedSentenceOf, type StoredSentence } from "../../analysis/results/sentence";
+import type { WatchedAct } from "../../analysis/watch/pod-watch";
 import { canonicalJson } from "../../kernel/json";
 import type { Cluster } from "../../protocol/cluster";
 import { cityOf } from "../../protocol/format";
@@ -21,7 +22,7 @@ import { chosenSystem } from "./system-label";
 import { pendingFaultOf, verdictOf } from "./verdict";
 
 type Evidence = {
-  readonly metrics: ActMetrics;
+  readonly metrics: WatchedAct;
   /** The pod's settings when the run ended. */
   readonly cluster: Cluster;
   /** The sites whose trace has not arrived. */
@@ -87,7 +88,7 @@ export function resultOf(written: Act, run: ActRun, evidence: Evidence): ActResu
 }
 
 /** Blames the operator's choice only for the lost writes that the trace shows on the replica that was passed over. */
-function betterChoiceOf({ steps }: ActRun, metrics: ActMetrics, lostWrites: number) {
+function betterChoiceOf({ steps }: ActRun, metrics: WatchedAct, lostWrites: number) {
   const best = steps.findLast((step) => step.do === "promote")?.decision?.behind;
   if (best === undefined) return null;
   const held = lostByOperatorAt(best.site, metrics.evidence());
@@ -110,7 +111,7 @@ function shortfallOf(
 }
 
 /** A site's return completes the counts. The outage and the failover stay as the class saw them. */
-function withTimesOf(shown: ActResult, metrics: ActMetrics): ActMetrics {
+function withTimesOf(shown: ActResult, metrics: WatchedAct): WatchedAct {
   const { isStillDown: _, ...counted } = metrics.result;
   const { downMs, worstMs = downMs, worstCity = null, phases, customersWaitMs = null, isStillDown } = shown;
   const failover = shown.failover ?? counted.failover;

@@ -1,8 +1,8 @@
-import type { ActMetrics } from "../../analysis/results/act-metrics";
 import { mergedOf } from "../../analysis/results/merged";
-import { createPodWatch, type PodWatch } from "../../analysis/results/pod-watch";
 import { fullestSentenceOf } from "../../analysis/results/sentence";
 import { createLiveMeter } from "../../analysis/snapshot/live-reading";
+import type { WatchedAct } from "../../analysis/watch/pod-watch";
+import { createPodWatch, type PodWatch } from "../../analysis/watch/pod-watch";
 import { candidatesIn } from "../../cluster/coordinator/candidates";
 import { repairsOf } from "../../cluster/faults/reducer";
 import { cities } from "../../cluster/presets/cities";
@@ -53,7 +53,7 @@ import { createSimClass, type SimClass, seatClass } from "./simulated-class";
 export type ActReport = Report & {
   readonly act: string;
   readonly title: string;
-  readonly measures: ActMetrics["measures"];
+  readonly measures: WatchedAct["measures"];
   readonly result: ActResult;
 };
 
@@ -148,7 +148,7 @@ type Simulation = {
   readonly world: World;
   readonly plan: Plan;
   readonly run: ActRun;
-  readonly figures: ActMetrics;
+  readonly figures: WatchedAct;
   /** The pod once it has settled. */
   readonly snapshot: () => PodSnapshot;
 };

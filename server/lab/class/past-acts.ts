@@ -1,6 +1,6 @@
-import type { ActMetrics } from "../../../lib/analysis/results/act-metrics";
 import { awayAtEnd } from "../../../lib/analysis/results/attribution";
 import { causesOf, noReceipts } from "../../../lib/analysis/results/receipts";
+import type { WatchedAct } from "../../../lib/analysis/watch/pod-watch";
 import type { PodId, SiteId } from "../../../lib/protocol/ids";
 import type { MissedAct } from "../../../lib/protocol/lab/seat";
 import { authorOf, seatNameOf } from "../../../lib/protocol/seat-name";
@@ -104,7 +104,7 @@ export function createPastActs(options: PastActsOptions): PastActs {
     run: ActRun,
     site: SiteId,
     evidence: PodEvidence,
-  ): Promise<ActMetrics> {
+  ): Promise<WatchedAct> {
     const plan = planOf(run, pod);
     evidence.trace.record("coordinator", {
       kind: "note",

@@ -55,7 +55,7 @@ export function progressOf(pod: Pod, lab: LabState): Progress {
 }
 
 function archiveAgeOf({ trace, trackers }: Pod, primary: string | null): number | null {
-  const atMs = trackers().mechanisms.chronicle.archivedMs(primary ?? "", Infinity);
+  const atMs = trackers().chronicle.archivedMs(primary ?? "", Infinity);
   return atMs === undefined ? null : trace.nowMs() - atMs;
 }
 

@@ -1,5 +1,5 @@
-import { createPodWatch } from "@/lib/analysis/results/pod-watch";
 import { createPodPlayback } from "@/lib/analysis/snapshot/recorded";
+import { createPodWatch } from "@/lib/analysis/watch/pod-watch";
 import { verbSchema } from "@/lib/protocol/verb";
 import { simulatedPodSnapshot } from "@/lib/simulator/playback/snapshot";
 import { planOf } from "@/lib/simulator/scenario/plan";

@@ -3,7 +3,7 @@ import { ignoreRepeatedClick } from "@/app/_shared/lesson-controls/next";
 import { describeSlide, slidesOf } from "@/app/_shared/results/experiment";
 import { groupNameOf } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
-import { summaryOf } from "@/lib/analysis/results/experiments/summary";
+import { summaryOf } from "@/lib/analysis/watch/experiments/summary";
 import { cityOf } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { ExperimentPictures, ruleOn, slidesOf } from "@/app/_shared/results/experiment";
-import { summaryOf } from "@/lib/analysis/results/experiments/summary";
+import { summaryOf } from "@/lib/analysis/watch/experiments/summary";
 import { cityOf } from "@/lib/protocol/format";
 import type { ExperimentsReport } from "@/lib/protocol/lab/experiment";
 import { takeawayFor } from "@/lib/teaching/glossary/glossary";

@@ -13,7 +13,6 @@ import type { Judge } from "../../history/writes/judge";
 import type { Divergence } from "../../history/writes/sides";
 import { mayHaveLostMore } from "../../history/writes/unseen-writes";
 import type { Attribution } from "../../results/attribution";
-import { type Chronicle, createChronicle } from "../../results/chronicle";
 import type { FreeRun } from "../timelines/free-play";
 import { createCopyTracker } from "./copies";
 import { versionsApart, versionsInConflict } from "./divergence";
@@ -48,7 +47,6 @@ export type Mechanisms = {
   readonly add: (event: TraceEvent) => void;
   readonly ended: (operation: CompletedOp) => void;
   readonly view: () => View;
-  readonly chronicle: Chronicle;
   readonly quorum: ReturnType<typeof createQuorumTracker>;
   readonly scriptedPuts: ReturnType<typeof createScriptedPuts>;
   /** Every diagram of the run or, given an `attribution`, only those of the faults that its act planned. */
@@ -59,7 +57,8 @@ export type Mechanisms = {
     isShown?: OpFilter,
   ) => readonly Mechanism[];
   readonly ofPartition: (apart: Divergence, merges: ActResult["merges"]) => readonly Mechanism[];
-  readonly explain: (nowMs: number, merges: ActResult["merges"]) => Explanations;
+  /** `merged` are the pictures of the last healed partition. */
+  readonly explain: (nowMs: number, merged?: readonly Mechanism[]) => Explanations;
 };
 
 const maxPromotions = 20;
@@ -72,8 +71,7 @@ export function createMechanisms(sources: Sources): Mechanisms {
   const quorum = createQuorumTracker();
   const copies = createCopyTracker(judge.write);
   const scriptedPuts = createScriptedPuts();
-  const chronicle = createChronicle();
-  const parts = [chronicle, scriptedPuts, primaryReplica, raft, quorum, copies, conflicts];
+  const parts = [scriptedPuts, primaryReplica, raft, quorum, copies, conflicts];
   let view: View = { mode: "", rule: "", primary: null, originMs: 0 };
 
   /** Only a promotion by the coordinator has heartbeats and logs to show. */
@@ -130,13 +128,11 @@ export function createMechanisms(sources: Sources): Mechanisms {
       for (const part of parts) part.add(event);
     },
     ended(operation) {
-      chronicle.ended(operation);
       scriptedPuts.ended(operation);
       if (everySiteWrites(view.mode)) conflicts.ended(operation);
       if (view.mode === "quorum") quorum.ended(operation);
     },
     view: () => view,
-    chronicle,
     quorum,
     scriptedPuts,
     ofPartition,
@@ -157,17 +153,16 @@ export function createMechanisms(sources: Sources): Mechanisms {
         quorum.diagram(stale, isShown),
       ].filter(isDrawn);
     },
-    explain(nowMs, merges) {
-      const apart = divergence();
+    explain(nowMs, merged = []) {
       return createExplanations({
         run: { history, nameOf, endMs: nowMs },
         judge,
         raft,
         conflicts,
-        apart,
+        apart: divergence(),
         changes: changes(nowMs).filter(({ promotedMs }) => promotedMs !== null),
         ofPromotion: (promotion) => ofPromotions([promotion]).filter(isDrawn),
-        merged: apart?.partition.healedMs == null ? [] : ofPartition(apart, merges),
+        merged,
       });
     },
   };

@@ -3,9 +3,12 @@ import type { Mechanism } from "../../../protocol/lab/mechanism";
 import type { OpFilter } from "../../history/late-requests";
 import type { ActEvidence } from "../../results/act-metrics";
 import type { ClassResult } from "../../results/class-result";
+import type { Mechanisms } from "./mechanisms";
+
+export type PictureEvidence = ActEvidence & { readonly mechanisms: Mechanisms };
 
 /** What a picture is drawn from: the pod's trackers, the act's plan and the result that the class sees. */
-export type RunRecord = ActEvidence & {
+export type RunRecord = PictureEvidence & {
   readonly cluster: Cluster;
   readonly result: ClassResult;
   /** False for the requests that the result leaves out: late ones and, usually, background traffic. */

@@ -6,12 +6,11 @@ import type { Mechanism } from "../../../protocol/lab/mechanism";
 import type { PictureName } from "../../../protocol/lab/pictures";
 import { isBackground } from "../../../protocol/seat-name";
 import type { Interval } from "../../history/interval";
-import type { ActEvidence } from "../../results/act-metrics";
 import type { ClassResult } from "../../results/class-result";
 import { timelinePictures } from "../timelines/pictures";
 import { lagOf } from "./lag";
 import { extremesOf, latenciesOf, latencyOf } from "./latency";
-import type { Picture, RunRecord } from "./picture";
+import type { Picture, PictureEvidence, RunRecord } from "./picture";
 import { hybridClockOf, valuesOf, versionsOf } from "./versions";
 
 /** One of the diagrams that a lab without a lesson shows too. */
@@ -74,7 +73,7 @@ export const pictures: Readonly<Record<PictureName, Picture>> = {
 /** An act's picture, and the measurements that figures share with pictures. */
 export function illustrate(
   name: PictureName | null,
-  evidence: ActEvidence,
+  evidence: PictureEvidence,
   result: ClassResult,
   cluster: Cluster,
 ): Pick<ActResult, "mechanism" | "latencies" | "values"> {

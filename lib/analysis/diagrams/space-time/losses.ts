@@ -1,11 +1,6 @@
 import type { SiteId } from "../../../protocol/ids";
-import type { Mechanism } from "../../../protocol/lab/mechanism";
 import type { LostWrite } from "../../../protocol/lab/seat";
-import type { PrimaryChange } from "../../history/cluster/primaries";
-import type { StaleRead } from "../../history/reads/stale-reads";
-import type { PodWatch } from "../../results/pod-watch";
 import type { OpLifecycle } from "./lifecycles";
-import type { SpaceTime } from "./space-time";
 
 /** A group of acknowledged writes lost together, represented by the last of them. */
 export type Loss = {
@@ -27,7 +22,7 @@ export type Loss = {
 const groupWindowMs = 250;
 
 /** Returns the groups in order of loss. */
-function groupLosses(
+export function groupLosses(
   lost: readonly (LostWrite & { readonly city: SiteId })[],
   lifeOf: (op: string) => OpLifecycle | null,
 ): readonly Loss[] {
@@ -56,31 +51,4 @@ export function lossAt(losses: readonly Loss[], atMs: number): number {
       : Math.min(...[savedAtMs, goneAtMs].map((ms) => Math.abs(ms - atMs)));
   const distances = losses.map(distanceTo);
   return Math.max(0, distances.indexOf(Math.min(...distances)));
-}
-
-/** The points of interest in a run, each list in time order. */
-export type Stops = {
-  readonly losses: readonly Loss[];
-  readonly staleReads: readonly StaleRead[];
-  readonly primaryChanges: readonly PrimaryChange[];
-  readonly mechanisms: readonly Mechanism[];
-  /** The pictures of each loss and each change of primary, by its index above. */
-  readonly pictures: Readonly<Record<"losses" | "primaryChanges", readonly (readonly Mechanism[])[]>>;
-};
-
-export function stopsOf(watch: PodWatch, nowMs: number, { life }: SpaceTime): Stops {
-  const losses = groupLosses([...watch.losses(nowMs), ...watch.unlocatedLosses(nowMs)], life);
-  const { mechanisms, evidence, result } = watch.act(nowMs);
-  const { ofLoss, ofChange } = evidence().mechanisms.explain(nowMs, result.merges);
-  const writes = new Map(
-    evidence()
-      .judge.lost()
-      .map((write) => [write.op, write]),
-  );
-  const primaryChanges = watch.history.changes().filter(({ promotedMs }) => promotedMs !== null);
-  const pictures = {
-    losses: losses.map(({ op }) => writes.get(op)).map((write) => (write ? ofLoss(write) : [])),
-    primaryChanges: primaryChanges.map(ofChange),
-  };
-  return { losses, staleReads: watch.staleReads(), primaryChanges, mechanisms: mechanisms(), pictures };
 }

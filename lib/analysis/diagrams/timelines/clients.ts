@@ -67,11 +67,11 @@ export function waitingReadTimeline(story: Story): Timeline | null {
 }
 
 function answeringReplica(
-  { mechanisms }: Story,
+  { chronicle }: Story,
   { write, read, waitMs }: ReadBack,
   site: string,
 ): Lane | null {
-  const appliedMs = mechanisms.chronicle.appliedMs(site, write.id);
+  const appliedMs = chronicle.appliedMs(site, write.id);
   // It must have caught up during the read. The tolerance is for the error between two devices' clocks.
   if (appliedMs === undefined || appliedMs <= read.fromMs || appliedMs > read.toMs + waitMs / 10) return null;
   return {
@@ -85,10 +85,10 @@ function answeringReplica(
 }
 
 /** A replica holds a read for one heartbeat before it forwards it (E75). The reply does not say which replica did. */
-function forwardingReplica({ mechanisms, cluster, cities }: Story, { write, read }: ReadBack): Lane | null {
+function forwardingReplica({ chronicle, cluster, cities }: Story, { write, read }: ReadBack): Lane | null {
   const heldMs = read.fromMs + cluster.detector.heartbeatMs;
   const isBehind = (site: string) =>
-    site !== write.servedBy && (mechanisms.chronicle.appliedMs(site, write.id) ?? heldMs) >= heldMs;
+    site !== write.servedBy && (chronicle.appliedMs(site, write.id) ?? heldMs) >= heldMs;
   if (read.toMs < heldMs || !cities.some(({ id }) => isBehind(id))) return null;
   return { name: "Replica", steps: [[write.toMs, "idle", "behind"], [read.toMs]] };
 }

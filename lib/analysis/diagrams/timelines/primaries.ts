@@ -142,9 +142,9 @@ export function forkOf({
   result,
   unit,
   fault,
-  mechanisms,
+  chronicle,
 }: Story): MechanismOf<"fork"> | null {
-  const overlap = mechanisms.chronicle.splitBrain();
+  const overlap = chronicle.splitBrain();
   if (overlap === null || !fault) return null;
   const { older, newer, ms } = overlap;
   const counted = requests.filter(

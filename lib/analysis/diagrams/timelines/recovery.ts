@@ -151,7 +151,7 @@ export function restoreTimeline(story: Story): Timeline | null {
   const hasLoss = isCold && result.lostWrites > 0;
   const lost = formatCount(result.lostWrites, unit);
   // A primary takes its base backup when it is promoted.
-  const archivedMs = story.mechanisms.chronicle.archivedMs(old.site, failedMs) ?? old.atMs;
+  const archivedMs = story.chronicle.archivedMs(old.site, failedMs) ?? old.atMs;
   const primary: Step[] = [[0, "primary", "primary"]];
   if (hasLoss) primary.push([archivedMs, "lost", `${lost} lost`]);
   const detection = result.failover.timedOut ? "timeout" : "handover";

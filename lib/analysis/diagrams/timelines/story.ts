@@ -36,7 +36,7 @@ const faultLabels: Readonly<Record<string, string>> = {
 
 export function fromStory(draw: (story: Story) => Mechanism | null): Picture["draw"] {
   return (run) => {
-    const { chronicle } = run.mechanisms;
+    const { chronicle } = run;
     const conditions = run.history.conditions().filter(({ atMs }) => atMs < run.endMs);
     const promotions = run.history.promotions().filter(({ atMs }) => atMs < run.endMs);
     const faults = faultsOf(run, conditions);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createPodWatch } from "../../../../lib/analysis/results/pod-watch";
+import { createPodWatch } from "../../../../lib/analysis/watch/pod-watch";
 import type { SiteId } from "../../../../lib/protocol/ids";
 import { done, fault, invoke, type Line, notDone, traceOf, view } from "../history/events";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createPodWatch } from "../../../../lib/analysis/results/pod-watch";
+import { createPodWatch } from "../../../../lib/analysis/watch/pod-watch";
 import { cities } from "../../../../lib/cluster/presets/cities";
 import type { SiteId } from "../../../../lib/protocol/ids";
 import { arrival, done, fault, invoke, type Line, notDone, role, traceOf, view } from "../history/events";

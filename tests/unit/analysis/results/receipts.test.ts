@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { maxTrackedWrites } from "../../../../lib/analysis/history/writes/judge";
-import { createPodWatch, type PodWatch } from "../../../../lib/analysis/results/pod-watch";
+import { createPodWatch, type PodWatch } from "../../../../lib/analysis/watch/pod-watch";
 import { cities } from "../../../../lib/cluster/presets/cities";
 import { arrival, discard, done, fault, invoke, type Line, traceOf, view } from "../history/events";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { maxTrackedWrites } from "../../../../lib/analysis/history/writes/judge";
-import { createPodWatch } from "../../../../lib/analysis/results/pod-watch";
 import { createVotesUnderLww } from "../../../../lib/analysis/results/votes";
+import { createPodWatch } from "../../../../lib/analysis/watch/pod-watch";
 import { cities } from "../../../../lib/cluster/presets/cities";
 import { simulate } from "../../../sim/simulate";
 import { arrival, type Line, traceOf } from "../history/events";

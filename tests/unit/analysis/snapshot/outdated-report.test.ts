@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { createPodWatch } from "@/lib/analysis/results/pod-watch";
 import { obstaclesOf } from "@/lib/analysis/snapshot/sides";
+import { createPodWatch } from "@/lib/analysis/watch/pod-watch";
 import { assert, must } from "@/lib/kernel/assert";
 import { planOf } from "@/lib/simulator/scenario/plan";
 import { observePod } from "@/lib/simulator/sim/observation";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { stateIntervalsOf } from "../../../../app/(class)/console/_components/details/lanes";
-import { createPodWatch } from "../../../../lib/analysis/results/pod-watch";
 import type { PodObservation } from "../../../../lib/analysis/snapshot/observation";
 import { timeOutage } from "../../../../lib/analysis/snapshot/outage";
+import { createPodWatch } from "../../../../lib/analysis/watch/pod-watch";
 import { must } from "../../../../lib/kernel/assert";
 import { aSite } from "../../../pictures/lab-builders";
 import { site } from "../../../pictures/seat-fixtures";

@@ -8,7 +8,7 @@ import { generationIn } from "../../history/cluster/history";
 import { hasHealed } from "../../history/cluster/partitions";
 import { isPromotionOf } from "../../history/cluster/primaries";
 import { mayHaveLostMore } from "../../history/writes/unseen-writes";
-import { timeFailover } from "../attribution";
+import { timeFailover } from "../../results/attribution";
 import type { Candidate, Evidence, FoundExperiment } from "./evidence";
 import { mergeExperimentOf } from "./merges";
 
@@ -84,7 +84,7 @@ function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperimen
       const wasUnseen =
         !change.isDueToBlackout && history.reports.wasServerDown(failedMs ?? decidedMs, promotedMs);
       const own = mechanisms
-        .explain(nowMs, null)
+        .explain(nowMs)
         .ofChange(change)
         .filter((each) => (each.kind === "logs" ? each.missed > 0 : each.kind === "raft" || !wasUnseen));
       // The first picture shows the interval in the headline, which Raft's logs do not.

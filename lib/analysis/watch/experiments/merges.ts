@@ -5,14 +5,14 @@ import { generationIn } from "../../history/cluster/history";
 import type { HealedPartition } from "../../history/cluster/partitions";
 import { type Divergence, divergenceOf, groupBySide, haveMet } from "../../history/writes/sides";
 import { isDropped, isVote, siteOf, type Write } from "../../history/writes/write";
-import { type MergeSources, mergeOf } from "../merge";
-import { createHoldingTests, createLwwTotals } from "../since/site-copy";
+import { type MergeSources, mergeOf } from "../../results/merge";
+import { createHoldingTests, createLwwTotals } from "../../results/since/site-copy";
 import type { Evidence, FoundExperiment } from "./evidence";
 
 type Delivery = ReturnType<typeof deliveryOf>;
 
 /** Votes count as the best-informed site in contact has them, so that they add up to a total that phones show. */
-export function deliveryOf({ history, judge }: MergeSources, nowMs: number) {
+function deliveryOf({ history, judge }: MergeSources, nowMs: number) {
   const { first, view } = generationIn(history);
   const { members = [], mode } = view ?? {};
   const writes = judge.attempts().filter(({ epoch }) => epoch >= (first?.epoch ?? 0));

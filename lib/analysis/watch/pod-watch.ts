@@ -4,39 +4,45 @@ import { isRead, lowLevelKinds } from "../../cluster/trace/outcomes";
 import { createRecent } from "../../kernel/recent";
 import type { SiteId } from "../../protocol/ids";
 import { votesKey } from "../../protocol/lab/holding";
-import type { CityLoss } from "../../protocol/lab/seat";
+import type { Mechanism } from "../../protocol/lab/mechanism";
 import type { PodMetrics, PodSnapshot } from "../../protocol/lab/snapshot";
 import { noteIn } from "../../protocol/note";
 import { isBackground } from "../../protocol/seat-name";
 import type { TraceEvent, TraceTotals } from "../../protocol/trace";
 import { createMechanisms } from "../diagrams/mechanisms/mechanisms";
+import type { PictureEvidence } from "../diagrams/mechanisms/picture";
 import type { Fault } from "../history/cluster/faults";
-import { faultIn, intendedFault, lostDiskOf } from "../history/cluster/faults";
+import { faultIn, intendedFault } from "../history/cluster/faults";
 import { type ClusterHistory, createClusterHistory } from "../history/cluster/history";
 import { countsAsFailover } from "../history/cluster/primaries";
 import type { CompletedOp } from "../history/operations";
 import { homeOf } from "../history/outages/waits";
 import { createRunFacts } from "../history/run-facts";
 import { maxTrackedWrites } from "../history/writes/judge";
-import { isLoss } from "../history/writes/key-state";
 import { divergenceOf, groupBySide } from "../history/writes/sides";
 import { maxArchivedVotes } from "../history/writes/vote-archive";
-import { createWinners, type WinnerOver } from "../history/writes/winners";
-import { type ActMetrics, actMetricsOf, refusedWritesOf } from "./act-metrics";
-import { type ActPlan, attribute, timeFailover } from "./attribution";
-import { createWriteCounts, isScripted, seatOfWrite, sumByCity } from "./by-city";
-import type { AckedWrite } from "./by-side";
+import { createWinners } from "../history/writes/winners";
+import { type ActMetrics, actMetricsOf, refusedWritesOf } from "../results/act-metrics";
+import { type ActPlan, attribute, timeFailover } from "../results/attribution";
+import { sumByCity } from "../results/by-city";
+import type { AckedWrite } from "../results/by-side";
+import { createChronicle } from "../results/chronicle";
+import { createClientLosses } from "../results/client-losses";
+import { createLoadMeter } from "../results/load";
+import { lossesToKeep, receiptsOf } from "../results/receipts";
+import { createRerouting } from "../results/rerouting";
+import { createService } from "../results/service";
+import { latestAnchor, plannedAnchor, separates } from "../results/since/anchor";
+import { type SinceContext, sinceFaultOf } from "../results/since/since-fault";
+import { createVotesUnderLww } from "../results/votes";
 import { experimentsOf } from "./experiments/experiments";
-import { deliveryOf } from "./experiments/merges";
-import { createLoadMeter } from "./load";
-import { lossesOf } from "./losses";
-import { mergeOf } from "./merge";
-import { lossesToKeep, receiptsOf } from "./receipts";
-import { createRerouting } from "./rerouting";
-import { createService } from "./service";
-import { latestAnchor, plannedAnchor, separates } from "./since/anchor";
-import { type SinceContext, sinceFaultOf } from "./since/since-fault";
-import { createVotesUnderLww } from "./votes";
+
+/** An act's results so far, and what its pictures are drawn from. That is valid only until the trace grows. */
+export type WatchedAct = ActMetrics & {
+  readonly evidence: () => PictureEvidence;
+  /** Every diagram of how it happened. */
+  readonly mechanisms: () => readonly Mechanism[];
+};
 
 /** Incremental analysis of a pod's trace, shared by live runs, replays and the simulator. */
 export type PodWatch = Readonly<ReturnType<typeof watchRun>> & { readonly history: ClusterHistory };
@@ -90,7 +96,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
     history,
     actEndMs: actEndMs ?? (() => Infinity),
     sinceMs: service.sinceMs,
-    onSettled: settleLosses,
+    onSettled: (forgotten, regained) => clientLosses.settle(forgotten, regained),
   });
   const { late, judge, tally, ops, partitions, downtime, staleReads, unreported } = facts;
   const foregroundService = createService();
@@ -113,18 +119,18 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
     divergence,
     staleReads: staleReads.reads,
   });
-  const parts = [mechanisms, loadMeter, votes, service, foregroundService, rerouting];
-  /** Each session's city, for writes that `saved` has evicted before the judge. */
-  const homes = createRecent<string, SiteId>(maxTrackedWrites);
-  const allClients = createWriteCounts(lostWithCity, (_, city) => city);
-  const students = createWriteCounts(lostWithCity, seatOfWrite);
-  const scripted = createWriteCounts(lostWithCity, (op, city) => (isScripted(op, city) ? city : null));
-  const knownAt = createRecent<string, number>(maxTrackedWrites);
-  /** Losses that the judge may not know: restored from a checkpoint, or evicted. */
-  let olderLosses: readonly CityLoss[] = [];
-  let lastExplained: readonly CityLoss[] = [];
+  const chronicle = createChronicle();
+  const parts = [chronicle, mechanisms, loadMeter, votes, service, foregroundService, rerouting];
   let firstFault: Fault | null = null;
   let merging = { rule: "", isByUpdates: false };
+  const clientLosses = createClientLosses({
+    history,
+    judge,
+    saved: saved.entries,
+    isLate: late.has,
+    merging: () => merging,
+  });
+  const { allClients, students, scripted } = clientLosses;
 
   const mergeSources = {
     history,
@@ -141,7 +147,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
 
   function onEnd(operation: CompletedOp): void {
     const { call, end } = operation;
-    for (const part of [service, loadMeter, mechanisms]) part.ended(operation);
+    for (const part of [service, loadMeter, chronicle, mechanisms]) part.ended(operation);
     if (!isBackground(end.id)) foregroundService.ended(operation);
     if (isRead(end.f) || end.kind !== "ok") return;
     const isVote = end.f === "increment";
@@ -150,83 +156,44 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
     const acked = { by, servedBy, isVote, atMs, tookMs: atMs - call.atMs };
     saved.set(id, acked);
     if (isVote && partitions.includes(atMs)) partitionVotes.set(id, acked);
-    if (by === null) return;
-    homes.set(call.session, by);
-    for (const counts of [allClients, students]) counts.saved(id, by);
+    if (by !== null) clientLosses.onSaved(id, call.session, by);
   }
 
-  /** Restores a checkpoint. Has an effect only after a restart, when earlier events may be missing. */
-  function restore(counted: TraceTotals, atMs: number): void {
-    const { losses: gone = [] } = counted;
-    facts.restore(counted, atMs);
-    allClients.restore(counted);
-    students.restore(counted.students ?? counted);
-    olderLosses = gone;
-    lastExplained = gone;
-    for (const { op, lostAtMs } of gone) if (knownAt.get(op) === undefined) knownAt.set(op, lostAtMs);
+  const losses = (nowMs: number, winnerOver = createWinners(judge, divergence())) =>
+    clientLosses.located(nowMs, winnerOver);
+
+  function droppedVotes(fromMs?: number) {
+    const erased = judge.lost().flatMap(({ op, holders }) => (holders.size === 0 ? op : []));
+    return votes.dropped(votesKey, history.conditions(), new Set(erased), fromMs);
   }
 
-  function withCity(op: string) {
-    const by = saved.get(op)?.by ?? homes.get(op.slice(0, op.lastIndexOf(":")));
-    return by === undefined || late.has(op) ? [] : [[op, by] as const];
+  function experiments(nowMs: number, uploading: (untilMs: number) => readonly SiteId[] = () => []) {
+    const trackers = { ...mergeSources, nameOf, partitions, mechanisms };
+    const dropped = (fromMs?: number) => droppedVotes(fromMs).votes;
+    return experimentsOf({ ...trackers, changes: changesUntil(Infinity), nowMs, dropped, uploading });
   }
 
-  function lostWithCity() {
-    return judge.lost().flatMap(({ op }) => withCity(op));
-  }
-
-  /** A full lecture hall outgrows the judge's window within one act. */
-  function settleLosses(ops: readonly string[], regained: readonly string[]): void {
-    for (const counts of [allClients, students, scripted]) {
-      for (const [op, city] of ops.flatMap(withCity)) counts.settleLoss(op, city, 1);
-      for (const [op, city] of regained.flatMap(withCity)) counts.settleLoss(op, city, -1);
-    }
-    const older = new Set([...ops, ...olderLosses.map(({ op }) => op)]);
-    olderLosses = lossesToKeep(lastExplained.filter(({ op }) => older.has(op)));
-  }
-
-  function explain(writes: ReadonlyMap<string, AckedWrite>, nowMs: number, winnerOver: WinnerOver) {
-    const lost = judge.lost();
-    for (const { op } of lost) if (knownAt.get(op) === undefined) knownAt.set(op, nowMs);
-    return lossesOf({
-      ...merging,
-      lost,
-      saved: writes,
-      diskLostMs: new Map(history.conditions().map(({ fault, atMs }) => [lostDiskOf(fault), atMs])),
-      winnerOver,
-      knownAtMs: (op) => knownAt.get(op) ?? nowMs,
-    });
-  }
-
-  /** The lost writes that `losses` omits because their client has no city. Each is placed at the site that served it. */
-  function unlocatedLosses(nowMs: number): readonly CityLoss[] {
-    const placed = [...saved.entries]
-      .filter(([, { by }]) => by === null)
-      .map(
-        ([op, write]) => [op, { ...write, by: sites.find((id) => id === write.servedBy) ?? null }] as const,
-      );
-    return explain(new Map(placed), nowMs, createWinners(judge, divergence()));
-  }
-
-  /** Lost acknowledged writes, each with its reason. */
-  function losses(nowMs: number, winnerOver = createWinners(judge, divergence())): readonly CityLoss[] {
-    const found = explain(saved.entries, nowMs, winnerOver);
-    const known = new Set<string>(found.map(({ op }) => op));
-    const isStillLost = (op: string) => isLoss(judge.writeOutcomeOf(op) ?? "erased");
-    lastExplained = [...olderLosses.filter(({ op }) => !known.has(op) && isStillLost(op)), ...found];
-    return lastExplained;
+  /** The experiment of the last partition, once it has healed and its sides have merged. */
+  function lastMerge(nowMs: number) {
+    const { sinceMs } = partitions.all().at(-1) ?? {};
+    const candidate = experiments(nowMs).findLast(
+      ({ kind, fromMs }) => kind === "merge" && fromMs === sinceMs,
+    );
+    return candidate?.derive() ?? null;
   }
 
   const figures = (): PodMetrics => ({ ...tally.read(), ...judge.counts() });
 
   return {
     add(event: TraceEvent): void {
-      if (lowLevelKinds.has(event.kind)) mechanisms.chronicle.add(event);
+      if (lowLevelKinds.has(event.kind)) chronicle.add(event);
       else for (const part of parts) part.add(event);
       const operation = facts.add(event);
       if (event.kind === "view") merging = { rule: event.merge, isByUpdates: event.byUpdates === true };
       const note = noteIn(event);
-      if (note?.is === "checkpoint") restore(note.totals, event.atMs);
+      // A checkpoint has an effect only after a restart, when earlier events may be missing.
+      if (note?.is === "checkpoint")
+        for (const part of [facts, clientLosses]) part.restore(note.totals, event.atMs);
       if (firstFault === null && separates(intendedFault(event))) firstFault = intendedFault(event);
       if (operation !== null) onEnd(operation);
     },
@@ -265,26 +232,24 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
     }),
     staleReads: staleReads.reads,
     losses,
-    unlocatedLosses,
+    unlocatedLosses: (nowMs: number) => clientLosses.unlocated(nowMs, createWinners(judge, divergence())),
     receipts: (nowMs: number) => ({
       ...receiptsOf(losses(nowMs), students.lostBy(), allClients.lostBy()),
       mayReturn: judge.mayReturn,
     }),
-    droppedVotes(fromMs?: number) {
-      const erased = judge.lost().flatMap(({ op, holders }) => (holders.size === 0 ? op : []));
-      return votes.dropped(votesKey, history.conditions(), new Set(erased), fromMs);
-    },
+    droppedVotes,
     /** The trackers that a live screen reads, so that it agrees with the result. */
     trackers: () => ({
       judge,
       staleReads,
       rerouting,
       service,
+      chronicle,
       mechanisms,
       isLate: late.has,
       lostBySeat: students.lostBy,
       refusedWrites: (endMs: number) =>
-        refusedWritesOf({ ...downtime.read(endMs), foregroundService, service, mechanisms, endMs }),
+        refusedWritesOf({ ...downtime.read(endMs), foregroundService, service, chronicle, endMs }),
     }),
     /** True once two sides of a partition are known to have written. */
     wroteApart: () =>
@@ -298,65 +263,63 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
       const writes = { judge, votes, saved: saved.entries, isLate: late.has };
       return sinceFaultOf({ ...context, ...writes, anchor, history, divergence: divergence() });
     },
-    experiments(nowMs: number, uploading: (untilMs: number) => readonly SiteId[] = () => []) {
-      const trackers = { ...mergeSources, nameOf, partitions, mechanisms };
-      const dropped = (fromMs?: number) => this.droppedVotes(fromMs).votes;
-      return experimentsOf({ ...trackers, changes: changesUntil(Infinity), nowMs, dropped, uploading });
-    },
+    experiments,
+    /** The snapshot's `latest`, which scripts read. */
     latestResults(nowMs: number): NonNullable<PodSnapshot["latest"]> {
       const change = changesUntil(Infinity).findLast(({ promotedMs }) => promotedMs !== null);
       const failover = change && timeFailover(change, [change]);
-      const apart = divergence();
-      const isHealed = apart?.partition.healedMs != null;
-      const merges = isHealed
-        ? mergeOf(apart, mergeSources, deliveryOf(mergeSources, nowMs).undelivered)
-        : null;
-      const latest = [...mechanisms.explain(nowMs, merges).latest()];
+      const merge = lastMerge(nowMs);
+      const merges = merge?.figures.kind === "merge" ? merge.figures.merges : null;
+      const latest = [...mechanisms.explain(nowMs, merge?.draw()).latest()];
       const primarySinceMs = change?.promotedMs ?? 0;
       const repairedMs =
         history.conditions().findLast(({ fault }) => effectOf(fault?.do ?? "") === "repairs")?.atMs ?? 0;
       return { ...(failover && { failover }), primarySinceMs, repairedMs, merges, mechanisms: latest };
     },
     /** The results of the pod's act so far. Without a plan, they cover the whole run and all its faults. */
-    act(nowMs: number, plan?: ActPlan): ActMetrics {
+    act(nowMs: number, plan?: ActPlan): WatchedAct {
       const endMs = plan?.watched.toMs ?? nowMs;
       const changes = changesUntil(endMs);
       const later = history.succession().filter((each) => each.decidedMs > endMs && countsAsFailover(each));
       const attribution = attribute(plan, history, changes);
       const apart = divergence();
       const winnerOver = createWinners(judge, apart);
-      return actMetricsOf(
-        {
-          ...merging,
-          ...mergeSources,
-          cities,
-          nameOf,
-          endMs,
-          isLate: late.has,
-          failovers: tally.read().failovers - later.length,
-          foregroundService,
-          rerouting,
-          lostByScript: scripted.lostBy(),
-          service,
-          changes,
-          partitions,
-          divergence: apart,
-          staleReads,
-          unreported,
-          winnerOver,
-          ...downtime.read(endMs, attribution.isPlanned),
-          lostBy: allClients.lostBy(),
-          lostByStudents: sumByCity(students.lostBy()),
-          losses: losses(nowMs, winnerOver),
-          savedByStudents: sumByCity(students.savedBy()),
-          attribution,
-          plan,
-          mechanisms,
-          lagsAt: loadMeter.lagsAt,
-          load: loadMeter.read(plan?.watched ?? { fromMs: 0, toMs: nowMs }),
-        },
-        nowMs,
-      );
+      const evidence: PictureEvidence = {
+        ...merging,
+        ...mergeSources,
+        cities,
+        nameOf,
+        endMs,
+        isLate: late.has,
+        failovers: tally.read().failovers - later.length,
+        foregroundService,
+        rerouting,
+        lostByScript: scripted.lostBy(),
+        service,
+        changes,
+        partitions,
+        divergence: apart,
+        staleReads,
+        unreported,
+        winnerOver,
+        ...downtime.read(endMs, attribution.isPlanned),
+        lostBy: allClients.lostBy(),
+        lostByStudents: sumByCity(students.lostBy()),
+        losses: losses(nowMs, winnerOver),
+        savedByStudents: sumByCity(students.savedBy()),
+        attribution,
+        plan,
+        chronicle,
+        mechanisms,
+        lagsAt: loadMeter.lagsAt,
+        load: loadMeter.read(plan?.watched ?? { fromMs: 0, toMs: nowMs }),
+      };
+      const metrics = actMetricsOf(evidence, nowMs);
+      return {
+        ...metrics,
+        evidence: () => evidence,
+        mechanisms: () => mechanisms.all(endMs, metrics.result.merges),
+      };
     },
   };
 }

@@ -1,8 +1,8 @@
 import type { SiteId } from "../../../protocol/ids";
 import type { ExperimentFigures } from "../../../protocol/lab/experiment";
 import type { Mechanism } from "../../../protocol/lab/mechanism";
-import type { ActEvidence } from "../act-metrics";
-import type { DroppedVote } from "../votes";
+import type { PictureEvidence } from "../../diagrams/mechanisms/picture";
+import type { DroppedVote } from "../../results/votes";
 
 /** Its pictures are costly, so they are drawn on demand. */
 export type FoundExperiment = {
@@ -23,7 +23,7 @@ export type Span = Pick<ExperimentFigures, "fromMs" | "toMs"> &
   ({ readonly kind: "failover" } | { readonly kind: "merge"; readonly isInjected: boolean });
 
 export type Evidence = Pick<
-  ActEvidence,
+  PictureEvidence,
   | "nameOf"
   | "history"
   | "changes"
