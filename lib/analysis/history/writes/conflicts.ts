@@ -3,7 +3,6 @@ import { type Arrival, type EventOf, isArrival } from "../../../cluster/trace/ou
 import { canonicalJson } from "../../../kernel/json";
 import { createRecent } from "../../../kernel/recent";
 import type { ErrorCode } from "../../../protocol/error-code";
-import { listOf } from "../../../protocol/format";
 import { isBackground } from "../../../protocol/seat-name";
 import type { TraceEvent } from "../../../protocol/trace";
 import { areConcurrent, siteOf, type Write } from "./write";
@@ -31,16 +30,17 @@ export type WriteConflict = { readonly atMs: number; readonly key: string; reado
     }
   | { readonly outcome: "beside" | "ruled"; readonly sites: readonly string[]; readonly count: number }
   | { readonly outcome: "settled"; readonly site: string; readonly count: number }
-  | { readonly outcome: "refused"; readonly site: string; readonly f: string; readonly why: string }
+  | { readonly outcome: "refused"; readonly site: string; readonly f: string; readonly error: ConflictError }
 );
 
-/** Sentence endings for rejections caused by another writer. */
-const rejectionReasons: Partial<Record<ErrorCode, string>> = {
-  CERTIFICATION_FAILED: "a conflicting write committed first",
-  REVISION_CONFLICT: "it was based on an outdated revision",
-  RIGHTS_EXHAUSTED: "it exceeded its site's share of the counter",
-  TOO_MANY_SIBLINGS: "the key has too many unresolved siblings",
-};
+/** The rejections that another writer causes. */
+const conflictErrors = [
+  "CERTIFICATION_FAILED",
+  "REVISION_CONFLICT",
+  "RIGHTS_EXHAUSTED",
+  "TOO_MANY_SIBLINGS",
+] as const satisfies readonly ErrorCode[];
+export type ConflictError = (typeof conflictErrors)[number];
 
 const maxSeen = 5_000;
 const maxConflicts = 60;
@@ -71,10 +71,10 @@ export function createConflictTracker(writeOf: (op: string) => Write | undefined
   /**
    * Where conflicts are prevented (by certification, revisions or rights), the writer that comes too late is refused.
    */
-  function onRefusal({ id, f, key, atMs, error, servedBy, site }: EventOf<"fail" | "unknown">): void {
-    const why = rejectionReasons[error];
-    if (why !== undefined)
-      recordOnce(id, `refused ${id}`, { atMs, key, outcome: "refused", site: servedBy ?? site, f, why });
+  function onRefusal({ id, f, key, atMs, error: code, servedBy, site }: EventOf<"fail" | "unknown">): void {
+    const error = conflictErrors.find((each) => each === code);
+    if (error !== undefined)
+      recordOnce(id, `refused ${id}`, { atMs, key, outcome: "refused", site: servedBy ?? site, f, error });
   }
 
   function onSettled({ op, key, atMs, site }: Arrival, count: number): void {
@@ -129,61 +129,4 @@ function outcomeOf(rule: string, shown: Write, other: Write): "overwritten" | "m
   const isSame =
     isAdditive(shown.f) && shown.f === other.f && canonicalJson(shown.arg) === canonicalJson(other.arg);
   return isSame ? "overwritten" : "hidden";
-}
-
-type Pair = { readonly shown: ConflictingWrite; readonly other: ConflictingWrite };
-
-/** Writes to the shared counter, or to a student's own, are presented as votes. */
-const votesKey = /^votes(-|$)/;
-
-/** `text` names the key and the operations, and `plain`, for the projector, does not. Only the seats show values. */
-export function describeConflict(conflict: WriteConflict, cityOf: (site: string) => string) {
-  const thing = votesKey.test(conflict.key) ? "vote" : "write";
-  const both = (text: string, plain = text) => ({ text: `"${conflict.key}": ${text}.`, plain: `${plain}.` });
-  if (conflict.outcome === "settled")
-    return both(`${cityOf(conflict.site)} resolved ${conflict.count} siblings into one value`);
-  if (conflict.outcome === "refused") {
-    const { site, f, why } = conflict;
-    return both(
-      `${cityOf(site)}'s ${f} was rejected because ${why}`,
-      `${cityOf(site)}'s ${thing} was rejected: ${why}`,
-    );
-  }
-  if ("sites" in conflict) {
-    const { count, sites } = conflict;
-    const from = `from ${sites.length === 0 ? "several sessions" : listOf(sites.map(cityOf))}`;
-    return conflict.outcome === "beside"
-      ? both(`${count} siblings ${from} are unresolved`, `${count} versions ${from} are kept as siblings`)
-      : both(
-          `the application's rules merge ${count} writes ${from}`,
-          `The application chooses between ${count} ${thing}s ${from}`,
-        );
-  }
-  const { shown, other } = conflict;
-  const [winner, loser] = [`${cityOf(shown.site)}'s`, `${cityOf(other.site)}'s`];
-  const [first, second] = [`${winner} ${shown.f}`, other.f === shown.f ? loser : `${loser} ${other.f}`];
-  if (conflict.outcome === "merged")
-    return both(`${first} and ${second} both count`, `${winner} ${thing} and ${loser} both count`);
-  if (conflict.outcome === "hidden")
-    return both(
-      `${first} is shown, ${second} is kept as a hidden conflict`,
-      `${winner} ${thing} is shown, ${loser} is hidden`,
-    );
-  const why = isByClock(conflict) ? "their clocks disagree" : "they were concurrent";
-  return both(
-    `${first} silently overwrote ${second}`,
-    other.atMs - shown.atMs > muchOlderMs
-      ? `${winner} older ${thing} replaced ${loser} newer one`
-      : `${winner} ${thing} replaced ${loser}: ${why}`,
-  );
-}
-
-/** Beyond this gap, the order of two writes is obvious to the class and to correct clocks. */
-const muchOlderMs = 500;
-
-/** True if the older write won, and only because the two clocks were far apart. */
-function isByClock({ shown, other }: Pair): boolean {
-  const laterMs = other.atMs - shown.atMs;
-  const apartMs = shown.wallMs - shown.atMs - (other.wallMs - other.atMs);
-  return laterMs > 0 && apartMs > Math.max(laterMs, muchOlderMs);
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { describeConflict } from "../../../../lib/analysis/history/writes/conflicts";
-import { createPodWatch } from "../../../../lib/analysis/results/pod-watch";
+import { describeConflict } from "../../../../lib/analysis/snapshot/conflict-text";
+import { createPodWatch } from "../../../../lib/analysis/watch/pod-watch";
 import { arrival, type Line, notDone, traceOf, view } from "./events";
 
 /** The conflict descriptions that the UI shows for a trace. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { WriteConflict } from "../../../../lib/analysis/history/writes/conflicts";
-import { describeConflict } from "../../../../lib/analysis/history/writes/conflicts";
+import { describeConflict } from "../../../../lib/analysis/snapshot/conflict-text";
 
 const cities: Readonly<Record<string, string>> = { a: "Frankfurt", b: "Honolulu" };
 const textOf = (conflict: WriteConflict) => describeConflict(conflict, (site) => cities[site] ?? site).plain;
@@ -57,7 +57,7 @@ test("describes other keys as writes, including siblings, resolutions and reject
     outcome: "refused",
     site: "a",
     f: "put",
-    why: "a conflicting write committed first",
+    error: "CERTIFICATION_FAILED",
   } as const;
   expect(textOf({ atMs: 1, key: "cart", ...refused })).toBe(
     "Frankfurt's write was rejected: a conflicting write committed first.",
