@@ -23,9 +23,9 @@ export function Timers({ pod, sites, traffic, className }: Props) {
   if (!isRaft && !isCoordinated) return null;
   const { timeoutMs } = cluster.detector;
   function timerOf(site: SiteId) {
-    if (!isRaft) return failureTimerOf(site, traffic, timeoutMs);
-    const running = pod.sites.find(({ id, presence }) => id === site && presence === "running");
-    return running ? electionTimerOf(running, traffic) : { share: 0, text: "stopped" };
+    const known = pod.sites.find(({ id }) => id === site);
+    if (!isRaft) return failureTimerOf(known ?? { id: site }, traffic, timeoutMs);
+    return known?.presence === "running" ? electionTimerOf(known, traffic) : { share: 0, text: "stopped" };
   }
   const timers = sites.map((site) => ({ site, ...timerOf(site) }));
   return (

@@ -38,20 +38,22 @@ export function lastFlights(
 /** `share` is how much of the timeout has passed. */
 type Timer = { readonly share: number; readonly text: string };
 
-/** The coordinator's timeout for a site, which restarts whenever a heartbeat arrives. */
-export function failureTimerOf(site: string, { flights, nowMs }: MessageTraffic, timeoutMs: number): Timer {
+/** The time since a site's last heartbeat arrived. Only the coordinator says whether that is too long. */
+export function failureTimerOf(
+  { id, isDeclaredDead }: Pick<PodSiteSnapshot, "id" | "isDeclaredDead">,
+  { flights, nowMs }: MessageTraffic,
+  timeoutMs: number,
+): Timer {
   const heard = flights.findLast(
     ({ from, to, isLost, sentMs, tookMs }) =>
-      from === site && to === "coordinator" && !isLost && sentMs + tookMs <= nowMs,
+      from === id && to === "coordinator" && !isLost && sentMs + tookMs <= nowMs,
   );
   if (heard === undefined) return { share: 0, text: nowMs < timeoutMs ? "" : "no heartbeat" };
   if (heard.kind === "release") return { share: 0, text: "said goodbye" };
   const silentMs = nowMs - heard.sentMs - heard.tookMs;
-  if (silentMs >= timeoutMs) return { share: 1, text: "timed out" };
-  return {
-    share: silentMs / timeoutMs,
-    text: silentMs > timeoutMs / 2 ? `${seconds(silentMs)} silent` : "",
-  };
+  const share = Math.min(1, silentMs / timeoutMs);
+  if (share <= 1 / 2) return { share, text: "" };
+  return isDeclaredDead ? { share: 1, text: "timed out" } : { share, text: `${seconds(silentMs)} silent` };
 }
 
 /** A leader steps down without sending anything, so its role stands in for its timer until its next message. */

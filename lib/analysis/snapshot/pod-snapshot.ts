@@ -102,6 +102,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
         ...(load && { load }),
         ...(holding && { holding }),
         ...(lastSeenMs !== undefined && { lastSeenMs }),
+        ...(belief?.status === "dead" && { isDeclaredDead: true as const }),
         ...(linked.includes(site) && { isLinked: true as const }),
       };
     }),

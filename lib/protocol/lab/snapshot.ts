@@ -58,6 +58,8 @@ export const podSiteSnapshotSchema = z.object({
   cannotWrite: z.nullable(z.string()),
   /** Its device has recently fallen behind with messages or requests. */
   isSlow: z.optional(z.literal(true)),
+  /** The coordinator's own verdict. `status` is also "dead" once the lab knows of a crash. */
+  isDeclaredDead: z.optional(z.literal(true)),
   /** The lab server cannot hear it, but other sites can. */
   isLinked: z.optional(z.literal(true)),
   /** These three repeat `presence`, for scripts. `crash` is given only for a site that was paused. */

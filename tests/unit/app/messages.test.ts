@@ -46,15 +46,20 @@ const isolating = (preset: string) =>
     timeline: [{ atMs: 4500, do: "isolate", site: mumbai }],
   });
 
-test("a lost heartbeat does not restart the timeout, which has run out by the promotion", () => {
+test("a lost heartbeat does not restart the timeout, and only the coordinator says that it has run out", () => {
   const { flights, at } = isolating("postgres-async");
   const { sentMs } = must(
     flights.find(({ kind }) => kind === "promotion"),
     "a promotion",
   );
-  expect(failureTimerOf(mumbai, at(sentMs - 1000), 3000).text).toMatch(/^2.. s silent/);
-  expect(failureTimerOf(mumbai, at(sentMs), 3000).text).toBe("timed out");
-  expect(failureTimerOf("pune", at(sentMs), 3000).text).toBe("");
+  const id = mumbai;
+  expect(failureTimerOf({ id }, at(sentMs - 1000), 3000).text).toMatch(/^2.. s silent/);
+  expect(failureTimerOf({ id }, at(sentMs + 1000), 3000)).toEqual({
+    share: 1,
+    text: expect.stringMatching(/^4.. s silent/),
+  });
+  expect(failureTimerOf({ id, isDeclaredDead: true }, at(sentMs), 3000).text).toBe("timed out");
+  expect(failureTimerOf({ id: "pune" as SiteId }, at(sentMs), 3000).text).toBe("");
 });
 
 test("an election begins as its candidate's timer fills", () => {
