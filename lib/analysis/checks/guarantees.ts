@@ -1,5 +1,5 @@
 import type { Cluster } from "../../protocol/cluster";
-import { everySiteWrites, hasNoLog } from "../../protocol/deciders";
+import { everySiteWrites, hasNoLog, isDecidedBySites } from "../../protocol/deciders";
 import type { CheckName, ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 
@@ -17,11 +17,12 @@ const hasUniquePrimary = ({ mode, fencing, failover }: Cluster) =>
   (mode === "active-passive" &&
     (failover === "none" || (fencing.includes("epoch") && fencing.includes("lease-request"))));
 
-/** No acknowledged write is lost in a failover. */
-export const preservesAckedWrites = ({ mode, ack, sync, failover }: Cluster) =>
+/** No acknowledged write is lost in a failover. Monitors and peers may promote a replica that no write waited for. */
+export const preservesAckedWrites = ({ mode, merge, ack, sync, failover }: Cluster) =>
   mode === "consensus" ||
   (ack !== "off" && (mode === "single" || failover === "none")) ||
   (mode === "active-passive" &&
+    !isDecidedBySites({ mode, merge, failover }) &&
     sync.strict &&
     sync.unclean !== true &&
     ["remote-write", "sync", "remote-apply"].includes(ack));

@@ -14,6 +14,8 @@ import { presets } from "@/lib/cluster/presets/all";
 import { cities } from "@/lib/cluster/presets/cities";
 import { modeDefaults, resolveCluster } from "@/lib/cluster/presets/cluster";
 import { type Cluster, type ClusterPatch, clusterSchema } from "@/lib/protocol/cluster";
+import { planOf } from "@/lib/simulator/scenario/plan";
+import { runPlan } from "@/lib/simulator/sim/run";
 
 const sites = cities.slice(0, 5);
 const phrasesOf = (cluster: Cluster): readonly Phrase[] => {
@@ -120,6 +122,31 @@ test("the durability guarantee matches the system, including conflict losses und
   // Yjs acknowledges a write on one disk; etcd waits for a majority.
   expect(first("yjs")).toEqual({ text: "Writes survive if their site does", holds: true });
   expect(first("etcd-raft")?.text).toBe("Acknowledged writes survive");
+});
+
+test("synchronous replication promises nothing if the monitors may promote a replica that no write waited for", () => {
+  const cluster = {
+    preset: "redis-sentinel",
+    ack: "sync",
+    sync: { strict: true },
+    monitors: { count: 5, quorum: 2 },
+  };
+  const five = ["mumbai", "pune", "tokyo", "lima", "dublin"];
+  const plan = planOf({
+    name: "Two sites keep the last write",
+    seed: 1,
+    durationMs: 40_000,
+    sites: five,
+    cluster,
+    timeline: [
+      { atMs: 5_000, do: "partition", groups: [five.slice(0, 2)] },
+      { atMs: 5_100, do: "op", session: "client", site: "mumbai", op: { f: "put", key: "x", value: 1 } },
+      { atMs: 25_000, do: "heal" },
+    ],
+  });
+  if (!plan.ok) throw new Error(plan.error.expected);
+  expect(runPlan(plan.value, { checks: [] }).report.metrics.lostWrites).toBe(1);
+  expect(guaranteeLinesOf(plan.value.cluster)[0]?.text).toBe("Acknowledged writes can be lost");
 });
 
 test("a merge function forces causal delivery", () => {
