@@ -1,8 +1,12 @@
 import { describe, expect, onTestFinished, test } from "vitest";
+import { headroomRowsOf } from "../../app/_shared/mechanisms/load-rows";
 import { must } from "../../lib/kernel/assert";
 import type { Mechanism } from "../../lib/protocol/lab/mechanism";
+import { labEventSchema } from "../../server/lab/events";
+import { foldLab } from "../../server/lab/state";
 import { openConsole, startServer, until } from "../server/harness";
 import { createManualClock } from "../server/manual-clock";
+import { released } from "./released";
 import { classesOf, experimentLabsOf, openReleased } from "./released-labs";
 
 // Teachers have shown these figures to a class. If a record changes its shape, look for them in their new place, but
@@ -194,6 +198,15 @@ test(`a lesson on ${release} keeps the figures of its failover and its merge`, a
         mechanism: { kind: "lww" },
       },
     },
+  ]);
+});
+
+test(`a load act's result on ${release} keeps the survivor's load from before the failure`, () => {
+  const events = released<unknown[]>(release, "survivor-events").map((each) => labEventSchema.parse(each));
+  const { sites = [] } = foldLab(events).class?.lessonState.run?.result?.load ?? {};
+  expect(headroomRowsOf(sites, (site) => site)).toMatchObject([
+    { name: "Before", offered: 0.7 },
+    { name: "After", offered: 1.4 },
   ]);
 });
 
