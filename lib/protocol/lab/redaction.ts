@@ -23,10 +23,46 @@ export type Redactor = {
   readonly within: <T>(data: T) => T;
 };
 
-const dataFields = new Set(["key", "field", "value", "arg", "own", "lww", "crdt", "takenOut"]);
-/** Outside an operation these hold site ids or messages. */
-const operationFields = new Set(["from", "to", "text"]);
-const messageFields = new Set(["why", "text"]);
+/** What a field holds: a stored value, text that a student typed, a message that may quote a key, or our own data. */
+type Content = "value" | "typed" | "message" | "structure";
+type Fields = Readonly<Record<string, Content>>;
+
+/** These names mean the same in every record, except those below. Any other field is structure. */
+const usualFields: Fields = {
+  key: "value",
+  field: "value",
+  value: "value",
+  arg: "value",
+  own: "value",
+  lww: "value",
+  crdt: "value",
+  takenOut: "value",
+  why: "message",
+  text: "message",
+};
+
+/** The records that use a name differently. Stored formats give them no type tag, so each is known by a field. */
+const specialRecords: readonly { readonly is: (record: object) => boolean; readonly fields: Fields }[] = [
+  // A run of typed text.
+  {
+    is: (record) => "author" in record && typeof Reflect.get(record, "text") === "string",
+    fields: { text: "typed" },
+  },
+  // An operation, or its trace event, whose `lww` is a stamp.
+  { is: (record) => "f" in record, fields: { from: "value", to: "value", text: "value", lww: "structure" } },
+  // A merged text: each rule's version is a list of runs.
+  {
+    is: (record) => "winner" in record && "runs" in Object(Reflect.get(record, "crdt")),
+    fields: { lww: "structure", crdt: "structure" },
+  },
+];
+
+function contentOf(record: object, name: string): Content {
+  const special = specialRecords.find(({ is, fields }) => Object.hasOwn(fields, name) && is(record));
+  return (
+    special?.fields[name] ?? (Object.hasOwn(usualFields, name) ? usualFields[name] : undefined) ?? "structure"
+  );
+}
 
 export function createRedactor(removedIds: readonly string[]): Redactor {
   const placeholders = new Map(removedIds.map((id, index) => [id, `[removed ${index + 1}]`]));
@@ -46,18 +82,18 @@ export function createRedactor(removedIds: readonly string[]): Redactor {
     return original.replace(/"(.*)"/s, mask).replace(/"([^"]*)"/g, mask);
   }
 
-  function field(owner: object, name: string, member: unknown): unknown {
-    if (name === "text" && "author" in owner && typeof member === "string") {
-      const isCityMasked = !("isOffered" in owner) && placeholders.has(cityTextId(String(owner.author)));
-      const isMasked = isCityMasked || placeholders.has(textId(member));
-      return isMasked ? member.replace(/\S/gu, "•") : member;
-    }
-    // In a text merge, `lww` and `crdt` hold runs rather than stored values.
-    if ("winner" in owner && member instanceof Object && "runs" in member) return within(member);
-    // In a traced write, `lww` is a stamp, in which only `value` is user data.
-    if (name === "lww" && "f" in owner) return within(member);
-    if (dataFields.has(name) || ("f" in owner && operationFields.has(name))) return value(member as Json);
-    return messageFields.has(name) && typeof member === "string" ? message(member) : within(member);
+  /** The words that the lesson offers are not the city's own text. */
+  function typed(run: object, original: string): string {
+    const isCityMasked =
+      !("isOffered" in run) && placeholders.has(cityTextId(String(Reflect.get(run, "author"))));
+    return isCityMasked || placeholders.has(textId(original)) ? original.replace(/\S/gu, "•") : original;
+  }
+
+  function field(record: object, name: string, member: unknown): unknown {
+    const content = contentOf(record, name);
+    if (content === "value") return value(member as Json);
+    if (content === "structure" || typeof member !== "string") return within(member);
+    return content === "typed" ? typed(record, member) : message(member);
   }
 
   function within<T>(data: T): T {
