@@ -27,30 +27,50 @@ export function positionOf(lesson: Lesson, state: LessonState): string {
   return run.step === "predict" && run.option !== undefined ? `${position}/chosen` : position;
 }
 
+/** `next` is the main button's label, and `forward` its command. `moveOn` is a second button. */
+type Forward = Pick<TeacherSnapshot, "next" | "forward" | "moveOn">;
+
 export function buttonsOf(
   lesson: Lesson,
   state: LessonState,
   isSwitched: boolean,
-): Pick<TeacherSnapshot, "next" | "position" | "forward" | "backward" | "moveOn"> {
+): Forward & Pick<TeacherSnapshot, "position" | "backward"> {
   const position = positionOf(lesson, state);
   const polled = polledIn(lesson, state);
   const backward = turnRecap(lesson, state, -1) ?? backwardOf(lesson, state, polled, position);
-  const common = { position, ...(backward && { backward }) };
-  const within =
-    polled === null ? outsideActs(lesson, state, position) : withinStep(polled, position, isSwitched);
+  const forward =
+    polled === null ? outsideActs(lesson, state, position) : inAct(lesson, polled, position, isSwitched);
+  return { position, ...(backward && { backward }), ...forward };
+}
+
+const asMain = ({ label, command }: Button): Forward => ({ next: label, forward: command });
+
+/** Leaves the current step, for the act's next one or the next act. */
+function nextStepButton(lesson: Lesson, state: LessonState, position: string): Button {
   const skipOptional = skipsOptional(lesson, state);
-  const label = nextButtonLabel(lesson, { run: shownRun(state), isOver: state.isOver }, skipOptional);
-  if (position === "end" && lesson.conclusion !== undefined)
-    return { ...common, next: label, moveOn: slideButton("Show every result", "results", position) };
-  if (within === null && polled === null && state.isOver) return { ...common, next: label };
-  const onward: Button = within ?? {
-    label,
+  return {
+    label: nextButtonLabel(lesson, { run: shownRun(state), isOver: state.isOver }, skipOptional),
     command: { do: "next", position, showTerms: true, ...(skipOptional && { skipOptional }) },
   };
-  const isAtResult = polled?.run.step === "explain" && !polled.run.showsTakeaway && state.slide === null;
+}
+
+/** After a failed attempt, the class chooses again by default, and going on becomes the second button. */
+function inAct(lesson: Lesson, polled: Polled, position: string, isSwitched: boolean): Forward {
+  const { state, run } = polled;
+  const onward = withinStep(polled, position, isSwitched) ?? nextStepButton(lesson, state, position);
+  const isAtResult = run.step === "explain" && !run.showsTakeaway && state.slide === null;
   return isAtResult && shouldChooseAgain(polled)
-    ? { ...common, next: "Choose again", forward: { do: "back", position }, moveOn: onward }
-    : { ...common, next: onward.label, forward: onward.command };
+    ? { next: "Choose again", forward: { do: "back", position }, moveOn: onward }
+    : asMain(onward);
+}
+
+/** The lobby and the closing screens. On the last one, the main button has a label and no command. */
+function outsideActs(lesson: Lesson, state: LessonState, position: string): Forward {
+  const nextStep = nextStepButton(lesson, state, position);
+  if (position === "end" && lesson.conclusion !== undefined)
+    return { next: nextStep.label, moveOn: slideButton("Show every result", "results", position) };
+  const slide = slideOutsideActs(lesson, state, position);
+  return slide === null && state.isOver ? { next: nextStep.label } : asMain(slide ?? nextStep);
 }
 
 /** From a review, Next returns to an optional act that the teacher has opened. */
@@ -72,7 +92,7 @@ function turnRecap(lesson: Lesson, state: LessonState, by: 1 | -1): StepCommand 
   return { do: "slide", show: "recap", page, position: positionOf(lesson, state) };
 }
 
-function outsideActs(lesson: Lesson, state: LessonState, position: string): Button | null {
+function slideOutsideActs(lesson: Lesson, state: LessonState, position: string): Button | null {
   const command = turnRecap(lesson, state, 1);
   if (command !== null) return { label: "Show the next diagram", command };
   if (lesson.opening === undefined || state.slide === "opening" || state.slide === "recap") return null;

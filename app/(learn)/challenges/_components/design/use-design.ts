@@ -10,26 +10,21 @@ export type DesignState = ReturnType<typeof useDesign>;
 
 /** The student's design and its latest results. Stored progress is read once, on mounting. */
 export function useDesign(brief: Brief) {
-  const { progress, record, hasSaveFailed } = useDesignProgress(brief.id);
-  const stored = progress.draft ?? progress.passed;
-  const [draft, setDraft] = useState(() => openDraft(brief, stored));
+  const stored = useDesignProgress(brief.id);
+  const { progress, record, hasSaveFailed } = stored;
+  const lastDesign = progress.draft ?? progress.passed;
+  const [draft, setDraft] = useState(() => openDraft(brief, lastDesign));
   const design = designOf(draft);
   const checked = readDesign(brief, design);
   // Results are not stored, so a student who comes back gets them by running the design again.
   const [request, setRequest] = useState<DesignRequest | null>(
-    stored !== undefined && checked.ok ? { brief, design } : null,
+    lastDesign !== undefined && checked.ok ? { brief, design } : null,
   );
   const { answer, progress: search } = useVerdict(request);
-  // A pass under the earlier judge is tried again, whatever the student has edited since.
-  const [retest] = useState(() => {
-    const old = progress.searched ? null : readDesign(brief, progress.passed);
-    return old?.ok ? { brief, design: old.value } : null;
-  });
-  const retested = useVerdict(retest).answer;
+  const refutation = useRetest(brief, stored);
   useEffect(() => {
-    const pass = [answer, retested].find((each) => each?.verdict?.passed);
-    if (pass) record({ passed: pass.request.design, searched: true });
-  }, [answer, retested, record]);
+    if (answer?.verdict?.passed) record({ passed: answer.request.design, searched: true });
+  }, [answer, record]);
   const isRunning = request !== null && answer?.request !== request;
   const isCurrent = !isRunning && isSameJson(answer?.request.design, design);
   return {
@@ -41,8 +36,7 @@ export function useDesign(brief: Brief) {
     isRunning,
     search,
     hasRunFailed: isCurrent && answer?.verdict === null,
-    /** Why the design that passed the earlier judge no longer does. */
-    refutation: progress.searched ? null : (retested?.verdict?.counterexample ?? null),
+    refutation,
     hasSaveFailed,
     /** A design that passed earlier, unless it is the one being edited. */
     earlierPass: isSameJson(progress.passed, design) ? undefined : progress.passed,
@@ -58,4 +52,20 @@ export function useDesign(brief: Brief) {
       setRequest({ brief, design });
     },
   };
+}
+
+/**
+ * A stored pass without `searched` comes from a release that tried only fixed faults, and did not search for an attack.
+ * That design is judged again on mounting. Returns the attack that now defeats it, or null.
+ */
+function useRetest(brief: Brief, { progress, record }: ReturnType<typeof useDesignProgress>) {
+  const [request] = useState(() => {
+    const passed = progress.searched ? null : readDesign(brief, progress.passed);
+    return passed?.ok ? { brief, design: passed.value } : null;
+  });
+  const { answer } = useVerdict(request);
+  useEffect(() => {
+    if (answer?.verdict?.passed) record({ passed: answer.request.design, searched: true });
+  }, [answer, record]);
+  return progress.searched ? null : (answer?.verdict?.counterexample ?? null);
 }
