@@ -1,5 +1,4 @@
 import { readFileSync } from "node:fs";
-import { resolve } from "node:path";
 import { constants, gunzipSync } from "node:zlib";
 import type { Problem } from "../cluster/presets/problem";
 import { err, ok, type Result } from "../kernel/result";
@@ -12,12 +11,7 @@ import { bundledLessons, lessonNamed } from "../teaching/lesson/bundled/all";
 import { parseLessonYaml } from "../teaching/lesson/files/lesson-yaml";
 import { lessonOf } from "../teaching/lesson/read";
 import type { Lesson } from "../teaching/lesson/schema";
-import { typedPath } from "./typed-values";
-
-/** Resolves a path against the caller's directory (INIT_CWD), since npm runs scripts in the project root. */
-export function pathOf(file: string): string {
-  return resolve(process.env.INIT_CWD ?? ".", typedPath(file));
-}
+import { pathOf } from "./typed-values";
 
 /** Reads a text file, decompressing gzip even if it is truncated. Errors are user-facing. */
 export function readText(file: string): Result<string, string> {

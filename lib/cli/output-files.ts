@@ -1,5 +1,5 @@
 import { closeSync, existsSync, openSync, readFileSync, readSync, statSync, writeFileSync } from "node:fs";
-import { pathOf } from "./command-line";
+import { pathOf } from "./typed-values";
 
 /** How the simulator's own files begin. A live lab's trace does not match: it cannot be regenerated. */
 const signatures = {

@@ -31,10 +31,11 @@ import { describeRefusal } from "../teaching/lesson/labels";
 import { lessonSchema } from "../teaching/lesson/schema";
 import { type SimulatedRun, warningsOf } from "../teaching/lesson/warnings";
 import { playAct, tryAct } from "../teaching/rehearsal/play";
-import { parseFile, pathOf, problemLine, readLesson, readScenario, readScenarioInput } from "./command-line";
+import { parseFile, problemLine, readLesson, readScenario, readScenarioInput } from "./command-line";
 import { checkOutputs } from "./output-files";
 import { print, printable, reportInputError, warn } from "./print";
 import { type CliArgs, readArgs, usage } from "./sim-args";
+import { pathOf } from "./typed-values";
 
 type RunArgs = Extract<CliArgs, { action: "run" }>;
 

@@ -1,11 +1,11 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { pathOf } from "./command-line";
 import { saveJson } from "./output-files";
 import { print } from "./print";
 import { readSoakArgs, type SoakArgs, usage } from "./soak-args";
 import type { SoakFailure } from "./soak-batch";
 import { type Batch, runBatches } from "./soak-pool";
+import { pathOf } from "./typed-values";
 
 const progressIntervalMs = 10_000;
 /** Seeds per batch: at most about a second of work. */

@@ -1,5 +1,5 @@
 import { homedir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 
 /** Removes enclosing quotation marks and space, which Docker's `--env-file` and Windows' `set` keep. */
 export function unquote(text: string): string {
@@ -11,4 +11,9 @@ export function unquote(text: string): string {
 export function typedPath(text: string): string {
   const path = unquote(text);
   return /^~($|[/\\])/.test(path) ? join(homedir(), path.slice(2)) : path;
+}
+
+/** Resolves a path against the caller's directory (INIT_CWD), since npm runs scripts in the project root. */
+export function pathOf(file: string): string {
+  return resolve(process.env.INIT_CWD ?? ".", typedPath(file));
 }

@@ -73,8 +73,12 @@ export function sideNameMidSentence(name: string): string {
   return name.replace(/^The /, "the ");
 }
 
+/** The name of the side that stayed connected while the other sites went offline one by one. */
+export const onlineSide = "Online";
+
 /** "East’s total", to begin a sentence. */
-export const describeTotalOf = (side: string) => (side === "Online" ? "The online total" : `${side}’s total`);
+export const describeTotalOf = (side: string) =>
+  side === onlineSide ? "The online total" : `${side}’s total`;
 
 /** Lists the sides of a partition for use mid-sentence: "Virginia and the rest". Many are only counted. */
 export function listSides(sides: readonly { readonly name: string }[]): string {

@@ -1,9 +1,9 @@
 import { copyFileSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, dirname, join, posix, resolve } from "node:path";
+import { basename, dirname, join, posix } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, type Metafile } from "esbuild";
-import { typedPath, unquote } from "../../lib/cli/typed-values";
+import { pathOf, unquote } from "../../lib/cli/typed-values";
 import { browserCheckScript } from "../../lib/protocol/browser-support";
 import { initialSoloState } from "../../lib/simulator/playback/initial-state";
 import { challenges } from "../../lib/teaching/challenge/bundled/all";
@@ -224,7 +224,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [folder = "exported", address = ""] = process.argv.slice(2);
   if (folder === "--help") process.stdout.write(usage);
   else {
-    const to = resolve(process.env.INIT_CWD ?? ".", typedPath(folder));
+    const to = pathOf(folder);
     await exportTo(to, unquote(address)).catch((error: Error) => {
       process.stderr.write(`Export failed: ${error.message}\n`);
       process.exit(2);

@@ -23,6 +23,7 @@ export type SocketIdentity =
       readonly seat: SeatState;
       /** The socket names the latest incarnation of its site; an older one may only use the control plane. */
       readonly isCurrent: boolean;
+      readonly isPhone: boolean;
     }
   | { readonly as: "console" | "screen"; readonly lab: Lab };
 
@@ -55,7 +56,13 @@ export function authenticate(labs: Labs, raw: unknown): Result<SocketIdentity, R
   // All incarnations since the last claim belong to one tab, which may not know the newest yet.
   const isOfTab = auth.incarnation >= seat.claimedAs && auth.incarnation <= seat.incarnation;
   if (!isOfTab) return refuse(apiError("SEAT_TAKEN"), false);
-  return ok({ as: "seat", lab, seat, isCurrent: auth.incarnation === seat.incarnation });
+  return ok({
+    as: "seat",
+    lab,
+    seat,
+    isCurrent: auth.incarnation === seat.incarnation,
+    isPhone: auth.isPhone === true,
+  });
 }
 
 function refuse(error: ApiError, isGuess: boolean) {

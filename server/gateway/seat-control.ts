@@ -32,15 +32,14 @@ const signalMessage = z.tuple([signalToSchema]);
 function serveSeat(
   socket: ControlSocket,
   lab: Lab,
-  { seat }: Extract<SocketIdentity, { readonly as: "seat" }>,
+  { seat, isPhone }: Extract<SocketIdentity, { readonly as: "seat" }>,
   guard: Guard,
 ): void {
   const { seatId, site } = seat;
   lab.seating.enter(seatId, socket);
   guard.onClose((reason) => lab.seating.leave(seatId, socket.id, reason));
   // Bots need no snapshots.
-  if (!seat.isBot)
-    lab.subscribe(socket, { seatIn: seat.pod, isPhone: socket.handshake.auth.isPhone === true });
+  if (!seat.isBot) lab.subscribe(socket, { seatIn: seat.pod, isPhone });
   serveClass(lab, seat, guard);
 
   /** The pod of this tab's site. Null if there is none, or another tab has taken the seat. */

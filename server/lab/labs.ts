@@ -159,7 +159,7 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
           log: createLabLog(store, initialLabState(created)),
         }),
       );
-    // Only waking it counts towards the visitor's budget.
+    // A visitor's lab starts at rest, because its address's limit on labs is checked when one wakes.
     if (isVisitor) labs.get(code)?.rest.beginNow();
     options.onLifecycle("created", code);
     return { code, key, replayToken };

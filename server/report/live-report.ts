@@ -19,7 +19,7 @@ export function createLiveReports(store: LabStore): LiveReports {
   return (lab, pod, extraFields, signal) =>
     enqueue({
       lab: lab.code,
-      isVisitor: lab.state().kind === "try",
+      isClass: lab.state().kind !== "try",
       signal,
       build: (memoryMb, stop) => runWorker(inputOf(store, lab, pod, extraFields), memoryMb, stop),
     });

@@ -7,7 +7,8 @@ export type BuiltReport = Result<Uint8Array, ApiError>;
 
 export type ReportRequest = {
   readonly lab: LabCode;
-  readonly isVisitor: boolean;
+  /** False for a lab of "Try it alone", whether or not it has a budget. */
+  readonly isClass: boolean;
   /** Aborts when nobody wants the report any more. */
   readonly signal: AbortSignal;
   /** Builds the report within `memoryMb`. Once `signal` aborts, it frees the memory and rejects. */
@@ -48,7 +49,7 @@ export function createReportQueue(spareMb: () => number): (request: ReportReques
   function admitNext(): void {
     const active = [...running.keys()];
     const ready = [...waiting].filter(({ lab }) => !active.some((job) => job.lab === lab));
-    const next = ready.find(({ isVisitor }) => !isVisitor) ?? ready[0];
+    const next = ready.find(({ isClass }) => isClass) ?? ready[0];
     if (next === undefined) return;
     const freeMb = [...running.values()].reduce((free, share) => free - share, spareMb());
     if (running.size < maxWorkers && freeMb >= (running.size === 0 ? leastShareMb : fullShareMb)) {
@@ -58,7 +59,7 @@ export function createReportQueue(spareMb: () => number): (request: ReportReques
       next.start(shareMb);
       admitNext();
     } else if (running.size === 0) next.controller.abort();
-    else if (!next.isVisitor) active.findLast(({ isVisitor }) => isVisitor)?.controller.abort();
+    else if (next.isClass) active.findLast(({ isClass }) => !isClass)?.controller.abort();
   }
 
   function leave(job: Job): void {

@@ -17,7 +17,7 @@ function queueWith(spareMb: number) {
     ask: (name: string, signal = new AbortController().signal) =>
       enqueue({
         lab: name.charAt(0) as LabCode,
-        isVisitor: name >= "V",
+        isClass: name < "V",
         signal,
         build: (memoryMb, stop) =>
           new Promise<BuiltReport>((resolve, fail) => {

@@ -2,7 +2,7 @@
 
 import { everySiteWrites, isDecidedBySites, isLearner } from "@/lib/protocol/deciders";
 import { isSevered } from "@/lib/protocol/faults";
-import { formatCount } from "@/lib/protocol/format";
+import { formatCount, onlineSide } from "@/lib/protocol/format";
 import type { CitySnapshot } from "@/lib/protocol/lab/city";
 import { totalIn } from "@/lib/protocol/lab/since";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -154,7 +154,7 @@ function groupsOf(pod: PodSnapshot, cities: readonly CitySnapshot[]): readonly G
       side.why !== null && "cannot write",
     ];
     return {
-      name: sites.length > 1 && onlyIsolated ? "Online" : side.name,
+      name: sites.length > 1 && onlyIsolated ? onlineSide : side.name,
       status: status.filter(Boolean).join(", "),
       tint: sideTintOf(i),
       sites,
@@ -163,7 +163,7 @@ function groupsOf(pod: PodSnapshot, cities: readonly CitySnapshot[]): readonly G
   });
   const others = here.filter((site) => !ofSides.some(({ sites }) => sites.includes(site)));
   const connected = {
-    name: hasOffline ? "Online" : null,
+    name: hasOffline ? onlineSide : null,
     status: describeClients(cities),
     tint: hasOffline ? "bg-ice" : "bg-surface inset-ring inset-ring-line",
   };

@@ -104,18 +104,27 @@ function Divergence({
       <Box at={[450, 50]} name={before} />
       <Arrow from={[370, 108]} to={[260, 185]} />
       <Arrow from={[530, 108]} to={[640, 185]} />
-      <rect x="10" y="200" width="340" height="240" rx="24" className="fill-ice" />
-      <rect x="550" y="200" width="340" height="240" rx="24" className="fill-sand" />
+      <Partition y={200} />
       <Site at={[180, 295]} state="primary" variant="active" name={writes[0]} />
       <Site at={[720, 295]} state="primary" variant="active" name={writes[1]} />
-      <path d="m455 190-18 50 26 8-13 42m0 62-13 42 26 8-18 50" className="fill-none stroke-text stroke-4" />
-      <Words at={[450, 332]} lines={["partition"]} />
       <Arrow from={[230, 455]} to={[340, 545]} />
       <Arrow from={[670, 455]} to={[560, 545]} />
       <Words at={[450, 530]} lines={["merge"]} />
       <Box at={[450, 605]} name={after} />
       {children}
     </>
+  );
+}
+
+/** The two sides of a partition, 240 high, and the crack between them. */
+function Partition({ y }: { readonly y: number }) {
+  return (
+    <g transform={`translate(0 ${y})`}>
+      <rect x="10" width="340" height="240" rx="24" className="fill-ice" />
+      <rect x="550" width="340" height="240" rx="24" className="fill-sand" />
+      <path d="m455-10-18 50 26 8-13 42m0 62-13 42 26 8-18 50" className="fill-none stroke-text stroke-4" />
+      <Words at={[450, 132]} lines={["partition"]} />
+    </g>
   );
 }
 
@@ -129,12 +138,9 @@ function Sides({
   return (
     <g transform={`translate(0 ${y})`}>
       <Words at={[450, 50]} lines={[title]} className="font-strong" />
-      <rect x="10" y="85" width="340" height="220" rx="24" className="fill-ice" />
-      <rect x="550" y="85" width="340" height="220" rx="24" className="fill-sand" />
-      <path d="m455 70-18 50 26 8-13 42m0 50-13 42 26 8-18 50" className="fill-none stroke-text stroke-4" />
-      <Words at={[450, 206]} lines={["partition"]} />
+      <Partition y={78} />
       {[north, south].map(([remark, outcome], i) => (
-        <g key={remark} transform={`translate(${180 + 540 * i} 175)`}>
+        <g key={remark} transform={`translate(${180 + 540 * i} 178)`}>
           <Words at={[0, 0]} lines={[outcome]} className="font-strong" />
           <Words at={[0, 66]} lines={[remark]} />
         </g>

@@ -1,9 +1,9 @@
 /** `npm run portable -- FILE.zip`: one archive for every system, which needs only a Node with `node:sqlite`. */
 
 import { readFileSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { type Zippable, zipSync } from "fflate";
-import { typedPath } from "../../../lib/cli/typed-values";
+import { pathOf } from "../../../lib/cli/typed-values";
 import { manifest, root } from "../../place";
 import { ensureBuilt } from "../ensure-built";
 import { bundleServer } from "../server-bundle";
@@ -41,8 +41,7 @@ const archive = zipSync({
     },
   },
 });
-// npm runs a script in the project's folder, and not in the user's.
-const file = resolve(process.env.INIT_CWD ?? "", typedPath(target));
+const file = pathOf(target);
 try {
   writeFileSync(file, archive);
   process.stdout.write(`Wrote ${file} (${(archive.length / 1e6).toFixed(1)} MB).\n`);

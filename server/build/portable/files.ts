@@ -67,7 +67,7 @@ export async function nextFiles(): Promise<readonly string[]> {
   return [...new Set(all)].filter((name) => name.startsWith("node_modules/") && !isUnused(name));
 }
 
-/** Of every package that the pages or the server may contain, and of those that Next has compiled into the `copied` files. */
+/** The licence texts of the runtime dependencies, and of the packages that Next bundles in the `copied` files. */
 export function licencesOf(copied: readonly string[]): string {
   type Locked = { readonly dev?: boolean; readonly optional?: boolean; readonly license?: string };
   const { packages } = readJson<{ packages: Record<string, Locked> }>("package-lock.json");

@@ -4,6 +4,7 @@ import { mergeVectors } from "../../../cluster/clock/vector";
 import type { Side } from "../../../cluster/faults/sides";
 import { authorOf } from "../../../cluster/merge/write";
 import { addToGroup, maxBy } from "../../../kernel/lists";
+import { onlineSide } from "../../../protocol/format";
 import type { SiteId } from "../../../protocol/ids";
 import type { Vector } from "../../../protocol/vector";
 import { conditionAt, stalledMs, stopOf } from "../cluster/conditions";
@@ -198,7 +199,7 @@ function sidesAmong(partition: Partition, divides: readonly Divide[]) {
     stayed.length === 1 &&
     away.size === 1 &&
     partition.sides.find(({ sites }) => sites.join() === stayed.join());
-  const online = sideOf(only || { name: "Online", sites: stayed });
+  const online = sideOf(only || { name: onlineSide, sites: stayed });
   const placeOf = ({ sites: [site] }: Side) =>
     partition.sides.findIndex((side) => site && isIn(side, { site }));
   const ofAbsences = absences.toSorted((a, b) => placeOf(a) - placeOf(b)).map(sideOf);

@@ -33,7 +33,7 @@ export function readingsOf(view: RunningSeat, task: ActTask, nameOf: NameOf): re
   return readings.filter((reading) => reading !== null).slice(0, 2);
 }
 
-/** The percentage is left to the projector. It hears of a sample later, so the two would differ while load rises. */
+/** Gives no percentage: the projector gets each sample later, and would show a different one while load rises. */
 function loadReading({ offered, rejected }: SiteLoad): Reading {
   const status = rejected > 0 ? "rejecting requests" : `${offered > 1 ? "over" : "within"} capacity`;
   return { label: "Your site:", status, bar: offered };
