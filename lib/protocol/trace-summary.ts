@@ -8,7 +8,7 @@ const version = z.optional(z.nullable(z.string()));
 
 /**
  * An `apply` event as `[op, checksum, atMs, shows, over, beside]`. The first two identify an earlier `append` or
- * `apply` that has the write's other fields. `shows` defaults to `op`, and `over` to the previous entry's `shows`.
+ * `apply` that has the write's other fields. `shows` defaults to `op`, `over` to the previous `shows` or null.
  */
 const appliedWriteSchema = z.tuple([
   opIdSchema,

@@ -87,7 +87,7 @@ export const arrivalSchema = z.object({
   f: z.string(),
   arg: json,
   wallMs: z.number(),
-  /** In active-active mode, unless the order is the default, `time`. Absent in older traces. */
+  /** In active-active mode unless the order is `time`, or on a quorum patch of a whole record. Not in older traces. */
   lww: z.optional(lwwStampSchema),
   epoch: z.int(),
   /** The key's visible version at this site just before the write, or null. */

@@ -55,7 +55,7 @@ function play(merge: "lww" | "crdt", order: LwwOrder, steps: readonly Step[]) {
 const put = (site: string, atMs: number): Step => ({ atMs, site, op: { f: "put", key: "x", value: site } });
 
 describe.each(lwwOrderNames)("under the order %s", (order) => {
-  test("[H15] the diagram of a tie keeps the engines' value, and calls it a tie", async () => {
+  test("the diagram of a tie keeps the engines' value, and calls it a tie", async () => {
     const steps = [put("mumbai", 2_000), put("tokyo", 2_000)];
     const { value, run } = play("lww", order, steps);
     // A cluster that counts updates has a diagram of its own, unless last-write-wins is only the comparison.

@@ -1,4 +1,4 @@
-/** The facts of a run between two resets. Results and diagrams are built on these, and add none of their own. */
+/** The facts of a run between two resets, on which live results and diagrams are built. */
 
 import type { City } from "../../cluster/presets/cities";
 import { isRead, lowLevelKinds } from "../../cluster/trace/outcomes";

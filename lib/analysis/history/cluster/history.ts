@@ -1,4 +1,4 @@
-/** One fold over a pod's trace, which everything else asks about faults and primaries. See `../SPEC.md`. */
+/** One fold over a pod's trace, which yields its faults and changes of primary. See `../SPEC.md`. */
 
 import { isDisruptive } from "../../../cluster/faults/all";
 import type { EventOf } from "../../../cluster/trace/outcomes";

@@ -18,7 +18,7 @@ const stopsOfA = (...lines: readonly Line[]) =>
     .conditions()
     .map((now) => stopOf(now, "a"));
 
-test("[H1] a recorded fault is parsed despite remarks, and an unknown verb changes nothing", () => {
+test("a recorded fault is parsed despite remarks, and an unknown verb changes nothing", () => {
   const [silent, unknown] = traceOf(
     on(4000, "isolate", "a", "accident", { reason: "no heartbeat", sinceMs: 1000 }),
     on(5000, "melt", "a"),
