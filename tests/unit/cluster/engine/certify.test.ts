@@ -52,7 +52,7 @@ test("[M70] conflicting increments are retried, so none of 100 is refused", () =
   expect(report.final.virginia?.keys.n).toBe(100);
 });
 
-test("[M71] two writes of one site to one key wait for each other instead of conflicting", () => {
+test("[M70] two writes of one site to one key wait for each other instead of conflicting", () => {
   const timeline = [1, 2, 3].map((n) => put(3000 + n, "b", "virginia", `B${n}`));
   const { report } = run({ durationMs: 6000, timeline });
   expect(report.ops.map(({ status }) => status)).toEqual(["ok", "ok", "ok"]);
@@ -135,7 +135,7 @@ test("[M73] a paused site is expelled for two timeouts after resuming", () => {
   expect(report.ops.map(({ status }) => status)).toEqual(["fail", "fail", "ok"]);
 });
 
-test("[M74] every site in the component is a primary, and data survives mode changes", () => {
+test("[M70] every site in the component is a primary, and data survives mode changes", () => {
   const { report, events } = run({
     durationMs: 20_000,
     timeline: [

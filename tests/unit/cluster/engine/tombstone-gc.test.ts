@@ -85,7 +85,7 @@ describe("purging tombstones by causal stability", () => {
     expect(stampOf(anew)).toBeGreaterThan(stampOf(deletion));
   });
 
-  test("[M82] a recreated key beats an unpurged tombstone, however often it had been edited", () => {
+  test("[M80] a recreated key beats an unpurged tombstone, however often it had been edited", () => {
     const pod = podWith("stable", { lww: { order: "couchbase", unit: "key", maxOffsetMs: null } });
     for (let n = 0; n < 5; n += 1) pod.op("delhi", put("x", `${n}`));
     pod.op("delhi", remove("x"));
@@ -170,7 +170,7 @@ describe("purging tombstones by causal stability", () => {
     },
   );
 
-  test("[M87] purges per round are bounded, and the snapshot counts the remaining tombstones", () => {
+  test("[M80] purges per round are bounded, and the snapshot counts the remaining tombstones", () => {
     const pod = podWith("stable");
     for (let n = 0; n < 300; n += 1) pod.op("delhi", remove(`k${n}`));
     const counts = new Set<number | undefined>();

@@ -47,7 +47,7 @@ test("[M41] records merge by field, and conflicts without a rule remain as sibli
   expect(mergeConcurrent([{ key: "other", rule: "max" }], 1, 2, 3)).toEqual({ siblings: [2, 3] });
 });
 
-test("[M42] changing the rules immediately changes the merged value", () => {
+test("[M40] changing the rules immediately changes the merged value", () => {
   const [lima, pune] = [testSite("lima", 0), testSite("pune", 1)];
   lima.write({ f: "put", key: "x", value: 1 }, 1);
   pune.write({ f: "put", key: "x", value: 2 }, 2);
@@ -64,7 +64,7 @@ test("[M42] changing the rules immediately changes the merged value", () => {
   expect(lima.store.values("app").y).toBe(4);
 });
 
-test("[M43] the receipt names the deciding rule, or says that the values were equal", () => {
+test("[M9] the receipt names the deciding rule, or says that the values were equal", () => {
   const [lima, pune] = [testSite("lima", 0), testSite("pune", 1)];
   for (const { store } of [lima, pune]) store.setAppRules([{ key: "stock*", rule: "min" }]);
   for (const key of ["stock:1", "note"]) {

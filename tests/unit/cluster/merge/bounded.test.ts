@@ -94,7 +94,7 @@ test("[M32] never oversells under random sales, restocks, transfers, snapshots a
   );
 });
 
-test("[M33] under other rules, reserve decrements the local value, including an integer register", () => {
+test("[M32] under other rules, reserve decrements the local value, including an integer register", () => {
   for (const rule of ["lww", "siblings", "crdt"] as const) {
     const [pune] = pod();
     pune.write({ f: "put", key: "stock", value: 3 }, 1, rule);

@@ -34,7 +34,7 @@ test("[M60] redis: timestamp ties go to the smaller instance id", () => {
   expect(convergedValue(lima, pune)).toBe("a");
 });
 
-test("[M61] couchbase: the update count outranks the timestamp, and the receipt says so", () => {
+test("[M60] couchbase: the update count outranks the timestamp, and the receipt says so", () => {
   const [lima, pune] = pair("couchbase");
   lima.write(put("one"), 1);
   lima.write(put("two"), 2);
@@ -47,7 +47,7 @@ test("[M61] couchbase: the update count outranks the timestamp, and the receipt 
   expect(convergedValue(lima, pune)).toBe("read and replaced");
 });
 
-test("[M61] active-directory: version, then whole seconds, then the originating server", () => {
+test("[M60] active-directory: version, then whole seconds, then the originating server", () => {
   const [lima, pune] = pair("active-directory");
   lima.write(put("a"), 1900);
   pune.write(put("b"), 1100);
@@ -57,7 +57,7 @@ test("[M61] active-directory: version, then whole seconds, then the originating 
   expect(convergedValue(lima, pune)).toBe("c");
 });
 
-test("[M61] active-directory: a delete beats all concurrent updates, and a later put recreates the object", () => {
+test("[M60] active-directory: a delete beats all concurrent updates, and a later put recreates the object", () => {
   const [lima, pune] = pair("active-directory");
   pune.hear(lima.write(put("old"), 1000));
   lima.write(deleteOp, 2000);
@@ -69,7 +69,7 @@ test("[M61] active-directory: a delete beats all concurrent updates, and a later
   expect(convergedValue(lima, pune)).toBe("made anew");
 });
 
-test("[M62] cosmos: a delete beats any concurrent write, and a put that has seen it recreates the item", () => {
+test("[M60] cosmos: a delete beats any concurrent write, and a put that has seen it recreates the item", () => {
   const [lima, pune] = pair("cosmos");
   pune.hear(lima.write(put("old"), 1000));
   lima.write(deleteOp, 2000);
@@ -79,7 +79,7 @@ test("[M62] cosmos: a delete beats any concurrent write, and a put that has seen
   expect(convergedValue(lima, pune)).toBe("reborn");
 });
 
-test("[M62] cosmos: a write beats what its region had seen, in the same second and under a slower clock", () => {
+test("[M60] cosmos: a write beats what its region had seen, in the same second and under a slower clock", () => {
   const [lima, pune] = pair("cosmos");
   pune.hear(lima.write(put("first"), 5100));
   lima.hear(pune.write(put("second"), 5050));
@@ -91,7 +91,7 @@ test("[M62] cosmos: a write beats what its region had seen, in the same second a
   expect(convergedValue(lima, pune)).toBe("later");
 });
 
-test("[M65] pgactive: a delete beats concurrent writes, and otherwise timestamps decide regardless of causality", () => {
+test("[M60] pgactive: a delete beats concurrent writes, and otherwise timestamps decide regardless of causality", () => {
   const [lima, pune] = pair("pgactive");
   pune.hear(lima.write(put("first"), 5000));
   lima.hear(pune.write(put("knows the first"), 4000));

@@ -68,7 +68,7 @@ test("[M52] seeded data counts as read by every session", () => {
   expect(shown(lima).beside).toBeUndefined();
 });
 
-test("[M53] a conflict is resolved by deleting the winner or by one edit of all branches", () => {
+test("[M50] a conflict is resolved by deleting the winner or by one edit of all branches", () => {
   const [lima, pune] = pair();
   lima.write(put("a1"), 1, rule);
   lima.write(put("a2"), 2, rule);
@@ -86,7 +86,7 @@ test("[M53] a conflict is resolved by deleting the winner or by one edit of all 
   expect(shown(pune).value).toBeNull();
 });
 
-test("[M54] a parent that arrives after its child is not a leaf, even after a snapshot", () => {
+test("[M50] a parent that arrives after its child is not a leaf, even after a snapshot", () => {
   const [lima, pune] = pair();
   const [oslo, rome] = [testSite("oslo", 2), testSite("rome", 3)];
   pune.hear(lima.write(put("parent"), 1, rule));
@@ -111,7 +111,7 @@ test("[M50] concurrent increments create branches instead of adding up", () => {
   expect(shown(lima).value).toBe(Number(value) + 1);
 });
 
-test("[M54] a key at the limit of branches refuses edits, and can still be resolved", () => {
+test("[M50] a key at the limit of branches refuses edits, and can still be resolved", () => {
   const lima = testSite("lima", 0);
   for (let n = 1; n <= 100; n += 1) lima.hear(testSite(`site${n}`, n).write(put(`branch ${n}`), n, rule));
   expect(() => lima.write(put("edited"), 101, rule)).toThrow("TOO_MANY_SIBLINGS");
