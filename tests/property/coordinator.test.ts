@@ -201,7 +201,7 @@ test("[C2] view numbers are consecutive and epochs never decrease", () => {
   expect(epochs).toBeGreaterThan(3);
 });
 
-test("[C60] [C102] [C103] acknowledgement semantics never change within an epoch", () => {
+test("[C60] [C102] acknowledgement semantics never change within an epoch", () => {
   let changes = 0;
   fc.assert(
     fc.property(testCases, (testCase) => {
@@ -226,7 +226,7 @@ function describeLease({ life, from, until }: { life: FakeSite; from: number; un
   return `${life.site}#${life.incarnation} from ${from} to ${until}`;
 }
 
-test("[C31] [C32] [C34] leases of two incarnations never overlap, as computed by their holders", () => {
+test("[C31] [C32] [C33] leases of two incarnations never overlap, as computed by their holders", () => {
   let successions = 0;
   fc.assert(
     fc.property(testCases, (testCase) => {
@@ -247,7 +247,7 @@ test("[C31] [C32] [C34] leases of two incarnations never overlap, as computed by
   expect(successions).toBeGreaterThan(1000);
 });
 
-test("[C32] [C33] [C36] [C90] promotion before lease expiry requires a release, a step-down or confirmed fencing", () => {
+test("[C32] [C33] [C36] promotion before lease expiry requires a release, a step-down or confirmed fencing", () => {
   let promotions = 0;
   fc.assert(
     fc.property(testCases, (testCase) => {
@@ -285,7 +285,7 @@ test("[C32] [C33] [C36] [C90] promotion before lease expiry requires a release, 
   expect(promotions).toBeGreaterThan(500);
 });
 
-test("[C51] [C52] synchronous replication promotes only the last primary or a member of the recorded sync set", () => {
+test("[C51] synchronous replication promotes only the last primary or a member of the recorded sync set", () => {
   let successions = 0;
   fc.assert(
     fc.property(casesWhere(hasSyncSet), (testCase) => {

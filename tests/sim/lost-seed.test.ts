@@ -48,13 +48,13 @@ function runSwitch(from: string, to: string, faults: Timeline, { isEmptied = fal
   return { said, held: [...held].sort(), lost: report.metrics.lostWrites };
 }
 
-test("[C69] a log with no writes since the last switch still counts as holding data", () => {
+test("[C62] a log with no writes since the last switch still counts as holding data", () => {
   const earlier: Timeline = [{ atMs: 2_500, do: "configure", cluster: { preset: "postgres-async" } }];
   const { held, lost } = runSwitch("yjs", "cassandra-one", [...earlier, ...loseDisk("mumbai")]);
   expect({ held, lost }).toEqual({ held: ["after", "before"], lost: 0 });
 });
 
-test("[C69] a former spare that has dropped its data is not chosen as seed", () => {
+test("[C62] a former spare that has dropped its data is not chosen as seed", () => {
   const faults: Timeline = [
     { atMs: 8_000, do: "crash", site: "mumbai", disk: "lost" },
     { atMs: 9_500, do: "configure", cluster: { preset: "postgres-async" } },
@@ -89,13 +89,13 @@ describe.each([
     expect(held).toEqual(["after", "before"]);
   });
 
-  test("[C69] replaces a seed that lost its disk, preserving the other sites' data", () => {
+  test("[C62] replaces a seed that lost its disk, preserving the other sites' data", () => {
     const { said, held, lost } = runSwitch(from, to, loseDisk("mumbai"));
     expect(said.get(lookMs)).toBeNull();
     expect({ held, lost }).toEqual({ held: ["after", "before"], lost: 0 });
   });
 
-  test("[C69] does not replace the seed while a site that may have synced is unreachable", () => {
+  test("[C62] does not replace the seed while a site that may have synced is unreachable", () => {
     const { said } = runSwitch(from, to, [
       ...loseDisk("mumbai"),
       { atMs: 8_500, do: "crash", site: "london" },

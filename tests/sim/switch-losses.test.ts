@@ -144,7 +144,7 @@ test.each([
   ["that lacked the tail of the log", 234, "pune", 15_366],
   ["that lacked another writer's", 366, "mumbai", 8767],
 ])(
-  "[C69] votes held by the second seed are not lost with a first seed %s (chain %i)",
+  "[C62] votes held by the second seed are not lost with a first seed %s (chain %i)",
   (_, seed, site, atMs) => {
     const diskLoss: Timeline = [
       { atMs, do: "crash", site, disk: "lost" },

@@ -61,13 +61,13 @@ const losesNothing: readonly Property[] = [...whole, "no-acked-loss", "log-match
 const amongLossless = (seed: number) =>
   switchScenario(seed, [...network, "crash", "pause", "slow-disk"], ({ name }) => lossless.includes(name));
 
-test("[C102] [C104] switching presets under faults accounts for every write and never lowers an epoch", () => {
+test("[C102] switching presets under faults accounts for every write and never lowers an epoch", () => {
   const { broken, made } = chains(range(1, 8), whole, (seed) => switchScenario(seed, everything));
   expect(broken).toEqual([]);
   expect(made).toBeGreaterThan(30);
 });
 
-test("[C102] [C103] switching between lossless presets loses nothing", () => {
+test("[C102] switching between lossless presets loses nothing", () => {
   const { broken, made } = chains(range(1, 12), losesNothing, amongLossless);
   expect(broken).toEqual([]);
   expect(made).toBeGreaterThan(40);

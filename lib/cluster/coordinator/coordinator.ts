@@ -116,6 +116,7 @@ function settle(turn: Turn): void {
 }
 
 function onMessage(turn: Turn, member: Member, message: SiteToCoordinator): void {
+  // A release is sent as the tab closes, so it may arrive after the connection has closed.
   if (!member.connected && message.type === "heartbeat") return;
   if (message.incarnation !== member.incarnation || member.left) return;
   switch (message.type) {

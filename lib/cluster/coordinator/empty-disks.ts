@@ -8,7 +8,7 @@ import { hasSyncSet } from "../../protocol/deciders";
 import { type Member, memberOf, type PodState, type Turn } from "./pod";
 import { persistMemory } from "./view";
 
-/** A sync set already excludes such sites. */
+/** Follows `bootstrap` in Patroni 4.1.4's `patroni/ha.py`. A sync set already excludes such sites. */
 function isRuleActive({ view: { cluster }, incumbent }: PodState): boolean {
   return (
     incumbent !== null &&

@@ -79,6 +79,7 @@ export function isLeaseOver(pod: PodState, now: number): boolean {
 
 function mayHold({ view }: PodState, { site, lease, incarnation }: Member, now: number): boolean {
   if (lease === null || now >= lease.until) return false;
+  // A sole member has no rival, and the host starts a new incarnation only once the old one has failed to respond.
   const hasRestartedAlone =
     lease.incarnation < incarnation && view.members.every((member) => member === site);
   return !hasRestartedAlone;

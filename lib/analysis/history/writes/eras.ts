@@ -19,7 +19,7 @@ type Generation = {
   readonly fromEpoch: number;
   /** It started from one site's data rather than empty. */
   readonly isSeeded: boolean;
-  /** Its seed lost the data before any full sync, so the next generation started from the previous one (C69). */
+  /** Its seed lost the data before any full sync, so the next generation started from the previous one. */
   isAbandoned: boolean;
   era: Era | null;
   /** Its initial writes, as reported by the seed or else inferred from its first write's vector. */

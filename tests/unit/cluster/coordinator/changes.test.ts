@@ -61,7 +61,7 @@ test("[C60] [C102] a route change is tuning, but a preset switch starts a new ep
   expect(pod.view()).toMatchObject({ epoch: 2, phase: "serving", generation: 0, seed: null });
 });
 
-test("[C103] the change is aborted if the primary does not confirm the pause", () => {
+test("[C102] the change is aborted if the primary does not confirm the pause", () => {
   const pod = runningPod({ failover: "manual" });
   pod.life("mumbai").frozen = true;
   change(pod, { ack: "sync" });
@@ -71,7 +71,7 @@ test("[C103] the change is aborted if the primary does not confirm the pause", (
   expect(pod.view().reason).toBe("The change was cancelled. Mumbai did not pause its writes in time.");
 });
 
-test("[C103] losing the primary aborts the change, and the old settings choose the successor", () => {
+test("[C102] losing the primary aborts the change, and the old settings choose the successor", () => {
   const pod = runningPod({ preset: "postgres-sync" });
   propose(pod, "delhi");
   logs(pod, { mumbai: [1, 5], pune: [1, 9], delhi: [1, 5] });
@@ -83,7 +83,7 @@ test("[C103] losing the primary aborts the change, and the old settings choose t
   expect(pod.view()).toMatchObject({ primary: "delhi", epoch: 2, cluster: { ack: "sync" } });
 });
 
-test("[C103] without a live primary the change applies at once and the next epoch is higher", () => {
+test("[C102] without a live primary the change applies at once and the next epoch is higher", () => {
   const pod = runningPod({ failover: "manual" });
   logs(pod, { mumbai: [1, 5], pune: [1, 5], delhi: [1, 4] });
   pod.crash("mumbai");
@@ -97,7 +97,7 @@ test("[C103] without a live primary the change applies at once and the next epoc
   );
 });
 
-test("[C53] [C103] in a vacant view the sync set survives a change that keeps its guarantee", () => {
+test("[C53] [C102] in a vacant view the sync set survives a change that keeps its guarantee", () => {
   const pod = runningPod({ preset: "postgres-sync" });
   propose(pod, "delhi");
   for (const site of ["delhi", "mumbai"]) pod.crash(site);
@@ -109,7 +109,7 @@ test("[C53] [C103] in a vacant view the sync set survives a change that keeps it
   expect(pod.memory().syncSet).toEqual([]);
 });
 
-test("[C104] when sites number epochs, the view gives only a lower bound", () => {
+test("[C102] when sites number epochs, the view gives only a lower bound", () => {
   const pod = runningPod({ preset: "etcd-raft" });
   pod.life("pune").claim = 4;
   pod.life("mumbai").claim = 3;
@@ -121,7 +121,7 @@ test("[C104] when sites number epochs, the view gives only a lower bound", () =>
   expect(pod.view()).toMatchObject({ phase: "serving", epoch: 3, generation: 0, change: { above: 4 } });
 });
 
-test("[C81] [C105] the view mirrors each new epoch and describes the change in the first", () => {
+test("[C81] the view mirrors each new epoch and describes the change in the first", () => {
   const pod = runningPod({ preset: "keepalived-pair" });
   pod.life("mumbai").claim = 1;
   pod.life("mumbai").role = "primary";
@@ -140,7 +140,7 @@ test("[C81] [C105] the view mirrors each new epoch and describes the change in t
   ]);
 });
 
-test("[C105] a change is described by preset names, or else by the changed settings", () => {
+test("a change is described by preset names, or else by the changed settings", () => {
   const pod = runningPod({ preset: "postgres-async" });
   for (const patch of [{ preset: "postgres-sync" }, { sync: { count: 2 } }, { preset: "single" }]) {
     change(pod, patch);

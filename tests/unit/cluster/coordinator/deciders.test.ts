@@ -44,7 +44,7 @@ test("[C81] the claim with the highest epoch wins, and a tie is noted", () => {
   expect(pod.view()).toMatchObject({ epoch: 2, primary: "pune" });
 });
 
-test("[C82] a role change, release or restart withdraws a claim; silence does not", () => {
+test("[C81] a role change, release or restart withdraws a claim; silence does not", () => {
   const pod = runningPod({ preset: "redis-sentinel" });
   claim(pod, "pune", 1);
   pod.life("pune").cut = true;
@@ -145,7 +145,7 @@ test("[C85] an unreachable primary is replaced only if its replicas report broke
   expect(pod.view()).toMatchObject({ epoch: 2, primary: "delhi" });
 });
 
-test("[C86] replicas of a dead intermediate are reparented to its upstream", () => {
+test("under topology, replicas of a dead intermediate are reparented to its upstream", () => {
   const tree = { pune: city("mumbai"), delhi: city("pune") };
   const pod = runningPod({ ...topology, fencing: ["epoch"], upstream: tree });
   streams(pod, "pune", false, "delhi");
@@ -185,7 +185,7 @@ test("[C87] anti-flapping ignores recoveries by a previous decider", () => {
   expect(pod.view()).toMatchObject({ epoch: 4, primary: "delhi" });
 });
 
-test("[C88] an ineligible replica's extra writes are counted as lost", () => {
+test("under topology, an ineligible replica's extra writes are counted as lost", () => {
   const pod = runningPod({ ...topology, fencing: ["epoch"] });
   logs(pod, { pune: [1, 9], delhi: [1, 6] });
   pod.life("pune").role = "rebuilding";
@@ -221,7 +221,7 @@ test("[C89] a switchover needs no fencing", () => {
   expect(pod.fences()).toEqual([]);
 });
 
-test("[C90] fencing ends only the named incarnation's lease", () => {
+test("[C33] fencing ends only the named incarnation's lease", () => {
   const pod = runningPod({ fencing: ["lease-request", "epoch", "stonith"] });
   pod.run(900);
   pod.life("mumbai").frozen = true;
@@ -238,7 +238,7 @@ test("[C90] fencing ends only the named incarnation's lease", () => {
   expect(promotedAt(pod)).toBeLessThan(leaseUntil);
 });
 
-test("[C119] a provider notices a lost disk no sooner than a silent site", () => {
+test("a managed provider notices a lost disk no sooner than a silent site", () => {
   const pod = runningPod(managed);
   logs(pod, { pune: [1, 9], delhi: [1, 9] });
   propose(pod, "pune", "delhi");
@@ -257,7 +257,7 @@ test("[C119] a provider notices a lost disk no sooner than a silent site", () =>
   expect(promotedAt(pod)).toBeGreaterThanOrEqual(lostMs + 3000);
 });
 
-test("[C91] managed readers apply their backlog before a promotion", () => {
+test("managed readers apply their backlog before a promotion", () => {
   const pod = runningPod(managed);
   logs(pod, { pune: [1, 9], delhi: [1, 9] });
   propose(pod, "pune", "delhi");
@@ -318,7 +318,7 @@ test("[C92] a replica that falls behind does not trigger failback", () => {
   expect(pod.view()).toMatchObject({ phase: "serving", primary: "pune" });
 });
 
-test("[C93] manual failback is a switchover or is refused", () => {
+test("[C64] manual failback is a switchover or is refused", () => {
   const pod = runningPod({ failover: "manual" });
   pod.promote("pune");
   pod.run(500);
@@ -331,7 +331,7 @@ test("[C93] manual failback is a switchover or is refused", () => {
   expect(pod.refused()).toContain("Failback needs a running primary");
 });
 
-test("[C94] a replica is asked to rejoin, the primary is not", () => {
+test("a replica is asked to rejoin, the primary is not", () => {
   const pod = runningPod();
   pod.rejoin("pune");
   pod.run(0);
@@ -355,7 +355,7 @@ test("[C99] under rule any, a candidate must be the most advanced of enough resp
   expect(pod.view()).toMatchObject({ epoch: 2, primary: "delhi" });
 });
 
-test("[C100] remote-write and remote-apply restrict promotion like sync, semi does not", () => {
+test("[C51] remote-write and remote-apply restrict promotion like sync, semi does not", () => {
   for (const ack of ["remote-write", "remote-apply", "semi"] as const) {
     const pod = runningPod({ ack });
     logs(pod, { pune: [1, 9], delhi: [1, 4] });

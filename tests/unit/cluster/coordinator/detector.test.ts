@@ -31,7 +31,7 @@ test("[C11] a closed connection is a hint: suspect at once, dead no earlier than
   expect(records(pod, "detect").at(-1)).toMatchObject({ target: "pune", state: "suspect" });
 });
 
-test("[C12] a hidden page that falls silent is asleep, and is replaced all the same", () => {
+test("[C10] a hidden page that falls silent is asleep, and is replaced all the same", () => {
   const pod = runningPod();
   pod.life("mumbai").hidden = true;
   pod.run(1000);
@@ -41,7 +41,7 @@ test("[C12] a hidden page that falls silent is asleep, and is replaced all the s
   expect(pod.view()).toMatchObject({ primary: "pune", epoch: 2 });
 });
 
-test("[C13] a heartbeat brings a dead site back, a reopened connection alone does not", () => {
+test("[C10] a heartbeat brings a dead site back, a reopened connection alone does not", () => {
   const pod = runningPod();
   const delhi = pod.life("delhi");
   delhi.frozen = true;
@@ -69,7 +69,7 @@ test("[C14] after its own pause the coordinator declares no site dead and restar
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 1 });
 });
 
-test("[C16] a busy server's delay is deducted from every site's silence", () => {
+test("[C14] a busy server's delay is deducted from every site's silence", () => {
   const pod = runningPod({ detector: { heartbeatMs: 1000, timeoutMs: 3000 } });
   pod.run(900);
   pod.life("delhi").cut = true;
@@ -84,7 +84,7 @@ test("[C16] a busy server's delay is deducted from every site's silence", () => 
   expect(statusOf(pod, "pune")).toBe("alive");
 });
 
-test("[C16] repeated pauses over half a second are noted once and do not mask a dead site", () => {
+test("[C14] repeated pauses over half a second are noted once and do not mask a dead site", () => {
   const pod = runningPod({ detector: { heartbeatMs: 1000, timeoutMs: 3000 } });
   pod.run(900);
   pod.crash("delhi");
@@ -105,7 +105,7 @@ test("[C14] a coordinator pause does not revive dead sites", () => {
   expect(statusOf(pod, "delhi")).toBe("dead");
 });
 
-test("[C15] an unoccupied site is empty; a restart monitors only the last primary and sync set", () => {
+test("an unoccupied site is empty; a restart monitors only the last primary and sync set", () => {
   const pod = createPod({ sites: trio, cluster: cluster() });
   pod.join("mumbai");
   pod.run(5000);
@@ -117,7 +117,7 @@ test("[C15] an unoccupied site is empty; a restart monitors only the last primar
   expect(trio.map((site) => statusOf(pod, site))).toEqual(["dead", "empty", "empty"]);
 });
 
-test("[C5] every status change is recorded with its evidence", () => {
+test("every status change is recorded with its evidence", () => {
   const pod = runningPod();
   pod.life("delhi").cut = true;
   pod.run(4000);

@@ -94,7 +94,7 @@ test("[C33] a release of another incarnation, another epoch or another site ends
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 1 });
 });
 
-test("[C34] a primary's lease ends early only once it reports the vacant view", () => {
+test("[C33] a primary's lease ends early only once it reports the vacant view", () => {
   const pod = runningPod();
   pod.run(900);
   pod.promote("delhi");
@@ -112,7 +112,7 @@ test("[C34] a primary's lease ends early only once it reports the vacant view", 
   expect(promotedAt(pod)).toBeGreaterThanOrEqual(lastRenewal + 3000);
 });
 
-test("[C35] a sole member is promoted as soon as it restarts", () => {
+test("[C32] a sole member is promoted as soon as it restarts", () => {
   const pod = runningPod({ mode: "single" }, ["lima"]);
   pod.crash("lima");
   pod.run(200);
@@ -191,7 +191,7 @@ test("[C21] reports of an epoch, view or generation never issued are ignored", (
   expect(pod.view()).toMatchObject({ primary: "pune", epoch: 2 });
 });
 
-test("[C2] [C3] [C5] view numbers and epochs increase, and persisted views match published ones", () => {
+test("[C2] [C3] view numbers and epochs increase, and persisted views match published ones", () => {
   const pod = runningPod();
   pod.close("mumbai");
   pod.run(500);

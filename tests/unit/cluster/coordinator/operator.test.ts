@@ -143,7 +143,7 @@ test("[C62] the change is aborted if every possible seed fails", () => {
   expect(views(pod).some(({ view }) => view.reason.startsWith("The change was cancelled. "))).toBe(true);
 });
 
-test("[C69] a seed that itself awaits a full sync is replaced once by the most advanced site", () => {
+test("[C62] a seed that itself awaits a full sync is replaced once by the most advanced site", () => {
   const pod = runningPod({ preset: "yjs" });
   change(pod, { preset: "postgres-async" });
   pod.run(100);
@@ -239,7 +239,7 @@ test("[C65] a forced promotion uses the named site and reports the loss", () => 
   );
 });
 
-test("[C66] an invalid promotion is refused with a reason", () => {
+test("an invalid promotion is refused with a reason", () => {
   const sync = runningPod({ preset: "postgres-sync" });
   sync.crash("delhi");
   sync.run(4000);
@@ -287,7 +287,7 @@ test("[C67] primary failure aborts a switchover, and a coordinator restart abort
   expect(pod.view().reason).toContain("The change was cancelled");
 });
 
-test("[C68] before anybody has joined, every change takes effect at once", () => {
+test("before anybody has joined, every change takes effect at once", () => {
   const pod = createPod({ sites: trio, cluster: cluster() });
   change(pod, { preset: "yjs" });
   expect(pod.view()).toMatchObject({
@@ -331,7 +331,7 @@ test("[C71] active-active has no primary, but detects failures and replaces a lo
   expect(pod.happenings().filter(({ what, atMs }) => what === "renewal" && atMs > 1200)).toEqual([]);
 });
 
-test("[C124] a reset can start the empty generation under another configuration", () => {
+test("[C63] a reset can start the empty generation under another configuration", () => {
   const pod = runningPod({ preset: "yjs" });
   pod.reset(cluster({ preset: "postgres-sync" }));
   pod.run(4000);

@@ -39,7 +39,7 @@ test("[C95] a site is declared dead above phi 8, with the value as evidence", ()
   );
 });
 
-test("[C96] the exponential form takes over 18 s at a beat a second", () => {
+test("[C95] the exponential form takes over 18 s at a beat a second", () => {
   expect(phiExponential(steady, 18_400)).toBeLessThan(8);
   expect(phiExponential(steady, 18_500)).toBeGreaterThan(8);
   const pod = runningPod({ detector: { kind: "phi-exponential", heartbeatMs: 1000, timeoutMs: 3000 } });

@@ -162,7 +162,7 @@ test("[C45] without failover only the former primary is promoted, if it has its 
   expect(pod.snapshot().waitingFor).toContain("Mumbai has lost its disk");
 });
 
-test("[C46] with no eligible site the view stays vacant and says why", () => {
+test("with no eligible site the view stays vacant and says why", () => {
   const pod = runningPod();
   for (const site of trio) pod.crash(site);
   pod.run(4000);
@@ -215,7 +215,7 @@ test("[C51] only a site that holds every acknowledged write is promoted, however
   }
 });
 
-test("[C51] [C46] losing all in-sync sites blocks promotion, and the reason states the risk", () => {
+test("[C51] losing all in-sync sites blocks promotion, and the reason states the risk", () => {
   const pod = runningPod({ preset: "postgres-sync" });
   propose(pod, "pune");
   pod.crash("pune");
@@ -230,7 +230,7 @@ test("[C51] [C46] losing all in-sync sites blocks promotion, and the reason stat
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 2 });
 });
 
-test("[C122] a read-only replica is never promoted, even as the last site", () => {
+test("[C42] a read-only replica is never promoted, even as the last site", () => {
   const pod = runningPod({ preset: "postgres-async", mayLead: 2 });
   pod.crash("mumbai");
   pod.run(4000);
@@ -271,7 +271,7 @@ test("[C121] unclean election waits for an in-sync site that is only suspect", (
   expect([statusOf(pod, "pune"), pod.view().primary]).toEqual(["dead", "delhi"]);
 });
 
-test("[C52] with an empty sync set only the last primary is eligible", () => {
+test("[C51] with an empty sync set only the last primary is eligible", () => {
   const pod = runningPod({ preset: "postgres-sync", sync: { strict: false } });
   propose(pod);
   pod.close("mumbai");
@@ -300,7 +300,7 @@ test("[C53] a period of asynchronous replication clears the sync set", () => {
   expect(pod.view().primary).toBeNull();
 });
 
-test("[C54] a wiped site is ineligible, both as sync standby and as last primary", () => {
+test("[C51] a wiped site is ineligible, both as sync standby and as last primary", () => {
   const pod = runningPod({ preset: "postgres-sync" });
   propose(pod, "pune", "delhi");
   pod.crash("pune");
@@ -319,7 +319,7 @@ test("[C54] a wiped site is ineligible, both as sync standby and as last primary
   );
 });
 
-test("[C72] a forgotten site holds nothing until it reports again", () => {
+test("[C42] a forgotten site holds nothing until it reports again", () => {
   const pod = runningPod();
   logs(pod, { mumbai: [1, 4], pune: [1, 4], delhi: [1, 9] });
   pod.crash("delhi");

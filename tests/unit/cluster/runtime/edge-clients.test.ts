@@ -81,7 +81,7 @@ const acknowledgedBy = (site: string): Outcome => ({
   epoch: 1,
 });
 
-test("[C120] clients use their local site, fail over to the next, and fail back once it has caught up", () => {
+test("[C113] clients use their local site, fail over to the next, and fail back once it has caught up", () => {
   const { timing, down, writes, asked: requests, ask, answer } = createRig({ mode: "active-active" });
   const served = () => {
     ask();
