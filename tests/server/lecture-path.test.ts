@@ -70,7 +70,7 @@ test.each([0, 7000, 14_000])(
     }),
 );
 
-test("[L8] the teacher gets the break line of an act whose faults come at once", () =>
+test("the teacher gets the break line of an act whose faults come at once", () =>
   inActOf("lecture-3", "distant-primary", async (room) => {
     await room.press({ do: "next" });
     await room.until(() => room.act()?.step === "see", 60_000);

@@ -40,7 +40,7 @@ async function sentenceIn(room: Room) {
 test.each([
   [2, "librrary"],
   [5, "librrrary"],
-])("[L34] %i students who keep tapping make “%s”, which needs no approval", (students, word) =>
+])("[L30] %i students who keep tapping make “%s”, which needs no approval", (students, word) =>
   inAct("same-typo", { students }, async (room) => {
     const { lww, crdt, insertions, winner } = await sentenceIn(room);
     expect(textOfRuns(lww.runs)).toBe("Meet me in the library.");
@@ -62,7 +62,7 @@ test.each([
   }),
 );
 
-test("[L34] an author who returns early and reloads still makes one concurrent edit", () =>
+test("[L30] an author who returns early and reloads still makes one concurrent edit", () =>
   inAct("offline-text", {}, async (room) => {
     await room.until(() => room.ledger.writes.length > 0, 60_000);
     await room.time.sleep(1000);

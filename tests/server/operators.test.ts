@@ -74,7 +74,7 @@ test.each([
       ],
     },
   ],
-])("[L27] one student sets the price to 20, and a slow one to %i", (price, expected) =>
+])("[L24] one student sets the price to 20, and a slow one to %i", (price, expected) =>
   started("lecture-3", "old-price", async (room) => {
     await (await nextRequest(room, "op")).decide(20);
     const second = await nextRequest(room, "op");
@@ -84,7 +84,7 @@ test.each([
   }),
 );
 
-test("[L27] a slow operator prolongs the outage, and a stale replica loses writes", () =>
+test("[L24] a slow operator prolongs the outage, and a stale replica loses writes", () =>
   started("lecture-1", "a-copy-by-hand", async (room) => {
     const primary = await askedTo(room, "crash");
     primary.close(true);
@@ -117,7 +117,7 @@ async function withLaggingReplica(room: Room) {
   return { lagging, ...(await nextRequest(room, "promote")) };
 }
 
-test("[L27] the operator sees the phones' log figures, and their gap is what a bad choice loses", () =>
+test("[L24] the operator sees the phones' log figures, and their gap is what a bad choice loses", () =>
   started("lecture-1", "a-copy-by-hand", async (room) => {
     const { candidates = [], lagging, decide } = await withLaggingReplica(room);
     const onPhones = candidates.map(({ site }) => {
@@ -164,7 +164,7 @@ test("[L25] for a student who asks for help, the lab promotes the most advanced 
     expect(room.snapshot().teacher?.say).toMatch(/^The lab promoted \w+\./);
   }));
 
-test("[L28] a follower that returns early does not show that two of four can elect a leader", () =>
+test("[L43] a follower that returns early does not show that two of four can elect a leader", () =>
   started("lecture-4", "four-lose-two", async (room) => {
     const follower = await askedTo(room, "crash");
     follower.close(true);

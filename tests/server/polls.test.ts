@@ -141,7 +141,7 @@ test("[L51] switching the system overrules the vote", async () => {
   ]);
 });
 
-test("[L52] [L55] the report keeps measured attempts during the next one, and withholds an open check", async () => {
+test("[L52] the report keeps measured attempts during the next one, and withholds an open check", async () => {
   await inRoom({ lesson: read(polledLesson), seed: 1, students: 3, habits: obedient }, async (room) => {
     const send = (body: object) => runCommand(must(room.server.process(), "a server").lab, body);
     await room.press({ do: "next" });

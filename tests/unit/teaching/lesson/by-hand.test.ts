@@ -159,7 +159,7 @@ test("each member of a group ends up alone, and all of them are asked to reconne
   expect(act.tick(41_000, { isolated: few })).toEqual([{ do: "reconnect", site: few[0] }, { do: "heal" }]);
 });
 
-test("[L22] a tab that closes just before it is asked to counts as the step", () => {
+test("[L20] a tab that closes just before it is asked to counts as the step", () => {
   const act = play([{ ...closeTab, afterMs: 6_000 }]);
   act.tick(0);
   expect(act.tick(1_000, { unreachable: [mumbai] }, frankfurt, { shutDown: [mumbai] })).toEqual([]);
@@ -174,7 +174,7 @@ test("[L13] nobody is asked while the primary sleeps, and then its successor is"
   expect(act.run()).toMatchObject({ blockedBy: null, manualStep: { sites: [frankfurt] } });
 });
 
-test("[L22] a request for a clean shutdown passes to the successor of a primary that goes silent", () => {
+test("[L20] a request for a clean shutdown passes to the successor of a primary that goes silent", () => {
   const act = play([{ ...closeTab, graceful: true }]);
   act.tick(0);
   act.tick(4_000, { unreachable: [mumbai] }, frankfurt);
@@ -196,7 +196,7 @@ test("[L23] a phone that returns early stays cut off until the heal, and until b
   expect(act.tick(15_000, { isolated })).toEqual([{ do: "reconnect", site: mumbai }, { do: "heal" }]);
 });
 
-test("[L14] a crash misses its target only if the act has not sent that site offline itself", () => {
+test("[L43] a crash misses its target only if the act has not sent that site offline itself", () => {
   const crash = { afterMs: 5_000, do: "crash", site: "$leader" };
   const deviationsAfter = (first: object) => {
     const act = play([first, crash]);
@@ -223,7 +223,7 @@ test("[L21] a clean shutdown stays clean when the lab does it for the student", 
 
 const comeBack = { afterMs: 5_000, do: "restart", site: "$leader", byHand };
 
-test("[L22] everybody who was told to close a tab is asked back", () => {
+test("[L20] everybody who was told to close a tab is asked back", () => {
   const act = play([{ ...closeTab, graceful: true }, comeBack]);
   act.tick(0);
   for (const atMs of [4_000, 4_200]) act.tick(atMs, { unreachable: [mumbai] }, frankfurt);

@@ -160,7 +160,7 @@ test("skipping after the last act does nothing", () => {
   expect(room.state()).toMatchObject({ run: null, isOver: true, rounds: 2 });
 });
 
-test("[L12] an act starts while phones sleep, and those who wake before the voting get a site", () => {
+test("[L13] an act starts while phones sleep, and those who wake before the voting get a site", () => {
   const room = createClass();
   const asleep = here.map((city) => (city.site === "virginia" ? city : { ...city, isAsleep: true as const }));
   room.send({ type: "next", atMs: 0, here: asleep });

@@ -189,7 +189,7 @@ test("hands-on fits its advertised length, with joining and one discussion", () 
   expect(scheduleOf(lesson).spare).toBeGreaterThanOrEqual(allowances.discussion);
 });
 
-test("[L9] optional acts leave no gap in the numbers", () => {
+test("optional acts leave no gap in the numbers", () => {
   const { acts } = lessonOf("lecture-3");
   expect(acts.map((_, i) => actNumber(acts, i)).join(" ")).toBe("1 2 3 4 5 5a 6 6a 6b 6c 7");
 });

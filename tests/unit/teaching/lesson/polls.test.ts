@@ -193,7 +193,7 @@ test("[L54] a divided class votes twice, and sees both votes only with the resul
   expect(room.send({ type: "discuss" })).toBe("There is no open prediction to discuss.");
 });
 
-test("[L55] a check, even in a review, hides its answer until the votes are final", () => {
+test("a check, even in a review, hides its answer until the votes are final", () => {
   const room = atChoice();
   expect(room.send({ type: "slide", show: "check" })).toMatch(/after an act's result/);
   room.play(true);
@@ -210,7 +210,7 @@ test("[L55] a check, even in a review, hides its answer until the votes are fina
   expect(displayedAnswers(check)[0]).toEqual({ index: 1, letter: "A", text: "2" });
 });
 
-test("[L57] the lobby knows that Raft will need a third city", () => {
+test("the lobby knows that Raft will need a third city", () => {
   expect([2, 3].map((cities) => teacherSnapshot(lesson, lobby, { cities }).upcomingShortfall)).toEqual([
     { index: 0, cities: 3, bots: 1 },
     undefined,
