@@ -38,7 +38,7 @@ export function confirmationsNeeded(
 /**
  * How many sync set members must stop following the old primary and report their position before the most advanced
  * can be promoted. A write was confirmed by `k` of `n`, so any `n - k + 1` include one that has it (Patroni's quorum
- * mode; see E90 in the engine SPEC).
+ * mode; see "Acknowledgement levels" in the engine SPEC).
  */
 export function promotionQuorumSize(
   sync: { readonly rule: Rule; readonly count: number },

@@ -133,7 +133,7 @@ function roam(readFrom: "token" | "local", steps: readonly Step[]) {
 
 const runs = fc.array(step, { minLength: 20, maxLength: 120 });
 
-test("[E75] [E76] a token gives a roaming session read-your-writes and monotonic reads, or SESSION_LOST", () => {
+test("[E75] a token gives a roaming session read-your-writes and monotonic reads, or SESSION_LOST", () => {
   let reads = 0;
   fc.assert(
     fc.property(runs, (steps) => {

@@ -55,7 +55,7 @@ const votes = (sites: number, majority: boolean): ClusterPatch => ({
 });
 
 describe("failover decided by the sites, under random faults", () => {
-  test("[E132][E137][E138][E144] majority voting elects at most one monitor per epoch, and epochs never decrease", () => {
+  test("[E137][E138] majority voting elects at most one monitor per epoch despite lost disks, and epochs never decrease", () => {
     let elections = 0;
     // Most runs hold no election, so an unlucky range of seeds is extended.
     for (const seed of [...seeds, ...seeds.map((each) => each + seeds.length)]) {

@@ -134,7 +134,7 @@ describe.each([1.15, 4])("at %f times saturation", (factor) => {
   });
 });
 
-test("[E195] the survivor of two sites at 70% shows 140% and rejects 2 reads in 7", () => {
+test("the survivor of two sites at 70% shows 140% and rejects 2 reads in 7", () => {
   const { report, events, plan } = run({
     cluster: { mode: "active-active" },
     n: 2,
@@ -184,7 +184,7 @@ test.each(["active-passive", "active-active", "consensus", "quorum"] as const)(
   },
 );
 
-test("[E193] a crash loses the queue, and a paused site does no work", () => {
+test("[E190] a crash loses the queue, and a paused site does no work", () => {
   const setup = { cluster: { mode: "single" }, n: 1, perSec: 2 * opsPerSec } as const;
   const paused = run({ ...setup, timeline: [{ atMs: 10_000, do: "pause", site: "mumbai", forMs: 2000 }] });
   expectWithin5Pct(throughput(paused, 10_050, 16_050), (4 / 6) * opsPerSec);
@@ -194,7 +194,7 @@ test("[E193] a crash loses the queue, and a paused site does no work", () => {
   expect(events.filter(({ kind, atMs }) => kind === "append" && atMs > 10_020)).toEqual([]);
 });
 
-test("[E190] [E193] timers that fire once a second cost no throughput", () => {
+test("[E190] timers that fire once a second cost no throughput", () => {
   const createEngine: Machines["createEngine"] = (identity) => {
     const engine = productionMachines.createEngine(identity);
     return {
@@ -221,7 +221,7 @@ test("[E191] rejections are not blamed on an unrelated fault", () => {
   expect(report.incidents).toEqual([]);
 });
 
-test("[E194] capacity can be set, changed and removed without a new epoch or any downtime", () => {
+test("[E190] capacity can be set, changed and removed without a new epoch or any downtime", () => {
   const timeline = [{ opsPerSec: 10 }, { opsPerSec: 20 }, null].map((capacity, i) => ({
     atMs: 10_000 * (i + 1),
     do: "configure",

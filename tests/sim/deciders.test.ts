@@ -86,7 +86,7 @@ describe.each([
 });
 
 describe("votes (Redis Sentinel)", () => {
-  test("[E131][E135][E136][E140][E141] a quorum detects a crashed primary and an elected monitor replaces it", () => {
+  test("[E136][E140][E141] a quorum detects a crashed primary and an elected monitor replaces it", () => {
     const outcome = run(three, sentinel, [{ atMs: 3000, do: "crash", site: "mumbai" }]);
     const [first, second, ...others] = duringRun(promotions(outcome));
     expect(first).toMatchObject({ site: "mumbai", epoch: 1 });
@@ -198,7 +198,7 @@ describe("votes (Redis Sentinel)", () => {
     expect(outcome.report.ledger.unaccounted).toBe(0);
   });
 
-  test("[E143] a paused monitor declares no site dead", () => {
+  test("[E136] a paused monitor declares no site dead", () => {
     const outcome = run(three, sentinel, [{ atMs: 3000, do: "pause", site: "frankfurt", forMs: 8000 }]);
     expect(notesContaining(outcome, "This monitor was paused")).toHaveLength(1);
     const convicted = outcome.events.filter(
@@ -224,7 +224,7 @@ describe("votes (Redis Sentinel)", () => {
   test.each([
     ["before anybody has noticed", 3200],
     ["after more writes than it had made", 4500],
-  ])("[E159] a primary that restarts empty %s stays primary and empties its replicas", (_, backMs) => {
+  ])("[E158] a primary that restarts empty %s stays primary and empties its replicas", (_, backMs) => {
     for (const seed of [1, 2, 3]) {
       const { report, events } = run(
         three,
@@ -257,7 +257,7 @@ describe("votes (Redis Sentinel)", () => {
     expect(final.mumbai).toMatchObject({ role: "replica", epoch: 2 });
   });
 
-  test("[E132][E145] with epoch fencing a restarted primary does not resume, and the monitors hold an election", () => {
+  test("[E136] with epoch fencing a restarted primary does not resume, and the monitors hold an election", () => {
     const outcome = run(three, { ...sentinel, fencing: ["epoch"] }, [
       { atMs: 3000, do: "crash", site: "mumbai" },
       { atMs: 3400, do: "restart", site: "mumbai" },
@@ -322,7 +322,7 @@ describe("peer (VRRP)", () => {
     expect(outcome.report.ledger.erased).toBeGreaterThan(5);
   });
 
-  test("[E149][E150] preempt fails back to the higher priority regardless of its data; manual does not", () => {
+  test("[E147][E148] preempt fails back to the higher priority regardless of its data; manual does not", () => {
     const timeline = [
       { atMs: 3000, do: "crash", site: "mumbai" },
       { atMs: 12_000, do: "restart", site: "mumbai" },
@@ -333,7 +333,7 @@ describe("peer (VRRP)", () => {
     expect(promotions(manual).map(({ site }) => site)).toEqual(["mumbai", "pune"]);
   });
 
-  test("[E149] A13: lost adverts with preempt cause flapping, which a longer timeout prevents", () => {
+  test("[E147] A13: lost adverts with preempt cause flapping, which a longer timeout prevents", () => {
     const lossy = { durationMs: 60_000, network: { delayMs: 20, lossPct: 35 } };
     const hasty = { ...vrrp, detector: { heartbeatMs: 1000, timeoutMs: 2000 } };
     const patient = { ...vrrp, detector: { heartbeatMs: 1000, timeoutMs: 12_000 } };
@@ -355,7 +355,7 @@ describe("swim", () => {
         event.target === target,
     );
 
-  test("[E152][E153][E156] peers declare a crashed site dead and the coordinator fails over", () => {
+  test("[E152] peers declare a crashed site dead and the coordinator fails over", () => {
     const outcome = run(five, swim, [{ atMs: 3000, do: "crash", site: "mumbai" }]);
     expect(found(outcome, "dead", "mumbai").length).toBeGreaterThanOrEqual(4);
     const view = outcome.events.find((event) => event.kind === "view" && event.epoch === 2);
@@ -383,7 +383,7 @@ describe("swim", () => {
     expect(suspected.length).toBeGreaterThan(3);
   });
 
-  test("[E155] an isolated site lowers its local health and suspects others more slowly", () => {
+  test("[E152] an isolated site lowers its local health and suspects others more slowly", () => {
     const outcome = run(five, swim, [
       { atMs: 3000, do: "isolate", site: "lagos" },
       { atMs: 23_000, do: "heal" },

@@ -56,7 +56,7 @@ function failPrimary(sites: number, graceful: boolean, atMs: number) {
   return runPlan(plan.value).report.metrics.lostWrites;
 }
 
-test("[E46] a large pod's crash loses the waiting batch, but its clean shutdown and a small pod's crash do not", () => {
+test("a large pod's crash loses the waiting batch, but its clean shutdown and a small pod's crash do not", () => {
   const lost = (sites: number, graceful: boolean) =>
     Math.max(...[2008, 2038, 2068].map((atMs) => failPrimary(sites, graceful, atMs)));
   expect(lost(13, false)).toBeGreaterThan(3);

@@ -28,7 +28,7 @@ describe("a run with a cold standby", () => {
     expect(report.metrics.lostWrites).toBe(0);
   });
 
-  test("[E93] does not settle until a promoted standby is restored", () => {
+  test("[E92] does not settle until a promoted standby is restored", () => {
     const { isSettled, report } = run({ cluster, timeline: [{ atMs: 5000, do: "crash", site: "mumbai" }] });
     expect(isSettled).toBe(true);
     expect(report.final.pune?.role).toBe("primary");

@@ -256,7 +256,7 @@ test("a pod is not settled while an owner lacks a sibling (swarm, quorum sibling
 });
 
 test.each([36, 49, 106])(
-  "[E159] no position is written twice by a primary that lost its disk (swarm, redis-sentinel, seed %i)",
+  "[E158] no position is written twice by a primary that lost its disk (swarm, redis-sentinel, seed %i)",
   (seed) => {
     for (const { name, swarm } of guaranteeRows) {
       if (name !== "redis-sentinel") continue;

@@ -76,8 +76,8 @@ test("[C102] switching between lossless presets loses nothing", () => {
 test.each([
   ["[E72] a write that an earlier generation may have executed is not repeated", 122],
   ["[C62] the most advanced site of a majority becomes the seed, even if not primary", 237],
-  ["[E17] a site that learns the epoch first reports the switch when the view arrives", 87],
-  ["[E17] a site that crashes during a full sync reports the switch after restarting", 365],
+  ["a site that learns the epoch first reports the switch when the view arrives", 87],
+  ["a site that crashes during a full sync reports the switch after restarting", 365],
 ])("%s (chain %i)", (_, seed) => {
   expect(chains([seed], losesNothing, amongLossless).broken).toEqual([]);
 });
@@ -158,7 +158,7 @@ const changes: readonly (readonly [string, ClusterPatch, ClusterPatch])[] = [
 const reasonPattern = /^(Switched|Changed) [^.:]+/;
 
 test.each(changes)(
-  "[C102] [E13] [E17] [E125] [E146] [E151] a new epoch by %s starts promptly at every site, without a full sync",
+  "[C102] [E13] a new epoch by %s starts promptly at every site, without a full sync",
   (_, before, after) => {
     const run = runChange(before, after);
     const [change] = switchesOf(run.events, reasonPattern);

@@ -48,7 +48,7 @@ export function noteCopied(site: Site, from: SiteId, copy: FullSync): void {
   record(site, { kind: "note", text, holds: copy.kind === "merge" ? copy.seen : copy.shadow });
 }
 
-/** Discard reason for a write missing from the new generation's snapshot (E52). */
+/** Discard reason for a write missing from the new generation's snapshot. */
 export const notReceived = "It had not reached the site whose data was kept in the reconfiguration.";
 
 /** Discard reason for an unresolved sibling (E57). */

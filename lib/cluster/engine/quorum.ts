@@ -53,7 +53,7 @@ type QuorumParts = RequestCoordinator & {
 const inheritedStamp = -(2 ** 52);
 
 /**
- * Leaderless (SPEC.md, E160 to E189; Dynamo, Cassandra, Riak): any site coordinates its clients' requests,
+ * Leaderless (SPEC.md, "Quorum"; Dynamo, Cassandra, Riak): any site coordinates its clients' requests,
  * each key lives at `n` sites, a write is acknowledged by `w` of them and a read answered by `r`.
  */
 export function createQuorum(site: Site): Mode {

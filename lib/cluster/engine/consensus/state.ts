@@ -227,7 +227,7 @@ export function timeoutMs({ site }: Consensus): number {
   return site.view?.cluster.detector.timeoutMs ?? 0;
 }
 
-/** etcd's Raft loop waits for each flush, so its leader sends nothing meanwhile, not even heartbeats (E196). */
+/** etcd's Raft loop (etcdserver/raft.go) waits for each flush, so its leader sends not even heartbeats meanwhile. */
 export function isBlockedByDisk({ site }: Consensus): boolean {
   return site.flushDelayMs > 0 && site.view?.cluster.mode === "consensus";
 }

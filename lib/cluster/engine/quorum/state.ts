@@ -187,7 +187,7 @@ export function purgeVersion(state: Quorum, { key, opId }: Version): void {
   persistQuorumRecord(state, { kind: "forget", key, opId });
 }
 
-/** True if this version would exceed the sibling limit. */
+/** True if this version would exceed the sibling limit here. Partitioned coordinators may each reach it. */
 export function hasTooManySiblings(state: Quorum, version: Version): boolean {
   const { rule } = state;
   const after = rule === "lww" ? none : join(rule, versionsHere(state, version.key), [version]);

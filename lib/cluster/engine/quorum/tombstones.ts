@@ -30,7 +30,10 @@ export function createTombstones(
   const confirmed = new Map<string, Set<SiteId>>();
   const graceMs = () => site.view?.cluster.repair.tombstoneMs ?? "stable";
 
-  /** As in Cassandra, age is measured from the tombstone's timestamp, so a fast clock purges early. */
+  /**
+   * As in Cassandra, age is measured from the tombstone's timestamp, so a fast clock purges early. A write stamped
+   * below it then survives only at the owners that have purged it, until all have.
+   */
   function isExpired(version: Version): boolean {
     const grace = graceMs();
     return typeof grace === "number" && isTombstone(version) && site.now.wall - version.stamp >= grace;

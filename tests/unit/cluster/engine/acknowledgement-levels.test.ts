@@ -189,7 +189,7 @@ test("[E90] while the voters change, a write needs enough of the old ones and en
   expect(world.outcome(next)).toBeNull();
 });
 
-test("[E91] a replica reports its received position when receipt is enough to acknowledge", () => {
+test("[E68] a replica reports its received position when receipt is enough to acknowledge", () => {
   const world = createWorld(["mumbai", "pune"], level("remote-write"));
   world.advance(1000);
   world.host("pune").diskSlow = true;
@@ -223,7 +223,7 @@ test("[E97] a disconnected replica stops counting for the guard at once", () => 
   expect(world.outcome(refused)).toMatchObject({ status: "fail", error: "NO_REPLICAS" });
 });
 
-test("[E98] writes are refused when the unacknowledged backlog is full", () => {
+test("writes are refused when the unacknowledged backlog is full", () => {
   const world = createWorld(["mumbai", "pune"], level("sync"));
   world.advance(1000);
   world.host("pune").diskSlow = true;
@@ -235,7 +235,7 @@ test("[E98] writes are refused when the unacknowledged backlog is full", () => {
   expect(world.outcome(refused)).toMatchObject({ status: "fail", error: "TOO_BUSY" });
 });
 
-test("[E99] standby readers can see a write whose outcome is unknown (A20)", () => {
+test("[E43] standby readers can see a write whose outcome is unknown (A20)", () => {
   const world = createWorld(["mumbai", "pune", "delhi"], level("sync", 2));
   world.advance(1000);
   expect(world.recorded()).toEqual(["pune", "delhi"]);

@@ -131,7 +131,7 @@ test("[E62] the sync set has `count` standbys, or fewer if fewer are available",
   expect(world.recorded()).toEqual(["delhi"]);
 });
 
-test("[E63] [E69] strict: without a standby writes wait however long that takes, and the set never becomes empty", () => {
+test("[E63] strict: without a standby writes wait however long that takes, and the set never becomes empty", () => {
   const world = createWorld(["mumbai", "pune"], sync(1, true));
   world.advance(1000);
   world.crash("pune");

@@ -34,7 +34,7 @@ test("[E100] a standby relays entries before flushing, and its child acknowledge
   expect([...paths].sort()).toEqual(["delhi>pune", "mumbai>pune", "pune>delhi", "pune>mumbai"]);
 });
 
-test("[E101] synchronous acknowledgement reaches direct children only", () => {
+test("[E100] synchronous acknowledgement reaches direct children only", () => {
   const world = started(["mumbai", "pune", "delhi"], {
     ack: "sync",
     sync: { rule: "first", count: 2, strict: true },
@@ -49,7 +49,7 @@ test("[E101] synchronous acknowledgement reaches direct children only", () => {
   expect(world.outcome(waits), "Delhi is there, and nobody may count on it").toBeNull();
 });
 
-test("[E102] a promoted intermediate keeps its children", () => {
+test("[E100] a promoted intermediate keeps its children", () => {
   const world = started(["mumbai", "pune", "delhi", "lagos"]);
   world.client("mumbai", put("x", "A"));
   world.settle();
@@ -69,7 +69,7 @@ test("[E102] a promoted intermediate keeps its children", () => {
   expect(valueAt(world, "mumbai"), "the old primary joins at the root").toBe("B");
 });
 
-test("[E102] a promoted leaf becomes the root", () => {
+test("[E100] a promoted leaf becomes the root", () => {
   const world = started();
   world.crash("mumbai");
   world.change({ primary: site("delhi") });
@@ -79,7 +79,7 @@ test("[E102] a promoted leaf becomes the root", () => {
   expect(valueAt(world, "pune")).toBe("A");
 });
 
-test("[E103] an orphan stays behind while it serves reads, until another upstream is configured (A17)", () => {
+test("[E100] an orphan stays behind while it serves reads, until another upstream is configured (A17)", () => {
   const world = started();
   world.client("mumbai", put("x", "A"));
   world.settle();
@@ -95,7 +95,7 @@ test("[E103] an orphan stays behind while it serves reads, until another upstrea
   expect(world.snapshot("delhi").epoch, "that took no new reign").toBe(1);
 });
 
-test("[E103] an intermediate relays the primary's last known position", () => {
+test("[E100] an intermediate relays the primary's last known position", () => {
   const world = started();
   world.cut("pune", "delhi");
   world.client("mumbai", put("x", "A"));
@@ -107,7 +107,7 @@ test("[E103] an intermediate relays the primary's last known position", () => {
   expect(world.snapshot("delhi").lagOps).toBe(1);
 });
 
-test("[E104] a child that is ahead of a new upstream waits for it, and nothing of it is lost", () => {
+test("[E100] a child that is ahead of a new upstream waits for it, and nothing of it is lost", () => {
   const world = createWorld(["mumbai", "pune", "delhi"]);
   world.settle();
   world.cut("mumbai", "pune");
@@ -126,7 +126,7 @@ test("[E104] a child that is ahead of a new upstream waits for it, and nothing o
   expect(valueAt(world, "delhi")).toBe("D");
 });
 
-test("[E104] a divergent tail is truncated two levels below the primary", () => {
+test("[E100] a divergent tail is truncated two levels below the primary", () => {
   const world = started(["mumbai", "pune", "delhi", "lagos"]);
   world.client("mumbai", put("x", "A"));
   world.settle();
@@ -143,7 +143,7 @@ test("[E104] a divergent tail is truncated two levels below the primary", () => 
   }
 });
 
-test("[E105] a standby relays nothing until its log is verified", () => {
+test("[E100] a standby relays nothing until its log is verified", () => {
   const world = started(["mumbai", "pune", "delhi"]);
   world.crash("mumbai");
   world.restart("mumbai");

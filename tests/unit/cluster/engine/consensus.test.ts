@@ -185,7 +185,7 @@ test("[E118] a token read is local if the follower has caught up, and forwarded 
   expect(world.outcome(there ?? "")).toMatchObject({ value: "A", servedBy: "mumbai" });
 });
 
-test("[E127] a leaderless site refuses reads only with closeAlone", () => {
+test("[E118] a leaderless site refuses reads only with closeAlone", () => {
   for (const closeAlone of [true, false]) {
     const world = consensus(three, { readFrom: "local", raft: { ...raft({}).raft, closeAlone } });
     isolate(world, "delhi");
@@ -208,7 +208,7 @@ test("[E118] a request forwarded to a deposed leader is retried at the next", ()
   expect(world.snapshot(primary?.name ?? "").keys.x).toMatchObject({ value: "A", version: "c:7" });
 });
 
-test("[E119] a long-absent follower gets a snapshot, and the log stays bounded", () => {
+test("[E114] a long-absent follower gets a snapshot, and the log stays bounded", () => {
   const world = consensus(three);
   isolate(world, "delhi");
   for (let n = 0; n < limits.logEntries * 1.2; n += 1) {
@@ -226,7 +226,7 @@ test("[E119] a long-absent follower gets a snapshot, and the log stays bounded",
   expect(world.snapshot("delhi").dataDigest, "[E123]").toBe(world.snapshot("mumbai").dataDigest);
 });
 
-test("[E120] a retry is answered from the log, including by the next leader", () => {
+test("[E33] a retry is answered from the log, including by the next leader", () => {
   const world = consensus(three);
   const increment = { f: "increment", key: "n", by: 1 } as const;
   world.client("mumbai", increment, "c:1");
@@ -242,7 +242,7 @@ test("[E120] a retry is answered from the log, including by the next leader", ()
   expect(world.snapshot(next?.name ?? "").keys.n?.value).toBe(1);
 });
 
-test("[E121] a minority write is unknown at its deadline, and the reason gives the site count", () => {
+test("[E115] a minority write is unknown at its deadline, and the reason gives the site count", () => {
   const world = consensus(three);
   world.advance(1000);
   isolate(world, "mumbai");
@@ -255,7 +255,7 @@ test("[E121] a minority write is unknown at its deadline, and the reason gives t
   expect(world.snapshot("pune").cannotWrite ?? "").not.toContain("majority");
 });
 
-test("[E121] a write that the next primary commits is acknowledged after all", () => {
+test("[E115] a write that the next primary commits is acknowledged after all", () => {
   const world = consensus(three);
   world.advance(1000);
   world.cut("mumbai", "delhi");
@@ -270,7 +270,7 @@ test("[E121] a write that the next primary commits is acknowledged after all", (
   expect(world.outcome(write)).toMatchObject({ status: "ok", version: "c:1" });
 });
 
-test("[E122] one site is its own majority", () => {
+test("[E110] one site is its own majority", () => {
   const world = consensus(["mumbai"]);
   const write = world.client("mumbai", put("x", "A"));
   world.settle();
@@ -282,7 +282,7 @@ test("[E122] one site is its own majority", () => {
   expect(world.snapshot("mumbai")).toMatchObject({ role: "primary", epoch: 3, keys: { x: { value: "A" } } });
 });
 
-test("[E124] entering and leaving consensus keeps the data, in new generations with rising epochs", () => {
+test("[E14] entering and leaving consensus keeps the data, in new generations with rising epochs", () => {
   const world = createWorld(three, modeDefaults["active-passive"]);
   world.advance(1500);
   world.client("mumbai", put("x", "A"));

@@ -40,7 +40,7 @@ test("[E147] priorities descend in member order and never reach the reserved 0",
   expect(new Set(priorities).size).toBe(12);
 });
 
-test("[E153] a suspicion ends sooner the more members share it, as in memberlist", () => {
+test("[E152] a suspicion ends sooner the more members share it, as in memberlist", () => {
   const pace = { heartbeatMs: 1000, timeoutMs: 4000 };
   expect(suspicionMs(pace, 3, 1)).toBe(4000);
   const tenths = [1, 2, 3, 4].map((accusers) => Math.round(suspicionMs(pace, 10, accusers) / 100));

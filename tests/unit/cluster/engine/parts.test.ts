@@ -62,7 +62,7 @@ function drive(parts: Parts, journal: readonly JournalRecord[], view: View | nul
   return { machine, disk: () => disk };
 }
 
-test("[E7] every preset runs and recovers with only its required parts", () => {
+test("every preset runs and recovers with only its required parts", () => {
   for (const { name } of presets) {
     const cluster = clusterOf(name);
     const view = viewOf(cluster);
@@ -73,7 +73,7 @@ test("[E7] every preset runs and recovers with only its required parts", () => {
   }
 });
 
-test("[E7] a missing part throws instead of giving a wrong answer", () => {
+test("a missing part throws instead of giving a wrong answer", () => {
   expect(() =>
     drive(only({ modes: [], deciders: [], hasFunctions: false }), [], viewOf(clusterOf("riak"))),
   ).toThrow("the quorum mode must be loaded before use");

@@ -214,8 +214,8 @@ describe("[E173][E174] tombstones", () => {
   });
 });
 
-describe("[E175] partial replication", () => {
-  test("[E175] a site that does not own a key coordinates it, and keeps it only until the owners have it", () => {
+describe("[E168] partial replication", () => {
+  test("[E168] a site that does not own a key coordinates it, and keeps it only until the owners have it", () => {
     const { owners, others } = circleOf("x");
     const pod = quorumPod(five, {}, { hintMs: 10_000 });
     const [outside = ""] = others;
@@ -226,7 +226,7 @@ describe("[E175] partial replication", () => {
     expect(pod.snapshot(outside).owed).toBe(0);
   });
 
-  test("[E175] keys move to their new owners after an ownership change", () => {
+  test("[E168] keys move to their new owners after an ownership change", () => {
     const pod = quorumPod(five, { n: 5 }, { antiEntropyMs: 1000 });
     for (let i = 0; i < 20; i += 1) answer(pod, "mumbai", put(`k${i}`, "A"));
     pod.configure({ quorum: { n: 2, r: 1, w: 2, sloppy: false, scope: "any" } });
@@ -239,7 +239,7 @@ describe("[E175] partial replication", () => {
   });
 });
 
-test("[E176] acknowledged writes survive a restart, and peers refill a lost disk", () => {
+test("[E3] acknowledged writes survive a restart, and peers refill a lost disk", () => {
   const pod = quorumPod(three, {}, { antiEntropyMs: 1000 });
   const id = pod.op("mumbai", put("x", "A"));
   pod.deliver();
@@ -256,7 +256,7 @@ test("[E176] acknowledged writes survive a restart, and peers refill a lost disk
   expect(Object.keys(pod.snapshot("mumbai").seen)).toContain("pune#2");
 });
 
-test("[E176] a restart reuses no sequence number, even of a superseded write", () => {
+test("[E3] a restart reuses no sequence number, even of a superseded write", () => {
   const pod = quorumPod(three, { r: 1, w: 1 }, { antiEntropyMs: 1000 });
   pod.partition(["mumbai"], ["pune", "delhi"]);
   answer(pod, "mumbai", put("x", "A"));
@@ -273,7 +273,7 @@ test("[E176] a restart reuses no sequence number, even of a superseded write", (
   expect(born?.event).toMatchObject({ shadow: { mumbai: 2 } });
 });
 
-test("[E177] the seed receives every key before a mode change", () => {
+test("[E14] the seed receives every key before a mode change", () => {
   const pod = quorumPod(three);
   answer(pod, "mumbai", put("x", "A"));
   answer(pod, "pune", del("gone"));
@@ -288,7 +288,7 @@ test("[E177] the seed receives every key before a mode change", () => {
   expect(shows(pod, three, "x")).toEqual(["C", "C", "C"]);
 });
 
-test("[E179] a write carries its coordinator's vector, and forged writes are refused", () => {
+test("[E35] a write carries its coordinator's vector, and forged writes are refused", () => {
   const pod = quorumPod(three);
   answer(pod, "mumbai", put("x", "A"));
   const read = answer(pod, "pune", get("x"));

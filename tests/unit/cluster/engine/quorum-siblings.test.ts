@@ -216,7 +216,7 @@ test("[E187] a context from before a reset replaces nothing", () => {
   expect(read(pod, "delhi").value).toEqual({ siblings: ["unread", "late"] });
 });
 
-test("[E177] [E187] an inherited value is replaced only by a session that has read it", () => {
+test("[E14] [E187] an inherited value is replaced only by a session that has read it", () => {
   const pod = quorumPod(three);
   answer(pod, "mumbai", put("x", "inherited"));
   pod.configure({ merge: "siblings" }, 2, "mumbai");
@@ -269,7 +269,7 @@ test("[E187] a stand-in keeps a guest when the owners confirm only its own earli
   expect(shows(pod, ["delhi"], notAtLima)).toEqual([{ siblings: ["own", "first guest", "second guest"] }]);
 });
 
-test("[E175] [E187] a guest goes to the new owners when the one it was kept for leaves", () => {
+test("[E168] [E187] a guest goes to the new owners when the one it was kept for leaves", () => {
   const pod = siblingsPod(five, { n: 2, sloppy: true });
   const { view } = pod.snapshot("lima");
   if (view === null) throw new Error("lima has no view");
@@ -291,7 +291,7 @@ test("[E175] [E187] a guest goes to the new owners when the one it was kept for 
   expect(shows(pod, [first], "x")).toEqual(["guest"]);
 });
 
-test("[E188] the number of siblings is bounded", () => {
+test("[E186] the number of siblings is bounded", () => {
   const pod = siblingsPod(three, { r: 1, w: 3 });
   for (let n = 1; n <= 12; n += 1) answer(pod, three[n % 3] ?? "", put("x", `${n}`));
   expect(answer(pod, "pune", put("x", "13"))).toMatchObject({ error: "TOO_MANY_SIBLINGS" });
@@ -300,7 +300,7 @@ test("[E188] the number of siblings is bounded", () => {
   expect(shows(pod, three, "x")).toEqual(["all of them", "all of them", "all of them"]);
 });
 
-test("[E176] [E186] siblings and what they had replaced survive a restart", () => {
+test("[E3] [E186] siblings and what they had replaced survive a restart", () => {
   const pod = podWithSiblings();
   for (const site of three) {
     pod.crash(site);

@@ -16,7 +16,7 @@ const increment: Operation = { f: "increment", key: "n", by: 1 };
 type Pod = ReturnType<typeof quorumPod>;
 const writesTo = (pod: Pod, from: number) =>
   pod.sent.slice(from).flatMap(({ to, message }) => (message.type === "quorum-write" ? [to] : []));
-test("[E160] every site coordinates requests as a primary, without a lease", () => {
+test("every site coordinates requests as a primary, without a lease", () => {
   const pod = quorumPod(three);
   for (const site of three) expect(answer(pod, site, put(site, site))?.status).toBe("ok");
   for (const site of three) {
@@ -290,7 +290,7 @@ test("[E189] patching a thirteenth field rewrites the record, and other types ar
   expect(wrong).toMatchObject({ status: "fail", error: "WRONG_TYPE" });
 });
 
-test("[E178] a peer is unreachable after a timeout of silence, excluding local pauses", () => {
+test("[E164] a peer is unreachable after a timeout of silence, excluding local pauses", () => {
   const pod = quorumPod(three);
   pod.cut("mumbai", "pune");
   pod.cut("mumbai", "delhi");

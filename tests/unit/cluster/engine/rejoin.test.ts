@@ -65,7 +65,7 @@ test("[E53] follow: a former primary that has not diverged follows normally", ()
   expect(world.snapshot("mumbai")).toMatchObject({ diverged: null, keys: { x: { value: "B" } } });
 });
 
-test("[E56] a manual rejoin rewinds the site and lists the discarded writes", () => {
+test("[E53] a manual rejoin rewinds the site and lists the discarded writes", () => {
   const world = diverged("follow");
   const { number } = world.view();
   world.input("mumbai", { type: "coordination", message: { type: "rejoin", viewNumber: number - 1 } });
@@ -120,7 +120,7 @@ test("[E54] reinit: a site awaiting its snapshot is rebuilding and refuses reads
   expect(world.snapshot("mumbai").keys).toMatchObject({ y: { value: "new" } });
 });
 
-test("[E55] discard: lists lost writes, then drops all data without waiting for a snapshot", () => {
+test("[E54] discard: lists lost writes, then drops all data without waiting for a snapshot", () => {
   const order: string[] = [];
   const world = createWorld(
     ["mumbai", "pune"],

@@ -97,7 +97,7 @@ test("[E75] a lagging replica reports staleness if the primary is unreachable", 
   });
 });
 
-test("[E76] a session whose write was lost is notified and starts again", () => {
+test("[E75] a session whose write was lost is notified and starts again", () => {
   const world = started("token", ["mumbai", "pune", "delhi"]);
   world.cut("mumbai", "pune");
   world.cut("mumbai", "delhi");
@@ -119,7 +119,7 @@ test("[E76] a session whose write was lost is notified and starts again", () => 
   });
 });
 
-test("[E76] a token from an earlier epoch stays valid if its write survived", () => {
+test("[E75] a token from an earlier epoch stays valid if its write survived", () => {
   const world = started("token", ["mumbai", "pune", "delhi"]);
   const seen = write(world, "A");
   world.change({ primary: site("pune") });
@@ -132,7 +132,7 @@ test("[E76] a token from an earlier epoch stays valid if its write survived", ()
   }
 });
 
-test("[E76] a token for a lost write is refused, even once the new log is longer", () => {
+test("[E75] a token for a lost write is refused, even once the new log is longer", () => {
   const world = started("token");
   world.cut("mumbai", "pune");
   const lost = write(world, "A");
@@ -210,7 +210,7 @@ test("[E78] a primary without a lease refuses pinned reads", () => {
   expect(world.outcome(startRead(world, "mumbai", having(null, 5000)))).toMatchObject({ status: "ok" });
 });
 
-test("[E79] redirect gives the client a target; reject names the primary only in the message", () => {
+test("[E71] redirect gives the client a target; reject names the primary only in the message", () => {
   for (const writeAt of ["redirect", "reject"] as const) {
     const world = createWorld(["mumbai", "pune"], { writeAt });
     world.settle();

@@ -203,7 +203,7 @@ test("[E73] a forwarded operation that no primary answers is unknown at its dead
   expect(world.outcome(id)).toMatchObject({ status: "unknown", error: "TIMEOUT" });
 });
 
-test("[E74] a site refuses more than its limit of open operations", () => {
+test("a site refuses more than its limit of open operations", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   world.crash("mumbai");
@@ -217,7 +217,7 @@ test("[E74] a site refuses more than its limit of open operations", () => {
   expect(world.snapshot("pune").pendingOps).toBe(0);
 });
 
-test("[E80] every role is recorded with its reason", () => {
+test("every role is recorded with its reason", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   world.silence(true);
@@ -246,7 +246,7 @@ test("[E80] every role is recorded with its reason", () => {
   });
 });
 
-test("[E81] the digest depends on the data, not the log", () => {
+test("the digest depends on the data, not the log", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   const empty = world.snapshot("mumbai").dataDigest;

@@ -65,7 +65,7 @@ describe("[E180] read your writes", () => {
   });
 });
 
-test("[E181] monotonic reads: a site that lacks a previously read write does not serve the session", () => {
+test("[E180] monotonic reads: a site that lacks a previously read write does not serve the session", () => {
   const pod = manyPod(["monotonic-reads"]);
   const ann = roamer(pod);
   pod.partition(["mumbai", "delhi"], ["pune"]);
@@ -124,7 +124,7 @@ describe("[E182] monotonic writes and writes that follow reads", () => {
   });
 });
 
-test("[E183] a session that depends on a lost write starts again", () => {
+test("[E180] a session that depends on a lost write starts again", () => {
   const pod = manyPod(["read-your-writes"]);
   const ann = roamer(pod);
   pod.partition(["mumbai"], ["pune"], ["delhi"]);

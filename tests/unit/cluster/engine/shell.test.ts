@@ -291,7 +291,7 @@ test("[E14] an early snapshot request is answered once the view arrives", () => 
   expect(world.snapshot("pune")).toMatchObject({ role: "primary", keys: { x: { value: "A" } } });
 });
 
-test("[E52] a new generation of the same kind loses only what its seed has not seen", () => {
+test("[E50] a new generation of the same kind loses only what its seed has not seen", () => {
   const world = createWorld(["mumbai", "pune", "delhi"]);
   world.settle();
   world.client("mumbai", put("x", "everywhere"));
@@ -309,7 +309,7 @@ test("[E52] a new generation of the same kind loses only what its seed has not s
   expect(world.snapshot("delhi")).toMatchObject({ discarded: [], keys: { x: { value: "everywhere" } } });
 });
 
-test("[E15] a seed that lost its disk copies from the others instead of seeding them with nothing", () => {
+test("[E14] a seed that lost its disk copies from the others instead of seeding them with nothing", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   world.client("mumbai", put("x", "A"));
@@ -324,7 +324,7 @@ test("[E15] a seed that lost its disk copies from the others instead of seeding 
   expect(world.snapshot("mumbai").keys).toHaveProperty("x");
 });
 
-test("[E16] under `single` the other sites show nothing and forward", () => {
+test("[E71] under `single` the other sites show nothing and forward", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   world.client("mumbai", put("old", "from before"));

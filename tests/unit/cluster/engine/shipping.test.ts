@@ -112,7 +112,7 @@ test("[E41] entries are retransmitted with backoff, and at once when a link come
   expect(world.snapshot("pune").position.lsn).toBe(1);
 });
 
-test("[E42] messages are limited to 64 entries and 40 KB, with eight in flight", () => {
+test("messages are limited to 64 entries and 40 KB, with eight in flight", () => {
   const sizes: { entries: number; bytes: number }[] = [];
   const utf8 = new TextEncoder();
   const world = createWorld(
@@ -195,7 +195,7 @@ test("[E44] a replica behind the primary's base gets a snapshot and the later en
   expect(world.snapshot("pune").position).toEqual(world.snapshot("mumbai").position);
 });
 
-test("[E45] an idle stream carries the end of the log, so lag is 0 and a silent primary is noticed", () => {
+test("an idle stream carries the end of the log, so lag is 0 and a silent primary is noticed", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.advance(10_000);
   expect(world.snapshot("pune")).toMatchObject({ lagOps: 0, cannotWrite: null });
@@ -256,7 +256,7 @@ test("[E50] a replica that was ahead of the new primary rewinds too", () => {
   expect(world.snapshot("delhi")).toMatchObject({ keys: {}, discarded: [{ opId: id, acknowledged: false }] });
 });
 
-test("[E51] a duplicate rewind message truncates no newer entries", () => {
+test("[E50] a duplicate rewind message truncates no newer entries", () => {
   const orders: SiteMessageOf<"diverged">[] = [];
   const world = createWorld(
     ["mumbai", "pune"],
@@ -286,7 +286,7 @@ test("[E51] a duplicate rewind message truncates no newer entries", () => {
   expect(world.snapshot("mumbai")).toEqual(before);
 });
 
-test("[E52] a full sync lists local writes missing from the snapshot", () => {
+test("[E50] a full sync lists local writes missing from the snapshot", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   world.client("mumbai", put("x", "common"));
@@ -308,7 +308,7 @@ test("[E52] a full sync lists local writes missing from the snapshot", () => {
   expect(world.snapshot("mumbai").discarded).toMatchObject([{ opId: lost }]);
 });
 
-test("[E42] a new primary does not count entries a replica already holds as in flight", () => {
+test("a new primary does not count entries a replica already holds as in flight", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   for (let round = 0; round < 10; round += 1) {

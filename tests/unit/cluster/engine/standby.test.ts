@@ -44,7 +44,7 @@ test("[E92] a cold standby holds what was archived, one segment every 20 s, and 
   expect(world.outcome(world.client("pune", get("x")))).toMatchObject({ status: "fail" });
 });
 
-test("[E93] a cold standby that is promoted restores for 8 s and replays 200 writes a second before it acts", () => {
+test("[E92] a cold standby that is promoted restores for 8 s and replays 200 writes a second before it acts", () => {
   const world = createWorld(["mumbai", "pune"], { standby: "cold" });
   world.advance(1000);
   load(world, 50, 22_000);
@@ -69,7 +69,7 @@ test("[E93] a cold standby that is promoted restores for 8 s and replays 200 wri
   expect(world.snapshot("pune").keys).toHaveProperty("x");
 });
 
-test("[E93] a primary that succeeds itself needs no restore", () => {
+test("[E92] a primary that succeeds itself needs no restore", () => {
   const world = createWorld(["mumbai", "pune"], { standby: "cold" });
   world.settle();
   world.client("mumbai", put("x", "A"));
@@ -81,7 +81,7 @@ test("[E93] a primary that succeeds itself needs no restore", () => {
   expect(world.snapshot("mumbai")).toMatchObject({ role: "primary", keys: { x: { value: "A" } } });
 });
 
-test("[E94] apply 50/s, offered 60/s for 60 s: about 600 writes behind, each of them received and on disk (A12)", () => {
+test("apply 50/s, offered 60/s for 60 s: about 600 writes behind, each of them received and on disk (A12)", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.advance(1000);
   world.input("pune", { type: "condition", applyPerSec: 50 });
@@ -114,7 +114,7 @@ test("[E95] a slow replica that is promoted applies all it has received before i
   expect(world.outcome(id)?.status).toBe("ok");
 });
 
-test("[E94] lifting the rate limit applies the backlog at once", () => {
+test("lifting the rate limit applies the backlog at once", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   world.input("pune", { type: "condition", applyPerSec: 0.1 });
@@ -125,7 +125,7 @@ test("[E94] lifting the rate limit applies the backlog at once", () => {
   expect(world.snapshot("pune").keys).toHaveProperty("x");
 });
 
-test("[E94] a rate change at the primary neither exposes nor acknowledges unreplicated writes", () => {
+test("a rate change at the primary neither exposes nor acknowledges unreplicated writes", () => {
   // Regression: a throttled primary must not acknowledge a write held only on its own disk.
   const world = createWorld(["mumbai", "pune"], { ack: "sync" });
   world.advance(1000);
@@ -141,7 +141,7 @@ test("[E94] a rate change at the primary neither exposes nor acknowledges unrepl
   expect(world.outcome(id)?.status).toBe("ok");
 });
 
-test("[E98] a replica's apply backlog is limited to half the log", () => {
+test("a replica's apply backlog is limited to half the log", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.advance(1000);
   world.input("pune", { type: "condition", applyPerSec: 0.1 });

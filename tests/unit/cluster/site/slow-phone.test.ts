@@ -48,7 +48,7 @@ test("[E197] a leader's confirmations overtake seconds' worth of forwarded reque
   expect(pod.site(0).snapshot()).toMatchObject({ role: "primary", epoch });
 });
 
-test("[E198] a leader that could not ship each write alone saves them all in batches, and stops once it is idle", () => {
+test("[E197] a leader that could not ship each write alone saves them all in batches, and stops once it is idle", () => {
   const pod = createSlowPod(5, raft);
   overload(pod, 5, { inputMs: 1, appendMs: 3, frameMs: 2 });
   pod.setCosts({ inputMs: 0, appendMs: 0 });

@@ -67,14 +67,14 @@ test.each<[string, Timeline]>([
 const slowDisk = (site: string, delayMs: number) =>
   run({ preset: "etcd-raft" }, [{ atMs: 900, do: "disk", site, delayMs }], ["route"]);
 
-test("[E196] an etcd leader with a stalled disk commits nothing and is replaced", () => {
+test("an etcd leader with a stalled disk commits nothing and is replaced", () => {
   const { metrics, ops } = slowDisk("mumbai", 60_000);
   expect(metrics).toMatchObject({ failovers: 1, falseFailovers: 0, lostWrites: 0 });
   expect(ops.filter(({ status, servedBy }) => status === "ok" && servedBy === "mumbai")).toEqual([]);
   expect(ops.at(-1)?.status).toBe("ok");
 });
 
-test("[E196] a slow disk delays every write at the leader, and none at one follower", () => {
+test("a slow disk delays every write at the leader, and none at one follower", () => {
   const { metrics, ops } = slowDisk("mumbai", 700);
   expect(metrics).toMatchObject({ failovers: 0, availabilityWrites: 1 });
   expect(ops.filter(({ callMs, retMs }) => callMs < 15_000 && (retMs ?? 0) - callMs < 700)).toEqual([]);
