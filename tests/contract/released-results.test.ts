@@ -3,7 +3,6 @@ import { headroomRowsOf } from "../../app/_shared/mechanisms/load-rows";
 import { must } from "../../lib/kernel/assert";
 import type { Mechanism } from "../../lib/protocol/lab/mechanism";
 import { labEventSchema } from "../../server/lab/events";
-import { foldLab } from "../../server/lab/state";
 import { openConsole, startServer, until } from "../server/harness";
 import { createManualClock } from "../server/manual-clock";
 import { released } from "./released";
@@ -202,8 +201,9 @@ test(`a lesson on ${release} keeps the figures of its failover and its merge`, a
 });
 
 test(`a load act's result on ${release} keeps the survivor's load from before the failure`, () => {
-  const events = released<unknown[]>(release, "survivor-events").map((each) => labEventSchema.parse(each));
-  const { sites = [] } = foldLab(events).class?.lessonState.run?.result?.load ?? {};
+  const stored = labEventSchema.parse(released(release, "survivor-event"));
+  const { sites = [] } =
+    (stored.type === "lesson" && "result" in stored.event && stored.event.result?.load) || {};
   expect(headroomRowsOf(sites, (site) => site)).toMatchObject([
     { name: "Before", offered: 0.7 },
     { name: "After", offered: 1.4 },

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { pathOf } from "../../lib/cli/command-line";
+import { pathOf } from "../../lib/cli/typed-values";
 import { type SettingName, settingTexts } from "../../lib/protocol/settings";
 import { parseCommandLine } from "../../server/cli-args";
 import { type Config, readConfig } from "../../server/config";

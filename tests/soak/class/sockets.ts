@@ -149,7 +149,7 @@ function createSocketPair(
   socketCount += 1;
   const socket = {
     id: String(socketCount),
-    handshake: { query: { lab: "" }, auth: { isPhone: true } },
+    handshake: { query: { lab: "" } },
     emit,
     timeout,
     join: (names: RoomNames) => rooms.join(emit, names),

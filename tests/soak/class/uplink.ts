@@ -57,7 +57,8 @@ export function createUplink({ claim, server, timing, radio, listeners, onConnec
     const control = connection.open<"control">(listeners, (socket, guard) => {
       const seat = seatById(lab.state(), claim.seatId);
       const options = { version: "", wallMs: () => epochMs + timing.now() };
-      if (seat !== null) serveControl(socket, { as: "seat", lab, seat, isCurrent: true }, guard, options);
+      if (seat !== null)
+        serveControl(socket, { as: "seat", lab, seat, isCurrent: true, isPhone: true }, guard, options);
     });
     session = { lab, connection, control, sinceMs: timing.now() };
     setSite(siteListeners);
