@@ -14,7 +14,7 @@ import { checkCausality } from "./causal";
 import { type Finding, holds, noEvidence, unknown, violated } from "./finding";
 import { beforeLastChange, type GuaranteeStatus, guaranteesByCheck } from "./guarantees";
 import { checkLinearizable } from "./linearizable";
-import { clockErrors, historyOf, withUnreportedWrites } from "./record";
+import { clockErrors, historyOf, lacksWrites, withUnreportedWrites } from "./record";
 import { checkSequential } from "./sequential";
 import { checkGuarantee } from "./sessions";
 import { versionOrderOf } from "./version-order";
@@ -63,9 +63,16 @@ export function judgementsOf(
   const order = once(() => versionOrderOf(events));
   const linearizable = once(() => checkLinearizable(history(), budget));
   const causality = once(() => checkCausality(history()));
+  /** These checks explain each value by the writes before it, so a missing write looks like a violation. */
+  function unlessIncomplete(finding: Finding): Finding {
+    if (finding.verdict !== "violated" || !run.isProvisional || !lacksWrites(events)) return finding;
+    const text =
+      "The trace lacks some writes that the sites have seen, as after a restore or in a very long lab.";
+    return unknown(finding.scope, text, finding.steps);
+  }
   const finders: Readonly<Record<CheckName, () => Finding>> = {
-    linearizable,
-    sequential: () => checkSequential(history(), order(), linearizable(), budget),
+    linearizable: () => unlessIncomplete(linearizable()),
+    sequential: () => unlessIncomplete(checkSequential(history(), order(), linearizable(), budget)),
     causal: () => causality().causal,
     "causal-convergence": () => causality().convergence,
     "read-your-writes": () => checkGuarantee("read-your-writes", history(), order()),

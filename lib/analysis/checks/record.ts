@@ -1,3 +1,4 @@
+import { mergeVectors } from "../../cluster/clock/vector";
 import { isArrival, isCompletion, isRead } from "../../cluster/trace/outcomes";
 import type { Json } from "../../kernel/json";
 import { groupBy } from "../../kernel/lists";
@@ -166,4 +167,11 @@ export function siblingsRead({ ops }: History): (Contradiction & { readonly key:
     key: read.key,
     text: `${describeCheckOp(read)} returned ${count} siblings, which no sequential order of the writes can produce.`,
   };
+}
+
+/** Every write adds one to a version vector, so the vectors count more writes than a trace with a gap contains. */
+export function lacksWrites(events: readonly TraceEvent[]): boolean {
+  const shadows = new Map(events.filter(isArrival).map(({ op, shadow }) => [op, shadow]));
+  const seen = [...shadows.values()].reduce(mergeVectors, {});
+  return Object.values(seen).reduce((sum, count) => sum + count, 0) > shadows.size;
 }
