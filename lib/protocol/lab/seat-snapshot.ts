@@ -59,6 +59,7 @@ const omitted = {
     lastSeenMs: true,
     load: true,
     isSlow: true,
+    isDeclaredDead: true,
     isUnreachable: true,
     stoppedBy: true,
     isReconnecting: true,
