@@ -11,7 +11,9 @@ function openPage(lab: OpenLab) {
   let done: readonly string[] = [];
   let read: string | null = null;
   function page(state = { isServerAway: false, isReady: true }) {
-    const guide = guideOf(lab.lab().snapshot(), lab.pod(), { ...state, drops: noDrops, done, read });
+    const areAllClosed = lab.phones.every((phone) => phone.tab() === null);
+    const memory = { drops: noDrops, done, read };
+    const guide = guideOf(lab.lab().snapshot(), lab.pod(), { ...state, areAllClosed, ...memory });
     done = guide.done;
     return { ...guide, done: steps.flatMap(({ title }, i) => (done.includes(title) ? i + 1 : [])) };
   }
@@ -47,7 +49,10 @@ test("the headline leads a visitor through a failover and a merge, and each outc
       press: { site: "mumbai", control: "crash" },
     });
     lab.phone(0).close(true);
-    await lab.time.sleep(30_000);
+    for (let ms = 0; ms < 30_000; ms += 100) {
+      await lab.time.sleep(100);
+      expect(page().headline).not.toBe("Close Frankfurt’s tab.");
+    }
     expect(page()).toMatchObject({ done: [1], headline: expect.stringMatching(/^Frankfurt took over/) });
     expect(page().detail).not.toContain("So far");
     expect(page.next()).toMatchObject({
@@ -100,6 +105,8 @@ test("a visitor who closes either side of the partition is asked to reopen a tab
     await lab.phone(3).reopen();
     for (const other of [0, 1, 2]) lab.phone(other).close(true);
     await lab.time.sleep(5_000);
+    expect(page().headline).toBe("Reopen Mumbai.");
+    await lab.command({ do: "reconnect", site: "tokyo" }, 500);
     expect(page().headline).toBe("Reopen Mumbai.");
   }));
 

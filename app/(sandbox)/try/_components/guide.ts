@@ -8,6 +8,8 @@ import { type Drops, storyOf } from "./story";
 type PageState = {
   readonly isServerAway: boolean;
   readonly isReady: boolean;
+  /** The visitor has closed every tab. After a reload the server sees none either, although they are on their way. */
+  readonly areAllClosed: boolean;
   readonly drops: Drops;
   /** The titles of the steps whose outcome has been shown. */
   readonly done: readonly string[];
@@ -38,7 +40,9 @@ export function guideOf(lab: LabSnapshot, pod: PodSnapshot, page: PageState): Gu
     };
   if (!page.isReady) return { ...waiting, headline: "Starting four data centres…", detail: null };
   if (!lab.cities.some(({ isHere }) => isHere))
-    return { ...waiting, headline: "Nobody can write.", detail: "Every tab is closed. Reopen one." };
+    return page.areAllClosed
+      ? { ...waiting, headline: "Nobody can write.", detail: "Every tab is closed. Reopen one." }
+      : { ...waiting, headline: "Opening the tabs…", detail: null };
 
   const { outcome, ...story } = storyOf(lab, pod, page.drops);
   const ask = (step: Step, instruction: Instruction, done: readonly string[]): Guide => ({

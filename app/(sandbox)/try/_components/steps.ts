@@ -84,7 +84,9 @@ const closePrimary: Step = {
   begin(lab, pod) {
     const site = pod.situation.primary;
     if (pod.view.cluster.mode === "active-active") return toActivePassive;
-    if (site === null) return null;
+    // A successor takes over a moment before the failover's result is known.
+    if (site === null || pod.sites.some(({ id, role }) => role === "primary" && isClosed(lab, id)))
+      return null;
     return (
       secondTabOf(lab, pod) ?? {
         headline: `Close ${namesOf(pod)(site)}’s tab.`,
@@ -166,7 +168,8 @@ const merge: Step = {
   },
   proceed(lab, pod) {
     const [offline] = pod.faults.isolated;
-    if (pod.view.cluster.mode !== "active-active" || offline === undefined) return null;
+    if (pod.view.cluster.mode !== "active-active") return null;
+    if (offline === undefined) return pod.isMerging ? secondTabOf(lab, pod) : null;
     const closed = isClosed(lab, offline) ? reopen(pod, offline) : secondTabOf(lab, pod);
     if (closed) return closed;
     const heal = { site: offline, control: "heal" } as const;

@@ -64,7 +64,8 @@ function TryLab({ client, view }: OpenedLab) {
     return run("", switchCommand(mode, mode === "active-passive" ? withoutFencing : {}));
   }
 
-  const { guide, moveOn } = useGuide(view, pod, isReady);
+  const areAllClosed = students.every(({ isClosed }) => isClosed);
+  const { guide, moveOn } = useGuide(view, pod, { isReady, areAllClosed });
   const { context, headline, detail, step, outcome, press } = guide;
   const header = useRef<HTMLDivElement>(null);
   const shown = outcome === undefined ? undefined : shownExperimentOf(lab, pod);

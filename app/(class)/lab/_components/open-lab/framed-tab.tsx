@@ -154,13 +154,14 @@ function OwnLog({
     acknowledged && lsn > end ? lsn : [],
   );
   const last = Math.max(shownEntries, Math.min(Math.max(end, ...dropped), end + shownEntries - 1));
+  const note = lease?.leftSec === 0 ? "its lease to write expired" : roleNotes[role];
   const fateOf = (lsn: number) =>
     lsn <= committed ? "kept" : lsn <= end ? "pending" : dropped.includes(lsn) ? "lost" : "absent";
   return (
     <>
       <Total
         name={view ? capitalise(roleTerm(role, view.cluster.mode)) : "Starting"}
-        note={lease?.leftSec === 0 ? "its lease to write expired" : roleNotes[role]}
+        note={view ? note : "has not joined the cluster"}
         value={heldFigures(holding, undefined, nameOf)[0]?.text}
       />
       <p
