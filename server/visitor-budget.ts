@@ -28,7 +28,7 @@ export const visitorLimits = {
     /** Kilobytes, uncompressed. A tab keeps what is refused, and sends it again. */
     "trace uploads": { perSec: 48, burst: 6_000, shares: 5 },
     /** Whatever reads a whole trace. */
-    reports: { perSec: 1 / 300, burst: 3, shares: 1 },
+    "reports and replays": { perSec: 1 / 300, burst: 3, shares: 1 },
     /** Beyond this, the sender is disconnected. */
     "refused messages": { perSec: 20, burst: 1_000, shares: 5 },
   },
@@ -126,7 +126,7 @@ export function createVisitorBudgets(labs: Pick<Labs, "get">, now: () => number)
         if (refusal === null) network.awake.add(lab.code);
         return refusal;
       },
-      report: () => take("reports"),
+      report: () => take("reports and replays"),
       // Refused uploads come first, so that they do not use up the heartbeats' budget.
       message: (event, args) =>
         (tracedEvents.includes(event) ? take("trace uploads", 0) : null) ??

@@ -65,7 +65,8 @@ async function measure(server: LabServer, given: Case, stops: (() => void)[]): P
     if (!response.ok) throw new Error(`report: ${await response.text()}`);
     await response.arrayBuffer();
   });
-  const reportsPct = Math.max(0, report.pct - busy.pct) * report.seconds * rates.reports.perSec;
+  const reportsPct =
+    Math.max(0, report.pct - busy.pct) * report.seconds * rates["reports and replays"].perSec;
   emit({
     bench: "visitor",
     metric: `server CPU above idle, ${given.name}`,

@@ -98,7 +98,9 @@ test("new labs bring no new reports, and another address has its own", async () 
   const lab = await createLab(server, tryLab);
   const refused = await get(lab, "/report");
   expect([refused.status, refused.headers.get("retry-after")]).toEqual([429, "300"]);
-  expect(await refused.text()).toContain("Too many reports from this network. Try again in 5 minutes.");
+  expect(await refused.text()).toContain(
+    "Too many reports and replays from this network. Try again in 5 minutes.",
+  );
   expect((await get(lab, "/experiments")).status).toBe(200);
   expect((await get(lab, "/trace", { "x-forwarded-for": "192.0.2.1" })).status).toBe(200);
 });
