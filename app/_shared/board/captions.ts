@@ -60,7 +60,7 @@ export function boardCaptionsOf(pod: PodSnapshot, nameOf: NameOf, cities?: LabSn
   const outcome = describeOutcome(pod);
   const displaced = (tallyOf(pod.live ?? {}, nameOf) && outcome) ?? undefined;
   function describeCluster(): string {
-    if (pod.sides.length > 1) return partitionHeadline(pod.sides);
+    if (pod.sides.length > 1) return partitionHeadline(pod.sides, pod.view.cluster.mode);
     return offline > 0
       ? `${spellCount(offline)} ${offline === 1 ? "site is" : "sites are"} offline.`
       : connectedHeadline(pod, cities);

@@ -1,4 +1,5 @@
-import { isServedAcross } from "@/lib/protocol/deciders";
+import type { ClusterMode } from "@/lib/protocol/cluster";
+import { everySiteWrites, isServedAcross } from "@/lib/protocol/deciders";
 import { capitalise, cityOf, listOf, listSides } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
@@ -19,7 +20,7 @@ export function describeUnreachable(names: readonly string[]): string {
 }
 
 /** The headline of a partition: which sides accept writes. */
-export function partitionHeadline(sides: readonly SeatSide[]): string {
+export function partitionHeadline(sides: readonly SeatSide[], mode: ClusterMode): string {
   const writing = sides.filter(({ canWrite }) => canWrite);
   const unavailable = sides.filter(({ canWrite }) => !canWrite);
   // Sides whose own sites cannot write, but whose clients can reach a primary on another side.
@@ -27,7 +28,7 @@ export function partitionHeadline(sides: readonly SeatSide[]): string {
   const all = sides.length === 2 ? "Both" : "All";
   // Matches the outage screen, which is about to appear.
   if (writing.length === 0) return "Nobody can write.";
-  const hasOnePrimaryEach = writing.every(({ leaders }) => leaders.length === 1);
+  const hasOnePrimaryEach = !everySiteWrites(mode) && writing.every(({ leaders }) => leaders.length === 1);
   if (writing.some(({ isUnconfirmed }) => isUnconfirmed))
     return unavailable.length > 0
       ? `${capitalise(listSides(unavailable))} cannot write.`

@@ -37,7 +37,7 @@ export function commentaryOf(pod: PodSnapshot, cities: LabSnapshot["cities"] = [
   if (result) return { headline: result.headline.join(" "), detail: result.detail || null };
   if (situation.is === "outage") return { headline: "Nobody can write.", detail: describeOutageReason(pod) };
   const detail = pod.since && !pod.dataChange ? null : describeData(pod);
-  if (sides.length > 0) return { headline: partitionHeadline(sides), detail: null };
+  if (sides.length > 0) return { headline: partitionHeadline(sides, pod.view.cluster.mode), detail: null };
   if (isMerging) return { headline: "The sides are merging.", detail };
   return { headline: comparison ? describeTotals(comparison) : connectedHeadline(pod, cities), detail };
 }

@@ -111,7 +111,7 @@ export function describeTrouble(pod: PodSnapshot, act: LessonSnapshot["act"]): s
   if (is === "outage") return outageHeadline;
   const awaited = act?.byHand && describeHandStep(act.byHand, namesOf(pod));
   if (awaited) return awaited;
-  if (pod.sides.length > 0) return partitionHeadline(pod.sides);
+  if (pod.sides.length > 0) return partitionHeadline(pod.sides, pod.view.cluster.mode);
   // Sites that are still connecting are not down.
   if (act?.isForming) return null;
   if (is === "split-brain" || reason?.kind === "starting") return describeReason(pod);

@@ -66,7 +66,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
     describeLiveLosses(lab, pod) ??
     (isPartitioned || showsJoinPanel ? "" : undefined);
   const headline = isPartitioned
-    ? partitionHeadline(parts)
+    ? partitionHeadline(parts, pod.view.cluster.mode)
     : (votingText ?? subject?.headline ?? outcome ?? commentaryOf(pod, lab.cities).headline);
   return (
     <ProjectorFrame>

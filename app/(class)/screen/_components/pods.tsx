@@ -48,7 +48,7 @@ function PodPanel({ lab, pod }: { readonly lab: LabSnapshot; readonly pod: PodSn
   const headline = isDown
     ? `Nobody can write: ${seconds(downMs)}`
     : sides.length > 1
-      ? partitionHeadline(pod.sides)
+      ? partitionHeadline(pod.sides, pod.view.cluster.mode)
       : commentaryOf(pod).headline;
   return (
     <section aria-label={groupNameOf(pod.id)} className="@container flex min-h-0 flex-col">

@@ -174,7 +174,7 @@ export function announcementOf(scene: Scene, lab: LabSnapshot): string {
     case "single-server-outage":
       return scene.outage.firstOkMs === null ? `${outageTitleOf(scene).join(" ")}.` : "The outage is over.";
     case "partition":
-      return partitionHeadline(scene.pod.sides);
+      return partitionHeadline(scene.pod.sides, scene.pod.view.cluster.mode);
     case "experiment":
       return scene.result.headline.join(" ");
     case "editing":

@@ -160,22 +160,27 @@ test("a headline gets the largest font size that fits on one line", () => {
   expect(long * 13.35).toBeLessThan(108);
 });
 
+const headlineOf = (sides: Parameters<typeof partitionHeadline>[0]) =>
+  partitionHeadline(sides, "active-passive");
+
+test("two active sites that are cut off from each other are not called primaries", () => {
+  const [north, south] = [aSide("North", [london]), aSide("South", [mumbai])];
+  expect(partitionHeadline([north, south], "active-active")).toBe("Two sides. Both accept writes.");
+  expect(partitionHeadline([north, { ...south, isUnconfirmed: true }], "active-active")).toBe(
+    "The network is partitioned.",
+  );
+});
+
 test("the partition headline says which sides accept writes", () => {
   const [north, south] = [aSide("North", [london]), aSide("South", [mumbai, lagos])];
   const silent = { canWrite: false, leaders: [] };
-  expect(partitionHeadline([north, { ...south, isUnconfirmed: true }])).toBe(
-    "Two primaries, one on each side.",
-  );
-  expect(partitionHeadline([north, south])).toBe("Two primaries. Both accept writes.");
-  expect(partitionHeadline([north, { ...south, ...silent }])).toBe("North can write. South cannot.");
-  expect(partitionHeadline([north, { ...south, leaders: [mumbai, lagos] }])).toBe(
-    "Two sides. Both accept writes.",
-  );
-  expect(partitionHeadline([north, south, aSide("West", [mumbai])])).toBe(
-    "Three primaries. All accept writes.",
-  );
+  expect(headlineOf([north, { ...south, isUnconfirmed: true }])).toBe("Two primaries, one on each side.");
+  expect(headlineOf([north, south])).toBe("Two primaries. Both accept writes.");
+  expect(headlineOf([north, { ...south, ...silent }])).toBe("North can write. South cannot.");
+  expect(headlineOf([north, { ...south, leaders: [mumbai, lagos] }])).toBe("Two sides. Both accept writes.");
+  expect(headlineOf([north, south, aSide("West", [mumbai])])).toBe("Three primaries. All accept writes.");
   expect(
-    partitionHeadline([
+    headlineOf([
       { ...north, ...silent },
       { ...south, ...silent },
     ]),
@@ -185,13 +190,11 @@ test("the partition headline says which sides accept writes", () => {
 test("the headline warns when a partitioned primary accepts writes that it cannot replicate", () => {
   const leader = aSide("Mumbai", [mumbai]);
   const served = { leaders: [], why: "No primary is reachable" };
-  expect(partitionHeadline([leader, aSide("The rest", [london, lagos], served)])).toBe(
+  expect(headlineOf([leader, aSide("The rest", [london, lagos], served)])).toBe(
     "Mumbai takes writes. Nothing replicates.",
   );
   const north = aSide("North", [london, lagos], { leaders: [london] });
-  expect(partitionHeadline([north, aSide("South", [mumbai], served)])).toBe(
-    "North takes writes. None reach South.",
-  );
+  expect(headlineOf([north, aSide("South", [mumbai], served)])).toBe("North takes writes. None reach South.");
 });
 
 test("a side shows its acknowledged writes, or its replica count if it cannot write", () => {
