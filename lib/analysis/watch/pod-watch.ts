@@ -29,6 +29,7 @@ import type { AckedWrite } from "../results/by-side";
 import { createChronicle } from "../results/chronicle";
 import { createClientLosses } from "../results/client-losses";
 import { createLoadMeter } from "../results/load";
+import { mergeOf } from "../results/merge";
 import { lossesToKeep, receiptsOf } from "../results/receipts";
 import { createRerouting } from "../results/rerouting";
 import { createService } from "../results/service";
@@ -36,6 +37,7 @@ import { latestAnchor, plannedAnchor, separates } from "../results/since/anchor"
 import { type SinceContext, sinceFaultOf } from "../results/since/since-fault";
 import { createVotesUnderLww } from "../results/votes";
 import { experimentsOf } from "./experiments/experiments";
+import { deliveryOf } from "./experiments/merges";
 
 /** An act's results so far, and what its pictures are drawn from. That is valid only until the trace grows. */
 export type WatchedAct = ActMetrics & {
@@ -173,15 +175,6 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
     return experimentsOf({ ...trackers, changes: changesUntil(Infinity), nowMs, dropped, uploading });
   }
 
-  /** The experiment of the last partition, once it has healed and its sides have merged. */
-  function lastMerge(nowMs: number) {
-    const { sinceMs } = partitions.all().at(-1) ?? {};
-    const candidate = experiments(nowMs).findLast(
-      ({ kind, fromMs }) => kind === "merge" && fromMs === sinceMs,
-    );
-    return candidate?.derive() ?? null;
-  }
-
   const figures = (): PodMetrics => ({ ...tally.read(), ...judge.counts() });
 
   return {
@@ -268,9 +261,13 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
     latestResults(nowMs: number): NonNullable<PodSnapshot["latest"]> {
       const change = changesUntil(Infinity).findLast(({ promotedMs }) => promotedMs !== null);
       const failover = change && timeFailover(change, [change]);
-      const merge = lastMerge(nowMs);
-      const merges = merge?.figures.kind === "merge" ? merge.figures.merges : null;
-      const latest = [...mechanisms.explain(nowMs, merge?.draw()).latest()];
+      // A stored experiment stops counting later votes, and deriving a whole one for each snapshot would delay heartbeats.
+      const apart = divergence();
+      const isHealed = apart?.partition.healedMs != null;
+      const merges = isHealed
+        ? mergeOf(apart, mergeSources, deliveryOf(mergeSources, nowMs).undelivered)
+        : null;
+      const latest = [...mechanisms.explain(nowMs, merges).latest()];
       const primarySinceMs = change?.promotedMs ?? 0;
       const repairedMs =
         history.conditions().findLast(({ fault }) => effectOf(fault?.do ?? "") === "repairs")?.atMs ?? 0;

@@ -18,10 +18,8 @@ export type Stops = {
 export function stopsOf(watch: PodWatch, nowMs: number, { life }: SpaceTime): Stops {
   const losses = groupLosses([...watch.losses(nowMs), ...watch.unlocatedLosses(nowMs)], life);
   const act = watch.act(nowMs);
-  const { mechanisms, divergence, judge } = act.evidence();
-  const merged =
-    divergence?.partition.healedMs == null ? [] : mechanisms.ofPartition(divergence, act.result.merges);
-  const { ofLoss, ofChange } = mechanisms.explain(nowMs, merged);
+  const { mechanisms, judge } = act.evidence();
+  const { ofLoss, ofChange } = mechanisms.explain(nowMs, act.result.merges);
   const writes = new Map(judge.lost().map((write) => [write.op, write]));
   const primaryChanges = watch.history.changes().filter(({ promotedMs }) => promotedMs !== null);
   const pictures = {

@@ -57,8 +57,7 @@ export type Mechanisms = {
     isShown?: OpFilter,
   ) => readonly Mechanism[];
   readonly ofPartition: (apart: Divergence, merges: ActResult["merges"]) => readonly Mechanism[];
-  /** `merged` are the pictures of the last healed partition. */
-  readonly explain: (nowMs: number, merged?: readonly Mechanism[]) => Explanations;
+  readonly explain: (nowMs: number, merges: ActResult["merges"]) => Explanations;
 };
 
 const maxPromotions = 20;
@@ -153,16 +152,17 @@ export function createMechanisms(sources: Sources): Mechanisms {
         quorum.diagram(stale, isShown),
       ].filter(isDrawn);
     },
-    explain(nowMs, merged = []) {
+    explain(nowMs, merges) {
+      const apart = divergence();
       return createExplanations({
         run: { history, nameOf, endMs: nowMs },
         judge,
         raft,
         conflicts,
-        apart: divergence(),
+        apart,
         changes: changes(nowMs).filter(({ promotedMs }) => promotedMs !== null),
         ofPromotion: (promotion) => ofPromotions([promotion]).filter(isDrawn),
-        merged,
+        merged: apart?.partition.healedMs == null ? [] : ofPartition(apart, merges),
       });
     },
   };

@@ -84,7 +84,7 @@ function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperimen
       const wasUnseen =
         !change.isDueToBlackout && history.reports.wasServerDown(failedMs ?? decidedMs, promotedMs);
       const own = mechanisms
-        .explain(nowMs)
+        .explain(nowMs, null)
         .ofChange(change)
         .filter((each) => (each.kind === "logs" ? each.missed > 0 : each.kind === "raft" || !wasUnseen));
       // The first picture shows the interval in the headline, which Raft's logs do not.

@@ -12,7 +12,7 @@ import type { Evidence, FoundExperiment } from "./evidence";
 type Delivery = ReturnType<typeof deliveryOf>;
 
 /** Votes count as the best-informed site in contact has them, so that they add up to a total that phones show. */
-function deliveryOf({ history, judge }: MergeSources, nowMs: number) {
+export function deliveryOf({ history, judge }: MergeSources, nowMs: number) {
   const { first, view } = generationIn(history);
   const { members = [], mode } = view ?? {};
   const writes = judge.attempts().filter(({ epoch }) => epoch >= (first?.epoch ?? 0));
