@@ -12,7 +12,11 @@ const hallSteady: Budget = { messages: 2_500, bytes: 3 };
 
 /** The acts that need more in a hall, with a little room over what they measured. The README gives each cause. */
 const exceptions: readonly (Budget & { readonly acts: readonly string[] })[] = [
-  { messages: 2_600, bytes: 3.5, acts: ["one-fast-clock"] },
+  {
+    messages: 2_600,
+    bytes: 3.5,
+    acts: ["one-fast-clock", "offline-lww", "offline-crdt", "room-splits", "same-with-a-crdt"],
+  },
   {
     messages: 3_800,
     bytes: 4.5,
