@@ -171,7 +171,12 @@ export function siblingsRead({ ops }: History): (Contradiction & { readonly key:
 
 /** Every write adds one to a version vector, so the vectors count more writes than a trace with a gap contains. */
 export function lacksWrites(events: readonly TraceEvent[]): boolean {
-  const shadows = new Map(events.filter(isArrival).map(({ op, shadow }) => [op, shadow]));
+  // A write that a deposed leader discarded may be appended again, with a new vector.
+  const shadows = new Map(
+    events
+      .filter(isArrival)
+      .map(({ op, position, shadow }) => [`${op} ${position.epoch} ${position.lsn}`, shadow]),
+  );
   const seen = [...shadows.values()].reduce(mergeVectors, {});
   return Object.values(seen).reduce((sum, count) => sum + count, 0) > shadows.size;
 }
