@@ -37,6 +37,16 @@ test("with every tab closed, the headline no longer tells of the last failover",
       await lab.time.sleep(2000);
     }
     expect(page().headline).toBe("Nobody can write.");
+    // After a reload, the page has opened its tabs before the server has seen any.
+    const reloaded = {
+      isServerAway: false,
+      isReady: true,
+      areAllClosed: false,
+      drops: noDrops,
+      done: [],
+      read: null,
+    };
+    expect(guideOf(lab.lab().snapshot(), lab.pod(), reloaded).headline).toBe("Opening the tabs…");
   }));
 
 test("the headline leads a visitor through a failover and a merge, and each outcome waits to be read", () =>
