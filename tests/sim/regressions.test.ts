@@ -371,6 +371,11 @@ test.each([
     13,
   ],
   ["a patch that only its coordinator holds does not stand", "quorum R+W>N, every type", 856228586],
+  [
+    "a write is dropped by a promotion in the same instant as its own primary's [H20]",
+    "keepalived-pair",
+    510033,
+  ],
 ])("%s (swarm, %s, seed %i)", (_, row, seed) => {
   const { swarm, holds } = must(
     guaranteeRows.find(({ name }) => name === row),

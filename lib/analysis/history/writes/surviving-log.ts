@@ -19,14 +19,17 @@ type Sources = {
 
 const maxTenures = 4_000;
 
+/** Under VRRP a primary can outbid a rival in the instant in which that one takes the role. */
+const byStart = (a: Promotion, b: Promotion) => a.atMs - b.atMs || a.epoch - b.epoch;
+
 export function createSurvivingLog({ writes, away, isVrrp, onChange }: Sources) {
   let tenures: readonly Tenure[] = [];
   /** The sites that act as primary, by their own account. */
   const acting = new Map<string, Tenure>();
   /** The log position at which each epoch started. */
   const starts = new Map<number, Position>();
-  /** When the last primary that had a write was promoted. */
-  const keptMs = new WeakMap<Write, number>();
+  /** The last primary that had a write. */
+  const keepers = new WeakMap<Write, Tenure>();
   /** Whose log counts. Without a coordinator, several sites can claim one epoch. */
   let primaries: readonly Tenure[] = [];
 
@@ -50,11 +53,10 @@ export function createSurvivingLog({ writes, away, isVrrp, onChange }: Sources) 
 
   /** `keeper` is a primary that is now known to have had the write. */
   function findDropper(write: Write, keeper: Tenure | undefined): void {
-    if (keeper !== undefined) keptMs.set(write, Math.max(keeper.atMs, keptMs.get(write) ?? 0));
-    const lastMs = keptMs.get(write);
-    write.droppedBy = tenures.find(({ atMs, epoch }) =>
-      lastMs === undefined ? epoch > write.epoch : atMs > lastMs,
-    );
+    if (keeper !== undefined && byStart(keeper, keepers.get(write) ?? keeper) >= 0)
+      keepers.set(write, keeper);
+    const last = keepers.get(write);
+    write.droppedBy = tenures.find((each) => (last ? byStart(each, last) > 0 : each.epoch > write.epoch));
   }
 
   /** A new primary executes the requests that it was holding before it traces its role, so its log ends after them. */
@@ -69,8 +71,7 @@ export function createSurvivingLog({ writes, away, isVrrp, onChange }: Sources) 
   function onPromotion({ site, epoch, atMs }: EventOf<"role">, end: Position): void {
     const known = tenures.find((each) => each.site === site && each.epoch === epoch);
     const tenure = Object.assign(known ?? { site, epoch, atMs }, { end });
-    if (known === undefined)
-      tenures = [...tenures, tenure].sort((a, b) => a.atMs - b.atMs).slice(-maxTenures);
+    if (known === undefined) tenures = [...tenures, tenure].sort(byStart).slice(-maxTenures);
     const start = end.epoch < epoch ? end : (starts.get(epoch) ?? inheritedBy(site, epoch));
     if (start !== undefined && start.lsn >= (starts.get(epoch)?.lsn ?? 0)) starts.set(epoch, start);
     acting.set(site, tenure);
