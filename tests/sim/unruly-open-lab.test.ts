@@ -16,8 +16,10 @@ const sameTotalAfterRewind = 196664724;
 const reportFromOldPod = 192450653;
 /** A restarted site has as many votes as the others, but not the same ones. */
 const otherVotesAfterRestart = 856228562;
+/** A Raft site restarts while it is cut off, and so has applied nothing of its log. */
+const unappliedLog = 510002;
 
-test.each([...seedRange(24), sameTotalAfterRewind, reportFromOldPod, otherVotesAfterRestart])(
+test.each([...seedRange(24), sameTotalAfterRewind, reportFromOldPod, otherVotesAfterRestart, unappliedLog])(
   "seed %i: an unruly class's board agrees with the ledger throughout, and every screen once it has healed",
   (seed) =>
     inOpenLab({ preset: seed % 3 === 0 ? "postgres-async" : "yjs", students: 3 }, async (lab) => {
