@@ -370,6 +370,8 @@ test.each([
     "active-active crdt, a core healed",
     13,
   ],
+  ["a removal that was repeated is lost with its repetition", "active-active lww", 520029],
+  ["a removal that was repeated twice is lost with both repetitions", "active-active lww by field", 520029],
   ["a patch that only its coordinator holds does not stand", "quorum R+W>N, every type", 856228586],
   [
     "a write is dropped by a promotion in the same instant as its own primary's [H20]",

@@ -183,7 +183,8 @@ export function outcomesForKey(
       const next = (children.get(heir.op) ?? []).filter((each) => outcomeOf(each) !== "erased");
       // An absent site's copy does not keep a write that the rest of the cluster has dropped.
       const isOnlyAway = heir.isUndelivered && !write.isUndelivered && isBehind(write, [], byId);
-      if (!preservesEffect(heir, write)) found.push("overwrittenKnowingly");
+      if (repeats(heir, write) && outcomeOf(heir) === "silentlyLost") found.push("silentlyLost");
+      else if (!preservesEffect(heir, write)) found.push("overwrittenKnowingly");
       else if (isOnlyAway) found.push("silentlyLost");
       else if (next.length === 0 || !(hasRival(write) || hasRival(heir))) found.push(outcomeOf(heir));
       else {
@@ -225,6 +226,13 @@ type KeyIndex = {
   /** Where fields have their own timestamps: the writes to the whole record, in the order of last-write-wins. */
   readonly wholes: readonly Write[];
 };
+
+/** Adding or removing the same element again does not undo the first time. */
+function repeats(later: Write, write: Write): boolean {
+  return (
+    (write.f === "add" || write.f === "remove") && later.f === write.f && slotOf(later) === slotOf(write)
+  );
+}
 
 /** True for a sibling that the next generation's seed held but could not carry over. */
 function isDroppedSibling({ era, discarded, formerHolders }: Write): boolean {
