@@ -103,10 +103,12 @@ async function agreedPrimary(tabs: readonly Tab[]): Promise<Tab> {
 
 /** Asserts that every site accepts a write and eventually reads all the others. */
 async function writeEverywhere(tabs: readonly Tab[], { name }: Preset): Promise<void> {
-  await Promise.all(tabs.map((tab) => putUntilOk(tab, `by ${tab.site}`, name)));
+  // Under siblings, a put to a key from an earlier system would be kept beside its unread value.
+  const keyOf = (site: string) => `${name} by ${site}`;
+  await Promise.all(tabs.map((tab) => putUntilOk(tab, keyOf(tab.site), name)));
   for (const tab of tabs) {
     for (const { site } of tabs) {
-      const isRead = async () => (await run(tab, "get", `by ${site}`)).value;
+      const isRead = async () => (await run(tab, "get", keyOf(site))).value;
       await expect.poll(isRead, { intervals: [100] }).toBe(name);
     }
   }
