@@ -206,9 +206,9 @@ test.describe("with Windows' Node under Wine @wine", () => {
     execFileSync("npm", ["ci", "--os=win32", "--cpu=x64", "--ignore-scripts", "--prefer-offline"], {
       cwd: copy,
     });
-    const preload = { NODE_OPTIONS: "--require ./tests/support/wine.cjs" };
-    const { status, output } = await launch(["wine", node, ...storeTestArgs], { ...env, ...preload }, copy)
-      .ended;
+    // Wine has no Redis, so its store's tests are skipped there.
+    const own = { NODE_OPTIONS: "--require ./tests/support/wine.cjs", FAULTLINE_REQUIRE_PROGRAMS: "" };
+    const { status, output } = await launch(["wine", node, ...storeTestArgs], { ...env, ...own }, copy).ended;
     expect(status, output).toBe(0);
   });
 });
