@@ -72,6 +72,10 @@ describe("failover decided by the sites, under random faults", () => {
     expect(elections).toBeGreaterThan(5);
   });
 
+  test("[C4] a site with a new disk joins although its first view was lost (seed 520027)", () => {
+    expect(swarm(520027, votes(2, false)).isSettled).toBe(true);
+  });
+
   test("[E133] without majority voting, and with peer failover, the ledger balances and replicas converge", () => {
     let ties = 0;
     for (const seed of seeds) {

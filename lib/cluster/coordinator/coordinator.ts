@@ -222,6 +222,10 @@ function onTick(turn: Turn, isBlackedOut = false): void {
   for (const member of pod.sites.values()) {
     const diagnosis = diagnose(turn, member);
     if (diagnosis !== null) recordDiagnosis(turn, member, diagnosis);
+    // A site that never received its first view sends no heartbeat, and so cannot ask for another.
+    const timeoutsAt = (mono: number) => Math.floor((mono - member.countedFrom) / rule.timeoutMs);
+    if (member.connected && member.report === null && timeoutsAt(now) > Math.max(0, timeoutsAt(now - gapMs)))
+      sendView(turn, member.site);
   }
 }
 
