@@ -257,7 +257,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
       return sinceFaultOf({ ...context, ...writes, anchor, history, divergence: divergence() });
     },
     experiments,
-    /** The snapshot's `latest`, which scripts read. */
+    /** The last failover and merge, and the diagrams behind "Why?". */
     latestResults(nowMs: number): NonNullable<PodSnapshot["latest"]> {
       const change = changesUntil(Infinity).findLast(({ promotedMs }) => promotedMs !== null);
       const failover = change && timeFailover(change, [change]);
