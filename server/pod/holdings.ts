@@ -74,6 +74,8 @@ export function createHoldings({ evidence, view, heard, isReplacement, clock, on
   function isMerging(): boolean {
     if (!writesOffline(view().cluster) || isCut()) return false;
     const current = currentReports();
+    // A site that is alone has nobody to merge with.
+    if (current.length < 2) return false;
     return current.some(({ isApart, seenApart }) => isApart || !covers(current[0]?.seen ?? {}, seenApart));
   }
 

@@ -105,6 +105,18 @@ test("a tab that goes offline before it has joined the new cluster is not said t
     expect(page().headline).toBe("Turn off Tokyo’s Wi-Fi.");
   }));
 
+test("a tab that has yet to report is not said to refuse votes", () =>
+  inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
+    await lab.command(switchCommand("active-active"), 0);
+    await lab.command({ do: "isolate", site: "tokyo" }, 0);
+    const pod = lab.pod();
+    const sites = pod.sites.map(({ holding: _, ...site }) => ({
+      ...site,
+      cannotWrite: "This site is starting.",
+    }));
+    expect(steps[3].proceed?.(lab.lab().snapshot(), { ...pod, sites })).toBeNull();
+  }));
+
 test("a visitor who closes either side of the partition is asked to reopen a tab, and not to vote", () =>
   inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
     const page = openPage(lab);
@@ -117,6 +129,7 @@ test("a visitor who closes either side of the partition is asked to reopen a tab
     await lab.time.sleep(5_000);
     expect(page().headline).toBe("Reopen Mumbai.");
     await lab.command({ do: "reconnect", site: "tokyo" }, 500);
+    expect(lab.pod().isMerging).toBeUndefined();
     expect(page().headline).toBe("Reopen Mumbai.");
   }));
 

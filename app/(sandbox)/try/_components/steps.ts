@@ -168,10 +168,11 @@ const merge: Step = {
   },
   proceed(lab, pod) {
     const [offline] = pod.faults.isolated;
-    if (pod.view.cluster.mode !== "active-active") return null;
-    if (offline === undefined) return pod.isMerging ? secondTabOf(lab, pod) : null;
+    if (pod.view.cluster.mode !== "active-active" || offline === undefined) return null;
     const closed = isClosed(lab, offline) ? reopen(pod, offline) : secondTabOf(lab, pod);
     if (closed) return closed;
+    // Until the site has reported, nobody knows whether it joined in time.
+    if (!pod.sites.find(({ id }) => id === offline)?.holding) return null;
     const heal = { site: offline, control: "heal" } as const;
     const obstacle = obstacleAt(pod, offline);
     if (obstacle !== null)
