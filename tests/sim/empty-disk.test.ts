@@ -55,3 +55,54 @@ test.each([
   ]);
   expect(report.metrics.lostWrites).toBe(lostWrites);
 });
+
+const seatsIn = ({ report }: ReturnType<typeof simulate>) =>
+  Object.values(report.final).map(({ keys }) => keys.seat);
+
+function withOneStandby(timeline: Timeline) {
+  return simulate({
+    durationMs: 20_000,
+    sites: ["mumbai", "virginia"],
+    cluster: { preset: "postgres-sync", sync: { strict: true } },
+    timeline: [
+      { atMs: 2000, do: "op", session: "ann", site: "mumbai", op: booking },
+      { atMs: 4000, do: "crash", site: "virginia", disk: "lost" },
+      ...timeline,
+    ],
+  });
+}
+
+test("[C51] a wiped standby is not promoted, although the primary still proposes it", () => {
+  const run = withOneStandby([
+    { atMs: 6000, do: "crash", site: "mumbai" },
+    { atMs: 7000, do: "restart", site: "virginia" },
+    { atMs: 14_000, do: "restart", site: "mumbai" },
+  ]);
+  expect(seatsIn(run)).toEqual(["A1", "A1"]);
+});
+
+test("[C51] a wiped standby is promoted if it caught up just before the primary failed", () => {
+  const { report } = withOneStandby([
+    { atMs: 6000, do: "restart", site: "virginia" },
+    { atMs: 6900, do: "crash", site: "mumbai" },
+  ]);
+  expect(report.final.virginia).toMatchObject({ role: "primary", keys: { seat: "A1" } });
+});
+
+test("[C99] wiping the only standby that confirmed a write does not let the other be promoted", () => {
+  const run = simulate({
+    durationMs: 20_000,
+    sites: ["mumbai", "frankfurt", "virginia"],
+    cluster: { preset: "postgres-sync", sync: { rule: "any", count: 1 } },
+    timeline: [
+      { atMs: 3000, do: "crash", site: "frankfurt" },
+      { atMs: 3100, do: "op", session: "ann", site: "mumbai", op: booking },
+      { atMs: 4000, do: "crash", site: "mumbai" },
+      { atMs: 4100, do: "crash", site: "virginia", disk: "lost" },
+      { atMs: 4200, do: "restart", site: "frankfurt" },
+      { atMs: 4200, do: "restart", site: "virginia" },
+      { atMs: 14_000, do: "restart", site: "mumbai" },
+    ],
+  });
+  expect(seatsIn(run)).toEqual(["A1", "A1", "A1"]);
+});

@@ -8,6 +8,7 @@ import { finishConfigure, startOver, whyInterrupted } from "./configure";
 import { isPositionPollOver, vacate, whyTenureEnded } from "./decider";
 import { beginDrain, busy, drainTimeoutMs, isQuiet, isSettled, keepsAuthority } from "./drain";
 import { describeObstacle, whyIneligible } from "./eligible";
+import { intactStandbys } from "./empty-disks";
 import { beginEmptyGeneration } from "./generation";
 import { isAppointed } from "./kind";
 import { isLeaseOver } from "./lease";
@@ -83,8 +84,12 @@ function byOperator(to: SiteId): string {
   return `The operator made ${cityOf(to)} the primary.`;
 }
 
-function whyLossy({ incumbent, syncSet }: PodState): string {
-  const holders = [...(incumbent === null || incumbent.diskLost ? [] : [incumbent.primary]), ...syncSet];
+function whyLossy(pod: PodState): string {
+  const { incumbent } = pod;
+  const holders = [
+    ...(incumbent === null || incumbent.diskLost ? [] : [incumbent.primary]),
+    ...intactStandbys(pod),
+  ];
   return holders.length === 0
     ? "No site is known to have every acknowledged write."
     : `Only ${listOf(holders.map(cityOf))} ${holders.length === 1 ? "is" : "are"} known to have every acknowledged write.`;

@@ -17,7 +17,7 @@ import {
   restartSilenceTimers,
 } from "./detector";
 import { whyIneligible } from "./eligible";
-import { trackEmptyDisks } from "./empty-disks";
+import { onForget, trackEmptyDisks } from "./empty-disks";
 import { replaceSeed, reseedAfterDiskLoss } from "./generation";
 import { withInvariantChecks } from "./invariants";
 import { answerBeat, endLease, onFenced } from "./lease";
@@ -32,7 +32,7 @@ import {
   type CoordinatorSnapshot,
   tickMs,
 } from "./types";
-import { note, noteOnce, persistMemory, sendView } from "./view";
+import { noteOnce, sendView } from "./view";
 import { needsWitnesses, witnessVerdictOf } from "./witnesses";
 
 /** A pod's coordinator (rules: SPEC.md). The first input must be `start`; `mono` never goes back. */
@@ -258,18 +258,6 @@ function diagnose(turn: Turn, member: Member): Diagnosis | null {
   const spared = `The coordinator cannot reach ${cityOf(member.site)}. ${witnesses.why}`;
   noteOnce(turn, `witnesses of ${member.site}`, spared);
   return member.status === "alive" ? { state: "suspect", evidence: spared } : null;
-}
-
-/** The site's disk is lost: it leaves the sync set, and holds nothing until it reports again. */
-function onForget(turn: Turn, member: Member): void {
-  const { pod } = turn;
-  member.report = null;
-  if (!member.connected) member.status = "empty";
-  pod.syncSet = pod.syncSet.filter((site) => site !== member.site);
-  if (pod.incumbent?.primary === member.site) pod.incumbent = { ...pod.incumbent, diskLost: true };
-  if (pod.incumbent !== null) pod.emptyDisks.set(member.site, member.incarnation);
-  persistMemory(turn);
-  note(turn, `${cityOf(member.site)} has lost its data.`);
 }
 
 function snapshotOf(pod: PodState, mono: number): CoordinatorSnapshot {

@@ -126,6 +126,8 @@ function appoint(turn: Turn, member: Member, reason: string): void {
   const cluster = treeUnder(pod, member.site);
   pod.incumbent = { primary: member.site, incarnation: member.incarnation, diskLost: false };
   pod.syncSet = [];
+  // The new primary's log may be shorter.
+  for (const each of pod.sites.values()) each.refillLsn = null;
   pod.requestedPrimary = null;
   const seed = view.seed === null ? null : member.site;
   const epoch = view.epoch + 1;

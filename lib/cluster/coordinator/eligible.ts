@@ -3,7 +3,7 @@ import { cityOf, listOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import { comparePositions, origin } from "../../protocol/position";
 import { promotionQuorumSize } from "../../protocol/quorum";
-import { hasEmptyDisk } from "./empty-disks";
+import { hasEmptyDisk, intactStandbys } from "./empty-disks";
 import { hasAppliedView, listCities, type Member, memberOf, type PodState, viewMembers } from "./pod";
 
 const obstacles = {
@@ -46,10 +46,10 @@ export function whyIneligible(pod: PodState, { site, report, status, left }: Mem
  * such guarantee, so every site passes.
  */
 function holdsEverything(pod: PodState, site: SiteId): boolean {
-  const { view, incumbent, syncSet } = pod;
+  const { view, incumbent } = pod;
   if (!hasSyncSet(view.cluster) || incumbent === null) return true;
   if (incumbent.primary === site && !incumbent.diskLost) return true;
-  if (!syncSet.includes(site)) return false;
+  if (!intactStandbys(pod).includes(site)) return false;
   return view.cluster.sync.rule !== "any" || countVotersNotAhead(pod, site) >= votersNeeded(pod);
 }
 
@@ -61,7 +61,7 @@ function votersNeeded({ view, syncSet }: PodState): number {
 /** Counts the voters, including `site`, that have left the last primary and are not ahead of `site`. */
 function countVotersNotAhead(pod: PodState, site: SiteId): number {
   const candidate = memberOf(pod, site);
-  return pod.syncSet
+  return intactStandbys(pod)
     .map((voter) => memberOf(pod, voter))
     .filter((voter) => hasAppliedView(voter, pod.vacatedNumber) && holdsThisData(pod, voter))
     .filter((voter) => compareLogs(voter, candidate) <= 0).length;
@@ -116,11 +116,11 @@ export function whyNoCandidate(pod: PodState): string {
     outOfSync.length === 0
       ? "No other site is available."
       : `Promoting ${listCities(outOfSync)} could lose writes.`;
-  if (syncSet.length > 0 && view.cluster.sync.rule === "any")
+  const hasStandby = intactStandbys(pod).length > 0;
+  if (hasStandby && view.cluster.sync.rule === "any")
     return `A safe failover needs the log positions of ${votersNeeded(pod)} of ${listOf(syncSet.map(cityOf))}. ${describeSites(pod, view.members)}`;
   // The former primary is known to be gone, so the message names only its replicas.
-  if (syncSet.length > 0)
-    return `No synchronous standby can be promoted. ${describeSites(pod, syncSet)} ${cost}`;
+  if (hasStandby) return `No synchronous standby can be promoted. ${describeSites(pod, syncSet)} ${cost}`;
   return incumbent.diskLost
     ? `Only ${former} had every acknowledged write, and its disk is lost. Switch to asynchronous replication or reset the lab.`
     : `Only the old primary has every acknowledged write. ${describeSites(pod, [incumbent.primary])} ${cost}`;

@@ -3,6 +3,7 @@ import type { Heartbeat } from "../../protocol/coordination/message";
 import { hasSyncSet, isDecidedBySites } from "../../protocol/deciders";
 import { cityOf, listOf, seconds } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
+import { setRefillTargets } from "./empty-disks";
 import {
   hasAppliedView,
   isCurrentPrimary,
@@ -54,6 +55,7 @@ function recordSyncSet(turn: Turn, beat: Heartbeat): void {
   const { view } = pod;
   // Without its majority the store cannot make a new sync set durable, so the primary must not rely on one.
   if (!hasSyncSet(view.cluster) || beat.viewNumber !== view.number || whyStoreDown(pod) !== null) return;
+  setRefillTargets(pod, beat);
   const proposed = view.members.filter((site) => site !== view.primary && beat.syncSet.includes(site));
   if (proposed.join() === pod.syncSet.join()) return;
   pod.syncSet = proposed;

@@ -26,6 +26,8 @@ export type Member = DetectorState & {
   lease: { readonly incarnation: number; readonly until: number } | null;
   /** Number of the view that last demoted this site, or null. */
   demotedBy: number | null;
+  /** With an empty disk and a sync set: the LSN that covers whatever it once confirmed. Null while that is unknown. */
+  refillLsn: number | null;
 };
 
 /** A planned change in progress. Writes are paused meanwhile. */

@@ -87,5 +87,6 @@ function createMember(
     report: null,
     lease: null,
     demotedBy: null,
+    refillLsn: null,
   };
 }

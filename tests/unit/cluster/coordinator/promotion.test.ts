@@ -319,6 +319,23 @@ test("[C51] a wiped site is ineligible, both as sync standby and as last primary
   );
 });
 
+test.each([
+  [8, null],
+  [9, "pune"],
+])("[C51] a wiped standby that has copied %i of 9 entries leaves %s as primary", (lsn, primary) => {
+  const pod = runningPod({ preset: "postgres-sync" });
+  propose(pod, "pune");
+  // The primary has not reported these entries yet.
+  pod.life("mumbai").position = { epoch: 1, lsn: 9 };
+  pod.crash("pune");
+  pod.forget("pune");
+  pod.join("pune").position = { epoch: 1, lsn };
+  pod.run(100);
+  pod.crash("mumbai");
+  pod.run(5000);
+  expect(pod.view().primary).toBe(primary);
+});
+
 test("[C42] a forgotten site holds nothing until it reports again", () => {
   const pod = runningPod();
   logs(pod, { mumbai: [1, 4], pune: [1, 4], delhi: [1, 9] });
