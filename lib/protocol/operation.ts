@@ -76,6 +76,7 @@ const operations = z.discriminatedUnion("f", [
     field: z.string().check(z.minLength(1), z.maxLength(limits.keyChars)),
     value: valueSchema,
   }),
+  // Text positions and lengths count UTF-16 code units, as in JavaScript.
   z.strictObject({
     f: z.literal("insert"),
     key,

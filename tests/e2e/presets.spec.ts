@@ -64,7 +64,7 @@ function cityOf(tab: Tab): string {
 }
 
 /**
- * Switches the running pod to a preset from the console. Every seat must enter a new epoch (rules C61 and C102) and
+ * Switches the running pod to a preset from the console. Every seat must enter a new epoch (rules C101 and C102) and
  * report the change.
  */
 async function switchPreset({ console, tabs }: RunningClass, from: string, to: Preset): Promise<void> {

@@ -254,7 +254,7 @@ test("[M44][M45] sites with the same writes agree under a bad merge function, de
         }
       };
       pod.weather({ lossPct: 20, duplicatePct: 20, reorder: true });
-      // Keep the disks: in-flight writes from a lost disk are a separate case (M45).
+      // Keep the disks: in-flight writes from a lost disk are a known limit.
       const kept = events.map((one) => (one.do === "restart" ? { ...one, disk: "kept" as const } : one));
       play(pod, kept, check);
       pod.weather({ lossPct: 0 });

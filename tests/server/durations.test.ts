@@ -27,7 +27,7 @@ test.each([
   ["postgres-async", "setLocked"],
   ["postgres-async", "setOffline"],
   ["redis-sentinel", "setOffline"],
-] as const)("[H18] the clock and the diagram time a %s failover from the failure: %s", (preset, fail) =>
+] as const)("[H18] the clock and the diagram time a %s failover only from the failure: %s", (preset, fail) =>
   inOpenLab({ preset, students: 4 }, async (lab) => {
     await lab.phone(0).tab()?.run({ f: "increment", key: "votes", by: 1 });
     await lab.time.sleep(700);

@@ -191,7 +191,7 @@ async function afterLeaving(room: Room, phone: Phone) {
   return phoneOf(room, room.act()?.byHand?.sites[0]);
 }
 
-test("[L26] a student who leaves while on call is replaced, but not one who reloads", () =>
+test("[L26] a student who leaves while on call is replaced with a new deadline, but not one who reloads", () =>
   started("lecture-1", "a-copy-by-hand", async (room) => {
     (await askedTo(room, "crash")).close(true);
     const { phone, id } = await nextRequest(room, "promote");

@@ -259,6 +259,7 @@ function replay({ state, hints }: Pick<QuorumParts, "state" | "hints">, record: 
     state.hinted.delete(key);
     restore(state, version);
   }
+  // After a restart, hints for a key that this site does not own never expire.
   for (const to of owed) hints.add(to, version, guest);
 }
 

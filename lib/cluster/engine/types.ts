@@ -301,8 +301,8 @@ export type Request = {
 };
 
 /**
- * True for a write also sent to an earlier primary. That one may have applied and exposed it, so a later refusal does
- * not prove failure.
+ * True for a write also sent to an earlier primary. That one may have applied and exposed it, or may yet forward a
+ * delayed copy, so a later refusal does not prove failure.
  */
 export function isRetriedAcrossEpochs({ forwardedEpochs, op }: Request): boolean {
   return forwardedEpochs !== null && forwardedEpochs.first < forwardedEpochs.last && op.f !== "get";

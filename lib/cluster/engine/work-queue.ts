@@ -8,7 +8,7 @@ export type Task =
 
 /**
  * A first-in, first-out queue with one server. Work is measured in client operations, not in time, so a change of
- * capacity also applies to what is already waiting.
+ * capacity also applies to what is already waiting. Heartbeats and elections bypass it, so load causes no failover.
  */
 export type WorkQueue = {
   readonly waiting: { readonly task: Task; remaining: number }[];

@@ -57,7 +57,7 @@ export function splitKey(state: State, key: string): void {
   state.known.set(key, null);
   if (agreed === undefined || agreed === null) return;
   state.agreed.touch(key);
-  // The key's writes still in the log, sorted into causal order below.
+  // Edits that have left the log get no receipt if this value later loses a conflict.
   const logged = state.log.of(key).map((op) => ({ op, write: writeOf(op) }));
   logged.sort((a, b) => compareLwwHlc(a.write, b.write));
   for (const rule of state.rules.all) rule.adopt(key, agreed, null, logged);

@@ -85,7 +85,7 @@ export function createState(
   };
 }
 
-/** Id of the write visible under a rule, or null if the key was never written. */
+/** Id of the write visible under a rule, or null if the key was never written or its tombstone was purged. */
 export function versionOf({ known, rules }: State, rule: MergeRule, key: string): string | null {
   const agreed = known.get(key) ?? null;
   if (agreed !== null) return agreed.write.opId;

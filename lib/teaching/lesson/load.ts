@@ -26,6 +26,7 @@ export function scaleCapacity(
  */
 export function rateLimitOf(act: Act, { run, maxSites }: LessonState): number | undefined {
   if (run === null || act.writesPerSec !== undefined || run.formation.cluster.capacity) return undefined;
+  // A limit of N sites also allows N requests a second.
   const limit = maxSites?.[run.index];
   return limit !== undefined && limit < citiesIn(run.formation) ? limit : undefined;
 }

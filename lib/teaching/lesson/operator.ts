@@ -95,6 +95,7 @@ export function pollOperator(
   if (manualStep?.request === undefined) return { run, commands: [] };
   const ended = { ...run, manualStep: null };
   if (manualStep.done.length > 0) return { run: ended, commands: [] };
+  // The crashed primary is back in its role, so the request to promote is withdrawn.
   if (step.do === "promote" && returnedEarly(run, atMs, progress).some((site) => site === progress.leader))
     return { run: withDeviation(ended, "missed-target"), commands: [] };
   const { candidates = [] } = progress;

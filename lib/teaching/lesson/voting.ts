@@ -30,7 +30,8 @@ type Window = Pick<Voting, "forMs" | "lastCallMs">;
 
 /**
  * Offline sites have the last third of the window to themselves. Otherwise the connected side would have both the
- * largest total and the latest, and last-write-wins would seem to keep the largest.
+ * largest total and the latest, and last-write-wins would seem to keep the largest. That third shrinks if a large
+ * class needs the time for its turns.
  */
 function windowOf(act: Act, run: ActRun, turnMs: number | undefined): Window {
   const { apartMs = 0 } = act.task;

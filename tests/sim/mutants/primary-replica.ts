@@ -182,7 +182,7 @@ export const primaryReplicaMutants: readonly Mutant[] = [
   },
   {
     bug: "a primary treats any standby acknowledgement as covering its whole log",
-    rule: "E61",
+    rule: "E68",
     row: "sync",
     breaks: "no-acked-loss",
     drags: stale,

@@ -73,6 +73,7 @@ export function explainChanges(
 
     /** True if the primary has failed, or its side lacks a majority. Under Raft, stopped sites count against it. */
     function isAway(now: Condition): boolean {
+      // A Raft leader sends nothing while its disk is stalled, so replacing it is not a false failover.
       if (isRaft && hasStalledDisk(now, from)) return true;
       const running = members.filter((site) => !hasFailed(now, site));
       const sides = componentsOf(running, (a, b) => !areSevered(now, a, b));

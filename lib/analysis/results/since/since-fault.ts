@@ -176,7 +176,7 @@ function commonTest(copies: ReturnType<typeof copiesOf>, { anchor, history, clus
     ({ site, isUnknown }) =>
       !isUnknown && members.includes(site) && history.roles.has(site) && !stopOf(before, site),
   );
-  // There, the repair of a key after the heal would vouch for writes that never got through.
+  // Under quorums a write need not reach every site, and a key's repair would vouch for some that never got through.
   const isLeaderless = cluster.mode === "quorum";
   // A fault takes a moment to reach the phones.
   const gotThrough = (write: Write) =>

@@ -66,7 +66,7 @@ function haveMerged(apart: Divergence, acked: readonly Write[]): boolean {
   return haveMet(bySide) || (bySide.size > 1 && acked.filter(isLater).some(isShared));
 }
 
-/** Null until the sides have merged. */
+/** Null until the sides have merged: one site in contact has every vote that those in contact cast apart. */
 export function mergeExperimentOf(partition: HealedPartition, evidence: Evidence): FoundExperiment | null {
   const { history, judge, saved, mechanisms } = evidence;
   const delivery = deliveryOf(evidence, evidence.nowMs);

@@ -14,6 +14,7 @@ type RouteRequest = { readonly session: SessionId; readonly nowMs: number; reado
 /** Picks the site for a request. A `sticky` session stays with its site until that becomes unreachable. */
 export function choose(routing: Routing, view: View, request: RouteRequest): Choice {
   const { route, session: guarantees } = view.cluster;
+  // Requests that a balancer forwarded before it crashed still complete.
   if (runningBalancers(view.cluster, routing.environment.crashedBalancers?.()) === 0)
     return noRoute("NO_BALANCER", errorCodes.NO_BALANCER);
   if (route === "sticky" || !guarantees.includes("sticky")) return byRoute(routing, view, request);

@@ -42,7 +42,7 @@ export function createTombstoneGc(site: Site, replica: ReplicaState, stamps: Sta
 
   /**
    * Causal stability: every member has seen the deletion, and all they had written by then is here. Any future write
-   * follows the deletion and has a later timestamp, so purging is unobservable.
+   * follows the deletion and has a later timestamp, so purging changes no value.
    */
   function causallyStable(tombstones: readonly DeletedKey[]): readonly DeletedKey[] {
     const mine = stamps.bound();

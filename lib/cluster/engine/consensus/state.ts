@@ -229,5 +229,6 @@ export function timeoutMs({ site }: Consensus): number {
 
 /** etcd's Raft loop (etcdserver/raft.go) waits for each flush, so its leader sends not even heartbeats meanwhile. */
 export function isBlockedByDisk({ site }: Consensus): boolean {
+  // Certification shares this log, but its leader does not block on the disk.
   return site.flushDelayMs > 0 && site.view?.cluster.mode === "consensus";
 }

@@ -176,7 +176,7 @@ export function restartAt<Entry extends Position>(
   log.changes += 1;
 }
 
-/** Compacts applied, durable entries into the base, retaining half the log limit. */
+/** Compacts applied, durable entries into the base. Half the log limit stays, so that replicas can catch up. */
 export function compactLog<Entry extends Position>(log: Log<Entry>): void {
   const upTo = Math.min(endOf(log).lsn - limits.logEntries / 2, log.appliedLsn, log.flushed.lsn);
   for (const entry of log.entries.splice(0, Math.max(0, upTo - log.base.lsn))) {

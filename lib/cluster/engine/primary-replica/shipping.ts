@@ -56,6 +56,7 @@ export function onFollow(writer: PrimaryReplica, from: SiteId, message: SiteMess
   progress.probe = null;
   const fork = forkOf(lineageOf(site, log), { history, end: position });
   progress.streaming &&= fork.lsn === position.lsn;
+  // A compacted fork forces a full sync, even under `rejoin: follow`.
   if (fork.lsn < log.base.lsn) {
     sendSnapshot(writer, from, progress);
     return;

@@ -131,6 +131,7 @@ function modifyAndWrite(by: RequestCoordinator, request: Request, op: WriteOpera
   const preferred = preferenceListOf(by, op.key);
   if (failIfUnavailable(by, request, preferred, "w")) return;
   const context = contextOf(found);
+  // Even a per-field patch has read a quorum first, to check that the key is a record.
   if (op.f === "patch" && isByField(by, found, op.field)) {
     const value = { type: "record", value: { [op.field]: op.value } } as const;
     write(by, request, preferred, { op, value, field: op.field, context, read: found });

@@ -122,6 +122,7 @@ function host(
   const kept = after.includes(version)
     ? version
     : must(after[0], "a superseded version must have a successor");
+  // A key that changed owners, or a sibling, is kept until its owners have it, regardless of `hintMs`.
   const forever = source === "repair" || state.rule === "siblings";
   const hinted = { key: kept.key, opId: source === "append" ? kept.opId : null };
   for (const to of targets) addHint(store, to, hinted, { forever, isPersisted: true });

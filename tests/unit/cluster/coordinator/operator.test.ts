@@ -175,7 +175,7 @@ test("[C63] a reset begins a generation without a seed, and the primary stays", 
   });
 });
 
-test("[C63] a reset without a primary makes a blank pod, which begins like a new one", () => {
+test("[C63] after a reset without a primary, the pod starts like a new one", () => {
   const pod = runningPod({ preset: "postgres-sync" });
   pod.close("mumbai");
   pod.run(4000);

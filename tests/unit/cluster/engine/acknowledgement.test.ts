@@ -16,7 +16,7 @@ test("[E60] asynchronous: the primary's disk is enough, whatever the replicas do
   expect(world.outcome(id)?.status).toBe("ok");
 });
 
-test("[E61] synchronous: a write is durable at the standby before it is acknowledged", () => {
+test("[E68] synchronous: a write is durable at the standby before it is acknowledged", () => {
   const world = createWorld(["mumbai", "pune", "delhi"], sync(1, true));
   world.advance(1000);
   expect(world.recorded()).toEqual(["pune"]);

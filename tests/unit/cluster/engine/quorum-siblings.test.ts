@@ -100,7 +100,7 @@ test("[E186] read repair sends every sibling", () => {
   expect(shows(pod, three, "x")).toEqual([both, both, both]);
 });
 
-test("[E187] a coordinator's later write carries its earlier one", () => {
+test("[E186] a coordinator's later write carries its earlier one", () => {
   const pod = siblingsPod(three, { r: 1, w: 1 });
   pod.partition(["mumbai", "pune"], ["delhi"]);
   answer(pod, "mumbai", put("x", "A"));
@@ -112,7 +112,7 @@ test("[E187] a coordinator's later write carries its earlier one", () => {
   expect(shows(pod, three, "x")).toEqual(["C", "C", "C"]);
 });
 
-test("[E187] hints for siblings never expire", () => {
+test("[E168] under siblings, a non-owner's hints never expire", () => {
   const pod = siblingsPod(five, { r: 1, w: 1, sloppy: true }, { hintMs: 500 });
   const key = ["x", "y", "z", "u", "v", "w"].find((each) => {
     answer(pod, "lima", put(each, "old"));

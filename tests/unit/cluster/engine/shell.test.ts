@@ -291,7 +291,7 @@ test("[E14] an early snapshot request is answered once the view arrives", () => 
   expect(world.snapshot("pune")).toMatchObject({ role: "primary", keys: { x: { value: "A" } } });
 });
 
-test("[E50] a new generation of the same kind loses only what its seed has not seen", () => {
+test("[E14] a new generation of the same kind loses only what its seed has not seen", () => {
   const world = createWorld(["mumbai", "pune", "delhi"]);
   world.settle();
   world.client("mumbai", put("x", "everywhere"));
