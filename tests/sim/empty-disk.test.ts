@@ -101,8 +101,12 @@ test("[C99] wiping the only standby that confirmed a write does not let the othe
       { atMs: 4100, do: "crash", site: "virginia", disk: "lost" },
       { atMs: 4200, do: "restart", site: "frankfurt" },
       { atMs: 4200, do: "restart", site: "virginia" },
+      { atMs: 12_000, do: "promote", site: "frankfurt" },
       { atMs: 14_000, do: "restart", site: "mumbai" },
     ],
   });
   expect(seatsIn(run)).toEqual(["A1", "A1", "A1"]);
+  expect(run.events).toContainEqual(
+    expect.objectContaining({ text: expect.stringContaining("Only Mumbai is known to have every") }),
+  );
 });

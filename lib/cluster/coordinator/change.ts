@@ -1,14 +1,13 @@
 import { unreachable } from "../../kernel/assert";
 import type { Cluster } from "../../protocol/cluster";
 import { isDecidedBySites } from "../../protocol/deciders";
-import { cityOf, listOf } from "../../protocol/format";
+import { cityOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import { whyAlwaysRefused } from "../../protocol/refusals";
 import { finishConfigure, startOver, whyInterrupted } from "./configure";
 import { isPositionPollOver, vacate, whyTenureEnded } from "./decider";
 import { beginDrain, busy, drainTimeoutMs, isQuiet, isSettled, keepsAuthority } from "./drain";
-import { describeObstacle, whyIneligible } from "./eligible";
-import { intactStandbys } from "./empty-disks";
+import { describeObstacle, whyIneligible, whyLossy } from "./eligible";
 import { beginEmptyGeneration } from "./generation";
 import { isAppointed } from "./kind";
 import { isLeaseOver } from "./lease";
@@ -82,17 +81,6 @@ export function switchOver(
 
 function byOperator(to: SiteId): string {
   return `The operator made ${cityOf(to)} the primary.`;
-}
-
-function whyLossy(pod: PodState): string {
-  const { incumbent } = pod;
-  const holders = [
-    ...(incumbent === null || incumbent.diskLost ? [] : [incumbent.primary]),
-    ...intactStandbys(pod),
-  ];
-  return holders.length === 0
-    ? "No site is known to have every acknowledged write."
-    : `Only ${listOf(holders.map(cityOf))} ${holders.length === 1 ? "is" : "are"} known to have every acknowledged write.`;
 }
 
 /** Advances the pending change. Returns true while it blocks all other decisions. */

@@ -103,6 +103,14 @@ export function furthestAhead(pod: PodState, members: readonly Member[]): Member
   return rest.reduce((best, member) => (compareLogs(member, best) > 0 ? member : best), first);
 }
 
+/** Explains why promoting any other site could lose writes. */
+export function whyLossy(pod: PodState): string {
+  const holders = viewMembers(pod).filter(({ site }) => holdsEverything(pod, site));
+  return holders.length === 0
+    ? "No site is known to have every acknowledged write."
+    : `Only ${listCities(holders)} ${holders.length === 1 ? "is" : "are"} known to have every acknowledged write.`;
+}
+
 /** Explains why no site is eligible, and what promoting one would risk. */
 export function whyNoCandidate(pod: PodState): string {
   const { view, incumbent, syncSet } = pod;
@@ -122,8 +130,8 @@ export function whyNoCandidate(pod: PodState): string {
   // The former primary is known to be gone, so the message names only its replicas.
   if (hasStandby) return `No synchronous standby can be promoted. ${describeSites(pod, syncSet)} ${cost}`;
   return incumbent.diskLost
-    ? `Only ${former} had every acknowledged write, and its disk is lost. Switch to asynchronous replication or reset the lab.`
-    : `Only the old primary has every acknowledged write. ${describeSites(pod, [incumbent.primary])} ${cost}`;
+    ? `${former} has lost its disk, and no other site is known to have every acknowledged write. Switch to asynchronous replication or reset the lab.`
+    : `Only the old primary is known to have every acknowledged write. ${describeSites(pod, [incumbent.primary])} ${cost}`;
 }
 
 /** Sites with the same obstacle share a sentence. */

@@ -126,7 +126,7 @@ test("[C62] a mode change is refused if the seed would lack acknowledged writes"
   pod.run(500);
   change(pod, { mode: "active-active" });
   expect(pod.refused()).toMatch(
-    /^The mode cannot be changed yet. Only the old primary has every acknowledged write/,
+    /^The mode cannot be changed yet. Only the old primary is known to have every acknowledged write/,
   );
   expect(pod.view()).toMatchObject({ phase: "serving", generation: 0 });
 });

@@ -279,7 +279,7 @@ test("[C51] with an empty sync set only the last primary is eligible", () => {
   expect(pod.view()).toMatchObject({
     primary: null,
     reason:
-      "Only the old primary has every acknowledged write. Mumbai is not responding. Promoting Pune and Delhi could lose writes.",
+      "Only the old primary is known to have every acknowledged write. Mumbai is not responding. Promoting Pune and Delhi could lose writes.",
   });
   pod.join("mumbai");
   pod.run(100);
@@ -315,7 +315,7 @@ test("[C51] a wiped site is ineligible, both as sync standby and as last primary
   pod.run(4000);
   expect(pod.view().primary).toBeNull();
   expect(pod.snapshot().waitingFor).toBe(
-    "Only Delhi had every acknowledged write, and its disk is lost. Switch to asynchronous replication or reset the lab.",
+    "Delhi has lost its disk, and no other site is known to have every acknowledged write. Switch to asynchronous replication or reset the lab.",
   );
 });
 
