@@ -20,13 +20,11 @@ export function onForget(turn: Turn, member: Member): void {
   if (!member.connected) member.status = "empty";
   if (pod.incumbent?.primary === site) pod.incumbent = { ...pod.incumbent, diskLost: true };
   if (pod.incumbent !== null) pod.emptyDisks.set(site, member.incarnation);
-  const text = `${cityOf(site)} has lost its data.`;
+  persistMemory(turn);
+  note(turn, `${cityOf(site)} has lost its data.`);
   // A heartbeat that names this view was sent after the loss, so its position covers what the site had confirmed.
-  if (hasSyncSet(cluster) && primary !== null && primary !== site) issueView(turn, {}, text);
-  else {
-    persistMemory(turn);
-    note(turn, text);
-  }
+  if (hasSyncSet(cluster) && primary !== null && primary !== site)
+    issueView(turn, {}, `${cityOf(site)} cannot be promoted until it has copied the data again.`);
 }
 
 /** `beat` is the primary's, under the current view. */
