@@ -53,7 +53,14 @@ function play(text: string, writers: number, resume = false) {
     (ms, i, all) => ms - (all[i - 1] ?? ms),
   );
   const hasRecovered = (silences.at(-1) ?? 0) < toleranceMs;
-  return { config, downMs: metrics.downMs, silenceMs: Math.max(...silences), hasRecovered };
+  const silenceMs = Math.max(...silences);
+  const silentFromMs = ackedMs[silences.indexOf(silenceMs) - 1] ?? 0;
+  const lastServedMs = ops.flatMap(({ session, status, retMs }) =>
+    session === sites.at(-1) && status === "ok" && (retMs ?? 0) <= silentFromMs ? (retMs ?? 0) : [],
+  );
+  /** How long before the longest silence the last site's client had already stopped being served. */
+  const stalledEarlyMs = silentFromMs - Math.max(0, ...lastServedMs);
+  return { config, downMs: metrics.downMs, silenceMs, stalledEarlyMs, hasRecovered };
 }
 
 /** An idle site was last heard up to a heartbeat before the fault, so its timeout ends that much sooner. */
@@ -62,7 +69,10 @@ const heartbeatMs = 1000;
 /** An idle primary's timeout ends sooner, so it drops its standby just before it loses the coordinator. A busy one cannot. */
 const timeoutDecides = "kafka 2 quiet | crash B | 1.5s | cut BA | 1.5s | lose-server A";
 
-test.each([...seedRange(presets.length).map(randomCase), timeoutDecides])(
+/** The primary could write until its lease ends, but the only active client cannot reach it. */
+const loneClientStallsFirst = "postgres-async 4 quiet | cut DB | 8s | isolate A";
+
+test.each([...seedRange(presets.length).map(randomCase), timeoutDecides, loneClientStallsFirst])(
   "[H9] idle clients neither add nor hide an outage after %s",
   (text) => {
     const probed = play(text, Infinity);
@@ -72,7 +82,9 @@ test.each([...seedRange(presets.length).map(randomCase), timeoutDecides])(
     const unstartedMs = ack === "semi" ? detector.timeoutMs : 0;
     for (const writers of [0, 1]) {
       const { downMs } = play(text, writers);
-      expect(downMs).toBeLessThan(probed.downMs + toleranceMs);
+      // An outage begins at the last acknowledgement (H8), which for a lone client is its own.
+      const earlierMs = writers === 1 ? Math.min(probed.stalledEarlyMs, detector.timeoutMs) : 0;
+      expect(downMs).toBeLessThan(probed.downMs + earlierMs + toleranceMs);
       // The probes' lasting outage says nothing about a run that really recovered.
       if (!probed.hasRecovered && play(text, writers, true).hasRecovered) continue;
       expect(downMs).toBeGreaterThan(probed.silenceMs - toleranceMs - heartbeatMs - unstartedMs);
