@@ -11,10 +11,15 @@ await loadPageModule();
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
+/** simple-peer's bundle queues its stream's events on the real `setTimeout`, which it captured when it was loaded. */
+const realSetTimeout = setTimeout;
+const flushStreams = () => new Promise((resolve) => realSetTimeout(resolve));
+
 async function settle() {
   for (let round = 0; round < 2; round++) {
     await loadPageModule();
     await vi.advanceTimersByTimeAsync(1_000);
+    await flushStreams();
   }
 }
 
