@@ -102,3 +102,18 @@ test("an act with too few cities says so and offers to add bots", async ({ page,
   await page.getByRole("button", { name: "Show the map" }).click();
   await expect(page.getByRole("button", { name: /, (leader|follower), term/ })).toHaveCount(5);
 });
+
+test("the space bar works as soon as the console shows Next", async ({ page, server }) => {
+  const lab = await createLab(server, { lesson: "taster" });
+  await command(server, lab, { do: "addBots", count: 3 });
+  await page.addInitScript(() => {
+    new MutationObserver((_, observer) => {
+      const buttons = [...document.querySelectorAll("button")];
+      if (!buttons.some(({ textContent, disabled }) => textContent.startsWith("Next") && !disabled)) return;
+      observer.disconnect();
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key: " ", bubbles: true }));
+    }).observe(document, { childList: true, subtree: true, attributes: true });
+  });
+  await page.goto(lab.consoleUrl);
+  await expect(page.locator("[aria-current=step]")).toHaveText("Predict");
+});

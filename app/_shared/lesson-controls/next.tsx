@@ -1,5 +1,5 @@
 "use client";
-import { type ReactNode, type UIEvent, useEffect, useRef, useState } from "react";
+import { type ReactNode, type UIEvent, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { shownPods } from "@/app/_shared/lab/shown-pods";
 import { cx } from "@/app/_shared/ui/cx";
 import { useTicking } from "@/app/_shared/ui/use-store";
@@ -152,7 +152,8 @@ const controlSelector = `${textInputSelector}, input, button, a, summary, [role=
 export function usePresenterKeys(next: Step | null, back: (() => void) | null, alternative?: Step): void {
   const steps = useRef({ next, back, alternative });
   steps.current = { next, back, alternative };
-  useEffect(() => {
+  // A passive effect would miss a key that is pressed just as the button appears.
+  useLayoutEffect(() => {
     function onKey(event: KeyboardEvent): void {
       const target = event.target instanceof Element ? event.target : null;
       // The partition line handles arrow keys itself.
