@@ -43,7 +43,7 @@ export function situationOf(
     blackout ?? seedWait(pod) ?? hiddenFault(pod) ?? writerFault(pod, leading, primary) ?? otherFault(pod);
   if (isNew && isStarting(pod, reason)) return situation("degraded", general("starting"));
   if (availability === "down") return situation("outage", blackout ?? outageReasonOf(pod));
-  // A paused primary is no writer here, although a write that it acknowledges on resuming is split brain.
+  // A paused primary does not count, although it causes split brain if it acknowledges a write on resuming.
   if (writers.length > 1) return situation("split-brain", at("rival-primaries", writers));
   if (pod.sides.length > 0) return situation("partition", reason);
   if (availability === "unknown") return situation("unknown", reason);
