@@ -119,7 +119,8 @@ export default defineConfig({
       inNode("lessons", { include: lessons, ...longRunning }),
       inNode("systems", { include: systems, ...longRunning }),
       inNode("integration", { include: integration }),
-      inNode("timed", { include: timed, fileParallelism: false }),
+      // Vitest refuses to run projects with different numbers of workers in one group.
+      inNode("timed", { include: timed, fileParallelism: false, sequence: { groupOrder: 1 } }),
       {
         extends: true,
         // Pre-bundled, because discovering them during a test makes Vite reload the page.
