@@ -19,6 +19,7 @@ export const topicsByGroup = {
     "multiple-servers": "Running several servers",
     privacy: "Privacy",
     performance: "Performance",
+    changelog: "Changelog",
   },
   Reference: {
     presets: "Systems compared",
