@@ -30,6 +30,8 @@ export type LabStore = {
   readonly erase: (lab: LabCode) => Promise<void>;
   /** Whether the lab once existed here and has since been erased. */
   readonly hasEnded: (lab: LabCode) => Promise<boolean>;
+  /** The key for creating labs. Atomically stores `candidate` if there is none yet, so that all servers agree. */
+  readonly createKey: (candidate: string) => Promise<string>;
   /** Performs a test write. Rejects if the store is not writable. */
   readonly check: () => Promise<void>;
   /** Used and free space. */

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { type LabCode, labCodeSchema } from "../../lib/protocol/ids";
 import { labEventSchema } from "../lab/events";
 import { countEvents, type LabStore, packLines, unpackLines } from "./lab-store";
-import { fencedScript, keys, probeWritable } from "./redis";
+import { fencedScript, keys, probeWritable, script } from "./redis";
 
 /** The store shared by several servers. Every write carries a fencing token, and Redis rejects stale ones. */
 export type RedisStore = LabStore & {
@@ -49,6 +49,12 @@ const trim = fencedScript(`
   end
   if dropped > 0 then redis.call('HINCRBY', KEYS[3], ARGV[3], -dropped) end
   return dropped
+`);
+
+/** Reads first, so that a Redis that is out of memory still answers. */
+const setOnce = script(`
+  if redis.call('EXISTS', KEYS[1]) == 0 then redis.call('SET', KEYS[1], ARGV[1]) end
+  return redis.call('GET', KEYS[1])
 `);
 
 const endSchema = z.looseObject({ type: z.literal("created"), expiresAtMs: z.number() });
@@ -148,6 +154,7 @@ export function createRedisStore(redis: Redis, fenceOf: (lab: LabCode) => number
       ]);
       return had === 1 && has === 0;
     },
+    createKey: async (candidate) => z.string().parse(await setOnce(redis, [keys.createKey], [candidate])),
     async restore(lab) {
       await Promise.all([...(known.get(lab)?.logs.values() ?? [])].map((log) => log.restore()));
     },

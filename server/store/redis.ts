@@ -15,6 +15,8 @@ export const keys = {
   version: "faultline:version",
   /** Every lab code ever used. Unlike the labs, this set never expires. */
   codes: "faultline:codes",
+  /** The key for creating labs, unless `CREATE_KEY` sets one. */
+  createKey: "faultline:create-key",
 } as const;
 
 /** Resolves if Redis accepts a write. A read would also succeed at a replica. */

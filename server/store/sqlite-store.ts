@@ -17,6 +17,7 @@ const rows = {
     z.object({ row: z.int(), lines: z.union([z.instanceof(Uint8Array), z.instanceof(ArrayBuffer)]) }),
   ),
   batch: z.array(z.object({ row: z.int(), events: z.int() })),
+  setting: z.tuple([z.object({ value: z.string() })]),
   counter: z.array(z.object({ site: z.string(), e: z.int() })),
 };
 
@@ -37,6 +38,8 @@ const sql = {
   trim: "DELETE FROM trace_batch WHERE lab = ? AND pod = ? AND row <= ?",
   end: "INSERT OR IGNORE INTO ended VALUES (?)",
   ended: "SELECT lab FROM ended WHERE lab = ?",
+  offerSetting: "INSERT OR IGNORE INTO settings VALUES (?, ?)",
+  setting: "SELECT value FROM settings WHERE name = ?",
   /** A test write as large as a batch of trace: a few bytes may still fit on a full disk. */
   write: "INSERT INTO checks (n) VALUES (zeroblob(65536))",
   unwrite: "DELETE FROM checks",
@@ -124,6 +127,15 @@ export async function createSqliteStore(
       await thread.eraseIn(migrationBackupsIn(dataDir), lab);
     },
     hasEnded: async (lab) => rows.lab.parse(await queryOne("durable", sql.ended, lab)).length > 0,
+    async createKey(candidate) {
+      const name = "create-key";
+      const [, stored] = await run(
+        "durable",
+        step(sql.offerSetting, name, candidate),
+        step(sql.setting, name),
+      );
+      return rows.setting.parse(stored)[0].value;
+    },
     async check() {
       await run("durable", { sql: sql.write, values: [] }, { sql: sql.unwrite, values: [] });
     },
@@ -148,6 +160,7 @@ const tables = [
   "CREATE TABLE IF NOT EXISTS trace_counter (lab TEXT, pod TEXT, site TEXT, e INTEGER, PRIMARY KEY (lab, pod, site)) WITHOUT ROWID",
   "CREATE TABLE IF NOT EXISTS checks (n INTEGER)",
   "CREATE TABLE IF NOT EXISTS ended (lab TEXT PRIMARY KEY) WITHOUT ROWID",
+  "CREATE TABLE IF NOT EXISTS settings (name TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID",
 ];
 
 const versionSchema = z.tuple([z.object({ user_version: z.int() })]);
@@ -171,9 +184,8 @@ async function migrate(
   );
   const [{ user_version: present }] = versionSchema.parse(read);
   checkVersion(present, "DATA_NEWER");
-  if (present === storeVersion) return;
   const names = tableNames.parse(known);
-  if (names.includes("events")) {
+  if (present < storeVersion && names.includes("events")) {
     const copy = migrationBackupPath(dataDir, present);
     // Only format 0 is rewritten in steps. It has no `ended` table unless they were interrupted, and then the earlier
     // copy is the intact one. Any other copy is left from a rollback, and lacks what has been stored since.
@@ -185,6 +197,7 @@ async function migrate(
     onMigrate(copy);
   }
   await thread.run("durable", ...tables.map((sql) => step(sql)));
+  if (present === storeVersion) return;
   await packTrace(thread);
   await thread.run("durable", step(`PRAGMA user_version = ${storeVersion}`));
 }

@@ -160,6 +160,15 @@ describe.each(Object.entries(implementations))("a lab store: %s", (name, openSto
     await store.close();
   });
 
+  test("the first create key wins, among simultaneous callers and after reopening", async () => {
+    const { store, reopen } = await openStore();
+    expect(await Promise.all(["first", "second"].map(store.createKey))).toEqual(["first", "first"]);
+    const again = (await reopen?.()) ?? store;
+    expect(await again.createKey("third")).toBe("first");
+    expect(await again.labs()).toEqual([]);
+    await again.close();
+  });
+
   test("data survives reopening", async () => {
     const { store, reopen } = await openStore();
     if (reopen === null) return;

@@ -10,6 +10,7 @@ export function createMemoryStore(): LabStore {
   const logs = new Map<LabCode, LabEvent[]>();
   const ended = new Set<LabCode>();
   const traces = new Map<LabCode, Map<PodId, Trace>>();
+  let createKey: string | undefined;
 
   function traceOf(lab: LabCode, pod: PodId): Trace {
     const pods = traces.get(lab) ?? new Map<PodId, Trace>();
@@ -53,6 +54,10 @@ export function createMemoryStore(): LabStore {
       ended.add(lab);
     },
     hasEnded: async (lab) => ended.has(lab),
+    async createKey(candidate) {
+      createKey ??= candidate;
+      return createKey;
+    },
     check: async () => {},
     space: async () => ({ bytes: 0, freeBytes: 0 }),
     close: async () => {},
