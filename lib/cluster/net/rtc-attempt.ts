@@ -121,6 +121,8 @@ export function createAttempt(
 type StatsEntry = {
   readonly id: string;
   readonly selectedCandidatePairId?: string;
+  /** Firefox marks the selected pair itself, instead of naming it in the transport. */
+  readonly selected?: boolean;
   readonly localCandidateId?: string;
   readonly remoteCandidateId?: string;
   readonly candidateType?: string;
@@ -136,8 +138,9 @@ async function isThroughTurn(pc: RTCPeerConnection): Promise<boolean> {
   stats?.forEach((entry: StatsEntry) => {
     byId.set(entry.id, entry);
   });
-  const transport = [...byId.values()].find((entry) => entry.selectedCandidatePairId !== undefined);
-  const pair = byId.get(transport?.selectedCandidatePairId ?? "");
+  const entries = [...byId.values()];
+  const transport = entries.find((entry) => entry.selectedCandidatePairId !== undefined);
+  const pair = byId.get(transport?.selectedCandidatePairId ?? "") ?? entries.find(({ selected }) => selected);
   const ends = [pair?.localCandidateId, pair?.remoteCandidateId];
   return ends.some((id) => byId.get(id ?? "")?.candidateType === "relay");
 }

@@ -89,3 +89,27 @@ test("a long task, during which bufferedAmount cannot fall, is not taken for a b
   timing.advance(1_000);
   expect(attempt.send("replication", new Uint8Array(datagramBytes))).toBe(true);
 });
+
+test.each([
+  ["Chromium", "relayed", true],
+  ["Chromium", "direct", false],
+  ["Firefox", "relayed", true],
+  ["Firefox", "direct", false],
+])("%s's statistics tell whether a %s pair goes through TURN", async (browser, chosen, isThroughTurn) => {
+  const { pc, find } = createFakeConnection();
+  const pairs = ["direct", "relayed"].map((id) => ({
+    id,
+    localCandidateId: `${id} end`,
+    ...(browser === "Firefox" && { selected: id === chosen }),
+  }));
+  const stats = [
+    ...pairs,
+    { id: "direct end", candidateType: "host" },
+    { id: "relayed end", candidateType: "relay" },
+    ...(browser === "Chromium" ? [{ id: "transport", selectedCandidatePairId: chosen }] : []),
+  ];
+  find("typ relay");
+  pc.getStats = async () => new Map(stats.map((entry) => [entry.id, entry]));
+  const events = { onSignal() {}, onOpen() {}, onDead() {}, onFrame() {}, onDrain() {} };
+  expect(await createAttempt(1, pc, createVirtualTiming(), events).isThroughTurn()).toBe(isThroughTurn);
+});
