@@ -7,8 +7,9 @@
 import { spawn, spawnSync } from "node:child_process";
 import { randomInt } from "node:crypto";
 import { once } from "node:events";
-import { existsSync, readFileSync, rmSync } from "node:fs";
-import { normalize, resolve } from "node:path";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, normalize, resolve } from "node:path";
 import { filesUnder } from "./architecture/files";
 import { build, fullRunParts, playwright, reportOf, type Step, type Suites, suites, vitest } from "./suites";
 import { firstSeed, seedCount } from "./support/seeds";
@@ -77,10 +78,25 @@ async function run({ name, args }: Step, settings: Plan["env"]) {
   const report = reportOf(name);
   rmSync(report, { force: true });
   const startMs = performance.now();
-  const env = { ...process.env, ...settings, PLAYWRIGHT_JUNIT_OUTPUT_FILE: report };
+  const folder = mkdtempSync(join(tmpdir(), "faultline-run-"));
+  const missing = join(folder, "missing-programs.txt");
+  const env = {
+    ...process.env,
+    ...settings,
+    PLAYWRIGHT_JUNIT_OUTPUT_FILE: report,
+    MISSING_PROGRAMS_FILE: missing,
+  };
   const child = spawn(process.execPath, args, { stdio: ["ignore", "inherit", "inherit"], env });
   const [exitCode] = await once(child, "close");
-  return { name, tookMs: performance.now() - startMs, outcomes: outcomesOf(name, exitCode === 0) };
+  const outcomes = [...outcomesOf(name, exitCode === 0), ...failuresToInstall(missing)];
+  rmSync(folder, { recursive: true });
+  return { name, tookMs: performance.now() - startMs, outcomes };
+}
+
+function failuresToInstall(list: string) {
+  if (!process.env.FAULTLINE_REQUIRE_PROGRAMS || !existsSync(list)) return [];
+  const programs = new Set(readFileSync(list, "utf8").trim().split("\n"));
+  return [...programs].map((program) => ({ name: `${program} is not installed`, status: "failed" }));
 }
 
 function outcomesOf(name: string, hasSucceeded: boolean) {

@@ -50,6 +50,12 @@ jobs:
       - name: Give the workspace to the container's user, as git and Firefox require
         run: chown -R root:root . "$HOME"
       - run: npm ci
+      - name: Install micromamba from conda-forge, for the other builds of Node
+        run: |
+          curl --fail --silent --show-error --location --retry 3 --output /tmp/micromamba.tar.bz2 \
+            https://conda.anaconda.org/conda-forge/linux-64/micromamba-2.9.0-0.tar.bz2
+          echo "8761c382127e6363bd9e0a2451aa3ef90d071a79133f736e2f759a3bf13040dd  /tmp/micromamba.tar.bz2" | sha256sum --check
+          tar -xjf /tmp/micromamba.tar.bz2 -C /usr/local bin/micromamba
       - run: .ci/install-programs
       - run: npm run test:full -- ${{ matrix.part }}
       - uses: actions/upload-artifact@v6.0.0

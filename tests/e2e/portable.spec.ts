@@ -207,7 +207,7 @@ test.describe("with Windows' Node under Wine @wine", () => {
       cwd: copy,
     });
     // Wine has no Redis, so its store's tests are skipped there.
-    const own = { NODE_OPTIONS: "--require ./tests/support/wine.cjs", FAULTLINE_REQUIRE_PROGRAMS: "" };
+    const own = { NODE_OPTIONS: "--require ./tests/support/wine.cjs", MISSING_PROGRAMS_FILE: "" };
     const { status, output } = await launch(["wine", node, ...storeTestArgs], { ...env, ...own }, copy).ended;
     expect(status, output).toBe(0);
   });

@@ -1,9 +1,13 @@
-import { accessSync, constants } from "node:fs";
+import { accessSync, appendFileSync, constants } from "node:fs";
 import { delimiter, join } from "node:path";
 
-/** Tests that need a missing program are skipped, unless `FAULTLINE_REQUIRE_PROGRAMS` is set, as it is in CI. */
+/**
+ * Tests that need a missing program are skipped, and `tests/run.ts` may ask for a list of such programs. This never
+ * throws, because one spec that fails to load stops Playwright from running any.
+ */
 export function hasProgram(name: string, path = findOnPath([name])): boolean {
-  if (path === null && process.env.FAULTLINE_REQUIRE_PROGRAMS) throw new Error(`${name} is not installed`);
+  const list = process.env.MISSING_PROGRAMS_FILE;
+  if (path === null && list) appendFileSync(list, `${name}\n`);
   return path !== null;
 }
 
