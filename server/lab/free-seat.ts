@@ -4,9 +4,10 @@ import type { ApiError } from "../../lib/protocol/lab/api-error";
 import type { ClaimRequest } from "../../lib/protocol/lab/wire";
 import { limits } from "../../lib/protocol/limits";
 import { seatNameOf } from "../../lib/protocol/seat-name";
+import { isFinished } from "../../lib/teaching/lesson/runs";
 import { apiError } from "../api-error";
 import { tryLimits } from "../catalogue";
-import { countStudents, type SeatState, seatsInCity } from "./seats";
+import { countStudents, runnerIn, type SeatState, seatsInCity } from "./seats";
 import { classPod, hasGroups, type LabState, seatAt } from "./state";
 
 /** Where a newcomer goes: a free site, in a pod that may have to be opened first, or a city of a class. */
@@ -40,7 +41,10 @@ export function findFreeSeat(
 ): Result<FreeSeat, ApiError> {
   if (lab.locked) return err(apiError("LAB_LOCKED"));
   if (hasGroups(lab)) return findFreePodSite(lab, newcomer);
-  return newcomer.isBot ? findCityForBot(lab, live) : findCityForStudent(lab, newcomer, live);
+  if (newcomer.isBot) return findCityForBot(lab, live);
+  // A seat comes with the report's token, and the lab's code may have travelled since the class.
+  if (lab.class !== null && isFinished(lab.class.lessonState)) return err(apiError("LESSON_OVER"));
+  return findCityForStudent(lab, newcomer, live);
 }
 
 export function isClassFull(lab: LabState): boolean {
@@ -95,9 +99,10 @@ function freeNumberIn(lab: LabState, city: SiteId, { hasWritten }: LiveState): n
   // Reusing the number of a student who has left would give the newcomer their votes and receipts.
   const isFree = (number: number) =>
     !taken.includes(number) && !hasWritten(seatNameOf({ site: city, number }));
-  const runner = classPod(lab)?.runners[city];
+  const pod = classPod(lab);
+  const runner = pod && runnerIn(pod, city);
   // A lesson fills the site in its next act. Without one, it would stay vacant.
-  if (runner !== undefined && (lab.class === null ? !taken.includes(runner) : isFree(runner))) return runner;
+  if (runner !== null && (lab.class === null ? !taken.includes(runner) : isFree(runner))) return runner;
   let number = 1;
   while (!isFree(number)) number += 1;
   return number;

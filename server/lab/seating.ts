@@ -142,8 +142,11 @@ export function createSeating(options: SeatingOptions): Seating {
     if (resumed !== null) return ok(resumed);
     freeUnused(unusedMs);
     const find = () => findFreeSeat(state(), { ...request, isBot }, { isHere, hasWritten });
-    if (!find().ok) freeUnused(unusedWhenFullMs);
-    if (!isBot && !state().locked) freeAbandonedIfFull();
+    const first = find();
+    if (!first.ok && first.error.code === "LAB_FULL") {
+      freeUnused(unusedWhenFullMs);
+      if (!isBot) freeAbandonedIfFull();
+    }
     const spot = find();
     if (spot.ok) return take(spot.value, isBot);
     if (!isBot && spot.error.code === "LAB_FULL") {

@@ -13,6 +13,8 @@ export type SeatState = {
   readonly secretHash: string;
   readonly isBot: boolean;
   readonly joinedAtMs: number;
+  /** Its student is known to have been present in an act. */
+  readonly hasAttended: boolean;
   /** Number of the site's latest start; 0 before the first. */
   readonly incarnation: number;
   /** A log of format 2 or earlier left the site with a stand-in bot. Opening the lab returns it to the student. */
@@ -31,15 +33,19 @@ export type SeatState = {
 /** By site, the number of the seat that runs it; 1 where none is named. */
 export type Runners = Readonly<Record<string, number>>;
 
-/** Whether the seat runs its city's site in this pod, or did so before the pod closed. */
-export function runsSite(
-  { sites, runners }: { readonly sites: readonly SiteId[]; readonly runners: Runners },
-  { site, number }: Pick<SeatState, "site" | "number">,
-): boolean {
-  return (runners[site] ?? 1) === number && sites.includes(site);
+type Members = { readonly sites: readonly SiteId[]; readonly runners: Runners };
+
+/** The number of the seat that runs a city's site in this pod. Null if the city has no site there. */
+export function runnerIn({ sites, runners }: Members, city: SiteId): number | null {
+  return sites.includes(city) ? (runners[city] ?? 1) : null;
 }
 
-type WithSeats = { readonly seats: readonly SeatState[] };
+/** Whether the seat runs its city's site in this pod, or did so before the pod closed. */
+export function runsSite(pod: Members, { site, number }: Pick<SeatState, "site" | "number">): boolean {
+  return runnerIn(pod, site) === number;
+}
+
+export type WithSeats = { readonly seats: readonly SeatState[] };
 
 export function seatById(lab: WithSeats, id: SeatId): SeatState | null {
   return indexOf(lab).byId.get(id) ?? null;

@@ -18,6 +18,7 @@ import {
   type RunRecord,
 } from "../../lib/teaching/lesson/state";
 import { cityById } from "../catalogue";
+import { withAttendance } from "./class/attendance";
 import type { LabEvent, LabEventOf, Traffic } from "./events";
 import type { ExperimentLog } from "./experiment-log";
 import { noExperiments, withExperiment } from "./experiment-log";
@@ -115,6 +116,12 @@ export function initialLabState(event: LabEventOf<"created">): LabState {
 
 /** Applies one event. Must stay pure, so that replay after a restart gives the same state. */
 export function reduceLab(lab: LabState, event: LabEvent): LabState {
+  const after = applyEvent(lab, event);
+  const isInAct = [lab, after].some((each) => each.class?.lessonState.run != null);
+  return isInAct ? withAttendance(after, event) : after;
+}
+
+function applyEvent(lab: LabState, event: LabEvent): LabState {
   switch (event.type) {
     case "created":
       return initialLabState(event);
@@ -150,6 +157,7 @@ export function reduceLab(lab: LabState, event: LabEvent): LabState {
             number,
             turns: 0,
             joinedAtMs,
+            hasAttended: false,
             incarnation,
             hasStandIn: false,
             disks: 0,

@@ -225,3 +225,12 @@ test("a client whose site crashes stays on its side of the partition", () =>
     expect(lab.views()[2]?.serving?.site).toBe("frankfurt");
     expect(lab.values()).toEqual([null, null]);
   }));
+
+test.each([0, 1, 2])("a newcomer runs the site of student %i, who wrote and was removed", (index) =>
+  inOpenLab({ preset: "etcd-raft", students: 3 }, async (lab) => {
+    const { site } = lab.phone(index);
+    await lab.vote(index);
+    await lab.command({ do: "kick", site });
+    expect(await lab.lab().seating.claim({})).toMatchObject({ value: { site, place: { part: "site" } } });
+  }),
+);

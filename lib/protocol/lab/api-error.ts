@@ -3,6 +3,7 @@ export const apiErrorCodes = [
   "LAB_NOT_FOUND",
   "LAB_FULL",
   "LAB_LOCKED",
+  "LESSON_OVER",
   "SEAT_EXPIRED",
   "SEAT_TAKEN",
   "UNAUTHORIZED",

@@ -15,6 +15,8 @@ import { isSignificantChange } from "./view";
 
 /** Delay before retrying a claim after a transient error. */
 const retryMs = 1_000;
+/** The same while the lesson is over. A full class that shares one address stays within the limit on claims. */
+const retryAfterLessonMs = 5_000;
 
 type Lifecycle =
   | Extract<SeatView, { readonly phase: "joining" | "shut-down" }>
@@ -70,9 +72,10 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
           [old, ...held].find((seat) => seat?.seatId === seatId),
         );
       }
-      if (!isRetryableApiError(claimed.error)) return handleRefusal(claimed.error);
+      const isLessonOver = claimed.error.code === "LESSON_OVER";
+      if (!isLessonOver && !isRetryableApiError(claimed.error)) return handleRefusal(claimed.error);
       transitionTo({ phase: "joining", retryingAfter: claimed.error });
-      await new Promise((resolve) => setTimeout(resolve, retryMs));
+      await new Promise((resolve) => setTimeout(resolve, isLessonOver ? retryAfterLessonMs : retryMs));
     }
   }
 

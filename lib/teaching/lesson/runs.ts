@@ -33,6 +33,11 @@ export function shownRun({ run, past, review }: LessonState): ActRun | null {
   return reviewed === undefined ? run : { ...startExplaining(reviewed, reviewed.sinceMs), ...review };
 }
 
+/** The last act has ended, and the teacher has not gone back to one. */
+export function isFinished(state: LessonState): boolean {
+  return state.isOver && shownRun(state) === null;
+}
+
 /** A run's act, with the option that it runs. */
 export function actOf({ acts }: Lesson, run: ActRun | null | undefined): Act | undefined {
   const act = run ? acts[run.index] : undefined;

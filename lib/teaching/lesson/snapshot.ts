@@ -13,7 +13,7 @@ import { ifPlaying } from "./phases";
 import { publicChoice, publicPolls } from "./poll-snapshot";
 import { countsIn, firstVoteIn } from "./polls";
 import { recapOf } from "./recap";
-import { actOf, shownResultOf, shownRun } from "./runs";
+import { actOf, isFinished, shownResultOf, shownRun } from "./runs";
 import { type Act, type Gate, type Lesson, languageOf } from "./schema";
 import type { ActRun, LessonState, PlayingRun, Progress } from "./state";
 import { solvedBy, taskOf } from "./submissions";
@@ -41,7 +41,7 @@ export function lessonSnapshot(
   const blockedBy = playing && shownBlocker(playing);
   const forMs = act ? offlineForMs(act, now.progress?.turnMs) : null;
   const recap = recapOf(lesson, state);
-  const isOver = state.isOver && run === null;
+  const isOver = isFinished(state);
   return {
     name: lesson.name,
     ...(lang !== undefined && { lang }),

@@ -36,7 +36,11 @@ export function classReportOf(lab: LabState): ClassReport | null {
   const played = [...latest, ...earlier];
   // A city keeps its row after its last seat has gone, so that the rows add up.
   const writers = played.flatMap(({ tallies }) => Object.keys(tallies?.savedBy ?? {}));
-  const sites = new Set([...seatsByCity(lab).keys(), ...lab.sites.filter((site) => writers.includes(site))]);
+  const present = { seats: lab.seats.filter(({ isBot, hasAttended }) => isBot || hasAttended) };
+  const sites = new Set([
+    ...seatsByCity(present).keys(),
+    ...lab.sites.filter((site) => writers.includes(site)),
+  ]);
   return {
     code,
     title,
@@ -46,7 +50,7 @@ export function classReportOf(lab: LabState): ClassReport | null {
     expiresAt: new Date(lab.expiresAtMs).toISOString(),
     // A student who was removed later still took part, even one who came too late for an act's start but answered.
     students: Math.max(
-      countStudents(lab.seats),
+      countStudents(present.seats),
       ...played.flatMap(({ act, attendance = 0 }) => [attendance, total(act.expected ?? [])]),
     ),
     bots: lab.seats.filter(({ isBot }) => isBot).length,
@@ -54,7 +58,7 @@ export function classReportOf(lab: LabState): ClassReport | null {
     ...(earlier.length > 0 && { earlierAttempts: earlier.map(({ act }) => act) }),
     written: submissionsIn(classState.lesson, classState.lessonState),
     cities: [...sites].map((site) => {
-      const seats = seatsInCity(lab, site);
+      const seats = seatsInCity(present, site);
       const students = countStudents(seats);
       const { city, lat, lon } = cityById(site);
       const deeds = played.map(({ act: { id, result }, tallies }) => {

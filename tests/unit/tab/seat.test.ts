@@ -1,5 +1,7 @@
 import type { Page } from "playwright";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { must } from "@/lib/kernel/assert";
+import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { createSeatRig, put, type Rig, ready, stateOf, viewOf } from "./seat-rig";
 
 let rig: Rig;
@@ -316,3 +318,17 @@ test.each(["redis-sentinel", "cassandra-one", "yjs"])(
     await expect.poll(() => drawsInTwoSeconds(second), { timeout: 20_000 }).toBeLessThanOrEqual(4);
   },
 );
+
+test("a latecomer's tab waits while the lesson is over, and joins when the teacher goes on", async () => {
+  const lab = await rig.createLab({ lesson: "taster" });
+  await rig.command(lab, { do: "addBots", count: 3 });
+  for (let n = 0; n <= must(lessonNamed("taster"), "a lesson").acts.length; n += 1)
+    await rig.command(lab, { do: "skip" });
+  const page = await rig.context.newPage();
+  await page.goto(`${rig.origin}/lab/${lab.code}`);
+  await expect
+    .poll(() => viewOf(page))
+    .toMatchObject({ phase: "joining", retryingAfter: { code: "LESSON_OVER" } });
+  await rig.command(lab, { do: "back" });
+  await expect.poll(() => viewOf(page)).toMatchObject({ phase: "running" });
+});

@@ -68,6 +68,7 @@ function SeatPage({ seat, code }: { readonly seat: Seat; readonly code: string }
   useTabLabel(view);
   switch (view.phase) {
     case "joining":
+      if (view.retryingAfter?.code === "LESSON_OVER") return <TooLate />;
       return <Joining code={code} retryingAfter={view.retryingAfter} />;
     case "refused":
       return <RefusedPage error={view.error} code={code} />;
@@ -108,6 +109,24 @@ function Joining({
           >{`Joining ${code}`}</Headline>
           <Subtext>
             {retryingAfter?.message ?? "You are about to become a site. This takes a few seconds."}
+          </Subtext>
+        </>
+      }
+    />
+  );
+}
+
+/** Shown to a newcomer while the lesson is over. The seat keeps trying to join. */
+function TooLate() {
+  return (
+    <Frame
+      header={<Wordmark className="text-words" />}
+      top={
+        <>
+          <Headline>This lesson has finished</Headline>
+          <Subtext>
+            Keep this page open, and you will join if the teacher continues. If you took part, use the same
+            browser as before, or ask the teacher for the report’s link.
           </Subtext>
         </>
       }
