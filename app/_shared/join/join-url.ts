@@ -9,11 +9,21 @@ const labPagePattern = /\/(?:lab|screen|console|report|replay)\/([^/?#]+)/i;
  * projector's; other URLs give an empty string.
  */
 export function normaliseLabCode(typed: string): string {
-  const code = labPagePattern.exec(typed)?.[1] ?? (/[/:]/.test(typed) ? "" : typed);
+  // Chinese and Japanese keyboards type full-width characters, which an address then percent-encodes.
+  const text = percentDecoded(typed).normalize("NFKC");
+  const code = labPagePattern.exec(text)?.[1] ?? (/[/:]/.test(text) ? "" : text);
   return trimLink(code)
     .toUpperCase()
     .replace(/[^A-Z0-9]/g, "")
     .slice(0, 12);
+}
+
+function percentDecoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
 }
 
 /** A user-facing validation error, or null if the code is well formed. */

@@ -2,6 +2,7 @@
 import { type ReactNode, type UIEvent, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { shownPods } from "@/app/_shared/lab/shown-pods";
 import { cx } from "@/app/_shared/ui/cx";
+import { shortcutOf } from "@/app/_shared/ui/shortcut";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 
@@ -141,7 +142,7 @@ export function ignoreRepeatedClick(event: UIEvent): void {
 }
 
 /** A clicker's third button sends one of these, depending on its make. */
-const blankScreenKeys = ["b", "B", "."];
+const blankScreenKeys = ["b", "."];
 const textInputSelector = "input:not([type=checkbox]), select, textarea, [contenteditable]";
 const controlSelector = `${textInputSelector}, input, button, a, summary, [role=button]`;
 
@@ -162,7 +163,8 @@ export function usePresenterKeys(next: Step | null, back: (() => void) | null, a
       // Holding Enter would click the focused button again and again.
       if (event.repeat && event.key === "Enter") event.preventDefault();
       if (target?.closest("dialog") || document.querySelector("dialog[open]")) return;
-      if (blankScreenKeys.includes(event.key) && !event.repeat) void steps.current.alternative?.perform();
+      if (blankScreenKeys.includes(shortcutOf(event)) && !event.repeat)
+        void steps.current.alternative?.perform();
       // With no lesson to lead, these keys scroll the page.
       if (steps.current.next === null && steps.current.back === null) return;
       const isForward = ["PageDown", "ArrowRight", "ArrowDown"].includes(event.key);

@@ -39,3 +39,10 @@ test("recognises loopback addresses", () => {
   expect(isLoopback("http://127.0.0.1")).toBe(true);
   expect(isLoopback("http://192.168.1.20")).toBe(false);
 });
+
+test("a code in full-width characters joins, typed or in an address", () => {
+  expect(normaliseLabCode("Ｋ７Ｑ　４ｍｘ")).toBe("K7Q4MX");
+  expect(normaliseLabCode("ｌａｂ．ｅｘａｍｐｌｅ／ｌａｂ／Ｋ７Ｑ４ＭＸ")).toBe("K7Q4MX");
+  expect(normaliseLabCode(encodeURIComponent("Ｋ７Ｑ４ＭＸ"))).toBe("K7Q4MX");
+  expect(normaliseLabCode("K7Q4MX%")).toBe("K7Q4MX");
+});
