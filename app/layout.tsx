@@ -2,6 +2,7 @@ import type { Metadata, Viewport } from "next";
 import type { ReactNode } from "react";
 import { browserCheckScript } from "@/lib/protocol/browser-support";
 import { tagline } from "./_shared/join/tagline";
+import { hideKeyScript } from "./_shared/lab/key-fragment";
 import { InlineScript } from "./_shared/server/inline-script";
 import { requestValue } from "./_shared/server/request";
 import { themeCookie, themeScript } from "./_shared/theme/theme";
@@ -29,6 +30,7 @@ export default async function RootLayout({ children }: { readonly children: Reac
     >
       <body className="min-h-dvh font-sans antialiased">
         <InlineScript code={browserCheckScript("/old-browser.html")} />
+        <InlineScript code={hideKeyScript} />
         <InlineScript code={themeScript(themeCookie)} />
         <TranslationSupport />
         <RouteNav />

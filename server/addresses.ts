@@ -22,17 +22,29 @@ export function ownOrigin({ peerUrl, host }: Pick<Config, "peerUrl" | "host">, p
   return httpOrigin(name, port);
 }
 
+/** The likeliest address for the class, or null if other devices cannot reach the server. */
+export function classOrigin({ host, publicUrl }: Config, port: number): string | null {
+  if (publicUrl !== null) return publicUrl.origin;
+  const name = isWildcardHost(host) ? lanAddresses()[0]?.address : host;
+  return name === undefined || isLoopbackHost(name) ? null : httpOrigin(name, port);
+}
+
 export function httpOrigin(host: string, port: number): string {
   return `http://${host.includes(":") ? `[${host}]` : host}:${port}`;
 }
 
 export function isLoopbackHost(host: string): boolean {
-  return /^(localhost$|127\.|::1$)/.test(host);
+  return /^(localhost|127\.[\d.]+|::1)$/.test(host);
+}
+
+/** Without the IPv4-mapped prefix, brackets or zone. */
+export function bareAddress(address = ""): string {
+  return address.replace(/^::ffff:(?=\d+\.)|^\[|\]$|%.*/gi, "");
 }
 
 /** Whether an IP address or host name is this machine's. */
 export function isOwnHost(host: string): boolean {
-  const plain = host.replace(/^::ffff:(?=\d+\.)|^\[|\]$|%.*/gi, "").replace(/\.local$/, "");
+  const plain = bareAddress(host).replace(/\.local$/, "");
   const addresses = Object.values(networkInterfaces()).flatMap((entries = []) =>
     entries.map(({ address }) => address),
   );

@@ -1,25 +1,36 @@
 import { resolve } from "node:path";
 import { renderUnicodeCompact } from "uqr";
 import { lanAddresses } from "./adapters";
-import { httpOrigin, isLoopbackHost, isWildcardHost } from "./addresses";
+import { classOrigin, isLoopbackHost, isWildcardHost } from "./addresses";
 import type { Config } from "./config";
+import { keyCommand, keyLink } from "./key-link";
+import type { LabServer } from "./lab-server";
 import type { Tunnel } from "./tunnel";
 
 const addressCheckMs = 5_000;
 
-/**
- * Prints the banner, and returns the address to open on this computer. `local` comes from `localOrigin`. With a
- * tunnel, the address is the link to teach from, which may hold a key.
- */
+/** Prints the banner. `local` comes from `localOrigin`. */
 export function showBanner(
   config: Config,
-  port: number,
+  { port, createKey }: Pick<LabServer, "port" | "createKey">,
   local: string,
   tunnel: Tunnel | null = null,
-): string {
-  process.stdout.write(`${bannerText(config, port, local)}\n${tunnel?.instructions(local) ?? ""}`);
+): void {
+  // Anything but a terminal may be a log.
+  const keyText = keyAdvice(config, port, local, process.stdout.isTTY ? createKey : null);
+  process.stdout.write(`${bannerText(config, port, local)}\n${tunnel?.instructions ?? ""}${keyText}\n\n`);
   reprintOnNewAddress(config, port, local);
-  return tunnel?.teachingLink(local) ?? local;
+}
+
+/** Who can start a class. The operator's own `CREATE_KEY` is never printed. */
+function keyAdvice(config: Config, port: number, local: string, shownKey: string | null): string {
+  if (config.openCreate) return "  Anyone who can reach this server can start a class (OPEN_CREATE).";
+  if (config.createKey !== null) return "  To start a class, enter your CREATE_KEY when the page asks.";
+  const origin = classOrigin(config, port) ?? local;
+  const lead = `  To start a class on this computer, open ${local}\n  On any other, or through a proxy, first open`;
+  return shownKey === null
+    ? `${lead} the link that this command shows:\n  ${keyCommand(config, origin)}`
+    : `${lead} this link. Keep it off the projector:\n  ${keyLink(origin, shownKey)}`;
 }
 
 function reprintOnNewAddress(config: Config, port: number, local: string): void {
@@ -41,8 +52,7 @@ export function bannerText(config: Config, port: number, local: string): string 
   const lan = isWildcardHost(host) ? lanAddresses() : [];
   const network = lan.map(({ address, label }) => `http://${address}:${port}   (${label})`);
   const listed = publicUrl === null ? network : [publicUrl.origin, ...network];
-  const classHost = isWildcardHost(host) ? lan[0]?.address : isLoopbackHost(host) ? undefined : host;
-  const best = publicUrl?.origin ?? (classHost === undefined ? null : httpOrigin(classHost, port));
+  const best = classOrigin(config, port);
   const lines = ["", "  Faultline is running.", "", `  On this computer:  ${local}`];
   lines.push(
     ...listed.map((url, index) => `  ${index === 0 ? "For the class:     " : "                   "}${url}`),

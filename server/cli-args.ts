@@ -7,7 +7,7 @@ import { commands } from "./place";
 
 /** `env` holds the flags under the names of the environment variables they override. */
 type Invocation = { readonly env: Readonly<Record<string, string>>; readonly hasTunnel?: true } & (
-  | { readonly command: "serve" | "healthy" | "sim" | "check" | "help" | "version" }
+  | { readonly command: "serve" | "key" | "healthy" | "sim" | "check" | "help" | "version" }
   | { readonly command: "backup" | "restore"; readonly file: string }
 );
 
@@ -35,7 +35,8 @@ export function parseCommandLine(args: readonly string[]): Result<Invocation, st
     return file && extra.length === 0
       ? ok({ command, file: typedPath(file), env })
       : usageError(`${command}: expected one FILE`);
-  if (command !== "serve" && command !== "healthy") return usageError(`Unexpected argument '${command}'`);
+  if (command !== "serve" && command !== "key" && command !== "healthy")
+    return usageError(`Unexpected argument '${command}'`);
   if (file !== undefined) return usageError(`Unexpected argument '${file}'`);
   return ok(values.tunnel ? { command, env, hasTunnel: true } : { command, env });
 }
@@ -84,6 +85,7 @@ export function helpText(): string {
   check FILE...  Check recorded histories; see check --help.
   backup FILE    Copy all labs to a new file. The server may be running.
   restore FILE   Restore a backup. The server must be stopped.
+  key            Show the link that lets another computer start classes.
   healthy        Exit with status 0 if the local server is ready.
   --tunnel       Serve at a public address, through the installed cloudflared.
                  Overrides HOST, TRUST_PROXY and PUBLIC_URL.

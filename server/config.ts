@@ -40,6 +40,8 @@ const url = (protocol: RegExp, example: string) =>
       "expected a host name without quotation marks or symbols",
     );
 
+const flag = z.stringbool({ error: "expected true or false" });
+
 const serverKey = z
   .string()
   .regex(/^[!-~]{12,200}$/, "expected 12 to 200 letters, digits or symbols without spaces")
@@ -67,7 +69,8 @@ const settings = {
   TURN_SECRET: z.string().min(1).optional(),
   LAB_TTL_HOURS: number(0.01, 24 * 90).default(24 * 14),
   CREATE_KEY: serverKey,
-  OPEN_TRY: z.stringbool({ error: "expected true or false" }).optional(),
+  OPEN_CREATE: flag.default(false),
+  OPEN_TRY: flag.optional(),
   METRICS_KEY: serverKey,
   LABS_PER_HOUR: number(1, 100_000).int().default(120),
   LOG_LEVEL: z.enum(["silent", "error", "warn", "info", "debug"]).default("warn"),
@@ -95,8 +98,10 @@ export type Config = {
   readonly warnings: readonly string[];
   readonly labTtlMs: number;
   readonly labsPerHour: number;
+  /** Null if the server uses the key in its store. */
   readonly createKey: string | null;
-  /** Null if unset, which means off except behind `--tunnel`. */
+  readonly openCreate: boolean;
+  /** Null if unset, which means on unless `CREATE_KEY` is set. */
   readonly openTry: boolean | null;
   readonly metricsKey: string | null;
   readonly logLevel: Settings["LOG_LEVEL"];
@@ -120,6 +125,8 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): R
   const values = parsed.data;
   if (values.TURN_URL.length > 0 !== (values.TURN_SECRET !== undefined))
     return err("TURN_URL and TURN_SECRET must be set together.");
+  if (values.OPEN_CREATE && values.CREATE_KEY !== undefined)
+    return err("OPEN_CREATE lets anyone create labs, so it cannot be combined with CREATE_KEY.");
   const ice = validateIceServers("ICE_SERVERS", values.ICE_SERVERS);
   // Placeholder credentials for validation. Each seat gets real ones later.
   const credentials = { username: "seat", credential: "secret" };
@@ -159,6 +166,7 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): R
     labTtlMs: values.LAB_TTL_HOURS * 3_600_000,
     labsPerHour: values.LABS_PER_HOUR,
     createKey: values.CREATE_KEY ?? null,
+    openCreate: values.OPEN_CREATE,
     openTry: values.OPEN_TRY ?? null,
     metricsKey: values.METRICS_KEY ?? null,
     logLevel: values.LOG_LEVEL,

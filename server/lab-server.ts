@@ -13,6 +13,7 @@ import { serveRoomCheck } from "./gateway/room-check";
 import { countConnections, createSocketServer, endConnections } from "./gateway/socket-server";
 import { createHostPolicy } from "./host-policy";
 import { labRoutes } from "./http/api";
+import { createKeyRoute } from "./http/create-access";
 import { createRequestDispatcher, type PageHandler } from "./http/dispatcher";
 import { createStoreProbe, healthRoutes } from "./http/health";
 import { oneFileRoute } from "./http/one-file";
@@ -24,12 +25,15 @@ import { type Labs, type LabsOptions, openLabs } from "./lab/labs";
 import { createMetrics, type Metrics } from "./metrics";
 import type { Peers } from "./peers/peers";
 import { createRateLimits } from "./rate-limits";
+import { newSecret } from "./secrets";
 import type { LabStore } from "./store/lab-store";
 import { iceServersOf } from "./stun";
 import { createVisitorBudgets } from "./visitor-budget";
 
 export type LabServer = {
   readonly port: number;
+  /** `CREATE_KEY`, or else the key in the store. */
+  readonly createKey: string;
   readonly labs: Labs;
   readonly metrics: Metrics;
   /** Installs the page handler. Until then, pages and `/readyz` respond 503. */
@@ -86,6 +90,7 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
   const tunnelConnections = tunnelHost ? countConnections(io, tunnelHost) : null;
   // Bind first, so that a second server started by mistake fails before it touches the labs.
   const port = await listen(http, config);
+  const createKey = config.createKey ?? (await store.createKey(newSecret()));
   const member = await options.join?.({
     config,
     port,
@@ -138,6 +143,7 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
     createRouter(config, [
       ...labRoutes({
         config,
+        createKey,
         labs,
         store,
         rateLimits,
@@ -148,6 +154,7 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
         lessonNamed: options.lessonNamed ?? lessonNamed,
       }),
       ...healthRoutes({ version, config, hosts, metrics, store, rateLimits, notReady }),
+      createKeyRoute({ config, createKey, rateLimits }),
       oneFileRoute,
       previewImageRoute,
     ]),
@@ -156,6 +163,7 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
   hasStarted = true;
   return {
     port,
+    createKey,
     labs,
     metrics,
     setPages: dispatcher.setPages,

@@ -1,6 +1,7 @@
+import { lookup } from "node:dns/promises";
 import { once } from "node:events";
 import { connect } from "node:net";
-import { httpOrigin } from "./addresses";
+import { httpOrigin, isLoopbackHost } from "./addresses";
 import type { Config } from "./config";
 
 /** A browser tries both for `localhost`, and a different program can listen on each. */
@@ -16,6 +17,16 @@ const servedLoopbacks = new Map([
 ]);
 
 type Endpoint = Pick<Config, "host" | "port">;
+
+/**
+ * Replaces a `HOST` that is only another name for loopback, as a computer's own name often is, with its address. Other
+ * devices cannot reach it. A name that does not resolve is reported when the server listens.
+ */
+export async function resolveLoopbackName(config: Config): Promise<Config> {
+  if (isLoopbackHost(config.host)) return config;
+  const found = await lookup(config.host).catch(() => null);
+  return found !== null && isLoopbackHost(found.address) ? { ...config, host: found.address } : config;
+}
 
 /**
  * Call before listening. macOS and Windows let a server bind all interfaces while another holds the port on one of

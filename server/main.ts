@@ -30,6 +30,8 @@ async function run(args: readonly string[]): Promise<void> {
     case "backup":
     case "restore":
       return (await import("./store/backup")).copyLabs(command, parsed.value.file);
+    case "key":
+      return (await import("./key-link")).showKeyLink();
     case "healthy":
       if (await isReady()) return;
       process.stderr.write("No Faultline server is ready on this port.\n");

@@ -5,7 +5,7 @@ import { type Config, readConfig } from "./config";
 import { limitHeapGrowth } from "./heap";
 import { startPages } from "./http/pages";
 import { type LabServerOptions, startLabServer } from "./lab-server";
-import { checkPortIsFree, localOrigin } from "./local-address";
+import { checkPortIsFree, localOrigin, resolveLoopbackName } from "./local-address";
 import { explainStartError } from "./start-error";
 import { createSqliteStore } from "./store/sqlite-store";
 import { startStun, stunHost } from "./stun";
@@ -39,7 +39,7 @@ async function start(given: Config, { dev, version, hasTunnel }: ServeOptions): 
     return close();
   });
   const tunnel = hasTunnel ? await openTunnel(given, stopping.signal) : null;
-  const config = tunnel?.config ?? given;
+  const config = tunnel?.config ?? (await resolveLoopbackName(given));
   const log = createLog(config.logLevel);
   // Loading Next blocks the thread, so it has to finish before seats reconnect and failure detectors start.
   const pages = await startPages(config, { dev, version });
@@ -70,7 +70,8 @@ async function start(given: Config, { dev, version, hasTunnel }: ServeOptions): 
   const local = await localOrigin({ host: config.host, port: server.port });
   server.setPages(pages);
   tunnel?.watch();
-  return showBanner(config, server.port, local, tunnel);
+  showBanner(config, server, local, tunnel);
+  return local;
 }
 
 function fail(why: string, status: number): never {

@@ -5,7 +5,6 @@ import { createInterface } from "node:readline";
 import { tunnelCapacityText, tunnelDomain } from "../lib/protocol/tunnel";
 import type { Config } from "./config";
 import { checkPortIsFree } from "./local-address";
-import { newSecret } from "./secrets";
 import { codeOf } from "./start-error";
 import { waitUntilPublished } from "./tunnel-dns";
 import { print, TunnelStatus } from "./tunnel-status";
@@ -31,11 +30,9 @@ const installCommands: Partial<Record<NodeJS.Platform, string>> = {
   win32: "winget install --id Cloudflare.cloudflared",
 };
 
-/** `local` is the server's origin on this computer. */
 export type Tunnel = {
   readonly config: Config;
-  readonly teachingLink: (local: string) => string;
-  readonly instructions: (local: string) => string;
+  readonly instructions: string;
   /** Starts probing the public address. Call it once the server listens. */
   readonly watch: () => void;
 };
@@ -49,27 +46,17 @@ export async function openTunnel(given: Config, stopping: AbortSignal, dnsPort =
   print("Opening a tunnel with cloudflared …");
   const { publicUrl, status, ended } = await runCloudflared(port, stopping, dnsPort);
   const entrance = { publicUrl, isTunnelDown: status.isDown };
-  const createKey = given.createKey ?? newSecret();
-  const warnings = given.warnings.concat(given.publicUrl ? "PUBLIC_URL is ignored with --tunnel." : []);
-  const openTry = given.openTry ?? true;
-  // Every visitor arrives over loopback, so only a key can identify the teacher. A permanent one is never printed.
-  const teachingLink = (local: string) =>
-    given.createKey === null ? `${local}/#create-key=${createKey}` : local;
-  const howToTeach = (local: string) =>
-    given.createKey === null
-      ? `To teach, open this link, and keep it to yourself:\n  ${teachingLink(local)}`
-      : `To teach, open ${local} and enter your CREATE_KEY when asked.`;
+  const warnings = given.warnings.concat(
+    given.publicUrl ? "PUBLIC_URL is ignored with --tunnel." : [],
+    given.openCreate ? "OPEN_CREATE is ignored with --tunnel." : [],
+  );
+  const access = { openCreate: false, openTry: given.openTry ?? true };
   return {
-    config: { ...given, ...entrance, host, port, trustProxy: 1, createKey, openTry, warnings },
-    teachingLink,
+    config: { ...given, ...entrance, ...access, host, port, trustProxy: 1, warnings },
     watch: () => status.watch(publicUrl, ended),
-    instructions: (
-      local,
-    ) => `  Anyone can open the class's address, and Cloudflare can read the traffic through it.
+    instructions: `  Anyone can open the class's address, and Cloudflare can read the traffic through it.
   ${tunnelCapacityText}
-  Let about 15 phones scan at a time. If the tunnel drops, this terminal says what to do.
-
-  ${howToTeach(local)}\n\n`,
+  Let about 15 phones scan at a time. If the tunnel drops, this terminal says what to do.\n\n`,
   };
 }
 

@@ -1,4 +1,4 @@
-/** What a visitor may ask of the server. A visitor's lab is one that was created without the server's `CREATE_KEY`. */
+/** What a visitor may ask of the server. A visitor's lab is one that was created without the key that a class would have needed. */
 
 import { createRecent } from "../lib/kernel/recent";
 import type { LabCode } from "../lib/protocol/ids";

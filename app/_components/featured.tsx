@@ -2,6 +2,7 @@ import { bundledLessons } from "@/lib/teaching/lesson/bundled/all";
 import { github2018 } from "@/lib/teaching/lesson/outages/github-2018";
 import { StartLesson } from "../_shared/join/start-lesson";
 import { challengeHref, outageHref } from "../_shared/ui/page-links";
+import { KeyNote } from "./key-note";
 
 const lessons = bundledLessons.filter(({ id }) => id === "hands-on" || id === "taster");
 
@@ -12,7 +13,7 @@ const card =
 const link = "py-1 text-base font-medium underline underline-offset-4";
 
 /** The home page's cards: two lessons that start with one click, an outage and a challenge. */
-export function Featured() {
+export function Featured({ needsKey }: { readonly needsKey: boolean }) {
   return (
     <div className="grid gap-x-10 gap-y-3 px-10 pb-6 md:grid-cols-2 md:pt-[4.4em] max-md:flex-1 max-md:bg-sand max-md:px-6">
       <section className={section}>
@@ -26,6 +27,7 @@ export function Featured() {
           <StartLesson lesson={null} className={link}>
             Lab without a lesson
           </StartLesson>
+          {needsKey && <KeyNote />}
         </div>
         <div className={cards}>
           {lessons.map((each) => (

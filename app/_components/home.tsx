@@ -10,7 +10,7 @@ const tryAlone = { href: "/try", title: "Try it alone", line: "Break a cluster o
 const learnAlone = { href: "/learn", title: "Learn it alone", line: "Break a simulated cluster" };
 
 /** The home page, where visitors try a cluster, students join a class and teachers start a lesson. */
-export function Home({ canTry }: { readonly canTry: boolean }) {
+export function Home({ canTry, needsKey }: Readonly<Record<"canTry" | "needsKey", boolean>>) {
   const alone = canTry ? tryAlone : learnAlone;
   return (
     <div className="fitted relative flex min-h-page flex-col overflow-hidden bg-ice text-[clamp(1rem,1.318vw,1.75rem)] lg:text-[clamp(1rem,min(1.318vw,2.35dvh),1.75rem)]">
@@ -43,7 +43,7 @@ export function Home({ canTry }: { readonly canTry: boolean }) {
         </section>
         <RunningLabs className="relative z-10 mx-6 my-4 md:mx-10 md:w-96 lg:absolute lg:top-0 lg:right-0" />
         <PhoneWorld />
-        <Featured />
+        <Featured needsKey={needsKey} />
       </main>
     </div>
   );

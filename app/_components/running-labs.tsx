@@ -1,7 +1,6 @@
 "use client";
 import { useEffect, useState } from "react";
 import { watchStorage } from "@/app/_shared/drafts/watch-storage";
-import { consolePath } from "@/app/_shared/lab/console-link";
 import { formatExpiry } from "@/app/_shared/lab/expiry";
 import {
   forgetIfEnded,
@@ -23,9 +22,9 @@ export function RunningLabs({ className }: { readonly className?: string }) {
     >
       <h2 className="font-strong">Your running labs</h2>
       <ul className="-mx-1 max-h-39 overflow-y-auto px-1">
-        {labs.map(({ code, key, title, expiresAt }) => (
+        {labs.map(({ code, title, expiresAt }) => (
           <li key={code} className="flex items-center gap-2 py-1">
-            <a href={consolePath(code, key)} className="flex min-h-11 min-w-0 flex-1 items-center gap-3">
+            <a href={`/console/${code}`} className="flex min-h-11 min-w-0 flex-1 items-center gap-3">
               <span translate="no" className="font-mono font-strong">
                 {code}
               </span>
@@ -41,7 +40,7 @@ export function RunningLabs({ className }: { readonly className?: string }) {
               text="Forget"
               label={`Forget lab ${code}`}
               question="Forget this lab in this browser?"
-              explain="The lab keeps running, but you will need its console link to control it. On a shared computer, also close the console and clear it from the browser history."
+              explain="The lab keeps running, but you will need its console link to control it. On a shared computer, also close the console."
               confirm="Forget it"
               onConfirm={() => forget(code)}
             />

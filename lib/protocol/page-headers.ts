@@ -4,5 +4,8 @@ export const pageHeaders = {
   origin: "x-faultline-origin",
   publicOrigin: "x-faultline-public-origin",
   version: "x-faultline-version",
-  tryAccess: "x-faultline-try-access",
+  keylessAccess: "x-faultline-keyless-access",
 } as const;
+
+/** What a client may create without the server's key. */
+export type KeylessAccess = "any-lab" | "try-only" | "no-lab";

@@ -24,12 +24,14 @@ export const settingTexts = {
     "The TURN server's shared secret (coturn: use-auth-secret and static-auth-secret). Each seat gets credentials that expire within a day.",
   LAB_TTL_HOURS: "Hours from a lab's creation until its deletion. Default 336 (14 days).",
   CREATE_KEY:
-    "If set, creating a lab requires this key. The page prompts for it; scripts send it as `Authorization: Bearer KEY`. By default, anyone can create labs.",
+    "The key for creating labs, which every computer then needs, even the server's own. The page prompts for it; scripts send it as `Authorization: Bearer KEY`. By default, the server makes a key that only other computers need, and `faultline key` shows it.",
+  OPEN_CREATE:
+    "`true` lets anyone create labs, without a key or the visitors' limits. Ignored with `--tunnel`. Default false.",
   OPEN_TRY:
-    "With CREATE_KEY: `true` still lets anyone use Try it alone. Default false, or true with `--tunnel`.",
+    "Whether visitors, who have no key, can use Try it alone. Default true, but false if CREATE_KEY is set without `--tunnel`.",
   METRICS_KEY: "If set, /metrics requires `Authorization: Bearer KEY`. By default, it is public.",
   LABS_PER_HOUR:
-    "How many labs one IP address can create per hour. Try it alone has a separate allowance of the same size, and holders of CREATE_KEY are exempt. Default 120.",
+    "How many labs one IP address can create per hour. Try it alone has a separate allowance of the same size, and requests with the server's key are exempt. Default 120.",
   LOG_LEVEL: "Log level (JSON lines on stderr): silent, error, warn, info, debug. Default warn.",
 } as const;
 

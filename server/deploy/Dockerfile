@@ -1,5 +1,7 @@
 # docker build -f server/deploy/Dockerfile -t faultline .
-# docker run -d -p 3000:3000 -p 3000:3000/udp -v faultline:/data -e PUBLIC_URL=http://ADDRESS:3000 faultline
+# docker run -d --name faultline -p 3000:3000 -p 3000:3000/udp -v faultline:/data -e PUBLIC_URL=http://ADDRESS:3000 faultline
+# docker exec faultline faultline key    # shows the link that lets a teacher's browser start classes
+# Do not run the server with -t: it would print that link to a terminal, which Docker logs.
 FROM node:24-bookworm-slim AS build
 WORKDIR /build
 COPY . .

@@ -6,20 +6,17 @@ import { withoutDeadlines } from "../../lib/teaching/lesson/by-hand";
 import { labUrls } from "../addresses";
 import { apiError, bodyBytesMax } from "../api-error";
 import { formatProblem, type LessonLookup, planLab } from "../catalogue";
-import type { Config } from "../config";
 import type { Lab } from "../lab/lab";
 import type { Labs, NewLab } from "../lab/labs";
 import type { Metrics } from "../metrics";
-import type { Allowance, RateLimits } from "../rate-limits";
+import type { Allowance } from "../rate-limits";
 import type { VisitorBudgets } from "../visitor-budget";
+import { type AccessOptions, checkCreator, keylessAccess } from "./create-access";
 import { readJson, sendError, sendJson } from "./respond";
 import type { Exchange } from "./router";
-import { checkServerKey } from "./server-key";
 
-export type CreationOptions = {
-  readonly config: Config;
+export type CreationOptions = AccessOptions & {
   readonly labs: Labs;
-  readonly rateLimits: RateLimits;
   readonly budgets: VisitorBudgets;
   readonly metrics: Metrics;
   readonly lessonNamed: LessonLookup;
@@ -44,25 +41,25 @@ const newLabSchema = z.strictObject({
 export async function createLab(options: CreationOptions, exchange: Exchange): Promise<void> {
   const { config, rateLimits } = options;
   const { request, response } = exchange;
-  const refusal = await checkServerKey(config.createKey, exchange, rateLimits);
-  if (refusal !== null && !config.openTry) return sendError(response, refusal);
+  const creator = await checkCreator(options, exchange);
+  if (!creator.ok && keylessAccess(config, request) === "no-lab") return sendError(response, creator.error);
   const body = await readJson(request, bodyBytesMax + limits.lessonBytes);
   if (!body.ok) return sendError(response, body.error);
   const tooLarge = tooLargeFor(body.value);
   if (tooLarge !== null) return sendError(response, tooLarge);
   const parsed = newLabSchema.safeParse(body.value);
   const kind = parsed.data?.kind;
-  if (refusal !== null && kind !== "try") return sendError(response, refusal);
+  if (!creator.ok && kind !== "try") return sendError(response, creator.error);
   if (!parsed.success)
     return sendError(response, apiError("BAD_REQUEST", formatProblem(problemOf(parsed.error))));
   const plan = planLab(parsed.data, options.lessonNamed);
   if (!plan.ok) return sendError(response, apiError("BAD_REQUEST", plan.error));
   const title = parsed.data.title || (plan.value.lesson?.name ?? parsed.data.scenario ?? "");
   const { ttlMinutes, latencyMs } = parsed.data;
-  const isVisitor = refusal !== null;
+  const isVisitor = !creator.ok;
   const noRoom = isVisitor && options.budgets.checkRoom(exchange.visitor.address);
   if (noRoom) return sendError(response, noRoom);
-  const hasKey = config.createKey !== null && !isVisitor;
+  const hasKey = creator.ok && creator.value.hasKey;
   const allowance = kind === "try" ? rateLimits.tryLabs : rateLimits.newLabs;
   await sendNewLab(
     options,
@@ -96,22 +93,21 @@ const againSchema = newLabSchema
   .extend({ createKey: z.string().optional() });
 
 /**
- * Creates a lab with the lesson that `lab` has stored. The lab's key does not replace `CREATE_KEY`: otherwise one
+ * Creates a lab with the lesson that `lab` has stored. The lab's key does not replace the server's: otherwise one
  * console link would create labs for ever.
  */
 export async function teachAgain(options: CreationOptions, lab: Lab, exchange: Exchange): Promise<void> {
-  const { config, rateLimits } = options;
   const { request, response } = exchange;
   const body = await readJson(request);
   if (!body.ok) return sendError(response, body.error);
   const parsed = againSchema.safeParse(body.value);
   if (!parsed.success)
     return sendError(response, apiError("BAD_REQUEST", formatProblem(problemOf(parsed.error))));
-  const refusal = await checkServerKey(config.createKey, exchange, rateLimits, parsed.data.createKey || null);
-  if (refusal !== null) return sendError(response, refusal);
+  const creator = await checkCreator(options, exchange, parsed.data.createKey || null);
+  if (!creator.ok) return sendError(response, creator.error);
   const { title, cluster, sites, class: taught } = lab.state();
   if (taught === null) return sendError(response, apiError("BAD_REQUEST", "This lab has no lesson."));
-  const allowance = config.createKey === null ? rateLimits.newLabs : null;
+  const allowance = creator.value.hasKey ? null : options.rateLimits.newLabs;
   const { deadlines, ttlMinutes } = parsed.data;
   const lesson = deadlines ? taught.lesson : withoutDeadlines(taught.lesson);
   await sendNewLab(options, exchange, { title, cluster, sites, lesson, ttlMinutes }, allowance);

@@ -6,6 +6,7 @@ import { originOf } from "../addresses";
 import { apiError } from "../api-error";
 import type { Config } from "../config";
 import { pageDataPath, root } from "../place";
+import { keylessAccess } from "./create-access";
 import type { PageHandler } from "./dispatcher";
 import { sendError } from "./respond";
 import { createFairQueue, queueFullError } from "./router";
@@ -40,7 +41,7 @@ export async function startPages(
       [pageHeaders.origin]: originOf(config, visitor(request)),
       [pageHeaders.publicOrigin]: config.publicUrl?.origin ?? "",
       [pageHeaders.version]: version,
-      [pageHeaders.tryAccess]: config.createKey === null || config.openTry ? "open" : "needs-key",
+      [pageHeaders.keylessAccess]: keylessAccess(config, request),
     });
     return handle(request, response);
   };

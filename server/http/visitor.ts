@@ -16,6 +16,10 @@ export function trustForwarded(headers: IncomingHttpHeaders): void {
   forwarded.add(headers);
 }
 
+export function isForwardedByPeer(headers: IncomingHttpHeaders): boolean {
+  return forwarded.has(headers);
+}
+
 /** `x-forwarded-*` can be forged, so only `trustProxy` hops are trusted. */
 export function visitorOf(
   config: Pick<Config, "trustProxy">,

@@ -9,6 +9,7 @@ import { ownOrigin } from "../addresses";
 import { apiError } from "../api-error";
 import type { Config } from "../config";
 import { sendError } from "../http/respond";
+import { isFromThisComputer, thisComputerHeader } from "../http/this-computer";
 import { trustForwarded, type Visitor, visitorOf } from "../http/visitor";
 import type { Labs } from "../lab/labs";
 import type { Metrics } from "../metrics";
@@ -110,6 +111,7 @@ export async function openPeers(redisUrl: string): Promise<Peers> {
           },
           peerSecret,
           visitorOf: ({ headers, socket }) => visitorOf(config, headers, socket.remoteAddress),
+          isFromThisComputer: (request) => isFromThisComputer(config, request),
           onForwarded: (kind) => metrics.count("faultline_forwarded_total", { kind }),
         });
       },
@@ -138,6 +140,7 @@ type ForwardingOptions = {
   /** A request with this secret comes from a peer server, so its forwarding headers are trusted. */
   readonly peerSecret: string;
   readonly visitorOf: (request: IncomingMessage) => Visitor;
+  readonly isFromThisComputer: (request: IncomingMessage) => boolean;
   readonly onForwarded: (kind: "request" | "socket") => void;
 };
 
@@ -182,6 +185,7 @@ function forwardToOwners(http: Server, options: ForwardingOptions): void {
     const { origin, hash } = new URL(url);
     const headers = {
       [peerSecretHeader]: hash.slice(1),
+      [thisComputerHeader]: String(options.isFromThisComputer(request)),
       "x-forwarded-for": address,
       "x-forwarded-proto": isSecure ? "https" : "http",
     };

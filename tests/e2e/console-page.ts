@@ -1,4 +1,12 @@
 import { expect, type Page } from "@playwright/test";
+import { must } from "../../lib/kernel/assert";
+
+/** The code and key of the lab that this console or rehearsal created. */
+export async function labInTab(page: Page): Promise<{ code: string; key: string }> {
+  const code = must(/(?:console\/|lab=)(\w+)/.exec(page.url())?.[1], "a lab code");
+  const key = await page.evaluate((name) => sessionStorage.getItem(name), `faultline:key:${code}`);
+  return { code, key: must(key, "the lab's key") };
+}
 
 /** Opens a section of the console's Details. */
 export async function openSection(console: Page, title: string): Promise<void> {

@@ -1,6 +1,7 @@
 import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { axeViolations } from "../a11y/axe-violations";
+import { labInTab } from "./console-page";
 import { test } from "./fixtures";
 import { command, createLab, type LabServer, startLabServer } from "./lab-server";
 import { nextButton, openSeat, pressNext, pressNextUntil, showCheckAnswer, showTakeaway } from "./tabs";
@@ -27,9 +28,7 @@ async function openPractice(page: Page, server: Pick<LabServer, "origin">, query
 
 /** Jumps to an act's experiment, as the console could. */
 async function startAct(page: Page, server: LabServer, id: string): Promise<void> {
-  const href = await page.getByRole("link", { name: "Open the console" }).getAttribute("href");
-  const key = must(href?.split("#key=")[1], "the console's key");
-  await command(server, { code: codeOf(page), key }, { do: "act", id, step: "break" });
+  await command(server, await labInTab(page), { do: "act", id, step: "break" });
 }
 
 /** Waits for an instruction about Wi-Fi, and flips the switches that it names. */

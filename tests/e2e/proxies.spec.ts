@@ -40,7 +40,7 @@ test.beforeEach(async () => {
 });
 
 // As in the example configurations, the server listens on an address that only the proxy uses.
-const proxiedEnv = { HOST: "127.0.0.5", TRUST_PROXY: "1" };
+const proxiedEnv = { HOST: "127.0.0.5", TRUST_PROXY: "1", OPEN_CREATE: "true" };
 const examples = [
   { name: "nginx", isHere: hasNginx, start: (at: Record<string, string>) => startNginx("nginx.conf", at) },
   { name: "Caddy", isHere: hasCaddy, start: startCaddy },
@@ -61,7 +61,7 @@ test("with several servers, tabs use the STUN responder of the lab's owner, not 
 }) => {
   test.skip(!hasRedis || !hasNginx, "redis-server or nginx is not installed");
   const redis = await startRedis();
-  const env = { REDIS_URL: `redis://127.0.0.1:${redis.port}`, TRUST_PROXY: "1" };
+  const env = { REDIS_URL: `redis://127.0.0.1:${redis.port}`, TRUST_PROXY: "1", OPEN_CREATE: "true" };
   const servers = await Promise.all(
     ["127.0.0.2", "127.0.0.3"].map((HOST) => startLabServer({ ...env, HOST })),
   );

@@ -11,7 +11,12 @@ let balancer: Awaited<ReturnType<typeof startNginx>>;
 test.skip(!hasRedis || !hasNginx, "redis-server or nginx is not installed");
 test.beforeAll(async () => {
   redis = await startRedis();
-  const env = { REDIS_URL: `redis://127.0.0.1:${redis.port}`, HOST: "127.0.0.1", TRUST_PROXY: "1" };
+  const env = {
+    REDIS_URL: `redis://127.0.0.1:${redis.port}`,
+    HOST: "127.0.0.1",
+    TRUST_PROXY: "1",
+    OPEN_CREATE: "true",
+  };
   servers = await Promise.all([startLabServer(env), startLabServer(env)]);
   const [one, other] = servers.map(({ port }) => `127.0.0.1:${port}`) as [string, string];
   balancer = await startNginx("nginx-many.conf", { "10.0.0.5:3000": one, "10.0.0.6:3000": other });

@@ -24,7 +24,7 @@ test("with site data blocked, console, projector, seat and lesson editor work, a
   const rehearse = teacher.getByRole("link", { name: "Rehearse" });
   await expect(rehearse).toBeVisible();
   await expect(teacher.evaluate(() => sessionStorage.length)).rejects.toThrow("Access is denied");
-  await expect(teacher.getByText("full link")).toBeVisible();
+  await expect(teacher.getByText("cannot store the lab’s key")).toBeVisible();
   await teacher.reload();
   await expect(rehearse).toBeVisible();
 

@@ -144,7 +144,11 @@ test("the home page lists this browser's running labs and can forget them", asyn
   expect(await later.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain(kept.key);
 });
 
-test("the console link works when pasted into the address bar or the key page", async ({ page, server }) => {
+test("the console link works when pasted into the address bar or the key page", async ({
+  page,
+  browser,
+  server,
+}) => {
   const lab = await createLab(server, {});
   await page.goto(`${server.origin}/console/${lab.code}`);
   const field = page.getByLabel("Console link");
@@ -157,7 +161,7 @@ test("the console link works when pasted into the address bar or the key page", 
   await page.evaluate((url) => location.assign(url), lab.consoleUrl);
   await expect(page.getByText(lab.code, { exact: true }).first()).toHaveAttribute("translate", "no");
 
-  const other = await page.context().newPage();
+  const other = await (await browser.newContext()).newPage();
   await other.goto(`${server.origin}/console/${lab.code}`);
   await other.getByLabel("Console link").fill(` (${lab.consoleUrl}). `);
   await button(other, "Open the console").click();

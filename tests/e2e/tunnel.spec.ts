@@ -8,6 +8,7 @@ import { cloudflaredLog, writeFakeCloudflared } from "../support/fake-cloudflare
 import { headlessShell } from "../support/find-chromium";
 import { freePort } from "../support/free-port";
 import { hasProgram } from "../support/programs";
+import { labInTab } from "./console-page";
 import { command, type LabServer, startLabServer } from "./lab-server";
 import { openSeat, primaryOf, putUntilOk, type Tab, until, waitForMesh } from "./tabs";
 
@@ -66,8 +67,6 @@ async function isolatedPhone(browser: Browser) {
   return phone;
 }
 
-const keyLink = (server: LabServer) => /\S+#create-key=\S+/.exec(server.stdout())?.[0] ?? "";
-
 async function scan(page: Page): Promise<string> {
   const label = await page
     .getByRole("img", { name: /^QR code of/ })
@@ -102,21 +101,8 @@ test("isolated phones join from the projector and fail over through a tunnel", a
   page,
   tunnel: { server, publicUrl },
 }) => {
-  const start = page.getByRole("button", { name: /Failover, hands on/ });
-  await page.goto(server.origin);
-  await start.click();
-  await expect(page.getByLabel("Server key")).toBeFocused();
-  await page.keyboard.press("Escape");
-  await start.click();
-  await expect(page.getByRole("dialog").getByRole("button", { name: "Start" })).toBeInViewport();
-  await page.goto("about:blank");
-  await page.goto(keyLink(server));
-  await expect(page).toHaveURL(`${server.origin}/`);
-  await start.click();
-  await page.waitForURL(/console/, { waitUntil: "commit" });
-  const [, code = "", key = ""] = /console\/(\w+)#key=(.+)/.exec(page.url()) ?? [];
-  const lab = { code, key };
-  await page.goto(`${server.origin}/screen/${code}`);
+  const lab = await startLesson(page, server);
+  await page.goto(`${server.origin}/screen/${lab.code}`);
   await expect.poll(() => scan(page)).toBe(`${publicUrl}/lab/${lab.code}`);
   const tabs: Tab[] = [];
   for (let n = 0; n < 3; n += 1) tabs.push(await openSeat(await isolatedPhone(browser), await scan(page)));
@@ -133,8 +119,6 @@ test("isolated phones join from the projector and fail over through a tunnel", a
 test("the pages withdraw the address of a tunnel that has closed", async ({ page, tunnel }) => {
   await page.goto(tunnel.server.origin);
   await page.getByRole("button", { name: /Failover, hands on/ }).click();
-  await page.getByLabel("Server key").fill(keyLink(tunnel.server));
-  await page.keyboard.press("Enter");
   const views = [page, page.frameLocator("iframe[title=Projector]")];
   for (const view of views) await expect(view.locator("main")).toContainText("tunnel.example");
 
@@ -149,11 +133,10 @@ test("the pages withdraw the address of a tunnel that has closed", async ({ page
 });
 
 async function startLesson(page: Page, server: LabServer) {
-  await page.goto(keyLink(server));
+  await page.goto(server.origin);
   await page.getByRole("button", { name: /Failover, hands on/ }).click();
-  await page.waitForURL(/console/, { waitUntil: "commit" });
-  const [, code = "", key = ""] = /console\/(\w+)#key=(.+)/.exec(page.url()) ?? [];
-  return { code, key };
+  await page.waitForURL(/console/);
+  return labInTab(page);
 }
 
 test("a silent drop in an act is noticed, and not blamed on the phones", async ({
@@ -202,21 +185,15 @@ test("the console warns before the class fills the tunnel", async ({
   await expect(warning).toBeHidden({ timeout: 30_000 });
 });
 
-test("a link that was pasted as the key also serves the next lab", async ({ page, tunnel }) => {
-  const start = page.getByRole("button", { name: /Failover, hands on/ });
-  await page.goto(tunnel.server.origin);
-  await start.click();
-  await page.getByLabel("Server key").fill(keyLink(tunnel.server));
-  await page.keyboard.press("Enter");
-  await expect(page).toHaveURL(/console/);
-  await page.goto(tunnel.server.origin);
-  await start.click();
-  await expect(page).toHaveURL(/console/);
-});
-
-test("a visitor can try it alone through a tunnel, without the key", async ({ browser, tunnel }) => {
+test("a visitor can try it alone through a tunnel, but needs the key for a class", async ({
+  browser,
+  tunnel,
+}) => {
   const page = await (await isolatedPhone(browser)).newPage();
   await page.goto(tunnel.publicUrl);
+  await page.getByRole("button", { name: /Failover, hands on/ }).click();
+  await expect(page.getByLabel("Server key")).toBeFocused();
+  await page.keyboard.press("Escape");
   await page.getByRole("link", { name: "Try it alone" }).click();
   await expect(page.getByRole("button", { name: "Close Tokyo" })).toBeEnabled();
 });

@@ -11,7 +11,7 @@ export const homeStates: readonly PageState[] = [
     draw: () => (
       <>
         <SiteNav path="" />
-        <Home canTry />
+        <Home canTry needsKey={false} />
       </>
     ),
   },

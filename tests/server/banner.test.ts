@@ -1,17 +1,21 @@
+import { lookup } from "node:dns/promises";
 import { networkInterfaces } from "node:os";
 import { resolve } from "node:path";
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { lanAddresses } from "../../server/adapters";
 import { bannerText, showBanner } from "../../server/banner";
 import { readConfig } from "../../server/config";
+import { resolveLoopbackName } from "../../server/local-address";
 
 vi.mock("node:os");
+vi.mock("node:dns/promises");
 afterEach(() => {
   vi.useRealTimers();
   vi.restoreAllMocks();
 });
 
 const local = "http://localhost:3000";
+const server = { port: 3000, createKey: "the-key-in-the-store" };
 const adapter = (address: string, mac = "3c:22:fb:00:00:01") => [
   { address, mac, family: "IPv4", internal: false, netmask: "255.255.255.0", cidr: null } as const,
 ];
@@ -46,7 +50,7 @@ test("the terminal prints one new QR code when the address changes", () => {
   vi.useFakeTimers();
   const write = vi.spyOn(process.stdout, "write").mockReturnValue(true);
   vi.mocked(networkInterfaces).mockReturnValue({ en0: adapter("10.4.0.9") });
-  expect(showBanner(config.value, 3000, local)).toBe(local);
+  showBanner(config.value, server, local);
   vi.mocked(networkInterfaces).mockReturnValue({ en0: adapter("10.5.0.2") });
   vi.advanceTimersByTime(60_000);
   expect(write).toHaveBeenCalledTimes(2);
@@ -70,4 +74,43 @@ test.each([
 ])("with %j the banner says %s", (env, line) => {
   const config = readConfig({ HOST: "127.0.0.1", ...env });
   expect(config.ok && bannerText(config.value, 3000, local)).toContain(line);
+});
+
+test.each([
+  ["127.0.0.1", "other devices cannot join"],
+  ["127.0.1.1", "other devices cannot join"],
+  ["::1", "other devices cannot join"],
+  ["10.0.0.5", "This QR code opens http://podium:3000"],
+])("if the name in HOST resolves to %s, the banner says: %s", async (address, line) => {
+  vi.mocked(lookup).mockResolvedValue({ address, family: address.includes(":") ? 6 : 4 });
+  const config = readConfig({ HOST: "podium" });
+  expect(config.ok && bannerText(await resolveLoopbackName(config.value), 3000, local)).toContain(line);
+});
+
+function printedTo(output: "terminal" | "log", env: Record<string, string> = {}): string {
+  const config = readConfig({ HOST: "10.0.0.5", ...env });
+  if (!config.ok) throw new Error(config.error);
+  const { isTTY } = process.stdout;
+  process.stdout.isTTY = output === "terminal";
+  onTestFinished(() => void Object.assign(process.stdout, { isTTY }));
+  const write = vi.spyOn(process.stdout, "write").mockReturnValue(true);
+  showBanner(config.value, { ...server, createKey: config.value.createKey ?? server.createKey }, local);
+  return write.mock.calls.join("");
+}
+
+test("a terminal gets the key's link, at the address for other computers", () => {
+  expect(printedTo("terminal")).toContain("http://10.0.0.5:3000/#create-key=the-key-in-the-store");
+});
+
+test.each([
+  [{}, `key --data-dir "${resolve(".data")}" --public-url http://10.0.0.5:3000`],
+  [{ REDIS_URL: "redis://:secret@10.0.0.2" }, "key --redis-url <as before>"],
+])("with %j a log gets a command instead, and no secret", (env, command) => {
+  const printed = printedTo("log", env);
+  expect(printed).toContain(command);
+  expect(printed).not.toMatch(/the-key-in-the-store|secret/);
+});
+
+test("CREATE_KEY is not printed even to a terminal", () => {
+  expect(printedTo("terminal", { CREATE_KEY: "a-key-for-this-test" })).not.toContain("a-key-for-this-test");
 });

@@ -2,11 +2,14 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, onTestFinished, test } from "vitest";
 import { commandWith } from "@/server/cli-args";
 import { parseCommandLine } from "../../server/cli-args";
 import { packageVersion, root } from "../../server/place";
 import { hasOwnSqlite } from "../support/nodes";
+import { post } from "./harness";
+import { startProcess } from "./process";
+import { hasRedis, startRedis } from "./redis";
 
 const folder = mkdtempSync(join(tmpdir(), "faultline-cli-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -61,4 +64,37 @@ test("a suggested command keeps the other flags, but not their secrets", () => {
   expect(commandWith("PORT", 3001, args).split(" -- ")[1]).toBe(
     '--tunnel --port 3001 --data-dir "C:\\A B" --create-key <as before>',
   );
+});
+
+/** The status of creating a class through a proxy, with the key in `link`. */
+async function createWith(origin: string, link: string): Promise<number> {
+  const key = new URLSearchParams(new URL(link).hash.slice(1)).get("create-key");
+  const headers = { "x-forwarded-for": "198.51.100.7", authorization: `Bearer ${key}` };
+  return (await post(`${origin}/api/labs`, {}, headers)).status;
+}
+
+test("key shows a running server's link, which outlasts a restart", async () => {
+  const env = { DATA_DIR: join(folder, "keyed"), PUBLIC_URL: "https://lab.school.example" };
+  expect(faultline(["key"], env)).toMatchObject({ status: 1, stderr: expect.stringContaining("no key") });
+  const first = await startProcess(env);
+  onTestFinished(first.kill);
+  const { stdout: link } = faultline(["key"], env);
+  expect(link).toMatch(/^https:\/\/lab.school.example\/#create-key=[\w-]{32}\n$/);
+  await first.kill();
+  const second = await startProcess(env);
+  onTestFinished(second.kill);
+  expect(await createWith(second.origin, link)).toBe(201);
+  expect(faultline(["key"], { ...env, CREATE_KEY: "a-key-for-this-test" })).toMatchObject({
+    status: 1,
+    stdout: "",
+  });
+});
+
+test.skipIf(!hasRedis)("key shows the link of servers on Redis", async () => {
+  const redis = await startRedis();
+  onTestFinished(() => redis.remove());
+  const env = { DATA_DIR: folder, REDIS_URL: `redis://127.0.0.1:${redis.port}` };
+  const server = await startProcess(env);
+  onTestFinished(server.kill);
+  expect(await createWith(server.origin, faultline(["key"], env).stdout)).toBe(201);
 });

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from "vitest";
 import { freePort } from "../support/free-port";
 import { join } from "./fake-seat";
-import { createLab, startServer, until } from "./harness";
+import { post, startServer, until } from "./harness";
 import { hasNginx, startNginx } from "./proxies";
 
 test.skipIf(!hasNginx)(
@@ -9,7 +9,9 @@ test.skipIf(!hasNginx)(
   async () => {
     const server = await startServer({ config: { trustProxy: 1 } });
     const proxy = await startNginx("nginx.conf", { "127.0.0.1:3000": `127.0.0.1:${server.port}` });
-    const lab = await createLab(proxy);
+    const url = `${proxy.origin}/api/labs`;
+    expect((await post(url, {})).status).toBe(401);
+    const { body: lab } = await post(url, {}, { authorization: `Bearer ${server.createKey}` });
     expect(lab.consoleUrl).toContain(`${proxy.origin}/console/`);
     const seat = await join(proxy, lab.code);
     seat.keepBeating();

@@ -39,6 +39,7 @@ async function startServer(port?: number): Promise<Server> {
     PORT: String(port ?? (await freePort())),
     REDIS_URL: `redis://127.0.0.1:${wire.port}`,
     TRUST_PROXY: "1",
+    OPEN_CREATE: "true",
   };
   return { ...(await startProcess({ DATA_DIR: folder, ...env })), wire };
 }

@@ -22,7 +22,7 @@ async function ask(upgrade: string, requests: readonly (readonly [line: string, 
   const answers = () => received.match(/HTTP\/1\.1 \d+/g) ?? [];
   for (const [i, [line, body = ""]] of requests.entries()) {
     socket.write(
-      `${line} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade, HTTP2-Settings\r\nUpgrade: ${upgrade}\r\n` +
+      `${line} HTTP/1.1\r\nHost: localhost:${server.port}\r\nConnection: Upgrade, HTTP2-Settings\r\nUpgrade: ${upgrade}\r\n` +
         `HTTP2-Settings: AAMAAABkAAQCAAAAAAIAAAAA\r\nContent-Length: ${body.length}\r\n\r\n${body}`,
     );
     await until(`${line} is answered`, () => answers().length > i);

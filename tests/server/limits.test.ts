@@ -104,8 +104,8 @@ test("a flooding seat is disconnected and blocked without affecting others", asy
 });
 
 test("behind a trusted proxy, rate limits and URLs use the forwarded headers", async () => {
-  const plain = await start();
-  const proxied = await start({ trustProxy: 1 });
+  const plain = await start({ openCreate: true });
+  const proxied = await start({ trustProxy: 1, openCreate: true });
   const via = (address: string) => ({
     "X-Forwarded-For": `6.6.6.6, ${address}`,
     "X-Forwarded-Proto": "https",

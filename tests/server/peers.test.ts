@@ -44,6 +44,23 @@ describe.skipIf(!hasRedis)(`two servers${whyNoRedis}`, () => {
     await redis?.remove();
   });
 
+  test("they share a key, which a request needs only if it first came through a proxy", async () => {
+    expect(one.createKey).toBe(other.createKey);
+    const { code, key } = await createLab(one, { lesson: "taster" });
+    const headers = { authorization: `Bearer ${key}` };
+    await fetch(`${one.origin}/api/labs/${code}`);
+    const url = `${other.origin}/api/labs/${code}/again`;
+    const proxied = { ...headers, "x-forwarded-for": "198.51.100.7", "x-faultline-this-computer": "true" };
+    expect((await post(url, {}, proxied)).status).toBe(401);
+    const again = await post(url, {}, headers);
+    expect(again.status).toBe(201);
+    for (const each of [{ code, key }, again.body])
+      await fetch(`${one.origin}/api/labs/${each.code}`, {
+        method: "DELETE",
+        headers: { authorization: `Bearer ${each.key}` },
+      });
+  });
+
   test("pages connected to different servers share one lab", async () => {
     expect([one, other].map(({ labs }) => labs.all().length)).toEqual([1, 0]);
     const seats = [await join(one, lab.code), await join(other, lab.code)];

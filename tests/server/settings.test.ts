@@ -34,6 +34,7 @@ const plain: Record<SettingName, string> = {
   TURN_SECRET: "north",
   LAB_TTL_HOURS: "2",
   CREATE_KEY: "made-up-key-12345",
+  OPEN_CREATE: "false",
   OPEN_TRY: "true",
   METRICS_KEY: "made-up-key-67890",
   LABS_PER_HOUR: "5",

@@ -11,7 +11,6 @@ import { startServer } from "./harness";
 
 const { connected, retrying } = cloudflaredLog;
 const created = cloudflaredLog.created("https://four-words.example");
-const local = "http://localhost:3000";
 let folder: string;
 let stopping: AbortController;
 const printed = () => vi.mocked(process.stdout.write).mock.calls.join("");
@@ -49,14 +48,14 @@ test("no tunnel opens to another program's port", async () => {
 
 // Windows cannot run a script as a program.
 describe.skipIf(process.platform === "win32")("with a stand-in", () => {
-  test("the tunnel supplies the settings and a key, and ends quietly with the server", async () => {
+  test("the tunnel supplies the settings, never an open server, and ends quietly with the server", async () => {
     writeFakeCloudflared(folder, [...created, retrying, connected], "stay");
-    const { config, instructions, teachingLink } = await open();
+    const { config, instructions } = await open({ OPEN_CREATE: "true" });
     expect(config).toMatchObject({ host: "127.0.0.1", trustProxy: 1, openTry: true });
     expect(config.publicUrl?.host).toBe("four-words.example");
-    expect(teachingLink(local)).toBe(`${local}/#create-key=${config.createKey}`);
-    expect(instructions(local)).toContain(teachingLink(local));
-    expect(instructions(local)).toContain("80 students");
+    expect(config).toMatchObject({ createKey: null, openCreate: false });
+    expect(config.warnings).toEqual(["OPEN_CREATE is ignored with --tunnel."]);
+    expect(instructions).toContain("80 students");
     const { pid, args } = JSON.parse(readFileSync(join(folder, "started.json"), "utf8"));
     expect(args).toContain(`--url=http://127.0.0.1:${config.port}`);
     stopping.abort();
@@ -64,11 +63,10 @@ describe.skipIf(process.platform === "win32")("with a stand-in", () => {
     expect(printed()).not.toContain("The tunnel");
   });
 
-  test("the host's own key and OPEN_TRY are kept, and the key is not printed", async () => {
+  test("the host's own key and OPEN_TRY are kept", async () => {
     writeFakeCloudflared(folder, [...created, connected], "stay");
-    const { config, instructions } = await open({ CREATE_KEY: "a-key-for-this-test", OPEN_TRY: "false" });
+    const { config } = await open({ CREATE_KEY: "a-key-for-this-test", OPEN_TRY: "false" });
     expect(config).toMatchObject({ createKey: "a-key-for-this-test", openTry: false });
-    expect(instructions(local)).not.toContain(config.createKey);
   });
 
   test("an address without a connection is a failure", async () => {

@@ -66,7 +66,7 @@ test("a visitor gets no bots or traffic, by HTTP or the console, after starting 
 });
 
 test.each([
-  ["the server has no key", {}],
+  ["it was created on the server's own computer", {}],
   ["it was created with the key", { createKey, openTry: true }],
 ])("a /try lab has no budget if %s", async (_, config) => {
   const { server, url, get } = await start(config);

@@ -2,7 +2,7 @@
 import { type ComponentType, useEffect, useEffectEvent, useState } from "react";
 import { normaliseLabCode } from "@/app/_shared/join/join-url";
 import { useCreateLab } from "@/app/_shared/join/start-lesson";
-import { findConsoleKey, keepConsoleKey } from "@/app/_shared/lab/console-key";
+import { findTabKey, keepTabKey } from "@/app/_shared/lab/console-key";
 import { Button, buttonClass } from "@/app/_shared/ui/button";
 import { MessagePage } from "@/app/_shared/ui/message-page";
 import { trimLink } from "@/app/_shared/ui/trim-link";
@@ -41,7 +41,6 @@ export function OwnLab({ noun, requestFor, page }: Props) {
   const { isBusy, create, problem, keyField } = useCreateLab();
 
   function enter(code: string, key: string, request: NewLabRequest | null): void {
-    const isKept = keepConsoleKey(code, key);
     announceInUse(code);
     if (request && "kind" in request) rememberTryLab({ code, key });
     const query = new URLSearchParams(
@@ -49,7 +48,7 @@ export function OwnLab({ noun, requestFor, page }: Props) {
     );
     const againUrl = request === null ? "/lessons" : `${location.pathname}?${query}`;
     query.set("lab", code);
-    history.replaceState(history.state, "", `?${query}${isKept ? "" : location.hash}`);
+    history.replaceState(history.state, "", `?${query}`);
     setLab({ labKey: key, againUrl, client: createLabClient({ code, key }) });
   }
 
@@ -58,15 +57,16 @@ export function OwnLab({ noun, requestFor, page }: Props) {
     const request = requestFor(query);
     const last = request && "kind" in request ? await idleTryLab() : null;
     const code = normaliseLabCode(query.get("lab") ?? last?.code ?? "");
-    const key = findConsoleKey(code)?.key;
+    const key = findTabKey(code);
     // A reload while the tabs were joining may have orphaned a seat, and nothing has happened yet that is worth keeping.
     const isUsable = request === null || isSeated(code);
-    if (code !== "" && key !== undefined && isUsable && !(await isInUse(code))) enter(code, key, request);
+    if (code !== "" && key !== null && isUsable && !(await isInUse(code))) enter(code, key, request);
     else if (request === null) setLab("not-ours");
     else
-      await create(last ? { again: last.code, labKey: last.key } : request, (created) =>
-        enter(created.code, created.key, request),
-      );
+      await create(last ? { again: last.code, labKey: last.key } : request, (created) => {
+        keepTabKey(created.code, created.key);
+        enter(created.code, created.key, request);
+      });
   }
   const onShown = useEffectEvent(() => void open());
   useEffect(() => whenShown(onShown), []);

@@ -2,8 +2,8 @@
 import { type ReactNode, useCallback, useEffect, useState } from "react";
 import type { Lesson } from "@/lib/teaching/lesson/schema";
 import { type CreatedLab, createLab, type NewLabRequest } from "../lab/api";
-import { consolePath } from "../lab/console-link";
-import { findCreateKey, keepCreateKey } from "../lab/create-key";
+import { openWithKey } from "../lab/console-key";
+import { findCreateKey } from "../lab/create-key";
 import { Button } from "../ui/button";
 import { TextField } from "../ui/field";
 import { Modal } from "../ui/modal";
@@ -69,8 +69,8 @@ type CreateLabState = {
   readonly dismiss: () => void;
 };
 
-export function openConsole({ code, key }: CreatedLab): void {
-  location.assign(consolePath(code, key));
+export function openConsole(lab: CreatedLab): void {
+  openWithKey(`/console/${lab.code}`, lab);
 }
 
 export function useCreateLab(): CreateLabState {
@@ -90,34 +90,24 @@ export function useCreateLab(): CreateLabState {
     setNeedsKey(false);
     setProblem(null);
   }, []);
-  useEffect(() => {
-    function onLink(): void {
-      keepCreateKey();
-      dismiss();
-    }
-    keepCreateKey();
-    addEventListener("hashchange", onLink);
-    return () => removeEventListener("hashchange", onLink);
-  }, [dismiss]);
 
   async function create(request: NewLabRequest, open = openConsole): Promise<void> {
     setBusy(true);
-    const created = await createLab(request, findCreateKey(serverKey));
-    if (created.ok) {
-      keepCreateKey(serverKey);
-      return open(created.value);
-    }
+    const key = await findCreateKey(serverKey);
+    const created = await createLab(request, key);
+    if (created.ok) return open(created.value);
     const { code, message } = created.error;
-    // A stored key is wrong once the tunnel has been restarted.
-    if (code === "UNAUTHORIZED" || (code === "FORBIDDEN" && findCreateKey() !== "")) setNeedsKey(true);
-    setProblem(code === "UNAUTHORIZED" ? "Creating a lab on this server requires a key." : message);
+    if (code === "UNAUTHORIZED" || (code === "FORBIDDEN" && key !== "")) setNeedsKey(true);
+    setProblem(
+      code === "UNAUTHORIZED" ? "Creating a lab from this device requires the server key." : message,
+    );
     setBusy(false);
   }
 
   const keyField = needsKey && (
     <TextField
       label="Server key"
-      hint="Ask the server’s administrator. With --tunnel, open the latest link in your terminal."
+      hint="Ask the server’s administrator. If that is you, paste your CREATE_KEY, or the link that “faultline key” shows."
       type="password"
       autoComplete="current-password"
       autoFocus

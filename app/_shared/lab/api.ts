@@ -35,7 +35,11 @@ export function rehearsalOf(source: LessonSource): NewLabRequest {
   return { ...source, deadlines: false, ttlMinutes: 24 * 60 };
 }
 
-/** `serverKey` is needed only if the operator has restricted lab creation. */
+export function checkCreateKey(key: string): Promise<Result<unknown, ApiError>> {
+  return fetchJson("/api/create-key", { headers: { authorization: `Bearer ${key}` } }, z.unknown());
+}
+
+/** `serverKey` is empty if this browser has none. The server's own computer usually needs none. */
 export function createLab(request: NewLabRequest, serverKey: string): Promise<Result<CreatedLab, ApiError>> {
   const createKey = serverKey.trim();
   if (!("again" in request)) return postLab("/api/labs", createKey, request);

@@ -1,24 +1,27 @@
 import { tabMemory } from "@/lib/tab/disk/tab-memory";
-import { keyInLink } from "./console-link";
+import { fragmentWith, keyInLink } from "./console-link";
+import { keyFragment, setKeyFragment } from "./key-fragment";
+import { rememberedKey } from "./remembered-labs";
 
-export type ConsoleKey = {
-  readonly key: string;
-  /** False if the browser blocks storage, in which case only the full link reopens the console. */
-  readonly isKept: boolean;
-};
-
-/**
- * Reads the lab key from the URL fragment, which is never sent to the server. Falls back to tab storage, so that the
- * key survives in-page navigation and reaches a window that this tab opens.
- */
-export function findConsoleKey(code: string): ConsoleKey | null {
-  const linkKey = keyInLink(location.hash);
-  if (linkKey) return { key: linkKey, isKept: keepConsoleKey(code, linkKey) };
-  const storedKey = tabMemory.find(`key:${code}`);
-  return storedKey === null ? null : { key: storedKey, isKept: true };
+/** The lab key from this page's link, or else from tab storage, which also reaches a window that this tab opens. */
+export function findTabKey(code: string): string | null {
+  return keyInLink(keyFragment()) ?? tabMemory.find(`key:${code}`);
 }
 
-/** Returns false if the key will not survive a reload. */
-export function keepConsoleKey(code: string, key: string): boolean {
-  return tabMemory.save(`key:${code}`, key);
+/** A remembered key comes first: the server has accepted it, whereas a link may be cut short. */
+export function findConsoleKey(code: string): string | null {
+  return rememberedKey(code) ?? findTabKey(code);
+}
+
+/** Keeps a key that the server has issued or accepted. If storage is blocked, this page's history entry holds it. */
+export function keepTabKey(code: string, key: string): void {
+  setKeyFragment(tabMemory.save(`key:${code}`, key) ? "" : fragmentWith(key));
+}
+
+/**
+ * Opens a new lab's page in this tab. The browser lists every address that was visited, even one that the page then
+ * replaced, so the key is in the address only if it cannot be stored.
+ */
+export function openWithKey(path: string, { code, key }: Readonly<Record<"code" | "key", string>>): void {
+  location.assign(tabMemory.save(`key:${code}`, key) ? path : path + fragmentWith(key));
 }

@@ -17,4 +17,4 @@ export function parseConsoleLink(
   return { code: pasted.includes("/console/") ? normaliseLabCode(pasted) : code, key };
 }
 
-export const consolePath = (code: string, key: string) => `/console/${code}#key=${encodeURIComponent(key)}`;
+export const fragmentWith = (key: string) => `#key=${encodeURIComponent(key)}`;

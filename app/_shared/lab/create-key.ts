@@ -1,20 +1,25 @@
 import * as z from "zod/mini";
 import { readItem, writeItem } from "../drafts/storage";
+import { checkCreateKey } from "./api";
+import { keyFragment, setKeyFragment } from "./key-fragment";
 
 const item = "faultline:create-key";
 const itemSchema = z.object({ key: z.string() });
 
 const keyIn = (link: string) => /#create-key=([\w-]+)/.exec(link)?.[1];
+const storedKey = () => itemSchema.safeParse(readItem(item)).data?.key;
 
-/** Stores the key from the link that `--tunnel` prints, and takes it out of the address bar, which may be projected. */
-export function keepCreateKey(link = location.hash): void {
-  const key = keyIn(link);
-  if (key !== undefined && writeItem(item, { key }) && link === location.hash)
-    history.replaceState(history.state, "", location.pathname + location.search);
-}
+/** Whether this page was opened with a key that is not stored. */
+export const hasLinkedKey = () => keyIn(keyFragment()) !== undefined;
 
-/** `typed` may be the key, or the whole printed link. */
-export function findCreateKey(typed = ""): string {
-  if (typed !== "") return keyIn(typed) ?? typed;
-  return keyIn(location.hash) ?? itemSchema.safeParse(readItem(item)).data?.key ?? "";
+/**
+ * The key to create a lab with, or the empty string. `typed` may be the key, or the whole link that the server prints.
+ * A link's key is stored once the server has accepted it.
+ */
+export async function findCreateKey(typed = ""): Promise<string> {
+  const linked = keyIn(typed || keyFragment());
+  if (linked === undefined) return typed || (storedKey() ?? "");
+  if (!(await checkCreateKey(linked)).ok) return typed === "" ? (storedKey() ?? linked) : linked;
+  if (writeItem(item, { key: linked }) && hasLinkedKey()) setKeyFragment("");
+  return linked;
 }

@@ -10,8 +10,13 @@ export type RememberedLab = z.infer<typeof labSchema>;
 /** One item per lab, so that two consoles never overwrite each other's. */
 const prefix = "faultline:console:";
 
-export function rememberLab(lab: RememberedLab): void {
-  writeItem(prefix + lab.code, lab);
+/** Returns false if the browser refused. */
+export function rememberLab(lab: RememberedLab): boolean {
+  return writeItem(prefix + lab.code, lab);
+}
+
+export function rememberedKey(code: string): string | null {
+  return labSchema.safeParse(readItem(prefix + code)).data?.key ?? null;
 }
 
 export function forgetLab(code: string): void {

@@ -1,7 +1,6 @@
 "use client";
 import { useEffect, useState } from "react";
-import { type ConsoleKey, findConsoleKey } from "@/app/_shared/lab/console-key";
-import { keyInLink } from "@/app/_shared/lab/console-link";
+import { findConsoleKey } from "@/app/_shared/lab/console-key";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { MessagePage } from "@/app/_shared/ui/message-page";
 import { openOnce } from "@/app/(class)/_shared/lab/open-once";
@@ -17,21 +16,20 @@ const ConsolePage = lazyComponent(
   </MessagePage>,
 );
 
-type Connection = (ConsoleKey & { readonly client: LabClient }) | "no-key";
+type Connection = { readonly client: LabClient; readonly key: string } | "no-key";
 
 const openConsole = openOnce((code): Connection => {
-  const found = findConsoleKey(code);
-  if (found === null) return "no-key";
-  const client = createLabClient({ code, key: found.key });
+  const key = findConsoleKey(code);
+  if (key === null) return "no-key";
+  const client = createLabClient({ code, key });
   installConsoleScript(client);
-  return { client, ...found };
+  return { client, key };
 });
 
 /** Entry point of the teacher's console: looks up the lab key and connects with it. */
 export function ConsoleEntry({ code }: { readonly code: string }) {
   const [connection, setConnection] = useState<Connection | null>(null);
   useEffect(() => setConnection(openConsole(code)), [code]);
-  useReloadOnNewKey(connection === "no-key" ? undefined : connection?.key);
   if (connection === null) {
     return (
       <MessagePage title="Opening the console">
@@ -40,18 +38,5 @@ export function ConsoleEntry({ code }: { readonly code: string }) {
     );
   }
   if (connection === "no-key") return <KeyPage code={code} />;
-  const { client, key, isKept } = connection;
-  return <ConsolePage client={client} code={code} labKey={key} isKeyKept={isKept} />;
-}
-
-/** Pasting the full link over the same path changes only the fragment, and browsers do not load the page again for that. */
-function useReloadOnNewKey(current: string | undefined): void {
-  useEffect(() => {
-    function onHashChange(): void {
-      const key = keyInLink(location.hash);
-      if (key !== null && key !== current) location.reload();
-    }
-    addEventListener("hashchange", onHashChange);
-    return () => removeEventListener("hashchange", onHashChange);
-  }, [current]);
+  return <ConsolePage client={connection.client} code={code} labKey={connection.key} />;
 }

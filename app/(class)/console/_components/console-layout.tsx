@@ -121,7 +121,8 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
       <SeatRequests lab={lab} run={run} />
       {!isKeyKept && (
         <p className="mt-1.5 text-note text-muted">
-          This browser blocks site data. Save this page's full link to open the console again.
+          This browser cannot store the lab’s key. To open the console again later, press the lab’s code, then
+          Copy console link, and save the link.
         </p>
       )}
       <Narrator

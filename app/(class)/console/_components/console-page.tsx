@@ -1,5 +1,6 @@
 "use client";
 import { useEffect, useState } from "react";
+import { keepTabKey } from "@/app/_shared/lab/console-key";
 import { LabEnded, LabUnavailable } from "@/app/_shared/lab/lab-ended";
 import { rememberLab } from "@/app/_shared/lab/remembered-labs";
 import { buttonClass } from "@/app/_shared/ui/button";
@@ -19,12 +20,10 @@ export function ConsolePage({
   client,
   code,
   labKey,
-  isKeyKept,
 }: {
   readonly client: LabClient;
   readonly code: string;
   readonly labKey: string;
-  readonly isKeyKept: boolean;
 }) {
   const view = useStore(client.store);
   const title = view.phase === "open" && view.snapshot.title !== "" ? view.snapshot.title : code;
@@ -32,8 +31,12 @@ export function ConsolePage({
     document.title = `Console, ${title} · Faultline`;
   }, [title]);
   const { title: labTitle = "", expiresAt } = view.phase === "open" ? view.snapshot : {};
+  const [isKeyKept, setKeyKept] = useState(true);
   useEffect(() => {
-    if (expiresAt !== undefined) rememberLab({ code, key: labKey, title: labTitle, expiresAt });
+    // A key is stored only once the server has accepted it, so a wrong link replaces nothing.
+    if (expiresAt === undefined) return;
+    keepTabKey(code, labKey);
+    setKeyKept(rememberLab({ code, key: labKey, title: labTitle, expiresAt }));
   }, [code, labKey, labTitle, expiresAt]);
   switch (view.phase) {
     case "connecting":

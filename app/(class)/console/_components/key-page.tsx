@@ -1,11 +1,12 @@
 "use client";
 import { type FormEvent, useState } from "react";
-import { consolePath, parseConsoleLink } from "@/app/_shared/lab/console-link";
+import { fragmentWith, parseConsoleLink } from "@/app/_shared/lab/console-link";
+import { setKeyFragment } from "@/app/_shared/lab/key-fragment";
 import { Button, buttonClass } from "@/app/_shared/ui/button";
 import { TextField } from "@/app/_shared/ui/field";
 import { MessagePage } from "@/app/_shared/ui/message-page";
 
-/** Asks for the console link when the address has no key, or one that the server has rejected. */
+/** Asks for the console link when this browser has no key, or one that the server has rejected. */
 export function KeyPage({ code, rejectedKey }: { readonly code: string; readonly rejectedKey?: string }) {
   const [pasted, setPasted] = useState("");
   const [problem, setProblem] = useState("");
@@ -16,7 +17,10 @@ export function KeyPage({ code, rejectedKey }: { readonly code: string; readonly
     if (link === null) setProblem("That link has no key. A console link contains #key= followed by the key.");
     else if (link.code === code && link.key === rejectedKey)
       setProblem("That is the same key. Check that you copied the whole link.");
-    else location.assign(consolePath(link.code, link.key));
+    else {
+      setKeyFragment(fragmentWith(link.key), `/console/${link.code}`);
+      location.reload();
+    }
   }
 
   return (
@@ -25,14 +29,13 @@ export function KeyPage({ code, rejectedKey }: { readonly code: string; readonly
     >
       <p>
         {rejectedKey === undefined
-          ? "Paste the console link that you got when you created the lab."
+          ? "Paste the lab’s console link. To get it, open the console where you created the lab, press the lab’s code, then Copy console link."
           : "The link may have been cut short. Paste the whole console link."}
       </p>
-      <p>If you have opened this console in this browser before, it is listed on the home page.</p>
       <form className="grid gap-3" onSubmit={open}>
         <TextField
           label="Console link"
-          mono
+          type="password"
           required
           autoFocus
           autoComplete="off"

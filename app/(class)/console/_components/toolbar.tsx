@@ -1,6 +1,7 @@
 import { Pause, Play } from "lucide-react";
 import type { PropsWithChildren } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
+import { TeacherLink } from "@/app/_shared/lab/teacher-link";
 import { cx } from "@/app/_shared/ui/cx";
 import { Wordmark } from "@/app/_shared/ui/wordmark";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -62,15 +63,15 @@ export function LobbyToolbar({
       >
         Open the projector
       </a>
-      <a
-        href={`/practice?from=${lab.code}#key=${encodeURIComponent(labKey)}`}
-        target="_blank"
-        rel="noreferrer"
+      <TeacherLink
+        href={`/practice?from=${lab.code}`}
+        lab={lab}
+        labKey={labKey}
         title="Teach it to four students in one window"
         className={toolbarButtonClass}
       >
         Rehearse
-      </a>
+      </TeacherLink>
     </div>
   );
 }

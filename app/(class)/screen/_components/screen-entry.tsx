@@ -1,10 +1,11 @@
 "use client";
 import { useEffect, useState } from "react";
 import { joinOrigin, useJoinOrigins } from "@/app/_shared/join/join-origins";
-import { findConsoleKey } from "@/app/_shared/lab/console-key";
+import { findTabKey } from "@/app/_shared/lab/console-key";
 import { rememberTheme, screenThemeCookie } from "@/app/_shared/theme/theme";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { MessagePage } from "@/app/_shared/ui/message-page";
+import { shortcutOf } from "@/app/_shared/ui/shortcut";
 import { openOnce } from "@/app/(class)/_shared/lab/open-once";
 import { isFramed } from "@/lib/tab/seat/page-lifecycle";
 import { createLabClient } from "@/lib/tab/server/lab-client";
@@ -21,10 +22,10 @@ const Clicker = lazyComponent(async () => (await import("./clicker")).Clicker);
 
 /** Only a window that the console opened has the key. The practice page has a Next button of its own. */
 const openScreen = openOnce((code) => {
-  const key = isFramed() ? undefined : findConsoleKey(code)?.key;
+  const key = isFramed() ? null : findTabKey(code);
   return {
     client: createLabClient({ code }),
-    teacher: key === undefined ? null : createLabClient({ code, key }),
+    teacher: key === null ? null : createLabClient({ code, key }),
     at: chosenOrigin(location.search),
   };
 });
@@ -63,7 +64,7 @@ export function ScreenEntry({ code }: { readonly code: string }) {
 function useThemeKey(): void {
   useEffect(() => {
     function onKey(event: KeyboardEvent): void {
-      if (event.key.toLowerCase() !== "t" || event.ctrlKey || event.metaKey || event.altKey) return;
+      if (shortcutOf(event) !== "t" || event.ctrlKey || event.metaKey || event.altKey) return;
       const root = document.documentElement;
       const next = root.dataset.theme === "projector" ? "projector-dark" : "projector";
       root.dataset.theme = next;

@@ -2,6 +2,7 @@
 import { useId, useReducer, useState } from "react";
 import { useCreateLab } from "@/app/_shared/join/start-lesson";
 import { rehearsalOf } from "@/app/_shared/lab/api";
+import { openWithKey } from "@/app/_shared/lab/console-key";
 import { buttonClass } from "@/app/_shared/ui/button";
 import { ConfirmButton } from "@/app/_shared/ui/confirm";
 import { CopyLink } from "@/app/_shared/ui/copy-link";
@@ -76,9 +77,7 @@ export function LessonEditor({
   }
   function rehearse(): void {
     save();
-    void create(rehearsalOf({ lesson }), ({ code, key }) =>
-      location.assign(`/practice?lab=${code}#key=${encodeURIComponent(key)}`),
-    );
+    void create(rehearsalOf({ lesson }), (lab) => openWithKey(`/practice?lab=${lab.code}`, lab));
   }
   function changeAndCloseMenu(next: LessonChange): void {
     change(next);

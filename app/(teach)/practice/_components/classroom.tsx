@@ -22,8 +22,8 @@ function rehearsalIn(query: URLSearchParams): NewLabRequest | null {
   // A lesson from the editor has no id: it exists only in its lab. A console therefore links here with its lab's code.
   const again = query.get("from");
   if (again !== null) {
-    const labKey = findConsoleKey(again)?.key;
-    return labKey === undefined ? null : rehearsalOf({ again, labKey });
+    const labKey = findConsoleKey(again);
+    return labKey === null ? null : rehearsalOf({ again, labKey });
   }
   const lesson = query.get("lesson") || (query.get("lab") ? null : "hands-on");
   return lesson === null ? null : rehearsalOf({ lesson });

@@ -1,7 +1,7 @@
 import type { Action, RunCommands } from "@/app/_shared/fault-controls/commands";
 import { AddPhoneButton } from "@/app/_shared/framed-seats/add-phone";
 import type { useRoster } from "@/app/_shared/framed-seats/roster";
-import { consolePath } from "@/app/_shared/lab/console-link";
+import { TeacherLink } from "@/app/_shared/lab/teacher-link";
 import { ActNotices } from "@/app/_shared/lesson-controls/act-notices";
 import {
   AlternativeButton,
@@ -115,9 +115,9 @@ export function TeacherPanel({
           Students {(act?.task.do ?? "vote") === "vote" ? "vote" : "work"} by themselves
         </label>
         <AddPhoneButton code={lab.code} className={controlClass} />
-        <a href={consolePath(lab.code, labKey)} target="_blank" rel="noreferrer" className={controlClass}>
+        <TeacherLink href={`/console/${lab.code}`} lab={lab} labKey={labKey} className={controlClass}>
           Open the console
-        </a>
+        </TeacherLink>
       </div>
       {warning}
     </section>

@@ -2,10 +2,12 @@
 import { type ReactNode, useState } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { eraseLab, type LabFile, readLabFile } from "@/app/_shared/lab/api";
+import { fragmentWith } from "@/app/_shared/lab/console-link";
 import { formatExpiry } from "@/app/_shared/lab/expiry";
 import { groupNameOf } from "@/app/_shared/site/names";
-import { Button } from "@/app/_shared/ui/button";
+import { Button, buttonClass } from "@/app/_shared/ui/button";
 import { ConfirmButton } from "@/app/_shared/ui/confirm";
+import { CopyLinkButton } from "@/app/_shared/ui/copy-link";
 import { download } from "@/app/_shared/ui/download";
 import { TextField } from "@/app/_shared/ui/field";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -39,6 +41,16 @@ export function LabSection({
             ) : (
               <Button onClick={() => void run("The lab is locked", { do: "lock" })}>Lock the lab</Button>
             )
+          }
+        />
+        <Row
+          title="Anyone with the console link controls this lab. Keep it private."
+          action={
+            <CopyLinkButton
+              label="Copy console link"
+              link={async () => `${address.origin}/console/${lab.code}${fragmentWith(labKey)}`}
+              className={buttonClass("plain", "normal")}
+            />
           }
         />
         <PhaseForm phase={lab.phase} run={run} />
