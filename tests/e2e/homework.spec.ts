@@ -55,13 +55,12 @@ test("a form's marks are filled into Canvas's gradebook, by the column that the 
   server,
 }) => {
   const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
-  const gradebookWith = (mark: string) =>
-    [
-      "\ufeffStudent,ID,SIS Login ID,Section,Essay (7),Faultline (8)",
-      "Points Possible,,,,10.00,15.00",
-      '"Lee, Ann",31,al1,A,9.00,',
-      `"Lee, Ann",32,al2,A,8.00,${mark}\r\n`,
-    ].join("\r\n");
+  const exported = [
+    "\ufeffStudent,ID,SIS Login ID,Section,Essay (7),Faultline (8)",
+    "Points Possible,,,,10.00,15.00",
+    '"Lee, Ann",31,al1,A,9.00,',
+    '"Lee, Ann",32,al2,A,8.00,\r\n',
+  ].join("\r\n");
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(`${server.origin}/challenges/review?set=async-data-loss,trip`);
   await expect(page.getByRole("link", { name: "Back to the homework set" })).toBeVisible();
@@ -77,16 +76,50 @@ test("a form's marks are filled into Canvas's gradebook, by the column that the 
   await expect(gradebook.getByRole("alert")).toContainText("workbook");
   await gradebook
     .locator("input[type=file]")
-    .setInputFiles({ name: "grades.csv", mimeType: "text/csv", buffer: Buffer.from(gradebookWith("")) });
+    .setInputFiles({ name: "grades.csv", mimeType: "text/csv", buffer: Buffer.from(exported) });
   await page.getByLabel("Column to fill in").selectOption({ label: "Faultline (8), out of 15" });
   await expect(gradebook).toContainText("Lee, Ann (31) or Lee, Ann (32)");
   await page.getByLabel("Student ID").selectOption({ label: "Account" });
   await expect(page.getByRole("rowheader")).toContainText(/al2/i);
   await expect(gradebook.getByRole("listitem")).toHaveText([/Lee, Ann \(31\).*No hand-in/]);
   const [download] = await Promise.all([page.waitForEvent("download"), press("Download for Canvas")]);
-  expect(readFileSync(await download.path(), "utf8")).toBe(gradebookWith("7.5"));
+  expect(readFileSync(await download.path(), "utf8")).toBe(
+    '\ufeffStudent,ID,SIS Login ID,Section,Faultline (8)\r\n"Lee, Ann",32,al2,A,7.5\r\n',
+  );
   expect(await axeViolations(page)).toEqual([]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+});
+
+test("pasted messages are marked against the set in their links, and Moodle's zeros are listed", async ({
+  page,
+  server,
+}) => {
+  const linkTo = async (set: string, work: Parameters<typeof linkWith>[0]) =>
+    (await linkWith(work)).replace("#", `?set=${set}#`);
+  const solved = { challenges: { "async-data-loss": dataLossSolution } };
+  const messages = [
+    `Hi Prof, here is my link\n${await linkTo("async-data-loss,trip", solved)}\nThanks, Ana Lee`,
+    `Bo Ito: ${await linkTo("async-data-loss,trip", {})} Cy Oz: ${await linkTo("async-data-loss", { ...solved, name: "Cy Oz" })}`,
+  ];
+  await page.goto(`${server.origin}/challenges/review`);
+  await page.getByLabel("Students’ links").fill(messages.join("\n\n"));
+  await page.getByRole("button", { name: "Review", exact: true }).click();
+  await expect(page.locator("tbody tr")).toHaveText([/Ana Lee1 of 2/, /Bo Ito0 of 2/, /Cy Oz1 of 2/]);
+  await page.getByLabel("Homework set").selectOption({ index: 1 });
+  await expect(page.locator("tbody tr")).toHaveText([/1 of 1/, /0 of 1/, /1 of 1/]);
+
+  const worksheet = [
+    "Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,Last modified (grade)",
+    ...["Ana Lee", "Bo Ito"].map((name, n) => `Participant ${n + 1},${name},Submitted,,10.00,Yes,-`),
+  ];
+  const gradebook = page.getByRole("region", { name: "Gradebook" });
+  await gradebook
+    .locator("input[type=file]")
+    .setInputFiles({ name: "grades.csv", mimeType: "text/csv", buffer: Buffer.from(worksheet.join("\n")) });
+  await page.getByLabel("Match by name").check();
+  await expect(gradebook.getByRole("status")).toHaveText(/1 of 2.*by hand: 1/);
+  await expect(gradebook.getByRole("listitem").first()).toContainText("Bo Ito (2)");
+  expect(await axeViolations(page)).toEqual([]);
 });
 
 test("on a phone, the set follows the student to the hand-in, and Start again forgets the answer", async ({

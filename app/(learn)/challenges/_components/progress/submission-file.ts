@@ -21,7 +21,7 @@ export function downloadSubmission(submission: Submission): void {
 export async function submissionsInFile(
   file: File,
   limit: number,
-  readText = submissionsInText,
+  readText: (text: string, limit: number) => Promise<readonly Received[]> = submissionsInText,
 ): Promise<readonly Received[]> {
   const text = await readFileText(file, maxFileBytes, tooLarge).catch(() => err("This file cannot be read."));
   if (!text.ok) return [{ source: file.name, submission: text }];

@@ -18,8 +18,10 @@ export type Received = {
   readonly source: string;
   readonly submission: Result<Submission, string>;
   readonly sender?: Sender;
-  /** The text before the link. */
+  /** Whose it is, according to the message around the link. */
   readonly label?: string;
+  /** The ids of the homework set in the link's address. */
+  readonly set?: readonly string[];
 };
 
 /** Who handed it in, according to the school's system. Unknown fields are empty. */
@@ -52,34 +54,56 @@ const damaged = "This link is incomplete or damaged. Copy all of it again, or us
 export const noProgress =
   "This link contains no progress. “Hand in” or “Share progress” on the challenges page makes one that does.";
 
+/** The address before a fragment, and the set in it. A mail scanner may have escaped it. */
+const address = /(?:https?|file):\/\/[^/]*[^:]*$/;
+const setInAddress = /(?:[?&]|%3F|%26)set(?:%?3D)?([\w,%-]+?)(?:(?:&|%26).*)?(?:#|%23)$/i;
+const maxAddressChars = 1500;
+
+/** A link, and its place in the text. */
+export type Link = Received & { readonly start: number; readonly end: number };
+
 /** Finds up to `limit` links in any text, such as a mail thread or a spreadsheet column. */
-export async function submissionsInText(text: string, limit: number): Promise<readonly Received[]> {
-  const lines = text.split(/\r\n?|\n/);
-  const compacted = lines.map((line) => line.replace(inserted, ""));
-  const joined = compacted.join("");
-  const found: Received[] = [];
-  let lineCount = 0;
-  let lineEnd = 0;
+export async function submissionsInText(text: string, limit: number): Promise<readonly Link[]> {
+  const { joined, offsets } = compact(text);
+  const found: Link[] = [];
+  let previousEnd = 0;
+  let line = 1;
+  let lineStart = 0;
   for (const match of joined.matchAll(linkStart)) {
     if (found.length >= limit) break;
-    for (; lineEnd <= match.index; lineCount += 1) lineEnd += compacted[lineCount]?.length ?? 0;
-    const line = lines[lineCount - 1] ?? "";
+    const before = joined.slice(Math.max(previousEnd, match.index - maxAddressChars), match.index);
+    const hasAddress = match[1] === undefined || /(#|%23)$/.test(before);
+    const start = offsets[match.index - (hasAddress ? (address.exec(before)?.[0].length ?? 0) : 0)] ?? 0;
+    const submission = await decode(match);
+    // The length of a damaged link may reach into the next.
+    previousEnd = match.index + match[0].length + (submission.ok ? Number(match[2]) + checksumChars : 0);
+    const skipped = text.slice(lineStart, start).split(/\r\n?|\n/);
+    const lineSoFar = skipped.at(-1) ?? "";
+    line += skipped.length - 1;
+    lineStart = start - lineSoFar.length;
     // A reply quotes the teacher's own link.
-    if (match[1] === undefined && /^\s*>/.test(line)) continue;
-    const received = { ...originOf(lineCount, line), submission: await decode(match) };
-    // HTML and Markdown give a link twice: as its target and as its text.
-    if (JSON.stringify(received) !== JSON.stringify(found.at(-1))) found.push(received);
+    if (match[1] === undefined && /^\s*>/.test(lineSoFar)) continue;
+    const set = setInAddress.exec(before)?.[1]?.split(/,|%(?:25)?2C/i);
+    const end = (offsets[previousEnd - 1] ?? 0) + 1;
+    found.push({ source: `Line ${line}`, submission, start, end, ...(set && { set }) });
   }
   return found;
 }
 
-/** The text before a link often names its sender, which a damaged link cannot do. */
-export function originOf(number: number, line: string): Omit<Received, "submission"> {
-  const [before = ""] = line
-    .replace(/<(?!https?:)[a-z!][^>]*?(>|(?=https?:))/gi, "")
-    .split(/https?:|file:|#?progress\.\d/, 1);
-  const label = before.slice(0, 60).replace(/^[\s>"]+|[\s:,;<(["-]+$/g, "");
-  return label === "" ? { source: `Line ${number}` } : { source: `Line ${number}: ${label}`, label };
+/** The text without what was inserted, and the original offset of each character that is left. */
+function compact(text: string) {
+  const offsets = new Uint32Array(text.length);
+  let from = 0;
+  let length = 0;
+  function keepUpTo(end: number): void {
+    while (from < end) offsets[length++] = from++;
+  }
+  for (const gap of text.matchAll(inserted)) {
+    keepUpTo(gap.index);
+    from += gap[0].length;
+  }
+  keepUpTo(text.length);
+  return { joined: text.replace(inserted, ""), offsets };
 }
 
 async function decode(match: RegExpExecArray): Promise<Received["submission"]> {

@@ -12,6 +12,8 @@ export type FillOptions = { readonly matchesNames: boolean; readonly replacesMar
 export type Filled = {
   /** By `Student.line`. */
   readonly points: ReadonlyMap<number, number>;
+  /** Students who earn a zero that the platform's import would skip. */
+  readonly byHand: readonly string[];
   /** Hand-ins that match no student, or several. */
   readonly unmatched: readonly string[];
   /** Students whose cell is left as it was, and why. */
@@ -70,17 +72,21 @@ export function fillMarks(
       );
   }
   const points = new Map<number, number>();
+  const byHand: string[] = [];
   const unchanged: string[] = [];
   const toCheck: string[] = [];
   for (const [student, own] of attempts) {
     const mark = chooseMark(student, own, book.table[student.line]?.[column]?.trim() ?? "", options);
     if (!mark.ok) unchanged.push(`${labelOf(student)}: ${mark.error}`);
+    // Current versions of Moodle take a zero for an empty cell.
+    else if (book.platform === "Moodle" && mark.value.points === 0)
+      byHand.push([labelOf(student), mark.value.note].filter(Boolean).join(": "));
     else {
       points.set(student.line, mark.value.points);
       if (mark.value.note !== "") toCheck.push(`${labelOf(student)}: ${mark.value.note}`);
     }
   }
-  return { points, unmatched, unchanged, toCheck };
+  return { points, byHand, unmatched, unchanged, toCheck };
 }
 
 function createMatcher(
@@ -142,7 +148,8 @@ function createMatcher(
     if (confirmed.length > 0 || byPlatformId(possibleIds?.[1] ?? id).length === 0) return only(confirmed);
     return unlessContradicted(found, named);
   }
-  return ({ sender, name }) => {
+  return ({ sender, name: typed, label }) => {
+    const name = typed || label;
     if (sender?.platform === platform)
       return platform === "Moodle" ? matchMoodleFile(sender) : matchCanvasFile(sender);
     // A platform's own numbers may equal somebody else's student number, so the two are never compared.
@@ -194,15 +201,15 @@ function chooseMark(
   ].filter(Boolean);
   const earned = [`The hand-in earns ${points}.`, ...state].join(" ");
   if (student.isLocked) return err(`The grade is locked or overridden in Moodle. ${earned}`);
-  const differs = existing !== "" && numberIn(existing) !== points;
-  if (differs && !replacesMarks) return err(`Already marked ${existing}. ${earned}`);
+  if (existing !== "" && (!replacesMarks || numberIn(existing) === points))
+    return err(`Already marked ${existing}. ${earned}`);
   const notes = [
     isByName && "Matched by name only.",
     ...new Set(readable.map((attempt) => senderNote(attempt, student))),
     ...state,
     marks.length > 1 && `The highest of ${allMarks} counts.`,
     readable.length < attempts.length && "Another hand-in could not be read.",
-    differs && `${points} replaces ${existing}.`,
+    existing !== "" && `${points} replaces ${existing}.`,
   ];
   return ok({ points, note: notes.filter(Boolean).join(" ") });
 }

@@ -6,7 +6,7 @@ import { readFileText } from "@/app/_shared/ui/file-text";
 import { err, type Result } from "@/lib/kernel/result";
 import { FileButton } from "../progress/file-button";
 import { maxFileBytes } from "../progress/submission-file";
-import { escapedColumns, type Gradebook, gradebookCsv, readGradebook, unusableColumns } from "./gradebook";
+import { type Gradebook, gradebookCsv, readGradebook, unusableColumns } from "./gradebook";
 import { type FillOptions, fillMarks } from "./gradebook-marks";
 import { isMarked, type Marks, type Row, shareSolved } from "./rows";
 
@@ -41,8 +41,8 @@ export function GradebookPanel(props: Props) {
     <section aria-label="Gradebook" className="mt-8 max-w-4xl space-y-3 wrap-anywhere print:hidden">
       <h2 className="font-strong text-title">Fill in your gradebook</h2>
       <p className="text-muted">
-        Add Moodle’s grading worksheet or Canvas’s gradebook export, and get it back with the marks filled in.
-        Use a fresh download: importing an old one can undo later changes.
+        Add Moodle’s grading worksheet or Canvas’s gradebook export, and get a file to import that holds only
+        the new marks. Use a fresh download, so that existing marks are recognised.
       </p>
       <FileButton label="Add a gradebook" onFiles={(files) => void add(files)} />
       {added?.book.ok === false && <p role="alert">{added.book.error}</p>}
@@ -99,6 +99,7 @@ function GradebookForm({
       <p role="status" className="font-strong">
         {!isDone && "Waiting for the review to finish…"}
         {filled && `Marks filled in: ${filled.points.size} of ${book.students.length}.`}
+        {filled && filled.byHand.length > 0 && ` To enter by hand: ${filled.byHand.length}.`}
       </p>
       {filled && (
         <>
@@ -115,13 +116,10 @@ function GradebookForm({
           >
             {`Download for ${book.platform}`}
           </Button>
+          <Findings title="Enter 0 by hand, because Moodle’s import skips it" lines={filled.byHand} />
           <Findings title="Unmatched hand-ins" lines={filled.unmatched} />
           <Findings title="Students left unchanged" lines={filled.unchanged} />
           <Findings title="Marks to check" lines={filled.toCheck} />
-          <Findings
-            title="Columns where text that looks like a formula gets an apostrophe"
-            lines={escapedColumns(book)}
-          />
         </>
       )}
     </>

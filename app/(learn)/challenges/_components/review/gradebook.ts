@@ -35,6 +35,8 @@ export type Gradebook = {
   readonly table: Table;
   readonly students: readonly Student[];
   readonly assignments: readonly Assignment[];
+  /** The columns that an import needs beside the marks. None of them can change anything. */
+  readonly keyColumns: readonly number[];
 };
 
 /** NaN unless the cell is a number. As in Canvas's importer, the last separator is the decimal one. */
@@ -106,12 +108,15 @@ function readCanvas(table: Table, delimiter: string): Gradebook | null {
     table,
     students: students.filter(({ platformId }) => /^\d+$/.test(platformId)),
     assignments: assignmentsIn(header, maxima, 0),
+    keyColumns: [...header.keys()].slice(0, section + 1),
   };
 }
 
 const statusTitle = /^(status|statut|estado|estatus|stato)$/i;
 const groupTitle = /^(groupe?|grupp?[aeo]?|groep)$/i;
 const no = /^(no|non|nein|não|nee)$/i;
+/** A time or a year, or Moodle's dash for none. */
+const dateOrNone = /^'?-$|\p{Nd}:\p{Nd}|\p{Nd}{4}/u;
 
 /**
  * Moodle translates every title, so columns are found by their order: "Participant 701", the name and identity fields
@@ -137,6 +142,12 @@ function readMoodle(table: Table): Gradebook | null {
   const titled = (part: RegExp) => header.slice(1, status).findIndex((title) => part.test(title.trim()));
   const nameParts = [titled(givenNameTitle), titled(familyNameTitle)];
   const isName = (field: number) => (nameParts.includes(-1) ? field === 0 : nameParts.includes(field));
+  const names = [...header.keys()].filter((column) => column > 0 && column < status && isName(column - 1));
+  // The importer needs "Last modified (grade)", by which it skips a grade that has changed since the download.
+  const dates = [...header.keys()].filter(
+    (column) => column > gradeColumn + 1 && rows.every((row) => dateOrNone.test(row[column]?.trim() ?? "")),
+  );
+  if (dates.length === 0) return null;
   const students = rows.map((row, index) => {
     const [participant = "", ...fields] = row.slice(0, status);
     return {
@@ -157,6 +168,7 @@ function readMoodle(table: Table): Gradebook | null {
     table,
     students,
     assignments: grade === undefined ? [] : [grade],
+    keyColumns: [0, ...names, ...dates],
   };
 }
 
@@ -168,47 +180,31 @@ export function unusableColumns({ platform, table, assignments }: Gradebook): re
   );
 }
 
-/**
- * Moodle imports feedback, so an apostrophe before a bullet would reach the student. Feedback can quote a student's
- * text, however, so anything that could call a function or refer to another file is not plain.
- */
-function isPlainFeedback(
-  { platform, table: [header = []] }: Gradebook,
-  column: number,
-  cell: string,
-): boolean {
-  const isFeedback = /feedback|[ck]omm?ent/i.test(header[column] ?? "");
-  return platform === "Moodle" && isFeedback && !/[=@|([\\]|[!#]\S/.test(cell.normalize("NFKC"));
-}
-
-/** Negative marks and Moodle's "-" for a missing date are not formulas. */
-function safeCell(book: Gradebook, column: number, cell: string): string {
-  if (/^-[\d.,]*$/.test(cell) || isPlainFeedback(book, column, cell)) return cell;
+/** Moodle's "-" for a missing date is not a formula. */
+function safeCell(cell: string, delimiter: string): string {
+  if (cell === "-") return cell;
   const escaped = escapeFormula(cell);
   // An English spreadsheet program splits a semicolon-separated file at its commas.
-  return book.delimiter === ";" ? escaped.replace(/,["\s]*(?=[=+\-@＝＋－＠])/g, "$&'") : escaped;
+  return delimiter === ";" ? escaped.replace(/,["\s]*(?=[=+\-@＝＋－＠])/g, "$&'") : escaped;
 }
 
-/** The titles of the columns in which `gradebookCsv` has to escape some text. */
-export function escapedColumns(book: Gradebook): readonly string[] {
-  const isEscaped = (column: number, cell = "") => safeCell(book, column, cell) !== cell;
-  return (book.table[0] ?? []).filter((_, column) =>
-    book.table.some((row) => isEscaped(column, row[column])),
-  );
-}
-
-/** `points` is keyed by `Student.line`. */
+/**
+ * The file to import, with one assignment and the students in `points`, which is keyed by `Student.line`. An importer
+ * writes back every cell that differs from its own, so any other cell could undo a change made since the download.
+ */
 export function gradebookCsv(
-  book: Gradebook,
+  { table, delimiter, keyColumns }: Gradebook,
   assignment: Assignment,
   points: ReadonlyMap<number, number>,
 ): string {
-  const { table, delimiter } = book;
-  const filled = table.map((row, line) => {
+  const filled = table.flatMap((row, line) => {
     const mark = points.get(line)?.toString().replace(".", assignment.decimalSeparator);
-    return row.map((cell, column) =>
-      column === assignment.column && mark !== undefined ? mark : safeCell(book, column, cell),
-    );
+    if (line > 0 && mark === undefined) return [];
+    const cells = row.flatMap((cell, column) => {
+      if (column === assignment.column) return mark ?? safeCell(cell, delimiter);
+      return keyColumns.includes(column) ? safeCell(cell, delimiter) : [];
+    });
+    return [cells];
   });
   // Canvas compares "LastName" exactly, so a byte order mark would hide it.
   const start = table[0]?.[0] === "LastName" ? "" : byteOrderMark;

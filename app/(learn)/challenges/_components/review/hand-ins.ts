@@ -61,11 +61,7 @@ async function read({ path, file, isLoose }: Entry, limit: number): Promise<read
   // The teacher's own sheet or list may have any name. One in a platform's archive belongs to a student.
   const isList = !path.endsWith(".html") && (found.length > 1 || found[0]?.original !== undefined);
   if (sender === null || (isLoose && isList)) return found;
-  return oneHandIn(found, "Nothing was handed in.").map((submission) => ({
-    source: path,
-    sender,
-    submission,
-  }));
+  return oneHandIn(found, "Nothing was handed in.").map((work) => ({ source: path, sender, ...work }));
 }
 
 /** Moodle's worksheet can hold the students' links, so only a gradebook without any is misplaced. */

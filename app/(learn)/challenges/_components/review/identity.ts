@@ -24,13 +24,14 @@ export type Identities = ReadonlyMap<string, Identity>;
 
 const maxFieldChars = 200;
 /** A form may also ask for somebody else's name or address. */
-const otherPersonTitle = /\b(partner|tutor|teacher|lecturer|instructor|supervisor|group|team)/i;
+export const otherPersonTitle = /\b(partner|tutor|teacher|lecturer|instructor|supervisor|group|team)/i;
 
 /** Stays the same when the files are read again. */
 export const sheetKey = ({ name, titles }: Sheet) => JSON.stringify([name, titles]);
 export const identityOf = (sheet: Sheet, chosen: Identities) =>
   chosen.get(sheetKey(sheet)) ?? sheet.suggested;
 export const isEmail = (text: string) => /^[^\s@]+@[^\s@]+$/.test(text);
+export const hasProgress = (text = "") => /progress\.\d/.test(text);
 export const normalised = (text: string) => text.normalize("NFKC").toLowerCase().replace(/\s+/g, " ").trim();
 /** A spreadsheet may save 41001 as 41001.0. Three zeros could be thousands. */
 export const plainId = (text: string) => text.trim().replace(/^(\d+)[.,]00?$/, "$1");
@@ -40,7 +41,9 @@ export const familyNameTitle = /\b(last|family|sur|nach)[ _-]?name|^(nom\b|apell
 export function senderOf({ original, sender }: HandIn, chosen: Identities): Sender | undefined {
   if (original === undefined) return sender;
   const { name, familyName, email, id } = identityOf(original.sheet, chosen);
-  const cell = (column: number) => (original.cells[column] ?? "").slice(0, maxFieldChars);
+  // A link in the wrong column is nobody's name.
+  const cells = original.cells.map((text) => (hasProgress(text) ? "" : text));
+  const cell = (column: number) => (cells[column] ?? "").slice(0, maxFieldChars);
   return { name: `${cell(name)} ${cell(familyName)}`.trim(), email: cell(email), id: cell(id) };
 }
 

@@ -8,7 +8,7 @@ import { SubmissionForm } from "./submission-form";
 
 /** Replays a class's submissions in the teacher's browser. */
 export function ReviewPage() {
-  const { ids, items } = useHomeworkSet();
+  const { ids } = useHomeworkSet();
   const [received, setReceived] = useState<readonly HandIn[]>([]);
   return (
     <main className="board px-6 pt-3 pb-12 text-base lg:px-10">
@@ -22,9 +22,7 @@ export function ReviewPage() {
         can copy an answer, type any name, or hide that they revealed a solution.
       </p>
       <SubmissionForm onReceive={setReceived} />
-      {received.length > 0 && (
-        <ReviewResults received={received} items={items} isHomeworkSet={ids.length > 0} />
-      )}
+      {received.length > 0 && <ReviewResults received={received} pageSet={ids} />}
     </main>
   );
 }

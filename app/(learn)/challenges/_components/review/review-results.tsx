@@ -1,26 +1,33 @@
 import { useMemo, useState } from "react";
 import { Button } from "@/app/_shared/ui/button";
 import { download } from "@/app/_shared/ui/download";
-import type { CourseItem } from "@/lib/teaching/challenge/homework/course";
+import { course, itemsWithIds } from "@/lib/teaching/challenge/homework/course";
 import { ProgressBar } from "../progress/progress-bar";
 import { GradebookPanel } from "./gradebook-panel";
 import type { HandIn, Identities } from "./identity";
 import { IdentityColumns } from "./identity-columns";
 import { ReviewTable } from "./review-table";
 import { countOutcome, isMarked, type Marks, type Row, reviewCsv, rowsOf } from "./rows";
+import { SetChoice, setsIn } from "./set-choice";
 import { SubmissionDetails } from "./submission-details";
 import { useMarks } from "./use-marks";
 
 type Props = {
   readonly received: readonly HandIn[];
-  readonly items: readonly CourseItem[];
-  /** Without a set, items that nobody started get no column. */
-  readonly isHomeworkSet: boolean;
+  /** The ids of the homework set in this page's address. Without one, the links' own set is used. */
+  readonly pageSet: readonly string[];
 };
 
-export function ReviewResults({ received, items, isHomeworkSet }: Props) {
+export function ReviewResults({ received, pageSet }: Props) {
+  const sets = useMemo(() => (pageSet.length > 0 ? [] : setsIn(received)), [pageSet, received]);
+  const [chosenKey, setChosenKey] = useState("");
+  const chosen = sets.find(({ key }) => key === chosenKey) ?? sets[0];
+  const ids = chosen?.ids ?? pageSet;
+  const isHomeworkSet = ids.length > 0;
+  const items = useMemo(() => (ids.length > 0 ? itemsWithIds(ids) : course), [ids]);
   const [identities, setIdentities] = useState<Identities>(new Map());
   const rows = useMemo(() => rowsOf(received, items, identities), [received, items, identities]);
+  // Without a set, items that nobody started get no column.
   const columns = useMemo(
     () => items.filter(({ id }) => isHomeworkSet || rows.some(({ answers }) => answers.has(id))),
     [rows, items, isHomeworkSet],
@@ -49,10 +56,11 @@ export function ReviewResults({ received, items, isHomeworkSet }: Props) {
           Download CSV
         </Button>
       </div>
+      {chosen && <SetChoice sets={sets} chosen={chosen} onChange={setChosenKey} />}
       {total === null && (
         <p className="mt-2 text-muted">
-          There are no totals, because this page does not know what you set. To get marks, open your homework
-          link and choose “Homework review” there.
+          There are no totals, because no hand-in says what you set. To get marks, open your homework link and
+          choose “Homework review” there.
         </p>
       )}
       <ProgressBar label="Reviewed" value={marked} max={rows.length} />

@@ -16,6 +16,8 @@ export type Row = {
   readonly original: HandIn["original"];
   /** The name that the student typed. */
   readonly name: string;
+  /** The name in the message around the link, or empty. */
+  readonly label: string;
   readonly createdAt: string | null;
   /** Why the submission cannot be read. */
   readonly error: string | null;
@@ -35,13 +37,13 @@ export function rowsOf(
   const all = received.map((handIn) => {
     const sender = senderOf(handIn, identities);
     const value = handIn.submission.ok ? handIn.submission.value : null;
-    const who = normalised(sender?.email || sender?.id || sender?.name || value?.name || "");
+    const who = normalised(sender?.email || sender?.id || sender?.name || value?.name || handIn.label || "");
     return { ...handIn, sender, who, work: JSON.stringify(value) };
   });
   return all.map((own, index) => {
-    const { source, submission, sender, original, who } = own;
+    const { source, submission, sender, original, who, label = "" } = own;
     const answers = new Map<string, KeyedAnswer>();
-    const row = { number: index + 1, source, sender, original, answers };
+    const row = { number: index + 1, source, sender, original, label, answers };
     if (!submission.ok) return { ...row, name: "", createdAt: null, error: submission.error, note: "" };
     for (const item of items) {
       const answer = answerTo(item, submission.value);
@@ -67,14 +69,28 @@ export function rowsOf(
         name !== "" &&
         normalised(name) !== normalised(sender.name) &&
         `The link is signed “${name}”.`,
+      name !== "" && label !== "" && !shareAWord(name, label) && `The message names “${label}”.`,
     ];
     return { ...row, name, createdAt, error: null, note: notes.filter(Boolean).join(" ") };
   });
 }
 
-export function nameOf({ name, source, sender, error }: Row): string {
+function shareAWord(a: string, b: string): boolean {
+  const wordsOf = (name: string) =>
+    normalised(name)
+      .split(/\P{L}+/u)
+      .filter(Boolean);
+  return wordsOf(a).some((word) => wordsOf(b).includes(word));
+}
+
+export function nameOf({ name, label, source, sender, error }: Row): string {
   return (
-    sender?.name || sender?.email || name || sender?.id || (error === null ? `No name (${source})` : source)
+    sender?.name ||
+    sender?.email ||
+    name ||
+    label ||
+    sender?.id ||
+    (error === null ? `No name (${source})` : source)
   );
 }
 
@@ -131,7 +147,12 @@ export function reviewCsv(
     ...titles.map((title) => `${title}: details`),
   ];
   const lines = rows.map((row) => {
-    const identity = [row.sender?.name || row.name, row.source, row.createdAt, row.error ?? row.note];
+    const identity = [
+      row.sender?.name || row.name || row.label,
+      row.source,
+      row.createdAt,
+      row.error ?? row.note,
+    ];
     const sender = [row.name, row.sender?.email, row.sender?.id];
     // Empty cells, because a zero would read as a grade.
     if (row.error !== null) return [...header.map((_, column) => identity[column]), ...sender, null];

@@ -1,8 +1,9 @@
-/** Reads hand-ins from a form's export, a pasted spreadsheet, or a list with one student on each line. */
+/** Reads hand-ins from a form's export or a pasted spreadsheet. Any other text is read as messages. */
 
 import { err } from "@/lib/kernel/result";
-import { noProgress, originOf, type Received, submissionsInText } from "../progress/submission-link";
-import { type HandIn, isEmail, suggestIdentity } from "./identity";
+import { noProgress, type Received, submissionsInText } from "../progress/submission-link";
+import { type HandIn, hasProgress, isEmail, otherPersonTitle, suggestIdentity } from "./identity";
+import { handInsInMessages } from "./messages";
 import { countFilled, delimiters, parseTable, type Table } from "./table";
 
 type Layout = {
@@ -20,19 +21,40 @@ const commonTitle =
   /^((your|full|first|last|user|student|progress|homework|vor|nach)[ _]?)*(name|e-?mail( address)?|id|link|url|student|nom|nombre)\W*$/i;
 const excerpt = (text = "") => (text.length > maxExcerptChars ? `${text.slice(0, maxExcerptChars)}…` : text);
 const hasUrl = (text = "") => /https?:\/\/|progress\.\d/.test(text);
-const hasProgress = (text = "") => /progress\.\d/.test(text);
+const isOnlyLink = (text = "") => /^\S*progress\.\d\S*$/.test(text);
 
 export function handInsInText(text: string, limit: number, name: string): Promise<readonly HandIn[]> {
+  // The commas of a homework set do not separate cells, even if nobody has quoted the link.
+  const cells = text.replace(/[?&]set=[\w,-]+(?=[&#]|%23)/g, (set) => set.replaceAll(",", "%2C"));
   const layouts = delimiters.flatMap((delimiter) => {
     // Pasted cells may contain quotation marks that are not CSV quoting.
-    const table = parseTable(text, delimiter) ?? text.split(/\r\n?|\n/).map((line) => line.split(delimiter));
+    const table =
+      parseTable(cells, delimiter) ?? cells.split(/\r\n?|\n/).map((line) => line.split(delimiter));
+    if (isMessages(table, delimiter)) return [];
     return layoutOf(table.map((row) => row.map((cell) => cell.trim()))) ?? [];
   });
   const [layout] = layouts.sort((a, b) => b.width - a.width);
-  return layout === undefined ? handInsInList(text, limit) : handInsInTable(layout, limit, name);
+  return layout === undefined ? handInsInMessages(text, limit) : handInsInTable(layout, limit, name);
 }
 
-/** Null if the text is not a sheet, such as a message that happens to contain commas. */
+/** Without familiar titles, a sheet has one link in a row, and no space after its commas unless it holds IDs too. */
+function isMessages(table: Table, delimiter: string): boolean {
+  const above = table.slice(
+    0,
+    table.findIndex((row) => row.some(hasProgress)),
+  );
+  if (above.some((row) => row.length > 1 && row.some((cell) => commonTitle.test(cell.trim())))) return false;
+  const linked = table.filter((row) => row.some(hasProgress));
+  const isProse = (row: readonly string[]) =>
+    delimiter !== "\t" &&
+    row.slice(1).every((cell) => /^(\s|$)/.test(cell)) &&
+    !row.some((cell) => /^\s*\d+$/.test(cell) || isEmail(cell.trim()));
+  const isListOfLinks = (row: readonly string[]) => row.filter(hasProgress).length > 1;
+  const hasTitles = above.some((row) => countFilled(row) > 1);
+  return linked.every(isProse) || (!hasTitles && linked.some(isListOfLinks));
+}
+
+/** Null if the rows are not those of a sheet. */
 function layoutOf(table: Table): Layout | null {
   const linked = table.filter((row) => row.some(hasProgress));
   const [first] = linked;
@@ -98,33 +120,27 @@ async function handInsInTable(
   const found: HandIn[] = [];
   for (const [index, cells] of rows) {
     // A student may have pasted the link into another field, or quoted somebody else's in a comment.
-    const own = cells[linkColumn] ?? "";
-    const links = await submissionsInText(hasProgress(own) ? own : cells.join("\n"), limit);
+    const own = cells.filter(
+      (cell, column) =>
+        column === linkColumn || (isOnlyLink(cell) && !otherPersonTitle.test(header[column] ?? "")),
+    );
+    const links = await submissionsInText((own.some(hasProgress) ? own : cells).join("\n"), limit);
     const whyNone = hasUrl(cells[linkColumn]) ? noProgress : noLink;
-    for (const submission of oneHandIn(links, index === headerRow ? noLinkOrHeader : whyNone))
-      found.push({ source: `Row ${index + 1}`, original: { sheet, cells }, submission });
+    for (const work of oneHandIn(links, index === headerRow ? noLinkOrHeader : whyNone))
+      found.push({ source: `Row ${index + 1}`, original: { sheet, cells }, ...work });
   }
   return found;
 }
 
 /** What one row or file holds: its distinct readable submissions, or else one error. */
-export function oneHandIn(found: readonly Received[], whyNone: string): readonly Received["submission"][] {
-  const readable = found.flatMap(({ submission }) =>
-    submission.ok ? [[JSON.stringify(submission), submission] as const] : [],
+export function oneHandIn(
+  found: readonly Received[],
+  whyNone: string,
+): readonly Pick<Received, "submission" | "set">[] {
+  const readable = found.flatMap(({ submission, set }) =>
+    submission.ok ? [[JSON.stringify(submission), { submission, ...(set && { set }) }] as const] : [],
   );
-  return readable.length > 0 ? [...new Map(readable).values()] : [found[0]?.submission ?? err(whyNone)];
-}
-
-/** In a list of links, a line with some other link is a hand-in too. In a mail thread it is only a link. */
-async function handInsInList(text: string, limit: number): Promise<readonly Received[]> {
-  const found = await submissionsInText(text, limit);
-  const lines = text.split(/\r\n?|\n/);
-  if (2 * found.length < lines.filter((line) => line.trim() !== "").length) return found;
-  const sources = new Set(found.map(({ source }) => source));
-  const wrong = lines.flatMap((line, index) => {
-    const origin = originOf(index + 1, line);
-    const isWrong = hasUrl(line) && !/^\s*>/.test(line) && !sources.has(origin.source);
-    return isWrong ? [{ ...origin, submission: err(noProgress) }] : [];
-  });
-  return [...found, ...wrong];
+  return readable.length > 0
+    ? [...new Map(readable).values()]
+    : [{ submission: found[0]?.submission ?? err(whyNone) }];
 }

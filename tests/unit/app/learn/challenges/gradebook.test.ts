@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import type { Sender } from "@/app/(learn)/challenges/_components/progress/submission-link";
 import {
-  escapedColumns,
   gradebookCsv,
   readGradebook,
   unusableColumns,
@@ -32,6 +31,20 @@ const canvas = (first = "", second = "") =>
     `Ito, Cy;32;0099;cy;A;EX;${second};0,00`,
   );
 
+/** The files to import, with a row for each student who is given a mark. */
+const forMoodle = (first: string, second = "") =>
+  csv(
+    "Identifier,Full name,Grade,Last modified (grade)",
+    ...(first ? [`Participant 701,Ann Lee,${first},-`] : []),
+    ...(second ? [`Participant 702,Ann Lee,${second},-`] : []),
+  );
+const forCanvas = (first: string, second = "") =>
+  csv(
+    "Student;ID;SIS User ID;SIS Login ID;Section;Faultline (8)",
+    ...(first ? [`Müller, Bo;31;32;bo;A;${first}`] : []),
+    ...(second ? [`Ito, Cy;32;0099;cy;A;${second}`] : []),
+  );
+
 function fill(text: string, given: readonly Given[], options: Partial<FillOptions> = {}) {
   const read = readGradebook(text);
   if (!read.ok) throw new Error(read.error);
@@ -52,22 +65,65 @@ function fill(text: string, given: readonly Given[], options: Partial<FillOption
   return { ...filled, book, text: gradebookCsv(book, assignment, filled.points) };
 }
 
-test("Moodle's worksheet gets scaled marks by participant number or email, and nothing else changes", () => {
+test("Moodle's worksheet gets scaled marks by participant number or email", () => {
   const { text } = fill(moodle(), [
     { platform: "Moodle", name: "Ann Lee", id: "702", share: 2 / 3 },
-    { email: "A@School.example", share: 0 },
+    { email: "A@School.example", share: 0.1 },
   ]);
-  expect(text).toBe(moodle("0", "13.33"));
+  expect(text).toBe(forMoodle("2", "13.33"));
+});
+
+test("Canvas's file names no other assignment, note, maximum or student, which its import would all write back", () => {
+  const sheet = csv(
+    "Student,ID,SIS Login ID,Section,Notes,Essay (7),Lab (8),Override Score",
+    "Points Possible,,,,,10,4,",
+    "Bo,31,bo,A,ill,,,70",
+    "Cy,32,cy,A,,9,,",
+  );
+  expect(fill(sheet, [{ id: "bo", share: 1 }]).text).toBe(
+    csv("Student,ID,SIS Login ID,Section,Lab (8)", "Bo,31,bo,A,4"),
+  );
+});
+
+test("Moodle's file has no feedback, other marker's mark or other student, but the dates that its import needs", () => {
+  const date = '"Monday, 4 January 2027, 9:05 AM"';
+  const sheet = csv(
+    "Identifier,Full name,Email address,Status,Marker 1,Grade,Maximum grade,Grade can be changed,Last modified (submission),Online text,Last modified (grade),Feedback comments",
+    `Participant 1,Bo,bo@x,Submitted,3,,10,Yes,${date},my link,-,- good start`,
+    `Participant 2,Cy,cy@x,No submission,,,10,Yes,-,,${date},`,
+  );
+  expect(fill(sheet, [{ email: "bo@x", share: 1 }]).text).toBe(
+    csv(
+      "Identifier,Full name,Grade,Last modified (submission),Last modified (grade)",
+      `Participant 1,Bo,10,${date},-`,
+    ),
+  );
+});
+
+test("a zero is listed for entry by hand in Moodle, whose import skips it, and is written for Canvas", () => {
+  const zeros = ["a", "b"].map((user) => ({ email: `${user}@school.example`, share: 0 }));
+  expect(fill(moodle("", "7"), zeros, { replacesMarks: true })).toMatchObject({
+    text: forMoodle(""),
+    points: new Map(),
+    byHand: ["Ann Lee (701)", "Ann Lee (702): 0 replaces 7."],
+  });
+  expect(fill(moodle("0.00", "7"), zeros).byHand).toEqual([]);
+  expect(fill(canvas(), [{ id: "bo", share: 0 }])).toMatchObject({ text: forCanvas("0"), byHand: [] });
+});
+
+test("a mark that is already there is not written again, in case it has been changed since", () => {
+  const { text, unchanged } = fill(canvas("10,00"), [{ id: "bo", share: 1 }], { replacesMarks: true });
+  expect(text).toBe(forCanvas(""));
+  expect(unchanged).toContain("Müller, Bo (31): Already marked 10,00. The hand-in earns 10.");
 });
 
 test("a translated, anonymous worksheet keeps its titles and decimal comma", () => {
-  const sheet = (mark: string) =>
-    csv(
-      "ID,Stand,Bewertung,Bestwertung,Änderbar,Zuletzt geändert",
-      `Teilnehmer/in701,Abgegeben,${mark},"5,00",Ja,-`,
-    );
-  expect(fill(sheet(""), [{ platform: "Moodle", name: "Teilnehmerin", id: "701", share: 0.5 }]).text).toBe(
-    sheet('"2,5"'),
+  const sheet = csv(
+    "ID,Stand,Bewertung,Bestwertung,Änderbar,Zuletzt geändert",
+    'Teilnehmer/in701,Abgegeben,,"5,00",Ja,-',
+  );
+  expect(fill(sheet, [{ platform: "Moodle", name: "Teilnehmerin", id: "701", share: 0.5 }]).text).toBe(
+    csv("ID,Bewertung,Zuletzt geändert", 'Teilnehmer/in701,"2,5",-'),
   );
 });
 
@@ -79,41 +135,37 @@ test("Canvas's export offers each assignment, and its user IDs are not student n
     { id: "31", share: 1 },
   ]);
   expect(book.assignments.map(({ maximum }) => maximum)).toEqual([1000, 10]);
-  expect(text).toBe(canvas("2,5", "5"));
+  expect(text).toBe(forCanvas("2,5", "5"));
   expect(unmatched).toHaveLength(2);
 });
 
 test("Canvas's export with separate names loses its byte order mark", () => {
-  const sheet = (mark: string) =>
-    csv(
-      "LastName,FirstName,ID,SIS Login ID,Section,Lab (1)",
-      "Points Possible,,,,,4",
-      `Ito,Cy,32,cy,A,${mark}`,
-    );
-  expect(fill(sheet(""), [{ id: "cy", share: 1 }]).text).toBe(sheet("4").slice(1));
+  const [header, row] = ["LastName,FirstName,ID,SIS Login ID,Section,Lab (1)", "Ito,Cy,32,cy,A,"];
+  const { text } = fill(csv(header, "Points Possible,,,,,4", row), [{ id: "cy", share: 1 }]);
+  expect(text).toBe(`${header}\r\n${row}4\r\n`);
 });
 
 test("namesakes and contradictory identifiers are listed, not marked", () => {
   const namesakes = fill(moodle(), [{ name: "Ann Lee", share: 1 }], { matchesNames: true });
-  expect(namesakes.text).toBe(moodle());
+  expect(namesakes.text).toBe(forMoodle(""));
   expect(namesakes.unmatched).toEqual(["Ann Lee (Form), mark 20: Could be Ann Lee (701) or Ann Lee (702)."]);
-  expect(fill(canvas(), [{ email: "bo", id: "0099", share: 1 }]).text).toBe(canvas());
+  expect(fill(canvas(), [{ email: "bo", id: "0099", share: 1 }]).text).toBe(forCanvas(""));
 });
 
 test("a name matches only on request, and only if its hand-ins agree", () => {
   const bo = { name: "bo müller", share: 1 };
-  expect(fill(canvas(), [bo]).text).toBe(canvas());
+  expect(fill(canvas(), [bo]).text).toBe(forCanvas(""));
   expect(fill(canvas(), [bo], { matchesNames: true })).toMatchObject({
-    text: canvas("10"),
+    text: forCanvas("10"),
     toCheck: ["Müller, Bo (31): Matched by name only."],
   });
-  expect(fill(canvas(), [bo, { ...bo, share: 0 }], { matchesNames: true }).text).toBe(canvas());
+  expect(fill(canvas(), [bo, { ...bo, share: 0 }], { matchesNames: true }).text).toBe(forCanvas(""));
 });
 
 test("the highest hand-in counts, and a damaged or unchecked one is never a zero", () => {
   const damaged = { id: "bo", share: null, isDamaged: true } as const;
   const tries = [0.2, 0.8, 0.5].map((share) => ({ id: "bo", share }));
-  expect(fill(canvas(), [...tries, damaged]).text).toBe(canvas("8"));
+  expect(fill(canvas(), [...tries, damaged]).text).toBe(forCanvas("8"));
   expect(fill(canvas(), [damaged, { id: "cy", share: null }, { id: "cy", share: 0 }]).unchanged).toEqual([
     "Müller, Bo (31): The hand-in could not be read.",
     "Ito, Cy (32): Some answers could not be checked.",
@@ -122,28 +174,13 @@ test("the highest hand-in counts, and a damaged or unchecked one is never a zero
 
 test("an existing mark is replaced only on request, and an excusal never", () => {
   const given = ["bo", "cy"].map((id) => ({ id, share: 1 }));
-  expect(fill(canvas("3,00", "EX"), given).text).toBe(canvas("3,00", "EX"));
-  expect(fill(canvas("3,00", "EX"), given, { replacesMarks: true }).text).toBe(canvas("10", "EX"));
+  expect(fill(canvas("3,00", "EX"), given).text).toBe(forCanvas(""));
+  expect(fill(canvas("3,00", "EX"), given, { replacesMarks: true }).text).toBe(forCanvas("10"));
 });
 
 test("a student's text never becomes a formula", () => {
-  const { text, book } = fill(canvas().replace("Ito, Cy", "=1+1,@A1"), []);
+  const { text } = fill(canvas().replace("Ito, Cy", "=1+1,@A1"), [{ id: "cy", share: 1 }]);
   expect(text).toContain("\n'=1+1,'@A1;32;");
-  expect(escapedColumns(book)).toEqual(["Student"]);
-});
-
-test("a teacher's bulleted feedback is unchanged, unless it could run as a formula", () => {
-  const withFeedback = (text: string) => moodle().replace("Good,\r\nthanks", text);
-  const bullets = withFeedback("- good start!\r\n-2 for lateness\r\n+ clear");
-  expect(fill(bullets, []).text).toBe(bullets);
-  expect(escapedColumns(fill(bullets, []).book)).toEqual([]);
-  expect(fill(bullets.replace("Feedback comments", "Online text"), []).text).toContain("'- good");
-  const withMarker = bullets
-    .replace("Last modified (grade),Feedback comments", "Feedback comments,Marker 1 comment")
-    .replace("Yes,-", "Yes,- clear");
-  expect(fill(withMarker, []).text).toBe(withMarker);
-  for (const formula of ["- SUM (A1)", "-a|b", "=A1", "-Sheet2!A1"])
-    expect(fill(withFeedback(formula), []).text).toContain(`'${formula}`);
 });
 
 test.each(["", "0,00", "ten"])("a Canvas assignment out of %j is listed as unusable", (maximum) => {
@@ -322,7 +359,7 @@ test.each([
 
 test("a name without its accents still reveals a mistyped ID", () => {
   const sheet = canvas().replace("Ito, Cy", "Ito, Bo");
-  expect(fill(sheet, [{ name: "Bo Muller", id: "0099", share: 1 }]).text).toBe(sheet);
+  expect(fill(sheet, [{ name: "Bo Muller", id: "0099", share: 1 }]).points.size).toBe(0);
 });
 
 test.each([
@@ -343,6 +380,7 @@ test.each([
   ["moved Moodle columns", moodle().replace(/(Identifier|Participant \d+),([^,]+)/g, "$2,$1")],
   ["moved Canvas columns", canvas().replace(/^([^;]*);([^;]*)/gm, "$2;$1")],
   ["titles in lower case", canvas().toLowerCase()],
+  ["no date of the last grade", moodle().replace(/Last modified \(grade\),|-,/g, "")],
   ["a totals row", `${moodle()}Total,,,,0,40,,,`],
   ["a missing cell", canvas().replace("0099;", "")],
 ])("a gradebook with %s is refused as edited", (_, text) => {

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { idsInQuery } from "@/app/_shared/homework/links";
 import { submissionsInFile } from "@/app/(learn)/challenges/_components/progress/submission-file";
 import { submissionsInText } from "@/app/(learn)/challenges/_components/progress/submission-link";
+import { handInsInMessages } from "@/app/(learn)/challenges/_components/review/messages";
 import { reviewCsv, rowsOf } from "@/app/(learn)/challenges/_components/review/rows";
 import { itemsWithIds } from "@/lib/teaching/challenge/homework/course";
 import { maxSubmissionBytes, newerVersionMessage } from "@/lib/teaching/challenge/homework/submission";
@@ -85,7 +86,7 @@ test("a repeated link and a resubmission keep their rows, and are flagged", asyn
 test("the CSV keeps names as text, and gives a damaged link its sender but no grade", async () => {
   const items = itemsWithIds(["async-data-loss"]);
   const text = `${await linkWith({ name: "=1+1", challenges })}\n\nBo: ${bo.slice(0, -9)}`;
-  const rows = rowsOf(await submissionsInText(text, 10), items);
+  const rows = rowsOf(await handInsInMessages(text, 10), items);
   const [key = ""] = rows[0]?.answers.get("async-data-loss") ?? [];
   const [, first, second] = reviewCsv(
     rows,
@@ -94,7 +95,7 @@ test("the CSV keeps names as text, and gives a damaged link its sender but no gr
     1,
   ).split("\r\n");
   expect(first).toBe("'=1+1,Line 1,2026-12-01T10:00:00.000Z,,0,1,1,Revealed,No fix.,'=1+1,,,0");
-  expect(second).toMatch(/^,Line 3: Bo,,".*damaged.*",,,,,,,,,$/);
+  expect(second).toMatch(/^Bo,Line 3: Bo,,".*damaged.*",,,,,,,,,$/);
 });
 
 test("a homework link works with trailing punctuation", () => {
