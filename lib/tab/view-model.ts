@@ -31,6 +31,8 @@ export type SeatView =
   | { readonly phase: "over"; readonly why: "kicked" | "superseded" | "lab-ended" }
   /** To the lab this is a closed tab, but the page is still open. */
   | { readonly phase: "shut-down"; readonly city: string }
+  /** The site has stopped and left the lab, and its journal is untouched. */
+  | { readonly phase: "storage-failed"; readonly why: string }
   | ({ readonly phase: "running" } & RunningSeat);
 
 /** Fields common to all seat assignments. */
@@ -191,6 +193,8 @@ export type Seat = {
   readonly shutDown: () => void;
   /** Takes the seat again after `shutDown`. */
   readonly comeBack: () => Promise<void>;
+  /** After a storage failure, takes the seat again with an empty disk. */
+  readonly abandonDisk: () => Promise<void>;
   /** Drops or restores the server connection of a seat that runs no site, which has no other link to cut. */
   readonly setConnected: (isConnected: boolean) => void;
   readonly dismissMissedAct: () => void;

@@ -350,6 +350,7 @@ export const stubSeat: Seat = {
   setConnected: () => {},
   shutDown: () => {},
   comeBack: async () => {},
+  abandonDisk: async () => {},
   assist: () => {},
   decide: async () => true,
   requestSeat: () => {},

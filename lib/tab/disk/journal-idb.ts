@@ -4,7 +4,6 @@ import type { JournalRecord } from "../../cluster/engine/types";
 import type { JournalChange, JournalFailure } from "../../cluster/runtime/disk";
 import { err, ok, type Result } from "../../kernel/result";
 import { opIdSchema, type PodId, siteIdSchema } from "../../protocol/ids";
-import type { ClaimReply } from "../../protocol/lab/wire";
 import { operationSchema } from "../../protocol/operation";
 import { positionSchema, tenureSchema } from "../../protocol/position";
 import { consensusEntrySchema } from "../../protocol/site/consensus";
@@ -13,7 +12,7 @@ import { fullSyncSchema } from "../../protocol/site/message";
 import { quorumJournalSchema } from "../../protocol/site/quorum";
 import { replicatedOpSchema } from "../../protocol/site/replicated-op";
 import { viewSchema } from "../../protocol/view";
-import { createMemoryJournal, type Journal, type JournalContents } from "./journal";
+import type { Journal, JournalContents } from "./journal";
 import { withOpenTimeout } from "./open-timeout";
 import { type StoredPages, storedPagesSchema } from "./page-storage";
 
@@ -99,6 +98,9 @@ const rowsSchema = z.array(z.array(journalRecordSchema));
  * that a class can cause. `strict` would also survive a power cut, but costs a disk flush per commit.
  */
 const durability = "relaxed";
+
+/** In some private modes, opening a database hangs. */
+export const openTimeoutMs = 3_000;
 
 /** Each seat has its own database, so that it can be deleted completely. */
 export function journalName(seatId: string): string {
@@ -301,97 +303,11 @@ async function load(db: IDBPDatabase<JournalDb>): Promise<JournalContents> {
   };
 }
 
-function failureOf(thrown: unknown): JournalFailure {
+export function failureOf(thrown: unknown): JournalFailure {
   const name = thrown instanceof DOMException || thrown instanceof Error ? thrown.name : "";
   if (name === "ConstraintError")
     return { code: "TAKEN", message: "This site is now running in another tab." };
   if (name === "QuotaExceededError")
     return { code: "FULL", message: "The browser's storage for this page is full." };
   return { code: "BROKEN", message: `The browser's storage failed (${name || String(thrown)}).` };
-}
-
-/** Opens a seat's journal with the best storage available. */
-export type JournalOpener = {
-  readonly open: (incarnation: number) => Promise<Journal>;
-  /** Simulates a lost disk. */
-  readonly wipe: () => Promise<void>;
-};
-
-const unreadable = "This site's stored data cannot be read, so it starts with an empty disk.";
-/** In some private modes, opening a database hangs. A resumed seat probably has one, so it waits longer. */
-const openTimeoutMs = 3_000;
-const resumedOpenTimeoutMs = 60_000;
-
-/**
- * Without IndexedDB, falls back to memory and calls `notice`. Data then survives a simulated crash, but not the tab.
- */
-export function createJournalOpener(
-  { seatId, resumed }: Pick<ClaimReply, "seatId" | "resumed">,
-  notice: (text: string) => void,
-  trace: TraceCarrier,
-): JournalOpener {
-  const memory = createMemoryJournal();
-  /** The coordinator counts on what an earlier page stored, so it must be told if this one cannot read it. */
-  let expectsData = resumed;
-  // A deletion that times out stays queued ahead of the next opening.
-  const erase = () => trace.unload().then(() => withOpenTimeout(openTimeoutMs, eraseJournal(seatId)));
-  return {
-    open: async (incarnation) => {
-      try {
-        const journal = await withOpenTimeout(
-          resumed ? resumedOpenTimeoutMs : openTimeoutMs,
-          openIdbJournal(seatId, incarnation, trace),
-        );
-        return withDisklessFallback(journal, erase, notice);
-      } catch {
-        const why =
-          "Browser storage is unavailable, perhaps because this is a private window. Closing or reloading this tab will lose the site's data.";
-        const lost = expectsData ? why : null;
-        expectsData = false;
-        if (lost === null) notice(why);
-        return { ...memory, load: async () => ({ ...(await memory.load()), lost }), close: () => {} };
-      }
-    },
-    wipe: async () => {
-      expectsData = false;
-      await memory.wipe();
-      await erase().catch(() => {});
-    },
-  };
-}
-
-/**
- * Treats a storage failure as a lost disk: erases it, so that a restart cannot recover a partial journal, and
- * continues without persistence. `TAKEN` and writes after `close` are not storage failures.
- */
-function withDisklessFallback(
-  journal: Journal,
-  erase: () => Promise<void>,
-  notice: (text: string) => void,
-): Journal {
-  let failed = false;
-  let closed = false;
-  return {
-    ...journal,
-    load: () => journal.load().catch(() => ({ records: [], lost: unreadable })),
-    write: async (changes) => {
-      if (failed) return ok(null);
-      const written = await journal.write(changes);
-      if (written.ok || written.error.code === "TAKEN" || closed) return written;
-      failed = true;
-      notice(
-        `${written.error.message} This site is running without a disk, so closing or reloading the tab will lose its data.`,
-      );
-      journal.close();
-      await erase().catch(() => {});
-      return ok(null);
-    },
-    wipe: async () => {
-      if (!failed) await journal.wipe();
-    },
-    close: () => {
-      closed = true;
-      journal.close();
-    },
-  };
 }

@@ -12,6 +12,8 @@ const seatSecretSchema = z.object({
   disk: z.optional(z.string()),
   /** When that disk's pod opened. A server that was restored from a backup uses the same pod ids again. */
   openedAtMs: z.optional(z.number()),
+  /** That disk was in a page's memory, or its student gave it up. Whatever IndexedDB holds is not that disk. */
+  isInMemory: z.optional(z.boolean()),
   /** Assignments whose outcome the student has not seen: the current one, and acts that ended while they were away. */
   unsettled: z.optional(z.array(z.object({ pod: podIdSchema, part: z.enum(["site", "customer"]) }))),
 });

@@ -25,7 +25,7 @@ import { createVoter } from "./votes";
 /** A claimed seat, active until it is revoked or the page closes. */
 export type ActiveSeat = Omit<
   Seat,
-  "store" | "currentView" | "device" | "shutDown" | "comeBack" | "close"
+  "store" | "currentView" | "device" | "shutDown" | "comeBack" | "abandonDisk" | "close"
 > & {
   /** Null until the site has started for the first time. */
   readonly view: () => RunningSeat | null;
@@ -34,8 +34,7 @@ export type ActiveSeat = Omit<
   readonly leave: () => void;
 };
 
-type ActiveSeatEvents = {
-  readonly openDisk: AssignedSeatOptions["openDisk"];
+type ActiveSeatEvents = Pick<AssignedSeatOptions, "diskRecord" | "onStorageFailed"> & {
   readonly unsettled: UnsettledStore;
   readonly onChange: OnChange;
   readonly onOver: (why: OverReason) => void;
@@ -120,7 +119,7 @@ export function createActiveSeat(
   connection.open();
 
   function enterAssignment(place: SeatAssignment): AssignedSeat {
-    const { openDisk } = events;
+    const { diskRecord, onStorageFailed } = events;
     const onReportDue = () => presenter.report();
     return createAssignedSeat({
       seat: claim,
@@ -128,7 +127,8 @@ export function createActiveSeat(
       place,
       connection,
       feed,
-      openDisk,
+      diskRecord,
+      onStorageFailed,
       onOver,
       onReportDue,
       onChange,

@@ -86,12 +86,13 @@ function startSite(
   claim: SiteClaim,
   operations: SeatOperations,
 ): NonNullable<AssignedSeat["site"]> {
-  const { connection, feed, openDisk, onOver, onReportDue, onChange } = options;
+  const { connection, feed, diskRecord, onStorageFailed, onOver, onReportDue, onChange } = options;
   const site = createSeatSite({
     claim,
     connection,
     feed,
-    openDisk,
+    diskRecord,
+    onStorageFailed,
     onOver,
     onReportDue,
     onChange,

@@ -31,3 +31,8 @@ export function whenShown(onShown: () => void): () => void {
 export function isFramed(): boolean {
   return window.parent !== window;
 }
+
+export function isReloadedPage(): boolean {
+  const [navigation] = performance.getEntriesByType("navigation");
+  return navigation instanceof PerformanceNavigationTiming && navigation.type === "reload";
+}

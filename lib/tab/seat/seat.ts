@@ -22,6 +22,7 @@ type Lifecycle =
   | Extract<SeatView, { readonly phase: "joining" | "shut-down" }>
   | { readonly phase: "refused"; readonly error: ApiError }
   | { readonly phase: "over"; readonly why: OverReason }
+  | { readonly phase: "storage-failed"; readonly why: string; readonly abandon: () => Promise<void> }
   | { readonly phase: "active"; readonly active: ActiveSeat };
 
 const joining = { phase: "joining", retryingAfter: null } as const;
@@ -94,12 +95,9 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
     writeSeatFragment(seatId);
     const started = createActiveSeat(claim, freshSeat, {
       onChange: store.touch,
-      async openDisk({ disk, openedAtMs }, wipe) {
-        await pendingSave;
-        // A disk with no id comes from a version in which each seat had only one.
-        if ((entry.disk ?? disk) !== disk || (entry.openedAtMs ?? openedAtMs) !== openedAtMs) await wipe();
-        await updateEntry({ disk, openedAtMs });
-      },
+      diskRecord: { get: () => entry, set: updateEntry },
+      onStorageFailed: (why) =>
+        transitionTo({ phase: "storage-failed", why, abandon: () => updateEntry({ isInMemory: true }) }),
       unsettled: { get: () => entry.unsettled ?? [], set: (unsettled) => void updateEntry({ unsettled }) },
       onRefused: (error) => {
         if (error.ended === true) handleRevocation("lab-ended", seatId);
@@ -142,6 +140,14 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
     else await join();
   }
 
+  async function abandonDisk(): Promise<void> {
+    if (lifecycle.phase !== "storage-failed") return;
+    const { abandon } = lifecycle;
+    transitionTo(joining);
+    await abandon();
+    await join();
+  }
+
   const device = isFramed() ? "frame" : matchMedia("(pointer: coarse)").matches ? "touch" : "laptop";
   const unwatchPage = watchPage({
     onOpen: () => void join(),
@@ -158,6 +164,7 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
     device,
     shutDown,
     comeBack,
+    abandonDisk,
     currentView: store.fresh,
     run: async (op, context) => activeSeat()?.run(op, context) ?? notJoined,
     perform: async (action) => activeSeat()?.perform(action) ?? notJoined,

@@ -1,6 +1,7 @@
 import { partsOfJournal } from "../../cluster/engine/parts";
 import { prewarmConnection } from "../../cluster/net/rtc-path";
 import type { Timing } from "../../cluster/net/timing";
+import type { JournalFailure } from "../../cluster/runtime/disk";
 import { createRecorder, type Recorder } from "../../cluster/runtime/recorder";
 import { reasonOf, type SiteStop } from "../../cluster/runtime/site-host";
 import { inspectionOf } from "../../cluster/runtime/site-inspection";
@@ -8,7 +9,7 @@ import type { RecordedEvent } from "../../cluster/runtime/trace-batch";
 import { createSiteProcess, type PreparedSite, type SiteProcess } from "../../cluster/site/site-process";
 import { type FaultState, noFaults } from "../../protocol/faults";
 import type { SiteClaim } from "../disk/claim";
-import { createJournalOpener, type JournalOpener } from "../disk/journal-idb";
+import { createJournalOpener, type DiskRecord, type JournalOpener } from "../disk/journal-opener";
 import { flusherOf } from "../disk/trace-flusher";
 import { openTraceOutbox, type TraceOutbox } from "../disk/trace-outbox";
 import type { OnChange } from "../paced-store";
@@ -18,6 +19,7 @@ import type { SeatConnection } from "../server/seat-connection";
 import { loadParts } from "./engine-parts";
 import type { SeatFeed } from "./feed";
 import { createPeerConnectionFactory } from "./ice-servers";
+import { isReloadedPage } from "./page-lifecycle";
 import { mustIsolateItself, withPeersCut } from "./self-isolation";
 import { createTabSite, type TabSite } from "./tab-site";
 
@@ -47,8 +49,9 @@ export type SeatSiteOptions = {
   readonly feed: SeatFeed;
   /** Reports a corrupt journal. Resolves once the coordinator no longer relies on its contents. */
   readonly reportDiskLost: () => Promise<void>;
-  /** Switches to the claim's disk, calling `wipe` if the browser holds a different one. */
-  readonly openDisk: (claim: SiteClaim, wipe: () => Promise<void>) => Promise<void>;
+  readonly diskRecord: DiskRecord;
+  /** The site cannot run in this page, because its journal cannot be read or written. */
+  readonly onStorageFailed: (message: string) => void;
   readonly onOver: (why: OverReason) => void;
   /** The site has started and the page is responsive, or its last status report is out of date. */
   readonly onReportDue: () => void;
@@ -80,15 +83,13 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
   async function begin(): Promise<void> {
     if (begun) return;
     begun = true;
-    const opener = createJournalOpener(claim, feed.notice, outbox);
-    const diskReady = options.openDisk(claim, opener.wipe);
+    const opener = createJournalOpener(claim, options.diskRecord, feed.notice, outbox);
     const received = await retryUntilAnswered(() => connection.fetchLastStoredEvent(claim.pod));
     const unsent = await outbox.restore(received);
     await retryUntilAnswered(async () => {
       if (!clock.synced()) await connection.syncClock();
       return clock.synced() ? true : null;
     });
-    await diskReady;
     if (left) return;
     const startedRecorder = startRecorder(options, outbox, received, unsent);
     recorder = startedRecorder;
@@ -111,9 +112,13 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
     incarnation: number,
     opener: JournalOpener,
     recorder: Recorder,
-  ): Promise<PreparedSite<TabSite>> {
-    const journal = await opener.open(incarnation);
-    const { records, lost } = await journal.load();
+  ): Promise<PreparedSite<TabSite> | null> {
+    const opened = await opener.open(incarnation);
+    if (!opened.ok) {
+      void onDiskFailed(opened.error);
+      return null;
+    }
+    const { journal, records, lost } = opened.value;
     if (lost !== null) {
       feed.notice(lost);
       // The coordinator must know before the site starts, or it would count it among the holders of writes that it
@@ -132,11 +137,18 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
 
   function onStopped(why: SiteStop): void {
     void process?.crash("kept");
-    if (why.type === "disk" && why.failure.code === "TAKEN") {
-      options.onOver("superseded");
-      return;
-    }
     feed.notice(`This site stopped unexpectedly: ${reasonOf(why)}`);
+    if (why.type === "disk") void onDiskFailed(why.failure);
+  }
+
+  /** Only a reload restores Safari's connection to its storage. If one has not helped, the student decides. */
+  async function onDiskFailed({ code, message }: JournalFailure): Promise<void> {
+    if (left) return;
+    if (code === "TAKEN") return options.onOver("superseded");
+    if (code === "FULL" || isReloadedPage()) return options.onStorageFailed(message);
+    // A reload would fail while the phone is offline.
+    await retryUntilAnswered(async () => connection.connected() || null);
+    if (!left) window.location.reload();
   }
 
   return {

@@ -1,6 +1,6 @@
 import "fake-indexeddb/auto";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { createJournalOpener } from "@/lib/tab/disk/journal-idb";
+import { afterEach, assert, beforeEach, expect, test, vi } from "vitest";
+import { createJournalOpener, type DiskRecord } from "@/lib/tab/disk/journal-opener";
 import { createVault, type SeatSecret } from "@/lib/tab/disk/vault";
 
 const seat = { seatId: "0123456789abcdef", secret: "secret", code: "ABCDEF" } as SeatSecret;
@@ -36,22 +36,70 @@ test("the vault waits longer for a seat that the link names", async () => {
   expect(await after(5_000, finding)).toBeNull();
 });
 
-test("the next act does not wait for ever to wipe the disk", async () => {
-  const trace = { carry: async () => {}, unload: async () => {} };
-  const opener = createJournalOpener({ seatId: seat.seatId, resumed: false }, () => {}, trace);
-  expect(await after(3_000, opener.wipe())).toBeUndefined();
-});
+/** Each call of the result is another page of one browser. */
+function browserFor(seatId: string) {
+  let fields: ReturnType<DiskRecord["get"]> = {};
+  const record: DiskRecord = {
+    get: () => fields,
+    async set(next) {
+      fields = next;
+    },
+  };
+  const trace = { carry: (commit: (changes: null) => Promise<void>) => commit(null), unload: async () => {} };
+  return (disk: string) =>
+    createJournalOpener(
+      { seatId: seatId as SeatSecret["seatId"], disk, openedAtMs: 0 },
+      record,
+      () => {},
+      trace,
+    );
+}
 
-test.each([true, false])(
-  "without storage, a lost disk is reported once if resumed is %s",
-  async (resumed) => {
-    vi.mocked(indexedDB.open).mockImplementation(() => {
+function denyStorage(): void {
+  for (const method of ["open", "deleteDatabase"] as const)
+    vi.spyOn(indexedDB, method).mockImplementation(() => {
       throw new Error("Access is denied");
     });
-    const trace = { carry: async () => {}, unload: async () => {} };
-    const opener = createJournalOpener({ seatId: seat.seatId, resumed }, () => {}, trace);
-    const isLost = async (incarnation: number) =>
-      (await (await opener.open(incarnation)).load()).lost !== null;
-    expect([await isLost(2), await isLost(3)]).toEqual([resumed, false]);
-  },
-);
+}
+
+const stamps = { type: "stamps", wallMs: 1 } as const;
+
+async function storeStamps(opener: ReturnType<typeof createJournalOpener>): Promise<void> {
+  vi.restoreAllMocks();
+  const opened = await opener.open(1);
+  assert(opened.ok);
+  await opened.value.journal.write([{ records: [stamps], replace: false }]);
+  opened.value.journal.close();
+}
+
+test("a wipe does not wait for ever", async () => {
+  expect(await after(3_000, browserFor("silent")("act-1").wipe())).toBeUndefined();
+});
+
+test("a disk in memory is reported lost once by the next page, even if storage has returned", async () => {
+  const page = browserFor("memory");
+  denyStorage();
+  expect(await page("act-1").open(1)).toMatchObject({ value: { lost: null } });
+  vi.restoreAllMocks();
+  const next = page("act-1");
+  expect(await next.open(2)).toMatchObject({ value: { lost: expect.any(String) } });
+  expect(await next.open(3)).toMatchObject({ value: { lost: null } });
+});
+
+test("a stored disk that cannot be opened is left whole", async () => {
+  const page = browserFor("stored");
+  await storeStamps(page("act-1"));
+  denyStorage();
+  expect(await page("act-1").open(2)).toMatchObject({ error: { code: "BROKEN" } });
+  vi.restoreAllMocks();
+  expect(await page("act-1").open(3)).toMatchObject({ value: { records: [stamps], lost: null } });
+});
+
+test("an earlier act's journal that could not be erased is never taken for this act's", async () => {
+  const page = browserFor("two-acts");
+  await storeStamps(page("act-1"));
+  denyStorage();
+  expect(await page("act-2").open(2)).toMatchObject({ value: { records: [] } });
+  vi.restoreAllMocks();
+  expect(await page("act-2").open(3)).toMatchObject({ value: { records: [] } });
+});

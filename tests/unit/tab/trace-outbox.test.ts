@@ -1,8 +1,8 @@
 import "fake-indexeddb/auto";
-import { expect, test } from "vitest";
+import { assert, expect, test } from "vitest";
 import type { RecordedEvent } from "@/lib/cluster/runtime/trace-batch";
 import type { PodId, SeatId } from "@/lib/protocol/ids";
-import { createJournalOpener } from "@/lib/tab/disk/journal-idb";
+import { createJournalOpener } from "@/lib/tab/disk/journal-opener";
 import { openTraceOutbox } from "@/lib/tab/disk/trace-outbox";
 
 const pod = "pod-1" as PodId;
@@ -12,8 +12,11 @@ const change = { seq: 1, replace: false, records: [{ type: "stamps", wallMs: 1 }
 /** A page that dies without flushing: events 1 and 3 went with the journal, and 2 by itself. */
 async function record(seatId: string) {
   const outbox = openTraceOutbox(seatId, pod);
-  const opener = createJournalOpener({ seatId: seatId as SeatId, resumed: false }, () => {}, outbox);
-  const journal = await opener.open(1);
+  const claim = { seatId: seatId as SeatId, disk: pod, openedAtMs: 0 };
+  const opener = createJournalOpener(claim, { get: () => ({}), set: async () => {} }, () => {}, outbox);
+  const opened = await opener.open(1);
+  assert(opened.ok);
+  const { journal } = opened.value;
   outbox.add(note(1));
   await journal.write([change]);
   outbox.add(note(2));
@@ -34,7 +37,7 @@ test("events committed with the journal and by themselves come back in order", a
 test("a site that loses its disk keeps its record", async () => {
   const { opener } = await record("wiped");
   await opener.wipe();
-  expect((await (await opener.open(2)).load()).records).toEqual([]);
+  expect(await opener.open(2)).toMatchObject({ value: { records: [] } });
   expect(await restored("wiped")).toEqual([1, 2, 3].map(note));
 });
 

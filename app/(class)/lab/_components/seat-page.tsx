@@ -24,6 +24,7 @@ import { DetailsError } from "./details/details-error";
 import { cancelLoadWatchdog } from "./load-watchdog";
 import { offersDetails } from "./scene";
 import { expectsSharedPage, LazyPagePanes } from "./shared-page/lazy-page-panes";
+import { StorageFailedPage } from "./storage-failed-page";
 import { usePreload } from "./use-preload";
 import { useRedacted } from "./use-redacted";
 import { useTabLabel } from "./use-tab-label";
@@ -76,6 +77,8 @@ function SeatPage({ seat, code }: { readonly seat: Seat; readonly code: string }
       return <OverPage why={view.why} code={code} />;
     case "shut-down":
       return <ShutDownScene city={view.city} onComeBack={() => void seat.comeBack()} />;
+    case "storage-failed":
+      return <StorageFailedPage why={view.why} onAbandon={() => void seat.abandonDisk()} />;
     case "running":
       return (
         <LessonLanguage lang={view.snapshot?.lesson?.lang}>
