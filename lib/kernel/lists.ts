@@ -24,3 +24,14 @@ export function minBy<Item>(items: readonly Item[], sizeOf: (item: Item) => numb
 export function maxBy<Item>(items: readonly Item[], sizeOf: (item: Item) => number): Item | undefined {
   return minBy(items, (item) => -sizeOf(item));
 }
+
+/** Binary search: the length of the prefix whose items pass `test`. All later items must fail it. */
+export function prefixLength<Item>(items: readonly Item[], test: (item: Item) => boolean): number {
+  let [low, high] = [0, items.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (test(items[middle] as Item)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

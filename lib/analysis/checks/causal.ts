@@ -1,4 +1,4 @@
-import { addToGroup } from "../../kernel/lists";
+import { addToGroup, prefixLength } from "../../kernel/lists";
 import { type Finding, holds, noEvidence, unknown, violated } from "./finding";
 import { type SessionOrder, sessionOrderOf, topologicalOrder } from "./orders";
 import { abortedRead, type CheckOp, describeCheckOp, type History, versionName } from "./record";
@@ -71,14 +71,7 @@ function writePlaces({ ops, sessions }: CausalGraph): Map<string, Map<number, nu
 }
 
 function lastBelow(sorted: readonly number[], limit: number): number | undefined {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((sorted[middle] as number) < limit) low = middle + 1;
-    else high = middle;
-  }
-  return sorted[low - 1];
+  return sorted[prefixLength(sorted, (each) => each < limit) - 1];
 }
 
 function findStaleRead(graph: CausalGraph): Finding | null {

@@ -1,3 +1,4 @@
+import { prefixLength } from "../../kernel/lists";
 import type { Contradiction } from "./finding";
 import { type CheckOp, describeCheckOp, versionName } from "./record";
 
@@ -82,14 +83,7 @@ function overlap(clusters: readonly Cluster[]): Contradiction | null {
 
 /** Forward zones that do not overlap: the last one that starts earlier is the only one that can reach over `time`. */
 function lastStartingBefore(sorted: readonly Cluster[], time: number): Cluster | undefined {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((sorted[middle]?.f ?? time) < time) low = middle + 1;
-    else high = middle;
-  }
-  return sorted[low - 1];
+  return sorted[prefixLength(sorted, ({ f }) => f < time) - 1];
 }
 
 function thinAir({ version, last }: Cluster): Contradiction {

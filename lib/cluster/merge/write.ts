@@ -56,12 +56,14 @@ export function knownBy(seen: Vector, isEmpty: boolean): (write: Write) => boole
   return ({ stream, seq }) => !isEmpty && seq <= (seen[stream] ?? 0);
 }
 
+type HlcRanked = Pick<Write, "hlc" | "site" | "stream" | "seq">;
+
 /**
  * Last write wins by the hybrid logical clock, ordered `(l, c, site)` as CockroachDB stamps its values: a
  * write always beats one that it has seen; between concurrent ones the clocks still decide. Positive
  * when `a` wins.
  */
-export function compareLwwHlc(a: Write, b: Write): number {
+export function compareLwwHlc(a: HlcRanked, b: HlcRanked): number {
   const byClock = compareHlc(a.hlc, b.hlc);
   if (byClock !== 0) return byClock;
   if (a.site !== b.site) return a.site < b.site ? -1 : 1;

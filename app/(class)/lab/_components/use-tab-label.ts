@@ -31,7 +31,9 @@ export function useTabLabel(view: SeatView): void {
       ? `${running.city}, ${statusOf(running)}`
       : view.phase === "shut-down"
         ? `${view.city}, down`
-        : "Joining";
+        : view.phase === "storage-failed"
+          ? "Stopped"
+          : "Joining";
   useEffect(() => {
     document.title = `${request}${status} · Faultline`;
   }, [request, status]);

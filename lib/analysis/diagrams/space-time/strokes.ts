@@ -1,5 +1,5 @@
 import type { EventOf } from "../../../cluster/trace/outcomes";
-import { minBy } from "../../../kernel/lists";
+import { minBy, prefixLength } from "../../../kernel/lists";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { Vector } from "../../../protocol/vector";
 
@@ -119,11 +119,5 @@ export function createStrokes(): Strokes {
 
 /** The index of the first message sent at or after `atMs`. */
 export function firstFrom(strokes: readonly Pick<Stroke, "sentMs">[], atMs: number): number {
-  let [low, high] = [0, strokes.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((strokes[middle]?.sentMs ?? atMs) < atMs) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return prefixLength(strokes, ({ sentMs }) => sentMs < atMs);
 }

@@ -8,6 +8,8 @@ export type Era = {
   readonly mode: string;
   /** The current rule or, once the era is over, the last one, which produced the data carried forward. */
   rule: string;
+  /** The rule has changed, so some of its writes were traced under another one. */
+  hasSwitched: boolean;
   isOver: boolean;
   /** Once the era is over, the site whose data seeded the next one. */
   seed?: string | undefined;
@@ -65,6 +67,7 @@ export function createEras(): Eras {
       // A new generation starts from the old rule's result. Within one, a new rule reinterprets the same writes.
       const isSameData = number === now.number;
       if (era?.mode === mode && hasNoLog(view) && isSameData) {
+        era.hasSwitched ||= era.rule !== rule;
         era.rule = rule;
         return;
       }
@@ -76,7 +79,7 @@ export function createEras(): Eras {
         const taken = source()?.era;
         if (taken) taken.seed = view.seed;
       }
-      now.era = hasNoLog(view) ? { mode, rule, isOver: false } : null;
+      now.era = hasNoLog(view) ? { mode, rule, hasSwitched: false, isOver: false } : null;
     },
     now: () => now,
     source,

@@ -1,5 +1,5 @@
 import type { Json } from "../../../kernel/json";
-import { addToGroup } from "../../../kernel/lists";
+import { addToGroup, prefixLength } from "../../../kernel/lists";
 import { latestSeen } from "./latest-seen";
 import { byLwwOrder } from "./lww-order";
 import { hasRead, isDropped, saw, type Write, type Writes } from "./write";
@@ -106,16 +106,8 @@ export function findAfter(
   return undefined;
 }
 
-/** Binary search for the first write accepted after this one. */
-function indexAfter(writes: readonly Write[], { n }: Write): number {
-  let [low, high] = [0, writes.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((writes[middle] as Write).n <= n) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+/** The index of the first write accepted after this one. */
+const indexAfter = (writes: readonly Write[], { n }: Write) => prefixLength(writes, (write) => write.n <= n);
 
 /** The writes to a key, by the write that they replaced. */
 export function childrenIn(keyWrites: readonly Write[]): ReadonlyMap<string, readonly Write[]> {

@@ -1,6 +1,5 @@
-import { zeroHlc } from "../../../cluster/clock/hlc";
 import { compareLww } from "../../../cluster/merge/rules/lww";
-import { authorOf } from "../../../cluster/merge/write";
+import { authorOf, compareLwwHlc } from "../../../cluster/merge/write";
 import type { Arrival } from "../../../cluster/trace/outcomes";
 import type { Write } from "./write";
 
@@ -16,8 +15,11 @@ export function byLwwOrder(a: Ranked, b: Ranked): number {
   return compareLww(a.lww?.order ?? "time")(sideOf(a), sideOf(b));
 }
 
+/** The same under `lww-hlc`, in which a write follows every write that it has seen. */
+export const byHlcOrder = (a: Ranked, b: Ranked) => compareLwwHlc(sideOf(a).write, sideOf(b).write);
+
 function sideOf({ f, wallMs, dot, lww }: Ranked) {
   const { stream = "", seq = 0 } = dot ?? {};
-  const { edits = 0, hlc = zeroHlc, value = f === "delete" ? null : "" } = lww ?? {};
+  const { edits = 0, hlc = { l: wallMs, c: 0 }, value = f === "delete" ? null : "" } = lww ?? {};
   return { value, write: { wallMs, hlc, edits, site: authorOf(stream), stream, seq } };
 }

@@ -15,6 +15,7 @@ import type { TraceEvent } from "../../../protocol/trace";
 import { type Fault, faultIn, lostDiskOf } from "../cluster/faults";
 import { recordDisplacement } from "./displacement";
 import { createEras } from "./eras";
+import { rejudge } from "./rule-switch";
 import { createSurvivingLog } from "./surviving-log";
 import {
   recordCompletion,
@@ -305,6 +306,10 @@ export function createWriteLog(): WriteLog {
     }
   }
 
+  function rejudgeChanged(): void {
+    for (const key of changed) rejudge(byKey.get(key) ?? []);
+  }
+
   const on = (key: string) => (byKey.get(key) ?? []).filter((write) => get(write.op) === write);
   return {
     add(event) {
@@ -337,11 +342,13 @@ export function createWriteLog(): WriteLog {
     size: () => attempts.size,
     attempts: allAttempts,
     all() {
+      rejudgeChanged();
       const kept = [...attempts.values()].flatMap((each) => survivingAttemptOf(each) ?? []);
       return new Map(kept.sort((a, b) => a.n - b.n).map((write) => [write.op, write]));
     },
     on,
     takeChanged() {
+      rejudgeChanged();
       const taken = [...changed];
       changed = new Set();
       return taken;

@@ -75,7 +75,7 @@ export function withWriteTrace<T extends { readonly op: ReplicatedOp } | null>(
   const shows = replica.store.versionReplacedBy(rule, operation);
   const beside = replica.store.stalledWrites(rule, key) ?? unresolvedWritesOf(replica.store, rule, key);
   const isSettled = before.length > 0 && beside.length === 0;
-  const order = site.view?.cluster.lww.order ?? "time";
+  const lww = lwwStampOf(site.view?.cluster.lww.order ?? "time", done.op);
   record(site, {
     kind,
     op: opId,
@@ -87,7 +87,7 @@ export function withWriteTrace<T extends { readonly op: ReplicatedOp } | null>(
     f: op.f,
     arg: isTransfer(done.op) ? { rights: { ...done.op.rights } } : argOf(op),
     wallMs,
-    ...(order !== "time" && { lww: lwwStampOf(order, done.op) }),
+    ...(lww !== null && { lww }),
     epoch,
     over,
     shows,

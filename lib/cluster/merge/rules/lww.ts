@@ -52,13 +52,18 @@ export function compareLww(order: LwwOrder): (a: Side, b: Side) => number {
   };
 }
 
-/** What a trace must record of a write so that its readers can apply `order`. */
-export function lwwStampOf(order: LwwOrder, op: ReplicatedOp): LwwStamp {
+/**
+ * What a trace must record of a write so that its readers can apply `order` or `lww-hlc`. Null if its time and site
+ * say it all.
+ */
+export function lwwStampOf(order: LwwOrder, op: ReplicatedOp): LwwStamp | null {
   const criteria = lwwOrders[order];
+  const isHlcAhead = compareHlc(op.hlc, { l: op.wallMs, c: 0 }) > 0;
+  if (order === "time" && !isHlcAhead) return null;
   return {
     order,
     ...(op.edits !== undefined && { edits: op.edits }),
-    ...(criteria.includes("hybrid-time") && { hlc: op.hlc }),
+    ...((isHlcAhead || criteria.includes("hybrid-time")) && { hlc: op.hlc }),
     ...(criteria.includes("value") && { value: valueUnder("lww", op) }),
   };
 }

@@ -3,6 +3,7 @@ import { operationsOf } from "../../../analysis/history/operations";
 import { unreachable } from "../../../kernel/assert";
 import { csvTable } from "../../../kernel/csv";
 import type { Json } from "../../../kernel/json";
+import { prefixLength } from "../../../kernel/lists";
 import type { ReportOp } from "../../../protocol/report";
 import type { TraceEvent, TraceHeader } from "../../../protocol/trace";
 import type { FormatName } from "./names";
@@ -275,13 +276,7 @@ function clockOf({ site, e, vc }: TraceEvent, rankOf: (site: string, e: number) 
 
 /** Counts the values <= `max` in a sorted array, by binary search. */
 function countAtMost(numbers: readonly number[], max: number): number {
-  let [low, high] = [0, numbers.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((numbers[middle] ?? 0) <= max) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return prefixLength(numbers, (number) => number <= max);
 }
 
 /** A one-line label for an event. */
