@@ -17,6 +17,7 @@ const storeVersions = {
   "64473bf": 5,
   e1af89b0: 6,
   "179875f8": 7,
+  "4f7835f1": 8,
 } as const;
 /** The position of `user_version` in an SQLite file's header. */
 const userVersionOffset = 60;

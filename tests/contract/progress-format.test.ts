@@ -42,6 +42,12 @@ test.each(["progress.json", "progress-link.txt"])("%s from 179875f8 keeps its ho
   });
 });
 
+test.each(["progress.json", "progress-link.txt"])("%s from 4f7835f1 opens whole", async (name) => {
+  const found = await submissionsInFile(new File([releasedFile("4f7835f1", name).toString("utf8")], name), 2);
+  const value = released<Submission>("4f7835f1", "progress");
+  expect(found.map(({ submission }) => submission)).toEqual([{ ok: true, value }]);
+});
+
 test("version 1 homework keeps its marks, or says why a design no longer passes", async () => {
   const outcomes: Record<string, string> = {};
   for (const answer of course.flatMap((item) => answerTo(item, saved) ?? [])) {

@@ -14,6 +14,7 @@ export const releases = [
   "64473bf",
   "e1af89b0",
   "179875f8",
+  "4f7835f1",
 ] as const;
 export type Release = (typeof releases)[number];
 
