@@ -19,13 +19,14 @@ const maxLoggedOrigins = 20;
 
 /** `onWarning` hears of refused origins, because a page is not told why its socket was refused. */
 export function createHostPolicy(
-  { publicUrl, allowedHosts }: Config,
+  { host: listeningOn, publicUrl, allowedHosts }: Config,
   onWarning: (message: string) => void = () => {},
 ): HostPolicy {
   const suffixes = [...localSuffixes, ...allowedHosts.filter((name) => name.startsWith("."))];
   const names = new Set([
     ...ownNames(),
     ...allowedHosts.map((name) => name.replace(/^\./, "")),
+    nameOf(listeningOn),
     nameOf(publicUrl?.host),
   ]);
   const logged = new Set<string>();

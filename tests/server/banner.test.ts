@@ -1,10 +1,11 @@
 import { lookup } from "node:dns/promises";
-import { networkInterfaces } from "node:os";
+import { hostname, networkInterfaces } from "node:os";
 import { resolve } from "node:path";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { lanAddresses } from "../../server/adapters";
 import { bannerText, showBanner } from "../../server/banner";
 import { readConfig } from "../../server/config";
+import { createHostPolicy } from "../../server/host-policy";
 import { resolveLoopbackName } from "../../server/local-address";
 
 vi.mock("node:os");
@@ -85,6 +86,15 @@ test.each([
   vi.mocked(lookup).mockResolvedValue({ address, family: address.includes(":") ? 6 : 4 });
   const config = readConfig({ HOST: "podium" });
   expect(config.ok && bannerText(await resolveLoopbackName(config.value), 3000, local)).toContain(line);
+});
+
+test("the server answers to the name in HOST, which its QR code opens", () => {
+  vi.mocked(hostname).mockReturnValue("laptop");
+  const config = readConfig({ HOST: "Podium.school.example" });
+  if (!config.ok) throw new Error(config.error);
+  const [, opened = ""] = /This QR code opens (\S+)/.exec(bannerText(config.value, 3000, local)) ?? [];
+  const { isOurs } = createHostPolicy(config.value);
+  expect([new URL(opened).host, "other.school.example:3000"].map(isOurs)).toEqual([true, false]);
 });
 
 function printedTo(output: "terminal" | "log", env: Record<string, string> = {}): string {
