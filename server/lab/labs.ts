@@ -196,7 +196,7 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
     return `This lab cannot be read: its data is damaged or from another version of Faultline. Please create a new one. The remaining data will be deleted on ${end}.`;
   }
 
-  if (ownership === null) for (const code of await store.labs()) await load(code);
+  if (ownership === null) for (const code of (await store.labs()).keys()) await load(code);
   sweep();
 
   return {

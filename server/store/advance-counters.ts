@@ -9,6 +9,8 @@ import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
 import { clusterSchema } from "../../lib/protocol/cluster";
 import { isDecidedBySites } from "../../lib/protocol/deciders";
+import { tryParseJson } from "./lab-store";
+import { eventsIn } from "./lab-tables.js";
 import { type Database, withAttached } from "./sqlite.js";
 
 /** For numbers that neither database records, as after the loss of a disk. Students see only the epoch. */
@@ -27,7 +29,6 @@ const eventSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("incarnated"), seatId: z.string(), incarnation: z.int() }),
   z.object({ type: z.literal("seat-freed"), seatId: z.string() }),
 ]);
-const rowsSchema = z.array(z.object({ lab: z.string(), json: z.string() }));
 
 /** The latest stored numbers of one lab. */
 type Counters = {
@@ -45,13 +46,13 @@ type Counters = {
 export function advanceCounters(copy: string, replaced: string): void {
   const issued = countersIfReadable(replaced, `${copy}.replaced`);
   withAttached(copy, (database) => {
-    const append = "INSERT INTO attached.events SELECT ?, MAX(n) + 1, ? FROM attached.events WHERE lab = ?";
+    const { append } = eventsIn(database);
     const rows = [...countersIn(database)]
       .filter(([lab, counters]) => !isDeepStrictEqual(counters, issued.get(lab)))
       .flatMap(([lab, counters]) => eventsPast(counters, issued.get(lab)).map((event) => ({ lab, event })));
     // The copy is synced once it is complete.
     database.exec("PRAGMA attached.synchronous = OFF");
-    for (const { lab, event } of rows) database.run(append, lab, JSON.stringify(event), lab);
+    for (const { lab, event } of rows) append(lab, JSON.stringify(event));
   });
 }
 
@@ -80,17 +81,14 @@ function eventsPast({ seats, pods, ended }: Counters, issued: Counters | undefin
 }
 
 function countersIn(database: Database): ReadonlyMap<string, Counters> {
-  const rows = database.run("SELECT lab, json FROM attached.events WHERE json_valid(json) ORDER BY lab, n");
-  const labs = new Map<string, Counters>();
-  for (const { lab, json } of rowsSchema.parse(rows)) {
-    const counters: Counters = labs.get(lab) ?? {
-      claims: new Map(),
-      seats: new Map(),
-      pods: new Map(),
-      ended: new Set(),
-    };
-    labs.set(lab, counters);
-    const event = eventSchema.safeParse(JSON.parse(json)).data;
+  const { labs, read } = eventsIn(database);
+  return new Map(labs().map((lab) => [lab, countersOf(read(lab))]));
+}
+
+function countersOf(events: readonly string[]): Counters {
+  const counters: Counters = { claims: new Map(), seats: new Map(), pods: new Map(), ended: new Set() };
+  for (const json of events) {
+    const event = eventSchema.safeParse(tryParseJson(json)).data;
     if (event?.type === "remembered") counters.pods.set(event.pod, event);
     else if (event?.type === "pod-closed") counters.ended.add(event.pod);
     else if (event?.type === "incarnated") counters.seats.set(event.seatId, event.incarnation);
@@ -100,7 +98,7 @@ function countersIn(database: Database): ReadonlyMap<string, Counters> {
       counters.ended.delete(event.seatId);
     }
   }
-  return labs;
+  return counters;
 }
 
 /** A damaged database is the usual reason for a restore. Opening it could change it, so this reads a copy. */

@@ -6,6 +6,7 @@ import {
   mkdirSync,
   mkdtempSync,
   openSync,
+  readdirSync,
   realpathSync,
   renameSync,
   rmSync,
@@ -17,6 +18,7 @@ import { readConfig } from "../config";
 import { codeOf, explainStoreError, isStoreError } from "../start-error";
 import { advanceCounters } from "./advance-counters";
 import { lockFolder } from "./folder-lock.js";
+import { eventsIn } from "./lab-tables.js";
 import { loadDriver, withAttached } from "./sqlite.js";
 import { checkVersion } from "./version";
 
@@ -35,9 +37,17 @@ export function backUp(dataDir: string, file: string): void {
   withCopy(source, dirname(file), (copy) => renameSync(copy, file));
 }
 
+const partialPrefix = "faultline-partial-";
+
+/** Removes what an interrupted upgrade or restore left in the data folder. */
+export function removePartialCopies(dataDir: string): void {
+  for (const name of readdirSync(dataDir))
+    if (name.startsWith(partialPrefix)) rmSync(join(dataDir, name), { recursive: true });
+}
+
 /** Copies a database, including its write-ahead log, into a new temporary directory in `folder`. */
 function withCopy(source: string, folder: string, use: (copy: string) => void): void {
-  const temporary = mkdtempSync(join(folder, "faultline-partial-"));
+  const temporary = mkdtempSync(join(folder, partialPrefix));
   try {
     const copy = join(temporary, "copy.db");
     withAttached(source, (database) => database.run("VACUUM attached INTO ?", copy));
@@ -98,7 +108,7 @@ function validateBackup(file: string): void {
   try {
     version = withAttached(file, (database) => {
       integritySchema.parse(database.run("PRAGMA attached.quick_check"));
-      database.run("SELECT lab, n, json FROM events LIMIT 1");
+      eventsIn(database).labs();
       return versionSchema.parse(database.run("PRAGMA attached.user_version"))[0].user_version;
     });
   } catch (cause) {

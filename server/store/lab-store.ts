@@ -1,5 +1,6 @@
 import { promisify } from "node:util";
 import { deflateRaw, inflateRaw } from "node:zlib";
+import { z } from "zod";
 import { elideRepeats, type RowText, vectorJsonOf, withoutDittos } from "../../lib/protocol/clock-row";
 import type { LabCode, PodId, SiteId } from "../../lib/protocol/ids";
 import { lastNumberOf, type TraceLine } from "../../lib/protocol/trace-summary";
@@ -10,8 +11,8 @@ import type { LabEvent } from "../lab/events";
  * Redis, which pass the same contract tests.
  */
 export type LabStore = {
-  /** Codes of all labs, in no order. */
-  readonly labs: () => Promise<readonly LabCode[]>;
+  /** The `endOf` every lab, without reading its events. */
+  readonly labs: () => Promise<ReadonlyMap<LabCode, number | null>>;
   /** A lab's events, oldest first; empty for an unknown lab. */
   readonly read: (lab: LabCode) => Promise<readonly LabEvent[]>;
   /** The lab's expiry time, even if other events are unreadable. Null if no event records it. */
@@ -26,7 +27,7 @@ export type LabStore = {
   readonly traceSummary: (lab: LabCode, pod: PodId) => Promise<TraceSummary>;
   /** Drops the oldest batches while at least `keep` events remain. Resolves to the number of events dropped. */
   readonly trimTrace: (lab: LabCode, pod: PodId, keep: number) => Promise<number>;
-  /** Erases the lab and everything recorded of it. Only its code is kept, for `hasEnded`. */
+  /** Erases the lab and everything recorded of it. Only its code is kept, for `hasEnded`. It takes no more writes. */
   readonly erase: (lab: LabCode) => Promise<void>;
   /** Whether the lab once existed here and has since been erased. */
   readonly hasEnded: (lab: LabCode) => Promise<boolean>;
@@ -38,6 +39,23 @@ export type LabStore = {
   readonly space: () => Promise<{ readonly bytes: number; readonly freeBytes: number }>;
   readonly close: () => Promise<void>;
 };
+
+const expirySchema = z.object({ expiresAtMs: z.number() });
+
+/** The last expiry time that these events set, or null. Tolerates damaged ones. */
+export function expiryIn(events: readonly unknown[]): number | null {
+  const last = events.findLast((event) => expirySchema.safeParse(event).success);
+  return expirySchema.safeParse(last).data?.expiresAtMs ?? null;
+}
+
+/** Null for a damaged event. */
+export function tryParseJson(json: string): unknown {
+  try {
+    return JSON.parse(json);
+  } catch {
+    return null;
+  }
+}
 
 /** One stored batch. `row` is the cursor for the next read. */
 type TracePage = { readonly row: number; readonly lines: string };

@@ -2,7 +2,7 @@ import type { Redis } from "ioredis";
 import { z } from "zod";
 import { type LabCode, labCodeSchema } from "../../lib/protocol/ids";
 import { labEventSchema } from "../lab/events";
-import { countEvents, type LabStore, packLines, unpackLines } from "./lab-store";
+import { countEvents, expiryIn, type LabStore, packLines, tryParseJson, unpackLines } from "./lab-store";
 import { fencedScript, keys, probeWritable, script } from "./redis";
 
 /** The store shared by several servers. Every write carries a fencing token, and Redis rejects stale ones. */
@@ -57,8 +57,6 @@ const setOnce = script(`
   return redis.call('GET', KEYS[1])
 `);
 
-const endSchema = z.looseObject({ type: z.literal("created"), expiresAtMs: z.number() });
-
 export function createRedisStore(redis: Redis, fenceOf: (lab: LabCode) => number): RedisStore {
   const known = new Map<string, LabCache>();
 
@@ -93,11 +91,17 @@ export function createRedisStore(redis: Redis, fenceOf: (lab: LabCode) => number
 
   return {
     async labs() {
-      const codes: LabCode[] = [];
+      const labs = new Map<LabCode, number | null>();
       const pattern = keys.log("*", eventsLog);
       for await (const names of redis.scanStream({ match: pattern, count: 1_000 }))
-        for (const name of names as string[]) codes.push(labCodeSchema.parse(name.split(":")[1]));
-      return [...new Set(codes)];
+        await Promise.all(
+          (names as string[]).map(async (name) => {
+            const leftMs = await redis.pttl(name);
+            const endsAtMs = leftMs < 0 ? null : Date.now() + leftMs - expiryGraceMs;
+            labs.set(labCodeSchema.parse(name.split(":")[1]), endsAtMs);
+          }),
+        );
+      return labs;
     },
     async read(lab) {
       const found = await eventsOf(lab);
@@ -109,10 +113,10 @@ export function createRedisStore(redis: Redis, fenceOf: (lab: LabCode) => number
     },
     endOf: async (lab) => expiryOf(await eventsOf(lab)),
     async append(lab, events) {
-      const created = events.find((event) => event.type === "created");
-      if (created !== undefined) cacheOf(lab).endsAtMs = created.expiresAtMs;
+      const cache = cacheOf(lab);
+      cache.endsAtMs = expiryIn(events) ?? cache.endsAtMs;
       await logOf(lab, eventsLog).append(events.map((event) => ({ data: JSON.stringify(event) })));
-      if (created !== undefined) await redis.sadd(keys.codes, lab);
+      if (events.some(({ type }) => type === "created")) await redis.sadd(keys.codes, lab);
     },
     async appendTrace(lab, pod, chunks) {
       const highest: Record<string, number> = {};
@@ -174,22 +178,7 @@ export function createRedisStore(redis: Redis, fenceOf: (lab: LabCode) => number
   };
 }
 
-/** The lab's expiry time. Tolerates corrupt events. */
-function expiryOf(events: readonly string[]): number | null {
-  for (const json of events) {
-    const created = endSchema.safeParse(tryParseJson(json));
-    if (created.success) return created.data.expiresAtMs;
-  }
-  return null;
-}
-
-function tryParseJson(json: string): unknown {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return null;
-  }
-}
+const expiryOf = (events: readonly string[]) => expiryIn(events.map(tryParseJson));
 
 /** Adds a timeout, since the Redis client retries indefinitely. */
 export function withRedisTimeout<T>(ms: number, answer: Promise<T>): Promise<T> {
@@ -252,7 +241,15 @@ const write = fencedScript(`
     end
   end
   redis.call('HSET', KEYS[3], 'next ' .. name, string.format('%.0f', next))
-  if endsAt ~= '' then for _, key in ipairs(KEYS) do redis.call('PEXPIREAT', key, endsAt) end end
+  if endsAt == '' then return next end
+  for _, key in ipairs(KEYS) do redis.call('PEXPIREAT', key, endsAt) end
+  -- An event may renew the lab, and the traces of its past acts are never written again.
+  if name == '${eventsLog}' then
+    local logs = string.sub(KEYS[2], 1, -#name - 1)
+    for _, field in ipairs(redis.call('HKEYS', KEYS[3])) do
+      if string.sub(field, 1, 5) == 'next ' then redis.call('PEXPIREAT', logs .. string.sub(field, 6), endsAt) end
+    end
+  end
   return next
 `);
 

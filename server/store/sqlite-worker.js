@@ -2,15 +2,24 @@ import { accessSync, constants, mkdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
 import { lockFolder } from "./folder-lock.js";
+import { eventsIn, tableOf } from "./lab-tables.js";
 import { openDatabase, withAttached } from "./sqlite.js";
 
 // SQLite runs in a worker because an fsync can take seconds and would block heartbeats. This is plain JavaScript
 // because a worker's entry file loads before the TypeScript loader.
 const { dataDir, maxPages } = workerData;
 
+const busyMs = 5_000;
+const truncateAgainMs = 1_000;
+
 function open(file, synchronous) {
   const database = openDatabase(file);
-  database.exec(`PRAGMA busy_timeout = 5000; PRAGMA journal_mode = WAL; PRAGMA synchronous = ${synchronous}`);
+  database.exec(
+    `PRAGMA busy_timeout = ${busyMs}; PRAGMA journal_mode = WAL; PRAGMA synchronous = ${synchronous}`,
+  );
+  // On macOS, a plain fsync leaves the data in the drive's cache. The bulk lane syncs only at a checkpoint, which
+  // replaces the durable lane's commits too.
+  database.exec("PRAGMA fullfsync = ON; PRAGMA secure_delete = ON");
   if (maxPages !== null) database.exec(`PRAGMA max_page_count = ${maxPages}`);
   return database;
 }
@@ -48,10 +57,12 @@ function checkFileIntact(opened) {
   opened.size = found.size;
 }
 
-function runAll(lane, steps) {
+function runAll(lane, { condition, steps }) {
   lane.exec("BEGIN IMMEDIATE");
   try {
-    const results = steps.map(({ sql, values }) => lane.run(sql, ...values));
+    const run = ({ sql, values }) => lane.run(sql, ...values);
+    const results =
+      condition === undefined || run(condition).length > 0 ? steps.map(run) : steps.map(() => []);
     lane.exec("COMMIT");
     return results;
   } catch (error) {
@@ -61,13 +72,15 @@ function runAll(lane, steps) {
   }
 }
 
+const isDamage = (error) => /^SQLITE_(CORRUPT|NOTADB)/.test(error.code);
+
 /** Corruption found by one connection stops both, since the other could keep writing from its cache. */
-function runChecked(opened, lane, steps) {
+function runChecked(opened, task) {
   checkFileIntact(opened);
   try {
-    return runAll(opened.lanes[lane], steps);
+    return runAll(opened.lanes[task.lane], task);
   } catch (error) {
-    if (/^SQLITE_(CORRUPT|NOTADB)/.test(error.code)) opened.damage = error;
+    if (isDamage(error)) opened.damage = error;
     throw error;
   }
 }
@@ -76,13 +89,62 @@ function runChecked(opened, lane, steps) {
 const tablesOfLabs =
   "SELECT tables.name FROM attached.sqlite_master AS tables JOIN pragma_table_info(tables.name) AS columns ON columns.name = 'lab' WHERE tables.type = 'table'";
 
+/** A damaged backup is left as it is, or else no lab could ever be erased. */
+function changeCopy(copy, change) {
+  try {
+    return withAttached(copy, change);
+  } catch (error) {
+    if (!isDamage(error)) throw error;
+  }
+}
+
 function eraseIn(copy, lab) {
-  const isEmpty = withAttached(copy, (database) => {
+  const isEmpty = changeCopy(copy, (database) => {
+    const labs = eventsIn(database).labs();
+    if (labs.every((each) => each === lab)) return true;
+    if (!labs.includes(lab)) return false;
+    database.exec(`PRAGMA attached.secure_delete = ON; DROP TABLE IF EXISTS attached.${tableOf(lab)}`);
     for (const { name } of database.run(tablesOfLabs)) database.run(`DELETE FROM ${name} WHERE lab = ?`, lab);
-    return database.run("SELECT lab FROM events LIMIT 1").length === 0;
+    database.exec("VACUUM attached");
+    return false;
   });
   if (isEmpty) rmSync(copy);
 }
+
+let truncating;
+
+/** Never waits for a reader, since every lab's writes would wait too. */
+function truncateLog({ durable }) {
+  clearTimeout(truncating);
+  durable.exec("PRAGMA busy_timeout = 0");
+  try {
+    if (durable.run("PRAGMA wal_checkpoint(TRUNCATE)")[0].busy === 0) return;
+  } catch {
+    // The disk may be full. The next write reports that.
+  } finally {
+    durable.exec(`PRAGMA busy_timeout = ${busyMs}`);
+  }
+  truncating = setTimeout(truncateLog, truncateAgainMs, { durable });
+}
+
+const tasks = {
+  run: runChecked,
+  eraseIn(_, { copies, lab }) {
+    for (const copy of copies) eraseIn(copy, lab);
+  },
+  vacuum(opened, { copies }) {
+    for (const copy of copies) changeCopy(copy, (database) => database.exec("VACUUM attached"));
+    opened.lanes.durable.exec("VACUUM");
+    truncateLog(opened.lanes);
+    opened.size = statSync(opened.file).size;
+  },
+  truncateLog: ({ lanes }) => truncateLog(lanes),
+  close({ lanes, lock }) {
+    clearTimeout(truncating);
+    for (const database of Object.values(lanes)) database.close();
+    lock.close();
+  },
+};
 
 function answer(id, work) {
   try {
@@ -93,15 +155,9 @@ function answer(id, work) {
 }
 
 let opened = null;
-parentPort.on("message", ({ id, lane, steps, copies = [], lab, isLast }) => {
-  answer(id, () => {
+parentPort.on("message", (task) => {
+  answer(task.id, () => {
     opened ??= openAll();
-    if (lane !== undefined) return runChecked(opened, lane, steps);
-    for (const copy of copies) eraseIn(copy, lab);
-    if (isLast) {
-      for (const database of Object.values(opened.lanes)) database.close();
-      opened.lock.close();
-    }
-    return [];
+    return tasks[task.do](opened, task) ?? [];
   });
 });

@@ -64,6 +64,9 @@ function withNamedErrors(work) {
   }
 }
 
+/** Each lab has statements of its own, so the cache needs a bound. */
+const maxStatements = 500;
+
 /**
  * @param {string} file
  * @returns {Database}
@@ -77,6 +80,7 @@ export function openDatabase(file) {
     run: (sql, ...values) =>
       withNamedErrors(() => {
         const statement = statements.get(sql) ?? connection.prepare(sql);
+        if (statements.size >= maxStatements) statements.clear();
         statements.set(sql, statement);
         return statement.columns().length > 0 ? statement.all(...values) : statement.run(...values).changes;
       }),

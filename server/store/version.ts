@@ -5,7 +5,7 @@ import { join } from "node:path";
  * Format version of the stored tables, events and traces. Increment it with the first format change after a release,
  * since an older Faultline would drop data that it does not recognise.
  */
-export const storeVersion = 8;
+export const storeVersion = 9;
 
 /** Throws if the stored data is newer than this build can read. */
 export function checkVersion(storedVersion: number, code: "DATA_NEWER" | "REDIS_NEWER"): void {

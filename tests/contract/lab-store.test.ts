@@ -91,7 +91,7 @@ describe.each(Object.entries(implementations))("a lab store: %s", (name, openSto
     await store.append(other, [phase("elsewhere")]);
     await store.append(lab, [phase("three")]);
     expect(await store.read(lab)).toEqual([phase("one"), phase("two"), phase("three")]);
-    expect([...(await store.labs())].sort()).toEqual([lab, other]);
+    expect([...(await store.labs()).keys()].sort()).toEqual([lab, other]);
     expect(await store.read("ZZZZZZ" as LabCode)).toEqual([]);
     await store.close();
   });
@@ -144,7 +144,7 @@ describe.each(Object.entries(implementations))("a lab store: %s", (name, openSto
     await store.erase(lab);
     const codes = [lab, other, "ZZZZZZ" as LabCode];
     expect(await Promise.all(codes.map(store.hasEnded))).toEqual([true, false, false]);
-    expect(await store.labs()).toEqual([other]);
+    expect([...(await store.labs()).keys()]).toEqual([other]);
     expect(await store.read(lab)).toEqual([]);
     expect(await store.traceSummary(lab, pod)).toEqual({ events: 0, lastE: {} });
     expect((await store.traceSummary(other, pod)).events).toBe(1);
@@ -165,7 +165,7 @@ describe.each(Object.entries(implementations))("a lab store: %s", (name, openSto
     expect(await Promise.all(["first", "second"].map(store.createKey))).toEqual(["first", "first"]);
     const again = (await reopen?.()) ?? store;
     expect(await again.createKey("third")).toBe("first");
-    expect(await again.labs()).toEqual([]);
+    expect([...(await again.labs()).keys()]).toEqual([]);
     await again.close();
   });
 
@@ -196,7 +196,7 @@ describe.skipIf(!hasRedis)("the shared Redis store", () => {
     expect(await now.read(lab)).toEqual([phase("one"), phase("two")]);
     await now.erase(lab);
     await expect(before.append(lab, [phase("risen")])).rejects.toMatchObject(refused);
-    expect(await now.labs()).toEqual([]);
+    expect([...(await now.labs()).keys()]).toEqual([]);
     await Promise.all([before.close(), now.close()]);
   });
 

@@ -18,7 +18,7 @@ async function logOfNewLesson() {
   const server = await startServer({ store });
   await createLab(server, { lesson: "taster" });
   await server.close();
-  const [code] = await store.labs();
+  const [code] = (await store.labs()).keys();
   return createLabLog(store, foldLab(await store.read(must(code, "a lab"))));
 }
 

@@ -19,7 +19,11 @@ test("the log includes the lab code but not its key or store commands", async ()
     config: config.value,
     dev: false,
     version: "test",
-    store: { ...store, labs: async () => ["K7M2PQ" as LabCode], read: () => Promise.reject(refused) },
+    store: {
+      ...store,
+      labs: async () => new Map([["K7M2PQ" as LabCode, null]]),
+      read: () => Promise.reject(refused),
+    },
     onError: (err, place, lab) => log.error({ err, place, lab }, "unexpected error"),
     onLifecycle: (news, lab) => log.info({ lab }, news),
   });

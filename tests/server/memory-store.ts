@@ -1,6 +1,6 @@
 import type { LabCode, PodId } from "../../lib/protocol/ids";
 import type { LabEvent } from "../../server/lab/events";
-import { countEvents, type LabStore, type TraceChunk } from "../../server/store/lab-store";
+import { countEvents, expiryIn, type LabStore, type TraceChunk } from "../../server/store/lab-store";
 
 type Batch = { readonly row: number; readonly chunks: readonly TraceChunk[] };
 type Trace = { batches: Batch[]; nextRow: number; lastE: Record<string, number> };
@@ -21,14 +21,15 @@ export function createMemoryStore(): LabStore {
   }
 
   return {
-    labs: async () => [...logs.keys()],
+    labs: async () => new Map([...logs].map(([lab, events]) => [lab, expiryIn(events)])),
     read: async (lab) => [...(logs.get(lab) ?? [])],
-    endOf: async (lab) =>
-      logs.get(lab)?.flatMap((event) => (event.type === "created" ? [event.expiresAtMs] : []))[0] ?? null,
+    endOf: async (lab) => expiryIn(logs.get(lab) ?? []),
     async append(lab, events) {
+      if (ended.has(lab)) return;
       logs.set(lab, [...(logs.get(lab) ?? []), ...events.map((event) => structuredClone(event))]);
     },
     async appendTrace(lab, pod, chunks) {
+      if (ended.has(lab)) return;
       const trace = traceOf(lab, pod);
       trace.batches.push({ row: trace.nextRow++, chunks });
       for (const { site, lastE } of chunks) trace.lastE[site] = Math.max(trace.lastE[site] ?? 0, lastE);

@@ -103,7 +103,7 @@ test("an unreadable lab reports an error to its teacher and still expires", asyn
   await until("its data has ended", async () => !(await ask()).error.message.includes("cannot be read"));
   await server.close();
   const left = await createSqliteStore(join(folder, "spoilt"));
-  expect(await left.labs()).toEqual([]);
+  expect([...(await left.labs()).keys()]).toEqual([]);
   await left.close();
 });
 
@@ -123,7 +123,7 @@ test("a newer data folder is refused with both versions and a restore command", 
   expect(refusal).toContain(`restore -- "${copy}" --data-dir "${path}"`);
   restore(copy, path);
   const back = await createSqliteStore(path);
-  expect(await back.labs()).toEqual([old.code]);
+  expect([...(await back.labs()).keys()]).toEqual([old.code]);
   await back.close();
 });
 

@@ -11,6 +11,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { backUp, restore } from "../../server/store/backup";
+import { createTableOf, eventsIn } from "../../server/store/lab-tables.js";
 import { withAttached } from "../../server/store/sqlite.js";
 import { createSqliteStore } from "../../server/store/sqlite-store";
 
@@ -70,12 +71,15 @@ test.each([
       pod,
       memory: { view: { number, epoch, primary: "lima" }, quietMs: 0 },
     });
-    const run = (sql: string, ...values: unknown[]) =>
-      withAttached(path("faultline.db"), (database) => database.run(sql, ...values));
-    const append = (...events: readonly object[]) => {
-      for (const event of events)
-        run("INSERT INTO events SELECT 'LAB', COUNT(*), ? FROM events", JSON.stringify(event));
-    };
+    const lab = "BCDFGH";
+    withAttached(path("faultline.db"), (database) => {
+      database.exec(createTableOf(lab).replace("EXISTS ", "EXISTS attached."));
+      database.run("INSERT INTO labs (lab) VALUES (?)", lab);
+    });
+    const append = (...events: readonly object[]) =>
+      withAttached(path("faultline.db"), (database) => {
+        for (const event of events) eventsIn(database).append(lab, JSON.stringify(event));
+      });
     const ended = [
       seat("left", 1),
       { type: "seat-freed", seatId: "left" },
@@ -96,8 +100,8 @@ test.each([
       view("pod-2", numbers.number, numbers.epoch),
       ...(damage === "" ? [late, seat("late", 1_001), { type: "seat-freed", seatId: "late" }] : []),
     ];
-    expect(run("SELECT json FROM events ORDER BY n")).toEqual(
-      events.map((each) => ({ json: JSON.stringify(each) })),
+    expect(withAttached(path("faultline.db"), (database) => eventsIn(database).read(lab))).toEqual(
+      events.map((each) => JSON.stringify(each)),
     );
     expect(readFileSync(join(before, "faultline.db")).equals(replaced)).toBe(true);
   },
