@@ -27,6 +27,7 @@ import { judgeFix } from "../teaching/challenge/fix";
 import { judgeAttempt } from "../teaching/challenge/verdict";
 import { bundledLessons } from "../teaching/lesson/bundled/all";
 import { hasPassed } from "../teaching/lesson/choice";
+import { describeInconclusive } from "../teaching/lesson/inconclusive";
 import { describeRefusal } from "../teaching/lesson/labels";
 import { lessonSchema } from "../teaching/lesson/schema";
 import { type SimulatedRun, warningsOf } from "../teaching/lesson/warnings";
@@ -160,6 +161,8 @@ async function playLesson(args: Extract<CliArgs, { action: "lesson" }>): Promise
       if (!played.ok) return reportInputError(`${name}: $.acts[${index}]: ${played.error}`);
       const { report, events } = played.value;
       runs.push({ measures: report.measures, hasPicture: report.result.mechanism !== undefined });
+      if (report.result.inconclusive === "unexpected")
+        warn(`${where}: ${describeInconclusive("unexpected")} No answer is marked.`);
       const options = [];
       for (const [option, { label, passes }] of choice?.options.entries() ?? []) {
         const tried = tryAct(read.value, index, {

@@ -6,7 +6,7 @@ import { frameCaptionsOf } from "@/app/(learn)/learn/_components/lecture/caption
 import { ActExplanation } from "@/app/(learn)/learn/_components/lecture/explanation";
 import { buttonLabelAt } from "@/app/(learn)/learn/_components/lecture/path";
 import { findingsOf } from "@/lib/analysis/results/findings";
-import { assert } from "@/lib/kernel/assert";
+import { assert, must } from "@/lib/kernel/assert";
 import { expectedAnswers } from "@/lib/teaching/lesson/answers";
 import { type ReaderAct, type ReaderLecture, readerLectures } from "@/lib/teaching/lesson/course/reading";
 import { actsAfter, recordAct } from "@/lib/teaching/rehearsal/record";
@@ -49,6 +49,22 @@ function transcriptOf(lecture: ReaderLecture, act: ReaderAct, option: number): s
   });
   return [...lines, textOf(explanation), ""].join("\n");
 }
+
+test("[L43] a reader is neither right nor wrong after an unusual run", () => {
+  const lecture = must(readerLectures[0], "a lecture");
+  const written = must(
+    lecture.acts.find(({ id }) => id === "leader-dies"),
+    "the act",
+  );
+  const act = { ...written, cluster: { preset: "postgres-sync" } };
+  const lesson = { ...lecture, acts: [act] };
+  const acts = actsAfter(lesson, [recordAct(lesson, act.id).run]);
+  const [shown] = acts;
+  assert(isPlayed(shown), "the act has a result");
+  const text = textOf(createElement(ActExplanation, { act, shown, acts, answer: 0, isUnsolved: false }));
+  expect(text).toMatch(/^Every saved vote survived.* not the usual outcome.* No answer is marked/);
+  expect(text).not.toMatch(/[✓✗]/);
+});
 
 describe.each(readerLectures)("$id, taken alone", (lecture) => {
   test("every run ends as its author expects, and reads as recorded", async () => {

@@ -14,7 +14,7 @@ function scenario(preset: string, timeline: readonly object[]): string {
   );
 }
 
-function lesson(preset: string, steps: readonly object[]): string {
+function lesson(preset: string, steps: readonly object[], expect: readonly object[] = []): string {
   const act = {
     id: "handover",
     title: "Handover",
@@ -27,6 +27,7 @@ function lesson(preset: string, steps: readonly object[]): string {
     break: steps,
     seeMs: 4000,
     result: "failover",
+    expect,
   };
   return write("b.json", JSON.stringify({ name: "B", minutes: 5, acts: [act] }));
 }
@@ -63,6 +64,17 @@ test("[L43] a lesson's refused step is named, and marks no answer", async () => 
   const refusal = "The step “Promote Mumbai” was refused. Mumbai is already the primary.";
   expect(stderr).toBe(`warning: b.json, seed 1: $.acts[0]: ${refusal}\n`);
   expect(JSON.parse(stdout).result).toMatchObject({ truth: null, inconclusive: "refused", refusal });
+});
+
+test("[L43] a run that contradicts its act is named, and marks no answer", async () => {
+  const { status, stdout, stderr } = await sim(
+    lesson("postgres-async", [], [{ metric: "lostShare", atLeast: 0.1 }]),
+  );
+  expect(status).toBe(1);
+  expect(stderr).toContain(
+    "$.acts[0]: This is not the usual outcome of this experiment. No answer is marked.",
+  );
+  expect(JSON.parse(stdout).result).toMatchObject({ truth: null, inconclusive: "unexpected", lostWrites: 0 });
 });
 
 test("a step that the system can never take is found in the file, unless the script reconfigures it first", async () => {

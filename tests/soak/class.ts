@@ -62,7 +62,6 @@ function summaryOf(runs: readonly Verdict[], acts: readonly string[]): string {
       runs.filter(({ hasSlip }) => hasSlip),
       reason,
     ),
-    shareLine("Unexpected answers", runs, ({ act, isSurprising }) => (isSurprising ? act : null)),
   ].join("");
 }
 

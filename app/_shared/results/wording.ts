@@ -53,7 +53,8 @@ export function accountOf(act: PlayedAct, nameOf: NameOf): ActAccount {
   return {
     ...account,
     headline: (verdict === null ? figures.map(({ sentence }) => sentence) : [verdict]).concat(
-      act.headline ?? [],
+      // The author's sentence may assume the usual outcome.
+      result.inconclusive ? [] : (act.headline ?? []),
     ),
     figures,
     notes: [...skew.map(({ sentence }) => sentence), account.notes].join(" ").trim(),
@@ -100,6 +101,6 @@ function notesOn(result: ClassResult, unit: string, nameOf: NameOf): string {
 }
 
 function remarkOn({ inconclusive, undelivered }: ClassResult): string | null {
-  if (inconclusive !== undefined) return "inconclusive";
+  if (inconclusive !== undefined) return inconclusive === "unexpected" ? "unusual outcome" : "inconclusive";
   return undelivered.length > 0 ? `${totalOf(undelivered)} undelivered` : null;
 }

@@ -30,6 +30,7 @@ import { type LoadMeter, loadMeasuresOf } from "./load";
 import { type MergeSources, mergeOf } from "./merge";
 import type { Rerouting } from "./rerouting";
 import { type Service, shareOf } from "./service";
+import { fastBySite, siteLatenciesOf } from "./site-latencies";
 import { separateUndelivered } from "./undelivered";
 
 /** The results of an act so far. */
@@ -211,6 +212,14 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       staleShare: shareOf(staleReads, reads),
       refusedShare: share((each) => shareOf(each.refused, each.saved + each.refused)),
       answeredWithin1sShare: share((each) => shareOf(each.atOnce.saved, each.atOnce.asked)),
+      fastBySite: fastBySite(
+        siteLatenciesOf(
+          saved,
+          cities.map(({ id }) => id),
+          evidence.service.sinceMs(),
+          (op) => !isLate(op) && (foreground.saved === 0 || !isBackground(op)),
+        ),
+      ),
       readsWhileDown: outage && (foreground.reads > 0 ? foreground : all).readsWhileDown,
       ...loadMeasuresOf(evidence.load),
       falseFailovers: primaryChanges.falseFailovers,

@@ -24,6 +24,7 @@ function isOnlyWatched({ result, does = "none", asks }: AskedAct): boolean {
   switch (asks) {
     case "lostShare":
     case "lostBySide":
+    case "fastBySite":
       return foreground.saved === 0;
     case "staleShare":
       // The answer is marked from all reads, so the headline must not deny that some were stale.

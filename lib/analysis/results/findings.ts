@@ -19,8 +19,8 @@ export function findingsOf(
   act: Pick<ActSnapshot, "asks" | "does" | "figures"> & { readonly result: ActResult },
 ): Findings {
   const { inconclusive, saved, downMs, wasInterrupted } = act.result;
-  // A short, small or disturbed run still shows its figures, unless they measure the lab server's outage.
-  const isPartial = ["cut-short", "disturbed", "too-few-cities"].includes(inconclusive ?? "");
+  // An unexpected, short, small or disturbed run still shows its figures, unless they measure the lab server's outage.
+  const isPartial = ["unexpected", "cut-short", "disturbed", "too-few-cities"].includes(inconclusive ?? "");
   const lacksEdits = act.does === "edit" && !act.result.sentence?.crdt.kept;
   const hasFigures =
     !lacksEdits &&

@@ -3,7 +3,7 @@ import { isRead, isServed } from "../../cluster/trace/outcomes";
 import { isTransientError } from "../../protocol/error-code";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Fault } from "../history/cluster/faults";
-import { intendedFault } from "../history/cluster/faults";
+import { faultIn, intendedFault } from "../history/cluster/faults";
 import type { CompletedOp } from "../history/operations";
 import { createLatencies } from "../history/outages/latencies";
 
@@ -45,7 +45,7 @@ function isDegradingFault(fault: Fault): boolean {
 
 /** One fault may consist of several verbs, each of which takes time in a live run. */
 const faultSpreadMs = 1_000;
-const fastWriteMs = 1_000;
+export const fastWriteMs = 1_000;
 const finalWindowMs = 5_000;
 const maxTimedReads = 20_000;
 
@@ -152,8 +152,11 @@ export function createService(): Service {
   return {
     add(traced) {
       const event = intendedFault(traced);
+      // A tab that was asked to close is noted as a step only afterwards, when its successor may be serving already.
+      const isAction = event !== null || faultIn(traced)?.do === "crash";
+      const { atMs } = event ?? traced;
+      if (isAction && first.fromMs + faultSpreadMs < atMs) first.toMs = Math.min(first.toMs, atMs);
       if (event === null) return;
-      if (first.fromMs + faultSpreadMs < event.atMs) first.toMs = Math.min(first.toMs, event.atMs);
       if (!isDegradingFault(event)) {
         if (brokenMs !== null) repairedMs ??= event.atMs;
         if (event.do === "heal") healedMs = Math.min(healedMs, event.atMs);

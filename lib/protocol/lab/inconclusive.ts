@@ -20,5 +20,7 @@ export const inconclusiveSchema = z.enum([
   "too-few-cities",
   /** The coordinator refused a step, so the experiment did not take place. */
   "refused",
+  /** The measurement contradicts the act, or fits none of its answers. */
+  "unexpected",
 ]);
 export type Inconclusive = z.infer<typeof inconclusiveSchema>;

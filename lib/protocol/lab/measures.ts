@@ -18,7 +18,7 @@ export const measureNames = [
   "refusedShare",
   /** Automatic replacements of the primary. Failbacks do not count. */
   "failovers",
-  /** Of the writes issued between the first fault and the next step, the share acknowledged within a second. */
+  /** Of the writes issued between the first fault and the next step or crash, the share acknowledged within a second. */
   "answeredWithin1sShare",
   /** From the crash or isolation of the primary until a replica had been promoted. */
   "failoverMs",
@@ -44,6 +44,8 @@ export const measureNames = [
   "lastClientMs",
   /** The median time to acknowledge a write, since the first fault. */
   "writeP50Ms",
+  /** Whose median write took at most a second: 1 one site's and no other's, 2 every site's, 3 neither was shown. */
+  "fastBySite",
 ] as const;
 export type MeasureName = (typeof measureNames)[number];
 export type Measures = Readonly<Record<MeasureName, number | null>>;

@@ -1,12 +1,18 @@
 import type { Measures } from "../../protocol/lab/measures";
 import type { Act, Prediction } from "./schema";
 
-/** Index of the correct answer: the first whose upper bound covers the measured value. Null if there is none. */
+/** Index of the measured answer: the first whose upper bound covers the measured value. Null if there is none. */
 export function correctAnswerOf({ truth }: Prediction, measures: Measures): number | null {
   const measured = measures[truth.metric];
   if (measured === null) return null;
   const answer = truth.upTo.findIndex((bound) => measured <= bound);
   return answer === -1 ? null : answer;
+}
+
+/** The measured answer, provided that the act expects it. */
+export function markedAnswerOf(act: Pick<Act, "predict" | "expect">, measures: Measures): number | null {
+  const answer = act.predict && correctAnswerOf(act.predict, measures);
+  return answer !== null && expectedAnswers(act).includes(answer) ? answer : null;
 }
 
 /** The answers consistent with the act's `expect` bounds. All qualify if it sets none for the predicted metric. */

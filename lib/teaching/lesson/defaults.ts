@@ -42,6 +42,7 @@ const figuresByMetric: Readonly<Record<MeasureName, readonly FigureName[]>> = {
   servedShare: ["failed-writes", "downtime"],
   refusedWrites: ["downtime", "lost-writes"],
   writeP50Ms: ["write-latency", "stale-reads"],
+  fastBySite: ["latency-by-city"],
   editsKept: ["edits-kept"],
   replicaLagMs: ["peak-load", "lag"],
 };

@@ -5,6 +5,7 @@ import { lostByOperatorAt } from "../../analysis/results/act-metrics";
 import { classResultOf } from "../../analysis/results/class-result";
 import { mergedSentenceOf, type StoredSentence } from "../../analysis/results/sentence";
 import type { WatchedAct } from "../../analysis/watch/pod-watch";
+import { resolveCluster } from "../../cluster/presets/cluster";
 import { canonicalJson } from "../../kernel/json";
 import type { Cluster } from "../../protocol/cluster";
 import { cityOf } from "../../protocol/format";
@@ -44,6 +45,7 @@ export function resultOf(written: Act, run: ActRun, evidence: Evidence): ActResu
   const shown = returned.length > 0 ? run.result : null;
   const metrics = shown === null ? evidence.metrics : withTimesOf(shown, evidence.metrics);
   const switched = switchedClusterOf(run, cluster);
+  const isOwn = switched === null || isScriptedCluster(act, run, switched);
   const original = taskOf(act).sentence;
   const sentence =
     evidence.sentence && original !== undefined
@@ -59,8 +61,8 @@ export function resultOf(written: Act, run: ActRun, evidence: Evidence): ActResu
     ...(decidedByLab.length > 0 && { decidedByLab }),
     ...(skipped && { skippedFault: `${skipped.subject} ${skipped.happens}` }),
     ...(run.refusal && { refusal: run.refusal }),
-    // An act's expectations apply only to its original system.
-    ...verdictOf(switched ? { ...act, expect: [] } : act, switched ? { ...run, option: undefined } : run, {
+    // An act's expectations apply only to the system that it was written for.
+    ...verdictOf(isOwn ? act : { ...act, expect: [] }, isOwn ? run : { ...run, option: undefined }, {
       ...metrics,
       cluster,
     }),
@@ -126,6 +128,15 @@ function withTimesOf(shown: ActResult, metrics: WatchedAct): WatchedAct {
 /** The system that the teacher chose in place of the act's, if any. */
 export function switchedClusterOf({ isSwitched, formation }: ActRun, cluster: Cluster): Cluster | null {
   return isSwitched || canonicalJson(cluster) !== canonicalJson(formation.cluster) ? cluster : null;
+}
+
+/** Whether the act's own `configure` steps, and not the teacher, made the cluster what it is. */
+function isScriptedCluster(act: Act, { isSwitched, formation, done }: ActRun, cluster: Cluster): boolean {
+  const scripted = act.break.slice(0, done).reduce((base, step) => {
+    const next = step.do === "configure" ? resolveCluster(step.cluster, base) : null;
+    return next?.ok ? next.value : base;
+  }, formation.cluster);
+  return !isSwitched && canonicalJson(cluster) === canonicalJson(scripted);
 }
 
 /** The end of the period that a run's result covers, on its pod's clock. Infinity while the experiment goes on. */

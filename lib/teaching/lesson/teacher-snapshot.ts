@@ -1,6 +1,5 @@
 import type { HandStep } from "../../protocol/lab/lesson";
 import type { TeacherSnapshot } from "../../protocol/lab/teacher";
-import { expectedAnswers } from "./answers";
 import { unapprovedIn } from "./approval";
 import { attemptsAt, shouldChooseAgain } from "./attempts";
 import { describeBlocker, shownBlocker } from "./blockers";
@@ -144,6 +143,8 @@ function teacherScript(polled: Polled): string {
     return passed === false ? act.say.explain : act.takeaway.text;
   if (result === null && run.isPlayed)
     return "The sites are reporting what happened. The result is on its way.";
+  if (result?.inconclusive === "unexpected")
+    return "This is not the usual outcome, so nobody is marked. Shall we run it again?";
   if (result?.inconclusive !== undefined)
     return "This run cannot tell us who was right. Shall we run it again?";
   if (passed === null) return "This run did not measure every requirement. Shall we run it again?";
@@ -152,8 +153,6 @@ function teacherScript(polled: Polled): string {
   // The script's explanation describes the planned outcome, and must not be read out over another one.
   if (result?.isStillDown === true && result.missing !== undefined)
     return "Nobody can write yet: we are still waiting for a site to come back.";
-  if (result?.truth != null && result.system === undefined && !expectedAnswers(act).includes(result.truth))
-    return "This run turned out differently from the plan. Look at the figures: what did we do differently?";
   return [describeDecision(run), act.say.explain].filter(Boolean).join(" ");
 }
 

@@ -6,7 +6,7 @@ import type { Inconclusive } from "../../protocol/lab/inconclusive";
 import type { ActResult } from "../../protocol/lab/lesson";
 import type { MeasureName, Measures } from "../../protocol/lab/measures";
 import type { Judged } from "../../protocol/lab/poll";
-import { correctAnswerOf, expectedAnswers } from "./answers";
+import { markedAnswerOf } from "./answers";
 import { mergesScriptedWrites, mergesSides } from "./blockers";
 import { failsPrimary } from "./by-hand";
 import { hasPassed } from "./choice";
@@ -27,7 +27,10 @@ type Observed = {
   readonly hadAccident: boolean;
 };
 
-/** The answer to announce as correct and the requirements that were met, or the reason why the run cannot tell. */
+/**
+ * The answer to announce as correct and the requirements that were met, or the reason why the run cannot tell. A verdict
+ * needs an experiment that took place, and a measurement that bears out what the act expects.
+ */
 export function verdictOf(
   act: Act,
   run: ActRun,
@@ -35,16 +38,18 @@ export function verdictOf(
 ): Pick<ActResult, "truth" | "requirements" | "inconclusive" | "isTooShort"> {
   const { predict, choice } = act;
   if (predict === null && choice === undefined && run.refusal === undefined) return { truth: null };
-  const truth = predict && correctAnswerOf(predict, observed.measures);
+  const truth = markedAnswerOf(act, observed.measures);
   const requirements = judgeRequirements(act, run, observed);
+  const passed = hasPassed(requirements ?? []);
   const passes = run.option === undefined ? undefined : choice?.options[run.option]?.passes;
-  const isUnexpected =
-    (truth !== null && !expectedAnswers(act).includes(truth)) ||
-    (passes !== undefined && hasPassed(requirements ?? []) !== passes);
   // An option that fails may leave the prediction nothing to measure, and has failed all the same.
-  const asked = truth === null && hasPassed(requirements ?? []) === false ? { ...act, predict: null } : act;
+  const isUnmeasurable =
+    predict !== null && observed.measures[predict.truth.metric] === null && passed === false;
+  const asked = isUnmeasurable ? { ...act, predict: null } : act;
+  const isBorneOut =
+    (asked.predict === null || truth !== null) && (passes === undefined || passes === passed);
   const inconclusive =
-    whyNoExperiment(asked, run, observed) ?? (isUnexpected ? whyDoubtful(act, run, observed) : null);
+    whyNoExperiment(asked, run, observed) ?? (isBorneOut ? null : whyUnexpected(act, run, observed));
   if (inconclusive === null) return { truth, ...(requirements && { requirements }) };
   return {
     truth: null,
@@ -121,18 +126,9 @@ function whyNoExperiment(
   return isWrong ? "wrong-fault" : null;
 }
 
-/**
- * An unexpected answer counts only if the act ran as planned: restarting a server after two seconds does not show that
- * "another server takes over".
- */
-function whyDoubtful(
-  act: Act,
-  run: ActRun,
-  { hadAccident, result, measures }: Observed,
-): Inconclusive | null {
+/** Only words the reason: an unexpected outcome marks nobody, whether or not anything is known to have caused it. */
+function whyUnexpected(act: Act, run: ActRun, { hadAccident }: Observed): Inconclusive {
   if (wasHurried(run)) return "cut-short";
   if (citiesIn(run.formation) < citiesMeantFor(act)) return "too-few-cities";
-  // Slow phones can depose a primary, or keep its successor from serving, without ever being away.
-  const wasUnstable = result.unplannedFailovers || (result.failover && measures.sidesThatSaved === 0);
-  return run.deviations.includes("off-script") || hadAccident || wasUnstable ? "disturbed" : null;
+  return hadAccident || run.deviations.includes("off-script") ? "disturbed" : "unexpected";
 }

@@ -130,7 +130,11 @@ export function tryAct(lesson: Lesson, index: number, classOptions: ClassOptions
   const broken = act.expect.filter((_, i) => verdicts[i]?.ok === false);
   const picture = isBrief ? null : act.picture;
   const result = act.choice || picture ? resultIn({ ...act, picture }, simulation.value) : null;
-  const { requirements, mechanism } = result ?? {};
+  // The author is checking the act's expectations, and needs the verdicts that contradict them.
+  const { requirements, mechanism } =
+    (result?.inconclusive === "unexpected"
+      ? resultIn({ ...withoutExpectations(act), picture }, simulation.value)
+      : result) ?? {};
   return ok({
     measures: figures.measures,
     hasPicture: mechanism !== undefined,
@@ -138,6 +142,13 @@ export function tryAct(lesson: Lesson, index: number, classOptions: ClassOptions
     ...(requirements && { attempt: { option, requirements } }),
   });
 }
+
+const withoutExpectations = ({ choice, ...act }: Act): Act => ({
+  ...act,
+  expect: [],
+  predict: null,
+  ...(choice && { choice: { ...choice, options: choice.options.map(({ passes: _, ...option }) => option) } }),
+});
 
 const actOf = ({ acts }: Lesson, index: number, option = 0) =>
   withOption(must(acts[index], "an act of this lesson"), option);

@@ -30,14 +30,14 @@ export type RecordedAct = {
 const students = 5;
 const ticksPerFrame = 3;
 
-export function recordAct(lesson: Lesson, id: string, option = 0): RecordedAct {
+export function recordAct(lesson: Lesson, id: string, option = 0, seed = 1): RecordedAct {
   const index = lesson.acts.findIndex((act) => act.id === id);
   const act = must(lesson.acts[index], "the act");
   const frames: ActFrame[] = [];
   const flights: Flight[] = [];
   let ticks = 0;
   const simulation = simulateAct(lesson, index, {
-    seed: 1,
+    seed,
     students,
     option,
     isBrief: true,

@@ -1,6 +1,5 @@
 /** Judges what the lab shows against what the phones did. Each check returns what is wrong, or null. */
 import { isDeepStrictEqual } from "node:util";
-import { cities } from "@/lib/cluster/presets/cities";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { ActResult } from "@/lib/protocol/lab/lesson";
@@ -111,7 +110,6 @@ const checkCrdt: Check = ({ result: { lostWrites, merges } }, { act }) => {
 
 const checkSentence: Check = ({ result }, { act }) => {
   if (act.task.do !== "edit" || result.truth === null) return null;
-  if (!expectedAnswers(act).includes(result.truth)) return "an answer is marked that Yjs cannot produce";
   if (result.sentence === undefined) return null;
   const { lww, crdt } = result.sentence;
   const delivered = (result.savedByStudents ?? 0) - sum((result.undelivered ?? []).map(({ own = 0 }) => own));
@@ -156,22 +154,13 @@ const checkFault: Check = ({ result }, { act, pod, hasInjectedFault }, { ledger 
   const diverged = [...wroteWithout].some(([site, peers]) =>
     [...peers].some((peer) => wroteWithout.get(peer)?.has(site)),
   );
-  if (!diverged) return "an answer is marked, but no two sides wrote";
-  // Once two totals have met, the rule alone decides whether votes are lost.
-  const isWrong = act.task.do === "vote" && !expectedAnswers(act).includes(result.truth);
-  return isWrong
-    ? `"${act.predict?.answers[result.truth]}" is marked, which this merge rule cannot produce`
-    : null;
+  return diverged ? null : "an answer is marked, but no two sides wrote";
 };
 
-const checkSize: Check = ({ result: { truth } }, { act, siteCount }) => {
-  if (truth === null || expectedAnswers(act).includes(truth)) return null;
-  const everyCity = cities.map(({ id }) => id);
-  const possible = Math.min(act.cities ?? 0, sitesFor(act, everyCity));
-  return siteCount < possible
-    ? `an unexpected answer is marked after a run with ${siteCount} of ${possible} sites`
-    : null;
-};
+const checkExpected: Check = ({ result: { truth } }, { act }) =>
+  truth === null || expectedAnswers(act).includes(truth)
+    ? null
+    : `"${act.predict?.answers[truth]}" is marked, which the act does not expect`;
 
 const checks: readonly (readonly [Invariant, Check])[] = [
   ["counts-balance", checkTotals],
@@ -180,7 +169,7 @@ const checks: readonly (readonly [Invariant, Check])[] = [
   ["counts-balance", checkSentence],
   ["experiment-took-place", checkFailover],
   ["experiment-took-place", checkFault],
-  ["experiment-took-place", checkSize],
+  ["experiment-took-place", checkExpected],
 ];
 
 /** Returns a function that checks the class report, and compares it with the one before. */

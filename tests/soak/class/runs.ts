@@ -9,7 +9,6 @@ export type SeenRun = {
   /** With the option that the class chose, if any. */
   act: Act;
   readonly pod: PodId;
-  readonly siteCount: number;
   readonly openedMs: number;
   lastSeenMs: number;
   isOpen: boolean;
@@ -30,7 +29,6 @@ export function observe(runs: SeenRun[], lesson: Lesson, snapshot: LabSnapshot, 
   const run: SeenRun = runs.find(({ isOpen }) => isOpen) ?? {
     act,
     pod: pod.id,
-    siteCount: pod.sites.length,
     openedMs: nowMs - pod.nowMs,
     lastSeenMs: nowMs,
     isOpen: true,

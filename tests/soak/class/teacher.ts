@@ -1,8 +1,6 @@
 import { must } from "@/lib/kernel/assert";
 import { type ActResult, actSteps } from "@/lib/protocol/lab/lesson";
-import { expectedAnswers } from "@/lib/teaching/lesson/answers";
 import { hasPassed } from "@/lib/teaching/lesson/choice";
-import type { Act } from "@/lib/teaching/lesson/schema";
 import type { Button, Room } from "./room";
 import type { ServerFault } from "./server";
 import { isVoting } from "./student";
@@ -13,8 +11,6 @@ export type Verdict = {
   readonly act: string;
   /** Why no answer was marked, or null if one was. */
   readonly inconclusive: string | null;
-  /** The marked answer or verdict is not the one that the lesson's author expects. */
-  readonly isSurprising: boolean;
   /** The teacher pressed a stray button during the run. */
   readonly hasSlip: boolean;
   readonly isRerun: boolean;
@@ -71,8 +67,8 @@ export async function teach(room: Room, dice: Dice, hasServerFaults: boolean): P
     const result = room.result();
     if (isNew && result !== null) {
       const failures = verdicts.filter((each) => each.act === act.id && each.inconclusive !== null).length;
-      const { inconclusive, isSurprising } = outcomeOf(act, room.act()?.option, result);
-      verdicts.push({ act: act.id, inconclusive, isSurprising, hasSlip, isRerun: failures > 0 });
+      const inconclusive = whyUnmarked(result);
+      verdicts.push({ act: act.id, inconclusive, hasSlip, isRerun: failures > 0 });
       if (inconclusive !== null && failures < maxReruns)
         return press({ do: "act", id: act.id, step: "predict" });
     }
@@ -118,14 +114,9 @@ export async function teach(room: Room, dice: Dice, hasServerFaults: boolean): P
   return verdicts;
 }
 
-function outcomeOf(act: Act, option: number | undefined, { truth, requirements, inconclusive }: ActResult) {
+function whyUnmarked({ truth, requirements, inconclusive }: ActResult): string | null {
   const outcome = requirements === undefined ? truth : hasPassed(requirements);
-  if (outcome === null) return { inconclusive: inconclusive ?? "unexplained", isSurprising: false };
-  const isSurprising =
-    typeof outcome === "number"
-      ? !expectedAnswers(act).includes(outcome)
-      : act.choice?.options[option ?? 0]?.passes === !outcome;
-  return { inconclusive: null, isSurprising };
+  return outcome === null ? (inconclusive ?? "unexplained") : null;
 }
 
 function anyButton({ lesson: { acts } }: Room, dice: Dice): Button {

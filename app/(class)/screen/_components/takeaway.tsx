@@ -10,6 +10,7 @@ import { formatCount } from "@/lib/protocol/format";
 import type { ActSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { attemptsClass } from "./choice";
+import { Disruptions } from "./disruptions";
 import { ActFooter, fitFontSize, ProjectorFrame, staggerDelay } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
 
@@ -48,6 +49,7 @@ export function TakeawayScreen({
               isPlayed(act) && <Measurements act={act} nameOf={namesOfClass(lab)} />
             )}
           </div>
+          {isPlayed(act) && act.result.inconclusive && <Disruptions lab={lab} act={act} />}
         </ShrinkToFit>
       </main>
       <ActFooter lab={lab} right={act.does === "merge" || isAttempt(act) ? undefined : act.system} />

@@ -183,6 +183,19 @@ export const predictionMetrics: Readonly<Record<MeasureName, PredictionMetric>> 
       truth: { metric: "answeredWithin1sShare", upTo: [0.1, 0.95, 1] },
     },
   },
+  fastBySite: {
+    ...plain,
+    about: "Which sites respond within a second",
+    isLoss: false,
+    isSeen: (pattern) => pattern === 1,
+    seen: "only one site is fast",
+    unseen: "no site is the only fast one",
+    question: {
+      ask: "Which sites say “saved” within a second?",
+      answers: ["Only one", "All of them"],
+      truth: { metric: "fastBySite", upTo: [1, 2] },
+    },
+  },
   writeP50Ms: {
     ...time,
     about: "How long a write takes",

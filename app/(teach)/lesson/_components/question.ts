@@ -1,5 +1,6 @@
 import { measureNames } from "@/lib/protocol/lab/measures";
-import { correctAnswerOf } from "@/lib/teaching/lesson/answers";
+import { markedAnswerOf } from "@/lib/teaching/lesson/answers";
+import { withOption } from "@/lib/teaching/lesson/choice";
 import { boundsFor } from "@/lib/teaching/lesson/lesson-repair";
 import type { Act, Prediction } from "@/lib/teaching/lesson/schema";
 import type { ActTrial } from "@/lib/teaching/rehearsal/play";
@@ -10,9 +11,12 @@ import { type Control, customiseAct, maxTitleChars, type Phrase, type Sentence }
 /** An act's completed simulations. Each has every metric, so changing the question needs no rerun. */
 export type Runs = readonly ActTrial[];
 
-/** Counts the runs in which each answer was correct, and those in which none was. */
-export function countCorrectAnswers({ predict }: Pick<Act, "predict">, runs: Runs) {
-  const truths = predict === null ? [] : runs.map(({ measures }) => correctAnswerOf(predict, measures));
+/** Counts the runs in which each answer would be marked, and those in which none would. */
+export function countCorrectAnswers(act: Act, runs: Runs) {
+  const { predict } = act;
+  const marked = ({ measures, attempt }: ActTrial) =>
+    markedAnswerOf(withOption(act, attempt?.option), measures);
+  const truths = predict === null ? [] : runs.map(marked);
   const countOf = (truth: number | null) => truths.filter((each) => each === truth).length;
   return { answers: (predict?.answers ?? []).map((_, i) => countOf(i)), none: countOf(null) };
 }

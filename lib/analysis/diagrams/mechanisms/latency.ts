@@ -1,22 +1,14 @@
 /** How long each city's clients waited for a write to be acknowledged. */
 
 import type { CityLatency, Mechanism, MechanismOf } from "../../../protocol/lab/mechanism";
-import { quantilesOf } from "../../history/outages/latencies";
+import { siteLatenciesOf } from "../../results/site-latencies";
 import type { RunRecord } from "./picture";
 
 /** Medians from the first fault onwards. The primary comes first, then the other sites. Cities without a site are left out, because their distance from one would hide the point. */
 export function latenciesOf({ saved, service, cities, isShown, mechanisms }: RunRecord): CityLatency[] {
   const { primary } = mechanisms.view();
   const sites = [...(primary === null ? [] : [primary]), ...cities.map(({ id }) => id)];
-  const samples = new Map<string, number[]>(sites.map((site) => [site, []]));
-  for (const [op, { by, atMs, tookMs }] of saved) {
-    if (by === null || !isShown(op) || atMs - tookMs < service.sinceMs()) continue;
-    samples.get(by)?.push(tookMs);
-  }
-  return [...samples].flatMap(([site, sample]) => {
-    const { p50 } = quantilesOf(sample);
-    return p50 === null ? [] : { site, ms: Math.round(p50) };
-  });
+  return siteLatenciesOf(saved, sites, service.sinceMs(), isShown);
 }
 
 /** The fastest city, then the slowest. */

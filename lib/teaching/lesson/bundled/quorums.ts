@@ -172,7 +172,8 @@ const sloppyQuorums: ActInput = {
     truth: { metric: "staleShare", upTo: [0.01, 1] },
   },
   break: [{ ...afterFirstWrites, do: "partition", groups: [["$few"]] }],
-  seeMs: 15_000,
+  // Long enough for a class that takes turns to read across the partition.
+  seeMs: 20_000,
   result: "failover",
   takeaway: takeawayFor("sloppy-quorum"),
   expect: [

@@ -145,7 +145,7 @@ export const singleThreadReplay: ActInput = {
 
 const whoIsFast: Omit<Question, "ask"> = {
   answers: ["Only one region", "Everybody"],
-  truth: { metric: "answeredWithin1sShare", upTo: [0.9, 1] },
+  truth: { metric: "fastBySite", upTo: [1, 2] },
 };
 
 export const distantPrimary: ActInput = {
@@ -178,7 +178,10 @@ export const distantPrimary: ActInput = {
   heal: false,
   result: "failover",
   takeaway: takeawayFor("write-latency"),
-  expect: [{ metric: "answeredWithin1sShare", atMost: 0.75 }],
+  expect: [
+    { metric: "fastBySite", equals: 1 },
+    { metric: "answeredWithin1sShare", atMost: 0.75 },
+  ],
 };
 
 export const writeAnywhere: ActInput = {
@@ -215,7 +218,10 @@ export const writeAnywhere: ActInput = {
   break: [farPrimary, farReplicas],
   harmless: true,
   takeaway: takeawayFor("local-writes"),
-  expect: [{ metric: "answeredWithin1sShare", atLeast: 0.95 }],
+  expect: [
+    { metric: "fastBySite", equals: 2 },
+    { metric: "answeredWithin1sShare", atLeast: 0.95 },
+  ],
 };
 
 export const keptConflict: ActInput = {

@@ -2,9 +2,7 @@ import { expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
 import type { SeatId } from "@/lib/protocol/ids";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
-import type { ActResult } from "@/lib/protocol/lab/lesson";
 import type { Measures } from "@/lib/protocol/lab/measures";
-import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { recordVote } from "@/lib/teaching/lesson/polls";
 import { lessonOf } from "@/lib/teaching/lesson/read";
 import { lessonSnapshot } from "@/lib/teaching/lesson/snapshot";
@@ -119,21 +117,28 @@ test("[L52] overruling or reopening a choice drops its predictions, and keeps it
   expect(room.run().option).toBe(1);
 });
 
-const verdicts: [Partial<Measures>, Deviation[], boolean, (boolean | null)[]][] = [
-  [{ lostShare: 0, downMs: 15_000 }, [], false, [true, true]],
-  [{ lostShare: 0, downMs: 15_000 }, ["hurried"], false, [null, null]],
-  [{ lostShare: 0.1, downMs: null }, ["hurried"], false, [false, null]],
-  [{ lostShare: 0, downMs: 3000 }, [], true, [true, null]],
-  [{ lostShare: 0, downMs: 15_001 }, [], true, [true, false]],
-];
+const verdicts: [passes: boolean | undefined, Partial<Measures>, Deviation[], boolean, (boolean | null)[]][] =
+  [
+    [undefined, { lostShare: 0, downMs: 15_000 }, [], false, [true, true]],
+    [undefined, { lostShare: 0, downMs: 3000 }, [], true, [true, null]],
+    [true, { lostShare: 0, downMs: 15_000 }, [], false, [true, true]],
+    [true, { lostShare: 0.1, downMs: 15_000 }, [], false, [null, null]],
+    [false, { lostShare: 0, downMs: 15_000 }, [], false, [null, null]],
+    [false, { lostShare: 0, downMs: 15_000 }, ["hurried"], false, [null, null]],
+    [false, { lostShare: 0.1, downMs: null }, ["hurried"], false, [false, null]],
+    [false, { lostShare: 0, downMs: 15_001 }, [], true, [true, false]],
+  ];
 
 test.each(verdicts)(
-  "[L53] an option that should fail measures %o (%o, still down: %s)",
-  (measures, deviations, isStillDown, passed) => {
+  "[L53] an option with passes: %s measures %o (%o, still down: %s)",
+  (passes, measures, deviations, isStillDown, passed) => {
+    const act = must(lesson.acts[0], "the act");
+    const choice = must(act.choice, "its choice");
+    const options = choice.options.map((option) => ({ ...option, passes }));
     const room = atChoice();
     room.play(false);
     const { requirements } = verdictOf(
-      must(lesson.acts[0], "the act"),
+      { ...act, choice: { ...choice, options } },
       { ...room.run(), deviations },
       {
         cluster: room.run().formation.cluster,
@@ -146,32 +151,6 @@ test.each(verdicts)(
     expect(requirements?.map((each) => each.passed)).toEqual(passed);
   },
 );
-
-test("an unexpected answer is not marked if a successor took over and then stalled", () => {
-  const room = atChoice();
-  room.play(false);
-  const act = must(
-    lessonNamed("consensus")?.acts.find(({ id }) => id === "five-lose-two"),
-    "the act",
-  );
-  const run = room.run();
-  const [from, to] = run.formation.sites;
-  const failover = { from: must(from, "a site"), to: must(to, "a site"), tookMs: 6700, timedOut: true };
-  const verdictWith = (result: Pick<ActResult, "failover">) =>
-    verdictOf(
-      { ...act, break: [], cities: 1 },
-      { ...run, deviations: [] },
-      {
-        cluster: run.formation.cluster,
-        result,
-        measures: { sidesThatSaved: 0 } as Measures,
-        hasMerged: false,
-        hadAccident: false,
-      },
-    );
-  expect(verdictWith({})).toEqual({ truth: 0 });
-  expect(verdictWith({ failover })).toEqual({ truth: null, inconclusive: "disturbed" });
-});
 
 test("[L54] a divided class votes twice, and sees both votes only with the result", () => {
   const room = atChoice();

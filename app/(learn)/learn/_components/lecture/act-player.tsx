@@ -27,9 +27,11 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
   const [answer, setAnswer] = useState(0);
   /** The options whose result the reader has seen. */
   const [tried, setTried] = useState<readonly number[]>([]);
+  /** The same seed would repeat a run that marked nothing. */
+  const [seed, setSeed] = useState(1);
   const option = choice ? answer : 0;
   // The run is simulated while the reader thinks about the question.
-  const plays = useMemo(() => playsOf(act, tried, option), [act, tried, option]);
+  const plays = useMemo(() => playsOf(act, tried, option, seed), [act, tried, option, seed]);
   const { played, fallback } = usePlays(lecture, plays);
   const shown = played?.acts.find(({ id }) => id === act.id);
   const opening = played?.frames[0]?.pod;
@@ -57,6 +59,10 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
   function explain(): void {
     if (!isUnsolved) onFinish();
     setStep("Explain");
+  }
+  function runAgain(): void {
+    setSeed(seed + 1);
+    setStep("Break");
   }
   function chooseAgain(): void {
     setTried([...new Set([...tried, option])]);
@@ -122,6 +128,11 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
             isUnsolved={isUnsolved}
           />
           <div className={actionsClass}>
+            {shown.result.inconclusive && (
+              <Button size="large" onClick={runAgain}>
+                Run this act again
+              </Button>
+            )}
             {choice && (
               <Button size="large" tone={isUnsolved ? "main" : "plain"} onClick={chooseAgain}>
                 Choose again

@@ -24,9 +24,9 @@ export function ActExplanation({ act, shown, acts, answer, isUnsolved }: Props) 
   return (
     <>
       <StepHeading>{headline.join(" ")}</StepHeading>
-      {!choice && (
+      {solution && !choice && (
         <div className="max-w-3xl rounded-2xl bg-sunken px-4 py-3">
-          <p className="text-base text-muted">{solution?.ask}</p>
+          <p className="text-base text-muted">{solution.ask}</p>
           {answer !== result.truth && (
             <p>
               <b className="font-strong">✗ Your prediction was wrong:</b>{" "}
@@ -35,7 +35,7 @@ export function ActExplanation({ act, shown, acts, answer, isUnsolved }: Props) 
           )}
           <p>
             <b className="font-strong">✓ {answer === result.truth ? "You were right" : "The answer"}:</b>{" "}
-            {solution?.answer}.
+            {solution.answer}.
           </p>
         </div>
       )}
@@ -46,10 +46,10 @@ export function ActExplanation({ act, shown, acts, answer, isUnsolved }: Props) 
             In “{title}”: {figures.map(({ sentence }) => sentence).join(" ")}
           </p>
         ))}
-      <Prose text={notes} />
+      <Prose text={result.inconclusive ? `${notes} No answer is marked.` : notes} />
       {choice && (
         <>
-          <Prose text={choice.reasons?.[answer]?.why} />
+          {!result.inconclusive && <Prose text={choice.reasons?.[answer]?.why} />}
           <AttemptsTable
             choice={isUnsolved ? { ...choice, reasons: undefined } : choice}
             attempts={attempts}
@@ -64,7 +64,7 @@ export function ActExplanation({ act, shown, acts, answer, isUnsolved }: Props) 
             {result.sentence && <TextMergeFigure merge={result.sentence} nameOf={simulatedNameOf} />}
             {mechanism && <MechanismDiagram data={mechanism} nameOf={simulatedNameOf} />}
           </div>
-          <Prose text={act.explanation} />
+          {!result.inconclusive && <Prose text={act.explanation} />}
           {act.remedy && <Definition {...act.remedy} />}
         </>
       )}

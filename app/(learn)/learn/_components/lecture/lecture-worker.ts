@@ -4,7 +4,7 @@ import type { Lesson } from "@/lib/teaching/lesson/schema";
 import type { RecordedAct } from "@/lib/teaching/rehearsal/record";
 import { actsAfter, recordAct } from "@/lib/teaching/rehearsal/record";
 
-export type ActPlay = { readonly id: string; readonly option?: number };
+export type ActPlay = { readonly id: string; readonly option?: number; readonly seed?: number };
 export type PlaysRequest = { readonly lesson: Lesson; readonly plays: readonly ActPlay[] };
 /** The frames of the last play, and the lesson's acts after all of them. */
 export type PlaysResponse = Omit<RecordedAct, "run"> & { readonly acts: readonly ActSnapshot[] };
@@ -13,9 +13,9 @@ export type PlaysResponse = Omit<RecordedAct, "run"> & { readonly acts: readonly
 const recordings = new Map<string, RecordedAct>();
 
 serve(({ lesson, plays }: PlaysRequest): PlaysResponse => {
-  const recorded = plays.map(({ id, option = 0 }) => {
-    const key = `${id} ${option}`;
-    const recording = recordings.get(key) ?? recordAct(lesson, id, option);
+  const recorded = plays.map(({ id, option = 0, seed = 1 }) => {
+    const key = `${id} ${option} ${seed}`;
+    const recording = recordings.get(key) ?? recordAct(lesson, id, option, seed);
     recordings.set(key, recording);
     return recording;
   });

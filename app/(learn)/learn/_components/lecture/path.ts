@@ -29,9 +29,13 @@ export function playsOf(
   { id, compareWith }: ReaderAct,
   tried: readonly number[],
   option: number,
+  seed = 1,
 ): readonly ActPlay[] {
   const options = [...tried.filter((each) => each !== option), option];
-  return [...(compareWith ? [{ id: compareWith }] : []), ...options.map((each) => ({ id, option: each }))];
+  return [
+    ...(compareWith ? [{ id: compareWith }] : []),
+    ...options.map((each) => ({ id, option: each, seed })),
+  ];
 }
 
 /** A choice is finished, and explained, only once an option has passed. */

@@ -54,7 +54,10 @@ test("an act opens with its prediction or choice, and ends with its check if it 
 });
 
 test("the run to watch comes after those that it is compared with", () => {
-  expect(playsOf(act("copy-first"), [], 0)).toEqual([{ id: "leader-dies" }, { id: "copy-first", option: 0 }]);
+  expect(playsOf(act("copy-first"), [], 0, 2)).toEqual([
+    { id: "leader-dies" },
+    { id: "copy-first", option: 0, seed: 2 },
+  ]);
   expect(playsOf(act("choose-a-timeout"), [0, 2], 0).map(({ option }) => option)).toEqual([2, 0]);
 });
 

@@ -1,0 +1,73 @@
+import { expect, test, vi } from "vitest";
+import { accountOf, isPlayed } from "@/app/_shared/results/wording";
+import { assert, must } from "@/lib/kernel/assert";
+import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
+import { inRoom, type Room } from "../soak/class/room";
+import { type Habits, obedient } from "../soak/class/student";
+import { play } from "./in-act";
+
+const leisurely: Habits = { ...obedient, reactionSeconds: [2, 8] };
+
+/** The result, the report and the console all say that nobody is marked, and still give the figures. */
+function expectUnmarked(room: Room, id: string): void {
+  const { lesson, teacher } = room.snapshot();
+  for (const acts of [lesson?.acts, room.report().acts]) {
+    const act = acts?.find((each) => each.id === id);
+    assert(isPlayed(act), "the act has a result");
+    expect(act.result).toMatchObject({ truth: null, inconclusive: "unexpected" });
+    expect([act.solution, act.whyNot]).toEqual([undefined, undefined]);
+    const { figures, notes } = accountOf(act, String);
+    expect(figures).not.toEqual([]);
+    expect(notes).toContain("not the usual outcome");
+  }
+  expect(teacher?.say).toMatch(/not the usual outcome.*run it again/);
+}
+
+test("[L43] “Yes, saved is saved” is not marked when the primary's student never votes", () =>
+  inRoom(
+    {
+      lesson: must(lessonNamed("taster"), "a lesson"),
+      seed: 1,
+      students: 1,
+      habits: obedient,
+    },
+    async (room) => {
+      await room.addBot();
+      await room.addBot();
+      await room.press({ do: "act", id: "leader-dies", step: "predict" });
+      await room.time.sleep(5000);
+      expect(room.snapshot().pods[0]?.view.primary).toBe(room.phones[0]?.site);
+      vi.spyOn(must(room.phones[0]?.tab(), "the student's tab"), "tap").mockImplementation(() => {});
+      await play(room);
+      expectUnmarked(room, "leader-dies");
+    },
+  ));
+
+// This class taps three times a second between them, which neither overloads a site nor connects everybody in time.
+test.each([
+  ["standbys", "busy-primary"],
+  ["routing", "open-connection"],
+])("[L43] %s, %s: a class that hardly votes is not told that the misconception is right", (name, id) =>
+  inRoom(
+    { lesson: must(lessonNamed(name), "a lesson"), seed: 1, students: 13, habits: leisurely },
+    async (room) => {
+      await room.press({ do: "act", id, step: "predict" });
+      await room.time.sleep(5000);
+      await play(room);
+      expectUnmarked(room, id);
+    },
+  ),
+);
+
+test.each([4, 6])(
+  "seed %i: nobody sees “saved” in copy-first, although the primary's tab closes cleanly",
+  (seed) => {
+    const lesson = must(lessonNamed("active-passive-or-active-active"), "a lesson");
+    return inRoom({ lesson, seed, students: 13, habits: leisurely }, async (room) => {
+      await room.press({ do: "act", id: "copy-first", step: "predict" });
+      await room.time.sleep(5000);
+      await play(room);
+      expect(room.report().acts.find(({ id }) => id === "copy-first")?.solution?.answer).toBe("Nobody");
+    });
+  },
+);

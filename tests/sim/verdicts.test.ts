@@ -1,0 +1,116 @@
+import { expect, test } from "vitest";
+import { must } from "@/lib/kernel/assert";
+import { bundledLessons, importableActs, lessonNamed } from "@/lib/teaching/lesson/bundled/all";
+import { hasPassed, withOption } from "@/lib/teaching/lesson/choice";
+import { citiesWantedFor } from "@/lib/teaching/lesson/formation";
+import type { Act } from "@/lib/teaching/lesson/schema";
+import { resultIn, simulateAct } from "@/lib/teaching/rehearsal/play";
+import { isFullRun } from "../support/seeds";
+
+const lessons = [
+  ...importableActs(),
+  ...bundledLessons.map(({ id }) => ({ id, ...must(lessonNamed(id), "a lesson") })),
+];
+
+const experimentOf = ({ id, cluster, cities, task, predict, expect, ...act }: Act) =>
+  JSON.stringify([id, cluster, cities, task, predict?.truth, expect, act.break, act.seeMs]);
+
+/** Every version of every bundled act that marks something, with each of its options. */
+const cases = lessons
+  .flatMap((lesson) => lesson.acts.map((act) => ({ lesson, act, key: experimentOf(act) })))
+  .filter(
+    ({ act, key }, i, all) => (act.predict || act.choice) && all.findIndex((each) => each.key === key) === i,
+  )
+  .flatMap(({ lesson, act }) =>
+    (act.choice?.options ?? [null]).map((_, option) => ({ lesson: lesson.id, id: act.id, act, option })),
+  );
+
+function simulate(act: Act, students: number, option = 0) {
+  const options = { seed: 1, students, option, isBrief: true };
+  const simulation = simulateAct({ name: "Verdicts", minutes: 5, acts: [act] }, 0, options);
+  if (!simulation.ok) throw new Error(simulation.error);
+  return simulation.value;
+}
+
+/** Read from the author's prose and not from `expect`: the one answer that `whyNot` does not refute. */
+function taughtAnswerOf({ id, predict, choice }: Act, option: number): number | null {
+  if (predict === null) return null;
+  // These share one explanation of every answer. Five nines allow 315 s a year: 12 × 20 s, or 52 × 3 s.
+  if (id === "somebody-comes") return predict.answers.indexOf("About once a month");
+  if (id === "by-itself") return predict.answers.indexOf("Every week");
+  if (choice) return predict.answers.indexOf(choice.options[option]?.passes ? "Yes" : "No");
+  const unrefuted = [...predict.answers.keys()].filter((answer) => !predict.whyNot?.[answer]);
+  expect(unrefuted).toHaveLength(1);
+  return must(unrefuted[0], "an answer");
+}
+
+test.each(cases.filter(({ act }) => act.predict))(
+  "[L43] $lesson, $id, option $option: no measurement marks a misconception",
+  ({ act, option }) => {
+    const simulation = simulate(act, Math.max(3, citiesWantedFor(act)), option);
+    const { metric, upTo } = must(act.predict, "a question").truth;
+    const { figures } = simulation;
+    const taught = taughtAnswerOf(act, option);
+    for (const [answer, value] of [...upTo, Number.MAX_SAFE_INTEGER].entries()) {
+      const measures = { ...figures.measures, [metric]: value };
+      const { truth, inconclusive } = resultIn(act, { ...simulation, figures: { ...figures, measures } });
+      expect([truth, inconclusive], `${metric} = ${value}`).toEqual(
+        answer === taught ? [taught, undefined] : [null, "unexpected"],
+      );
+    }
+  },
+);
+
+/** These turn on a majority of four or five sites, and the console asks a smaller class to add bots. */
+const needMoreThanThree = ["two-halves", "five-lose-two"];
+const classSizes = isFullRun ? [3, 13, 60] : [13];
+
+test.each(cases.flatMap((each) => classSizes.map((students) => ({ ...each, students }))))(
+  "$lesson, $id, option $option: an ordinary run with $students students marks what the act teaches",
+  ({ act, option, students }) => {
+    const { truth, requirements, inconclusive } = resultIn(
+      withOption(act, option),
+      simulate(act, students, option),
+    );
+    if (students === 3 && needMoreThanThree.includes(act.id))
+      return expect([truth, inconclusive]).toEqual([null, "too-few-cities"]);
+    expect([truth, inconclusive]).toEqual([taughtAnswerOf(act, option), undefined]);
+    expect(requirements && hasPassed(requirements)).toBe(act.choice?.options[option]?.passes);
+  },
+);
+
+function actNamed(name: string): Act {
+  return must(
+    cases.find(({ id }) => id === name),
+    "a bundled act",
+  ).act;
+}
+
+const resultWith = (act: Act, students = 5) => resultIn(act, simulate(act, students));
+const slowDisks = (site: "$all" | "$leader" | "$replicas") =>
+  ({ afterMs: 0, do: "disk", site, delayMs: 1100 }) as const;
+
+test.each([
+  ["write-anywhere", "one slow site", slowDisks("$leader")],
+  ["distant-primary", "a primary that is slow for its own clients too", slowDisks("$leader")],
+])("[L43] %s with %s does not show that only one region is fast", (id, _, fault) => {
+  const act = actNamed(id);
+  const slow = { ...act, break: [...act.break, fault] };
+  expect(resultWith(slow)).toMatchObject({ truth: null, inconclusive: "unexpected" });
+  // As when the teacher has switched the system, and the act's expectation does not apply.
+  expect(resultWith({ ...slow, expect: [] })).toMatchObject({ truth: null, inconclusive: "unexpected" });
+});
+
+test("without an expectation, the sites' own latencies decide who was fast", () => {
+  const act = { ...actNamed("write-anywhere"), expect: [] };
+  const marked = (each: Act) => act.predict?.answers[resultWith(each).truth ?? -1];
+  expect(marked(act)).toBe("Everybody");
+  expect(marked({ ...act, break: [...act.break, slowDisks("$replicas")] })).toBe("Only one region");
+});
+
+test("[L43] an act that states no expectation about its question is marked by its measure", () => {
+  const act = { ...actNamed("leader-dies"), cluster: { preset: "postgres-sync" } } as const;
+  const { truth, inconclusive } = resultWith({ ...act, expect: [{ metric: "failovers", equals: 1 }] });
+  expect([act.predict?.answers[truth ?? -1], inconclusive]).toEqual(["Yes, saved is saved", undefined]);
+  expect(resultWith(act)).toMatchObject({ truth: null, inconclusive: "unexpected", lostWrites: 0 });
+});
