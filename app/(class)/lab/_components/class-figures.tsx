@@ -53,7 +53,7 @@ export function ClassFigures({ view, own }: Props & { readonly own?: string }) {
             </span>
           </p>
         ))}
-      {!hasFigures && <p className="text-muted">{notes}</p>}
+      {(!hasFigures || result.inconclusive) && <p className="text-muted">{notes}</p>}
       {result.missing && <p className="text-muted">These figures are provisional.</p>}
     </section>
   );
