@@ -36,12 +36,13 @@ const classes = [
   "tests/server/{act-result,agreement,certain-receipts,claims,cli,comparison,lecture-path,offline-outage}.test.ts",
   "tests/server/{one-cluster,operators,outage-clock,polls,recap,receipts,rest,restart,seats,server-lost}.test.ts",
   "tests/server/{absent-students,map-paths,second-fault,storyboard,unruly-class,voting-apart,write-task}.test.ts",
+  "tests/server/unusual-outcome.test.ts",
   "tests/unit/simulator/playback/downtime.test.ts",
 ];
 /** Too slow for the gate: these play every act, exercise or design. */
 const lessons = [
   "tests/sim/{choices,controls,design-briefs,exercise,large-class,lectures-storyboard,load-screens}.test.ts",
-  "tests/sim/{restless-class,storyboard,timelines,unruly-classes}.test.ts",
+  "tests/sim/{restless-class,storyboard,timelines,unruly-classes,verdicts}.test.ts",
   "tests/unit/app/{learn/challenges/hand-ins,teach/lesson/lesson}.test.ts",
 ];
 /** Too slow for the gate: these play every preset, setting or documented example. */

@@ -197,7 +197,7 @@ const optionSchema = z.strictObject({
   label: answer,
   /** Applied over the act's cluster. See `withOption`. */
   cluster: actClusterSchema,
-  /** The verdict that the author expects. The opposite one counts only if the run went as planned. */
+  /** The verdict that the author expects. A run that contradicts it gets no verdict. */
   passes: z.optional(z.boolean()),
   /** Why it passes or fails. The takeaway shows it if the class did not try this option. */
   why: z.optional(title),
@@ -248,7 +248,7 @@ const headlineSchema = z.strictObject({
 /**
  * One act of a lesson. `say` is the teacher's script for each step, `predict` is the question for the class, and
  * `break` lists the faults to inject. `result` selects the result view, and `expect` holds assertions that are
- * checked when the act is simulated.
+ * checked when the act is simulated. Those on the predicted metric also limit which answer a run can mark.
  */
 const actSchema = z.strictObject({
   id,
