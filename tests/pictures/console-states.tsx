@@ -137,6 +137,12 @@ const inconclusive: LabSnapshot = {
     },
   ]),
 };
+const unusual: LabSnapshot = {
+  ...inAct,
+  lesson: aLesson(0, { step: "explain" }, [
+    { result: aResult({ downMs: 2100, truth: null, inconclusive: "unexpected" }) },
+  ]),
+};
 const lobby = aLab({
   lesson: aLesson(null),
   teacher: {
@@ -178,6 +184,7 @@ export const consoleStates: readonly PageState[] = [
   },
   { name: "console-disrupted-blocked", on: ["window", "phone"], draw: () => <Console lab={blocked} /> },
   { name: "console-disrupted-review", on: ["window"], draw: () => <Console lab={inconclusive} /> },
+  { name: "console-unusual", on: ["window", "phone"], draw: () => <Console lab={unusual} /> },
   { name: "console-slow-network", on: ["window", "phone"], draw: () => <Console lab={slowNetwork} /> },
   { name: "console-lobby", on: ["window", "phone"], draw: () => <Console lab={lobby} /> },
   {

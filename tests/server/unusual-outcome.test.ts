@@ -1,5 +1,12 @@
+import { createElement, type ReactNode } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test, vi } from "vitest";
+import { ActNotices } from "@/app/_shared/lesson-controls/act-notices";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
+import { ResultScene } from "@/app/(class)/lab/_components/result-scene";
+import { ReviewScene } from "@/app/(class)/lab/_components/takeaway-scene";
+import { ActsTable } from "@/app/(class)/report/_components/tables";
+import { ScreenView } from "@/app/(class)/screen/_components/screen-view";
 import { assert, must } from "@/lib/kernel/assert";
 import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { inRoom, type Room } from "../soak/class/room";
@@ -8,19 +15,38 @@ import { play } from "./in-act";
 
 const leisurely: Habits = { ...obedient, reactionSeconds: [2, 8] };
 
-/** The result, the report and the console all say that nobody is marked, and still give the figures. */
+const textOf = (page: ReactNode) => renderToStaticMarkup(page).replace(/(<.*?>|\s)+/g, " ");
+
+/** Nobody is marked. Every page still gives the first figure, and says that the outcome is unusual. */
 function expectUnmarked(room: Room, id: string): void {
-  const { lesson, teacher } = room.snapshot();
-  for (const acts of [lesson?.acts, room.report().acts]) {
-    const act = acts?.find((each) => each.id === id);
-    assert(isPlayed(act), "the act has a result");
-    expect(act.result).toMatchObject({ truth: null, inconclusive: "unexpected" });
-    expect([act.solution, act.whyNot]).toEqual([undefined, undefined]);
-    const { figures, notes } = accountOf(act, String);
-    expect(figures).not.toEqual([]);
-    expect(notes).toContain("not the usual outcome");
+  const lab = room.snapshot();
+  const act = room.report().acts.find((each) => each.id === id);
+  assert(isPlayed(act), "the act has a result");
+  expect(act.result).toMatchObject({ truth: null, inconclusive: "unexpected" });
+  expect([act.solution, act.whyNot]).toEqual([undefined, undefined]);
+  const { sentence } = must(accountOf(act, String).figures[0], "a figure");
+  const view = must(room.phones[0]?.tab()?.view(), "a phone's page");
+  const controls = {
+    lesson: must(lab.lesson, "the lesson"),
+    teacher: lab.teacher,
+    here: room.phones.length,
+    nameOf: String,
+    run: vi.fn(),
+    runLessonCommand: vi.fn(),
+  };
+  const pages = {
+    projector: textOf(createElement(ScreenView, { lab, server: "connected", origin: "http://lab.example.edu" })),
+    phone: textOf(createElement(ResultScene, { view, sides: [], nameOf: String, footer: null })),
+    phoneInReview: textOf(createElement(ReviewScene, { view, footer: null })),
+    console: textOf(createElement(ActNotices, controls)),
+    report: textOf(createElement(ActsTable, { acts: [act], nameOf: String })),
+  };
+  for (const [page, text] of Object.entries(pages)) {
+    expect(text, page).toContain(textOf(sentence));
+    expect(text, page).toContain("not the usual outcome");
   }
-  expect(teacher?.say).toMatch(/not the usual outcome.*run it again/);
+  expect(pages.console).toContain("Run this act again");
+  expect(lab.teacher?.say).toMatch(/not the usual outcome.*run it again/);
 }
 
 test("[L43] “Yes, saved is saved” is not marked when the primary's student never votes", () =>
