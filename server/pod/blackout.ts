@@ -55,6 +55,8 @@ export function createBlackout(options: BlackoutOptions): Blackout {
   const students = () => seats().flatMap(({ site, isBot }) => (isBot ? [] : site));
   let tickedMs = timing.now();
   let wait: Wait | null = null;
+  /** When the latest silence that `noticeSilence` has judged began. */
+  let judgedMs = -Infinity;
   if (options.isRestart) begin(tickedMs, students());
 
   function begin(fromMs: number, sites: readonly SiteId[]): void {
@@ -78,6 +80,9 @@ export function createBlackout(options: BlackoutOptions): Blackout {
   function noticeSilence(): void {
     if (students().some(isHeard)) return;
     const lastMs = Math.max(...students().map(lastMsOf));
+    // Each silence is judged once, or paused sites would look lost between being resumed and their next heartbeat.
+    if (lastMs <= judgedMs) return;
+    judgedMs = lastMs;
     const lost = presentAt(lastMs);
     if (lost.length > 1 && !lost.every(options.isHidden)) begin(lastMs, lost);
   }

@@ -7,11 +7,13 @@ import { every } from "@/lib/cluster/net/timing";
 import { must } from "@/lib/kernel/assert";
 import { createDeltaDecoder } from "@/lib/kernel/changes";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { textOf } from "../soak/class/pages";
 import type { Phone } from "../soak/class/phone";
-import { seat } from "../soak/class/room";
+import { inRoom, seat } from "../soak/class/room";
+import { obedient } from "../soak/class/student";
 import type { Surroundings } from "../soak/class/tab";
-import { inActOf, resultOf } from "./in-act";
+import { inActOf, play, resultOf } from "./in-act";
 import { inOpenLab, type OpenLab } from "./open-lab";
 
 type Class = Surroundings & { readonly phones: readonly Phone[] };
@@ -221,6 +223,18 @@ test("[C14] bots wait a minute for a class that has gone, and then carry on", ()
     await lab.time.sleep(15_000);
     expect(experimentsIn(lab)).toMatchObject([{ to: bot.site, trigger: "lab-server" }]);
   }));
+
+test("an act that stops every student's site is marked, although the paused ones take a moment to resume", () => {
+  const lesson = must(lessonNamed("they-made-the-news"), "a lesson");
+  return inRoom({ lesson, seed: 1, students: 3, habits: obedient, isWatched: true }, async (room) => {
+    await room.addBot();
+    await room.addBot();
+    await room.press({ do: "act", id: "stripe-2019", step: "predict" });
+    await room.time.sleep(5_000);
+    const { truth, wasInterrupted } = await play(room);
+    expect([truth, wasInterrupted]).toEqual([1, undefined]);
+  });
+});
 
 test("a restarted server does not wait for a student who had already left", () =>
   inOpenLab({ preset: "postgres-async", students: 3 }, async (lab) => {
