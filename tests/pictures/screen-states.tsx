@@ -58,10 +58,6 @@ const results = [
 
 const answered = { shows: "failover" as const, expected: [8, 4, 2] };
 const undelivered = [{ site: "lima" as SiteId, count: 24 }];
-const unusual = {
-  result: aResult({ downMs: 2100, truth: null, inconclusive: "unexpected" }),
-  takeaway: { term: "Single point of failure", text: "A part whose failure stops the whole system." },
-};
 const nap = { from: "tokyo" as SiteId, to: primarySite.id, tookMs: 3100, timedOut: true };
 
 const fastClock = aResult({
@@ -290,13 +286,6 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
       { result: aResult({ downMs: 2100, truth: null, inconclusive: "cut-short" }) },
     ]),
     pods: [aPod([primarySite, ...replicas])],
-  }),
-  "screen-unusual": aLab({
-    lesson: aLesson(0, { step: "explain", question }, [unusual]),
-    pods: [aPod([primarySite, ...replicas])],
-  }),
-  "screen-unusual-takeaway": aLab({
-    lesson: aLesson(0, { step: "explain", question, showsTakeaway: true }, [unusual]),
   }),
   "screen-disrupted-asleep": aLab({
     students: { here: 11, joined: 14, asleep: 3 },

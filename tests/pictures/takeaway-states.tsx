@@ -31,6 +31,7 @@ export const takeawayActs: Readonly<Record<string, Partial<ActSnapshot>>> = {
     result: aResult({ staleReads: 18, reads: 240 }),
   },
   exercise: { takeaway: takeawayFor("crdt"), does: "merge" },
+  unusual: { result: aResult({ truth: null, inconclusive: "unexpected" }) },
   "no-result": {},
 };
 
