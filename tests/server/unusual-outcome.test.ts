@@ -35,7 +35,9 @@ function expectUnmarked(room: Room, id: string): void {
     runLessonCommand: vi.fn(),
   };
   const pages = {
-    projector: textOf(createElement(ScreenView, { lab, server: "connected", origin: "http://lab.example.edu" })),
+    projector: textOf(
+      createElement(ScreenView, { lab, server: "connected", origin: "http://lab.example.edu" }),
+    ),
     phone: textOf(createElement(ResultScene, { view, sides: [], nameOf: String, footer: null })),
     phoneInReview: textOf(createElement(ReviewScene, { view, footer: null })),
     console: textOf(createElement(ActNotices, controls)),
