@@ -42,6 +42,17 @@ test("the console names the adapter behind each address", async ({ page }) => {
   }
 });
 
+test("a HOST that is another name for loopback offers phones no address", async () => {
+  // Every system resolves this name, and only the lookup shows that it is loopback.
+  const server = await startLabServer({ HOST: "LOCALHOST" });
+  try {
+    await expect.poll(server.stdout).toContain("other devices cannot join");
+    expect(server.stdout()).not.toContain("QR code");
+  } finally {
+    await server.close();
+  }
+});
+
 test("the console says that a path in PUBLIC_URL is ignored", async ({ page }) => {
   const server = await startLabServer({ PUBLIC_URL: "https://school.example/faultline" });
   try {

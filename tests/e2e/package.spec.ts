@@ -1,4 +1,4 @@
-import { type ChildProcess, execFileSync, spawn, spawnSync } from "node:child_process";
+import { type ChildProcess, execFileSync, execSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import {
   chmodSync,
@@ -131,15 +131,37 @@ test("the Dockerfile's steps and the systemd command work in an empty folder as 
   const [program, ...args] = JSON.parse(check) as [string, ...string[]];
   const isHealthy = () => spawnSync(program, args, { env: containerEnv, uid: user }).status === 0;
   const unit = /^ExecStart=(.*)$/m.exec(read("faultline.service"))?.[1] ?? "";
-  for (const [command, ...rest] of [JSON.parse(start), unit.split(" ")] as [string, ...string[]][]) {
+  // `docker exec` has the container's settings and user. `sudo` has neither.
+  const inContainer = /docker exec faultline (.*?) +#/.exec(read("Dockerfile"))?.[1] ?? "";
+  const withSudo = /`sudo (.*?)`/.exec(read("faultline.service"))?.[1] ?? "";
+  const deployments = [
+    { start: JSON.parse(start), showKey: inContainer, shell: { env: containerEnv, uid: user } },
+    {
+      start: unit.split(" "),
+      showKey: withSudo.replace("/var/lib/faultline", settings.DATA_DIR ?? ""),
+      shell: { env: { ...env, ...bin } },
+    },
+  ];
+  for (const { start, showKey, shell } of deployments) {
     expect(isHealthy()).toBe(false);
+    const [command, ...rest] = start as [string, ...string[]];
     const server = spawn(command, rest, {
       env: containerEnv,
       uid: user,
       stdio: ["ignore", "pipe", "inherit"],
     });
-    await textUntil(server, "Faultline is running");
+    const log = await textUntil(server, "key --data-dir");
     expect(isHealthy()).toBe(true);
+    const [, key = ""] = execSync(showKey, { ...shell, encoding: "utf8" })
+      .trim()
+      .split("#create-key=");
+    expect(log).not.toContain(key);
+    const url = `http://localhost:${containerEnv.PORT}/api/labs`;
+    const proxied = { "content-type": "application/json", "x-forwarded-for": "198.51.100.7" };
+    const create = async (headers: Record<string, string>) =>
+      (await fetch(url, { method: "POST", headers, body: "{}" })).status;
+    expect(await create(proxied)).toBe(401);
+    expect(await create({ ...proxied, authorization: `Bearer ${key}` })).toBe(201);
     for (const path of [
       "/lab/K7M2PQ",
       "/solo",
