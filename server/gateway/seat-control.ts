@@ -6,6 +6,7 @@ import type { ApiError } from "../../lib/protocol/lab/api-error";
 import { decisionSchema } from "../../lib/protocol/lab/hand-step";
 import { mergeAttemptSchema } from "../../lib/protocol/lab/lesson";
 import { pageReportSchema } from "../../lib/protocol/lab/text-merge";
+import { resolvesByPut, votesRefusalOf } from "../../lib/protocol/lab/votes";
 import { seatReportSchema, signalToSchema } from "../../lib/protocol/lab/wire";
 import { operationSchema, unserved } from "../../lib/protocol/operation";
 import { authorOf, seatNameOf } from "../../lib/protocol/seat-name";
@@ -134,10 +135,12 @@ function serveClass(lab: Lab, { seatId, site, number }: SeatState, guard: Guard)
     const seat = seatById(lab.state(), seatId);
     const place = seat === null ? null : placeOf(lab.state(), seat);
     const pod = place === null || place.part === "waiting" ? null : lab.pod(place.pod);
+    const notAVote = votesRefusalOf(op, resolvesByPut(pod?.coordinator.snapshot().view.cluster));
     if (lab.state().frozen) answer(unserved("fail", "FROZEN"));
     else if (seat === null || pod === null)
       answer(unserved("fail", "SITE_DOWN", "No act has started, so there is no database yet."));
-    // Refused before the edge traces it, so it counts as neither a failed write nor downtime.
+    // Refused before the edge traces them, so they count as neither failed writes nor downtime.
+    else if (notAVote !== null) answer(notAVote);
     else if (op.f !== "get" && !pod.admitsWrite(seatId)) answer(unserved("fail", "THROTTLED"));
     else answer(await pod.edge.run({ opId, session, op }, clientHomeOf(lab.state(), seat, pod)));
   });

@@ -1,4 +1,5 @@
 import { listOf } from "../../protocol/format";
+import { votesKeys } from "../../protocol/lab/votes";
 import type { ConflictError, WriteConflict } from "../history/writes/conflicts";
 
 type Pair = Extract<WriteConflict, { readonly shown: unknown }>;
@@ -10,12 +11,9 @@ const rejectionReasons: Readonly<Record<ConflictError, string>> = {
   TOO_MANY_SIBLINGS: "the key has too many unresolved siblings",
 };
 
-/** Writes to the shared counter, or to a student's own, are presented as votes. */
-const votesKey = /^votes(-|$)/;
-
 /** `text` names the key and the operations, and `plain`, for the projector, does not. Only the seats show values. */
 export function describeConflict(conflict: WriteConflict, cityOf: (site: string) => string) {
-  const thing = votesKey.test(conflict.key) ? "vote" : "write";
+  const thing = votesKeys.test(conflict.key) ? "vote" : "write";
   const both = (text: string, plain = text) => ({ text: `"${conflict.key}": ${text}.`, plain: `${plain}.` });
   if (conflict.outcome === "settled")
     return both(`${cityOf(conflict.site)} resolved ${conflict.count} siblings into one value`);

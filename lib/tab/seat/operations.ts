@@ -4,6 +4,7 @@ import type { SiteHost, SiteRequest } from "../../cluster/runtime/site-host";
 import { isTransientError } from "../../protocol/error-code";
 import { type OpId, opIdOf, opIdSchema, type SessionId, sessionIdSchema } from "../../protocol/ids";
 import type { SeatPod } from "../../protocol/lab/seat-snapshot";
+import { resolvesByPut, votesRefusalOf } from "../../protocol/lab/votes";
 import type { SeatClientRequest } from "../../protocol/lab/wire";
 import { clientTimeoutMs } from "../../protocol/limits";
 import { type Operation, type Outcome, unserved } from "../../protocol/operation";
@@ -77,6 +78,8 @@ export function createSeatOperations(options: {
     async function outcomeOf(): Promise<Outcome> {
       if (!admitted.ok) return admitted.error;
       if (options.isFrozen()) return unserved("fail", "FROZEN");
+      const notAVote = votesRefusalOf(admitted.value, resolvesByPut(options.pod()?.view.cluster));
+      if (notAVote !== null) return notAVote;
       const runRemotely = options.remoteRunnerFor(admitted.value);
       if (runRemotely !== null) {
         const answer = await runRemotely({ opId, session, op: admitted.value });
