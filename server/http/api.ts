@@ -15,8 +15,10 @@ import { publicUrlWarnings } from "../config";
 import { actRowsOf, classReportOf, reportTokenOf } from "../lab/class/report";
 import { runCommand } from "../lab/commands";
 import type { Lab } from "../lab/lab";
-import { redactReport, redactTrace } from "../lab/redact";
+import { redactReport } from "../lab/redact";
+import { createTraceRedactor } from "../lab/redact-trace";
 import { type LabState, podOf } from "../lab/state";
+import type { Reader } from "../lab/text-visibility";
 import type { Pod } from "../pod/pod";
 import { createLiveReports } from "../report/live-report";
 import { hashSecret, matchesHash } from "../secrets";
@@ -120,7 +122,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
         const [joinWarning] = publicUrlWarnings(options.config.publicUrl);
         const isTunnelDown = options.config.isTunnelDown?.();
         sendJson(response, 200, {
-          ...publicState(lab.snapshot()),
+          ...publicState(lab.snapshot("room")),
           joinUrls: urls,
           joinAdapters: adaptersOf(urls),
           joinWarning,
@@ -173,9 +175,10 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
     {
       method: "GET",
       path: "/api/labs/:code/experiments",
-      handle: withRecordings(async (lab, { response }) => {
+      handle: withRecordings(async (lab, exchange) => {
+        const { response } = exchange;
         await lab.experiments?.catchUp();
-        const { code, title, expiresAt, experiments } = lab.snapshot();
+        const { code, title, expiresAt, experiments } = lab.snapshot(readerOf(lab, exchange));
         const beganAt = new Date(lab.state().createdAtMs).toISOString();
         if (experiments) sendJson(response, 200, { code, title, beganAt, expiresAt, experiments });
         else sendError(response, apiError("NOT_FOUND", "This lab has a lesson, and so a lesson report."));
@@ -256,7 +259,7 @@ async function sendLessonReport({ rateLimits }: ApiOptions, lab: Lab, exchange: 
   await lab.conductor?.measured();
   const report = classReportOf(lab.state());
   if (report === null) sendError(response, apiError("NOT_FOUND", "This lab has no lesson."));
-  else sendJson(response, 200, redactReport(report, lab.state().removedText));
+  else sendJson(response, 200, redactReport(report, lab.state()));
 }
 
 async function sendStudentText(lab: Lab, { request, response }: Exchange): Promise<void> {
@@ -326,6 +329,10 @@ function canReadRecordings(lab: LabState, secret: string): boolean {
   return hashes.some((hash) => matchesHash(secret, hash));
 }
 
+function readerOf(lab: Lab, exchange: Exchange): Reader {
+  return matchesHash(bearerTokenOf(exchange) ?? "", lab.state().keyHash) ? "teacher" : "room";
+}
+
 /** The recorded pod named by `?pod=`. Defaults to the only live pod, or else the only recorded one. */
 function recordedPod(lab: Lab, url: string | undefined): Result<PodId, ApiError> {
   const requested = new URL(url ?? "/", "http://lab").searchParams.get("pod");
@@ -360,20 +367,21 @@ async function sendTrace(exchange: Exchange, store: LabStore, lab: Lab): Promise
   const recorded = recordedPod(lab, request.url);
   if (!recorded.ok) return sendError(response, recorded.error);
   const pod = recorded.value;
-  // Students can open the replay from the report. Only the teacher's own download keeps removed text.
-  const masked = matchesHash(bearerTokenOf(exchange) ?? "", lab.state().keyHash)
-    ? []
-    : lab.state().removedText;
   await lab.pod(pod)?.trace.flush();
+  // The teacher's own download is the original, including removed text.
+  const redact =
+    readerOf(lab, exchange) === "room"
+      ? await createTraceRedactor(store, lab.state(), pod)
+      : (lines: string) => lines;
   response.writeHead(200, {
     "Content-Type": "application/x-ndjson; charset=utf-8",
     "Content-Disposition": `attachment; filename="faultline-${lab.code}-${pod}.jsonl"`,
     "Cache-Control": "no-store",
   });
   const lines = async function* () {
-    yield `${JSON.stringify(traceHeader(lab, pod))}\n`;
+    yield redact(`${JSON.stringify(traceHeader(lab, pod))}\n`);
     for await (const batch of traceLines(store, lab.code, pod, podOf(lab.state(), pod).sites))
-      yield redactTrace(batch, masked);
+      yield redact(batch);
   };
   await pipeline(lines, response).catch((error: unknown) => {
     // The client has closed the connection.

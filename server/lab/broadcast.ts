@@ -14,6 +14,9 @@ import {
 } from "../gateway/rooms";
 import type { Pod } from "../pod/pod";
 import type { Audience } from "../pod/timeline";
+import type { Reader } from "./text-visibility";
+
+export type Snapshots = Readonly<Record<Reader, () => LabSnapshot>>;
 
 /** A page that receives updates. A seat sees only its pod, or every pod (`null`) in a lab without groups. */
 type Subscriber = "console" | "screen" | { readonly seatIn: PodId | null; readonly isPhone: boolean };
@@ -64,12 +67,13 @@ export function createBroadcast(options: {
   readonly control: ControlPlane;
   readonly isClass: boolean;
   readonly pods: () => readonly Pod[];
-  readonly snapshot: () => LabSnapshot;
+  /** The lab at this moment, for each reader. */
+  readonly snapshots: () => Snapshots;
   readonly onError: (error: unknown) => void;
 }): Broadcast {
   const { lab, clock, control, isClass, onError } = options;
-  const consoles = createSubscriberGroup(control, consolesRoom(lab), (snapshot) => snapshot);
-  const screens = createSubscriberGroup(control, screensRoom(lab), withoutTeacherData);
+  const consoles = createSubscriberGroup(control, consolesRoom(lab), ({ teacher }) => teacher());
+  const screens = createSubscriberGroup(control, screensRoom(lab), ({ room }) => withoutTeacherData(room()));
   const seats = new Map<string, SubscriberGroup>();
 
   function seatsIn(pod: PodId | null, isPhone: boolean): SubscriberGroup {
@@ -79,7 +83,7 @@ export function createBroadcast(options: {
     const opened = createSubscriberGroup(
       control,
       room,
-      (snapshot) => withPod(snapshot, pod),
+      (snapshots) => withPod(snapshots.room(), pod),
       (snapshot) => seatSnapshotOf(snapshot, isPhone),
     );
     seats.set(room, opened);
@@ -97,8 +101,8 @@ export function createBroadcast(options: {
   function show(rooms: readonly SubscriberGroup[]): void {
     const present = rooms.filter((room) => room.hasSubscribers());
     if (present.length === 0 || !isKnown()) return;
-    const snapshot = options.snapshot();
-    for (const room of present) room.show(snapshot);
+    const snapshots = options.snapshots();
+    for (const room of present) room.show(snapshots);
   }
 
   function updateOperators(): void {
@@ -125,7 +129,7 @@ export function createBroadcast(options: {
     const room = isSeat
       ? seatsIn(subscriber.seatIn, subscriber.isPhone)
       : { console: consoles, screen: screens }[subscriber];
-    room.enter(socket, isKnown() ? options.snapshot : null);
+    room.enter(socket, isKnown() ? options.snapshots : null);
     if (room === screens) return;
     const isSubscribed = (pod: PodId) => !isSeat || subscriber.seatIn === null || subscriber.seatIn === pod;
     for (const { id, timeline } of options.pods().filter((pod) => isSubscribed(pod.id))) {
@@ -159,15 +163,15 @@ export function createBroadcast(options: {
 type SubscriberGroup = {
   readonly room: string;
   readonly hasSubscribers: () => boolean;
-  readonly enter: (socket: ControlSocket, snapshot: (() => LabSnapshot) | null) => void;
-  readonly show: (snapshot: LabSnapshot) => void;
+  readonly enter: (socket: ControlSocket, snapshots: (() => Snapshots) | null) => void;
+  readonly show: (snapshots: Snapshots) => void;
 };
 
 /** `restrict` removes what the room may not see; `project` reduces the rest to what it renders. */
 function createSubscriberGroup(
   control: ControlPlane,
   room: string,
-  restrict: (snapshot: LabSnapshot) => LabSnapshot,
+  restrict: (snapshots: Snapshots) => LabSnapshot,
   project: (restrict: LabSnapshot) => LabSnapshot | SeatSnapshot = (all) => all,
 ): SubscriberGroup {
   let shown: LabSnapshot | SeatSnapshot | null = null;
@@ -178,7 +182,7 @@ function createSubscriberGroup(
   return {
     room,
     hasSubscribers: () => control.adapter.rooms.has(room),
-    enter(socket, snapshot) {
+    enter(socket, snapshots) {
       const isFirst = isFirstReleaseClient(socket);
       const size = control.adapter.rooms.get(room)?.size ?? 0;
       // An empty room is not updated, so its last snapshot may be of any age.
@@ -190,15 +194,15 @@ function createSubscriberGroup(
         return;
       }
       void socket.join([room, isFirst ? first : newcomers]);
-      if (snapshot === null) return;
-      const current = restrict(snapshot());
+      if (snapshots === null) return;
+      const current = restrict(snapshots());
       socket.emit("picture", isFirst ? current : [project(current)]);
     },
-    show(snapshot) {
-      const next = project(restrict(snapshot));
+    show(snapshots) {
+      const next = project(restrict(snapshots));
       const changes = changesBetween(shown, next);
       if (changes !== null) control.to(room).except([newcomers, first]).emit("picture", changes);
-      if (control.adapter.rooms.has(first)) control.to(first).emit("picture", restrict(snapshot));
+      if (control.adapter.rooms.has(first)) control.to(first).emit("picture", restrict(snapshots));
       if (control.adapter.rooms.has(newcomers)) {
         control.to(newcomers).emit("picture", [next]);
         control.in(newcomers).socketsLeave(newcomers);

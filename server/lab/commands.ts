@@ -12,7 +12,8 @@ import { capitalise, cityOf, listOf } from "../../lib/protocol/format";
 import { isOutsider, type SiteId } from "../../lib/protocol/ids";
 import type { ApiError } from "../../lib/protocol/lab/api-error";
 import { type CommandVerb, commandTargetSchema, commandVerbSchema } from "../../lib/protocol/lab/command";
-import { cityTextId } from "../../lib/protocol/lab/redaction";
+import { cityTextId, textId } from "../../lib/protocol/lab/redaction";
+import { votesRefusalOf } from "../../lib/protocol/lab/votes";
 import type { CommandDone } from "../../lib/protocol/lab/wire";
 import { homeProblem } from "../../lib/simulator/scenario/plan";
 import { faultSentence } from "../../lib/teaching/lesson/fault-wording";
@@ -26,6 +27,7 @@ import type { Lab } from "./lab";
 import { classVerbs, isCrashed, type PodVerb, refuse, runForPod, type VerbAnswer } from "./pod-verbs";
 import { seatsByCity, seatsInCity } from "./seats";
 import { hasGroups, type LabState, podOf } from "./state";
+import { teachersTextIn } from "./text-visibility";
 
 type Command =
   | { readonly verb: ClassVerb; readonly pods: null }
@@ -42,11 +44,22 @@ export async function runCommand(lab: Lab, body: unknown): Promise<Result<Comman
   const { verb, pods } = parsed.value;
   const refusal = refusalOfCommand(lab, verb);
   if (refusal !== null) return err(refusal);
-  const answer = pods === null ? await runForClass(lab, verb) : await runForPods(lab, pods, verb);
+  const [, answer] = await Promise.all([
+    showText(lab, teachersTextIn(verb, lab.state()).map(textId)),
+    pods === null ? runForClass(lab, verb) : runForPods(lab, pods, verb),
+  ]);
   if (!answer.ok) return answer;
   if (verb.do === "reset") lab.pages.hide();
   lab.broadcastNow();
   return ok({ tookMs: Math.round(performance.now() - startedAt), follows: null, ...answer.value });
+}
+
+async function showText(lab: Lab, ids: readonly string[]): Promise<void> {
+  if (ids.length === 0) return;
+  const { shown, removed } = lab.state().text;
+  const decided = new Set([...shown, ...removed]);
+  const added = [...new Set(ids)].filter((id) => !decided.has(id));
+  if (added.length > 0) await lab.log.commit({ type: "text-shown", ids: added });
 }
 
 function parseCommand(lab: Lab, body: unknown): Result<Command, ApiError> {
@@ -61,6 +74,8 @@ function parseCommand(lab: Lab, body: unknown): Result<Command, ApiError> {
   const chosen = podId === undefined ? all : all.filter(({ id }) => id === podId);
   if (podId !== undefined && chosen.length === 0) return refuse(`pod: there is no ${podId}.`);
   if (chosen.length === 0) return refuse("No act is running, so there is no cluster.");
+  const notAVote = verb.do === "op" ? votesRefusalOf(verb.op, true) : null;
+  if (notAVote !== null) return refuse(`op: ${notAVote.why}`);
   const problem = verb.do === "op" ? homeProblem(verb, lab.state().sites) : null;
   return problem === null ? selectPods(lab, chosen, verb) : refuse(formatProblem(problem));
 }
@@ -168,13 +183,17 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     case "removeText":
     case "restoreText": {
       const { id } = verb;
-      const { removedText, sites } = lab.state();
+      const { text, sites } = lab.state();
       const isKnown =
-        [...removedText, ...sites.map(cityTextId)].includes(id) || (await lab.studentText.has(id));
+        [...text.removed, ...sites.map(cityTextId)].includes(id) ||
+        (await lab.studentText.ids()).includes(id);
       if (!isKnown) return refuse("id: no student text has this id.");
       await lab.log.commit({ type: "text-moderated", id, isRemoved: verb.do === "removeText" });
       return broadcastAndConfirm(lab);
     }
+    case "approveText":
+      await showText(lab, verb.ids ?? (await lab.studentText.ids()));
+      return broadcastAndConfirm(lab);
     case "showPage":
       if (lab.conductor !== null) return refuse("Only a lab without a lesson can project the shared page.");
       return lab.pages.show(verb.merge) ? ok({ unreached: [] }) : refuse("The shared page is empty.");
@@ -223,7 +242,6 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     case "discuss":
     case "includeOptional":
     case "closeChoice":
-    case "approveText":
     case "act":
     case "choose":
     case "stop":

@@ -14,6 +14,7 @@ import { lessonEventSchema } from "../../lib/teaching/lesson/state";
 
 const pod = podIdSchema;
 const seatId = seatIdSchema;
+const textIds = z.array(z.string());
 const hash = z.string().length(64);
 
 const trafficSchema = z.object({
@@ -158,7 +159,19 @@ export const labEventSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("bots-vote") }),
   z.object({ type: z.literal("phase"), name: z.string() }),
   z.object({ type: z.literal("text-moderated"), id: z.string(), isRemoved: z.boolean() }),
-  z.object({ type: z.literal("lesson"), event: lessonEventSchema }),
+  z.object({ type: z.literal("text-shown"), ids: textIds }),
+  z
+    .object({
+      type: z.literal("lesson"),
+      event: z.discriminatedUnion("type", [
+        ...lessonEventSchema.def.options,
+        z.object({ type: z.literal("approveText"), ids: textIds }),
+      ]),
+    })
+    // Up to format 8, only a lesson could show text.
+    .transform(({ type, event }) =>
+      event.type === "approveText" ? { type: "text-shown" as const, ids: event.ids } : { type, event },
+    ),
 ]);
 export type LabEvent = z.infer<typeof labEventSchema>;
 export type LabEventOf<Type extends LabEvent["type"]> = Extract<LabEvent, { type: Type }>;

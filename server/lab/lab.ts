@@ -1,4 +1,5 @@
 import { must } from "../../lib/kernel/assert";
+import { once } from "../../lib/kernel/once";
 import type { LabCode, PodId, SiteId } from "../../lib/protocol/ids";
 import type { LabSnapshot } from "../../lib/protocol/lab/snapshot";
 import type { ActRun } from "../../lib/teaching/lesson/state";
@@ -9,7 +10,7 @@ import type { Metrics } from "../metrics";
 import { closeSeat } from "../pod/connections";
 import { createPod, type Pod } from "../pod/pod";
 import type { LabStore, TraceSummary } from "../store/lab-store";
-import { type Broadcast, createBroadcast, pruneHealthyLinks } from "./broadcast";
+import { type Broadcast, createBroadcast, pruneHealthyLinks, type Snapshots } from "./broadcast";
 import { type Conductor, createConductor } from "./class/conductor";
 import { createFeedbackTracker } from "./class/feedback";
 import { createLabBots, type LabBots } from "./class/lab-bots";
@@ -28,6 +29,7 @@ import { createSeating, type Seating } from "./seating";
 import { createSharedPages, type SharedPages } from "./shared-pages";
 import { classPod, hasGroups, type LabState } from "./state";
 import { createStudentTextIndex, type StudentTextIndex } from "./student-text";
+import type { Reader } from "./text-visibility";
 
 /** One running class, with its pods and seats. */
 export type Lab = {
@@ -49,7 +51,8 @@ export type Lab = {
   readonly pastActs: PastActs;
   readonly studentText: StudentTextIndex;
   readonly pages: SharedPages;
-  readonly snapshot: () => LabSnapshot;
+  /** The teacher's, unless another reader is given. */
+  readonly snapshot: (reader?: Reader) => LabSnapshot;
   /** Subscribes a page to snapshots. */
   readonly subscribe: Broadcast["subscribe"];
   /** Broadcasts a snapshot immediately. */
@@ -94,7 +97,15 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     const stored = classPod(state());
     return stored === null ? undefined : pods.get(stored.id);
   }
-  const broadcast = createBroadcast({ lab: code, clock, control, isClass, pods: allPods, snapshot, onError });
+  const broadcast = createBroadcast({
+    lab: code,
+    clock,
+    control,
+    isClass,
+    pods: allPods,
+    snapshots,
+    onError,
+  });
   function onChange(): void {
     broadcast.changed();
     labBots.changed();
@@ -170,8 +181,8 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     await Promise.all([durable, closing]);
   }
 
-  function snapshot(): LabSnapshot {
-    const { title, phase, locked, frozen, expiresAtMs, removedText, projector } = state();
+  function snapshots(): Snapshots {
+    const { title, phase, locked, frozen, expiresAtMs, projector } = state();
     const expiresAt = new Date(expiresAtMs).toISOString();
     const original = {
       code,
@@ -188,7 +199,8 @@ export async function openLab(given: LabOptions): Promise<Lab> {
         .map((pod) => pruneHealthyLinks(pod.snapshot()))
         .map((pod) => experiments?.withResult(pod) ?? pod),
     };
-    return redactSnapshot(original, removedText);
+    const readBy = (reader: Reader) => once(() => redactSnapshot(original, state(), reader));
+    return { teacher: readBy("teacher"), room: readBy("room") };
   }
 
   const open = state().pods.flatMap(({ id, isClosed }) => (isClosed ? [] : id));
@@ -229,7 +241,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     pastActs,
     pages,
     studentText: createStudentTextIndex(store, state),
-    snapshot,
+    snapshot: (reader = "teacher") => snapshots()[reader](),
     pods: allPods,
     pod: (id) => pods.get(id) ?? null,
     subscribe: broadcast.subscribe,

@@ -5,6 +5,7 @@ import type { Cluster } from "../../lib/protocol/cluster";
 import { type FaultState, noFaults } from "../../lib/protocol/faults";
 import type { LabCode, PodId, SeatId, SiteId } from "../../lib/protocol/ids";
 import type { Projector } from "../../lib/protocol/lab/projector";
+import { textId } from "../../lib/protocol/lab/redaction";
 import type { SeatAssignment } from "../../lib/protocol/lab/seat";
 import { conduct } from "../../lib/teaching/lesson/conductor";
 import { nearest } from "../../lib/teaching/lesson/distance";
@@ -56,6 +57,9 @@ export type LabPod = {
 /** A lesson and the class's progress through it. */
 export type ClassState = { readonly lesson: Lesson; readonly lessonState: LessonState };
 
+/** The `textId` of each text that the teacher has shown or written, and of each that they have removed. */
+export type TextDecisions = { readonly shown: readonly string[]; readonly removed: readonly string[] };
+
 /** Everything durable about one lab. */
 export type LabState = ExperimentLog & {
   readonly code: LabCode;
@@ -77,8 +81,7 @@ export type LabState = ExperimentLog & {
   readonly phase: string;
   readonly locked: boolean;
   readonly frozen: boolean;
-  /** The `textId` of each text that the teacher has removed. */
-  readonly removedText: readonly string[];
+  readonly text: TextDecisions;
   readonly pods: readonly LabPod[];
   readonly seats: readonly SeatState[];
   /** The last incarnation of each freed seat, by pod, city and number. A new seat there continues from it. */
@@ -109,7 +112,7 @@ export function initialLabState(event: LabEventOf<"created">): LabState {
     pods: [],
     seats: [],
     incarnations: {},
-    removedText: [],
+    text: { shown: [], removed: [] },
     class: lesson === null ? null : { lesson, lessonState: lobby },
   };
 }
@@ -201,11 +204,15 @@ function applyEvent(lab: LabState, event: LabEvent): LabState {
     case "phase":
       return { ...lab, phase: event.name };
     case "text-moderated": {
-      const others = lab.removedText.filter((id) => id !== event.id);
-      return { ...lab, removedText: event.isRemoved ? [...others, event.id] : others };
+      const others = lab.text.removed.filter((id) => id !== event.id);
+      return { ...lab, text: { ...lab.text, removed: event.isRemoved ? [...others, event.id] : others } };
     }
-    case "lesson":
-      return { ...lab, class: applyLessonEvent(lab.class, event.event) };
+    case "text-shown":
+      return withShown(lab, event.ids);
+    case "lesson": {
+      const next = { ...lab, class: applyLessonEvent(lab.class, event.event) };
+      return event.event.type === "choose" ? withShown(next, [textId(event.event.code)]) : next;
+    }
     default:
       return unreachable(event);
   }
@@ -333,6 +340,10 @@ function applyLessonEvent(classState: ClassState | null, event: LessonEvent): Cl
   if (classState === null) return null;
   const turn = conduct(classState.lesson, classState.lessonState, event);
   return turn.ok ? { ...classState, lessonState: turn.value.state } : classState;
+}
+
+function withShown(lab: LabState, ids: readonly string[]): LabState {
+  return { ...lab, text: { ...lab.text, shown: lab.text.shown.concat(ids) } };
 }
 
 function withRun(

@@ -5,18 +5,19 @@ import { limits } from "../../lib/protocol/limits";
 import { authorOf, cityOfSeat, seatNameOf } from "../../lib/protocol/seat-name";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import { runsOf } from "../../lib/teaching/lesson/runs";
-import { tasks } from "../../lib/teaching/lesson/tasks";
 import { cityById } from "../catalogue";
 import type { LabStore } from "../store/lab-store";
+import { stringsIn } from "./own-text";
 import { seatById } from "./seats";
 import type { LabState } from "./state";
 import { hasGroups } from "./state";
+import { visibilityIn } from "./text-visibility";
 
 /** What students have typed in a lab: lines, keys, values and merge functions. */
 export type StudentTextIndex = {
   /** Matches text and author, ignoring case. */
   readonly search: (query: string) => Promise<StudentText>;
-  readonly has: (id: string) => Promise<boolean>;
+  readonly ids: () => Promise<readonly string[]>;
 };
 
 /** `seatId` is absent if the author has left, or is not a student. */
@@ -26,8 +27,6 @@ type Authors = Map<string, Typed["seatId"]>;
 
 const maxIndexed = 5_000;
 const maxListed = 200;
-/** Tasks also write seat names, such as `lima.3`. */
-const seatNumberSuffix = /(?<=[a-z])\.\d{1,3}$/;
 
 /** Reads the stored traces incrementally and only on demand, so it needs no storage of its own. */
 export function createStudentTextIndex(store: LabStore, state: () => LabState): StudentTextIndex {
@@ -36,17 +35,17 @@ export function createStudentTextIndex(store: LabStore, state: () => LabState): 
   let updating: Promise<void> | null = null;
 
   function add(typed: readonly Typed[]): void {
-    const builtIn = builtInWords(state());
+    const visibilityOf = visibilityIn(state());
     for (const { text, author, seatId } of typed) {
-      if (text.trim() === "" || builtIn.has(text.replace(seatNumberSuffix, ""))) continue;
+      if (visibilityOf(text) === "own") continue;
       const id = textId(text);
-      const entry = entries.get(id) ?? { text: text.slice(0, limits.codeChars), authors: new Map() };
+      const entry = entries.get(id) ?? { text, authors: new Map() };
       entry.authors.set(author, seatId);
       entries.set(id, entry);
     }
     for (const id of entries.keys()) {
       if (entries.size <= maxIndexed) break;
-      if (!state().removedText.includes(id)) entries.delete(id);
+      if (!state().text.removed.includes(id)) entries.delete(id);
     }
   }
 
@@ -71,23 +70,24 @@ export function createStudentTextIndex(store: LabStore, state: () => LabState): 
   return {
     async search(query) {
       await update();
-      const { removedText } = state();
+      const visibilityOf = visibilityIn(state());
       const matches = [...entries]
         .map(([id, { text, authors }]) => ({
           id,
-          text,
+          text: text.slice(0, limits.codeChars),
           authors: [...authors.keys()],
           ...soleAuthorOf(authors, state()),
-          isRemoved: removedText.includes(id),
+          isShown: visibilityOf(text) === "shown",
+          isRemoved: visibilityOf(text) === "removed",
         }))
         .filter(({ text, authors }) =>
           [text, ...authors].join("\n").toLowerCase().includes(query.toLowerCase()),
         );
       return { entries: matches.slice(-maxListed).reverse(), total: matches.length };
     },
-    async has(id) {
+    async ids() {
       await update();
-      return entries.has(id);
+      return [...entries.keys()];
     },
   };
 }
@@ -99,23 +99,26 @@ function soleAuthorOf(authors: Authors, lab: LabState): Pick<StudentTextEntry, "
   return seat === null ? {} : { soleAuthor: { site: seat.site, seat: seat.number } };
 }
 
-function typedInTrace(lines: string, openedAtMs: number, { sites, seats }: LabState): readonly Typed[] {
-  const bots = new Set(seats.filter(({ isBot }) => isBot).map(seatNameOf));
+function typedInTrace(lines: string, openedAtMs: number, lab: LabState): readonly Typed[] {
+  const { sites, seats } = lab;
+  const visibilityOf = visibilityIn(lab);
   const holders = new Map(seats.map((seat) => [seatNameOf(seat), seat]));
   return lines.split("\n").flatMap((line) => {
     if (!line.includes('"kind":"invoke"')) return [];
     const [json = ""] = line.split("\t");
     const event = JSON.parse(json) as TraceEvent;
     if (event.kind !== "invoke") return [];
-    const seatName = authorOf(event.id);
-    if (seatName === null || bots.has(seatName)) return [];
+    const texts = stringsIn([event.key, event.arg]);
+    const seatName = authorOf(event.id) ?? "";
     const site = sites.find((each) => each === cityOfSeat(seatName));
-    if (site === undefined) return [];
+    // Whatever the room sees masked must be listed, so that the teacher can show it.
+    if (site === undefined)
+      return texts.flatMap((text) => (visibilityOf(text) === "waiting" ? { text, author: "A command" } : []));
     const author = authorLabel(site, seatName);
     // Seat names are reused, and a newcomer is not to blame for the previous holder's text.
     const holder = holders.get(seatName);
     const seatId = holder && holder.joinedAtMs <= openedAtMs + event.atMs ? holder.seatId : undefined;
-    return stringsIn([event.key, event.arg]).map((text) => ({ text, author, seatId }));
+    return texts.map((text) => ({ text, author, seatId }));
   });
 }
 
@@ -143,19 +146,4 @@ function typedInFunctions({ class: classState, seats }: LabState): readonly Type
     return stringsIn(merged?.own).filter((text) => !written.includes(text));
   });
   return [...functions, ...invented.map((text) => ({ text, author: "The class's merge function" }))];
-}
-
-function stringsIn(value: unknown): readonly string[] {
-  if (typeof value === "string") return [value];
-  if (typeof value !== "object" || value === null) return [];
-  return (Array.isArray(value) ? value : Object.entries(value)).flatMap(stringsIn);
-}
-
-const memberNames = ["line", "by", "siblings", "from", "to", "field", "value", "at", "text", "length"];
-
-/** Strings that the tasks themselves put into operations. Masking one would break the task's page. */
-function builtInWords({ sites }: LabState): ReadonlySet<string> {
-  const ownKeys = sites.flatMap((site) => [`page-${site}`, `votes-${site}`]);
-  const ofTasks = Object.values(tasks).flatMap(({ key, builtIn = [] }) => [key, ...builtIn]);
-  return new Set([...ofTasks, ...ownKeys, ...sites, ...memberNames]);
 }

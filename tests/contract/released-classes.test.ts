@@ -1,8 +1,11 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { createTraceExpander } from "../../lib/cluster/trace/summaries/expand";
+import { must } from "../../lib/kernel/assert";
+import type { LabSnapshot } from "../../lib/protocol/lab/snapshot";
+import { studentTextSchema } from "../../lib/protocol/lab/student-text";
 import { traceLineSchema } from "../../lib/protocol/trace-summary";
 import { openFile } from "../../lib/simulator/playback/replay";
-import { openConsole, startServer, type TestServer, until } from "../server/harness";
+import { connect, followSnapshots, startServer, type TestServer, until } from "../server/harness";
 import { released, releasedFile, releasesSince } from "./released";
 import { classesOf, openReleased } from "./released-labs";
 
@@ -26,11 +29,16 @@ describe.each(releasesSince("0e7dd0a"))("classes taught on %s", (release) => {
         headers: { Authorization: `Bearer ${token}` },
       });
 
-    test("the console opens at the same step, with the same results", async () => {
-      const teacher = await openConsole(server, lab);
-      onTestFinished(() => void teacher.socket.close());
+    test("the projector opens at the same step, with the same results", async () => {
+      let shown: LabSnapshot | undefined;
+      const projector = await connect(server, "control", { as: "screen", code: lab.code }, (socket) =>
+        followSnapshots(socket, (snapshot) => {
+          shown = snapshot;
+        }),
+      );
+      onTestFinished(() => void projector.close());
       const { act, acts, ...lesson } = lab.lesson;
-      expect(await until("a snapshot", () => teacher.picture?.lesson)).toMatchObject({
+      expect(await until("a snapshot", () => shown?.lesson)).toMatchObject({
         ...lesson,
         act: act && { id: act.id, index: act.index, step: act.step, task: act.task, question: act.question },
         // The result of the act under way is provisional.
@@ -66,4 +74,29 @@ describe.each(releasesSince("0e7dd0a"))("classes taught on %s", (release) => {
       released<readonly object[]>(release, "expanded-applies"),
     );
   });
+});
+
+test("a class taught on 4f7835f1 keeps the word that was shown, and its replay lacks those that were withheld", async () => {
+  const { store, remove } = await openReleased("4f7835f1");
+  const server = await startServer({ store });
+  onTestFinished(() => server.close().then(remove));
+  const lab = must(
+    classesOf("4f7835f1").find(({ title }) => title.includes("withheld")),
+    "a class that typed words",
+  );
+  async function get(path: string, token: string): Promise<string> {
+    const headers = { Authorization: `Bearer ${token}` };
+    return (await fetch(`${server.origin}/api/labs/${lab.code}/${path}`, { headers })).text();
+  }
+  const { entries } = studentTextSchema.parse(JSON.parse(await get("student-text", lab.key)));
+  expect(entries.map(({ text, isShown }) => [text, isShown])).toEqual([
+    ["Zoë猫 ", false],
+    ["withheld ", false],
+    ["shown ", true],
+  ]);
+  const trace = `trace?pod=${lab.recordings.runs[0]?.pod}`;
+  expect(await get(trace, lab.key)).toContain("withheld");
+  const masked = await get(trace, lab.reportToken);
+  expect(masked).toContain('"text":"shown "');
+  expect(masked).not.toMatch(/withheld|Zoë|猫/);
 });

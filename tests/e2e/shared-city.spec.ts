@@ -105,5 +105,5 @@ test("a client predicts, books, shops and writes, and the teacher can remove the
   await expect(headline(second)).toContainText("removed you");
   await expect(headline(first)).toHaveText(/You.* the server/);
   await teacher.mouse.move(0, 0);
-  await expect(teacher.getByRole("dialog").getByRole("button")).toHaveText(["Restore", "Close"]);
+  await expect(teacher.getByRole("dialog").getByRole("button")).toHaveText(["Show all", "Restore", "Close"]);
 });

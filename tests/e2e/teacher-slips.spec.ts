@@ -215,6 +215,7 @@ test("a removed line disappears from phones and the replay, also after a server 
   await expect(page.getByRole("dialog").getByRole("listitem")).toHaveCount(3);
   await remove(page, "Rude word 0");
   await remove(page, "Rude word 2");
+  await button(page, "Show all").click();
   await expectMasked();
 
   const read = (route: string, key: string) =>
@@ -235,7 +236,7 @@ test("a removed line disappears from phones and the replay, also after a server 
   expect((await read("student-text", lab.replayToken)).status).toBe(403);
 });
 
-test("removed text disappears from the projector and the report", async ({ page, context, server }) => {
+test("the projector and the report have a text only while it is shown", async ({ page, context, server }) => {
   const cluster = { mode: "active-active", merge: "app", causal: true };
   const acts = [
     { ...lesson.acts[0], task: { do: "merge", exercise: "cart" } },
@@ -260,9 +261,17 @@ test("removed text disappears from the projector and the report", async ({ page,
   await pressNext(page);
   const projector = await context.newPage();
   await projector.goto(`${server.origin}/screen/${lab.code}`);
-  await expect(projector.getByRole("main")).toContainText("Rude word");
+  await expect(projector.getByRole("main")).toContainText(" hidden]");
+  await expect(projector.getByRole("main")).not.toContainText("Rude word");
+  const report = await context.newPage();
+  await report.goto(`${server.origin}/report/${lab.code}#${reportToken(lab)}`);
+  await expect(report.getByRole("main")).toContainText("Hidden until the teacher shows it");
+  await expect(report.getByRole("main")).not.toContainText(/Rude word|rudeName/);
 
   await button(page, "Student text").click();
+  const row = page.getByRole("dialog").getByRole("listitem").filter({ hasText: "Rude word" });
+  await row.getByRole("button", { name: "Show" }).click();
+  await expect(projector.getByRole("main")).toContainText("Rude word");
   await remove(page, "Rude word");
   await remove(page, "rudeName");
   await expect(projector.getByRole("main")).toContainText("[removed 1]");

@@ -83,7 +83,8 @@ test("[L44] only the teacher sees typed words until they are approved, and a mas
     await rude.tab()?.run({ f: "insert", key: "sentence", at: 4, text: "rubbish " });
     await polite.tab()?.run({ f: "insert", key: "sentence", at: 16, text: "لذيذة🍕 " });
     await sentenceIn(room);
-    const shown = () => JSON.stringify([viewOn(silent).snapshot, room.snapshot().lesson, room.report()]);
+    const shown = () =>
+      JSON.stringify([viewOn(silent).snapshot, room.server.process()?.lab.snapshot("room").lesson]);
     expect(shown()).not.toMatch(/rubbish|🍕/);
     const { merge, unapproved } = must(room.snapshot().teacher?.preview, "a preview");
     expect(textOfRuns(merge.crdt.runs)).toBe("The rubbish robot ate a لذيذة🍕 pizza in the library.");

@@ -1,46 +1,7 @@
+import fc from "fast-check";
 import { expect, test } from "vitest";
-import { lostUnder } from "../../lib/analysis/results/merged";
-import { must } from "../../lib/kernel/assert";
+import { setOf } from "../../lib/cluster/merge/typed-value";
 import { createRedactor, textId } from "../../lib/protocol/lab/redaction";
-import { redactReport, redactSnapshot } from "../../server/lab/redact";
-import { aLab, aLesson, aPod, aResult } from "../pictures/lab-builders";
-
-const code = "function merge(rude) { return rude }";
-const removed = ["rude", 'so "rude"', code].map(textId);
-const lines = ["rude", 'so "rude"', "kind"].map((line) => ({ line, by: "lima" }));
-const lesson = aLesson(0, {}, [
-  { result: aResult({ merged: { own: lines, lww: lines.slice(2), crdt: lines } }) },
-]);
-const conflicts = [{ atMs: 1, text: '"so "rude"": settled.', plain: "Settled.", lost: false }];
-const lab = aLab({ lesson, pods: [aPod([], { conflicts })] });
-
-test("the projector gets no removed text, and still counts each lost line", () => {
-  const picture = redactSnapshot(lab, removed);
-  expect(JSON.stringify(picture)).not.toContain("rude");
-  const merged = must(picture.lesson?.acts[0]?.result?.merged, "a merged page");
-  expect(lostUnder(merged, "lww")).toEqual(["[removed 1]", "[removed 2]"]);
-});
-
-test("the report masks lines and functions, and keeps their counts", () => {
-  const functions = [{ code, wrong: 7, cities: 2, isChosen: true }];
-  const report = redactReport(
-    {
-      code: lab.code,
-      title: "",
-      lesson: "",
-      beganAt: "",
-      expiresAt: "",
-      students: 2,
-      bots: 0,
-      cities: [],
-      acts: lesson.acts.map((act) => ({ ...act, does: "write", question: null })),
-      written: [{ act: "Merge", ask: "Cart", tried: 2, solved: 0, functions }],
-    },
-    removed,
-  );
-  expect(JSON.stringify(report)).not.toContain("rude");
-  expect(report.written?.[0]?.functions).toEqual([{ ...functions[0], code: "[removed 3]" }]);
-});
 
 test("removing a word that the protocol also uses masks only the student's data", () => {
   const { within } = createRedactor([textId("ok")]);
@@ -57,5 +18,29 @@ test("only the value of a traced write's last-write-wins stamp is masked", () =>
     order: "cassandra",
     value: { type: "register", value: "[removed 1]" },
   });
-  expect(within({ lww: { order: "cassandra" } }).lww).toEqual({ "[removed 2]": "[removed 1]" });
+  expect(within({ own: 1, lww: { order: "cassandra" } }).lww).toEqual({ "[removed 2]": "[removed 1]" });
 });
+
+test("a message's key is masked even if it contains quotes, and so is a caption's element", () => {
+  const { within } = createRedactor([textId('so "rude"')]);
+  expect(within({ text: '"so "rude"": settled.' }).text).toBe('"[removed 1]": settled.');
+  expect(within({ site: "lima", outcome: "lost", value: 'add so "rude"' }).value).toBe("add [removed 1]");
+});
+
+const letters = fc.array(fc.constantFrom("a", "b", "c", "d"), { minLength: 1, maxLength: 3 });
+const { value } = createRedactor(["c", "a", "d"].map(textId));
+
+test("a masked set is the set of its masked members", () =>
+  fc.assert(
+    fc.property(letters, (members) => {
+      expect(value(setOf(members)?.value ?? null)).toEqual(setOf(members.map(value))?.value);
+    }),
+  ));
+
+test("two orders of a list stay different when masked", () =>
+  fc.assert(
+    fc.property(letters, (list) => {
+      const reversed = list.toReversed();
+      expect(String(value(list)) === String(value(reversed))).toBe(String(list) === String(reversed));
+    }),
+  ));

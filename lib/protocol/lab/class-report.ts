@@ -47,8 +47,8 @@ export const classReportSchema = z.object({
         ask: text,
         tried: count,
         solved: count,
-        /** Most common first. `isChosen` marks the one that the cluster ran. */
-        functions: z.array(classFunctionSchema),
+        /** Most common first. `isChosen` marks the one that the cluster ran, and `awaitsApproval` a masked one. */
+        functions: z.array(z.extend(classFunctionSchema, { awaitsApproval: z.optional(z.literal(true)) })),
       }),
     ),
   ),

@@ -55,7 +55,7 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   /** Decides a newcomer's request for an absent student's seat. The ids come from `teacher.seatRequests`. */
   z.strictObject({ do: z.literal("allowSeat"), id: seatIdSchema }),
   z.strictObject({ do: z.literal("refuseSeat"), id: seatIdSchema }),
-  /** Masks something that a student typed, or shows it again. The ids come from `GET …/student-text`. */
+  /** Masks something that a student typed on every page, or undoes that. The ids come from `GET …/student-text`. */
   z.strictObject({ do: z.literal("removeText"), id: z.string().check(z.maxLength(64)) }),
   z.strictObject({ do: z.literal("restoreText"), id: z.string().check(z.maxLength(64)) }),
   /** The console sends the text that the teacher has read, since students may have typed more by now. */
@@ -97,10 +97,10 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
     maxSites: z.optional(z.int().check(z.gte(1), z.lte(limits.sitesPerPod))),
     showTerms: z.optional(z.boolean()),
   }),
-  /** Lets the class see typed words. It names them, since more may arrive while the teacher reads. */
+  /** Shows the room these texts or, without `ids`, all that were typed so far. Removed texts stay masked. */
   z.strictObject({
     do: z.literal("approveText"),
-    ids: z.array(z.string().check(z.maxLength(32))).check(z.maxLength(limits.textRuns)),
+    ids: z.optional(z.array(z.string().check(z.maxLength(32))).check(z.maxLength(limits.textRuns))),
   }),
   /** Selects the merge function that the class runs. */
   z.strictObject({ do: z.literal("choose"), code: mergeAttemptSchema.shape.code }),

@@ -1,4 +1,4 @@
-import type { Json } from "../../kernel/json";
+import { canonicalJson, type Json } from "../../kernel/json";
 import { hash32 } from "../../kernel/random";
 
 /** Identifies a text without repeating it, so that removing a line does not send it to every page. */
@@ -11,9 +11,18 @@ export function cityTextId(site: string): string {
   return `city:${site}`;
 }
 
+/** Returns the text itself if the reader may see it, and otherwise a mask that no other text has. */
+type Mask = (text: string) => string;
+
+/** Masks only what the teacher has removed. It needs no secret, so a phone can apply it to its own data. */
+export function removalMask(removedIds: readonly string[]): Mask {
+  const masks = new Map(removedIds.map((id, index) => [id, `[removed ${index + 1}]`]));
+  return (text) => (masks.size === 0 ? text : (masks.get(textId(text)) ?? text));
+}
+
 /**
- * Masks text that the teacher has removed. Replicas and stored traces keep the original, since deleting it would be a
- * write and change the measurements. Each text has its own placeholder, so sets keep their size.
+ * Applies a mask wherever data holds students' text. Replicas and stored traces keep the original, since deleting it
+ * would be a write and change the measurements.
  */
 export type Redactor = {
   readonly text: (text: string) => string;
@@ -23,8 +32,11 @@ export type Redactor = {
   readonly within: <T>(data: T) => T;
 };
 
-/** What a field holds: a stored value, text that a student typed, a message that may quote a key, or our own data. */
-type Content = "value" | "typed" | "message" | "structure";
+/**
+ * What a field holds: a stored value, a value or a caption such as "add Tent", a run of typed text, a message that may
+ * quote a key, or our own data.
+ */
+type Content = "value" | "caption" | "typed" | "message" | "structure";
 type Fields = Readonly<Record<string, Content>>;
 
 /** These names mean the same in every record, except those below. Any other field is structure. */
@@ -33,10 +45,8 @@ const usualFields: Fields = {
   field: "value",
   value: "value",
   arg: "value",
-  own: "value",
-  lww: "value",
-  crdt: "value",
   takenOut: "value",
+  code: "value",
   why: "message",
   text: "message",
 };
@@ -48,13 +58,14 @@ const specialRecords: readonly { readonly is: (record: object) => boolean; reado
     is: (record) => "author" in record && typeof Reflect.get(record, "text") === "string",
     fields: { text: "typed" },
   },
-  // An operation, or its trace event, whose `lww` is a stamp.
-  { is: (record) => "f" in record, fields: { from: "value", to: "value", text: "value", lww: "structure" } },
-  // A merged text: each rule's version is a list of runs.
-  {
-    is: (record) => "winner" in record && "runs" in Object(Reflect.get(record, "crdt")),
-    fields: { lww: "structure", crdt: "structure" },
-  },
+  // An operation, or its trace event.
+  { is: (record) => "f" in record, fields: { from: "value", to: "value", text: "value" } },
+  // A write in a diagram of versions.
+  { is: (record) => "outcome" in record && "site" in record, fields: { value: "caption" } },
+  // An application's merge rule, whose key and field are settings.
+  { is: (record) => "rule" in record, fields: { key: "structure", field: "structure" } },
+  // A key's value under three merge rules.
+  { is: (record) => "own" in record, fields: { own: "value", lww: "value", crdt: "value" } },
 ];
 
 function contentOf(record: object, name: string): Content {
@@ -64,40 +75,72 @@ function contentOf(record: object, name: string): Content {
   );
 }
 
-export function createRedactor(removedIds: readonly string[]): Redactor {
-  const placeholders = new Map(removedIds.map((id, index) => [id, `[removed ${index + 1}]`]));
+function sorted(values: readonly Json[]): Json[] {
+  const named = values.map((value) => ({ value, name: canonicalJson(value) }));
+  return named.sort((a, b) => Number(a.name > b.name) - Number(a.name < b.name)).map(({ value }) => value);
+}
+
+const areSame = (a: readonly Json[], b: readonly Json[]) => a.every((member, i) => member === b[i]);
+
+/** `removedIds` names the cities whose typed words are masked, whatever `text` allows. */
+export function createRedactor(removedIds: readonly string[], text = removalMask(removedIds)): Redactor {
   const cache = new WeakMap<object, unknown>();
-  const text = (original: string) => placeholders.get(textId(original)) ?? original;
 
   function value(original: Json): Json {
     if (typeof original === "string") return text(original);
     if (typeof original !== "object" || original === null) return original;
-    if (Array.isArray(original)) return original.map(value);
-    return Object.fromEntries(Object.entries(original).map(([name, member]) => [text(name), value(member)]));
+    if (Array.isArray(original)) return list(original);
+    const members = Object.entries(original);
+    const masked = members.map(([name, member]) => [text(name), value(member)] as const);
+    return areSame(members.flat(), masked.flat()) ? original : Object.fromEntries(masked);
+  }
+
+  /**
+   * A set is stored as a sorted list, so a checker expects its masks to be sorted too. The one other order whose masks
+   * are sorted swaps with it, which keeps different lists different.
+   */
+  function list(original: readonly Json[]): Json {
+    const masked = original.map(value);
+    if (areSame(original, masked)) return original;
+    const [inOrder, masksInOrder] = [sorted(original), sorted(masked)];
+    if (areSame(original, inOrder)) return masksInOrder;
+    return areSame(masked, masksInOrder) ? inOrder.map(value) : masked;
   }
 
   /** Messages quote keys. The greedy pass finds a key that itself contains quotes. */
   function message(original: string): string {
     const mask = (_: string, quoted: string) => `"${text(quoted)}"`;
-    return original.replace(/"(.*)"/s, mask).replace(/"([^"]*)"/g, mask);
+    const masked = original.replace(/"(.*)"/s, mask);
+    return masked === original ? original.replace(/"([^"]*)"/g, mask) : masked;
   }
 
-  /** The words that the lesson offers are not the city's own text. */
+  function caption(original: string): string {
+    if (/^(reserve |[+-])\d+$/.test(original)) return original;
+    const [, verb, element] = /^(add|remove) (.*)$/s.exec(original) ?? [];
+    if (element === undefined) return text(original);
+    // A put's value can read like a caption.
+    const isVisible = text(original) === original && !removedIds.includes(textId(element));
+    return isVisible ? original : `${verb} ${text(element)}`;
+  }
+
+  /** Neither the original sentence nor the words that the lesson offers are a city's own text. */
   function typed(run: object, original: string): string {
-    const isCityMasked =
-      !("isOffered" in run) && placeholders.has(cityTextId(String(Reflect.get(run, "author"))));
-    return isCityMasked || placeholders.has(textId(original)) ? original.replace(/\S/gu, "•") : original;
+    const author = Reflect.get(run, "author");
+    if (author === null || "isOffered" in run) return original;
+    const isMasked = removedIds.includes(cityTextId(String(author))) || text(original) !== original;
+    return isMasked ? original.replace(/\S/gu, "•") : original;
   }
 
   function field(record: object, name: string, member: unknown): unknown {
     const content = contentOf(record, name);
-    if (content === "value") return value(member as Json);
+    if (content === "caption" && typeof member === "string") return caption(member);
+    if (content === "value" || content === "caption") return value(member as Json);
     if (content === "structure" || typeof member !== "string") return within(member);
     return content === "typed" ? typed(record, member) : message(member);
   }
 
   function within<T>(data: T): T {
-    if (placeholders.size === 0 || typeof data !== "object" || data === null) return data;
+    if (typeof data !== "object" || data === null) return data;
     if (Array.isArray(data)) return data.map(within) as T;
     if (!cache.has(data)) {
       const fields = Object.entries(data).map(([name, member]) => [name, field(data, name, member)]);

@@ -64,8 +64,6 @@ function transition(
       return ok(regroup(lesson, state, event));
     case "takeaway":
       return showTakeaway(lesson, state, event.show);
-    case "approveText":
-      return ok({ ...state, approvedText: [...new Set([...(state.approvedText ?? []), ...event.ids])] });
     case "answer":
     case "pick":
       return recordVote(lesson, state, event);

@@ -3,7 +3,6 @@ import type { Cluster } from "../../protocol/cluster";
 import { formatCount } from "../../protocol/format";
 import type { SeatId } from "../../protocol/ids";
 import type { ActSnapshot, LessonSnapshot } from "../../protocol/lab/lesson";
-import { withoutUnapproved } from "./approval";
 import { describeBlocker, shownBlocker } from "./blockers";
 import { deadlineOf, heldOffline, offlineForMs } from "./by-hand";
 import { withOption } from "./choice";
@@ -123,8 +122,7 @@ function actSnapshot({ acts }: Lesson, written: Act, index: number, state: Lesso
   const shown = shownRun(state);
   const run = shownResultOf(state, index);
   const act = withOption(written, run?.option);
-  const measured = run?.result ?? null;
-  const result = measured && withoutUnapproved(act, measured, state);
+  const result = run?.result ?? null;
   const isExplained = shown?.index === index ? shown.step === "explain" : result !== null;
   const isRevealed = run !== undefined && isExplained && result !== null && result.truth !== null;
   const earlier = shownResultOf(

@@ -141,7 +141,6 @@ export const lessonEventSchema = z.discriminatedUnion("type", [
   /** Forms the cluster again from those who are awake. `cluster` is the system that the teacher switched to. */
   z.object({ type: z.literal("regroup"), atMs, here, cluster: z.optional(clusterSchema) }),
   z.object({ type: z.literal("takeaway"), show: z.boolean() }),
-  z.object({ type: z.literal("approveText"), ids: z.array(z.string()) }),
   z.object({ type: z.literal("tick"), atMs, progress: progressSchema }),
   z.object({ type: z.literal("answer"), ...vote }),
   z.object({ type: z.literal("pick"), ...vote }),
@@ -313,8 +312,6 @@ export type LessonState = {
   /** The most sites that the teacher allows, by the act's index. */
   readonly maxSites?: Readonly<Record<number, number>>;
   readonly includesOptional?: boolean;
-  /** The ids of the typed words that the class may see. */
-  readonly approvedText?: readonly string[];
   /** When the lesson clock was paused, or null while it runs. */
   readonly stoppedAtMs: number | null;
 };

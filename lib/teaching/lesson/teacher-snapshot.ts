@@ -1,6 +1,5 @@
 import type { HandStep } from "../../protocol/lab/lesson";
 import type { TeacherSnapshot } from "../../protocol/lab/teacher";
-import { unapprovedIn } from "./approval";
 import { attemptsAt, shouldChooseAgain } from "./attempts";
 import { describeBlocker, shownBlocker } from "./blockers";
 import { buttonsOf, skipsOptional } from "./buttons";
@@ -10,7 +9,6 @@ import { scriptBeforeFault } from "./labels";
 import { describeDecision } from "./operator";
 import { teacherPolls } from "./poll-snapshot";
 import { openPollIn, type Polled, polledIn } from "./polls";
-import { shownResultOf } from "./runs";
 import type { Act, Lesson } from "./schema";
 import { isTakeawayNext, type LessonState, type PlayingRun } from "./state";
 import { exerciseActFor, functionsIn } from "./submissions";
@@ -53,7 +51,6 @@ export function teacherSnapshot(
     ...(citiesIn(run.formation) < meantFor && { meantFor }),
     ...(state.review === null && slowNetworkOf(polled)),
     ...(run.step === "explain" && shortfallOf(lesson, upcoming, now.cities)),
-    ...(run.step === "explain" && previewOf(act, state, run.index)),
   };
 }
 
@@ -76,20 +73,6 @@ function shortfallOf(
   const act = acts[index];
   const cities = act === undefined ? 0 : citiesWantedFor(act);
   return awake < cities ? { upcomingShortfall: { index, cities, bots: cities - awake } } : {};
-}
-
-function previewOf(act: Act, state: LessonState, index: number): Partial<TeacherSnapshot> {
-  const result = shownResultOf(state, index)?.result;
-  if (result?.sentence === undefined) return {};
-  const { lww, crdt, winner } = result.sentence;
-  const unapproved = unapprovedIn(act, result, state);
-  return {
-    preview: { merge: { lww, crdt, winner }, unapproved },
-    ...(unapproved.length > 0 && {
-      next: "Show the typed words",
-      say: "Some of you typed your own words. Let me read them first.",
-    }),
-  };
 }
 
 const requests: Readonly<Record<HandStep["do"], string>> = {

@@ -37,7 +37,7 @@ type TeacherCommand = { readonly position?: string } & (
   | { readonly type: "back" | "stop" | "go" | "check" }
   | { readonly type: "closeChoice"; readonly option?: number }
   | Pick<LessonEventOf<"act">, "type" | "id" | "step" | "maxSites" | "showTerms">
-  | LessonEventOf<"takeaway" | "approveText" | "slide" | "discuss" | "includeOptional">
+  | LessonEventOf<"takeaway" | "slide" | "discuss" | "includeOptional">
   | { readonly type: "choose"; readonly code: string }
 );
 
@@ -222,7 +222,6 @@ export function createConductor(options: ConductorOptions): Conductor {
       case "discuss":
       case "includeOptional":
       case "takeaway":
-      case "approveText":
         return command;
       case "stop":
       case "go":

@@ -1,5 +1,5 @@
 "use client";
-import { useEffect, useState } from "react";
+import { useEffect, useReducer, useState } from "react";
 import { readStudentText } from "@/app/_shared/lab/records";
 import { ignoreRepeatedClick } from "@/app/_shared/lesson-controls/next";
 import { Button } from "@/app/_shared/ui/button";
@@ -19,7 +19,7 @@ type Props = {
 
 const pollMs = 2_000;
 
-/** Opens the list of what students have typed, where the teacher can remove a line. */
+/** Opens the list of what students have typed, where the teacher can show or remove each entry. */
 export function StudentTextButton(props: Props) {
   const [isOpen, setOpen] = useState(false);
   return (
@@ -30,8 +30,8 @@ export function StudentTextButton(props: Props) {
       {isOpen && (
         <Modal title="What students typed" onClose={() => setOpen(false)}>
           <p className="mt-1 text-muted">
-            Removing a line hides it on phones, on the projector and in the report. It still counts as a
-            write, so the results do not change.
+            The projector, report and replay mask each entry until you show it. Removing one hides it on
+            phones too. Neither changes the results.
           </p>
           <StudentTextList {...props} />
           <form method="dialog" className="mt-3 text-right">
@@ -46,13 +46,15 @@ export function StudentTextButton(props: Props) {
 function StudentTextList({ code, labKey, removedIds, command }: Props) {
   const [query, setQuery] = useState("");
   const [commandError, setCommandError] = useState<string | null>(null);
-  const { found, loadError } = useStudentText(code, labKey, query.trim());
+  const { found, loadError, reload } = useStudentText(code, labKey, query.trim());
   // New lines arrive at the top. The rows hold still under the mouse, or a click would remove the wrong one.
   const [held, setHeld] = useState<StudentText | null>(null);
+  const showAll = found && showAllCommand(found, query.trim());
 
   async function send(verb: Command): Promise<void> {
     const answer = await command(verb);
     setCommandError(answer.ok ? null : answer.error.message);
+    reload();
   }
 
   return (
@@ -70,7 +72,17 @@ function StudentTextList({ code, labKey, removedIds, command }: Props) {
       <p role="alert" className="mt-2 font-medium">
         {commandError ?? loadError}
       </p>
-      <p className="text-note text-muted">{summaryOf(found, query)}</p>
+      <div className="flex items-center justify-between gap-3">
+        <p className="text-note text-muted">{summaryOf(found, query)}</p>
+        <Button
+          disabled={showAll === null}
+          onClick={() => {
+            if (showAll !== null) void send(showAll);
+          }}
+        >
+          {query.trim() === "" ? "Show all" : "Show these"}
+        </Button>
+      </div>
       <ul className="-mx-1 mt-1 h-[40dvh] overflow-y-auto px-1">
         {(held ?? found)?.entries.map((entry) => (
           <Row
@@ -85,6 +97,13 @@ function StudentTextList({ code, labKey, removedIds, command }: Props) {
   );
 }
 
+/** Names the listed entries where it can, since more may arrive while the teacher reads. Null if none is waiting. */
+function showAllCommand({ entries, total }: StudentText, query: string): Command | null {
+  if (query === "" && total > entries.length) return { do: "approveText" };
+  const ids = entries.filter(({ isShown, isRemoved }) => !isShown && !isRemoved).map(({ id }) => id);
+  return ids.length === 0 ? null : { do: "approveText", ids };
+}
+
 function summaryOf(found: StudentText | null, query: string): string {
   if (found === null) return "Loading…";
   if (found.total === 0) return query === "" ? "Nobody has typed anything yet." : "Nothing matches.";
@@ -94,7 +113,7 @@ function summaryOf(found: StudentText | null, query: string): string {
 }
 
 function Row({
-  entry: { id, text, authors, soleAuthor, isRemoved },
+  entry: { id, text, authors, soleAuthor, isShown, isRemoved },
   onAim,
   onCommand,
 }: {
@@ -102,9 +121,23 @@ function Row({
   readonly onAim: (isAimedAt: boolean) => void;
   readonly onCommand: (verb: Command) => void;
 }) {
+  const buttonFor = (label: string, verb: Command) => (
+    <Button
+      aria-describedby={`text-${id}`}
+      onPointerEnter={() => onAim(true)}
+      onPointerLeave={() => onAim(false)}
+      onClickCapture={ignoreRepeatedClick}
+      onClick={() => {
+        onAim(false);
+        onCommand(verb);
+      }}
+    >
+      {label}
+    </Button>
+  );
   return (
-    <li className="flex items-start gap-3 border-t border-line py-2">
-      <div id={`text-${id}`} className="min-w-0 flex-1">
+    <li className="flex flex-wrap items-start justify-end gap-x-3 gap-y-1 border-t border-line py-2">
+      <div id={`text-${id}`} className="min-w-0 grow basis-44">
         <p
           dir="auto"
           translate="no"
@@ -112,7 +145,9 @@ function Row({
         >
           {text}
         </p>
-        <p className="truncate text-note text-muted">{authors.join(", ")}</p>
+        <p className="truncate text-note text-muted">
+          {isRemoved ? "Removed" : isShown ? "Shown" : "Not shown"} · {authors.join(", ")}
+        </p>
       </div>
       {isRemoved && soleAuthor && (
         <ConfirmButton
@@ -123,18 +158,10 @@ function Row({
           onConfirm={() => onCommand({ do: "kick", ...soleAuthor })}
         />
       )}
-      <Button
-        aria-describedby={`text-${id}`}
-        onPointerEnter={() => onAim(true)}
-        onPointerLeave={() => onAim(false)}
-        onClickCapture={ignoreRepeatedClick}
-        onClick={() => {
-          onAim(false);
-          onCommand({ do: isRemoved ? "restoreText" : "removeText", id });
-        }}
-      >
-        {isRemoved ? "Restore" : "Remove"}
-      </Button>
+      {!isShown && !isRemoved && buttonFor("Show", { do: "approveText", ids: [id] })}
+      {isRemoved
+        ? buttonFor("Restore", { do: "restoreText", id })
+        : buttonFor("Remove", { do: "removeText", id })}
     </li>
   );
 }
@@ -142,6 +169,8 @@ function Row({
 function useStudentText(code: string, labKey: string, query: string) {
   const [found, setFound] = useState<StudentText | null>(null);
   const [loadError, setLoadError] = useState<string | null>(null);
+  const [loads, reload] = useReducer((count: number) => count + 1, 0);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a change of `loads` asks for the list again at once.
   useEffect(() => {
     let isCurrent = true;
     let timer: ReturnType<typeof setTimeout> | undefined;
@@ -157,6 +186,6 @@ function useStudentText(code: string, labKey: string, query: string) {
       isCurrent = false;
       clearTimeout(timer);
     };
-  }, [code, labKey, query]);
-  return { found, loadError };
+  }, [code, labKey, query, loads]);
+  return { found, loadError, reload };
 }

@@ -124,14 +124,20 @@ export function MergeFunctionList({ written }: { readonly written: NonNullable<C
         {formatCount(tried, "student")} tried, and {solved} passed all {mergeTestCount} tests.
       </p>
       <ul className="mt-3 grid grid-cols-1 gap-4 sheet:grid-cols-2">
-        {functions.slice(0, maxListedFunctions).map(({ code, cities, wrong, isChosen }) => (
+        {functions.slice(0, maxListedFunctions).map(({ code, cities, wrong, isChosen, awaitsApproval }) => (
           <li key={code} className="break-inside-avoid">
-            <pre
-              translate="no"
-              className="overflow-hidden rounded-xl bg-sunken p-4 font-mono text-note whitespace-pre-wrap"
-            >
-              {code}
-            </pre>
+            {awaitsApproval ? (
+              <p className="rounded-xl bg-sunken p-4 text-note text-muted">
+                Hidden until the teacher shows it, under Student text on the console.
+              </p>
+            ) : (
+              <pre
+                translate="no"
+                className="overflow-hidden rounded-xl bg-sunken p-4 font-mono text-note whitespace-pre-wrap"
+              >
+                {code}
+              </pre>
+            )}
             <p className="mt-1.5 text-words">
               <b className="font-strong">{formatCount(cities, "student")}.</b>{" "}
               {wrong === 0 ? "Passes every test." : `Fails ${wrong} of ${mergeTestCount} tests.`}
