@@ -30,7 +30,7 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
   refuseSeat: "Refuses a request for a forgotten seat.",
   removeText:
     "Masks text that a student typed. `GET /api/labs/CODE/student-text` lists the ids, and `city:SITE` masks a city's words in a merged text.",
-  restoreText: "Shows removed text again.",
+  restoreText: "Undoes `removeText`.",
   showPage:
     "Projects the [shared page](teaching.md#shared-page) as it is now. The console supplies `merge`, the text that it previewed.",
   project:
@@ -44,7 +44,7 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
   next: "Advances the lesson to its next step. It closes any open vote and passes over slides, except that `showTerms` opens a new act on its terms. It visits every act, unless `skipOptional` is set.",
   back: "From a prediction or the lesson's end, shows the previous act's result without changing it, or its question if it was skipped. Otherwise restarts the act.",
   approveText:
-    "Shows the class the words typed in an `edit` task. The teacher's snapshot lists the ids in `preview.unapproved`.",
+    "Shows students' text on the projector, in the report and in the replay. Without `ids`, it shows all that was typed so far and not removed.",
   takeaway: "Shows the act's takeaway in place of its result, or the result again.",
   slide:
     "Shows `opening` (in the lobby), `terms` (before the question), `remedy`, `check` or its `answer` (after the result), or `results` or `recap` (at the end; `page` counts its diagrams from 0). `null` leaves the slide.",
