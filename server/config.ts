@@ -67,7 +67,7 @@ const settings = {
   ICE_SERVERS: jsonText.pipe(z.array(z.unknown()).max(8)).default([]),
   TURN_URL: list.pipe(z.array(z.string().regex(/^turns?:\S+$/, "expected turn:HOST:PORT")).max(8)),
   TURN_SECRET: z.string().min(1).optional(),
-  LAB_TTL_HOURS: number(0.01, 24 * 90).default(24 * 14),
+  LAB_TTL_HOURS: number(0.01, 24 * 3650).optional(),
   CREATE_KEY: serverKey,
   OPEN_CREATE: flag.default(false),
   OPEN_TRY: flag.optional(),
@@ -96,7 +96,8 @@ export type Config = {
   readonly turn: TurnServer | null;
   /** Messages about non-fatal configuration problems. */
   readonly warnings: readonly string[];
-  readonly labTtlMs: number;
+  /** A fixed life for new labs. Null keeps a class for as long as it is used. */
+  readonly labTtlMs: number | null;
   readonly labsPerHour: number;
   /** Null if the server uses the key in its store. */
   readonly createKey: string | null;
@@ -163,7 +164,7 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): R
         ? null
         : { urls: turn.valid.map(({ urls }) => urls), secret: values.TURN_SECRET },
     warnings,
-    labTtlMs: values.LAB_TTL_HOURS * 3_600_000,
+    labTtlMs: values.LAB_TTL_HOURS === undefined ? null : values.LAB_TTL_HOURS * 3_600_000,
     labsPerHour: values.LABS_PER_HOUR,
     createKey: values.CREATE_KEY ?? null,
     openCreate: values.OPEN_CREATE,

@@ -22,7 +22,8 @@ export const settingTexts = {
   TURN_URL: "TURN servers, separated by commas, e.g. `turn:turn.school.example:3478`. Default none.",
   TURN_SECRET:
     "The TURN server's shared secret (coturn: use-auth-secret and static-auth-secret). Each seat gets credentials that expire within a day.",
-  LAB_TTL_HOURS: "Hours from a lab's creation until its deletion. Default 336 (14 days).",
+  LAB_TTL_HOURS:
+    "Deletes each new lab this many hours after its creation, even if it is in use. By default, every use postpones a class's expiry.",
   CREATE_KEY:
     "The key for creating labs, which every computer then needs, even the server's own. The page prompts for it; scripts send it as `Authorization: Bearer KEY`. By default, the server makes a key that only other computers need, and `faultline key` shows it.",
   OPEN_CREATE:

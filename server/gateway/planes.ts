@@ -2,7 +2,7 @@ import type { Server, Socket } from "socket.io";
 import { z } from "zod";
 import { err, ok, type Result } from "../../lib/kernel/result";
 import { siteToCoordinatorSchema } from "../../lib/protocol/coordination/message";
-import { type LabCode, siteIdSchema } from "../../lib/protocol/ids";
+import { type LabCode, labCodeSchema, siteIdSchema } from "../../lib/protocol/ids";
 import type { ApiError } from "../../lib/protocol/lab/api-error";
 import { planes, type RelayedFrame } from "../../lib/protocol/lab/wire";
 import { apiError } from "../api-error";
@@ -59,7 +59,7 @@ export function servePlanes(io: Server, options: GatewayOptions): void {
   forSeat("coordination", (socket, seat) => serveCoordination(socket as PlaneSocket<"coordination">, seat));
   forSeat("edge", (socket, seat) => serveEdge(socket as PlaneSocket<"edge">, seat));
   forSeat("relay", (socket, seat) => serveRelay(socket as PlaneSocket<"relay">, seat, metrics));
-  metrics.gauge("faultline_labs", () => labs.all().length);
+  metrics.gauge("faultline_labs", labs.count);
   metrics.gauge("faultline_seats_connected", () =>
     labs
       .all()
@@ -89,7 +89,10 @@ function openPlane(io: Server, plane: Plane, options: GatewayOptions, serve: Ser
       socket.disconnect(true);
     };
     const isBot = identity.value.as === "seat" && identity.value.seat.isBot;
-    if (!isBot) socket.once("disconnect", identity.value.lab.rest.hold());
+    if (!isBot) {
+      socket.once("disconnect", identity.value.lab.rest.hold());
+      options.labs.renew(identity.value.lab);
+    }
     const budget = options.budgets.of(identity.value.lab, addressOf(options, socket));
     try {
       serve(
@@ -129,6 +132,8 @@ function addressOf({ config }: GatewayOptions, { handshake, conn }: Socket): str
 async function admit(socket: Socket, plane: Plane, options: GatewayOptions): Promise<Result<null, ApiError>> {
   const { labs, rateLimits } = options;
   const address = addressOf(options, socket);
+  const code = labCodeSchema.safeParse(socket.handshake.auth.code);
+  if (code.success) await labs.open(code.data);
   const identity = authenticate(labs, socket.handshake.auth);
   if (!identity.ok) {
     const { isGuess, missing, ...refusal } = identity.error;

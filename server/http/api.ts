@@ -82,6 +82,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
     const refusal = budgets.of(lab.value, exchange.visitor.address)?.request();
     if (refusal) return err(refusal);
     lab.value.rest.wake();
+    labs.renew(lab.value);
     return lab;
   }
 
@@ -98,6 +99,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
   async function findLab(exchange: Exchange, hasSeat = false): Promise<Result<Lab, ApiError>> {
     const { address } = exchange.visitor;
     const code = labCodeSchema.safeParse(exchange.params.code?.toUpperCase()).data ?? null;
+    if (code !== null) await labs.open(code);
     const lab = code === null ? null : labs.get(code);
     const key = bearerTokenOf(exchange);
     if (lab !== null && key !== null && matchesHash(key, lab.state().keyHash)) return ok(lab);

@@ -74,7 +74,11 @@ export const labEventSchema = z.discriminatedUnion("type", [
     replayTokenHash: hash,
     atMs: z.number(),
     expiresAtMs: z.number(),
+    /** Whether use postpones `expiresAtMs`. Absent in logs of format 8 and earlier, where it never did. */
+    expiry: z.enum(["fixed", "after-use"]).optional(),
   }),
+  /** The lab was used. From here on, its expiry is `after-use`. */
+  z.object({ type: z.literal("renewed"), expiresAtMs: z.number() }),
   z.object({
     type: z.literal("pod-opened"),
     pod,

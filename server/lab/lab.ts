@@ -24,6 +24,7 @@ import type { OneCluster } from "./one-cluster";
 import { createOneCluster } from "./one-cluster";
 import { redactSnapshot } from "./redact";
 import { createRest, hasWork, type Rest } from "./rest";
+import { keptForDays } from "./retention";
 import { createSeatRecovery, type SeatRecovery } from "./seat-recovery";
 import { createSeating, type Seating } from "./seating";
 import { createSharedPages, type SharedPages } from "./shared-pages";
@@ -182,7 +183,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
   }
 
   function snapshots(): Snapshots {
-    const { title, phase, locked, frozen, expiresAtMs, projector } = state();
+    const { title, phase, locked, frozen, expiry, expiresAtMs, projector } = state();
     const expiresAt = new Date(expiresAtMs).toISOString();
     const original = {
       code,
@@ -191,6 +192,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
       locked,
       frozen,
       expiresAt,
+      ...(expiry === "after-use" && { keptForDays }),
       ...classSnapshot(state(), seating, currentPod(), recovery.pending()),
       ...pages.snapshot(),
       ...(projector && { projector }),

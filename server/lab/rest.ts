@@ -45,6 +45,8 @@ export function createRest(
 
   return {
     isAwake: () => phase === "awake",
+    /** Whether any page has the lab open. */
+    isHeld: () => sockets > 0,
     wake,
     /** Keeps the lab awake until the returned function is called. */
     hold() {

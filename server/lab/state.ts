@@ -78,6 +78,7 @@ export type LabState = ExperimentLog & {
   readonly replayTokenHash: string;
   readonly createdAtMs: number;
   readonly expiresAtMs: number;
+  readonly expiry?: LabEventOf<"created">["expiry"];
   readonly phase: string;
   readonly locked: boolean;
   readonly frozen: boolean;
@@ -128,6 +129,8 @@ function applyEvent(lab: LabState, event: LabEvent): LabState {
   switch (event.type) {
     case "created":
       return initialLabState(event);
+    case "renewed":
+      return { ...lab, expiry: "after-use", expiresAtMs: event.expiresAtMs };
     case "pod-opened": {
       const opened = {
         ...lab,

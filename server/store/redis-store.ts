@@ -18,7 +18,7 @@ type LabCache = { endsAtMs: number | null; readonly logs: Map<string, RedisLog> 
 
 const eventsLog = "events";
 /**
- * Redis syncs its file once a second, so trace entries older than this survive its restart and need not be
+ * Redis syncs its file at least once a second, so trace entries older than this survive its restart and need not be
  * remembered.
  */
 const traceKeptMs = 10_000;

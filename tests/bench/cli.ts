@@ -24,6 +24,7 @@ import { benchServers } from "./servers";
 import { benchSim } from "./sim";
 import { benchFewerSites, benchSlowPrimary } from "./slow-primary";
 import { benchSolo } from "./solo";
+import { benchStored } from "./stored";
 import { benchVerdict } from "./verdict";
 import { benchVisitor } from "./visitor";
 import { benchHeal, benchWifi } from "./wifi";
@@ -62,6 +63,7 @@ const benches: Readonly<Record<string, Bench>> = {
   report: { run: benchReport, needsBuild: true, program: "prlimit" },
   experiments: { run: benchExperiments },
   abandoned: { run: benchAbandoned },
+  stored: { run: benchStored },
   visitor: { run: benchVisitor, needsBuild: true },
   servers: { run: benchServers, program: "redis-server" },
   class: { run: benchClass, needsBuild: true },

@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { rehearsalOf } from "../../app/_shared/lab/api";
-import { readConfig } from "../../server/config";
 import { join } from "./fake-seat";
 import { connect, createLab, startServer, type TestServer, until } from "./harness";
 
@@ -47,9 +46,8 @@ test("ttlMinutes can shorten a lab's life, but not lengthen it", async () => {
   expect(await statusOf(long)).toBe(404);
 });
 
-test("by default a class lasts 14 days, and a rehearsal one", async () => {
+test("a rehearsal lasts one day", async () => {
   const dayMs = 86_400_000;
-  expect(readConfig({})).toMatchObject({ value: { labTtlMs: 14 * dayMs } });
   await server.close();
   server = await startServer();
   const taught = await createLab(server, { lesson: "hands-on" });

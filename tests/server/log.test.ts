@@ -27,6 +27,7 @@ test("the log includes the lab code but not its key or store commands", async ()
     onError: (err, place, lab) => log.error({ err, place, lab }, "unexpected error"),
     onLifecycle: (news, lab) => log.info({ lab }, news),
   });
+  await server.labs.open("K7M2PQ" as LabCode);
   const { code, key } = await createLab({ origin: `http://127.0.0.1:${server.port}` });
   await server.close();
   const written = await text(lines.end());

@@ -12,7 +12,7 @@ export const hasRedis = hasProgram("redis-server");
 /** Title suffix that explains a skipped test. */
 export const whyNoRedis = hasRedis ? "" : " (skipped: redis-server is not installed)";
 
-/** A private Redis with `appendfsync everysec`, as the docs recommend. */
+/** A private Redis with `appendfsync everysec`, which can lose writes that the recommended `always` would keep. */
 export type TestRedis = {
   readonly port: number;
   readonly folder: string;

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { lossWordsOf } from "../../app/_shared/site/situation-text";
 import { must } from "../../lib/kernel/assert";
+import type { LabCode } from "../../lib/protocol/ids";
 import { ifPlaying } from "../../lib/teaching/lesson/phases";
 import { createBotClock } from "../../server/bots/bot-clock";
 import { createServerClock, pausable, type ServerClock } from "../../server/clock";
@@ -160,7 +161,7 @@ describe("a lab", () => {
   });
 
   test("rests after an unattended hour of the console's traffic", async () => {
-    const { run, restart } = await start();
+    const { lab, run, restart } = await start();
     await run({ do: "addBots", count: 1 });
     await run({ do: "traffic", ratePerSec: 1, unattendedMinutes: 60 });
     leaveFor(59);
@@ -168,6 +169,7 @@ describe("a lab", () => {
     leaveFor(2);
     expect(isResting()).toBe(true);
     await restart();
+    await server.labs.open(lab.code as LabCode);
     expect(isResting()).toBe(true);
   });
 
@@ -192,7 +194,7 @@ describe("a lab", () => {
       break: [{ afterMs: 600_000, do: "crash", site: "$leader" }],
       result: "failover",
     };
-    const { run, restart } = await start({ lesson: { name: "Slow", minutes: 10, acts: [act] } });
+    const { lab, run, restart } = await start({ lesson: { name: "Slow", minutes: 10, acts: [act] } });
     const op = (operation: object) => run({ do: "op", session: "alice", site: "route", op: operation });
     await run({ do: "addBots", count: 3 });
     await until(
@@ -225,6 +227,7 @@ describe("a lab", () => {
     leaveFor(60);
     expect(isResting()).toBe(false);
     await restart();
+    await server.labs.open(lab.code as LabCode);
     expect(isResting()).toBe(false);
   });
 });

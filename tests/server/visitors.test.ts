@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { must } from "../../lib/kernel/assert";
+import type { LabCode } from "../../lib/protocol/ids";
 import type { Config } from "../../server/config";
 import { claimSeat, command, connect, createLab, post, startServer } from "./harness";
 import { createMemoryStore } from "./memory-store";
@@ -53,7 +54,7 @@ test("a /try lab has eight seats, two hours and no TURN credentials, also after 
   const urls = "turn:127.0.0.1:3478";
   const iceServers = [{ urls, username: "name", credential: "secret" }];
   const { server, url } = await start({ turn: { urls: [urls], secret: "secret" }, iceServers }, store);
-  expect(server.labs.all()[0]?.state().expiresAtMs).toBeLessThanOrEqual(Date.now() + 2 * 3_600_000);
+  expect(await store.endOf(lab.code as LabCode)).toBeLessThanOrEqual(Date.now() + 2 * 3_600_000);
   for (let n = 0; n < 8; n += 1) {
     const seat = await claimSeat(server, lab.code);
     expect(seat.iceServers).toEqual([{ urls: `stun::${server.port}` }]);

@@ -176,6 +176,8 @@ export const labSnapshotSchema = z.object({
   locked: z.boolean(),
   frozen: z.boolean(),
   expiresAt: z.string(),
+  /** Each use keeps the lab for this much longer. Absent if `expiresAt` is fixed. */
+  keptForDays: z.optional(z.number()),
   /** The `textId` of each text that the teacher has removed; absent if there are none. */
   removedText: z.optional(z.array(z.string())),
   /** All cities of the class, across pods. */

@@ -69,7 +69,7 @@ export function LabSection({
         {lab.pods.length > 0 && <ResetRow run={run} />}
         {lab.lesson !== null && <TeachAgain lab={lab} labKey={labKey} />}
         <Row
-          title={`The server keeps this lab until ${formatExpiry(lab.expiresAt)}.`}
+          title={retentionOf(lab)}
           action={
             <ConfirmButton
               text="Delete the lab"
@@ -171,4 +171,9 @@ function Downloads({
       }
     />
   );
+}
+
+function retentionOf({ expiresAt, keptForDays }: LabSnapshot): string {
+  const until = `The server keeps this lab until ${formatExpiry(expiresAt)}`;
+  return keptForDays === undefined ? `${until}.` : `${until}, ${keptForDays} days after its last use.`;
 }
