@@ -6,7 +6,7 @@ import type { ApiError } from "../../lib/protocol/lab/api-error";
 import { decisionSchema } from "../../lib/protocol/lab/hand-step";
 import { mergeAttemptSchema } from "../../lib/protocol/lab/lesson";
 import { pageReportSchema } from "../../lib/protocol/lab/text-merge";
-import { resolvesByPut, votesRefusalOf } from "../../lib/protocol/lab/votes";
+import { createVotesGuard } from "../../lib/protocol/lab/votes";
 import { seatReportSchema, signalToSchema } from "../../lib/protocol/lab/wire";
 import { operationSchema, unserved } from "../../lib/protocol/operation";
 import { authorOf, seatNameOf } from "../../lib/protocol/seat-name";
@@ -128,6 +128,7 @@ function serveClass(lab: Lab, { seatId, site, number }: SeatState, guard: Guard)
     ack(isAccepted);
   });
   guard.on("request-seat", siteMessage, ([wanted]) => lab.recovery.request(seatId, wanted));
+  const votes = createVotesGuard();
   guard.on("run", requestMessage, async ([request], answer) => {
     const { session, opId, op } = request;
     const isOwn = authorOf(session) === seatNameOf({ site, number }) && opId.startsWith(`${session}:`);
@@ -135,14 +136,19 @@ function serveClass(lab: Lab, { seatId, site, number }: SeatState, guard: Guard)
     const seat = seatById(lab.state(), seatId);
     const place = seat === null ? null : placeOf(lab.state(), seat);
     const pod = place === null || place.part === "waiting" ? null : lab.pod(place.pod);
-    const notAVote = votesRefusalOf(op, resolvesByPut(pod?.coordinator.snapshot().view.cluster));
+    const allowed = votes.admit(op, pod?.coordinator.snapshot().view.cluster.mode);
     if (lab.state().frozen) answer(unserved("fail", "FROZEN"));
     else if (seat === null || pod === null)
       answer(unserved("fail", "SITE_DOWN", "No act has started, so there is no database yet."));
     // Refused before the edge traces them, so they count as neither failed writes nor downtime.
-    else if (notAVote !== null) answer(notAVote);
+    else if (!allowed.ok) answer(allowed.error);
     else if (op.f !== "get" && !pod.admitsWrite(seatId)) answer(unserved("fail", "THROTTLED"));
-    else answer(await pod.edge.run({ opId, session, op }, clientHomeOf(lab.state(), seat, pod)));
+    else {
+      const home = clientHomeOf(lab.state(), seat, pod);
+      const outcome = await pod.edge.run({ opId, session, op: allowed.value }, home);
+      votes.learn(op, outcome);
+      answer(outcome);
+    }
   });
 }
 

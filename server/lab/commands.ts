@@ -74,7 +74,7 @@ function parseCommand(lab: Lab, body: unknown): Result<Command, ApiError> {
   const chosen = podId === undefined ? all : all.filter(({ id }) => id === podId);
   if (podId !== undefined && chosen.length === 0) return refuse(`pod: there is no ${podId}.`);
   if (chosen.length === 0) return refuse("No act is running, so there is no cluster.");
-  const notAVote = verb.do === "op" ? votesRefusalOf(verb.op, true) : null;
+  const notAVote = verb.do === "op" ? votesRefusalOf(verb.op) : null;
   if (notAVote !== null) return refuse(`op: ${notAVote.why}`);
   const problem = verb.do === "op" ? homeProblem(verb, lab.state().sites) : null;
   return problem === null ? selectPods(lab, chosen, verb) : refuse(formatProblem(problem));

@@ -52,6 +52,17 @@ export function applyWrite(
   return jsonBytes(next.value.value) > limits.valueBytes ? err(tooLarge) : next;
 }
 
+/** A whole number that is put over concurrent versions of a counter resolves them, and the key stays a counter. */
+export function resolvedCounterOf(
+  versions: readonly { readonly value: TypedValue | null }[],
+  op: WriteOperation,
+): Result<TypedValue, never> | null {
+  const isConflict = versions.length > 1 && versions.some(({ value }) => value?.type === "counter");
+  return isConflict && op.f === "put" && Number.isSafeInteger(op.value)
+    ? ok({ type: "counter", value: Number(op.value) })
+    : null;
+}
+
 function computeValue(current: TypedValue | null, op: WriteOperation): Result<TypedValue | null, Refusal> {
   switch (op.f) {
     case "put":

@@ -59,6 +59,7 @@ export function createAssignedSeat(options: AssignedSeatOptions): AssignedSeat {
     timing: connection.timing,
     now: feed.now,
     runtime: () => site?.process()?.running()?.runtime ?? null,
+    stateOf: (key) => site?.process()?.snapshot()?.keys[key],
     beforeLocalRun: () => site?.isolateIfAsked(),
     isFrozen: feed.isFrozen,
     pod: () => feed.snapshot()?.pods.find(({ id }) => "pod" in place && id === place.pod),

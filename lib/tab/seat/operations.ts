@@ -1,10 +1,11 @@
+import type { KeyState } from "../../cluster/engine/types";
 import type { Timing } from "../../cluster/net/timing";
 import { admitOperation, requestWithTimeout } from "../../cluster/runtime/requests";
 import type { SiteHost, SiteRequest } from "../../cluster/runtime/site-host";
 import { isTransientError } from "../../protocol/error-code";
 import { type OpId, opIdOf, opIdSchema, type SessionId, sessionIdSchema } from "../../protocol/ids";
 import type { SeatPod } from "../../protocol/lab/seat-snapshot";
-import { resolvesByPut, votesRefusalOf } from "../../protocol/lab/votes";
+import { createVotesGuard } from "../../protocol/lab/votes";
 import type { SeatClientRequest } from "../../protocol/lab/wire";
 import { clientTimeoutMs } from "../../protocol/limits";
 import { type Operation, type Outcome, unserved } from "../../protocol/operation";
@@ -41,6 +42,8 @@ export function createSeatOperations(options: {
   readonly nextOpId: (session: SessionId) => OpId;
   /** The running site, or null while it is down. */
   readonly runtime: () => Pick<SiteHost<never>, "ask"> | null;
+  /** The key as this tab's site holds it. */
+  readonly stateOf: (key: string) => KeyState | undefined;
   /** Called before the student's own operation runs at this tab's site. */
   readonly beforeLocalRun: () => void;
   readonly timing: Timing;
@@ -57,6 +60,7 @@ export function createSeatOperations(options: {
   const { session, now, onChange } = options;
   const log = createOpLog(options.pod, options.isFrozen);
   const tokens = createSessionTokens(now);
+  const votes = createVotesGuard();
   let count = 0;
   let ackedWriteTimes: number[] = [];
 
@@ -69,6 +73,7 @@ export function createSeatOperations(options: {
     onChange();
     const outcome = await outcomeOf();
     const tookMs = now() - startedAt;
+    if (admitted.ok) votes.learn(admitted.value, outcome);
     log.finish(opId, outcome, tookMs);
     if (outcome.status === "ok" && requested.f !== "get") ackedWriteTimes.push(startedAt);
     if (ackedWriteTimes.length > 2 * maxAckedTimes) ackedWriteTimes = ackedWriteTimes.slice(-maxAckedTimes);
@@ -78,23 +83,26 @@ export function createSeatOperations(options: {
     async function outcomeOf(): Promise<Outcome> {
       if (!admitted.ok) return admitted.error;
       if (options.isFrozen()) return unserved("fail", "FROZEN");
-      const notAVote = votesRefusalOf(admitted.value, resolvesByPut(options.pod()?.view.cluster));
-      if (notAVote !== null) return notAVote;
-      const runRemotely = options.remoteRunnerFor(admitted.value);
+      const state = context && options.stateOf(admitted.value.key);
+      const held = state?.beside && [state.value, ...(state.conflicts ?? [state.value])];
+      const allowed = votes.admit(admitted.value, options.pod()?.view.cluster.mode, held);
+      if (!allowed.ok) return allowed.error;
+      const op = allowed.value;
+      const runRemotely = options.remoteRunnerFor(op);
       if (runRemotely !== null) {
-        const answer = await runRemotely({ opId, session, op: admitted.value });
+        const answer = await runRemotely({ opId, session, op });
         return answer ?? unserved("unknown", "TIMEOUT", "The lab server did not respond.");
       }
       options.beforeLocalRun();
-      const token = { ...tokens.of(session, admitted.value.key), ...(context && { context }) };
+      const token = { ...tokens.of(session, op.key), ...(context && { context }) };
       const answer = await runAtSite({
         opId,
         session,
-        op: admitted.value,
+        op,
         deadlineMs: clientTimeoutMs,
         token,
       });
-      tokens.learn(session, admitted.value, answer);
+      tokens.learn(session, op, answer);
       return answer;
     }
   }

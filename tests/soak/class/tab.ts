@@ -80,6 +80,7 @@ export function openTab(options: TabOptions) {
       timing,
       now: feed.now,
       runtime: () => site?.runtime() ?? null,
+      stateOf: (key) => site?.process().snapshot()?.keys[key],
       beforeLocalRun: () => site?.isolateIfAsked(),
       isFrozen: feed.isFrozen,
       pod: () => feed.snapshot()?.pods.find(({ id }) => "pod" in place && id === place.pod),
@@ -150,7 +151,7 @@ export function openTab(options: TabOptions) {
     stored.delete(pod);
   }
 
-  async function run(op: Operation): Promise<Outcome | undefined> {
+  async function run(op: Operation, context?: "held"): Promise<Outcome | undefined> {
     if (place.part === "waiting") return undefined;
     isRouted = site === null || isRoutedByAct(claim.site, feed, op);
     const write: Write = {
@@ -162,7 +163,7 @@ export function openTab(options: TabOptions) {
       status: "unknown",
     };
     if (op.f !== "get" && (!isRouted || feed.status().server === "connected")) ledger.writes.push(write);
-    const outcome = await operations.run(op);
+    const outcome = await operations.run(op, context);
     write.status = outcome.status;
     write.endMs = time.now();
     return outcome;

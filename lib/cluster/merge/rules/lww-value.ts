@@ -11,7 +11,14 @@ type Packed = Pick<ReplicatedOp, "lww" | "lwwHlc" | "whole">;
 
 /** The resulting values that a replicated write must carry. Empty if the operation alone determines the result. */
 export function packValues(op: ReplicatedOp["op"], resultUnder: (rule: WholeRule) => WriteResult): Packed {
-  if (literalValueOf(op) !== undefined) return {};
+  if (literalValueOf(op) !== undefined) {
+    // A put leaves a register, except under the rules where it resolves a counter.
+    const counters = wholeRules.flatMap((rule) => {
+      const plan = resultUnder(rule);
+      return plan.ok && plan.value?.type === "counter" ? [[rule, plan.value] as const] : [];
+    });
+    return counters.length > 0 ? { whole: Object.fromEntries(counters) } : {};
+  }
   const [lww, hlc] = [resultUnder("lww"), resultUnder("lww-hlc")];
   const whole = wholeRules.flatMap((rule) => {
     const plan = resultUnder(rule);
@@ -35,10 +42,10 @@ function differs(plan: WriteResult, from: WriteResult): boolean {
 
 /** The value a write produces under a rule. Null is a delete. */
 export function valueUnder(rule: WholeRule, op: ReplicatedOp): TypedValue | null {
-  const literal = literalValueOf(op.op);
-  if (literal !== undefined) return literal;
   const own = rule === "lww" ? undefined : rule === "lww-hlc" ? op.lwwHlc : op.whole?.[rule];
-  return (own === undefined ? op.lww : own) ?? null;
+  if (own !== undefined) return own;
+  const literal = literalValueOf(op.op);
+  return (literal === undefined ? op.lww : literal) ?? null;
 }
 
 /** True for a read-modify-write operation, false for one that replaces the value. */

@@ -5,7 +5,7 @@ import type { Revision, TypedValue } from "../../../protocol/site/replicated-op"
 import { leafOf } from "../agreed";
 import type { Receipts } from "../receipts";
 import type { ShownValue } from "../rule-view";
-import { applyWrite, type Refusal } from "../typed-value";
+import { applyWrite, type Refusal, resolvedCounterOf } from "../typed-value";
 import { hasSeen } from "../write";
 import { valueUnder } from "./lww-value";
 import {
@@ -63,7 +63,8 @@ function planRevision(
     const why = `The key "${op.key}" has ${leaves.length} conflicting branches. Resolve them before editing it.`;
     return err({ error: "TOO_MANY_SIBLINGS", why });
   }
-  return agreedResult ?? applyWrite(winner?.value ?? null, op);
+  const resolved = context === "held" ? resolvedCounterOf(leaves, op) : null;
+  return agreedResult ?? resolved ?? applyWrite(winner?.value ?? null, op);
 }
 
 /**

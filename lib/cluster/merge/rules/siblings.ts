@@ -6,7 +6,7 @@ import type { WriteOperation } from "../../../protocol/operation";
 import type { TypedValue } from "../../../protocol/site/replicated-op";
 import type { Vector } from "../../../protocol/vector";
 import type { ShownValue } from "../rule-view";
-import { applyWrite, type Refusal } from "../typed-value";
+import { applyWrite, type Refusal, resolvedCounterOf } from "../typed-value";
 import { compareLwwHlc } from "../write";
 import type { Sibling } from "./dotted-map";
 import type { MergeFunctionError } from "./merge-function";
@@ -81,6 +81,8 @@ export function planSibling(
   if (present.length > 1 && "fault" in folded && !replaces)
     return err(unresolvedSiblingsError(op, present.length, siblingsOf(present)));
   if (isFull) return err(tooManySiblingsError(op.key));
+  const resolved = "fault" in folded ? resolvedCounterOf(present, op) : null;
+  if (resolved !== null) return resolved;
   const [first] = present;
   const nonRegister = present.find(({ value }) => value.type !== "register");
   return applyWrite("value" in folded ? folded.value : ((nonRegister ?? first)?.value ?? null), op);
