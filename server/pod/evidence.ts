@@ -1,4 +1,5 @@
 import type { ClusterHistory } from "../../lib/analysis/history/cluster/history";
+import type { ActScope } from "../../lib/analysis/history/uncounted-requests";
 import type { ActPlan } from "../../lib/analysis/results/attribution";
 import { observeTrace, serviceFiguresOf, writeFiguresOf } from "../../lib/analysis/snapshot/observation";
 import type { WatchedAct } from "../../lib/analysis/watch/pod-watch";
@@ -64,7 +65,7 @@ export function createPodEvidence(
     readonly founders?: number;
     readonly metrics: Metrics;
     /** See `createPodWatch`. */
-    readonly actEndMs?: () => number;
+    readonly act?: ActScope | undefined;
     /** Gets every event that the analysis does, including those replayed after a restart. */
     readonly onEvent?: (event: TraceEvent) => void;
     /** The trace from before a server restart has been read. `lastMs` is the time of its last event. */
@@ -77,7 +78,7 @@ export function createPodEvidence(
 ): PodEvidence {
   const timeline = createTimeline();
   const cities = options.sites.slice(0, options.founders).map(cityById);
-  const watch = createPodWatch(cities, options.actEndMs);
+  const watch = createPodWatch(cities, options.act);
   const { history } = watch;
   /** Live events buffered until the stored trace has been replayed; null afterwards. */
   let buffered: TraceEvent[] | null = options.summary.events > 0 ? [] : null;
@@ -219,7 +220,7 @@ export function createPodEvidence(
             !isRead(f) &&
             !isBackground(id) &&
             !except.includes(site) &&
-            atMs <= (options.actEndMs?.() ?? atMs),
+            atMs <= (options.act?.endMs() ?? atMs),
         ),
     watermark,
     counts: watch.counts,

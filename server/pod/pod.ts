@@ -17,6 +17,7 @@ import { offlineForMs } from "../../lib/teaching/lesson/by-hand";
 import { liveScriptOf } from "../../lib/teaching/lesson/live-script";
 import { watchedUntilMs } from "../../lib/teaching/lesson/result";
 import { plannedAbsences } from "../../lib/teaching/lesson/runs";
+import { taskKeyTest } from "../../lib/teaching/lesson/submissions";
 import { cityById } from "../catalogue";
 import type { ServerClock } from "../clock";
 import { hintsAboutOldTabs } from "../gateway/first-version";
@@ -143,7 +144,7 @@ export function createPod(options: PodOptions): Pod {
       trace.record("coordinator", { kind: "note", text, serverDownMs, isRestart: true });
     },
     onEvent: (event) => meter?.add(event),
-    ...(act && { actEndMs }),
+    act: act && { endMs: actEndMs, isTaskKey: taskKeyTest(act) },
   });
   const { trace, timeline, history } = evidence;
   const edge: Edge = createEdge({

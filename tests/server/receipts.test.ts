@@ -27,7 +27,7 @@ const act = {
   minutes: 5,
   // Routing would send every other write to the other city.
   cluster: { mode: "active-active", merge: "lww", route: "round-robin" },
-  task: { do: "vote", ask: "Pizza?", by: "site" },
+  task: { do: "book", ask: "Book a seat.", by: "site" },
   traffic: { ratePerSec: 0 },
   say: { predict: "Guess.", break: "Vote.", see: "Watch.", explain: "Discuss." },
   seeMs: 600_000,
@@ -110,7 +110,12 @@ test("students who share a city get receipts for their own lost writes only, als
   const [asha, bala, clara, dirk] = phones;
 
   await command(server, lab, { do: "partition", groups: [["mumbai"], ["frankfurt"]] });
-  const contested = { a: [asha, clara], b: [asha, dirk], c: [bala, dirk], d: [clara, bala] };
+  const contested = {
+    "seat-11": [asha, clara],
+    "seat-12": [asha, dirk],
+    "seat-13": [bala, dirk],
+    "seat-14": [clara, bala],
+  };
   for (const [key, writers] of Object.entries(contested))
     for (const writer of writers) await writer.write(key);
   for (const { claim, ledger } of phones)
@@ -131,7 +136,7 @@ test("students who share a city get receipts for their own lost writes only, als
   await expect.poll(() => phones.map(({ receipts }) => receipts())).toEqual(lost);
 
   await command(server, lab, { do: "crash", site: "mumbai" });
-  expect(await asha.read("a")).toMatchObject({ servedBy: "frankfurt" });
+  expect(await asha.read("seat-11")).toMatchObject({ servedBy: "frankfurt" });
 
   for (const site of sites) site.leave();
   for (const { socket } of [...phones, teacher]) socket.close();

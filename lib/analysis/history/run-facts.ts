@@ -5,11 +5,11 @@ import { isRead, lowLevelKinds } from "../../cluster/trace/outcomes";
 import type { TraceEvent, TraceTotals } from "../../protocol/trace";
 import type { ClusterHistory } from "./cluster/history";
 import { createPartitionTracker } from "./cluster/partitions";
-import { createLateRequests } from "./late-requests";
 import { type CompletedOp, createClientOps } from "./operations";
 import { createDowntimeMeter } from "./outages/downtime";
 import { createStaleReads } from "./reads/stale-reads";
 import { createTally } from "./tally";
+import { type ActScope, createUncountedRequests } from "./uncounted-requests";
 import { createConflictTracker } from "./writes/conflicts";
 import { createJudge } from "./writes/judge";
 import { isLoss } from "./writes/key-state";
@@ -20,13 +20,13 @@ type Options = {
   readonly history: ClusterHistory;
   /** Stale reads count from this time. */
   readonly sinceMs: () => number;
-  readonly actEndMs: () => number;
+  readonly act: ActScope | undefined;
   /** Called with the losses that leave the judge's window. */
   readonly onSettled: Parameters<typeof createJudge>[0];
 };
 
-export function createRunFacts({ cities, history, sinceMs, actEndMs, onSettled }: Options) {
-  const late = createLateRequests(actEndMs);
+export function createRunFacts({ cities, history, sinceMs, act, onSettled }: Options) {
+  const uncounted = createUncountedRequests(act);
   const judge = createJudge(onSettled);
   const conflicts = createConflictTracker(judge.write);
   const tally = createTally(history);
@@ -35,9 +35,9 @@ export function createRunFacts({ cities, history, sinceMs, actEndMs, onSettled }
   const downtime = createDowntimeMeter(history, ops.open);
   const staleReads = createStaleReads(judge.write, (op) => isLoss(judge.writeOutcomeOf(op)), sinceMs);
   const unreported = createUnreportedWrites();
-  const parts = [late, unreported, judge, conflicts, tally, downtime, partitions];
+  const parts = [uncounted, unreported, judge, conflicts, tally, downtime, partitions];
 
-  /** Returns the operation that the event completes, unless it was made after the act. */
+  /** Returns the operation that the event completes, unless the act leaves it out. */
   function add(event: TraceEvent): CompletedOp | null {
     staleReads.add(event);
     if (lowLevelKinds.has(event.kind)) return null;
@@ -47,7 +47,7 @@ export function createRunFacts({ cities, history, sinceMs, actEndMs, onSettled }
     if (operation === null) return null;
     downtime.ended(operation);
     const { end } = operation;
-    if (late.has(end.id)) return null;
+    if (uncounted.has(end.id)) return null;
     if (isRead(end.f)) staleReads.read(operation);
     else if (end.kind === "ok") {
       staleReads.saved(operation);
@@ -64,5 +64,17 @@ export function createRunFacts({ cities, history, sinceMs, actEndMs, onSettled }
     downtime.restore(counted);
   }
 
-  return { add, restore, late, judge, conflicts, tally, ops, partitions, downtime, staleReads, unreported };
+  return {
+    add,
+    restore,
+    uncounted,
+    judge,
+    conflicts,
+    tally,
+    ops,
+    partitions,
+    downtime,
+    staleReads,
+    unreported,
+  };
 }

@@ -8,10 +8,10 @@ import type { ExplainedChange } from "../history/cluster/causes";
 import { conditionAt } from "../history/cluster/conditions";
 import type { PartitionTracker } from "../history/cluster/partitions";
 import { isPromotionOf } from "../history/cluster/primaries";
-import type { OpFilter } from "../history/late-requests";
 import type { Downtime } from "../history/outages/downtime";
 import { quantilesOf } from "../history/outages/latencies";
 import type { StaleReads } from "../history/reads/stale-reads";
+import type { OpFilter } from "../history/uncounted-requests";
 import type { Judge } from "../history/writes/judge";
 import { isLoss } from "../history/writes/key-state";
 import { type Divergence, groupBySide, haveMet } from "../history/writes/sides";
@@ -57,9 +57,9 @@ export type ActEvidence = Downtime &
     /** The sites of its pod, in pod order. */
     readonly cities: readonly City[];
     readonly nameOf: (site: string) => string;
-    /** The end of the watched period. `isLate` is true for the requests made after it. */
+    /** The end of the watched period. `isUncounted` is true for requests after it or outside the task. */
     readonly endMs: number;
-    readonly isLate: OpFilter;
+    readonly isUncounted: OpFilter;
     readonly failovers: number;
     readonly foregroundService: Service;
     readonly service: Service;
@@ -91,14 +91,14 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const { cities, nameOf, judge, partitions, saved, outage, rule, isByUpdates, winnerOver } = evidence;
   const { failover, unplannedFailovers, hadAccident } = evidence.attribution;
   const counts = judge.counts();
-  const { failovers, endMs, isLate, downMs, worstMs, worstCity, changes } = evidence;
+  const { failovers, endMs, isUncounted, downMs, worstMs, worstCity, changes } = evidence;
   const { undelivered, ...losses } = separateUndelivered(evidence);
   const apart = new Set(undelivered.map(({ op }) => op));
   const lostWrites =
     counts.lostWrites -
-    judge.lost().filter(({ op }) => isLate(op)).length -
+    judge.lost().filter(({ op }) => isUncounted(op)).length -
     undelivered.filter(({ isWrittenOff }) => isWrittenOff).length;
-  const lost = judge.lost().filter(({ op }) => !apart.has(op) && !isLate(op));
+  const lost = judge.lost().filter(({ op }) => !apart.has(op) && !isUncounted(op));
   const lostInForeground = lost.filter(({ op }) => !isBackground(op));
   const gone = new Set(lost.map(({ op }) => op));
   const { partitionVotes } = evidence;
@@ -217,7 +217,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
           saved,
           cities.map(({ id }) => id),
           evidence.service.sinceMs(),
-          (op) => !isLate(op) && (foreground.saved === 0 || !isBackground(op)),
+          (op) => !isUncounted(op) && (foreground.saved === 0 || !isBackground(op)),
         ),
       ),
       readsWhileDown: outage && (foreground.reads > 0 ? foreground : all).readsWhileDown,
@@ -290,7 +290,7 @@ function primaryFiguresOf({ chronicle, changes, attribution: { planned } }: ActE
 }
 
 function requestCountsOf(evidence: ActEvidence, nowMs: number) {
-  const { judge, outage, endMs, isLate } = evidence;
+  const { judge, outage, endMs, isUncounted } = evidence;
   const stale = evidence.staleReads.count(nowMs);
   function count(service: Service, staleReads: number, ownStaleReads: number, isLeftOut: OpFilter) {
     const requests = evidence.chronicle.requests().filter(({ id }) => !isLeftOut(id));
@@ -310,12 +310,12 @@ function requestCountsOf(evidence: ActEvidence, nowMs: number) {
     };
   }
   return {
-    all: count(evidence.service, stale.all, stale.own, isLate),
+    all: count(evidence.service, stale.all, stale.own, isUncounted),
     foreground: count(
       evidence.foregroundService,
       stale.foreground,
       stale.ownForeground,
-      (op) => isLate(op) || isBackground(op),
+      (op) => isUncounted(op) || isBackground(op),
     ),
   };
 }

@@ -6,7 +6,7 @@ import type { CityLoss } from "../../protocol/lab/seat";
 import type { TraceTotals } from "../../protocol/trace";
 import { lostDiskOf } from "../history/cluster/faults";
 import type { ClusterHistory } from "../history/cluster/history";
-import type { OpFilter } from "../history/late-requests";
+import type { OpFilter } from "../history/uncounted-requests";
 import { type Judge, maxTrackedWrites } from "../history/writes/judge";
 import { isLoss } from "../history/writes/key-state";
 import type { WinnerOver } from "../history/writes/winners";
@@ -19,11 +19,11 @@ type Sources = {
   readonly history: ClusterHistory;
   readonly judge: Judge;
   readonly saved: ReadonlyMap<string, AckedWrite>;
-  readonly isLate: OpFilter;
+  readonly isUncounted: OpFilter;
   readonly merging: () => { readonly rule: string; readonly isByUpdates: boolean };
 };
 
-export function createClientLosses({ history, judge, saved, isLate, merging }: Sources) {
+export function createClientLosses({ history, judge, saved, isUncounted, merging }: Sources) {
   /** Each session's city, for writes that `saved` has evicted before the judge. */
   const homes = createRecent<string, SiteId>(maxTrackedWrites);
   const lostWithCity = () => judge.lost().flatMap(({ op }) => withCity(op));
@@ -37,7 +37,7 @@ export function createClientLosses({ history, judge, saved, isLate, merging }: S
 
   function withCity(op: string) {
     const by = saved.get(op)?.by ?? homes.get(op.slice(0, op.lastIndexOf(":")));
-    return by === undefined || isLate(op) ? [] : [[op, by] as const];
+    return by === undefined || isUncounted(op) ? [] : [[op, by] as const];
   }
 
   function explain(writes: ReadonlyMap<string, AckedWrite>, nowMs: number, winnerOver: WinnerOver) {

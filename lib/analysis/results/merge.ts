@@ -21,6 +21,8 @@ export type MergeSources = {
   readonly saved: ReadonlyMap<string, AckedWrite>;
   /** The votes acknowledged during a partition, including those too old for the judge. */
   readonly partitionVotes: ReadonlyMap<string, AckedWrite>;
+  /** True for a student's write to a key outside the act's task. */
+  readonly isOffTask: (write: Write) => boolean;
 };
 
 /** `write` is absent once the judge has forgotten it. */
@@ -85,10 +87,12 @@ export function mergeOf(
  * The increments of the counter that got the most while apart. One at an active site counts as soon as it is made, even
  * if its tab closes before it reports the reply.
  */
-function votesOf(apart: Divergence, { history, judge, saved, partitionVotes }: MergeSources): Vote[] {
+function votesOf(apart: Divergence, sources: MergeSources): Vote[] {
+  const { history, judge, saved, partitionVotes, isOffTask } = sources;
   const { first } = generationIn(history, apart.partition.healedMs ?? Infinity);
   const counts = (write: Write) =>
     write.f === "increment" &&
+    !isOffTask(write) &&
     write.epoch >= (first?.epoch ?? 0) &&
     (write.era?.mode === "active-active"
       ? !isDropped(write)

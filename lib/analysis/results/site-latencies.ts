@@ -1,8 +1,8 @@
 /** How long each site's own clients waited for a write to be acknowledged. */
 
 import type { CityLatency } from "../../protocol/lab/mechanism";
-import type { OpFilter } from "../history/late-requests";
 import { quantilesOf } from "../history/outages/latencies";
+import type { OpFilter } from "../history/uncounted-requests";
 import type { AckedWrite } from "./by-side";
 import { fastWriteMs } from "./service";
 

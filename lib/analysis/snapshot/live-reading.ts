@@ -209,7 +209,7 @@ function followStale(isOwn: boolean, asksOfOthers: boolean): LiveMeter {
         failed[isRead(event.f) ? "failedReads" : "failedWrites"] += 1;
     },
     read(nowMs, _coordinator, { trackers }) {
-      const { service, staleReads, isLate } = trackers();
+      const { service, staleReads, isUncounted } = trackers();
       // The result counts from the first fault.
       if (service.sinceMs() !== sinceMs) served.clear();
       sinceMs = service.sinceMs();
@@ -217,7 +217,7 @@ function followStale(isOwn: boolean, asksOfOthers: boolean): LiveMeter {
       for (const read of uncounted.splice(0)) {
         const { id, site, calledMs } = read;
         if (staleReads.isPending(site, id)) uncounted.push(read);
-        else if (calledMs >= sinceMs && !isLate(id)) served.set(site, (served.get(site) ?? 0) + 1);
+        else if (calledMs >= sinceMs && !isUncounted(id)) served.set(site, (served.get(site) ?? 0) + 1);
       }
       const kind = isOwn ? "ownForeground" : "foreground";
       const others = counts.foreground - counts[kind];

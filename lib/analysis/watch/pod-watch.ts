@@ -18,6 +18,7 @@ import { countsAsFailover } from "../history/cluster/primaries";
 import type { CompletedOp } from "../history/operations";
 import { homeOf } from "../history/outages/waits";
 import { createRunFacts } from "../history/run-facts";
+import type { ActScope } from "../history/uncounted-requests";
 import { maxTrackedWrites } from "../history/writes/judge";
 import { divergenceOf, groupBySide } from "../history/writes/sides";
 import { maxArchivedVotes } from "../history/writes/vote-archive";
@@ -50,18 +51,18 @@ export type WatchedAct = ActMetrics & {
 export type PodWatch = Readonly<ReturnType<typeof watchRun>> & { readonly history: ClusterHistory };
 
 /**
- * `cities` are the pod's sites, in pod order. A reset restarts all counts. Requests made after `actEndMs` count in the
- * pod's live figures, but not in its act's result, tallies or receipts.
+ * `cities` are the pod's sites, in pod order. A reset restarts all counts. Requests outside `act` count in the
+ * pod's live figures, but not in its result, tallies or receipts.
  */
-export function createPodWatch(cities: readonly City[], actEndMs?: () => number): PodWatch {
+export function createPodWatch(cities: readonly City[], act?: ActScope): PodWatch {
   const history = createClusterHistory(cities.map(({ id }) => id));
-  let run = watchRun(cities, history, actEndMs);
+  let run = watchRun(cities, history, act);
   return {
     add(event) {
       history.add(event);
       if (event.atMs + event.errMs < history.resetMs()) return;
       if (faultIn(event)?.do !== "reset") return run.add(event);
-      run = watchRun(cities, history, actEndMs);
+      run = watchRun(cities, history, act);
       const view = history.views().at(-1);
       if (view !== undefined) run.add(view);
     },
@@ -91,16 +92,16 @@ export function createPodWatch(cities: readonly City[], actEndMs?: () => number)
 }
 
 /** Builds results, receipts and diagrams on the facts between two resets. */
-function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: (() => number) | undefined) {
+function watchRun(cities: readonly City[], history: ClusterHistory, act: ActScope | undefined) {
   const service = createService();
   const facts = createRunFacts({
     cities,
     history,
-    actEndMs: actEndMs ?? (() => Infinity),
+    act,
     sinceMs: service.sinceMs,
     onSettled: (forgotten, regained) => clientLosses.settle(forgotten, regained),
   });
-  const { late, judge, tally, ops, partitions, downtime, staleReads, unreported } = facts;
+  const { uncounted, judge, tally, ops, partitions, downtime, staleReads, unreported } = facts;
   const foregroundService = createService();
   const rerouting = createRerouting();
   const { sites } = history;
@@ -117,7 +118,8 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
     history,
     changes: changesUntil,
     judge,
-    isLate: late.has,
+    isUncounted: uncounted.has,
+    isOffTask: uncounted.isOffTask,
     divergence,
     staleReads: staleReads.reads,
   });
@@ -129,7 +131,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
     history,
     judge,
     saved: saved.entries,
-    isLate: late.has,
+    isUncounted: uncounted.has,
     merging: () => merging,
   });
   const { allClients, students, scripted } = clientLosses;
@@ -140,10 +142,11 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
     votes,
     saved: saved.entries,
     partitionVotes: partitionVotes.entries,
+    isOffTask: uncounted.isOffTask,
   };
 
   function divergence() {
-    const partition = actEndMs ? partitions.ofAct() : partitions.all().at(-1);
+    const partition = act ? partitions.ofAct() : partitions.all().at(-1);
     return partition ? divergenceOf(partition, judge.attempts(), history) : null;
   }
 
@@ -239,7 +242,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
       service,
       chronicle,
       mechanisms,
-      isLate: late.has,
+      isUncounted: uncounted.has,
       lostBySeat: students.lostBy,
       refusedWrites: (endMs: number) =>
         refusedWritesOf({ ...downtime.read(endMs), foregroundService, service, chronicle, endMs }),
@@ -253,7 +256,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
     since(context: SinceContext) {
       const anchor = context.isAct ? firstFault && plannedAnchor(firstFault, history) : latestAnchor(history);
       if (anchor === null && !context.isAct) return null;
-      const writes = { judge, votes, saved: saved.entries, isLate: late.has };
+      const writes = { ...mergeSources, isUncounted: uncounted.has };
       return sinceFaultOf({ ...context, ...writes, anchor, history, divergence: divergence() });
     },
     experiments,
@@ -287,7 +290,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, actEndMs: ((
         cities,
         nameOf,
         endMs,
-        isLate: late.has,
+        isUncounted: uncounted.has,
         failovers: tally.read().failovers - later.length,
         foregroundService,
         rerouting,

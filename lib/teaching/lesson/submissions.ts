@@ -33,6 +33,13 @@ export function taskOf({
   return { ...task, key, ...(readsNeighbour && { readsNeighbour }) };
 }
 
+/** Tests for the keys that students use in the act's task: its one key, or those of its students or bookable seats. */
+export function taskKeyTest(act: Act): (key: string) => boolean {
+  const task = taskOf(act);
+  const prefix = task.do === "book" ? `${task.key}-` : task.key.replace("$city", "");
+  return (key) => key === task.key || (prefix !== task.key && key.startsWith(prefix));
+}
+
 export function modeOf(cluster: ActCluster): ActCluster["mode"] {
   return cluster.mode ?? presets.find(({ name }) => name === cluster.preset)?.cluster.mode;
 }

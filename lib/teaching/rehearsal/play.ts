@@ -1,3 +1,4 @@
+import type { ActScope } from "../../analysis/history/uncounted-requests";
 import { mergedOf } from "../../analysis/results/merged";
 import { fullestSentenceOf } from "../../analysis/results/sentence";
 import { createLiveMeter } from "../../analysis/snapshot/live-reading";
@@ -44,7 +45,7 @@ import {
   lobby,
   type Progress,
 } from "../lesson/state";
-import { taskOf } from "../lesson/submissions";
+import { taskKeyTest, taskOf } from "../lesson/submissions";
 import { votingOf } from "../lesson/voting";
 import type { SimulatedRun } from "../lesson/warnings";
 import { createSimClass, type SimClass, seatClass } from "./simulated-class";
@@ -211,7 +212,8 @@ export function simulateAct(
       act,
       liveScriptOf(act, () => state.run),
     );
-  const watch = createWatch(world, plan.value, () => watchedUntilMs(state.run), meter?.add);
+  const scope = { endMs: () => watchedUntilMs(state.run), isTaskKey: taskKeyTest(act) };
+  const watch = createWatch(world, plan.value, scope, meter?.add);
   let state: LessonState = first.value.state;
 
   function dispatch(event: LessonEvent): void {
@@ -299,10 +301,10 @@ function runCommand(world: World, room: SimClass, command: LessonCommand): void 
 function createWatch(
   world: World,
   plan: Plan,
-  actEndMs: () => number,
+  act: ActScope,
   onEvent?: (event: TraceEvent) => void,
 ): { progress: () => Progress; read: () => PodWatch } {
-  const watch = createPodWatch(plan.sites, actEndMs);
+  const watch = createPodWatch(plan.sites, act);
   let seen = 0;
   let nextMetricsAtMs = 0;
   function read(): PodWatch {

@@ -8,6 +8,7 @@ import { resultOf, watchedUntilMs } from "../../../lib/teaching/lesson/result";
 import { planOfRun, runWithPod } from "../../../lib/teaching/lesson/runs";
 import type { Act } from "../../../lib/teaching/lesson/schema";
 import type { ActRun } from "../../../lib/teaching/lesson/state";
+import { taskKeyTest } from "../../../lib/teaching/lesson/submissions";
 import { cityById } from "../../catalogue";
 import { createPodEvidence, type PodEvidence } from "../../pod/evidence";
 import { assignedTenure, type PodOptions } from "../../pod/pod";
@@ -73,6 +74,7 @@ export function createPastActs(options: PastActsOptions): PastActs {
       throw error;
     });
     const run = runOf(id);
+    const act = log.state().class?.lesson.acts.find((each) => each.id === pod.act);
     const evidence = createPodEvidence({
       ...options,
       lab,
@@ -81,7 +83,7 @@ export function createPastActs(options: PastActsOptions): PastActs {
       founders,
       openedAtMs,
       summary,
-      actEndMs: () => run?.result?.untilMs ?? watchedUntilMs(run),
+      act: act && { endMs: () => run?.result?.untilMs ?? watchedUntilMs(run), isTaskKey: taskKeyTest(act) },
       currentTenure: () => assignedTenure(pod),
       onPrimary: () => {},
       onMetricsChange: () => {},

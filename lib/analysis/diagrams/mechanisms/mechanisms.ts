@@ -6,12 +6,13 @@ import type { Mechanism } from "../../../protocol/lab/mechanism";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { ExplainedChange } from "../../history/cluster/causes";
 import type { ClusterHistory } from "../../history/cluster/history";
-import type { OpFilter } from "../../history/late-requests";
 import type { CompletedOp } from "../../history/operations";
 import type { StaleRead } from "../../history/reads/stale-reads";
+import type { OpFilter } from "../../history/uncounted-requests";
 import type { Judge } from "../../history/writes/judge";
 import type { Divergence } from "../../history/writes/sides";
 import { mayHaveLostMore } from "../../history/writes/unseen-writes";
+import type { Write } from "../../history/writes/write";
 import type { Attribution } from "../../results/attribution";
 import type { FreeRun } from "../timelines/free-play";
 import { createCopyTracker } from "./copies";
@@ -30,7 +31,8 @@ type Sources = {
   readonly history: ClusterHistory;
   readonly changes: (endMs: number) => readonly ExplainedChange[];
   readonly judge: Judge;
-  readonly isLate: OpFilter;
+  readonly isUncounted: OpFilter;
+  readonly isOffTask: (write: Pick<Write, "op" | "key">) => boolean;
   readonly divergence: () => Divergence | null;
   readonly staleReads: (isWanted: OpFilter) => readonly StaleRead[];
 };
@@ -63,7 +65,7 @@ export type Mechanisms = {
 const maxPromotions = 20;
 
 export function createMechanisms(sources: Sources): Mechanisms {
-  const { nameOf, history, changes, judge, isLate, divergence, staleReads } = sources;
+  const { nameOf, history, changes, judge, isUncounted, isOffTask, divergence, staleReads } = sources;
   const conflicts = createLostConflicts(judge);
   const primaryReplica = createPrimaryReplicaTracker(judge);
   const raft = createRaftTracker();
@@ -72,6 +74,12 @@ export function createMechanisms(sources: Sources): Mechanisms {
   const scriptedPuts = createScriptedPuts();
   const parts = [scriptedPuts, primaryReplica, raft, quorum, copies, conflicts];
   let view: View = { mode: "", rule: "", primary: null, originMs: 0 };
+
+  const versionsOnTask = (apart: Divergence) =>
+    versionsApart(
+      apart,
+      copies.all().filter((write) => !isOffTask(write)),
+    );
 
   /** Only a promotion by the coordinator has heartbeats and logs to show. */
   function ofPromotions(all: readonly ExplainedChange[], isShown?: OpFilter): readonly (Mechanism | null)[] {
@@ -90,8 +98,9 @@ export function createMechanisms(sources: Sources): Mechanisms {
     if (rule !== "lww" && rule !== "crdt") return [];
     const healedMs = apart?.partition.healedMs;
     if (merges !== null) return votesOf(merges, healedMs ?? apart?.partition.sinceMs ?? 0, rule, originMs);
-    const lost = () => judge.lost().filter(({ op, outcome }) => outcome === "silentlyLost" && !isLate(op));
-    const versions = apart ? versionsApart(apart, copies.all()) : versionsInConflict(lost(), judge.write);
+    const lost = () =>
+      judge.lost().filter(({ op, outcome }) => outcome === "silentlyLost" && !isUncounted(op));
+    const versions = apart ? versionsOnTask(apart) : versionsInConflict(lost(), judge.write);
     const past = versions[0] && copies.historyOf(versions[0].write.key);
     if (!past || versions.some(({ write }) => !past.writes.includes(write))) return [];
     // A put replaces whatever was there.
@@ -106,8 +115,8 @@ export function createMechanisms(sources: Sources): Mechanisms {
   /** A lost write has its own picture, which takes precedence. */
   function ofSiblings(apart: Divergence): readonly Mechanism[] {
     const { sinceMs, healedMs } = apart.partition;
-    if (judge.lost().some(({ atMs }) => atMs >= sinceMs)) return [];
-    const writes = versionsApart(apart, copies.all()).map(({ write }) => write);
+    if (judge.lost().some((write) => write.atMs >= sinceMs && !isOffTask(write))) return [];
+    const writes = versionsOnTask(apart).map(({ write }) => write);
     return [conflicts.siblings(writes, healedMs ?? 0)].filter(isDrawn);
   }
 
@@ -135,7 +144,7 @@ export function createMechanisms(sources: Sources): Mechanisms {
     quorum,
     scriptedPuts,
     ofPartition,
-    all(nowMs, merges, attribution, isShown = (op) => !isLate(op)) {
+    all(nowMs, merges, attribution, isShown = (op) => !isUncounted(op)) {
       const logFilter = attribution && isShown;
       const run = { history, nameOf, endMs: nowMs };
       const apart = divergence();

@@ -1,6 +1,6 @@
 import type { Cluster } from "../../../protocol/cluster";
 import type { Mechanism } from "../../../protocol/lab/mechanism";
-import type { OpFilter } from "../../history/late-requests";
+import type { OpFilter } from "../../history/uncounted-requests";
 import type { ActEvidence } from "../../results/act-metrics";
 import type { ClassResult } from "../../results/class-result";
 import type { Mechanisms } from "./mechanisms";

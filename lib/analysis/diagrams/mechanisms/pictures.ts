@@ -77,7 +77,7 @@ export function illustrate(
   result: ClassResult,
   cluster: Cluster,
 ): Pick<ActResult, "mechanism" | "latencies" | "values"> {
-  const isShown = (op: string) => !evidence.isLate(op) && (result.isWatched || !isBackground(op));
+  const isShown = (op: string) => !evidence.isUncounted(op) && (result.isWatched || !isBackground(op));
   const run = { ...evidence, result, cluster, isShown };
   const mechanism = name && pictures[name].draw(run);
   const latencies = extremesOf(latenciesOf(run));

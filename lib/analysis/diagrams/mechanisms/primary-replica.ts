@@ -8,8 +8,8 @@ import { isBackground } from "../../../protocol/seat-name";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { ExplainedChange } from "../../history/cluster/causes";
 import { isPromotionOf, type PrimaryChange } from "../../history/cluster/primaries";
-import type { OpFilter } from "../../history/late-requests";
 import type { StaleRead } from "../../history/reads/stale-reads";
+import type { OpFilter } from "../../history/uncounted-requests";
 import { type Judge, maxTrackedWrites } from "../../history/writes/judge";
 import { timeFailover } from "../../results/attribution";
 

@@ -8,9 +8,9 @@ import type { MechanismOf } from "../../../protocol/lab/mechanism";
 import type { AnsweringQuorum } from "../../../protocol/operation";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { Interval } from "../../history/interval";
-import type { OpFilter } from "../../history/late-requests";
 import type { CompletedOp } from "../../history/operations";
 import type { StaleRead } from "../../history/reads/stale-reads";
+import type { OpFilter } from "../../history/uncounted-requests";
 
 type Access = AnsweringQuorum & {
   readonly coordinator: string;

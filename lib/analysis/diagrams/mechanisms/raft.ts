@@ -9,7 +9,7 @@ import type { Fault } from "../../history/cluster/faults";
 import type { PartitionPeriod } from "../../history/cluster/partitions";
 import type { PrimaryChange } from "../../history/cluster/primaries";
 import type { OpenInterval } from "../../history/interval";
-import type { OpFilter } from "../../history/late-requests";
+import type { OpFilter } from "../../history/uncounted-requests";
 import type { FreeRun } from "../timelines/free-play";
 
 type Raft = MechanismOf<"raft">;

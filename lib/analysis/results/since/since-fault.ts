@@ -12,7 +12,7 @@ import { healthyCondition, stalledMs, stopOf } from "../../history/cluster/condi
 import { lostDiskOf } from "../../history/cluster/faults";
 import type { ClusterHistory } from "../../history/cluster/history";
 import { generationIn } from "../../history/cluster/history";
-import type { OpFilter } from "../../history/late-requests";
+import type { OpFilter } from "../../history/uncounted-requests";
 import type { Judge } from "../../history/writes/judge";
 import type { Divergence } from "../../history/writes/sides";
 import type { Write } from "../../history/writes/write";
@@ -42,7 +42,8 @@ type Evidence = SinceContext & {
   readonly votes: VotesUnderLww;
   readonly divergence: Divergence | null;
   readonly saved: ReadonlyMap<string, AckedWrite>;
-  readonly isLate: OpFilter;
+  readonly isUncounted: OpFilter;
+  readonly isOffTask: (write: Write) => boolean;
 };
 
 /** The traces rightly show a younger write at only some sites, which is not lag. */
@@ -63,9 +64,10 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
     .flatMap((write) =>
       write.epoch < first.epoch ? [] : lost.has(write) ? withReportedHolders(write, evidence.logs) : write,
     );
-  const byPeople = all.filter(({ op }) => !isBackground(op));
-  const onVotes = all.filter(({ key }) => key === votesKey);
-  const countsVotes = onVotes.every(isVote) && (onVotes.length > 0 || all.length === 0);
+  const onTask = all.filter((write) => !evidence.isOffTask(write));
+  const byPeople = onTask.filter(({ op }) => !isBackground(op));
+  const onVotes = onTask.filter(({ key }) => key === votesKey);
+  const countsVotes = onVotes.every(isVote) && (onVotes.length > 0 || onTask.length === 0);
   const subject = countsVotes ? onVotes : isAct || byPeople.length > 0 ? byPeople : all;
   const shown = subject.filter((write) => madeAtMs(write, view) <= reportedUntilMs);
   const rule = shown[0]?.era?.rule ?? "crdt";
@@ -77,7 +79,7 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
     apart && cluster.mode === "active-active"
       ? (write: Write) => !apart.sideOf(write) && !apart.isLater(write) && !isDropped(write)
       : commonTest(copies, evidence);
-  const counted = shown.filter(({ op }) => !evidence.isLate(op));
+  const counted = shown.filter(({ op }) => !evidence.isUncounted(op));
   const common = counted.filter(isCommon);
   const indexes = new Map<Side | undefined, number>(sides.map((side, index) => [side, index]));
   const sideOf = (write: Write) => indexes.get(apart?.sideOf(write)) ?? -1;
@@ -86,7 +88,7 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
     (write) =>
       madeAtMs(write, view) > reportedUntilMs &&
       evidence.saved.has(write.op) &&
-      !evidence.isLate(write.op) &&
+      !evidence.isUncounted(write.op) &&
       !isCommon(write),
   );
   const stateOf = outcomeTest(all, lost, evidence);

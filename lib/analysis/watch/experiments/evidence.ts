@@ -32,6 +32,7 @@ export type Evidence = Pick<
   | "votes"
   | "saved"
   | "partitionVotes"
+  | "isOffTask"
   | "mechanisms"
 > & {
   readonly nowMs: number;
