@@ -11,7 +11,7 @@ import { firstSeed } from "./support/seeds.ts";
 const integration = [
   "tests/contract/{lab-store,progress-format,released-merge,released-seats,released-server}.test.ts",
   "tests/server/{capacity,deploy,fewer-sites,hall-seating,lesson,long-trace,peers,storage,subscribers,trace}.test.ts",
-  "tests/server/{backup,full-disk,sqlite-drivers}.test.ts",
+  "tests/server/{backup,bots-restart,full-disk,sqlite-drivers}.test.ts",
   "tests/unit/tab/{changed-clock,class}.test.ts",
 ];
 /** These run in real time, and wait more than they compute. */
@@ -36,7 +36,7 @@ const classes = [
   "tests/server/{act-result,agreement,certain-receipts,claims,cli,comparison,lecture-path,offline-outage}.test.ts",
   "tests/server/{one-cluster,operators,outage-clock,polls,recap,receipts,rest,restart,seats,server-lost}.test.ts",
   "tests/server/{absent-students,map-paths,second-fault,storyboard,unruly-class,voting-apart,write-task}.test.ts",
-  "tests/server/unusual-outcome.test.ts",
+  "tests/server/{new-disks,unusual-outcome}.test.ts",
   "tests/unit/simulator/playback/downtime.test.ts",
 ];
 /** Too slow for the gate: these play every act, exercise or design. */

@@ -2,6 +2,7 @@ import { parseArgs } from "node:util";
 import { presets } from "../cluster/presets/all";
 import { err, ok, type Result } from "../kernel/result";
 import { limits } from "../protocol/limits";
+import { type Property, propertyNames } from "../simulator/verify/invariants";
 import { type Attempt, readAttempt } from "../teaching/challenge/attempt";
 import { briefs, findBrief } from "../teaching/challenge/design/briefs/all";
 import type { Brief } from "../teaching/challenge/design/schema";
@@ -41,6 +42,7 @@ export type CliArgs =
       readonly reportFile: string | null;
       readonly traceFile: string | null;
       readonly checkDeterminism: boolean;
+      readonly invariants: readonly Property[];
     };
 
 export const usage = `faultline sim FILE… [--seed N | --seeds A..B] [--report FILE] [--trace FILE] [--check-determinism]
@@ -60,6 +62,7 @@ Runs scenarios (JSON or YAML) in the deterministic simulator and prints one JSON
   --report FILE        write the report to a file (single run only)
   --trace FILE         write the event trace to a file (single run only)
   --check-determinism  run twice and compare the trace digests
+  --invariants LIST    also check these invariants, as the random tests do
   --presets LIST       run the same scenario on each of these systems
   --lesson NAME|FILE   play a lesson with bots and print one report per act; a FILE needs no flag
   --students N         set the class size for --lesson
@@ -72,7 +75,7 @@ Runs scenarios (JSON or YAML) in the deterministic simulator and prints one JSON
   --list               list the presets, lessons, bundled scenarios, challenges and briefs
   --schema             print the JSON Schemas
 
-Exit status: 0 success, 1 an expectation or the determinism check failed, 2 invalid input.
+Exit status: 0 success, 1 a site halted, or an expectation, an invariant or the determinism check failed, 2 invalid input.
 From a source checkout: npm -s run sim -- …
 `;
 
@@ -95,6 +98,8 @@ export function readArgs(argv: readonly string[]): Result<CliArgs, string> {
   if (!seeds.ok) return seeds;
   if ((values.brief ?? values.design) !== undefined)
     return designArgs(values, positionals, seeds.value?.[0] ?? 1);
+  if (values.invariants !== undefined && (values.shrink ?? values.lesson ?? values.presets) !== undefined)
+    return err("command line: expected --invariants without --shrink, --lesson or --presets");
   if (values.shrink !== undefined) {
     if (positionals.length + bundled.length > 0 || values.seeds !== undefined) {
       return err("command line: expected --shrink FILE with no options other than --seed");
@@ -103,7 +108,13 @@ export function readArgs(argv: readonly string[]): Result<CliArgs, string> {
   }
   if (values.lesson !== undefined) return lessonArgs(values, positionals, seeds.value ?? [1]);
   const [file = "", ...others] = positionals;
-  if (others.length === 0 && !values.presets && !values["check-determinism"] && isLessonFile(file))
+  if (
+    others.length === 0 &&
+    !values.presets &&
+    !values["check-determinism"] &&
+    !values.invariants &&
+    isLessonFile(file)
+  )
     return lessonArgs({ ...values, lesson: file }, [], seeds.value ?? [1]);
   if (values.students !== undefined) return err("command line: expected --lesson when --students is given");
   if (positionals.length + bundled.length === 0) {
@@ -114,6 +125,12 @@ export function readArgs(argv: readonly string[]): Result<CliArgs, string> {
   if (runs > 1 && (values.report !== undefined || values.trace !== undefined)) {
     return err("command line: expected a single run with --report or --trace");
   }
+  const names = values.invariants?.split(",") ?? [];
+  const unknown = names.find((name) => !propertyNames.some((each) => each === name));
+  if (unknown !== undefined)
+    return err(
+      `--invariants: found ${unknown}, expected a comma-separated list from ${propertyNames.join(", ")}`,
+    );
   return ok({
     action: "run",
     files: positionals,
@@ -122,6 +139,7 @@ export function readArgs(argv: readonly string[]): Result<CliArgs, string> {
     reportFile: values.report ?? null,
     traceFile: values.trace ?? null,
     checkDeterminism: values["check-determinism"] ?? false,
+    invariants: propertyNames.filter((each) => names.includes(each)),
   });
 }
 
@@ -213,6 +231,7 @@ function parse(argv: readonly string[]) {
           "check-determinism": { type: "boolean" },
           lesson: { type: "string" },
           students: { type: "string" },
+          invariants: { type: "string" },
           presets: { type: "string" },
           challenge: { type: "string" },
           moves: { type: "string" },

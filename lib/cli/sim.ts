@@ -16,8 +16,8 @@ import { scenarioTitle } from "../simulator/scenario/bundled/titles";
 import { type Plan, planOf } from "../simulator/scenario/plan";
 import { scenarioSchema } from "../simulator/scenario/schema";
 import type { SimOptions } from "../simulator/sim/pod";
-import { runPlan } from "../simulator/sim/run";
 import { brokenExpectation, shrink } from "../simulator/verify/shrink";
+import { verifyPlan } from "../simulator/verify/soak";
 import type { Attempt } from "../teaching/challenge/attempt";
 import { challenges } from "../teaching/challenge/bundled/all";
 import { briefs } from "../teaching/challenge/design/briefs/all";
@@ -46,8 +46,20 @@ function fail(line: string): number {
   return 1;
 }
 
-function warnOfRefusals(where: string): SimOptions {
+/** Each line reported so far. A site that halts again after every restart is named once. */
+const halts = new Set<string>();
+
+function reportHalts(where: string): SimOptions["onHalt"] {
+  return (node, reason) => {
+    const line = `${where}: ${node} halted: ${reason}`;
+    if (!halts.has(line)) fail(line);
+    halts.add(line);
+  };
+}
+
+function reportTrouble(where: string): SimOptions {
   return {
+    onHalt: reportHalts(where),
     onRefused: (verb, reason, atMs) => warn(`${where}: at ${atMs} ms: ${describeRefusal(verb, reason)}`),
   };
 }
@@ -113,7 +125,7 @@ function compare({ files, bundled, presets: names }: Extract<CliArgs, { action: 
   for (const script of scripts) {
     for (const name of names) {
       const variant = underPreset(script, name);
-      const row = whatIf(variant, name, warnOfRefusals(`${script.name}, ${name}`));
+      const row = whatIf(variant, name, reportTrouble(`${script.name}, ${name}`));
       if (row.ok) {
         const { served: _, ...metrics } = row.value;
         const control = whatIf(withoutFaults(variant), name);
@@ -157,7 +169,7 @@ async function playLesson(args: Extract<CliArgs, { action: "lesson" }>): Promise
       const where = `${name}, seed ${seed}: $.acts[${index}]`;
       // The first option of a choice runs again below.
       const onRefused = (text: string) => choice ?? warn(`${where}: ${text}`);
-      const played = playAct(read.value, index, { seed, students, onRefused });
+      const played = playAct(read.value, index, { seed, students, onRefused, onHalt: reportHalts(where) });
       if (!played.ok) return reportInputError(`${name}: $.acts[${index}]: ${played.error}`);
       const { report, events } = played.value;
       runs.push({ measures: report.measures, hasPicture: report.result.mechanism !== undefined });
@@ -170,6 +182,7 @@ async function playLesson(args: Extract<CliArgs, { action: "lesson" }>): Promise
           students,
           option,
           isBrief: false,
+          onHalt: reportHalts(`${where}.choice.options[${option}]`),
           onRefused: (text) => warn(`${where}.choice.options[${option}]: ${text}`),
         });
         if (!tried.ok)
@@ -239,13 +252,18 @@ function bundledPlan(name: string): Result<Plan, string> {
 
 function runOne(plan: Plan, args: RunArgs): number {
   const where = `${plan.name}, seed ${plan.seed}`;
-  const run = runPlan(plan, warnOfRefusals(where));
+  const play = (options: SimOptions = {}) =>
+    verifyPlan(plan, args.invariants, { ...options, detail: "whole", checks: undefined });
+  const { run, violations } = play(reportTrouble(where));
   const report: FullReport = { ...run.report, ...replayOf(run.events, run.report.config) };
   print(`${JSON.stringify(report)}\n`);
   if (args.reportFile !== null) writeFileSync(pathOf(args.reportFile), `${JSON.stringify(report)}\n`);
   if (args.traceFile !== null) writeFileSync(pathOf(args.traceFile), jsonLinesOf(run));
-  const status = checkExpectations(`${where}: $`, report);
-  const again = args.checkDeterminism ? runPlan(plan).report.digest : report.digest;
+  let status = checkExpectations(`${where}: $`, report);
+  // Halts have been reported as they happened.
+  for (const { property, what } of violations)
+    if (property !== "rules") status = fail(`${where}: ${property}: ${what}`);
+  const again = args.checkDeterminism ? play().run.report.digest : report.digest;
   if (again === report.digest) return status;
   return fail(`${where}: determinism check failed: two runs produced digests ${report.digest} and ${again}`);
 }
@@ -283,5 +301,5 @@ function schemas() {
 }
 
 void Promise.resolve(main(process.argv.slice(2))).then((status) => {
-  process.exitCode = status;
+  process.exitCode = Math.max(status, halts.size > 0 ? 1 : 0);
 });

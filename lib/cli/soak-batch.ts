@@ -1,5 +1,5 @@
 import type { ScenarioInput } from "../simulator/scenario/schema";
-import type { GuaranteeRow, Property } from "../simulator/verify/invariants";
+import { type GuaranteeRow, isGroundTruth, type Property } from "../simulator/verify/invariants";
 import { brokenProperty, expectationOf, shrink } from "../simulator/verify/shrink";
 import { verifySeed } from "../simulator/verify/soak";
 import { swarmScenario } from "../simulator/verify/swarm/swarm";
@@ -13,6 +13,8 @@ export type SoakFailure = {
   readonly what: string;
   /** A minimal reproduction; null if none was requested or found. */
   readonly scenario: ScenarioInput | null;
+  /** What `sim --invariants` has to check to reproduce it. */
+  readonly invariants: readonly Property[];
 };
 
 /** Runs a range of seeds for one row and returns the violations, minimised if `shouldShrink` is set. */
@@ -24,20 +26,25 @@ export function soakBatch(
   const failures: SoakFailure[] = [];
   for (let seed = from; seed <= to; seed += 1) {
     try {
-      for (const { property, what } of verifySeed(row.swarm, seed, row.holds).violations) {
-        const scenario = shouldShrink ? smallestOf(row, seed, property) : null;
-        failures.push({ row: row.name, seed, property, what, scenario });
+      for (const [i, { property, what }] of verifySeed(row.swarm, seed, row.holds).violations.entries()) {
+        // A seed's other violations mostly follow from its first, and shrinking is slow.
+        const scenario = shouldShrink && i === 0 ? smallestOf(row, seed, property) : null;
+        const invariants = [...new Set([property, ...row.holds.filter(isGroundTruth)])];
+        failures.push({ row: row.name, seed, property, what, scenario, invariants });
       }
     } catch (thrown) {
       const what = thrown instanceof Error ? thrown.message : String(thrown);
-      failures.push({ row: row.name, seed, property: "assertion", what, scenario: null });
+      failures.push({ row: row.name, seed, property: "assertion", what, scenario: null, invariants: [] });
     }
   }
   return failures;
 }
 
 function smallestOf(row: GuaranteeRow, seed: number, property: Property): ScenarioInput | null {
-  const shrunk = shrink(swarmScenario(row.swarm, seed), brokenProperty(property));
+  const shrunk = shrink(
+    swarmScenario(row.swarm, seed),
+    brokenProperty(property, row.holds.filter(isGroundTruth)),
+  );
   if (shrunk === null) return null;
-  return { ...shrunk.scenario, expect: expectationOf(property) };
+  return { ...shrunk.scenario, name: row.name, expect: expectationOf(property) };
 }

@@ -58,16 +58,24 @@ async function soak(args: SoakArgs): Promise<number> {
 }
 
 /** Interleaves the rows so that a soak stopped early has still covered all of them. */
-function* batchesOf({ rows, seeds, folder }: SoakArgs): Generator<Batch, undefined> {
-  for (let from = seeds.from; from <= seeds.to; from += batchSeeds) {
-    const part = { from, to: Math.min(seeds.to, from + batchSeeds - 1) };
-    for (const row of rows) yield { row, seeds: part, shouldShrink: folder !== null };
+function* batchesOf({ rows, seeds, runs, folder }: SoakArgs): Generator<Batch, undefined> {
+  let runsLeft = runs;
+  for (let from = seeds.from; from <= seeds.to && runsLeft > 0; from += batchSeeds) {
+    for (const [i, row] of rows.entries()) {
+      const share = Math.ceil(runsLeft / (rows.length - i));
+      const count = Math.min(batchSeeds, seeds.to - from + 1, share);
+      runsLeft -= count;
+      if (count > 0) yield { row, seeds: { from, to: from + count - 1 }, shouldShrink: folder !== null };
+    }
   }
   return undefined;
 }
 
 /** Prints a violation with commands to reproduce it, and saves its minimal scenario if there is one. */
-function report({ row, seed, property, what, scenario }: SoakFailure, folder: string | null): void {
+function report(
+  { row, seed, property, what, scenario, invariants }: SoakFailure,
+  folder: string | null,
+): void {
   const replay = `npm run sim:soak -- --row '${row}' --seed ${seed}`;
   if (folder === null || scenario === null) {
     printLine({ row, seed, property, what, replay });
@@ -75,7 +83,8 @@ function report({ row, seed, property, what, scenario }: SoakFailure, folder: st
   }
   const name = `${row}-${seed}-${property}`.toLowerCase().replace(/[^a-z0-9]+/g, "-");
   const file = saveJson(join(folder, name), scenario);
-  printLine({ row, seed, property, what, replay, smallest: `npm -s run sim -- '${file}'` });
+  const smallest = `npm -s run sim -- '${file}' --invariants ${invariants.join(",")}`;
+  printLine({ row, seed, property, what, replay, smallest });
 }
 
 function roundToTenth(value: number): number {

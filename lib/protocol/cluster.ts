@@ -142,6 +142,8 @@ export const clusterSchema = z.strictObject({
     .array(z.enum(["lease-request", "epoch", "lease-tick", "router", "stonith", "token", "majority"]))
     .check(z.maxLength(7)),
   rejoin: z.enum(["rewind", "follow", "reinit", "discard"]),
+  /** A site that lost its disk takes part at once, without first copying the data. Read it with `trustsEmptyDisk`. */
+  trustEmptyDisk: z.optional(z.boolean()),
   failback: z.enum(["manual", "preempt"]),
   route: z.union([
     z.enum([

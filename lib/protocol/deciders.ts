@@ -14,6 +14,12 @@ export function isDecidedBySites(cluster: Pick<Cluster, "mode" | "merge" | "fail
   return mode === "active-passive" && (failover === "votes" || failover === "peer");
 }
 
+/** By default only where a restarted primary just carries on: under Redis's monitors, and under VRRP. */
+export function trustsEmptyDisk({ trustEmptyDisk, mode, failover, fencing }: Cluster): boolean {
+  const carriesOn = failover === "peer" || (failover === "votes" && !fencing.includes("epoch"));
+  return trustEmptyDisk ?? (mode === "active-passive" && carriesOn);
+}
+
 /** True if every site accepts writes and a majority orders them in one log (Galera). */
 export function isCertified({ mode, merge }: Pick<Cluster, "mode" | "merge">): boolean {
   return mode === "active-active" && merge === "certify";

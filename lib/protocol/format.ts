@@ -100,3 +100,7 @@ export function describeUnseenWrites(cities: readonly string[], lost: number, un
   const who = cities.length > 2 ? `${cities.length} absent sites` : listOf(cities);
   return `${who} may have saved ${lost > 0 ? "more" : `${unit}s`} while out of contact.`;
 }
+
+export function describeBotLosses(count: number): string {
+  return `The lab server’s restart erased ${formatCount(count, "saved write")} that only its bots had.`;
+}

@@ -90,7 +90,10 @@ export const verbSchema = z.discriminatedUnion("do", [
     key: operationKeySchema,
     value: valueSchema,
   }),
-  z.strictObject({ do: z.literal("configure"), cluster: clusterPatchSchema }),
+  /** `force` makes the change even if that drops saved writes which only an absent site holds. */
+  z.strictObject({ do: z.literal("configure"), cluster: clusterPatchSchema, force: z.optional(z.boolean()) }),
+  /** Stops waiting for absent disks, and continues from the best one present. */
+  z.strictObject({ do: z.literal("recover") }),
 ]);
 export type Verb = z.infer<typeof verbSchema>;
 /** The session to which manual resolutions are attributed. */

@@ -47,6 +47,8 @@ type BotHostOptions = {
   readonly seed: number;
   readonly incarnation: number;
   readonly firstLife: number;
+  /** The lab lost this disk, and not the class, so it must copy the data even where an empty disk is trusted. */
+  readonly mustJoin: boolean;
   readonly task: () => ActTask | undefined;
   readonly origin: string;
   readonly auth: () => SocketAuth;
@@ -71,6 +73,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
   let recorder: Recorder | null = null;
   let faults: FaultState | null = null;
   let peers: readonly Peer[] = [];
+  let { mustJoin } = options;
   const sendReport = createReporter((payload) => control.emit("report", { ...payload, pod }));
   const stopReports = onReportTicks(time, time.wallMs, report);
   const process = createSiteProcess<BotSite>({
@@ -85,7 +88,10 @@ export function createBotHost(options: BotHostOptions): BotHost {
     },
     faults: () => faults ?? noFaults,
     peers: () => peers,
-    wipe: disk.wipe,
+    wipe() {
+      mustJoin = false;
+      disk.wipe();
+    },
     onChange: () => {},
   });
 
@@ -168,7 +174,8 @@ export function createBotHost(options: BotHostOptions): BotHost {
     });
   }
 
-  const onMessage = (message: CoordinatorToSite) => process.running()?.runtime.coordination(message);
+  const onMessage = (message: CoordinatorToSite) =>
+    process.running()?.runtime.coordination(mustJoin ? withoutTrust(message) : message);
   const onRequest = (request: EdgeRequest, answer: (outcome: Outcome | null) => void) =>
     void run(request).then(whileConnected(edge, answer), onError);
   coordination.on("message", onMessage);
@@ -222,6 +229,12 @@ export function createBotHost(options: BotHostOptions): BotHost {
       edge.off("request", onRequest);
     },
   };
+}
+
+function withoutTrust(message: CoordinatorToSite): CoordinatorToSite {
+  if (message.type !== "view") return message;
+  const { view } = message;
+  return { ...message, view: { ...view, cluster: { ...view.cluster, trustEmptyDisk: false } } };
 }
 
 /** Frame handlers by peer, for in-thread delivery between the bots of a lab. */

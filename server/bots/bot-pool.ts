@@ -29,12 +29,12 @@ function createBotPool(
     handle(command) {
       switch (command.do) {
         case "join": {
-          const { claim } = command;
+          const { claim, hasLostDisk } = command;
           const lab = claim.code;
           bots.get(claim.seatId)?.bot.leave();
           // Only its bots refer to a lab's hub, so it is freed with the last of them.
           const hub = botsIn(lab)[0]?.hub ?? new Map();
-          const bot = createBot({ claim, origin, time, hub, onError });
+          const bot = createBot({ claim, hasLostDisk, origin, time, hub, onError });
           bots.set(claim.seatId, { lab, hub, bot });
           return;
         }

@@ -24,6 +24,7 @@ export type Bot = {
 
 type BotOptions = {
   readonly claim: Omit<ClaimReply, "iceServers">;
+  readonly hasLostDisk: boolean;
   readonly origin: string;
   readonly time: BotTime;
   readonly hub: BotHub;
@@ -70,7 +71,8 @@ export function createBot(options: BotOptions): Bot {
     if (place.part !== "site") return;
     const { pod, index, openedAtMs, firstLife } = place;
     const seed = seedOf(pod, openedAtMs);
-    const here = { pod, index, seed, openedAtMs, firstLife, site, incarnation };
+    const mustJoin = options.hasLostDisk && pod === podOf(claim.place);
+    const here = { pod, index, seed, openedAtMs, firstLife, site, incarnation, mustJoin };
     host = createBotHost({ ...options, ...planesOpen, ...here, time, auth, task: () => task ?? shownTask });
   }
 

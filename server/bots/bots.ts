@@ -63,7 +63,8 @@ export type BotTask = ActTask & {
 
 /** A message from the server to the bot thread. */
 export type BotCommand =
-  | { readonly do: "join"; readonly claim: ClaimedSeat }
+  /** `hasLostDisk`: it replaces a bot that stopped with the server or the thread. */
+  | { readonly do: "join"; readonly claim: ClaimedSeat; readonly hasLostDisk: boolean }
   | { readonly do: "leave"; readonly seat: SeatId }
   | { readonly do: "rest"; readonly lab: LabCode; readonly phase: Phase }
   /** The task of the lab's present bots, so it must follow each `join`; null to idle. */

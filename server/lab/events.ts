@@ -1,8 +1,8 @@
 import { z } from "zod";
-import type { CoordinatorMemory } from "../../lib/cluster/coordinator/types";
+import type { CoordinatorMemory, Disk } from "../../lib/cluster/coordinator/types";
 import { isFaultVerb } from "../../lib/cluster/faults/reducer";
 import { clusterSchema } from "../../lib/protocol/cluster";
-import { labCodeSchema, podIdSchema, seatIdSchema, siteIdSchema } from "../../lib/protocol/ids";
+import { labCodeSchema, podIdSchema, type SiteId, seatIdSchema, siteIdSchema } from "../../lib/protocol/ids";
 import { trafficMixSchema } from "../../lib/protocol/lab/command";
 import { experimentSchema } from "../../lib/protocol/lab/experiment";
 import { projectorSchema, shownResultSchema } from "../../lib/protocol/lab/projector";
@@ -26,17 +26,36 @@ const trafficSchema = z.object({
 /** A pod's background traffic settings. */
 export type Traffic = z.infer<typeof trafficSchema>;
 
-const memorySchema = z.object({
-  view: viewSchema,
-  syncSet: z.array(siteIdSchema),
-  /** The latest primary and its incarnation. */
-  reign: z.object({ primary: siteIdSchema, incarnation: z.int().min(0), diskLost: z.boolean() }).nullable(),
-  emptyDisks: z
-    .array(z.tuple([siteIdSchema, z.int().min(0)]).readonly())
-    .readonly()
-    .optional(),
-  quietMs: z.number().min(0),
-}) satisfies z.ZodType<CoordinatorMemory>;
+const diskSchema = z.object({
+  state: z.enum(["member", "joining", "lost"]),
+  since: z.int().min(0),
+  generation: z.int().min(0),
+});
+
+const memorySchema = z
+  .object({
+    view: viewSchema,
+    syncSet: z.array(siteIdSchema),
+    /** The latest primary and its incarnation. */
+    reign: z.object({ primary: siteIdSchema, incarnation: z.int().min(0), diskLost: z.boolean() }).nullable(),
+    disks: z
+      .array(z.tuple([siteIdSchema, diskSchema]).readonly())
+      .readonly()
+      .optional(),
+    /** Up to format 8, in place of `disks`: the sites that had lost theirs, and in which incarnation. */
+    emptyDisks: z.array(z.tuple([siteIdSchema, z.int().min(0)])).default([]),
+    quietMs: z.number().min(0),
+  })
+  .transform(({ disks, emptyDisks, ...memory }): CoordinatorMemory => {
+    const { members, generation } = memory.view;
+    const lost = new Map(emptyDisks);
+    const diskOf = (site: SiteId): Disk => ({
+      state: lost.has(site) ? "lost" : "member",
+      since: lost.get(site) ?? 0,
+      generation,
+    });
+    return { ...memory, disks: disks ?? members.map((site) => [site, diskOf(site)]) };
+  });
 
 const actPodSchema = z.object({
   id: z.string(),
@@ -45,9 +64,6 @@ const actPodSchema = z.object({
   /** By site, the number of the seat that runs it. Absent in older labs. */
   runners: z.record(z.string(), z.int().min(1)).optional(),
 });
-
-/** Inferred from the schema, its arrays would be mutable; the coordinator's are not. */
-const memory: z.ZodType<CoordinatorMemory> = memorySchema;
 
 /**
  * The lab's durable events. Its state is a pure fold of these. Secrets appear only as hashes. Stored as JSON, one
@@ -145,7 +161,7 @@ export const labEventSchema = z.discriminatedUnion("type", [
   }),
   z.object({ type: z.literal("faults-cleared"), pod }),
   /** The coordinator persisted its state. */
-  z.object({ type: z.literal("remembered"), pod, memory }),
+  z.object({ type: z.literal("remembered"), pod, memory: memorySchema }),
   z.object({ type: z.literal("traffic"), pod, traffic: trafficSchema }),
   z.object({ type: z.literal("locked"), locked: z.boolean() }),
   z.object({ type: z.literal("frozen"), frozen: z.boolean() }),

@@ -94,6 +94,11 @@ export async function runForPod(lab: VerbContext, pod: Pod, verb: PodVerb): Prom
     case "rejoin":
       traceCommand(pod.trace, verb.do, { site: verb.site });
       return answerFromRefusal(await pod.coordinator[verb.do](verb.site));
+    case "recover": {
+      const refused = await pod.coordinator.recover();
+      if (refused === null) traceCommand(pod.trace, verb.do, {});
+      return answerFromRefusal(refused);
+    }
     case "configure":
       return configure(lab, pod, verb);
     case "traffic": {
@@ -168,14 +173,14 @@ async function restart(lab: VerbContext, pod: Pod, site: SiteId): Promise<VerbAn
 async function configure(
   lab: VerbContext,
   pod: Pod,
-  { cluster: patch }: VerbOf<"configure">,
+  { cluster: patch, force }: VerbOf<"configure">,
 ): Promise<VerbAnswer> {
   const { sites } = podOf(lab.log.state(), pod.id);
   const changed = applyClusterPatch(patch, pod.coordinator.snapshot().view.cluster, sites);
   if (!changed.ok) return refuse(changed.error);
-  const refused = await pod.coordinator.configure(changed.value);
+  const refused = await pod.coordinator.configure(changed.value, force);
   if (refused !== null) return refuse(refused);
-  traceCommand(pod.trace, "configure", patch);
+  if (Object.keys(patch).length > 0) traceCommand(pod.trace, "configure", patch);
   return ok({ unreached: [] });
 }
 

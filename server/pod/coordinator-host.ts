@@ -1,3 +1,4 @@
+import { changedAxes } from "../../lib/cluster/coordinator/kind";
 import type {
   Coordinator,
   CoordinatorMemory,
@@ -21,8 +22,10 @@ export type CoordinatorHost = {
   readonly setConnection: (site: SiteId, incarnation: number | null) => void;
   readonly receive: (site: SiteId, message: SiteToCoordinator) => void;
   readonly setFaults: (faults: FaultState) => void;
-  /** Operator actions resolve to null if accepted, or to the reason for refusal. */
-  readonly configure: (cluster: Cluster) => Promise<string | null>;
+  /** Resolves to null once the change is made, or to the reason why it was refused or cancelled. */
+  readonly configure: (cluster: Cluster, force?: boolean) => Promise<string | null>;
+  /** The other operator actions resolve to null if accepted, or to the reason for refusal. */
+  readonly recover: () => Promise<string | null>;
   readonly promote: (site: SiteId) => Promise<string | null>;
   readonly failback: (site: SiteId) => Promise<string | null>;
   readonly rejoin: (site: SiteId) => Promise<string | null>;
@@ -54,8 +57,13 @@ export type CoordinatorHostOptions = {
 
 /** Starts the coordinator. After a server restart, `memory` is its persisted state. */
 export function createCoordinatorHost(options: CoordinatorHostOptions): CoordinatorHost {
-  const { timing, record, onView, onError } = options;
+  const { timing, record, onError } = options;
   let faults = noFaults;
+  /** Called when writes are next resumed. */
+  const afterDrain: (() => void)[] = [];
+  function endDrain(): void {
+    for (const resolve of afterDrain.splice(0)) resolve();
+  }
   const paths = createCoordinatorPaths({
     sites: options.sites,
     timing,
@@ -74,7 +82,10 @@ export function createCoordinatorHost(options: CoordinatorHostOptions): Coordina
   const host = shared.createCoordinatorHost(options, {
     timing,
     record,
-    onView,
+    onView(view) {
+      options.onView(view);
+      if (view.phase === "serving") endDrain();
+    },
     send: paths.down,
     remember: (memory, done) =>
       void options.remember(memory).then(
@@ -100,10 +111,15 @@ export function createCoordinatorHost(options: CoordinatorHostOptions): Coordina
       faults = next;
       paths.setFaults(next);
     },
-    configure(cluster) {
+    async configure(cluster, force) {
       const presets = presetChangeOf(host.snapshot().view.cluster, cluster);
-      return submit((mono) => ({ type: "configure", mono, cluster, presets }));
+      const refused = await submit((mono) => ({ type: "configure", mono, cluster, presets, force }));
+      if (refused !== null) return refused;
+      if (host.snapshot().view.phase === "draining") await new Promise<void>((end) => afterDrain.push(end));
+      const { view } = host.snapshot();
+      return changedAxes(view.cluster, cluster).length === 0 ? null : view.reason;
     },
+    recover: () => submit((mono) => ({ type: "recover", mono })),
     promote: (site) => submit((mono) => ({ type: "promote", mono, site })),
     failback: (site) => submit((mono) => ({ type: "failback", mono, site })),
     rejoin: (site) => submit((mono) => ({ type: "rejoin", mono, site })),
@@ -120,6 +136,7 @@ export function createCoordinatorHost(options: CoordinatorHostOptions): Coordina
     close() {
       host.close();
       paths.close();
+      endDrain();
     },
   };
 }

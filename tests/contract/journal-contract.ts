@@ -7,7 +7,14 @@ import type { Journal } from "../../lib/tab/disk/journal";
 import { journalName, openIdbJournal } from "../../lib/tab/disk/journal-idb";
 
 const by = "mumbai" as SiteId;
-const meta: SiteMeta = { epochSeen: 2, generation: 0, history: [{ epoch: 2, by, beginLsn: 1 }], view: null };
+const meta: SiteMeta = {
+  epochSeen: 2,
+  generation: 0,
+  disk: 1,
+  joining: 0,
+  history: [{ epoch: 2, by, beginLsn: 1 }],
+  view: null,
+};
 const metaRecord: JournalRecord = { type: "meta", meta };
 
 /** A primary-replica log entry. */

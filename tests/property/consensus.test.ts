@@ -47,7 +47,7 @@ function createObserver() {
   const commitEpoch = new Map<number, number>();
   const acked = new Set<string>();
   const discarded = new Set<string>();
-  const nameOf = ({ epoch, write }: ConsensusEntry) => write?.opId ?? `begin of ${epoch}`;
+  const nameOf = ({ epoch, lsn, write }: ConsensusEntry) => write?.opId ?? `no-op ${epoch}/${lsn}`;
 
   function applyRecords(name: SiteId, records: readonly JournalRecord[]): void {
     const log = logs.get(name) ?? [];

@@ -296,7 +296,13 @@ test("[C51] synchronous replication promotes only the last primary or a member o
         if (primary !== before.reign.primary) successions += 1;
         const isEligible =
           primary === before.reign.primary ? !before.reign.diskLost : before.syncSet.includes(primary);
-        if (!isEligible)
+        // C130: once every disk that was known to hold the writes is gone, the best of the others continues.
+        const holders = [...(before.reign.diskLost ? [] : [before.reign.primary]), ...before.syncSet];
+        const isLastResort =
+          /continues from|No data survives/.test(after.view.reason) &&
+          (before.view.cluster.sync.rule === "any" ||
+            before.disks.every(([site, { state }]) => !holders.includes(site) || state !== "member"));
+        if (!isEligible && !isLastResort)
           throw new Error(`${primary} after ${JSON.stringify(before.reign)}, set ${before.syncSet}`);
       }
     }),

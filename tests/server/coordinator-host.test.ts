@@ -44,6 +44,7 @@ function hostOf(options: Partial<CoordinatorHostOptions> = {}) {
       position: origin,
     };
     const rest = {
+      disk: 1,
       seenDigest: "",
       syncSet: [],
       hidden: false,

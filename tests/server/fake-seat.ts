@@ -88,6 +88,7 @@ export async function open(server: ServerAddress, claim: ClaimReply): Promise<Fa
       generation: view?.generation ?? 0,
       role: view !== null && view.primary === claim.site ? "primary" : "replica",
       position: origin,
+      disk: 1,
       seenDigest: "",
       syncSet: [],
       hidden: false,

@@ -82,7 +82,7 @@ async function startAct(server: TestServer, lab: Created) {
   const hub = new Map();
   const onError = (error: unknown) => void server.errors.push(error);
   const sites = ["mumbai", "frankfurt"].map((site) =>
-    createBot({ claim: seat(site, 1), origin: server.origin, time, hub, onError }),
+    createBot({ claim: seat(site, 1), hasLostDisk: false, origin: server.origin, time, hub, onError }),
   );
   const phone = (site: string, number: number) => openPhone(server, seat(site, number));
   const phones = await Promise.all([

@@ -8,6 +8,8 @@ import { openCommandLine } from "./command-line";
 
 const { folder, write, run: sim, runForOneLine, close } = await openCommandLine("lib/cli/sim.ts");
 afterAll(close);
+const halting = await openCommandLine("tests/sim/halting-sim.ts");
+afterAll(halting.close);
 
 function file(name: string, content: unknown): string {
   return write(name, typeof content === "string" ? content : JSON.stringify(content));
@@ -314,4 +316,32 @@ test("a soak saves its scenario beside a different file of the same name, once",
   write("found.json", "mine");
   const stem = join(folder, "found");
   expect([saveJson(stem, {}), saveJson(stem, {})]).toEqual([`${stem}-2.json`, `${stem}-2.json`]);
+});
+
+describe("exits with 1 and names a site that halted", () => {
+  const scenario = halting.write("plain.json", JSON.stringify({ ...plain, durationMs: 3000 }));
+
+  test.each([
+    ["in a scenario", [scenario], /^plain, seed 1: pune halted: A bug$/m],
+    ["in a comparison", [scenario, "--presets", "kafka"], /^plain, kafka: pune halted: A bug$/m],
+    ["in a lesson", ["--lesson", "taster", "--students", "3"], /acts\[0\]: \w+ halted: A bug$/m],
+  ])("%s", async (_, args, line) => {
+    const { status, stderr } = await halting.run(...args);
+    expect(stderr).toMatch(line);
+    expect(status).toBe(1);
+  });
+});
+
+test("--invariants exits with 1 and states each violation, and rejects an unknown name", async () => {
+  const write = { atMs: 600, do: "op", session: "ann", site: "mumbai", op: { f: "put", key: "x", value: 1 } };
+  const timeline = [{ atMs: 500, do: "isolate", site: "mumbai" }, write];
+  const lossy = file("lossy.json", { ...plain, durationMs: 8000, timeline });
+  const [broken, kept, unknown] = await Promise.all([
+    sim(lossy, "--invariants", "no-acked-loss,durability"),
+    sim(lossy, "--invariants", "last-write,agreement,durability"),
+    sim(lossy, "--invariants", "luck"),
+  ]);
+  expect(broken.stderr).toBe("plain, seed 1: no-acked-loss: 1 acknowledged writes are lost.\n");
+  expect(unknown.stderr).toContain("--invariants: found luck, expected");
+  expect([broken.status, kept.status, unknown.status]).toEqual([1, 0, 2]);
 });

@@ -75,20 +75,11 @@ test("[E117] a lease read is stale if the leader's clock runs slow and the other
   expect(verdict(play({}, timeline(200_000)), "linearizable")).not.toBe("violated");
 });
 
-test("[E123] losing a vote with its disk allows two leaders in one epoch", () => {
-  const timeline = (disk: "lost" | "kept"): Timeline => [
-    // Only the voters learn that Frankfurt won epoch 2. Then Frankfurt loses that state.
-    { atMs: 500, do: "cut", from: "pune", to: "coordinator" },
-    { atMs: 500, do: "cut", from: "frankfurt", to: "coordinator" },
-    { atMs: 1000, do: "crash", site: "mumbai" },
-    { atMs: 7000, do: "partition", groups: [["pune"], ["frankfurt", "mumbai"]] },
-    { atMs: 7100, do: "crash", site: "frankfurt", disk },
-    { atMs: 7200, do: "restart", site: "frankfurt" },
-    { atMs: 7200, do: "mend", from: "frankfurt", to: "coordinator" },
-    { atMs: 7200, do: "restart", site: "mumbai" },
-  ];
-  const terms = ({ roles }: Report) =>
-    roles.flatMap(({ role, epoch, site }) => (role === "primary" ? [`${epoch} ${site}`] : []));
-  expect(terms(play({}, timeline("lost")))).toEqual(["1 mumbai", "2 frankfurt", "2 mumbai"]);
-  expect(terms(play({}, timeline("kept")))).toEqual(["1 mumbai", "2 frankfurt", "3 frankfurt"]);
+test("a write that arrives before the first term waits for its leader", () => {
+  const { ops } = play({}, [
+    { atMs: 0, do: "partition", groups: [["pune", "frankfurt"]] },
+    put(100, "mumbai", "early"),
+    { atMs: 600, do: "heal" },
+  ]);
+  expect(ops).toMatchObject([{ status: "ok" }]);
 });

@@ -32,7 +32,7 @@ test("[C123] under Patroni, an empty site that returns first waits for one with 
   expect(Object.values(report.final).map(({ keys }) => keys.seat)).toEqual(["A1", "A1", "A1"]);
   expect(events.findLast(({ kind, atMs }) => kind === "view" && atMs < 12_000)).toMatchObject({
     primary: null,
-    reason: expect.stringContaining("Virginia has an empty disk"),
+    reason: expect.stringContaining("Virginia has a new disk"),
   });
 });
 

@@ -1,10 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { describeTrouble } from "@/app/(class)/console/_components/console-status";
-import type { CoordinatorSnapshot } from "../../lib/cluster/coordinator/types";
 import { planOf } from "../../lib/simulator/scenario/plan";
 import type { ScenarioInput } from "../../lib/simulator/scenario/schema";
 import { runPlan } from "../../lib/simulator/sim/run";
-import { aPod, aSite } from "../pictures/lab-builders";
 
 type Timeline = NonNullable<ScenarioInput["timeline"]>;
 
@@ -16,16 +13,8 @@ const loseDisk = (site: string): Timeline => [
   { atMs: 10_000, do: "restart", site },
 ];
 
-function hintOf({ view, sites: beliefs }: CoordinatorSnapshot): string | null {
-  const pod = aPod(
-    beliefs.map(({ site, role, status }) => aSite(site, { role, status })),
-    { view },
-  );
-  return pod.situation.reason?.kind === "awaiting-seed" ? describeTrouble(pod, null) : null;
-}
-
 /** Mumbai seeds a new generation while partitioned, so no site has synced when the fault occurs. */
-function runSwitch(from: string, to: string, faults: Timeline, { isEmptied = false } = {}) {
+function runSwitch(from: string, to: string, faults: Timeline) {
   const put = (atMs: number, key: string) =>
     ({ atMs, do: "op", session: key, site: "route", op: { f: "put", key, value: 1 } }) as const;
   const timeline = [
@@ -38,11 +27,11 @@ function runSwitch(from: string, to: string, faults: Timeline, { isEmptied = fal
   ];
   const plan = planOf({ name: to, seed: 1, durationMs: 60_000, sites, cluster: { preset: from }, timeline });
   if (!plan.ok) throw new Error(plan.error.expected);
+  /** Who is awaited, by time. */
   const said = new Map<number, string | null>();
   const { report } = runPlan(plan.value, { detail: "outline", checks: [] }, ({ schedule, coordinator }) => {
     for (let ms = 0; ms <= writeMs; ms += 100)
-      schedule.after(ms, () => said.set(ms, hintOf(coordinator.snapshot())));
-    if (isEmptied) schedule.after(helpMs, () => coordinator.input((mono) => ({ type: "reset", mono })));
+      schedule.after(ms, () => said.set(ms, coordinator.snapshot().impasse?.awaited.join() ?? null));
   });
   const held = new Set(Object.values(report.final).flatMap(({ keys }) => Object.keys(keys)));
   return { said, held: [...held].sort(), lost: report.metrics.lostWrites };
@@ -54,15 +43,10 @@ test("[C62] a log with no writes since the last switch still counts as holding d
   expect({ held, lost }).toEqual({ held: ["after", "before"], lost: 0 });
 });
 
-test("[C62] a former spare that has dropped its data is not chosen as seed", () => {
-  const faults: Timeline = [
-    { atMs: 8_000, do: "crash", site: "mumbai", disk: "lost" },
-    { atMs: 9_500, do: "configure", cluster: { preset: "postgres-async" } },
-    { atMs: 10_000, do: "restart", site: "mumbai" },
-  ];
+test("[C130] a single server that loses its disk starts again empty, whatever its spares once held", () => {
   const earlier: Timeline = [{ atMs: 2_500, do: "configure", cluster: { preset: "yjs" } }];
-  const { said } = runSwitch("postgres-async", "single", [...earlier, ...faults]);
-  expect(said.get(lookMs)).toMatch(/which has lost its data/);
+  const { held, lost } = runSwitch("postgres-async", "single", [...earlier, ...loseDisk("mumbai")]);
+  expect({ held, lost }).toEqual({ held: ["after"], lost: 1 });
 });
 
 describe.each([
@@ -73,18 +57,18 @@ describe.each([
   ["cassandra-one", "galera"],
   ["postgres-async", "cassandra-one"],
 ])("[C62] from %s to %s", (from, to) => {
-  test("shows no hint for a healthy seed", () => {
+  test("awaits nobody while the seed is healthy", () => {
     const { said, held } = runSwitch(from, to, []);
     expect(new Set(said.values())).toEqual(new Set([null]));
     expect(held).toEqual(["after", "before"]);
   });
 
-  test("names a crashed seed, and loses nothing once it restarts", () => {
+  test("awaits a crashed seed, and loses nothing once it restarts", () => {
     const { said, held } = runSwitch(from, to, [
       { atMs: 8_000, do: "crash", site: "mumbai" },
       { atMs: helpMs, do: "restart", site: "mumbai" },
     ]);
-    expect(said.get(lookMs)).toMatch(/from Mumbai, which is not responding\. Restart it/);
+    expect(said.get(lookMs)).toBe("mumbai");
     expect(said.get(writeMs)).toBeNull();
     expect(held).toEqual(["after", "before"]);
   });
@@ -95,20 +79,20 @@ describe.each([
     expect({ held, lost }).toEqual({ held: ["after", "before"], lost: 0 });
   });
 
-  test("[C62] does not replace the seed while a site that may have synced is unreachable", () => {
-    const { said } = runSwitch(from, to, [
+  test("[C130] awaits a site that may have synced, until the operator recovers", () => {
+    const { said, held } = runSwitch(from, to, [
       ...loseDisk("mumbai"),
-      { atMs: 8_500, do: "crash", site: "london" },
+      { atMs: 7_900, do: "crash", site: "london" },
+      { atMs: helpMs, do: "recover" },
+      { atMs: 40_000, do: "restart", site: "london" },
     ]);
-    expect(said.get(lookMs)).toMatch(/from Mumbai, which has lost its data/);
+    expect([said.get(lookMs), said.get(writeMs)]).toEqual(["london", null]);
+    expect(held).toEqual(["after", "before"]);
   });
 
-  test("reports that every disk is lost, and accepts writes after a reset", () => {
-    const { said, held } = runSwitch(from, to, sites.flatMap(loseDisk), { isEmptied: true });
-    expect(said.get(lookMs)).toMatch(
-      /from Mumbai, which has lost its data\. Restart the missing sites, or reset the lab/,
-    );
-    expect(said.get(writeMs)).toBeNull();
-    expect(held).toEqual(["after"]);
+  test("[C130] starts again by itself once every disk is lost, and counts the loss", () => {
+    const { said, held, lost } = runSwitch(from, to, sites.flatMap(loseDisk));
+    expect(said.get(lookMs)).toBeNull();
+    expect({ held, lost }).toEqual({ held: ["after"], lost: 1 });
   });
 });

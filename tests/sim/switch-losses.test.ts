@@ -110,7 +110,7 @@ test.each([
     { atMs: 1000, do: "isolate", site: "pune" },
     { atMs: 20_000, do: "heal" },
   ];
-  const { gone, ...counted } = votesGone(from, [...cut, switchTo(to)]);
+  const { gone, ...counted } = votesGone(from, [...cut, { ...switchTo(to), force: true }]);
   expect(gone).toBeGreaterThan(3);
   expect(counted).toEqual({ wall: gone, report: gone });
 });
@@ -124,17 +124,9 @@ test("a single server's lost disk loses everything, whatever its former replicas
   expect(counted).toEqual({ gone: 10, wall: 10, report: 10 });
 });
 
-test("writes held by replicas are not lost when no site can be promoted after a lost disk", () => {
-  const { report, events } = switchedVotes(1072);
-  expect(events.findLast((event) => event.kind === "view")?.primary).toBeNull();
-  expect(report.final.pune?.keys.k).toBe(report.ledger.ackedWrites);
-  expect(report.metrics.lostWrites).toBe(0);
-});
-
 test.each([
   ["a sibling was read by a write that never reached the seed", 973],
   ["every disk on which writes had been beaten is lost", 1397],
-  ["a seed that has lost its disk begins the generation once more", 1945],
 ])("live and reported losses match the counter although %s (chain %i)", (_, seed) => {
   expectCounted(switchedVotes(seed));
 });
@@ -151,9 +143,9 @@ test.each([
       { atMs: atMs + 800, do: "restart", site },
     ];
     const run = chain(seed, siteFaults, { mix: { increment: 1 } }, diskLoss);
-    expect(
-      run.events.some((event) => event.kind === "view" && /before its data was copied/.test(event.reason)),
-    ).toBe(true);
+    expect(run.events.some((event) => event.kind === "view" && /continues from/.test(event.reason))).toBe(
+      true,
+    );
     expectCounted(run);
   },
 );

@@ -30,7 +30,7 @@ export function switchScenario(
   const switches = [];
   for (let i = 0, atMs = firstMs; atMs < durationMs - 1000; i += 1) {
     const { name } = chance.pick(fit, draws.preset + i);
-    switches.push({ atMs, do: "configure", cluster: { preset: name } } as const);
+    switches.push({ atMs, do: "configure", cluster: { preset: name }, force: true } as const);
     // Occasionally a switch overlaps the previous one and is rejected.
     atMs += chance.isLikely(10, draws.gap + i) ? 300 : 2200 + chance.below(2500, draws.gap + 10 + i);
   }

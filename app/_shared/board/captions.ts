@@ -18,6 +18,7 @@ export function describeOutcome(pod: PodSnapshot): string | null {
   const { since, view, sides, situation } = pod;
   if (since?.fault == null) return null;
   const { lost, unit, promoted, rows } = since;
+  if (lost > 0 && pod.lostWithBots) return "The lab server’s restart erased its bots’ data.";
   const { atLeast } = lossWords(lost, Boolean(since.hasMoreLost || pod.mayHaveSaved));
   const saved = atLeast + formatCount(lost, `saved ${unit}`);
   const mostOf = (state: Part["state"]) => Math.max(0, ...rows.map(({ parts }) => countIn(parts, state)));

@@ -5,6 +5,7 @@ import { reasonOf } from "@/lib/cluster/presets/problem";
 import { canonicalJson, type Json } from "@/lib/kernel/json";
 import { err, type Result } from "@/lib/kernel/result";
 import type { Cluster, ClusterPatch } from "@/lib/protocol/cluster";
+import { trustsEmptyDisk } from "@/lib/protocol/deciders";
 import { formatCount, formatSetting } from "@/lib/protocol/format";
 
 /** The configuration being edited and the sites that would run it. */
@@ -50,7 +51,7 @@ export type Sentence = readonly (string | Phrase)[];
 
 /** True if the cluster already matches the option's patch. */
 export function isChosen(cluster: Cluster, { patch }: Answer): boolean {
-  return Object.entries(patch).every(([axis, value]) => matchesPatch(cluster[axis as keyof Cluster], value));
+  return matchesPatch({ ...cluster, trustEmptyDisk: trustsEmptyDisk(cluster) }, patch);
 }
 
 function matchesPatch(present: unknown, wanted: unknown): boolean {

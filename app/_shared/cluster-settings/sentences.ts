@@ -36,11 +36,21 @@ export function clusterSentencesOf(
     ]),
     advanced: nonEmpty([
       ...advanced,
+      context.cluster.mode === "single" ? [] : newDisk,
       routeAdvanced(context.cluster),
       isCapacityFixed ? [] : capacityAdvanced(context.cluster),
     ]),
   };
 }
+
+const newDisk: Sentence = [
+  "A site with a new, empty disk ",
+  choicePhrase("When does an empty site take part?", [
+    ["first copies the data", { trustEmptyDisk: false }],
+    ["takes part at once", { trustEmptyDisk: true }],
+  ]),
+  ".",
+];
 
 /** The vendor's names for the settings: "In PostgreSQL terms, synchronous_commit is on." */
 function vendorSettingsSentence(cluster: Cluster): Sentence {

@@ -2,7 +2,7 @@
 
 import { type ClassResult, totalOf } from "@/lib/analysis/results/class-result";
 import { type Findings, findingsOf } from "@/lib/analysis/results/findings";
-import { describeUnseenWrites, formatCount, listOf } from "@/lib/protocol/format";
+import { describeBotLosses, describeUnseenWrites, formatCount, listOf } from "@/lib/protocol/format";
 import type { FigureName } from "@/lib/protocol/lab/figures";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import { describeInconclusive } from "@/lib/teaching/lesson/inconclusive";
@@ -87,6 +87,7 @@ function notesOn(result: ClassResult, unit: string, nameOf: NameOf): string {
       `The lab ${listOf(result.decidedByLab.map((verb) => labActions[verb]))} in place of a student.`,
     result.refusal ??
       (inconclusive && !result.skippedFault && describeInconclusive(inconclusive, result.wasInterrupted)),
+    result.lostWithBots && describeBotLosses(result.lostWithBots),
     shortfall && `This run had ${formatCount(shortfall.sites, "server")} instead of ${shortfall.planned}.`,
     naps.length > 0 && result.wasInterrupted && inconclusive !== "disturbed" && blackoutText,
     naps.length === 1 && `There was 1 unplanned failover, ${moves}.`,

@@ -1,4 +1,6 @@
 import { votersOf } from "@/lib/protocol/deciders";
+import { cityOf, listOf } from "@/lib/protocol/format";
+import type { SiteId } from "@/lib/protocol/ids";
 import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
 
 export const blackoutText = "The lab server lost contact with the class.";
@@ -8,9 +10,15 @@ export function sitesInReason({ sites, situation }: SeatPod): SeatPod["sites"] {
   return sites.filter(({ id }) => situation.reason?.sites.includes(id));
 }
 
-export function describeSeedWait(pod: SeatPod, remedy = ""): string | null {
-  if (pod.situation.reason?.kind !== "awaiting-seed") return null;
-  return `Every site is waiting to copy the data from ${sitesInReason(pod)[0]?.city}${remedy}.`;
+/** Names the first few, so that a large class still fits on one line. */
+export function nameSites(sites: readonly SiteId[]): string {
+  const names = sites.map(cityOf);
+  return listOf(names.length > 3 ? [...names.slice(0, 2), `${names.length - 2} other sites`] : names);
+}
+
+export function describeSeedWait({ situation: { reason } }: SeatPod): string | null {
+  if (reason?.kind !== "awaiting-seed") return null;
+  return `Waiting for ${nameSites(reason.sites)}, which may have the latest data.`;
 }
 
 /** Why nobody can write. Null if somebody can, or no reason is known. */

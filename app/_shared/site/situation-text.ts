@@ -2,7 +2,7 @@
 
 import { describeBalancers } from "@/lib/cluster/faults/balancer";
 import { isSeveredEitherWay } from "@/lib/protocol/faults";
-import { cityOf, describeUnseenWrites, lossWords, seconds } from "@/lib/protocol/format";
+import { cityOf, describeBotLosses, describeUnseenWrites, lossWords, seconds } from "@/lib/protocol/format";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { describeUnreachable, spellCount } from "../results/result-text";
 import { primaryTermOf } from "./names";
@@ -82,8 +82,10 @@ export function lossWordsOf(pod: PodSnapshot | null) {
   return lossWords(lost, Boolean(pod?.mayHaveSaved || pod?.spansRestart), fate);
 }
 
-/** Why the count of lost writes is a lower bound. Null if it is exact. */
-export function describeLowerBound({ mayHaveSaved, spansRestart, figures }: PodSnapshot): string | null {
+/** Why the count of lost writes is a lower bound, or not all the system's doing. Null if it is exact. */
+export function describeLowerBound(pod: PodSnapshot): string | null {
+  const { mayHaveSaved, spansRestart, lostWithBots, figures } = pod;
+  if (lostWithBots) return describeBotLosses(lostWithBots);
   if (mayHaveSaved) return describeUnseenWrites(mayHaveSaved.map(cityOf), figures.lostWrites);
   return spansRestart ? "The lab server restarted, and may have missed some writes." : null;
 }

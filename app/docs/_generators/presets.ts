@@ -5,6 +5,7 @@ import type { ClientSide, Driver, Preset } from "@/lib/cluster/presets/preset";
 import type { Setting } from "@/lib/cluster/presets/settings";
 import { settingsOf } from "@/lib/cluster/presets/system-of";
 import { type VendorErrors, vendorErrorsOf } from "@/lib/cluster/presets/vendor-errors";
+import { trustsEmptyDisk } from "@/lib/protocol/deciders";
 import { type ErrorCode, errorCodes } from "@/lib/protocol/error-code";
 import { expectedOf } from "@/lib/simulator/scenario/expected/all";
 import { measuredOf } from "@/lib/simulator/scenario/measured/all";
@@ -42,6 +43,7 @@ export function presetPage(preset: Preset): string {
     expects === undefined ? null : expectedSection(expects),
     "## Parameters",
     table(["Parameter", "Real system", "In this lab"], parameters),
+    emptyDiskParagraph(name),
     ...settingsOf(name).map(settingSection),
     clientSection(name, clients),
     vendorErrors === undefined ? null : errorSection(vendorErrors),
@@ -52,6 +54,12 @@ export function presetPage(preset: Preset): string {
     sourceList(sources),
     "[Compare all systems](../presets.md)\n",
   ]);
+}
+
+function emptyDiskParagraph(preset: string): string | null {
+  const cluster = resolveCluster({ preset });
+  if (!cluster.ok || !trustsEmptyDisk(cluster.value)) return null;
+  return "As in the real system, a site that returns with an [empty disk](../presets.md#empty-disk) takes part at once (`trustEmptyDisk`).";
 }
 
 function settingSection({ name, values, sources }: Setting): string {

@@ -11,7 +11,10 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
   failback: "Fails back to this site, making it the primary again.",
   rejoin: "Lets this site rejoin the cluster as a replica.",
   resolve: "Resolves a conflict manually: `value` replaces every version of the key that the site holds.",
-  configure: "Reconfigures the running cluster, with individual settings or a whole preset.",
+  configure:
+    "Reconfigures the running cluster, with individual settings or a whole preset, and answers once that is done. It is refused if it would drop saved writes that only an absent site holds, unless `force` is set.",
+  recover:
+    "Stops waiting for absent sites, and continues from the one present that has the most data. Writes that only the absent sites hold may be lost.",
   traffic:
     "Sets the background traffic: operations per second and the mix of reads and writes. A rate of 0 turns it off. With `unattendedMinutes`, the lab rests after that long without a visit.",
   phase: "Sets a label for the current activity, reported in the lab's state.",

@@ -12,6 +12,7 @@ import type { Downtime } from "../history/outages/downtime";
 import { quantilesOf } from "../history/outages/latencies";
 import type { StaleReads } from "../history/reads/stale-reads";
 import type { OpFilter } from "../history/uncounted-requests";
+import { botLossesIn } from "../history/writes/bot-disks";
 import type { Judge } from "../history/writes/judge";
 import { isLoss } from "../history/writes/key-state";
 import { type Divergence, groupBySide, haveMet } from "../history/writes/sides";
@@ -147,6 +148,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       saved: served.saved,
       savedByStudents: totalOf(evidence.savedByStudents),
       lostWrites,
+      ...botLossesIn(lost, evidence.history),
       ...(lostToSimultaneous > 0 && { lostToSimultaneous }),
       ...(unknownWrites > 0 && { unknownWrites }),
       ...mayHaveSaved(evidence.history),

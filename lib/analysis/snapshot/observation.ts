@@ -93,7 +93,12 @@ const conflictsShown = 5;
 export function writeFiguresOf(watch: PodWatch) {
   const { reports, resetMs } = watch.history;
   const spansRestart = reports.stoppedMs() > resetMs();
-  return { figures: watch.figures(), conflicts: watch.conflicts(conflictsShown), spansRestart };
+  return {
+    figures: watch.figures(),
+    conflicts: watch.conflicts(conflictsShown),
+    spansRestart,
+    ...(spansRestart && watch.botLosses()),
+  };
 }
 
 export function serviceFiguresOf(watch: PodWatch, nowMs: number, uploading?: readonly SiteId[]) {

@@ -39,7 +39,7 @@ type SnapshotSources = PodObservation &
 /** Builds the snapshot of a pod that the UI renders. Pure, so it works under real and virtual time. */
 export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
   const { cities, faults, coordinator, held, running, reports, outage, history } = sources;
-  const { view } = coordinator;
+  const { view, impasse, blockedChange } = coordinator;
   const sites = cities.map(({ id }) => id);
   const live = sites.filter((site) => reports.has(site));
   const partitioned = partitionedSites(view.primary, faults, live);
@@ -109,6 +109,10 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     links: linksOf(reports),
     faults,
     waitingFor: coordinator.waitingFor,
+    // In a blackout, the awaited sites are probably about to reconnect.
+    ...(impasse &&
+      sources.awaited === undefined && { impasse: { ...impasse, awaited: [...impasse.awaited] } }),
+    ...(blockedChange && { blockedChange: { ...blockedChange, sites: [...blockedChange.sites] } }),
     hints: hintsFor(
       view,
       faults,
@@ -121,6 +125,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     figures: sources.figures,
     ...(sources.mayHaveSaved && { mayHaveSaved: sources.mayHaveSaved }),
     ...(sources.spansRestart && { spansRestart: true as const }),
+    ...(sources.lostWithBots && { lostWithBots: sources.lostWithBots }),
     conflicts: conflicts.map((conflict) => conflictSnapshot(conflict, nameOf)),
     sides: knownSides(sides, linked, sources),
     ...(isBalancerDown(sources) && { isBalancerDown: true as const }),

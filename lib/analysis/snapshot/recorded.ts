@@ -131,6 +131,8 @@ export function createPodPlayback(
           syncSet: [],
           sites: joined.map((site) => beliefOf(site, nowMs)),
           waitingFor: null,
+          impasse: null,
+          blockedChange: null,
         },
         reports: new Map(
           [...running].map((site) => [site, { ...emptyReport, cannotWrite: refusals.get(site) ?? null }]),

@@ -103,11 +103,11 @@ function outageReasonOf(pod: Pod): Reason | null {
   );
 }
 
-/** After a reconfiguration every site syncs from the seed (C62), and is stuck if the seed cannot serve it. */
-function seedWait({ view, sites }: Pod): Reason | null {
-  const here = sites.filter(isSiteRunning);
-  const isStuck = here.length > 0 && here.every(({ role }) => role === "rebuilding");
-  return isStuck && view.seed !== null ? { kind: "awaiting-seed", sites: [view.seed] } : null;
+/** Any other impasse is a failover without a candidate, which `waitingFor` explains. */
+function seedWait({ impasse, sites }: Pod): Reason | null {
+  const awaited = sites.filter(({ id }) => impasse?.awaited.includes(id));
+  const lacksData = sites.some((site) => isSiteRunning(site) && site.role === "rebuilding");
+  return lacksData ? at("awaiting-seed", awaited) : null;
 }
 
 /** The live voters among `cities`. */

@@ -19,6 +19,7 @@ import type { CompletedOp } from "../history/operations";
 import { homeOf } from "../history/outages/waits";
 import { createRunFacts } from "../history/run-facts";
 import type { ActScope } from "../history/uncounted-requests";
+import { botLossesIn } from "../history/writes/bot-disks";
 import { maxTrackedWrites } from "../history/writes/judge";
 import { divergenceOf, groupBySide } from "../history/writes/sides";
 import { maxArchivedVotes } from "../history/writes/vote-archive";
@@ -69,6 +70,7 @@ export function createPodWatch(cities: readonly City[], act?: ActScope): PodWatc
     history,
     downtime: () => run.downtime(),
     figures: () => run.figures(),
+    botLosses: () => run.botLosses(),
     tally: () => run.tally(),
     madeAtMs: (op) => run.madeAtMs(op),
     hasCaughtUp: (sites, untilMs) => run.hasCaughtUp(sites, untilMs),
@@ -194,6 +196,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, act: ActScop
       if (operation !== null) onEnd(operation);
     },
     figures,
+    botLosses: () => botLossesIn(judge.lost(), history),
     /** The subset of `figures` that are plain counters, and so cheap to read. */
     tally: tally.read,
     madeAtMs: (op: string) => judge.write(op)?.atMs,

@@ -9,9 +9,11 @@ import { isPositionPollOver, vacate, whyTenureEnded } from "./decider";
 import { beginDrain, busy, drainTimeoutMs, isQuiet, isSettled, keepsAuthority } from "./drain";
 import { describeObstacle, whyIneligible, whyLossy } from "./eligible";
 import { beginEmptyGeneration } from "./generation";
+import { isLastResort } from "./impasse";
 import { isAppointed } from "./kind";
 import { isLeaseOver } from "./lease";
 import { type Change, hasAppliedView, isUnused, memberOf, type PodState, type Turn } from "./pod";
+import { finishRecovery } from "./recovery";
 import { issueView, note } from "./view";
 
 /** Starts erasing every site's data. Returns the reason for refusal, or null. */
@@ -31,8 +33,10 @@ export function promote(turn: Turn, to: SiteId): string | null {
   const city = cityOf(to);
   const refusal = pod.change !== null ? busy : whyAlwaysRefused("promote", view.cluster);
   if (refusal !== null) return refusal;
-  const obstacle = whyIneligible(pod, memberOf(pod, to));
-  if (view.primary === to && obstacle === null) return `${city} is already the primary.`;
+  const obstacle = isLastResort(pod, memberOf(pod, to)) ? null : whyIneligible(pod, memberOf(pod, to));
+  // A sole server restarts by itself, so a script that promotes it has only come second.
+  if (view.primary === to && obstacle === null)
+    return view.members.length === 1 ? null : `${city} is already the primary.`;
   if (obstacle === "lacking") return `${city} cannot be promoted. ${whyLossy(pod)}`;
   if (obstacle !== null) return describeObstacle(to, obstacle);
   if (view.primary !== null && memberOf(pod, view.primary).status === "alive") {
@@ -101,7 +105,8 @@ export function advanceChange(turn: Turn): boolean {
   const mayStillWrite = !isQuiet(pod, change, now);
   if (mayStillWrite && waitsForLease(pod, plan)) return true;
   // A reset keeps no data, so it need not wait: a late primary erases its own when the view arrives.
-  if (mayStillWrite && plan.kind !== "reset") {
+  // Nor need a recovery, which has given up the absent sites.
+  if (mayStillWrite && plan.kind !== "reset" && plan.kind !== "recover") {
     pod.change = null;
     const who = pod.view.primary === null ? "The primary" : cityOf(pod.view.primary);
     issueView(
@@ -148,6 +153,9 @@ function finish(turn: Turn, plan: Change["plan"], settled: boolean): void {
       return;
     case "reset":
       beginEmptyGeneration(turn, plan.cluster);
+      return;
+    case "recover":
+      finishRecovery(turn, settled);
       return;
     case "switchover":
       handOver(turn, plan, settled);

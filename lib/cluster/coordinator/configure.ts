@@ -2,28 +2,24 @@ import type { Cluster } from "../../protocol/cluster";
 import { hasNoLog, isDecidedBySites } from "../../protocol/deciders";
 import { cityOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
-import { isGone, vacate, whyTenureEnded } from "./decider";
+import { vacate, whyTenureEnded } from "./decider";
 import { restartSilenceTimers } from "./detector";
-import { beginDrain, busy, keepsAuthority } from "./drain";
-import { changeGeneration, seedOf, whyNoSeed } from "./generation";
-import {
-  changedAxes,
-  describeClusterChange,
-  isAppointed,
-  isTuning,
-  keepsGeneration,
-  type PresetNames,
-} from "./kind";
-import { type Change, highestEpoch, isUnused, memberOf, type PodState, type Turn } from "./pod";
+import { beginDrain, busy, isAwaited, keepsAuthority } from "./drain";
+import { blockChange, changeGeneration, mayHoldMore, seedOf, whyNoSeed } from "./generation";
+import { changedAxes, describeClusterChange, isAppointed, isTuning, keepsGeneration } from "./kind";
+import { type Change, highestEpoch, isGone, isUnused, memberOf, type PodState, type Turn } from "./pod";
+import type { CoordinatorInput } from "./types";
 import { firstView, issueView } from "./view";
 
 type Plan = Extract<Change["plan"], { kind: "configure" }>;
+type Request = Extract<CoordinatorInput, { type: "configure" }>;
 
 /** Applies a new configuration, or starts draining for it. Returns the reason for refusal, or null. */
-export function configure(turn: Turn, cluster: Cluster, presets: PresetNames): string | null {
+export function configure(turn: Turn, { cluster, presets, force = false }: Request): string | null {
   const { pod } = turn;
   const before = pod.view.cluster;
   if (pod.change !== null) return busy;
+  pod.blockedChange = null;
   if (changedAxes(before, cluster).length === 0) return null;
   const description = describeClusterChange(before, cluster, presets);
   const reason = `${description}.`;
@@ -31,9 +27,12 @@ export function configure(turn: Turn, cluster: Cluster, presets: PresetNames): s
     startOver(turn, cluster, reason);
     return null;
   }
-  const plan: Plan = { kind: "configure", cluster, description };
+  const plan: Plan = { kind: "configure", cluster, description, force };
   if (!keepsGeneration(before, cluster)) {
-    if (seedOf(pod) === null) return `The mode cannot be changed yet. ${whyNoSeed(pod)}`;
+    const seed = seedOf(pod);
+    if (seed === null) return `The mode cannot be changed yet. ${whyNoSeed(pod)}`;
+    const atRisk = force ? [] : mayHoldMore(pod, seed, (member) => !isAwaited(member));
+    if (atRisk.length > 0) return `The system cannot be changed yet. ${blockChange(pod, cluster, atRisk)}`;
     beginDrain(turn, plan, "Reconfiguring. Writes are paused until every site has caught up.");
   } else if (isTuning(before, cluster, presets)) {
     restartSilenceTimers(pod.sites.values(), turn.now);

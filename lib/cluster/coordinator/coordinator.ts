@@ -16,13 +16,15 @@ import {
   recordArrival,
   restartSilenceTimers,
 } from "./detector";
+import { enrol, isReplaced, trackDisk } from "./disks";
 import { whyIneligible } from "./eligible";
-import { onForget, trackEmptyDisks } from "./empty-disks";
-import { replaceSeed, reseedAfterDiskLoss } from "./generation";
+import { replaceSeed } from "./generation";
+import { impasseOf } from "./impasse";
 import { withInvariantChecks } from "./invariants";
 import { answerBeat, endLease, onFenced } from "./lease";
 import { epochStep, observe, waitingForClaim } from "./observe";
 import { isCurrentPrimary, type Member, memberOf, type PodState, type Turn } from "./pod";
+import { continueFromSurvivor, needsOperator, noteDiskLost, onForget, recover } from "./recovery";
 import { addMember, startPod } from "./start";
 import { reparent } from "./topology";
 import {
@@ -32,7 +34,7 @@ import {
   type CoordinatorSnapshot,
   tickMs,
 } from "./types";
-import { noteOnce, sendView } from "./view";
+import { noteOnce, persistMemory, sendView } from "./view";
 import { needsWitnesses, witnessVerdictOf } from "./witnesses";
 
 /** A pod's coordinator (rules: SPEC.md). The first input must be `start`; `mono` never goes back. */
@@ -73,7 +75,7 @@ function handle(turn: Turn, input: CoordinatorInput): void {
       onTick(turn, input.isBlackedOut);
       return;
     case "configure":
-      outputs.push({ type: "answer", refused: configure(turn, input.cluster, input.presets) });
+      outputs.push({ type: "answer", refused: configure(turn, input) });
       return;
     case "reset":
       outputs.push({ type: "answer", refused: reset(turn, input.cluster) });
@@ -93,6 +95,9 @@ function handle(turn: Turn, input: CoordinatorInput): void {
     case "rejoin":
       outputs.push({ type: "answer", refused: rejoin(turn, input.site) });
       return;
+    case "recover":
+      outputs.push({ type: "answer", refused: recover(turn) });
+      return;
     case "fenced":
       onFenced(turn, { site: input.site, incarnation: input.incarnation });
       return;
@@ -104,7 +109,8 @@ function handle(turn: Turn, input: CoordinatorInput): void {
 /** Takes the decisions that are due. Runs after every input. */
 function settle(turn: Turn): void {
   if (advanceChange(turn)) return;
-  reseedAfterDiskLoss(turn);
+  continueFromSurvivor(turn);
+  if (turn.pod.change !== null) return;
   const { cluster } = turn.pod.view;
   if (hasNoLog(cluster)) replaceSeed(turn);
   else if (isDecidedBySites(cluster)) observe(turn);
@@ -148,7 +154,8 @@ function onHeartbeat(turn: Turn, member: Member, beat: Heartbeat): void {
   }
   noteOnce(turn, `witnesses of ${member.site}`, null);
   member.report = beat;
-  trackEmptyDisks(turn, member, beat);
+  if (isReplaced(pod, member.site, beat)) noteDiskLost(turn, member, beat.disk - 1);
+  if (trackDisk(pod, member.site, beat)) persistMemory(turn);
   if (member.beatsMono.push(now) > maxBeatsKept) member.beatsMono.shift();
   member.countedFrom = now;
   if (beat.viewNumber < pod.view.number) sendView(turn, member.site);
@@ -187,6 +194,7 @@ function onConnected(turn: Turn, member: Member, incarnation: number): void {
   }
   member.connected = true;
   pod.waitingSince ??= now;
+  if (enrol(pod, member)) persistMemory(turn);
   sendView(turn, member.site);
 }
 
@@ -261,6 +269,7 @@ function diagnose(turn: Turn, member: Member): Diagnosis | null {
 }
 
 function snapshotOf(pod: PodState, mono: number): CoordinatorSnapshot {
+  const impasse = impasseOf(pod);
   return {
     view: pod.view,
     syncSet: pod.syncSet.slice(),
@@ -278,6 +287,11 @@ function snapshotOf(pod: PodState, mono: number): CoordinatorSnapshot {
       configured: report?.configured ?? null,
     })),
     waitingFor: pod.change !== null ? pod.view.reason : waitingForIn(pod, mono),
+    impasse:
+      impasse !== null && needsOperator(pod, impasse)
+        ? { survivor: impasse.survivor.site, awaited: impasse.awaited.map(({ site }) => site) }
+        : null,
+    blockedChange: pod.blockedChange,
   };
 }
 

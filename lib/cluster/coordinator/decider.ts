@@ -16,8 +16,9 @@ import {
   whyNoCandidate,
 } from "./eligible";
 import { causeOfRemoval, handoverTo, oldBeatsTraced } from "./handover";
+import { isLastResort } from "./impasse";
 import { fence, isLeaseOver, whyFailsafe, whyStoreDown, whyTooEarly, whyUnproven } from "./lease";
-import { hasAppliedView, type Member, memberOf, type PodState, type Turn, viewMembers } from "./pod";
+import { hasAppliedView, isGone, type Member, memberOf, type PodState, type Turn, viewMembers } from "./pod";
 import { noteSkipped, treeUnder, whyFlapping, whyNotApplied } from "./topology";
 import type { Incumbent } from "./types";
 import { issueView, note, noteOnce, waitingForFirst } from "./view";
@@ -70,17 +71,13 @@ export function whyTenureEnded(pod: PodState, now: number): string | null {
     : null;
 }
 
-export function isGone({ status }: Member): boolean {
-  return status === "dead" || status === "asleep";
-}
-
 /** True if failover needs no operator. */
-function isAutomatic({ failover }: Cluster): boolean {
+export function isAutomatic({ failover }: Cluster): boolean {
   return failover === "lease" || failover === "topology" || failover === "managed";
 }
 
 /** The first safeguard's objection to promoting any site yet, or null. */
-function whyPromotionBlocked(pod: PodState, now: number): string | null {
+export function whyPromotionBlocked(pod: PodState, now: number): string | null {
   return (
     whyStoreDown(pod) ??
     whyTooEarly(pod, now) ??
@@ -126,8 +123,6 @@ function appoint(turn: Turn, member: Member, reason: string): void {
   const cluster = treeUnder(pod, member.site);
   pod.incumbent = { primary: member.site, incarnation: member.incarnation, diskLost: false };
   pod.syncSet = [];
-  // The new primary's log may be shorter.
-  for (const each of pod.sites.values()) each.refillLsn = null;
   pod.requestedPrimary = null;
   const seed = view.seed === null ? null : member.site;
   const epoch = view.epoch + 1;
@@ -231,7 +226,7 @@ function chooseRequested(turn: Turn): Choice | null {
   if (requestedPrimary === null) return null;
   const member = memberOf(pod, requestedPrimary.site);
   const city = cityOf(requestedPrimary.site);
-  const obstacle = whyIneligible(pod, member);
+  const obstacle = isLastResort(pod, member) ? null : whyIneligible(pod, member);
   const rival = furthestAhead(pod, eligible(pod));
   const isBehind = rival !== null && compareLogs(rival, member) > 0;
   if (obstacle === null && !(requestedPrimary.orderly && isBehind)) {

@@ -1,4 +1,5 @@
 import { hasNoLog, isDecidedBySites } from "../../protocol/deciders";
+import { isFullMember } from "./disks";
 import { compareLogs } from "./eligible";
 import { keepsGeneration } from "./kind";
 import { isLeaseOver } from "./lease";
@@ -52,9 +53,12 @@ export function isSettled(pod: PodState, { plan, viewNumber }: Change): boolean 
       ? viewMembers(pod).filter(({ site }) => site === plan.to || site === pod.view.primary)
       : viewMembers(pod).filter(isAwaited);
   if (!concerned.every((member) => hasAppliedView(member, viewNumber))) return false;
-  if (plan.kind === "reset" || keepsAuthority(pod, plan)) return true;
+  if (plan.kind === "reset" || plan.kind === "recover" || keepsAuthority(pod, plan)) return true;
   if (hasNoLog(pod.view.cluster)) {
-    return new Set(concerned.map(({ report }) => report?.seenDigest)).size <= 1;
+    return (
+      new Set(concerned.filter(({ site }) => isFullMember(pod, site)).map(({ report }) => report?.seenDigest))
+        .size <= 1
+    );
   }
   // A write that is in the log but not yet acknowledged would end as `unknown`, although it survives.
   if (primary !== null && !hasAnsweredAll(pod, primary)) return false;
@@ -63,7 +67,7 @@ export function isSettled(pod: PodState, { plan, viewNumber }: Change): boolean 
 }
 
 /** Connected suspects are awaited too: a busy page is enough to delay a heartbeat. */
-function isAwaited({ status, connected }: Member): boolean {
+export function isAwaited({ status, connected }: Member): boolean {
   return status === "alive" || (status === "suspect" && connected);
 }
 

@@ -3,8 +3,8 @@ import { cityOf, listOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import { comparePositions, origin } from "../../protocol/position";
 import { promotionQuorumSize } from "../../protocol/quorum";
-import { hasEmptyDisk, intactStandbys } from "./empty-disks";
-import { hasAppliedView, listCities, type Member, memberOf, type PodState, viewMembers } from "./pod";
+import { isFullMember } from "./disks";
+import { hasAppliedView, isGone, listCities, type Member, memberOf, type PodState, viewMembers } from "./pod";
 
 const obstacles = {
   spare: "is a spare and holds no data",
@@ -18,7 +18,7 @@ const obstacles = {
   unreported: "has not reported its log position yet",
   rebuilding: "is still copying its data",
   outdated: "has data from an older configuration",
-  blank: "has an empty disk and needs a primary to copy from",
+  joining: "has a new disk and must copy the data first",
   lacking: "may be missing acknowledged writes",
   behind: "is missing the old primary's last writes",
 } as const;
@@ -34,9 +34,9 @@ export function whyIneligible(pod: PodState, { site, report, status, left }: Mem
   if (isReadOnly(site, pod.view)) return "readOnly";
   if (status !== "alive") return status === "suspect" && left ? "left" : status;
   if (report === null) return "unreported";
+  if (!isFullMember(pod, site)) return "joining";
   if (report.role === "rebuilding") return "rebuilding";
   if (report.generation !== pod.view.generation) return "outdated";
-  if (hasEmptyDisk(pod, memberOf(pod, site))) return "blank";
   return holdsEverything(pod, site) ? null : "lacking";
 }
 
@@ -51,6 +51,11 @@ function holdsEverything(pod: PodState, site: SiteId): boolean {
   if (incumbent.primary === site && !incumbent.diskLost) return true;
   if (!intactStandbys(pod).includes(site)) return false;
   return view.cluster.sync.rule !== "any" || countVotersNotAhead(pod, site) >= votersNeeded(pod);
+}
+
+/** The sites of the sync set that still have what they confirmed. */
+function intactStandbys(pod: PodState): readonly SiteId[] {
+  return pod.syncSet.filter((site) => isFullMember(pod, site));
 }
 
 /** How many voters must report so that one of them holds every given acknowledged write (Patroni's quorum commit). */
@@ -84,7 +89,7 @@ function mayBeUnclean(pod: PodState): boolean {
   if (view.cluster.sync.unclean !== true || !hasSyncSet(view.cluster) || incumbent === null) return false;
   return [incumbent.primary, ...syncSet].every((site) => {
     const member = memberOf(pod, site);
-    return member.status === "dead" || member.status === "asleep" || whyIneligible(pod, member) === "lacking";
+    return isGone(member) || !isFullMember(pod, site) || whyIneligible(pod, member) === "lacking";
   });
 }
 
@@ -114,8 +119,6 @@ export function whyLossy(pod: PodState): string {
 /** Explains why no site is eligible, and what promoting one would risk. */
 export function whyNoCandidate(pod: PodState): string {
   const { view, incumbent, syncSet } = pod;
-  if (viewMembers(pod).every((member) => hasEmptyDisk(pod, member)))
-    return "No site can be promoted, because every disk is empty. Reset the lab to start a new cluster.";
   if (!hasSyncSet(view.cluster) || incumbent === null)
     return `No site can be promoted. ${describeSites(pod, view.members)}`;
   const former = cityOf(incumbent.primary);
@@ -130,7 +133,7 @@ export function whyNoCandidate(pod: PodState): string {
   // The former primary is known to be gone, so the message names only its replicas.
   if (hasStandby) return `No synchronous standby can be promoted. ${describeSites(pod, syncSet)} ${cost}`;
   return incumbent.diskLost
-    ? `${former} has lost its disk, and no other site is known to have every acknowledged write. Switch to asynchronous replication or reset the lab.`
+    ? `${former} has lost its disk, and no other site is known to have every acknowledged write. ${cost}`
     : `Only the old primary is known to have every acknowledged write. ${describeSites(pod, [incumbent.primary])} ${cost}`;
 }
 
@@ -151,7 +154,6 @@ const plurals: Readonly<Record<string, string>> = {
   is: "are",
   has: "have",
   its: "their",
-  needs: "need",
   serves: "serve",
 };
 const pluralOf = (text: string) =>

@@ -1,12 +1,15 @@
 import type { Cluster } from "../../protocol/cluster";
-import { hasNoLog, isCertified, isDecidedBySites, isReadOnly, votersOf } from "../../protocol/deciders";
+import { hasNoLog, hasSyncSet, isCertified, isDecidedBySites, votersOf } from "../../protocol/deciders";
 import { cityOf } from "../../protocol/format";
 import { lastResetOf, type View } from "../../protocol/view";
-import { eligible, furthestAhead, whyNoCandidate } from "./eligible";
+import { holdersOf, isFullMember } from "./disks";
+import { compareLogs, eligible, furthestAhead, whyIneligible, whyNoCandidate } from "./eligible";
 import {
+  type Change,
   hasAppliedView,
   highestEpoch,
   isCurrentPrimary,
+  listCities,
   type Member,
   memberOf,
   type PodState,
@@ -18,7 +21,7 @@ import { firstView, issueView } from "./view";
 /** Begins a generation with another kind of cluster: the seed keeps its data, and every other site copies it. */
 export function changeGeneration(
   turn: Turn,
-  { cluster, description }: { readonly cluster: Cluster; readonly description: string },
+  { cluster, description, force }: Extract<Change["plan"], { kind: "configure" }>,
   settled: boolean,
 ): void {
   const { pod } = turn;
@@ -27,46 +30,58 @@ export function changeGeneration(
     issueView(turn, { phase: "serving" }, `The change was cancelled. ${whyNoSeed(pod)}`);
     return;
   }
+  const atRisk = mayHoldMore(pod, seed, (member) => !isCoveredBy(pod, seed, member));
+  if (atRisk.length > 0 && !force) {
+    issueView(turn, { phase: "serving" }, `The change was cancelled. ${blockChange(pod, cluster, atRisk)}`);
+    return;
+  }
   const city = cityOf(seed.site);
   const unsettled = commitsByMajority(pod.view.cluster)
     ? "It had the newest log in a majority of the sites."
-    : `The sites did not converge in time, so writes that ${city} missed are lost.`;
+    : "It had the newest log.";
   const allAlive = viewMembers(pod).every(({ status }) => status === "alive");
   const agreed = allAlive ? "All sites were in sync." : "All reachable sites were in sync.";
-  const caveat = settled ? agreed : unsettled;
+  const dropped = `Any write that had reached only ${listCities(atRisk)} is lost.`;
+  const caveat = atRisk.length > 0 ? dropped : settled ? agreed : unsettled;
   const members = cluster.mode === "single" ? [seed.site] : pod.members.slice();
   const change = { cluster, members, change: { above: highestEpoch(pod), words: description } };
   seedGeneration(turn, seed, change, `${description}. The data comes from ${city}. ${caveat}`);
 }
 
-/**
- * If the seed lost its disk before any full sync, starts another generation from the data the others still hold.
- * Waits for every site to report that it is waiting: a silent one may have the snapshot and later writes.
- */
-export function reseedAfterDiskLoss(turn: Turn): void {
-  const { pod } = turn;
-  const { seed, generation, cluster } = pod.view;
-  const isWaiting = ({ status, report }: Member) =>
-    status === "alive" && report?.role === "rebuilding" && report.generation < generation;
-  if (seed === null || !isWaiting(memberOf(pod, seed))) return;
-  const present = viewMembers(pod).filter(({ status }) => status !== "empty");
-  if (!present.every((member) => isWaiting(member) && hasAppliedView(member, pod.view.number))) return;
-  const holders = present.filter(
-    (one) => holdsDataOf(generation - 1, one) && !isReadOnly(one.site, pod.view),
-  );
-  const next = furthestAhead(pod, holders);
-  if (next === null) return;
-  const loss = `${cityOf(seed)} lost its disk before its data was copied.`;
-  seedGeneration(turn, next, { cluster }, `${loss} The data now comes from ${cityOf(next.site)}.`);
+/** Those of the `unsure` sites that may hold saved writes which `seed` lacks. */
+export function mayHoldMore(
+  pod: PodState,
+  seed: Member,
+  isUnsure: (member: Member) => boolean,
+): readonly Member[] {
+  const { view, incumbent } = pod;
+  const { cluster } = view;
+  const unsure = holdersOf(pod, view.generation).filter((member) => member !== seed && isUnsure(member));
+  if (hasNoLog(cluster)) {
+    const gone = view.members.filter((site) => pod.disks.has(site) && !isFullMember(pod, site));
+    const isStrict = cluster.mode === "quorum" && !cluster.quorum.sloppy;
+    return isStrict && unsure.length + gone.length < cluster.quorum.w ? [] : unsure;
+  }
+  const wasPrimary = incumbent?.primary === seed.site && !incumbent.diskLost;
+  const isInSync = hasSyncSet(cluster) && !isDecidedBySites(cluster) && whyIneligible(pod, seed) === null;
+  return commitsByMajority(cluster) || wasPrimary || isInSync ? [] : unsure;
 }
 
-/** A blank disk is at the start of the first generation; a later log begins at zero too, on top of its seed's data. */
-function holdsDataOf(generation: number, { report }: Member): boolean {
-  return report?.generation === generation && (generation > 0 || report.position.lsn > 0);
+/** True if the site has paused its writes, and holds none that the seed lacks. */
+function isCoveredBy(pod: PodState, seed: Member, member: Member): boolean {
+  if (!hasAppliedView(member, pod.change?.viewNumber ?? 0)) return false;
+  if (!hasNoLog(pod.view.cluster)) return compareLogs(member, seed) <= 0;
+  return !isFullMember(pod, member.site) || member.report?.seenDigest === seed.report?.seenDigest;
+}
+
+/** Remembers the change for the operator to insist on, and explains why it was not made. */
+export function blockChange(pod: PodState, cluster: Cluster, sites: readonly Member[]): string {
+  pod.blockedChange = { cluster, sites: sites.map(({ site }) => site) };
+  return `${listCities(sites)} may hold saved writes that have not reached the other sites.`;
 }
 
 /** Starts a generation from `seed`, which also becomes primary if the coordinator appoints primaries. */
-function seedGeneration(
+export function seedGeneration(
   turn: Turn,
   seed: Member,
   change: Partial<View> & Pick<View, "cluster">,
@@ -106,7 +121,8 @@ function beginGeneration(turn: Turn, change: Partial<View>, reason: string): voi
   const generation = pod.view.generation + 1;
   const lastReset = change.seed === null ? generation : lastResetOf(pod.view);
   pod.syncSet = [];
-  pod.emptyDisks.clear();
+  if (change.seed === null) pod.disks.clear();
+  pod.blockedChange = null;
   pod.requestedPrimary = null;
   issueView(turn, { ...change, epoch, generation, lastReset, phase: "serving" }, reason);
 }

@@ -35,8 +35,7 @@ export function keepsGeneration(before: Cluster, after: Cluster): boolean {
 
 /** The axes in which two clusters differ. */
 export function changedAxes(before: Cluster, after: Cluster): readonly (keyof Cluster)[] {
-  // `capacity` is absent once it has been removed.
-  const axes = Object.keys({ ...after, capacity: null }) as (keyof Cluster)[];
+  const axes = Object.keys({ ...after, ...before }) as (keyof Cluster)[];
   return axes.filter((axis) => canonicalJson(before[axis] ?? null) !== canonicalJson(after[axis] ?? null));
 }
 

@@ -3,7 +3,7 @@ import type { Heartbeat } from "../../protocol/coordination/message";
 import { hasSyncSet, isDecidedBySites } from "../../protocol/deciders";
 import { cityOf, listOf, seconds } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
-import { setRefillTargets } from "./empty-disks";
+import { sourcesFor } from "./disks";
 import {
   hasAppliedView,
   isCurrentPrimary,
@@ -35,6 +35,7 @@ export function answerBeat(turn: Turn, member: Member, beat: Heartbeat): void {
     };
     recordSyncSet(turn, beat);
   }
+  const copyFrom = sourcesFor(pod, member)?.map(({ site }) => site);
   outputs.push({
     type: "send",
     to: member.site,
@@ -45,6 +46,7 @@ export function answerBeat(turn: Turn, member: Member, beat: Heartbeat): void {
       granted,
       leaseMs: timeoutMs - leaseMarginMs,
       syncSet: pod.syncSet.slice(),
+      ...(copyFrom && { copyFrom }),
     },
   });
 }
@@ -55,7 +57,6 @@ function recordSyncSet(turn: Turn, beat: Heartbeat): void {
   const { view } = pod;
   // Without its majority the store cannot make a new sync set durable, so the primary must not rely on one.
   if (!hasSyncSet(view.cluster) || beat.viewNumber !== view.number || whyStoreDown(pod) !== null) return;
-  setRefillTargets(pod, beat);
   const proposed = view.members.filter((site) => site !== view.primary && beat.syncSet.includes(site));
   if (proposed.join() === pod.syncSet.join()) return;
   pod.syncSet = proposed;

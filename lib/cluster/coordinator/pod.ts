@@ -7,7 +7,7 @@ import type { Position } from "../../protocol/position";
 import type { Handover } from "../../protocol/trace";
 import type { View } from "../../protocol/view";
 import type { DetectorState } from "./detector";
-import type { CoordinatorOutput, Incumbent } from "./types";
+import type { BlockedChange, CoordinatorOutput, Disk, Incumbent } from "./types";
 
 /** What the coordinator knows of one site of the pod. */
 export type Member = DetectorState & {
@@ -26,8 +26,6 @@ export type Member = DetectorState & {
   lease: { readonly incarnation: number; readonly until: number } | null;
   /** Number of the view that last demoted this site, or null. */
   demotedBy: number | null;
-  /** With an empty disk and a sync set: the LSN that covers whatever it once confirmed. Null while that is unknown. */
-  refillLsn: number | null;
 };
 
 /** A planned change in progress. Writes are paused meanwhile. */
@@ -38,8 +36,10 @@ export type Change = {
         readonly cluster: Cluster;
         /** Description for the view's reason, such as "Changed ack and sync". */
         readonly description: string;
+        readonly force: boolean;
       }
     | { readonly kind: "reset"; readonly cluster: Cluster | undefined }
+    | { readonly kind: "recover" }
     | { readonly kind: "switchover"; readonly to: SiteId; readonly promotionReason: string };
   readonly sinceMono: number;
   /** Number of the view that pauses the writes: a site that reports it has paused. */
@@ -75,8 +75,8 @@ export type PodState = {
   syncSet: readonly SiteId[];
   /** The current or last primary. Null while there is no acknowledged data. */
   incumbent: Incumbent | null;
-  /** The sites that have yet to copy the data, each with its last incarnation before its disk was empty. */
-  readonly emptyDisks: Map<SiteId, number>;
+  /** The disk of each site that has been sent a view since the last reset. */
+  readonly disks: Map<SiteId, Disk>;
   /** Number of the view that removed the last primary and polled for positions. */
   vacatedNumber: number;
   vacatedMono: number;
@@ -92,6 +92,7 @@ export type PodState = {
   /** How late recent ticks were, in ms: late ticks add to it, punctual ones reduce it. */
   behindMs: number;
   change: Change | null;
+  blockedChange: BlockedChange | null;
   requestedPrimary: WantedPrimary | null;
   /** The incarnation that is proven to have been stopped (`stonith`), and when that was last asked for. */
   stopped: { readonly site: SiteId; readonly incarnation: number } | null;
@@ -136,6 +137,10 @@ export function isCurrentPrimary({ view, incumbent }: PodState, member: Member):
     !incumbent.diskLost &&
     !member.left
   );
+}
+
+export function isGone({ status }: Member): boolean {
+  return status === "dead" || status === "asleep";
 }
 
 /** True once the site has reported view `number` or later. */

@@ -34,7 +34,7 @@ function createPod({ mono: now, members, cluster, memory }: Start): PodState {
     view,
     syncSet: memory?.syncSet ?? [],
     incumbent: memory?.reign ?? null,
-    emptyDisks: new Map(memory?.emptyDisks),
+    disks: new Map(memory?.disks),
     vacatedNumber: view.number,
     vacatedMono: now,
     vacancy: null,
@@ -44,6 +44,7 @@ function createPod({ mono: now, members, cluster, memory }: Start): PodState {
     lastTick: now,
     behindMs: 0,
     change: null,
+    blockedChange: null,
     requestedPrimary: null,
     stopped: null,
     fenceRequestedMono: null,
@@ -53,7 +54,7 @@ function createPod({ mono: now, members, cluster, memory }: Start): PodState {
   };
 }
 
-/** The newcomer copies the data as any site with an empty disk does, so the epoch and the primary stay. */
+/** The newcomer joins as any new disk does, so the epoch and the primary stay. */
 export function addMember(turn: Turn, site: SiteId): void {
   const { pod, now } = turn;
   const { view } = pod;
@@ -61,8 +62,6 @@ export function addMember(turn: Turn, site: SiteId): void {
   if (!pod.sites.has(site))
     pod.sites.set(site, createMember(site, now, null, view.cluster.detector.heartbeatMs));
   pod.members = [...pod.sites.keys()];
-  // A restarted coordinator does not track who has yet to join.
-  if (!pod.isNew && pod.incumbent !== null) pod.emptyDisks.set(site, 0);
   issueView(turn, { members: [...view.members, site] }, `${cityOf(site)} has joined.`, { joined: site });
 }
 
@@ -87,6 +86,5 @@ function createMember(
     report: null,
     lease: null,
     demotedBy: null,
-    refillLsn: null,
   };
 }

@@ -13,10 +13,20 @@ export type CoordinatorMemory = {
   readonly syncSet: readonly SiteId[];
   /** The current or last primary; null while there is no data. The field name is part of the stored format. */
   readonly reign: Incumbent | null;
-  /** The entries of `PodState.emptyDisks`. Absent if there are none. */
-  readonly emptyDisks?: readonly (readonly [site: SiteId, incarnation: number])[] | undefined;
+  /** The entries of `PodState.disks`. */
+  readonly disks: readonly (readonly [SiteId, Disk])[];
   /** How long a restarted coordinator promotes nobody: no lease granted before the restart outlives it. */
   readonly quietMs: number;
+};
+
+/** What is known of a site's disk. */
+export type Disk = {
+  /** `lost` also covers a disk that the operator stopped waiting for. */
+  readonly state: "member" | "joining" | "lost";
+  /** A disk that was new in a later incarnation is another one. */
+  readonly since: number;
+  /** The latest generation whose view the site was sent. */
+  readonly generation: number;
 };
 
 /** The incarnation appointed primary. It holds every write it acknowledged, unless its disk is lost. */
@@ -47,12 +57,13 @@ export type CoordinatorInput =
   | { readonly type: "disconnected"; readonly mono: number; readonly site: SiteId }
   /** Sent every `tickMs`. It declares no site dead if it is late, or if the host `isBlackedOut` and cannot hear them. */
   | { readonly type: "tick"; readonly mono: number; readonly isBlackedOut?: boolean | undefined }
-  /** `presets` names the old and new configuration, for messages. */
+  /** `presets` names the old and new configuration, for messages. `force` as in the `configure` verb. */
   | {
       readonly type: "configure";
       readonly mono: number;
       readonly cluster: Cluster;
       readonly presets: PresetNames;
+      readonly force?: boolean | undefined;
     }
   /** Empties every site's data: a new generation, under `cluster` if that is given. */
   | { readonly type: "reset"; readonly mono: number; readonly cluster?: Cluster | undefined }
@@ -64,6 +75,8 @@ export type CoordinatorInput =
   | { readonly type: "promote"; readonly mono: number; readonly site: SiteId }
   /** Operator action: fail back to this site, by switchover only. */
   | { readonly type: "failback"; readonly mono: number; readonly site: SiteId }
+  /** Operator action: stop waiting for absent disks, and continue from the best one present. */
+  | { readonly type: "recover"; readonly mono: number }
   /** Operator action: make the site rejoin as a replica. */
   | { readonly type: "rejoin"; readonly mono: number; readonly site: SiteId }
   /** Proof, after a `fence`: that incarnation of the site has been stopped and never acts again. */
@@ -107,12 +120,18 @@ export type SiteBelief = {
   readonly configured: Configured | null;
 };
 
+/** The last change, if it was refused or cancelled because these sites may hold saved writes that it would drop. */
+export type BlockedChange = { readonly cluster: Cluster; readonly sites: readonly SiteId[] };
+
 export type CoordinatorSnapshot = {
   readonly view: View;
   readonly syncSet: readonly SiteId[];
   readonly sites: readonly SiteBelief[];
   /** Why nobody is primary, or why a failover waits; null when all is well. */
   readonly waitingFor: string | null;
+  /** Set while only `recover`, or the return of an awaited site, lets the sites present go on. */
+  readonly impasse: { readonly survivor: SiteId; readonly awaited: readonly SiteId[] } | null;
+  readonly blockedChange: BlockedChange | null;
 };
 
 /** Detector, decider, epochs and leases as one deterministic machine, driven like the engine. */

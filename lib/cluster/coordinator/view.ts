@@ -5,6 +5,7 @@ import type { SiteId } from "../../protocol/ids";
 import { founderTerm } from "../../protocol/primary-term";
 import type { Handover } from "../../protocol/trace";
 import type { View } from "../../protocol/view";
+import { enrol, joinsFrom } from "./disks";
 import { memberOf, type PodState, type Turn } from "./pod";
 import type { CoordinatorMemory } from "./types";
 
@@ -60,6 +61,7 @@ type ViewDetails = { readonly handover?: Handover | undefined; readonly joined?:
 /** Persists and records the present view and sends it to everyone who is connected. */
 export function announce(turn: Turn, { handover, joined }: ViewDetails = {}): void {
   const { pod, outputs } = turn;
+  for (const member of pod.sites.values()) if (member.connected) enrol(pod, member);
   persistMemory(turn);
   const { number, epoch, generation, seed, primary, members, cluster, phase, reason } = pod.view;
   outputs.push({
@@ -86,7 +88,11 @@ export function announce(turn: Turn, { handover, joined }: ViewDetails = {}): vo
 }
 
 export function sendView({ pod, outputs }: Turn, to: SiteId): void {
-  outputs.push({ type: "send", to, message: { type: "view", view: pod.view } });
+  outputs.push({
+    type: "send",
+    to,
+    message: { type: "view", view: pod.view, joinsFrom: joinsFrom(pod, to) },
+  });
 }
 
 /** Emits the durable state. Later outputs depend on it having been stored. */
@@ -117,7 +123,7 @@ function memoryOf(pod: PodState, now: number): CoordinatorMemory {
     view,
     syncSet,
     reign: incumbent,
-    ...(pod.emptyDisks.size > 0 && { emptyDisks: [...pod.emptyDisks] }),
+    disks: [...pod.disks],
     quietMs: Math.max(timeoutMs, pod.quietUntil - now, ...outstanding),
   };
 }

@@ -13,13 +13,7 @@ import { covers } from "../clock/vector";
 import { isSiblingRule } from "../merge/rules/siblings";
 import { createMergeStore } from "../merge/store";
 import { actorOf } from "../merge/write";
-import {
-  type CatchUpGate,
-  createCatchUpGate,
-  lostSiblingsOf,
-  lostTo,
-  mergeSnapshot,
-} from "./active-active/catch-up";
+import { checkJoined, lostSiblingsOf, lostTo, mergeSnapshot } from "./active-active/catch-up";
 import { createIntake, describeRefusal, type Intake } from "./active-active/intake";
 import { type ClockOffsetGuard, createClockOffsetGuard } from "./active-active/offset";
 import { createOutbox, type Outbox } from "./active-active/outbox";
@@ -39,7 +33,7 @@ import { fail, finish } from "./answer";
 import { takeTurn } from "./capacity";
 import { siteRules } from "./invariants";
 import type { Mode, ModeSnapshot } from "./mode";
-import { isFirstIncarnation, note, persist, type Site, setTimer, whenDurable } from "./site";
+import { note, persist, type Site, setTimer, whenDurable } from "./site";
 import type { JournalRecord, Request } from "./types";
 
 type ActiveActiveParts = {
@@ -53,7 +47,6 @@ type ActiveActiveParts = {
   readonly sessions: Sessions;
   readonly stamps: Stamps;
   readonly tombstoneGc: TombstoneGc;
-  readonly catchUp: CatchUpGate;
 };
 
 /**
@@ -75,7 +68,6 @@ export function createActiveActive(site: Site): Mode {
     offset,
     stamps,
     tombstoneGc,
-    catchUp: createCatchUpGate(site, replica, stamps),
     intake: createIntake(site, replica, repair, offset, () => onReplicated(parts)),
     rights: createRights(site, replica, outbox, (request, op) => write(parts, request, op)),
     sessions: createSessions(site, replica),
@@ -103,7 +95,7 @@ export function createActiveActive(site: Site): Mode {
       replica.store.setAppRules(site.view?.cluster.app.rules ?? []);
       antiEntropy(parts);
     },
-    onRecorded() {},
+    onRecorded: () => checkJoined(site, replica, stamps),
     replay: (record) => replayed.push(record),
     recovered() {
       recover(parts, replayed.splice(0));
@@ -119,7 +111,7 @@ export function createActiveActive(site: Site): Mode {
     }),
     adopt: ({ keys, shadow }) => replica.store.seed(keys, shadow),
     journal: () => [
-      { type: "life", incarnation: replica.diskIncarnation, ...(replica.isNew && { isNew: true }) },
+      { type: "life", incarnation: replica.diskIncarnation },
       ...stamps.journal(),
       { type: "copy", copy: replica.store.copy(), generation: site.generation },
     ],
@@ -151,23 +143,14 @@ function emptyReplicaState(at: Site, diskIncarnation: number): ReplicaState {
     store,
     rule: ruleOf(view),
     diskIncarnation,
-    isNew: isReplaced(at),
     purged: new Map(),
     peerDigests: new Map(),
   };
 }
 
-/** True if this site lost a disk whose acknowledgements may have let others purge tombstones. */
-function isReplaced(site: Site): boolean {
-  const { blank, view } = site;
-  return blank && !isFirstIncarnation(site) && view?.cluster.repair.tombstoneMs === "stable";
-}
-
 function onRequest(parts: ActiveActiveParts, request: Request): void {
   const { op } = request;
-  const refusal = parts.catchUp.refusal();
-  if (refusal !== null) fail(parts.site, request, refusal);
-  else if (takeTurn(parts.site, request))
+  if (takeTurn(parts.site, request))
     parts.sessions.admit(request, () => (op.f === "get" ? read(parts, request) : write(parts, request, op)));
 }
 
@@ -244,7 +227,7 @@ function warnOfSiblings(site: Site, replica: ReplicaState, key: string): void {
 
 /** Ignores messages still in flight from another mode or generation. */
 function onMessage(parts: ActiveActiveParts, from: SiteId, message: SiteMessage): void {
-  const { site, repair, intake, rights, offset, catchUp } = parts;
+  const { site, replica, stamps, repair, intake, rights, offset } = parts;
   if (!("generation" in message) || message.generation !== site.generation) return;
   if (message.type === "ops") intake.receive(from, message.ops);
   if (message.type === "ops" && message.remaining !== undefined)
@@ -254,12 +237,12 @@ function onMessage(parts: ActiveActiveParts, from: SiteId, message: SiteMessage)
   if (message.type === "rights") rights.onRequest(message);
   if (message.type === "copy") mergeCopy(parts, from, message.copy);
   if (message.type === "ops" || message.type === "copy") onReplicated(parts);
-  else catchUp.check();
+  else checkJoined(site, replica, stamps);
 }
 
 /** Resumes whatever was waiting for other sites' writes. */
-function onReplicated({ catchUp, rights, sessions }: ActiveActiveParts): void {
-  catchUp.check();
+function onReplicated({ site, replica, stamps, rights, sessions }: ActiveActiveParts): void {
+  checkJoined(site, replica, stamps);
   rights.retry();
   sessions.retry();
 }
@@ -274,9 +257,8 @@ function mergeCopy({ site, replica, offset }: ActiveActiveParts, from: SiteId, c
 }
 
 /** Runs one anti-entropy round and schedules the next. */
-function antiEntropy({ site, repair, tombstoneGc, catchUp }: ActiveActiveParts): void {
+function antiEntropy({ site, repair, tombstoneGc }: ActiveActiveParts): void {
   if (site.view === null) return;
-  catchUp.check();
   tombstoneGc.round();
   repair.round();
   setTimer(site, "anti-entropy", site.view.cluster.repair.antiEntropyMs);
@@ -285,7 +267,6 @@ function antiEntropy({ site, repair, tombstoneGc, catchUp }: ActiveActiveParts):
 function recover({ site, replica, stamps }: ActiveActiveParts, records: readonly JournalRecord[]): void {
   const last = records.findLast((record) => record.type === "life");
   Object.assign(replica, emptyReplicaState(site, last?.incarnation ?? site.identity.incarnation));
-  replica.isNew = last?.isNew === true;
   const tombstonesExpire = expiresTombstonesByAge(site);
   for (const record of records) {
     if (record.type === "stamps") stamps.restore(record.wallMs);
@@ -298,7 +279,6 @@ function recover({ site, replica, stamps }: ActiveActiveParts, records: readonly
 
 function install({ site, replica, stamps }: ActiveActiveParts, copy: FullSync): void {
   if (copy.kind !== "merge") return;
-  replica.isNew = false;
   if (copy.stampsFrom !== undefined) stamps.restore(copy.stampsFrom);
   const refusal = replica.store.install(copy, site.now.wall, expiresTombstonesByAge(site));
   if (refusal !== null) note(site, `The snapshot could not be read (${refusal}).`);
@@ -310,7 +290,7 @@ function positionOf({ site, replica }: ActiveActiveParts) {
   return { epoch: site.leadership.epoch, lsn };
 }
 
-function snapshotOf({ replica: { store, rule }, tombstoneGc, catchUp }: ActiveActiveParts): ModeSnapshot {
+function snapshotOf({ replica: { store, rule }, tombstoneGc }: ActiveActiveParts): ModeSnapshot {
   return {
     lagOps: null,
     syncSet: [],
@@ -328,7 +308,7 @@ function snapshotOf({ replica: { store, rule }, tombstoneGc, catchUp }: ActiveAc
       return rule === "crdt" ? store.crdtEntries() : [];
     },
     seen: store.seen(),
-    cannotWrite: catchUp.refusal()?.why ?? null,
+    cannotWrite: null,
     tombstones: tombstoneGc.retainedCount(),
     get versions() {
       return tombstoneGc.versions();

@@ -168,7 +168,7 @@ function route(state: Consensus, request: Request): void {
     fail(site, request, noLeaderRefusal(state));
     return;
   }
-  if (op.f === "get" && isMember(site) && mayReadHere(state, request)) {
+  if (op.f === "get" && isMember(site) && site.joining === null && mayReadHere(state, request)) {
     if (takeTurn(site, request)) readHere(state, request);
   } else if (stage.kind === "primary") {
     if (op.f === "get") read(state, stage, request);

@@ -26,6 +26,8 @@ export function beat(site: Site, mode: Mode): void {
     viewNumber: view.phase === "draining" && !isJournalFlushed(site) ? view.number - 1 : view.number,
     epoch: site.leadership.epoch,
     generation: site.generation,
+    disk: site.disk,
+    joining: site.joining ?? undefined,
     role: site.role?.role ?? "replica",
     hidden: site.hidden,
     position: fields.position,
@@ -52,6 +54,7 @@ export function onBeatReply(site: Site, mode: Mode, reply: BeatReply): void {
   if (sentMono !== reply.sentMono || reply.beat <= beats.lastAnswered) return;
   beats.lastAnswered = reply.beat;
   beats.answeredMono = site.now.mono;
+  site.copyFrom = reply.copyFrom ?? null;
   for (const n of beats.sentMono.keys()) if (n <= reply.beat) beats.sentMono.delete(n);
   if (reply.beat < beats.grantsFrom || site.now.mono < site.pledge.untilMono) return;
   // Where the sites decide, nothing is granted from outside.

@@ -26,8 +26,8 @@ export function compact(site: Site, mode: Mode): void {
 }
 
 function metaOf(site: Site): SiteMeta {
-  const { epochSeen, generation, history, view, leadership, vote, configuration } = site;
-  const meta = { epochSeen, generation, history, view };
+  const { epochSeen, generation, disk, joining, history, view, leadership, vote, configuration } = site;
+  const meta = { epochSeen, generation, disk, joining, history, view };
   if (view === null || !isDecidedBySites(view.cluster)) return meta;
   return { ...meta, decided: { leadership, vote, configuration } };
 }

@@ -1,6 +1,6 @@
 import { must, unreachable } from "../../kernel/assert";
 import type { CoordinatorToSite } from "../../protocol/coordination/message";
-import { isDecidedBySites } from "../../protocol/deciders";
+import { everySiteWrites, isDecidedBySites } from "../../protocol/deciders";
 import { cityOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
@@ -12,6 +12,7 @@ import { advanceWork, finishWork } from "./capacity";
 import { createDecider, type Decider } from "./failover/decider";
 import { beat, checkLeaseOnTick, heartbeatStatusOf, onBeatReply } from "./heartbeat";
 import { createInvariantCheck } from "./invariants";
+import { isJoining, joiningRefusal } from "./joining";
 import { compact } from "./journal";
 import { leadershipAfter, resumesAfterRestart } from "./leadership";
 import type { Mode, ModeKind } from "./mode";
@@ -155,7 +156,7 @@ function decide(site: Site, decider: Decider, input: EngineInput, before: View |
 }
 
 function onCoordination(shell: Shell, message: CoordinatorToSite): void {
-  if (message.type === "view") receiveView(shell, message.view);
+  if (message.type === "view") receiveView(shell, message);
   else if (message.type === "beat-reply") onBeatReply(shell.site, shell.mode, message);
   else if (message.viewNumber === shell.site.view?.number) shell.mode.rejoin?.();
 }
@@ -243,6 +244,8 @@ function recover(shell: Shell, journal: readonly JournalRecord[]): void {
     if (record.type === "meta") {
       site.epochSeen = record.meta.epochSeen;
       site.generation = record.meta.generation;
+      site.disk = record.meta.disk;
+      site.joining = record.meta.joining;
       site.history = record.meta.history;
       site.view = record.meta.view;
       recoverLeadership(site, record.meta);
@@ -256,7 +259,6 @@ function recover(shell: Shell, journal: readonly JournalRecord[]): void {
   // The previous incarnation may have confirmed a primary just before it stopped.
   if (site.view?.cluster.store.failsafe)
     site.pledge = { untilMono: site.now.mono + site.view.cluster.detector.timeoutMs };
-  site.blank = journal.length === 0;
   site.epochAtStart = site.epochSeen;
   // An earlier incarnation that reached a later epoch in this generation has already traced the change.
   const above = site.view?.change?.above ?? null;
@@ -351,6 +353,7 @@ function cannotWrite({ site, rebuild }: Shell): string | null {
   if (site.left) return `${cityOf(self)} has shut down.`;
   if (site.view === null) return `${cityOf(self)} has not yet heard from the coordinator.`;
   if (rebuild !== null) return `${cityOf(self)} is still copying its data from ${cityOf(rebuild.source)}.`;
+  if (isJoining(site) && everySiteWrites(site.view.cluster.mode)) return joiningRefusal(site).why;
   if (site.view.phase === "draining")
     return "The cluster is being reconfigured: writes are paused for a moment.";
   return null;

@@ -5,6 +5,7 @@ import { stageOf } from "../../protocol/quorum";
 import type { SiteMessage, SiteMessageOf } from "../../protocol/site/message";
 import type { View } from "../../protocol/view";
 import { beat, isNamedPrimary, isRecent, leads, voidGrants } from "./heartbeat";
+import { finishJoining } from "./joining";
 import { compact } from "./journal";
 import {
   forwardAgain,
@@ -82,6 +83,8 @@ export function createPrimaryReplica(site: Site): Mode {
     onRecorded(beatNumber, set) {
       endPreparing(writer);
       if (!leads(site)) return;
+      // The coordinator promotes a joining site only if no disk has more.
+      finishJoining(site);
       const begins = writer.tenureEpoch !== site.leadership.epoch;
       if (begins) beginTenure(writer, beatNumber);
       onRecorded(writer, beatNumber, set);

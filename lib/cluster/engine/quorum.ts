@@ -1,23 +1,22 @@
 import { assert } from "../../kernel/assert";
 import { cityOf } from "../../protocol/format";
-import type { OpId, SiteId } from "../../protocol/ids";
+import type { SiteId } from "../../protocol/ids";
 import { createRing } from "../../protocol/ring";
 import type { FullSync, SiteMessage, SiteMessageOf } from "../../protocol/site/message";
-import type { QuorumJournal, Version } from "../../protocol/site/quorum";
-import { typedValueSchema } from "../../protocol/site/replicated-op";
-import { covers, mergeVectors } from "../clock/vector";
+import type { Version } from "../../protocol/site/quorum";
+import { covers } from "../clock/vector";
 import { capacityOf, queueApply, queueReplicaRead } from "./capacity";
 import { siteRules } from "./invariants";
 import { notReceived, notSettled, versionsIn } from "./journal";
-import type { Mode, ModeSnapshot, ModeTimer, Portable } from "./mode";
+import type { Mode, ModeSnapshot, ModeTimer } from "./mode";
 import { type AntiEntropy, createAntiEntropy } from "./quorum/anti-entropy";
+import { type Bootstrap, createBootstrap } from "./quorum/bootstrap";
 import { coordinate } from "./quorum/coordinating";
 import { createHints } from "./quorum/hints";
 import { createWaits, type RequestCoordinator } from "./quorum/preference-list";
 import { createReachability, createReplicaRpc } from "./quorum/rpc";
 import {
   createQuorumState,
-  forgetLastWrites,
   isFull,
   isOwner,
   ownersIn,
@@ -28,17 +27,9 @@ import {
   streamIn,
   versionsHere,
 } from "./quorum/state";
+import { adopt, copyOf, install, journalOf, keysOf, recover } from "./quorum/storage";
 import { createTombstones, type Tombstones } from "./quorum/tombstones";
-import {
-  contentOf,
-  isFullyDeleted,
-  join,
-  none,
-  presentIn,
-  shownOf,
-  type Versions,
-  wholeOf,
-} from "./quorum/version";
+import { isFullyDeleted, join, none, presentIn, type Versions } from "./quorum/version";
 import { writeStatusOf } from "./quorum/write-status";
 import { note, type Site, send, setTimer, whenDurable } from "./site";
 import type { DiscardedWrite, JournalRecord } from "./types";
@@ -47,10 +38,8 @@ type QuorumParts = RequestCoordinator & {
   readonly site: Site;
   readonly antiEntropy: AntiEntropy;
   readonly tombstones: Tombstones;
+  readonly bootstrap: Bootstrap;
 };
-
-/** Timestamp of data inherited from another mode. Under `lww`, any write wins over it. */
-const inheritedStamp = -(2 ** 52);
 
 /**
  * Leaderless (SPEC.md, "Quorum"; Dynamo, Cassandra, Riak): any site coordinates its clients' requests,
@@ -69,6 +58,7 @@ export function createQuorum(site: Site): Mode {
     waits: createWaits(site),
     antiEntropy: createAntiEntropy(state),
     tombstones: createTombstones(state, rpc, hints, reach),
+    bootstrap: createBootstrap(state),
   };
   /** Buffered until the whole journal has been read. */
   const replayed: JournalRecord[] = [];
@@ -78,7 +68,10 @@ export function createQuorum(site: Site): Mode {
     kind: "quorum",
     onRequest: (request) => coordinate(parts, request),
     onMessage: (from, message) => onMessage(parts, from, message),
-    onLink: reach.onLink,
+    onLink(peer, up) {
+      reach.onLink(peer, up);
+      parts.bootstrap.onLink(peer);
+    },
     onTimer: (id) => onTimer(parts, id),
     onView: () => onView(parts),
     onRecorded() {},
@@ -107,6 +100,10 @@ function onMessage(parts: QuorumParts, from: SiteId, message: SiteMessage): void
   const { site, reach, rpc, antiEntropy, tombstones } = parts;
   if (!("generation" in message) || message.generation !== site.generation) return;
   reach.onContact(from);
+  if (site.joining !== null) {
+    if (message.type === "copy") parts.bootstrap.onCopy(from, message.copy);
+    return;
+  }
   switch (message.type) {
     case "quorum-write":
       queueWrite(parts, from, message);
@@ -192,15 +189,19 @@ function onRead({ site, state }: QuorumParts, from: SiteId, message: SiteMessage
 
 function onTimer(parts: QuorumParts, id: ModeTimer): void {
   const { site, reach, rpc, hints, waits, antiEntropy, tombstones } = parts;
-  if (id === "resend") {
+  // A joining site sends no pings, so the others count it as down and keep hints for it.
+  if (id === "resend" && site.joining !== null) parts.bootstrap.tick();
+  else if (id === "resend") {
     reach.tick();
     hints.tick();
     waits.tick();
     rpc.tick();
   }
   if (id !== "anti-entropy" || site.view === null) return;
-  tombstones.sweep();
-  antiEntropy.round();
+  if (site.joining === null) {
+    tombstones.sweep();
+    antiEntropy.round();
+  }
   setTimer(site, "anti-entropy", site.view.cluster.repair.antiEntropyMs);
 }
 
@@ -222,114 +223,6 @@ function onView(parts: QuorumParts): void {
     for (const version of versions) storeVersion(state, version, "repair");
   }
   onTimer(parts, "anti-entropy");
-}
-
-function recover({ state, hints }: QuorumParts, records: readonly JournalRecord[]): void {
-  state.rule = ruleOf(state.site.view);
-  for (const record of records) {
-    if (record.type === "copy") install(state, record.copy);
-    if (record.type === "quorum") replay({ state, hints }, record.record);
-  }
-  forgetLastWrites(state);
-}
-
-/** In a `version` record, `guest` marks a key not owned here, and `owed` lists the sites with a pending hint. */
-function replay({ state, hints }: Pick<QuorumParts, "state" | "hints">, record: QuorumJournal): void {
-  if (record.kind === "life") {
-    state.diskIncarnation = record.incarnation;
-    return;
-  }
-  const key = record.kind === "forget" ? record.key : record.version.key;
-  if (record.kind === "forget") {
-    const isOther = ({ opId }: Version) => opId !== record.opId;
-    setVersions(state, key, (state.held.get(key) ?? none).filter(isOther));
-    const guests = (state.hinted.get(key) ?? none).filter(isOther);
-    if (guests.length === 0) state.hinted.delete(key);
-    else state.hinted.set(key, guests);
-    return;
-  }
-  const { version, guest, owed } = record;
-  // Replaced versions count as well, so that this site uses no sequence number and no timestamp twice.
-  state.site.shadow = mergeVectors(state.site.shadow, version.shadow);
-  if (version.site === state.site.identity.site) state.lastStamp = Math.max(state.lastStamp, version.stamp);
-  if (guest) {
-    setVersions(state, key, none);
-    state.hinted.set(key, join(state.rule, state.hinted.get(key) ?? none, [version]));
-  } else {
-    state.hinted.delete(key);
-    restore(state, version);
-  }
-  // After a restart, hints for a key that this site does not own never expire.
-  for (const to of owed) hints.add(to, version, guest);
-}
-
-/** Restores a version from the journal or a snapshot, without tracing it. */
-function restore(state: Quorum, version: Version): void {
-  const before = state.held.get(version.key) ?? none;
-  const after = join(state.rule, before, [version]);
-  if (after === before) return;
-  setVersions(state, version.key, after);
-  if (version.site === state.site.identity.site) state.lastStamp = Math.max(state.lastStamp, version.stamp);
-}
-
-function copyOf({ site, held, hinted }: Quorum): FullSync {
-  return {
-    kind: "quorum",
-    versions: [...held.values(), ...hinted.values()].flat(),
-    shadow: site.shadow,
-  };
-}
-
-function install(state: Quorum, copy: FullSync): void {
-  if (copy.kind !== "quorum") return;
-  for (const version of copy.versions) restore(state, version);
-  state.site.shadow = mergeVectors(state.site.shadow, copy.shadow);
-}
-
-function keysOf({ held, hinted, rule }: Quorum): Portable["keys"] {
-  return [...held, ...hinted].flatMap(([key, versions]) => {
-    const { version } = shownOf(versions);
-    const chosen = versions.find(({ opId }) => opId === version);
-    if (chosen === undefined) return [];
-    const { type = null, value = null } = (rule === "lww" ? wholeOf(versions) : contentOf(chosen)) ?? {};
-    return [{ key, type, value, version: chosen.opId }];
-  });
-}
-
-/** Imports another mode's data as older than any write. */
-function adopt(state: Quorum, { keys, shadow }: Parameters<Mode["adopt"]>[0]): void {
-  const { site } = state;
-  for (const { key, type, value, version } of keys) {
-    const typed = type === null ? null : typedValueSchema.safeParse({ type, value });
-    if (typed?.success === false) continue;
-    restore(state, {
-      key,
-      opId: version as OpId,
-      op: null,
-      value: typed?.data ?? null,
-      stamp: inheritedStamp,
-      site: site.identity.site,
-      stream: streamIn(state),
-      shadow: {},
-    });
-  }
-  site.shadow = mergeVectors(site.shadow, shadow);
-}
-
-function journalOf({ site, state, hints }: QuorumParts): readonly JournalRecord[] {
-  const { held, hinted } = state;
-  const targetsByKey = hints.targetsByKey();
-  const records: QuorumJournal[] = [{ kind: "life", incarnation: state.diskIncarnation }];
-  for (const [key, owed] of targetsByKey) {
-    const guest = hinted.has(key) && !held.has(key);
-    for (const version of versionsHere(state, key))
-      records.push({ kind: "version", version, guest, owed: owed.slice() });
-  }
-  const copy: FullSync = { kind: "quorum", versions: [...held.values()].flat(), shadow: site.shadow };
-  return [
-    { type: "copy", copy, generation: site.generation },
-    ...records.map((record) => ({ type: "quorum", record }) as const),
-  ];
 }
 
 /** Without a log, the number of writes seen stands for a position. */

@@ -1,5 +1,6 @@
 import { jsonBytes } from "../../kernel/json";
 import { isWellFormedText } from "../../kernel/well-formed-text";
+import { everySiteWrites } from "../../protocol/deciders";
 import { cityOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
@@ -10,6 +11,7 @@ import type { Refusal } from "../merge/typed-value";
 import { fail, giveUp, invocation, replyToSite } from "./answer";
 import { capacityOf } from "./capacity";
 import { isNamedPrimary, leads } from "./heartbeat";
+import { isJoining, joiningRefusal } from "./joining";
 import type { Shell } from "./shell";
 import { record, type Site, setTimer } from "./site";
 import type { EngineInput, Request } from "./types";
@@ -121,6 +123,7 @@ function notServing({ site, rebuild }: Shell, op: Operation): Refusal | null {
   if (rebuild !== null) {
     return { error: "REBUILDING", why: `This site is copying its data from ${cityOf(rebuild.source)}.` };
   }
+  if (isJoining(site) && everySiteWrites(site.view.cluster.mode)) return joiningRefusal(site);
   if (site.view.phase === "draining" && op.f !== "get") {
     return { error: "DRAINING", why: "The cluster is being reconfigured: writes are paused for a moment." };
   }

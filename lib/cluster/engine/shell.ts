@@ -1,6 +1,7 @@
 import { cityOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { Role, View } from "../../protocol/view";
+import { isJoining, joiningRefusal } from "./joining";
 import type { Mode, ModeKind, RoleStatus } from "./mode";
 import { record, type Site } from "./site";
 
@@ -26,7 +27,7 @@ export function roleStatusOf({ site, mode, rebuild }: Shell): RoleStatus {
   if (site.view === null) return { role: "replica", reason: "Waiting for the coordinator." };
   if (rebuild !== null)
     return { role: "rebuilding", reason: `Copying all data from ${cityOf(rebuild.source)}.` };
-  return mode.roleStatus();
+  return isJoining(site) ? { role: "rebuilding", reason: joiningRefusal(site).why } : mode.roleStatus();
 }
 
 /** Records a change of role or epoch, and what changed it, once it has happened. True when there was one. */

@@ -68,8 +68,12 @@ export type Site = {
   generation: number;
   /** The epoch in which this incarnation entered that generation. Earlier requests concern other data. */
   generationSince: number;
-  /** True for an unused disk or a spare, neither of which can seed others. */
-  blank: boolean;
+  /** The disk's identity: the incarnation in which it was new. */
+  disk: number;
+  /** The generation that this disk is joining, or null for a full member. A spare must join too. */
+  joining: number | null;
+  /** While joining without a log: the sites to copy from, once the coordinator has named them. */
+  copyFrom: readonly SiteId[] | null;
   /** The highest known epoch. */
   epochSeen: number;
   /** The highest epoch at start. Epochs up to it belong to an earlier incarnation. */
@@ -145,7 +149,9 @@ export function createSite(identity: EngineIdentity): Site {
     peers: [],
     generation: 0,
     generationSince: 0,
-    blank: true,
+    disk: incarnation,
+    joining: null,
+    copyFrom: null,
     epochSeen: 0,
     epochAtStart: 0,
     shadow: {},

@@ -35,7 +35,7 @@ export type JournalRecord =
   | { readonly type: "ballot"; readonly ballot: Ballot }
   | { readonly type: "consensus-entry"; readonly entry: ConsensusEntry }
   /** Active-active: the incarnation in which this disk was new. It names the site's stream of writes. */
-  | { readonly type: "life"; readonly incarnation: number; readonly isNew?: boolean }
+  | { readonly type: "life"; readonly incarnation: number }
   /** Active-active: these keys' tombstones were purged. */
   | { readonly type: "forget"; readonly keys: readonly string[] }
   /** Active-active: no later write of this site is stamped lower. */
@@ -49,6 +49,9 @@ export type JournalRecord =
 export type SiteMeta = {
   readonly epochSeen: number;
   readonly generation: number;
+  /** Both as in `Site`. */
+  readonly disk: number;
+  readonly joining: number | null;
   readonly history: readonly Tenure[];
   /** The last view applied, so that the site can restart without its coordinator. */
   readonly view: View | null;

@@ -1,11 +1,13 @@
 import { must } from "../../kernel/assert";
+import type { CoordinatorToSite } from "../../protocol/coordination/message";
 import { cityOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { SiteMessageOf } from "../../protocol/site/message";
 import type { Vector } from "../../protocol/vector";
-import type { View } from "../../protocol/view";
+import { lastResetOf, type View } from "../../protocol/view";
 import { giveUp } from "./answer";
 import { beat, mayAct, voidGrants } from "./heartbeat";
+import { admitIfTrusted, beginJoining } from "./joining";
 import { compact, noteCopied, noteDiscarded, persistMeta } from "./journal";
 import { leadershipAfter } from "./leadership";
 import { modeKindOf } from "./parts";
@@ -21,6 +23,8 @@ import {
   setTimer,
 } from "./site";
 
+type ViewMessage = Extract<CoordinatorToSite, { type: "view" }>;
+
 /** Interval of the retransmission timer. */
 export function resendMs(view: View): number {
   return Math.min(250, Math.max(50, view.cluster.detector.heartbeatMs / 4));
@@ -30,8 +34,9 @@ export function resendMs(view: View): number {
  * Receives a view. Under `lease-tick` a primary defers its own demotion until a timer finds the lease expired,
  * modelling a supervisor that gets the news before its database stops.
  */
-export function receiveView(shell: Shell, view: View): void {
+export function receiveView(shell: Shell, { view, joinsFrom = Infinity }: ViewMessage): void {
   const { site } = shell;
+  if (view.number > (site.view?.number ?? -1)) beginJoining(site, view, joinsFrom);
   const isPlanned = site.view?.phase !== "serving" || view.generation !== site.generation;
   const keepsActing = site.view?.cluster.fencing.includes("lease-tick") === true && mayAct(site);
   if (keepsActing && !isPlanned && view.primary !== site.identity.site) site.deferredView = view;
@@ -71,7 +76,7 @@ export function enterView(shell: Shell, before: View | null): void {
   if (view === null) return;
   if (site.generation < view.generation) changeGeneration(shell, view);
   else if (shell.mode.kind !== modeKindOf(view.cluster)) convert(shell, view);
-  else site.blank = false;
+  admitIfTrusted(site);
   if (shell.rebuild === null) shell.mode.onView(before);
   persistMeta(site);
   recordRoleChange(shell);
@@ -88,7 +93,7 @@ function changeGeneration(shell: Shell, view: View): void {
   const alone = peersOf(site).length === 0;
   if (!isMember(site)) becomeSpare(shell, view);
   else if (view.seed === null) startEmpty(shell, view);
-  else if (view.seed === me && (alone || !site.blank)) startAsSeed(shell, view);
+  else if (view.seed === me && (alone || site.joining !== view.generation)) startAsSeed(shell, view);
   // A seed that lost its disk must sync from a peer that already has the snapshot.
   else
     requestSnapshot(
@@ -100,13 +105,14 @@ function changeGeneration(shell: Shell, view: View): void {
 /** A spare outside the members holds nothing of the new generation; its disk is left as it is. */
 function becomeSpare(shell: Shell, view: View): void {
   shell.site.gates = [];
-  shell.site.blank = true;
   shell.mode = shell.createMode(modeKindOf(view.cluster));
 }
 
 /** The seed keeps its data and traces which writes it holds. All others are lost. */
 function startAsSeed(shell: Shell, view: View): void {
   const { site } = shell;
+  // It missed a reset, and was chosen only because every other disk is empty too.
+  if (site.generation < lastResetOf(view)) clear(shell, view);
   const holds = convert(shell, view);
   const text = `The new configuration starts with ${cityOf(site.identity.site)}'s data.`;
   record(site, { kind: "note", text, holds, begins: view.generation });
@@ -126,19 +132,24 @@ function convert(shell: Shell, view: View): Vector {
 }
 
 function startEmpty(shell: Shell, view: View): void {
+  clear(shell, view);
+  beginGeneration(shell, view);
+}
+
+function clear(shell: Shell, view: View): void {
   const { site } = shell;
   site.gates = [];
   shell.mode = shell.createMode(modeKindOf(view.cluster));
   site.history = [];
   site.shadow = {};
   site.discarded = [];
-  beginGeneration(shell, view);
 }
 
 function beginGeneration(shell: Shell, view: View): void {
   const { site } = shell;
   site.generation = view.generation;
-  site.blank = false;
+  // No earlier disk of this site took part in a generation that began after this one was new.
+  if (site.joining !== view.generation) site.joining = null;
   shell.rebuild = null;
   compact(site, shell.mode);
   atEnd(site, () => {
@@ -193,6 +204,7 @@ export function installCopy(shell: Shell, from: SiteId, message: SiteMessageOf<"
   noteDiscarded(site, lost);
   noteCopied(site, from, message.copy);
   beginGeneration(shell, view);
+  admitIfTrusted(site);
   shell.mode.onView(null);
   recordRoleChange(shell);
   beat(site, shell.mode);

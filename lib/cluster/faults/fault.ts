@@ -13,7 +13,7 @@ import type { Verb, VerbOf } from "../../protocol/verb";
 /** Verbs that inject or repair a fault. A new `Verb` counts as one unless it is excluded here. */
 export type FaultName = Exclude<
   Verb["do"],
-  "op" | "resolve" | "promote" | "failback" | "rejoin" | "configure"
+  "op" | "resolve" | "promote" | "failback" | "rejoin" | "configure" | "recover"
 >;
 /** Verbs that the host performs on a site's process. All others change the pod's `FaultState`. */
 export type ProcessFaultName = "crash" | "restart";

@@ -1,5 +1,6 @@
 import { err, ok, type Result } from "../../kernel/result";
 import { type Cluster, type ClusterMode, type ClusterPatch, capacityDefaults } from "../../protocol/cluster";
+import { trustsEmptyDisk } from "../../protocol/deciders";
 import { defaultPreset, presets } from "./all";
 import { impossibleCombination, possibleFencing } from "./combinations";
 import { jsonPath, type Problem } from "./problem";
@@ -63,7 +64,7 @@ export const modeDefaults: Readonly<Record<ClusterMode, Cluster>> = {
 export function resolveCluster(patch: ClusterPatch, base?: Cluster): Result<Cluster, Problem> {
   const start = startingCluster(patch, base);
   if (!start.ok) return start;
-  const cluster = override(start.value, patch);
+  const cluster = omitDefaultTrust(override(start.value, patch));
   const problem = impossibleCombination(cluster, patch);
   return problem === null ? withCapacity(cluster, patch, base) : err(problem);
 }
@@ -140,6 +141,12 @@ function switchMode(from: Cluster, mode: ClusterMode): Cluster {
   const { failover, fencing } = keepsFailover ? from : to;
   const detector = { ...to.detector, heartbeatMs, timeoutMs };
   return { ...to, detector, failover, fencing, repair: from.repair };
+}
+
+/** So that stating the default does not turn a preset into custom settings. */
+function omitDefaultTrust(cluster: Cluster): Cluster {
+  const { trustEmptyDisk, ...rest } = cluster;
+  return trustEmptyDisk === trustsEmptyDisk(rest) ? rest : cluster;
 }
 
 /** Omits an optional flag when it is false, so that the cluster equals one stored by a version without that flag. */

@@ -15,6 +15,8 @@ export const documents: readonly Preset[] = [
       merge: "revision-tree",
       route: "local",
       repair: { antiEntropyMs: 1000, tombstoneMs: "keep" },
+      // Each server is independent, so an empty one serves while replication fills it.
+      trustEmptyDisk: true,
     },
     clients: {
       real: [

@@ -1,5 +1,6 @@
 import { canonicalJson } from "../../kernel/json";
 import type { Cluster, ClusterPatch } from "../../protocol/cluster";
+import { trustsEmptyDisk } from "../../protocol/deciders";
 import { presets } from "./all";
 import { resolveCluster } from "./cluster";
 
@@ -7,7 +8,9 @@ import { resolveCluster } from "./cluster";
 const legacyAxes: readonly (readonly [preset: string, Partial<Cluster>])[] = [
   ["single", { failover: "lease", fencing: ["lease-request", "epoch"] }],
   ["mysql-group-replication", { raft: { preVote: true, checkQuorum: true, reads: "lease" } }],
-  ["riak", { route: "local" }],
+  ["riak", { route: "local", trustEmptyDisk: undefined }],
+  ["riak", { trustEmptyDisk: undefined }],
+  ["couchdb", { trustEmptyDisk: undefined }],
   ["rds-multi-az", { detector: { kind: "fixed", heartbeatMs: 1000, timeoutMs: 3000 } }],
 ];
 
@@ -66,5 +69,7 @@ function settingsPatchTo(target: Cluster, before: Cluster): ClusterPatch {
   const changed = Object.entries(target).filter(
     ([axis, value]) => previous.get(axis) !== canonicalJson(value),
   );
+  // An absent `trustEmptyDisk` means its default, which a patch has to state.
+  if (before.trustEmptyDisk !== undefined) changed.push(["trustEmptyDisk", trustsEmptyDisk(target)]);
   return Object.fromEntries(changed) as ClusterPatch;
 }

@@ -152,6 +152,8 @@ export const quorums: readonly Preset[] = [
       merge: "siblings",
       quorum: { n: 3, r: 2, w: 2, sloppy: true },
       repair: { hintMs: 3_600_000, readRepair: "async", antiEntropyMs: 1000, tombstoneMs: 3000 },
+      // A replaced node answers "not found" until repair has filled it.
+      trustEmptyDisk: true,
       route: { proxyCheckMs: 1000, fall: 3, rise: 2 },
     },
     clients: {

@@ -197,7 +197,7 @@ type QueueItem =
 
 const persistRetryMs = 1000;
 
-/** Executes outputs in order, blocking on each `persist`. */
+/** Executes outputs in order, blocking on each `persist`. One write covers all that are queued, as when a class connects. */
 function createOutputQueue(options: {
   readonly memory: CoordinatorMemory | null;
   readonly after: Timing["after"];
@@ -207,6 +207,8 @@ function createOutputQueue(options: {
 }): OutputQueue {
   let { memory } = options;
   const queue: QueueItem[] = [];
+  /** How many states have been queued, how many of them are durable, and how many the queue has passed. */
+  const states = { queued: 0, durable: 0, passed: 0 };
   let isDraining = false;
   let isClosed = false;
 
@@ -215,24 +217,29 @@ function createOutputQueue(options: {
     isDraining = true;
     for (let item = queue.shift(); item !== undefined; item = queue.shift()) {
       if (item.output === null) item.done();
-      else if (item.output.type === "persist") {
-        persist(item.output.memory);
+      else if (item.output.type !== "persist") options.execute(item.output, item.answer);
+      else if (states.passed < states.durable) {
+        states.passed += 1;
+        options.onPersisted(item.output.memory);
+      } else {
+        queue.unshift(item);
+        persist(memory ?? item.output.memory, states.queued);
         return;
-      } else options.execute(item.output, item.answer);
+      }
       if (isClosed) return;
     }
     isDraining = false;
   }
 
   /** Retries until the state is durable, then resumes the queue. */
-  function persist(next: CoordinatorMemory): void {
+  function persist(next: CoordinatorMemory, count: number): void {
     options.remember(next, (isDurable) => {
       if (isClosed) return;
       if (!isDurable) {
-        options.after(persistRetryMs, () => void (isClosed || persist(next)));
+        options.after(persistRetryMs, () => void (isClosed || persist(next, count)));
         return;
       }
-      options.onPersisted(next);
+      states.durable = count;
       isDraining = false;
       drain();
     });
@@ -241,8 +248,10 @@ function createOutputQueue(options: {
   return {
     enqueue(outputs, answer) {
       for (const output of outputs) {
-        if (output.type === "persist") memory = output.memory;
         queue.push({ output, answer });
+        if (output.type !== "persist") continue;
+        memory = output.memory;
+        states.queued += 1;
       }
     },
     drain,

@@ -29,6 +29,10 @@ const heartbeat = z.object({
   viewNumber: z.int().check(z.gte(0)),
   epoch: z.int().check(z.gte(0)),
   generation: z.int().check(z.gte(0)),
+  /** The incarnation in which this disk was new. */
+  disk: z.int().check(z.gte(0)),
+  /** The generation that this disk is joining, until it has a complete copy. */
+  joining: z.optional(z.int().check(z.gte(0))),
   role: roleSchema,
   /** End of the flushed log (primary-replica modes). */
   position: positionSchema,
@@ -72,8 +76,15 @@ const beatReply = z.object({
   granted: z.boolean(),
   leaseMs: z.number().check(z.gte(0)),
   syncSet: z.array(siteIdSchema).check(z.maxLength(limits.sitesPerPod)),
+  /** For a joining site in a mode without a log: the sites whose data, together, make a complete copy. */
+  copyFrom: z.optional(z.array(siteIdSchema).check(z.maxLength(limits.sitesPerPod))),
 });
-const view = z.object({ type: z.literal("view"), view: viewSchema });
+const view = z.object({
+  type: z.literal("view"),
+  view: viewSchema,
+  /** An empty disk of the recipient must join, if it was new in this incarnation or a later one. */
+  joinsFrom: z.optional(z.int().check(z.gte(0))),
+});
 /**
  * Operator request to rejoin under view `viewNumber`: discard divergent writes and resume replication, overriding any
  * wait imposed by the `rejoin` setting.

@@ -46,6 +46,8 @@ export const experimentSchema = z.intersection(
     toMs: z.number(),
     /** The saved writes that the cluster lost in it. */
     lostWrites: count,
+    /** How many of those only bots held when the lab server restarted. */
+    lostWithBots: z.optional(count),
     mechanisms: z.array(mechanismSchema),
   }),
 );
@@ -53,7 +55,7 @@ export type Experiment = z.infer<typeof experimentSchema>;
 
 /** What the history knows of an experiment, without its pictures. */
 export type ExperimentFigures = z.infer<typeof outcomeSchema> &
-  Pick<Experiment, "fromMs" | "toMs" | "lostWrites">;
+  Pick<Experiment, "fromMs" | "toMs" | "lostWrites" | "lostWithBots">;
 
 /** The same with its pictures. The sandbox has no lab to number it. */
 export type ExperimentRecord = ExperimentFigures & Pick<Experiment, "mechanisms">;

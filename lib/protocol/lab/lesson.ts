@@ -112,6 +112,8 @@ export const actResultSchema = z.object({
   isStillDown: z.optional(z.literal(true)),
   /** The lab server was down, or the room was empty, during the failover or the outage. */
   wasInterrupted: z.optional(z.literal(true)),
+  /** How many of the lost writes only bots held when the lab server restarted. */
+  lostWithBots: z.optional(z.int()),
   /** The failover that the act's planned fault caused. */
   failover: z.optional(failoverSchema),
   /** Failovers caused by a phone that slept, stalled or left unasked. `leaderChanges` includes them. */

@@ -29,7 +29,7 @@ const reasonSchema = z.object({
     /** The lab server has lost contact with the class, and is waiting for these sites to reconnect. */
     "blackout",
     "balancer",
-    /** Every site is waiting to copy the data from this one. */
+    /** Running sites lack the data, and only these absent ones may have all of it. */
     "awaiting-seed",
     /** These voters are the most that can reach each other. */
     "no-majority",

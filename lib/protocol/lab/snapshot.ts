@@ -1,4 +1,5 @@
 import * as z from "zod/mini";
+import { clusterSchema } from "../cluster";
 import { faultStateSchema } from "../fault-state";
 import { labCodeSchema, podIdSchema, siteIdSchema } from "../ids";
 import { siteLoadSchema } from "../load";
@@ -119,6 +120,10 @@ export const podSnapshotSchema = z.object({
   faults: faultStateSchema,
   /** Why there is no primary, or what a failover is waiting for. Otherwise null. */
   waitingFor: z.nullable(z.string()),
+  /** The running sites cannot safely go on, unless an `awaited` one returns. `recover` continues from the `survivor`. */
+  impasse: z.optional(z.object({ survivor: siteIdSchema, awaited: z.array(siteIdSchema) })),
+  /** The last `configure`, if it was not made because these sites may hold saved writes that it would drop. */
+  blockedChange: z.optional(z.object({ cluster: clusterSchema, sites: z.array(siteIdSchema) })),
   /** Sentences the console shows about the faults in force ("updates still travel mumbai → pune → delhi"). */
   hints: z.array(z.string()),
   /** Background traffic rate. 0 is off. */
@@ -131,6 +136,8 @@ export const podSnapshotSchema = z.object({
   figures: podMetricsSchema,
   /** The lab server has restarted since `figures` began. They may lack the last writes before it stopped. */
   spansRestart: z.optional(z.literal(true)),
+  /** How many of the lost writes only bots held at such a restart. */
+  lostWithBots: z.optional(z.int()),
   /** The absent sites that may have saved more writes, so that the count of lost ones is a lower bound. */
   mayHaveSaved: z.optional(z.array(siteIdSchema)),
   live: z.optional(liveReadingSchema),

@@ -48,6 +48,8 @@ const entries = z.object({
   prev: positionSchema,
   entries: z.array(consensusEntrySchema).check(z.maxLength(limits.entriesPerMessage)),
   committed: z.int().check(z.gte(0)),
+  /** This joining disk is a full member once it has the entry at `lsn`. */
+  admits: z.optional(z.object({ disk: z.int(), lsn: z.int() })),
 });
 
 /**
@@ -59,6 +61,8 @@ const entriesReply = z.object({
   ...stamp,
   round: z.int().check(z.gte(0)),
   agrees: z.boolean(),
+  /** The follower's disk, while it is joining. */
+  joining: z.optional(z.int().check(z.gte(0))),
   position: positionSchema,
 });
 

@@ -120,8 +120,8 @@ const digest = z.object({
   asks: z.optional(z.boolean()),
   /** Requests only the receiver's own writes. Sent with `asks: false`, so that earlier releases do not send everything. */
   own: z.optional(z.boolean()),
-  /** The sender has lost its disk, and does not yet know which tombstones the others have collected. */
-  isNew: z.optional(z.boolean()),
+  /** The sender lacks a complete copy, and does not yet know which tombstones the others have collected. */
+  isJoining: z.optional(z.boolean()),
 });
 
 /** Active-active: the receiver's clock is `byMs` ahead of the sender's, which exceeds the limit. */

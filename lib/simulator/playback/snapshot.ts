@@ -26,7 +26,7 @@ export function simulatedPodSnapshot(
 ): PodSnapshot {
   const now = observePod(world, cities, watch, routing);
   function holdingAt(id: SiteId) {
-    const host = world.hosts.find(({ site }) => site === id);
+    const host = world.hosts.find(({ site, incarnation }) => site === id && incarnation() > 0);
     if (task) return host && taskHoldingOf(host.lastSnapshot(), task);
     return host && boardKey !== undefined ? holdingOf(host.lastSnapshot(), boardKey) : undefined;
   }

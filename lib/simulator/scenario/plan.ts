@@ -5,6 +5,7 @@ import { membershipProblem } from "../../cluster/presets/combinations";
 import { jsonPath, type Problem, problemOf, withFoundValue } from "../../cluster/presets/problem";
 import { err, ok, type Result } from "../../kernel/result";
 import type { Cluster } from "../../protocol/cluster";
+import { admitsMembers } from "../../protocol/deciders";
 import { isOutsider, type NodeId, type SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
 import type { Verb } from "../../protocol/verb";
@@ -31,17 +32,29 @@ function planFrom(value: unknown): Result<Plan, Problem> {
   const cluster = resolveCluster(file.cluster);
   if (!cluster.ok) return err(prefixPath(["cluster"], cluster.error));
   const known = sites.value.map((city) => city.id);
-  const mismatch = membershipProblem(cluster.value, known);
+  const founders = foundersOf(known, cluster.value, file);
+  const mismatch = membershipProblem(cluster.value, known) ?? membershipProblem(cluster.value, founders);
   if (mismatch !== null) return err(prefixPath(["cluster"], mismatch));
   const problem =
     timelineProblem(file, known) ??
     configureProblem(file, cluster.value, known) ??
     trafficProblem(file, known) ??
     expectProblem(file, known) ??
-    healProblem(file, known);
+    healProblem(file, known) ??
+    arrivalProblem(file, known);
   if (problem !== null) return err(problem);
   const timeline = [...file.timeline].sort((a, b) => a.atMs - b.atMs);
   return ok({ ...file, sites: sites.value, cluster: cluster.value, timeline });
+}
+
+/** The members that a cluster starts with. One of a fixed size counts its newcomers from the start. */
+export function foundersOf(
+  sites: readonly SiteId[],
+  cluster: Cluster,
+  { newcomers = [] }: Pick<ScenarioFile, "newcomers">,
+): readonly SiteId[] {
+  if (!admitsMembers({ cluster, phase: "serving" })) return sites;
+  return sites.filter((site) => !newcomers.some((each) => each.site === site));
 }
 
 function citiesOf({ sites }: ScenarioFile): Result<readonly City[], Problem> {
@@ -165,6 +178,21 @@ function expectProblem({ expect }: ScenarioFile, sites: readonly SiteId[]): Prob
 function healProblem({ healOnly = [] }: ScenarioFile, sites: readonly SiteId[]): Problem | null {
   const i = healOnly.findIndex((site) => !sites.includes(site));
   return i === -1 ? null : unknownSite(["healOnly", i], sites);
+}
+
+function arrivalProblem(
+  { newcomers = [], coordinatorRestartsMs = [], durationMs }: ScenarioFile,
+  sites: readonly SiteId[],
+): Problem | null {
+  const inTime = `expected at most durationMs (${durationMs})`;
+  for (const [i, { site, atMs }] of newcomers.entries()) {
+    if (!sites.includes(site)) return unknownSite(["newcomers", i, "site"], sites);
+    if (atMs > durationMs) return { path: jsonPath(["newcomers", i, "atMs"]), expected: inTime };
+  }
+  if (sites.every((site) => newcomers.some((each) => each.site === site)))
+    return { path: jsonPath(["newcomers"]), expected: "expected at least one site to run from the start" };
+  const late = coordinatorRestartsMs.findIndex((atMs) => atMs > durationMs);
+  return late === -1 ? null : { path: jsonPath(["coordinatorRestartsMs", late]), expected: inTime };
 }
 
 function unknownSite(path: readonly PropertyKey[], sites: readonly SiteId[]): Problem {

@@ -97,6 +97,12 @@ export const scenarioSchema = z.strictObject({
   settleMs: z._default(z.number().check(z.gte(0), z.lte(hour)), 10_000),
   /** If set, only these sites are healed at `durationMs`; the others stay isolated. */
   healOnly: z.optional(z.array(siteIdSchema).check(z.minLength(1), z.maxLength(limits.sitesPerPod))),
+  /** Sites that first start at `atMs`. Until then they are not members, unless the cluster's size is fixed. */
+  newcomers: z.optional(
+    z.array(z.strictObject({ site: siteIdSchema, atMs: timeMs })).check(z.maxLength(limits.sitesPerPod)),
+  ),
+  /** When the coordinator is killed and restarts from its store. */
+  coordinatorRestartsMs: z.optional(z.array(timeMs).check(z.maxLength(1000))),
   sites: z.array(siteSchema).check(z.minLength(1), z.maxLength(limits.sitesPerPod)),
   cluster: z._default(clusterPatchSchema, {}),
   network: z._default(

@@ -11,8 +11,10 @@ import type { Schedule } from "./schedule";
 /** The simulated coordinator: a durable store and a restartable process. */
 export type SimCoordinator = {
   readonly start: (members: readonly SiteId[], cluster: Cluster) => void;
+  /** Asks it to add a member, which it also knows of after a restart. */
+  readonly join: (site: SiteId) => void;
   readonly input: CoordinatorHost["input"];
-  /** The last persisted view. Views are published only once durable. */
+  /** The last persisted view, or else the first. Later views are published only once durable. */
   readonly view: () => View;
   /** Its in-memory state, for display. */
   readonly snapshot: () => CoordinatorSnapshot;
@@ -44,7 +46,7 @@ export function createSimCoordinator(options: {
   const timing = { now: schedule.nowMs, after: schedule.after };
   let stored: CoordinatorMemory | null = null;
   let host: CoordinatorHost | null = null;
-  let task: { readonly sites: readonly SiteId[]; readonly cluster: Cluster } | null = null;
+  let task: { readonly sites: SiteId[]; readonly cluster: Cluster } | null = null;
   let lives = 0;
   /** Cancels the write in progress, which is lost when the process is killed. */
   let cancelWrite: () => void = () => undefined;
@@ -79,11 +81,16 @@ export function createSimCoordinator(options: {
 
   return {
     start(sites, cluster) {
-      task = { sites, cluster };
+      task = { sites: [...sites], cluster };
       startProcess();
     },
+    join(site) {
+      const { sites } = must(task, "it has been started");
+      if (!sites.includes(site)) sites.push(site);
+      host?.input((mono) => ({ type: "join", mono, site }));
+    },
     input: (make, answer) => must(host, "it has been started").input(make, answer),
-    view: () => must(stored, "the coordinator has stored its first view").view,
+    view: () => (stored ?? must(host, "it has been started").snapshot()).view,
     snapshot: () => must(host, "it has been started").snapshot(),
     life: () => lives,
     restart() {

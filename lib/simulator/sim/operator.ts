@@ -56,6 +56,8 @@ export function createOperator(pod: SimPod, baseline: Baseline, { onRefused }: S
       clients.invoke(verb.session, verb, () => verb.op);
       return;
     }
+    // A newcomer has no process or disk to act on until it arrives.
+    if ("site" in verb && !isFaultVerb(verb) && pod.host(verb.site)?.incarnation() === 0) return;
     if (verb.do === "pause" && !pod.host(verb.site)?.isUp()) return;
     const { do: name, ...fields } = verb;
     const plain = JSON.parse(JSON.stringify(fields));
@@ -107,6 +109,9 @@ function performSiteVerb(pod: SimPod, injector: FaultInjector, verb: SiteVerb, a
     case "rejoin":
       coordinator.input((mono) => ({ type: verb.do, mono, site: verb.site }), answer);
       break;
+    case "recover":
+      coordinator.input((mono) => ({ type: "recover", mono }), answer);
+      break;
     case "resolve":
       clients.settle(verb.site, verb.key, verb.value);
       break;
@@ -132,12 +137,16 @@ function crash(pod: SimPod, injector: FaultInjector, site: SiteId, disk: "kept" 
   } else injector.connect();
 }
 
-function configure({ coordinator }: SimPod, { cluster: patch }: VerbOf<"configure">, answer: Answer): void {
+function configure(
+  { coordinator }: SimPod,
+  { cluster: patch, force }: VerbOf<"configure">,
+  answer: Answer,
+): void {
   const before = coordinator.view().cluster;
   const after = resolveCluster(patch, before);
   if (after.ok) {
     const presets = presetChangeOf(before, after.value);
-    coordinator.input((mono) => ({ type: "configure", mono, cluster: after.value, presets }), answer);
+    coordinator.input((mono) => ({ type: "configure", mono, cluster: after.value, presets, force }), answer);
   } else answer(after.error.expected);
 }
 

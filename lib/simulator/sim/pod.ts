@@ -56,6 +56,8 @@ export type SimPod = {
 export type SimOptions = {
   /** The coordinator has refused a verb that was performed at `atMs`. */
   readonly onRefused?: ((verb: Verb, reason: string, atMs: number) => void) | undefined;
+  /** A site or the coordinator has halted on a failed assertion. */
+  readonly onHalt?: ((node: NodeId, reason: string) => void) | undefined;
   readonly detail?: Detail;
   readonly inspect?: Inspect;
   /** Defaults to "shared". */
@@ -95,6 +97,7 @@ export function createPod(
     frames = "shared",
     inboxItems,
     clientDelayMs,
+    onHalt,
   }: SimOptions,
 ): SimPod {
   const { seed, timeoutMs } = plan;
@@ -109,6 +112,10 @@ export function createPod(
   };
   const trace = createTrace(header, { nowMs: schedule.nowMs, wallMs }, detail);
   const stops: string[] = [];
+  function noteHalt(node: NodeId, reason: string): void {
+    stops.push(`${node}: ${reason}`);
+    onHalt?.(node, reason);
+  }
   const hosts = sites.map((site, index) =>
     createSite({
       site,
@@ -129,7 +136,7 @@ export function createPod(
         if (body.kind === "role" && body.role === "primary") announce(site);
       }),
       onStopped(why) {
-        if (why.type === "assertion") stops.push(`${site}: ${why.message}`);
+        if (why.type === "assertion") noteHalt(site, why.message);
         schedule.after(0, onHalted);
       },
     }),
@@ -169,7 +176,7 @@ export function createPod(
     onView: sendViewToEdge,
     record: (body) => trace.record("coordinator", body),
     onFailed(error) {
-      stops.push(`coordinator: ${error instanceof Error ? error.message : String(error)}`);
+      noteHalt("coordinator", error instanceof Error ? error.message : String(error));
       schedule.after(0, onHalted);
     },
   });

@@ -31,20 +31,25 @@ export type Run = {
   readonly stops: readonly string[];
 };
 
+export type RunOptions = SimOptions & {
+  /** Ends the run in place of `settle`. */
+  readonly finish?: typeof settle;
+};
+
 /** A finished simulation, before its report is computed. */
 type FinishedSimulation = { readonly world: World; readonly isSettled: boolean };
 
 /** Runs a plan to completion without computing a report. */
 export function simulate(
   plan: Plan,
-  options: SimOptions,
+  options: RunOptions,
   setup: (world: World) => void = () => {},
 ): FinishedSimulation {
   const world = createWorld(plan, options);
   setup(world);
   startPlan(plan, world);
   world.schedule.runUntil(plan.durationMs);
-  const isSettled = settle(plan, world);
+  const isSettled = (options.finish ?? settle)(plan, world);
   world.clients.giveUp();
   return { world, isSettled };
 }
@@ -53,7 +58,7 @@ export function simulate(
  * Runs a plan and reports on it. Deterministic: the same plan and seed give the same digest. `setup` can schedule
  * events that a scenario cannot express.
  */
-export function runPlan(plan: Plan, options: SimOptions = {}, setup?: (world: World) => void): Run {
+export function runPlan(plan: Plan, options: RunOptions = {}, setup?: (world: World) => void): Run {
   const checker = options.digests === true ? createConvergenceChecker() : null;
   const machines = checker?.wrap(options.machines ?? productionMachines) ?? options.machines;
   const { world, isSettled } = simulate(plan, { ...options, machines }, setup);

@@ -1,7 +1,7 @@
 import type { EngineSnapshot } from "../../cluster/engine/types";
 import { repairsOf } from "../../cluster/faults/reducer";
 import { canonicalJson } from "../../kernel/json";
-import { everySiteWrites, votersOf } from "../../protocol/deciders";
+import { everySiteWrites, hasNoLog, usesConsensus, votersOf } from "../../protocol/deciders";
 import { siteCondition } from "../../protocol/faults";
 import { comparePositions } from "../../protocol/position";
 import { placementOf } from "../../protocol/ring";
@@ -44,9 +44,9 @@ export function markEndOfRun({ trace }: World): void {
   trace.record("coordinator", { kind: "note", text: "The run is over.", endsRun: true });
 }
 
-/** The sites that are healed at the end of the run, in pod order. */
+/** The sites that are healed at the end of the run, in pod order. A newcomer that never arrived is not one. */
 export function healedHosts({ healOnly }: Plan, { hosts }: Pick<World, "hosts">): readonly SimSite[] {
-  return healOnly === undefined ? hosts : hosts.filter(({ site }) => healOnly.includes(site));
+  return hosts.filter(({ site, incarnation }) => incarnation() > 0 && healOnly?.includes(site) !== false);
 }
 
 /** The verbs needed to clear the remaining faults, except clock faults. Empty for a healthy pod. */
@@ -58,7 +58,7 @@ function repairs({ healOnly }: Plan, world: World, healed: readonly SimSite[]): 
   return repairsOf({ faults: { sites }, isWhole, down }).filter((verb) => verb.do !== "clock");
 }
 
-/** True if all healed sites have the same view, replication has caught up, and no operation is pending. */
+/** True if all healed sites have the same view and a primary, replication has caught up, and nothing is pending. */
 function isQuiescent({ clients, coordinator }: World, healed: readonly SimSite[]): boolean {
   if (clients.open() > 0) return false;
   const view = coordinator.view();
@@ -68,7 +68,7 @@ function isQuiescent({ clients, coordinator }: World, healed: readonly SimSite[]
   const holders = healed.filter(isHolder);
   const snapshots = holders.map((host) => host.snapshot());
   const isIdle =
-    !isConsensusPending(view, snapshots) &&
+    !isLogPending(view, snapshots) &&
     snapshots.every(
       (snapshot) =>
         snapshot.view?.number === view.number &&
@@ -106,12 +106,14 @@ function follows(site: EngineSnapshot, primary: EngineSnapshot): boolean {
   );
 }
 
-/** True while a consensus majority has yet to elect a leader or to commit and apply its log. */
-function isConsensusPending({ cluster, members }: View, snapshots: readonly EngineSnapshot[]): boolean {
+/** True while a log has no primary, or a consensus majority has yet to commit and apply it. */
+function isLogPending({ cluster, members }: View, snapshots: readonly EngineSnapshot[]): boolean {
   const voters = votersOf({ cluster, members });
   const healedVoters = snapshots.filter(({ site }) => voters.includes(site));
-  if (cluster.mode !== "consensus" || 2 * healedVoters.length <= voters.length) return false;
-  return !snapshots.some(({ role }) => role === "primary") || snapshots.some(({ lagOps }) => lagOps !== 0);
+  const isMinority = usesConsensus(cluster) && 2 * healedVoters.length <= voters.length;
+  if (hasNoLog(cluster) || isMinority) return false;
+  if (!snapshots.some(({ role }) => role === "primary")) return true;
+  return cluster.mode === "consensus" && snapshots.some(({ lagOps }) => lagOps !== 0);
 }
 
 /** True if no hints are pending and all owners of each key show the same version and value. */

@@ -26,6 +26,7 @@ export type SimSite = {
   /** A site that is already down can still lose its disk. */
   readonly crash: (disk: "kept" | "lost") => void;
   readonly failDisk: () => void;
+  readonly disk: Pick<SimDisk, "read" | "watch">;
   /** Sets site faults for this and later incarnations. Clock faults are set on the clock. */
   readonly setCondition: (condition: SiteCondition) => void;
   readonly snapshot: () => EngineSnapshot;
@@ -101,6 +102,7 @@ export function createSite(
       else disk.abandon();
     },
     failDisk: disk.failOnce,
+    disk,
     setCondition(next) {
       condition = next;
       host?.setCondition(next);
@@ -120,6 +122,12 @@ type SimDisk = Disk & {
   readonly wipe: () => void;
   /** Makes the next write fail atomically with an error. */
   readonly failOnce: () => void;
+  readonly watch: (watcher: DiskWatcher) => void;
+};
+
+type DiskWatcher = {
+  readonly onCommit: (records: readonly JournalRecord[]) => void;
+  readonly onWipe: () => void;
 };
 
 const noop = () => undefined;
@@ -129,6 +137,7 @@ export function createDisk(schedule: Schedule, commitMs: () => number): SimDisk 
   const records: JournalRecord[] = [];
   let cancel: () => void = noop;
   let isFailing = false;
+  let watcher: DiskWatcher | null = null;
 
   function abandon(): void {
     cancel();
@@ -144,6 +153,7 @@ export function createDisk(schedule: Schedule, commitMs: () => number): SimDisk 
           return;
         }
         applyJournalChanges(records, changes);
+        watcher?.onCommit(changes.flatMap((change) => change.records));
         done(ok(null));
       });
     },
@@ -152,6 +162,10 @@ export function createDisk(schedule: Schedule, commitMs: () => number): SimDisk 
     wipe() {
       abandon();
       records.length = 0;
+      watcher?.onWipe();
+    },
+    watch(next) {
+      watcher = next;
     },
     failOnce() {
       isFailing = true;

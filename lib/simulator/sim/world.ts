@@ -1,5 +1,6 @@
-import type { Plan } from "../scenario/plan";
+import { foundersOf, type Plan } from "../scenario/plan";
 import { baselineOf } from "./geography";
+import { scheduleNewcomers } from "./newcomers";
 import { createOperator, type Operator } from "./operator";
 import { createPod, type SimOptions, type SimPod } from "./pod";
 
@@ -19,15 +20,19 @@ export function createWorld(plan: Plan, options: SimOptions = {}): World {
     options,
   );
   const operator: Operator = createOperator(pod, baselineOf(plan), options);
-  pod.coordinator.start(
-    plan.sites.map((city) => city.id),
-    plan.cluster,
-  );
-  pod.schedule.runUntil(0);
-  for (const host of pod.hosts) host.start();
+  const sites = plan.sites.map((city) => city.id);
+  pod.coordinator.start(foundersOf(sites, plan.cluster, plan), plan.cluster);
+  // They connect during the coordinator's first write, so the next one enrols them all and they start together.
+  for (const host of pod.hosts) if (!plan.newcomers?.some(({ site }) => site === host.site)) host.start();
   operator.connect();
   pod.schedule.runUntil(0);
   isBooting = false;
   operator.begin();
+  scheduleNewcomers(plan, pod, operator.connect);
+  for (const atMs of plan.coordinatorRestartsMs ?? [])
+    pod.schedule.after(atMs, () => {
+      pod.coordinator.restart();
+      operator.connect();
+    });
   return { ...pod, ...operator };
 }

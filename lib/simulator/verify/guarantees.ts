@@ -148,7 +148,6 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     violable: [
       { property: "available", within: 50 },
       { property: "linearizable", within: 50, cluster: { readFrom: "local" } },
-      { property: "no-acked-loss", within: 100, faults: ["lost-disk", "crash", "slow-disk"] },
     ],
   },
   {

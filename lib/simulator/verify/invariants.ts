@@ -1,11 +1,13 @@
 import { covers } from "../../cluster/clock/vector";
 import { isArrival } from "../../cluster/trace/outcomes";
+import { must } from "../../kernel/assert";
 import { groupBy } from "../../kernel/lists";
 import type { ClusterPatch } from "../../protocol/cluster";
-import type { CheckName, ReportOp } from "../../protocol/report";
+import { type CheckName, checkNames, type ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Vector } from "../../protocol/vector";
 import type { Run } from "../sim/run";
+import { type GroundTruth, type GroundTruthProperty, groundTruthProperties } from "./ground-truth/judge";
 import type { FaultKind } from "./swarm/faults";
 import { shapeNames } from "./swarm/shapes";
 import type { Swarm } from "./swarm/swarm";
@@ -13,6 +15,7 @@ import type { Swarm } from "./swarm/swarm";
 /** A checkable property of a run: a history check, or an invariant visible only to the simulator. */
 export type Property =
   | CheckName
+  | GroundTruthProperty
   | "rules"
   | "accounted"
   | "no-acked-loss"
@@ -33,11 +36,18 @@ export type Property =
 /** One property that a run violates; `what` is one sentence. */
 export type Violation = { readonly property: Property; readonly what: string };
 
-type InvariantChecker = (run: Run) => string | null;
+type InvariantChecker = (run: Run, truth: GroundTruth | null) => string | null;
+
+function fromGroundTruth(property: GroundTruthProperty): InvariantChecker {
+  return (_, truth) => must(truth, "the run's disks were watched").violations[property];
+}
 
 /** Checkers for the simulator's invariants. Each returns a violation message or null. */
 const checkers: Readonly<Record<Exclude<Property, CheckName>, InvariantChecker>> = {
   rules: ({ stops }) => stops[0] ?? null,
+  "last-write": fromGroundTruth("last-write"),
+  agreement: fromGroundTruth("agreement"),
+  durability: fromGroundTruth("durability"),
   accounted: ({ report: { ledger } }) =>
     ledger.unaccounted === 0
       ? null
@@ -70,15 +80,38 @@ const checkers: Readonly<Record<Exclude<Property, CheckName>, InvariantChecker>>
       : `Write availability was only ${metrics.availabilityWrites}.`,
 };
 
+export const propertyNames = [...Object.keys(checkers), ...checkNames] as readonly Property[];
+
+export function isGroundTruth(property: Property): property is GroundTruthProperty {
+  return groundTruthProperties.some((each) => each === property);
+}
+
+/** Properties that no loss of data can excuse. */
+const logProperties: readonly Property[] = ["one-acknowledging-primary", "election-safety", "log-matching"];
+
+/**
+ * Whether a row's property can be demanded of a run with turnover. Another system has other guarantees, and no system
+ * has a consistent history once every copy of a known write is gone. A lost disk alone excuses nothing.
+ */
+function isBinding(property: Property, { isOneSystem, isRecoverable }: GroundTruth): boolean {
+  if (isGroundTruth(property) || property === "rules" || property === "accounted") return true;
+  return isOneSystem && (isRecoverable || logProperties.includes(property));
+}
+
 /** True for history checks, which `violationsOf` sees only if they were computed into `report.checks`. */
 export function isCheck(property: Property): property is CheckName {
   return !(property in checkers);
 }
 
 /** The properties of `properties` that the run violates, in that order. Checks are read from its report. */
-export function violationsOf(run: Run, properties: readonly Property[]): readonly Violation[] {
+export function violationsOf(
+  run: Run,
+  properties: readonly Property[],
+  truth: GroundTruth | null = null,
+): readonly Violation[] {
   return properties.flatMap((property) => {
-    const what = isCheck(property) ? checkOf(run, property) : checkers[property](run);
+    if (truth !== null && !isBinding(property, truth)) return [];
+    const what = isCheck(property) ? checkOf(run, property) : checkers[property](run, truth);
     return what === null ? [] : [{ property, what }];
   });
 }

@@ -40,10 +40,11 @@ export function shrink(scenario: ScenarioInput, symptom: Symptom): ShrinkResult 
   return { scenario: { ...smallest, timeline }, attempts };
 }
 
-/** Symptom: `property` is violated. */
-export function brokenProperty(property: Property): Symptom {
+/** Symptom: `property` is violated when it is checked together with `others`. */
+export function brokenProperty(property: Property, others: readonly Property[] = []): Symptom {
   return (scenario) => {
-    const [violation] = verifyScenario(scenario, [property]).violations;
+    const { violations } = verifyScenario(scenario, [property, ...others]);
+    const violation = violations.find((each) => each.property === property);
     return violation === undefined ? null : anomalyClass(violation, scenario);
   };
 }
@@ -70,6 +71,9 @@ export function expectationOf(property: Property): NonNullable<ScenarioInput["ex
     case "available":
       return [{ metric: "availabilityWrites", equals: 1 }];
     case "rules":
+    case "last-write":
+    case "agreement":
+    case "durability":
     case "accounted":
     case "one-acknowledging-primary":
     case "election-safety":

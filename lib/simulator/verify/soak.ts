@@ -3,9 +3,13 @@ import type { ScenarioInput } from "../scenario/schema";
 import type { SimOptions } from "../sim/pod";
 import { type Run, runPlan } from "../sim/run";
 import type { World } from "../sim/world";
+import { watchDisks } from "./ground-truth/disks";
+import { type GroundTruth, judgeGroundTruth } from "./ground-truth/judge";
+import { settleWithLastWrite } from "./ground-truth/last-write";
 import {
   type GuaranteeRow,
   isCheck,
+  isGroundTruth,
   type Property,
   type Violable,
   type Violation,
@@ -28,12 +32,29 @@ export function verifyScenario(
   options?: SimOptions,
   setup?: (world: World) => void,
 ): VerifiedRun {
+  return { scenario, ...verifyPlan(planFor(scenario), properties, options, setup) };
+}
+
+/** If a property needs the ground truth, the disks are watched and the run ends with a last write. */
+export function verifyPlan(
+  plan: Plan,
+  properties: readonly Property[],
+  options?: SimOptions,
+  setup?: (world: World) => void,
+): Omit<VerifiedRun, "scenario"> {
   const checks = properties.filter(isCheck);
   const digests = properties.includes("strong-convergence");
-  const plan = planFor(scenario);
-  const run = runPlan(plan, { detail: "outline", checks, digests, ...options }, setup);
+  const needsTruth = properties.some(isGroundTruth);
+  const ending = needsTruth ? { finish: settleWithLastWrite } : {};
+  let judge = (): GroundTruth | null => null;
+  const run = runPlan(plan, { detail: "outline", checks, digests, ...ending, ...options }, (world) => {
+    setup?.(world);
+    if (!needsTruth) return;
+    const disks = watchDisks(world);
+    judge = () => judgeGroundTruth(plan, world, disks);
+  });
   // The state machines' own invariants ("rules") are checked for every cluster type.
-  return { scenario, plan, run, violations: violationsOf(run, ["rules", ...properties]) };
+  return { plan, run, violations: violationsOf(run, ["rules", ...properties], judge()) };
 }
 
 /** Runs and checks one seed of a swarm. */

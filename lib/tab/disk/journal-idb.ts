@@ -26,6 +26,9 @@ const leadershipSchema = z.object({
 const metaSchema = z.object({
   epochSeen: epochSchema,
   generation: z.int().check(z.gte(0)),
+  // Earlier releases stored neither. Their disks count as original members.
+  disk: z._default(z.int().check(z.gte(0)), 0),
+  joining: z._default(z.nullable(z.int().check(z.gte(0))), null),
   history: z.array(tenureSchema),
   view: z.nullable(viewSchema),
   decided: z.exactOptional(
@@ -56,11 +59,7 @@ export const journalRecordSchema: z.ZodMiniType<JournalRecord> = z.discriminated
   }),
   z.object({ type: z.literal("consensus-entry"), entry: consensusEntrySchema }),
   z.object({ type: z.literal("op"), op: replicatedOpSchema }),
-  z.object({
-    type: z.literal("life"),
-    incarnation: z.int().check(z.gte(1)),
-    isNew: z.exactOptional(z.boolean()),
-  }),
+  z.object({ type: z.literal("life"), incarnation: z.int().check(z.gte(1)) }),
   z.object({ type: z.literal("forget"), keys: z.array(z.string()) }),
   z.object({ type: z.literal("stamps"), wallMs: z.number() }),
   z.object({ type: z.literal("quorum"), record: quorumJournalSchema }),

@@ -44,7 +44,7 @@ export type ShownAssignment = Pick<AssignedSeat, "place" | "operations"> & {
   } | null;
 };
 
-export type AssignedSeatOptions = Omit<SeatSiteOptions, "claim" | "reportDiskLost"> & {
+export type AssignedSeatOptions = Omit<SeatSiteOptions, "claim"> & {
   readonly seat: ClaimReply;
   readonly nextOpId: (session: SessionId) => OpId;
   readonly place: SeatAssignment;
@@ -97,7 +97,6 @@ function startSite(
     onOver,
     onReportDue,
     onChange,
-    reportDiskLost: () => controls.reportDiskLost(),
   });
   const { process, recorder } = site;
   const controls = createSiteControls({ claim, connection, operations, site: process, recorder });
@@ -119,8 +118,6 @@ type SiteControls = {
   readonly restart: () => Promise<void>;
   /** Runs a command from the server, and resolves on completion. */
   readonly execute: (command: SeatCommand) => Promise<Result<Outcome | null, string>>;
-  /** Resolves once the coordinator no longer relies on the disk's contents. */
-  readonly reportDiskLost: () => Promise<void>;
 };
 
 type SiteControlsOptions = {
@@ -135,14 +132,10 @@ function createSiteControls(options: SiteControlsOptions): SiteControls {
   const { connection, operations } = options;
   const { retryUntilAnswered } = connection;
   /**
-   * Resolves once the coordinator knows of a lost disk. Restarting earlier would let the site count as holding writes
-   * that it has lost.
+   * Resolves once the coordinator knows of a lost disk. A report that arrived after the restart would write off the new
+   * one.
    */
-  let diskLossReported: Promise<void> = Promise.resolve();
-
-  async function reportDiskLost(): Promise<void> {
-    await retryUntilAnswered(connection.reportDiskLost);
-  }
+  let diskLossReported: Promise<unknown> = Promise.resolve();
 
   async function startAs(incarnation: number): Promise<void> {
     connection.setIncarnation(incarnation);
@@ -158,7 +151,7 @@ function createSiteControls(options: SiteControlsOptions): SiteControls {
   async function crash(disk: "kept" | "lost"): Promise<void> {
     record("crash", { disk });
     await options.site()?.crash(disk);
-    if (disk === "lost") diskLossReported = reportDiskLost();
+    if (disk === "lost") diskLossReported = retryUntilAnswered(connection.reportDiskLost);
   }
 
   async function restart(): Promise<void> {
@@ -186,5 +179,5 @@ function createSiteControls(options: SiteControlsOptions): SiteControls {
     }
   }
 
-  return { crash, restart, execute, reportDiskLost };
+  return { crash, restart, execute };
 }

@@ -47,8 +47,6 @@ export type SeatSiteOptions = {
   readonly claim: SiteClaim;
   readonly connection: SeatConnection;
   readonly feed: SeatFeed;
-  /** Reports a corrupt journal. Resolves once the coordinator no longer relies on its contents. */
-  readonly reportDiskLost: () => Promise<void>;
   readonly diskRecord: DiskRecord;
   /** The site cannot run in this page, because its journal cannot be read or written. */
   readonly onStorageFailed: (message: string) => void;
@@ -119,12 +117,7 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
       return null;
     }
     const { journal, records, lost } = opened.value;
-    if (lost !== null) {
-      feed.notice(lost);
-      // The coordinator must know before the site starts, or it would count it among the holders of writes that it
-      // has lost.
-      await options.reportDiskLost();
-    }
+    if (lost !== null) feed.notice(lost);
     const [pages] = await Promise.all([journal.loadPages(), loadParts(partsOfJournal(records))]);
     const { onChange, onReportDue } = options;
     const makePeerConnection = prewarmed?.make ?? null;

@@ -31,6 +31,8 @@ const snapshotSchema = z.extend(labSnapshotSchema, {
 
 /** The server normally replies within 2 s. */
 const commandTimeoutMs = 5_000;
+/** A change of system may wait for a lease to expire, which takes up to a minute. */
+const configureTimeoutMs = 70_000;
 const timelineSchema = z.object({ pod: podIdSchema, events: z.array(traceEventSchema) });
 const commandDoneSchema = z.discriminatedUnion("ok", [
   z.object({
@@ -105,7 +107,7 @@ export function createLabClient(options: { readonly code: string; readonly key?:
     command: async (body) => {
       if (!control.connected) return err(unreachableError);
       const answer: unknown = await control
-        .timeout(commandTimeoutMs)
+        .timeout(body.do === "configure" ? configureTimeoutMs : commandTimeoutMs)
         .emitWithAck("command", body)
         .catch(() => err(unreachableError));
       const done = commandDoneSchema.safeParse(answer);

@@ -14,7 +14,9 @@ export function faultSentence(verb: string, raw: Json, nameOf: NameOf): string {
   const pair = () => `${name("from")} ${fields.oneWay === true ? "→" : "↔"} ${name("to")}`;
   const sentences: Record<FaultName, () => string> & Record<string, () => string> = {
     crash: () =>
-      `${name("site")} crashed${fields.disk === "lost" ? " and lost its disk" : " with its disk intact"}`,
+      fields.isServerRestart === true
+        ? `${name("site")} is a bot, and lost its disk when the lab server restarted`
+        : `${name("site")} crashed${fields.disk === "lost" ? " and lost its disk" : " with its disk intact"}`,
     restart: () => `${name("site")} restarted`,
     pause: () => `${name("site")} is paused`,
     resume: () => `${name("site")} is no longer paused`,
@@ -34,6 +36,7 @@ export function faultSentence(verb: string, raw: Json, nameOf: NameOf): string {
     promote: () => `Manual promotion of ${name("site")}`,
     failback: () => `Manual failback to ${name("site")}`,
     rejoin: () => `Manual rejoin of ${name("site")}`,
+    recover: () => "Manual recovery from the best surviving site",
     configure: () => describeReconfiguration(fields),
     repair: () => "Injected faults are cleared at every connected site",
     reset: () => "All data and faults are reset",

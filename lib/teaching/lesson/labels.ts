@@ -123,6 +123,8 @@ export function describeAction(line: PlacedVerb, name: (place: string | undefine
       return `Promote ${name(line.site)}`;
     case "failback":
       return `Fail back to ${describePlaceholder(line.site, "the original primary")}`;
+    case "recover":
+      return "Continue from the best survivor";
     case "rejoin":
       return `Let ${name(line.site)} rejoin`;
     case "resolve":
@@ -220,6 +222,8 @@ export function faultPhraseOf(verb: PlacedVerb): FaultPhrase {
     case "promote":
     case "failback":
       return phrase(verb.site === "$replicas" ? "a replica" : verb.site, "is promoted", "are promoted");
+    case "recover":
+      return { subject: "the operator", happens: "continues from the best survivor" };
     case "rejoin":
       return phrase(verb.site, "rejoins", "rejoin");
     case "op":

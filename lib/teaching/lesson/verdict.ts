@@ -18,7 +18,10 @@ import type { ActRun } from "./state";
 /** What the trace says about a run. */
 type Observed = {
   readonly cluster: Cluster;
-  readonly result: Pick<ActResult, "failover" | "isStillDown" | "wasInterrupted" | "unplannedFailovers">;
+  readonly result: Pick<
+    ActResult,
+    "failover" | "isStillDown" | "wasInterrupted" | "lostWithBots" | "unplannedFailovers"
+  >;
   readonly measures: Measures;
   readonly leastServed?: Judged[number]["requests"];
   /** Some site has received writes from two sides of the partition. */
@@ -104,7 +107,7 @@ function whyNoExperiment(
 ): Inconclusive | null {
   if (run.refusal !== undefined) return "refused";
   if (pendingFaultOf(act, run) !== undefined) return "cut-short";
-  if (run.deviations.includes("missed-target")) return "disturbed";
+  if (run.deviations.includes("missed-target") || result.lostWithBots) return "disturbed";
   // Nobody knows how long an outage lasted while the lab server was not watching.
   if (result.wasInterrupted && act.figures?.some((name) => name === "downtime" || name === "last-client"))
     return "disturbed";

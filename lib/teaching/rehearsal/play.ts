@@ -23,6 +23,7 @@ import { simulatedPodSnapshot } from "../../simulator/playback/snapshot";
 import { evaluateExpectations } from "../../simulator/scenario/expect";
 import { type Plan, planOf } from "../../simulator/scenario/plan";
 import { reportAvailability } from "../../simulator/sim/availability";
+import type { SimOptions } from "../../simulator/sim/pod";
 import { analyseRun } from "../../simulator/sim/run";
 import { markEndOfRun, repairAndSettle } from "../../simulator/sim/settle";
 import { createWorld, type World } from "../../simulator/sim/world";
@@ -82,6 +83,7 @@ type ClassOptions = {
   readonly flights?: Flight[];
   /** Receives each step that the coordinator refuses, with the reason. */
   readonly onRefused?: (text: string) => void;
+  readonly onHalt?: SimOptions["onHalt"];
   /** Observes the act on every tick, just before it performs `verbs`. */
   readonly look?: (state: LessonState, snapshot: () => PodSnapshot, verbs: readonly Verb[]) => void;
 };
@@ -189,6 +191,7 @@ export function simulateAct(
   const world = createWorld(plan.value, {
     detail: classOptions.isBrief ? "outline" : "whole",
     clientDelayMs: delayMs,
+    onHalt: classOptions.onHalt,
     onRefused(verb, reason) {
       const text = describeRefusal(verb, reason);
       dispatch({ type: "refused", round, text });

@@ -169,8 +169,10 @@ export function createConductor(options: ConductorOptions): Conductor {
 
   /** Once a student has saved a write, only the teacher may discard the pod. */
   function needsOtherSites(): boolean {
-    if (ifPlaying(classState().lessonState.run)?.blockedBy !== "too-few-awake") return false;
+    const { blockedBy } = ifPlaying(classState().lessonState.run) ?? {};
     const pod = currentPod();
+    const isAtImpasse = blockedBy === "primary-asleep" && pod?.coordinator.snapshot().impasse != null;
+    if (blockedBy !== "too-few-awake" && !isAtImpasse) return false;
     return (
       pod?.isComplete() === true &&
       !pod.reachability.blackout.isOn() &&

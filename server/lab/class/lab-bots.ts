@@ -9,13 +9,11 @@ import { tasks } from "../../../lib/teaching/lesson/tasks";
 import type { Bots, BotTask } from "../../bots/bots";
 import type { ServerClock } from "../../clock";
 import { confirmWithinMs } from "../../pod/connections";
-import { traceCommand } from "../../pod/fault-control";
 import type { Pod } from "../../pod/pod";
 import type { LabLog } from "../log";
 import type { ClaimedSeat, Seating } from "../seating";
 import { seatById } from "../seats";
 import type { LabState, SeatState } from "../state";
-import { runnersOf } from "../state";
 import { limitedTurnMsIn } from "./progress";
 
 /** The bots of one lab. They take only empty cities, and never run an absent student's site. */
@@ -92,21 +90,16 @@ export function createLabBots(options: {
   }
 
   /** Also sends the task, since this join may have started the thread. */
-  function join(claim: ClaimedSeat): void {
+  function join(claim: ClaimedSeat, hasLostDisk = false): void {
     started.add(claim.seatId);
     known = null;
-    bots.send({ do: "join", claim });
+    bots.send({ do: "join", claim, hasLostDisk });
     sendTask(isPodStarting() ? null : taskOf(log.state(), options.currentPod()));
   }
 
   async function restartBots(seats: readonly SeatState[]): Promise<void> {
     const claims = (await Promise.all(seats.map(reclaim))).filter((claim) => claim !== null);
-    const emptied = new Set(claims.map(({ seatId }) => seatId));
-    // With no copy of the data left, no site could ever be promoted.
-    for (const pod of new Set(claims.flatMap(({ seatId }) => seating.podOf(seatId) ?? [])))
-      if (runnersOf(log.state(), pod.id).every(({ seatId }) => emptied.has(seatId)))
-        await pod.coordinator.reset();
-    for (const claim of claims) join(claim);
+    for (const claim of claims) join(claim, true);
   }
 
   /** A new bot has an empty disk, so the coordinator must forget what the site held. */
@@ -117,11 +110,13 @@ export function createLabBots(options: {
     const heard = pod?.coordinator.snapshot().sites.find(({ site }) => site === seat.site);
     // A bot that was merely slow to start had no data to lose.
     if (started.has(seat.seatId) && heard?.incarnation === 0) return claim;
-    // In an act, this would pass for the fault that the lesson planned.
-    const isTraced = pod !== null && log.state().class === null;
-    if (isTraced) traceCommand(pod.trace, "crash", { site: seat.site, disk: "lost" });
-    await pod?.coordinator.forget(seat.site);
-    if (isTraced) traceCommand(pod.trace, "restart", { site: seat.site });
+    const { site } = seat;
+    // In an act, a planned crash would pass for the lesson's own.
+    const cause = log.state().class === null ? "planned" : "reaction";
+    const fields = { site, disk: "lost", isServerRestart: !started.has(seat.seatId) };
+    pod?.trace.record("coordinator", { kind: "fault", verb: "crash", fields, cause });
+    pod?.trace.record("coordinator", { kind: "fault", verb: "restart", fields: { site }, cause });
+    await pod?.coordinator.forget(site);
     return claim;
   }
 

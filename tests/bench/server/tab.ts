@@ -72,6 +72,7 @@ export async function openTab(
       generation: view?.generation ?? 0,
       role: isPrimary() ? "primary" : "replica",
       position: beginning,
+      disk: 1,
       seenDigest: "",
       syncSet: [],
       hidden: false,

@@ -73,7 +73,7 @@ function perform(pod: TestPod, command: string, args: readonly string[], json: s
       pod.promote(first);
       return answer(pod);
     case "configure":
-      pod.configure(clusterOf(json, pod));
+      pod.configure(clusterOf(json, pod), first === "force");
       return answer(pod);
     case "reset":
       pod.reset();

@@ -14,6 +14,7 @@ import type { TraceEvent } from "@/lib/protocol/trace";
 import type { LabClient } from "@/lib/tab/view-model";
 import { ConsoleFooter } from "./console-footer";
 import { ConsoleStatus, useCurrentAction } from "./console-status";
+import { DataDecisions } from "./data-decisions";
 import { Details, type Section } from "./details/details";
 import { StudentTabLink, useJoinAddress } from "./join-panel";
 import { LabFullNotice } from "./lab-full-notice";
@@ -72,7 +73,12 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
   );
 
   const events = pod === null ? [] : (timeline[pod.id] ?? []);
-  const statusLine = <ConsoleStatus pod={pod} lab={lab} server={server} latest={latest} />;
+  const statusLine = (
+    <>
+      <ConsoleStatus pod={pod} lab={lab} server={server} latest={latest} />
+      {server === "connected" && <DataDecisions lab={lab} run={run} />}
+    </>
+  );
   if (details !== null) {
     const props = {
       lab,

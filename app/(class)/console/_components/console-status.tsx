@@ -5,19 +5,13 @@ import { partitionHeadline } from "@/app/_shared/results/result-text";
 import { commentaryOf, connectedHeadline } from "@/app/_shared/site/commentary";
 import { describeData, disagreementOf } from "@/app/_shared/site/comparison-text";
 import { namesOf, primaryTermOf } from "@/app/_shared/site/names";
-import {
-  blackoutText,
-  describeOutageReason,
-  describeSeedWait,
-  sitesInReason,
-} from "@/app/_shared/site/outage-reason";
+import { blackoutText, describeOutageReason } from "@/app/_shared/site/outage-reason";
 import { absenceOf } from "@/app/_shared/site/presence";
 import { describeReason } from "@/app/_shared/site/situation-text";
 import { describeHandStep } from "@/app/(class)/_shared/lab/hand-step";
 import { siteCondition } from "@/lib/protocol/faults";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
-import { isSiteRunning } from "@/lib/protocol/view";
 import { tasks } from "@/lib/teaching/lesson/tasks";
 
 type ConsoleStatusProps = {
@@ -102,13 +96,8 @@ function statusText({ lab, pod, server, latest }: ConsoleStatusProps, trouble: s
 /** Null while all is well. */
 export function describeTrouble(pod: PodSnapshot, act: LessonSnapshot["act"]): string | null {
   const { is, reason } = pod.situation;
-  if (reason?.kind === "awaiting-seed") {
-    const remedy = sitesInReason(pod).every(isSiteRunning)
-      ? "has lost its data. Restart the missing sites"
-      : "is not responding. Restart it";
-    return describeSeedWait(pod, `, which ${remedy}, or reset the lab`);
-  }
   if (is === "outage") return outageHeadline;
+  if (reason?.kind === "awaiting-seed") return describeReason(pod);
   const awaited = act?.byHand && describeHandStep(act.byHand, namesOf(pod));
   if (awaited) return awaited;
   if (pod.sides.length > 0) return partitionHeadline(pod.sides, pod.view.cluster.mode);

@@ -18,7 +18,7 @@ export function PartitionBanner({ situation }: { readonly situation: CitySituati
   );
 }
 
-/** Headline for a city that is primary, partitioned or in an outage. Otherwise null, and the task provides one. */
+/** Headline for a city that is primary, partitioned, joining or in an outage. Otherwise null, and the task provides one. */
 export function SituationHeadline({
   situation,
   primary,
@@ -85,6 +85,13 @@ export function SituationHeadline({
         </>
       );
     }
+    case "joining":
+      return (
+        <>
+          <Headline size="compact">Your site needs the data.</Headline>
+          <Subtext>{situation.obstacle}</Subtext>
+        </>
+      );
     case "dark":
       return (
         <>

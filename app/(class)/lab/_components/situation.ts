@@ -1,5 +1,5 @@
 import type { Tone } from "@/app/_shared/phone/tone";
-import { describeOutageReason } from "@/app/_shared/site/outage-reason";
+import { describeOutageReason, describeSeedWait } from "@/app/_shared/site/outage-reason";
 import { isServedAcross } from "@/lib/protocol/deciders";
 import { sideNameMidSentence } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
@@ -27,6 +27,8 @@ export type CitySituation =
       readonly outage: { readonly refusal: string | null } | null;
     }
   | { readonly is: "cut"; readonly cut: SeatPartition }
+  /** This site cannot get a complete copy of the data, although other sites can write. */
+  | { readonly is: "joining"; readonly obstacle: string }
   /**
    * No site can write, and there is no partition.
    * `singleServer`: the server, in single-server mode.
@@ -78,6 +80,9 @@ export function citySituationOf(
   // A cut-off site cannot know whether the other sides can write.
   if (cut !== null)
     return { is: "cut", cut: isDown ? { ...cut, mine: { ...cut.mine, canWrite: false } } : cut };
+  const isCopying = pod.sites.some(({ id, role }) => id === ownSite && role === "rebuilding");
+  const wait = isCopying && !isDown ? describeSeedWait(pod) : null;
+  if (wait !== null) return { is: "joining", obstacle: wait };
   // The projector reports the same outage.
   return isDown
     ? {
@@ -90,7 +95,7 @@ export function citySituationOf(
 
 /** What still holds once the lab server is out of reach. The site keeps applying the faults that it last heard of. */
 export function withoutServer(situation: CitySituation): CitySituation {
-  if (situation.is === "dark") return { is: "plain" };
+  if (situation.is === "dark" || situation.is === "joining") return { is: "plain" };
   return situation.is === "primary" ? { ...situation, rivals: null, outage: null } : situation;
 }
 
@@ -132,6 +137,7 @@ export function sideNoteOf(cut: SeatPartition | null, { part, city }: RunningSea
 export function toneOf(situation: CitySituation): Tone {
   switch (situation.is) {
     case "plain":
+    case "joining":
       return "plain";
     case "primary":
       return "primary";

@@ -18,7 +18,8 @@ export function ExperimentResult({ lab, experiment, result: { kind, headline, de
   const slides = slidesOf(experiment);
   const next = rule && slides[slides.indexOf(slide) + 1];
   // A failover's diagram has a caption that says the same.
-  const hasDetail = slide === "result" && (kind === "merge" || experiment.mechanisms.length === 0);
+  const isCaptioned = kind === "failover" && experiment.mechanisms.length > 0 && !experiment.lostWithBots;
+  const hasDetail = slide === "result" && !isCaptioned;
   const unseen =
     slide === "result" &&
     experiment.kind === "failover" &&

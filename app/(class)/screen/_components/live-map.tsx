@@ -16,7 +16,7 @@ import { useLandscape } from "@/app/_shared/ui/use-size";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import { votersAmong } from "@/lib/analysis/snapshot/situation";
 import { everySiteWrites, usesConsensus, votersOf } from "@/lib/protocol/deciders";
-import { capitalise, formatCount } from "@/lib/protocol/format";
+import { capitalise, describeBotLosses, formatCount } from "@/lib/protocol/format";
 import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { withFencing } from "./fencing";
@@ -152,6 +152,7 @@ export function describeLiveLosses({ lesson }: LabSnapshot, pod: PodSnapshot): s
   // A single log loses writes only through a fault, and `since` outlasts one that lost any.
   const isOld = since ? since.lost === 0 && !since.hasMoreLost : !everySiteWrites(pod.view.cluster.mode);
   if (isOld) return null;
+  if (pod.lostWithBots === lostWrites) return describeBotLosses(lostWrites);
   const { atLeast, fate } = lossWordsOf(pod);
   const inAll = since?.hasMoreLost || since?.lost === lostWrites ? "" : " in all";
   const writes = formatCount(lostWrites, "saved write is", "saved writes are");

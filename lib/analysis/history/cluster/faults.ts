@@ -21,6 +21,8 @@ export type Fault = Action & {
   readonly atMs: number;
   readonly cause: EventOf<"fault">["cause"];
   readonly site: SiteId | null;
+  /** The crash of a bot, whose disk went with the lab server. */
+  readonly isServerRestart?: true;
 };
 
 const shapes = new Map<string, object>(
@@ -30,7 +32,12 @@ const shapes = new Map<string, object>(
 export function parseFault(verb: string, fields: unknown, atMs: number, cause: Fault["cause"]): Fault {
   const given: Record<string, unknown> = Object(fields);
   const site = siteIdSchema.safeParse(given.site).data ?? null;
-  const common = { atMs: typeof given.sinceMs === "number" ? given.sinceMs : atMs, cause, site };
+  const common = {
+    atMs: typeof given.sinceMs === "number" ? given.sinceMs : atMs,
+    cause,
+    site,
+    ...(given.isServerRestart === true && { isServerRestart: true as const }),
+  };
   if (verb === "heal" && Array.isArray(given.only)) return { ...common, do: verb, only: given.only };
   // The schemas are strict, but a recorded verb may carry remarks such as a `reason`.
   const known = Object.entries(given).filter(([name]) => name in (shapes.get(verb) ?? {}));
@@ -67,7 +74,8 @@ export function lostDiskOf(fault: Fault | null): SiteId | null {
 }
 
 /** The fault as a scenario's timeline would have it. Null if a scenario cannot express it. */
-export function verbOf({ atMs: _atMs, cause: _cause, site, ...action }: Fault): Verb | null {
+export function verbOf(fault: Fault): Verb | null {
+  const { atMs: _atMs, cause: _cause, isServerRestart: _isServerRestart, site, ...action } = fault;
   const hasSite = "site" in (shapes.get(action.do) ?? {});
   return verbSchema.safeParse(hasSite ? { ...action, site } : action).data ?? null;
 }

@@ -7,6 +7,7 @@ import type { ExplainedChange } from "../../history/cluster/causes";
 import { generationIn } from "../../history/cluster/history";
 import { hasHealed } from "../../history/cluster/partitions";
 import { isPromotionOf } from "../../history/cluster/primaries";
+import { botLossesIn } from "../../history/writes/bot-disks";
 import { mayHaveLostMore } from "../../history/writes/unseen-writes";
 import { timeFailover } from "../../results/attribution";
 import type { Candidate, Evidence, FoundExperiment } from "./evidence";
@@ -54,7 +55,7 @@ export function essenceOf(figures: ExperimentFigures): string {
           figures.undelivered,
           figures.missing,
         ];
-  return JSON.stringify([figures.fromMs, figures.toMs, figures.lostWrites, own]);
+  return JSON.stringify([figures.fromMs, figures.toMs, figures.lostWrites, figures.lostWithBots, own]);
 }
 
 function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperiment | null {
@@ -68,6 +69,7 @@ function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperimen
     if (handover?.cause === "released") return "release";
     return verdict !== null || handover?.cause === "silent" ? "timeout" : null;
   }
+  const lost = judge.lost().filter(({ droppedBy }) => isPromotionOf(change, droppedBy));
   return {
     figures: {
       kind: "failover",
@@ -77,7 +79,8 @@ function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperimen
       toMs: promotedMs,
       tookMs: timeFailover(change, [change])?.tookMs ?? null,
       trigger: triggerOf(),
-      lostWrites: judge.lost().filter(({ droppedBy }) => isPromotionOf(change, droppedBy)).length,
+      lostWrites: lost.length,
+      ...botLossesIn(lost, history),
       isLowerBound: mayHaveLostMore(change, history, evidence.uploading(promotedMs)) || undefined,
     },
     draw() {

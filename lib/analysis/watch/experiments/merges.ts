@@ -3,6 +3,7 @@
 import { conditionAt, stopOf } from "../../history/cluster/conditions";
 import { generationIn } from "../../history/cluster/history";
 import type { HealedPartition } from "../../history/cluster/partitions";
+import { botLossesIn } from "../../history/writes/bot-disks";
 import { type Divergence, divergenceOf, groupBySide, haveMet } from "../../history/writes/sides";
 import { isDropped, isVote, siteOf, type Write } from "../../history/writes/write";
 import { type MergeSources, mergeOf } from "../../results/merge";
@@ -99,6 +100,7 @@ export function mergeExperimentOf(partition: HealedPartition, evidence: Evidence
     );
   const unsettled = unsettledSites(apart, delivery, evidence);
   const holders = awaited.map(siteOf);
+  const lost = judge.lost().filter(apart.sideOf);
   return {
     figures: {
       kind: "merge",
@@ -113,7 +115,8 @@ export function mergeExperimentOf(partition: HealedPartition, evidence: Evidence
       })),
       missing: [...new Set([...missing.map(({ site }) => site), ...uploading, ...unsettled])],
       concurrent: { withinSides, outside: outside.length },
-      lostWrites: judge.lost().filter(apart.sideOf).length,
+      lostWrites: lost.length,
+      ...botLossesIn(lost, history),
     },
     isSettling: unsettled.length > 0,
     draw: () => mechanisms.ofPartition(apart, merges),

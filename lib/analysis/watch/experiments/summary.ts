@@ -1,6 +1,7 @@
 /** An experiment's result in words, which are the same on every screen. */
 
 import {
+  describeBotLosses,
   describeTotalOf,
   describeUnseenWrites,
   formatCount,
@@ -17,7 +18,9 @@ type Of<Kind> = Extract<ExperimentFigures, { kind: Kind }>;
 type NameOf = (site: SiteId) => string;
 
 export function summaryOf(figures: ExperimentFigures, nameOf: NameOf): Summary {
-  return figures.kind === "failover" ? ofFailover(figures, nameOf) : ofMerge(figures, nameOf);
+  const summary = figures.kind === "failover" ? ofFailover(figures, nameOf) : ofMerge(figures, nameOf);
+  if (figures.lostWithBots === undefined) return summary;
+  return { ...summary, detail: `${describeBotLosses(figures.lostWithBots)} ${summary.detail}`.trim() };
 }
 
 function ofFailover(figures: Of<"failover">, nameOf: NameOf): Summary {
@@ -41,7 +44,7 @@ function ofFailover(figures: Of<"failover">, nameOf: NameOf): Summary {
 }
 
 function ofMerge(
-  { merges, undelivered, missing, concurrent, lostWrites }: Of<"merge">,
+  { merges, undelivered, missing, concurrent, lostWrites, lostWithBots = 0 }: Of<"merge">,
   nameOf: NameOf,
 ): Summary {
   const waiting = undelivered.reduce((sum, { count }) => sum + count, 0);
@@ -55,6 +58,7 @@ function ofMerge(
     merges && describeLww(merges),
   ];
   const which = waiting + unknown.length > 0 ? "merged so far" : "cast apart";
+  const lost = lostWrites - lostWithBots;
   const headline = merges
     ? [
         merges.isQuorum
@@ -64,7 +68,7 @@ function ofMerge(
       ]
     : [
         "The sides have merged.",
-        `${lostWrites === 0 ? "No saved write was" : formatCount(lostWrites, "saved write was", "saved writes were")} lost.`,
+        `${lost === 0 ? "No saved write was" : formatCount(lost, "saved write was", "saved writes were")} lost${lostWithBots > 0 ? " in the merge" : ""}.`,
       ];
   const outside = formatCount(concurrent.outside, "concurrent vote");
   return {

@@ -4,46 +4,26 @@ import type { MergeFullSync, StampedKey, Write } from "../../../protocol/site/me
 import type { FullSync } from "../../../protocol/site/message";
 import { covers } from "../../clock/vector";
 import type { UpdateRefusal } from "../../merge/rules/crdt-guard";
-import type { Refusal } from "../../merge/typed-value";
+import { finishJoining } from "../joining";
 import { noteCopied, notReceived, notSettled, versionsIn } from "../journal";
-import { note, peersOf, persist, record, type Site } from "../site";
+import { note, record, type Site } from "../site";
 import type { DiscardedWrite } from "../types";
-import type { ReplicaState } from "./state";
+import type { PeerDigest, ReplicaState } from "./state";
 import { expiresTombstonesByAge, type Stamps } from "./tombstone-gc";
 
 /**
- * Blocks requests after a lost disk until the site has caught up with one peer, since peers may have purged
- * tombstones it once held (like a replaced Redis Active-Active instance).
+ * Ends a join once the site has caught up with one full member, like a replaced Redis Active-Active instance. If there
+ * is none, it must have whatever the other joining sites hold.
  */
-export type CatchUpGate = {
-  /** Null once the site may serve. */
-  readonly refusal: () => Refusal | null;
-  /** Checks whether the site has caught up. */
-  readonly check: () => void;
-};
-
-export function createCatchUpGate(site: Site, replica: ReplicaState, stamps: Stamps): CatchUpGate {
-  return {
-    refusal() {
-      if (!replica.isNew) return null;
-      const why = `${cityOf(site.identity.site)} lost its disk and must catch up with another site before it serves requests.`;
-      return { error: "REBUILDING", why };
-    },
-    check() {
-      if (!replica.isNew) return;
-      const digests = peersOf(site).map((peer) => replica.peerDigests.get(peer));
-      const source = digests.find((one) => one?.isNew === false && covers(replica.store.seen(), one.seen));
-      // If every site lost its disk, there is nothing to catch up with.
-      if (source === undefined && !digests.every((one) => one?.isNew)) return;
-      replica.isNew = false;
-      persist(site, [{ type: "life", incarnation: replica.diskIncarnation }]);
-      if (source?.stampsFrom != null) stamps.raise(source.stampsFrom);
-      note(
-        site,
-        `${cityOf(site.identity.site)} has caught up after losing its disk and is serving requests again.`,
-      );
-    },
-  };
+export function checkJoined(site: Site, { peerDigests, store }: ReplicaState, stamps: Stamps): void {
+  if (site.joining === null) return;
+  const isCovered = (digest: PeerDigest | undefined) =>
+    digest !== undefined && covers(store.seen(), digest.seen);
+  const source = [...peerDigests.values()].find((digest) => !digest.isJoining && isCovered(digest));
+  if (source === undefined && !site.copyFrom?.every((peer) => isCovered(peerDigests.get(peer)))) return;
+  // Peers may have purged tombstones, which a write with an earlier stamp would escape.
+  if (source?.stampsFrom != null) stamps.raise(source.stampsFrom);
+  finishJoining(site);
 }
 
 /** Siblings that are lost on switching to a single-value mode. */

@@ -169,10 +169,12 @@ export function createRepair(
     else if (isLarge() ? isAnswerOver() : isDue(requestedMono, peer, askEveryMs)) requestAll(peer);
   }
 
-  /** True if the peer has writes that this site lacks, or needs a digest to catch up after losing its disk. */
+  /** True if the peer has writes that this site lacks, or needs a digest to finish joining. */
   function isWorthAsking(peer: SiteId): boolean {
     const digest = replica.peerDigests.get(peer);
-    return digest !== undefined && (digest.isNew || !isOnlyLagging(site, replica.store.seen(), digest.seen));
+    return (
+      digest !== undefined && (digest.isJoining || !isOnlyLagging(site, replica.store.seen(), digest.seen))
+    );
   }
 
   function fillGaps(): void {
@@ -203,13 +205,13 @@ export function createRepair(
       answeredMono = site.now.mono;
     },
     onDigest(from, message) {
-      const { seen, wallMs, stream, stampsFrom, isNew } = message;
+      const { seen, wallMs, stream, stampsFrom, isJoining } = message;
       const missing = message.asks === false ? [] : missingAt(from, seen);
       replica.peerDigests.set(from, {
         stream: stream ?? from,
         seen,
         stampsFrom: stampsFrom ?? null,
-        isNew: isNew === true,
+        isJoining: isJoining === true,
       });
       if (wallMs !== undefined) offset.compare(from, wallMs);
       tombstoneGc.onDigest(message);

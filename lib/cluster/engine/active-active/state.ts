@@ -18,22 +18,20 @@ export type ReplicaState = {
   /** The merge rule that answers clients; all rules are kept whichever it is. */
   rule: MergeRule;
   diskIncarnation: number;
-  /** True after a lost disk, until the site has caught up with a peer. */
-  isNew: boolean;
   /** Purged tombstones, for the trace only. Bounded and not persisted. */
   readonly purged: Map<string, string>;
   /** Each peer's latest digest. */
   readonly peerDigests: Map<SiteId, PeerDigest>;
 };
 
-/** `stampsFrom`: the peer's timestamp floor, if reported. `isNew`: it has lost its disk. */
+/** `stampsFrom`: the peer's timestamp floor, if reported. */
 export type PeerDigest = {
   /** Name of the peer's write stream. It changes when the peer loses its disk. */
   readonly stream: string;
   /** The peer's version vector. */
   readonly seen: Vector;
   readonly stampsFrom: number | null;
-  readonly isNew: boolean;
+  readonly isJoining: boolean;
 };
 
 /** The streams of every member, as far as they are known: a site's first disk writes under its name. */

@@ -12,7 +12,7 @@ export type TombstoneGc = {
   /** Purges whatever is eligible. Runs once per anti-entropy round. */
   readonly round: () => void;
   /** The fields that garbage collection adds to a digest. */
-  readonly digestFields: () => Pick<SiteMessageOf<"digest">, "stampsFrom" | "waits" | "data" | "isNew">;
+  readonly digestFields: () => Pick<SiteMessageOf<"digest">, "stampsFrom" | "waits" | "data" | "isJoining">;
   readonly onDigest: (message: SiteMessageOf<"digest">) => void;
   /** Tombstones left after the last round. */
   readonly retainedCount: () => number;
@@ -90,7 +90,7 @@ export function createTombstoneGc(site: Site, replica: ReplicaState, stamps: Sta
   function forgetVersions(): void {
     const digests = peersOf(site).map((peer) => replica.peerDigests.get(peer));
     const seen = replica.store.seen();
-    if (!digests.every((one) => one !== undefined && !one.isNew && covers(seen, one.seen))) return;
+    if (!digests.every((one) => one !== undefined && !one.isJoining && covers(seen, one.seen))) return;
     replica.store.pruneVersions(({ stream, seq }) => digests.every((one) => (one?.seen[stream] ?? 0) >= seq));
   }
 
@@ -117,7 +117,7 @@ export function createTombstoneGc(site: Site, replica: ReplicaState, stamps: Sta
         ...(bound !== null && { stampsFrom: bound }),
         ...(Number.isFinite(waits) && { waits }),
         ...(expiresTombstonesByAge(site) && { data: dataDigestOf(replica) }),
-        ...(replica.isNew && { isNew: true }),
+        ...(site.joining !== null && { isJoining: true }),
       };
     },
     onDigest({ waits }) {
@@ -159,7 +159,7 @@ function nextOf(tombstones: readonly DeletedKey[], bound: number | null): number
 
 /** True if the peer has reported a timestamp floor and is not recovering from a lost disk. */
 function hasReportedFloor(one: PeerDigest | undefined): one is PeerDigest & { readonly stampsFrom: number } {
-  return one !== undefined && one.stampsFrom !== null && !one.isNew;
+  return one !== undefined && one.stampsFrom !== null && !one.isJoining;
 }
 
 /**

@@ -84,6 +84,7 @@ export function askForVotes(state: Consensus, only?: SiteId): void {
 export function onVoteRequest(state: Consensus, from: SiteId, message: SiteMessageOf<"vote-request">): void {
   const { site, log } = state;
   const { epoch, trial, end } = message;
+  if (site.joining !== null) return;
   const isCurrent = comparePositions(end, endOf(log)) >= 0;
   if (trial) {
     const granted = epoch > state.ballot.epoch && isCurrent && !hasPrimary(state);
@@ -212,7 +213,7 @@ function hasPrimary(state: Consensus): boolean {
   return upstream.lastContactMono !== null && site.now.mono - upstream.lastContactMono < timeoutMs(state);
 }
 
-function persistBallot(state: Consensus, ballot: Ballot): void {
+export function persistBallot(state: Consensus, ballot: Ballot): void {
   const { site } = state;
   state.ballot = ballot;
   state.ballotDurable = false;

@@ -10,6 +10,7 @@ import { forwardAgain } from "../log/forwarding";
 import { appendEntry, endOf, flushTo, holds, isContiguous, positionAt, truncate } from "../log/log";
 import { atEnd, persist, send, whenDurable } from "../site";
 import type { DiscardedWrite } from "../types";
+import { onAdmission } from "./admission";
 import { isCertifying } from "./certifying";
 import { enterStage, postponeElection } from "./elections";
 import { applyCommitted } from "./leader";
@@ -18,7 +19,7 @@ import { type Consensus, installLog, lastNotAfter, leaderlessFollower } from "./
 /** Becomes a follower of this term's leader. Returns false if this site is itself the leader. */
 export function follow(state: Consensus, from: SiteId): boolean {
   const { site, stage, ballot } = state;
-  // Two leaders in one term: a voter lost its ballot with its disk. Neither yields.
+  // Two leaders in one term: a trusted voter lost its ballot with its disk. Neither yields.
   if (stage.kind === "primary") return false;
   if (stage.kind !== "replica" || stage.primary !== from) {
     enterStage(
@@ -52,6 +53,7 @@ export function onEntries(state: Consensus, from: SiteId, message: SiteMessageOf
   stage.matchedLsn = Math.max(stage.matchedLsn, prev.lsn + entries.length);
   state.committed = Math.max(state.committed, Math.min(committed, stage.matchedLsn));
   applyCommitted(state);
+  if (message.admits !== undefined) onAdmission(state, from, message.admits);
   // New entries are acknowledged once durable; a new heartbeat round is acknowledged at once.
   if (!isNew || round > stage.round) answer(state, from, round);
   stage.round = Math.max(stage.round, round);
@@ -172,7 +174,8 @@ function reply(
   const { site, ballot } = state;
   const { epoch } = ballot;
   const { generation } = site;
-  const message = { type: "entries-reply", epoch, generation, round, agrees, position } as const;
+  const fields = { type: "entries-reply", epoch, generation, round, agrees, position } as const;
+  const message = site.joining === null ? fields : { ...fields, joining: site.disk };
   if (state.ballotDurable) send(site, to, message, "replication");
   else
     whenDurable(site, () => {

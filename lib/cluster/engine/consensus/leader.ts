@@ -48,8 +48,15 @@ export function becomeLeader(
   };
   enter(leader);
   state.upstream = { site: null, sinceMono: now, lastContactMono: now };
-  append(state, { ...begin, write: null });
+  appendNoOp(state);
   atEnd(site, state.calls.startRound);
+}
+
+/** Returns the entry's LSN. */
+export function appendNoOp(state: Consensus): number {
+  const lsn = endOf(state.log).lsn + 1;
+  append(state, { epoch: state.ballot.epoch, lsn, write: null });
+  return lsn;
 }
 
 /** A write at the primary: answered from the log if it is a repeat, refused, or appended and shipped. */

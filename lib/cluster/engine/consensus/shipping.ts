@@ -6,6 +6,7 @@ import type { SiteMessageOf } from "../../../protocol/site/message";
 import { endOf, entriesFrom, positionAt } from "../log/log";
 import { backlogBatchMs, batch, beginCopy, firstWaitMs, hasRoom, timesOut } from "../log/window";
 import { send, setTimer } from "../site";
+import { admissionOf, trackJoin } from "./admission";
 import { isCertifying } from "./certifying";
 import { commit } from "./leader";
 import { servePendingReads } from "./reading";
@@ -102,10 +103,12 @@ export function onEntriesReply(
   state: Consensus,
   leader: PrimaryStage,
   from: SiteId,
-  { round, agrees, position }: SiteMessageOf<"entries-reply">,
+  reply: SiteMessageOf<"entries-reply">,
 ): void {
+  const { round, agrees, position } = reply;
   const progress = leader.progress.get(from);
   if (progress === undefined || round > leader.round) return;
+  trackJoin(state, progress, reply);
   if (round > progress.round) {
     progress.round = round;
     countRounds(state, leader);
@@ -177,7 +180,9 @@ function append(
   const { epoch } = ballot;
   const { generation } = site;
   const { round } = leader;
-  send(site, peer, { type: "entries", epoch, generation, round, prev, committed, entries }, "replication");
+  const message = { type: "entries", epoch, generation, round, prev, committed, entries } as const;
+  const admits = admissionOf(state, progress);
+  send(site, peer, admits === null ? message : { ...message, admits }, "replication");
   progress.sentMono = site.now.mono;
   progress.sentCommitted = committed;
   // `next` does not advance while probing.

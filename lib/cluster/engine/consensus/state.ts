@@ -47,6 +47,8 @@ function copyAt(site: Site, position: Position, keys: Keys): ConsensusFullSync {
 export type Progress = SendWindow & {
   /** False for a learner, which counts towards no majority. */
   readonly votes: boolean;
+  /** Set while its disk is joining. It is then a learner too, until it has the entry at `lsn`. */
+  join: { readonly disk: number; readonly lsn: number } | null;
   /** Raft's matchIndex: the last durable entry known to match the leader's. */
   acked: number;
   /** The commit index that it was last sent. */
@@ -59,6 +61,7 @@ export type Progress = SendWindow & {
 export function newProgress(votes: boolean, next: number, now: number): Progress {
   return {
     votes,
+    join: null,
     matched: false,
     next,
     acked: 0,
@@ -197,7 +200,7 @@ export function voters({ site }: Consensus): readonly SiteId[] {
 }
 
 export function isVoter(state: Consensus): boolean {
-  return voters(state).includes(state.site.identity.site);
+  return state.site.joining === null && voters(state).includes(state.site.identity.site);
 }
 
 /** How many sites are more than half of the voters; sites never seen count. */
@@ -214,7 +217,7 @@ export function reachedByMajority(
 ): number {
   const needed = majorityOf(state);
   const all = [own];
-  for (const replica of progress.values()) if (replica.votes) all.push(of(replica));
+  for (const replica of progress.values()) if (replica.votes && replica.join === null) all.push(of(replica));
   let reached = 0;
   for (const each of all) {
     if (each > reached && all.reduce((n, other) => (other >= each ? n + 1 : n), 0) >= needed) reached = each;

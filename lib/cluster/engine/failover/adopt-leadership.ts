@@ -44,7 +44,8 @@ export function keepActing({ site, mode }: Shell): void {
 /** True while this site could serve as primary: a member with its data, not paused by the operator. */
 export function isReady({ site, rebuild }: Shell): boolean {
   const { view, identity } = site;
-  return rebuild === null && isMember(site) && view?.phase === "serving" && !isReadOnly(identity.site, view);
+  const hasData = rebuild === null && site.joining === null;
+  return hasData && isMember(site) && view?.phase === "serving" && !isReadOnly(identity.site, view);
 }
 
 /** A generation's first primary: the seed, or else the first member. */

@@ -107,7 +107,7 @@ export function resendForwarded(writer: Forwarder): void {
       leaveUnknown(site, pending.request, { error: "TIMEOUT", why: "The primary did not answer in time." });
     }
     if (!isOpen(site, pending.request)) forwarded.delete(number);
-    else if (pending.epoch === site.leadership.epoch && mono - pending.lastMono >= pending.waitMs) {
+    else if (isSent(site, pending) && mono - pending.lastMono >= pending.waitMs) {
       pending.waitMs *= 2;
       transmit(writer, number, pending);
     }
@@ -125,8 +125,13 @@ export function forwardAgain(writer: Forwarder, to: SiteId): void {
 /** Retransmits on first contact with a new primary, which dropped requests that arrived before it took over. */
 export function retransmitForwarded(writer: Forwarder): void {
   for (const [number, pending] of writer.forwarded) {
-    if (pending.epoch === writer.site.leadership.epoch) transmit(writer, number, pending);
+    if (isSent(writer.site, pending)) transmit(writer, number, pending);
   }
+}
+
+/** True if the request went to this epoch's primary. One that is only queued has epoch 0, which has none. */
+function isSent({ leadership }: Site, { epoch }: Forwarded): boolean {
+  return epoch > 0 && epoch === leadership.epoch;
 }
 
 /** Removes and returns open client requests that were forwarded in an earlier epoch. */

@@ -6,6 +6,7 @@ import type { Refusal } from "../../merge/typed-value";
 import { fail, isOpen, succeed } from "../answer";
 import { takeTurn } from "../capacity";
 import { isNamedPrimary, mayAct } from "../heartbeat";
+import { isJoining, joiningRefusal } from "../joining";
 import { forwardOrRefuse } from "../log/forwarding";
 import { readKey, versionOf } from "../log/keys";
 import { appliedPositionOf } from "../log/log";
@@ -73,6 +74,10 @@ function readRouteOf(writer: PrimaryReplica, request: Request, waitedMs: number)
   const cluster = site.view?.cluster;
   // A site outside the view's members holds nothing, so it serves nothing.
   if (cluster === undefined || !isMember(site)) return primary;
+  if (isJoining(site)) {
+    const isOwn = cluster.readFrom === "local" || isNamedPrimary(site);
+    return isOwn ? { by: "nobody", why: joiningRefusal(site) } : primary;
+  }
   if (isNamedPrimary(site)) {
     // A cold standby is unreadable until it is restored.
     if (site.preparing !== null && cluster.standby === "cold") {

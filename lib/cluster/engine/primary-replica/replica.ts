@@ -5,6 +5,7 @@ import type { Position } from "../../../protocol/position";
 import { stageOf } from "../../../protocol/quorum";
 import type { LogEntry } from "../../../protocol/site/log-entry";
 import type { SiteMessageOf } from "../../../protocol/site/message";
+import { finishJoining } from "../joining";
 import { noteCopied, noteDiscarded } from "../journal";
 import { retransmitForwarded } from "../log/forwarding";
 import { endOf, flushTo, isContiguous } from "../log/log";
@@ -67,6 +68,7 @@ export function onAppend(writer: PrimaryReplica, from: SiteId, message: SiteMess
   upstream.lastContactMono = site.now.mono;
   upstream.reach = farther(upstream.reach, end);
   upstream.end = farther(upstream.end, message.primaryEnd ?? end);
+  upstream.firstEnd ??= upstream.end;
   if (prev.lsn >= log.base.lsn && !agrees(site, log, prev, prevBy)) {
     followSoon(writer);
     return;
@@ -85,8 +87,10 @@ export function onAppend(writer: PrimaryReplica, from: SiteId, message: SiteMess
   }
   shipDownstream(writer);
   const position = endOf(log);
+  const isComplete = position.lsn >= upstream.firstEnd.lsn;
   whenDurable(site, () => {
     if (flushTo(log, position)) applyFlushed(writer);
+    if (isComplete) finishJoining(site);
     atEnd(site, writer.acknowledgeUpstream);
   });
 }

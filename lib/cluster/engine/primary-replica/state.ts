@@ -62,6 +62,8 @@ type Upstream = {
   lastContactMono: number | null;
   /** The highest known position of the primary in this epoch. */
   end: Position | null;
+  /** The primary's position at first contact. It covers whatever a lost disk of this site had confirmed. */
+  firstEnd: Position | null;
   /** The highest known position of the upstream itself. Differs from `end` under cascading replication. */
   reach: Position | null;
   /** True once this log is known to be a prefix of the upstream's. */
@@ -75,6 +77,7 @@ export const noUpstream: Upstream = {
   sinceMono: 0,
   lastContactMono: null,
   end: null,
+  firstEnd: null,
   reach: null,
   joined: false,
   followRequestedMono: Number.NEGATIVE_INFINITY,

@@ -14,6 +14,7 @@ export const passes: readonly Pass[] = [
   shorten,
   (scenario, fails) => thinTimeline(scenario, fails, (verb) => verb.do !== "op"),
   dropTraffic,
+  dropArrivals,
   dropSites,
   inlineTraffic,
   (scenario, fails) => thinTimeline(scenario, fails, (verb) => verb.do === "op"),
@@ -78,6 +79,16 @@ function dropTraffic(scenario: ScenarioInput, fails: (candidate: ScenarioInput) 
       );
       smallest = tryChange(smallest, { traffic }, fails);
     }
+  }
+  return smallest;
+}
+
+/** Removes coordinator restarts, lets newcomers run from the start, and heals every site. */
+function dropArrivals(scenario: ScenarioInput, fails: (candidate: ScenarioInput) => boolean): ScenarioInput {
+  let smallest = scenario;
+  for (const field of ["coordinatorRestartsMs", "newcomers", "healOnly"] as const) {
+    const { [field]: value, ...rest } = smallest;
+    if (value !== undefined && fails(rest)) smallest = rest;
   }
   return smallest;
 }

@@ -4,6 +4,7 @@ import type { SiteId } from "../../../protocol/ids";
 import type { ScenarioInput } from "../../scenario/schema";
 import { episode, type FaultKind } from "./faults";
 import { type EntityRandom, entityRandom, everyMs, heavyTailMs, shuffled, weights } from "./tables";
+import { type SwarmScenario, withTurnover } from "./turnover";
 
 /** A swarm-testing configuration, from which each seed generates one random scenario. */
 export type Swarm = {
@@ -19,6 +20,8 @@ export type Swarm = {
    * Returns the minimum core size. Null heals every site.
    */
   readonly core: ((sites: number) => number) | null;
+  /** If set, every run also has turnover, drawn from the random stream of this name. */
+  readonly turnover?: string;
 };
 
 const cities = ["mumbai", "pune", "frankfurt", "london", "lagos", "osaka", "lima"] as SiteId[];
@@ -29,6 +32,11 @@ const draws = { sites: 0, delay: 1, jitter: 2, loss: 3, count: 4, core: 5, coreS
  * independent of one another.
  */
 export function swarmScenario(swarm: Swarm, seed: number): ScenarioInput {
+  const scenario = faultScenario(swarm, seed);
+  return swarm.turnover === undefined ? scenario : withTurnover(scenario, swarm.turnover);
+}
+
+function faultScenario(swarm: Swarm, seed: number): SwarmScenario {
   const random = entityRandom(keyedRandom(seed, "swarm"), 0);
   const [min, max] = swarm.sites;
   const sites = cities.slice(0, min + random.below(max - min + 1, draws.sites));

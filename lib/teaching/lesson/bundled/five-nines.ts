@@ -168,8 +168,7 @@ const diskLoss: ActInput = {
     whyNot: ["They were on that disk, and nowhere else.", ""],
     truth: { metric: "lostShare", upTo: [0, 1] },
   },
-  // A server with an empty disk must be promoted explicitly.
-  break: [...loseDiskAndRestart, { afterMs: 2000, do: "promote", site: "$leader" }],
+  break: loseDiskAndRestart,
   seeMs: 8000,
   takeaway: takeawayFor("durability"),
   expect: [

@@ -39,6 +39,7 @@ const incident: Outage["incident"] = {
     mode: "quorum",
     quorum: { n: 3, r: 2, w: 2 },
     repair: { hintMs: 0, readRepair: "none", antiEntropyMs: 6000 },
+    trustEmptyDisk: true,
   },
   network: { delayMs: 20, jitterMs: 10 },
   traffic: [
@@ -109,6 +110,7 @@ export const monzo2019: Outage = {
       mode: "quorum",
       quorum: { n: 3, r: 2, w: 2 },
       repair: { hintMs: 0, readRepair: "none", antiEntropyMs: 12_000 },
+      trustEmptyDisk: true,
     },
     cities: 3,
     task: { do: "write", ask: "Write a line.", by: "route" },

@@ -20,7 +20,7 @@ const incident: Outage["incident"] = {
   name: "Twilio 2013: the primary restarts with no data",
   durationMs: 18_000,
   sites: ["oregon", "virginia", "dublin"],
-  cluster: { mode: "active-passive", failover: "manual" },
+  cluster: { mode: "active-passive", failover: "manual", trustEmptyDisk: true },
   network: { delayMs: 20, jitterMs: 10 },
   traffic: [
     ...clientsIn(["oregon", "virginia", "dublin"], {
@@ -78,7 +78,7 @@ export const twilio2013: Outage = {
     figures: ["lost-writes"],
     picture: null,
     minutes: 7,
-    cluster: { mode: "active-passive", failover: "manual" },
+    cluster: { mode: "active-passive", failover: "manual", trustEmptyDisk: true },
     cities: 3,
     task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
     traffic: { ratePerSec: 2 },

@@ -30,6 +30,10 @@ export type FakeSite = {
   readonly inbox: CoordinatorToSite[];
   /** True once it has sent its release. */
   released: boolean;
+  isWiped: boolean;
+  disk: number;
+  /** A test ends the join by clearing this. */
+  joining: number | undefined;
   position: Position;
   seenDigest: string;
   /** Null means the view's generation. */
@@ -49,11 +53,14 @@ export type FakeSite = {
   claim: number | null;
 };
 
-/** Creates the next incarnation, with the previous one's disk. */
+/** Creates the next incarnation, with the previous one's disk unless that was wiped. */
 export function createFakeSite(site: SiteId, former: FakeSite | undefined): FakeSite {
+  const incarnation = (former?.incarnation ?? 0) + 1;
+  const kept = former?.isWiped ? undefined : former;
   return {
     site,
-    incarnation: (former?.incarnation ?? 0) + 1,
+    incarnation,
+    isWiped: false,
     cut: former?.cut ?? false,
     frozen: false,
     gone: false,
@@ -67,8 +74,10 @@ export function createFakeSite(site: SiteId, former: FakeSite | undefined): Fake
     obeyed: [],
     inbox: [],
     released: false,
-    position: former?.position ?? { epoch: 0, lsn: 0 },
-    seenDigest: former?.seenDigest ?? "",
+    disk: kept?.disk ?? incarnation,
+    joining: kept?.joining,
+    position: kept?.position ?? { epoch: 0, lsn: 0 },
+    seenDigest: kept?.seenDigest ?? "",
     generation: null,
     syncSet: [],
     echoed: [],
@@ -82,10 +91,15 @@ export function createFakeSite(site: SiteId, former: FakeSite | undefined): Fake
   };
 }
 
+type ViewMessage = Extract<CoordinatorToSite, { type: "view" }>;
+
 /** Applies a view. Returns false if it is not newer. */
-export function applyView(life: FakeSite, view: View, now: number): boolean {
+export function applyView(life: FakeSite, { view, joinsFrom = Infinity }: ViewMessage, now: number): boolean {
   if (life.view !== null && view.number <= life.view.number) return false;
   if (life.view?.epoch !== view.epoch || life.view.primary !== view.primary) dropLease(life, now);
+  if (life.view === null && life.disk === life.incarnation && life.disk >= joinsFrom)
+    life.joining = view.generation;
+  if (life.joining !== view.generation) life.joining = undefined;
   const wasDecided = life.view !== null && isDecidedBySites(life.view.cluster);
   life.view = view;
   life.obeyed.push({ at: now, primary: view.primary });
@@ -111,6 +125,7 @@ export function handleBeatReply(
   if (beat === undefined || !reply.granted) return;
   if (life.view?.primary !== life.site || beat.epoch !== life.view.epoch) return;
   assert(beat.mono === reply.sentMono, "the coordinator echoes what the beat said");
+  life.joining = undefined;
   life.leaseUntil = Math.max(life.leaseUntil, reply.sentMono + reply.leaseMs);
   life.leases.push({ from: now, until: life.leaseUntil });
 }
@@ -129,6 +144,8 @@ export function heartbeatOf(life: FakeSite, view: View, now: number): Heartbeat 
     viewNumber: view.number,
     epoch: life.claim ?? view.epoch,
     generation: life.generation ?? view.generation,
+    disk: life.disk,
+    joining: life.joining,
     role: life.role,
     position: life.position,
     seenDigest: life.seenDigest,

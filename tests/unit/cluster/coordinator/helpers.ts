@@ -22,8 +22,8 @@ export function runningPod(patch: ClusterPatch = {}, sites: readonly string[] = 
   return pod;
 }
 
-export function change(pod: TestPod, patch: ClusterPatch): void {
-  pod.configure(cluster(patch, pod.view().cluster));
+export function change(pod: TestPod, patch: ClusterPatch, { force = false } = {}): void {
+  pod.configure(cluster(patch, pod.view().cluster), force);
 }
 
 /** Sets log positions, as `{mumbai: [1, 7]}`, and has the sites report them. */

@@ -13,6 +13,7 @@ function forged(changes: Partial<Heartbeat>): Heartbeat {
     generation: 0,
     role: "primary",
     position: { epoch: 1, lsn: 1 },
+    disk: 1,
     seenDigest: "",
     syncSet: [],
     hidden: false,

@@ -46,14 +46,13 @@ test("[C61] a change of mode waits until every replica holds what the primary ho
   });
 });
 
-test("[C61] the drain waits at most three seconds, then reports the loss", () => {
+test("[C61] the drain waits at most three seconds for the replicas", () => {
   const pod = runningPod();
-  logs(pod, { mumbai: [1, 5], pune: [1, 9], delhi: [1, 3] });
+  logs(pod, { mumbai: [1, 5], pune: [1, 4], delhi: [1, 3] });
   change(pod, { mode: "active-active" });
   const asked = pod.now();
   pod.run(3100);
   expect(pod.view()).toMatchObject({ generation: 1, seed: "mumbai" });
-  expect(pod.view().reason).toContain("writes that Mumbai missed are lost");
   expect((views(pod).at(-1)?.atMs ?? 0) - asked).toBe(3000);
 });
 
@@ -62,7 +61,7 @@ test("[C61] the drain waits out the lease of a primary that missed the pause", (
   pod.run(900);
   pod.life("mumbai").cut = true;
   const holderUntil = pod.life("mumbai").leaseUntil;
-  change(pod, { mode: "active-active" });
+  change(pod, { mode: "active-active" }, { force: true });
   pod.run(9000);
   expect(pod.view().phase).toBe("draining");
   pod.run(2000);
@@ -77,7 +76,7 @@ test("[C61] [C36] a restarted coordinator assumes a silent primary's lease is st
   pod.stop();
   pod.start();
   pod.run(1000);
-  change(pod, { mode: "active-active" });
+  change(pod, { mode: "active-active" }, { force: true });
   pod.run(8000);
   expect(pod.view().phase).toBe("draining");
   pod.run(1500);
@@ -97,7 +96,7 @@ test("[C61] a lease left from before active-active mode is waited out", () => {
   pod.life("delhi").position = { epoch: 1, lsn: 5 };
   pod.run(1000);
   expect(pod.view()).toMatchObject({ phase: "serving", generation: 1, cluster: { mode: "active-active" } });
-  change(pod, { mode: "active-passive" });
+  change(pod, { mode: "active-passive" }, { force: true });
   pod.run(4000);
   expect(pod.view()).toMatchObject({ phase: "draining", generation: 1 });
   pod.run(8000);
@@ -111,7 +110,7 @@ test("[C62] on leaving active-active, the seed comes from the largest converged 
     pod.life(site).seenDigest = digest;
   }
   pod.run(1000);
-  change(pod, { preset: "postgres-async" });
+  change(pod, { preset: "postgres-async" }, { force: true });
   pod.run(3100);
   expect(pod.view()).toMatchObject({ primary: "pune", seed: "pune", generation: 1, epoch: 2 });
   expect(pod.memory().reign).toEqual({ primary: "pune", incarnation: 1, diskLost: false });
@@ -143,18 +142,22 @@ test("[C62] the change is aborted if every possible seed fails", () => {
   expect(views(pod).some(({ view }) => view.reason.startsWith("The change was cancelled. "))).toBe(true);
 });
 
-test("[C62] a seed that itself awaits a full sync is replaced once by the most advanced site", () => {
+test("[C62] a seed that loses its disk before any full sync is replaced once by the most advanced site", () => {
   const pod = runningPod({ preset: "yjs" });
   change(pod, { preset: "postgres-async" });
   pod.run(100);
   logs(pod, { mumbai: [0, 0], pune: [1, 3], delhi: [1, 5] });
   const waits = (site: string) => Object.assign(pod.life(site), { role: "rebuilding", generation: 0 });
-  for (const site of ["mumbai", "pune"]) waits(site);
+  waits("pune");
   pod.run(1100);
   expect(pod.view()).toMatchObject({ generation: 1, seed: "mumbai" });
   waits("delhi");
-  pod.onView = (life, { seed }) => {
-    if (life.site === seed) Object.assign(life, { role: "primary", generation: null });
+  pod.crash("mumbai");
+  pod.forget("mumbai");
+  pod.join("mumbai");
+  waits("mumbai");
+  pod.onView = (life, { seed, generation }) => {
+    if (life.site === seed && generation === 2) Object.assign(life, { role: "primary", generation: null });
   };
   pod.run(5000);
   expect(pod.view()).toMatchObject({ generation: 2, seed: "delhi", primary: "delhi" });

@@ -96,14 +96,20 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
     else host.input(make, (why) => (refused = why));
   }
 
-  /** Wraps the coordinator to record its inputs. */
+  /** One write may cover several states. Each is recorded when the host publishes it. */
+  const queuedStates: CoordinatorMemory[] = [];
+  let written: CoordinatorMemory | null = null;
+
+  /** Wraps the coordinator to record its inputs and states. */
   function create(): Coordinator {
     const coordinator = createCoordinator();
     return {
       ...coordinator,
       step(input) {
         inputs.push(input);
-        return coordinator.step(input);
+        const outputs = coordinator.step(input);
+        for (const output of outputs) if (output.type === "persist") queuedStates.push(output.memory);
+        return outputs;
       },
     };
   }
@@ -153,7 +159,7 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
     if (life.frozen) life.inbox.push(message);
     else if (message.type === "beat-reply") handleBeatReply(life, message, now);
     else if (message.type === "rejoin") life.rejoins += 1;
-    else if (applyView(life, message.view, now)) {
+    else if (applyView(life, message, now)) {
       pod.onView?.(life, message.view);
       beat(life);
     }
@@ -222,7 +228,7 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
       {
         timing: { now: () => now, after: (delayMs, run) => schedule(timers, delayMs, run) },
         remember(decided, done) {
-          remember(decided);
+          written = decided;
           done(true);
         },
         record: (event) => happenings.push({ what: "record", atMs: now, event }),
@@ -231,7 +237,13 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
           noteRenewal(to, message);
           deliver(to, structuredClone(message));
         },
-        onView: () => {},
+        onView() {
+          assert(
+            written !== null && queuedStates.includes(written),
+            "a state is written before it is published",
+          );
+          remember(must(queuedStates.shift(), "only a queued state is published"));
+        },
         fence: (site, incarnation) => fences.push({ site, incarnation }),
         onFailed(error) {
           throw error;
@@ -306,7 +318,13 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
       about("disconnected", site);
       connect(lifeOf(site));
     },
-    forget: (site: string) => about("forget", site),
+    /** The next incarnation has an empty disk. */
+    forget(site: string): void {
+      const life = lives.get(site as SiteId);
+      if (life !== undefined) life.isWiped = true;
+      about("forget", site);
+    },
+    recover: () => input((mono) => ({ type: "recover", mono })),
     promote: (site: string) => about("promote", site),
     failback: (site: string) => about("failback", site),
     rejoin: (site: string) => about("rejoin", site),
@@ -317,9 +335,9 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
       if (life !== undefined && !life.gone) end(life);
       input((mono) => ({ type: "fenced", mono, site: site as SiteId, incarnation }));
     },
-    configure(cluster: Cluster): void {
+    configure(cluster: Cluster, force = false): void {
       const presets = presetChangeOf(host.snapshot().view.cluster, cluster);
-      input((mono) => ({ type: "configure", mono, cluster, presets }));
+      input((mono) => ({ type: "configure", mono, cluster, presets, force }));
     },
     reset: (cluster?: Cluster) => input((mono) => ({ type: "reset", mono, cluster })),
     addMember: (site: string) => input((mono) => ({ type: "join", mono, site: site as SiteId })),

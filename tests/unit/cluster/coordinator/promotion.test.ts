@@ -300,42 +300,6 @@ test("[C53] a period of asynchronous replication clears the sync set", () => {
   expect(pod.view().primary).toBeNull();
 });
 
-test("[C51] a wiped site is ineligible, both as sync standby and as last primary", () => {
-  const pod = runningPod({ preset: "postgres-sync" });
-  propose(pod, "pune", "delhi");
-  pod.crash("pune");
-  pod.forget("pune");
-  pod.join("pune");
-  pod.life("mumbai").frozen = true;
-  pod.run(4000);
-  expect(pod.view()).toMatchObject({ primary: "delhi", epoch: 2 });
-  pod.crash("delhi");
-  pod.forget("delhi");
-  pod.join("delhi");
-  pod.run(4000);
-  expect(pod.view().primary).toBeNull();
-  expect(pod.snapshot().waitingFor).toBe(
-    "Delhi has lost its disk, and no other site is known to have every acknowledged write. Switch to asynchronous replication or reset the lab.",
-  );
-});
-
-test.each([
-  [8, null],
-  [9, "pune"],
-])("[C51] a wiped standby that has copied %i of 9 entries leaves %s as primary", (lsn, primary) => {
-  const pod = runningPod({ preset: "postgres-sync" });
-  propose(pod, "pune");
-  // The primary has not reported these entries yet.
-  pod.life("mumbai").position = { epoch: 1, lsn: 9 };
-  pod.crash("pune");
-  pod.forget("pune");
-  pod.join("pune").position = { epoch: 1, lsn };
-  pod.run(100);
-  pod.crash("mumbai");
-  pod.run(5000);
-  expect(pod.view().primary).toBe(primary);
-});
-
 test("[C42] a forgotten site holds nothing until it reports again", () => {
   const pod = runningPod();
   logs(pod, { mumbai: [1, 4], pune: [1, 4], delhi: [1, 9] });
@@ -365,21 +329,6 @@ test("[C4] a view that was lost is sent again with the next heartbeat", () => {
   expect(views(pod).at(-1)?.view.reason).toMatch(/^Pune replaced Mumbai/);
 });
 
-test("[C123] a restarted coordinator remembers whose disk is empty", () => {
-  const pod = runningPod({}, ["mumbai", "pune"]);
-  logs(pod, { mumbai: [1, 4] });
-  pod.run(1000);
-  pod.crash("pune");
-  pod.forget("pune");
-  pod.crash("mumbai");
-  pod.stop();
-  pod.start();
-  pod.join("pune");
-  pod.run(8000);
-  expect(pod.view().primary).toBeNull();
-  expect(pod.snapshot().waitingFor).toContain("Pune has an empty disk");
-});
-
 test("[C123] a site that first joins after the data's only holder has failed is not promoted", () => {
   const pod = createPod({ sites: ["mumbai", "pune"], cluster: cluster() });
   pod.join("mumbai");
@@ -389,5 +338,5 @@ test("[C123] a site that first joins after the data's only holder has failed is 
   pod.join("pune");
   pod.run(8000);
   expect(pod.view().primary).toBeNull();
-  expect(pod.snapshot().waitingFor).toContain("Pune has an empty disk");
+  expect(pod.snapshot().waitingFor).toContain("Pune has a new disk");
 });

@@ -5,6 +5,7 @@ import { applyJournalChanges } from "../../../../lib/cluster/runtime/disk";
 import { dispatchOutputs, type EffectHandlers } from "../../../../lib/cluster/runtime/dispatch-outputs";
 import { randomStream } from "../../../../lib/kernel/random";
 import type { Cluster } from "../../../../lib/protocol/cluster";
+import type { CoordinatorToSite } from "../../../../lib/protocol/coordination/message";
 import { opIdOf, type SessionId, type SiteId } from "../../../../lib/protocol/ids";
 import type { Operation, Outcome } from "../../../../lib/protocol/operation";
 import type { SessionToken } from "../../../../lib/protocol/session-token";
@@ -58,6 +59,12 @@ export function manyWritersPod(names: readonly string[], axes: Partial<Cluster> 
   let diskIsSlow = false;
   let view = viewOf(1, { ...cluster, ...axes });
 
+  /** The coordinator answers only joining sites. */
+  const replies: [SiteId, CoordinatorToSite][] = [];
+
+  /** Every site is an original member, so a disk from a later incarnation must join. */
+  const joinsFrom = 2;
+
   function viewOf(number: number, of: Cluster, generation = 1, seedSite: SiteId | null = null): View {
     const base = {
       epoch: 1,
@@ -75,7 +82,7 @@ export function manyWritersPod(names: readonly string[], axes: Partial<Cluster> 
     const skewMs = hosts.get(id)?.skewMs ?? 0;
     hosts.set(id, { engine, incarnation, skewMs, disk, pending: [], timers: new Map(), up: true });
     feed(id, { type: "start", journal: structuredClone(disk) });
-    feed(id, { type: "coordination", message: { type: "view", view } });
+    feed(id, { type: "coordination", message: { type: "view", view, joinsFrom } });
   }
 
   function host(id: string): Host {
@@ -91,6 +98,7 @@ export function manyWritersPod(names: readonly string[], axes: Partial<Cluster> 
     const now = { mono, wall: 1_000_000 + mono + at.skewMs };
     dispatchOutputs(at.engine.step({ ...input, now } as EngineInput), handlersOf(id as SiteId, at));
     if (!diskIsSlow) settleDisk(id);
+    for (const [to, message] of replies.splice(0)) feed(to, { type: "coordination", message });
   }
 
   function handlersOf(id: SiteId, at: Host): EffectHandlers {
@@ -101,7 +109,15 @@ export function manyWritersPod(names: readonly string[], axes: Partial<Cluster> 
       setTimer: (timer, afterMs) => at.timers.set(timer, mono + afterMs),
       cancelTimer: (timer) => at.timers.delete(timer),
       record: (event) => traced.push({ site: id, event }),
-      coordinate: () => {},
+      coordinate(message) {
+        if (message.type !== "heartbeat" || message.joining === undefined) return;
+        const { beat, sentMono } = message;
+        const copyFrom = ids.filter((other) => other !== id);
+        replies.push([
+          id,
+          { type: "beat-reply", beat, sentMono, granted: false, leaseMs: 0, syncSet: [], copyFrom },
+        ]);
+      },
     };
   }
 
@@ -212,7 +228,7 @@ export function manyWritersPod(names: readonly string[], axes: Partial<Cluster> 
     /** Publishes new settings. A higher `generation` empties or reseeds the sites. */
     configure(change: Partial<Cluster>, generation = view.generation, seedSite: string | null = view.seed) {
       view = viewOf(view.number + 1, { ...view.cluster, ...change }, generation, seedSite as SiteId | null);
-      for (const id of ids) feed(id, { type: "coordination", message: { type: "view", view } });
+      for (const id of ids) feed(id, { type: "coordination", message: { type: "view", view, joinsFrom } });
     },
   };
 }

@@ -132,29 +132,3 @@ test("[E123] state survives a restart of all three sites", () => {
   expect(primaries(world)).toHaveLength(1);
   for (const name of three) expect(world.snapshot(name).keys.x?.value).toBe("A");
 });
-
-test("[E123] a vote lost with its disk allows two leaders in one term", () => {
-  const world = consensus(three, { detector: { kind: "fixed", heartbeatMs: 1000, timeoutMs: 3000 } });
-  // Delhi wins epoch 3 with Pune's vote; Pune loses its disk and votes again, for Mumbai.
-  const vote = (to: string, from: string, epoch: number) =>
-    world.input(to, {
-      type: "message",
-      from: world.host(from).name,
-      message: { type: "vote-request", epoch, generation: 1, trial: false, end: { epoch: 2, lsn: 1 } },
-    });
-  world.freeze(3000);
-  vote("pune", "delhi", 3);
-  world.flush("pune");
-  expect(world.network.at(-1)?.message).toMatchObject({ type: "vote", epoch: 3, granted: true });
-  world.network.length = 0;
-  world.crash("pune", "lost");
-  world.restart("pune");
-  world.network.length = 0;
-  // It resyncs from a site that does not know of epoch 3 either.
-  world.advance(3);
-  world.freeze(3000);
-  world.network.length = 0;
-  vote("pune", "mumbai", 3);
-  world.flush("pune");
-  expect(world.network.at(-1)?.message).toMatchObject({ type: "vote", epoch: 3, granted: true });
-});

@@ -41,7 +41,7 @@ test("[E20] a grant for an earlier incarnation is void", () => {
   world.freeze(10);
   world.restart("mumbai");
   if (late !== undefined) world.input("mumbai", { type: "coordination", message: late });
-  expect(world.snapshot("mumbai")).toMatchObject({ role: "fenced", leaseUntilMono: null });
+  expect(world.snapshot("mumbai")).toMatchObject({ role: "rebuilding", leaseUntilMono: null });
 });
 
 test("[E21] the lease counts from when the heartbeat was sent, and every request checks it", () => {

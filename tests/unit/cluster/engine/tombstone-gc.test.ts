@@ -111,7 +111,7 @@ describe("purging tombstones by causal stability", () => {
     const early = [pod.op("pune", put("x", "early")), pod.op("pune", { f: "get", key: "x" })];
     for (const id of early)
       expect(pod.outcomes.get(id)).toMatchObject({ status: "fail", error: "REBUILDING" });
-    expect(pod.snapshot("pune").cannotWrite).toMatch(/lost its disk/);
+    expect(pod.snapshot("pune").cannotWrite).toMatch(/has a new disk/);
     pod.heal();
     pod.advance(100);
     expect(pod.snapshot("pune").cannotWrite).toBeNull();

@@ -47,6 +47,9 @@ export type Watch = {
 /** N engines with simulated disks, a lossy network and a scripted coordinator. */
 export type World = ReturnType<typeof createWorld>;
 
+/** Every site is an original member, so a disk from a later incarnation must join. */
+const joinsFrom = 2;
+
 export function createWorld(names: readonly string[], cluster: Partial<Cluster> = {}, watch: Watch = {}) {
   const members = names.map(site);
   const hosts = new Map<SiteId, Host>();
@@ -192,7 +195,7 @@ export function createWorld(names: readonly string[], cluster: Partial<Cluster> 
     });
     at.timers.clear();
     input(at, { type: "start", journal: at.disk });
-    input(at, { type: "coordination", message: { type: "view", view } });
+    input(at, { type: "coordination", message: { type: "view", view, joinsFrom } });
   }
 
   for (const name of members) {
@@ -281,13 +284,13 @@ export function createWorld(names: readonly string[], cluster: Partial<Cluster> 
       }
       for (const name of members) {
         if (host(name).engine !== null && !coordinatorSilent)
-          coordination.push({ to: name, message: { type: "view", view } });
+          coordination.push({ to: name, message: { type: "view", view, joinsFrom } });
       }
       return view;
     },
     /** Resends the current view to one site. */
     tell(name: string): void {
-      coordination.push({ to: site(name), message: { type: "view", view } });
+      coordination.push({ to: site(name), message: { type: "view", view, joinsFrom } });
     },
     crash(name: string, disk: "kept" | "lost" = "kept"): void {
       const at = host(name);

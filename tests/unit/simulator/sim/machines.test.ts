@@ -9,7 +9,7 @@ import { createDisk } from "../../../../lib/simulator/sim/site";
 
 const meta = (epochSeen: number): JournalRecord => ({
   type: "meta",
-  meta: { epochSeen, generation: 0, history: [], view: null },
+  meta: { epochSeen, generation: 0, disk: 1, joining: null, history: [], view: null },
 });
 
 test("events run in time order, then scheduling order, unless cancelled", () => {

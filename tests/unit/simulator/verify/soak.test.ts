@@ -4,6 +4,7 @@ import { soakBatch } from "../../../../lib/cli/soak-batch";
 import { must } from "../../../../lib/kernel/assert";
 import { guaranteeRows } from "../../../../lib/simulator/verify/guarantees";
 import { brokenExpectation } from "../../../../lib/simulator/verify/shrink";
+import { soakRows, turnoverRows } from "../../../../lib/simulator/verify/turnover-rows";
 
 const single = must(
   guaranteeRows.find(({ name }) => name === "single"),
@@ -40,16 +41,21 @@ test("soak options select rows (all by default) and a seed range or time limit",
   expect(read("--seeds", "1..10000", "--row", "single", "--cores", "2")).toEqual({
     rows: [guaranteeRows.indexOf(single)],
     seeds: { from: 1, to: 10_000 },
+    runs: Number.POSITIVE_INFINITY,
     minutes: Number.POSITIVE_INFINITY,
     cores: 2,
     folder: null,
   });
   expect(read("--seed", "17", "--shrink", "found")).toMatchObject({
-    rows: [...guaranteeRows.keys()],
+    rows: [...soakRows.keys()],
     seeds: { from: 17, to: 17 },
     folder: "found",
   });
   expect(read("--minutes", "0.5")).toMatchObject({ seeds: { from: 1 }, minutes: 0.5 });
+  expect(read("--seeds", "5..900", "--turnover", "--runs", "200")).toMatchObject({
+    rows: turnoverRows.map((row) => soakRows.indexOf(row)),
+    runs: 200,
+  });
   expect(read("--help")).toBe("help");
 });
 
@@ -62,6 +68,8 @@ test.each([
   [["--minutes", "0"], "--minutes: expected a number of minutes above 0"],
   [["--seed", "1", "--cores", "0"], "--cores: expected a whole number"],
   [["--seed", "1", "--row", "paxos"], '--row "paxos": expected one of "single", "async"'],
+  [["--seed", "1", "--runs", "1.5"], "--runs: expected a whole number above 0"],
+  [["--seed", "1", "--turnover", "--row", "single"], '--row: expected a name that ends in ", turnover"'],
   [["--frob"], "command line: Unknown option '--frob'"],
 ])("%j is rejected with a one-line error", (argv, line) => {
   const args = readSoakArgs(argv);

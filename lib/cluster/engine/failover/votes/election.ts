@@ -190,6 +190,7 @@ export function describeAttempt({ attempt }: Monitor): string | null {
 /** A monitor that says it was elected makes this site primary. No proof is asked for, as in Redis. */
 export function acceptPromotion(shell: Shell, epoch: number, reason: string): void {
   const { site } = shell;
-  if (epoch <= Math.max(site.leadership.epoch, site.epochAtStart) || shell.rebuild !== null) return;
+  if (epoch <= Math.max(site.leadership.epoch, site.epochAtStart)) return;
+  if (shell.rebuild !== null || site.joining !== null) return;
   adoptLeadership(shell, { epoch, primary: site.identity.site, reason });
 }

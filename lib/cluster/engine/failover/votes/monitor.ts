@@ -142,8 +142,8 @@ export function primaryReportOf({ shell, watch }: Monitor, primary: SiteId): Pin
 export function noticeRestart(monitor: Monitor, primary: SiteId): void {
   const { site } = monitor.shell;
   const report = primaryReportOf(monitor, primary);
-  // A founder that never led is in the epoch in which its generation began.
-  const epoch = Math.max(site.configuration?.epoch ?? 0, site.generationSince);
+  // A founder that never led is in the epoch in which its generation began, or in which the disks were lost.
+  const epoch = Math.max(site.configuration?.epoch ?? 0, site.generationSince, site.epochAtStart);
   const hasSteppedDown = report !== null && !report.leads && report.epoch <= epoch;
   monitor.restartedMono = hasSteppedDown ? (monitor.restartedMono ?? site.now.mono) : null;
 }

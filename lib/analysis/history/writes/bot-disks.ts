@@ -1,0 +1,13 @@
+/** A bot's disk is in the lab server's memory, so a restart loses it. That is no fault of the system on show. */
+
+import type { ClusterHistory } from "../cluster/history";
+import type { Write } from "./write";
+
+/** Counts those of the `lost` writes whose last copy went in this way, if any did. */
+export function botLossesIn(lost: readonly Write[], history: ClusterHistory): { lostWithBots?: number } {
+  const wiped = history.conditions().flatMap(({ fault }) => (fault?.isServerRestart ? fault : []));
+  const wentWithBot = ({ holders, formerHolders, atMs }: Write) =>
+    holders.size === 0 && wiped.some((fault) => fault.site === formerHolders.at(-1) && fault.atMs >= atMs);
+  const lostWithBots = lost.filter(wentWithBot).length;
+  return lostWithBots > 0 ? { lostWithBots } : {};
+}

@@ -1,0 +1,95 @@
+/** Continues from the best survivor, once no disk that may hold more is awaited. */
+
+import { isDecidedBySites } from "../../protocol/deciders";
+import { cityOf } from "../../protocol/format";
+import { isAutomatic, vacate, whyPromotionBlocked } from "./decider";
+import { isFullMember, writeOff } from "./disks";
+import { beginDrain, busy } from "./drain";
+import { seedGeneration } from "./generation";
+import { type Impasse, impasseOf } from "./impasse";
+import { isAppointed } from "./kind";
+import { listCities, type Member, type PodState, type Turn } from "./pod";
+import { issueView, note, persistMemory } from "./view";
+
+/** The site's disk is lost. */
+export function onForget(turn: Turn, member: Member): void {
+  member.report = null;
+  if (!member.connected) member.status = "empty";
+  noteDiskLost(turn, member, member.incarnation);
+}
+
+export function noteDiskLost(turn: Turn, { site }: Member, since: number): void {
+  writeOff(turn.pod, site, since);
+  persistMemory(turn);
+  note(turn, `${cityOf(site)} has lost its data.`);
+}
+
+/** The operator gives up the awaited disks. Returns the reason for refusal, or null. */
+export function recover(turn: Turn): string | null {
+  const { pod } = turn;
+  if (pod.change !== null) return busy;
+  const impasse = impasseOf(pod);
+  if (impasse === null) return "There is nothing to recover: no running site is waiting for another's data.";
+  const { wayOut, survivor, awaited } = impasse;
+  for (const { site } of awaited) writeOff(pod, site, 0);
+  persistMemory(turn);
+  if (awaited.length > 0) note(turn, `The operator stopped waiting for ${listCities(awaited)}.`);
+  if (wayOut === "promote") requestPromotion(pod, survivor);
+  if (isAppointed(pod.view.cluster) && pod.view.primary !== null)
+    vacate(turn, `${cityOf(pod.view.primary)} is not responding, so the operator is recovering the cluster.`);
+  return null;
+}
+
+/** Without automatic failover, only a cluster that has no copy left starts again by itself. */
+export function needsOperator(pod: PodState, { wayOut, awaited }: Impasse): boolean {
+  const { view, incumbent } = pod;
+  const hasCopy = view.members.some((site) => site !== incumbent?.primary && isFullMember(pod, site));
+  return awaited.length > 0 || (wayOut === "promote" && !isAutomatic(view.cluster) && hasCopy);
+}
+
+/** Takes the way out that loses nothing which still exists. */
+export function continueFromSurvivor(turn: Turn): void {
+  const { pod, now } = turn;
+  const { cluster, primary, generation } = pod.view;
+  const impasse = impasseOf(pod);
+  if (impasse === null || needsOperator(pod, impasse)) return;
+  const { wayOut, survivor } = impasse;
+  if (isAppointed(cluster) && (primary !== null || whyPromotionBlocked(pod, now) !== null)) return;
+  if (wayOut === "promote") requestPromotion(pod, survivor);
+  else if (survivor.report?.generation !== generation) reseed(turn, impasse);
+  else if (isDecidedBySites(cluster))
+    beginDrain(turn, { kind: "recover" }, "Too few sites have the data. Their logs are being compared.");
+}
+
+/** Runs once the sites have reported where their logs end. */
+export function finishRecovery(turn: Turn, settled: boolean): void {
+  const impasse = impasseOf(turn.pod);
+  if (settled && impasse?.awaited.length === 0) reseed(turn, impasse);
+  else
+    issueView(
+      turn,
+      { phase: "serving" },
+      "The recovery was cancelled, because the sites present have changed.",
+    );
+}
+
+function reseed(turn: Turn, { survivor }: Impasse): void {
+  seedGeneration(turn, survivor, { cluster: turn.pod.view.cluster }, whyContinued(turn.pod, survivor));
+}
+
+function requestPromotion(pod: PodState, survivor: Member): void {
+  pod.requestedPrimary = {
+    site: survivor.site,
+    orderly: false,
+    promotionReason: whyContinued(pod, survivor),
+  };
+}
+
+function whyContinued({ view }: PodState, survivor: Member): string {
+  const city = cityOf(survivor.site);
+  const { joining, position, generation } = survivor.report ?? {};
+  const isEmpty = joining !== undefined && position?.lsn === 0 && (generation === 0 || view.seed === null);
+  return isEmpty
+    ? `No data survives, so the cluster starts again from ${city}'s empty disk.`
+    : `The cluster continues from ${city}, which has the most data. Any write that it lacks is lost.`;
+}

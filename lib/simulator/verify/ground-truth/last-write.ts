@@ -1,0 +1,48 @@
+import type { SessionId, SiteId } from "../../../protocol/ids";
+import type { Outcome } from "../../../protocol/operation";
+import type { Plan } from "../../scenario/plan";
+import { healedHosts, markEndOfRun, repairAndSettle } from "../../sim/settle";
+import type { World } from "../../sim/world";
+
+export const lastWriteSession = "last-write" as SessionId;
+
+/** How long the operator watches before each action. */
+const patienceMs = 10_000;
+/** A healed network still loses packets, so one write at each site could fail by chance. */
+const attemptsPerSite = 3;
+const pollMs = 100;
+
+/** Ends a run as `settle` does, then writes once more and lets that write spread. Returns true if the sites settled. */
+export function settleWithLastWrite(plan: Plan, world: World): boolean {
+  markEndOfRun(world);
+  settleWithOperator(plan, world);
+  const sites = healedHosts(plan, world).map(({ site }) => site);
+  const attempts = Array.from({ length: attemptsPerSite }, () => sites).flat();
+  return attempts.some((site) => isSavedAt(site, world)) && settleWithOperator(plan, world);
+}
+
+/** The operator acts only for an absent disk, or where the settings require one. The rest has to happen by itself. */
+function settleWithOperator(plan: Plan, world: World): boolean {
+  // A site that halts after every restart has failed the run already, and would take long to wait for.
+  for (let leftMs = plan.settleMs; leftMs > 0 && world.stops.length === 0; leftMs -= patienceMs) {
+    if (repairAndSettle({ ...plan, settleMs: Math.min(leftMs, patienceMs) }, world)) return true;
+    const { cluster } = world.coordinator.view();
+    const healed = healedHosts(plan, world);
+    const isDiskAbsent = world.hosts.some((host) => !healed.includes(host) && host.disk.read().length > 0);
+    const isManual = cluster.mode === "active-passive" && ["manual", "none"].includes(cluster.failover);
+    if (isDiskAbsent || isManual) world.perform({ do: "recover" });
+    for (const host of healed) {
+      const isDiverged = cluster.rejoin === "follow" && host.isUp() && host.snapshot().diverged !== null;
+      if (isDiverged) world.perform({ do: "rejoin", site: host.site });
+    }
+  }
+  return false;
+}
+
+function isSavedAt(site: SiteId, { clients, schedule }: World): boolean {
+  const outcomes: Outcome[] = [];
+  const put = (n: number) => ({ f: "put", key: `last-${n}`, value: n }) as const;
+  clients.invoke(lastWriteSession, { site }, put, (outcome) => outcomes.push(outcome));
+  while (outcomes.length === 0) schedule.runUntil(schedule.nowMs() + pollMs);
+  return outcomes[0]?.status === "ok";
+}
