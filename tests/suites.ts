@@ -83,6 +83,8 @@ export function fullRunParts(seed: number): Suites {
       bundled("soak-oracle", "tests/soak/oracle.ts", range(1_000)),
       bundled("soak-merges", "tests/soak/merges.ts", range(50)),
       bundled("soak-class", "tests/soak/class.ts", range(20)),
+      bundled("soak-class-turnover", "tests/soak/class.ts", "--turnover", range(10)),
+      bundled("soak-class-open", "tests/soak/class.ts", "--no-lesson", range(200)),
       script("soak-server", "tests/soak/server.ts", `--seed=${seed}`),
     ],
     wifi: [bundled("wifi-budget", "tests/bench/cli.ts", "hall:air")],

@@ -35,3 +35,11 @@ test("unruly class 10 survives them too, and always tells the same story", async
   expect(story.join()).toContain("server: crash");
   expect((await play(10)).story).toEqual(story);
 });
+
+test("a lesson goes on, and its clusters heal, while students lose their storage and are replaced", async () => {
+  const story: string[] = [];
+  const onStory = (line: string) => story.push(line);
+  const { violations } = await playClass({ lesson, seed: 2, hasTurnover: true, onStory });
+  expect(violations).toEqual([]);
+  for (const verb of ["allowSeat", "kick", "repair"]) expect(story.join()).toContain(`{"do":"${verb}"`);
+});

@@ -3,17 +3,20 @@ import { parseArgs } from "node:util";
 import { readLesson, seedsOf } from "@/lib/cli/command-line";
 import { print, reportInputError } from "@/lib/cli/print";
 import { err, ok } from "@/lib/kernel/result";
+import { playOpenClass } from "./class/open-class";
 import { maxStudents, minStudentsFor, playClass } from "./class/play";
 import type { Verdict } from "./class/teacher";
 
 const usage =
-  "Usage: npm run soak:class -- [--lesson ID] [--seeds A..B | --seed N] [--students N] [--server-faults] [--story]";
+  "Usage: npm run soak:class -- [--lesson ID] [--seeds A..B | --seed N] [--students N] [--server-faults] [--turnover] [--no-lesson] [--story]";
 const options = {
   lesson: { type: "string", default: "hands-on" },
   seeds: { type: "string" },
   seed: { type: "string" },
   students: { type: "string" },
   "server-faults": { type: "boolean", default: false },
+  turnover: { type: "boolean", default: false },
+  "no-lesson": { type: "boolean", default: false },
   story: { type: "boolean", default: false },
 } as const;
 
@@ -65,10 +68,25 @@ function summaryOf(runs: readonly Verdict[], acts: readonly string[]): string {
   ].join("");
 }
 
+async function soakOpenClasses(from: number, to: number, onStory?: (line: string) => void): Promise<number> {
+  let broken = 0;
+  let promised = 0;
+  for (let seed = from; seed <= to; seed += 1) {
+    const played = await playOpenClass(seed, onStory);
+    promised += played.promised;
+    if (played.violations.length > 0) broken += 1;
+    for (const line of played.violations) print(`seed ${seed}, ${played.preset}: ${line}\n`);
+  }
+  print(
+    `No lesson: ${broken} of ${to - from + 1} classes broke an invariant. ${promised} writes had to survive.\n`,
+  );
+  return broken > 0 ? 1 : 0;
+}
+
 async function main(): Promise<number> {
   const flags = readFlags();
   if (!flags.ok) return reportInputError(flags.error);
-  const { story, "server-faults": hasServerFaults } = flags.value;
+  const { story, "server-faults": hasServerFaults, turnover: hasTurnover } = flags.value;
   const lesson = readLesson(flags.value.lesson);
   if (!lesson.ok) return reportInputError(lesson.error);
   const seeds = seedsOf(flags.value.seed, flags.value.seeds);
@@ -80,10 +98,18 @@ async function main(): Promise<number> {
 
   const { from, to } = seeds.value ?? { from: 1, to: 20 };
   const onStory = story ? (line: string) => print(`${line}\n`) : undefined;
+  if (flags.value["no-lesson"]) return soakOpenClasses(from, to, onStory);
   const runs: Verdict[] = [];
   let broken = 0;
   for (let seed = from; seed <= to; seed += 1) {
-    const played = await playClass({ lesson: lesson.value, seed, students, hasServerFaults, onStory });
+    const played = await playClass({
+      lesson: lesson.value,
+      seed,
+      students,
+      hasServerFaults,
+      hasTurnover,
+      onStory,
+    });
     runs.push(...played.verdicts);
     if (played.violations.length > 0) broken += 1;
     for (const line of played.violations) print(`seed ${seed}, ${played.students} students: ${line}\n`);

@@ -87,9 +87,10 @@ const checkLedgers: Check = ({ result, tallies }, run, { ledger, phones }) => {
     (write.isRouted ? write.endMs : write.atMs) < untilMs - clockErrorMs &&
     write.endMs < run.lastSeenMs - 100 &&
     !mayBeUnrecorded(write);
-  for (const { site, owes } of phones) {
+  for (const { site } of phones) {
+    const isOwed = phones.some((phone) => phone.site === site && phone.owes(run.pod));
     const writes = ledger.writes.filter((write) => write.site === site);
-    const least = writes.filter((write) => mustCount(write) && (write.isRouted || !owes(run.pod))).length;
+    const least = writes.filter((write) => mustCount(write) && (write.isRouted || !isOwed)).length;
     const most = writes.filter(mayCount).length;
     const saved = tallies.find((city) => city.site === site)?.own?.saved ?? 0;
     if (saved < least || saved > most)
@@ -98,10 +99,10 @@ const checkLedgers: Check = ({ result, tallies }, run, { ledger, phones }) => {
   return null;
 };
 
-const checkCrdt: Check = ({ result: { lostWrites, merges } }, { act }) => {
+const checkCrdt: Check = ({ result: { lostWrites, merges } }, { act, pod }, { ledger }) => {
   if (act.cluster.merge !== "crdt" || act.task.do !== "vote") return null;
   // No merge can keep a vote whose only copy was destroyed.
-  if (act.break.some((step) => step.do === "crash" && step.disk === "lost")) return null;
+  if (ledger.of(pod).disks.lost.size > 0) return null;
   if (lostWrites > 0) return `the CRDT lost ${lostWrites} votes`;
   return merges === null || merges.crdt === merges.cast
     ? null
@@ -190,8 +191,12 @@ export function createAuditor(truth: Truth): (report: ClassReport, nowMs: number
         ? !now.result.missing?.includes(site)
         : returns.some((each) => each.site === site && each.hasNews && each.endMs >= before.atMs);
     if (now.result.returned?.every(wasMissing)) return null;
+    // Cities that join later get empty rows, and a replaced student's row moves.
     const [was, is] = [before, now].map(
-      ({ result, tallies }): Record<string, unknown> => ({ ...result, tallies }),
+      ({ result, tallies }): Record<string, unknown> => ({
+        ...result,
+        tallies: new Set(tallies.filter(({ saved, lost }) => saved + lost > 0)),
+      }),
     );
     // Approval uncovers the words, and changes nothing else.
     const uncovered = before.result.sentence?.awaitsApproval ? ["sentence", "mechanism"] : [];

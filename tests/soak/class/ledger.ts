@@ -1,10 +1,14 @@
 import type { EngineSnapshot } from "@/lib/cluster/engine/types";
 import type { Timing } from "@/lib/cluster/net/timing";
+import type { Cluster } from "@/lib/protocol/cluster";
 import type { PodId, SiteId } from "@/lib/protocol/ids";
-import type { Outcome } from "@/lib/protocol/operation";
+import type { Operation, Outcome } from "@/lib/protocol/operation";
+import type { DiskFacts } from "./disk";
 
 /** A student's write. It stays `unknown` unless the phone gets an answer. */
 export type Write = {
+  readonly id: string;
+  readonly op: Operation;
   readonly site: SiteId;
   readonly pod: PodId;
   readonly isRouted: boolean;
@@ -35,6 +39,11 @@ export type Held = Moment & {
 
 /** What really happened to the sites of one pod. */
 type PodFacts = {
+  readonly disks: DiskFacts;
+  /** The settings under which its sites have run. */
+  readonly clusters: Set<Cluster>;
+  /** The teacher has given up a disk with `recover`. */
+  isOverridden: boolean;
   readonly promotions: (Moment & { readonly epoch: number; readonly engine: EngineSnapshot })[];
   readonly cleanShutdowns: Moment[];
   /** Read whenever a site could have reported. */
@@ -59,6 +68,9 @@ export type Invariant =
   | "votes-count"
   | "votes-are-secret"
   | "attempts-stay"
+  | "last-write"
+  | "agreement"
+  | "durability"
   | "no-exception";
 
 export type Ledger = ReturnType<typeof createLedger>;
@@ -93,6 +105,9 @@ export function createLedger(time: Timing, onStory: (line: string) => void = () 
     },
     of(pod: PodId): PodFacts {
       const facts = pods.get(pod) ?? {
+        disks: { surviving: new Map(), replicated: new Set(), lost: new Set(), hasLateDisk: false },
+        clusters: new Set(),
+        isOverridden: false,
         promotions: [],
         cleanShutdowns: [],
         held: [],

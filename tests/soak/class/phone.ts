@@ -19,6 +19,7 @@ export function createPhone(around: Surroundings, claim: ClaimedSeat) {
   let radio: Radio = "up";
   let isLocked = false;
   let isOffline = false;
+  let isGone = false;
   let hasServer = true;
   let changedAtMs = 0;
   let claimAgainAtMs = 0;
@@ -52,13 +53,23 @@ export function createPhone(around: Surroundings, claim: ClaimedSeat) {
     }
   }
 
+  function close(isClean: boolean): void {
+    note(isClean ? "closes its tab" : "closes its tab without pagehide");
+    if (!isClean) tab?.site()?.setHidden(true);
+    tab?.close(isClean);
+    tab = null;
+  }
+
   const connectedAtMs = () =>
     isLocked || isOffline || !hasServer ? null : (tab?.uplink.connectedAtMs() ?? null);
 
   return {
     site,
     name: seatNameOf(claim),
+    number: claim.number,
+    proof: { seatId, secret },
     tab: () => tab,
+    isGone: () => isGone,
     isLocked: () => isLocked,
     isOffline: () => isOffline,
     hasServer: () => hasServer,
@@ -67,7 +78,7 @@ export function createPhone(around: Surroundings, claim: ClaimedSeat) {
     awayForMs: () => (isLocked || isOffline || tab === null ? time.now() - changedAtMs : 0),
     /** It may hold events of this pod that the server lacks. */
     owes: (pod: PodId) => stored.has(pod),
-    isSettled: () => stored.size === 0,
+    isSettled: () => isGone || stored.size === 0,
     setLocked(next: boolean) {
       if (next === isLocked) return;
       note(next ? "locks" : "wakes");
@@ -90,21 +101,23 @@ export function createPhone(around: Surroundings, claim: ClaimedSeat) {
       around.mesh.networks.set(site, next.name);
       setRadio(radio);
     },
-    close(isClean: boolean) {
-      note(isClean ? "closes its tab" : "closes its tab without pagehide");
-      if (!isClean) tab?.site()?.setHidden(true);
-      tab?.close(isClean);
-      tab = null;
+    close,
+    /** Closes for good, with everything that the browser stored. */
+    discard(isClean: boolean) {
+      close(isClean);
+      note("is gone, with its storage");
+      isGone = true;
+      for (const { disk } of stored.values()) disk.destroy();
     },
     /** Tries to resume the seat in a new tab. */
     async reopen() {
-      if (tab !== null || radio !== "up" || time.now() < claimAgainAtMs) return;
+      if (isGone || tab !== null || radio !== "up" || time.now() < claimAgainAtMs) return;
       claimAgainAtMs = time.now() + 3000;
       const claimed = await server
         .process()
         ?.lab.seating.claim({ seatId, secret })
         .catch(() => null);
-      if (!claimed?.ok) return;
+      if (!claimed?.ok || isGone) return;
       note("reopens its tab");
       tab = load(claimed.value);
       apply();

@@ -6,14 +6,15 @@ import type { Lesson } from "@/lib/teaching/lesson/schema";
 import { sitesFor } from "./invariants";
 import { playRoom, type RoomOptions } from "./room";
 import { unruly } from "./student";
-import { teach, type Verdict } from "./teacher";
+import { type Troubles, teach, type Verdict } from "./teacher";
 import { createDice } from "./time";
+import { turnOver } from "./turnover";
 
-type ClassOptions = Pick<RoomOptions, "lesson" | "seed" | "onStory"> & {
-  /** By default the seed decides. */
-  readonly students?: number | undefined;
-  readonly hasServerFaults?: boolean;
-};
+type ClassOptions = Pick<RoomOptions, "lesson" | "seed" | "onStory"> &
+  Troubles & {
+    /** By default the seed decides. */
+    readonly students?: number | undefined;
+  };
 
 export const maxStudents = limits.sitesPerPod;
 
@@ -37,12 +38,14 @@ function classSizeOf(seed: number): number {
 
 /** Plays a whole lesson with an unruly class. The same options always give the same story. */
 export async function playClass(options: ClassOptions) {
-  const { lesson, seed, hasServerFaults = false } = options;
+  const { lesson, seed } = options;
   const students = options.students ?? Math.max(minStudentsFor(lesson), classSizeOf(seed));
   await openMergeCalls();
   let verdicts: readonly Verdict[] = [];
   const { violations } = await playRoom({ ...options, students, habits: unruly }, async (room) => {
-    verdicts = await teach(room, createDice(seed, "teacher"), hasServerFaults);
+    if (options.hasTurnover)
+      turnOver(room, createDice(seed, "turnover"), room.isHealing).catch(room.ledger.threw);
+    verdicts = await teach(room, createDice(seed, "teacher"), options);
   });
   return { students, verdicts, violations: [...violations] };
 }

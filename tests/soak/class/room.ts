@@ -10,6 +10,7 @@ import type { Lesson } from "@/lib/teaching/lesson/schema";
 import { classReportOf } from "@/server/lab/class/report";
 import { runCommand } from "@/server/lab/commands";
 import { createAnnouncements } from "./announcements";
+import { checkHealing } from "./healing";
 import { checkSites, createAuditor } from "./invariants";
 import { createLedger, type Ledger } from "./ledger";
 import { createMesh } from "./mesh";
@@ -135,6 +136,7 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
   let snapshot = lab().snapshot();
   let caption = "";
   let isPressing = false;
+  let isHealing = false;
 
   function look(): void {
     if (server.process() === null) return;
@@ -160,6 +162,18 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
       phone.tab()?.setSnapshot(seatSnapshotOf(projector));
       if (projector.lesson?.act?.step !== "predict" && !projector.lesson?.act?.poll) glance(projector);
     });
+  }
+
+  function admit(phone: Phone): void {
+    phones.push(phone);
+    students.push(studentWith(phone));
+  }
+
+  /** The students leave their phones alone meanwhile. */
+  async function heal(): Promise<void> {
+    isHealing = true;
+    await checkHealing({ ...around, phones, admit });
+    isHealing = false;
   }
 
   function audit(): void {
@@ -243,7 +257,7 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
 
   every(time, glanceMs, () => {
     if (isVoting(act()) || time.now() % idleLookEveryMs < glanceMs) look();
-    for (const glance of students) glance(snapshot);
+    if (!isHealing) for (const glance of students) glance(snapshot);
     if (act()?.step !== "predict") for (const phone of phones) announcements.record(phone.tab(), act()?.task);
     if (time.now() % auditEveryMs < glanceMs) audit();
   });
@@ -254,6 +268,9 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
     lesson,
     phones,
     addBot,
+    admit,
+    heal,
+    isHealing: () => isHealing,
     press,
     until,
     audit,

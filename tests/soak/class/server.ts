@@ -1,6 +1,7 @@
 import { assert } from "@/lib/kernel/assert";
 import type { LabCode } from "@/lib/protocol/ids";
 import type { Lesson } from "@/lib/teaching/lesson/schema";
+import type { Bots } from "@/server/bots/bots";
 import { planLab } from "@/server/catalogue";
 import type { LabEventOf } from "@/server/lab/events";
 import { type Lab, openLab } from "@/server/lab/lab";
@@ -43,13 +44,13 @@ type LabRequest =
 export const diskFull = Object.assign(new Error("database or disk is full"), { code: "SQLITE_FULL" });
 const code = "BCDFGH" as LabCode;
 const metrics = { ...createMetrics(), count: () => {} };
-const noBots = { send: () => {}, secret: "", close: async () => {} };
 
 export async function startServer(
   request: LabRequest,
   time: Time,
   dice: Dice,
   ledger: Ledger,
+  sendToBots: Bots["send"] = () => {},
 ): Promise<Server> {
   const disk = createMemoryStore();
   let running: ServerProcess | null = null;
@@ -97,7 +98,7 @@ export async function startServer(
       control: rooms.control,
       onError,
       metrics,
-      bots: noBots,
+      bots: { send: sendToBots, secret: "", close: async () => {} },
     });
     // Stands in for the teacher's console.
     lab.rest.hold();

@@ -4,7 +4,6 @@ import type { EngineSnapshot } from "@/lib/cluster/engine/types";
 import type { Peer } from "@/lib/cluster/net/link";
 import { every, type Timing } from "@/lib/cluster/net/timing";
 import { type Envelope, sharingCodec } from "@/lib/cluster/runtime/codec";
-import type { createMemoryDisk } from "@/lib/cluster/runtime/disk";
 import { requestWithTimeout } from "@/lib/cluster/runtime/requests";
 import { createSiteClock } from "@/lib/cluster/runtime/site-clock";
 import { createSiteHost, reasonOf, type SiteHost, type SiteRequest } from "@/lib/cluster/runtime/site-host";
@@ -23,6 +22,7 @@ import type { ShownSite } from "@/lib/tab/seat/assigned-seat";
 import type { SeatFeed } from "@/lib/tab/seat/feed";
 import { mustIsolateItself, withPeersCut } from "@/lib/tab/seat/self-isolation";
 import { whyNoWrite } from "@/lib/tab/seat/view";
+import type { createWatchedDisk } from "./disk";
 import type { Ledger } from "./ledger";
 import type { Membership, Mesh, Radio } from "./mesh";
 import { epochMs } from "./time";
@@ -30,7 +30,7 @@ import type { Uplink } from "./uplink";
 
 /** What a browser keeps of a site when its tab closes. */
 export type SiteStorage = {
-  readonly disk: ReturnType<typeof createMemoryDisk>;
+  readonly disk: ReturnType<typeof createWatchedDisk>;
   outbox: TraceEvent[];
   lastE: number;
 };
@@ -138,6 +138,7 @@ export function createSite(options: SiteOptions) {
     if (host === null || radio() !== "up") return;
     const engine = host.snapshot();
     facts.held.push({ site, atMs: timing.now(), discarded: engine.discarded.length, ...votesIn(engine) });
+    if (engine.view) facts.clusters.add(engine.view.cluster);
     const cannotWrite = whyNoWrite(feed, shown, engine);
     sendReport(`${uplink.connectedAtMs()} ${uplink.incarnation()}`, {
       engine,

@@ -229,7 +229,7 @@ function vote(
   { id, kind }: Poll,
   index: number,
 ): void {
-  const ballot: Ballot = { seat: phone.name, poll: id, pod, index, isAccepted: null };
+  const ballot: Ballot = { seat: phone.proof.seatId, poll: id, pod, index, isAccepted: null };
   ledger.ballots.push(ballot);
   ledger.tell(`${phone.name}: votes for ${index} in the ${kind}`);
   phone

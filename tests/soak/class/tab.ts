@@ -1,4 +1,3 @@
-import { createMemoryDisk } from "@/lib/cluster/runtime/disk";
 import { createDeltaDecoder } from "@/lib/kernel/changes";
 import type { PodId } from "@/lib/protocol/ids";
 import type { AssignmentUpdate, MissedAct, SeatAssignment } from "@/lib/protocol/lab/seat";
@@ -12,6 +11,7 @@ import { isRouted as isRoutedByAct } from "@/lib/tab/seat/routing";
 import { seatViewOf, whileStarting } from "@/lib/tab/seat/view";
 import type { RunningSeat } from "@/lib/tab/view-model";
 import type { ClaimedSeat } from "@/server/lab/seating";
+import { createWatchedDisk } from "./disk";
 import type { Ledger, Write } from "./ledger";
 import type { Mesh, Radio } from "./mesh";
 import type { Server } from "./server";
@@ -54,7 +54,8 @@ export function openTab(options: TabOptions) {
   const missedActs: MissedAct[] = [];
   const feed = createSeatFeed(() => {}, { now: time.now, isOnline: () => options.radio() === "up" });
   const decodeDelta = createDeltaDecoder();
-  const nextOpId = createOpIds();
+  const opIds = createOpIds();
+  let lastOpId = "";
   const listeners = {
     placed,
     picture: (changes) => feed.handlers.onSnapshot(decodeDelta(changes) as SeatSnapshot),
@@ -76,7 +77,11 @@ export function openTab(options: TabOptions) {
   function createOperations() {
     return createSeatOperations({
       session: sessionOf(claim, uplink.incarnation()),
-      nextOpId,
+      nextOpId(session) {
+        const id = opIds(session);
+        lastOpId = id;
+        return id;
+      },
       timing,
       now: feed.now,
       runtime: () => site?.runtime() ?? null,
@@ -122,7 +127,11 @@ export function openTab(options: TabOptions) {
     operations = createOperations();
     settleMissedActs();
     if (place.part !== "site") return;
-    const storage = stored.get(place.pod) ?? { disk: createMemoryDisk(time.after), outbox: [], lastE: 0 };
+    const storage = stored.get(place.pod) ?? {
+      disk: createWatchedDisk(claim.site, ledger.of(place.pod).disks, time.after),
+      outbox: [],
+      lastE: 0,
+    };
     stored.set(place.pod, storage);
     site = createSite({ ...options, site: claim.site, place, storage, timing, uplink, feed });
   }
@@ -154,7 +163,10 @@ export function openTab(options: TabOptions) {
   async function run(op: Operation, context?: "held"): Promise<Outcome | undefined> {
     if (place.part === "waiting") return undefined;
     isRouted = site === null || isRoutedByAct(claim.site, feed, op);
+    const answered = operations.run(op, context);
     const write: Write = {
+      id: lastOpId,
+      op,
       site: claim.site,
       pod: place.pod,
       isRouted,
@@ -163,7 +175,7 @@ export function openTab(options: TabOptions) {
       status: "unknown",
     };
     if (op.f !== "get" && (!isRouted || feed.status().server === "connected")) ledger.writes.push(write);
-    const outcome = await operations.run(op, context);
+    const outcome = await answered;
     write.status = outcome.status;
     write.endMs = time.now();
     return outcome;

@@ -5,6 +5,7 @@ import type { Button, Room } from "./room";
 import type { ServerFault } from "./server";
 import { isVoting } from "./student";
 import type { Dice } from "./time";
+import { recoverIfOffered } from "./turnover";
 
 /** How a run of an act with a question or a choice ended. */
 export type Verdict = {
@@ -14,6 +15,12 @@ export type Verdict = {
   /** The teacher pressed a stray button during the run. */
   readonly hasSlip: boolean;
   readonly isRerun: boolean;
+};
+
+export type Troubles = {
+  readonly hasServerFaults?: boolean;
+  /** Students lose their storage, are replaced or leave. An act that loses a disk is then healed and judged. */
+  readonly hasTurnover?: boolean;
 };
 
 /** The chance of a stray button in each step of an act. */
@@ -34,7 +41,11 @@ const maxActMs = 400_000;
 const maxStepsPerAct = 40;
 
 /** Leads the class to the end of its lesson, and runs inconclusive acts again. */
-export async function teach(room: Room, dice: Dice, hasServerFaults: boolean): Promise<readonly Verdict[]> {
+export async function teach(
+  room: Room,
+  dice: Dice,
+  { hasServerFaults = false, hasTurnover = false }: Troubles,
+): Promise<readonly Verdict[]> {
   const { time, lesson, ledger, server } = room;
   const verdicts: Verdict[] = [];
   const judged = new Set<string | undefined>();
@@ -53,7 +64,9 @@ export async function teach(room: Room, dice: Dice, hasServerFaults: boolean): P
     if (!(await room.until(() => isOver() || isBlocked(), maxActMs))) {
       ledger.broke("continues", `${id} hangs without saying what blocks it`);
       await press({ do: "skip" });
-    } else if (!(await room.until(() => !isBlocked(), patienceMs))) await press({ do: "next" });
+    } else if (!(await room.until(() => !isBlocked(), patienceMs))) {
+      if (!(await recoverIfOffered(room))) await press({ do: "next" });
+    }
   }
 
   async function explain(index: number): Promise<void> {
@@ -64,6 +77,7 @@ export async function teach(room: Room, dice: Dice, hasServerFaults: boolean): P
     if (isNew && !(await room.until(() => room.result() !== null, 60_000)) && !hasSlip)
       ledger.broke("continues", `${act.id} shows no result`);
     await time.sleep(dice.seconds(5, 20));
+    if (isNew && pod !== undefined && ledger.of(pod).disks.lost.size > 0 && hasTurnover) await room.heal();
     const result = room.result();
     if (isNew && result !== null) {
       const failures = verdicts.filter((each) => each.act === act.id && each.inconclusive !== null).length;
