@@ -1,5 +1,6 @@
 import type { Page } from "playwright";
 import { describe, expect, onTestFinished, test } from "vitest";
+import type { LabCode } from "../../lib/protocol/ids";
 import { openConsole } from "../server/harness";
 import { createSeatRig, put, type Rig, ready, stateOf, viewOf } from "../unit/tab/seat-rig";
 import { type Release, releases, releasesSince } from "./released";
@@ -13,13 +14,21 @@ import {
 } from "./released-labs";
 
 describe.each(releases)("a class from release %s, after an upgrade", (release) => {
-  test("resumes its seats with all acknowledged writes, for each preset", async () => {
+  test("resumes its seats with all acknowledged writes and without joining again, for each preset", async () => {
     const { store, remove } = await openReleased(release);
     const rig = await createSeatRig(store);
-    for (const { preset, sites, urls, keys, page, journals } of labsOf(release)) {
+    for (const { preset, code, key, sites, urls, keys, page, journals } of labsOf(release)) {
+      const { length: stored } = await store.read(code as LabCode);
       await restoreDatabases(rig, journals);
       const tabs: Page[] = [];
-      for (const url of urls) tabs.push(await rig.openSeat(`${rig.origin}${url}`));
+      const teacher = await openConsole(rig, { code, key });
+      for (const [i, url] of urls.entries()) {
+        tabs.push(await rig.openSeat(`${rig.origin}${url}`));
+        // The first is heard while it is alone, so it cannot have joined unnoticed.
+        const site = () => teacher.picture?.pods[0]?.sites.find(({ id }) => id === sites[i]);
+        await expect.poll(site, { message: preset }).toMatchObject({ status: "alive" });
+      }
+      teacher.socket.close();
       expect(await Promise.all(tabs.map(async (tab) => (await viewOf(tab)).site))).toEqual(sites);
       for (const tab of tabs)
         await expect.poll(async () => (await stateOf(tab)).keys, { message: preset }).toMatchObject(keys);
@@ -34,6 +43,13 @@ describe.each(releases)("a class from release %s, after an upgrade", (release) =
           .poll(async () => (await stateOf(tab)).keys, { message: preset })
           .toMatchObject({ ...keys, after: "the upgrade" });
       for (const tab of tabs) await tab.close();
+      const disks = (await store.read(code as LabCode))
+        .slice(stored)
+        .flatMap((event) => (event.type === "remembered" ? event.memory.disks : []));
+      expect(
+        disks.filter(([, { state }]) => state !== "member"),
+        preset,
+      ).toEqual([]);
     }
     await rig.close();
     remove();
