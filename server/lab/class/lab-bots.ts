@@ -13,7 +13,7 @@ import type { Pod } from "../../pod/pod";
 import type { LabLog } from "../log";
 import type { ClaimedSeat, Seating } from "../seating";
 import { seatById } from "../seats";
-import type { LabState, SeatState } from "../state";
+import { type LabState, runnersOf, type SeatState } from "../state";
 import { limitedTurnMsIn } from "./progress";
 
 /** The bots of one lab. They take only empty cities, and never run an absent student's site. */
@@ -99,6 +99,11 @@ export function createLabBots(options: {
 
   async function restartBots(seats: readonly SeatState[]): Promise<void> {
     const claims = (await Promise.all(seats.map(reclaim))).filter((claim) => claim !== null);
+    const emptied = new Set(claims.map(({ seatId }) => seatId));
+    // No data is left. Promoting whichever bot connects first would pass for a failover.
+    for (const pod of new Set(claims.flatMap(({ seatId }) => seating.podOf(seatId) ?? [])))
+      if (runnersOf(log.state(), pod.id).every(({ seatId }) => emptied.has(seatId)))
+        await pod.coordinator.reset();
     for (const claim of claims) join(claim, true);
   }
 

@@ -82,7 +82,7 @@ test("a primary that has lost only the coordinator is a second primary, unless i
 test("a site that missed the switch from active-active is not shown as a leader", () => {
   const pod = podAt(20_000, "yjs", [
     { atMs: 2000, do: "pause", site: mumbai },
-    { atMs: 7000, do: "configure", cluster: { preset: "etcd-raft" } },
+    { atMs: 7000, do: "configure", cluster: { preset: "etcd-raft" }, force: true },
   ]);
   expect([pod.view.cluster.mode, pod.sites[0]?.role, pod.situation.primaries]).toEqual([
     "consensus",
