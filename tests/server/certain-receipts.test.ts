@@ -65,7 +65,7 @@ test("a receipt keeps its cause when its author wins the next partition", () =>
 test("a write that a change of architecture left behind gets its receipt", () =>
   playInLab(parseCase(`${pair} | partition A | 1s`), async (room) => {
     await voteInTurn(room, 0, 1);
-    await command(room, { do: "configure", cluster: { preset: "single" } });
+    await command(room, { do: "configure", cluster: { preset: "single" }, force: true });
     await room.time.sleep(20_000);
     await command(room, { do: "heal" });
     expect([0, 1].flatMap((index) => receiptsAt(room, index))).toHaveLength(1);

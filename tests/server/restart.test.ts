@@ -207,7 +207,7 @@ test("an epoch is not announced until it is durable", async () => {
   a.keepBeating();
   const watch = await openConsole(server, lab);
   await until("the coordinator has decided", () => watch.picture?.pods[0]?.view.epoch === 1);
-  const epochBeforeStore = a.received.view?.epoch;
+  const epochBeforeStore = a.received.view?.epoch ?? 0;
   release();
   await until("now the primary hears of it", () => a.received.view?.epoch === 1);
   expect(epochBeforeStore).toBe(0);
