@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { must } from "@/lib/kernel/assert";
 import { verifySeed } from "@/lib/simulator/verify/soak";
 import { turnoverRows } from "@/lib/simulator/verify/turnover-rows";
 import { swarmSeeds } from "../support/seeds";
@@ -7,4 +8,14 @@ describe.each(turnoverRows)("$name", (row) => {
   test.each(swarmSeeds(row))("its guarantees hold with seed %i", (seed) => {
     expect(verifySeed(row.swarm, seed, row.holds).violations).toEqual([]);
   });
+});
+
+test.each([
+  ["a replica's new disk has applied none of its last one's versions", "quorum R+W>N, turnover", 5006],
+])("%s (%s, seed %i)", (_, name, seed) => {
+  const row = must(
+    turnoverRows.find((each) => each.name === name),
+    "the row exists",
+  );
+  expect(verifySeed(row.swarm, seed, row.holds).violations).toEqual([]);
 });

@@ -156,7 +156,7 @@ function switchedClass(from: string, to: string, timeline: readonly object[]) {
       mix: { add: 1 },
       keys: ["page"],
     })),
-    timeline: [...timeline, { atMs: 6_000, do: "configure", cluster: { preset: to } }],
+    timeline: [...timeline, { atMs: 6_000, do: "configure", cluster: { preset: to }, force: true }],
   });
   if (!plan.ok) throw new Error(plan.error.expected);
   const { events, report } = runPlan(plan.value, { detail: "outline", checks: [] });

@@ -206,7 +206,7 @@ function checksAcross(from: string, to: string) {
     })),
     timeline: [
       { atMs: 2000, do: "isolate", site: "pune" },
-      { atMs: 4000, do: "configure", cluster: { preset: to } },
+      { atMs: 4000, do: "configure", cluster: { preset: to }, force: true },
       { atMs: 10_000, do: "heal" },
     ],
   });

@@ -204,6 +204,9 @@ function createQuorumChecker(): QuorumChecker {
   return {
     observe(site, input, outputs) {
       if (input.type === "start" && input.journal.length > 0) restarted.add(site);
+      // A new disk has applied nothing.
+      else if (input.type === "start")
+        for (const place of applied.keys()) if (place.startsWith(`${site} `)) applied.delete(place);
       if (input.type === "coordination" && input.message.type === "view") views.set(site, input.message.view);
       const view = views.get(site);
       if (view?.cluster.mode !== "quorum" || restarted.has(site)) return;
