@@ -228,7 +228,9 @@ test.each([
 test("a replay ignores a change of settings that was cancelled", () =>
   inOpenLab({ preset: "postgres-async", students: 3 }, async (lab) => {
     await lab.command({ do: "pause", site: "mumbai" }, 0);
-    await lab.command({ do: "configure", cluster: { preset: "postgres-sync" } }, 10_000);
+    const change = { do: "configure", cluster: { preset: "postgres-sync" } };
+    expect(await runCommand(lab.lab(), change)).toMatchObject({ ok: false });
+    await lab.time.sleep(10_000);
     const { recording } = await read({ lab: lab.lab(), store: lab.server.store });
     const replayed = createRecordedRun(recording).replay.snapshots.at(-1);
     expect([lab.pod().preset, replayed?.preset]).toEqual(["postgres-async", "postgres-async"]);
