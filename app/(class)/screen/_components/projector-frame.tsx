@@ -91,6 +91,7 @@ export function ActFooter({
 }) {
   const { lesson } = lab;
   const { hasRejoinNotice } = useContext(JoinContext);
+  const takesNewcomers = !lab.locked && lesson?.isOver !== true;
   const act = lesson?.act == null ? undefined : lesson.acts[lesson.act.index];
   const isPlaying = lesson?.act?.step === "break" || lesson?.act?.step === "see";
   const option = isPlaying ? act?.choice?.options[lesson.act?.option ?? -1] : undefined;
@@ -116,7 +117,7 @@ export function ActFooter({
           {more}
         </>
       }
-      right={right ?? (!lab.locked && !hasRejoinNotice && <JoinHint />)}
+      right={right ?? (takesNewcomers && !hasRejoinNotice && <JoinHint />)}
     />
   );
 }
