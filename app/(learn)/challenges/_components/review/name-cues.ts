@@ -47,7 +47,7 @@ const introduction =
 
 /** Words that stand where a name might, and show that there is none. */
 const notAName = new RegExp(
-  `(?<![^ ])(${farewell}|hi|hello|hey|dear|prof|professor|dr|sir|madam|everyone|here|my|mine|our|your|the|this|that|it|is|and|for|to|at|cc|see|please|sorry|done|ok|also|again|new|old|fixed|final|late|updated?|attached|attempt|try|version|week|part|links?|url|homework|hand-ins?|assignment|submissions?|progress|faultline|name|student|email|subject|date|sent|re|fwd|ps)(['’]s)?[.,]?(?![^ ])`,
+  `(?<![^ ])(${farewell}|hi|hello|hey|dear|prof|professor|dr|sir|madam|everyone|here|my|mine|our|your|the|this|that|it|is|and|for|to|at|cc|see|please|sorry|done|ok|also|again|new|old|fixed|final|late|updated?|attached|attempt|try|version|week|part|links?|url|homework|hand-ins?|assignment|(haus)?aufgaben?|abgabe|lösung|devoirs?|lien|tarea|enlace|submissions?|progress|faultline|name|student|email|subject|date|sent|re|fwd|ps)(['’]s)?[.,]?(?![^ ])`,
   "iu",
 );
 const wordOfName = /^[\p{L}\p{M}'’.-]{1,25}$/u;

@@ -124,6 +124,7 @@ test.each([
 
 test.each([
   [`Ana: ${a}\n${b}`, "Ana|?"],
+  [`Aufgabe: ${a}\nDevoir : ${b}\nTarea: ${c}`, "?|?|?"],
   [`Ana\n${a}\nBo\n${b}\nCy`, "?|?"],
   [`Hi Prof, ${a}\nHere is my link: ${b} Thanks!`, "?|?"],
   [`Hi\n${a}\nHi, I have no link yet.\nThanks, Cy\nHi\n${b}`, "?|?"],
