@@ -12,6 +12,7 @@ describe.each(turnoverRows)("$name", (row) => {
 
 test.each([
   ["a replica's new disk has applied none of its last one's versions", "quorum R+W>N, turnover", 5006],
+  ["a managed failover does not wait for a log that a full sync will replace", "consensus, turnover", 10009],
 ])("%s (%s, seed %i)", (_, name, seed) => {
   const row = must(
     turnoverRows.find((each) => each.name === name),

@@ -83,6 +83,7 @@ export function whyNotApplied(pod: PodState): string | null {
       status === "alive" &&
       site !== pod.incumbent?.primary &&
       report !== null &&
+      report.role !== "rebuilding" &&
       report.appliedLsn < report.position.lsn,
   );
   return behind.length === 0
