@@ -13,6 +13,11 @@ describe.each(turnoverRows)("$name", (row) => {
 test.each([
   ["a replica's new disk has applied none of its last one's versions", "quorum R+W>N, turnover", 5006],
   ["a managed failover does not wait for a log that a full sync will replace", "consensus, turnover", 10009],
+  [
+    "a primary that copies its own lost log does not resume its epoch",
+    "mongodb-replica-set, turnover",
+    20005,
+  ],
 ])("%s (%s, seed %i)", (_, name, seed) => {
   const row = must(
     turnoverRows.find((each) => each.name === name),

@@ -26,8 +26,9 @@ export function compact(site: Site, mode: Mode): void {
 }
 
 function metaOf(site: Site): SiteMeta {
-  const { epochSeen, generation, disk, joining, history, view, leadership, vote, configuration } = site;
-  const meta = { epochSeen, generation, disk, joining, history, view };
+  const { epochSeen, generation, disk, diskEpoch, joining, history, view, leadership, vote, configuration } =
+    site;
+  const meta = { epochSeen, generation, disk, joining, history, view, ...(diskEpoch > 0 && { diskEpoch }) };
   if (view === null || !isDecidedBySites(view.cluster)) return meta;
   return { ...meta, decided: { leadership, vote, configuration } };
 }

@@ -245,6 +245,7 @@ function recover(shell: Shell, journal: readonly JournalRecord[]): void {
       site.epochSeen = record.meta.epochSeen;
       site.generation = record.meta.generation;
       site.disk = record.meta.disk;
+      site.diskEpoch = record.meta.diskEpoch ?? 0;
       site.joining = record.meta.joining;
       site.history = record.meta.history;
       site.view = record.meta.view;

@@ -70,6 +70,8 @@ export type Site = {
   generationSince: number;
   /** The disk's identity: the incarnation in which it was new. */
   disk: number;
+  /** The epochs up to this one began before the disk, which may hold only part of what the site wrote in them. */
+  diskEpoch: number;
   /** The generation that this disk is joining, or null for a full member. A spare must join too. */
   joining: number | null;
   /** While joining without a log: the sites to copy from, once the coordinator has named them. */
@@ -150,6 +152,7 @@ export function createSite(identity: EngineIdentity): Site {
     generation: 0,
     generationSince: 0,
     disk: incarnation,
+    diskEpoch: 0,
     joining: null,
     copyFrom: null,
     epochSeen: 0,

@@ -49,8 +49,9 @@ export type JournalRecord =
 export type SiteMeta = {
   readonly epochSeen: number;
   readonly generation: number;
-  /** Both as in `Site`. */
+  /** As in `Site`. */
   readonly disk: number;
+  readonly diskEpoch?: number;
   readonly joining: number | null;
   readonly history: readonly Tenure[];
   /** The last view applied, so that the site can restart without its coordinator. */

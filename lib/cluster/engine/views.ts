@@ -58,7 +58,10 @@ function applyView(shell: Shell, view: View): void {
   const before = site.view;
   if (before !== null && view.number <= before.number) return;
   // After a lost disk, the first view bounds the epochs that earlier incarnations may have used.
-  if (before === null && !isFirstIncarnation(site)) site.epochAtStart = view.epoch;
+  if (before === null && !isFirstIncarnation(site)) {
+    site.epochAtStart = view.epoch;
+    site.diskEpoch = view.epoch;
+  }
   site.view = view;
   const previous = site.leadership;
   site.leadership = leadershipAfter(view, previous, before);

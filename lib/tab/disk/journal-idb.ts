@@ -31,6 +31,7 @@ const metaSchema = z.object({
   joining: z._default(z.nullable(z.int().check(z.gte(0))), null),
   history: z.array(tenureSchema),
   view: z.nullable(viewSchema),
+  diskEpoch: z.exactOptional(epochSchema),
   decided: z.exactOptional(
     z.object({
       leadership: leadershipSchema,

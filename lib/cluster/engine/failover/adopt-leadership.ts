@@ -61,10 +61,15 @@ export function resumeAsPrimary(shell: Shell): void {
 }
 
 /** True if an earlier incarnation may have led this epoch and lost its disk. Resuming would reuse log positions. */
-export function hasLostEpochLog({ leadership: { epoch }, epochAtStart, history, identity }: Site): boolean {
-  return (
-    epoch <= epochAtStart && !history.some((tenure) => tenure.epoch === epoch && tenure.by === identity.site)
-  );
+export function hasLostEpochLog({
+  leadership: { epoch },
+  epochAtStart,
+  diskEpoch,
+  history,
+  identity,
+}: Site): boolean {
+  const hasOwnEntries = history.some((tenure) => tenure.epoch === epoch && tenure.by === identity.site);
+  return epoch <= diskEpoch || (epoch <= epochAtStart && !hasOwnEntries);
 }
 
 /** The founder becomes the first primary, unless an earlier incarnation may already have done so. */
