@@ -78,7 +78,7 @@ export function fullRunParts(seed: number): Suites {
     systems: [systems],
     soaks: [
       // `core` plays the first seeds of each row.
-      script("sim-soak", "lib/cli/soak.ts", `--seeds=${seed + 1_000}..${seed + 1_099}`),
+      script("sim-soak", "tests/soak/sim.ts", `--seeds=${seed + 1_000}..${seed + 1_099}`),
       bundled("soak-claims", "tests/soak/claims.ts", range(1_000)),
       bundled("soak-oracle", "tests/soak/oracle.ts", range(1_000)),
       bundled("soak-merges", "tests/soak/merges.ts", range(50)),

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { guaranteeRows } from "@/lib/simulator/verify/guarantees";
+import { guaranteeRows } from "@/tests/swarm/guarantees";
 import { fullRunParts } from "../suites";
 import { root } from "../support/root";
 import { gateSeeds } from "../support/seeds";

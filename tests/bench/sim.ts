@@ -2,8 +2,8 @@ import { must } from "../../lib/kernel/assert";
 import { createHeap } from "../../lib/kernel/heap";
 import { type Plan, planOf } from "../../lib/simulator/scenario/plan";
 import { runPlan, simulate } from "../../lib/simulator/sim/run";
-import { guaranteeRows } from "../../lib/simulator/verify/guarantees";
-import { swarmScenario } from "../../lib/simulator/verify/swarm/swarm";
+import { guaranteeRows } from "../swarm/guarantees";
+import { swarmScenario } from "../swarm/swarm";
 import { cpuMs, emit, ratio, round } from "./results";
 
 const seeds = 300;

@@ -7,7 +7,7 @@ import type { ClusterPatch } from "@/lib/protocol/cluster";
 import type { Operation } from "@/lib/protocol/operation";
 import type { ScenarioInput } from "@/lib/simulator/scenario/schema";
 import { machineFaults, networkFaults } from "@/lib/simulator/verify/invariants";
-import { swarmScenario } from "@/lib/simulator/verify/swarm/swarm";
+import { swarmScenario } from "@/tests/swarm/swarm";
 import { stock } from "./oracle";
 
 /** A client does `first`. Then it does `next` a moment later, or another client does `rival` at once or `later`. */

@@ -8,9 +8,9 @@ import type { ScenarioInput } from "../../lib/simulator/scenario/schema";
 import type { Machines, SimOptions } from "../../lib/simulator/sim/pod";
 import { runPlan } from "../../lib/simulator/sim/run";
 import type { World } from "../../lib/simulator/sim/world";
-import { guaranteeRows } from "../../lib/simulator/verify/guarantees";
 import { type GuaranteeRow, isCheck, violationsOf } from "../../lib/simulator/verify/invariants";
-import { swarmScenario } from "../../lib/simulator/verify/swarm/swarm";
+import { guaranteeRows } from "../swarm/guarantees";
+import { swarmScenario } from "../swarm/swarm";
 import { mutateInputs } from "./mutants/plant";
 
 function planFor(scenario: ScenarioInput) {

@@ -5,7 +5,7 @@ import type { ClusterPatch } from "@/lib/protocol/cluster";
 import type { Operation } from "@/lib/protocol/operation";
 import type { ScenarioInput } from "@/lib/simulator/scenario/schema";
 import { machineFaults, networkFaults } from "@/lib/simulator/verify/invariants";
-import { swarmScenario } from "@/lib/simulator/verify/swarm/swarm";
+import { swarmScenario } from "@/tests/swarm/swarm";
 import { judgeScenario } from "../oracle/in-simulator";
 import { stock } from "../oracle/oracle";
 import { judgeSeed } from "../oracle/seed";

@@ -2,12 +2,12 @@ import { afterAll, describe, expect, test } from "vitest";
 import { measuredSystems } from "../../lib/simulator/scenario/measured/all";
 import { type PlannedRun, titleOf } from "../../lib/simulator/scenario/measured/measured";
 import { plannedSystems } from "../../lib/simulator/scenario/measured/planned";
-import { conformanceOf } from "../../lib/simulator/verify/conformance";
-import { missingPrerequisite } from "../../lib/simulator/verify/databases/measure";
-import { orphanedFolders } from "../../lib/simulator/verify/databases/namespaces";
+import { conformanceOf } from "../conformance/conformance";
+import { missingPrerequisite } from "../conformance/databases/measure";
+import { orphanedFolders } from "../conformance/databases/namespaces";
 import { openCommandLine } from "./command-line";
 
-const conformance = await openCommandLine("lib/cli/conformance.ts");
+const conformance = await openCommandLine("tests/conformance/cli.ts");
 
 describe.each(measuredSystems)("$preset matches $versions, apart from the recorded differences", (system) => {
   const runs = system.runs.map((run) => ({ ...run, name: run.setting?.name ?? "as it comes" }));

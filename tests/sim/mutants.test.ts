@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { must } from "../../lib/kernel/assert";
-import { guaranteeRows } from "../../lib/simulator/verify/guarantees";
 import type { GuaranteeRow, Property } from "../../lib/simulator/verify/invariants";
 import { verifySeed, violableSwarm } from "../../lib/simulator/verify/soak";
 import { gateSeeds } from "../support/seeds";
+import { guaranteeRows } from "../swarm/guarantees";
 import { activeActiveMutants } from "./mutants/active-active";
 import { consensusMutants } from "./mutants/consensus";
 import type { Mutant } from "./mutants/plant";

@@ -4,7 +4,7 @@ import type { Json } from "../../lib/kernel/json";
 import { siblingValuesOf } from "../../lib/protocol/siblings";
 import { machineFaults, networkFaults } from "../../lib/simulator/verify/invariants";
 import { verifyScenario } from "../../lib/simulator/verify/soak";
-import { swarmScenario } from "../../lib/simulator/verify/swarm/swarm";
+import { swarmScenario } from "../swarm/swarm";
 
 const elementsIn = (value: Json) =>
   (siblingValuesOf(value) ?? [value]).flatMap((each) => (Array.isArray(each) ? each : []));

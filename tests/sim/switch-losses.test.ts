@@ -5,7 +5,7 @@ import { planOf } from "../../lib/simulator/scenario/plan";
 import type { ScenarioInput } from "../../lib/simulator/scenario/schema";
 import { type Run, runPlan } from "../../lib/simulator/sim/run";
 import { machineFaults, networkFaults } from "../../lib/simulator/verify/invariants";
-import type { FaultKind } from "../../lib/simulator/verify/swarm/faults";
+import type { FaultKind } from "../swarm/faults";
 import { switchScenario } from "./switches";
 
 type Traffic = NonNullable<ScenarioInput["traffic"]>[number];

@@ -5,8 +5,8 @@ import { planOf } from "../../lib/simulator/scenario/plan";
 import { type Run, runPlan } from "../../lib/simulator/sim/run";
 import type { Property } from "../../lib/simulator/verify/invariants";
 import { verifyScenario } from "../../lib/simulator/verify/soak";
-import type { FaultKind } from "../../lib/simulator/verify/swarm/faults";
-import { shapeNames } from "../../lib/simulator/verify/swarm/shapes";
+import type { FaultKind } from "../swarm/faults";
+import { shapeNames } from "../swarm/shapes";
 import { epochViolationOf, switchesOf, switchScenario } from "./switches";
 
 const network: readonly FaultKind[] = [...shapeNames, "flaky", "swizzle", "weather", "clog", "pull"];

@@ -7,9 +7,9 @@ import type { SiteId } from "../../lib/protocol/ids";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import type { ScenarioInput } from "../../lib/simulator/scenario/schema";
 import type { Run } from "../../lib/simulator/sim/run";
-import type { FaultKind } from "../../lib/simulator/verify/swarm/faults";
-import { swarmScenario } from "../../lib/simulator/verify/swarm/swarm";
-import { entityRandom } from "../../lib/simulator/verify/swarm/tables";
+import type { FaultKind } from "../swarm/faults";
+import { swarmScenario } from "../swarm/swarm";
+import { entityRandom } from "../swarm/tables";
 
 const draws = { sites: 0, first: 1, count: 2, gap: 10, preset: 30 } as const;
 const firstMs = 1500;

@@ -14,7 +14,7 @@ import {
   type MeasuredRun,
   type MeasuredSystem,
 } from "@/lib/simulator/scenario/measured/measured";
-import { negligibleOutage } from "@/lib/simulator/scenario/measured/outcome";
+import { negligibleOutage } from "@/tests/conformance/outcome";
 import { blocks, code, escapeMarkdown, small, sourceList, table } from "./markdown";
 
 const joinSentences = (parts: readonly string[]) => parts.filter((text) => text !== "").join(" ");

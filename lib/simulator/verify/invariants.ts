@@ -1,3 +1,6 @@
+import type { FaultKind } from "../../../tests/swarm/faults";
+import { shapeNames } from "../../../tests/swarm/shapes";
+import type { Swarm } from "../../../tests/swarm/swarm";
 import { covers } from "../../cluster/clock/vector";
 import { isArrival } from "../../cluster/trace/outcomes";
 import { must } from "../../kernel/assert";
@@ -8,9 +11,6 @@ import type { TraceEvent } from "../../protocol/trace";
 import type { Vector } from "../../protocol/vector";
 import type { Run } from "../sim/run";
 import { type GroundTruth, type GroundTruthProperty, groundTruthProperties } from "./ground-truth/judge";
-import type { FaultKind } from "./swarm/faults";
-import { shapeNames } from "./swarm/shapes";
-import type { Swarm } from "./swarm/swarm";
 
 /** A checkable property of a run: a history check, or an invariant visible only to the simulator. */
 export type Property =

@@ -1,3 +1,4 @@
+import { type Swarm, swarmScenario } from "../../../tests/swarm/swarm";
 import { type Plan, planOf } from "../scenario/plan";
 import type { ScenarioInput } from "../scenario/schema";
 import type { SimOptions } from "../sim/pod";
@@ -15,7 +16,6 @@ import {
   type Violation,
   violationsOf,
 } from "./invariants";
-import { type Swarm, swarmScenario } from "./swarm/swarm";
 
 /** A completed run and its violations. */
 type VerifiedRun = {

@@ -6,7 +6,7 @@ import type { Cluster } from "../../../lib/protocol/cluster";
 import type { SiteMessage, SiteMessageOf } from "../../../lib/protocol/site/message";
 import type { Machines } from "../../../lib/simulator/sim/pod";
 import type { Property } from "../../../lib/simulator/verify/invariants";
-import type { FaultKind } from "../../../lib/simulator/verify/swarm/faults";
+import type { FaultKind } from "../../swarm/faults";
 
 /** An injected bug and the guarantee that it violates. */
 export type Mutant = {

@@ -5,9 +5,9 @@ import type { Machines } from "@/lib/simulator/sim/pod";
 import { groundTruthProperties } from "@/lib/simulator/verify/ground-truth/judge";
 import { durabilityOf } from "@/lib/simulator/verify/ground-truth/promise";
 import { verifyScenario } from "@/lib/simulator/verify/soak";
-import { swarmScenario } from "@/lib/simulator/verify/swarm/swarm";
-import { clusterOf } from "@/lib/simulator/verify/swarm/turnover";
-import { turnoverRows } from "@/lib/simulator/verify/turnover-rows";
+import { swarmScenario } from "@/tests/swarm/swarm";
+import { clusterOf } from "@/tests/swarm/turnover";
+import { turnoverRows } from "@/tests/swarm/turnover-rows";
 import { mutateInputs, mutateOutputs } from "../../../sim/mutants/plant";
 
 const sites = ["mumbai", "pune", "london"];

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { guaranteeRows } from "@/lib/simulator/verify/guarantees";
-import { swarmScenario } from "@/lib/simulator/verify/swarm/swarm";
+import { guaranteeRows } from "@/tests/swarm/guarantees";
+import { swarmScenario } from "@/tests/swarm/swarm";
 import { judgeScenario } from "../../../oracle/in-simulator";
 import { seedCount, seedRange } from "../../../support/seeds";
 

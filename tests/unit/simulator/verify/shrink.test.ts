@@ -8,7 +8,7 @@ import {
   shrink,
 } from "../../../../lib/simulator/verify/shrink";
 import { verifyScenario } from "../../../../lib/simulator/verify/soak";
-import { type Swarm, swarmScenario } from "../../../../lib/simulator/verify/swarm/swarm";
+import { type Swarm, swarmScenario } from "../../../swarm/swarm";
 
 test("ddmin finds the required items and preserves their order", () => {
   const items = Array.from({ length: 200 }, (_, i) => i);

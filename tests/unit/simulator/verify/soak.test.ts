@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { readSoakArgs } from "../../../../lib/cli/soak-args";
-import { soakBatch } from "../../../../lib/cli/soak-batch";
 import { must } from "../../../../lib/kernel/assert";
-import { guaranteeRows } from "../../../../lib/simulator/verify/guarantees";
 import { brokenExpectation } from "../../../../lib/simulator/verify/shrink";
-import { soakRows, turnoverRows } from "../../../../lib/simulator/verify/turnover-rows";
+import { readSoakArgs } from "../../../soak/sim/args";
+import { soakBatch } from "../../../soak/sim/batch";
+import { guaranteeRows } from "../../../swarm/guarantees";
+import { soakRows, turnoverRows } from "../../../swarm/turnover-rows";
 
 const single = must(
   guaranteeRows.find(({ name }) => name === "single"),

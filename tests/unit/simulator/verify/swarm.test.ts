@@ -4,14 +4,10 @@ import { keyedRandom } from "../../../../lib/kernel/random";
 import type { NodeId, SiteId } from "../../../../lib/protocol/ids";
 import { planOf } from "../../../../lib/simulator/scenario/plan";
 import { runPlan } from "../../../../lib/simulator/sim/run";
-import { faultKinds } from "../../../../lib/simulator/verify/swarm/faults";
-import {
-  type BlockedDirection,
-  blockedDirections,
-  type ShapeName,
-} from "../../../../lib/simulator/verify/swarm/shapes";
-import { type Swarm, swarmScenario } from "../../../../lib/simulator/verify/swarm/swarm";
-import { entityRandom } from "../../../../lib/simulator/verify/swarm/tables";
+import { faultKinds } from "../../../swarm/faults";
+import { type BlockedDirection, blockedDirections, type ShapeName } from "../../../swarm/shapes";
+import { type Swarm, swarmScenario } from "../../../swarm/swarm";
+import { entityRandom } from "../../../swarm/tables";
 
 const sites = ["mumbai", "pune", "frankfurt", "london", "lagos"] as SiteId[];
 const all: Swarm = {

@@ -4,11 +4,11 @@ import { must } from "../../../../lib/kernel/assert";
 import { evaluateExpectations } from "../../../../lib/simulator/scenario/expect";
 import { movesOf } from "../../../../lib/teaching/challenge/attempt";
 import { challenges, findChallenge } from "../../../../lib/teaching/challenge/bundled/all";
-import { prove } from "../../../../lib/teaching/challenge/proof";
 import { runAttempt } from "../../../../lib/teaching/challenge/run";
 import { challengeSchema, type Fix } from "../../../../lib/teaching/challenge/schema";
 import { wins } from "../../../../lib/teaching/challenge/verdict";
 import { outageNamed } from "../../../../lib/teaching/lesson/outages/all";
+import { prove } from "../../../proof/proof";
 
 test("every data file is listed under its own id, and links only to a known outage", () => {
   const files = readdirSync("lib/teaching/challenge/bundled").filter((name) => name.endsWith(".json"));

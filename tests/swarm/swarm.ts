@@ -1,7 +1,7 @@
-import { keyedRandom } from "../../../kernel/random";
-import type { ClusterPatch } from "../../../protocol/cluster";
-import type { SiteId } from "../../../protocol/ids";
-import type { ScenarioInput } from "../../scenario/schema";
+import { keyedRandom } from "../../lib/kernel/random";
+import type { ClusterPatch } from "../../lib/protocol/cluster";
+import type { SiteId } from "../../lib/protocol/ids";
+import type { ScenarioInput } from "../../lib/simulator/scenario/schema";
 import { episode, type FaultKind } from "./faults";
 import { type EntityRandom, entityRandom, everyMs, heavyTailMs, shuffled, weights } from "./tables";
 import { type SwarmScenario, withTurnover } from "./turnover";

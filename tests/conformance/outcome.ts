@@ -1,7 +1,7 @@
-import { canonicalJson } from "../../../kernel/json";
-import type { FinalState } from "../../../protocol/final-state";
-import type { ReportOp } from "../../../protocol/report";
-import type { ConformanceOutcome, PlannedRun } from "./measured";
+import { canonicalJson } from "../../lib/kernel/json";
+import type { FinalState } from "../../lib/protocol/final-state";
+import type { ReportOp } from "../../lib/protocol/report";
+import type { ConformanceOutcome, PlannedRun } from "../../lib/simulator/scenario/measured/measured";
 import { externalSession, faultMs, firstSite, localSession, minObservedTimeouts, reader } from "./schedule";
 
 /** Outages shorter than this, in failure timeouts, count as unnoticed by external clients. */

@@ -1,9 +1,9 @@
-import type { ScenarioInput } from "../simulator/scenario/schema";
-import { type GuaranteeRow, isGroundTruth, type Property } from "../simulator/verify/invariants";
-import { brokenProperty, expectationOf, shrink } from "../simulator/verify/shrink";
-import { verifySeed } from "../simulator/verify/soak";
-import { swarmScenario } from "../simulator/verify/swarm/swarm";
-import type { Seeds } from "./command-line";
+import type { Seeds } from "../../../lib/cli/command-line";
+import type { ScenarioInput } from "../../../lib/simulator/scenario/schema";
+import { type GuaranteeRow, isGroundTruth, type Property } from "../../../lib/simulator/verify/invariants";
+import { brokenProperty, expectationOf, shrink } from "../../../lib/simulator/verify/shrink";
+import { verifySeed } from "../../../lib/simulator/verify/soak";
+import { swarmScenario } from "../../swarm/swarm";
 
 /** A guarantee violated by one seed. The property is `assertion` if the run threw. */
 export type SoakFailure = {

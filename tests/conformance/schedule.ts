@@ -1,7 +1,7 @@
-import type { MeasuredFault } from "../../../cluster/presets/reference-faults";
-import type { SiteId } from "../../../protocol/ids";
-import type { ScenarioInput } from "../schema";
-import type { PlannedRun, PlannedSystem } from "./measured";
+import type { MeasuredFault } from "../../lib/cluster/presets/reference-faults";
+import type { SiteId } from "../../lib/protocol/ids";
+import type { PlannedRun, PlannedSystem } from "../../lib/simulator/scenario/measured/measured";
+import type { ScenarioInput } from "../../lib/simulator/scenario/schema";
 
 export const sites = ["mumbai", "pune", "frankfurt"] as readonly string[] as readonly [
   SiteId,

@@ -1,10 +1,6 @@
-import { guaranteeRows } from "../simulator/verify/guarantees";
-import {
-  type ExpectedViolation,
-  expectedViolationsOf,
-  findMinimalScenario,
-} from "../simulator/verify/smallest";
-import { print } from "./print";
+import { print } from "../../lib/cli/print";
+import { guaranteeRows } from "../swarm/guarantees";
+import { type ExpectedViolation, expectedViolationsOf, findMinimalScenario } from "./smallest";
 
 const usage = `npm run sim:smallest -- WORD...
   For each scenario id that contains one of the words, finds a seed that violates its property, shrinks the run

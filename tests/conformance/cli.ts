@@ -1,21 +1,21 @@
 import { parseArgs } from "node:util";
-import { must } from "../kernel/assert";
-import { measuredOf } from "../simulator/scenario/measured/all";
+import { print } from "../../lib/cli/print";
+import { must } from "../../lib/kernel/assert";
+import { measuredOf } from "../../lib/simulator/scenario/measured/all";
 import {
   type ConformanceOutcome,
   type MeasuredRun,
   type PlannedSystem,
   titleOf,
-} from "../simulator/scenario/measured/measured";
-import { plannedSystems } from "../simulator/scenario/measured/planned";
-import { type Conformance, conformanceOf } from "../simulator/verify/conformance";
-import { missingPrerequisite, probeHost, saveResult } from "../simulator/verify/databases/measure";
-import { rerunInNamespaces } from "../simulator/verify/databases/namespaces";
-import { createTestNetwork } from "../simulator/verify/databases/network";
-import { runRealSystem } from "../simulator/verify/databases/run";
-import { versionOf } from "../simulator/verify/databases/system";
-import { realSystems } from "../simulator/verify/databases/systems";
-import { print } from "./print";
+} from "../../lib/simulator/scenario/measured/measured";
+import { plannedSystems } from "../../lib/simulator/scenario/measured/planned";
+import { type Conformance, conformanceOf } from "./conformance";
+import { missingPrerequisite, probeHost, saveResult } from "./databases/measure";
+import { rerunInNamespaces } from "./databases/namespaces";
+import { createTestNetwork } from "./databases/network";
+import { runRealSystem } from "./databases/run";
+import { versionOf } from "./databases/system";
+import { realSystems } from "./databases/systems";
 
 const usage = `npm run conformance -- [--recorded] [--fault WORD] [SYSTEM...]
 

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import type { PlannedRun } from "../../scenario/measured/measured";
+import type { PlannedRun } from "../../../lib/simulator/scenario/measured/measured";
 import type { SiteNetwork } from "./network";
 
 /** A real system's site: its network and data directory. */

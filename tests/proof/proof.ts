@@ -1,5 +1,5 @@
-import { type Challenge, type Fix, type Move, maxMoves } from "./schema";
-import { wins } from "./verdict";
+import { type Challenge, type Fix, type Move, maxMoves } from "../../lib/teaching/challenge/schema";
+import { wins } from "../../lib/teaching/challenge/verdict";
 
 /** The result of playing every sequence up to some length against one cluster. */
 type Proof = {

@@ -1,5 +1,5 @@
-import type { ClusterPatch, MergeRule } from "../../protocol/cluster";
-import type { Property } from "./invariants";
+import type { ClusterPatch, MergeRule } from "../../lib/protocol/cluster";
+import type { Property } from "../../lib/simulator/verify/invariants";
 import {
   baseSwarm,
   basicInvariants,
@@ -12,9 +12,9 @@ import {
   nonClockFaults,
   singleLogInvariants,
   type Violable,
-} from "./invariants";
+} from "../../lib/simulator/verify/invariants";
+import { shapeNames } from "./shapes";
 import { singleWriterGuarantees } from "./single-writer-guarantees";
-import { shapeNames } from "./swarm/shapes";
 
 /**
  * Guarantees of every merge rule. Strong convergence means that sites which have received the same writes always hold

@@ -1,8 +1,8 @@
 import { parentPort } from "node:worker_threads";
-import { must } from "../kernel/assert";
-import { soakRows } from "../simulator/verify/turnover-rows";
-import { soakBatch } from "./soak-batch";
-import type { Batch } from "./soak-pool";
+import { must } from "../../../lib/kernel/assert";
+import { soakRows } from "../../swarm/turnover-rows";
+import { soakBatch } from "./batch";
+import type { Batch } from "./pool";
 
 /** Soak worker thread: runs each batch it receives and posts back the violations. */
 parentPort?.on("message", ({ row, seeds, shouldShrink }: Batch) => {

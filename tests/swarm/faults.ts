@@ -1,7 +1,7 @@
-import type { FaultName } from "../../../cluster/faults/fault";
-import { unreachable } from "../../../kernel/assert";
-import { type NodeId, outsiders, type SiteId } from "../../../protocol/ids";
-import type { TimedVerb } from "../../scenario/schema";
+import type { FaultName } from "../../lib/cluster/faults/fault";
+import { unreachable } from "../../lib/kernel/assert";
+import { type NodeId, outsiders, type SiteId } from "../../lib/protocol/ids";
+import type { TimedVerb } from "../../lib/simulator/scenario/schema";
 import { type BlockedDirection, blockedDirections, type ShapeName, shapeNames } from "./shapes";
 import { type EntityRandom, faultMs, heavyTailMs, shuffled } from "./tables";
 

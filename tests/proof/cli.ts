@@ -1,10 +1,10 @@
 import { parseArgs } from "node:util";
-import { err, ok, type Result } from "../kernel/result";
-import { readAttempt } from "../teaching/challenge/attempt";
-import { challenges } from "../teaching/challenge/bundled/all";
-import { prove } from "../teaching/challenge/proof";
-import { type Challenge, maxMoves } from "../teaching/challenge/schema";
-import { print, reportInputError } from "./print";
+import { print, reportInputError } from "../../lib/cli/print";
+import { err, ok, type Result } from "../../lib/kernel/result";
+import { readAttempt } from "../../lib/teaching/challenge/attempt";
+import { challenges } from "../../lib/teaching/challenge/bundled/all";
+import { type Challenge, maxMoves } from "../../lib/teaching/challenge/schema";
+import { prove } from "./proof";
 
 const usage = `npm run sim:prove -- [--challenge ID]… [--depth N|par]
 

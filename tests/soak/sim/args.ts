@@ -1,8 +1,8 @@
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
-import { err, ok, type Result } from "../kernel/result";
-import { soakRows } from "../simulator/verify/turnover-rows";
-import { type Seeds, seedsOf } from "./command-line";
+import { type Seeds, seedsOf } from "../../../lib/cli/command-line";
+import { err, ok, type Result } from "../../../lib/kernel/result";
+import { soakRows } from "../../swarm/turnover-rows";
 
 export const usage = `npm run sim:soak -- --seeds A..B [--row NAME]... [--turnover] [--runs N] [--minutes N] [--cores N] [--shrink FOLDER]
 npm run sim:soak -- --seed N [options]

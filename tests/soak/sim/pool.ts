@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { build } from "esbuild";
-import type { Seeds } from "./command-line";
-import type { SoakFailure } from "./soak-batch";
+import type { Seeds } from "../../../lib/cli/command-line";
+import type { SoakFailure } from "./batch";
 
 /** A unit of work for one worker. `row` indexes `guaranteeRows`. */
 export type Batch = { readonly row: number; readonly seeds: Seeds; readonly shouldShrink: boolean };
@@ -28,7 +28,7 @@ export async function runBatches(
  * tsx.
  */
 async function workerCode(): Promise<string> {
-  const entry = join(import.meta.dirname, "soak-worker.ts");
+  const entry = join(import.meta.dirname, "worker.ts");
   const options = { bundle: true, platform: "node", format: "cjs", write: false } as const;
   const { outputFiles } = await build({ entryPoints: [entry], ...options });
   return outputFiles[0]?.text ?? "";

@@ -1,4 +1,4 @@
-import { type NodeId, outsiders } from "../../../protocol/ids";
+import { type NodeId, outsiders } from "../../lib/protocol/ids";
 import { type EntityRandom, shuffled } from "./tables";
 
 /** One blocked direction of a link. */

@@ -1,16 +1,16 @@
-import { canonicalJson } from "../../kernel/json";
+import { canonicalJson } from "../../lib/kernel/json";
 import {
   bundleMinimalScenario,
   type Demonstration,
   demonstrations,
   fastNetwork,
   type MinimalScenario,
-} from "../scenario/bundled/smallest";
-import type { ScenarioInput } from "../scenario/schema";
-import type { GuaranteeRow, Property, Violable } from "./invariants";
-import { anomalyClass, type Symptom, shrink } from "./shrink";
-import { verifyScenario, verifySeed, violableSwarm } from "./soak";
-import { swarmScenario } from "./swarm/swarm";
+} from "../../lib/simulator/scenario/bundled/smallest";
+import type { ScenarioInput } from "../../lib/simulator/scenario/schema";
+import type { GuaranteeRow, Property, Violable } from "../../lib/simulator/verify/invariants";
+import { anomalyClass, type Symptom, shrink } from "../../lib/simulator/verify/shrink";
+import { verifyScenario, verifySeed, violableSwarm } from "../../lib/simulator/verify/soak";
+import { swarmScenario } from "../swarm/swarm";
 
 /** Number of failing seeds to shrink; the smallest result is used. */
 const seedsToShrink = 3;

@@ -3,11 +3,11 @@ import {
   expectedLabOutcome,
   type MeasuredRun,
   type PlannedSystem,
-} from "../scenario/measured/measured";
-import { conformanceOutcomeOf, differingFields } from "../scenario/measured/outcome";
-import { scheduleOf, timeoutMs } from "../scenario/measured/schedule";
-import { planOf } from "../scenario/plan";
-import { runPlan } from "../sim/run";
+} from "../../lib/simulator/scenario/measured/measured";
+import { planOf } from "../../lib/simulator/scenario/plan";
+import { runPlan } from "../../lib/simulator/sim/run";
+import { conformanceOutcomeOf, differingFields } from "./outcome";
+import { scheduleOf, timeoutMs } from "./schedule";
 
 /** A preset's simulated outcome compared with the real system's under the same fault schedule. */
 export type Conformance = {

@@ -1,7 +1,7 @@
-import { groundTruthProperties } from "./ground-truth/judge";
+import { groundTruthProperties } from "../../lib/simulator/verify/ground-truth/judge";
+import type { GuaranteeRow } from "../../lib/simulator/verify/invariants";
 import { guaranteeRows } from "./guarantees";
-import type { GuaranteeRow } from "./invariants";
-import { clusterOf } from "./swarm/turnover";
+import { clusterOf } from "./turnover";
 
 /** Failure timeouts in one run: enough for a failover, a return and a second failover. */
 const timeoutsPerRun = 5;

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Redis } from "ioredis";
-import { timeoutMs } from "../../scenario/measured/schedule";
+import { timeoutMs } from "../schedule";
 import { acknowledged, type RealSystem, type WriteResult } from "./system";
 
 const [port, sentinelPort] = [6379, 26_379];

@@ -2,9 +2,9 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { MeasuredFault } from "../../../cluster/presets/reference-faults";
-import type { PlannedRun, PlannedSystem, Result } from "../../scenario/measured/measured";
-import { conformanceOutcomeOf, type ObservedRun } from "../../scenario/measured/outcome";
+import type { MeasuredFault } from "../../../lib/cluster/presets/reference-faults";
+import type { PlannedRun, PlannedSystem, Result } from "../../../lib/simulator/scenario/measured/measured";
+import { conformanceOutcomeOf, type ObservedRun } from "../outcome";
 import {
   clientTimeoutMs,
   cutBeforeCrashMs,
@@ -16,7 +16,7 @@ import {
   readerAfterMs,
   writes,
   writesUntilMs,
-} from "../../scenario/measured/schedule";
+} from "../schedule";
 import { scratchFolder } from "./namespaces";
 import { type createTestNetwork, virtualIp } from "./network";
 import type { RealSystem, Site, WriteResult } from "./system";

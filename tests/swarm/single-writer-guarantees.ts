@@ -5,7 +5,7 @@ import {
   machineFaults,
   networkFaults,
   singleLogInvariants,
-} from "./invariants";
+} from "../../lib/simulator/verify/invariants";
 
 /** Builds the row for a single-writer preset under network and machine faults. */
 function presetRow(

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import * as z from "zod/mini";
-import { timeoutMs } from "../../scenario/measured/schedule";
+import { timeoutMs } from "../schedule";
 import { acknowledged, firstHealthySite, type RealSystem } from "./system";
 
 const port = 2379;

@@ -1,4 +1,4 @@
-import type { KeyedRandom } from "../../../kernel/random";
+import type { KeyedRandom } from "../../lib/kernel/random";
 
 /**
  * A heavy-tailed latency distribution of sixteen equally likely values. It is an integer table because logarithms

@@ -6,7 +6,7 @@ import {
   type Result,
   resultsSchema,
   titleOf,
-} from "../../scenario/measured/measured";
+} from "../../../lib/simulator/scenario/measured/measured";
 import { type DebianPackage, installCommand, type RealSystem, versionOf } from "./system";
 
 const file = "lib/simulator/scenario/measured/results.json";

@@ -1,13 +1,13 @@
 /** Turnover is what a class does to a cluster: disks, sites, the coordinator and the settings all get replaced. */
 
-import { presets } from "../../../cluster/presets/all";
-import { resolveCluster } from "../../../cluster/presets/cluster";
-import { membershipProblem } from "../../../cluster/presets/combinations";
-import { must, unreachable } from "../../../kernel/assert";
-import { keyedRandom } from "../../../kernel/random";
-import type { Cluster, ClusterPatch } from "../../../protocol/cluster";
-import type { SessionId, SiteId } from "../../../protocol/ids";
-import type { ScenarioInput, TimedVerb } from "../../scenario/schema";
+import { presets } from "../../lib/cluster/presets/all";
+import { resolveCluster } from "../../lib/cluster/presets/cluster";
+import { membershipProblem } from "../../lib/cluster/presets/combinations";
+import { must, unreachable } from "../../lib/kernel/assert";
+import { keyedRandom } from "../../lib/kernel/random";
+import type { Cluster, ClusterPatch } from "../../lib/protocol/cluster";
+import type { SessionId, SiteId } from "../../lib/protocol/ids";
+import type { ScenarioInput, TimedVerb } from "../../lib/simulator/scenario/schema";
 import { type EntityRandom, entityRandom, shuffled, weights } from "./tables";
 
 const kinds = ["lost-disk", "lost-disks", "reloads", "close", "absence", "relay", "promote"] as const;

@@ -1,11 +1,11 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { saveJson } from "./output-files";
-import { print } from "./print";
-import { readSoakArgs, type SoakArgs, usage } from "./soak-args";
-import type { SoakFailure } from "./soak-batch";
-import { type Batch, runBatches } from "./soak-pool";
-import { pathOf } from "./typed-values";
+import { saveJson } from "../../lib/cli/output-files";
+import { print } from "../../lib/cli/print";
+import { pathOf } from "../../lib/cli/typed-values";
+import { readSoakArgs, type SoakArgs, usage } from "./sim/args";
+import type { SoakFailure } from "./sim/batch";
+import { type Batch, runBatches } from "./sim/pool";
 
 const progressIntervalMs = 10_000;
 /** Seeds per batch: at most about a second of work. */
