@@ -1,4 +1,4 @@
-import { closeSync, existsSync, openSync, readFileSync, readSync, statSync, writeFileSync } from "node:fs";
+import { closeSync, openSync, readSync, statSync } from "node:fs";
 import { pathOf } from "./typed-values";
 
 /** How the simulator's own files begin. A live lab's trace does not match: it cannot be regenerated. */
@@ -38,17 +38,5 @@ function readHead(path: string): string {
     return buffer.toString("utf8", 0, readSync(descriptor, buffer));
   } finally {
     closeSync(descriptor);
-  }
-}
-
-/** Writes `STEM.json`, or `STEM-2.json` and so on if that holds something else. Returns the name used. */
-export function saveJson(stem: string, value: unknown): string {
-  const text = `${JSON.stringify(value, null, 2)}\n`;
-  for (let n = 1; ; n += 1) {
-    const file = n === 1 ? `${stem}.json` : `${stem}-${n}.json`;
-    const path = pathOf(file);
-    if (existsSync(path) && readFileSync(path, "utf8") !== text) continue;
-    writeFileSync(path, text);
-    return file;
   }
 }

@@ -17,7 +17,7 @@ import { type Plan, planOf } from "../simulator/scenario/plan";
 import { scenarioSchema } from "../simulator/scenario/schema";
 import type { SimOptions } from "../simulator/sim/pod";
 import { brokenExpectation, shrink } from "../simulator/verify/shrink";
-import { verifyPlan } from "../simulator/verify/soak";
+import { verifyPlan } from "../simulator/verify/verify-plan";
 import type { Attempt } from "../teaching/challenge/attempt";
 import { challenges } from "../teaching/challenge/bundled/all";
 import { briefs } from "../teaching/challenge/design/briefs/all";

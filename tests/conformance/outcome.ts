@@ -1,11 +1,13 @@
 import { canonicalJson } from "../../lib/kernel/json";
 import type { FinalState } from "../../lib/protocol/final-state";
 import type { ReportOp } from "../../lib/protocol/report";
-import type { ConformanceOutcome, PlannedRun } from "../../lib/simulator/scenario/measured/measured";
+import {
+  type ConformanceOutcome,
+  negligibleOutage,
+  type PlannedRun,
+} from "../../lib/simulator/scenario/measured/measured";
 import { externalSession, faultMs, firstSite, localSession, minObservedTimeouts, reader } from "./schedule";
 
-/** Outages shorter than this, in failure timeouts, count as unnoticed by external clients. */
-export const negligibleOutage = 0.2;
 /** Minimum sample size for the read verdict. */
 const minReads = 10;
 /** Tolerance when comparing two outages, in failure timeouts. */

@@ -6,7 +6,7 @@ import { type Random, randomStream } from "@/lib/kernel/random";
 import type { ClusterPatch } from "@/lib/protocol/cluster";
 import type { Operation } from "@/lib/protocol/operation";
 import type { ScenarioInput } from "@/lib/simulator/scenario/schema";
-import { machineFaults, networkFaults } from "@/lib/simulator/verify/invariants";
+import { machineFaults, networkFaults } from "@/tests/swarm/row";
 import { swarmScenario } from "@/tests/swarm/swarm";
 import { stock } from "./oracle";
 

@@ -9,7 +9,7 @@ import { productionMachines, type SimOptions } from "@/lib/simulator/sim/pod";
 import { healedHosts } from "@/lib/simulator/sim/settle";
 import type { World } from "@/lib/simulator/sim/world";
 import type { Property } from "@/lib/simulator/verify/invariants";
-import { verifyScenario } from "@/lib/simulator/verify/soak";
+import { verifyScenario } from "@/tests/swarm/verify";
 import { checkClaims } from "./claims";
 import type { Promotion, Request } from "./oracle";
 

@@ -6,8 +6,8 @@ import { podIdSchema } from "../../lib/protocol/ids";
 import { planOf } from "../../lib/simulator/scenario/plan";
 import { type Machines, productionMachines } from "../../lib/simulator/sim/pod";
 import { type Run, runPlan } from "../../lib/simulator/sim/run";
-import { verifySeed } from "../../lib/simulator/verify/soak";
 import { guaranteeRows } from "../swarm/guarantees";
+import { verifySeed } from "../swarm/verify";
 
 const cities = ["mumbai", "frankfurt", "london", "lagos", "pune"];
 const opsPerSec = 10;

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { saveJson } from "../../lib/cli/output-files";
 import { reportSchema } from "../../lib/protocol/report";
 import { traceEventSchema, traceHeaderSchema } from "../../lib/protocol/trace";
+import { saveJson } from "../soak/sim/save-json";
 import { openCommandLine } from "./command-line";
 
 const { folder, write, run: sim, runForOneLine, close } = await openCommandLine("lib/cli/sim.ts");

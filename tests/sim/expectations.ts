@@ -7,15 +7,12 @@ import { servedSteps } from "../../lib/simulator/playback/time";
 import { type WhatIfRow, whatIf } from "../../lib/simulator/playback/what-if";
 import {
   cities,
-  durationMs,
   type Expectation,
   type Range,
   type SystemFamily,
-  servedWindowMs,
-  standardFaultScenario,
-  untilMs,
 } from "../../lib/simulator/scenario/expected/expected";
 import { isFullRun, seedRange } from "../support/seeds";
+import { durationMs, servedWindowMs, standardFaultScenario, untilMs } from "./standard-faults";
 
 /** At least two for each fault, since one late election is tolerated. Fresh seeds would exceed that by chance. */
 const seeds = seedRange(isFullRun ? 100 : 40, 1);

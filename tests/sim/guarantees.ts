@@ -3,12 +3,12 @@ import { resolveCluster } from "../../lib/cluster/presets/cluster";
 import type { ClusterMode } from "../../lib/protocol/cluster";
 import { checkNames } from "../../lib/protocol/report";
 import type { SimOptions } from "../../lib/simulator/sim/pod";
-import type { GuaranteeRow, Violable } from "../../lib/simulator/verify/invariants";
-import { violableSwarm } from "../../lib/simulator/verify/soak";
 import { judgeScenario } from "../oracle/in-simulator";
 import { firstSeed, isFullRun, swarmSeeds } from "../support/seeds";
 import { guaranteeRows } from "../swarm/guarantees";
+import type { GuaranteeRow, Violable } from "../swarm/row";
 import { swarmScenario } from "../swarm/swarm";
+import { violableSwarm } from "../swarm/verify";
 import {
   expectCoherentIncidents,
   expectReplayMatchesData,

@@ -8,8 +8,9 @@ import type { ScenarioInput } from "../../lib/simulator/scenario/schema";
 import type { Machines, SimOptions } from "../../lib/simulator/sim/pod";
 import { runPlan } from "../../lib/simulator/sim/run";
 import type { World } from "../../lib/simulator/sim/world";
-import { type GuaranteeRow, isCheck, violationsOf } from "../../lib/simulator/verify/invariants";
+import { isCheck, violationsOf } from "../../lib/simulator/verify/invariants";
 import { guaranteeRows } from "../swarm/guarantees";
+import type { GuaranteeRow } from "../swarm/row";
 import { swarmScenario } from "../swarm/swarm";
 import { mutateInputs } from "./mutants/plant";
 

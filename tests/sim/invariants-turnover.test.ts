@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
-import { verifySeed } from "@/lib/simulator/verify/soak";
 import { turnoverRows } from "@/tests/swarm/turnover-rows";
+import { verifySeed } from "@/tests/swarm/verify";
 import { swarmSeeds } from "../support/seeds";
 
 describe.each(turnoverRows)("$name", (row) => {

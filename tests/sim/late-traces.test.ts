@@ -14,7 +14,7 @@ import type { Cluster } from "../../lib/protocol/cluster";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import { planOf } from "../../lib/simulator/scenario/plan";
 import { runPlan } from "../../lib/simulator/sim/run";
-import { verifyScenario } from "../../lib/simulator/verify/soak";
+import { verifyScenario } from "../swarm/verify";
 import { arrival, traceOf } from "../unit/analysis/history/events";
 import { switchScenario } from "./switches";
 

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import type { ClusterPatch } from "@/lib/protocol/cluster";
 import type { Operation } from "@/lib/protocol/operation";
 import type { ScenarioInput } from "@/lib/simulator/scenario/schema";
-import { machineFaults, networkFaults } from "@/lib/simulator/verify/invariants";
+import { machineFaults, networkFaults } from "@/tests/swarm/row";
 import { swarmScenario } from "@/tests/swarm/swarm";
 import { judgeScenario } from "../oracle/in-simulator";
 import { stock } from "../oracle/oracle";

@@ -1,9 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { must } from "../../lib/kernel/assert";
-import type { GuaranteeRow, Property } from "../../lib/simulator/verify/invariants";
-import { verifySeed, violableSwarm } from "../../lib/simulator/verify/soak";
+import type { Property } from "../../lib/simulator/verify/invariants";
 import { gateSeeds } from "../support/seeds";
 import { guaranteeRows } from "../swarm/guarantees";
+import type { GuaranteeRow } from "../swarm/row";
+import { verifySeed, violableSwarm } from "../swarm/verify";
 import { activeActiveMutants } from "./mutants/active-active";
 import { consensusMutants } from "./mutants/consensus";
 import type { Mutant } from "./mutants/plant";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { ScenarioInput } from "@/lib/simulator/scenario/schema";
 import { groundTruthProperties } from "@/lib/simulator/verify/ground-truth/judge";
-import { verifyScenario } from "@/lib/simulator/verify/soak";
+import { verifyScenario } from "@/tests/swarm/verify";
 import { seedRange } from "../support/seeds";
 
 const three = ["london", "osaka", "lagos"];

@@ -6,10 +6,10 @@ import { whatIf } from "../../lib/simulator/playback/what-if";
 import { planOf } from "../../lib/simulator/scenario/plan";
 import type { ScenarioInput } from "../../lib/simulator/scenario/schema";
 import { runPlan } from "../../lib/simulator/sim/run";
-import { verifyScenario, verifySeed } from "../../lib/simulator/verify/soak";
 import { judgeScenario } from "../oracle/in-simulator";
 import { guaranteeRows } from "../swarm/guarantees";
 import { swarmScenario } from "../swarm/swarm";
+import { verifyScenario, verifySeed } from "../swarm/verify";
 
 function reportOf(scenario: ScenarioInput): Report {
   const plan = planOf(scenario);

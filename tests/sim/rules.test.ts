@@ -13,8 +13,8 @@ import type { OpId, SiteId } from "../../lib/protocol/ids";
 import { unserved } from "../../lib/protocol/operation";
 import type { View } from "../../lib/protocol/view";
 import type { Machines } from "../../lib/simulator/sim/pod";
-import { verifySeed } from "../../lib/simulator/verify/soak";
 import { guaranteeRows } from "../swarm/guarantees";
+import { verifySeed } from "../swarm/verify";
 import { mutateMessages } from "./mutants/plant";
 
 /** The invariant that the module mocks below currently violate, if any. */

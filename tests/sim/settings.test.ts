@@ -5,9 +5,9 @@ import { settings } from "../../lib/cluster/presets/settings";
 import { systemOf } from "../../lib/cluster/presets/system-of";
 import type { ClusterPatch } from "../../lib/protocol/cluster";
 import { whatIf } from "../../lib/simulator/playback/what-if";
-import { standardFaultScenario } from "../../lib/simulator/scenario/expected/expected";
 import { planOf } from "../../lib/simulator/scenario/plan";
 import { runPlan } from "../../lib/simulator/sim/run";
+import { standardFaultScenario } from "./standard-faults";
 
 const seeds = [1, 12, 23, 34];
 

@@ -3,9 +3,9 @@ import { must } from "../../lib/kernel/assert";
 import { findBundledScenario } from "../../lib/simulator/scenario/bundled/all";
 import { type Plan, planOf } from "../../lib/simulator/scenario/plan";
 import type { ScenarioInput } from "../../lib/simulator/scenario/schema";
-import { verifyScenario, violableSwarm } from "../../lib/simulator/verify/soak";
 import { type ExpectedViolation, expectedViolationsOf } from "../smallest/smallest";
 import { guaranteeRows } from "../swarm/guarantees";
+import { verifyScenario, violableSwarm } from "../swarm/verify";
 
 const cells = guaranteeRows.flatMap(expectedViolationsOf);
 

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { createClientOps } from "../../lib/analysis/history/operations";
 import type { Json } from "../../lib/kernel/json";
 import { siblingValuesOf } from "../../lib/protocol/siblings";
-import { machineFaults, networkFaults } from "../../lib/simulator/verify/invariants";
-import { verifyScenario } from "../../lib/simulator/verify/soak";
+import { machineFaults, networkFaults } from "../swarm/row";
 import { swarmScenario } from "../swarm/swarm";
+import { verifyScenario } from "../swarm/verify";
 
 const elementsIn = (value: Json) =>
   (siblingValuesOf(value) ?? [value]).flatMap((each) => (Array.isArray(each) ? each : []));

@@ -4,8 +4,8 @@ import type { TraceEvent } from "../../lib/protocol/trace";
 import { planOf } from "../../lib/simulator/scenario/plan";
 import type { ScenarioInput } from "../../lib/simulator/scenario/schema";
 import { type Run, runPlan } from "../../lib/simulator/sim/run";
-import { machineFaults, networkFaults } from "../../lib/simulator/verify/invariants";
 import type { FaultKind } from "../swarm/faults";
+import { machineFaults, networkFaults } from "../swarm/row";
 import { switchScenario } from "./switches";
 
 type Traffic = NonNullable<ScenarioInput["traffic"]>[number];

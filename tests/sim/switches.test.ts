@@ -4,9 +4,9 @@ import type { ClusterPatch } from "../../lib/protocol/cluster";
 import { planOf } from "../../lib/simulator/scenario/plan";
 import { type Run, runPlan } from "../../lib/simulator/sim/run";
 import type { Property } from "../../lib/simulator/verify/invariants";
-import { verifyScenario } from "../../lib/simulator/verify/soak";
 import type { FaultKind } from "../swarm/faults";
 import { shapeNames } from "../swarm/shapes";
+import { verifyScenario } from "../swarm/verify";
 import { epochViolationOf, switchesOf, switchScenario } from "./switches";
 
 const network: readonly FaultKind[] = [...shapeNames, "flaky", "swizzle", "weather", "clog", "pull"];

@@ -7,8 +7,8 @@ import { must } from "../../lib/kernel/assert";
 import { readRecording } from "../../lib/simulator/formats/histories/read-histories";
 import { planOf } from "../../lib/simulator/scenario/plan";
 import { runPlan } from "../../lib/simulator/sim/run";
-import { verifySeed } from "../../lib/simulator/verify/soak";
 import { guaranteeRows } from "../swarm/guarantees";
+import { verifySeed } from "../swarm/verify";
 import { expectSummariesLoseNothing, verdictsOf } from "./run-checks";
 import { upload } from "./trace-upload";
 

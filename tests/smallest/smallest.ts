@@ -7,10 +7,11 @@ import {
   type MinimalScenario,
 } from "../../lib/simulator/scenario/bundled/smallest";
 import type { ScenarioInput } from "../../lib/simulator/scenario/schema";
-import type { GuaranteeRow, Property, Violable } from "../../lib/simulator/verify/invariants";
+import type { Property } from "../../lib/simulator/verify/invariants";
 import { anomalyClass, type Symptom, shrink } from "../../lib/simulator/verify/shrink";
-import { verifyScenario, verifySeed, violableSwarm } from "../../lib/simulator/verify/soak";
+import type { GuaranteeRow, Violable } from "../swarm/row";
 import { swarmScenario } from "../swarm/swarm";
+import { verifyScenario, verifySeed, violableSwarm } from "../swarm/verify";
 
 /** Number of failing seeds to shrink; the smallest result is used. */
 const seedsToShrink = 3;

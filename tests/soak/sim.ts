@@ -1,11 +1,11 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { saveJson } from "../../lib/cli/output-files";
 import { print } from "../../lib/cli/print";
 import { pathOf } from "../../lib/cli/typed-values";
 import { readSoakArgs, type SoakArgs, usage } from "./sim/args";
 import type { SoakFailure } from "./sim/batch";
 import { type Batch, runBatches } from "./sim/pool";
+import { saveJson } from "./sim/save-json";
 
 const progressIntervalMs = 10_000;
 /** Seeds per batch: at most about a second of work. */

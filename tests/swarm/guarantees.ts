@@ -12,7 +12,7 @@ import {
   nonClockFaults,
   singleLogInvariants,
   type Violable,
-} from "../../lib/simulator/verify/invariants";
+} from "./row";
 import { shapeNames } from "./shapes";
 import { singleWriterGuarantees } from "./single-writer-guarantees";
 

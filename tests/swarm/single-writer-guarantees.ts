@@ -5,7 +5,7 @@ import {
   machineFaults,
   networkFaults,
   singleLogInvariants,
-} from "../../lib/simulator/verify/invariants";
+} from "./row";
 
 /** Builds the row for a single-writer preset under network and machine faults. */
 function presetRow(

@@ -1,6 +1,6 @@
 import { groundTruthProperties } from "../../lib/simulator/verify/ground-truth/judge";
-import type { GuaranteeRow } from "../../lib/simulator/verify/invariants";
 import { guaranteeRows } from "./guarantees";
+import type { GuaranteeRow } from "./row";
 import { clusterOf } from "./turnover";
 
 /** Failure timeouts in one run: enough for a failover, a return and a second failover. */

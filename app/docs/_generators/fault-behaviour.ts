@@ -13,8 +13,8 @@ import {
   expectedLabOutcome,
   type MeasuredRun,
   type MeasuredSystem,
+  negligibleOutage,
 } from "@/lib/simulator/scenario/measured/measured";
-import { negligibleOutage } from "@/tests/conformance/outcome";
 import { blocks, code, escapeMarkdown, small, sourceList, table } from "./markdown";
 
 const joinSentences = (parts: readonly string[]) => parts.filter((text) => text !== "").join(" ");

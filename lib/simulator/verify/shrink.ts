@@ -3,9 +3,8 @@ import type { Report } from "../../protocol/report";
 import { planOf } from "../scenario/plan";
 import type { ScenarioInput } from "../scenario/schema";
 import { runPlan } from "../sim/run";
-import type { Property, Violation } from "./invariants";
+import type { Violation } from "./invariants";
 import { passes } from "./shrink/passes";
-import { verifyScenario } from "./soak";
 
 /** Maximum simulations per shrink. */
 const maxAttempts = 3000;
@@ -40,52 +39,12 @@ export function shrink(scenario: ScenarioInput, symptom: Symptom): ShrinkResult 
   return { scenario: { ...smallest, timeline }, attempts };
 }
 
-/** Symptom: `property` is violated when it is checked together with `others`. */
-export function brokenProperty(property: Property, others: readonly Property[] = []): Symptom {
-  return (scenario) => {
-    const { violations } = verifyScenario(scenario, [property, ...others]);
-    const violation = violations.find((each) => each.property === property);
-    return violation === undefined ? null : anomalyClass(violation, scenario);
-  };
-}
-
 /** Symptom: one of the scenario's own expectations fails. */
 export function brokenExpectation(scenario: ScenarioInput): string | null {
   const plan = planOf(scenario);
   if (!plan.ok) return null;
   const checks = plan.value.expect.flatMap((each) => ("check" in each ? [each.check] : []));
   return failedExpectation(scenario, runPlan(plan.value, { detail: "outline", checks }).report);
-}
-
-/** The `expect` block that asserts a property in a saved scenario; empty if the format cannot express it. */
-export function expectationOf(property: Property): NonNullable<ScenarioInput["expect"]> {
-  switch (property) {
-    case "no-acked-loss":
-    case "none-erased":
-    case "none-silently-lost":
-    case "none-resurrected":
-    case "loss-is-told":
-      return [{ metric: "lostWrites", atMost: 0 }];
-    case "no-stale-reads":
-      return [{ metric: "staleReads", atMost: 0 }];
-    case "available":
-      return [{ metric: "availabilityWrites", equals: 1 }];
-    case "rules":
-    case "last-write":
-    case "agreement":
-    case "durability":
-    case "accounted":
-    case "one-acknowledging-primary":
-    case "election-safety":
-    case "log-matching":
-    case "settles":
-    case "strong-convergence":
-    case "no-thin-air":
-    case "regular":
-      return [];
-    default:
-      return [{ check: property, verdict: "holds" }];
-  }
 }
 
 /**

@@ -1,9 +1,11 @@
 import type { Seeds } from "../../../lib/cli/command-line";
 import type { ScenarioInput } from "../../../lib/simulator/scenario/schema";
-import { type GuaranteeRow, isGroundTruth, type Property } from "../../../lib/simulator/verify/invariants";
-import { brokenProperty, expectationOf, shrink } from "../../../lib/simulator/verify/shrink";
-import { verifySeed } from "../../../lib/simulator/verify/soak";
+import { isGroundTruth, type Property } from "../../../lib/simulator/verify/invariants";
+import { shrink } from "../../../lib/simulator/verify/shrink";
+import type { GuaranteeRow } from "../../swarm/row";
 import { swarmScenario } from "../../swarm/swarm";
+import { brokenProperty, expectationOf } from "../../swarm/symptoms";
+import { verifySeed } from "../../swarm/verify";
 
 /** A guarantee violated by one seed. The property is `assertion` if the run threw. */
 export type SoakFailure = {

@@ -2,6 +2,9 @@ import * as z from "zod/mini";
 import type { MeasuredFault } from "../../../cluster/presets/reference-faults";
 import type { ClusterPatch } from "../../../protocol/cluster";
 
+/** Outages shorter than this, in failure timeouts, count as unnoticed by external clients. */
+export const negligibleOutage = 0.2;
+
 const outcomeSchema = z.strictObject({
   /** Which site acknowledged the external client's writes at the end of the fault. */
   writer: z.enum(["first", "successor", "nobody"]),

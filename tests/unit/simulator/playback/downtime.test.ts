@@ -8,11 +8,11 @@ import { type Script, underPreset } from "@/lib/simulator/playback/scripts";
 import { createSoloRun } from "@/lib/simulator/playback/solo";
 import { whatIf } from "@/lib/simulator/playback/what-if";
 import { findBundledScenario } from "@/lib/simulator/scenario/bundled/all";
-import { standardFaultScenario } from "@/lib/simulator/scenario/expected/expected";
 import { planOf } from "@/lib/simulator/scenario/plan";
 import { runPlan } from "@/lib/simulator/sim/run";
 import { lessonOf } from "@/lib/teaching/lesson/read";
 import { playAct } from "@/lib/teaching/rehearsal/play";
+import { standardFaultScenario } from "@/tests/sim/standard-faults";
 
 const cluster = { preset: "postgres-async", failover: "manual" };
 

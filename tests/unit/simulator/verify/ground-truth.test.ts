@@ -4,10 +4,10 @@ import type { ScenarioInput, TimedVerb } from "@/lib/simulator/scenario/schema";
 import type { Machines } from "@/lib/simulator/sim/pod";
 import { groundTruthProperties } from "@/lib/simulator/verify/ground-truth/judge";
 import { durabilityOf } from "@/lib/simulator/verify/ground-truth/promise";
-import { verifyScenario } from "@/lib/simulator/verify/soak";
 import { swarmScenario } from "@/tests/swarm/swarm";
 import { clusterOf } from "@/tests/swarm/turnover";
 import { turnoverRows } from "@/tests/swarm/turnover-rows";
+import { verifyScenario } from "@/tests/swarm/verify";
 import { mutateInputs, mutateOutputs } from "../../../sim/mutants/plant";
 
 const sites = ["mumbai", "pune", "london"];

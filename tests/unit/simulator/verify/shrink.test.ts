@@ -1,14 +1,10 @@
 import { expect, test } from "vitest";
 import { ddmin } from "../../../../lib/kernel/ddmin";
 import type { ScenarioInput } from "../../../../lib/simulator/scenario/schema";
-import {
-  anomalyClass,
-  brokenExpectation,
-  brokenProperty,
-  shrink,
-} from "../../../../lib/simulator/verify/shrink";
-import { verifyScenario } from "../../../../lib/simulator/verify/soak";
+import { anomalyClass, brokenExpectation, shrink } from "../../../../lib/simulator/verify/shrink";
 import { type Swarm, swarmScenario } from "../../../swarm/swarm";
+import { brokenProperty } from "../../../swarm/symptoms";
+import { verifyScenario } from "../../../swarm/verify";
 
 test("ddmin finds the required items and preserves their order", () => {
   const items = Array.from({ length: 200 }, (_, i) => i);
