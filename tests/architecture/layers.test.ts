@@ -52,7 +52,7 @@ const rules: Readonly<Record<string, readonly [parts: string, packages?: string]
     "faults presets runtime history checks diagrams results watch snapshot scenario sim formats",
     "zod",
   ],
-  "simulator/verify": ["clock faults presets trace scenario sim", "node: zod ioredis mysql2 postgres"],
+  "simulator/verify": ["clock faults presets trace scenario sim"],
   "teaching/glossary": [""],
   "teaching/exercise": [""],
   "teaching/exercise/exercise-judge": ["merge scenario sim playback exercise"],
@@ -74,7 +74,7 @@ const rules: Readonly<Record<string, readonly [parts: string, packages?: string]
   tab: ["faults merge engine net runtime site quickjs lesson", "idb socket.io-client zod yjs"],
   cli: [
     "presets quickjs history scenario sim formats playback verify lesson lesson/files rehearsal challenge",
-    "node: zod esbuild",
+    "node: zod",
   ],
 };
 
@@ -128,12 +128,16 @@ test("the parts of lib/analysis depend on each other in order, so results never 
 test("server never imports app or session, app never imports server or the simulator", () => {
   const banned: Readonly<Record<string, readonly string[]>> = {
     server: ["app/", "lib/tab/"],
-    app: ["server/", "lib/simulator/sim/", "lib/simulator/verify/", "lib/cli/", "tests/"],
+    app: ["server/", "lib/simulator/sim/", "lib/simulator/verify/", "lib/cli/"],
   };
   const violations = Object.entries(banned).flatMap(([folder, prefixes]) =>
     importsWhere(folder, (_, name) => prefixes.some((prefix) => name.startsWith(prefix))),
   );
   expect(violations).toEqual([]);
+});
+
+test.each(["lib", "server", "app"])("%s never imports tests or the developer tools there", (folder) => {
+  expect(importsWhere(folder, (_, name) => name.startsWith("tests/"))).toEqual([]);
 });
 
 function importsWhere(folder: string, matches: (file: string, name: string) => boolean): string[] {
