@@ -95,6 +95,11 @@ test("every diagram has an example", () => {
   expect(pictureNames.filter((name) => !guide.includes(`images/diagram-${name}.webp`))).toEqual([]);
 });
 
+test("the searched text has none of a table's classes, which contain >", () => {
+  expect(pages.map(({ html }) => html).join()).toContain("tr>:nth-child");
+  expect(sections.filter(({ text }) => text.includes("nth-child"))).toEqual([]);
+});
+
 const search = createSearch(sections);
 
 test.each([

@@ -3,6 +3,7 @@ import { Marked, type Tokens } from "marked";
 import { outageHref, pageHref } from "@/app/_shared/ui/page-links";
 import { assert } from "@/lib/kernel/assert";
 import { readDocsFile, readImage } from "./docs-folder";
+import { toPlainText } from "./sections";
 import { scrollClasses, tableClasses } from "./styles";
 import { topicUrl } from "./topics";
 
@@ -16,7 +17,7 @@ export function renderMarkdown(markdown: string, topic: string): string {
       heading({ depth, tokens }) {
         const inner = this.parser.parseInline(tokens);
         const [, id, content = ""] = /^(?:<a id="([\w-]+)"><\/a>)?(.*)$/s.exec(inner) ?? [];
-        heading = content.replaceAll(/<.*?>/g, "");
+        heading = toPlainText(content);
         // Search results link to every section. The prefix avoids the explicit anchors.
         const anchor = id ?? `section-${heading.toLowerCase().replaceAll(/\W+/g, "-")}`;
         return `<h${depth}${depth === 1 && id === undefined ? "" : ` id="${anchor}"`}>${content}</h${depth}>\n`;
@@ -51,8 +52,9 @@ export function renderMarkdown(markdown: string, topic: string): string {
           ? renderScreenshot(posix.basename(href), text)
           : readDocsFile(href).replace(/<style>.*?<\/style>\s*/s, ""),
       table({ header, rows }) {
-        const table = renderTable(heading, header, rows, ({ tokens }) => this.parser.parseInline(tokens));
-        return header.length > 3 ? scrollRegion(scrollClasses.table, heading, table) : table;
+        const label = escapeHtml(heading);
+        const table = renderTable(label, header, rows, ({ tokens }) => this.parser.parseInline(tokens));
+        return header.length > 3 ? scrollRegion(scrollClasses.table, label, table) : table;
       },
       html: ({ text }) => text.replaceAll(/<!--.*?-->\n?/gs, ""),
     },

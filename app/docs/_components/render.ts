@@ -5,7 +5,7 @@ import { fillGeneratedTables } from "../_generators/tables";
 import { readDocsFile } from "./docs-folder";
 import { renderMarkdown } from "./markdown";
 import { type MovedSections, movedPages, movedSectionsByTopic } from "./moved-sections";
-import { sectionsOf } from "./sections";
+import { splitSections } from "./sections";
 import { topicFile, topicNames } from "./topics";
 
 export type RenderedPage = {
@@ -39,5 +39,5 @@ export function renderDocs() {
     ...page,
     movedSections: movedSectionsByTopic[page.topic] ?? {},
   }));
-  return { pages, sections: current.flatMap(({ topic, title, html }) => sectionsOf(topic, title, html)) };
+  return { pages, sections: current.flatMap(({ topic, title, html }) => splitSections(topic, title, html)) };
 }
