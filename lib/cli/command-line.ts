@@ -3,8 +3,9 @@ import { constants, gunzipSync } from "node:zlib";
 import type { Problem } from "../cluster/presets/problem";
 import { err, ok, type Result } from "../kernel/result";
 import { limits } from "../protocol/limits";
+import { decodeFile } from "../simulator/formats/parse/decode";
 import { readValueOf } from "../simulator/formats/parse/document";
-import { isGzip, maxDecompressedBytes, textOf } from "../simulator/formats/parse/text";
+import { isGzip, maxDecompressedBytes } from "../simulator/formats/parse/text";
 import { type Plan, planOf, planSizeProblem } from "../simulator/scenario/plan";
 import type { ScenarioInput } from "../simulator/scenario/schema";
 import { bundledLessons, lessonNamed } from "../teaching/lesson/bundled/all";
@@ -18,7 +19,7 @@ export function readText(file: string): Result<string, string> {
   try {
     const bytes = readFileSync(pathOf(file));
     const allowTruncated = { maxOutputLength: maxDecompressedBytes, finishFlush: constants.Z_SYNC_FLUSH };
-    return textOf(isGzip(bytes) ? gunzipSync(bytes, allowTruncated) : bytes);
+    return decodeFile(isGzip(bytes) ? gunzipSync(bytes, allowTruncated) : bytes);
   } catch (thrown) {
     const code = thrown instanceof Error && "code" in thrown ? String(thrown.code) : String(thrown);
     if (code === "ERR_BUFFER_TOO_LARGE")

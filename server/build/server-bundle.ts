@@ -23,6 +23,9 @@ const plainThreads: Plugin = {
   },
 };
 
+/** The default entry of jsonc-parser is UMD, whose `require` calls esbuild cannot follow. */
+export const bundleAliases = { "jsonc-parser": "jsonc-parser/lib/esm/main.js" };
+
 /** The server as plain JavaScript files for `dist`, with every package in them but the `external` ones. */
 export function bundleServer(external: readonly string[]) {
   return build({
@@ -38,6 +41,7 @@ export function bundleServer(external: readonly string[]) {
     entryNames: "[name]",
     logLevel: "warning",
     plugins: [plainThreads],
+    alias: bundleAliases,
     external: [...external, "libsql", "bufferutil", "utf-8-validate"],
     // Bundled CommonJS packages call `require`, which ES modules lack.
     banner: {

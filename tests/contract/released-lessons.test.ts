@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { listStoredLessons } from "../../app/(teach)/_shared/lesson-drafts/lesson-storage";
 import { lessonInLink } from "../../app/(teach)/_shared/lesson-drafts/link";
-import { parseLessonFile } from "../../lib/teaching/lesson/files/lesson-file";
+import { readSource } from "../../lib/teaching/lesson/files/lesson-file";
 import { released, releasesSince, storageWith } from "./released";
 
 type ReleasedLessons = {
@@ -27,8 +27,7 @@ describe.each(releasesSince("b94e576"))("lessons edited in %s", (release) => {
   const { lessons, localStorage } = released<ReleasedLessons>(release, "lessons");
 
   test.each(["yaml", "json"] as const)("%s files open without loss or repairs", (format) => {
-    for (const saved of lessons)
-      expect(parseLessonFile(new TextEncoder().encode(saved[format]))).toMatchObject(intact(saved.lesson));
+    for (const saved of lessons) expect(readSource(saved[format])).toMatchObject(intact(saved.lesson));
   });
 
   test("links open without loss or repairs", async () => {

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { build } from "esbuild";
+import { bundleAliases } from "../../server/build/server-bundle";
 
 type Result = { readonly status: number; readonly stdout: string; readonly stderr: string };
 
@@ -24,7 +25,13 @@ type CommandLine = {
 export async function openCommandLine(entry: string): Promise<CommandLine> {
   const folder = mkdtempSync(join(tmpdir(), "faultline-command-"));
   const bundle = join(folder, "bundle.cjs");
-  const options = { bundle: true, platform: "node", format: "cjs", outfile: bundle } as const;
+  const options = {
+    bundle: true,
+    platform: "node",
+    format: "cjs",
+    outfile: bundle,
+    alias: bundleAliases,
+  } as const;
   await build({ entryPoints: [join(import.meta.dirname, "../..", entry)], ...options });
   const env = { ...process.env, INIT_CWD: folder };
   return {

@@ -2,7 +2,8 @@ import * as yaml from "yaml";
 import { maxFileDepth, nestsDeeper } from "../../../kernel/json";
 import { err, ok, type Result } from "../../../kernel/result";
 import { type EdnFile, readEdn } from "./edn";
-import { isTruncatedJson, lineAt, linesOfMembers, parseJson } from "./json";
+import { isTruncatedJson, locateMembers, parseJson } from "./json";
+import { lineNumber } from "./text";
 
 /** A parsed file, tagged by its structure. */
 export type Document =
@@ -39,7 +40,7 @@ export function readDocument(text: string): Result<Document, string> {
     return asValue(readYaml(text));
   }
   const whole = parseJson(text);
-  return whole.ok ? asValue(whole, () => linesOfMembers(text)) : (readLines(text) ?? whole);
+  return whole.ok ? asValue(whole, () => locateMembers(text)) : (readLines(text) ?? whole);
 }
 
 /** The line at which the file is truncated, or null. */
@@ -116,7 +117,9 @@ export function parseYaml(
       if (text.includes("\u00a0")) return parseYaml(plainSpaces(text));
       const asJson = looksLikeJson.test(text) ? parseJson(text) : null;
       if (asJson?.ok === false) return asJson;
-      return err(`line ${lineAt(text, syntaxError.pos[0])}: expected YAML or JSON: ${syntaxError.message}`);
+      return err(
+        `line ${lineNumber(text, syntaxError.pos[0])}: expected YAML or JSON: ${syntaxError.message}`,
+      );
     }
     const problem = findTreeProblem(document, text);
     if (problem !== null || syntaxError !== undefined) return err(problem ?? tooDeepError);
@@ -138,7 +141,7 @@ function findTreeProblem(document: yaml.Document, text: string): string | null {
   let references = 0;
   let problem: string | null = null;
   function report(node: yaml.Node, message: string): void {
-    problem ??= `line ${lineAt(text, node.range?.[0] ?? 0)}: ${message}`;
+    problem ??= `line ${lineNumber(text, node.range?.[0] ?? 0)}: ${message}`;
   }
   /** The number of values after expansion. A long string counts as several, and a short key as none. */
   function sizeOf(node: unknown, depth: number): number {

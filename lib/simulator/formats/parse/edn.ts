@@ -1,6 +1,6 @@
 import { type Json, maxFileDepth } from "../../../kernel/json";
 import { err, ok, type Result } from "../../../kernel/result";
-import { lineAt } from "./json";
+import { lineNumber } from "./text";
 
 /** A value and the line on which it begins. */
 export type LocatedValue = { readonly value: Json; readonly line: number };
@@ -31,7 +31,7 @@ export function readEdn(text: string): Result<EdnFile, string> {
       continue;
     }
     if (at >= text.length) return ok({ values, truncatedLine: null });
-    line += lineAt(text.slice(counted, at), at - counted) - 1;
+    line += lineNumber(text.slice(counted, at), at - counted) - 1;
     counted = at;
     const read = readValue(text, at, 0);
     if (!read.ok) {

@@ -2,7 +2,7 @@ import { type Node, stringify, visit } from "yaml";
 import type { Problem } from "../../../cluster/presets/problem";
 import { err, type Result } from "../../../kernel/result";
 import { limits } from "../../../protocol/limits";
-import { textOf } from "../../../simulator/formats/parse/text";
+import { normaliseText } from "../../../simulator/formats/parse/text";
 import { type RepairedLesson, repairLesson } from "../lesson-repair";
 import { lessonVersion, plainLesson } from "../read";
 import type { Lesson } from "../schema";
@@ -20,14 +20,12 @@ export function lessonToYaml(lesson: Lesson): string {
 export const lessonTooLargeText = `This file is too large: a lesson can be at most ${limits.lessonBytes / 1024} KB.`;
 
 /** Parses a JSON or YAML lesson and repairs invalid fields. Errors are user-facing messages. */
-export function parseLessonFile(bytes: Uint8Array): Result<RepairedLesson, string> {
-  if (bytes.length > limits.lessonBytes) return err(lessonTooLargeText);
-  const text = textOf(bytes);
+export function readSource(source: string): Result<RepairedLesson, string> {
+  if (new TextEncoder().encode(source).length > limits.lessonBytes) return err(lessonTooLargeText);
+  const text = normaliseText(source);
   const parsed = text.ok ? parseLessonYaml(text.value) : text;
   return parsed.ok ? repairLesson(parsed.value.value) : parsed;
 }
-
-export const readSource = (source: string) => parseLessonFile(new TextEncoder().encode(source));
 
 export const hasSyntaxError = (source: string) => !parseLessonYaml(source).ok;
 

@@ -2,13 +2,14 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { parseFile, readText } from "@/lib/cli/command-line";
 import { readHistories } from "@/lib/simulator/formats/histories/read-histories";
+import { decodeFile } from "@/lib/simulator/formats/parse/decode";
 import { readDocument, readYaml } from "@/lib/simulator/formats/parse/document";
 import { readEdn } from "@/lib/simulator/formats/parse/edn";
 import { parseJson } from "@/lib/simulator/formats/parse/json";
-import { textOf } from "@/lib/simulator/formats/parse/text";
 
 const folder = mkdtempSync(join(tmpdir(), "reading-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -42,15 +43,81 @@ test("a file parses identically across encodings, line endings, compression and 
 });
 
 test("binary files are rejected, and truncated files are read up to the truncation", () => {
-  expect(textOf(Buffer.from("PK\u0003\u0004…"))).toMatchObject({ error: expect.stringContaining("zip") });
-  expect(textOf(Buffer.from([1, 2, 3, 0, 0, 0]))).toMatchObject({ ok: false });
-  expect(textOf(Buffer.from("café").subarray(0, 4))).toEqual({ ok: true, value: "caf" });
+  expect(decodeFile(Buffer.from("PK\u0003\u0004…"))).toMatchObject({ error: expect.stringContaining("zip") });
+  expect(decodeFile(Buffer.from([1, 2, 3, 0, 0, 0]))).toMatchObject({ ok: false });
+  expect(decodeFile(Buffer.from("Zoë café").subarray(0, -1))).toEqual({ ok: true, value: "Zoë caf" });
   const lines = Array.from({ length: 2000 }, (_, i) => `{"n":${i * 7919}}`).join("\n");
   const cut = readText(writeTempFile("cut.gz", gzipSync(lines).subarray(0, 3000)));
   if (!cut.ok) throw new Error(cut.error);
   expect(cut.value.length).toBeGreaterThan(1000);
   expect(lines.startsWith(cut.value)).toBe(true);
   expect(readText(join(folder, "nowhere"))).toMatchObject({ error: expect.stringContaining("ENOENT") });
+});
+
+/** Each name, and its Windows-1252 bytes. */
+const accentedNames = {
+  José: "Jos\xe9",
+  Müller: "M\xfcller",
+  Åsa: "\xc5sa",
+  Nuñez: "Nu\xf1ez",
+  François: "Fran\xe7ois",
+  Šimon: "\x8aimon",
+  "O’Brien": "O\x92Brien",
+};
+
+test.each(Object.entries(accentedNames))(
+  "a file whose only accent is in %s opens as Excel and Notepad save it",
+  (name, ansi) => {
+    const longList = `Name,ID\n${"Ann Lee,41001\n".repeat(30_000)}`;
+    for (const template of ["%", "Name,ID\n%,1\n", '{"name":"%"}', `${longList}%,1\n`]) {
+      const text = template.replace("%", name);
+      const files = {
+        "UTF-8": Buffer.from(text),
+        "UTF-8 with BOM": Buffer.from(`\ufeff${text}`),
+        "UTF-16 LE": utf16(`\ufeff${text}`),
+        "UTF-16 BE": utf16(`\ufeff${text}`).swap16(),
+        ANSI: Buffer.from(template.replace("%", ansi), "latin1"),
+      };
+      for (const [encoding, bytes] of Object.entries(files))
+        expect(decodeFile(bytes), encoding).toEqual({ ok: true, value: text });
+    }
+  },
+);
+
+test("Shift JIS, and invalid bytes after a byte order mark, are refused with the cause", () => {
+  const shiftJis = Buffer.from("Name,ID\n\x8e\x52\x93\x63 \x82\xbd\x82\xeb\x82\xa4,1\n", "latin1");
+  expect(decodeFile(shiftJis)).toMatchObject({ error: expect.stringContaining("save it as UTF-8") });
+  const mixed = Buffer.from("\xef\xbb\xbfName,ID\nJos\xe9,1\n", "latin1");
+  expect(decodeFile(mixed)).toMatchObject({ error: expect.stringContaining("not valid UTF-8") });
+});
+
+test("damaged JSON gives the same value as JSON.parse, or an error with a line", () => {
+  const insertion = fc.constantFrom("", ...'{}[],:"\\/*-+.0eu \t\n\v\f\0\u00a0\u2028\ufeff');
+  fc.assert(
+    fc.property(
+      fc.json({ maxDepth: 3 }),
+      fc.nat(),
+      fc.nat(2),
+      insertion,
+      (json, place, removed, inserted) => {
+        const at = place % (json.length + 1);
+        const text = json.slice(0, at) + inserted + json.slice(at + removed);
+        const read = parseJson(text);
+        if (read.ok) return void expect(read.value).toEqual(JSON.parse(text));
+        expect(() => JSON.parse(text)).toThrow();
+        expect(read.error).toMatch(/^expected JSON: line [12]: expected .+, found .+$/);
+      },
+    ),
+    { numRuns: 5_000 },
+  );
+});
+
+test("JSON may nest 64 deep, and a key named __proto__ is data", () => {
+  const nested = (depth: number) => "[".repeat(depth) + "]".repeat(depth);
+  expect(parseJson(nested(64)).ok).toBe(true);
+  for (const depth of [65, 100_000])
+    expect(parseJson(nested(depth))).toMatchObject({ error: expect.stringContaining("at most 64 deep") });
+  expect(JSON.stringify(parseJson('{"__proto__":{"a":1}}'))).toContain('{"__proto__":{"a":1}}');
 });
 
 test("JSON and YAML errors give the line and the expected token", () => {
@@ -62,7 +129,9 @@ test("JSON and YAML errors give the line and the expected token", () => {
     ['{"a": [1, 2}', 1, '"," or the closing bracket, found }'],
     ['{"a": "C:\\data"}', 1, "a string"],
     ['{"a": "b\n"}', 1, "a string"],
-    ['{"a": 1} x', 1, "the end of the input, found x"],
+    ['{"a": 1} 2', 1, "the end of the input, found 2"],
+    ["{\n'a': 1}", 2, "need double quotes), found '"],
+    ['{\n// mine\n"a": 1}', 2, "no comments"],
     ['{"a": \u001b}', 1, "found U+001B"],
     ['{"a": [', 1, "found the end"],
   ];

@@ -1,11 +1,10 @@
 import { expect, test } from "vitest";
 import { bundledLessons, lessonNamed } from "../../../../lib/teaching/lesson/bundled/all";
-import { lessonToYaml, parseLessonFile } from "../../../../lib/teaching/lesson/files/lesson-file";
+import { lessonToYaml, readSource } from "../../../../lib/teaching/lesson/files/lesson-file";
 import { newAct, repairLesson } from "../../../../lib/teaching/lesson/lesson-repair";
 import { lessonOf, plainLesson } from "../../../../lib/teaching/lesson/read";
 import type { LessonInput } from "../../../../lib/teaching/lesson/schema";
 
-const bytesOf = (text: string) => new TextEncoder().encode(text);
 const newLesson = (): LessonInput => ({
   name: "Café",
   minutes: 10,
@@ -16,7 +15,7 @@ test.each(bundledLessons.map(({ id }) => id))("%s round-trips through a lesson f
   const lesson = lessonNamed(id);
   if (lesson === null) throw new Error(id);
   const text = lessonToYaml(lesson);
-  expect(parseLessonFile(bytesOf(text))).toEqual({ ok: true, value: { lesson, problems: [] } });
+  expect(readSource(text)).toEqual({ ok: true, value: { lesson, problems: [] } });
   expect(text).not.toContain("oneWay: false");
 });
 
@@ -76,8 +75,8 @@ test("rejects other files and newer versions, and accepts an unversioned lesson"
   expect(later.ok ? "" : later.error).toBe("This lesson was made with a newer version of Faultline.");
   expect(repairLesson({ ...newLesson(), version: 1 }).ok).toBe(true);
   expect(repairLesson(newLesson()).ok).toBe(true);
-  for (const text of ["", "hello", "[1, 2", '{"scenario": "x"}', "\u0000\u0001", "PK\u0003\u0004"]) {
-    const opened = parseLessonFile(bytesOf(text));
+  for (const text of ["", "hello", "[1, 2", '{"scenario": "x"}', "\u0000\u0001"]) {
+    const opened = readSource(text);
     expect(opened.ok ? text : opened.error).toMatch(/^(This|line 1:|expected JSON: line 1:) .*[a-z]{3,}/);
   }
 });

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
 import { must } from "@/lib/kernel/assert";
 import { bundledLessons, lessonNamed } from "@/lib/teaching/lesson/bundled/all";
-import { lessonToYaml, parseLessonFile } from "@/lib/teaching/lesson/files/lesson-file";
+import { lessonToYaml, readSource } from "@/lib/teaching/lesson/files/lesson-file";
 import { parseLessonYaml } from "@/lib/teaching/lesson/files/lesson-yaml";
 import { newAct } from "@/lib/teaching/lesson/lesson-repair";
 import { lessonOf } from "@/lib/teaching/lesson/read";
@@ -11,7 +11,7 @@ import { openCommandLine } from "../../../sim/command-line";
 import { lessonYaml } from "../../../support/lesson-yaml";
 
 function open(text: string) {
-  const read = parseLessonFile(new TextEncoder().encode(text));
+  const read = readSource(text);
   if (!read.ok) throw new Error(read.error);
   return read.value;
 }

@@ -98,23 +98,24 @@ async function entriesOf(file: File): Promise<Result<readonly Entry[], string>> 
       return err("This is a document. Copy its text into the box above instead.");
     if (total > maxUnpackedBytes) return err(archiveTooLarge);
     const unpacked = unzipSync(bytes, { filter: ({ originalSize }) => originalSize <= maxFileBytes });
-    return ok(
-      [...sizes.keys()].map((name) => ({
-        path: decodeName(name),
-        isLoose: false,
-        file: unpacked[name] ? new File([unpacked[name]], decodeName(name)) : null,
-      })),
-    );
+    const entries: Entry[] = [];
+    for (const name of sizes.keys()) {
+      const path = await decodeName(name);
+      entries.push({ path, isLoose: false, file: unpacked[name] ? new File([unpacked[name]], path) : null });
+    }
+    return ok(entries);
   } catch {
     return err("This file is damaged or cannot be read.");
   }
 }
 
 /** Many archivers write UTF-8 names without setting the flag, and fflate then reads them as Latin-1. */
-function decodeName(name: string): string {
+async function decodeName(name: string): Promise<string> {
   const codes = Array.from(name, (character) => character.charCodeAt(0));
-  const decoded = new TextDecoder().decode(Uint8Array.from(codes));
-  return codes.some((code) => code > 0xff) || decoded.includes("\ufffd") ? name : decoded;
+  if (codes.some((code) => code > 0xff)) return name;
+  const { decodeText } = await import("@/lib/simulator/formats/parse/decode");
+  const decoded = decodeText(Uint8Array.from(codes));
+  return decoded.ok ? decoded.value : name;
 }
 
 const fileNames = [
