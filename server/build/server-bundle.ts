@@ -23,7 +23,7 @@ const plainThreads: Plugin = {
   },
 };
 
-/** The default entry of jsonc-parser is UMD, whose `require` calls esbuild cannot follow. */
+/** esbuild cannot bundle jsonc-parser's default UMD build, and Node cannot load its ES modules unbundled. */
 export const bundleAliases = { "jsonc-parser": "jsonc-parser/lib/esm/main.js" };
 
 /** The server as plain JavaScript files for `dist`, with every package in them but the `external` ones. */
@@ -41,7 +41,7 @@ export function bundleServer(external: readonly string[]) {
     entryNames: "[name]",
     logLevel: "warning",
     plugins: [plainThreads],
-    alias: bundleAliases,
+    alias: external.includes("jsonc-parser") ? {} : bundleAliases,
     external: [...external, "libsql", "bufferutil", "utf-8-validate"],
     // Bundled CommonJS packages call `require`, which ES modules lack.
     banner: {
