@@ -1,4 +1,4 @@
-import type { SiteId } from "./ids";
+import { isOutsider, type SiteId } from "./ids";
 import type { Position } from "./position";
 
 const accentedNames: ReadonlyMap<string, string> = new Map([
@@ -14,6 +14,11 @@ export function cityOf(site: SiteId): string {
   if (accented !== undefined) return accented;
   // Fast path: most ids are one word, and this runs on every engine step.
   return site.includes("-") ? site.split("-").map(capitalise).join(" ") : capitalise(site);
+}
+
+/** A site's city, or "the coordinator" or "the edge". */
+export function nodeName(node: string): string {
+  return isOutsider(node) ? `the ${node}` : cityOf(node as SiteId);
 }
 
 /**

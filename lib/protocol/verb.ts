@@ -99,3 +99,13 @@ export type Verb = z.infer<typeof verbSchema>;
 /** The session to which manual resolutions are attributed. */
 export const manualResolutionSession = "settled-by-hand" as SessionId;
 export type VerbOf<Name extends Verb["do"]> = Extract<Verb, { do: Name }>;
+
+const shapes = new Map<string, object>(
+  verbSchema.def.options.map(({ shape }) => [String(shape.do.def.values[0]), shape]),
+);
+
+/** The verb that a trace recorded, without remarks such as a `reason`. Undefined if it is not a valid one. */
+export function parseRecordedVerb(name: string, fields: object): Verb | undefined {
+  const known = Object.entries(fields).filter(([field]) => field in (shapes.get(name) ?? {}));
+  return verbSchema.safeParse({ ...Object.fromEntries(known), do: name }).data;
+}

@@ -1,14 +1,14 @@
 import { isDeepStrictEqual } from "node:util";
 import { effectOf, isFault } from "../../lib/cluster/faults/all";
+import { announceFault, findWording } from "../../lib/cluster/faults/describe";
 import { whyNoEffect } from "../../lib/cluster/faults/no-effect";
 import { isFaultVerb, nodesNamed, reduceFaults } from "../../lib/cluster/faults/reducer";
 import { connectedComponents } from "../../lib/cluster/faults/sides";
 import { problemOf } from "../../lib/cluster/presets/problem";
 import { must, unreachable } from "../../lib/kernel/assert";
-import type { Json } from "../../lib/kernel/json";
 import { err, ok, type Result } from "../../lib/kernel/result";
 import { runningBalancers } from "../../lib/protocol/balancers";
-import { capitalise, cityOf, listOf } from "../../lib/protocol/format";
+import { capitalise, cityOf, listOf, nodeName } from "../../lib/protocol/format";
 import { isOutsider, type SiteId } from "../../lib/protocol/ids";
 import type { ApiError } from "../../lib/protocol/lab/api-error";
 import { type CommandVerb, commandTargetSchema, commandVerbSchema } from "../../lib/protocol/lab/command";
@@ -16,7 +16,6 @@ import { cityTextId, textId } from "../../lib/protocol/lab/redaction";
 import { votesRefusalOf } from "../../lib/protocol/lab/votes";
 import type { CommandDone } from "../../lib/protocol/lab/wire";
 import { homeProblem } from "../../lib/simulator/scenario/plan";
-import { faultSentence } from "../../lib/teaching/lesson/fault-wording";
 import { citiesWantedBy } from "../../lib/teaching/lesson/formation";
 import { formatProblem } from "../catalogue";
 import { pushFaults } from "../pod/connections";
@@ -136,21 +135,23 @@ function changesNoFault(lab: Lab, pod: Pod, verb: PodVerb): boolean {
 
 function describeFault(lab: Lab, pods: readonly Pod[], verb: PodVerb, unreached: readonly SiteId[]) {
   if (!isFault(verb) && verb.do !== "repair") return null;
-  const nameOf = (node: string) => (isOutsider(node) ? `the ${node}` : cityOf(node as SiteId));
   const hasNoTab = "site" in verb && pods.every((pod) => pod.connections.at(verb.site) === null);
   const silent = hasNoTab ? [verb.site] : [...new Set(unreached)];
-  if (silent.length > 0) return `${listOf(silent.map(nameOf))} did not confirm the command.`;
+  if (silent.length > 0) return `${listOf(silent.map(nodeName))} did not confirm the command.`;
   const isPause = verb.do === "pause" || verb.do === "resume";
   if (isPause && pods.every((pod) => isCrashed(pod.connections.at(verb.site))))
-    return `${nameOf(verb.site)} is still down.`;
+    return `${nodeName(verb.site)} is still down.`;
   const first = must(pods[0], "a command has a pod");
   const ignored = verb.do === "apply" && whyNoEffect(verb.do, first.coordinator.snapshot().view.cluster);
   if (ignored) return ignored;
   const { faults, sites } = podOf(lab.state(), first.id);
   const groups = connectedComponents(faults, sites);
   // Earlier cuts stay in force, so there may be more sides than the command names.
-  const fields = verb.do === "partition" && groups.length > 2 ? { groups } : verb;
-  return `${capitalise(faultSentence(verb.do, fields as Json, nameOf))}.`;
+  if (verb.do === "partition" && groups.length > 2) {
+    const sides = groups.map((group) => [...group]);
+    return `${findWording("partition").announcement({ ...verb, groups: sides }, nodeName)}.`;
+  }
+  return `${capitalise(announceFault(verb.do, verb, nodeName))}.`;
 }
 
 type SeatKick = { readonly do: "kick"; readonly site: SiteId; readonly seat: number };

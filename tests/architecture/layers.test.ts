@@ -27,7 +27,7 @@ const rules: Readonly<Record<string, readonly [parts: string, packages?: string]
   kernel: [""],
   protocol: ["", "zod"],
   "cluster/clock": [""],
-  "cluster/faults": [""],
+  "cluster/faults": ["presets/all"],
   "cluster/trace": [""],
   "cluster/presets": ["", "zod"],
   "cluster/merge": ["clock", "yjs"],

@@ -2,7 +2,7 @@ import { faultIntervalsOf, plannedConditions } from "@/lib/analysis/history/clus
 import { verbOf } from "@/lib/analysis/history/cluster/faults";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { Script } from "@/lib/simulator/playback/scripts";
-import { timelineLabelOf } from "./timeline-label";
+import { labelOnTimeline } from "./timeline-label";
 
 /** A labelled interval from a fault's injection to its repair. */
 export type LabelledFaultSpan = { readonly label: string; readonly fromMs: number; readonly toMs: number };
@@ -16,7 +16,7 @@ export function labelledFaultSpansOf(
   const spans: LabelledFaultSpan[] = [];
   for (const { fault, fromMs, toMs } of faultIntervalsOf(plannedConditions(timeline, ids))) {
     const verb = verbOf(fault);
-    const label = verb && timelineLabelOf({ ...verb, atMs: fromMs }, nameOf);
+    const label = verb && labelOnTimeline({ ...verb, atMs: fromMs }, nameOf);
     if (label !== null && fromMs >= (spans.at(-1)?.toMs ?? 0))
       spans.push({ label, fromMs, toMs: Math.min(toMs ?? durationMs, durationMs) });
   }

@@ -8,7 +8,7 @@ import type { Script } from "@/lib/simulator/playback/scripts";
 import { groupStopsByKind } from "../space-time/stops";
 import { shortValue } from "../ui/format";
 import { proofsOf } from "./checks";
-import { timelineLabelOf } from "./timeline-label";
+import { labelOnTimeline } from "./timeline-label";
 
 export type NarrationLine = { readonly atMs: number; readonly text: string };
 
@@ -32,7 +32,7 @@ export function narrateRun(
   // Scripted sessions have first names, which are lower case in scenario files.
   const nameOf = (id: string) => (backgroundSessions.has(id) ? "A client" : capitalise(cityOf(id)));
   const actionLines = timeline.flatMap((action): readonly NarrationLine[] => {
-    const label = timelineLabelOf(action, nameOf);
+    const label = labelOnTimeline(action, nameOf);
     return label === null ? [] : [{ atMs: action.atMs, text: `${capitalise(label)}.` }];
   });
   const operationLines = report.ops.flatMap((op): readonly NarrationLine[] =>

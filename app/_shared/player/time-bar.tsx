@@ -13,7 +13,7 @@ import { clockTime } from "../ui/format";
 import { useDrawnWidth } from "../ui/use-size";
 import { AvailabilityStrip, availabilityLabel } from "./availability-strip";
 import type { SoloClient } from "./solo-client";
-import { timelineLabelOf } from "./timeline-label";
+import { labelOnTimeline } from "./timeline-label";
 
 /** The minimum span, so that a run that has just started does not fill the bar. */
 const minSpanMs = 30_000;
@@ -205,7 +205,7 @@ function Marks({
   readonly nameOf: (site: string) => string;
 }) {
   const actionMarks = state.actions.flatMap((action) => {
-    const label = timelineLabelOf(action, nameOf);
+    const label = labelOnTimeline(action, nameOf);
     return label === null || action.atMs > state.headMs ? [] : { atMs: action.atMs, label };
   });
   const lost = mergedLosses(state, x).map(({ atMs, lost: count }, i) => ({

@@ -1,20 +1,11 @@
 import * as z from "zod/mini";
-import { faultOf } from "@/lib/cluster/faults/all";
-import type { FaultName } from "@/lib/cluster/faults/fault";
+import { findWording } from "@/lib/cluster/faults/describe";
 import { type CommandVerb, commandVerbSchema } from "@/lib/protocol/lab/command";
+import type { Verb } from "@/lib/protocol/verb";
 import { code, table } from "./markdown";
 
-/** Commands other than faults, which carry their own descriptions. */
-const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>, string>> = {
-  op: 'Runs one operation and returns its result. `site` is the client\'s site, or "route" for an external client located in the city `home`.',
-  promote: "Promotes this site to primary (manual failover).",
-  failback: "Fails back to this site, making it the primary again.",
-  rejoin: "Lets this site rejoin the cluster as a replica.",
-  resolve: "Resolves a conflict manually: `value` replaces every version of the key that the site holds.",
-  configure:
-    "Reconfigures the running cluster, with individual settings or a whole preset, and answers once that is done. It is refused if it would drop saved writes that only an absent site holds, unless `force` is set.",
-  recover:
-    "Stops waiting for absent sites, and continues from the one present that has the most data. Writes that only the absent sites hold may be lost.",
+/** The lab's own commands. The verbs of a scenario carry their descriptions. */
+const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], Verb["do"]>, string>> = {
   traffic:
     "Sets the background traffic: operations per second and the mix of reads and writes. A rate of 0 turns it off. With `unattendedMinutes`, the lab rests after that long without a visit.",
   phase: "Sets a label for the current activity, reported in the lab's state.",
@@ -67,7 +58,7 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
 function describeVerb(verb: CommandVerb["do"]): string {
   return verb in commandDescriptions
     ? commandDescriptions[verb as keyof typeof commandDescriptions]
-    : faultOf(verb as FaultName).description;
+    : findWording(verb as Verb["do"]).description;
 }
 
 /** The subset of JSON Schema that the table uses. */

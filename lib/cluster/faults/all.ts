@@ -6,7 +6,7 @@ import { isolate, partition, reconnect } from "./partition";
 import { apply, clock, disk } from "./site";
 
 /** Registry of the verbs that inject or repair a fault. A site's faults are repaired in this order. */
-const faults: { readonly [Name in FaultName]: Fault<Name> } = {
+export const faults: { readonly [Name in FaultName]: Fault<Name> } = {
   partition,
   isolate,
   reconnect,
@@ -27,7 +27,7 @@ const faults: { readonly [Name in FaultName]: Fault<Name> } = {
 };
 export const faultNames = Object.keys(faults) as readonly FaultName[];
 
-export function faultOf<Name extends FaultName>(name: Name): Fault<Name> {
+export function findFault<Name extends FaultName>(name: Name): Fault<Name> {
   return faults[name];
 }
 
@@ -40,7 +40,7 @@ export function isFault<AnyVerb extends { readonly do: string }>(
 
 /** The effect of a verb recorded in a trace, or null if it is not a fault verb. */
 export function effectOf(verb: string): Fault<FaultName>["effect"] | null {
-  return isFault({ do: verb }) ? faultOf(verb as FaultName).effect : null;
+  return isFault({ do: verb }) ? findFault(verb as FaultName).effect : null;
 }
 
 /** True if the verb can cause writes to fail. */

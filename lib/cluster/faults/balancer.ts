@@ -9,6 +9,8 @@ export const crashBalancer: Fault<"crashBalancer"> = {
   inject: (faults) => ({ ...faults, crashedBalancers: (faults.crashedBalancers ?? 0) + 1 }),
   actionLabel: () => "Crash a load balancer",
   timelineLabel: () => "load balancer down",
+  clause: () => ({ subject: "a load balancer", predicate: "crashes" }),
+  announcement: () => "A load balancer crashed",
 };
 
 /** The state of a pod's load balancers, or null unless one has crashed. */

@@ -9,6 +9,7 @@ import {
 } from "../../protocol/faults";
 import type { NodeId, SiteId } from "../../protocol/ids";
 import type { Verb, VerbOf } from "../../protocol/verb";
+import type { Wording } from "./wording";
 
 /** Verbs that inject or repair a fault. A new `Verb` counts as one unless it is excluded here. */
 export type FaultName = Exclude<
@@ -19,9 +20,7 @@ export type FaultName = Exclude<
 export type ProcessFaultName = "crash" | "restart";
 
 /** Definition of a fault verb: its behaviour and its user-facing text. */
-export type Fault<Name extends FaultName> = {
-  /** One or two sentences for the docs, in Markdown. */
-  readonly description: string;
+export type Fault<Name extends FaultName> = Wording<Name> & {
   /** Whether it can make writes fail, only adds latency, or repairs a fault. */
   readonly effect: "interrupts" | "slows" | "repairs";
   /** Returns the pod's fault state after the verb. */
@@ -32,31 +31,12 @@ export type Fault<Name extends FaultName> = {
    * The verb that undoes this fault at a site, or null if the site is unaffected. `heal` repairs all links at once.
    */
   readonly repair?: (site: SiteId, condition: SiteCondition) => Repair | null;
-  /** Imperative label for a planned action, such as "Pause the primary". */
-  readonly actionLabel: (
-    verb: Planned<VerbOf<Name>>,
-    placeName: (place: string | undefined) => string,
-  ) => string;
-  /** Label for the timeline marker, or null for no marker. */
-  readonly timelineLabel: (verb: VerbOf<Name>, nameOf: NameOf) => string | null;
 };
 
 /** A pod's sites and the baseline link conditions that `heal` restores. */
 export type Network = { readonly sites: readonly SiteId[]; readonly baseline: Baseline };
 export type Baseline = (from: NodeId, to: NodeId) => LinkCondition;
 export type Repair = VerbOf<"heal" | "resume" | "clock" | "disk" | "apply" | "restart">;
-export type NameOf = (node: string) => string;
-
-/** A verb in a lesson, where placeholders such as `$leader` stand for cities. */
-type Planned<V> = V extends unknown
-  ? {
-      readonly [Field in keyof V]: Field extends "site" | "from" | "to"
-        ? string
-        : Field extends "groups"
-          ? readonly (readonly string[])[]
-          : V[Field];
-    }
-  : never;
 
 /** One direction of one link. */
 export type Direction = readonly [from: NodeId, to: NodeId];

@@ -1,6 +1,14 @@
 import { type FaultState, isHealthyLink } from "../../protocol/faults";
 import { type NodeId, outsiders } from "../../protocol/ids";
 import { type Direction, directions, type Fault, type Network, withLinks } from "./fault";
+import { isPlaceholder, type PlaceNamer } from "./wording";
+
+function describeLink(
+  { from, to, oneWay }: { from: NodeId; to: NodeId; oneWay?: boolean },
+  name: PlaceNamer,
+) {
+  return `${name(from)} ${oneWay ? "→" : "↔"} ${name(to)}`;
+}
 
 /** Adds latency, a bandwidth limit, loss, duplication or reordering to a link. */
 export const link: Fault<"link"> = {
@@ -12,8 +20,24 @@ export const link: Fault<"link"> = {
     return withLinks(faults, directions(verb), change);
   },
   actionLabel: ({ delayMs }) => (delayMs === undefined ? "Degrade the network" : "Add network latency"),
-  timelineLabel: ({ from, to, lossPct, delayMs }, nameOf) =>
-    `${nameOf(from)}–${nameOf(to)} ${lossPct ? "lossy" : delayMs ? "slow" : "healthy"}`,
+  timelineLabel: ({ from, to, lossPct, delayMs }, name) =>
+    `${name(from)}–${name(to)} ${lossPct ? "lossy" : delayMs ? "slow" : "healthy"}`,
+  clause({ from, to }, name) {
+    const ends = [...new Set([from, to])].map(name).join(" and ");
+    const subject = from === "$all" && to === "$all" ? "the network" : `the network between ${ends}`;
+    return { subject, predicate: "slows down" };
+  },
+  announcement(verb, name) {
+    const changes = [
+      verb.delayMs !== undefined && `${verb.delayMs} ms delay`,
+      verb.jitterMs !== undefined && `± ${verb.jitterMs} ms`,
+      verb.lossPct !== undefined && `${verb.lossPct} % loss`,
+      verb.duplicatePct !== undefined && `${verb.duplicatePct} % duplicated`,
+      verb.reorderPct !== undefined && `${verb.reorderPct} % reordered`,
+      verb.bandwidthOps !== undefined && `at most ${verb.bandwidthOps} messages per second`,
+    ];
+    return `${describeLink(verb, name)}: ${changes.filter(Boolean).join(", ") || "unchanged"}`;
+  },
 };
 
 /** Resets every link to its baseline. Site faults remain. */
@@ -28,6 +52,8 @@ export const heal: Fault<"heal"> = {
   }),
   actionLabel: () => "Heal the network",
   timelineLabel: () => "healed",
+  clause: () => ({ subject: "the network", predicate: "heals" }),
+  announcement: () => "The network is healed",
 };
 
 function baselineLinks({ sites, baseline }: Network): FaultState["links"] {
@@ -45,8 +71,11 @@ export const cut: Fault<"cut"> = {
   description: "Silently drops all messages on one link.",
   effect: "interrupts",
   inject: (faults, verb) => withCut(faults, directions(verb), true),
-  actionLabel: () => "Cut a link",
-  timelineLabel: ({ from, to }, nameOf) => `${nameOf(from)}–${nameOf(to)} cut`,
+  actionLabel: ({ from, to }, name) =>
+    [from, to].some(isPlaceholder) ? "Cut a link" : `Cut ${name(from)}’s link to ${name(to)}`,
+  timelineLabel: ({ from, to }, name) => `${name(from)}–${name(to)} cut`,
+  clause: () => ({ subject: "a link", predicate: "fails" }),
+  announcement: (verb, name) => `Link cut: ${describeLink(verb, name)}`,
 };
 
 export const mend: Fault<"mend"> = {
@@ -54,7 +83,8 @@ export const mend: Fault<"mend"> = {
   effect: "repairs",
   inject: (faults, verb) => withCut(faults, directions(verb), false),
   actionLabel: () => "Restore the link",
-  timelineLabel: () => null,
+  clause: () => ({ subject: "a link", predicate: "is restored" }),
+  announcement: (verb, name) => `Link restored: ${describeLink(verb, name)}`,
 };
 
 /** Tears down the connection, like pulling a cable. `plug` undoes it; `mend` does not. */
@@ -63,15 +93,18 @@ export const pull: Fault<"pull"> = {
   effect: "interrupts",
   actionLabel: () => "Cut a link",
   inject: (faults, verb) => withLinks(faults, directions(verb), { pulled: true }),
-  timelineLabel: ({ from, to }, nameOf) => `${nameOf(from)}–${nameOf(to)} cut`,
+  timelineLabel: ({ from, to }, name) => `${name(from)}–${name(to)} cut`,
+  clause: () => ({ subject: "a link", predicate: "fails" }),
+  announcement: (verb, name) => `Cable pulled: ${describeLink(verb, name)}`,
 };
 
 export const plug: Fault<"plug"> = {
   description: "Lets a connection that was closed by `pull` reconnect.",
   effect: "repairs",
   actionLabel: () => "Restore the link",
-  timelineLabel: () => null,
   inject: (faults, verb) => withLinks(faults, directions(verb), { pulled: false }),
+  clause: () => ({ subject: "a link", predicate: "is restored" }),
+  announcement: (verb, name) => `Cable plugged in: ${describeLink(verb, name)}`,
 };
 
 /**

@@ -1,10 +1,15 @@
 import { linkCondition } from "../../protocol/faults";
+import { listOf } from "../../protocol/format";
 import { type NodeId, outsiders, type SiteId } from "../../protocol/ids";
 import { type Direction, type Fault, withLinks } from "./fault";
 import { withCut } from "./link";
+import { isPlaceholder, siteClause } from "./wording";
 
-/** Lesson placeholders for a whole side of a partition. */
-const sidePlaceholders: readonly (string | undefined)[] = ["$few", "$many"];
+/** The one place that a partition cuts off from the rest, or null. `$few` and `$many` are whole sides. */
+function lonePlace(groups: readonly (readonly string[])[]): string | null {
+  const [place, ...others] = groups.flat();
+  return place === undefined || others.length > 0 || place === "$few" || place === "$many" ? null : place;
+}
 
 /**
  * Cuts every link between groups and restores none. Unlisted sites form one more group. `coordinator` and `edge` keep
@@ -15,13 +20,24 @@ export const partition: Fault<"partition"> = {
     "Partitions the network, dropping all messages between the groups. Unlisted sites form one more group. `coordinator` and `edge` can reach every site unless they are listed.",
   effect: "interrupts",
   inject: (faults, { groups }, { sites }) => withCut(faults, directionsBetween(groups, sites), true),
-  actionLabel({ groups: [only, ...others] }, placeName) {
-    const isCity = others.length === 0 && only?.length === 1 && !sidePlaceholders.includes(only[0]);
-    return isCity ? `Isolate ${placeName(only[0])}` : "Partition the network";
+  actionLabel({ groups }, name) {
+    const [first = []] = groups;
+    if (!first.some(isPlaceholder)) return `Cut off ${listOf(first.map(name))}`;
+    const place = lonePlace(groups);
+    return place === null ? "Partition the network" : `Isolate ${name(place)}`;
   },
-  timelineLabel({ groups }, nameOf) {
+  timelineLabel({ groups }, name) {
     const alone = groups.find((group) => group.length === 1)?.[0];
-    return alone === undefined ? "split" : `${nameOf(alone)} isolated`;
+    return alone === undefined ? "split" : `${name(alone)} isolated`;
+  },
+  clause({ groups }, name) {
+    const place = lonePlace(groups);
+    if (place === null) return { subject: "the network", predicate: "is partitioned" };
+    return { subject: name(place), predicate: place === "$replicas" ? "are cut off" : "is cut off" };
+  },
+  announcement({ groups }, name) {
+    const sides = groups.map((group) => listOf(group.map(name)));
+    return `The network is partitioned: ${sides.join(" | ")}${sides.length === 1 ? " | everybody else" : ""}`;
   },
 };
 
@@ -35,10 +51,12 @@ export const isolate: Fault<"isolate"> = {
       !linkCondition(faults, "edge", site).cut &&
       !linkCondition(faults, site, "edge").cut;
     const next = keepsLocalClients ? [...faults.isolated, site] : faults.isolated;
-    return withLinks({ ...faults, isolated: next }, directionsOfSite(site, sites), { cut: true });
+    return withLinks({ ...faults, isolated: next }, directionsAround(site, sites), { cut: true });
   },
-  actionLabel: ({ site }, placeName) => `Isolate ${placeName(site)}`,
-  timelineLabel: ({ site }, nameOf) => `${nameOf(site)} isolated`,
+  actionLabel: ({ site }, name) => `Isolate ${name(site)}`,
+  timelineLabel: ({ site }, name) => `${name(site)} isolated`,
+  clause: siteClause("go", "offline"),
+  announcement: ({ site }, name) => `${name(site)} is isolated`,
 };
 
 export const reconnect: Fault<"reconnect"> = {
@@ -47,10 +65,12 @@ export const reconnect: Fault<"reconnect"> = {
   inject(faults, { site }, { sites }) {
     const isolated = faults.isolated.filter((other) => other !== site);
     const online = sites.filter((other) => !isolated.includes(other));
-    return withLinks({ ...faults, isolated }, directionsOfSite(site, online), { cut: false });
+    return withLinks({ ...faults, isolated }, directionsAround(site, online), { cut: false });
   },
-  actionLabel: ({ site }, placeName) => `Reconnect ${placeName(site)}`,
-  timelineLabel: ({ site }, nameOf) => `${nameOf(site)} reconnected`,
+  actionLabel: ({ site }, name) => `Reconnect ${name(site)}`,
+  timelineLabel: ({ site }, name) => `${name(site)} reconnected`,
+  clause: siteClause("reconnect"),
+  announcement: ({ site }, name) => `${name(site)} reconnected`,
 };
 
 /** Every direction between members of different groups. */
@@ -67,7 +87,7 @@ export function directionsBetween(
   );
 }
 
-function directionsOfSite(site: SiteId, sites: readonly SiteId[]): Direction[] {
+function directionsAround(site: SiteId, sites: readonly SiteId[]): Direction[] {
   const others: NodeId[] = [...sites.filter((other) => other !== site), ...outsiders];
   return others.flatMap((other): Direction[] => [
     [site, other],

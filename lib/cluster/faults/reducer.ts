@@ -2,7 +2,7 @@ import { type FaultState, healthyLink } from "../../protocol/faults";
 import type { NodeId, SiteId } from "../../protocol/ids";
 import type { CommandVerb } from "../../protocol/lab/command";
 import type { VerbOf } from "../../protocol/verb";
-import { faultNames, faultOf, isFault } from "./all";
+import { faultNames, findFault, isFault } from "./all";
 import type { Baseline, FaultName, ProcessFaultName, Repair } from "./fault";
 
 /** Verbs that change a pod's `FaultState`. The others act on processes or on the coordinator. */
@@ -10,7 +10,7 @@ export type FaultVerb = VerbOf<Exclude<FaultName, ProcessFaultName>>;
 
 /** True for the verbs that `reduceFaults` understands. */
 export function isFaultVerb(verb: { readonly do: string }): verb is FaultVerb {
-  return isFault(verb as { readonly do: FaultName }) && faultOf((verb as FaultVerb).do).inject !== null;
+  return isFault(verb as { readonly do: FaultName }) && findFault((verb as FaultVerb).do).inject !== null;
 }
 
 /**
@@ -23,7 +23,7 @@ export function reduceFaults(
   sites: readonly SiteId[],
   baseline: Baseline = () => healthyLink,
 ): FaultState {
-  const after = faultOf(verb.do).inject(faults, verb, { sites, baseline });
+  const after = findFault(verb.do).inject(faults, verb, { sites, baseline });
   return { ...after, version: faults.version + 1 };
 }
 
@@ -48,7 +48,7 @@ export function repairsOf({
   return [
     ...(isWhole ? [] : [{ do: "heal" } as const]),
     ...faultNames.flatMap((name) =>
-      faults.sites.flatMap(({ site, condition }) => faultOf(name).repair?.(site, condition) ?? []),
+      faults.sites.flatMap(({ site, condition }) => findFault(name).repair?.(site, condition) ?? []),
     ),
     ...down.map((site) => ({ do: "restart", site }) as const),
   ];

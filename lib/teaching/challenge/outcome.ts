@@ -1,12 +1,12 @@
 import { isRead } from "../../cluster/trace/outcomes";
 import { unreachable } from "../../kernel/assert";
 import { everySiteWrites } from "../../protocol/deciders";
-import { capitalise, formatCount, formatDuration, listOf, seconds } from "../../protocol/format";
+import { capitalise, formatCount, formatDuration, listOf, nodeName, seconds } from "../../protocol/format";
 import { primaryTerm } from "../../protocol/primary-term";
 import { downtimeOf, type Figure, periodFigure, untilRepaired } from "./figures";
 import { countMissedWrites, countNewerWrites, describeRequest } from "./requests";
 import { type AttemptRun, endedBefore, isAcknowledged } from "./run";
-import { countedSubject, formatValue, nodeName, operationNoun, paragraph } from "./wording";
+import { countedSubject, formatValue, operationNoun, paragraph } from "./wording";
 
 /** A run in terms of its goal: in sentences, and as a row of the cost table. */
 type Outcome = {

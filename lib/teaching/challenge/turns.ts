@@ -5,12 +5,12 @@ import { must } from "../../kernel/assert";
 import { canonicalJson } from "../../kernel/json";
 import { everySiteWrites } from "../../protocol/deciders";
 import { isSevered, siteCondition } from "../../protocol/faults";
-import { capitalise, formatCount, formatDuration, listOf } from "../../protocol/format";
+import { capitalise, formatCount, formatDuration, listOf, nodeName } from "../../protocol/format";
 import { primaryTerm } from "../../protocol/primary-term";
 import type { Verb } from "../../protocol/verb";
 import { countNewerWrites, describeRequest, latencyOf } from "./requests";
 import { type AttemptRun, type Checkpoint, endedBefore, isAcknowledged } from "./run";
-import { countedSubject, formatValue, nodeName, paragraph, requestName } from "./wording";
+import { countedSubject, formatValue, paragraph, requestName } from "./wording";
 
 type Turn = { readonly run: AttemptRun; readonly before: Checkpoint; readonly after: Checkpoint };
 

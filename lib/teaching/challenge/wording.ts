@@ -1,7 +1,6 @@
 import { isRead } from "../../cluster/trace/outcomes";
 import { sortedByHash } from "../../kernel/random";
-import { capitalise, cityOf, formatCount } from "../../protocol/format";
-import type { SiteId } from "../../protocol/ids";
+import { capitalise, formatCount, nodeName } from "../../protocol/format";
 import type { ReportOp } from "../../protocol/report";
 import type { Challenge } from "./schema";
 
@@ -13,10 +12,6 @@ export function countedSubject(count: number, noun: string): string {
 export function formatValue(value: unknown): string {
   if (value === null || value === undefined) return "unset";
   return typeof value === "string" ? `“${value}”` : JSON.stringify(value);
-}
-
-export function nodeName(node: string): string {
-  return node === "coordinator" ? "the coordinator" : cityOf(node as SiteId);
 }
 
 /** "Alice's read in London". */

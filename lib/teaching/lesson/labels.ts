@@ -1,6 +1,8 @@
-import { faultOf, isDisruptive, isFault } from "../../cluster/faults/all";
+import { isDisruptive } from "../../cluster/faults/all";
+import { findWording } from "../../cluster/faults/describe";
+import type { Clause } from "../../cluster/faults/wording";
 import { unreachable } from "../../kernel/assert";
-import { cityOf } from "../../protocol/format";
+import { nodeName } from "../../protocol/format";
 import type { SessionId } from "../../protocol/ids";
 import { isOperatorVerb } from "../../protocol/lab/hand-step";
 import type { HandStep } from "../../protocol/lab/lesson";
@@ -59,7 +61,7 @@ export function describeUpcomingFault(act: Act): string | null {
     lines.find((line) => line.do === "crash") ??
     lines.find((line) => line.do === "pause") ??
     lines.find((line) => line.do !== "op");
-  return mostSevere === undefined ? null : inAMoment(mostSevere, act);
+  return mostSevere === undefined ? null : announceStep(mostSevere, act);
 }
 
 /** The teacher's script between the start of the task and the first fault. Null at any other time. */
@@ -77,17 +79,17 @@ export function scriptBeforeFault(act: Act, { step, done }: ActRun): string | nu
   if (step !== "break" || done > index || first === undefined) return null;
   if (task.do === "edit") return tasks.edit.say;
   if (task.apartMs !== undefined)
-    return `${index > 0 ? "The lab casts the first votes" : "The total is zero"}, and nobody can vote yet. ${inAMoment(first, act)}`;
+    return `${index > 0 ? "The lab casts the first votes" : "The total is zero"}, and nobody can vote yet. ${announceStep(first, act)}`;
   // An undelayed fault is about to be injected, and the bookings should come after it.
   const isAtOnce = first.when === undefined && first.afterMs === 0;
-  return `${task.do === "book" && isAtOnce ? "Do not book yet." : tasks[task.do].say} ${inAMoment(first, act)}`;
+  return `${task.do === "book" && isAtOnce ? "Do not book yet." : tasks[task.do].say} ${announceStep(first, act)}`;
 }
 
-function inAMoment(line: BreakVerb, { break: lines, cluster }: Act): string {
+function announceStep(line: BreakVerb, { break: lines, cluster }: Act): string {
   const text = describeStep(line, cluster);
   const next = lines[lines.indexOf(line) + 1];
   const isRepeated = line.do === "crash" && next?.do === "crash" && isByHand(line) && isByHand(next);
-  const then = isRepeated ? `, and then ${whoIsAsked(next.site, primaryIn(cluster))}` : "";
+  const then = isRepeated ? `, and then ${describeAskedStudents(next.site, describePrimary(cluster))}` : "";
   return `In a moment we ${text.charAt(0).toLowerCase()}${text.slice(1)}${then}.`;
 }
 
@@ -101,57 +103,32 @@ const requests: Readonly<Record<HandStep["do"], string>> = {
   resolve: "resolve the conflict",
 };
 
-function primaryIn(cluster: Act["cluster"]): string {
+function describePrimary(cluster: Act["cluster"]): string {
   if (modeOf(cluster) === "active-active") return "one site";
   return modeOf(cluster) === "consensus" ? "the leader" : "the primary";
 }
 
 function describeStep(line: BreakVerb, cluster: Act["cluster"]): string {
-  const primary = primaryIn(cluster);
-  const name = (place: string | undefined) => describePlaceholder(place, primary);
+  const primary = describePrimary(cluster);
   if (isByHand(line) && line.do === "restart") return "Ask everybody back";
   if (isByHand(line) && isOperatorVerb(line.do)) return `Ask a student to ${requests[line.do]}`;
   if (isByHand(line))
-    return `Ask ${"site" in line ? whoIsAsked(line.site, primary) : "everybody"} to ${requests[line.do]}`;
-  return describeAction(line, name);
-}
-
-export function describeAction(line: PlacedVerb, name: (place: string | undefined) => string): string {
-  if (isFault(line)) return faultOf(line.do).actionLabel(line, name);
-  switch (line.do) {
-    case "promote":
-      return `Promote ${name(line.site)}`;
-    case "failback":
-      return `Fail back to ${describePlaceholder(line.site, "the original primary")}`;
-    case "recover":
-      return "Continue from the best survivor";
-    case "rejoin":
-      return `Let ${name(line.site)} rejoin`;
-    case "resolve":
-    case "op":
-      return line.do === "op" && line.op.key === tasks.edit.key
-        ? "Write the sentence"
-        : "Send a client request";
-    case "configure":
-      return "Reconfigure the cluster";
-    default:
-      return unreachable(line);
-  }
+    return `Ask ${"site" in line ? describeAskedStudents(line.site, primary) : "everybody"} to ${requests[line.do]}`;
+  return findWording(line.do).actionLabel(line, (place) => describePlaceholder(place, primary));
 }
 
 /** Cut to the length that a stored result admits. */
 export function describeRefusal(verb: Verb, reason: string): string {
-  const city = () => ("site" in verb && verb.site !== "route" ? cityOf(verb.site) : "");
-  const step = verb.do === "failback" ? `Fail back to ${city()}` : describeAction(verb, city);
+  const step = findWording(verb.do).actionLabel(verb, nodeName);
   return `The step “${step}” was refused. ${reason}`.slice(0, 300);
 }
 
-function whoIsAsked(place: string, primary: string): string {
+function describeAskedStudents(place: string, primary: string): string {
   return place === "$few" || place === "$many" ? "half the class" : describePlaceholder(place, primary);
 }
 
 /** A placeholder as a noun phrase. */
-function describePlaceholder(place: string | undefined, primary = "the primary"): string {
+function describePlaceholder(place: string, primary = "the primary"): string {
   switch (place) {
     case "$leader":
       return primary;
@@ -168,90 +145,13 @@ function describePlaceholder(place: string | undefined, primary = "the primary")
     case "$many":
       return "the larger side";
     default:
-      return place ?? "a site";
+      return place;
   }
 }
-
-/** A fault as the subject and predicate of a sentence. */
-type FaultPhrase = { readonly subject: string; readonly happens: string };
 
 /** For example, "the primary" and "crashes". */
-export function faultPhraseOf(verb: PlacedVerb): FaultPhrase {
-  switch (verb.do) {
-    case "partition": {
-      const [only, ...others] = verb.groups;
-      const isOne = others.length === 0 && only?.length === 1 && only[0] !== "$few" && only[0] !== "$many";
-      return isOne
-        ? phrase(only[0], "is cut off", "are cut off")
-        : { subject: "the network", happens: "is partitioned" };
-    }
-    case "isolate":
-      return phrase(verb.site, "goes offline", "go offline");
-    case "reconnect":
-      return phrase(verb.site, "reconnects", "reconnect");
-    case "crash":
-      return verb.disk === "lost"
-        ? phrase(verb.site, "crashes with disk loss", "crash with disk loss")
-        : phrase(verb.site, "crashes", "crash");
-    case "restart":
-      return phrase(verb.site, "restarts", "restart");
-    case "pause":
-      return phrase(verb.site, "pauses", "pause");
-    case "resume":
-      return phrase(verb.site, "resumes", "resume");
-    case "cut":
-    case "pull":
-      return { subject: "a link", happens: "fails" };
-    case "mend":
-    case "plug":
-      return { subject: "a link", happens: "is restored" };
-    case "heal":
-      return { subject: "the network", happens: "heals" };
-    case "crashBalancer":
-      return { subject: "a load balancer", happens: "crashes" };
-    case "link": {
-      const ends = [...new Set([verb.from, verb.to])].map((end) => describePlaceholder(end));
-      const where = verb.from === "$all" && verb.to === "$all" ? "" : ` between ${ends.join(" and ")}`;
-      return { subject: `the network${where}`, happens: "slows down" };
-    }
-    case "clock":
-      return phrase(verb.site, `gets ${describeClockFault(verb)}`, `get ${describeClockFault(verb)}`);
-    case "disk":
-    case "apply":
-      return phrase(verb.site, "slows down", "slow down");
-    case "promote":
-    case "failback":
-      return phrase(verb.site === "$replicas" ? "a replica" : verb.site, "is promoted", "are promoted");
-    case "recover":
-      return { subject: "the operator", happens: "continues from the best survivor" };
-    case "rejoin":
-      return phrase(verb.site, "rejoins", "rejoin");
-    case "op":
-      if (verb.op.f === "insert") return { subject: "a client", happens: `writes “${verb.op.text}”` };
-      return verb.op.f === "put" && verb.site !== "route"
-        ? phrase(verb.site, `sets “${verb.op.key}”`, `set “${verb.op.key}”`)
-        : { subject: "a client", happens: "sends a request" };
-    case "resolve":
-      return { subject: "an operator", happens: `resolves “${verb.key}”` };
-    case "configure":
-      return { subject: "the cluster", happens: "is reconfigured" };
-    default:
-      return unreachable(verb);
-  }
-}
-
-function describeClockFault({
-  skewMs,
-  jumpMs = 0,
-  driftPpm = 0,
-}: Extract<PlacedVerb, { do: "clock" }>): string {
-  const seconds = Math.abs((skewMs ?? 0) + jumpMs) / 1000;
-  if (seconds === 0 && driftPpm !== 0) return "a drifting clock";
-  return skewMs === undefined && jumpMs !== 0 ? `a clock jump of ${seconds} s` : `${seconds} s of clock skew`;
-}
-
-function phrase(place: string | undefined, singular: string, plural: string): FaultPhrase {
-  return { subject: describePlaceholder(place), happens: place === "$replicas" ? plural : singular };
+export function describeAsClause(verb: PlacedVerb): Clause {
+  return findWording(verb.do).clause(verb, (place) => describePlaceholder(place));
 }
 
 /** The steps that the lesson editor offers. A lesson file can use any verb. */

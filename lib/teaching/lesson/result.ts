@@ -14,7 +14,7 @@ import type { ActResult } from "../../protocol/lab/lesson";
 import { withOption } from "./choice";
 import { pictureOf } from "./defaults";
 import { offeredInsertions } from "./edits";
-import { faultPhraseOf } from "./labels";
+import { describeAsClause } from "./labels";
 import { labDecisionsIn } from "./operator";
 import type { Act } from "./schema";
 import type { ActRun } from "./state";
@@ -54,12 +54,12 @@ export function resultOf(written: Act, run: ActRun, evidence: Evidence): ActResu
   const { operatorMs, ...measured } = metrics.result;
   const decidedByLab = labDecisionsIn(run);
   const pending = run.step === "explain" && pendingFaultOf(act, run);
-  const skipped = pending && faultPhraseOf(pending);
+  const skipped = pending && describeAsClause(pending);
   const result = {
     ...measured,
     ...(operatorMs !== undefined && !decidedByLab.includes("promote") && { operatorMs }),
     ...(decidedByLab.length > 0 && { decidedByLab }),
-    ...(skipped && { skippedFault: `${skipped.subject} ${skipped.happens}` }),
+    ...(skipped && { skippedFault: `${skipped.subject} ${skipped.predicate}` }),
     ...(run.refusal && { refusal: run.refusal }),
     // An act's expectations apply only to the system that it was written for.
     ...verdictOf(isOwn ? act : { ...act, expect: [] }, isOwn ? run : { ...run, option: undefined }, {

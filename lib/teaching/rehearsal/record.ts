@@ -1,13 +1,12 @@
 /** Records an act for a reader, who plays it back and causes each fault with a button. */
 
+import { findWording } from "../../cluster/faults/describe";
 import type { Flight } from "../../cluster/runtime/flights";
 import { assert, must } from "../../kernel/assert";
-import { cityOf, listOf } from "../../protocol/format";
-import type { SiteId } from "../../protocol/ids";
+import { listOf, nodeName } from "../../protocol/format";
 import type { ActSnapshot } from "../../protocol/lab/lesson";
 import type { PodSnapshot } from "../../protocol/lab/snapshot";
 import type { Verb } from "../../protocol/verb";
-import { describeAction } from "../lesson/labels";
 import type { Lesson } from "../lesson/schema";
 import { lessonSnapshot } from "../lesson/snapshot";
 import type { ActRun } from "../lesson/state";
@@ -52,7 +51,7 @@ export function recordAct(lesson: Lesson, id: string, option = 0, seed = 1): Rec
   });
   assert(simulation.ok, "every act of the course runs with this class");
   const result = resultIn(act, simulation.value);
-  const last = withStaleReadsOf(simulation.value.snapshot(), must(frames.pop(), "a frame").pod);
+  const last = withFinalStaleReads(simulation.value.snapshot(), must(frames.pop(), "a frame").pod);
   return {
     frames: [...frames, { pod: last, step: "see" }],
     flights: flights.flatMap(asShownInAct),
@@ -69,7 +68,7 @@ function asShownInAct(flight: Flight): readonly Flight[] {
 }
 
 /** A read is judged some time after it ends, so the live count lacks the last ones. */
-function withStaleReadsOf({ live }: PodSnapshot, pod: PodSnapshot): PodSnapshot {
+function withFinalStaleReads({ live }: PodSnapshot, pod: PodSnapshot): PodSnapshot {
   return live?.stale ? { ...pod, live } : pod;
 }
 
@@ -78,23 +77,17 @@ export function actsAfter(lesson: Lesson, past: readonly ActRun[]): readonly Act
   return lessonSnapshot(lesson, { ...lobby, past, isOver: true }, { progress: null }).acts;
 }
 
-const nameOf = (node: string) => (node === "coordinator" ? "the coordinator" : cityOf(node as SiteId));
-
-/** Verbs that are due together are one action, named after the first. */
+/** Verbs that are due together are one action, named after the first. Its site or link end stands for all of theirs. */
 function actionLabel(verbs: readonly Verb[]): string {
   const verb = must(verbs[0], "a verb");
-  const targets = [
-    ...new Set(verbs.flatMap((each) => (each.do === verb.do && "site" in each ? nameOf(each.site) : []))),
-  ];
-  const sites = targets.length > 2 ? `${targets.length} sites` : listOf(targets);
-  if (verb.do === "crash" && verb.graceful) return `Shut ${sites} down`;
-  if (verb.do === "partition") return `Cut off ${listOf(verb.groups[0]?.map(nameOf) ?? [])}`;
-  if (verb.do === "cut" && verbs.length === 1) return `Cut ${nameOf(verb.from)}’s link to ${nameOf(verb.to)}`;
-  if (verb.do === "link" && verbs.length === 1) return `Slow the link to ${nameOf(verb.to)}`;
-  if (verb.do === "resolve") return `Settle on ${verb.value}`;
-  if (verb.do === "op" && verb.op.f === "put")
-    return `Set the ${verb.op.key} to ${verb.op.value} at ${sites}`;
-  if (verb.do === "op" && verb.op.f === "increment")
-    return verbs.length > 1 ? `Cast ${verbs.length} votes at ${sites}` : `Vote at ${sites}`;
-  return describeAction(verb, () => sites);
+  const targets = new Set(verbs.filter((each) => each.do === verb.do).flatMap(findTarget));
+  const sites = targets.size > 2 ? `${targets.size} sites` : listOf([...targets].map(nodeName));
+  if (verb.do === "op" && verb.op.f === "increment" && verbs.length > 1)
+    return `Cast ${verbs.length} votes at ${sites}`;
+  return findWording(verb.do).actionLabel(verb, (place) => (targets.has(place) ? sites : nodeName(place)));
+}
+
+function findTarget(verb: Verb): readonly string[] {
+  if ("site" in verb) return [verb.site];
+  return "to" in verb ? [verb.to] : [];
 }

@@ -1,13 +1,13 @@
 import type { NameOf } from "@/app/_shared/site/names";
 import { clockTime } from "@/app/_shared/ui/format";
 import { faultIn, lostDiskOf } from "@/lib/analysis/history/cluster/faults";
+import { announceFault } from "@/lib/cluster/faults/describe";
 import { unreachable } from "@/lib/kernel/assert";
 import type { ClusterMode } from "@/lib/protocol/cluster";
 import { describeWrite } from "@/lib/protocol/format";
 import { noteIn } from "@/lib/protocol/note";
 import { epochTerm, roleTerm } from "@/lib/protocol/primary-term";
 import type { TraceEvent } from "@/lib/protocol/trace";
-import { faultSentence } from "@/lib/teaching/lesson/fault-wording";
 
 /** A timestamped list of events as sentences, in the order given. */
 export function Feed({
@@ -79,7 +79,7 @@ function describeEvent(event: TraceEvent, nameOf: NameOf, mode: ClusterMode | un
     case "detect":
       return `${event.site === "coordinator" ? "The coordinator" : site} ${verdictOn(nameOf(event.target))[event.state]}. ${event.evidence}`;
     case "fault":
-      return `${faultSentence(event.verb, event.fields, nameOf)}${event.cause === "reaction" && event.verb === "crash" && lostDiskOf(faultIn(event)) === null ? " (powered off by fencing)" : ""}`;
+      return `${announceFault(event.verb, event.fields, nameOf)}${event.cause === "reaction" && event.verb === "crash" && lostDiskOf(faultIn(event)) === null ? " (powered off by fencing)" : ""}`;
     case "discard":
       return `${site} discarded ${describeWrite(event.op)} (key ${event.key}). ${event.why}`;
     case "note":

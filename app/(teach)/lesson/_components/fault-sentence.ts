@@ -1,5 +1,5 @@
 import { capitalise, formatCount } from "@/lib/protocol/format";
-import { commonFaults, faultPhraseOf } from "@/lib/teaching/lesson/labels";
+import { commonFaults, describeAsClause } from "@/lib/teaching/lesson/labels";
 import { type Act, type BreakVerb, canBeByHand, type PlacedVerb } from "@/lib/teaching/lesson/schema";
 import { type Control, customiseAct, type Option, type Phrase, type Sentence } from "./phrase";
 
@@ -22,9 +22,9 @@ export function faultSentence(act: Act): Sentence {
       " breaks.",
     ];
   const parts = lines.flatMap((line, i): Sentence => {
-    const { subject } = faultPhraseOf(line);
+    const { subject } = describeAsClause(line);
     const before = lines[i - 1];
-    const isSame = before !== undefined && faultPhraseOf(before).subject === subject;
+    const isSame = before !== undefined && describeAsClause(before).subject === subject;
     const conjunction = i === 0 ? "Then " : i === lines.length - 1 ? ", and " : ", ";
     return [`${conjunction}${isSame ? "" : `${subject} `}`, faultPhrase(act, i)];
   });
@@ -33,7 +33,7 @@ export function faultSentence(act: Act): Sentence {
 
 function faultPhrase(act: Act, at: number): Phrase {
   const line = act.break[at] as BreakVerb;
-  const { happens } = faultPhraseOf(line);
+  const { predicate } = describeAsClause(line);
   const mayWait = at === 0 || act.choice === undefined;
   const latestMs = mayWait ? (line.when?.byMs ?? 0) : 0;
   const wait = latestMs > line.afterMs ? ` (up to ${latestMs / 1000} s if it has to wait for writes)` : "";
@@ -47,7 +47,7 @@ function faultPhrase(act: Act, at: number): Phrase {
       options: faultOptions(line).map((verb): Option => {
         const { afterMs, when, byHand } = line;
         return {
-          text: textOf(verb),
+          text: describeFault(verb),
           isOn: isSame(verb, line),
           act: withLine({ ...verb, afterMs, when, ...(byHand && isForStudents(verb) && { byHand }) }),
         };
@@ -90,7 +90,7 @@ function faultPhrase(act: Act, at: number): Phrase {
   ];
   return {
     title: `What happens in step ${at + 1}?`,
-    text: `${happens}${line.byHand === undefined ? "" : " by hand"}${delayText}`,
+    text: `${predicate}${line.byHand === undefined ? "" : " by hand"}${delayText}`,
     controls,
   };
 }
@@ -132,7 +132,7 @@ function next(act: Act, after: number) {
   const start = after === 0 ? firstFaultTrigger : { afterMs: 5000 };
   return commonFaults.map((verb) => {
     const lines = [...act.break.slice(0, after), { ...verb, ...start }, ...act.break.slice(after)];
-    return { text: textOf(verb), act: customiseAct(act, { break: lines }) };
+    return { text: describeFault(verb), act: customiseAct(act, { break: lines }) };
   });
 }
 
@@ -141,9 +141,9 @@ function faultOptions(line: BreakVerb): readonly PlacedVerb[] {
   return commonFaults.some((verb) => isSame(verb, line)) ? commonFaults : [line, ...commonFaults];
 }
 
-function textOf(verb: PlacedVerb): string {
-  const { subject, happens } = faultPhraseOf(verb);
-  return capitalise(`${subject} ${happens}`);
+function describeFault(verb: PlacedVerb): string {
+  const { subject, predicate } = describeAsClause(verb);
+  return capitalise(`${subject} ${predicate}`);
 }
 
 const isSame = (verb: PlacedVerb, line: PlacedVerb) =>

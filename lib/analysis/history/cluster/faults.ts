@@ -6,7 +6,7 @@ import { siteIdSchema } from "../../../protocol/ids";
 import { noteIn } from "../../../protocol/note";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { Verb, VerbOf } from "../../../protocol/verb";
-import { verbSchema } from "../../../protocol/verb";
+import { parseRecordedVerb } from "../../../protocol/verb";
 
 type Action =
   | Exclude<Verb, VerbOf<"op" | "heal">>
@@ -25,10 +25,6 @@ export type Fault = Action & {
   readonly isServerRestart?: true;
 };
 
-const shapes = new Map<string, object>(
-  verbSchema.def.options.map(({ shape }) => [String(shape.do.def.values[0]), shape]),
-);
-
 export function parseFault(verb: string, fields: unknown, atMs: number, cause: Fault["cause"]): Fault {
   const given: Record<string, unknown> = Object(fields);
   const site = siteIdSchema.safeParse(given.site).data ?? null;
@@ -39,9 +35,7 @@ export function parseFault(verb: string, fields: unknown, atMs: number, cause: F
     ...(given.isServerRestart === true && { isServerRestart: true as const }),
   };
   if (verb === "heal" && Array.isArray(given.only)) return { ...common, do: verb, only: given.only };
-  // The schemas are strict, but a recorded verb may carry remarks such as a `reason`.
-  const known = Object.entries(given).filter(([name]) => name in (shapes.get(verb) ?? {}));
-  const action = verbSchema.safeParse({ ...Object.fromEntries(known), do: verb }).data;
+  const action = parseRecordedVerb(verb, given);
   if (action !== undefined && action.do !== "op") return { ...common, ...action };
   return { ...common, do: verb === "reset" ? verb : "other" };
 }
@@ -75,7 +69,5 @@ export function lostDiskOf(fault: Fault | null): SiteId | null {
 
 /** The fault as a scenario's timeline would have it. Null if a scenario cannot express it. */
 export function verbOf(fault: Fault): Verb | null {
-  const { atMs: _atMs, cause: _cause, isServerRestart: _isServerRestart, site, ...action } = fault;
-  const hasSite = "site" in (shapes.get(action.do) ?? {});
-  return verbSchema.safeParse(hasSite ? { ...action, site } : action).data ?? null;
+  return parseRecordedVerb(fault.do, fault) ?? null;
 }

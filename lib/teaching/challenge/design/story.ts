@@ -1,9 +1,11 @@
 /** Tells a counterexample in two or three steps. */
 
+import { findWording } from "../../../cluster/faults/describe";
 import { cityName } from "../../../cluster/presets/cities";
-import { formatCount, listOf, seconds } from "../../../protocol/format";
+import { must } from "../../../kernel/assert";
+import { capitalise, formatCount, listOf, seconds } from "../../../protocol/format";
 import type { ReportOp } from "../../../protocol/report";
-import type { Attack } from "./attacks";
+import { type Attack, actionsOf } from "./attacks";
 import { resurrectedItems } from "./items";
 import { type Measurement, never, type Trial } from "./measures";
 import { convergeMs } from "./scenario";
@@ -19,22 +21,16 @@ export type Story = { readonly headline: string; readonly steps: readonly Step[]
 
 function faultStep(attack: Attack | null): Step {
   if (attack === null) return { fromMs: 0, text: "Nothing fails", detail: "Every site and link is healthy." };
-  const { kind, site, atMs, downMs, repairedMs } = attack;
-  const what = {
-    balancer: "crashes",
-    crash: "crashes",
-    pause: "pauses",
-    isolate: "is cut off, with its clients",
-    partition: "is partitioned from the other sites",
-    destroy: "is destroyed, with its disk",
-    "partition-then-destroy": `is partitioned, and is destroyed ${seconds(downMs - atMs)} later`,
-  }[kind];
+  const [first, second] = actionsOf(attack).map((verb) => findWording(verb.do).clause(verb, cityName));
+  const { subject, predicate } = must(first, "an attack has a fault");
+  const { kind, atMs, downMs, repairedMs } = attack;
+  const later = downMs > atMs ? `, and ${second?.predicate} ${seconds(downMs - atMs)} later` : "";
   const repair = kind.endsWith("destroy") ? "An empty server replaces it" : "It is back";
-  const text = `${site === null ? "A load balancer" : cityName(site)} ${what}`;
+  const text = capitalise(`${subject} ${predicate}${later}`);
   return { fromMs: atMs, text, detail: `${repair} at ${seconds(repairedMs)}.` };
 }
 
-const citiesOf = (ops: readonly ReportOp[], field: "home" | "servedBy") =>
+const listCities = (ops: readonly ReportOp[], field: "home" | "servedBy") =>
   [...new Set(ops.flatMap((op) => op[field] ?? []))].map(cityName);
 
 function during(ops: readonly ReportOp[], text: string, detail?: string): Step {
@@ -48,7 +44,7 @@ function during(ops: readonly ReportOp[], text: string, detail?: string): Step {
 }
 
 /** The first site other than the attacked one to become primary after the fault, unless it acknowledged `lost` itself. */
-function promotionOf({ attack, report }: Trial, ending = "", lost: readonly ReportOp[] = []): Step[] {
+function promotionStep({ attack, report }: Trial, ending = "", lost: readonly ReportOp[] = []): Step[] {
   const role = report.roles.find(
     ({ atMs, role, site }) =>
       attack !== null && atMs > attack.atMs && role === "primary" && site !== attack.site,
@@ -64,7 +60,7 @@ function promotionOf({ attack, report }: Trial, ending = "", lost: readonly Repo
 }
 
 /** Explains the first of these requests' errors that the steps do not already explain. */
-function reasonFor(ops: readonly ReportOp[]): string | undefined {
+function explainErrors(ops: readonly ReportOp[]): string | undefined {
   const reasons: Partial<Record<NonNullable<ReportOp["error"]>, string>> = {
     OVERLOADED: "A site is at capacity, and rejects requests.",
     SIBLINGS: "Concurrent writes have left siblings, and nobody resolves them.",
@@ -87,15 +83,15 @@ export function storyOf(
     steps: [faultStep(trial.attack), ...steps.sort((a, b) => a.fromMs - b.fromMs)],
   });
   const atEnd = (text: string): Step => ({ fromMs: trial.durationMs, text });
-  const clients = `Clients in ${listOf(citiesOf(ops, "home"))}`;
-  const servers = citiesOf(ops, "servedBy");
+  const clients = `Clients in ${listOf(listCities(ops, "home"))}`;
+  const servers = listCities(ops, "servedBy");
   const serversDo = (one: string, many: string) => `${listOf(servers)} ${servers.length === 1 ? one : many}`;
 
   function loss(lost: readonly ReportOp[], total: number): Story {
     const headline = `${subject} loses ${count(total)}.`;
     if (lost.length === 0) return tell(headline, atEnd("Concurrent writes have overwritten each other"));
     const them = total === 1 ? "it" : "them";
-    const successors = promotionOf(trial, ` without ${them}`, lost);
+    const successors = promotionStep(trial, ` without ${them}`, lost);
     const [promoted = atEnd(`In the end, no site has ${them}`)] = successors;
     return tell(
       headline,
@@ -132,7 +128,7 @@ export function storyOf(
     case "staleReads":
       return tell(
         `${subject} causes ${formatCount(value, "stale read")}.`,
-        ...promotionOf(trial),
+        ...promotionStep(trial),
         during(ops, `${serversDo("answers", "answer")} with an old value`),
       );
     case "badReadsPct":
@@ -141,19 +137,19 @@ export function storyOf(
         during(
           ops,
           `${formatCount(ops.length, "read is", "reads are")} rejected, slow or out of date`,
-          reasonFor(ops),
+          explainErrors(ops),
         ),
       );
     case "failedWrites":
       return tell(
         `${subject} fails to save ${count(value)}.`,
-        during(ops, `${clients} cannot write`, reasonFor(ops)),
+        during(ops, `${clients} cannot write`, explainErrors(ops)),
       );
     case "recoveryMs": {
       const outage = during(
         ops,
-        `Writes from ${listOf(citiesOf(ops, "home"))} fail or stall`,
-        reasonFor(ops),
+        `Writes from ${listOf(listCities(ops, "home"))} fail or stall`,
+        explainErrors(ops),
       );
       const toMs = Math.min(trial.durationMs, fromMs + value);
       return tell(
@@ -161,7 +157,7 @@ export function storyOf(
           ? "Writes never recover from this attack."
           : `Writes take ${value / 1000} s to recover.`,
         ...(ops.length === 0 ? [] : [{ ...outage, fromMs, toMs }]),
-        ...promotionOf(trial),
+        ...promotionStep(trial),
       );
     }
     case "writeP95Ms":
@@ -169,7 +165,10 @@ export function storyOf(
     case "cutOffWriteP95Ms": {
       const what = measure === "readP95Ms" ? "reads" : "writes";
       if (value === never)
-        return tell(`${subject} makes ${what} fail.`, during(ops, `${clients} get errors`, reasonFor(ops)));
+        return tell(
+          `${subject} makes ${what} fail.`,
+          during(ops, `${clients} get errors`, explainErrors(ops)),
+        );
       const step = during(
         ops,
         `${clients} wait ${value} ms`,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { faultPhraseOf } from "../../../../lib/teaching/lesson/labels";
+import { describeAsClause } from "../../../../lib/teaching/lesson/labels";
 
 test.each([
   [{ skewMs: 5000 }, "gets 5 s of clock skew"],
@@ -7,5 +7,5 @@ test.each([
   [{ skewMs: 5000, jumpMs: -1000 }, "gets 4 s of clock skew"],
   [{ driftPpm: 500 }, "gets a drifting clock"],
 ])("the clock fault %o is described as %s", (fields, expected) => {
-  expect(faultPhraseOf({ do: "clock", site: "$leader", ...fields }).happens).toBe(expected);
+  expect(describeAsClause({ do: "clock", site: "$leader", ...fields }).predicate).toBe(expected);
 });

@@ -1,6 +1,6 @@
+import { nodeName } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import { type Move, maxMoves } from "@/lib/teaching/challenge/schema";
-import { nodeName } from "@/lib/teaching/challenge/wording";
 import { Action } from "./board";
 import type { Game } from "./use-game";
 
