@@ -3,6 +3,7 @@ import { constants, gunzipSync } from "node:zlib";
 import type { Problem } from "../cluster/presets/problem";
 import { err, ok, type Result } from "../kernel/result";
 import { limits } from "../protocol/limits";
+import { restoreSettings } from "../protocol/restore/settings";
 import { decodeFile } from "../simulator/formats/parse/decode";
 import { readValueOf } from "../simulator/formats/parse/document";
 import { isGzip, maxDecompressedBytes } from "../simulator/formats/parse/text";
@@ -100,7 +101,7 @@ const isJsonFile = (file: string) => /\.json(\.gz)?$/i.test(file);
 export function parseFile(file: string): Result<unknown, string> {
   const text = readText(file);
   const value = text.ok ? readValueOf(text.value, isJsonFile(file)) : text;
-  return value.ok ? value : err(`${file}: $: ${oneLine(value.error)}`);
+  return value.ok ? ok(restoreSettings(value.value)) : err(`${file}: $: ${oneLine(value.error)}`);
 }
 
 export function oneLine(text: string): string {

@@ -105,7 +105,7 @@ export const clusterSchema = z.strictObject({
   ]),
   writeAt: z.enum(["forward", "redirect", "reject"]),
   detector: z.strictObject({
-    kind: z.enum(["fixed", "phi", "phi-exponential", "swim", "lease", "topology", "monitors"]),
+    kind: z.enum(["fixed", "phi", "phi-exponential", "lease", "topology", "monitors"]),
     heartbeatMs: z.int().check(z.gte(100), z.lte(10_000)),
     timeoutMs: z.int().check(z.gte(800), z.lte(60_000)),
   }),

@@ -7,7 +7,7 @@ export const errorCodes = {
   NO_PRIMARY: "No site is primary at the moment.",
   NO_LEASE: "This primary's lease has expired, so it cannot acknowledge writes.",
   FENCED: "A newer epoch exists, so this site has stopped acting as primary.",
-  /** Never produced. Needed to read older traces and reports. */
+  /** Occurs only in recordings: the engine waits for a standby instead. */
   NO_STANDBY: "Synchronous replication has no standby to write to.",
   NO_REPLICAS: "Too few replicas have responded recently to accept a write.",
   DRAINING: "The cluster is being reconfigured; writes are paused for a moment.",

@@ -20,14 +20,14 @@ const traceTotalsSchema = z.object({
   figures: podMetricsSchema,
   /** The longest time without an acknowledged write. */
   outage: z.nullable(outageSchema),
-  /** The longest such time for the clients of one city. Absent in older traces. */
-  wait: z.optional(z.nullable(z.object({ site: siteIdSchema, fromMs: z.number(), toMs: z.number() }))),
+  /** The longest such time for the clients of one city, if one was reported. */
+  wait: z.nullable(z.object({ site: siteIdSchema, fromMs: z.number(), toMs: z.number() })),
   savedBy: byCity,
-  /** Lost write counts per city, and the latest losses with their reasons. Absent in older traces. */
-  lostBy: z.optional(byCity),
-  losses: z.optional(z.array(cityLossSchema)),
-  /** Both counts without background traffic, by seat name. Absent in older traces. */
-  students: z.optional(z.object({ savedBy: byCity, lostBy: byCity })),
+  /** Lost write counts per city, and the latest losses with their reasons. */
+  lostBy: byCity,
+  losses: z.array(cityLossSchema),
+  /** Both counts without background traffic, by seat name. */
+  students: z.object({ savedBy: byCity, lostBy: byCity }),
 });
 export type TraceTotals = z.infer<typeof traceTotalsSchema>;
 /** A client operation. `f` is its type, such as `put`, and `arg` holds its arguments other than the key. */
@@ -87,7 +87,7 @@ export const arrivalSchema = z.object({
   f: z.string(),
   arg: json,
   wallMs: z.number(),
-  /** In active-active mode unless the order is `time`, or on a quorum patch of a whole record. Not in older traces. */
+  /** For an active-active order other than `time`, or a quorum patch of a whole record. Absent if not reported. */
   lww: z.optional(lwwStampSchema),
   epoch: z.int(),
   /** The key's visible version at this site just before the write, or null. */
@@ -163,11 +163,11 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     epoch: z.int(),
     /** The data generation. Positions are comparable only within one. Absent in third-party traces. */
     generation: z.optional(z.int()),
-    /** The site with whose data this generation began; absent where it began empty, and in older traces. */
+    /** The site with whose data this generation began. Absent if none was reported, which counts as an empty start. */
     seed: z.optional(siteIdSchema),
     primary: z.nullable(siteIdSchema),
     members: z.array(siteIdSchema),
-    /** Absent in older traces. */
+    /** The settings from this view on. Absent if not reported, as in the timeline that pages are sent. */
     cluster: z.optional(clusterSchema),
     mode: z.string(),
     /** The merge rule from this view on, in multi-writer modes. */

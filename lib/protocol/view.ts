@@ -50,8 +50,8 @@ export const viewSchema = z.object({
    */
   generation: z.int().check(z.gte(0)),
   seed: z.nullable(siteIdSchema),
-  /** For sites that missed a reset. Earlier releases did not store it, so read it with `lastResetOf`. */
-  lastReset: z.optional(z.int()),
+  /** The latest generation that began empty, for sites that missed a reset. */
+  lastReset: z.int(),
   /** While `draining`, writes are refused with DRAINING so that a new configuration loses nothing. */
   phase: z.enum(["serving", "draining"]),
   /** Null until the pod is first reconfigured. */
@@ -60,11 +60,6 @@ export const viewSchema = z.object({
   reason: z.string(),
 });
 export type View = z.infer<typeof viewSchema>;
-
-/** The latest generation that began empty. */
-export function lastResetOf({ seed, generation, lastReset = 0 }: View): number {
-  return seed === null ? generation : lastReset;
-}
 
 /** The site that a cascading replica follows in place of the primary, or null. */
 export function cascadeSourceOf(site: SiteId, { cluster, primary }: View): string | null {

@@ -8,7 +8,7 @@ import { problemOf } from "../../lib/cluster/presets/problem";
 import { must, unreachable } from "../../lib/kernel/assert";
 import { err, ok, type Result } from "../../lib/kernel/result";
 import { runningBalancers } from "../../lib/protocol/balancers";
-import { capitalise, cityOf, listOf, nodeName } from "../../lib/protocol/format";
+import { capitalise, listOf, nodeName } from "../../lib/protocol/format";
 import { isOutsider, type SiteId } from "../../lib/protocol/ids";
 import type { ApiError } from "../../lib/protocol/lab/api-error";
 import { type CommandVerb, commandTargetSchema, commandVerbSchema } from "../../lib/protocol/lab/command";

@@ -185,7 +185,7 @@ export function createPodEvidence(
   let isClosed = false;
   let replaying: Promise<void> | null = buffered === null ? Promise.resolve() : null;
   function loadStoredTrace(): Promise<void> {
-    replaying ??= replayStoredTrace(options, restore, () => isClosed)
+    replaying ??= replayStoredTrace(options, options.sites, restore, () => isClosed)
       .then((lastMs) => (isClosed ? undefined : options.onResume?.(lastMs)))
       .catch(options.onError)
       .then(() => (isClosed ? undefined : catchUp()));
@@ -248,13 +248,13 @@ const messages = new RegExp(`"kind":"(${[...lowLevelKinds].join("|")})"`);
 /** Replays the events stored before this server started, and returns the time of the last. Stops early if `isCancelled`. */
 async function replayStoredTrace(
   { store, lab, pod, summary }: Pick<PodTraceOptions, "store" | "lab" | "pod" | "summary">,
+  sites: readonly SiteId[],
   add: (event: TraceEvent) => void,
   isCancelled: () => boolean,
 ): Promise<number> {
   let lastMs = 0;
   const expand = createTraceExpander();
-  // The metrics need no vector clocks, so pass no sites.
-  for await (const lines of traceLines(store, lab, pod, [])) {
+  for await (const lines of traceLines(store, lab, pod, sites, { needsVectors: false })) {
     if (isCancelled()) break;
     for (const line of lines.split("\n")) {
       if (line === "" || messages.test(line)) continue;

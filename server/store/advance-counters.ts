@@ -9,6 +9,7 @@ import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
 import { clusterSchema } from "../../lib/protocol/cluster";
 import { isDecidedBySites } from "../../lib/protocol/deciders";
+import { replaceSwim } from "../../lib/protocol/restore/settings";
 import { tryParseJson } from "./lab-store";
 import { eventsIn } from "./lab-tables.js";
 import { type Database, withAttached } from "./sqlite.js";
@@ -71,7 +72,7 @@ function eventsPast({ seats, pods, ended }: Counters, issued: Counters | undefin
     const { view } = event.memory;
     const later = issued?.pods.get(event.pod)?.memory.view ?? view;
     const number = Math.max(view.number, later.number) + margins.view;
-    const cluster = clusterSchema.safeParse(view.cluster).data;
+    const cluster = clusterSchema.safeParse(replaceSwim(Object(view.cluster))).data;
     // Where the sites number the epochs, the view only repeats their claims.
     const isCounted = cluster === undefined || !isDecidedBySites(cluster);
     const epoch = isCounted ? Math.max(view.epoch, later.epoch) + margins.epoch : view.epoch;

@@ -3,8 +3,11 @@ import { deflateRaw, inflateRaw } from "node:zlib";
 import { z } from "zod";
 import { elideRepeats, type RowText, vectorJsonOf, withoutDittos } from "../../lib/protocol/clock-row";
 import type { LabCode, PodId, SiteId } from "../../lib/protocol/ids";
+import { restoreLabSettings } from "../../lib/protocol/restore/settings";
+import { restoreStoredLine } from "../../lib/protocol/restore/trace";
 import { lastNumberOf, type TraceLine } from "../../lib/protocol/trace-summary";
-import type { LabEvent } from "../lab/events";
+import { type LabEvent, labEventSchema } from "../lab/events";
+import { storeVersion } from "./version";
 
 /**
  * Durable storage: an append-only event log per lab and a trace per pod. Implemented on SQLite (the default) and
@@ -40,6 +43,14 @@ export type LabStore = {
   readonly close: () => Promise<void>;
 };
 
+export function encodeEvent(event: LabEvent): string {
+  return JSON.stringify({ ...event, format: storeVersion });
+}
+
+export function decodeEvent(json: string): LabEvent {
+  return labEventSchema.parse(restoreLabSettings(JSON.parse(json)));
+}
+
 const expirySchema = z.object({ expiresAtMs: z.number() });
 
 /** The last expiry time that these events set, or null. Tolerates damaged ones. */
@@ -65,16 +76,18 @@ export type TraceSummary = {
   readonly lastE: Readonly<Record<string, number>>;
 };
 
-/** Streams a pod's trace as batches of JSON lines. `sites` are the pod's members, used to expand vector clocks. */
+/** Streams a pod's trace as batches of JSON lines. `sites` are the pod's members, in order. */
 export async function* traceLines(
   store: Pick<LabStore, "readTrace">,
   lab: LabCode,
   pod: PodId,
   sites: readonly SiteId[],
+  { needsVectors = true } = {},
 ): AsyncGenerator<string> {
   let page = await store.readTrace(lab, pod, 0);
   while (page !== null) {
-    yield withVectors(page.lines, sites);
+    const lines = withVectors(page.lines, needsVectors ? sites : []);
+    yield lines.map((line) => restoreStoredLine(line, sites)).join("\n");
     page = await store.readTrace(lab, pod, page.row);
   }
 }
@@ -85,15 +98,14 @@ const beforeVector = /^(\{"site":"([^"]+)","e":(\d+),"vc":)\{\}/;
  * Expands compact vector clocks by text substitution. This is safe because serialised JSON has no raw tabs, and no
  * free text precedes `vc`.
  */
-function withVectors(text: string, sites: readonly SiteId[]): string {
+function withVectors(text: string, sites: readonly SiteId[]): readonly string[] {
   const lines = text.split("\n").map((line) => line.split("\t"));
   const rows = withoutDittos(lines.map(([, row]) => row));
-  const named = lines.map(([json = ""], n) => {
+  return lines.map(([json = ""], n) => {
     const row = rows[n];
     if (row === undefined) return json;
     return json.replace(beforeVector, (_, head, site, e) => head + vectorJsonOf(row, sites, site, e));
   });
-  return named.join("\n");
 }
 
 const deflate = promisify(deflateRaw);

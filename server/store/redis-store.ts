@@ -1,8 +1,16 @@
 import type { Redis } from "ioredis";
 import { z } from "zod";
 import { type LabCode, labCodeSchema } from "../../lib/protocol/ids";
-import { labEventSchema } from "../lab/events";
-import { countEvents, expiryIn, type LabStore, packLines, tryParseJson, unpackLines } from "./lab-store";
+import {
+  countEvents,
+  decodeEvent,
+  encodeEvent,
+  expiryIn,
+  type LabStore,
+  packLines,
+  tryParseJson,
+  unpackLines,
+} from "./lab-store";
 import { fencedScript, keys, probeWritable, script } from "./redis";
 
 /** The store shared by several servers. Every write carries a fencing token, and Redis rejects stale ones. */
@@ -109,13 +117,13 @@ export function createRedisStore(redis: Redis, fenceOf: (lab: LabCode) => number
       known.delete(lab);
       cacheOf(lab).endsAtMs = expiryOf(found);
       logOf(lab, eventsLog, found);
-      return found.map((json) => labEventSchema.parse(JSON.parse(json)));
+      return found.map(decodeEvent);
     },
     endOf: async (lab) => expiryOf(await eventsOf(lab)),
     async append(lab, events) {
       const cache = cacheOf(lab);
       cache.endsAtMs = expiryIn(events) ?? cache.endsAtMs;
-      await logOf(lab, eventsLog).append(events.map((event) => ({ data: JSON.stringify(event) })));
+      await logOf(lab, eventsLog).append(events.map((event) => ({ data: encodeEvent(event) })));
       if (events.some(({ type }) => type === "created")) await redis.sadd(keys.codes, lab);
     },
     async appendTrace(lab, pod, chunks) {

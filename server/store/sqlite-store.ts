@@ -2,9 +2,16 @@ import { stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
 import { type LabCode, labCodeSchema } from "../../lib/protocol/ids";
-import { type LabEvent, labEventSchema } from "../lab/events";
 import { removePartialCopies } from "./backup";
-import { countEvents, expiryIn, type LabStore, packLines, unpackLines } from "./lab-store";
+import {
+  countEvents,
+  decodeEvent,
+  encodeEvent,
+  expiryIn,
+  type LabStore,
+  packLines,
+  unpackLines,
+} from "./lab-store";
 import { createTableOf, insertEventOf, selectEventsOf, tableOf } from "./lab-tables.js";
 import { migrate } from "./sqlite-migration";
 import { type Lane, type SqliteOptions, type Step, startSqliteThread, step } from "./sqlite-thread";
@@ -87,7 +94,7 @@ export async function createSqliteStore(
     },
     async read(lab) {
       const [events] = await inLab("durable", lab, step(selectEventsOf(lab)));
-      return rows.json.parse(events).map(({ json }) => eventOf(json));
+      return rows.json.parse(events).map(({ json }) => decodeEvent(json));
     },
     async endOf(lab) {
       const [found] = await run("durable", step(sql.lab, lab));
@@ -98,7 +105,7 @@ export async function createSqliteStore(
       return addTo(
         "durable",
         lab,
-        ...events.map((event) => step(insertEventOf(lab), JSON.stringify(event))),
+        ...events.map((event) => step(insertEventOf(lab), encodeEvent(event))),
         ...(endsAtMs === null ? [] : [step(sql.setEnd, endsAtMs, lab)]),
       );
     },
@@ -175,8 +182,4 @@ export async function createSqliteStore(
     },
     close: thread.close,
   };
-}
-
-function eventOf(json: string): LabEvent {
-  return labEventSchema.parse(JSON.parse(json));
 }

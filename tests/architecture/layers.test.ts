@@ -47,7 +47,7 @@ const rules: Readonly<Record<string, readonly [parts: string, packages?: string]
   "simulator/sim": [
     "clock faults engine coordinator presets trace runtime net/link net/fault history results snapshot scenario",
   ],
-  "simulator/formats": ["trace history checks", "@exodus/bytes jschardet jsonc-parser yaml zod"],
+  "simulator/formats": ["presets trace history checks", "@exodus/bytes jschardet jsonc-parser yaml zod"],
   "simulator/playback": [
     "faults presets runtime history checks diagrams results watch snapshot scenario sim formats",
     "zod",

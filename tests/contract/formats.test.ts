@@ -1,8 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { presetOf } from "../../lib/cluster/presets/preset-of";
 import type { Cluster } from "../../lib/protocol/cluster";
+import { restoreLabSettings } from "../../lib/protocol/restore/settings";
 import { storeVersion } from "../../server/store/version";
-import { type FormatName, formatNames, presentFormat } from "./formats";
+import { type FormatName, formatNames, presentFormat, readableFormat } from "./formats";
 import { released, releasedFile, releases } from "./released";
 import { breakingChanges, type JsonSchema } from "./schema-compatibility";
 
@@ -26,7 +27,7 @@ describe.each(releases)("formats of release %s", (release) => {
   const formats = released<Formats>(release, "formats");
 
   test.each(formatNames.filter((name) => name in formats))("every valid %s is still accepted", (name) => {
-    expect(breakingChanges(presentFormat(name), formats[name] ?? {})).toEqual([]);
+    expect(breakingChanges(readableFormat(name), formats[name] ?? {})).toEqual([]);
   });
 
   test(`its database has format ${storeVersions[release]}`, () => {
@@ -42,6 +43,9 @@ describe.each(releases)("formats of release %s", (release) => {
 
   test("its clusters still map to the same preset names", () => {
     const presets = released<Readonly<Record<string, Cluster>>>(release, "presets");
-    expect(Object.values(presets).map(presetOf)).toEqual(Object.keys(presets));
+    const opened = Object.values(presets).map(
+      (cluster) => restoreLabSettings({ cluster }) as { cluster: Cluster },
+    );
+    expect(opened.map(({ cluster }) => presetOf(cluster))).toEqual(Object.keys(presets));
   });
 });

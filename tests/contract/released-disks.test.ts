@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import type { LabCode } from "../../lib/protocol/ids";
+import { restoreJournalSettings } from "../../lib/protocol/restore/settings";
 import { journalRecordSchema } from "../../lib/tab/disk/journal-idb";
 import { foldLab } from "../../server/lab/state";
 import { type Release, releases } from "./released";
@@ -42,7 +43,7 @@ test.each(releases)("every journal from %s is an original disk that need not joi
   for (const groups of journals) {
     const records = groups
       .flatMap(([, group]) => group as unknown[])
-      .map((each) => journalRecordSchema.parse(each));
+      .map((each) => journalRecordSchema.parse(restoreJournalSettings(each)));
     expect(records.findLast(({ type }) => type === "meta")).toMatchObject({
       meta: { disk: 0, joining: null },
     });

@@ -77,6 +77,7 @@ export function aPod(
       cluster: cluster.value,
       generation: 0,
       seed: null,
+      lastReset: 0,
       phase: "serving",
       change: null,
       reason: "",

@@ -42,6 +42,7 @@ export function viewOf(preset: string, primary: string | null): View {
     cluster: clusterOf(preset),
     generation: 1,
     seed: null,
+    lastReset: 1,
     phase: "serving",
     change: null,
     reason: "",

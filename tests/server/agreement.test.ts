@@ -218,7 +218,9 @@ test.each([
     const older = events.map((event) => (event.kind === "view" ? { ...event, cluster: undefined } : event));
     const shown = ({ view, sides }: PodSnapshot) => [view.cluster, sides.map(({ why }) => why)];
     for (const each of [events, older]) {
-      const { replay, checked } = createRecordedRun({ header, events: each });
+      const recording = readRecording([header, ...each]);
+      assert(recording.ok, "the trace is valid");
+      const { replay, checked } = createRecordedRun(recording.value);
       expect(replay.snapshots.map(shown).at(-1)).toEqual(shown(lab.pod()));
       expect(checked().config).toEqual(lab.pod().view.cluster);
     }

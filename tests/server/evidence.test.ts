@@ -165,7 +165,7 @@ test("metrics, per-city counts and losses survive a restart after the trace is t
   const { start, size } = restartable(100);
   const first = await start();
   const gone = { ...putCall(1), id: "edge-2:1" as OpId, session: "edge-2" };
-  first.trace.record("edge", { kind: "invoke", ...gone });
+  first.trace.record("edge", { kind: "invoke", ...gone, home: "pune" as SiteId });
   const okEvent = {
     ...gone,
     kind: "ok",
@@ -187,7 +187,7 @@ test("metrics, per-city counts and losses survive a restart after the trace is t
   first.trace.record("edge", { ...okEvent, ...students, version: students.id });
   for (let n = 1; n <= 600; n += 1) {
     const ended = { ...putCall(n), value: null, servedBy: "mumbai", epoch: 1 };
-    first.trace.record("edge", { kind: "invoke", ...putCall(n) });
+    first.trace.record("edge", { kind: "invoke", ...putCall(n), home: "mumbai" as SiteId });
     if (n % 10 === 0) first.trace.record("edge", { kind: "fail", ...ended, error: "NO_PRIMARY", why: "" });
     else first.trace.record("edge", { kind: "ok", ...ended, version: ended.id });
     if (n % 20 === 0) await first.trace.flush();

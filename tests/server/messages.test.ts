@@ -98,6 +98,7 @@ function viewOf(preset: string, primary: SiteId | null): View {
     members: sites,
     generation: 0,
     seed: null,
+    lastReset: 0,
     phase: "serving" as const,
     change: null,
     reason: "",

@@ -276,7 +276,6 @@ const detectorKind = choicePhrase("How are failures detected?", [
   ["a fixed timeout", { detector: { kind: "fixed" } }],
   ["a phi accrual detector (Akka)", { detector: { kind: "phi" } }],
   ["a phi accrual detector (Cassandra)", { detector: { kind: "phi-exponential" } }],
-  ["peer-to-peer probes (SWIM)", { detector: { kind: "swim" } }],
   ["lease expiry", { detector: { kind: "lease" } }],
   ["polling the replicas", { detector: { kind: "topology" } }],
   ["the monitors", { detector: { kind: "monitors" } }],

@@ -1,5 +1,6 @@
 import * as z from "zod/mini";
 import { err, ok, type Result } from "@/lib/kernel/result";
+import { restoreRun } from "@/lib/protocol/restore/scenario";
 import { readScript } from "@/lib/simulator/playback/scripts";
 import { readFragment } from "../ui/unpack";
 import { linkFormatVersion, type SharedMoment, type SharedWriteCounts } from "./run-link";
@@ -21,7 +22,7 @@ export async function decodeRunLink(fragment: string): Promise<Result<SharedMome
 
 /** Validates an untrusted scenario and clamps the playback position. */
 export function parseSharedMoment(scenario: unknown, atMs: unknown): Result<SharedMoment, string> {
-  const script = readScript(scenario);
+  const script = readScript(restoreRun(scenario));
   if (!script.ok) return err(`This scenario is not valid. ${script.error.path}: ${script.error.expected}.`);
   const at = typeof atMs === "number" && atMs >= 0 ? Math.min(atMs, script.value.durationMs) : 0;
   return ok({ scenario: script.value, atMs: at });

@@ -15,7 +15,7 @@ type WriteCounts = {
   readonly savedBy: () => Counts;
   readonly lostBy: () => Counts;
   /** Restores a checkpoint, which may include losses older than the retained trace. */
-  readonly restore: (counted: { readonly savedBy: Counts; readonly lostBy?: Counts | undefined }) => void;
+  readonly restore: (counted: { readonly savedBy: Counts; readonly lostBy: Counts }) => void;
 };
 
 /** True if one of the city's students issued the write. */
@@ -68,7 +68,7 @@ export function createWriteCounts(
       for (const [group, count] of Object.entries(tracked)) add(all, group, count);
       return all;
     },
-    restore({ savedBy, lostBy = {} }) {
+    restore({ savedBy, lostBy }) {
       saved = { ...savedBy };
       const tracked = trackedLosses();
       settled = Object.fromEntries(

@@ -74,9 +74,9 @@ export function createClientLosses({ history, judge, saved, isUncounted, merging
       olderLosses = lossesToKeep(lastExplained.filter(({ op }) => older.has(op)));
     },
     restore(counted: TraceTotals): void {
-      const { losses = [] } = counted;
+      const { losses } = counted;
       allClients.restore(counted);
-      students.restore(counted.students ?? counted);
+      students.restore(counted.students);
       olderLosses = losses;
       lastExplained = losses;
       for (const { op, lostAtMs } of losses) if (knownAt.get(op) === undefined) knownAt.set(op, lostAtMs);

@@ -11,7 +11,7 @@ import type { Fault } from "../history/cluster/faults";
 import { faultIn, intendedFault } from "../history/cluster/faults";
 import type { Interval } from "../history/interval";
 import type { CompletedOp } from "../history/operations";
-import { homeOf } from "../history/outages/waits";
+import { findHomeCity } from "../history/outages/waits";
 import { loadTotalsOf } from "./load-totals";
 import { shareOf } from "./service";
 
@@ -79,7 +79,7 @@ export function createLoadMeter(sites: readonly SiteId[], roles: ReadonlyMap<str
     ended({ call, end }) {
       const homes = end.kind === "ok" ? histories.get(end.servedBy)?.activity.homes : undefined;
       // No further sample arrives once the capacity has been removed.
-      if (homes !== undefined && homes.length < maxHomesPerSample) homes.push(homeOf(call, sites));
+      if (homes !== undefined && homes.length < maxHomesPerSample) homes.push(findHomeCity(call));
     },
     lagsAt: (site) =>
       (histories.get(site)?.samples ?? []).flatMap(({ toMs, lagMs }) =>

@@ -298,7 +298,7 @@ function winnerOf(held: Copy["shown"], write: Write, { lww }: Cluster): Copy["sh
   if (!held) return held === null ? write : undefined;
   const aheadMs = write.event.wallMs - held.event.wallMs;
   const isByTime = lww.order === "time" || (lwwOrders[lww.order][0] === "time" && aheadMs !== 0);
-  // An older trace lacks what else a vendor compares, but a later write beats one that it saw under every order.
+  // If the rest of what a vendor compares was not reported, a later write still beats one that it saw.
   if (!isByTime && write.event.lww === undefined)
     return aheadMs > 0 && covers(write.event.shadow, held.event.shadow) ? write : undefined;
   return byLwwOrder(rankedIn(write.event), rankedIn(held.event)) >= 0 ? write : held;

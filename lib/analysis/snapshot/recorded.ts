@@ -15,7 +15,6 @@ import { allFaultsIn, conditionAt } from "../history/cluster/conditions";
 import type { ClusterHistory } from "../history/cluster/history";
 import { historyOf } from "../history/cluster/history";
 import { createPartitionTracker } from "../history/cluster/partitions";
-import { settingsAfter } from "../history/cluster/settings";
 import { createClientCompletions } from "../history/operations";
 import { createPodWatch, type PodWatch } from "../watch/pod-watch";
 import { observeTrace, serviceFiguresOf, writeFiguresOf } from "./observation";
@@ -33,7 +32,7 @@ type PodPlayback = {
 
 /** A trace records neither a site's links nor its lag. */
 const emptyReport: SeatReport = { links: [], lagOps: null, cannotWrite: null, diverged: false };
-const untraced = { generation: 0, seed: null, phase: "serving", change: null } as const;
+const untraced = { generation: 0, seed: null, lastReset: 0, phase: "serving", change: null } as const;
 
 export function createPodPlayback(
   id: PodId,
@@ -69,8 +68,7 @@ export function createPodPlayback(
     watch.add(event);
     holdings.add(event, played);
     followFaults(event.atMs);
-    if (event.kind === "view" || (event.kind === "fault" && event.verb === "configure"))
-      settings = settingsAfter(events.slice(0, played + 1), cluster);
+    if (event.kind === "view") settings = event.cluster ?? settings;
     const end = completionIn(event);
     if (end?.kind === "ok" && !isRead(end.f)) partitions.saved(end.servedBy, end.atMs, end.id);
     if (event.kind === "role") refusals.delete(event.site);

@@ -16,7 +16,7 @@ import { faultIn, intendedFault } from "../history/cluster/faults";
 import { type ClusterHistory, createClusterHistory } from "../history/cluster/history";
 import { countsAsFailover } from "../history/cluster/primaries";
 import type { CompletedOp } from "../history/operations";
-import { homeOf } from "../history/outages/waits";
+import { findHomeCity } from "../history/outages/waits";
 import { createRunFacts } from "../history/run-facts";
 import type { ActScope } from "../history/uncounted-requests";
 import { botLossesIn } from "../history/writes/bot-disks";
@@ -158,7 +158,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, act: ActScop
     if (!isBackground(end.id)) foregroundService.ended(operation);
     if (isRead(end.f) || end.kind !== "ok") return;
     const isVote = end.f === "increment";
-    const by = homeOf(call, sites);
+    const by = findHomeCity(call);
     const { id, servedBy, atMs } = end;
     const acked = { by, servedBy, isVote, atMs, tookMs: atMs - call.atMs };
     saved.set(id, acked);

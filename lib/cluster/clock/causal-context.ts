@@ -17,7 +17,7 @@ type Dot = { readonly stream: string; readonly seq: number };
 
 /** True if `context` covers the write with this dot, whose own context is `read`. */
 export function coversWrite(context: Vector, { stream, seq }: Dot, read: Vector): boolean {
-  // In older journals and traces an entry may skip over a forgotten write, which shows if its context is missing.
+  // An entry may skip over a forgotten write, which shows if its context is missing.
   if ((context[stream] ?? 0) >= seq)
     return Object.entries(read).every(([name, last]) => name.includes("@") || (context[name] ?? 0) >= last);
   const prefix = `${stream}@`;

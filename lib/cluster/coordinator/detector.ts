@@ -154,7 +154,6 @@ function gauge(watched: DetectorState, rule: Rule, now: number): Gauge | null {
     case "fixed":
     case "topology":
     case "monitors":
-    case "swim":
       return gaugeSilence(silentMs, rule);
     case "phi":
       return gaugePhi(silentMs, phiNormal(watched.arrivals, silentMs, rule.timeoutMs / 2));

@@ -1,7 +1,7 @@
 import type { Cluster } from "../../protocol/cluster";
 import { hasNoLog, hasSyncSet, isCertified, isDecidedBySites, votersOf } from "../../protocol/deciders";
 import { cityOf } from "../../protocol/format";
-import { lastResetOf, type View } from "../../protocol/view";
+import type { View } from "../../protocol/view";
 import { holdersOf, isFullMember } from "./disks";
 import { compareLogs, eligible, furthestAhead, whyIneligible, whyNoCandidate } from "./eligible";
 import {
@@ -119,7 +119,7 @@ function beginGeneration(turn: Turn, change: Partial<View>, reason: string): voi
   const { pod } = turn;
   const epoch = highestEpoch(pod) + 1;
   const generation = pod.view.generation + 1;
-  const lastReset = change.seed === null ? generation : lastResetOf(pod.view);
+  const lastReset = change.seed === null ? generation : pod.view.lastReset;
   pod.syncSet = [];
   if (change.seed === null) pod.disks.clear();
   pod.blockedChange = null;

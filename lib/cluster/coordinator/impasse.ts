@@ -1,7 +1,6 @@
 /** Finds the states in which the sites present cannot prove that it is safe to go on. */
 
 import { hasNoLog, isDecidedBySites, isReadOnly, usesConsensus, votersOf } from "../../protocol/deciders";
-import { lastResetOf } from "../../protocol/view";
 import { holdersOf, isFullMember, isPresent, sourcesFor } from "./disks";
 import { compareLogs, eligible, whyIneligible } from "./eligible";
 import { hasAppliedView, isGone, type Member, memberOf, type PodState, viewMembers } from "./pod";
@@ -36,7 +35,7 @@ export function isLastResort(pod: PodState, member: Member): boolean {
 
 /** Data from before a reset counts as none. */
 function dataGenerationOf({ view }: PodState, { report }: Member): number {
-  return report !== null && report.generation >= lastResetOf(view) ? report.generation : -1;
+  return report !== null && report.generation >= view.lastReset ? report.generation : -1;
 }
 
 function wayOutOf(pod: PodState, present: readonly Member[]): Impasse["wayOut"] | null {

@@ -21,6 +21,7 @@ export function firstView(members: readonly SiteId[], cluster: Cluster): View {
     cluster,
     generation: 0,
     seed: null,
+    lastReset: 0,
     phase: "serving",
     change: null,
     reason: isMultiWriter ? "Every site accepts reads and writes." : whyNoFirst(cluster, first),

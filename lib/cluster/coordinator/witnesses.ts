@@ -12,11 +12,11 @@ type WitnessVerdict =
 /** True where a silent site counts as dead only if other sites confirm it. */
 export function needsWitnesses({ detector, failover }: Cluster): boolean {
   const { kind } = detector;
-  return kind === "topology" || kind === "swim" || kind === "monitors" || failover === "topology";
+  return kind === "topology" || kind === "monitors" || failover === "topology";
 }
 
 /**
- * Consults live sites about `member`. SWIM and monitors count failure reports; other detectors ask its replicas, once
+ * Consults live sites about `member`. Monitors count failure reports; other detectors ask its replicas, once
  * `silence` shows it unreachable from the coordinator.
  */
 export function witnessVerdictOf(
@@ -26,7 +26,6 @@ export function witnessVerdictOf(
   silence: Diagnosis | null,
 ): WitnessVerdict {
   const { detector, monitors } = pod.view.cluster;
-  if (detector.kind === "swim") return byPeerReports(pod, member, now, 1);
   if (detector.kind === "monitors") return byPeerReports(pod, member, now, monitors.quorum);
   const isUnreachable = silence !== null && silence.state !== "suspect";
   return isUnreachable ? byReplicas(pod, member) : { verdict: "none" };

@@ -1,7 +1,6 @@
 import { createActiveActive } from "./active-active";
 import { createConsensus } from "./consensus";
 import { createPeer } from "./failover/peer";
-import { createSwim } from "./failover/swim";
 import { createVotes } from "./failover/votes";
 import { createMachine } from "./machine";
 import type { Parts } from "./parts";
@@ -17,7 +16,7 @@ export const allParts: Parts = {
     merge: createActiveActive,
     quorum: createQuorum,
   },
-  deciders: { votes: createVotes, peer: createPeer, swim: createSwim },
+  deciders: { votes: createVotes, peer: createPeer },
 };
 
 /** Creates one site's replication engine, ready for every cluster: see `createMachine`. */

@@ -7,7 +7,7 @@ import type { Site } from "./site";
 import type { DeciderPart, JournalRecord } from "./types";
 
 /** Election and failure detection protocols that run on the sites. */
-export type DeciderKind = "votes" | "peer" | "swim";
+export type DeciderKind = "votes" | "peer";
 
 /**
  * The engine's loadable modules. A page loads only those its cluster needs; the host must load them before delivering
@@ -40,11 +40,9 @@ export function modeKindOf(cluster: Cluster): ModeKind {
   return isCertified(cluster) ? "consensus" : modeKinds[cluster.mode];
 }
 
-/** The protocols that this cluster runs on its sites. */
-export function deciderKindsOf({ mode, failover, detector }: Cluster): readonly DeciderKind[] {
-  if (mode !== "active-passive") return mode !== "single" && detector.kind === "swim" ? ["swim"] : [];
-  const decider: readonly DeciderKind[] = failover === "votes" || failover === "peer" ? [failover] : [];
-  return detector.kind === "swim" ? [...decider, "swim"] : decider;
+/** The failover protocol that this cluster runs on its sites, if any. */
+export function findDeciderKind({ mode, failover }: Cluster): DeciderKind | null {
+  return mode === "active-passive" && (failover === "votes" || failover === "peer") ? failover : null;
 }
 
 const mergeRecords: readonly JournalRecord["type"][] = ["op", "life", "forget", "stamps"];
@@ -61,7 +59,8 @@ export function modeKindOfRecord(record: JournalRecord): ModeKind | null {
 /** The parts that the sites of a cluster need. */
 export function partsOf(cluster: Cluster): PartsNeeded {
   const hasFunctions = cluster.app.rules.some(isCodeRule);
-  return { modes: [modeKindOf(cluster)], deciders: deciderKindsOf(cluster), hasFunctions };
+  const decider = findDeciderKind(cluster);
+  return { modes: [modeKindOf(cluster)], deciders: decider === null ? [] : [decider], hasFunctions };
 }
 
 /** The parts that a start from this journal needs. */

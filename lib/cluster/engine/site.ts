@@ -62,7 +62,7 @@ export type Site = {
   /** A monitor's last vote and configuration (`failover: votes`). */
   vote: ElectionState["vote"];
   configuration: Leadership | null;
-  /** What this site has found out about the others, for the coordinator (`swim`, `monitors`). */
+  /** What this site has found out about the others, for the coordinator (`monitors`). */
   peers: readonly PeerBelief[];
   /** Generation of the local data. Below `view.generation`, the site is rebuilding. */
   generation: number;

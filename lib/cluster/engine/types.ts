@@ -312,7 +312,7 @@ export function isRetriedAcrossEpochs({ forwardedEpochs, op }: Request): boolean
   return forwardedEpochs !== null && forwardedEpochs.first < forwardedEpochs.last && op.f !== "get";
 }
 
-/** One site's assessment of a peer, for display. `agreed-down`: confirmed by a monitor quorum, or dead under SWIM. */
+/** One site's assessment of a peer, for display. `agreed-down`: confirmed by a monitor quorum. */
 export type SiteOpinion = {
   readonly site: SiteId;
   readonly state: "up" | "down" | "agreed-down";
@@ -326,7 +326,7 @@ export type MonitorView = {
   /** True in tilt mode, after a local pause. */
   readonly tilted: boolean;
   readonly opinions: readonly SiteOpinion[];
-  /** User-facing status of its failover attempt or slowed probing, or null. */
+  /** User-facing status of its failover attempt, or null. */
   readonly doing: string | null;
 };
 

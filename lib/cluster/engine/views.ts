@@ -4,7 +4,7 @@ import { cityOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { SiteMessageOf } from "../../protocol/site/message";
 import type { Vector } from "../../protocol/vector";
-import { lastResetOf, type View } from "../../protocol/view";
+import type { View } from "../../protocol/view";
 import { giveUp } from "./answer";
 import { beat, mayAct, voidGrants } from "./heartbeat";
 import { admitIfTrusted, beginJoining } from "./joining";
@@ -115,7 +115,7 @@ function becomeSpare(shell: Shell, view: View): void {
 function startAsSeed(shell: Shell, view: View): void {
   const { site } = shell;
   // It missed a reset, and was chosen only because every other disk is empty too.
-  if (site.generation < lastResetOf(view)) clear(shell, view);
+  if (site.generation < view.lastReset) clear(shell, view);
   const holds = convert(shell, view);
   const text = `The new configuration starts with ${cityOf(site.identity.site)}'s data.`;
   record(site, { kind: "note", text, holds, begins: view.generation });

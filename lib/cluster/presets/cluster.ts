@@ -149,7 +149,7 @@ function omitDefaultTrust(cluster: Cluster): Cluster {
   return trustEmptyDisk === trustsEmptyDisk(rest) ? rest : cluster;
 }
 
-/** Omits an optional flag when it is false, so that the cluster equals one stored by a version without that flag. */
+/** Omits an optional flag when it is false, so that stating the default does not turn a preset into custom settings. */
 function omitIfFalse<T extends object, Axis extends keyof T>(axes: T, flag: Axis): T {
   if (axes[flag] !== false) return axes;
   const { [flag]: _, ...rest } = axes;

@@ -4,36 +4,21 @@ import { trustsEmptyDisk } from "../../protocol/deciders";
 import { presets } from "./all";
 import { resolveCluster } from "./cluster";
 
-/** Earlier values of preset axes, which stored labs may still contain. */
-const legacyAxes: readonly (readonly [preset: string, Partial<Cluster>])[] = [
-  ["single", { failover: "lease", fencing: ["lease-request", "epoch"] }],
-  ["mysql-group-replication", { raft: { preVote: true, checkQuorum: true, reads: "lease" } }],
-  ["riak", { route: "local", trustEmptyDisk: undefined }],
-  ["riak", { trustEmptyDisk: undefined }],
-  ["couchdb", { trustEmptyDisk: undefined }],
-  ["rds-multi-az", { detector: { kind: "fixed", heartbeatMs: 1000, timeoutMs: 3000 } }],
-];
-
-type Candidate = { readonly name: string; readonly former: Partial<Cluster>; axes: string | null };
-
-const currentPresets = presets.map(({ name }): Candidate => ({ name, former: {}, axes: null }));
-const before = legacyAxes.map(([name, former]): Candidate => ({ name, former, axes: null }));
+const settingsKeys = new Map<string, string>();
 
 /**
- * Finds the preset with exactly these axes. Presets are resolved lazily: resolving all of them costs a sixth of a
+ * Finds the preset with exactly these settings. Presets are resolved lazily: resolving all of them costs a sixth of a
  * Worker's start-up, and most clusters match an early one.
  */
-function findPresetName(all: readonly Candidate[], axes: string): string | null {
-  for (const candidate of all) {
-    candidate.axes ??= axesOf(candidate);
-    if (candidate.axes === axes) return candidate.name;
+function findPresetName(settingsKey: string): string | null {
+  for (const { name } of presets) {
+    if (!settingsKeys.has(name)) {
+      const cluster = resolveCluster({ preset: name });
+      settingsKeys.set(name, cluster.ok ? canonicalJson(cluster.value) : "");
+    }
+    if (settingsKeys.get(name) === settingsKey) return name;
   }
   return null;
-}
-
-function axesOf({ name, former }: Candidate): string {
-  const cluster = resolveCluster({ preset: name });
-  return cluster.ok ? canonicalJson({ ...cluster.value, ...former }) : "";
 }
 
 /** A comparison key for a cluster's software settings. No preset has a capacity. */
@@ -41,10 +26,9 @@ export function settingsKeyOf({ capacity: _, ...settings }: Cluster): string {
   return canonicalJson(settings);
 }
 
-/** The preset whose current or legacy definition matches the cluster exactly; null for custom settings. */
+/** The preset that matches the cluster exactly; null for custom settings. */
 export function presetOf(cluster: Cluster): string | null {
-  const axes = settingsKeyOf(cluster);
-  return findPresetName(currentPresets, axes) ?? findPresetName(before, axes);
+  return findPresetName(settingsKeyOf(cluster));
 }
 
 /** The presets on either side of a reconfiguration. */
@@ -61,7 +45,7 @@ export function patchTo(target: Cluster, before: Cluster): ClusterPatch {
 }
 
 function settingsPatchTo(target: Cluster, before: Cluster): ClusterPatch {
-  const preset = findPresetName(currentPresets, canonicalJson(target));
+  const preset = findPresetName(canonicalJson(target));
   if (preset !== null) return { preset };
   // A mode change resets axes to that mode's defaults, so send all of them.
   if (target.mode !== before.mode) return target;

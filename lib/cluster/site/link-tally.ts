@@ -53,8 +53,6 @@ export function kindOf(message: SiteMessage): TrafficKind {
     case "configuration":
     case "advert":
     case "failsafe":
-    case "probe":
-    case "probe-answer":
     case "rights":
     case "clock-ahead":
     case "quorum-written":

@@ -7,7 +7,7 @@ import { roleSchema, viewSchema } from "../view";
 /** A site's failure detector state for one peer. */
 const peerBeliefSchema = z.object({
   site: siteIdSchema,
-  state: z.enum(["alive", "suspect", "dead"]),
+  state: z.enum(["alive", "dead"]),
 });
 export type PeerBelief = z.infer<typeof peerBeliefSchema>;
 
@@ -45,7 +45,7 @@ const heartbeat = z.object({
   appliedLsn: z.int().check(z.gte(0)),
   /** A replica's replication source, and whether it has sent anything recently. Null if there is none. */
   upstream: z.nullable(z.object({ site: siteIdSchema, ok: z.boolean() })),
-  /** Filled in if sites run their own failure detector (`swim`, `monitors`). */
+  /** Filled in if sites run their own failure detector (`monitors`). */
   peers: z.array(peerBeliefSchema).check(z.maxLength(limits.sitesPerPod)),
   /** The primary that this site's monitor reports to clients. Absent if it runs no monitor. */
   configured: z.optional(configuredSchema),

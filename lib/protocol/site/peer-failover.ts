@@ -1,9 +1,8 @@
 import * as z from "zod/mini";
 import { siteIdSchema } from "../ids";
-import { limits } from "../limits";
 import { positionSchema } from "../position";
 
-/** Messages for failure detection and failover without the coordinator: Sentinel, VRRP and SWIM. */
+/** Messages for failure detection and failover without the coordinator: Sentinel and VRRP. */
 
 const epoch = z.int().check(z.gte(0));
 const sentence = z.string().check(z.maxLength(300));
@@ -55,33 +54,6 @@ const configuration = z.object({
 /** A VRRP advertisement from the primary of `epoch`. With priority 0, it only reports that a newer epoch exists. */
 const advert = z.object({ type: z.literal("advert"), epoch, priority: z.int().check(z.gte(0), z.lte(255)) });
 
-/** A SWIM membership entry. The higher incarnation wins, then the worse state. `by` lists the suspecting sites. */
-const memberRowSchema = z.object({
-  site: siteIdSchema,
-  incarnation: z.int().check(z.gte(0)),
-  state: z.enum(["alive", "suspect", "dead"]),
-  by: z.array(siteIdSchema).check(z.maxLength(limits.sitesPerPod)),
-});
-export type MemberRow = z.infer<typeof memberRowSchema>;
-const table = z.array(memberRowSchema).check(z.maxLength(limits.sitesPerPod));
-
-/** A SWIM ping, or an indirect ping request if `target` is not the receiver. */
-const probe = z.object({
-  type: z.literal("probe"),
-  probe: z.int().check(z.gte(1)),
-  target: siteIdSchema,
-  table,
-});
-
-/** A SWIM ack, or a nack (`reached` is false) from an intermediary that got no reply from `target`. */
-const probeAnswer = z.object({
-  type: z.literal("probe-answer"),
-  probe: z.int().check(z.gte(1)),
-  target: siteIdSchema,
-  reached: z.boolean(),
-  table,
-});
-
 export const peerFailoverMessages = [
   ping,
   pong,
@@ -90,6 +62,4 @@ export const peerFailoverMessages = [
   promote,
   configuration,
   advert,
-  probe,
-  probeAnswer,
 ] as const;

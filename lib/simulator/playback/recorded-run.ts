@@ -147,7 +147,6 @@ function scenarioFromTrace(
     if (op === null) return [];
     const at = { atMs: event.atMs, do: "op", session: event.session as SessionId, op } as const;
     if (event.site !== "edge") return [{ ...at, site: event.site as SiteId }];
-    // Older recordings have no `home`.
     return [{ ...at, site: "route", ...(event.home !== undefined && { home: event.home }) }];
   });
   const played = operations.slice(-maxOperations);

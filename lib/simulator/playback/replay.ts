@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { canonicalJson } from "../../kernel/json";
 import { err, ok, type Result } from "../../kernel/result";
+import { restoreRun } from "../../protocol/restore/scenario";
 import { historiesIn, readRecording, traceIn } from "../formats/histories/read-histories";
 import { type CheckLine, layOutWitness, type WitnessLayout } from "../formats/histories/subject";
 import { readDocument, truncatedLineOf } from "../formats/parse/document";
@@ -47,7 +48,7 @@ export function openFile(text: string): Result<OpenedFile, string> {
   if (document.value.is === "value") {
     const { value } = document.value;
     if (typeof value === "object" && value !== null && "sites" in value && "durationMs" in value) {
-      const script = readScript(value);
+      const script = readScript(restoreRun(value));
       if (script.ok) return ok({ is: "scenario", scenario: script.value });
       return err(`This scenario is not valid. ${script.error.path}: ${script.error.expected}.`);
     }

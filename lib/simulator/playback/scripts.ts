@@ -1,4 +1,3 @@
-import * as z from "zod/mini";
 import { presets } from "../../cluster/presets/all";
 import { cities } from "../../cluster/presets/cities";
 import { resolveCluster } from "../../cluster/presets/cluster";
@@ -13,22 +12,11 @@ export type TimedAction = ScenarioFile["timeline"][number];
 /** A scenario in the form that an interactive run edits. */
 export type Script = Omit<ScenarioInput, "timeline"> & { readonly timeline?: readonly TimedAction[] };
 
-const endingSchema = z.looseObject({
-  durationMs: z.number(),
-  timeline: z.array(z.looseObject({ atMs: z.number() })),
-});
-
-/**
- * Validates a scenario for interactive use. Extends its duration to the last action, because older shared runs may
- * have actions beyond their end.
- */
+/** Validates a scenario for interactive use. */
 export function readScript(value: unknown): Result<Script, Problem> {
-  const ending = endingSchema.safeParse(value).data;
-  const lastMs = ending?.timeline.reduce((latest, { atMs }) => Math.max(latest, atMs), ending.durationMs);
-  const whole = ending === undefined ? value : { ...ending, durationMs: lastMs };
-  const plan = planOf(whole);
+  const plan = planOf(value);
   // `planOf` has validated its shape.
-  return plan.ok ? ok(whole as Script) : plan;
+  return plan.ok ? ok(value as Script) : plan;
 }
 
 /** The same scenario under another preset, adding sites if the preset needs more. Capacity is kept. */

@@ -6,6 +6,7 @@ import { err, ok, type Result } from "../../kernel/result";
 import { opIdSchema, type PodId, siteIdSchema } from "../../protocol/ids";
 import { operationSchema } from "../../protocol/operation";
 import { positionSchema, tenureSchema } from "../../protocol/position";
+import { restoreJournalSettings } from "../../protocol/restore/settings";
 import { consensusEntrySchema } from "../../protocol/site/consensus";
 import { logEntrySchema } from "../../protocol/site/log-entry";
 import { fullSyncSchema } from "../../protocol/site/message";
@@ -91,7 +92,7 @@ export type TraceChanges = (store: IDBObjectStore) => void;
 
 const noTrace: TraceCarrier = { carry: (commit) => commit(null), unload: async () => {} };
 
-const rowsSchema = z.array(z.array(journalRecordSchema));
+const rowsSchema = z.array(z.array(z.pipe(z.transform(restoreJournalSettings), journalRecordSchema)));
 
 /**
  * A `relaxed` commit has reached the operating system, so it survives a tab, renderer or browser crash, which is all

@@ -7,7 +7,7 @@ import { untilLoaded } from "../until-loaded";
 
 type Factory<Table, Kind extends keyof Table> = NonNullable<Table[Kind]>;
 type Modes = { [Kind in ModeKind]?: Factory<Parts["modes"], Kind> };
-/** Failure detection and failover protocols run by the sites: Sentinel (`votes`), VRRP (`peer`) and SWIM. */
+/** Failure detection and failover protocols run by the sites: Sentinel (`votes`) and VRRP (`peer`). */
 type Deciders = { [Kind in DeciderKind]?: Factory<Parts["deciders"], Kind> };
 
 /** The engine modules loaded so far. Mutated in place, so that running engines see later additions. */
@@ -26,7 +26,6 @@ const modeLoaders = {
 const deciderLoaders = {
   votes: async () => (await import("../../cluster/engine/failover/votes")).createVotes,
   peer: async () => (await import("../../cluster/engine/failover/peer")).createPeer,
-  swim: async () => (await import("../../cluster/engine/failover/swim")).createSwim,
 } as const;
 
 /** True once everything that a cluster needs is loaded: only then may an engine adopt its view. */

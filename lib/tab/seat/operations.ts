@@ -10,7 +10,6 @@ import type { SeatClientRequest } from "../../protocol/lab/wire";
 import { clientTimeoutMs } from "../../protocol/limits";
 import { type Operation, type Outcome, unserved } from "../../protocol/operation";
 import { createSessionTokens, sessionTokenSchema } from "../../protocol/session-token";
-import { lastResetOf } from "../../protocol/view";
 import type { OpLine, Seat } from "../view-model";
 
 /** Runs the student's own operations, and those that the server delivers for other clients. */
@@ -168,7 +167,7 @@ function createOpLog(pod: () => SeatPod | undefined, isFrozen: () => boolean) {
     lines: () => {
       outdateRejections();
       const view = pod()?.view;
-      if (view !== undefined && lastResetOf(view) > generation) {
+      if (view !== undefined && view.lastReset > generation) {
         generation = view.generation;
         for (const [id, { outcome }] of linesById)
           if (outcome && outcome.epoch < view.epoch) linesById.delete(id);

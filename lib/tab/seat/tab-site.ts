@@ -12,7 +12,6 @@ import { noFaults } from "../../protocol/faults";
 import type { NodeId, SiteId } from "../../protocol/ids";
 import { seedOf } from "../../protocol/lab/seat";
 import { limits } from "../../protocol/limits";
-import { lastResetOf } from "../../protocol/view";
 import type { SiteClaim } from "../disk/claim";
 import { diskOf, type Journal } from "../disk/journal";
 import { type StoredPages, takeLegacyPages } from "../disk/page-storage";
@@ -114,7 +113,7 @@ export function createTabSite(options: TabSiteOptions): TabSite {
   const gate = createPartsGate((message) => {
     observe("coordinator", site, message);
     runtime.coordination(message);
-    if (message.type === "view") page.enter(message.view.generation, lastResetOf(message.view));
+    if (message.type === "view") page.enter(message.view.generation, message.view.lastReset);
   });
 
   return {
@@ -131,7 +130,7 @@ export function createTabSite(options: TabSiteOptions): TabSite {
       const pages = takeLegacyPages(claim) ?? options.pages;
       if (pages !== null) page.restore(pages);
       const { view } = runtime.snapshot();
-      if (view !== null) page.enter(view.generation, lastResetOf(view));
+      if (view !== null) page.enter(view.generation, view.lastReset);
       if (document.hidden) runtime.visibility(true);
       connection.openSite();
     },

@@ -3,6 +3,7 @@ import { resolveCluster } from "../../cluster/presets/cluster";
 import { jsonPath, type Problem, problemOf, withFoundValue } from "../../cluster/presets/problem";
 import { canonicalJson, type Json } from "../../kernel/json";
 import { err, ok, type Result } from "../../kernel/result";
+import { restoreSettings } from "../../protocol/restore/settings";
 import { exercises } from "../exercise/exercises";
 import { withOption } from "./choice";
 import { correctionOf } from "./edits";
@@ -34,7 +35,7 @@ const tooNew: Problem = {
 };
 
 function lessonFrom(value: unknown): Result<Lesson, Problem> {
-  const parsed = lessonSchema.safeParse(value);
+  const parsed = lessonSchema.safeParse(restoreSettings(value));
   if (!parsed.success) return err(problemOf(parsed.error));
   const { acts } = parsed.data;
   for (const [i, act] of acts.entries()) {

@@ -30,6 +30,7 @@ function writtenUnder(preset: string): readonly JournalRecord[] {
     members: [me],
     cluster: cluster.value,
     seed: null,
+    lastReset: numbers.generation,
     phase: "serving",
     change: null,
     reason: "It begins.",

@@ -5,7 +5,7 @@ import { comparePositions } from "../../../protocol/position";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { Vector } from "../../../protocol/vector";
 import { faultIn, lostDiskOf } from "../../history/cluster/faults";
-import { homeOf } from "../../history/outages/waits";
+import { findHomeCity } from "../../history/outages/waits";
 import { replacesWholeValue } from "../../history/writes/write-kind";
 
 /** An event on a node's timeline. `e` is the node's event counter. */
@@ -73,7 +73,7 @@ export function createLifecycles() {
       return {
         op,
         f: invoked.f,
-        by: homeOf(invoked, []) ?? invoked.session.replace(/\..*$/, ""),
+        by: findHomeCity(invoked) ?? invoked.session.replace(/\..*$/, ""),
         asked: pointOf(invoked),
         saved: saved === undefined ? null : pointOf(saved),
         copies: new Set(events.flatMap(({ kind, site }) => (kind === "apply" ? site : []))).size,

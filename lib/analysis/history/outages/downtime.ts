@@ -83,7 +83,7 @@ export function createDowntimeMeter(history: ClusterHistory, open: () => Iterabl
   const lastGap = () => must(gaps.all.at(-1), "a gap follows the last write");
   const lastSavedMs = () => lastGap().after?.atMs ?? null;
 
-  /** Whether any site can write. Null for an older trace, which has no reports. */
+  /** Whether any site can write. Null until the coordinator has reported it. */
   function state(nowMs: number): Availability | null {
     const reading = readings.at(-1);
     if (reading === undefined) return null;

@@ -2,7 +2,7 @@ import { cities } from "../../../cluster/presets/cities";
 import { type EventOf, isRead, isServed } from "../../../cluster/trace/outcomes";
 import { type ErrorCode, isTransientError } from "../../../protocol/error-code";
 import { injectedLatencyMs } from "../../../protocol/faults";
-import { type NodeId, type SiteId, siteIdSchema } from "../../../protocol/ids";
+import { isOutsider, type NodeId, type SiteId } from "../../../protocol/ids";
 import { authorOf, cityOfSeat } from "../../../protocol/seat-name";
 import {
   type Condition,
@@ -69,7 +69,6 @@ export function createWaits(
   open: () => Iterable<EventOf<"invoke">>,
   typicalLatencyMs: () => number,
 ): Waits {
-  const { sites } = history;
   const cities = new Map<Home, CityState>();
   const finished: HomeWait[] = [];
 
@@ -91,7 +90,7 @@ export function createWaits(
     let firstMs = Number.POSITIVE_INFINITY;
     for (const call of open()) {
       const isFirst = !isRead(call.f) && call.atMs >= servedMs && call.atMs < firstMs;
-      if (isFirst && homeOf(call, sites) === site) firstMs = call.atMs;
+      if (isFirst && findHomeCity(call) === site) firstMs = call.atMs;
     }
     return firstMs;
   }
@@ -156,7 +155,7 @@ export function createWaits(
   return {
     stalls,
     ended({ call, end }) {
-      const site = homeOf(call, sites);
+      const site = findHomeCity(call);
       const city = cityOf(site, call.atMs);
       city.isRouted ||= call.site === "edge";
       closeIfAbandoned(city, site, call.atMs);
@@ -242,17 +241,9 @@ const lengthOf = ({ fromMs, toMs }: Wait) => toMs - fromMs;
 
 const studentCities = new Map<string, SiteId>(cities.map(({ id }) => [id, id]));
 
-/**
- * A client's home city, or null if unknown. A local client belongs to its site. Older traces have no `home`, so it is
- * derived from the session name: `lima.1`, or `edge-N` for background traffic near the Nth site.
- */
-export function homeOf({ site, session, home }: EventOf<"invoke">, sites: readonly SiteId[]): SiteId | null {
+/** A client's home city, or null if it has none. A local client belongs to its site. */
+export function findHomeCity({ site, session, home }: EventOf<"invoke">): SiteId | null {
   // A student stays in their own city, even when a voting window sends their votes through another.
   const student = studentCities.get(cityOfSeat(authorOf(session) ?? ""));
-  if (student !== undefined) return student;
-  if (home !== undefined) return home;
-  const number = /^edge-(\d+)$/.exec(session)?.[1];
-  if (site === "edge" && number !== undefined) return sites[Number(number) - 1] ?? null;
-  const city = siteIdSchema.safeParse(site === "edge" ? /^(.+?)\.\d/.exec(session)?.[1] : site);
-  return city.success ? city.data : null;
+  return student ?? home ?? (isOutsider(site) ? null : site);
 }

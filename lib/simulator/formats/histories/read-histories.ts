@@ -3,10 +3,13 @@ import { type CheckInput, judgementsOf } from "../../../analysis/checks/checks";
 import { inCausalOrder } from "../../../analysis/history/causal-order";
 import { settingsAfter } from "../../../analysis/history/cluster/settings";
 import { operationsOf } from "../../../analysis/history/operations";
+import { resolveCluster } from "../../../cluster/presets/cluster";
 import { createTraceExpander } from "../../../cluster/trace/summaries/expand";
 import { err, ok, type Result } from "../../../kernel/result";
 import { clusterSchema } from "../../../protocol/cluster";
 import { type CheckName, checkNames, type ReportOp, reportSchema } from "../../../protocol/report";
+import { restoreSettings, restoreTracedSettings } from "../../../protocol/restore/settings";
+import { createTraceRestorer } from "../../../protocol/restore/trace";
 import { type TraceEvent, traceHeaderSchema } from "../../../protocol/trace";
 import { traceLineSchema } from "../../../protocol/trace-summary";
 import type { Recording } from "../export/formats";
@@ -104,7 +107,8 @@ function fromObject(value: unknown, path: string): Result<readonly CheckableHist
   if (has(value, "cases")) return read(litmusSchema, value, path, litmusSubjects);
   if (has(value, "n")) return read(oracleSchema, value, path, (each) => [oracleSubject(each)]);
   if (has(value, "model")) return read(foreignSchema, value, path, (each) => [foreignSubject(each)]);
-  if (has(value, "scenario")) return read(recordedReportSchema, value, path, (each) => [reportSubject(each)]);
+  if (has(value, "scenario"))
+    return read(recordedReportSchema, restoreSettings(value), path, (each) => [reportSubject(each)]);
   if (has(value, "sites") && has(value, "durationMs"))
     return err(`${path}: expected a recorded history: this is a scenario, so run it with sim`);
   return err(`${path}: expected a Faultline trace or report, or a Jepsen history`);
@@ -127,12 +131,13 @@ function readTrace(lines: readonly unknown[]): Result<readonly CheckableHistory[
 
 /** Validates a trace's header and events. Errors include the JSON path. */
 export function readRecording([first, ...rest]: readonly unknown[]): Result<RecordedPod, string> {
-  const header = recordedHeaderSchema.safeParse(first);
+  const header = recordedHeaderSchema.safeParse(restoreTracedSettings(first));
   if (!header.success) return err(formatZodError(header.error, "$[0]"));
   const events: TraceEvent[] = [];
+  const restore = createTraceRestorer(header.data, resolveCluster);
   const expand = createTraceExpander();
   for (const [i, line] of rest.entries()) {
-    const event = traceLineSchema.safeParse(line);
+    const event = traceLineSchema.safeParse(restore(line));
     if (!event.success) return err(formatZodError(event.error, `$[${i + 1}]`));
     events.push(...expand(event.data));
   }

@@ -5,11 +5,12 @@ import { problemOf, reasonOf } from "../../../cluster/presets/problem";
 import { err, ok, type Result } from "../../../kernel/result";
 import { runningBalancers } from "../../../protocol/balancers";
 import { isCodeRule } from "../../../protocol/cluster";
+import { restoreSettings } from "../../../protocol/restore/settings";
 import { type Brief, type Design, designSchema } from "./schema";
 
 /** Checks that an untrusted design is allowed by the brief and can run. Errors are user-facing messages. */
 export function readDesign(brief: Brief, value: unknown): Result<Design, string> {
-  const parsed = designSchema.safeParse(value);
+  const parsed = designSchema.safeParse(restoreSettings(value));
   if (!parsed.success) {
     const { path, expected } = problemOf(parsed.error);
     return err(`This design is not valid. ${path}: ${expected}.`);

@@ -201,16 +201,16 @@ test("a reset clears metrics, conflicts and outages but retains the merge rule",
 test("students see their own lost writes, and their city's background traffic if they only watch", () => {
   const [mumbai, pune] = ["mumbai", "pune"] as SiteId[] as [SiteId, SiteId];
   const watch = createPodWatch([mumbai, pune].flatMap((site) => cities.filter(({ id }) => id === site)));
-  const write = (op: string, at: string) =>
+  const write = (op: string, at: string, home?: SiteId) =>
     [
-      [1, at, invoke(op)],
+      [1, at, { ...invoke(op), home }],
       [1, "mumbai", arrival("append", op, { mumbai: 1 }, null)],
       [2, at, done(op, "mumbai")],
     ] as const;
   const written = [
     ...write("mumbai.1:1", "mumbai"),
     ...write("pune.1:1", "edge"),
-    ...write("edge-2:1", "edge"),
+    ...write("edge-2:1", "edge", pune),
     ...write("settled-by-hand:1", "mumbai"),
     ...write("alice:1", "edge"),
   ];

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { presets } from "../../../../lib/cluster/presets/all";
 import { presetOf } from "../../../../lib/cluster/presets/preset-of";
-import { lastResetOf, viewSchema } from "../../../../lib/protocol/view";
+import { viewSchema } from "../../../../lib/protocol/view";
 import { change, cluster, logs, promotedAt, propose, records, runningPod, views } from "./helpers";
 import { createPod, type TestPod } from "./pod";
 
@@ -216,11 +216,9 @@ test("[C63] views name the last reset, across mode changes and server restarts",
     pod.stop();
     pod.start();
     pod.run(8000);
-    return lastResetOf(viewSchema.parse(pod.view()));
+    return viewSchema.parse(pod.view()).lastReset;
   }
   const switchTo = (preset: string) => () => change(pod, { preset });
   const actions = [switchTo("yjs"), pod.reset, switchTo("postgres-async"), switchTo("yjs"), pod.reset];
   expect(actions.map(lastResetAfter)).toEqual([0, 2, 2, 2, 5]);
-  const { lastReset: _, ...released } = pod.view();
-  expect(lastResetOf(viewSchema.parse(released))).toBe(5);
 });

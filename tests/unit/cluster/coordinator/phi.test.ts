@@ -65,7 +65,11 @@ test("[C97] the lease detector declares a holder dead at expiry, never earlier",
 });
 
 test("[C98] peer reports count only if the site's heartbeat is also overdue", () => {
-  const pod = runningPod({ detector: { kind: "swim", heartbeatMs: 1000, timeoutMs: 3000 } });
+  const pod = runningPod({
+    preset: "redis-sentinel",
+    detector: { heartbeatMs: 1000, timeoutMs: 3000 },
+    monitors: { quorum: 1 },
+  });
   const accuse = [{ site: "mumbai" as SiteId, state: "dead" as const }];
   pod.life("delhi").peers = accuse;
   pod.run(2000);

@@ -74,7 +74,15 @@ export function manyWritersPod(names: readonly string[], axes: Partial<Cluster> 
       change: null,
       reason: "test",
     } as const;
-    return { ...base, members: [...ids], number, cluster: of, generation, seed: seedSite };
+    return {
+      ...base,
+      members: [...ids],
+      number,
+      cluster: of,
+      generation,
+      seed: seedSite,
+      lastReset: seedSite === null ? generation : 0,
+    };
   }
 
   function start(id: SiteId, incarnation: number, disk: JournalRecord[]): void {

@@ -1,7 +1,5 @@
-import fc from "fast-check";
 import { expect, test } from "vitest";
 import { priorityOf } from "@/lib/cluster/engine/failover/peer";
-import { mergeRow, type Row, suspicionMs } from "@/lib/cluster/engine/failover/swim/table";
 import { votesNeeded } from "@/lib/cluster/engine/failover/votes/election";
 import { outranks } from "@/lib/cluster/engine/leadership";
 import { plainCluster, site } from "./world";
@@ -38,29 +36,4 @@ test("[E147] priorities descend in member order and never reach the reserved 0",
   expect(priorities.toSorted((a, b) => b - a)).toEqual(priorities);
   expect(Math.min(...priorities)).toBeGreaterThan(0);
   expect(new Set(priorities).size).toBe(12);
-});
-
-test("[E152] a suspicion ends sooner the more members share it, as in memberlist", () => {
-  const pace = { heartbeatMs: 1000, timeoutMs: 4000 };
-  expect(suspicionMs(pace, 3, 1)).toBe(4000);
-  const tenths = [1, 2, 3, 4].map((accusers) => Math.round(suspicionMs(pace, 10, accusers) / 100));
-  // 12 s − 8 s × ln 2 / ln 3 with one confirmation of the two that are expected.
-  expect(tenths).toEqual([120, 70, 40, 40]);
-});
-
-test("[E154] membership gossip converges regardless of order", () => {
-  const row = fc.record({
-    site: fc.constant(site("pune")),
-    incarnation: fc.nat(2),
-    state: fc.constantFrom("alive" as const, "suspect" as const, "dead" as const),
-    by: fc.subarray(members),
-  });
-  const start: Row = { incarnation: 0, state: "alive", by: [], sinceMono: 0 };
-  fc.assert(
-    fc.property(fc.array(row, { maxLength: 6 }), (rows) => {
-      const there = rows.reduce((mine, heard) => mergeRow(mine, heard, 1), start);
-      const back = rows.toReversed().reduce((mine, heard) => mergeRow(mine, heard, 1), start);
-      expect([back.incarnation, back.state]).toEqual([there.incarnation, there.state]);
-    }),
-  );
 });

@@ -36,6 +36,7 @@ function viewOf(cluster: Cluster): View {
     members,
     phase: "serving",
     seed: null,
+    lastReset: 1,
     change: null,
     generation: 1,
     cluster,

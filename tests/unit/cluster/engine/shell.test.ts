@@ -270,7 +270,7 @@ test("[E14] switching to active-active and back keeps the seed's data and syncs 
   for (const name of ["mumbai", "pune", "delhi"]) {
     expect(world.snapshot(name).keys).toMatchObject({ x: { value: "A" }, n: { value: 6 } });
   }
-  world.change({ generation: 4, seed: null });
+  world.change({ generation: 4, seed: null, lastReset: 4 });
   world.advance(5000);
   expect(world.hosts().map(({ name }) => world.snapshot(name).keys)).toEqual([{}, {}, {}]);
 });

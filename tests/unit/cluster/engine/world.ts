@@ -62,6 +62,7 @@ export function createWorld(names: readonly string[], cluster: Partial<Cluster> 
     cluster: { ...plainCluster, ...cluster },
     generation: 1,
     seed: null,
+    lastReset: 1,
     phase: "serving",
     change: null,
     reason: "The first view.",

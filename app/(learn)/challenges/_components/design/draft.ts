@@ -6,6 +6,7 @@ import { AssertionError } from "@/lib/kernel/assert";
 import { canonicalJson, type Json } from "@/lib/kernel/json";
 import type { Cluster } from "@/lib/protocol/cluster";
 import type { SiteId } from "@/lib/protocol/ids";
+import { restoreSettings } from "@/lib/protocol/restore/settings";
 import { type Brief, type Design, designSchema } from "@/lib/teaching/challenge/design/schema";
 
 /** A design as the editor holds it. Its settings need not fit its sites yet. */
@@ -13,7 +14,7 @@ export type Draft = ClusterContext & Pick<Design, "layout">;
 
 /** Opens a stored design, or the brief's starting design if there is none or it is damaged. */
 export function openDraft(brief: Brief, stored?: unknown): Draft {
-  const design = designSchema.safeParse(stored).data ?? brief.start;
+  const design = designSchema.safeParse(restoreSettings(stored)).data ?? brief.start;
   const cluster = resolveCluster(design.cluster);
   if (cluster.ok)
     return {
