@@ -4,10 +4,6 @@ import { fileURLToPath } from "node:url";
 export default {
   reactStrictMode: true,
   poweredByHeader: false,
-  redirects: async () => [
-    { source: "/sandbox", destination: "/solo", permanent: false },
-    { source: "/teach", destination: "/lessons", permanent: false },
-  ],
   // `npm run dev` would otherwise write instruction files for coding tools into the repository.
   agentRules: false,
   // Disables streamed metadata, which could arrive after a seat has set its own title.

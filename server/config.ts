@@ -1,6 +1,4 @@
-import { existsSync } from "node:fs";
 import { isIP } from "node:net";
-import { resolve } from "node:path";
 import { z } from "zod";
 import { typedPath, unquote } from "../lib/cli/typed-values";
 import { err, ok, type Result } from "../lib/kernel/result";
@@ -143,7 +141,6 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): R
         `ALLOWED_HOSTS: ${entry} was skipped. Write a name such as lab.school.example, or *.school.example.`,
     ),
     ...literalWarnings(values),
-    ...formerFolderWarnings(env.DATA_DIR, values.DATA_DIR),
   ];
   if (turn.valid.length > 0 && !turn.valid.some(({ urls }) => /^turns:|=tcp$/i.test(urls)))
     warnings.push("TURN_URL: for networks that block UDP, list the address again with ?transport=tcp.");
@@ -186,14 +183,6 @@ function literalWarnings(values: Settings): readonly string[] {
   return warnings.concat(
     shorthand ? `DATA_DIR: ${shorthand} was not expanded, and names a folder as it is.` : [],
   );
-}
-
-/** Earlier versions took `~` and quotation marks literally, and kept labs in a folder of that name. */
-function formerFolderWarnings(typed: string | undefined, dataDir: string): readonly string[] {
-  if (!typed || resolve(typed) === resolve(dataDir) || !existsSync(resolve(typed))) return [];
-  return [
-    `DATA_DIR: earlier labs may be in ${resolve(typed)}. To keep them, stop Faultline and move its files to ${resolve(dataDir)}.`,
-  ];
 }
 
 /** Shown at start and on the console. */

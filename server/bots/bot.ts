@@ -76,7 +76,7 @@ export function createBot(options: BotOptions): Bot {
     host = createBotHost({ ...options, ...planesOpen, ...here, time, auth, task: () => task ?? shownTask });
   }
 
-  control.on("placed", (placed: AssignmentUpdate) => {
+  control.on("assignment", (placed: AssignmentUpdate) => {
     if (placed.incarnation === incarnation && host !== null) return;
     host?.leave();
     host = null;
@@ -103,7 +103,7 @@ export function createBot(options: BotOptions): Bot {
     host?.flushTrace();
     done();
   });
-  control.on("over", leave);
+  control.on("revoked", leave);
   control.on("connect_error", (error) => void (error.message === "SEAT_TAKEN" && leave()));
   control.on("operate", (command: SeatCommand, done: (result: unknown) => void) => {
     execute(command).then(done, onError);

@@ -16,7 +16,6 @@ import type { Plane, PlaneSocket } from "../pod/connections";
 import type { Pod } from "../pod/pod";
 import type { RateLimits } from "../rate-limits";
 import { type VisitorBudgets, visitorLimits } from "../visitor-budget";
-import { isFirstReleaseClient, scheduleReload } from "./first-version";
 import { authenticate, type Guard, guardSocket, type SocketIdentity } from "./guard";
 import { openRelayOutlet, pingBrowser, type RelayOutlet } from "./relay-outlet";
 import type { ControlSocket } from "./rooms";
@@ -201,10 +200,6 @@ export function serveCoordination(
   const { site, incarnation } = seat;
   pod.attendance.attach("coordination", seat, socket);
   guard.onClose((reason) => pod.attendance.detach("coordination", site, socket.id, reason));
-  if (isFirstReleaseClient(socket)) {
-    const view = () => pod.coordinator.snapshot().view;
-    scheduleReload(socket, view().members.indexOf(site), view);
-  }
   guard.on("message", siteMessage, ([message]) => {
     if (message.incarnation !== incarnation) return guard.drop("WRONG_PEER");
     pod.reachability.recordContact(site);

@@ -21,12 +21,7 @@ export function openRelayOutlet(
   schedule: FrameRelay["schedule"],
   metrics: Metrics,
 ): RelayOutlet {
-  /** A page of an earlier release neither requests receipts nor sends them. */
-  let sendsReceipts = false;
-  guard.on("receipt", noArguments, (_, answer) => {
-    sendsReceipts = true;
-    answer();
-  });
+  guard.on("receipt", noArguments, (_, answer) => answer());
   const bundler = createBundler((frames) => {
     metrics.count("faultline_relay_frames_total", {}, frames.length);
     if (socket.connected) socket.emit("frames", frames);
@@ -38,17 +33,16 @@ export function openRelayOutlet(
 
   return (frame) => {
     const { length } = frame.bytes;
-    const lane = isOfStream(frame) ? "stream" : "replication";
+    const lane = isStreamFrame(frame) ? "stream" : "replication";
     // A stream's sender cannot be told to wait, and would resend its whole window after a loss.
     const hasRoom = lane === "stream" ? queue.bufferedBytes() < backlogBytes : queue.admits(lane, length);
     // Frames are bundled as they leave the queue, so a phone that is behind reads its backlog in few messages.
-    if (!sendsReceipts) bundler.add(frame);
-    else if (hasRoom) queue.push(length, () => bundler.add(frame), lane);
+    if (hasRoom) queue.push(length, () => bundler.add(frame), lane);
     return hasRoom;
   };
 }
 
-function isOfStream({ bytes }: RelayedFrame): boolean {
+function isStreamFrame({ bytes }: RelayedFrame): boolean {
   const frame = decodeFrame(bytes);
   return frame.ok && frame.value.kind !== "datagram";
 }

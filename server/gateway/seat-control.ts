@@ -106,7 +106,7 @@ const requestMessage = z.tuple([
   z.object({ opId: opIdSchema, session: sessionIdSchema, op: operationSchema }),
 ]);
 const voteMessage = z.tuple([
-  z.object({ act: z.string().max(64), index: z.int().min(0).max(10), poll: z.string().max(100).optional() }),
+  z.object({ act: z.string().max(64), index: z.int().min(0).max(10), poll: z.string().max(100) }),
 ]);
 const siteMessage = z.tuple([siteIdSchema]);
 const triedMessage = z.tuple([z.object({ act: z.string().max(64), tried: mergeAttemptSchema })]);

@@ -11,14 +11,8 @@ import type { Guard } from "./guard";
 import { inflateBatch } from "./inflate-batch";
 
 const traceBatchSchema = z.array(traceLineSchema).max(500);
-const plainMessage = z.compile(
-  z.union([
-    z.tuple([podIdSchema, traceBatchSchema, z.array(rowTextSchema).optional()]),
-    // First-release tabs never changed pod, so they omit it.
-    z.tuple([traceBatchSchema]).transform(([events]) => [null, events, undefined] as const),
-  ]),
-);
-/** Tabs deflate their batches. Bots and the tabs of earlier releases do not. */
+const plainMessage = z.compile(z.tuple([podIdSchema, traceBatchSchema, z.array(rowTextSchema).optional()]));
+/** Tabs deflate their batches. Bots do not, since theirs never leave the server. */
 const traceMessage = z.preprocess((args: readonly unknown[]) => {
   const [pod, text] = args;
   if (args.length !== 2 || typeof text !== "string") return args;
@@ -35,7 +29,7 @@ const markMessage = z.compile(z.tuple([podIdSchema, z.int(), z.number()]));
 const podMessage = z.tuple([podIdSchema]);
 
 /** The time of each event that a line stands for. */
-function timesOf(line: TraceLine): number | readonly number[] {
+function eventTimes(line: TraceLine): number | readonly number[] {
   return line.kind === "applied" ? line.writes.map(([, , atMs]) => atMs) : line.atMs;
 }
 
@@ -52,7 +46,7 @@ export function serveTrace(lab: Lab, seat: SeatState, guard: Guard, currentPod: 
     [, events, rows]: z.infer<typeof traceMessage>,
     stored: (reply: TraceReply) => void,
   ): void | Promise<void> {
-    const times = events.flatMap(timesOf);
+    const times = events.flatMap(eventTimes);
     if (!eventBudget.take(times.length)) return guard.drop("RATE");
     const latest = trace.nowMs() + clockErrorMs;
     if (events.some((event) => event.site !== site)) return guard.drop("TRACE_SITE");
@@ -66,7 +60,7 @@ export function serveTrace(lab: Lab, seat: SeatState, guard: Guard, currentPod: 
   guard.on("trace", traceMessage, (batch, stored) => {
     const [id, events] = batch;
     const pod = currentPod();
-    if (pod === null || (id !== null && pod.id !== id)) return;
+    if (pod?.id !== id) return;
     if (events.length > 0) pod.reachability.recordContact(site);
     return store(pod.trace, batch, stored);
   });

@@ -240,11 +240,11 @@ async function claim(
   const iceServers = [...iceServersOf(config, options.port), ...turn].filter(
     ({ credential }) => credential === undefined || lab.value.state().kind !== "try",
   );
-  sendJson(response, 200, { ...claimed.value, ...siteIn(claimed.value.place), iceServers });
+  sendJson(response, 200, { ...claimed.value, ...siteFields(claimed.value.place), iceServers });
 }
 
-/** Repeats the seat's place at the top level, where scripts for the first release look for it. */
-function siteIn(place: SeatAssignment) {
+/** The HTTP API documents these at the top level of the response. */
+function siteFields(place: SeatAssignment) {
   return place.part === "site" ? { pod: place.pod, index: place.index } : {};
 }
 

@@ -4,7 +4,6 @@ import { type SeatSnapshot, seatSnapshotOf } from "../../lib/protocol/lab/seat-s
 import type { LabSnapshot, PodSnapshot } from "../../lib/protocol/lab/snapshot";
 import { limits } from "../../lib/protocol/limits";
 import type { ServerClock } from "../clock";
-import { isFirstReleaseClient } from "../gateway/first-version";
 import {
   type ControlPlane,
   type ControlSocket,
@@ -76,15 +75,12 @@ export function createBroadcast(options: {
   const screens = createSubscriberGroup(control, screensRoom(lab), ({ room }) => withoutTeacherData(room()));
   const seats = new Map<string, SubscriberGroup>();
 
-  function seatsIn(pod: PodId | null, isPhone: boolean): SubscriberGroup {
+  function seatGroup(pod: PodId | null, isPhone: boolean): SubscriberGroup {
     const room = seatsRoom(lab, pod, isPhone);
     const known = seats.get(room);
     if (known !== undefined) return known;
-    const opened = createSubscriberGroup(
-      control,
-      room,
-      (snapshots) => withPod(snapshots.room(), pod),
-      (snapshot) => seatSnapshotOf(snapshot, isPhone),
+    const opened = createSubscriberGroup(control, room, (snapshots) =>
+      seatSnapshotOf(withPod(snapshots.room(), pod), isPhone),
     );
     seats.set(room, opened);
     return opened;
@@ -112,13 +108,13 @@ export function createBroadcast(options: {
 
   function updateSeats(): void {
     show([...seats.values()]);
-    sendTimeline("seats", (pod) => [true, false].map((isPhone) => seatsIn(isClass ? null : pod, isPhone)));
+    sendTimeline("seats", (pod) => [true, false].map((isPhone) => seatGroup(isClass ? null : pod, isPhone)));
   }
 
-  function sendTimeline(audience: Audience, roomsOf: (pod: PodId) => readonly SubscriberGroup[]): void {
+  function sendTimeline(audience: Audience, findRooms: (pod: PodId) => readonly SubscriberGroup[]): void {
     for (const { id, timeline } of options.pods()) {
       const events = timeline.take(audience);
-      const rooms = roomsOf(id).filter((each) => each.hasSubscribers());
+      const rooms = findRooms(id).filter((each) => each.hasSubscribers());
       if (events.length === 0 || rooms.length === 0) continue;
       control.to(rooms.map(({ room }) => room)).emit("timeline", { pod: id, events });
     }
@@ -127,7 +123,7 @@ export function createBroadcast(options: {
   function subscribe(socket: ControlSocket, subscriber: Subscriber): void {
     const isSeat = typeof subscriber === "object";
     const room = isSeat
-      ? seatsIn(subscriber.seatIn, subscriber.isPhone)
+      ? seatGroup(subscriber.seatIn, subscriber.isPhone)
       : { console: consoles, screen: screens }[subscriber];
     room.enter(socket, isKnown() ? options.snapshots : null);
     if (room === screens) return;
@@ -159,7 +155,7 @@ export function createBroadcast(options: {
   };
 }
 
-/** Pages that share a snapshot, sent as the `picture` event: in full on joining (`enter`), then as deltas (`show`). */
+/** Pages that share a snapshot, sent as the `snapshot` event: in full on joining (`enter`), then as deltas (`show`). */
 type SubscriberGroup = {
   readonly room: string;
   readonly hasSubscribers: () => boolean;
@@ -167,44 +163,37 @@ type SubscriberGroup = {
   readonly show: (snapshots: Snapshots) => void;
 };
 
-/** `restrict` removes what the room may not see; `project` reduces the rest to what it renders. */
+/** `select` returns what the room may see. */
 function createSubscriberGroup(
   control: ControlPlane,
   room: string,
-  restrict: (snapshots: Snapshots) => LabSnapshot,
-  project: (restrict: LabSnapshot) => LabSnapshot | SeatSnapshot = (all) => all,
+  select: (snapshots: Snapshots) => LabSnapshot | SeatSnapshot,
 ): SubscriberGroup {
   let shown: LabSnapshot | SeatSnapshot | null = null;
   /** Pages that joined since the last broadcast. The next delta has a different base, so they get a full snapshot. */
   const newcomers = `${room}:new`;
-  /** First-release pages cannot read deltas. */
-  const first = `${room}:first`;
   return {
     room,
     hasSubscribers: () => control.adapter.rooms.has(room),
     enter(socket, snapshots) {
-      const isFirst = isFirstReleaseClient(socket);
       const size = control.adapter.rooms.get(room)?.size ?? 0;
       // An empty room is not updated, so its last snapshot may be of any age.
       if (size === 0) shown = null;
       // In a hall, a snapshot for each arrival would make joining quadratic. The next delta brings the page up to date.
-      if (size >= limits.sitesPerPod && shown !== null && !isFirst) {
+      if (size >= limits.sitesPerPod && shown !== null) {
         void socket.join(room);
-        socket.emit("picture", [shown]);
+        socket.emit("snapshot", [shown]);
         return;
       }
-      void socket.join([room, isFirst ? first : newcomers]);
-      if (snapshots === null) return;
-      const current = restrict(snapshots());
-      socket.emit("picture", isFirst ? current : [project(current)]);
+      void socket.join([room, newcomers]);
+      if (snapshots !== null) socket.emit("snapshot", [select(snapshots())]);
     },
     show(snapshots) {
-      const next = project(restrict(snapshots));
+      const next = select(snapshots);
       const changes = changesBetween(shown, next);
-      if (changes !== null) control.to(room).except([newcomers, first]).emit("picture", changes);
-      if (control.adapter.rooms.has(first)) control.to(first).emit("picture", restrict(snapshots));
+      if (changes !== null) control.to(room).except(newcomers).emit("snapshot", changes);
       if (control.adapter.rooms.has(newcomers)) {
-        control.to(newcomers).emit("picture", [next]);
+        control.to(newcomers).emit("snapshot", [next]);
         control.in(newcomers).socketsLeave(newcomers);
       }
       shown = next;

@@ -259,7 +259,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
       broadcast.close();
       const operators = [consolesRoom(code), screensRoom(code)];
       if (ended) {
-        control.to(operators).emit("over", "lab-ended");
+        control.to(operators).emit("revoked", "lab-ended");
         seating.end();
         for (const pod of allPods()) for (const seat of pod.connections.all()) closeSeat(seat, null);
         control.in(operators).disconnectSockets();

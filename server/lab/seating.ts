@@ -46,7 +46,7 @@ export type Seating = {
   readonly sendPlacement: (seatId: SeatId) => void;
   /** Sends every seat its new placement after a change of act, in which the pods `ended` were closed. */
   readonly moveAll: (ended: readonly LabPod[]) => void;
-  /** Sends a seat its private feedback, as the `word` event. */
+  /** Sends a seat its private feedback, as the `private-state` event. */
   readonly sendFeedback: (seatId: SeatId) => void;
   /** Notifies every seat that the lab has ended. */
   readonly end: () => void;
@@ -239,12 +239,12 @@ export function createSeating(options: SeatingOptions): Seating {
   }
 
   function place(seat: SeatState, socket: ControlSocket, isCaughtUp = false): void {
-    socket.emit("placed", {
+    socket.emit("assignment", {
       incarnation: seat.incarnation,
       place: placeOf(state(), seat),
       ...(isCaughtUp && { isCaughtUp }),
     });
-    socket.emit("word", options.feedbackFor(seat));
+    socket.emit("private-state", options.feedbackFor(seat));
     podOf(seat.seatId)?.attendance.attach("control", seat, socket);
   }
 
@@ -341,7 +341,7 @@ export function createSeating(options: SeatingOptions): Seating {
     },
     sendFeedback(seatId) {
       const seat = seatOf(seatId);
-      if (seat !== null) pages.get(seatId)?.socket.emit("word", options.feedbackFor(seat));
+      if (seat !== null) pages.get(seatId)?.socket.emit("private-state", options.feedbackFor(seat));
     },
     end() {
       for (const page of pages.values()) end(page, "lab-ended");
@@ -350,7 +350,7 @@ export function createSeating(options: SeatingOptions): Seating {
 }
 
 function end(page: Page | undefined, why: "kicked" | "superseded" | "lab-ended"): void {
-  page?.socket.emit("over", why);
+  page?.socket.emit("revoked", why);
   page?.socket.disconnect();
 }
 

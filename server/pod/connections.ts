@@ -100,7 +100,7 @@ export function createConnections(): Connections {
 
 /** Closes all of a tab's sockets, first sending the reason if there is one. */
 export function closeSeat(seat: SeatConnection, why: "kicked" | "superseded" | "lab-ended" | null): void {
-  if (why !== null) seat.sockets.control?.emit("over", why);
+  if (why !== null) seat.sockets.control?.emit("revoked", why);
   for (const socket of Object.values(seat.sockets)) socket?.disconnect();
 }
 

@@ -20,7 +20,6 @@ import { plannedAbsences } from "../../lib/teaching/lesson/runs";
 import { taskKeyTest } from "../../lib/teaching/lesson/submissions";
 import { cityById } from "../catalogue";
 import type { ServerClock } from "../clock";
-import { hintsAboutOldTabs } from "../gateway/first-version";
 import type { LabLog } from "../lab/log";
 import { type LabPod, type LabState, podOf, runnersOf, seatsOf, servedBy } from "../lab/state";
 import type { Metrics } from "../metrics";
@@ -339,7 +338,6 @@ export function createPod(options: PodOptions): Pod {
       const snapshot = podSnapshotOf({ ...sources(), ...evidence.read(), since: evidence.since, history });
       return {
         ...snapshot,
-        hints: [...hintsAboutOldTabs(connections.all()), ...snapshot.hints],
         ...(meter && { live: meter.read(snapshot.nowMs, coordinator.snapshot(), evidence) }),
         ...(act === undefined && { latest: evidence.latestResults(), ...holdings.findings() }),
       };

@@ -15,7 +15,7 @@ const maxHoldMs = 500;
 
 export function createRequestWindow({ now, requestCredit }: Options): (request: HeldRequest) => void {
   let held: (HeldRequest & { readonly sinceMs: number })[] = [];
-  /** Bots and older pages never confirm, and so are not limited. */
+  /** Bots never confirm, and so are not limited. */
   let room = Infinity;
 
   function sendHeld(hasRejected: boolean): void {

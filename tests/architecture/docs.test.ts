@@ -7,7 +7,6 @@ import { expect, test } from "vitest";
 import { SiteIcon } from "../../app/_shared/site/site-mark";
 import { type SiteState, stateLegend } from "../../app/_shared/site/site-state";
 import { docsFolder, imageNames, readDocsFile, readImage } from "../../app/docs/_components/docs-folder";
-import { movedPages } from "../../app/docs/_components/moved-sections";
 import { docsSources, renderDocs } from "../../app/docs/_components/render";
 import { createSearch } from "../../app/docs/_components/search-index";
 import { topicFile, topicNames, topicsByGroup, topicUrl } from "../../app/docs/_components/topics";
@@ -17,7 +16,6 @@ import { pictureNames } from "../../lib/protocol/lab/pictures";
 import { lessonSchema, placeholderNames } from "../../lib/teaching/lesson/schema";
 import { statusOf } from "../../server/api-error";
 import { filesUnder } from "./files";
-import publishedAnchors from "./published-docs-anchors.json";
 
 const sources = docsSources();
 const { pages, sections } = renderDocs();
@@ -47,34 +45,25 @@ function standaloneSvg(state: SiteState): string {
   return `${svg.replace(/<svg (.*?)>/, `<svg xmlns="http://www.w3.org/2000/svg" width="36" $1>\n<style>${style}</style>\n`)}\n`;
 }
 
-/** Whether a docs URL reaches a rendered page and anchor, following moved pages and sections. */
+/** Whether a docs URL reaches a rendered page and anchor. */
 function resolves(url: string): boolean {
   const [path, anchor] = url.split("#");
   const page = pages.find(({ topic }) => topicUrl(topic) === path);
-  if (page === undefined) return false;
-  if (anchor === undefined) return true;
-  const movedTo = page.movedSections[anchor] ?? movedPages[page.topic]?.replace(/#.*|$/, `#${anchor}`);
-  return movedTo === undefined ? page.html.includes(` id="${anchor}"`) : resolves(movedTo);
+  return page !== undefined && (anchor === undefined || page.html.includes(` id="${anchor}"`));
 }
 
 test.each(sources)("the generated content of $topic is up to date", async ({ topic, markdown }) => {
   await expect(markdown, hint).toMatchFileSnapshot(join(docsFolder, topicFile(topic)));
 });
 
-test.each(pages)(
-  "$topic has one main heading, unique ids and only working internal links",
-  ({ html, movedSections }) => {
-    expect(html.match(/<h1>/g)).toHaveLength(1);
-    const ids = [...(html.match(/(?<= id=")[^"]+/g) ?? []), ...Object.keys(movedSections)];
-    expect(ids).toEqual([...new Set(ids)]);
-    expect(html).not.toMatch(/href="[^/#]/);
-    const links = [
-      ...(html.match(/(?<=href=")\/docs(?!\/images)[^"]*/g) ?? []),
-      ...Object.values(movedSections),
-    ];
-    expect(links.filter((url) => !resolves(url))).toEqual([]);
-  },
-);
+test.each(pages)("$topic has one main heading, unique ids and only working internal links", ({ html }) => {
+  expect(html.match(/<h1>/g)).toHaveLength(1);
+  const ids = html.match(/(?<= id=")[^"]+/g) ?? [];
+  expect(ids).toEqual([...new Set(ids)]);
+  expect(html).not.toMatch(/href="[^/#]/);
+  const links = html.match(/(?<=href=")\/docs(?!\/images)[^"]*/g) ?? [];
+  expect(links.filter((url) => !resolves(url))).toEqual([]);
+});
 
 test("the navigation calls each page by its title", () => {
   const titles = Object.fromEntries(pages.map(({ topic, title }) => [topic, title]));
@@ -196,11 +185,6 @@ test.each(presets.filter(({ cluster }) => cluster.mode === "consensus"))(
 test("every Markdown file in the docs is served", () => {
   const served = files.map((file) => `app/docs/${file}`);
   expect(filesUnder("app/docs", /\.md$/).filter((file) => !served.includes(file))).toEqual([]);
-});
-
-test.each(Object.entries(publishedAnchors))("every published link to %s still works", (path, anchors) => {
-  const urls = [path, ...anchors.map((anchor) => `${path}#${anchor}`)];
-  expect(urls.filter((url) => !resolves(url))).toEqual([]);
 });
 
 test("the HTTP reference lists exactly the routes that the server declares", () => {

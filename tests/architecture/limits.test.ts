@@ -24,7 +24,7 @@ test.each(documented)("$name is what GROWTH.md says", ({ value, cell }) => {
   expect(numbers.map(([, digits, unit]) => Number(digits) * (unit ? kb * kb : 1))).toContain(value);
 });
 
-test("the limits that scripts, files and older tabs rely on keep their values", () => {
+test("the limits that scripts and files rely on keep their values", () => {
   expect({ ...limits, clientTimeoutMs, maxSubmissionBytes, maxDetailedSites }).toMatchObject({
     keyChars: 128,
     valueBytes: 16 * kb,

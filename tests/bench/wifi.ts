@@ -46,7 +46,7 @@ function createClass(seats: readonly SiteId[], merge: MergeRule) {
 
   function sizeOf(message: SiteMessage): number {
     const hlc = { l: laterAct.wallMs + Math.round(schedule.nowMs()), c: 0 };
-    const frame = byteCodec.encode({ m: message, t: { vc: {}, row: [...eventCounts.values()], hlc } });
+    const frame = byteCodec.encode({ m: message, t: { row: [...eventCounts.values()], hlc } });
     if (!frame.ok) throw new Error(frame.error);
     return frame.value.length;
   }

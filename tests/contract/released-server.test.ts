@@ -1,21 +1,11 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { readHistories } from "../../lib/simulator/formats/histories/read-histories";
 import { openFile } from "../../lib/simulator/playback/replay";
-import { post, startServer, type TestServer } from "../server/harness";
-import { released, releasedFile, releases } from "./released";
+import { startServer, type TestServer } from "../server/harness";
+import { releasedFile, releases } from "./released";
 import { labsOf, oneClusterLabOf, openReleased } from "./released-labs";
 
-/** A recorded API request and its response. */
-type Exchange = {
-  readonly method: string;
-  readonly path: string;
-  readonly body?: unknown;
-  readonly key?: string;
-  readonly status: number;
-  readonly answer: unknown;
-};
-
-describe.each(releases)("compatibility with release %s", (release) => {
+describe.each(releases)("data stored by release %s", (release) => {
   let server: TestServer;
   let remove = () => {};
   beforeAll(async () => {
@@ -52,20 +42,6 @@ describe.each(releases)("compatibility with release %s", (release) => {
       expect(readHistories(file)).toMatchObject({ ok: true, value: { subjects: [{ history: null }] } });
     // This trace contains a retired error code.
     if (release === "26d15ec") expect(trace).toContain('"error":"NO_STANDBY"');
-  });
-
-  test("its API requests still return every recorded field", async () => {
-    for (const { method, path, body, key, status, answer } of released<readonly Exchange[]>(
-      release,
-      "requests",
-    )) {
-      const headers = key === undefined ? {} : { Authorization: `Bearer ${key}` };
-      const url = `${server.origin}${path}`;
-      const current =
-        method === "POST" ? await post(url, body ?? {}, headers) : await read(await fetch(url, { headers }));
-      expect([path, current.status]).toEqual([path, status]);
-      expect(missingFields(current.body, answer, `${method} ${path}`)).toEqual([]);
-    }
   });
 });
 
@@ -118,22 +94,4 @@ test("the database of 179875f8 serves the trace that the release served, with it
 function eventsIn(trace: string): unknown[] {
   const [, ...lines] = trace.trim().split("\n");
   return lines.map((line): unknown => JSON.parse(line));
-}
-
-async function read(response: Response): Promise<{ readonly status: number; readonly body: unknown }> {
-  const text = await response.text();
-  return { status: response.status, body: text.startsWith('{"v"') ? text : JSON.parse(text) };
-}
-
-/** Paths of recorded fields that are missing or have changed type. */
-function missingFields(current: unknown, recorded: unknown, at: string): readonly string[] {
-  if (recorded === null) return current === undefined ? [at] : [];
-  if (current === null) return [];
-  if (typeof current !== typeof recorded) return [at];
-  if (typeof recorded !== "object") return [];
-  return Object.entries(recorded).flatMap(([name, value]) =>
-    Array.isArray(recorded) && !(name in (current as object))
-      ? []
-      : missingFields((current as Readonly<Record<string, unknown>>)[name], value, `${at}.${name}`),
-  );
 }

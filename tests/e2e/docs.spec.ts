@@ -30,25 +30,6 @@ test("on a phone, the contents menu leads to the comparison table and a system's
   await expect(nav).toBeHidden();
 });
 
-test("a link to a moved section redirects, and Back skips the old page", async ({ server, page }) => {
-  await page.goto(`${server.origin}/docs`);
-  await page.goto(`${server.origin}/docs/backup#upgrade`, { waitUntil: "commit" });
-  await expect(page).toHaveURL(`${server.origin}/docs/operating#upgrade`);
-  await expect(page.locator("#upgrade")).toBeInViewport();
-  await page.goBack();
-  await expect(page).toHaveURL(`${server.origin}/docs`);
-});
-
-test("a removed page leads to the section that replaced it", async ({ server, page }) => {
-  for (const [from, to] of [
-    ["practice", "teaching#practice"],
-    ["failover#outages", "performance#failover"],
-  ]) {
-    await page.goto(`${server.origin}/docs/${from}`, { waitUntil: "commit" });
-    await expect(page).toHaveURL(`${server.origin}/docs/${to}`);
-  }
-});
-
 test("search works from a link and by keyboard, and fits a phone", async ({ server, page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await page.goto(`${server.origin}/docs?q=split+brain`);

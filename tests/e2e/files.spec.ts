@@ -50,11 +50,7 @@ test("every exported page has the navigation bar and no dead link", async ({ pag
   expect(
     [...links].filter((link) => !link.startsWith(root) || !existsSync(join(folder, link.slice(root.length)))),
   ).toEqual([]);
-  await page.goto(`${root}docs/presets/index.html#etcd-raft.`, { waitUntil: "commit" });
-  await expect(page).toHaveURL(`${root}docs/presets/etcd-raft/index.html`);
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("etcd, Raft");
-  await page.goto(`${root}docs/backup/index.html#upgrade`, { waitUntil: "commit" });
-  await expect(page).toHaveURL(`${root}docs/operating/index.html#upgrade`);
+  await page.goto(`${root}docs/operating/index.html#upgrade.`);
   await expect(page.locator("#upgrade")).toBeInViewport();
 });
 

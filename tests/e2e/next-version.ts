@@ -45,7 +45,7 @@ function bumpWireVersion(build: string): void {
   for (const file of files) {
     let text = read(file);
     for (const script of scripts) text = text.replaceAll(basename(script), newName(script));
-    writeFileSync(file, scripts.includes(file) ? text.replaceAll(/\b241\b/g, "242") : text);
+    writeFileSync(file, scripts.includes(file) ? text.replaceAll(/\b242\b/g, "243") : text);
   }
   for (const script of scripts) renameSync(script, join(dirname(script), newName(script)));
 }

@@ -18,7 +18,6 @@ export const missedAct: MissedAct = {
   saved: 7,
   lost: 0,
   undelivered: 6,
-  latestLoss: null,
 };
 
 const inconclusiveAct: ActSnapshot = {

@@ -115,7 +115,6 @@ function viewsAtLimit(sample: string): Record<string, RunningSeat> {
         saved: 3,
         lost: 1,
         causes: [{ ...lost(1, { kind: "stranded" }), count: 1 }],
-        latestLoss: lost(1, { kind: "stranded" }),
       },
     }),
   };

@@ -21,7 +21,7 @@ test("a tab stays connected across acts despite late messages to the previous po
   const acts: { readonly pod: string; readonly couldSpeak: boolean }[] = [];
   const lost: string[] = [];
   control.on("disconnect", (reason) => lost.push(reason));
-  control.on("placed", (placed: AssignmentUpdate) => {
+  control.on("assignment", (placed: AssignmentUpdate) => {
     if (placed.place.part !== "site") return;
     ({ incarnation } = placed);
     // Only the tab may close this plane: Socket.IO ends a connection over a message to one that the server closed.

@@ -10,8 +10,9 @@ test("a prediction counts even if its student reloads or leaves", async () => {
   const claims = await Promise.all([1, 2, 3].map(() => claimSeat(server, lab.code)));
   const pages = await Promise.all(claims.map((claim) => connect(server, "control", authOf(claim))));
   await command(server, lab, { do: "next" });
+  const poll = await until("the poll", () => watch.picture?.lesson?.act?.poll?.id);
   for (const page of pages)
-    expect(await page.emitWithAck("answer", { act: "leader-dies", index: 1 })).toBe(true);
+    expect(await page.emitWithAck("answer", { act: "leader-dies", index: 1, poll })).toBe(true);
   const here = () => watch.picture?.cities.filter(({ isHere, isBot }) => isHere && !isBot).length;
   await until("all three are shown", () => here() === 3);
 
@@ -21,7 +22,7 @@ test("a prediction counts even if its student reloads or leaves", async () => {
   const again = await claimSeat(server, lab.code, { seatId, secret });
   const words: PrivateSeatState[] = [];
   const back = await connect(server, "control", authOf(again), (socket) =>
-    socket.on("word", (word) => words.push(word)),
+    socket.on("private-state", (word) => words.push(word)),
   );
   expect(await until("it receives its answer", () => words.at(-1))).toMatchObject({ answer: 1 });
   await command(server, lab, { do: "next" });

@@ -25,7 +25,7 @@ async function openSeat() {
 
 const noteOf = (e: number, text = "São Paulo") => ({ ...note("mumbai", e), vc: {}, text });
 
-test("a trace continues from the plain batches of release 32f9329 to deflated ones", async () => {
+test("plain and deflated batches are stored alike", async () => {
   const { server, lab, control } = await openSeat();
   expect(await control.emitWithAck("trace", "pod-1", [noteOf(1)], ["1,3"])).toBe(1);
   expect(await control.emitWithAck("trace", "pod-1", deflateBatch([noteOf(2)], ["2,4"]))).toBe(2);

@@ -134,7 +134,7 @@ function recordMessages(socket: Socket, received: FakeSeat["received"]): void {
   socket.on("peers", (peers) => {
     received.peers = peers;
   });
-  socket.on("over", (why: string) => {
+  socket.on("revoked", (why: string) => {
     received.over = why;
   });
   socket.on("probe", (alive: () => void) => alive());

@@ -45,10 +45,10 @@ async function stopServer(): Promise<void> {
 async function openPage(claim: ClaimReply) {
   const page = { claim, snapshot: null as LabSnapshot | null, over: null as string | null };
   const socket = await connect(server, "control", authOf(claim), (socket) => {
-    socket.on("placed", ({ incarnation, place }: AssignmentUpdate) => {
+    socket.on("assignment", ({ incarnation, place }: AssignmentUpdate) => {
       page.claim = { ...claim, incarnation, place };
     });
-    socket.on("over", (why) => {
+    socket.on("revoked", (why) => {
       page.over = why;
     });
     followSnapshots(socket, (snapshot) => {
@@ -97,8 +97,9 @@ test("300 students from one address join and predict, and the next is refused un
   const students = await joinMany(300);
   expect(new Set(students.map(({ claim }) => `${claim.site} ${claim.number}`)).size).toBe(300);
   expect(await startAct("room-splits", students)).toHaveLength(40);
+  const poll = await until("the poll", () => teacher.picture?.lesson?.act?.poll?.id);
   await Promise.all(
-    students.map(({ socket }, n) => socket.emitWithAck("answer", { act: "room-splits", index: n % 3 })),
+    students.map(({ socket }, n) => socket.emitWithAck("answer", { act: "room-splits", index: n % 3, poll })),
   );
 
   expect(await post(`${server.origin}/api/labs/${lab.code}/seats`, {})).toMatchObject({
@@ -151,7 +152,9 @@ test("a site stays with its student during an act, and passes over absent studen
   await startAct("room-splits", [runner, ...(await joinMany(39))]);
   const { site, seatId, secret } = runner.claim;
   runner.socket.close();
-  await until("the site is down", () => teacher.picture?.pods[0]?.sites.some((each) => each.isUnreachable));
+  await until("the site is down", () =>
+    teacher.picture?.pods[0]?.sites.some((each) => each.presence === "unreachable"),
+  );
   const latecomer = await joinOne();
   expect(latecomer.claim).toMatchObject({ site, number: 2, place: { part: "customer" } });
   expect(await claimSeat(server, lab.code, { seatId, secret })).toMatchObject({
@@ -188,7 +191,7 @@ test("a client cannot act as its city's site, and its leaving does not affect th
   expect(city).toMatchObject({ site: client.claim.site, part: "site", isHere: true });
   const site = teacher.picture?.pods[0]?.sites.find(({ id }) => id === city.site);
   expect(site).toMatchObject({ lagOps: null });
-  expect(site).not.toHaveProperty("isUnreachable");
+  expect(site?.presence).not.toBe("unreachable");
 });
 
 test("an act's capacity scales with the number of students, not of cities", async () => {

@@ -147,7 +147,7 @@ export async function until<T>(
 /** Applies incoming deltas and calls `onSnapshot` with each full snapshot. */
 export function followSnapshots(socket: Socket, onSnapshot: (picture: LabSnapshot) => void): void {
   const follow = createDeltaDecoder();
-  socket.on("picture", (changes) => onSnapshot(follow(changes) as LabSnapshot));
+  socket.on("snapshot", (changes) => onSnapshot(follow(changes) as LabSnapshot));
 }
 
 /** Connects a console that tracks the latest snapshot. */

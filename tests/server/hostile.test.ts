@@ -62,7 +62,7 @@ test("malformed and unknown messages are counted on every plane without closing 
   await expectDropped("coordination", "MALFORMED", () =>
     student.coordination.emit("message", { type: "view", view: {} }),
   );
-  await expectDropped("coordination", "UNKNOWN_EVENT", () => student.coordination.emit("picture", {}));
+  await expectDropped("coordination", "UNKNOWN_EVENT", () => student.coordination.emit("snapshot", {}));
   await expectDropped("edge", "UNKNOWN_EVENT", () => student.edge.emit("request", {}));
   await expectDropped("relay", "MALFORMED", () => student.relay.emit("frames", "text"));
   await expectDropped("relay", "MALFORMED", () => student.relay.io.engine.write(new Uint8Array([200, 1])));

@@ -22,7 +22,7 @@ async function openClass(store = createMemoryStore()) {
     const sockets = await Promise.all(
       claims.map(async ({ seatId, secret }, n) =>
         connect(server, "control", authOf(await claimSeat(server, lab.code, { seatId, secret })), (socket) =>
-          socket.on("word", (word) => n === 0 && words.push(word)),
+          socket.on("private-state", (word) => n === 0 && words.push(word)),
         ),
       ),
     );
@@ -45,7 +45,7 @@ async function openClass(store = createMemoryStore()) {
       expect((await command(server, lab, { ...body })).body).toMatchObject({ ok: true });
       return snapshot();
     },
-    vote: (kind: string, index: number, poll?: string) =>
+    vote: (kind: string, index: number, poll = pages.teacher.picture?.lesson?.act?.poll?.id) =>
       pages.voter.emitWithAck(kind, { act: "pick", index, poll }),
     async own() {
       await pages.voter.emitWithAck("clock");

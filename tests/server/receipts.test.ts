@@ -37,7 +37,7 @@ const act = {
 async function openPhone(server: TestServer, claim: ClaimReply) {
   let feedback: PrivateSeatState | undefined;
   const socket = await connect(server, "control", authOf(claim), (opening) =>
-    opening.on("word", (word: PrivateSeatState) => {
+    opening.on("private-state", (word: PrivateSeatState) => {
       feedback = word;
     }),
   );

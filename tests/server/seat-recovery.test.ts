@@ -60,7 +60,7 @@ async function join(body = {}): Promise<Student> {
   const claim = await claimSeat(server, lab.code, body);
   const states: PrivateSeatState[] = [];
   const socket = await connect(server, "control", authOf(claim), (socket) => {
-    socket.on("word", (state) => states.push(state));
+    socket.on("private-state", (state) => states.push(state));
   });
   sockets.push(socket);
   await socket.emitWithAck("clock");

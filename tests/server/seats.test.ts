@@ -156,7 +156,7 @@ test("a tab that refuses a restart is sent its new incarnation and can connect w
   const lab = await createLab(server);
   const seat = await join(server, lab.code);
   const numbers: number[] = [];
-  seat.control.on("placed", ({ incarnation }) => numbers.push(incarnation));
+  seat.control.on("assignment", ({ incarnation }) => numbers.push(incarnation));
   seat.control.off("operate");
   seat.control.on("operate", (_, done) => done({ ok: false, error: "The site is running." }));
   seat.coordination.close();

@@ -1,7 +1,6 @@
-import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
-import { homedir, tmpdir } from "node:os";
-import { join, resolve } from "node:path";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { homedir } from "node:os";
+import { join } from "node:path";
+import { expect, test } from "vitest";
 import { pathOf } from "../../lib/cli/typed-values";
 import { type SettingName, settingTexts } from "../../lib/protocol/settings";
 import { parseCommandLine } from "../../server/cli-args";
@@ -113,15 +112,4 @@ test("~ is the home folder, and quotation marks are dropped, in every command's 
     expect(parseCommandLine(["backup", typed])).toMatchObject({ value: { file: inHome } });
     expect(pathOf(typed)).toBe(inHome);
   }
-});
-
-test("labs that an earlier version kept in a folder named ~ are pointed out", () => {
-  const folder = mkdtempSync(join(tmpdir(), "faultline-settings-"));
-  mkdirSync(join(folder, "~", "labs"), { recursive: true });
-  const cwd = vi.spyOn(process, "cwd").mockReturnValue(folder);
-  onTestFinished(() => {
-    cwd.mockRestore();
-    rmSync(folder, { recursive: true });
-  });
-  expect(complaintsAbout({ DATA_DIR: "~/labs" })).toContain(resolve(folder, "~", "labs"));
 });

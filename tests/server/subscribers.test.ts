@@ -63,7 +63,7 @@ test("with forty seats, deltas are under a fifth of the full snapshot", async ()
   for (const seat of seats) seat.keepBeating();
   const sizes: number[] = [];
   const watching = await connect(server, "control", authOf(seats[0]?.claim ?? never()), (socket) =>
-    socket.on("picture", (changes) => sizes.push(JSON.stringify(changes).length)),
+    socket.on("snapshot", (changes) => sizes.push(JSON.stringify(changes).length)),
   );
   const report = () => ({ links: [], lagOps: null, cannotWrite: `Not at ${Date.now()}.`, diverged: false });
   const reporting = setInterval(() => watching.emit("report", report()), 100);
@@ -81,7 +81,7 @@ test("seats get no updates for routine writes, and only deltas for other changes
   await command(server, lab, { do: "addBots", count: 3 });
   const updates: unknown[] = [];
   const phone = await connect(server, "control", authOf(await claimSeat(server, lab.code)), (socket) =>
-    socket.on("picture", (changes) => updates.push(changes)),
+    socket.on("snapshot", (changes) => updates.push(changes)),
   );
   const teacher = await openConsole(server, lab);
   const saved = () => teacher.picture?.pods[0]?.figures.writesOk ?? 0;

@@ -23,12 +23,6 @@ export function DocsPage({ page }: { readonly page: RenderedPage }) {
             <ol aria-label="Search results" className={searchResultClasses} />
           </form>
         </search>
-        {/* `followSectionLinks` follows these links. Without JavaScript, `:target` shows the reader the right one. */}
-        {Object.entries(page.movedSections).map(([id, url]) => (
-          <a key={id} id={id} href={url} data-moved className="hidden pt-8 underline target:block">
-            This section has moved to another page.
-          </a>
-        ))}
         <div
           className={proseClasses}
           // biome-ignore lint/security/noDangerouslySetInnerHtml: rendered from the repository's own files at build time.

@@ -1,9 +1,6 @@
 import { trimLink } from "@/app/_shared/ui/trim-link";
 
-/**
- * Handles the URL fragments that the browser cannot: a page or section that has moved, or an anchor with
- * trailing punctuation. Returns an unsubscribe function.
- */
+/** Scrolls to an anchor with trailing punctuation, which the browser cannot find. Returns an unsubscribe function. */
 export function followSectionLinks(): () => void {
   showLinkedSection();
   addEventListener("hashchange", showLinkedSection);
@@ -13,8 +10,5 @@ export function followSectionLinks(): () => void {
 function showLinkedSection(): void {
   const fragment = location.hash.slice(1);
   const target = document.getElementById(trimLink(fragment));
-  const newPage = document.querySelector<HTMLAnchorElement>("a[data-moved-page]");
-  if (target instanceof HTMLAnchorElement && target.hasAttribute("data-moved")) location.replace(target.href);
-  else if (newPage !== null) location.replace(new URL(location.hash || newPage.href, newPage.href));
-  else if (target?.id !== fragment) target?.scrollIntoView();
+  if (target?.id !== fragment) target?.scrollIntoView();
 }

@@ -98,7 +98,6 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
         presence,
         cannotWrite: obstacles.get(site) ?? cannotWrite(presence, report),
         ...(isHeld ? sources.roleOf(site, heartbeat) : { role: "replica" as const, epoch: 0 }),
-        ...releasedFlagsOf(presence, isPaused),
         ...(load && { load }),
         ...(holding && { holding }),
         ...(lastSeenMs !== undefined && { lastSeenMs }),
@@ -141,14 +140,13 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     isNew,
     sources.awaited,
   );
-  const isUnwritable = situation.is === "outage" && sources.outage?.firstOkMs !== null;
   const since = sources.since?.({
     nowMs: pod.nowMs,
     cluster: view.cluster,
     isAct: sources.isAct === true,
     logs: raftLogsOf(sources),
   });
-  const snapshot = { ...pod, situation, ...(isUnwritable && { isUnwritable }) };
+  const snapshot = { ...pod, situation };
   const isOnlyBlackout = sources.awaited && since?.fault?.kind === "absence";
   return since && !isOnlyBlackout
     ? { ...snapshot, since, sides: pod.sides.map((side) => sinceFork(side, since, view)) }
@@ -184,13 +182,6 @@ function availabilityIn(sources: SnapshotSources): Availability {
   if (reported === null) return isTimed && whyNobodyWrites(sources) !== null ? "down" : "up";
   // An act in which nobody writes is about something other than an outage.
   return reported === "down" && isAct && !isTimed ? "up" : reported;
-}
-
-function releasedFlagsOf(presence: Presence, isPaused: boolean): Partial<PodSiteSnapshot> {
-  if (presence === "unreachable") return { isUnreachable: true };
-  if (presence === "reconnecting") return { isReconnecting: true };
-  if (presence === "fenced") return { stoppedBy: "fencing" };
-  return presence === "crashed" && isPaused ? { stoppedBy: "crash" } : {};
 }
 
 /** The primary's failure timeout while its heartbeat is overdue, if the coordinator uses a fixed one. */

@@ -35,7 +35,8 @@ type FrameHeader = { readonly instance: number; readonly stamp: number };
 
 type FrameError = "frame-too-short" | "frame-too-long" | "frame-version" | "frame-kind" | "frame-port";
 
-const wireVersion = 0xf1;
+/** Raise it when messages change, so that a tab drops those of a peer that has yet to reload after an upgrade. */
+const wireVersion = 0xf2;
 export const frameHeaderBytes = 20;
 const kinds = ["datagram", "stream", "ack"] as const;
 const ports = ["engine", "page", "link"] as const;

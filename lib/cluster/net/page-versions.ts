@@ -5,7 +5,7 @@
 import * as Y from "yjs";
 import { limits } from "../../protocol/limits";
 
-/** `spans` lists the characters' ids as ranges. Earlier releases wrote values without it. */
+/** `spans` lists the characters' ids as ranges. A value that would need too many has none. */
 export type LwwValue = {
   readonly text: string;
   readonly spans?: readonly (readonly [firstId: number, length: number])[] | undefined;

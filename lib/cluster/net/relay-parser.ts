@@ -16,14 +16,9 @@ const samePayload = 0xffff_ffff;
  * placeholder packet. The parser API requires classes.
  */
 export class RelayEncoder extends Encoder {
-  /** Sends a repeated payload once. Off on the server, because pages of earlier releases cannot read that. */
-  protected readonly sharesPayloads: boolean = false;
-
   override encode(packet: Packet): unknown[] {
     const [event, frames] = packet.type === PacketType.EVENT ? packet.data : [];
-    return event === "frames" && Array.isArray(frames)
-      ? [pack(frames, this.sharesPayloads)]
-      : super.encode(packet);
+    return event === "frames" && Array.isArray(frames) ? [pack(frames)] : super.encode(packet);
   }
 }
 
@@ -38,13 +33,8 @@ export class RelayDecoder extends Decoder {
   }
 }
 
-/** Uploads a message to many peers once. */
-class UploadEncoder extends RelayEncoder {
-  protected override readonly sharesPayloads = true;
-}
-
 /** A seat's parser. */
-export const relayParser = { Encoder: UploadEncoder, Decoder: RelayDecoder };
+export const relayParser = { Encoder: RelayEncoder, Decoder: RelayDecoder };
 
 /** Batches the frames for one socket. With forty sites, one write relays 27 frames and 27 replies. */
 export type Bundler = {
@@ -69,16 +59,16 @@ export function createBundler(
 
   return {
     add(frame) {
-      if (bytes + sizeOf(frame) > limits.frameBytes) flush();
+      if (bytes + packedSize(frame) > limits.frameBytes) flush();
       if (frames.length === 0) soon(flush);
       frames.push(frame);
-      bytes += sizeOf(frame);
+      bytes += packedSize(frame);
     },
     flush,
   };
 }
 
-function sizeOf({ site, bytes }: RelayedFrame): number {
+function packedSize({ site, bytes }: RelayedFrame): number {
   return headerBytes + site.length + bytes.length;
 }
 
@@ -86,7 +76,7 @@ function sizeOf({ site, bytes }: RelayedFrame): number {
 export function uploadBytes(frames: readonly RelayedFrame[]): number {
   return frames.reduce(
     (sum, frame, n) =>
-      sum + (repeats(frame.bytes, frames[n - 1]?.bytes) ? 2 * frameHeaderBytes : sizeOf(frame)),
+      sum + (repeats(frame.bytes, frames[n - 1]?.bytes) ? 2 * frameHeaderBytes : packedSize(frame)),
     0,
   );
 }
@@ -97,14 +87,15 @@ function repeats(bytes: Uint8Array, before: Uint8Array | undefined): boolean {
   return true;
 }
 
-function pack(whole: readonly RelayedFrame[], sharesPayloads: boolean): Uint8Array {
+/** A message to many peers has its payload only once. */
+function pack(whole: readonly RelayedFrame[]): Uint8Array {
   let copies = 0;
   const frames = whole.map((frame, n) => {
-    const isCopy = sharesPayloads && copies < limits.linksPerTab && repeats(frame.bytes, whole[n - 1]?.bytes);
+    const isCopy = copies < limits.linksPerTab && repeats(frame.bytes, whole[n - 1]?.bytes);
     copies = isCopy ? copies + 1 : 0;
     return isCopy ? { ...frame, bytes: frame.bytes.subarray(0, frameHeaderBytes) } : frame;
   });
-  const packed = new Uint8Array(frames.reduce((sum, frame) => sum + sizeOf(frame), 0));
+  const packed = new Uint8Array(frames.reduce((sum, frame) => sum + packedSize(frame), 0));
   const view = new DataView(packed.buffer);
   let at = 0;
   for (const [index, frame] of frames.entries()) {
@@ -114,7 +105,7 @@ function pack(whole: readonly RelayedFrame[], sharesPayloads: boolean): Uint8Arr
     view.setUint32(at + 1 + site.length, incarnation);
     view.setUint32(at + 5 + site.length, frame === whole[index] ? bytes.length : samePayload);
     packed.set(bytes, at + headerBytes + site.length);
-    at += sizeOf(frame);
+    at += packedSize(frame);
   }
   return packed;
 }

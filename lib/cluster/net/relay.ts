@@ -50,8 +50,6 @@ export function relayOverSocket(
     socket.on("receipt", (confirm) => confirm());
     socket.on("connect", () => {
       queue = openQueue();
-      // Tells the server that this page sends receipts.
-      requestReceipt(events.onDrain);
       events.onReachable(true);
     });
     socket.on("disconnect", () => {

@@ -11,7 +11,7 @@ import { err, ok, type Result } from "../../kernel/result";
 import { limits } from "../../protocol/limits";
 import { frameDictionary as dictionary } from "./dictionaries";
 
-/** Never occurs in UTF-8, so an earlier release drops the frame and cannot misread it. */
+/** Never occurs in UTF-8, so no plain frame starts with it. */
 const marker = 0xc1;
 const headerBytes = 4;
 const lengthBytes = 2;

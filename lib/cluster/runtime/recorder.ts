@@ -138,7 +138,7 @@ export function createRecorder(options: RecorderOptions): Recorder {
       linkEvent("recv", from, site, message.type, () => messageBytes(message));
     },
     dropped: (from, to, why, size) => linkEvent("drop", from, to, why, () => size),
-    stamp: () => ({ vc: emptyVector, row: [...row], hlc }),
+    stamp: () => ({ row: [...row], hlc }),
     lastChangeE: () => lastChangeE,
     stored: shipping.stored,
     flush: shipping.flush,

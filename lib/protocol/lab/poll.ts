@@ -22,8 +22,7 @@ export const pollSchema = z.object({
 });
 export type Poll = z.infer<typeof pollSchema>;
 
-/** Tabs of earlier releases name no `poll`. */
-export type Vote = { readonly act: string; readonly index: number; readonly poll?: string | undefined };
+export type Vote = { readonly act: string; readonly index: number; readonly poll: string };
 
 export const askedFields = {
   ask: text,

@@ -60,9 +60,6 @@ const omitted = {
     load: true,
     isSlow: true,
     isDeclaredDead: true,
-    isUnreachable: true,
-    stoppedBy: true,
-    isReconnecting: true,
   },
   side: { saved: true },
 } as const;

@@ -166,7 +166,5 @@ export const missedActSchema = z.object({
   /** Writes that had not left the student's site when the act ended. They do not count in `lost`. */
   undelivered: z.optional(z.int()),
   causes,
-  /** For tabs of earlier releases, which do not read `causes`. */
-  latestLoss: z.nullable(lostWriteSchema),
 });
 export type MissedAct = z.infer<typeof missedActSchema>;

@@ -63,10 +63,6 @@ export const podSiteSnapshotSchema = z.object({
   isDeclaredDead: z.optional(z.literal(true)),
   /** The lab server cannot hear it, but other sites can. */
   isLinked: z.optional(z.literal(true)),
-  /** These three repeat `presence`, for scripts. `crash` is given only for a site that was paused. */
-  isUnreachable: z.optional(z.literal(true)),
-  stoppedBy: z.optional(z.enum(["fencing", "crash"])),
-  isReconnecting: z.optional(z.literal(true)),
 });
 export type PodSiteSnapshot = z.infer<typeof podSiteSnapshotSchema>;
 
@@ -131,8 +127,6 @@ export const podSnapshotSchema = z.object({
   /** The outage under way or the last one; null before the first. */
   outage: z.nullable(outageSchema),
   situation: situationSchema,
-  /** For scripts: the situation is an outage, but there is none to time because no client has written yet. */
-  isUnwritable: z.optional(z.literal(true)),
   figures: podMetricsSchema,
   /** The lab server has restarted since `figures` began. They may lack the last writes before it stopped. */
   spansRestart: z.optional(z.literal(true)),

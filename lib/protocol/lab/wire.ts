@@ -18,7 +18,7 @@ import type { HandStep, MergeAttempt } from "./lesson";
 import type { Vote } from "./poll";
 import { type AssignmentUpdate, type MissedAct, type PrivateSeatState, seatAssignmentSchema } from "./seat";
 import { textItemSchema } from "./sentence";
-import { type LabSnapshot, linkSnapshotSchema } from "./snapshot";
+import { linkSnapshotSchema } from "./snapshot";
 import type { PageReport } from "./text-merge";
 
 /** Path of every Socket.IO connection; Next serves everything else on the same port. */
@@ -184,13 +184,10 @@ export type TimelineUpdate = { readonly pod: PodId; readonly events: readonly Tr
 
 /** Server to page on the control plane. */
 export type LabServerEvents = {
-  /** The server's version. A page of another version may not understand the other messages. */
+  /** The server's version. A page of another version reloads, so this is the one event that must never change. */
   version: (version: string) => void;
-  /**
-   * A delta from the page's last snapshot (a `SeatSnapshot` for seats), at most five times a second. Pages from the
-   * first release get full snapshots.
-   */
-  picture: (changes: Changes | LabSnapshot) => void;
+  /** A delta from the page's last snapshot (a `SeatSnapshot` for seats), at most five times a second. */
+  snapshot: (changes: Changes) => void;
   timeline: (update: TimelineUpdate) => void;
   /** Present members of the seat's pod, to build links with; `relayed` says why one has no direct path. */
   peers: (peers: readonly { site: SiteId; incarnation: number; relayed?: string }[]) => void;
@@ -200,15 +197,15 @@ export type LabServerEvents = {
   signal: (signal: SignalFrom) => void;
   inspect: (answer: (site: SiteInspection) => void) => void;
   /** The seat's assignment, whether new or repeated. */
-  placed: (placed: AssignmentUpdate) => void;
+  assignment: (update: AssignmentUpdate) => void;
   /** The seat's private state, sent on every change. */
-  word: (word: PrivateSeatState) => void;
+  "private-state": (state: PrivateSeatState) => void;
   /** Liveness check, sent when another tab claims this seat. */
   probe: (alive: () => void) => void;
   /** Tells a bot to stop voting and upload the rest of its trace. A tab keeps its own on disk. */
   drain: (done: () => void) => void;
-  /** The seat has been revoked. */
-  over: (why: "kicked" | "superseded" | "lab-ended") => void;
+  /** The page has lost its seat, or the lab has ended. */
+  revoked: (why: "kicked" | "superseded" | "lab-ended") => void;
 };
 
 /** Page to server on the control plane. Every payload is validated; a bad one is counted and dropped. */

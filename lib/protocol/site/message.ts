@@ -83,7 +83,7 @@ const forward = z.object({
   basis: z.optional(z.nullable(z.string())),
   hops: z.int().check(z.gte(1), z.lte(2)),
   /** The farthest position that the client's session has written or read. */
-  token: z._default(z.nullable(positionSchema), null),
+  token: z.nullable(positionSchema),
 });
 const forwardReply = z.object({
   type: z.literal("forward-reply"),
@@ -116,10 +116,8 @@ const digest = z.object({
   waits: z.optional(hlcSchema.shape.l),
   /** Where tombstones expire: a digest of the sender's data under every merge rule. */
   data: z.optional(z.string().check(z.maxLength(64))),
-  /** False if no reply is wanted. */
-  asks: z.optional(z.boolean()),
-  /** Requests only the receiver's own writes. Sent with `asks: false`, so that earlier releases do not send everything. */
-  own: z.optional(z.boolean()),
+  /** Limits the reply to the receiver's own writes, or to nothing. */
+  wants: z.optional(z.enum(["own", "nothing"])),
   /** The sender lacks a complete copy, and does not yet know which tombstones the others have collected. */
   isJoining: z.optional(z.boolean()),
 });
@@ -180,8 +178,11 @@ export type SiteMessageOf<Type extends SiteMessage["type"]> = Extract<SiteMessag
 
 /** The clocks of the sender's trace, which give the happened-before order of events. The engine never reads them. */
 const causalStampSchema = z.object({
-  vc: vectorSchema.check(z.refine((vc) => Object.keys(vc).length <= limits.sitesPerPod, "one entry a site")),
-  /** The compact form sent between tabs, with `vc` left empty. Tabs from the first release use only `vc`. */
+  /** The vector clock by site name, in the simulator. */
+  vc: z.optional(
+    vectorSchema.check(z.refine((vc) => Object.keys(vc).length <= limits.sitesPerPod, "one entry a site")),
+  ),
+  /** The vector clock by index in the pod, between tabs. */
   row: z.optional(clockRowSchema),
   hlc: hlcSchema,
 });

@@ -5,6 +5,7 @@ import { immutableBytes } from "../../kernel/json";
 import type { NodeId } from "../../protocol/ids";
 import type { CausalStamp } from "../../protocol/site/message";
 import type { TraceBody, TraceEvent, TraceHeader } from "../../protocol/trace";
+import type { Vector } from "../../protocol/vector";
 
 /**
  * Trace level. `whole` keeps every event, causal stamps and a digest. `outline` keeps only what a report needs,
@@ -37,7 +38,8 @@ export type TracedMessage = {
   readonly message: unknown;
 };
 
-const noStamp: CausalStamp = { vc: {}, hlc: zeroHlc };
+type Stamp = CausalStamp & { readonly vc: Vector };
+const noStamp: Stamp = { vc: {}, hlc: zeroHlc };
 
 /** The true time, and what a node's own wall clock shows. */
 type Time = { readonly nowMs: () => number; readonly wallMs: (node: NodeId) => number };
@@ -74,13 +76,13 @@ function createOutline(time: Time): Trace {
 }
 
 function createFullTrace(header: TraceHeader, time: Time): Trace {
-  const stamps = new Map<NodeId, CausalStamp>();
+  const stamps = new Map<NodeId, Stamp>();
   const events: TraceEvent[] = [];
-  const stampOf = (node: NodeId): CausalStamp => stamps.get(node) ?? noStamp;
+  const currentStamp = (node: NodeId): Stamp => stamps.get(node) ?? noStamp;
 
   function record(node: NodeId, body: TraceBody): void {
     const [atMs, wallMs] = [time.nowMs(), time.wallMs(node)];
-    const before = stampOf(node);
+    const before = currentStamp(node);
     const vc = tickVector(before.vc, node);
     const hlc = sendHlc(before.hlc, wallMs);
     stamps.set(node, { vc, hlc });
@@ -94,11 +96,11 @@ function createFullTrace(header: TraceHeader, time: Time): Trace {
       const msg = opId === undefined ? name : `${name} ${opId}`;
       record(node, { kind, from, to, msg, size: immutableBytes(message) });
     },
-    stamp: stampOf,
+    stamp: currentStamp,
     witness(node, seen) {
-      const before = stampOf(node);
+      const before = currentStamp(node);
       const hlc = receiveHlc(before.hlc, seen.hlc, time.wallMs(node));
-      stamps.set(node, { vc: mergeVectors(before.vc, seen.vc), hlc });
+      stamps.set(node, { vc: mergeVectors(before.vc, seen.vc ?? {}), hlc });
     },
     events: () => events,
     digest() {

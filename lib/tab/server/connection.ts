@@ -171,10 +171,8 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     if (refusal !== null && !isRetryableApiError(refusal)) events.onRefused(refusal);
   });
   const decodeDelta = createDeltaDecoder();
-  // Released wire names: "picture" is a snapshot delta, "placed" a seat assignment, "word" the seat's private state,
-  // and "over" the seat's revocation.
-  control.on("picture", (changes: unknown) =>
-    withValidated(seatSnapshotSchema, decodeDelta(changes), bad("PICTURE"), events.onSnapshot),
+  control.on("snapshot", (changes: unknown) =>
+    withValidated(seatSnapshotSchema, decodeDelta(changes), bad("SNAPSHOT"), events.onSnapshot),
   );
   control.on("timeline", (value: unknown) =>
     withValidated(timelineSchema, value, bad("TIMELINE"), ({ events: faultEvents }) =>
@@ -195,13 +193,13 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
   );
   control.on("inspect", (answer) => answer(events.onInspect()));
   control.on("probe", (alive) => alive());
-  control.on("placed", (value: unknown) =>
-    withValidated(assignmentUpdateSchema, value, bad("PLACED"), events.onAssigned),
+  control.on("assignment", (value: unknown) =>
+    withValidated(assignmentUpdateSchema, value, bad("ASSIGNMENT"), events.onAssigned),
   );
-  control.on("word", (value: unknown) =>
-    withValidated(privateSeatStateSchema, value, bad("WORD"), events.onPrivateState),
+  control.on("private-state", (value: unknown) =>
+    withValidated(privateSeatStateSchema, value, bad("PRIVATE_STATE"), events.onPrivateState),
   );
-  control.on("over", (value: unknown) => withValidated(overSchema, value, bad("OVER"), events.onOver));
+  control.on("revoked", (value: unknown) => withValidated(overSchema, value, bad("REVOKED"), events.onOver));
   coordination.on("message", (value: unknown) =>
     withValidated(coordinatorToSiteSchema, value, bad("COORDINATION"), events.onCoordination),
   );

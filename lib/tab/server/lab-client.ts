@@ -93,13 +93,13 @@ export function createLabClient(options: { readonly code: string; readonly key?:
     if (refusal === null || isRetryableApiError(refusal)) return;
     close(refusal.ended ? { phase: "over", why: "lab-ended" } : { phase: "refused", error: refusal });
   });
-  control.on("picture", (changes: unknown) =>
+  control.on("snapshot", (changes: unknown) =>
     withValidated(snapshotSchema, decodeDelta(changes), ignore, (snapshot) =>
       setView({ phase: "open", server: "connected", snapshot, timeline }),
     ),
   );
   control.on("timeline", (value: unknown) => withValidated(timelineSchema, value, ignore, onTimeline));
-  control.on("over", () => close({ phase: "over", why: "lab-ended" }));
+  control.on("revoked", () => close({ phase: "over", why: "lab-ended" }));
   control.connect();
 
   return {

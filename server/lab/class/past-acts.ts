@@ -171,7 +171,6 @@ export function createPastActs(options: PastActsOptions): PastActs {
         lost: count - undelivered.filter(({ isWrittenOff }) => isWrittenOff).length,
         ...(undelivered.length > 0 && { undelivered: undelivered.length }),
         causes: causesOf(delivered),
-        latestLoss: delivered.at(-1) ?? null,
       };
     },
     async close() {

@@ -79,12 +79,13 @@ export async function openPhone(browser: Browser, { lab }: Room) {
   };
 }
 
-/** The scripting API does not expose receipts, so count them in the seat's private state ("word") on the wire. */
+/** The scripting API does not expose receipts, so count them in the seat's private state on the wire. */
 function followReceipts(page: Page): () => number {
   let count = 0;
   page.on("websocket", (socket) =>
     socket.on("framereceived", ({ payload }) => {
-      const json = typeof payload === "string" ? /^42\/\w+,\["word",(.*)\]$/.exec(payload)?.[1] : undefined;
+      const json =
+        typeof payload === "string" ? /^42\/\w+,\["private-state",(.*)\]$/.exec(payload)?.[1] : undefined;
       if (json === undefined) return;
       const { lost, moreLost = 0 }: PrivateSeatState = JSON.parse(json);
       count = lost.length + moreLost;

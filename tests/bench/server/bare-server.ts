@@ -65,7 +65,7 @@ io.of(planes.relay).on("connection", (socket) => {
 if (updatesPerSec > 0) {
   const picture = "x".repeat(updateBytes);
   setInterval(() => {
-    for (const lab of labs) control.to(lab).emit("picture", picture);
+    for (const lab of labs) control.to(lab).emit("snapshot", picture);
   }, 1000 / updatesPerSec);
 }
 http.listen(0, "127.0.0.1", () => process.stdout.write(`${(http.address() as AddressInfo).port}\n`));

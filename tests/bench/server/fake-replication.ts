@@ -109,7 +109,7 @@ function writeOf(leader: SiteId, epoch: number, lsn: number) {
 
 /** Each of these sites has had four events for each write. */
 function stampOf(sites: readonly SiteId[], lsn: number) {
-  return { vc: {}, row: sites.map(() => 4 * (lsn % 10_000)), hlc: { l: Date.now(), c: 0 } };
+  return { row: sites.map(() => 4 * (lsn % 10_000)), hlc: { l: Date.now(), c: 0 } };
 }
 
 const term = { epoch: 1, generation: 0 };

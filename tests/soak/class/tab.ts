@@ -57,9 +57,9 @@ export function openTab(options: TabOptions) {
   const opIds = createOpIds();
   let lastOpId = "";
   const listeners = {
-    placed,
-    picture: (changes) => feed.handlers.onSnapshot(decodeDelta(changes) as SeatSnapshot),
-    word: feed.handlers.onPrivateState,
+    assignment: onAssigned,
+    snapshot: (changes) => feed.handlers.onSnapshot(decodeDelta(changes) as SeatSnapshot),
+    "private-state": feed.handlers.onPrivateState,
     peers: (peers) => site?.setPeers(peers),
     faults(faults, confirm) {
       site?.setFaults(faults);
@@ -116,7 +116,7 @@ export function openTab(options: TabOptions) {
     return shown;
   }
 
-  function placed({ place: next, incarnation, isCaughtUp }: AssignmentUpdate): void {
+  function onAssigned({ place: next, incarnation, isCaughtUp }: AssignmentUpdate): void {
     if (next.part === place.part && podOf(next) === podOf(place) && incarnation === uplink.incarnation())
       return;
     site?.close(true);
@@ -181,7 +181,7 @@ export function openTab(options: TabOptions) {
     return outcome;
   }
 
-  placed(claim);
+  onAssigned(claim);
   settleMissedActs();
   return {
     timing,

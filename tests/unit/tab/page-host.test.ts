@@ -40,7 +40,7 @@ async function openHost(clientId: number, stored?: StoredPages, generation = 0) 
   return { ...host, text, undoManager, saves, sent, dropped };
 }
 
-/** Pune's text as earlier releases stored it, without character ids. */
+/** Pune's text without character ids. */
 function releasedPages(text: string, lwwText: string): StoredPages {
   const doc = new Y.Doc();
   doc.clientID = 41;

@@ -33,9 +33,6 @@ export type Repair = {
   readonly onAnswer: () => void;
 };
 
-/** What a digest asks its receiver for. */
-const requests = { all: {}, own: { asks: false, own: true }, nothing: { asks: false } } as const;
-
 /** Minimum gap between requests, so that a burst of reordered datagrams triggers only one. */
 const askEveryMs = 100;
 /** In a large pod or a heal, peers would send the same writes, so another is asked only after this much silence. */
@@ -75,7 +72,7 @@ export function createRepair(
     whenDurable(site, () => send(site, peer, message, lane));
   }
 
-  function sendDigest(peer: SiteId, wanted: keyof typeof requests): void {
+  function sendDigest(peer: SiteId, wants: "all" | "own" | "nothing"): void {
     requestedMono.set(peer, site.now.mono);
     const { generation } = site;
     sendDurable(
@@ -88,9 +85,9 @@ export function createRepair(
         wallMs: site.now.wall,
         stream: replica.store.stream,
         ...tombstoneGc.digestFields(),
-        ...requests[wanted],
+        ...(wants !== "all" && { wants }),
       },
-      wanted === "own" ? "stream" : "replication",
+      wants === "own" ? "stream" : "replication",
     );
   }
 
@@ -205,8 +202,8 @@ export function createRepair(
       answeredMono = site.now.mono;
     },
     onDigest(from, message) {
-      const { seen, wallMs, stream, stampsFrom, isJoining } = message;
-      const missing = message.asks === false ? [] : missingAt(from, seen);
+      const { seen, wallMs, stream, stampsFrom, isJoining, wants } = message;
+      const missing = wants === undefined ? missingAt(from, seen) : [];
       replica.peerDigests.set(from, {
         stream: stream ?? from,
         seen,
@@ -215,10 +212,10 @@ export function createRepair(
       });
       if (wallMs !== undefined) offset.compare(from, wallMs);
       tombstoneGc.onDigest(message);
-      if (message.own === true) answerAsAuthor(from, seen);
+      if (wants === "own") answerAsAuthor(from, seen);
       else answer(from, missing);
       // The peer noticed the link first, and this site's own request is about to follow.
-      if (message.own === true && site.linkUp.get(from) === false) heal.expectAuthor(from);
+      if (wants === "own" && site.linkUp.get(from) === false) heal.expectAuthor(from);
       else heal.onDigest(from, seen);
       if (isWorthAsking(from)) requestMissing(from);
       else if (hasDiverged(replica, message)) sendSnapshot(from);

@@ -31,7 +31,6 @@ const isStamp = (stamp: string) =>
 
 test("the stamp schema limits counts, site names and row length", () => {
   expect(isStamp('"vc":{"mumbai#3":0,"pune":9007199254740991},"row":[0,999999999999999]')).toBe(true);
-  expect(isStamp('"row":[]')).toBe(false);
   for (const count of ["-1", "0.5", '"1"', "null", "{}", "9007199254740992"]) {
     expect(isStamp(`"vc":{"pune":${count}}`), count).toBe(false);
     expect(isStamp(`"vc":{},"row":[${count}]`), count).toBe(false);

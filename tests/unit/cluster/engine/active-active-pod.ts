@@ -51,8 +51,6 @@ export function manyWritersPod(names: readonly string[], axes: Partial<Cluster> 
   const traced: { site: SiteId; event: TraceBody }[] = [];
   /** Every message that was handed to the network, lost ones included. */
   const sent: Envelope[] = [];
-  /** Sites that neither send nor read a digest's `own`, as in earlier releases. */
-  const outdated = new Set<string>();
   let weather = fair;
   let mono = 0;
   let ops = 0;
@@ -131,8 +129,6 @@ export function manyWritersPod(names: readonly string[], axes: Partial<Cluster> 
 
   function post({ from, to, lane, message }: Envelope): void {
     const letter = { from, to, lane, message: siteMessageSchema.parse(JSON.parse(JSON.stringify(message))) };
-    if (letter.message.type === "digest" && (outdated.has(from) || outdated.has(to)))
-      delete letter.message.own;
     sent.push(letter);
     if (lane === "replication" && random.below(100) < weather.lossPct) return;
     const copies = lane === "replication" && random.below(100) < weather.duplicatePct ? 2 : 1;
@@ -185,7 +181,6 @@ export function manyWritersPod(names: readonly string[], axes: Partial<Cluster> 
     outcomes,
     traced,
     sent,
-    outdated,
     deliver,
     advance,
     disk: (id: string) => host(id).disk,

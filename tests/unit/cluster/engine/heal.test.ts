@@ -132,16 +132,6 @@ test("[M27] a long backlog of several authors comes from one peer, in causal ord
   expect(new Set(sent.map(({ from }) => from)).size).toBe(1);
 });
 
-test.each([4, 16])("[M27] %i sites converge if half of them ignore requests to authors", (count) => {
-  const sites = sitesOf(count);
-  const pod = manyWritersPod(sites);
-  for (const site of sites.slice(count / 2)) pod.outdated.add(site);
-  pod.partition(...sites.map((site) => [site]));
-  for (const site of sites) pod.op(site, vote);
-  heal(pod, 5000);
-  expectVotes(pod, sites, count);
-});
-
 const seeds = Array.from({ length: 6 }, (_, n) => n + 1);
 
 test.each(seeds)("[M27] survivors converge on a lossy network when authors never return, seed %i", (seed) => {

@@ -1,11 +1,6 @@
 import { PacketType } from "socket.io-parser";
 import { expect, test } from "vitest";
-import {
-  createBundler,
-  RelayDecoder,
-  RelayEncoder,
-  relayParser,
-} from "../../../../lib/cluster/net/relay-parser";
+import { createBundler, RelayDecoder, RelayEncoder } from "../../../../lib/cluster/net/relay-parser";
 import type { SiteId } from "../../../../lib/protocol/ids";
 import { planes, type RelayedFrame } from "../../../../lib/protocol/lab/wire";
 import { limits } from "../../../../lib/protocol/limits";
@@ -14,8 +9,8 @@ function frame(site: string, length: number): RelayedFrame {
   return { site: site as SiteId, incarnation: 70_000, bytes: new Uint8Array(length).fill(length % 256) };
 }
 
-function encoded(frames: readonly RelayedFrame[], Encoder = RelayEncoder): Uint8Array {
-  const pieces = new Encoder().encode({
+function encoded(frames: readonly RelayedFrame[]): Uint8Array {
+  const pieces = new RelayEncoder().encode({
     type: PacketType.EVENT,
     nsp: planes.relay,
     data: ["frames", frames],
@@ -78,13 +73,13 @@ const broadcast = (peers: number) =>
   });
 
 test.each([27, 100])("a seat uploads a payload for %i peers once for each pod's worth of them", (peers) => {
-  const upload = encoded(broadcast(peers), relayParser.Encoder);
+  const upload = encoded(broadcast(peers));
   expect(upload.length).toBeLessThan(Math.ceil(peers / 40) * 1000 + peers * 40);
   expect(decoded(upload)).toEqual(broadcast(peers));
 });
 
 test("a repeated payload is refused without an original, and beyond the number of links", () => {
-  const [first, both] = [1, 2].map((peers) => encoded(broadcast(peers), relayParser.Encoder));
+  const [first, both] = [1, 2].map((peers) => encoded(broadcast(peers)));
   const copy = [...(both?.subarray(first?.length) ?? [])];
   const withCopies = (count: number) =>
     Uint8Array.from([...(first ?? []), ...Array(count).fill(copy).flat()]);
@@ -107,7 +102,7 @@ test("Socket.IO limits an event's arguments, but not our long lists or deepest m
   const list = Array.from({ length: 1_000 }, (_, e) => ({ e }));
   const frames = broadcast(200);
   for (const data of [
-    ["picture", deepest],
+    ["snapshot", deepest],
     ["trace", "pod-1", list],
     ["frames", frames],
   ])

@@ -4,8 +4,7 @@ import { deflateSync, inflateSync } from "fflate";
 import { beforeEach, expect, test, vi } from "vitest";
 import { byteCodec } from "@/lib/cluster/runtime/codec";
 import { compress, decompress } from "@/lib/cluster/runtime/compression";
-import { frameDictionary, traceDictionary } from "@/lib/cluster/runtime/dictionaries";
-import { hash32, randomStream } from "@/lib/kernel/random";
+import { randomStream } from "@/lib/kernel/random";
 import { err, ok, type Result } from "@/lib/kernel/result";
 import { limits } from "@/lib/protocol/limits";
 import { corrupt } from "./corrupt";
@@ -18,8 +17,8 @@ function unwrap<T>(result: Result<T, string>): T {
   return result.value;
 }
 
-/** Captured from the data channels of 30 seats in `hands-on`, in the format of release 32f9329. */
-const captured = readFileSync("tests/unit/cluster/runtime/frames-32f9329.jsonl", "utf8")
+/** Captured from the data channels of 30 seats in `hands-on`. */
+const captured = readFileSync("tests/unit/cluster/runtime/frames.jsonl", "utf8")
   .trim()
   .split("\n")
   .map((text) => {
@@ -27,24 +26,9 @@ const captured = readFileSync("tests/unit/cluster/runtime/frames-32f9329.jsonl",
     return { type: envelope.m.type, text, envelope, frame: unwrap(byteCodec.encode(envelope)) };
   });
 
-test.each(captured)("$type from release 32f9329 is read whole", ({ text, envelope }) => {
-  expect(envelope).toEqual(JSON.parse(text.replaceAll(/\["",(\{.*?\})\]/g, "$1")));
-});
-
 test.each(captured)("$type shrinks to under a quarter, and arrives whole", ({ text, envelope, frame }) => {
   expect(frame.length).toBeLessThan(text.length / 4);
   expect(byteCodec.decode(frame)).toEqual(ok(envelope));
-});
-
-test("a compressed frame is invalid UTF-8, which release 32f9329 drops until it has reloaded", () => {
-  for (const { frame } of captured)
-    expect(() => new TextDecoder("utf-8", { fatal: true }).decode(frame)).toThrow();
-});
-
-test("the dictionaries are those of open tabs", () => {
-  expect([frameDictionary, traceDictionary].map((bytes) => hash32(bytes.join()))).toEqual([
-    1502909241, 297831482,
-  ]);
 });
 
 test("a broadcast is compressed once, and a short message not at all", () => {

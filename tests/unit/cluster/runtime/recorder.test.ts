@@ -140,7 +140,7 @@ test("rapid scripted writes do not each trigger an urgent batch", () => {
 test("events recorded after a receive are causally after the sender's stamp", () => {
   const { recorder, timing, shipped, rows } = createRig();
   const stale = { type: "stale", epoch: 1 } as const;
-  recorder.received(pune, stale, { vc: {}, row: [0, 99, 0, 7], hlc: { l: 50_000, c: 3 } });
+  recorder.received(pune, stale, { row: [0, 99, 0, 7], hlc: { l: 50_000, c: 3 } });
   recorder.record(note("after"));
   timing.advance(shipEveryMs);
   const after = shipped[0]?.at(-1);
@@ -243,8 +243,7 @@ test("no valid peer clock can make this site's trace invalid", () => {
     .map((count) => new Array<number>(limits.sitesPerPod).fill(count))
     .filter((row) => clockRowSchema.safeParse(row).success);
   const { recorder, timing, rows } = createRig();
-  for (const row of taken)
-    recorder.received(pune, { type: "stale", epoch: 1 }, { vc: {}, row, hlc: { l: 0, c: 0 } });
+  for (const row of taken) recorder.received(pune, { type: "stale", epoch: 1 }, { row, hlc: { l: 0, c: 0 } });
   recorder.record(note("after the message"));
   timing.advance(shipEveryMs);
   expect(rows.map((row) => rowTextSchema.safeParse(row).success)).toEqual([true]);
