@@ -240,7 +240,7 @@ export function validateIceServers(setting: string, entries: readonly unknown[])
     }
     const { urls: given, ...credentials } = parsed.data;
     for (const urls of [given].flat().map((url) => url.trim())) {
-      const why = problemOf(urls, credentials);
+      const why = checkIceServer(urls, credentials);
       if (why === null) valid.push({ urls, ...credentials });
       else refuse(` (${urls})`, why);
     }
@@ -249,7 +249,7 @@ export function validateIceServers(setting: string, entries: readonly unknown[])
 }
 
 /** Why a browser would reject this server, or null. */
-function problemOf(url: string, { username, credential }: Omit<IceServer, "urls">): string | null {
+function checkIceServer(url: string, { username, credential }: Omit<IceServer, "urls">): string | null {
   const scheme = /^\w+(?=:)/.exec(url)?.[0].toLowerCase() ?? "";
   if (!/^(stun|turn)s?$/.test(scheme)) return "the URL must start with stun:, stuns:, turn: or turns:";
   if (url.includes("://")) return `write ${scheme}:HOST:PORT, without //`;

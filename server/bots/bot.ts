@@ -71,7 +71,7 @@ export function createBot(options: BotOptions): Bot {
     if (place.part !== "site") return;
     const { pod, index, openedAtMs, firstLife } = place;
     const seed = seedOf(pod, openedAtMs);
-    const mustJoin = options.hasLostDisk && pod === podOf(claim.place);
+    const mustJoin = options.hasLostDisk && pod === assignedPod(claim.place);
     const here = { pod, index, seed, openedAtMs, firstLife, site, incarnation, mustJoin };
     host = createBotHost({ ...options, ...planesOpen, ...here, time, auth, task: () => task ?? shownTask });
   }
@@ -80,7 +80,7 @@ export function createBot(options: BotOptions): Bot {
     if (placed.incarnation === incarnation && host !== null) return;
     host?.leave();
     host = null;
-    if (podOf(placed.place) !== podOf(place)) {
+    if (assignedPod(placed.place) !== assignedPod(place)) {
       writes = createBotWrites();
       shownTask = undefined;
     }
@@ -126,7 +126,9 @@ export function createBot(options: BotOptions): Bot {
     if (phase !== "awake") return;
     if (!turns.take(time.now(), { turnMs: task?.turnMs, isCutOff: faults.isolated.includes(site) })) return;
     const find =
-      task?.do === "cart" ? exclusiveItemOf(connectedComponents(faults, sitesIn(faults, peers)), site) : null;
+      task?.do === "cart"
+        ? exclusiveItemOf(connectedComponents(faults, knownSites(faults, peers)), site)
+        : null;
     const op =
       task &&
       botOperation(task, site, {
@@ -182,10 +184,10 @@ export function createBot(options: BotOptions): Bot {
   };
 }
 
-const podOf = (place: SeatAssignment) => ("pod" in place ? place.pod : null);
+const assignedPod = (place: SeatAssignment) => ("pod" in place ? place.pod : null);
 
 /** The sites a bot knows of: connected peers and those named in a fault. A partition names them all. */
-function sitesIn({ links }: FaultState, peers: readonly SiteId[]): readonly SiteId[] {
+function knownSites({ links }: FaultState, peers: readonly SiteId[]): readonly SiteId[] {
   const ends = new Set([...peers, ...links.flatMap(({ from, to }) => [from, to])]);
   return [...ends].filter((end): end is SiteId => !isOutsider(end));
 }

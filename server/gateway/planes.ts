@@ -92,14 +92,14 @@ function openPlane(io: Server, plane: Plane, options: GatewayOptions, serve: Ser
       socket.once("disconnect", identity.value.lab.rest.hold());
       options.labs.renew(identity.value.lab);
     }
-    const budget = options.budgets.of(identity.value.lab, addressOf(options, socket));
+    const budget = options.budgets.of(identity.value.lab, socketAddress(options, socket));
     try {
       serve(
         socket,
         identity.value,
         guardSocket(socket, { ...options, ...planeRateLimits[plane], plane, budget, onFlood, onError }),
       );
-      const limit = connectionLimitOf(options, socket, identity.value);
+      const limit = connectionLimit(options, socket, identity.value);
       if (limit !== null) limiter.take(...limit, socket);
     } catch (error) {
       // One seat's failure must not affect the others.
@@ -113,7 +113,7 @@ function openPlane(io: Server, plane: Plane, options: GatewayOptions, serve: Ser
  * The key and maximum for concurrent connections to a plane, or null for no limit. A seat gets one. A projector needs
  * only the lab code, which every student knows, so projectors are limited by address.
  */
-function connectionLimitOf(
+function connectionLimit(
   options: GatewayOptions,
   socket: Socket,
   identity: SocketIdentity,
@@ -121,16 +121,16 @@ function connectionLimitOf(
   if (identity.as === "seat") return [identity.seat.seatId, 1];
   if (identity.lab.state().isVisitor) return [`${identity.lab.code} ${identity.as}`, visitorLimits.pages];
   if (identity.as === "console") return null;
-  return [`${identity.lab.code} ${addressOf(options, socket)}`, screensPerAddress];
+  return [`${identity.lab.code} ${socketAddress(options, socket)}`, screensPerAddress];
 }
 
-function addressOf({ config }: GatewayOptions, { handshake, conn }: Socket): string {
+function socketAddress({ config }: GatewayOptions, { handshake, conn }: Socket): string {
   return visitorOf(config, handshake.headers, conn.remoteAddress).address;
 }
 
 async function admit(socket: Socket, plane: Plane, options: GatewayOptions): Promise<Result<null, ApiError>> {
   const { labs, rateLimits } = options;
-  const address = addressOf(options, socket);
+  const address = socketAddress(options, socket);
   const code = labCodeSchema.safeParse(socket.handshake.auth.code);
   if (code.success) await labs.open(code.data);
   const identity = authenticate(labs, socket.handshake.auth);
@@ -253,6 +253,8 @@ function serveRelay(socket: PlaneSocket<"relay">, { pod, seat, guard }: SeatOnPl
   guard.on("frames", framesMessage, ([frames]) => {
     const peers = Math.max(1, pod.connections.all().length - 1);
     const cost = 1 / Math.min(peers, maxFanOutFactor);
-    for (const [n, frame] of frames.entries()) if (n === 0 || guard.admits(cost)) forwardFrame(frame);
+    // The message has already paid for its first frame.
+    frames.slice(0, 1).forEach(forwardFrame);
+    for (const frame of frames.slice(1)) if (guard.admits(cost)) forwardFrame(frame);
   });
 }

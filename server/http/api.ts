@@ -180,7 +180,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
       handle: withRecordings(async (lab, exchange) => {
         const { response } = exchange;
         await lab.experiments?.catchUp();
-        const { code, title, expiresAt, experiments } = lab.snapshot(readerOf(lab, exchange));
+        const { code, title, expiresAt, experiments } = lab.snapshot(identifyReader(lab, exchange));
         const beganAt = new Date(lab.state().createdAtMs).toISOString();
         if (experiments) sendJson(response, 200, { code, title, beganAt, expiresAt, experiments });
         else sendError(response, apiError("NOT_FOUND", "This lab has a lesson, and so a lesson report."));
@@ -331,7 +331,7 @@ function canReadRecordings(lab: LabState, secret: string): boolean {
   return hashes.some((hash) => matchesHash(secret, hash));
 }
 
-function readerOf(lab: Lab, exchange: Exchange): Reader {
+function identifyReader(lab: Lab, exchange: Exchange): Reader {
   return matchesHash(bearerTokenOf(exchange) ?? "", lab.state().keyHash) ? "teacher" : "room";
 }
 
@@ -372,7 +372,7 @@ async function sendTrace(exchange: Exchange, store: LabStore, lab: Lab): Promise
   await lab.pod(pod)?.trace.flush();
   // The teacher's own download is the original, including removed text.
   const redact =
-    readerOf(lab, exchange) === "room"
+    identifyReader(lab, exchange) === "room"
       ? await createTraceRedactor(store, lab.state(), pod)
       : (lines: string) => lines;
   response.writeHead(200, {

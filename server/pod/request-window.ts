@@ -26,11 +26,11 @@ export function createRequestWindow({ now, requestCredit }: Options): (request: 
   }
 
   function onConfirmed(): void {
-    const ageOf = (sinceMs: number) => now() - sinceMs;
-    const late = held.filter(({ sinceMs }) => ageOf(sinceMs) > maxHoldMs);
+    const ageMs = (sinceMs: number) => now() - sinceMs;
+    const late = held.filter(({ sinceMs }) => ageMs(sinceMs) > maxHoldMs);
     held = held.slice(late.length);
     // A page that was silent for a whole timeout was away rather than slow, so its clients time out.
-    const rejected = late.some(({ sinceMs }) => ageOf(sinceMs) > clientTimeoutMs) ? [] : late;
+    const rejected = late.some(({ sinceMs }) => ageMs(sinceMs) > clientTimeoutMs) ? [] : late;
     for (const { reject } of rejected) reject();
     room = windowSize;
     sendHeld(rejected.length > 0);

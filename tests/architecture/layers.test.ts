@@ -164,6 +164,18 @@ test("no route imports another route's components, and shared code imports no ro
   expect(crossings).toEqual([]);
 });
 
+test("only the browser's stores import its converters", () => {
+  const users = sourcesIn("lib", "app", "server").filter((file) =>
+    importsOf(file).some((name) => name.startsWith("lib/tab/restore/")),
+  );
+  expect(users.sort()).toEqual([
+    "app/(teach)/_shared/lesson-drafts/has-stored-lessons.ts",
+    "app/(teach)/_shared/lesson-drafts/lesson-storage.ts",
+    "lib/tab/disk/journal-idb.ts",
+    "lib/tab/disk/journal-opener.ts",
+  ]);
+});
+
 test("the running server imports no build code", () => {
   const isBuild = (path: string) => path.startsWith("server/build/");
   expect(importsWhere("server", (file, name) => !isBuild(file) && isBuild(name))).toEqual([]);

@@ -23,12 +23,13 @@ export function presentFormat(name: FormatName): JsonSchema {
   return toJSONSchema(formats[name], { io: "input", unrepresentable: "any", reused: "ref" }) as JsonSchema;
 }
 
-/** The present format, widened by what `lib/protocol/restore` converts first. `restore.test.ts` checks that it does. */
+/** The present format, widened by what the `restore` folders convert first. Tests on fixtures check that they do. */
 export function readableFormat(name: FormatName): JsonSchema {
   return JSON.parse(JSON.stringify(presentFormat(name)), (key, value) => {
     if (!Array.isArray(value)) return value;
     if (key === "enum" && value.includes("phi-exponential")) return [...value, "swim"];
     if (key !== "required") return value;
+    if (value.includes("epochSeen")) return value.filter((field) => !["disk", "joining"].includes(field));
     const isCheckpoint = value.includes("figures") && value.includes("savedBy");
     const filledIn = isCheckpoint ? ["wait", "lostBy", "losses", "students"] : ["lastReset"];
     return value.filter((field) => !filledIn.includes(field));

@@ -1,7 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import type { LabCode } from "../../lib/protocol/ids";
-import { restoreJournalSettings } from "../../lib/protocol/restore/settings";
-import { journalRecordSchema } from "../../lib/tab/disk/journal-idb";
+import { storedRecordSchema } from "../../lib/tab/disk/journal-idb";
 import { foldLab } from "../../server/lab/state";
 import { type Release, releases } from "./released";
 import { labsOf, openReleased } from "./released-labs";
@@ -43,7 +42,7 @@ test.each(releases)("every journal from %s is an original disk that need not joi
   for (const groups of journals) {
     const records = groups
       .flatMap(([, group]) => group as unknown[])
-      .map((each) => journalRecordSchema.parse(restoreJournalSettings(each)));
+      .map((each) => storedRecordSchema.parse(each));
     expect(records.findLast(({ type }) => type === "meta")).toMatchObject({
       meta: { disk: 0, joining: null },
     });

@@ -1,8 +1,7 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { restoreJournalSettings } from "../../lib/protocol/restore/settings";
-import { journalRecordSchema } from "../../lib/tab/disk/journal-idb";
+import { storedRecordSchema } from "../../lib/tab/disk/journal-idb";
 import { answer, get, put, quorumPod } from "../unit/cluster/engine/quorum-pod";
 
 const sites = ["mumbai", "pune", "delhi", "lagos", "lima"];
@@ -30,9 +29,7 @@ describe.each(Object.entries(journals))("riak's %s journals from 179875f8", (_, 
     const pod = quorumPod(sites);
     pod.partition(["lima"]);
     for (const site of sites) {
-      const records = (disks[site] ?? []).map((record) =>
-        journalRecordSchema.parse(restoreJournalSettings(record)),
-      );
+      const records = (disks[site] ?? []).map((record) => storedRecordSchema.parse(record));
       pod.disk(site).splice(0, Number.POSITIVE_INFINITY, ...records);
       pod.restart(site);
     }

@@ -14,7 +14,7 @@ import {
 import { restoreStoredLine } from "../../lib/protocol/restore/trace";
 import { readHistories, readRecording } from "../../lib/simulator/formats/histories/read-histories";
 import { openFile } from "../../lib/simulator/playback/replay";
-import { journalRecordSchema } from "../../lib/tab/disk/journal-idb";
+import { storedRecordSchema } from "../../lib/tab/disk/journal-idb";
 import { newAct, repairLesson } from "../../lib/teaching/lesson/lesson-repair";
 import { foldLab } from "../../server/lab/state";
 import { decodeEvent, encodeEvent } from "../../server/store/lab-store";
@@ -83,7 +83,7 @@ describe("a stored setting that names SWIM opens with heartbeats", () => {
         groups.flatMap(([, group]) => JSON.parse(withSwim(JSON.stringify(group)))),
       );
     const views = records
-      .map((record) => journalRecordSchema.parse(restoreJournalSettings(record)))
+      .map((record) => storedRecordSchema.parse(record))
       .flatMap((record) => (record.type === "meta" ? (record.meta.view ?? []) : []));
     expect(new Set(views.map(({ cluster }) => cluster.detector.kind))).toEqual(new Set(["fixed"]));
   });

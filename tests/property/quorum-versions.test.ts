@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { compareVersions, contextOf, join } from "../../lib/cluster/engine/quorum/version";
+import { compareVersions, join, readContext } from "../../lib/cluster/engine/quorum/version";
 import type { OpId, SiteId } from "../../lib/protocol/ids";
 import type { Version } from "../../lib/protocol/site/quorum";
 
@@ -44,7 +44,7 @@ const history: fc.Arbitrary<readonly Version[]> = fc
     const made: Version[] = [];
     const counts: Record<string, number> = {};
     for (const { made: one, read } of steps) {
-      const seen = contextOf(read.flatMap((i) => made[i] ?? []));
+      const seen = readContext(read.flatMap((i) => made[i] ?? []));
       const n = (counts[one.stream] ?? 0) + 1;
       counts[one.stream] = n;
       const opId = `${one.opId}#${n}` as OpId;

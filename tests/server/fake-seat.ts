@@ -143,6 +143,7 @@ function recordMessages(socket: Socket, received: FakeSeat["received"]): void {
     received.orders.push(order);
     done({ ok: true, value: null });
   });
+  socket.on("receipt", (confirm: () => void) => confirm());
   socket.on("frames", (frames: readonly RelayedFrame[]) =>
     received.frames.push(...frames.map(({ site, bytes }) => ({ from: site, bytes: bytes.byteLength }))),
   );

@@ -14,15 +14,13 @@ test.each(["up", "down"] as const)(
     const { code } = await createLab(server);
     const fast = await join(server, code);
     const slow = await claimSeat(server, code);
-    const seen = { frames: 0, hasReceipt: false };
+    const seen = { frames: 0 };
     const relay = relayOverSocket(proxy.origin, () => socketAuthSchema.parse(authOf(slow)))(
       {
         onFrame() {
           seen.frames += 1;
         },
-        onDrain() {
-          seen.hasReceipt = true;
-        },
+        onDrain() {},
         onReachable() {},
       },
       realTiming,
@@ -30,7 +28,7 @@ test.each(["up", "down"] as const)(
     onTestFinished(async () => {
       for (const each of [relay, fast, proxy, server]) await each.close();
     });
-    await until("the relay is connected", () => relay.isReachable() && seen.hasReceipt);
+    await until("the relay is connected", () => relay.isReachable());
     proxy.limit(2_000);
     // 2.5 seconds' worth at once.
     const frames = Array.from({ length: 600 }, (_, n) => new Uint8Array(1_000).fill(n));

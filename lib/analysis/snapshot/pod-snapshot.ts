@@ -67,10 +67,10 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
       const isWorking = running.has(site) && !siteCondition(faults, site).paused && !offline.includes(site);
       const stop = running.has(site) ? undefined : sources.crashed.get(site);
       const isHeld = held.has(site);
-      const status = stop && isHeld ? "dead" : statusOf({ isHeld, belief, report, isCutOff, isWorking });
+      const status = stop && isHeld ? "dead" : judgeStatus({ isHeld, belief, report, isCutOff, isWorking });
       const isPaused = siteCondition(faults, site).paused;
 
-      function presenceOf(): Presence {
+      function judgePresence(): Presence {
         if (!isHeld) return "empty";
         if (sources.awaited?.includes(site)) return "reconnecting";
         if (unreachable.includes(site) || (status === "dead" && sources.overdue?.includes(site)))
@@ -84,7 +84,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
         return status === "asleep" ? status : "running";
       }
 
-      const presence = presenceOf();
+      const presence = judgePresence();
       // A site that is cut off from the coordinator may have given up its role since its last heartbeat.
       const heartbeat = isSevered(faults, site, "coordinator") ? null : belief;
       const holding = isHeld && sources.holdingOf?.(site);
@@ -105,7 +105,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
         ...(linked.includes(site) && { isLinked: true as const }),
       };
     }),
-    links: linksOf(reports),
+    links: listLinks(reports),
     faults,
     waitingFor: coordinator.waitingFor,
     // In a blackout, the awaited sites are probably about to reconnect.
@@ -128,14 +128,14 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     conflicts: conflicts.map((conflict) => conflictSnapshot(conflict, nameOf)),
     sides: knownSides(sides, linked, sources),
     ...(isBalancerDown(sources) && { isBalancerDown: true as const }),
-    ...(sources.awaited === undefined && countdownOf(sources)),
+    ...(sources.awaited === undefined && failureCountdown(sources)),
     cutSinceMs: sources.cut?.sinceMs ?? null,
     nowMs: sources.nowMs,
   };
   const isNew = sources.lastSavedMs === null && sources.lastFaultMs === null;
   const situation = situationOf(
     pod,
-    availabilityIn(sources),
+    judgeAvailability(sources),
     actingPrimariesOf(sources),
     isNew,
     sources.awaited,
@@ -144,7 +144,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     nowMs: pod.nowMs,
     cluster: view.cluster,
     isAct: sources.isAct === true,
-    logs: raftLogsOf(sources),
+    logs: reportedRaftLogs(sources),
   });
   const snapshot = { ...pod, situation };
   const isOnlyBlackout = sources.awaited && since?.fault?.kind === "absence";
@@ -166,7 +166,7 @@ function sinceFork(side: SideSnapshot, { fault, rows }: SinceFault, { cluster }:
   };
 }
 
-function raftLogsOf({ running, holdingOf }: PodObservation): ReadonlyMap<string, ReportedLog> {
+function reportedRaftLogs({ running, holdingOf }: PodObservation): ReadonlyMap<string, ReportedLog> {
   return new Map(
     [...running].flatMap((site) => {
       const { end, committed } = holdingOf?.(site)?.log ?? {};
@@ -175,7 +175,7 @@ function raftLogsOf({ running, holdingOf }: PodObservation): ReadonlyMap<string,
   );
 }
 
-function availabilityIn(sources: SnapshotSources): Availability {
+function judgeAvailability(sources: SnapshotSources): Availability {
   const { reported, outage, isAct } = sources;
   const isTimed = outage?.firstOkMs === null;
   // In a trace without reports, all clients may be failing although a site that none of them uses could write.
@@ -185,7 +185,7 @@ function availabilityIn(sources: SnapshotSources): Availability {
 }
 
 /** The primary's failure timeout while its heartbeat is overdue, if the coordinator uses a fixed one. */
-function countdownOf({
+function failureCountdown({
   coordinator: { view, sites },
   nowMs,
 }: PodObservation): Pick<PodSnapshot, "countdown"> {
@@ -208,7 +208,7 @@ function conflictSnapshot(conflict: WriteConflict, nameOf: (site: string) => str
   };
 }
 
-function linksOf(reports: ReadonlyMap<SiteId, SeatReport>): LinkSnapshot[] {
+function listLinks(reports: ReadonlyMap<SiteId, SeatReport>): LinkSnapshot[] {
   return [...reports].flatMap(([from, report]) => report.links.map((link) => ({ from, ...link })));
 }
 
@@ -221,7 +221,7 @@ type StatusInputs = {
 };
 
 /** Certain states take priority over suspected ones. A partition is shown only if nothing worse applies. */
-function statusOf({ isHeld, belief, report, isCutOff, isWorking }: StatusInputs): Status {
+function judgeStatus({ isHeld, belief, report, isCutOff, isWorking }: StatusInputs): Status {
   if (!isHeld) return "empty";
   // The coordinator reports a site that never connected as empty, but this one has a seat.
   const believed = belief === null || belief.status === "empty" ? "dead" : belief.status;

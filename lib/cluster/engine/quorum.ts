@@ -29,7 +29,7 @@ import {
 } from "./quorum/state";
 import { adopt, copyOf, install, journalOf, keysOf, recover } from "./quorum/storage";
 import { createTombstones, type Tombstones } from "./quorum/tombstones";
-import { isFullyDeleted, join, none, presentIn, type Versions } from "./quorum/version";
+import { isFullyDeleted, join, none, type Versions, withoutTombstones } from "./quorum/version";
 import { writeStatusOf } from "./quorum/write-status";
 import { note, type Site, send, setTimer, whenDurable } from "./site";
 import type { DiscardedWrite, JournalRecord } from "./types";
@@ -252,7 +252,7 @@ function lostSiblingsOf(
   isLost: (version: Version) => boolean = () => true,
 ): readonly DiscardedWrite[] {
   if (rule === "lww") return [];
-  const left = [...held.values()].flatMap((versions) => presentIn(versions).slice(1));
+  const left = [...held.values()].flatMap((versions) => withoutTombstones(versions).slice(1));
   return toDiscardedWrites(site, left.filter(isLost), notSettled);
 }
 

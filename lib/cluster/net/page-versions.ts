@@ -28,18 +28,18 @@ type Char = { readonly id: number; readonly unit: string };
 export const openingClientId = 0;
 
 const clocksPerClient = 2 ** 32;
-const clientOf = (id: number) => Math.floor(id / clocksPerClient);
-const firstIdOf = ({ id }: Y.Item) => id.client * clocksPerClient + id.clock;
-const textOf = (chars: readonly Char[]) => chars.map(({ unit }) => unit).join("");
+const yjsClient = (id: number) => Math.floor(id / clocksPerClient);
+const firstCharId = ({ id }: Y.Item) => id.client * clocksPerClient + id.clock;
+const joinChars = (chars: readonly Char[]) => chars.map(({ unit }) => unit).join("");
 
 /** In document order, with tombstones. */
-function itemsOf(text: Y.Text): Y.Item[] {
+function listItems(text: Y.Text): Y.Item[] {
   return Y.getTypeChildren(text);
 }
 
-function charsOf(item: Y.Item): Char[] {
+function toChars(item: Y.Item): Char[] {
   if (!(item.content instanceof Y.ContentString)) return [];
-  return item.content.str.split("").map((unit, i) => ({ id: firstIdOf(item) + i, unit }));
+  return item.content.str.split("").map((unit, i) => ({ id: firstCharId(item) + i, unit }));
 }
 
 const range = (first: number, length: number) => Array.from({ length }, (_, i) => first + i);
@@ -51,7 +51,7 @@ function decode({ text, spans }: LwwValue, page: readonly Char[]): Char[] {
 
 /** Recovers a value's ids by finding its lines on the page. */
 function idsByLine(text: string, page: readonly Char[]): (number | undefined)[] {
-  const pageText = textOf(page);
+  const pageText = joinChars(page);
   let from = 0;
   return (text.match(/[^\n]+|\n/g) ?? []).flatMap((line) => {
     const at = pageText.indexOf(line, from);
@@ -67,7 +67,7 @@ function encode(chars: readonly Char[]): LwwValue {
     if (last !== undefined && last[0] + last[1] === id) last[1] += 1;
     else spans.push([id, 1]);
   }
-  return { text: textOf(chars), spans: spans.length <= limits.pageSpans ? spans : undefined };
+  return { text: joinChars(chars), spans: spans.length <= limits.pageSpans ? spans : undefined };
 }
 
 /** Puts each of the page's `added` characters after the nearest one on its left that `value` has. */
@@ -82,25 +82,25 @@ function weave(value: readonly Char[], page: readonly Char[], added: ReadonlySet
   return [...start, ...value.flatMap((char) => [char, ...(followers.get(char.id) ?? [])])];
 }
 
-const idsOf = (chars: readonly Char[]) => new Set(chars.map(({ id }) => id));
+const toIdSet = (chars: readonly Char[]) => new Set(chars.map(({ id }) => id));
 
 /** Repeats a local edit on the value. Call it from the text's observer, while deleted items still have content. */
 export function mirrorEdit(event: Y.YTextEvent, value: LwwValue): LwwValue {
-  const items = itemsOf(event.target).filter((item) => !item.deleted || event.deletes(item));
-  const charsWhere = (test: (item: Y.Item) => boolean) => items.filter(test).flatMap(charsOf);
+  const items = listItems(event.target).filter((item) => !item.deleted || event.deletes(item));
+  const charsWhere = (test: (item: Y.Item) => boolean) => items.filter(test).flatMap(toChars);
   const before = charsWhere((item) => !event.adds(item));
-  const added = idsOf(charsWhere((item) => event.adds(item)));
-  const removed = idsOf(charsWhere((item) => item.deleted));
+  const added = toIdSet(charsWhere((item) => event.adds(item)));
+  const removed = toIdSet(charsWhere((item) => item.deleted));
   // The value may hold text that the editor no longer shows. Replacing the whole page removes that too.
   const isReplaced = removed.size > 0 && before.every(({ id }) => removed.has(id));
-  const woven = weave(isReplaced ? [] : decode(value, before), items.flatMap(charsOf), added);
+  const woven = weave(isReplaced ? [] : decode(value, before), items.flatMap(toChars), added);
   return encode(woven.filter(({ id }) => !removed.has(id)));
 }
 
-function runsOf(chars: readonly Char[], dropped: ReadonlySet<number>): PageRun[] {
+function groupIntoRuns(chars: readonly Char[], dropped: ReadonlySet<number>): PageRun[] {
   const runs: { text: string; siteIndex: number | null; isDropped: boolean }[] = [];
   for (const { id, unit } of chars) {
-    const siteIndex = clientOf(id) <= openingClientId ? null : clientOf(id) % limits.sitesPerPod;
+    const siteIndex = yjsClient(id) <= openingClientId ? null : yjsClient(id) % limits.sitesPerPod;
     const isDropped = dropped.has(id);
     const last = runs.at(-1);
     if (last?.siteIndex === siteIndex && last.isDropped === isDropped && unit !== "\n") last.text += unit;
@@ -124,7 +124,7 @@ export function createPageComparer(doc: Y.Doc, text: Y.Text): PageComparer {
   const clocks = () => Y.decodeStateVector(Y.encodeStateVector(doc));
   const settled = new Map<number, number>();
   let previous = clocks();
-  const isSettled = (id: number) => id % clocksPerClient < (settled.get(clientOf(id)) ?? 0);
+  const isSettled = (id: number) => id % clocksPerClient < (settled.get(yjsClient(id)) ?? 0);
   return {
     settle() {
       const current = clocks();
@@ -136,12 +136,12 @@ export function createPageComparer(doc: Y.Doc, text: Y.Text): PageComparer {
       return paused.length > 0;
     },
     compare(value) {
-      const page = itemsOf(text).flatMap((item) => (item.deleted ? [] : charsOf(item)));
+      const page = listItems(text).flatMap((item) => (item.deleted ? [] : toChars(item)));
       const kept = decode(value, page);
-      const keptIds = idsOf(kept);
-      const dropped = idsOf(page.filter(({ id }) => !keptIds.has(id) && isSettled(id)));
-      return { crdt: runsOf(page, dropped), lww: runsOf(weave(kept, page, dropped), dropped) };
+      const keptIds = toIdSet(kept);
+      const dropped = toIdSet(page.filter(({ id }) => !keptIds.has(id) && isSettled(id)));
+      return { crdt: groupIntoRuns(page, dropped), lww: groupIntoRuns(weave(kept, page, dropped), dropped) };
     },
-    progress: () => itemsOf(text).reduce((sum, item) => sum + item.length * (item.deleted ? 2 : 1), 0),
+    progress: () => listItems(text).reduce((sum, item) => sum + item.length * (item.deleted ? 2 : 1), 0),
   };
 }

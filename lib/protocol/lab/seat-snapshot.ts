@@ -94,9 +94,9 @@ export function seatSnapshotOf(lab: LabSnapshot, isPhone = false): SeatSnapshot 
   const { lesson, pods, teacher: _, experiments: _experiments, reportToken: _token, ...shared } = lab;
   return {
     ...omit(shared, omitted.lab),
-    cities: shared.cities.map((city) => seatCityOf(city, isPhone)),
+    cities: shared.cities.map((city) => trimCity(city, isPhone)),
     lesson: lesson && { ...lesson, act: lesson.act && pick(lesson.act, picked.act) },
-    pods: pods.map(seatPodOf),
+    pods: pods.map(trimPod),
   };
 }
 
@@ -104,11 +104,11 @@ export function seatSnapshotOf(lab: LabSnapshot, isPhone = false): SeatSnapshot 
  * Routes can change with every write. A phone has no map, and a laptop's draws those of client cities only. An unknown
  * route is empty rather than absent, because a delta that adds a field repeats the whole city.
  */
-function seatCityOf({ savedBy = "", sentTo = "", ...city }: CitySnapshot, isPhone: boolean): CitySnapshot {
+function trimCity({ savedBy = "", sentTo = "", ...city }: CitySnapshot, isPhone: boolean): CitySnapshot {
   return city.part === "customer" && !isPhone ? { ...city, savedBy, sentTo } : city;
 }
 
-function seatPodOf(pod: PodSnapshot): SeatPod {
+function trimPod(pod: PodSnapshot): SeatPod {
   return {
     ...pick(pod, picked.pod),
     sites: pod.sites.map((site) => omit(site, omitted.site)),

@@ -1,7 +1,6 @@
 import { errorBodySchema } from "./claim";
 import { clearFunctionDraft } from "./function-draft";
 import { eraseJournal } from "./journal-idb";
-import { clearStoredPages } from "./page-storage";
 import { eraseOutbox } from "./trace-outbox";
 import type { Vault } from "./vault";
 
@@ -17,7 +16,6 @@ export async function eraseLab(vault: Vault, code: string): Promise<void> {
 
 /** Deletes a seat's data. The vault entry goes last, so that an interrupted clean-up can be retried. */
 export async function eraseSeat(vault: Vault, seatId: string): Promise<void> {
-  clearStoredPages(seatId);
   clearFunctionDraft(seatId);
   await Promise.allSettled([eraseJournal(seatId), eraseOutbox(seatId)]);
   await vault.forget(seatId);

@@ -6,13 +6,13 @@ import { err, ok, type Result } from "../../kernel/result";
 import { opIdSchema, type PodId, siteIdSchema } from "../../protocol/ids";
 import { operationSchema } from "../../protocol/operation";
 import { positionSchema, tenureSchema } from "../../protocol/position";
-import { restoreJournalSettings } from "../../protocol/restore/settings";
 import { consensusEntrySchema } from "../../protocol/site/consensus";
 import { logEntrySchema } from "../../protocol/site/log-entry";
 import { fullSyncSchema } from "../../protocol/site/message";
 import { quorumJournalSchema } from "../../protocol/site/quorum";
 import { replicatedOpSchema } from "../../protocol/site/replicated-op";
 import { viewSchema } from "../../protocol/view";
+import { restoreRecord } from "../restore/journal";
 import type { Journal, JournalContents } from "./journal";
 import { withOpenTimeout } from "./open-timeout";
 import { type StoredPages, storedPagesSchema } from "./page-storage";
@@ -27,9 +27,8 @@ const leadershipSchema = z.object({
 const metaSchema = z.object({
   epochSeen: epochSchema,
   generation: z.int().check(z.gte(0)),
-  // Earlier releases stored neither. Their disks count as original members.
-  disk: z._default(z.int().check(z.gte(0)), 0),
-  joining: z._default(z.nullable(z.int().check(z.gte(0))), null),
+  disk: z.int().check(z.gte(0)),
+  joining: z.nullable(z.int().check(z.gte(0))),
   history: z.array(tenureSchema),
   view: z.nullable(viewSchema),
   diskEpoch: z.exactOptional(epochSchema),
@@ -92,7 +91,9 @@ export type TraceChanges = (store: IDBObjectStore) => void;
 
 const noTrace: TraceCarrier = { carry: (commit) => commit(null), unload: async () => {} };
 
-const rowsSchema = z.array(z.array(z.pipe(z.transform(restoreJournalSettings), journalRecordSchema)));
+/** A record as any release may have stored it. */
+export const storedRecordSchema = z.pipe(z.transform(restoreRecord), journalRecordSchema);
+const rowsSchema = z.array(z.array(storedRecordSchema));
 
 /**
  * A `relaxed` commit has reached the operating system, so it survives a tab, renderer or browser crash, which is all
@@ -172,7 +173,7 @@ export async function openIdbJournal(seatId: string, incarnation: number, trace 
     try {
       return await work(db);
     } catch (thrown) {
-      if (closed || failureOf(thrown).code !== "BROKEN") throw thrown;
+      if (closed || toJournalFailure(thrown).code !== "BROKEN") throw thrown;
       db.close();
       db = await withOpenTimeout(openTimeoutMs, open());
       return retry(db);
@@ -197,7 +198,7 @@ export async function openIdbJournal(seatId: string, incarnation: number, trace 
       next += 1;
       return ok(null);
     } catch (thrown) {
-      return err(failureOf(thrown));
+      return err(toJournalFailure(thrown));
     }
   }
 
@@ -304,7 +305,7 @@ async function load(db: IDBPDatabase<JournalDb>): Promise<JournalContents> {
   };
 }
 
-export function failureOf(thrown: unknown): JournalFailure {
+export function toJournalFailure(thrown: unknown): JournalFailure {
   const name = thrown instanceof DOMException || thrown instanceof Error ? thrown.name : "";
   if (name === "ConstraintError")
     return { code: "TAKEN", message: "This site is now running in another tab." };

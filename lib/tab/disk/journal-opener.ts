@@ -1,12 +1,20 @@
 import type { JournalFailure } from "../../cluster/runtime/disk";
 import { err, ok, type Result } from "../../kernel/result";
+import { takeSessionPages } from "../restore/pages";
 import type { SiteClaim } from "./claim";
 import { createMemoryJournal, type Journal, type JournalContents } from "./journal";
-import { eraseJournal, failureOf, openIdbJournal, openTimeoutMs, type TraceCarrier } from "./journal-idb";
+import {
+  eraseJournal,
+  openIdbJournal,
+  openTimeoutMs,
+  type TraceCarrier,
+  toJournalFailure,
+} from "./journal-idb";
 import { withOpenTimeout } from "./open-timeout";
+import type { StoredPages } from "./page-storage";
 import type { SeatSecret } from "./vault";
 
-type OpenedJournal = JournalContents & { readonly journal: Journal };
+type OpenedJournal = JournalContents & { readonly journal: Journal; readonly pages: StoredPages | null };
 
 /** Opens a site's disk for each of its incarnations. */
 export type JournalOpener = {
@@ -38,7 +46,7 @@ export function createJournalOpener(
   trace: TraceCarrier,
 ): JournalOpener {
   const last = record.get();
-  // A record with no id comes from a version in which each seat had only one disk.
+  // The record has no id until a disk has been opened.
   const isSameDisk = (last.disk ?? disk) === disk && (last.openedAtMs ?? openedAtMs) === openedAtMs;
   const wasInMemory = isSameDisk && last.isInMemory === true;
   /** The coordinator counts on what an earlier page held, so it must be told that this is gone. */
@@ -73,11 +81,12 @@ export function createJournalOpener(
       try {
         const journal = await openJournal(incarnation);
         const contents = await journal.load();
-        const opened = { journal, records: contents.records, lost: contents.lost ?? lost };
+        const pages = takeSessionPages(seatId, disk) ?? (await journal.loadPages());
+        const opened = { journal, pages, records: contents.records, lost: contents.lost ?? lost };
         lost = null;
         return ok(opened);
       } catch (thrown) {
-        return err(failureOf(thrown));
+        return err(toJournalFailure(thrown));
       }
     },
     async wipe() {

@@ -116,9 +116,9 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
       void onDiskFailed(opened.error);
       return null;
     }
-    const { journal, records, lost } = opened.value;
+    const { journal, records, pages, lost } = opened.value;
     if (lost !== null) feed.notice(lost);
-    const [pages] = await Promise.all([journal.loadPages(), loadParts(partsOfJournal(records))]);
+    await loadParts(partsOfJournal(records));
     const { onChange, onReportDue } = options;
     const makePeerConnection = prewarmed?.make ?? null;
     const parts = { claim, connection, makePeerConnection, recorder, incarnation, journal, records, pages };

@@ -14,7 +14,7 @@ import { seedOf } from "../../protocol/lab/seat";
 import { limits } from "../../protocol/limits";
 import type { SiteClaim } from "../disk/claim";
 import { diskOf, type Journal } from "../disk/journal";
-import { type StoredPages, takeLegacyPages } from "../disk/page-storage";
+import type { StoredPages } from "../disk/page-storage";
 import { createNextTask } from "../next-task";
 import type { OnChange } from "../paced-store";
 import { network } from "../server/plane";
@@ -127,8 +127,7 @@ export function createTabSite(options: TabSiteOptions): TabSite {
     },
     start() {
       linked.start(records);
-      const pages = takeLegacyPages(claim) ?? options.pages;
-      if (pages !== null) page.restore(pages);
+      if (options.pages !== null) page.restore(options.pages);
       const { view } = runtime.snapshot();
       if (view !== null) page.enter(view.generation, view.lastReset);
       if (document.hidden) runtime.visibility(true);

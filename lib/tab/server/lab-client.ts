@@ -57,7 +57,7 @@ export function createLabClient(options: { readonly code: string; readonly key?:
   let timeline: Readonly<Record<string, readonly TraceEvent[]>> = {};
   const store = createPacedStore<LabView>(() => view);
   const decodeDelta = createDeltaDecoder();
-  const auth = authOf(options);
+  const auth = buildAuth(options);
   const control = openPlane<LabServerEvents, LabClientEvents>(
     openManager(options.code),
     "control",
@@ -143,7 +143,7 @@ function eventKey({ site, e, atMs }: TraceEvent): string {
 /** A message that does not match its schema comes from a server of another version, and is ignored. */
 function ignore(): void {}
 
-function authOf({ code, key }: { readonly code: string; readonly key?: string }): SocketAuth {
+function buildAuth({ code, key }: { readonly code: string; readonly key?: string }): SocketAuth {
   const credentials = key === undefined ? { as: "screen", code } : { as: "console", code, key };
   const known = socketAuthSchema.safeParse(credentials);
   // Send a malformed code or key anyway, so that the server supplies the error message.

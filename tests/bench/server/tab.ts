@@ -140,7 +140,11 @@ export async function openTab(
     bulk.send(packet as Uint8Array);
   }, queueMicrotask);
   const decoder = new RelayDecoder().on("decoded", ({ data }) => data[1].forEach(onFrame));
-  const bulk = await openPlainSocket(origin, auth.code, (packet, isText) => isText || decoder.add(packet));
+  const bulk = await openPlainSocket(origin, auth.code, (packet, isText) => {
+    if (!isText) return decoder.add(packet);
+    const id = /^42\/\w+,(\d+)\["receipt"/.exec(packet.toString())?.[1];
+    if (id !== undefined) bulk.send(`43${relay},${id}[]`);
+  });
   await bulk.join(relay, { ...auth, site });
 
   const relayedPeers = relayedPeersOf(site, pod);

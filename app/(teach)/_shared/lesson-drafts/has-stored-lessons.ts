@@ -1,8 +1,6 @@
 import { draftIds, readItem } from "@/app/_shared/drafts/storage";
-
-/** Earlier releases stored all lessons as one array under this key. */
-export const legacyKey = "faultline-lessons";
+import { restoreLessonDrafts } from "@/lib/tab/restore/lesson-drafts";
 
 export function hasStoredLessons(): boolean {
-  return draftIds("lesson").length > 0 || readItem(legacyKey) !== null;
+  return draftIds("lesson").length > 0 || restoreLessonDrafts(readItem, []).length > 0;
 }

@@ -1,10 +1,10 @@
 import * as z from "zod/mini";
 import { readItem, writeItem } from "@/app/_shared/drafts/storage";
 import { type DraftRef, deleteDraft, listDrafts, saveDraft } from "@/app/_shared/drafts/store";
+import { forgetRestoredLesson, restoreLessonDrafts } from "@/lib/tab/restore/lesson-drafts";
 import { repairLesson } from "@/lib/teaching/lesson/lesson-repair";
 import { lessonVersion, plainLesson } from "@/lib/teaching/lesson/read";
 import type { LessonContent } from "./draft";
-import { legacyKey } from "./has-stored-lessons";
 
 export type StoredLessonDraft = DraftRef & LessonContent;
 
@@ -13,17 +13,14 @@ const contentSchema = z.object({
   source: z.optional(z.string()),
   invalidSource: z.optional(z.string()),
 });
-const legacySchema = z.array(z.object({ id: z.string(), lesson: z.unknown() }));
 
-const legacyLessons = () => legacySchema.safeParse(readItem(legacyKey)).data ?? [];
-
-/** The lessons stored in this browser, newest first. A draft hides the legacy entry that it was edited from. */
+/** The lessons stored in this browser, newest first. */
 export function listStoredLessons(): readonly StoredLessonDraft[] {
   const drafts = listDrafts("lesson", contentSchema);
-  const legacy = legacyLessons().filter(({ id }) => !drafts.some((draft) => draft.id === id));
-  return [...drafts, ...legacy].flatMap((stored) => {
+  const savedIds = drafts.map(({ id }) => id);
+  return [...drafts, ...restoreLessonDrafts(readItem, savedIds)].flatMap((stored) => {
     const read = repairLesson(stored.lesson);
-    return read.ok ? [{ revision: null, ...stored, lesson: read.value.lesson }] : [];
+    return read.ok ? [{ ...stored, lesson: read.value.lesson }] : [];
   });
 }
 
@@ -40,7 +37,5 @@ export function saveLessonDraft(
 
 export function deleteStoredLesson(id: string): void {
   deleteDraft("lesson", id);
-  const legacy = legacyLessons();
-  const others = legacy.filter((each) => each.id !== id);
-  if (others.length < legacy.length) writeItem(legacyKey, others);
+  forgetRestoredLesson(id, readItem, writeItem);
 }

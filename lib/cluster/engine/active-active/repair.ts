@@ -129,14 +129,14 @@ export function createRepair(
     const sorted = [...shares].sort(([, a], [, b]) => (a?.length ?? 0) - (b?.length ?? 0));
     shares.clear();
     const answers = sorted.flatMap(([peer, share]) =>
-      messagesOf(share).map((message) => ({ peer, message })),
+      toMessages(share).map((message) => ({ peer, message })),
     );
     answers.sort((a, b) => b.message.remaining - a.message.remaining);
     for (const { peer, message } of answers) sendDurable(peer, message, "stream");
   }
 
   /** An empty batch tells the peer to stop waiting for this author. */
-  function messagesOf(share: readonly LoggedOp[] | null) {
+  function toMessages(share: readonly LoggedOp[] | null) {
     const { generation } = site;
     const batches = share === null ? [[]] : batchesOf(share);
     return batches.map((batch, index) => {
@@ -149,7 +149,7 @@ export function createRepair(
    * The writes a peer lacks. While it is keeping up with this site's stream, that stream is left out: the latest
    * writes are in flight, and the next message reveals any gap.
    */
-  function missingAt(peer: SiteId, seen: Vector): ReturnType<MergeStore["missingFor"]> {
+  function findMissingOps(peer: SiteId, seen: Vector): ReturnType<MergeStore["missingFor"]> {
     const { stream, seen: ours, missingFor } = replica.store;
     const before = replica.peerDigests.get(peer)?.seen[stream] ?? 0;
     const isFlowing = !outbox.isEmpty() && (seen[stream] ?? 0) > before;
@@ -203,7 +203,7 @@ export function createRepair(
     },
     onDigest(from, message) {
       const { seen, wallMs, stream, stampsFrom, isJoining, wants } = message;
-      const missing = wants === undefined ? missingAt(from, seen) : [];
+      const missing = wants === undefined ? findMissingOps(from, seen) : [];
       replica.peerDigests.set(from, {
         stream: stream ?? from,
         seen,

@@ -25,7 +25,16 @@ import {
 } from "./preference-list";
 import { markOf, read } from "./reading";
 import { hasTooManySiblings, rememberWrite, storeVersion, streamIn, versionsHere } from "./state";
-import { contentOf, contextOf, join, none, presentIn, shownOf, type Versions, wholeOf } from "./version";
+import {
+  combineFields,
+  join,
+  none,
+  readContext,
+  storedValue,
+  type Versions,
+  visibleValue,
+  withoutTombstones,
+} from "./version";
 
 /** Keeps one coordinator's timestamps strictly increasing, as in Cassandra. */
 const stampStepMs = 1 / 1024;
@@ -44,10 +53,10 @@ export function coordinate(by: RequestCoordinator, request: Request): void {
 }
 
 function answerRead({ state }: RequestCoordinator, request: Request, found: Versions): void {
-  const { value, version } = shownOf(found);
+  const { value, version } = visibleValue(found);
   const context =
     state.rule === "siblings"
-      ? { context: { ...contextOf(found), [generationEntry]: state.site.generation } }
+      ? { context: { ...readContext(found), [generationEntry]: state.site.generation } }
       : {};
   answer(state, request, value, version, { ...context, ...markOf(state, found[0] ?? null) });
 }
@@ -109,20 +118,20 @@ function writeContextOf(
 /** Second half of a read-modify-write. Not atomic: other writes may intervene. */
 function modifyAndWrite(by: RequestCoordinator, request: Request, op: WriteOperation, found: Versions): void {
   const { site } = by.state;
-  const present = presentIn(found);
+  const present = withoutTombstones(found);
   const isWhole = op.f === "put" || op.f === "delete";
   const hasSiblings = by.state.rule === "siblings" && present.length > 1 && !isWhole;
   const settled = hasSiblings
     ? resolveSiblings(
         op,
-        present.flatMap((version) => contentOf(version) ?? []),
+        present.flatMap((version) => storedValue(version) ?? []),
       )
     : null;
   if (hasSiblings && settled === null) {
-    fail(site, request, unresolvedSiblingsError(op, present.length, shownOf(found).value));
+    fail(site, request, unresolvedSiblingsError(op, present.length, visibleValue(found).value));
     return;
   }
-  const one = by.state.rule === "siblings" ? contentOf(present[0] ?? null) : wholeOf(found);
+  const one = by.state.rule === "siblings" ? storedValue(present[0] ?? null) : combineFields(found);
   const result = applyWrite(settled ?? one, op);
   if (!result.ok) {
     fail(site, request, result.error);
@@ -130,7 +139,7 @@ function modifyAndWrite(by: RequestCoordinator, request: Request, op: WriteOpera
   }
   const preferred = preferenceListOf(by, op.key);
   if (failIfUnavailable(by, request, preferred, "w")) return;
-  const context = contextOf(found);
+  const context = readContext(found);
   // Even a per-field patch has read a quorum first, to check that the key is a record.
   if (op.f === "patch" && isByField(by, found, op.field)) {
     const value = { type: "record", value: { [op.field]: op.value } } as const;
@@ -139,7 +148,7 @@ function modifyAndWrite(by: RequestCoordinator, request: Request, op: WriteOpera
   else {
     // Only one sibling counter survives; the others' increments are lost.
     const taken = present.find(
-      (each) => settled?.type === "counter" && contentOf(each)?.value === settled.value,
+      (each) => settled?.type === "counter" && storedValue(each)?.value === settled.value,
     );
     write(by, request, preferred, { op, value: result.value, context, read: taken ? [taken] : found });
   }

@@ -12,16 +12,16 @@ import { siteRules } from "../invariants";
 import { note, persist, record, type Site } from "../site";
 import { createMerkle, type Merkle } from "./merkle";
 import {
-  competingVersionIn,
-  contentOf,
+  findCompetingVersion,
   isFullyDeleted,
   isNewer,
   join,
   none,
-  presentIn,
   type QuorumRule,
-  shownOf,
+  storedValue,
   type Versions,
+  visibleValue,
+  withoutTombstones,
 } from "./version";
 
 /** What one site of a leaderless cluster holds. Only the functions of this folder change it. */
@@ -54,7 +54,7 @@ const maxKnownKeys = 2000;
 /** A site without data. */
 export function createQuorumState(site: Site): Quorum {
   const held = new Map<string, Versions>();
-  const shown = createRuleView((key) => shownOf(held.get(key) ?? none));
+  const shown = createRuleView((key) => visibleValue(held.get(key) ?? none));
   const state: Quorum = {
     site,
     diskIncarnation: site.identity.incarnation,
@@ -191,7 +191,7 @@ export function purgeVersion(state: Quorum, { key, opId }: Version): void {
 export function hasTooManySiblings(state: Quorum, version: Version): boolean {
   const { rule } = state;
   const after = rule === "lww" ? none : join(rule, versionsHere(state, version.key), [version]);
-  return presentIn(after).length > limits.maxSiblings;
+  return withoutTombstones(after).length > limits.maxSiblings;
 }
 
 function warnOfSiblings({ site, rule }: Quorum, key: string, before: Versions, after: Versions): void {
@@ -211,16 +211,16 @@ function priorVersionOf(
   read?: Versions,
 ): string | null {
   // A read-modify-write replaces exactly what it read, not concurrent writes.
-  if (read !== undefined) return competingVersionIn(read, version);
+  if (read !== undefined) return findCompetingVersion(read, version);
   const { rule } = state;
   const known = state.known.get(version.key) ?? none;
-  const shown = competingVersionIn(before, version);
-  if (source !== "append") return shown ?? (isFullyDeleted(known) ? shownOf(known).version : null);
+  const shown = findCompetingVersion(before, version);
+  if (source !== "append") return shown ?? (isFullyDeleted(known) ? visibleValue(known).version : null);
   const observed = join(rule, before, known);
   const after = observed.length > 0 ? join(rule, observed, [version]) : none;
   // Versions are sorted newest first; each field has its own newest.
-  const top = version.field === undefined ? after[0]?.opId : competingVersionIn(after, version);
-  return top === version.opId ? competingVersionIn(observed, version) : shown;
+  const top = version.field === undefined ? after[0]?.opId : findCompetingVersion(after, version);
+  return top === version.opId ? findCompetingVersion(observed, version) : shown;
 }
 
 /** Traces a version stored here on behalf of its owners. */
@@ -254,10 +254,10 @@ function trace(
   // Inherited data was traced when it was written.
   if (op === null) return;
   const { epoch } = site.leadership;
-  const shows = competingVersionIn(after, version);
+  const shows = findCompetingVersion(after, version);
   const isByField = rule === "lww" && site.view?.cluster.lww.unit === "field";
   const isRewrite = isByField && op.f === "patch" && version.field === undefined;
-  const [{ beside: were }, { beside }] = [shownOf(before), shownOf(after)];
+  const [{ beside: were }, { beside }] = [visibleValue(before), visibleValue(after)];
   record(site, {
     kind: source === "append" ? "append" : "apply",
     op: opId,
@@ -268,7 +268,7 @@ function trace(
     position: { epoch, lsn: shadow[stream] ?? 0 },
     ...(rule === "siblings" && { stream, read: context ?? {} }),
     // Only its value tells which other fields a rewrite of the whole record has kept.
-    ...(isRewrite && { lww: { order: "cassandra", value: contentOf(version) } }),
+    ...(isRewrite && { lww: { order: "cassandra", value: storedValue(version) } }),
     f: op.f,
     arg: argOf(op),
     over,

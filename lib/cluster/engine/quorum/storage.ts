@@ -9,7 +9,7 @@ import type { Mode, Portable } from "../mode";
 import type { JournalRecord } from "../types";
 import type { RequestCoordinator } from "./preference-list";
 import { forgetLastWrites, type Quorum, ruleOf, setVersions, streamIn, versionsHere } from "./state";
-import { contentOf, join, none, shownOf, wholeOf } from "./version";
+import { combineFields, join, none, storedValue, visibleValue } from "./version";
 
 type Stored = Pick<RequestCoordinator, "state" | "hints">;
 
@@ -80,10 +80,11 @@ export function install(state: Quorum, copy: FullSync): void {
 
 export function keysOf({ held, hinted, rule }: Quorum): Portable["keys"] {
   return [...held, ...hinted].flatMap(([key, versions]) => {
-    const { version } = shownOf(versions);
+    const { version } = visibleValue(versions);
     const chosen = versions.find(({ opId }) => opId === version);
     if (chosen === undefined) return [];
-    const { type = null, value = null } = (rule === "lww" ? wholeOf(versions) : contentOf(chosen)) ?? {};
+    const { type = null, value = null } =
+      (rule === "lww" ? combineFields(versions) : storedValue(chosen)) ?? {};
     return [{ key, type, value, version: chosen.opId }];
   });
 }

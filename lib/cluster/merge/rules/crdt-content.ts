@@ -31,7 +31,7 @@ export type Content = {
 };
 
 /** Accessors for a document's root types. */
-export function contentIn(doc: Y.Doc): Content {
+export function openContent(doc: Y.Doc): Content {
   return {
     registers: doc.getMap("register"),
     counter: createRows(doc.getMap("counter")),
@@ -58,17 +58,17 @@ function readAs(content: Content, type: DataType, key: string): TypedValue | nul
   switch (type) {
     case "register": {
       const { registers } = content;
-      return registers.has(key) ? { type, value: entryOf(registers.get(key)).value } : null;
+      return registers.has(key) ? { type, value: decodeEntry(registers.get(key)).value } : null;
     }
     case "counter": {
       const value = sumSlots(content.counter(key));
       return value === null ? null : { type, value };
     }
     case "set":
-      return setOf(elementsOf(content.set(key)));
+      return setOf(listElements(content.set(key)));
     case "record": {
       const row = content.record(key);
-      const fields = row.keys().map((name) => [name, entryOf(row.get(name)).value]);
+      const fields = row.keys().map((name) => [name, decodeEntry(row.get(name)).value]);
       return fields.length === 0 ? null : { type, value: Object.fromEntries(fields) };
     }
     case "text": {
@@ -93,7 +93,7 @@ export function textShape(
 
 /** Id of the write visible in a register or record field, or null. */
 export function readAuthor({ registers, record }: Content, key: string, field: string | null): OpId | null {
-  return entryOf(field === null ? registers.get(key) : record(key).get(field)).opId;
+  return decodeEntry(field === null ? registers.get(key) : record(key).get(field)).opId;
 }
 
 /** A counter's slot, with the sign and the part that no reset has cancelled, an element of a set, or an item of a text. */
@@ -104,7 +104,7 @@ export type StoredEntry = {
   readonly item?: TextItem;
 };
 
-function itemsOf(text: Y.Text): readonly StoredEntry[] {
+function listItems(text: Y.Text): readonly StoredEntry[] {
   const plain = ({ client, clock }: Y.ID) => ({ client, clock });
   return Y.getTypeChildren(text).flatMap(({ id, content, deleted, origin, rightOrigin }) => {
     if (deleted || !(content instanceof Y.ContentString)) return [];
@@ -124,7 +124,7 @@ export function storedEntries({ counter, set, text, hasText }: Content, key: str
     .keys()
     .filter(isSlot)
     .map((name): StoredEntry => {
-      const left = totalOf(slots, name) - Math.max(0, clearedOf(slots, name));
+      const left = slotTotal(slots, name) - Math.max(0, highestResetTotal(slots, name));
       return { actor: Number(name.slice(1)), type: "counter", value: name.startsWith("-") ? -left : left };
     });
   const elements = set(key)
@@ -136,7 +136,7 @@ export function storedEntries({ counter, set, text, hasText }: Content, key: str
   return [
     ...counts.filter(({ value }) => value !== 0),
     ...elements,
-    ...(hasText(key) ? itemsOf(text(key)) : []),
+    ...(hasText(key) ? listItems(text(key)) : []),
   ];
 }
 
@@ -169,13 +169,13 @@ export function applyToDocument(content: Content, op: WriteOperation, opId: OpId
       return;
     case "insert": {
       const text = content.text(op.key);
-      // Data from an older version may contain lone surrogates.
-      text.insert(spanIn(text, op.at, 0).from, toWellFormedText(op.text));
+      // Yjs sends text as UTF-8, so a lone surrogate would differ between this site and the others.
+      text.insert(expandToGraphemes(text, op.at, 0).from, toWellFormedText(op.text));
       return;
     }
     case "erase": {
       const text = content.text(op.key);
-      const { from, to } = spanIn(text, op.at, op.length);
+      const { from, to } = expandToGraphemes(text, op.at, op.length);
       text.delete(from, to - from);
       return;
     }
@@ -185,7 +185,7 @@ export function applyToDocument(content: Content, op: WriteOperation, opId: OpId
 }
 
 /** Expands a range to grapheme boundaries. Avoids reading the text for edits at its ends, the common case. */
-function spanIn(text: Y.Text, at: number, length: number): ReturnType<typeof graphemeSpan> {
+function expandToGraphemes(text: Y.Text, at: number, length: number): ReturnType<typeof graphemeSpan> {
   const [from, to] = [Math.min(at, text.length), Math.min(at + length, text.length)];
   const isAtEdges = [from, to].every((place) => place === 0 || place === text.length);
   return isAtEdges ? { from, to } : graphemeSpan(text.toString(), at, length);
@@ -220,14 +220,14 @@ function removeElement(set: Row, canonical: string): void {
 }
 
 /** Decodes a stored register or field. */
-function entryOf(entry: unknown): { readonly opId: OpId | null; readonly value: Json } {
+function decodeEntry(entry: unknown): { readonly opId: OpId | null; readonly value: Json } {
   const [opId, value]: unknown[] = Array.isArray(entry) ? entry : [];
   if (typeof opId !== "string") return { opId: null, value: null };
   return { opId: opId as OpId, value: value as Json };
 }
 
 /** Includes an element once for each actor that added it. */
-function elementsOf(set: Row): Json[] {
+function listElements(set: Row): Json[] {
   const elements: Json[] = [];
   for (const name of set.keys()) {
     const element = elementOf(name);
@@ -237,7 +237,7 @@ function elementsOf(set: Row): Json[] {
 }
 
 /** The writes that make an absent key hold this value. */
-export function writesFor(key: string, typed: TypedValue): readonly WriteOperation[] {
+export function toWrites(key: string, typed: TypedValue): readonly WriteOperation[] {
   switch (typed.type) {
     case "register":
       return [{ f: "put", key, value: typed.value }];
@@ -274,14 +274,14 @@ function incrementSlot(slots: Slots, actor: number, by: number): void {
     return;
   }
   const name = by < 0 ? `-${actor}` : `+${actor}`;
-  slots.set(name, totalOf(slots, name) + (by < 0 ? -by : by));
+  slots.set(name, slotTotal(slots, name) + (by < 0 ? -by : by));
 }
 
 /** Cancels every increment observed at this site. */
 function resetSlots(slots: Slots, actor: number): void {
   for (const name of [...slots.keys()].filter(isSlot)) {
-    const total = totalOf(slots, name);
-    if (total > clearedOf(slots, name)) slots.set(`${actor}|${name}`, total);
+    const total = slotTotal(slots, name);
+    if (total > highestResetTotal(slots, name)) slots.set(`${actor}|${name}`, total);
   }
 }
 
@@ -291,8 +291,8 @@ function sumSlots(slots: Slots): number | null {
   const names = [...slots.keys()];
   const hasResets = !names.every(isSlot);
   for (const name of names.filter(isSlot)) {
-    const total = totalOf(slots, name);
-    const cleared = hasResets ? clearedOf(slots, name) : -1;
+    const total = slotTotal(slots, name);
+    const cleared = hasResets ? highestResetTotal(slots, name) : -1;
     if (total <= cleared) continue;
     const left = total - Math.max(0, cleared);
     sum = (sum ?? 0) + (name.startsWith("-") ? -left : left);
@@ -305,15 +305,15 @@ function isSlot(name: string): boolean {
 }
 
 /** The highest total observed by any reset of the slot, or -1 if it was never reset. */
-function clearedOf(slots: Slots, name: string): number {
+function highestResetTotal(slots: Slots, name: string): number {
   let cleared = -1;
   for (const reset of slots.keys()) {
-    if (reset.endsWith(`|${name}`)) cleared = Math.max(cleared, totalOf(slots, reset));
+    if (reset.endsWith(`|${name}`)) cleared = Math.max(cleared, slotTotal(slots, reset));
   }
   return cleared;
 }
 
-function totalOf(slots: Slots, name: string): number {
+function slotTotal(slots: Slots, name: string): number {
   const total = slots.get(name);
   return Number.isSafeInteger(total) ? Math.max(0, total as number) : 0;
 }

@@ -9,13 +9,13 @@ import { applyWrite, type Refusal, tooLarge, wrongType } from "../typed-value";
 import {
   applyToDocument,
   type Content,
-  contentIn,
+  openContent,
   readAuthor,
   readTyped,
   type StoredEntry,
   storedEntries,
   textShape,
-  writesFor,
+  toWrites,
 } from "./crdt-content";
 import { inspectUpdate, type UpdateRefusal } from "./crdt-guard";
 
@@ -64,7 +64,7 @@ const idleClientId = 0;
 export function createCrdt(): Crdt {
   // The guid is unused, and Yjs would draw 32 random numbers to generate one.
   const doc = new Y.Doc({ guid: "" });
-  const content = contentIn(doc);
+  const content = openContent(doc);
   doc.clientID = idleClientId;
   /** The next expected Yjs clock of each actor. Items arrive in order, exactly once. */
   const clocks = new Map<number, number>();
@@ -165,7 +165,7 @@ export function createCrdt(): Crdt {
     isWaiting,
     seed(key, value, opId, actor) {
       transact(actor, () => {
-        for (const op of writesFor(key, value)) applyToDocument(content, op, opId, actor);
+        for (const op of toWrites(key, value)) applyToDocument(content, op, opId, actor);
       });
     },
     copy() {

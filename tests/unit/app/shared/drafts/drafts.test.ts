@@ -2,7 +2,6 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { draftKey } from "@/app/_shared/drafts/storage";
 import { newDraftRef } from "@/app/_shared/drafts/store";
 import { type LessonChange, lessonDraftReducer } from "@/app/(teach)/_shared/lesson-drafts/draft";
-import { legacyKey } from "@/app/(teach)/_shared/lesson-drafts/has-stored-lessons";
 import {
   deleteStoredLesson,
   listStoredLessons,
@@ -29,7 +28,7 @@ test("no lesson is evicted", () => {
 });
 
 test("a legacy lesson can be edited in two tabs and deleted without affecting the others", () => {
-  localStorage.setItem(legacyKey, JSON.stringify(["a", "b"].map((id) => ({ id, ...named(id) }))));
+  localStorage.setItem("faultline-lessons", JSON.stringify(["a", "b"].map((id) => ({ id, ...named(id) }))));
   const opened = must(listStoredLessons()[0], "a legacy lesson");
   saveLessonDraft(opened, named("tab 1"));
   saveLessonDraft(opened, named("tab 2"));
