@@ -60,12 +60,12 @@ function serveSeat(
 
   guard.on("report", reportMessage, ([report]) => {
     const pod = currentPod();
-    if (pod !== null && (report.pod ?? pod.id) === pod.id) pod.setReport(site, report);
+    if (pod !== null && report.pod === pod.id) pod.setReport(site, report);
   });
   guard.on("page", pageMessage, ([copy]) => {
     const pod = currentPod();
     if (pod === null || lab.conductor !== null) guard.drop("NOT_ALLOWED");
-    else if ((copy.pod ?? pod.id) === pod.id) lab.pages.report(pod, site, copy);
+    else if (copy.pod === pod.id) lab.pages.report(pod, site, copy);
   });
   guard.on("signal", signalMessage, ([{ to, toIncarnation, signal }]) => {
     const pod = currentPod();

@@ -28,7 +28,13 @@ test("an overloaded server backs off updates to seats but not to consoles", asyn
   const phone = await connect(server, "control", authOf(seat.claim));
   const teacher = await openConsole(server, lab);
   followSnapshots(teacher.socket, () => void onConsole.push(performance.now()));
-  const report = () => ({ links: [], lagOps: null, cannotWrite: `Not at ${now()}.`, diverged: false });
+  const report = () => ({
+    pod: "pod-1",
+    links: [],
+    lagOps: null,
+    cannotWrite: `Not at ${now()}.`,
+    diverged: false,
+  });
   const reporting = setInterval(() => phone.emit("report", report()), 20);
   await until("the phone has had several updates", () => onPhone.length > 6);
   clearInterval(reporting);

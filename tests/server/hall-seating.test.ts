@@ -175,7 +175,7 @@ test("a client cannot act as its city's site, and its leaving does not affect th
   }
   for (const event of ["disk-lost", "rejoin", "incarnate"]) client.socket.emit(event);
   client.socket.emit("assist", "crash");
-  client.socket.emit("report", { links: [], lagOps: 77, cannotWrite: null, diverged: false });
+  client.socket.emit("report", { pod: "pod-1", links: [], lagOps: 77, cannotWrite: null, diverged: false });
   await flush([client]);
   expect(
     await counterValue(server, "faultline_messages_dropped_total", {

@@ -212,7 +212,7 @@ test("an error while serving one seat does not affect the others", async () => {
   const failing = () => {
     throw new Error("a bug");
   };
-  const links = { links: [], lagOps: null, cannotWrite: null, diverged: false };
+  const links = { pod: "pod-1", links: [], lagOps: null, cannotWrite: null, diverged: false };
   Object.assign(open.pods()[0] ?? {}, { setReport: failing });
   first.control.emit("report", links);
   await until("the error is reported", () => guarded.errors.length === 1);

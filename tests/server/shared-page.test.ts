@@ -33,7 +33,7 @@ test("the projector receives only text that the teacher has approved, and oversi
   });
   const { generation } = await until("the seat has a view", () => seat.received.view);
   const report = (text: string) =>
-    seat.control.emit("page", { generation, progress: 1, wall: 1, merge: mergeOf(text) });
+    seat.control.emit("page", { pod: "pod-1", generation, progress: 1, wall: 1, merge: mergeOf(text) });
   const projected = () => received.at(-1)?.projectedPage;
 
   await report("x".repeat(limits.pageChars + 1)).emitWithAck("clock");

@@ -65,7 +65,13 @@ test("with forty seats, deltas are under a fifth of the full snapshot", async ()
   const watching = await connect(server, "control", authOf(seats[0]?.claim ?? never()), (socket) =>
     socket.on("snapshot", (changes) => sizes.push(JSON.stringify(changes).length)),
   );
-  const report = () => ({ links: [], lagOps: null, cannotWrite: `Not at ${Date.now()}.`, diverged: false });
+  const report = () => ({
+    pod: "pod-1",
+    links: [],
+    lagOps: null,
+    cannotWrite: `Not at ${Date.now()}.`,
+    diverged: false,
+  });
   const reporting = setInterval(() => watching.emit("report", report()), 100);
   await until("several updates have arrived", () => sizes.length > 4);
   clearInterval(reporting);

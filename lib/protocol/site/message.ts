@@ -107,9 +107,9 @@ const digest = z.object({
   generation,
   seen: vectorSchema,
   hlc: hlcSchema,
-  stream: z.optional(z.string().check(z.maxLength(48))),
+  stream: z.string().check(z.maxLength(48)),
   /** The sender's wall clock. The receiver replies with `clock-ahead` if it is too far ahead. */
-  wallMs: z.optional(hlcSchema.shape.l),
+  wallMs: hlcSchema.shape.l,
   /** A lower bound on the stamps of all future writes of the sender. */
   stampsFrom: z.optional(hlcSchema.shape.l),
   /** The sender keeps tombstones with stamps up to this one until the clocks of all sites have passed it. */

@@ -205,12 +205,12 @@ export function createRepair(
       const { seen, wallMs, stream, stampsFrom, isJoining, wants } = message;
       const missing = wants === undefined ? findMissingOps(from, seen) : [];
       replica.peerDigests.set(from, {
-        stream: stream ?? from,
+        stream,
         seen,
         stampsFrom: stampsFrom ?? null,
         isJoining: isJoining === true,
       });
-      if (wallMs !== undefined) offset.compare(from, wallMs);
+      offset.compare(from, wallMs);
       tombstoneGc.onDigest(message);
       if (wants === "own") answerAsAuthor(from, seen);
       else answer(from, missing);

@@ -134,7 +134,14 @@ test("[M14] under load, in-flight writes are not resent but lost ones are reques
   pod.slowDisk(true);
   pod.op("mumbai", put("d", 4));
   const before = pod.sent.length;
-  const digest = { type: "digest", generation: 1, seen: { mumbai: 1 }, hlc: { l: 0, c: 0 } } as const;
+  const digest = {
+    type: "digest",
+    generation: 1,
+    seen: { mumbai: 1 },
+    hlc: { l: 0, c: 0 },
+    stream: "pune",
+    wallMs: 0,
+  } as const;
   pod.feed("mumbai", { type: "message", from: "pune" as SiteId, message: digest });
   pod.settleDisk("mumbai");
   expect(pod.sent.slice(before).map(({ lane, message }) => [lane, message.type])).toEqual([

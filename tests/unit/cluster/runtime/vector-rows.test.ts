@@ -7,7 +7,7 @@ import { siteMessageSchema } from "@/lib/protocol/site/message";
 
 const hlc = { l: 1, c: 0 };
 const digestOf = (seen: Record<string, number>): Envelope => ({
-  m: { type: "digest", generation: 1, seen, hlc },
+  m: { type: "digest", generation: 1, seen, hlc, stream: "mumbai", wallMs: 0 },
   t: { vc: {}, hlc },
 });
 const countsOf = (sites: number) =>
