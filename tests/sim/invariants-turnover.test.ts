@@ -18,6 +18,7 @@ test.each([
     "mongodb-replica-set, turnover",
     20005,
   ],
+  ["a late answer to a request for a copy is no leader's snapshot", "active-active lww, turnover", 20158],
 ])("%s (%s, seed %i)", (_, name, seed) => {
   const row = must(
     turnoverRows.find((each) => each.name === name),

@@ -170,7 +170,8 @@ export function onCopyRequest(shell: Shell, from: SiteId, generation: number): v
 
 function sendSnapshot({ site, mode }: Shell, to: SiteId): void {
   const { generation } = site;
-  send(site, to, { type: "copy", epoch: site.leadership.epoch, generation, copy: mode.copy() }, "stream");
+  const { epoch } = site.leadership;
+  send(site, to, { type: "copy", epoch, generation, copy: mode.copy(), isReply: true }, "stream");
 }
 
 function requestSnapshot(shell: Shell, from: SiteId): void {

@@ -151,7 +151,14 @@ export const fullSyncSchema = z.discriminatedUnion("kind", [
   quorumFullSyncSchema,
 ]);
 export type FullSync = z.infer<typeof fullSyncSchema>;
-const copy = z.object({ type: z.literal("copy"), epoch, generation, copy: fullSyncSchema });
+/** Any site answers a `copy-request`, so a reply does not show that its sender leads. */
+const copy = z.object({
+  type: z.literal("copy"),
+  epoch,
+  generation,
+  copy: fullSyncSchema,
+  isReply: z.optional(z.literal(true)),
+});
 
 /** All site-to-site engine messages. */
 export const siteMessageSchema = z.discriminatedUnion("type", [
