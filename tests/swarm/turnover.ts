@@ -6,6 +6,7 @@ import { membershipProblem } from "../../lib/cluster/presets/combinations";
 import { must, unreachable } from "../../lib/kernel/assert";
 import { keyedRandom } from "../../lib/kernel/random";
 import type { Cluster, ClusterPatch } from "../../lib/protocol/cluster";
+import { usesConsensus } from "../../lib/protocol/deciders";
 import type { SessionId, SiteId } from "../../lib/protocol/ids";
 import type { ScenarioInput, TimedVerb } from "../../lib/simulator/scenario/schema";
 import { type EntityRandom, entityRandom, shuffled, weights } from "./tables";
@@ -195,12 +196,14 @@ function changes(
   memberships: readonly (readonly SiteId[])[],
   random: EntityRandom,
 ): TimedVerb[] {
-  const [sites = []] = memberships;
+  const [sites = [], founders = [], healed = []] = memberships;
+  const hasMajority = 2 * healed.filter((site) => founders.includes(site)).length > sites.length;
   const suitable = presets.flatMap(({ name }) => {
     const cluster = clusterOf({ preset: name });
     // A single server would turn the other sites into spares, whose disks nothing reads.
     const isSuitable =
       (cluster.mode !== "single" || sites.length === 1) &&
+      (hasMajority || !usesConsensus(cluster)) &&
       memberships.every((members) => membershipProblem(cluster, members) === null);
     return isSuitable ? [{ preset: name }] : [];
   });
