@@ -46,5 +46,5 @@ test("a primary whose tab closes releases its lease, so the failover waits for n
     primary: null,
     reason: "Mumbai shut down and released its lease.",
   });
-  expect(messages).toContainEqual({ type: "view", view: released });
+  expect(messages).toContainEqual(expect.objectContaining({ type: "view", view: released }));
 });

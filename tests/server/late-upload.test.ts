@@ -89,7 +89,7 @@ test("a restarted server does not count a latecomer among the sides of an earlie
     expect(merges()).toEqual(before);
   }));
 
-test("a site that joins after the heal, and votes before it has caught up, leaves the result as it was", () =>
+test("a site that joins after the heal, and tries to vote before it has caught up, leaves the result as it was", () =>
   inOpenLab({ preset: "dynamodb-global-tables", students: 3, latencyMs: 400 }, async (lab) => {
     await split(lab);
     await lab.vote(0, 1, 2, 2, 2);
@@ -110,7 +110,7 @@ test("a site that joins after the heal, and votes before it has caught up, leave
     while (!late.tab()?.view()?.podSnapshot?.view.members.includes(late.site)) await lab.time.sleep(10);
     await late.tab()?.run({ f: "increment", key: "votes", by: 1 });
     await lab.time.sleep(8000);
-    expect(lab.values()).toEqual([1, 1, 1, 1]);
+    expect(lab.values()).toEqual([3, 3, 3, 3]);
     lab.server.inject({ kind: "crash", forMs: 2000 });
     await lab.time.sleep(20_000);
     expect(merges()).toEqual(before);

@@ -326,3 +326,5 @@ function watchRun(cities: readonly City[], history: ClusterHistory, act: ActScop
     },
   };
 }
+
+export type { ActScope };

@@ -1,8 +1,7 @@
-import type { ActScope } from "../../analysis/history/uncounted-requests";
 import { mergedOf } from "../../analysis/results/merged";
 import { fullestSentenceOf } from "../../analysis/results/sentence";
 import { createLiveMeter } from "../../analysis/snapshot/live-reading";
-import type { WatchedAct } from "../../analysis/watch/pod-watch";
+import type { ActScope, WatchedAct } from "../../analysis/watch/pod-watch";
 import { createPodWatch, type PodWatch } from "../../analysis/watch/pod-watch";
 import { candidatesIn } from "../../cluster/coordinator/candidates";
 import { repairsOf } from "../../cluster/faults/reducer";
