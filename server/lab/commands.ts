@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { effectOf, isFault } from "../../lib/cluster/faults/all";
 import { announceFault, findWording } from "../../lib/cluster/faults/describe";
 import { whyNoEffect } from "../../lib/cluster/faults/no-effect";
-import { isFaultVerb, nodesNamed, reduceFaults } from "../../lib/cluster/faults/reducer";
+import { isFaultVerb, listNamedNodes, reduceFaults } from "../../lib/cluster/faults/reducer";
 import { connectedComponents } from "../../lib/cluster/faults/sides";
 import { problemOf } from "../../lib/cluster/presets/problem";
 import { must, unreachable } from "../../lib/kernel/assert";
@@ -81,7 +81,7 @@ function parseCommand(lab: Lab, body: unknown): Result<Command, ApiError> {
 
 /** Narrows a command to the pods that have every node that it names. */
 function selectPods(lab: Lab, pods: readonly Pod[], verb: PodVerb): Result<Command, ApiError> {
-  const named = nodesNamed(verb);
+  const named = listNamedNodes(verb);
   const sitesOf = ({ id }: Pod): readonly string[] => podOf(lab.state(), id).sites;
   const known = pods.filter((pod) => named.every((node) => isOutsider(node) || sitesOf(pod).includes(node)));
   const [only] = pods;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { isFaultVerb, repairsOf } from "../../lib/cluster/faults/reducer";
+import { isFaultVerb, listRepairs } from "../../lib/cluster/faults/reducer";
 import { unreachable } from "../../lib/kernel/assert";
 import { err, ok, type Result } from "../../lib/kernel/result";
 import type { ClusterPatch } from "../../lib/protocol/cluster";
@@ -193,7 +193,7 @@ async function kick(lab: VerbContext, pod: Pod, site: SiteId): Promise<VerbAnswe
 /** Undoes every injected fault (links, clocks, disks, pauses) and restarts crashed sites. */
 async function repair(lab: VerbContext, pod: Pod): Promise<VerbAnswer> {
   const { faults } = podOf(lab.log.state(), pod.id);
-  for (const { do: verb, ...fields } of repairsOf({ faults, isWhole: false, down: [] }))
+  for (const { do: verb, ...fields } of listRepairs({ faults, isWhole: false, down: [] }))
     traceCommand(pod.trace, verb, fields);
   return endFaults(lab, pod);
 }

@@ -6,7 +6,7 @@ import type {
 } from "../../lib/cluster/coordinator/types";
 import { createFaultPipe, type FaultPipe } from "../../lib/cluster/net/fault";
 import type { Timing } from "../../lib/cluster/net/timing";
-import { presetChangeOf } from "../../lib/cluster/presets/preset-of";
+import { findChangedPresets } from "../../lib/cluster/presets/preset-of";
 import * as shared from "../../lib/cluster/runtime/coordinator-host";
 import type { Cluster } from "../../lib/protocol/cluster";
 import type { CoordinatorToSite, SiteToCoordinator } from "../../lib/protocol/coordination/message";
@@ -112,7 +112,7 @@ export function createCoordinatorHost(options: CoordinatorHostOptions): Coordina
       paths.setFaults(next);
     },
     async configure(cluster, force) {
-      const presets = presetChangeOf(host.snapshot().view.cluster, cluster);
+      const presets = findChangedPresets(host.snapshot().view.cluster, cluster);
       const refused = await submit((mono) => ({ type: "configure", mono, cluster, presets, force }));
       if (refused !== null) return refused;
       if (host.snapshot().view.phase === "draining") await new Promise<void>((end) => afterDrain.push(end));

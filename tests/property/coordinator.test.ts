@@ -4,7 +4,7 @@ import { isTuning } from "../../lib/cluster/coordinator/kind";
 import { needsProof } from "../../lib/cluster/coordinator/lease";
 import type { CoordinatorInput } from "../../lib/cluster/coordinator/types";
 import { resolveCluster } from "../../lib/cluster/presets/cluster";
-import { presetChangeOf } from "../../lib/cluster/presets/preset-of";
+import { findChangedPresets } from "../../lib/cluster/presets/preset-of";
 import { randomStream } from "../../lib/kernel/random";
 import type { Cluster, ClusterPatch } from "../../lib/protocol/cluster";
 import { hasSyncSet, isDecidedBySites } from "../../lib/protocol/deciders";
@@ -209,7 +209,7 @@ test("[C60] [C102] acknowledgement semantics never change within an epoch", () =
       for (const { view } of views(play(testCase))) {
         if (isDecidedBySites(view.cluster) || view.primary === null) continue;
         const before = viewByEpoch.get(view.epoch) ?? view;
-        const presets = presetChangeOf(before.cluster, view.cluster);
+        const presets = findChangedPresets(before.cluster, view.cluster);
         if (!isTuning(before.cluster, view.cluster, presets))
           throw new Error(`${before.reason} and ${view.reason} in epoch ${view.epoch}`);
         if (view.change !== null) expect(view.epoch).toBeGreaterThan(view.change.above);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { switchCommand } from "@/app/_shared/fault-controls/architecture";
 import { guideOf } from "@/app/(sandbox)/try/_components/guide";
 import { steps, withoutFencing } from "@/app/(sandbox)/try/_components/steps";
-import { dropsAfter, noDrops, storyOf } from "@/app/(sandbox)/try/_components/story";
+import { dropsAfter, noDrops, tellStory } from "@/app/(sandbox)/try/_components/story";
 import { checkBoardAtEveryTick } from "./board-check";
 import { inOpenLab, type OpenLab } from "./open-lab";
 
@@ -199,7 +199,7 @@ test("the headline describes whichever of the votes and the sentence was merged 
         pagePreviews: pod.sites.map(({ id }) => ({ pod: pod.id, site: id, merge })),
       };
       drops = dropsAfter(drops, snapshot, pod);
-      return storyOf(snapshot, pod, drops).headline;
+      return tellStory(snapshot, pod, drops).headline;
     }
     await Promise.all([lab.vote(0), lab.vote(1)]);
     expect(headlineWith(1)).toContain("2 votes");

@@ -8,7 +8,7 @@ import { labelOnTimeline } from "./timeline-label";
 export type LabelledFaultSpan = { readonly label: string; readonly fromMs: number; readonly toMs: number };
 
 /** The fault intervals of a scenario. Of overlapping faults, only the first is included. */
-export function labelledFaultSpansOf(
+export function labelFaultSpans(
   { timeline = [], sites, durationMs }: Pick<Script, "timeline" | "sites" | "durationMs">,
   nameOf: (site: string) => string,
 ): readonly LabelledFaultSpan[] {

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useEffect, useState } from "react";
-import { repairsOf } from "@/lib/cluster/faults/reducer";
+import { listRepairs } from "@/lib/cluster/faults/reducer";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { SoloState } from "@/lib/simulator/playback/controller";
@@ -57,7 +57,7 @@ export function SoloBar({
   }, []);
   const pod = state.snapshot;
   const down = pod.sites.filter(({ status }) => status === "dead").map(({ id }) => id);
-  const repairs = repairsOf({ faults: pod.faults, isWhole: state.isWhole, down });
+  const repairs = listRepairs({ faults: pod.faults, isWhole: state.isWhole, down });
   return (
     <header className="relative flex flex-wrap items-center gap-x-7 gap-y-2 px-6 pt-2 lg:py-3 max-lg:px-4 max-sm:gap-x-3">
       <h1 className="font-strong text-title max-xl:sr-only">Sandbox</h1>

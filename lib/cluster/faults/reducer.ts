@@ -28,14 +28,14 @@ export function reduceFaults(
 }
 
 /** The nodes a verb refers to. The verb is valid only if all of them exist in the pod. */
-export function nodesNamed(verb: CommandVerb): readonly NodeId[] {
+export function listNamedNodes(verb: CommandVerb): readonly NodeId[] {
   if ("from" in verb) return [verb.from, verb.to];
   if (verb.do === "partition") return verb.groups.flat();
   return "site" in verb && verb.site !== "route" ? [verb.site] : [];
 }
 
 /** The verbs that clear every active fault ("Heal everything"). */
-export function repairsOf({
+export function listRepairs({
   faults,
   isWhole,
   down,

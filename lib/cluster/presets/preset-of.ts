@@ -32,7 +32,7 @@ export function presetOf(cluster: Cluster): string | null {
 }
 
 /** The presets on either side of a reconfiguration. */
-export function presetChangeOf(before: Cluster, after: Cluster) {
+export function findChangedPresets(before: Cluster, after: Cluster) {
   const find = (id: string | null) => presets.find(({ name }) => name === id) ?? null;
   return { from: find(presetOf(before)), to: find(presetOf(after)) };
 }

@@ -53,7 +53,7 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
   const { header } = recording;
   const events = trimFinalDisconnects(inCausalOrder(recording.events));
   const places = header.sites.map(cityNamed);
-  const endMs = Math.max(1, lastMsOf(events));
+  const endMs = Math.max(1, findLastMs(events));
   const everyMs = Math.ceil(endMs / maxSnapshots / stripMs) * stripMs;
   const pod = createPodPlayback(header.pod as PodId, places, header.config, events);
   const snapshots: PodSnapshot[] = [];
@@ -64,7 +64,7 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
     if (lost > 0) lossMarkers.push({ atMs, lost });
     snapshots.push(snapshot);
   }
-  const actions = actionsOf(pod.history);
+  const actions = listFaults(pod.history);
   const spaceTime = once(() => {
     const diagram = createSpaceTime(places, pod.history);
     for (const event of events) diagram.add(event);
@@ -97,7 +97,7 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
 const leavingMs = 1500;
 
 function trimFinalDisconnects(events: readonly TraceEvent[]): readonly TraceEvent[] {
-  const sinceMs = lastMsOf(events) - leavingMs;
+  const sinceMs = findLastMs(events) - leavingMs;
   const first = events.findIndex(
     (event) =>
       event.atMs > sinceMs && event.kind === "fault" && event.cause === "accident" && event.verb === "crash",
@@ -105,7 +105,7 @@ function trimFinalDisconnects(events: readonly TraceEvent[]): readonly TraceEven
   return first === -1 ? events : events.slice(0, first);
 }
 
-function lastMsOf(events: readonly TraceEvent[]): number {
+function findLastMs(events: readonly TraceEvent[]): number {
   return events.reduce((last, { atMs }) => Math.max(last, atMs), 0);
 }
 
@@ -125,7 +125,7 @@ const leadInMs = 1000;
 const lanDelayMs = 5;
 
 /** The injected and accidental faults of a recording, excluding the system's own reactions. */
-function actionsOf(history: ClusterHistory): readonly TimedAction[] {
+function listFaults(history: ClusterHistory): readonly TimedAction[] {
   return scriptedFaults(history.conditions()).flatMap((fault) => {
     const verb = verbOf(fault);
     return verb === null ? [] : { ...verb, atMs: fault.atMs };
@@ -151,7 +151,7 @@ function scenarioFromTrace(
   });
   const played = operations.slice(-maxOperations);
   const startMs = Math.max(0, (played[0]?.atMs ?? 0) - leadInMs);
-  const endMs = lastMsOf(events);
+  const endMs = findLastMs(events);
   const timeline = [...faults, ...played]
     .map((action) => ({ ...action, atMs: Math.max(0, action.atMs - startMs) }))
     .sort((a, b) => a.atMs - b.atMs);

@@ -52,7 +52,7 @@ export function openFile(text: string): Result<OpenedFile, string> {
       if (script.ok) return ok({ is: "scenario", scenario: script.value });
       return err(`This scenario is not valid. ${script.error.path}: ${script.error.expected}.`);
     }
-    const run = runOf(value);
+    const run = findBundledRun(value);
     if (run !== null) return ok({ is: "scenario", scenario: run });
   }
   const histories = historiesIn(document.value);
@@ -75,7 +75,7 @@ export function openFile(text: string): Result<OpenedFile, string> {
  * The bundled scenario behind a report, if rerunning it gives the same history. The digest would not do, because it
  * also covers the wording of messages.
  */
-function runOf(report: unknown): Script | null {
+function findBundledRun(report: unknown): Script | null {
   const saved = savedRunSchema.safeParse(report).data;
   if (saved === undefined) return null;
   const found = findBundledScenario(saved.scenario)?.scenario;

@@ -1,4 +1,4 @@
-import { nodesNamed } from "../../cluster/faults/reducer";
+import { listNamedNodes } from "../../cluster/faults/reducer";
 import { type City, cities } from "../../cluster/presets/cities";
 import { resolveCluster } from "../../cluster/presets/cluster";
 import { membershipProblem } from "../../cluster/presets/combinations";
@@ -88,7 +88,7 @@ function timelineProblem({ timeline, durationMs }: ScenarioFile, sites: readonly
 }
 
 function verbProblem(verb: Verb, sites: readonly SiteId[]): Problem | null {
-  const unknownNode = nodesNamed(verb).find((node) => !isOutsider(node) && !sites.includes(node));
+  const unknownNode = listNamedNodes(verb).find((node) => !isOutsider(node) && !sites.includes(node));
   if (unknownNode !== undefined) return unknownSite(pathToNode(verb, unknownNode), sites);
   if ("from" in verb && verb.from === verb.to) {
     return { path: jsonPath(["to"]), expected: 'expected "to" and "from" to be different nodes' };

@@ -2,7 +2,7 @@ import type { Baseline } from "../../cluster/faults/fault";
 import { type FaultVerb, isFaultVerb, reduceFaults } from "../../cluster/faults/reducer";
 import { isSameCondition } from "../../cluster/net/fault";
 import { resolveCluster } from "../../cluster/presets/cluster";
-import { presetChangeOf } from "../../cluster/presets/preset-of";
+import { findChangedPresets } from "../../cluster/presets/preset-of";
 import { unreachable } from "../../kernel/assert";
 import {
   type FaultState,
@@ -145,7 +145,7 @@ function configure(
   const before = coordinator.view().cluster;
   const after = resolveCluster(patch, before);
   if (after.ok) {
-    const presets = presetChangeOf(before, after.value);
+    const presets = findChangedPresets(before, after.value);
     coordinator.input((mono) => ({ type: "configure", mono, cluster: after.value, presets, force }), answer);
   } else answer(after.error.expected);
 }

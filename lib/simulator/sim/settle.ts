@@ -1,5 +1,5 @@
 import type { EngineSnapshot } from "../../cluster/engine/types";
-import { repairsOf } from "../../cluster/faults/reducer";
+import { listRepairs } from "../../cluster/faults/reducer";
 import { canonicalJson } from "../../kernel/json";
 import { everySiteWrites, hasNoLog, usesConsensus, votersOf } from "../../protocol/deciders";
 import { siteCondition } from "../../protocol/faults";
@@ -55,7 +55,7 @@ function repairs({ healOnly }: Plan, world: World, healed: readonly SimSite[]): 
   const sites = healed.map(({ site }) => ({ site, condition: siteCondition(faults, site) }));
   const isWhole = healOnly !== undefined || world.isNetworkWhole();
   const down = healed.filter((host) => !host.isUp()).map(({ site }) => site);
-  return repairsOf({ faults: { sites }, isWhole, down }).filter((verb) => verb.do !== "clock");
+  return listRepairs({ faults: { sites }, isWhole, down }).filter((verb) => verb.do !== "clock");
 }
 
 /** True if all healed sites have the same view and a primary, replication has caught up, and nothing is pending. */

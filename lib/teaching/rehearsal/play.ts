@@ -4,7 +4,7 @@ import { createLiveMeter } from "../../analysis/snapshot/live-reading";
 import type { ActScope, WatchedAct } from "../../analysis/watch/pod-watch";
 import { createPodWatch, type PodWatch } from "../../analysis/watch/pod-watch";
 import { candidatesIn } from "../../cluster/coordinator/candidates";
-import { repairsOf } from "../../cluster/faults/reducer";
+import { listRepairs } from "../../cluster/faults/reducer";
 import { cities } from "../../cluster/presets/cities";
 import type { Flight } from "../../cluster/runtime/flights";
 import { inspectionOf } from "../../cluster/runtime/site-inspection";
@@ -295,7 +295,7 @@ function runCommand(world: World, room: SimClass, command: LessonCommand): void 
   else if (command.do === "traffic") room.startTraffic(command);
   else if (command.do === "heal") {
     const down = world.hosts.filter((host) => !host.isUp()).map(({ site }) => site);
-    for (const verb of repairsOf({ faults: world.faults(), isWhole: false, down })) world.perform(verb);
+    for (const verb of listRepairs({ faults: world.faults(), isWhole: false, down })) world.perform(verb);
   }
 }
 

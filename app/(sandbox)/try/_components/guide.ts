@@ -3,7 +3,7 @@
 import type { Commentary } from "@/app/_shared/site/commentary";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { type Instruction, type Step, steps } from "./steps";
-import { type Drops, storyOf } from "./story";
+import { type Drops, tellStory } from "./story";
 
 type PageState = {
   readonly isServerAway: boolean;
@@ -44,7 +44,7 @@ export function guideOf(lab: LabSnapshot, pod: PodSnapshot, page: PageState): Gu
       ? { ...waiting, headline: "Nobody can write.", detail: "Every tab is closed. Reopen one." }
       : { ...waiting, headline: "Opening the tabs…", detail: null };
 
-  const { outcome, ...story } = storyOf(lab, pod, page.drops);
+  const { outcome, ...story } = tellStory(lab, pod, page.drops);
   const ask = (step: Step, instruction: Instruction, done: readonly string[]): Guide => ({
     ...instruction,
     context: `${placeOf(step)} · ${[story.headline, pod.dataChange && story.detail].filter(Boolean).join(" ")}`,

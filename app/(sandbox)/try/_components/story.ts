@@ -11,7 +11,7 @@ const mergeRules =
  * The commentary, with what a class would read in the projector's footer or on the console. `outcome` names the
  * result that it reports, if any.
  */
-export function storyOf(
+export function tellStory(
   lab: LabSnapshot,
   pod: PodSnapshot,
   drops: Drops,

@@ -7,7 +7,7 @@ import { FindSystem, type SystemFilter } from "../../presets/find-system";
 import { whoWrites } from "../../presets/grouping";
 import { cx } from "../../ui/cx";
 import { useEscape } from "../../ui/use-escape";
-import { labelledFaultSpansOf } from "../fault-spans";
+import { labelFaultSpans } from "../fault-spans";
 import { type Measured, useWhatIfRows } from "./use-what-if-rows";
 import { fewestLostLabel, filterAndGroupRows } from "./what-if-groups";
 import { simulateSeeds } from "./what-if-pool";
@@ -65,7 +65,7 @@ export function WhatIf({
   const groups = filterAndGroupRows(rows, isSystems ? filter : noFilter);
   const hasOthers = groups.some((group) => group.rows.some(({ variant }) => !variant.isBaseline));
   const own = variants.find(({ isBaseline }) => isBaseline);
-  const spans = useMemo(() => labelledFaultSpansOf(scenario, nameOf), [scenario, nameOf]);
+  const spans = useMemo(() => labelFaultSpans(scenario, nameOf), [scenario, nameOf]);
   return (
     <main className="board fitted mx-auto min-h-page w-full max-w-[86rem] px-6 pt-3 pb-7 max-lg:px-4">
       <Header headline={headlineOf(rows, isDone, owner, nameOf)} onClose={onClose} />

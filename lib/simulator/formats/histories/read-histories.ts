@@ -43,13 +43,13 @@ export function readHistories(text: string): Result<Histories, string> {
 }
 
 export function historiesIn(document: Document): Result<Histories, string> {
-  const subjects = subjectsIn(document);
+  const subjects = parseSubjects(document);
   if (!subjects.ok) return subjects;
   if (subjects.value.length === 0) return err("$: expected at least one history");
   return ok({ subjects: subjects.value, truncatedLine: truncatedLineOf(document) });
 }
 
-function subjectsIn(document: Document): Result<readonly CheckableHistory[], string> {
+function parseSubjects(document: Document): Result<readonly CheckableHistory[], string> {
   if (document.is === "edn") return asList(jepsenSubject(document.values));
   const trace = traceIn(document);
   if (trace !== null) return readTrace(trace);

@@ -6,7 +6,7 @@ import { type Attack, attacksOn } from "./attacks";
 import { measures, type Trial } from "./measures";
 import { scenarioOf } from "./scenario";
 import type { Brief, Design, Requirement } from "./schema";
-import { type Story, storyOf } from "./story";
+import { type Story, tellStory } from "./story";
 
 export type RequirementResult = {
   readonly id: string;
@@ -74,7 +74,7 @@ export function judgeDesign(
       const isMiss = reading !== null && reading.value > requirement.atMost;
       if (reading === null || (isMiss && isFluke(requirement, trial))) continue;
       worst.set(requirement, Math.max(worst.get(requirement) ?? 0, reading.value));
-      if (isMiss) story ??= storyOf(brief, requirement, trial, reading);
+      if (isMiss) story ??= tellStory(brief, requirement, trial, reading);
     }
     return story && { ...story, scenario: trial.scenario };
   }

@@ -70,7 +70,7 @@ function explainErrors(ops: readonly ReportOp[]): string | undefined {
   return ops.flatMap(({ error }) => (error === null ? [] : (reasons[error] ?? []))).at(0);
 }
 
-export function storyOf(
+export function tellStory(
   brief: Brief,
   { measure }: Requirement,
   trial: Trial,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { labelledFaultSpansOf } from "@/app/_shared/player/fault-spans";
+import { labelFaultSpans } from "@/app/_shared/player/fault-spans";
 import { plannedConditions } from "@/lib/analysis/history/cluster/fault-intervals";
 import type { Script } from "@/lib/simulator/playback/scripts";
 import { faultIntervalsOf } from "../../../../lib/analysis/history/cluster/fault-intervals";
@@ -77,7 +77,7 @@ test("a run's fault spans end even when links are restored one at a time", () =>
       { atMs: 9000, do: "crash", site: sites[1] as SiteId, disk: "kept" },
     ],
   };
-  expect(labelledFaultSpansOf(script, (site) => site)).toEqual([
+  expect(labelFaultSpans(script, (site) => site)).toEqual([
     { label: "mumbai isolated", fromMs: 1000, toMs: 5000 },
     { label: "pune crashed", fromMs: 9000, toMs: 20_000 },
   ]);

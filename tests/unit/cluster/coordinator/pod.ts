@@ -4,7 +4,7 @@ import type {
   CoordinatorInput,
   CoordinatorMemory,
 } from "../../../../lib/cluster/coordinator/types";
-import { presetChangeOf } from "../../../../lib/cluster/presets/preset-of";
+import { findChangedPresets } from "../../../../lib/cluster/presets/preset-of";
 import {
   type CoordinatorHost,
   createCoordinatorHost,
@@ -336,7 +336,7 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
       input((mono) => ({ type: "fenced", mono, site: site as SiteId, incarnation }));
     },
     configure(cluster: Cluster, force = false): void {
-      const presets = presetChangeOf(host.snapshot().view.cluster, cluster);
+      const presets = findChangedPresets(host.snapshot().view.cluster, cluster);
       input((mono) => ({ type: "configure", mono, cluster, presets, force }));
     },
     reset: (cluster?: Cluster) => input((mono) => ({ type: "reset", mono, cluster })),

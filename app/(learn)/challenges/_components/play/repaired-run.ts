@@ -1,4 +1,4 @@
-import { repairsOf } from "@/lib/cluster/faults/reducer";
+import { listRepairs } from "@/lib/cluster/faults/reducer";
 import { must } from "@/lib/kernel/assert";
 import type { Script } from "@/lib/simulator/playback/scripts";
 import { createSoloRun } from "@/lib/simulator/playback/solo";
@@ -19,7 +19,9 @@ export function repairedRunOf(attempt: Attempt): RepairedRun | null {
   const finished = createSoloRun(played, endMs);
   const { snapshot, isWhole } = must(finished.moments().at(-1), "the last snapshot");
   const down = snapshot.sites.map(({ id }) => id).filter((id) => finished.site(id) === null);
-  const repairs = repairsOf({ faults: snapshot.faults, isWhole, down }).filter((verb) => verb.do !== "clock");
+  const repairs = listRepairs({ faults: snapshot.faults, isWhole, down }).filter(
+    (verb) => verb.do !== "clock",
+  );
   const scenario = {
     ...played,
     durationMs: endMs + recoveryMs,
