@@ -29,26 +29,35 @@ export function restoreStoredLine(json: string, sites: readonly string[]): strin
 }
 
 /**
- * Converts a file's lines, in order. A view that has only a mode and a merge rule gets its other settings from the
- * header and the changes requested since.
+ * Converts a file's lines. A view that has only a mode and a merge rule gets its other settings from the header and
+ * the changes requested since.
  */
-export function createTraceRestorer(
+export function restoreTrace(
+  stored: readonly unknown[],
   header: { readonly config: Cluster; readonly sites: readonly string[] },
   applyPatch: (patch: ClusterPatch, base: Cluster) => Result<Cluster, unknown>,
-): (line: unknown) => unknown {
+): readonly unknown[] {
+  const lines = stored.map((line) => (isFields(line) ? restoreLine(line, header.sites) : line));
   let requested = header.config;
-  return (stored) => {
-    if (!isFields(stored)) return stored;
-    const line = restoreLine(stored, header.sites);
-    if (line.kind === "fault" && line.verb === "configure") {
-      // A simulation traces the whole command, and a lab only its patch.
-      const patch = clusterPatchSchema.safeParse(Object(line.fields).cluster ?? line.fields).data;
+  let bareView: { readonly index: number; readonly view: Fields } | null = null;
+  for (const [index, line] of lines.entries()) {
+    if (!isFields(line)) continue;
+    if (line.kind === "view") bareView = line.cluster === undefined ? { index, view: line } : null;
+    else if (line.kind === "fault" && line.verb === "configure") {
+      // A simulation traces the whole command before its view, and a lab only the patch, after its view.
+      const { cluster } = Object(line.fields);
+      const patch = clusterPatchSchema.safeParse(cluster ?? line.fields).data;
       const after = patch && applyPatch(patch, requested);
       if (after?.ok) requested = after.value;
-    }
-    if (line.kind !== "view" || line.cluster !== undefined) return line;
-    const mode = clusterSchema.shape.mode.safeParse(line.mode).data ?? requested.mode;
-    const merge = mergeRules.find((rule) => rule === String(line.merge).replace(" by field", ""));
-    return { ...line, cluster: { ...requested, mode, merge: merge ?? requested.merge } };
-  };
+      if (cluster !== undefined) continue;
+    } else continue;
+    if (bareView !== null) lines[bareView.index] = withSettings(bareView.view, requested);
+  }
+  return lines;
+}
+
+function withSettings(view: Fields, requested: Cluster): Fields {
+  const mode = clusterSchema.shape.mode.safeParse(view.mode).data ?? requested.mode;
+  const merge = mergeRules.find((rule) => rule === String(view.merge).replace(" by field", ""));
+  return { ...view, cluster: { ...requested, mode, merge: merge ?? requested.merge } };
 }

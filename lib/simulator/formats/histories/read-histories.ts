@@ -9,7 +9,7 @@ import { err, ok, type Result } from "../../../kernel/result";
 import { clusterSchema } from "../../../protocol/cluster";
 import { type CheckName, checkNames, type ReportOp, reportSchema } from "../../../protocol/report";
 import { restoreSettings, restoreTracedSettings } from "../../../protocol/restore/settings";
-import { createTraceRestorer } from "../../../protocol/restore/trace";
+import { restoreTrace } from "../../../protocol/restore/trace";
 import { type TraceEvent, traceHeaderSchema } from "../../../protocol/trace";
 import { traceLineSchema } from "../../../protocol/trace-summary";
 import type { Recording } from "../export/formats";
@@ -134,10 +134,9 @@ export function readRecording([first, ...rest]: readonly unknown[]): Result<Reco
   const header = recordedHeaderSchema.safeParse(restoreTracedSettings(first));
   if (!header.success) return err(formatZodError(header.error, "$[0]"));
   const events: TraceEvent[] = [];
-  const restore = createTraceRestorer(header.data, resolveCluster);
   const expand = createTraceExpander();
-  for (const [i, line] of rest.entries()) {
-    const event = traceLineSchema.safeParse(restore(line));
+  for (const [i, line] of restoreTrace(rest, header.data, resolveCluster).entries()) {
+    const event = traceLineSchema.safeParse(line);
     if (!event.success) return err(formatZodError(event.error, `$[${i + 1}]`));
     events.push(...expand(event.data));
   }
