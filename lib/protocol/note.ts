@@ -12,7 +12,7 @@ export function noteIn(event: TraceEvent): Note | null {
 }
 
 function fromServer(note: Recorded) {
-  const { canWrite, serverDownMs, blackout, outdated, counted, byHand, stranded } = note;
+  const { canWrite, serverDownMs, blackout, outdated, counted, byHand, stranded, writtenOff } = note;
   if (canWrite !== undefined) {
     const { isInDoubt, isScenario = false, wasUnseen = false } = note;
     const state = isInDoubt ? "unknown" : canWrite ? "up" : "down";
@@ -22,6 +22,7 @@ function fromServer(note: Recorded) {
     return { is: "server-outage", forMs: serverDownMs, isRestart: note.isRestart ?? false } as const;
   if (blackout) return { is: "blackout", ...blackout } as const;
   if (outdated) return { is: "upgrade", site: outdated } as const;
+  if (writtenOff) return { is: "write-off", sites: writtenOff } as const;
   if (counted) return { is: "checkpoint", totals: counted } as const;
   if (byHand) return { is: "by-hand", ...byHand } as const;
   if (stranded) return { is: "stranded", ...stranded } as const;

@@ -8,7 +8,7 @@ export type Position = z.infer<typeof positionSchema>;
 /** Before the first entry. */
 export const origin: Position = { epoch: 0, lsn: 0 };
 
-export const formatPosition = ({ epoch, lsn }: Position) => `epoch ${epoch}, entry ${lsn}`;
+export const formatPosition = ({ epoch, lsn }: Position, term: string) => `${term} ${epoch}, entry ${lsn}`;
 
 /** Orders positions as a promotion does: the later epoch first, then the longer log. */
 export function comparePositions(a: Position, b: Position): number {

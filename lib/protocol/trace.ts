@@ -56,6 +56,10 @@ const handoverSchema = z.object({
 });
 export type Handover = z.infer<typeof handoverSchema>;
 
+/** The site from whose disk the coordinator continues after an impasse. */
+const survivorSchema = z.object({ site: siteIdSchema, isEmpty: z.boolean() });
+export type Survivor = z.infer<typeof survivorSchema>;
+
 /** The sites that voted for a Raft leader, out of all `voters`, and the log index at which its term begins. */
 const electionSchema = z.object({ votedBy: podSitesSchema, voters: podSitesSchema, index: z.int() });
 export type Election = z.infer<typeof electionSchema>;
@@ -177,6 +181,7 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     phase: z.string(),
     reason: z.string(),
     handover: z.optional(handoverSchema),
+    recovery: z.optional(survivorSchema),
     /** The member that this view adds. It took no part in the run before. */
     joined: z.optional(siteIdSchema),
   }),
@@ -207,6 +212,8 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     blackout: z.optional(z.object({ forMs: z.number(), away: podSitesSchema })),
     /** From the coordinator: this site's page is of another version than the lab server, and is about to reload. */
     outdated: z.optional(siteIdSchema),
+    /** From the coordinator: the operator forced a recovery, and gave up the disks of these absent sites. */
+    writtenOff: z.optional(podSitesSchema),
     /** From a simulation: the run is over, and what follows only lets the cluster settle. */
     endsRun: z.optional(z.literal(true)),
     /** From a primary: it archived a log segment of this many writes. */

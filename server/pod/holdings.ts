@@ -4,6 +4,7 @@ import { generationIn } from "../../lib/analysis/history/cluster/history";
 import type { DroppedVote } from "../../lib/analysis/results/votes";
 import { covers } from "../../lib/cluster/clock/vector";
 import { effectOf } from "../../lib/cluster/faults/all";
+import { addToGroup } from "../../lib/kernel/lists";
 import { writesOffline } from "../../lib/protocol/deciders";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { DataChange, DropCause, Holding } from "../../lib/protocol/lab/holding";
@@ -146,13 +147,12 @@ export function createHoldings({ evidence, view, heard, isReplacement, clock, on
         ...(change && { dataChange: change }),
       };
     },
-    /** By seat name, the votes that the comparison's last-write-wins total lacks. */
-    droppedBySeat(): ReadonlyMap<string | null, number> {
+    /** By seat name, when each vote was cast that the comparison's last-write-wins total lacks. */
+    droppedBySeat(): ReadonlyMap<string | null, readonly number[]> {
       const { votes, isComplete } = dropsBehind(comparedTotals());
-      const counts = new Map<string | null, number>();
-      for (const { op } of isComplete ? votes : [])
-        counts.set(authorOf(op), (counts.get(authorOf(op)) ?? 0) + 1);
-      return counts;
+      const times = new Map<string | null, number[]>();
+      for (const { op, atMs } of isComplete ? votes : []) addToGroup(times, authorOf(op), atMs);
+      return times;
     },
   };
 }

@@ -299,7 +299,7 @@ test("[C51] synchronous replication promotes only the last primary or a member o
         // C130: once every disk that was known to hold the writes is gone, the best of the others continues.
         const holders = [...(before.reign.diskLost ? [] : [before.reign.primary]), ...before.syncSet];
         const isLastResort =
-          /continues from|No data survives/.test(after.view.reason) &&
+          /continues from|No running site has any data/.test(after.view.reason) &&
           (before.view.cluster.sync.rule === "any" ||
             before.disks.every(([site, { state }]) => !holders.includes(site) || state !== "member"));
         if (!isEligible && !isLastResort)

@@ -79,11 +79,11 @@ function watch({ time, server }: Class, read: (lab: LabSnapshot) => string): Rea
     if (process === null || process === connected) return;
     connected = process;
     const decode = createDeltaDecoder();
-    function picture(changes: unknown): void {
+    function snapshot(changes: unknown): void {
       const lab = decode(changes) as LabSnapshot;
       if (time.now() >= fromMs) seen.add(read(lab));
     }
-    process.connect().open<"control">({ picture }, (socket) => process.lab.subscribe(socket, "console"));
+    process.connect().open<"control">({ snapshot }, (socket) => process.lab.subscribe(socket, "console"));
   });
   return seen;
 }

@@ -74,7 +74,7 @@ test.concurrent.for([
 ] as const)(
   "under %s with %i bots, a restart keeps what the student's site holds",
   async ([preset, bots], context) => {
-    const { student, pod, vote, restart, isWhole } = await classWithBots(
+    const { student, snapshot, pod, vote, restart, isWhole } = await classWithBots(
       { preset, oneCluster: true },
       bots,
       context,
@@ -91,6 +91,9 @@ test.concurrent.for([
     await vote("route");
     await context.expect.poll(held).toEqual(Array(bots + 1).fill(2));
     context.expect(pod().figures.lostWrites).toBe(0);
+    if (preset === "yjs") return;
+    const result = await until("the result", () => snapshot().experiments?.[0]);
+    context.expect(summaryOf(result, cityOf).detail).toMatch(/^The lab server restarted/);
   },
 );
 

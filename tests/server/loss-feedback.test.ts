@@ -14,7 +14,14 @@ test("a seat is notified of a lost write once it is certain, again when the winn
   let isComplete = false;
   let why: LossReason = { kind: "rule", by: null, rule: "lww" };
   const loss = () =>
-    ({ city, op: "lima.1:1", what: { f: "increment", key: "x", by: 1 }, savedBy: city, why }) as CityLoss;
+    ({
+      city,
+      op: "lima.1:1",
+      what: { f: "increment", key: "x", by: 1 },
+      savedBy: city,
+      savedAtMs: 0,
+      why,
+    }) as CityLoss;
   const pod = {
     id: "p",
     isSplitBrain: () => false,
@@ -27,8 +34,8 @@ test("a seat is notified of a lost write once it is certain, again when the winn
     }),
     reachability: { unseen: () => [] },
   } as unknown as Pod;
-  const seat = { seatId: "s" as SeatId, site: city, pod: "p" };
-  const state = { seats: [seat], pods: [], class: null } as unknown as LabState;
+  const seat = { seatId: "s" as SeatId, site: city, pod: "p", joinedAtMs: 0 };
+  const state = { seats: [seat], pods: [{ id: "p", openedAtMs: 0 }], class: null } as unknown as LabState;
   let poll = () => {};
   const clock = {
     wall: () => 0,

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import { citySituationOf } from "@/app/(class)/lab/_components/situation";
 import { assert, must } from "@/lib/kernel/assert";
 import type { SiteId } from "@/lib/protocol/ids";
@@ -102,7 +103,7 @@ async function reachImpasse(room: Room): Promise<readonly SiteId[]> {
 
 const fiveVoters = { cities: 5, view: "board", break: [crashLeader] };
 
-test("an act at an impasse offers the way out, and then runs to its result", () =>
+test("an act at an impasse offers the way out, and its result says that the operator took it", () =>
   inLesson(
     "etcd-raft",
     fiveVoters,
@@ -112,6 +113,9 @@ test("an act at an impasse offers the way out, and then runs to its result", () 
       expect(podIn(room).impasse?.awaited).toEqual(away);
       await send(room, { do: "recover" });
       expect(await room.until(() => room.result() !== null, 60_000)).toBe(true);
+      const act = must(labOf(room).snapshot().lesson?.acts.find(isPlayed), "the played act");
+      expect(act.result.truth).toBeNull();
+      expect(accountOf(act, String).notes).toContain(`without waiting for ${away.join(" and ")}.`);
     },
     5,
   ));

@@ -1,6 +1,7 @@
 import { deepEqual, ok } from "node:assert/strict";
 import type { SiteAtEnd } from "@/lib/cluster/trace/evidence";
 import { must } from "@/lib/kernel/assert";
+import type { SeatId } from "@/lib/protocol/ids";
 import type { FullReport } from "@/lib/protocol/report";
 import { runCommand } from "@/server/lab/commands";
 import { podOf } from "@/server/lab/state";
@@ -11,6 +12,7 @@ import { traceLines } from "@/server/store/lab-store";
 import type { Command } from "../../lib/protocol/lab/command";
 import { createLedger } from "../soak/class/ledger";
 import { createMesh } from "../soak/class/mesh";
+import { runBot } from "../soak/class/open-class";
 import type { Phone } from "../soak/class/phone";
 import { seat } from "../soak/class/room";
 import { startServer } from "../soak/class/server";
@@ -43,8 +45,10 @@ export function inOpenLab<Result>(
   const ledger = createLedger(time);
   async function run(): Promise<Result> {
     const request = groupsOf ? { preset, sites: groupsOf } : { preset, latencyMs, oneCluster: true as const };
-    const server = await startServer(request, serverTime(time), createDice(1, "server"), ledger);
-    const lab = openLabIn({ time, server, ledger, isWatched, mesh: createMesh(time, 1) });
+    const server = await startServer(request, serverTime(time), createDice(1, "server"), ledger, (sent) =>
+      runBot(lab, sent),
+    );
+    const lab: OpenLab = openLabIn({ time, server, ledger, isWatched, mesh: createMesh(time, 1) });
     await lab.join(students);
     const result = await play(lab);
     deepEqual([...ledger.errors, ...ledger.violations], []);
@@ -61,6 +65,8 @@ function openLabIn(around: Surroundings) {
   return {
     ...around,
     phones,
+    bots: new Map<SeatId, Phone>(),
+    admit: (phone: Phone) => void phones.push(phone),
     lab,
     pod,
     phone: (index: number) => must(phones[index], "a phone"),

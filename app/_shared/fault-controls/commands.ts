@@ -13,6 +13,8 @@ export type Action = {
   /** `pending` until the affected tabs confirm. `note` then names any that did not, or gives the rejection reason. */
   readonly state: "pending" | "done" | "refused";
   readonly note: string | null;
+  /** It asks for another system or setting. */
+  readonly isChange?: boolean;
 };
 
 /** Sends commands concurrently as one action, described by `text`. Resolves to false if any is rejected. */
@@ -31,7 +33,10 @@ export function useCommands(
     async (text, ...commands) => {
       lastId.current += 1;
       const id = lastId.current;
-      setActions((old) => [{ id, text, state: "pending" as const, note: null }, ...old].slice(0, maxActions));
+      const isChange = commands.some((command) => command.do === "configure");
+      setActions((old) =>
+        [{ id, text, state: "pending" as const, note: null, isChange }, ...old].slice(0, maxActions),
+      );
       const responses = await Promise.all(commands.map(client.command));
       const rejection = responses.find((response) => !response.ok);
       const unresponsive = [

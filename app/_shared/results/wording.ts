@@ -5,6 +5,7 @@ import { type Findings, findingsOf } from "@/lib/analysis/results/findings";
 import { describeBotLosses, describeUnseenWrites, formatCount, listOf } from "@/lib/protocol/format";
 import type { FigureName } from "@/lib/protocol/lab/figures";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
+import { describeRecovery } from "@/lib/protocol/lab/recovery";
 import { describeInconclusive } from "@/lib/teaching/lesson/inconclusive";
 import type { NameOf } from "../site/names";
 import { blackoutText } from "../site/outage-reason";
@@ -87,6 +88,7 @@ function notesOn(result: ClassResult, unit: string, nameOf: NameOf): string {
       `The lab ${listOf(result.decidedByLab.map((verb) => labActions[verb]))} in place of a student.`,
     result.refusal ??
       (inconclusive && !result.skippedFault && describeInconclusive(inconclusive, result.wasInterrupted)),
+    result.recovery && describeRecovery(result.recovery, nameOf),
     result.lostWithBots && describeBotLosses(result.lostWithBots),
     shortfall && `This run had ${formatCount(shortfall.sites, "server")} instead of ${shortfall.planned}.`,
     naps.length > 0 && result.wasInterrupted && inconclusive !== "disturbed" && blackoutText,

@@ -5,6 +5,7 @@ import type { Stops } from "@/lib/analysis/watch/stops";
 import { unreachable } from "@/lib/kernel/assert";
 import { formatCount, listSides, seconds } from "@/lib/protocol/format";
 import type { Mechanism } from "@/lib/protocol/lab/mechanism";
+import { nameRecovery } from "@/lib/protocol/lab/recovery";
 import type { NameOf } from "../site/names";
 
 /**
@@ -202,6 +203,8 @@ export function describeLostWrite(
     }
     case "rule":
       return ["Two sites wrote concurrently.", `The merge rule discarded ${subject}.`];
+    case "recovery":
+      return [`${nameRecovery(why.recovery, nameOf)}.`, `${subject} was not on that disk.`];
     case "stranded":
       return [only(undefined), "The act ended before that site reconnected."];
     case "disk-lost":

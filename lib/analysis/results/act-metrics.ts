@@ -15,6 +15,7 @@ import type { OpFilter } from "../history/uncounted-requests";
 import { botLossesIn } from "../history/writes/bot-disks";
 import type { Judge } from "../history/writes/judge";
 import { isLoss } from "../history/writes/key-state";
+import { reportedRecoveries } from "../history/writes/recovery-losses";
 import { type Divergence, groupBySide, haveMet } from "../history/writes/sides";
 import { mayHaveSaved, type UnreportedWrites } from "../history/writes/unseen-writes";
 import type { WinnerOver } from "../history/writes/winners";
@@ -138,6 +139,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     const { write: winner, keptSide } = winnerOver(write) ?? {};
     return winner !== undefined && keptSide === undefined && !saw(winner, write) && !saw(write, winner);
   }).length;
+  const { recovery } = reportedRecoveries(evidence.history, lost).findLast(({ atMs }) => atMs <= endMs) ?? {};
   return {
     result: {
       untilMs: endMs,
@@ -149,6 +151,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       savedByStudents: totalOf(evidence.savedByStudents),
       lostWrites,
       ...botLossesIn(lost, evidence.history),
+      ...(recovery && { recovery }),
       ...(lostToSimultaneous > 0 && { lostToSimultaneous }),
       ...(unknownWrites > 0 && { unknownWrites }),
       ...mayHaveSaved(evidence.history),

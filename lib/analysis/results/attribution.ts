@@ -51,7 +51,7 @@ export function attribute(
   function isUnplanned(change: ExplainedChange): boolean {
     const { kind, cause, from, failedMs, decidedMs, handover } = change;
     if (plan === undefined) return false;
-    if (change.isDueToBlackout) return true;
+    if (change.serverCause) return true;
     const isPhysical = cause?.cause === "accident" && !wasAsked(cause.site, cause.atMs);
     if (failedMs === null)
       return cause === null ? kind === "false" && (!handover || handover.cause === "silent") : isPhysical;
@@ -93,11 +93,11 @@ function isAround({ fromMs, toMs }: Interval, atMs: number): boolean {
 
 /** From the primary's failure until a successor took the role. Null if that cannot be timed by `endMs`. */
 export function timeFailover(
-  { from, failedMs, decidedMs, verdict, wasInterrupted }: ExplainedChange,
+  { from, failedMs, decidedMs, verdict, wasInterrupted, recovery }: ExplainedChange,
   changes: readonly ExplainedChange[],
   endMs = Infinity,
 ): TimedFailover | null {
-  if (failedMs === null || wasInterrupted) return null;
+  if (failedMs === null || wasInterrupted || recovery) return null;
   const next = changes.find((each) => each.decidedMs >= decidedMs && each.promotedMs !== null);
   if (next?.promotedMs == null || next.promotedMs > endMs || next.to === from) return null;
   return { from, to: next.to, tookMs: next.promotedMs - failedMs, timedOut: verdict !== null };

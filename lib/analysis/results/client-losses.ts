@@ -48,6 +48,7 @@ export function createClientLosses({ history, judge, saved, isUncounted, merging
       lost,
       saved: writes,
       diskLostMs: new Map(history.conditions().map(({ fault, atMs }) => [lostDiskOf(fault), atMs])),
+      recoveries: history.recoveries(),
       winnerOver,
       knownAtMs: (op) => knownAt.get(op) ?? nowMs,
     });

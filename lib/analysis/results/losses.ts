@@ -1,7 +1,9 @@
 import { opIdSchema, type SiteId, siteIdSchema } from "../../protocol/ids";
 import type { CityLoss, LossReason } from "../../protocol/lab/seat";
+import type { TracedRecovery } from "../history/cluster/recoveries";
 import { recordedOperation } from "../history/operations";
 import type { JudgedLoss } from "../history/writes/judge";
+import { wasDroppedIn } from "../history/writes/recovery-losses";
 import type { WinnerOver } from "../history/writes/winners";
 import type { AckedWrite } from "./by-side";
 import { changedClockMs } from "./fast-clock";
@@ -16,6 +18,7 @@ type LossSources = {
   readonly isByUpdates: boolean;
   /** When each site's disk was last lost. */
   readonly diskLostMs: ReadonlyMap<SiteId | null, number>;
+  readonly recoveries: readonly TracedRecovery[];
   /** When the loss was first detected. */
   readonly knownAtMs: (op: string) => number;
 };
@@ -55,6 +58,9 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
   const { rule, isByUpdates, diskLostMs } = sources;
   if (write.isStranded) return { kind: "stranded" };
   if (write.outcome === "erased") {
+    const { recovery } = sources.recoveries.find((each) => wasDroppedIn(each, write)) ?? {};
+    // An automatic recovery drops only what had already gone with the disks.
+    if (recovery && recovery.kind !== "automatic") return { kind: "recovery", recovery };
     const copies = copiesOf(write, savedBy).length;
     const copied = copies > 0 && { copies };
     // After a reconfiguration, the last disk to hold the write may be another site's.

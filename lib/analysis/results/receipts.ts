@@ -57,6 +57,8 @@ function incidentOf({ why }: LostWrite): string {
       return why.side;
     case "disk-lost":
       return why.site;
+    case "recovery":
+      return `${why.recovery.kind} ${why.recovery.site}`;
     case "rule":
     case "stranded":
       return "";

@@ -289,7 +289,11 @@ function snapshotOf(pod: PodState, mono: number): CoordinatorSnapshot {
     waitingFor: pod.change !== null ? pod.view.reason : waitingForIn(pod, mono),
     impasse:
       impasse !== null && needsOperator(pod, impasse)
-        ? { survivor: impasse.survivor.site, awaited: impasse.awaited.map(({ site }) => site) }
+        ? {
+            survivor: impasse.survivor.site,
+            awaited: impasse.awaited.map(({ site }) => site),
+            ...(impasse.isEmpty && { isEmpty: true }),
+          }
         : null,
     blockedChange: pod.blockedChange,
   };

@@ -123,10 +123,14 @@ function appoint(turn: Turn, member: Member, reason: string): void {
   const cluster = treeUnder(pod, member.site);
   pod.incumbent = { primary: member.site, incarnation: member.incarnation, diskLost: false };
   pod.syncSet = [];
+  const recovery = pod.requestedPrimary?.recovery;
   pod.requestedPrimary = null;
   const seed = view.seed === null ? null : member.site;
   const epoch = view.epoch + 1;
-  issueView(turn, { cluster, epoch, primary: member.site, seed, phase: "serving" }, reason, { handover });
+  issueView(turn, { cluster, epoch, primary: member.site, seed, phase: "serving" }, reason, {
+    handover,
+    recovery,
+  });
 }
 
 /** True once every live site has left the last primary and reported its position, or `positionPollMs` has passed. */

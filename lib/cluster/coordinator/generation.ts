@@ -16,7 +16,7 @@ import {
   type Turn,
   viewMembers,
 } from "./pod";
-import { firstView, issueView } from "./view";
+import { firstView, issueView, type ViewDetails } from "./view";
 
 /** Begins a generation with another kind of cluster: the seed keeps its data, and every other site copies it. */
 export function changeGeneration(
@@ -86,13 +86,14 @@ export function seedGeneration(
   seed: Member,
   change: Partial<View> & Pick<View, "cluster">,
   reason: string,
+  details?: ViewDetails,
 ): void {
   const isMultiWriter = hasNoLog(change.cluster);
   turn.pod.incumbent = isMultiWriter
     ? null
     : { primary: seed.site, incarnation: seed.incarnation, diskLost: false };
   const isLed = !isMultiWriter && !isDecidedBySites(change.cluster);
-  beginGeneration(turn, { ...change, primary: isLed ? seed.site : null, seed: seed.site }, reason);
+  beginGeneration(turn, { ...change, primary: isLed ? seed.site : null, seed: seed.site }, reason, details);
 }
 
 /** Starts an empty generation. A live primary keeps its role, unless the `cluster` changes too. */
@@ -115,7 +116,7 @@ export function beginEmptyGeneration(turn: Turn, cluster: Cluster | undefined): 
   );
 }
 
-function beginGeneration(turn: Turn, change: Partial<View>, reason: string): void {
+function beginGeneration(turn: Turn, change: Partial<View>, reason: string, details?: ViewDetails): void {
   const { pod } = turn;
   const epoch = highestEpoch(pod) + 1;
   const generation = pod.view.generation + 1;
@@ -124,7 +125,7 @@ function beginGeneration(turn: Turn, change: Partial<View>, reason: string): voi
   if (change.seed === null) pod.disks.clear();
   pod.blockedChange = null;
   pod.requestedPrimary = null;
-  issueView(turn, { ...change, epoch, generation, lastReset, phase: "serving" }, reason);
+  issueView(turn, { ...change, epoch, generation, lastReset, phase: "serving" }, reason, details);
 }
 
 /** The site whose data the next generation starts from, or null if none is eligible. */

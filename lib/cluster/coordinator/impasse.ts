@@ -10,6 +10,8 @@ export type Impasse = {
   readonly wayOut: "copy" | "promote" | "reseed";
   /** The site with the most data among those present. */
   readonly survivor: Member;
+  /** The survivor has no data at all. */
+  readonly isEmpty: boolean;
   /** The absent sites that may hold more. */
   readonly awaited: readonly Member[];
 };
@@ -24,7 +26,10 @@ export function impasseOf(pod: PodState): Impasse | null {
     Number(isFullMember(pod, a.site)) - Number(isFullMember(pod, b.site));
   const survivor = present.reduce((best, each) => (rank(each, best) > 0 ? each : best));
   const awaited = holdersOf(pod, dataGenerationOf(pod, survivor)).filter((each) => !present.includes(each));
-  return { wayOut, survivor, awaited };
+  const { joining, position, generation } = survivor.report ?? {};
+  const isEmpty =
+    joining !== undefined && position?.lsn === 0 && (generation === 0 || pod.view.seed === null);
+  return { wayOut, survivor, isEmpty, awaited };
 }
 
 /** True if no site is eligible, and no disk can have more than this one. */

@@ -1,6 +1,6 @@
 import { isCertified } from "../../protocol/deciders";
 import { cityOf } from "../../protocol/format";
-import { primaryTerm } from "../../protocol/primary-term";
+import { epochTerm, primaryTerm } from "../../protocol/primary-term";
 import type { View } from "../../protocol/view";
 import { listCities, type Member, memberOf, type PodState, type Turn, viewMembers } from "./pod";
 import { issueView, nobodyClaims, noteOnce } from "./view";
@@ -94,7 +94,7 @@ function announceClaim(turn: Turn, { site, incarnation }: Member, epoch: number)
   issueView(
     turn,
     { epoch, primary: site, seed },
-    `${changePrefixOf(pod.view)}${cityOf(site)} took over in epoch ${epoch}. ${how}`.trimEnd(),
+    `${changePrefixOf(pod.view)}${cityOf(site)} took over in ${epochTerm(mode)} ${epoch}. ${how}`.trimEnd(),
   );
 }
 

@@ -4,7 +4,7 @@ import type { Heartbeat } from "../../protocol/coordination/message";
 import { cityOf, listOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { Position } from "../../protocol/position";
-import type { Handover } from "../../protocol/trace";
+import type { Handover, Survivor } from "../../protocol/trace";
 import type { View } from "../../protocol/view";
 import type { DetectorState } from "./detector";
 import type { BlockedChange, CoordinatorOutput, Disk, Incumbent } from "./types";
@@ -51,6 +51,7 @@ type WantedPrimary = {
   readonly site: SiteId;
   readonly orderly: boolean;
   readonly promotionReason: string;
+  readonly recovery?: Survivor;
 };
 
 /**

@@ -30,11 +30,13 @@ export function recover(turn: Turn): string | null {
   if (pod.change !== null) return busy;
   const impasse = impasseOf(pod);
   if (impasse === null) return "There is nothing to recover: no running site is waiting for another's data.";
-  const { wayOut, survivor, awaited } = impasse;
-  for (const { site } of awaited) writeOff(pod, site, 0);
+  const { wayOut, awaited } = impasse;
+  const writtenOff = awaited.map(({ site }) => site);
+  for (const site of writtenOff) writeOff(pod, site, 0);
   persistMemory(turn);
-  if (awaited.length > 0) note(turn, `The operator stopped waiting for ${listCities(awaited)}.`);
-  if (wayOut === "promote") requestPromotion(pod, survivor);
+  const what = awaited.length > 0 ? `stopped waiting for ${listCities(awaited)}` : "forced a recovery";
+  note(turn, `The operator ${what}.`, { writtenOff });
+  if (wayOut === "promote") requestPromotion(pod, impasse);
   if (isAppointed(pod.view.cluster) && pod.view.primary !== null)
     vacate(turn, `${cityOf(pod.view.primary)} is not responding, so the operator is recovering the cluster.`);
   return null;
@@ -55,7 +57,7 @@ export function continueFromSurvivor(turn: Turn): void {
   if (impasse === null || needsOperator(pod, impasse)) return;
   const { wayOut, survivor } = impasse;
   if (isAppointed(cluster) && (primary !== null || whyPromotionBlocked(pod, now) !== null)) return;
-  if (wayOut === "promote") requestPromotion(pod, survivor);
+  if (wayOut === "promote") requestPromotion(pod, impasse);
   else if (survivor.report?.generation !== generation) reseed(turn, impasse);
   else if (isDecidedBySites(cluster))
     beginDrain(turn, { kind: "recover" }, "Too few sites have the data. Their logs are being compared.");
@@ -73,23 +75,21 @@ export function finishRecovery(turn: Turn, settled: boolean): void {
     );
 }
 
-function reseed(turn: Turn, { survivor }: Impasse): void {
-  seedGeneration(turn, survivor, { cluster: turn.pod.view.cluster }, whyContinued(turn.pod, survivor));
+function reseed(turn: Turn, impasse: Impasse): void {
+  const { survivor, isEmpty } = impasse;
+  const recovery = { site: survivor.site, isEmpty };
+  seedGeneration(turn, survivor, { cluster: turn.pod.view.cluster }, whyContinued(impasse), { recovery });
 }
 
-function requestPromotion(pod: PodState, survivor: Member): void {
-  pod.requestedPrimary = {
-    site: survivor.site,
-    orderly: false,
-    promotionReason: whyContinued(pod, survivor),
-  };
+function requestPromotion(pod: PodState, impasse: Impasse): void {
+  const { site } = impasse.survivor;
+  const recovery = { site, isEmpty: impasse.isEmpty };
+  pod.requestedPrimary = { site, orderly: false, promotionReason: whyContinued(impasse), recovery };
 }
 
-function whyContinued({ view }: PodState, survivor: Member): string {
+function whyContinued({ survivor, isEmpty }: Impasse): string {
   const city = cityOf(survivor.site);
-  const { joining, position, generation } = survivor.report ?? {};
-  const isEmpty = joining !== undefined && position?.lsn === 0 && (generation === 0 || view.seed === null);
   return isEmpty
-    ? `No data survives, so the cluster starts again from ${city}'s empty disk.`
+    ? `No running site has any data, so the cluster starts again from ${city}'s empty disk.`
     : `The cluster continues from ${city}, which has the most data. Any write that it lacks is lost.`;
 }

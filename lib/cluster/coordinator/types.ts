@@ -130,7 +130,11 @@ export type CoordinatorSnapshot = {
   /** Why nobody is primary, or why a failover waits; null when all is well. */
   readonly waitingFor: string | null;
   /** Set while only `recover`, or the return of an awaited site, lets the sites present go on. */
-  readonly impasse: { readonly survivor: SiteId; readonly awaited: readonly SiteId[] } | null;
+  readonly impasse: {
+    readonly survivor: SiteId;
+    readonly awaited: readonly SiteId[];
+    readonly isEmpty?: true;
+  } | null;
   readonly blockedChange: BlockedChange | null;
 };
 

@@ -3,7 +3,7 @@ import { hasNoLog, isDecidedBySites } from "../../protocol/deciders";
 import { cityOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import { founderTerm } from "../../protocol/primary-term";
-import type { Handover } from "../../protocol/trace";
+import type { Handover, Survivor } from "../../protocol/trace";
 import type { View } from "../../protocol/view";
 import { enrol, joinsFrom } from "./disks";
 import { memberOf, type PodState, type Turn } from "./pod";
@@ -57,10 +57,14 @@ export function issueView(
 }
 
 /** What only the trace says of a view. */
-type ViewDetails = { readonly handover?: Handover | undefined; readonly joined?: SiteId };
+export type ViewDetails = {
+  readonly handover?: Handover | undefined;
+  readonly joined?: SiteId;
+  readonly recovery?: Survivor | undefined;
+};
 
 /** Persists and records the present view and sends it to everyone who is connected. */
-export function announce(turn: Turn, { handover, joined }: ViewDetails = {}): void {
+export function announce(turn: Turn, { handover, joined, recovery }: ViewDetails = {}): void {
   const { pod, outputs } = turn;
   for (const member of pod.sites.values()) if (member.connected) enrol(pod, member);
   persistMemory(turn);
@@ -82,6 +86,7 @@ export function announce(turn: Turn, { handover, joined }: ViewDetails = {}): vo
       phase,
       reason,
       ...(handover && { handover }),
+      ...(recovery && { recovery }),
       ...(joined && { joined }),
     },
   });
@@ -102,8 +107,8 @@ export function persistMemory({ pod, now, outputs }: Turn): void {
 }
 
 /** Records a note in the trace. */
-export function note({ outputs }: Turn, text: string): void {
-  outputs.push({ type: "record", event: { kind: "note", text: text.slice(0, 500) } });
+export function note({ outputs }: Turn, text: string, fields?: { readonly writtenOff: SiteId[] }): void {
+  outputs.push({ type: "record", event: { kind: "note", text: text.slice(0, 500), ...fields } });
 }
 
 /** Records a note on a subject once, however often its condition is found again; null ends the condition. */

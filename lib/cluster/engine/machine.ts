@@ -5,6 +5,7 @@ import { cityOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
 import { loadOf } from "../../protocol/load";
+import { epochTerm, primaryTerm } from "../../protocol/primary-term";
 import type { SiteMessage } from "../../protocol/site/message";
 import type { View } from "../../protocol/view";
 import { giveUp } from "./answer";
@@ -279,7 +280,7 @@ function recoverLeadership(site: Site, { view, decided }: SiteMeta): void {
   }
   const { epoch, primary } = decided.leadership;
   const me = site.identity.site;
-  const reason = `${cityOf(me)} restarted and is no longer the primary of epoch ${epoch}.`;
+  const reason = `${cityOf(me)} restarted and is no longer the ${primaryTerm(view.cluster.mode)} of ${epochTerm(view.cluster.mode)} ${epoch}.`;
   const isForgotten = primary === me && !resumesAfterRestart(view);
   site.leadership = isForgotten ? { epoch, primary: null, reason } : decided.leadership;
   site.vote = decided.vote;

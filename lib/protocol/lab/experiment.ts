@@ -2,6 +2,7 @@ import * as z from "zod/mini";
 import { labCodeSchema, podIdSchema, siteIdSchema } from "../ids";
 import { actResultSchema } from "./lesson";
 import { mechanismSchema } from "./mechanism";
+import { recoverySchema } from "./recovery";
 
 const count = z.int().check(z.gte(0));
 
@@ -12,7 +13,11 @@ const outcomeSchema = z.discriminatedUnion("kind", [
     to: siteIdSchema,
     /** Null if the old primary had not failed, or the lab did not see the whole failover. */
     tookMs: z.nullable(z.number()),
-    trigger: z.nullable(z.enum(["election", "timeout", "release", "operator", "lab-server"])),
+    trigger: z.nullable(
+      z.enum(["election", "timeout", "release", "operator", "lab-server", "server-restart"]),
+    ),
+    /** If set, it was no ordinary failover, and `to` may be `from`. */
+    recovery: z.optional(recoverySchema),
     /** The old primary has not reported since, so `lostWrites` is a lower bound. */
     isLowerBound: z.optional(z.boolean()),
   }),

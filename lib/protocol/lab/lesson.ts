@@ -20,6 +20,7 @@ import {
   questionSchema,
   slideSchema,
 } from "./poll";
+import { recoverySchema } from "./recovery";
 import { mergedSentenceSchema } from "./sentence";
 import { summarySchema } from "./summary";
 import { actTaskSchema } from "./task";
@@ -114,6 +115,8 @@ export const actResultSchema = z.object({
   wasInterrupted: z.optional(z.literal(true)),
   /** How many of the lost writes only bots held when the lab server restarted. */
   lostWithBots: z.optional(z.int()),
+  /** The latest recovery. */
+  recovery: z.optional(recoverySchema),
   /** The failover that the act's planned fault caused. */
   failover: z.optional(failoverSchema),
   /** Failovers caused by a phone that slept, stalled or left unasked. `leaderChanges` includes them. */

@@ -5,6 +5,7 @@ import { limits } from "../limits";
 import { operationSchema } from "../operation";
 import { holdingSchema } from "./holding";
 import { mergeAttemptSchema } from "./lesson";
+import { recoverySchema } from "./recovery";
 import { actTaskSchema } from "./task";
 
 /**
@@ -83,6 +84,8 @@ const lossReasonSchema = z.discriminatedUnion("kind", [
   }),
   /** The site that acknowledged it lost its disk, and it survived on no replica. */
   z.object({ kind: z.literal("disk-lost"), site: siteIdSchema, copies }),
+  /** The cluster went on from a disk that lacked it, although another may have had it. */
+  z.object({ kind: z.literal("recovery"), recovery: recoverySchema }),
   /** The site that acknowledged it stayed unreachable until the act had ended. */
   z.object({ kind: z.literal("stranded") }),
 ]);

@@ -117,7 +117,13 @@ export const podSnapshotSchema = z.object({
   /** Why there is no primary, or what a failover is waiting for. Otherwise null. */
   waitingFor: z.nullable(z.string()),
   /** The running sites cannot safely go on, unless an `awaited` one returns. `recover` continues from the `survivor`. */
-  impasse: z.optional(z.object({ survivor: siteIdSchema, awaited: z.array(siteIdSchema) })),
+  impasse: z.optional(
+    z.object({
+      survivor: siteIdSchema,
+      awaited: z.array(siteIdSchema),
+      isEmpty: z.optional(z.literal(true)),
+    }),
+  ),
   /** The last `configure`, if it was not made because these sites may hold saved writes that it would drop. */
   blockedChange: z.optional(z.object({ cluster: clusterSchema, sites: z.array(siteIdSchema) })),
   /** Sentences the console shows about the faults in force ("updates still travel mumbai → pune → delhi"). */

@@ -20,7 +20,7 @@ type Observed = {
   readonly cluster: Cluster;
   readonly result: Pick<
     ActResult,
-    "failover" | "isStillDown" | "wasInterrupted" | "lostWithBots" | "unplannedFailovers"
+    "failover" | "isStillDown" | "wasInterrupted" | "lostWithBots" | "recovery" | "unplannedFailovers"
   >;
   readonly measures: Measures;
   readonly leastServed?: Judged[number]["requests"];
@@ -108,6 +108,8 @@ function whyNoExperiment(
   if (run.refusal !== undefined) return "refused";
   if (pendingFaultOf(act, run) !== undefined) return "cut-short";
   if (run.deviations.includes("missed-target") || result.lostWithBots) return "disturbed";
+  if (result.recovery?.kind === "forced" && !act.break.some((step) => step.do === "recover"))
+    return "disturbed";
   // Nobody knows how long an outage lasted while the lab server was not watching.
   if (result.wasInterrupted && act.figures?.some((name) => name === "downtime" || name === "last-client"))
     return "disturbed";

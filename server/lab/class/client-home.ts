@@ -14,8 +14,14 @@ export function servingSiteOf(lab: LabState, { site }: SeatState, pod: Pod): Sit
   const { members } = pod.coordinator.snapshot().view;
   const own = servedBy(lab, site) ?? site;
   const { faults } = podOf(lab, pod.id);
-  const up = pod.awake().filter((each) => members.includes(each) && !isSevered(faults, own, each));
+  const up = pod
+    .awake()
+    .filter((each) => members.includes(each) && !isRebuilding(pod, each) && !isSevered(faults, own, each));
   return nearest(up.map(cityById), cityById(site))?.id ?? own;
+}
+
+export function isRebuilding(pod: Pod, site: SiteId): boolean {
+  return pod.coordinator.snapshot().sites.some((each) => each.site === site && each.role === "rebuilding");
 }
 
 /** The city from which a seat's request enters the pod: its own, unless it must use a particular site. */

@@ -7,8 +7,8 @@ import { standingResultOf } from "../../../lib/teaching/lesson/result";
 import { actOf, shownRun } from "../../../lib/teaching/lesson/runs";
 import type { ServerClock } from "../../clock";
 import type { Pod } from "../../pod/pod";
-import { classPod, type LabState, placeOf, type SeatState, seatAt, seatsOf } from "../state";
-import { servingSiteOf } from "./client-home";
+import { classPod, type LabState, placeOf, podOf, type SeatState, seatAt, seatsOf } from "../state";
+import { isRebuilding, servingSiteOf } from "./client-home";
 
 /** Private feedback for each seat: its answer, and its acknowledged writes that were lost. */
 type FeedbackTracker = {
@@ -103,7 +103,13 @@ export function createFeedbackTracker(options: {
         const name = seatNameOf(seat);
         // The lesson writes on the city's behalf, and its losses go to whoever runs the city's site.
         const standsForCity = onlyWatches && (seatAt(state(), pod.id, seat.site) ?? seat) === seat;
-        const own = standsForCity ? withoutBackground(byCity.get(seat.site)) : bySeat.get(name);
+        // Without a lesson, a newcomer takes the name of the student who ran its site before.
+        const joinedMs =
+          classState === null ? seat.joinedAtMs - podOf(state(), pod.id).openedAtMs : -Infinity;
+        const own = standsForCity
+          ? withoutBackground(byCity.get(seat.site))
+          : savedSince(joinedMs, bySeat.get(name));
+        const droppedVotes = dropped ? dropped.get(name)?.filter((atMs) => atMs >= joinedMs).length : 0;
         const issued = issuedOf(reviewed, own);
         const losses =
           issued.count === 0 ? noLosses : { ...latestOf(issued), causes: causesOf(issued.losses) };
@@ -112,7 +118,7 @@ export function createFeedbackTracker(options: {
             seat.seatId,
             {
               ...losses,
-              ...(dropped.has(name) && { droppedVotes: dropped.get(name) }),
+              ...(droppedVotes ? { droppedVotes } : {}),
               ...servingOf(state(), seat, pod),
             },
           ];
@@ -145,13 +151,19 @@ const mayRevise = ({ why }: LostWrite, latest: LostWrite) =>
 function servingOf(lab: LabState, seat: SeatState, pod: Pod): Pick<Losses, "serving"> {
   const site =
     lab.oneCluster && placeOf(lab, seat).part === "customer" ? servingSiteOf(lab, seat, pod) : null;
-  const holding = site && pod.holdings.of(site);
+  const holding = site && !isRebuilding(pod, site) && pod.holdings.of(site);
   return holding ? { serving: { site, key: holding.key, value: holding.value, totals: holding.totals } } : {};
 }
 
 function withoutBackground({ losses: all }: Receipts = noReceipts): Receipts {
   const losses = all.filter(({ op }) => !isBackground(op));
   return { count: losses.length, losses };
+}
+
+/** The losses that are counted but not listed are the oldest. */
+function savedSince(sinceMs: number, all: Receipts = noReceipts): Receipts {
+  const losses = all.losses.filter(({ savedAtMs }) => savedAtMs >= sinceMs);
+  return losses.length === all.losses.length ? all : { count: losses.length, losses };
 }
 
 function firstDetected(count: number, { losses }: Receipts = noReceipts): readonly LostWrite[] {

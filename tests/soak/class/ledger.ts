@@ -52,6 +52,8 @@ type PodFacts = {
   readonly failed: Set<SiteId>;
   /** For each site, the peers that it could not reach when it accepted a write. */
   readonly wroteWithout: Map<SiteId, Set<SiteId>>;
+  /** The number of each site's last event, from which a new browser goes on counting. */
+  readonly lastE: Map<SiteId, number>;
   /** Sites that reported back after the pod had closed. `hasNews` if they brought events that the server lacked. */
   readonly returns: { readonly site: SiteId; hasNews: boolean; endMs: number }[];
 };
@@ -113,6 +115,7 @@ export function createLedger(time: Timing, onStory: (line: string) => void = () 
         held: [],
         failed: new Set(),
         wroteWithout: new Map(),
+        lastE: new Map<SiteId, number>(),
         returns: [],
       };
       pods.set(pod, facts);

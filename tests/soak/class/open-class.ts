@@ -16,7 +16,7 @@ import { startServer } from "./server";
 import { createDice, createTime, type Dice } from "./time";
 import { addStudent, type Classroom, closePrivateWindow, command, replaceStudent } from "./turnover";
 
-type OpenClass = Classroom & { readonly bots: Map<SeatId, Phone> };
+export type OpenClass = Classroom & { readonly bots: Map<SeatId, Phone> };
 
 const turns = 10;
 const modes = ["active-passive", "active-passive", "active-active", "consensus", "quorum"] as const;
@@ -65,7 +65,7 @@ export async function playOpenClass(seed: number, onStory?: (line: string) => vo
 }
 
 /** Stands in for the bots' thread. A bot starts with an empty disk every time. */
-function runBot(room: OpenClass, sent: BotCommand): void {
+export function runBot(room: OpenClass, sent: BotCommand): void {
   if (sent.do !== "join" && sent.do !== "leave") return;
   const seatId = sent.do === "join" ? sent.claim.seatId : sent.seat;
   room.bots.get(seatId)?.discard(false);
@@ -100,7 +100,7 @@ async function disturb(room: OpenClass, dice: Dice): Promise<void> {
     () => comeBack(students),
     () => closePrivateWindow(room, phone, dice),
     () => replaceStudent(room, phone, dice),
-    () => restartServer(room, dice),
+    () => restartServer(room, dice.seconds(0.5, 5)),
     () => change(room, dice),
     () => change(room, dice),
   ];
@@ -112,8 +112,7 @@ async function comeBack(students: readonly Phone[]): Promise<void> {
   for (const phone of students) await phone.reopen();
 }
 
-async function restartServer({ server, bots, time }: OpenClass, dice: Dice): Promise<void> {
-  const forMs = dice.seconds(0.5, 5);
+export async function restartServer({ server, bots, time }: OpenClass, forMs: number): Promise<void> {
   server.inject({ kind: "crash", forMs });
   for (const bot of bots.values()) bot.discard(false);
   bots.clear();

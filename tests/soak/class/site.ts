@@ -220,7 +220,7 @@ function votesIn({ view, keys, merges }: EngineSnapshot) {
 }
 
 /** Uploads as often as a tab does, but leaves out the events and vector clocks that no result depends on. */
-function createRecorder({ site, place, storage, timing, uplink }: SiteOptions, wall: () => number) {
+function createRecorder({ site, place, storage, timing, uplink, ledger }: SiteOptions, wall: () => number) {
   let lastChangeE = 0;
   let delayedUntilMs = 0;
   const podMs = () => epochMs + timing.now() - place.openedAtMs;
@@ -246,6 +246,7 @@ function createRecorder({ site, place, storage, timing, uplink }: SiteOptions, w
     record(body: TraceBody) {
       if (body.kind === "persist") return;
       storage.lastE += 1;
+      ledger.of(place.pod).lastE.set(site, storage.lastE);
       if (changesData(body)) lastChangeE = storage.lastE;
       storage.outbox.push({
         site,

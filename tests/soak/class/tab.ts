@@ -130,7 +130,7 @@ export function openTab(options: TabOptions) {
     const storage = stored.get(place.pod) ?? {
       disk: createWatchedDisk(claim.site, ledger.of(place.pod).disks, time.after),
       outbox: [],
-      lastE: 0,
+      lastE: ledger.of(place.pod).lastE.get(claim.site) ?? 0,
     };
     stored.set(place.pod, storage);
     site = createSite({ ...options, site: claim.site, place, storage, timing, uplink, feed });

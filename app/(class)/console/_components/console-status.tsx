@@ -55,7 +55,13 @@ function troubleOf({ lesson }: LabSnapshot, pod: PodSnapshot | null): string | n
 
 /** The status line: what is wrong with the cluster now, or else the last action or the act's step. */
 export function ConsoleStatus({ lab, pod, server, latest }: ConsoleStatusProps) {
-  const text = statusText({ lab, pod, server, latest }, troubleOf(lab, pod));
+  // A change that would lose data is explained where the teacher decides about it.
+  const isExplained =
+    latest?.state === "refused" && latest.isChange && lab.pods.some((each) => each.blockedChange);
+  const text = statusText(
+    { lab, pod, server, latest: isExplained ? undefined : latest },
+    troubleOf(lab, pod),
+  );
   const detail =
     pod &&
     (text.startsWith(outageHeadline)

@@ -34,7 +34,7 @@ type Props = { readonly pod: PodSnapshot; readonly run: RunCommands; readonly pr
 
 function Impasse({ pod, run, prefix }: Props) {
   if (pod.impasse === undefined) return null;
-  const { survivor, awaited } = pod.impasse;
+  const { survivor, awaited, isEmpty } = pod.impasse;
   const [city, absent] = [cityOf(survivor), nameSites(awaited)];
   const situation =
     awaited.length > 0
@@ -42,7 +42,9 @@ function Impasse({ pod, run, prefix }: Props) {
       : "No site is known to have every saved write.";
   const cost = hasNoLog(pod.view.cluster)
     ? `If you continue, reads may miss those writes until ${absent} ${awaited.length === 1 ? "returns" : "return"}.`
-    : `If you continue, every write that ${city} lacks is lost for good.`;
+    : isEmpty
+      ? `${city}’s disk is empty. If you continue, every saved write is lost for good.`
+      : `If you continue, every write that ${city} lacks is lost for good.`;
   return (
     <Decision
       name="Waiting for data"

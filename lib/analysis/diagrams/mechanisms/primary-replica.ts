@@ -142,7 +142,12 @@ function logsOf(
 /** Null unless the coordinator noticed the failure itself. */
 export function heartbeatsOf(change: ExplainedChange): MechanismOf<"heartbeats"> | null {
   const { from, to, decidedMs, promotedMs, failedMs, handover } = change;
-  if (handover?.cause === undefined || handover.oldBeatsMs.length === 0 || change.isDueToBlackout)
+  if (
+    handover?.cause === undefined ||
+    handover.oldBeatsMs.length === 0 ||
+    change.serverCause ||
+    change.recovery
+  )
     return null;
   const { cause, heartbeatMs, timeoutMs } = handover;
   const at = (agoMs: number) => decidedMs - agoMs;

@@ -31,6 +31,8 @@ type RaftRecord = {
   readonly terms: readonly Term[];
   readonly sightings: ReadonlyMap<string, readonly Sighting[]>;
   readonly candidacies: readonly Candidacy[];
+  /** The epochs at which a recovery restarted every log. */
+  readonly recoveries: readonly number[];
 };
 /** What a diagram covers: the leader at `fromMs`, and the logs at `untilMs`. */
 type Scene = {
@@ -52,13 +54,15 @@ export function createRaftTracker() {
   const terms: Term[] = [];
   const sightings = new Map<string, Sighting[]>();
   const candidacies: Candidacy[] = [];
-  const record = { terms, sightings, candidacies };
+  const recoveries: number[] = [];
+  const record = { terms, sightings, candidacies, recoveries };
   let isActive = false;
 
   function add(event: TraceEvent): void {
     const { site, atMs } = event;
     if (event.kind === "view") isActive = event.mode === "consensus";
     if (!isActive) return;
+    if (event.kind === "view" && event.recovery) recoveries.push(event.epoch);
     if (event.kind === "role") for (const each of candidacies) if (each.site === site) each.toMs ??= atMs;
     if (event.kind === "role" && event.role === "candidate") {
       if (candidacies.push({ site, atMs, toMs: null }) > maxKept) candidacies.shift();
@@ -178,6 +182,7 @@ function draw(record: RaftRecord, scene: Scene, isShown: OpFilter = () => true):
   const before = held.findLast(({ atMs }) => atMs <= fromMs);
   const latest = held.at(-1);
   if (before === undefined || latest === undefined) return null;
+  if (record.recoveries.some((epoch) => before.term < epoch && epoch <= latest.term)) return null;
   const elected = latest === before ? null : latest;
   const log = createCommittedLog(sightings, terms, untilMs, isShown);
   // Elections with no writes between them add only empty entries, which nobody reports.

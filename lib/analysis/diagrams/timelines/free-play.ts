@@ -2,6 +2,7 @@
 
 import { everySiteWrites } from "../../../protocol/deciders";
 import { formatCount, formatDuration } from "../../../protocol/format";
+import { describeRecovery, restartText } from "../../../protocol/lab/recovery";
 import type { Role } from "../../../protocol/view";
 import type { ExplainedChange } from "../../history/cluster/causes";
 import { type Condition, conditionAt, isInMinority, sidesIn, stopOf } from "../../history/cluster/conditions";
@@ -21,21 +22,21 @@ const noContact = "no contact";
 
 /** `regained` counts the writes that an earlier failover had dropped, and that this one brought back. */
 export function takeoverTimeline(run: FreeRun, change: ExplainedChange, regained = 0): Timeline | null {
-  const { from: before, to: site, promotedMs: atMs, command } = change;
+  const { from: before, to: site, promotedMs: atMs, command, recovery, serverCause } = change;
   if (atMs === null) return null;
   const isElected = run.history.electionIn(change.epoch) !== undefined;
   // The coordinator only watches an election.
-  const verdict = isElected || change.isDueToBlackout ? null : change.verdict;
+  const verdict = isElected || serverCause || recovery ? null : change.verdict;
   const { nameOf } = run;
-  const labels = change.isDueToBlackout
-    ? { ...stopLabels, closed: noContact, silent: noContact }
-    : stopLabels;
+  const labels = serverCause ? { ...stopLabels, closed: noContact, silent: noContact } : stopLabels;
   const old = stateLane(run, before, labels);
   const [from, to] = [nameOf(before), nameOf(site)];
   const wasPrimary = isPrimaryAt(run, site, atMs - 1);
   function cause(): string {
     if (command) return `An operator promoted ${to} in place of ${from}`;
-    if (change.isDueToBlackout)
+    if (serverCause === "restart")
+      return `${restartText} ${to} took over from ${from}, which was one of them`;
+    if (serverCause === "blackout")
       return `The lab server lost contact with the class, and ${to} took over before ${from} had reconnected`;
     if (isElected) return `A majority elected ${to} in place of ${from}`;
     if (wasPrimary) return `${to} had never stepped down, and took the role back from ${from}`;
@@ -55,10 +56,12 @@ export function takeoverTimeline(run: FreeRun, change: ExplainedChange, regained
   const failedMs = atMs - tookMs;
   const failover: Lane = { name: "Failover", steps: [[failedMs, "wait", formatDuration(tookMs)], [atMs]] };
   const caption = [
-    `${cause()}.`,
+    recovery ? describeRecovery(recovery, nameOf) : `${cause()}.`,
     isPrimaryAt(run, before, atMs) &&
       !wasPrimary &&
       !isElected &&
+      !recovery &&
+      serverCause !== "restart" &&
       `${from} had not stepped down, so there were two primaries.`,
     regained > 0 &&
       `${to} still had ${formatCount(regained, "write")} that ${from} lacked, so ${regained === 1 ? "it is" : "they are"} back.`,
@@ -67,7 +70,7 @@ export function takeoverTimeline(run: FreeRun, change: ExplainedChange, regained
     lanes: [old, stateLane(run, site, labels), ...(tookMs > 0 ? [failover] : [])],
     marks: [
       ...(tookMs > 0 ? [{ atMs: failedMs, label: "failure" }] : []),
-      ...(fault?.do === "cut" && !change.isDueToBlackout ? [{ atMs: fault.atMs, label: "link cut" }] : []),
+      ...(fault?.do === "cut" && !serverCause ? [{ atMs: fault.atMs, label: "link cut" }] : []),
       ...(verdict ? [{ atMs: verdict.atMs, label: "declared dead" }] : []),
       { atMs, label: `${to} ${isElected ? "elected" : wasPrimary ? "takes over" : "promoted"}` },
     ],

@@ -2,10 +2,12 @@
 
 import { componentsOf } from "../../../cluster/faults/sides";
 import type { EventOf } from "../../../cluster/trace/outcomes";
+import type { Recovery } from "../../../protocol/lab/recovery";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { Condition } from "./conditions";
 import {
   areSevered,
+  conditionAt,
   conditionsDuring,
   harmfulFaults,
   hasStalledDisk,
@@ -15,7 +17,8 @@ import {
   stopOf,
 } from "./conditions";
 import type { Fault } from "./faults";
-import type { PrimaryChange } from "./primaries";
+import { isPromotionOf, type PrimaryChange } from "./primaries";
+import type { TracedRecovery } from "./recoveries";
 import type { Blackout } from "./server-reports";
 
 export type ExplainedChange = PrimaryChange & {
@@ -27,8 +30,10 @@ export type ExplainedChange = PrimaryChange & {
   readonly failedMs: number | null;
   /** The lab server was down or the room was empty meanwhile, so its duration says nothing about the system. */
   readonly wasInterrupted: boolean;
-  /** It was replaced because the lab server had lost the class, and it had not reconnected in time. */
-  readonly isDueToBlackout: boolean;
+  /** The old primary was a bot that went with the lab server's `restart`, or had not reconnected after a `blackout`. */
+  readonly serverCause: "restart" | "blackout" | null;
+  /** Set if the coordinator ended an impasse in this way, so that the system itself chose nobody. */
+  readonly recovery: Recovery | null;
   /** The detection of its failure. Null if it handed over, or was replaced before any timeout. */
   readonly verdict: EventOf<"detect"> | null;
   /** When a detector or a Raft candidate first gave up on it. */
@@ -38,6 +43,9 @@ export type ExplainedChange = PrimaryChange & {
 type Records = {
   readonly wasInterrupted: (fromMs: number, toMs: number) => boolean;
   readonly blackouts: readonly Blackout[];
+  /** When the lab server stopped before each restart. */
+  readonly stops: readonly number[];
+  readonly recoveries: readonly TracedRecovery[];
   readonly conditions: readonly Condition[];
   readonly views: readonly EventOf<"view">[];
   readonly roles: readonly EventOf<"role">[];
@@ -95,16 +103,31 @@ export function explainChanges(
       silence?.site === from && cause === silence ? silence : onset((now) => hasFailed(now, from), deposedMs);
     const isDueToBlackout =
       cause?.cause !== "planned" && records.blackouts.some((each) => wasLostIn(each, change));
+    const serverCause = wentWithServer(change, records) ? "restart" : isDueToBlackout ? "blackout" : null;
+    const { recovery = null } =
+      records.recoveries.find(
+        (each) => each.recovery.kind !== "trusted" && isPromotionOf(change, each.after),
+      ) ?? {};
     return {
       ...change,
-      isDueToBlackout,
+      serverCause,
+      recovery,
       kind: kindOf(change, conditions, isAway),
       cause,
       failedMs: failure && Math.min(failure.atMs, deposedMs),
-      wasInterrupted: isDueToBlackout || records.wasInterrupted(failure?.atMs ?? deposedMs, decidedMs),
+      wasInterrupted: serverCause !== null || records.wasInterrupted(failure?.atMs ?? deposedMs, decidedMs),
       ...detectionOf(change, Math.max(change.ledSinceMs, cause?.atMs ?? 0), isRaft, records),
     };
   });
+}
+
+/** True if the primary was a bot, and was running until the lab server stopped. Its lost disk is traced only later. */
+function wentWithServer(change: PrimaryChange, { stops, conditions }: Records): boolean {
+  const { from, ledSinceMs, deposedMs, command, wasDrained } = change;
+  const stopMs = stops.find((ms) => ms >= ledSinceMs && ms <= deposedMs);
+  if (stopMs === undefined || command || wasDrained) return false;
+  if (conditionAt(conditions, stopMs).crashed.has(from)) return false;
+  return conditions.some(({ fault, atMs }) => fault?.isServerRestart && fault.site === from && atMs > stopMs);
 }
 
 /** True if the primary was deposed for its silence in this blackout, or afterwards without having been heard again. */

@@ -13,6 +13,7 @@ import { conditionAfter, healthyCondition, onsetOf, stopOf } from "./conditions"
 import { type Fault, faultIn, lostDiskOf } from "./faults";
 import type { Upgrade } from "./primaries";
 import { countsAsFailover, isMultiWriterEpoch, type PrimaryChange, primaryChangesOf } from "./primaries";
+import { recoveriesOf, type TracedRecovery, type WriteOff } from "./recoveries";
 import { createServerReports } from "./server-reports";
 
 export type ClusterHistory = ReturnType<typeof createClusterHistory>;
@@ -43,6 +44,7 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
   const roles: EventOf<"role">[] = [];
   const detections: EventOf<"detect">[] = [];
   const upgrades: Upgrade[] = [];
+  const writeOffs: WriteOff[] = [];
   const currentRoles = new Map<string, Role>();
   let start = healthyCondition(sites);
   let knownCondition = start;
@@ -51,12 +53,14 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
   let resetMs = -Infinity;
   let evictedFailovers = 0;
   let changes: readonly PrimaryChange[] | null = null;
+  let recovered: readonly TracedRecovery[] | null = null;
   let explained: readonly ExplainedChange[] | null = null;
 
   /** Keeps `list` in time order, and returns what had to make room. */
   function insert<Item extends { readonly atMs: number }>(list: Item[], item: Item): readonly Item[] {
     list.splice(list.findLastIndex(({ atMs }) => atMs <= item.atMs) + 1, 0, item);
     explained = null;
+    recovered = null;
     if (!Object.is(list, detections)) changes = null;
     if (list.length <= limit) return [];
     const before = failovers();
@@ -108,6 +112,11 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
     return changes;
   }
 
+  function recoveries(): readonly TracedRecovery[] {
+    recovered ??= recoveriesOf({ views, roles, faults, writeOffs });
+    return recovered;
+  }
+
   /** True if every site that had started was absent. A single server's absence is just its failure. */
   function wasEmpty(atMs: number): boolean {
     const away = absences.all().filter(({ fromMs, toMs }) => fromMs <= atMs && atMs < (toMs ?? Infinity));
@@ -136,6 +145,7 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
       const note = noteIn(event);
       if (fault !== null) onFault(fault, event.atMs);
       else if (note?.is === "upgrade") insert(upgrades, { site: note.site, atMs: event.atMs });
+      else if (note?.is === "write-off") insert(writeOffs, { sites: note.sites, atMs: event.atMs });
       else if (note !== null) {
         reports.add(note, event.atMs);
         explained = null;
@@ -168,8 +178,12 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
     wasInterrupted,
     views: (): readonly EventOf<"view">[] => views,
     promotions: () => roles.filter(({ role }) => role === "primary"),
-    /** The Raft election that began a term, if one did. */
-    electionIn: (epoch: number) => roles.findLast((each) => each.epoch === epoch && each.election)?.election,
+    /** The Raft election that began a term, if one did. A recovery's vote is a formality, and does not count. */
+    electionIn(epoch: number) {
+      if (recoveries().some(({ after }) => after?.epoch === epoch)) return undefined;
+      return roles.findLast((each) => each.epoch === epoch && each.election)?.election;
+    },
+    recoveries,
     /** Each site's self-reported role, even if the coordinator cannot reach it. */
     roles: currentRoles as ReadonlyMap<string, Role>,
     /** A site's last known role. `heard` is its last heartbeat, which a restarted lab server may never have had. */
@@ -192,6 +206,8 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
         detections,
         wasInterrupted,
         blackouts: reports.blackouts,
+        stops: reports.stops,
+        recoveries: recoveries(),
       };
       explained ??= explainChanges(succession(), records);
       return explained;

@@ -48,6 +48,7 @@ export function createServerReports() {
         fromMs: ms,
         toMs: readings.find(({ fromMs }) => fromMs > ms)?.fromMs ?? Infinity,
       })),
+    stops: stops as readonly number[],
     blackouts: blackouts as readonly Blackout[],
     serverOutages: serverOutages as readonly Interval[],
   };

@@ -40,8 +40,8 @@ type Eras = {
   readonly onBegun: (generation: number, shadow: Vector) => void;
   /** True if this write was used to infer its generation's initial contents. */
   readonly onAppend: (write: Arrival) => boolean;
-  /** True if the seed of a later generation never received this write. */
-  readonly isLeftOut: (epoch: number, shadow: Vector) => boolean;
+  /** The first epoch of the later generation whose seed never received this write, or null. */
+  readonly leftOutAt: (epoch: number, shadow: Vector) => number | null;
 };
 
 const maxGenerations = 100;
@@ -95,14 +95,14 @@ export function createEras(): Eras {
       generation.initialWrites = shadow;
       return true;
     },
-    isLeftOut(epoch, shadow) {
-      if (epoch >= now.fromEpoch) return false;
+    leftOutAt(epoch, shadow) {
+      if (epoch >= now.fromEpoch) return null;
       for (const { fromEpoch, isSeeded, isAbandoned, initialWrites } of [...past, now]) {
         if (fromEpoch <= epoch || isAbandoned) continue;
-        if (!isSeeded) return false;
-        if (initialWrites !== null && !covers(initialWrites, shadow)) return true;
+        if (!isSeeded) return null;
+        if (initialWrites !== null && !covers(initialWrites, shadow)) return fromEpoch;
       }
-      return false;
+      return null;
     },
   };
 }

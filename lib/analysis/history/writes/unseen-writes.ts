@@ -42,7 +42,7 @@ export function mayHaveSaved(
 
 /** True if the old primary may have saved writes that we never saw, and that this change has dropped. */
 export function mayHaveLostMore(
-  { from, decidedMs }: PrimaryChange,
+  { from, decidedMs }: Pick<PrimaryChange, "from" | "decidedMs">,
   history: ClusterHistory,
   uploading: readonly SiteId[] = [],
 ): boolean {

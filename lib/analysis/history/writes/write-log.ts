@@ -82,6 +82,8 @@ export function createWriteLog(): WriteLog {
   const lastEpochAt = new Map<string, number>();
   /** Each active-active site's writes since the last that it acknowledged. They may not be on its disk. */
   const unconfirmed = new Map<string, Write[]>();
+  /** The disks that were given up by then can bring nothing back. */
+  let recoveredEpoch = 0;
   let changed = new Set<string>();
   let accepted = 0;
   let view: EventOf<"view"> | undefined;
@@ -137,7 +139,9 @@ export function createWriteLog(): WriteLog {
     const shown = latest(event.over);
     if (shown?.era?.mode === "active-active" && !shown.era.isOver) shown.discarded = false;
     if (kind === "append" && eras.onAppend(event)) leaveOut();
-    write.absent = eras.isLeftOut(position.epoch, write.shadow);
+    const leftOutAt = eras.leftOutAt(position.epoch, write.shadow);
+    write.absent = leftOutAt !== null;
+    write.leftOutAt = leftOutAt && (write.leftOutAt ?? leftOutAt);
     write.errMs = Math.max(write.errMs, event.errMs);
     write.spreadMs = Math.max(write.spreadMs, event.atMs);
     if (kind !== "append") write.leftMs = Math.min(write.leftMs, event.atMs);
@@ -204,7 +208,10 @@ export function createWriteLog(): WriteLog {
 
   /** Marks writes that a new generation omitted. Quorum sites report only their last discards, and spare sites report none. */
   function leaveOut(): void {
-    for (const write of allAttempts()) write.absent ||= eras.isLeftOut(write.epoch, write.shadow);
+    for (const write of allAttempts()) {
+      write.leftOutAt ??= eras.leftOutAt(write.epoch, write.shadow);
+      write.absent ||= write.leftOutAt !== null;
+    }
     changeAll();
   }
 
@@ -246,6 +253,7 @@ export function createWriteLog(): WriteLog {
     const before = eras.now();
     eras.onView(event);
     view = event;
+    if (event.recovery) recoveredEpoch = event.epoch;
     if (eras.now() !== before) beginWith(event.seed);
     if (event.members.some((member) => member !== sole)) sole = undefined;
     changeAll();
@@ -260,6 +268,7 @@ export function createWriteLog(): WriteLog {
     for (const write of allAttempts()) {
       if (seed === undefined || eras.of(write.epoch) !== source || !write.holders.has(seed)) continue;
       write.absent = false;
+      write.leftOutAt = null;
       write.discarded = false;
     }
   }
@@ -336,6 +345,7 @@ export function createWriteLog(): WriteLog {
       const write = get(op);
       if (write === undefined || eras.of(write.epoch) !== eras.now()) return false;
       if (write.era !== null) return unseen.some((site) => write.holders.has(site));
+      if (write.epoch < recoveredEpoch && (write.droppedBy?.epoch ?? 0) <= recoveredEpoch) return false;
       // A crash takes an unflushed write without a trace. A site that follows the current log no longer has it.
       return [...write.holders].some((site) => lastEpochAt.get(site) !== currentEpoch());
     },

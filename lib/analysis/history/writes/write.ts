@@ -68,6 +68,8 @@ export type Write = {
   absent: boolean;
   /** If it is missing from a single log: the promotion that dropped it, if one did. */
   droppedBy: Promotion | undefined;
+  /** The first epoch of the generation that began without it, if one did. */
+  leftOutAt: number | null;
   /** Only sites that are out of contact have it, so it has beaten nothing in the rest of the cluster. */
   isUndelivered: boolean;
   /** A `reserve` on a plain value, which it replaces. On a counter it is a decrement. */
@@ -112,6 +114,7 @@ export function writeIn(event: Arrival, n: number, era: Era | null): Write {
     discarded: false,
     absent: false,
     droppedBy: undefined,
+    leftOutAt: null,
     isUndelivered: false,
     isOnRegister: false,
   };

@@ -1,13 +1,16 @@
 /** Finds the experiments of a lab without a lesson: its failovers and its merged partitions (H19). */
 
 import { hasNoLog } from "../../../protocol/deciders";
+import type { SiteId } from "../../../protocol/ids";
 import type { ExperimentFigures } from "../../../protocol/lab/experiment";
+import { describeRecovery } from "../../../protocol/lab/recovery";
 import { takeoverTimeline } from "../../diagrams/timelines/free-play";
 import type { ExplainedChange } from "../../history/cluster/causes";
 import { generationIn } from "../../history/cluster/history";
 import { hasHealed } from "../../history/cluster/partitions";
 import { isPromotionOf } from "../../history/cluster/primaries";
 import { botLossesIn } from "../../history/writes/bot-disks";
+import { reportedRecoveries } from "../../history/writes/recovery-losses";
 import { mayHaveLostMore } from "../../history/writes/unseen-writes";
 import { timeFailover } from "../../results/attribution";
 import type { Candidate, Evidence, FoundExperiment } from "./evidence";
@@ -16,8 +19,11 @@ import { mergeExperimentOf } from "./merges";
 /** In the order in which they ended. */
 export function experimentsOf(evidence: Evidence): readonly Candidate[] {
   const { history, judge, changes, partitions } = evidence;
+  const recoveries = reportedRecoveries(history, judge.lost());
   const failovers = changes
+    .filter((change) => !recoveries.some(({ after }) => isPromotionOf(change, after)))
     .flatMap((change) => failoverOf(change, evidence) ?? [])
+    .concat(recoveries.flatMap((each) => recoveryOf(each, evidence) ?? []))
     .map((found) => ({ ...found.figures, derive: () => found }));
   const { first, view } = generationIn(history);
   const healed =
@@ -48,7 +54,12 @@ export function experimentsOf(evidence: Evidence): readonly Candidate[] {
 export function essenceOf(figures: ExperimentFigures): string {
   const own =
     figures.kind === "failover"
-      ? [figures.tookMs, figures.trigger, figures.isLowerBound]
+      ? [
+          figures.tookMs,
+          figures.trigger,
+          figures.isLowerBound,
+          figures.recovery && describeRecovery(figures.recovery, String),
+        ]
       : [
           figures.merges?.bySide.map(({ name, cast, kept }) => [name, cast, kept]),
           figures.merges?.before,
@@ -58,13 +69,38 @@ export function essenceOf(figures: ExperimentFigures): string {
   return JSON.stringify([figures.fromMs, figures.toMs, figures.lostWrites, figures.lostWithBots, own]);
 }
 
+/** It has no diagram, since heartbeats and votes decided nothing. */
+function recoveryOf(
+  { recovery, atMs, before, after, lost }: ReturnType<typeof reportedRecoveries>[number],
+  { history, uploading }: Evidence,
+): FoundExperiment | null {
+  if (before === undefined || after === undefined) return null;
+  const [from, to] = [before.site as SiteId, after.site as SiteId];
+  return {
+    figures: {
+      kind: "failover",
+      from,
+      to,
+      fromMs: Math.min(atMs, after.atMs),
+      toMs: after.atMs,
+      tookMs: null,
+      trigger: null,
+      recovery,
+      lostWrites: lost.length,
+      ...botLossesIn(lost, history),
+      isLowerBound: mayHaveLostMore({ from, decidedMs: atMs }, history, uploading(after.atMs)) || undefined,
+    },
+    draw: () => [],
+  };
+}
+
 function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperiment | null {
   const { nameOf, history, judge, mechanisms, nowMs } = evidence;
   const { from, to, kind, epoch, promotedMs, failedMs, decidedMs, handover, verdict } = change;
   if (promotedMs === null || change.wasDrained || kind === "failback" || kind === "upgrade") return null;
   function triggerOf() {
     if (kind === "manual") return "operator";
-    if (change.isDueToBlackout) return "lab-server";
+    if (change.serverCause) return change.serverCause === "restart" ? "server-restart" : "lab-server";
     if (history.electionIn(epoch)) return "election";
     if (handover?.cause === "released") return "release";
     return verdict !== null || handover?.cause === "silent" ? "timeout" : null;
@@ -85,7 +121,7 @@ function failoverOf(change: ExplainedChange, evidence: Evidence): FoundExperimen
     },
     draw() {
       const wasUnseen =
-        !change.isDueToBlackout && history.reports.wasServerDown(failedMs ?? decidedMs, promotedMs);
+        !change.serverCause && history.reports.wasServerDown(failedMs ?? decidedMs, promotedMs);
       const own = mechanisms
         .explain(nowMs, null)
         .ofChange(change)

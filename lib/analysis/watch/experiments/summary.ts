@@ -11,6 +11,7 @@ import {
 import type { SiteId } from "../../../protocol/ids";
 import type { ExperimentFigures } from "../../../protocol/lab/experiment";
 import type { Merge } from "../../../protocol/lab/merge";
+import { describeRecovery, nameRecovery, restartText } from "../../../protocol/lab/recovery";
 
 /** `aside` is about writes outside the experiment, and so only for the console and the report. */
 type Summary = { readonly headline: string[]; readonly detail: string; readonly aside?: string };
@@ -24,19 +25,28 @@ export function summaryOf(figures: ExperimentFigures, nameOf: NameOf): Summary {
 }
 
 function ofFailover(figures: Of<"failover">, nameOf: NameOf): Summary {
-  const { from, to, tookMs, trigger, lostWrites, isLowerBound } = figures;
+  const { from, to, tookMs, trigger, lostWrites, isLowerBound, recovery } = figures;
   const old = nameOf(from);
+  const unseen = isLowerBound && describeUnseenWrites([old], lostWrites);
+  if (recovery) {
+    const gone = `${isLowerBound ? "At least " : ""}${formatCount(lostWrites, "saved write is", "saved writes are")} gone.`;
+    return {
+      headline: [`${nameRecovery(recovery, nameOf)}.`, ...(lostWrites > 0 ? [gone] : [])],
+      detail: [describeRecovery(recovery, nameOf), unseen].filter(Boolean).join(" "),
+    };
+  }
   const reasons = {
     election: `A majority of the sites stopped hearing from ${old}, and elected a new leader.`,
     timeout: `${old}’s heartbeats stopped, so the cluster had to wait for a timeout.`,
     release: `${old} gave up its lease as it closed, so nobody waited for a timeout.`,
     operator: `${old} was replaced by hand.`,
     "lab-server": `The lab server lost contact with the class, and ${old} was replaced before it had reconnected.`,
+    "server-restart": `${restartText} ${old} was one of them.`,
   };
   const takeover = `${nameOf(to)} took over ${tookMs === null ? `from ${old}` : `in ${formatDuration(tookMs)}`}.`;
   const writes = formatCount(lostWrites, "saved write");
   const lost = isLowerBound ? `At least ${writes} never reached it.` : `It never received ${writes}.`;
-  const detail = [trigger && reasons[trigger], isLowerBound && describeUnseenWrites([old], lostWrites)];
+  const detail = [trigger && reasons[trigger], unseen];
   return {
     headline: lostWrites === 0 ? [takeover] : [takeover, lost],
     detail: detail.filter(Boolean).join(" "),

@@ -79,7 +79,10 @@ test("[C130] under manual failover, only a cluster with no copy left starts agai
   expect(pod.snapshot().impasse).toEqual({ survivor: "pune", awaited: [] });
   replace(pod, "pune");
   pod.run(1000);
-  expect(pod.view()).toMatchObject({ primary: "mumbai", reason: expect.stringMatching(/^No data survives/) });
+  expect(pod.view()).toMatchObject({
+    primary: "mumbai",
+    reason: expect.stringMatching(/^No running site has any data/),
+  });
 });
 
 test("[C130] Raft starts a new generation only when a majority of its voters can take part", () => {

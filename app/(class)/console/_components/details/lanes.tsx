@@ -10,6 +10,7 @@ import { historyOf } from "@/lib/analysis/history/cluster/history";
 import type { Interval } from "@/lib/analysis/history/interval";
 import { intervalsOf } from "@/lib/analysis/history/interval";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { epochTerm } from "@/lib/protocol/primary-term";
 import type { TraceEvent } from "@/lib/protocol/trace";
 
 const nameWidth = 96;
@@ -119,6 +120,7 @@ function EpochRules({
 }) {
   const rule = `M0 ${top - 4}V${height - bottom}`;
   const shown = epochsOf(events).filter(({ atMs }) => atMs >= from);
+  const mode = events.findLast((event) => event.kind === "view")?.mode;
   return shown.map(({ atMs, epoch }, i) => {
     const next = shown[i + 1];
     // If two labels would overlap, keep the later epoch's.
@@ -128,7 +130,7 @@ function EpochRules({
         <path d={rule} className="stroke-text" strokeWidth="1.2" strokeDasharray="2 2" />
         {!isHidden && (
           <text y="11" fontSize="11.5" textAnchor="middle" className="fill-text font-medium">
-            epoch {epoch}
+            {epochTerm(mode === "consensus" ? mode : undefined)} {epoch}
           </text>
         )}
       </g>

@@ -94,7 +94,7 @@ function EngineStatus({
   const writer = isLeaderless ? "accepts writes" : primaryTermOf(view.podSnapshot);
   const role = engine.role === "primary" ? writer : engine.role;
   const counts = [
-    ["Log position", formatPosition(engine.position)],
+    ["Log position", formatPosition(engine.position, epochTerm(mode))],
     ["Pending operations", String(engine.pendingOps)],
   ] as const;
   const facts: readonly (readonly [string, string])[] = [

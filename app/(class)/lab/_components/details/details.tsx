@@ -13,6 +13,7 @@ import type { Cluster, MergeRule } from "@/lib/protocol/cluster";
 import { isLearner } from "@/lib/protocol/deciders";
 import { describeWrite, formatCount } from "@/lib/protocol/format";
 import { formatPosition } from "@/lib/protocol/position";
+import { epochTerm } from "@/lib/protocol/primary-term";
 import type { Seat, SiteSeat } from "@/lib/tab/view-model";
 import { ConflictsCard } from "../conflicts/conflicts-card";
 import { LazyTerms } from "../lazy-terms";
@@ -259,7 +260,9 @@ function DiscardedWrites({
               {operationText(write.op)}
             </p>
             <p className="text-caption text-muted">
-              {describeWrite(write.opId)}, {showsPositions && `${formatPosition(write.position)}, `}
+              {describeWrite(write.opId)},{" "}
+              {showsPositions &&
+                `${formatPosition(write.position, epochTerm(view.engine.view?.cluster.mode))}, `}
               {write.acknowledged ? "acknowledged" : "no acknowledgement recorded"}. {write.why}
             </p>
           </li>

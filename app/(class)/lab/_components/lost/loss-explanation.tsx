@@ -5,6 +5,7 @@ import { ClockDiagram } from "@/app/(class)/_shared/results/clock-diagram";
 import { unreachable } from "@/lib/kernel/assert";
 import { seconds, sideNameMidSentence } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
+import { describeRecovery, nameRecovery } from "@/lib/protocol/lab/recovery";
 import { isLostToClock, type LossCause, type LossReason, negligibleMs } from "@/lib/protocol/lab/seat";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import { landColourOf } from "../situation";
@@ -34,6 +35,8 @@ export function nameCause({ why }: LossCause, nameOf: NameOf): string {
       return `Partition: ${sideNameMidSentence(why.side)} wrote later`;
     case "rule":
       return "The merge rule kept another write";
+    case "recovery":
+      return nameRecovery(why.recovery, nameOf);
     case "stranded":
       return "Never replicated";
     case "disk-lost":
@@ -101,6 +104,12 @@ export function explainLostWrite(
     }
     case "rule":
       return explainRuleChoice(why.by === null ? null : nameOf(why.by), count);
+    case "recovery":
+      return {
+        title: nameRecovery(why.recovery, nameOf),
+        diagram: null,
+        text: `${describeRecovery(why.recovery, nameOf)} Your ${writes} ${were} not on that disk.`,
+      };
     case "stranded":
       return {
         title: `${count === 1 ? "It was" : "They were"} never replicated`,

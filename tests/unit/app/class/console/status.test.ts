@@ -60,3 +60,16 @@ test("sites that have yet to connect to a new cluster are not called faulty", ()
   const pod = aPod(sites.slice(0, 3).map((id) => aSite(id, { status: "dead", presence: "not-connected" })));
   expect(describeTrouble(pod, null)).toBe("3 sites are not connected.");
 });
+
+test("a refused change is not repeated above the decision that explains it, but other refusals are shown", () => {
+  const blocked = { ...pod, blockedChange: { cluster: pod.view.cluster, sites: sites.slice(4) } };
+  function statusAfter(isChange: boolean): string {
+    const latest = { id: 1, text: "Done", state: "refused", note: "Not now.", isChange } as const;
+    const lab = aLab({ pods: [blocked] });
+    return renderToStaticMarkup(
+      createElement(ConsoleStatus, { lab, pod: blocked, server: "connected", latest }),
+    );
+  }
+  expect(statusAfter(true)).not.toContain("That did not work");
+  expect(statusAfter(false)).toContain("That did not work. Not now.");
+});
