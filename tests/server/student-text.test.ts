@@ -51,7 +51,7 @@ function listenTo(server: Server) {
     const record = (message: unknown) => {
       heard[page] += JSON.stringify(message);
     };
-    connect().open<"control">({ picture: record, timeline: record }, (socket) =>
+    connect().open<"control">({ snapshot: record, timeline: record }, (socket) =>
       lab.subscribe(socket, subscriber),
     );
   }

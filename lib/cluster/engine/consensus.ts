@@ -245,6 +245,7 @@ function isConsensusMessage(message: SiteMessage): message is ConsensusMessage {
 
 /** Handles a leader's message: rejects an older term, adopts a newer one. */
 function onPrimary(state: Consensus, from: SiteId, message: SiteMessageOf<"entries" | "copy">): void {
+  if (message.type === "copy" && message.isReply) return;
   const isCurrent = isOfThisEpoch(state, from, message.epoch);
   if (message.type === "copy") {
     if (isCurrent && follow(state, from)) onCopy(state, from, message.copy);

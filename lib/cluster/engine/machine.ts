@@ -1,6 +1,6 @@
 import { must, unreachable } from "../../kernel/assert";
 import type { CoordinatorToSite } from "../../protocol/coordination/message";
-import { everySiteWrites, hasNoLog, isDecidedBySites } from "../../protocol/deciders";
+import { everySiteWrites, isDecidedBySites } from "../../protocol/deciders";
 import { cityOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
@@ -178,8 +178,7 @@ function onMessage(shell: Shell, from: SiteId, message: SiteMessage): void {
     if (message.type === "copy") installCopy(shell, from, message);
     return;
   }
-  const isLateCopy = message.type === "copy" && message.isReply && !hasNoLog(site.view.cluster);
-  if (!isLateCopy) mode.onMessage(from, message);
+  mode.onMessage(from, message);
 }
 
 function onTimer(shell: Shell, id: TimerId): void {
