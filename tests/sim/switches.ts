@@ -62,7 +62,7 @@ export function switchesOf(events: readonly TraceEvent[], pattern = betweenPrese
     const words = pattern.exec(reason)?.[0];
     // Skip the repeat in the view for the epoch that the sites then start themselves.
     return words === undefined ||
-      /took over in epoch|formed the primary component/.test(reason) ||
+      /took over in (epoch|term)|formed the primary component/.test(reason) ||
       reason === `${words}.`
       ? []
       : [{ words, atMs, above: views[i - 1]?.epoch ?? 0 }];
