@@ -86,12 +86,14 @@ test.concurrent.for([
       () => pod().sites.find(({ id }) => id === student)?.holding?.value === 1,
     );
 
+    // If the bots are slow to start, the student is the first primary and may remain so.
+    const isLedByBot = ![student, null].includes(pod().view.primary);
     await restart();
     await until("every site has joined again", isWhole);
     await vote("route");
     await context.expect.poll(held).toEqual(Array(bots + 1).fill(2));
     context.expect(pod().figures.lostWrites).toBe(0);
-    if (preset === "yjs") return;
+    if (!isLedByBot) return;
     const result = await until("the result", () => snapshot().experiments?.[0]);
     context.expect(summaryOf(result, cityOf).detail).toMatch(/^The lab server restarted/);
   },

@@ -2,7 +2,7 @@
 
 import type { EventOf } from "../../../cluster/trace/outcomes";
 import { must } from "../../../kernel/assert";
-import { groupBy } from "../../../kernel/lists";
+import { groupBy, maxBy } from "../../../kernel/lists";
 import { hasNoLog, trustsEmptyDisk } from "../../../protocol/deciders";
 import type { SiteId } from "../../../protocol/ids";
 import type { Recovery } from "../../../protocol/lab/recovery";
@@ -34,6 +34,11 @@ type Start = Pick<TracedRecovery, "atMs" | "epoch"> & Pick<Recovery, "site" | "i
 export function recoveriesOf(records: Records): readonly TracedRecovery[] {
   const { views, roles, writeOffs } = records;
   const promotions = roles.filter(({ role }) => role === "primary");
+  // A primary's own trace may have gone with its disk.
+  const claims: Promotion[] = [
+    ...promotions,
+    ...views.flatMap(({ primary, epoch, atMs }) => (primary === null ? [] : { site: primary, epoch, atMs })),
+  ];
   // A single server has no other disk to go without, and sites without a log merge what an absent one brings back.
   const announced = views.flatMap((view): Start[] =>
     view.recovery && view.mode !== "single" && !hasNoLog(view)
@@ -50,7 +55,9 @@ export function recoveriesOf(records: Records): readonly TracedRecovery[] {
     const last = must(attempts.at(-1), "a group has a member");
     const { site, atMs } = last;
     const epoch = Math.min(...attempts.map((each) => each.epoch));
-    const before = promotions.findLast((each) => each.epoch < epoch && each.atMs < atMs);
+    const earlier = claims.filter((each) => each.epoch < epoch && each.atMs < atMs);
+    const lastEpoch = maxBy(earlier, (each) => each.epoch)?.epoch;
+    const before = earlier.find((each) => each.epoch === lastEpoch);
     const orders = writeOffs.filter((each) => each.atMs > (before?.atMs ?? 0) && each.atMs <= atMs);
     const recovery: Recovery = {
       kind: trusted.includes(last) ? "trusted" : orders.length > 0 ? "forced" : "automatic",
