@@ -1,8 +1,7 @@
 import { z } from "zod";
-import type { CoordinatorMemory, Disk } from "../../lib/cluster/coordinator/types";
 import { isFaultVerb } from "../../lib/cluster/faults/reducer";
 import { clusterSchema } from "../../lib/protocol/cluster";
-import { labCodeSchema, podIdSchema, type SiteId, seatIdSchema, siteIdSchema } from "../../lib/protocol/ids";
+import { labCodeSchema, podIdSchema, seatIdSchema, siteIdSchema } from "../../lib/protocol/ids";
 import { trafficMixSchema } from "../../lib/protocol/lab/command";
 import { experimentSchema } from "../../lib/protocol/lab/experiment";
 import { projectorSchema, shownResultSchema } from "../../lib/protocol/lab/projector";
@@ -10,11 +9,10 @@ import { limits } from "../../lib/protocol/limits";
 import { verbSchema } from "../../lib/protocol/verb";
 import { viewSchema } from "../../lib/protocol/view";
 import { lessonSchema } from "../../lib/teaching/lesson/schema";
-import { lessonEventSchema } from "../../lib/teaching/lesson/state";
+import { editSchema } from "./edits";
 
 const pod = podIdSchema;
 const seatId = seatIdSchema;
-const textIds = z.array(z.string());
 const hash = z.string().length(64);
 
 const trafficSchema = z.object({
@@ -32,37 +30,21 @@ const diskSchema = z.object({
   generation: z.int().min(0),
 });
 
-const memorySchema = z
-  .object({
-    view: viewSchema,
-    syncSet: z.array(siteIdSchema),
-    /** The latest primary and its incarnation. */
-    reign: z.object({ primary: siteIdSchema, incarnation: z.int().min(0), diskLost: z.boolean() }).nullable(),
-    disks: z
-      .array(z.tuple([siteIdSchema, diskSchema]).readonly())
-      .readonly()
-      .optional(),
-    /** Up to format 8, in place of `disks`: the sites that had lost theirs, and in which incarnation. */
-    emptyDisks: z.array(z.tuple([siteIdSchema, z.int().min(0)])).default([]),
-    quietMs: z.number().min(0),
-  })
-  .transform(({ disks, emptyDisks, ...memory }): CoordinatorMemory => {
-    const { members, generation } = memory.view;
-    const lost = new Map(emptyDisks);
-    const diskOf = (site: SiteId): Disk => ({
-      state: lost.has(site) ? "lost" : "member",
-      since: lost.get(site) ?? 0,
-      generation,
-    });
-    return { ...memory, disks: disks ?? members.map((site) => [site, diskOf(site)]) };
-  });
+const memorySchema = z.object({
+  view: viewSchema,
+  syncSet: z.array(siteIdSchema).readonly(),
+  /** The latest primary and its incarnation. */
+  reign: z.object({ primary: siteIdSchema, incarnation: z.int().min(0), diskLost: z.boolean() }).nullable(),
+  disks: z.array(z.tuple([siteIdSchema, diskSchema]).readonly()).readonly(),
+  quietMs: z.number().min(0),
+});
 
 const actPodSchema = z.object({
   id: z.string(),
   cluster: clusterSchema,
   customers: z.array(z.object({ site: siteIdSchema, servedBy: siteIdSchema })),
-  /** By site, the number of the seat that runs it. Absent in older labs. */
-  runners: z.record(z.string(), z.int().min(1)).optional(),
+  /** By site, the number of the seat that runs it. */
+  runners: z.record(z.string(), z.int().min(1)),
 });
 
 /**
@@ -81,7 +63,7 @@ export const labEventSchema = z.discriminatedUnion("type", [
     /** The cities of each pod or, with a lesson, the cities available to students. */
     sites: z.array(siteIdSchema).min(1).max(limits.sitesPerPod),
     /** Stored in full, so that an upgrade cannot change a lesson in progress. */
-    lesson: z.nullable(lessonSchema).default(null),
+    lesson: z.nullable(lessonSchema),
     /** Without a lesson: everybody joins one growing cluster, whose cities come from `sites`. */
     oneCluster: z.boolean().optional(),
     /** The normal one-way delay between sites. */
@@ -90,8 +72,8 @@ export const labEventSchema = z.discriminatedUnion("type", [
     replayTokenHash: hash,
     atMs: z.number(),
     expiresAtMs: z.number(),
-    /** Whether use postpones `expiresAtMs`. Absent in logs of format 8 and earlier, where it never did. */
-    expiry: z.enum(["fixed", "after-use"]).optional(),
+    /** Whether use postpones `expiresAtMs`. */
+    expiry: z.enum(["fixed", "after-use"]),
   }),
   /** The lab was used. From here on, its expiry is `after-use`. */
   z.object({ type: z.literal("renewed"), expiresAtMs: z.number() }),
@@ -101,7 +83,7 @@ export const labEventSchema = z.discriminatedUnion("type", [
     sites: z.array(siteIdSchema).min(1).max(limits.sitesPerPod),
     atMs: z.number(),
     /** For an act's pod: its cluster, and the site that serves each client. */
-    act: actPodSchema.nullable().default(null),
+    act: actPodSchema.nullable(),
     /** The same for a lab with one cluster. */
     formation: actPodSchema.pick({ cluster: true, runners: true }).optional(),
   }),
@@ -111,24 +93,20 @@ export const labEventSchema = z.discriminatedUnion("type", [
   z.object({
     type: z.literal("pod-closed"),
     pod,
-    /** Acknowledged writes by originating city. Only in logs of format 3 and earlier: a run now has its own tallies. */
-    savedBy: z.record(z.string(), z.number()).optional(),
-    /** The same, excluding background traffic. Absent in older labs. */
-    savedByStudents: z.record(z.string(), z.number()).optional(),
     /** Sites that were unreachable when it ended. */
-    missing: z.array(siteIdSchema).optional(),
+    missing: z.array(siteIdSchema),
   }),
   z.object({
     type: z.literal("seat-claimed"),
     /** Null unless the lab has separate groups. */
     pod: z.nullable(pod),
     site: siteIdSchema,
-    /** The seat's number within its city. Absent in older labs. */
-    number: z.int().min(1).optional(),
+    /** The seat's number within its city. */
+    number: z.int().min(1),
     seatId,
     secretHash: hash,
-    isBot: z.boolean().default(false),
-    atMs: z.number().default(0),
+    isBot: z.boolean(),
+    atMs: z.number(),
   }),
   /**
    * A new incarnation of the seat's site. They are numbered here, since a wiped disk forgets its last one. `isClaim`:
@@ -138,11 +116,9 @@ export const labEventSchema = z.discriminatedUnion("type", [
     type: z.literal("incarnated"),
     seatId,
     incarnation: z.int().min(1),
-    isClaim: z.boolean().default(true),
-    /** With a claim: the server's version, and so the page's. Absent in logs of format 6 and earlier. */
+    isClaim: z.boolean(),
+    /** With a claim: the server's version, and so the page's. */
     version: z.string().optional(),
-    /** Only in logs of format 2 and earlier, where a bot took over the site of an absent student. */
-    byStandIn: z.boolean().optional(),
   }),
   z.object({ type: z.literal("seat-freed"), seatId }),
   z.object({
@@ -157,7 +133,7 @@ export const labEventSchema = z.discriminatedUnion("type", [
       }),
     ),
     /** When a timed pause ends, on the server's wall clock, so that it survives a restart. */
-    resumeAtMs: z.number().nullable().default(null),
+    resumeAtMs: z.number().nullable(),
   }),
   z.object({ type: z.literal("faults-cleared"), pod }),
   /** The coordinator persisted its state. */
@@ -179,19 +155,11 @@ export const labEventSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("bots-vote") }),
   z.object({ type: z.literal("phase"), name: z.string() }),
   z.object({ type: z.literal("text-moderated"), id: z.string(), isRemoved: z.boolean() }),
-  z.object({ type: z.literal("text-shown"), ids: textIds }),
-  z
-    .object({
-      type: z.literal("lesson"),
-      event: z.discriminatedUnion("type", [
-        ...lessonEventSchema.def.options,
-        z.object({ type: z.literal("approveText"), ids: textIds }),
-      ]),
-    })
-    // Up to format 8, only a lesson could show text.
-    .transform(({ type, event }) =>
-      event.type === "approveText" ? { type: "text-shown" as const, ids: event.ids } : { type, event },
-    ),
+  z.object({ type: z.literal("text-shown"), ids: z.array(z.string()) }),
+  /** The lesson's state is stored, and not its events, so that the conductor is free to change. */
+  z.object({ type: z.literal("lesson-changed"), edits: z.array(editSchema) }),
+  /** These seats' students were present in an act, for the first time. */
+  z.object({ type: z.literal("attended"), seats: z.array(seatId) }),
 ]);
 export type LabEvent = z.infer<typeof labEventSchema>;
 export type LabEventOf<Type extends LabEvent["type"]> = Extract<LabEvent, { type: Type }>;

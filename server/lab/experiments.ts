@@ -45,7 +45,7 @@ export function createExperiments({ log, clock, pods, pastActs, onChange, onErro
   const redrawAtMs = new Map<number, number>();
   let queue: { readonly pod: Pod; readonly key: string }[] = [];
   const all = () => log.state().experiments;
-  /** Formats 6 and earlier stored no experiments, so their closed pods have yet to be read. */
+  /** Experiments are derived from traces, so a lab that has stored none reads its closed pods. */
   let unread = all().length === 0 ? log.state().pods.filter(({ isClosed }) => isClosed) : [];
   let reading: Promise<void> | null = null;
   /** One cluster keeps its results when a new pod replaces it. */
@@ -79,13 +79,23 @@ export function createExperiments({ log, clock, pods, pastActs, onChange, onErro
   }
 
   /** Resolves once the experiments of the closed pods are stored. */
-  function catchUp(): Promise<void> {
+  function readEarlier(): Promise<void> {
     reading ??= readClosedPods()
       .catch(onError)
       .then(() => {
         unread = [];
       });
     return reading;
+  }
+
+  /** Resolves once the stored traces have been read, so that the first answer after a restart is complete. */
+  async function catchUp(): Promise<void> {
+    await readEarlier();
+    for (const pod of pods()) {
+      await pod.loadStoredTrace();
+      const untilMs = pod.watermark.untilMs();
+      if (pods().includes(pod)) for (const candidate of dueIn(pod, untilMs)) record(pod, candidate, untilMs);
+    }
   }
 
   function begin(pod: Pod, found: FoundExperiment): void {
@@ -148,7 +158,7 @@ export function createExperiments({ log, clock, pods, pastActs, onChange, onErro
 
   const stopPolling = every(clock, pollEveryMs, () => {
     // Earlier clusters come first, since experiments are numbered as they are stored.
-    if (unread.length > 0) return void catchUp();
+    if (unread.length > 0) return void readEarlier();
     if (queue.length > 0) return;
     queue = pods().flatMap((pod) => dueIn(pod, pod.watermark.untilMs()).map(({ key }) => ({ pod, key })));
     deriveNext();

@@ -133,7 +133,12 @@ export async function openLab(given: LabOptions): Promise<Lab> {
   const labBots = createLabBots({ ...options, seating, currentPod });
   const pages = createSharedPages(broadcast.metricsChanged);
   let closing: Promise<unknown> = Promise.resolve();
-  const pastActs = createPastActs({ ...options, onChange, closing: () => closing });
+  const pastActs: PastActs = createPastActs({
+    ...options,
+    onChange,
+    closing: () => closing,
+    onMeasured: async (event) => conductor?.record(event),
+  });
   const experiments = state().class
     ? null
     : createExperiments({ ...options, pods: allPods, pastActs, onChange });
@@ -210,13 +215,12 @@ export async function openLab(given: LabOptions): Promise<Lab> {
   for (const id of new Set(open.concat(state().class?.lessonState.run?.pod ?? [])))
     summaries.set(id, await store.traceSummary(code, id));
   for (const id of open) startPod(id);
-  for (const { seatId, hasStandIn } of state().seats) if (hasStandIn) await seating.incarnate(seatId);
   if (pods.size === 0 && !isClass) await openPod("pod-1" as PodId);
   const oneCluster: OneCluster | null = state().oneCluster
     ? createOneCluster({ ...options, seating, currentPod, startPod, closePod, broadcastNow: broadcast.now })
     : null;
   if (pods.size === 0) await oneCluster?.restart();
-  const conductor = state().class
+  const conductor: Conductor | null = state().class
     ? createConductor({
         ...options,
         seating,

@@ -15,16 +15,7 @@ import { isFenced } from "../store/redis";
 import type { LabEventOf } from "./events";
 import { type Lab, openLab } from "./lab";
 import { createLabLog, type LabLog } from "./log";
-import {
-  firstExpiry,
-  hasOldDefault,
-  keptForMs,
-  leastStayMs,
-  needsRenewal,
-  oldDefaultMs,
-  renewalAt,
-  stayMs,
-} from "./retention";
+import { firstExpiry, keptForMs, leastStayMs, needsRenewal, renewalAt, stayMs } from "./retention";
 import { foldLab, initialLabState } from "./state";
 
 /** All labs of this server. A lab is loaded when somebody asks for it, and unloaded after it has come to rest. */
@@ -80,6 +71,7 @@ export type LabsOptions = {
 };
 
 const sweepEveryMs = 5_000;
+const endsSoonMs = 14 * 24 * 3_600_000;
 
 const labMissingMessage =
   "The server cannot find this lab at the moment: it may have been started without its data. This tab's data is safe.";
@@ -171,11 +163,9 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
     const isOurs = ownership === null ? stored.has(code) : (await ownership.find(code)).at === "here";
     if (!isOurs) return;
     try {
-      const events = await store.read(code);
+      const events = await store.read(code, config.labTtlMs);
       if (events.length === 0) return void stored.delete(code);
       const log = createLabLog(store, foldLab(events));
-      if (hasOldDefault(log.state(), config.labTtlMs))
-        await log.commit(renewalAt(Date.now())).catch(errorsOf(code));
       (await start(log)).rest.beginNow();
     } catch (error) {
       if (isStoreError(error)) throw error;
@@ -263,9 +253,8 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
 
   const expiries = new Map([...(await store.labs())].map(([code, endMs]) => [code, orFullLife(endMs)]));
   if (ownership === null) for (const [code, endMs] of expiries) stored.set(code, endMs);
-  // Redis would delete a lab of the old default without asking.
-  else if (config.labTtlMs === null)
-    void visitInTurn(codesEndingBy(expiries, Date.now() + oldDefaultMs), load);
+  // Redis expires labs without asking, and reading one may give it a longer life.
+  else void visitInTurn(codesEndingBy(expiries, Date.now() + endsSoonMs), load);
   const sweeping = setInterval(sweep, sweepEveryMs);
   sweep();
 

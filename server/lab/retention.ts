@@ -11,15 +11,13 @@ const dayMs = 24 * hourMs;
 /** By default, a class is kept for this long after its last use: a term, its marking and its resits. */
 export const keptForDays = 200;
 export const keptForMs = keptForDays * dayMs;
-/** The default life, from creation, up to format 8. */
-export const oldDefaultMs = 14 * dayMs;
 
 /** A new lab's expiry. Any explicit limit is counted from now, and is never extended. */
 export function firstExpiry(
   { kind, ttlMinutes }: { readonly kind?: "try" | undefined; readonly ttlMinutes?: number | undefined },
   labTtlMs: number | null,
   nowMs: number,
-): Required<Pick<LabEventOf<"created">, "expiry" | "expiresAtMs">> {
+): Pick<LabEventOf<"created">, "expiry" | "expiresAtMs"> {
   const minutes = Math.min(ttlMinutes ?? Infinity, kind === "try" ? tryLimits.ttlMinutes : Infinity);
   if (minutes === Infinity && labTtlMs === null)
     return { expiry: "after-use", expiresAtMs: renewalAt(nowMs).expiresAtMs };
@@ -35,15 +33,6 @@ export function renewalAt(nowMs: number): LabEventOf<"renewed"> {
 /** Whether a use at this time must be stored. */
 export function needsRenewal(lab: LabState, nowMs: number): boolean {
   return lab.expiry === "after-use" && lab.expiresAtMs < nowMs + keptForMs;
-}
-
-/**
- * Up to format 8, a lab did not record where its life came from. `ttlMinutes` could only shorten the default. The life
- * can seem longer than it was, because the clock of `createdAtMs` stops while the computer sleeps.
- */
-export function hasOldDefault(lab: LabState, labTtlMs: number | null): boolean {
-  const isFullLength = lab.expiresAtMs - lab.createdAtMs > oldDefaultMs - minuteMs;
-  return lab.expiry === undefined && lab.kind === undefined && labTtlMs === null && isFullLength;
 }
 
 /** Long enough for a request to get from loading a lab to waking it. */

@@ -217,8 +217,6 @@ export function createSeating(options: SeatingOptions): Seating {
       options.onClaim(seat);
     }
     const updated = seatOf(seatId);
-    // The site has a new and empty disk, so the coordinator must forget what the old one held.
-    if (updated?.disks !== seat.disks) await podOf(seatId)?.coordinator.forget(seat.site);
     await durable;
     onChange();
     return updated;

@@ -17,13 +17,6 @@ export type SeatState = {
   readonly hasAttended: boolean;
   /** Number of the site's latest start; 0 before the first. */
   readonly incarnation: number;
-  /** A log of format 2 or earlier left the site with a stand-in bot. Opening the lab returns it to the student. */
-  readonly hasStandIn: boolean;
-  /**
-   * How many disks the site had before its present one. Each handover between the student and a stand-in brings an
-   * empty one.
-   */
-  readonly disks: number;
   /** The incarnation with which the seat was last claimed. Lower ones belong to an earlier tab. */
   readonly claimedAs: number;
   /** The version of the page that claimed it. */

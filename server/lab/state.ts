@@ -5,25 +5,16 @@ import type { Cluster } from "../../lib/protocol/cluster";
 import { type FaultState, noFaults } from "../../lib/protocol/faults";
 import type { LabCode, PodId, SeatId, SiteId } from "../../lib/protocol/ids";
 import type { Projector } from "../../lib/protocol/lab/projector";
-import { textId } from "../../lib/protocol/lab/redaction";
 import type { SeatAssignment } from "../../lib/protocol/lab/seat";
-import { conduct } from "../../lib/teaching/lesson/conductor";
 import { nearest } from "../../lib/teaching/lesson/distance";
-import { runWithPod, updateRun } from "../../lib/teaching/lesson/runs";
 import type { Lesson } from "../../lib/teaching/lesson/schema";
-import {
-  type ActRun,
-  type LessonEvent,
-  type LessonState,
-  lobby,
-  type RunRecord,
-} from "../../lib/teaching/lesson/state";
+import { type LessonState, lobby } from "../../lib/teaching/lesson/state";
 import { cityById } from "../catalogue";
-import { withAttendance } from "./class/attendance";
+import { applyEdit } from "./edits";
 import type { LabEvent, LabEventOf, Traffic } from "./events";
 import type { ExperimentLog } from "./experiment-log";
 import { noExperiments, withExperiment } from "./experiment-log";
-import { countStudents, type Runners, runsSite, type SeatState, seatById, seatsInCity } from "./seats";
+import { type Runners, runsSite, type SeatState, seatById, seatsInCity } from "./seats";
 
 export type { SeatState };
 
@@ -78,7 +69,7 @@ export type LabState = ExperimentLog & {
   readonly replayTokenHash: string;
   readonly createdAtMs: number;
   readonly expiresAtMs: number;
-  readonly expiry?: LabEventOf<"created">["expiry"];
+  readonly expiry: LabEventOf<"created">["expiry"];
   readonly phase: string;
   readonly locked: boolean;
   readonly frozen: boolean;
@@ -120,57 +111,36 @@ export function initialLabState(event: LabEventOf<"created">): LabState {
 
 /** Applies one event. Must stay pure, so that replay after a restart gives the same state. */
 export function reduceLab(lab: LabState, event: LabEvent): LabState {
-  const after = applyEvent(lab, event);
-  const isInAct = [lab, after].some((each) => each.class?.lessonState.run != null);
-  return isInAct ? withAttendance(after, event) : after;
-}
-
-function applyEvent(lab: LabState, event: LabEvent): LabState {
   switch (event.type) {
     case "created":
       return initialLabState(event);
     case "renewed":
       return { ...lab, expiry: "after-use", expiresAtMs: event.expiresAtMs };
-    case "pod-opened": {
-      const opened = {
-        ...lab,
-        pods: [...lab.pods, initialPodState(lab, event)],
-        seats: seatsMovedInto(lab, event),
-      };
-      // Up to format 6, a city's count of students included a bot that shared the city.
-      const attendance = Math.min(lab.class?.lessonState.run?.attendance ?? 0, countStudents(lab.seats));
-      // In logs of format 3 and earlier, the server chose the pod's id and start time.
-      return withRun(opened, ({ run }) => run, { pod: event.pod, startedAtMs: event.atMs, attendance });
-    }
-    case "pod-closed": {
-      const { pod: id, savedBy, missing } = event;
-      const closed = withPod(lab, id, (pod) => ({ ...pod, isClosed: true, missing: missing ?? pod.missing }));
-      if (savedBy === undefined) return closed;
-      const tallies = { savedBy, savedByStudents: event.savedByStudents ?? savedBy };
-      return withRun(closed, (lessonState) => runWithPod(lessonState, id), { tallies });
-    }
+    case "pod-opened":
+      return { ...lab, pods: [...lab.pods, initialPodState(lab, event)], seats: seatsMovedInto(lab, event) };
+    case "pod-closed":
+      return withPod(lab, event.pod, (pod) => ({ ...pod, isClosed: true, missing: event.missing }));
     case "site-added":
       return withSite(lab, event);
     case "seat-claimed": {
-      const { type: _, atMs: joinedAtMs, number = 1, ...seat } = event;
-      const incarnation = lab.incarnations[incarnationKey({ ...seat, number })] ?? 0;
-      return {
-        ...lab,
-        seats: [
-          ...lab.seats,
-          {
-            ...seat,
-            number,
-            turns: 0,
-            joinedAtMs,
-            hasAttended: false,
-            incarnation,
-            hasStandIn: false,
-            disks: 0,
-            claimedAs: incarnation + 1,
-          },
-        ],
+      const { type: _, atMs: joinedAtMs, ...claim } = event;
+      const incarnation = lab.incarnations[incarnationKey(claim)] ?? 0;
+      const seat = {
+        ...claim,
+        turns: 0,
+        joinedAtMs,
+        hasAttended: false,
+        incarnation,
+        claimedAs: incarnation + 1,
       };
+      return { ...lab, seats: [...lab.seats, seat] };
+    }
+    case "attended": {
+      const arrived = new Set(event.seats);
+      const seats = lab.seats.map((seat) =>
+        arrived.has(seat.seatId) ? { ...seat, hasAttended: true } : seat,
+      );
+      return { ...lab, seats };
     }
     case "incarnated":
       return applyIncarnation(lab, event);
@@ -211,10 +181,10 @@ function applyEvent(lab: LabState, event: LabEvent): LabState {
       return { ...lab, text: { ...lab.text, removed: event.isRemoved ? [...others, event.id] : others } };
     }
     case "text-shown":
-      return withShown(lab, event.ids);
-    case "lesson": {
-      const next = { ...lab, class: applyLessonEvent(lab.class, event.event) };
-      return event.event.type === "choose" ? withShown(next, [textId(event.event.code)]) : next;
+      return { ...lab, text: { ...lab.text, shown: lab.text.shown.concat(event.ids) } };
+    case "lesson-changed": {
+      const { lesson, lessonState } = must(lab.class, "only a lab with a lesson stores one");
+      return { ...lab, class: { lesson, lessonState: event.edits.reduce(applyEdit, lessonState) } };
     }
     default:
       return unreachable(event);
@@ -276,7 +246,7 @@ export function placeOf(lab: LabState, seat: SeatState): SeatAssignment {
   if (!runsSite(pod, seat)) return { part: "customer", pod: id, openedAtMs };
   const index = pod.sites.indexOf(seat.site);
   const firstLife = firstLives[seat.site] ?? 1;
-  return { part: "site", pod: id, index, openedAtMs, disk: `${id}.${seat.disks}`, firstLife };
+  return { part: "site", pod: id, index, openedAtMs, disk: `${id}.0`, firstLife };
 }
 
 /** Only the last pause of a site counts, and only until it is resumed. */
@@ -294,7 +264,7 @@ function seatsMovedInto({ seats }: LabState, event: LabEventOf<"pod-opened">): L
   const formation = event.act ?? event.formation;
   return formation === undefined
     ? seats
-    : withNewRunners(seats, { sites: event.sites, runners: formation.runners ?? {} });
+    : withNewRunners(seats, { sites: event.sites, runners: formation.runners });
 }
 
 function withNewRunners(seats: LabState["seats"], pod: Pick<LabPod, "sites" | "runners">): LabState["seats"] {
@@ -338,28 +308,6 @@ function initialPodState(lab: LabState, event: LabEventOf<"pod-opened">): LabPod
   };
 }
 
-/** Applies a lesson event and ignores its commands, which the conductor runs once. */
-function applyLessonEvent(classState: ClassState | null, event: LessonEvent): ClassState | null {
-  if (classState === null) return null;
-  const turn = conduct(classState.lesson, classState.lessonState, event);
-  return turn.ok ? { ...classState, lessonState: turn.value.state } : classState;
-}
-
-function withShown(lab: LabState, ids: readonly string[]): LabState {
-  return { ...lab, text: { ...lab.text, shown: lab.text.shown.concat(ids) } };
-}
-
-function withRun(
-  lab: LabState,
-  find: (state: LessonState) => ActRun | null | undefined,
-  change: Partial<RunRecord>,
-): LabState {
-  const found = lab.class && find(lab.class.lessonState);
-  if (lab.class === null || found == null) return lab;
-  const lessonState = updateRun(lab.class.lessonState, found.round, (run) => ({ ...run, ...change }));
-  return { ...lab, class: { ...lab.class, lessonState } };
-}
-
 /** Key into `incarnations`. */
 function incarnationKey({ pod, site, number }: Pick<SeatState, "pod" | "site" | "number">): string {
   return `${pod ?? "class"}/${site}/${number}`;
@@ -376,11 +324,10 @@ function withoutSeat(lab: LabState, id: SeatId): LabState {
 }
 
 function applyIncarnation(lab: LabState, event: LabEventOf<"incarnated">): LabState {
-  const { seatId, incarnation, isClaim, byStandIn: hasStandIn = false } = event;
+  const { seatId, incarnation, isClaim } = event;
   const seat = must(seatById(lab, seatId), "no such seat");
   const claim = isClaim && { claimedAs: incarnation, version: event.version };
-  const disks = seat.disks + Number(seat.hasStandIn !== hasStandIn);
-  const next = { ...seat, ...claim, incarnation, hasStandIn, disks };
+  const next = { ...seat, ...claim, incarnation };
   return { ...lab, seats: lab.seats.map((known) => (known === seat ? next : known)) };
 }
 

@@ -35,7 +35,6 @@ export const visibilityIn = perDecision((lab) => {
   const removed = new Set(lab.text.removed);
   return (text: string): Visibility => {
     const id = textId(text);
-    // The console does not list own text, but in older labs the teacher could remove some of it.
     if (removed.has(id)) return "removed";
     if (isOwn(text)) return "own";
     return shown.has(id) ? "shown" : "waiting";

@@ -3,10 +3,9 @@ import { deflateRaw, inflateRaw } from "node:zlib";
 import { z } from "zod";
 import { elideRepeats, type RowText, vectorJsonOf, withoutDittos } from "../../lib/protocol/clock-row";
 import type { LabCode, PodId, SiteId } from "../../lib/protocol/ids";
-import { restoreLabSettings } from "../../lib/protocol/restore/settings";
 import { restoreStoredLine } from "../../lib/protocol/restore/trace";
 import { lastNumberOf, type TraceLine } from "../../lib/protocol/trace-summary";
-import { type LabEvent, labEventSchema } from "../lab/events";
+import type { LabEvent } from "../lab/events";
 import { storeVersion } from "./version";
 
 /**
@@ -16,8 +15,11 @@ import { storeVersion } from "./version";
 export type LabStore = {
   /** The `endOf` every lab, without reading its events. */
   readonly labs: () => Promise<ReadonlyMap<LabCode, number | null>>;
-  /** A lab's events, oldest first; empty for an unknown lab. */
-  readonly read: (lab: LabCode) => Promise<readonly LabEvent[]>;
+  /**
+   * A lab's events in today's format, oldest first; empty for an unknown lab. `labTtlMs` is the operator's limit on a
+   * lab's life, if there is one.
+   */
+  readonly read: (lab: LabCode, labTtlMs?: number | null) => Promise<readonly LabEvent[]>;
   /** The lab's expiry time, even if other events are unreadable. Null if no event records it. */
   readonly endOf: (lab: LabCode) => Promise<number | null>;
   /** Appends in order and resolves once durable. Dependent actions, such as announcing an epoch, must wait for it. */
@@ -45,10 +47,6 @@ export type LabStore = {
 
 export function encodeEvent(event: LabEvent): string {
   return JSON.stringify({ ...event, format: storeVersion });
-}
-
-export function decodeEvent(json: string): LabEvent {
-  return labEventSchema.parse(restoreLabSettings(JSON.parse(json)));
 }
 
 const expirySchema = z.object({ expiresAtMs: z.number() });

@@ -3,7 +3,6 @@ import { z } from "zod";
 import { type LabCode, labCodeSchema } from "../../lib/protocol/ids";
 import {
   countEvents,
-  decodeEvent,
   encodeEvent,
   expiryIn,
   type LabStore,
@@ -12,6 +11,7 @@ import {
   unpackLines,
 } from "./lab-store";
 import { fencedScript, keys, probeWritable, script } from "./redis";
+import { restoreLab } from "./restore/lab";
 
 /** The store shared by several servers. Every write carries a fencing token, and Redis rejects stale ones. */
 export type RedisStore = LabStore & {
@@ -97,7 +97,7 @@ export function createRedisStore(redis: Redis, fenceOf: (lab: LabCode) => number
     return entries.map(([, [, json = ""]]) => json);
   }
 
-  return {
+  const store: RedisStore = {
     async labs() {
       const labs = new Map<LabCode, number | null>();
       const pattern = keys.log("*", eventsLog);
@@ -111,13 +111,13 @@ export function createRedisStore(redis: Redis, fenceOf: (lab: LabCode) => number
         );
       return labs;
     },
-    async read(lab) {
+    async read(lab, labTtlMs = null) {
       const found = await eventsOf(lab);
       // Another server may have written since this one last had the lab.
       known.delete(lab);
       cacheOf(lab).endsAtMs = expiryOf(found);
       logOf(lab, eventsLog, found);
-      return found.map(decodeEvent);
+      return restoreLab(found, labTtlMs, (added) => store.append(lab, added));
     },
     endOf: async (lab) => expiryOf(await eventsOf(lab)),
     async append(lab, events) {
@@ -184,6 +184,7 @@ export function createRedisStore(redis: Redis, fenceOf: (lab: LabCode) => number
       await withRedisTimeout(checkMs, redis.quit()).catch(() => redis.disconnect());
     },
   };
+  return store;
 }
 
 const expiryOf = (events: readonly string[]) => expiryIn(events.map(tryParseJson));

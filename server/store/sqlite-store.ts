@@ -3,16 +3,9 @@ import { join } from "node:path";
 import { z } from "zod";
 import { type LabCode, labCodeSchema } from "../../lib/protocol/ids";
 import { removePartialCopies } from "./backup";
-import {
-  countEvents,
-  decodeEvent,
-  encodeEvent,
-  expiryIn,
-  type LabStore,
-  packLines,
-  unpackLines,
-} from "./lab-store";
+import { countEvents, encodeEvent, expiryIn, type LabStore, packLines, unpackLines } from "./lab-store";
 import { createTableOf, insertEventOf, selectEventsOf, tableOf } from "./lab-tables.js";
+import { restoreLab } from "./restore/lab";
 import { migrate } from "./sqlite-migration";
 import { type Lane, type SqliteOptions, type Step, startSqliteThread, step } from "./sqlite-thread";
 import { migrationBackupsIn } from "./version";
@@ -87,14 +80,15 @@ export async function createSqliteStore(
     await runIf(lane, step(sql.notEnded, lab), step(sql.addLab, lab), step(createTableOf(lab)), ...steps);
   }
 
-  return {
+  const store: LabStore = {
     async labs() {
       const [labs] = await run("durable", step(sql.labs));
       return new Map(rows.lab.parse(labs).map(({ lab, endsAtMs }) => [lab, endsAtMs]));
     },
-    async read(lab) {
+    async read(lab, labTtlMs = null) {
       const [events] = await inLab("durable", lab, step(selectEventsOf(lab)));
-      return rows.json.parse(events).map(({ json }) => decodeEvent(json));
+      const stored = rows.json.parse(events).map(({ json }) => json);
+      return restoreLab(stored, labTtlMs, (added) => store.append(lab, added));
     },
     async endOf(lab) {
       const [found] = await run("durable", step(sql.lab, lab));
@@ -182,4 +176,5 @@ export async function createSqliteStore(
     },
     close: thread.close,
   };
+  return store;
 }

@@ -164,15 +164,27 @@ test("no route imports another route's components, and shared code imports no ro
   expect(crossings).toEqual([]);
 });
 
-test("only the browser's stores import its converters", () => {
-  const users = sourcesIn("lib", "app", "server").filter((file) =>
-    importsOf(file).some((name) => name.startsWith("lib/tab/restore/")),
+test("only stores and file readers import the converters of old data", () => {
+  const isConverter = (path: string) => path.includes("/restore/");
+  const users = sourcesIn("lib", "app", "server").filter(
+    (file) => !isConverter(file) && importsOf(file).some(isConverter),
   );
   expect(users.sort()).toEqual([
+    "app/(learn)/challenges/_components/design/draft.ts",
     "app/(teach)/_shared/lesson-drafts/has-stored-lessons.ts",
     "app/(teach)/_shared/lesson-drafts/lesson-storage.ts",
+    "app/_shared/player/decode-run-link.ts",
+    "lib/cli/command-line.ts",
+    "lib/simulator/formats/histories/read-histories.ts",
+    "lib/simulator/playback/replay.ts",
     "lib/tab/disk/journal-idb.ts",
     "lib/tab/disk/journal-opener.ts",
+    "lib/teaching/challenge/design/design.ts",
+    "lib/teaching/lesson/read.ts",
+    "server/store/advance-counters.ts",
+    "server/store/lab-store.ts",
+    "server/store/redis-store.ts",
+    "server/store/sqlite-store.ts",
   ]);
 });
 

@@ -29,7 +29,9 @@ describe.each(releasesSince("0e7dd0a"))("classes taught on %s", (release) => {
         headers: { Authorization: `Bearer ${token}` },
       });
 
-    test("the projector opens at the same step, with the same results", async () => {
+    const isInterrupted = lab.lesson.act?.step === "break";
+
+    test("the projector opens in the same act, with the same results", async () => {
       let shown: LabSnapshot | undefined;
       const projector = await connect(server, "control", { as: "screen", code: lab.code }, (socket) =>
         followSnapshots(socket, (snapshot) => {
@@ -38,9 +40,10 @@ describe.each(releasesSince("0e7dd0a"))("classes taught on %s", (release) => {
       );
       onTestFinished(() => void projector.close());
       const { act, acts, ...lesson } = lab.lesson;
+      const step = isInterrupted ? "predict" : act?.step;
       expect(await until("a snapshot", () => shown?.lesson)).toMatchObject({
         ...lesson,
-        act: act && { id: act.id, index: act.index, step: act.step, task: act.task, question: act.question },
+        act: act && { id: act.id, index: act.index, step, task: act.task, question: act.question },
         // The result of the act under way is provisional.
         acts: acts.map((each) => (each.id === act?.id ? { id: each.id } : each)),
       });
@@ -60,7 +63,12 @@ describe.each(releasesSince("0e7dd0a"))("classes taught on %s", (release) => {
     });
 
     test("every recording is listed and can be replayed", async () => {
-      expect(await (await get("recordings")).json()).toMatchObject(lab.recordings);
+      const { title, runs } = lab.recordings;
+      const again = { name: runs.at(-1)?.name, isOpen: true };
+      expect(await (await get("recordings")).json()).toMatchObject({
+        title,
+        runs: isInterrupted ? [...runs.map((run) => ({ ...run, isOpen: false })), again] : runs,
+      });
       for (const { pod } of lab.recordings.runs)
         expect(openFile(await (await get(`trace?pod=${pod}`)).text()).ok, pod).toBe(true);
     });

@@ -53,7 +53,18 @@ type ReleasedLessonLab = Pick<ReleasedLab, "code" | "key" | "keys" | "journals">
   readonly handedBack: string;
 };
 
-export const lessonLabOf = (release: Release) => released<ReleasedLessonLab>(release, "lesson-lab");
+export const lessonLabOf = (release: Release) =>
+  withoutUnreadFields(released<ReleasedLessonLab>(release, "lesson-lab"));
+
+/** No page drew these, and no manual named them. */
+const unreadFields = "writers nearMs farMs isTooShort lostVotes otherLostVotes".split(" ");
+
+function withoutUnreadFields<Served>(served: Served): Served {
+  return JSON.parse(JSON.stringify(served), (name, value) => {
+    if (name === "mechanism" && value?.votes) return { ...value.votes, kind: `${value.kind}-votes` };
+    return unreadFields.includes(name) || (name === "sides" && value === 1) ? undefined : value;
+  });
+}
 
 /** A class that played a lesson, and what the release served for it. The title says what happened. */
 type ReleasedClass = Pick<ReleasedLessonLab, "code" | "key" | "reportToken" | "report"> & {
@@ -77,7 +88,8 @@ type ReleasedClass = Pick<ReleasedLessonLab, "code" | "key" | "reportToken" | "r
   })[];
 };
 
-export const classesOf = (release: Release) => released<readonly ReleasedClass[]>(release, "classes");
+export const classesOf = (release: Release) =>
+  withoutUnreadFields(released<readonly ReleasedClass[]>(release, "classes"));
 
 /** A lab without a lesson, and what the release served for it. The title says what happened. */
 type ReleasedExperimentLab = Pick<ReleasedClass, "title" | "code" | "key" | "reportToken"> & {

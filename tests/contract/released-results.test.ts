@@ -1,8 +1,7 @@
 import { describe, expect, onTestFinished, test } from "vitest";
 import { headroomRowsOf } from "../../app/_shared/mechanisms/load-rows";
 import { must } from "../../lib/kernel/assert";
-import type { Mechanism } from "../../lib/protocol/lab/mechanism";
-import { labEventSchema } from "../../server/lab/events";
+import { restoreResult } from "../../server/store/restore/results";
 import { openConsole, startServer, until } from "../server/harness";
 import { createManualClock } from "../server/manual-clock";
 import { released } from "./released";
@@ -82,7 +81,10 @@ const experimentFigures: Readonly<Record<string, readonly object[]>> = {
       },
       undelivered: [],
       missing: [],
-      mechanisms: [{ kind: "lww", copies: [{ value: 5, lostVotes: 3 }, { value: 4 }] }, { kind: "crdt" }],
+      mechanisms: [
+        { kind: expect.stringMatching(/^lww/) },
+        { kind: "crdt-votes", before: 2, sides: [{ crdt: 3 }, { crdt: 2 }] },
+      ],
     },
     // Mumbai voted three times alone, and its tab closed before the heal.
     {
@@ -103,16 +105,11 @@ const experimentFigures: Readonly<Record<string, readonly object[]>> = {
   "A group that failed over": [{ ...failover, pod: "pod-1", tookMs: milliseconds(2532), lostWrites: 2 }],
 };
 
-/** The release drew a CRDT's counts by site, and today's picture adds them up by side. */
-function withCountsAddedUp({ mechanisms, ...figures }: { readonly mechanisms: readonly Mechanism[] }) {
-  const totalOf = (counts: readonly { merged: number }[]) =>
-    counts.reduce((sum, { merged }) => sum + merged, 0);
-  return {
-    ...figures,
-    mechanisms: mechanisms.map((each) =>
-      each.kind === "crdt" ? { ...each, copies: each.copies.length, counts: totalOf(each.counts) } : each,
-    ),
-  };
+/** The pictures of a merge's votes are drawn from its figures now. */
+function lastingPartOf(experiment: { readonly merges?: object }): object {
+  if (experiment.merges === undefined) return experiment;
+  const { mechanisms: _, ...figures } = { mechanisms: [], ...experiment };
+  return figures;
 }
 
 describe.each(experimentLabsOf(release))(`a lab without a lesson on ${release}: $title`, (lab) => {
@@ -122,7 +119,7 @@ describe.each(experimentLabsOf(release))(`a lab without a lesson on ${release}: 
     const { get } = await upgrade(lab);
     const { experiments } = await get("experiments");
     expect(experiments).toMatchObject(figures);
-    expect(experiments).toMatchObject(lab.report.experiments.map(withoutLaterVotes));
+    expect(experiments).toMatchObject(lab.report.experiments.map(lastingPartOf));
   });
 
   test("reading its open pod's trace again neither changes nor repeats an experiment", async () => {
@@ -131,7 +128,7 @@ describe.each(experimentLabsOf(release))(`a lab without a lesson on ${release}: 
     expect((await get("report", lab.key)).experiments).toMatchObject(figures);
     clock.advance(10_000);
     const { experiments } = await get("experiments");
-    expect(experiments.map(withCountsAddedUp)).toMatchObject(lab.report.experiments.map(withCountsAddedUp));
+    expect(experiments).toMatchObject(lab.report.experiments.map(lastingPartOf));
   });
 
   test("the same result and slide are on show", async () => {
@@ -153,15 +150,8 @@ test("a lab from before experiments were stored gets those of its earlier cluste
   );
   const asInFormat6 =
     "DELETE FROM events WHERE json_extract(json, '$.type') IN ('experiment', 'result-shown')";
-  const { server, clock, get } = await upgrade(lab, asInFormat6);
-  expect((await get("experiments")).experiments).toMatchObject(experimentFigures[title]?.slice(0, 2) ?? []);
-  expect(
-    server.labs
-      .all()
-      .find(({ code }) => code === lab.code)
-      ?.state().shown,
-  ).toEqual({});
-  await get("report", lab.key);
+  const { clock, get } = await upgrade(lab, asInFormat6);
+  expect((await get("experiments")).experiments).toMatchObject(experimentFigures[title] ?? []);
   clock.advance(10_000);
   const { experiments } = await get("experiments");
   expect(experiments).toMatchObject(
@@ -201,18 +191,10 @@ test(`a lesson on ${release} keeps the figures of its failover and its merge`, a
 });
 
 test(`a load act's result on ${release} keeps the survivor's load from before the failure`, () => {
-  const stored = labEventSchema.parse(released(release, "survivor-event"));
-  const { sites = [] } =
-    (stored.type === "lesson" && "result" in stored.event && stored.event.result?.load) || {};
+  const { event } = released<{ event: { result: unknown } }>(release, "survivor-event");
+  const { sites } = must(restoreResult(event.result, { merge: "lww" }, 0).load, "its load");
   expect(headroomRowsOf(sites, (site) => site)).toMatchObject([
     { name: "Before", offered: 0.7 },
     { name: "After", offered: 1.4 },
   ]);
 });
-
-/** The votes cast after a merge are not stored. They are counted from the trace while its result is on show. */
-function withoutLaterVotes(experiment: { readonly merges?: object }): object {
-  if (experiment.merges === undefined) return experiment;
-  const { after: _, ...merges }: { readonly after?: object } = experiment.merges;
-  return { ...experiment, merges };
-}

@@ -1,5 +1,6 @@
 import type { Page } from "playwright";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { must } from "../../lib/kernel/assert";
 import type { LabCode } from "../../lib/protocol/ids";
 import { openConsole } from "../server/harness";
 import { createSeatRig, put, type Rig, ready, stateOf, viewOf } from "../unit/tab/seat-rig";
@@ -82,7 +83,7 @@ describe("a lesson with stand-in bots on b94e576, after an upgrade", () => {
     expect(await response.json()).toMatchObject({ students, bots, cities, acts });
   });
 
-  test("students reclaim their seats, predictions and data, including from a stand-in bot", async () => {
+  test("students reclaim their seats and predictions, including from a stand-in bot", async () => {
     const rig = await upgrade(release);
     const teacher = await openConsole(rig, lab);
     onTestFinished(() => void teacher.socket.close());
@@ -93,15 +94,13 @@ describe("a lesson with stand-in bots on b94e576, after an upgrade", () => {
     const tabs = await Promise.all(
       lab.students.map(async ({ site, url, answer }) => {
         const tab = await rig.openSeat(`${rig.origin}${url}`);
-        await expect.poll(() => viewOf(tab)).toMatchObject({ site, act: { ...lab.act, answer } });
+        await expect.poll(() => viewOf(tab)).toMatchObject({ site, act: { id: lab.act.id, answer } });
         await expect.poll(() => city(site)).toMatchObject({ isBot: false, isHere: true });
         return tab;
       }),
     );
-    for (const tab of tabs) {
-      await expect.poll(async () => (await stateOf(tab)).keys).toMatchObject(lab.keys);
+    for (const tab of tabs)
       await expect.poll(async () => (await put(tab, "after", "the upgrade")).status).toBe("ok");
-    }
   });
 });
 
@@ -127,44 +126,30 @@ async function resumeClass(release: Release) {
   return { lab, students: lab.students, rig, teacher, act, tabs, report };
 }
 
-test("a class stopped during a partition on 0e7dd0a counts the votes in a trace outbox, and starts the next act", async () => {
-  const { lab, students, rig, act, tabs, report } = await resumeClass("0e7dd0a");
-  await expect.poll(() => act()?.step).toBe("explain");
-  await rig.command(lab, { do: "skip" });
-  for (const tab of tabs) {
-    await expect.poll(() => viewOf(tab)).toMatchObject({ part: "site", act: { id: "offline-crdt" } });
-    await expect.poll(async () => (await put(tab, "after", "the upgrade")).status).toBe("ok");
-  }
-  await expect.poll(report).toMatchObject({
-    acts: [lab.report.acts[0], { id: "offline-lww", expected: [2, 1, 0] }],
-    cities: students.map(({ site, saved }) => ({ site, deeds: [{}, { own: { saved } }] })),
-  });
-});
-
-test("a class paused during a by-hand step on 32f9329 finishes it, and counts the votes traced in a journal", async () => {
-  const { lab, students, rig, act, tabs, report } = await resumeClass("32f9329");
-  await expect.poll(() => act()?.byHand).toEqual(lab.lesson.act?.byHand);
-  await rig.command(lab, { do: "go" });
-  await expect
-    .poll(
-      async () => {
-        for (const tab of tabs) await tab.evaluate(() => window.seat.assist());
-        return act()?.step;
-      },
-      { interval: 500 },
-    )
-    .toBe("explain");
-  const votes = students.reduce((sum, { saved }) => sum + saved, 0);
-  for (const tab of tabs) await expect.poll(async () => (await stateOf(tab)).keys).toEqual({ votes });
-  await rig.command(lab, { do: "skip" });
-  await expect.poll(report).toMatchObject({
-    acts: [
-      ...lab.report.acts.slice(0, 2),
-      { id: "offline-crdt", expected: [2, 2, 0], result: { saved: votes, lostWrites: 0 } },
-    ],
-    cities: students.map(({ site, saved }) => ({ site, deeds: [{}, {}, { own: { saved } }] })),
-  });
-});
+test.each(["0e7dd0a", "32f9329"] as const)(
+  "an act that %s was playing starts again, and its recording gets the votes that only phones had stored",
+  async (release) => {
+    const { lab, students, rig, teacher, act, tabs } = await resumeClass(release);
+    expect(teacher.picture?.teacher).toMatchObject({ isRestarted: true });
+    async function savedVotes() {
+      const { pod } = must(lab.recordings.runs.at(-1), "the interrupted run");
+      const headers = { Authorization: `Bearer ${lab.key}` };
+      const trace = await fetch(`${rig.origin}/api/labs/${lab.code}/trace?pod=${pod}`, { headers });
+      const events = (await trace.text())
+        .trim()
+        .split("\n")
+        .map((line) => JSON.parse(line));
+      return events.filter(
+        ({ kind, f, session }) => kind === "ok" && f === "increment" && !session.startsWith("edge-"),
+      ).length;
+    }
+    await expect.poll(savedVotes).toBe(students.reduce((sum, { saved }) => sum + saved, 0));
+    await rig.command(lab, { do: "next" });
+    await expect.poll(() => act()?.step).toBe("break");
+    for (const tab of tabs)
+      await expect.poll(async () => (await put(tab, "after", "the upgrade")).status).toBe("ok");
+  },
+);
 
 test("a class stopped during a choice on 64473bf keeps its picks and its failed attempt, and runs the winner", async () => {
   const { lab, students, rig, teacher, act, tabs } = await resumeClass("64473bf");

@@ -17,7 +17,8 @@ import { openFile } from "../../lib/simulator/playback/replay";
 import { storedRecordSchema } from "../../lib/tab/disk/journal-idb";
 import { newAct, repairLesson } from "../../lib/teaching/lesson/lesson-repair";
 import { foldLab } from "../../server/lab/state";
-import { decodeEvent, encodeEvent } from "../../server/store/lab-store";
+import { encodeEvent } from "../../server/store/lab-store";
+import { restoreLab } from "../../server/store/restore/lab";
 import { released, releasedFile, releases } from "./released";
 import { labsOf, openReleased } from "./released-labs";
 import type { JsonSchema } from "./schema-compatibility";
@@ -138,8 +139,9 @@ test("settings that a teacher chooses today stay as they are, even if they equal
   const chosen = resolveCluster({ preset: "rds-multi-az", detector: { timeoutMs: 3000 } });
   assert(created?.type === "created" && chosen.ok, "a lab and valid settings");
   const event = { ...created, cluster: chosen.value };
-  expect(decodeEvent(encodeEvent(event))).toEqual(event);
-  expect(decodeEvent(JSON.stringify(event))).toMatchObject({ cluster: { detector: { timeoutMs: 5000 } } });
+  const decode = async (json: string) => (await restoreLab([json], null, async () => {}))[0];
+  expect(await decode(encodeEvent(event))).toEqual(event);
+  expect(await decode(JSON.stringify(event))).toMatchObject({ cluster: { detector: { timeoutMs: 5000 } } });
 });
 
 test.each([

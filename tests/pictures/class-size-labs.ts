@@ -46,8 +46,8 @@ function actsOf(students: number) {
   ];
   const [lost, kept] = [students * 76, students * 80];
   const bySide = [
-    { name: "West", cast: lost, kept: 0 },
-    { name: "East", cast: kept, kept },
+    { name: "West", cast: lost, kept: 0, crdt: lost },
+    { name: "East", cast: kept, kept, crdt: kept },
   ];
   const expected = [students / 5, (students * 3) / 5, students / 5];
   const failover = aResult({

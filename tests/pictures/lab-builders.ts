@@ -134,6 +134,8 @@ export function aResult(overrides: Partial<ActResult> = {}): ActResult {
     downMs: 0,
     phases: null,
     saved: 100,
+    savedByStudents: overrides.saved ?? 100,
+    untilMs: 0,
     lostWrites: 0,
     lostBy: [],
     cause: null,

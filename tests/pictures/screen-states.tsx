@@ -43,8 +43,8 @@ const merge = aResult({
     crdt: 23,
     siblings: [14, 9],
     bySide: [
-      { name: "North", cast: 14, kept: 0 },
-      { name: "South", cast: 9, kept: 9 },
+      { name: "North", cast: 14, kept: 0, crdt: 14 },
+      { name: "South", cast: 9, kept: 9, crdt: 9 },
     ],
   },
 });
@@ -146,7 +146,7 @@ function handsOnLab(verb: HandStep["do"], count: number): LabSnapshot {
   });
 }
 
-const isolatedSides = north.map((name) => ({ name, cast: 2, kept: 0 }));
+const isolatedSides = north.map((name) => ({ name, cast: 2, kept: 0, crdt: 2 }));
 const manySides = aResult({
   ...merge,
   missing: ["lima" as SiteId],
@@ -155,7 +155,7 @@ const manySides = aResult({
     lww: 9,
     crdt: 23,
     siblings: [9, ...isolatedSides.map(({ cast }) => cast)],
-    bySide: [{ name: "The rest", cast: 9, kept: 9 }, ...isolatedSides],
+    bySide: [{ name: "The rest", cast: 9, kept: 9, crdt: 9 }, ...isolatedSides],
   },
 });
 

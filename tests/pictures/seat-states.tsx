@@ -106,8 +106,8 @@ function lostInMerge(name: string, more: Partial<ActSnapshot> = {}): PageState {
     theirsMs: 9_000,
   } as const;
   const bySide = [
-    { name: "North", cast: 3, kept: 0 },
-    { name: "South", cast: 5, kept: 5 },
+    { name: "North", cast: 3, kept: 0, crdt: 3 },
+    { name: "South", cast: 5, kept: 5, crdt: 5 },
   ];
   const result = aResult({
     lostWrites: 3,

@@ -4,8 +4,10 @@ import { createLabLog } from "@/server/lab/log";
 import { must } from "../../lib/kernel/assert";
 import type { PodId } from "../../lib/protocol/ids";
 import { seatNameOf } from "../../lib/protocol/seat-name";
+import { conduct } from "../../lib/teaching/lesson/conductor";
 import type { ControlSocket } from "../../server/gateway/rooms";
 import { classCities } from "../../server/lab/class/rotation";
+import { diff } from "../../server/lab/edits";
 import { createSeating } from "../../server/lab/seating";
 import { seatById } from "../../server/lab/seats";
 import { foldLab } from "../../server/lab/state";
@@ -46,22 +48,6 @@ test("a student who shares a city with a bot runs its site, unless the phone is 
   expect(classCities(lab, (seat) => seat === bot)).toMatchObject([{ runner: bot.number, isBot: true }]);
 });
 
-test("an older log's count of a city's students may include its bot, which is not counted", async () => {
-  const log = await logOfNewLesson();
-  const seating = seatingOf(log);
-  await Promise.all(Array.from({ length: 4 }, () => seating.claim({})));
-  const { cluster } = log.state();
-  const here = classCities(log.state(), () => true).map((city, i) => ({
-    ...city,
-    students: i === 0 ? 2 : 1,
-  }));
-  await log.commit({ type: "lesson", event: { type: "next", atMs: 0, here } });
-  const act = { id: "leader-dies", cluster, customers: [] };
-  const sites = here.map(({ site }) => site);
-  await log.commit({ type: "pod-opened", pod: "pod-1" as PodId, sites, atMs: 0, act });
-  expect(log.state().class?.lessonState.run?.attendance).toBe(4);
-});
-
 test("a city's site goes to whoever has had the fewest turns, unless its runner is to keep it", async () => {
   const log = await logOfNewLesson();
   await seatingOf(log).claim({});
@@ -83,8 +69,10 @@ test("a full class gives away a long-absent client's seat, but not their name or
   const [runner, client] = [must(seats[0], "a runner"), must(seats[40], "a client")];
   for (const { seatId } of [runner, client]) seating.leave(seatId, socket.id, "transport close");
   const here = classCities(log.state(), () => true);
-  await log.commit({ type: "lesson", event: { type: "next", atMs: 0, here } });
-  const act = { id: "leader-dies", cluster, customers: [] };
+  const { lesson, lessonState } = must(log.state().class, "a lesson");
+  const turn = conduct(lesson, lessonState, { type: "next", atMs: 0, here });
+  await log.commit({ type: "lesson-changed", edits: diff(lessonState, turn.ok && turn.value.state) });
+  const act = { id: "leader-dies", cluster, customers: [], runners: {} };
   await log.commit({ type: "pod-opened", pod: "pod-1" as PodId, sites: [runner.site], atMs: 0, act });
   saved[seatNameOf(client)] = 1;
 

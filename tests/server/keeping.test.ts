@@ -105,7 +105,7 @@ async function storeOld(to: LabStore, lifeMs: number, ageMs: number): Promise<Cr
   if (created?.type !== "created") throw new Error("a log begins with the lab's creation");
   const { expiry: _, ...old } = created;
   const atMs = Date.now() - ageMs;
-  await to.append(codeOf(lab), [{ ...old, atMs, expiresAtMs: atMs + lifeMs }]);
+  await to.append(codeOf(lab), [{ ...old, atMs, expiresAtMs: atMs + lifeMs } as typeof created]);
   return lab;
 }
 
@@ -151,7 +151,7 @@ describe("a stored lab", () => {
     expect(read).not.toHaveBeenCalled();
     const lab = must(labs[0], "a lab");
     expect(await Promise.all([statusOf(lab), statusOf(lab)])).toEqual([200, 200]);
-    expect(read.mock.calls).toEqual([[lab.code]]);
+    expect(read.mock.calls).toEqual([[lab.code, null]]);
   });
 
   test("opens after a failure of the store has passed", async () => {

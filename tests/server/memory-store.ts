@@ -1,6 +1,13 @@
 import type { LabCode, PodId } from "../../lib/protocol/ids";
 import type { LabEvent } from "../../server/lab/events";
-import { countEvents, expiryIn, type LabStore, type TraceChunk } from "../../server/store/lab-store";
+import {
+  countEvents,
+  encodeEvent,
+  expiryIn,
+  type LabStore,
+  type TraceChunk,
+} from "../../server/store/lab-store";
+import { restoreLab } from "../../server/store/restore/lab";
 
 type Batch = { readonly row: number; readonly chunks: readonly TraceChunk[] };
 type Trace = { batches: Batch[]; nextRow: number; lastE: Record<string, number> };
@@ -20,9 +27,10 @@ export function createMemoryStore(): LabStore {
     return trace;
   }
 
-  return {
+  const store: LabStore = {
     labs: async () => new Map([...logs].map(([lab, events]) => [lab, expiryIn(events)])),
-    read: async (lab) => [...(logs.get(lab) ?? [])],
+    read: (lab, labTtlMs = null) =>
+      restoreLab((logs.get(lab) ?? []).map(encodeEvent), labTtlMs, (added) => store.append(lab, added)),
     endOf: async (lab) => expiryIn(logs.get(lab) ?? []),
     async append(lab, events) {
       if (ended.has(lab)) return;
@@ -63,6 +71,7 @@ export function createMemoryStore(): LabStore {
     space: async () => ({ bytes: 0, freeBytes: 0 }),
     close: async () => {},
   };
+  return store;
 }
 
 function countOf(batches: readonly Batch[]): number {

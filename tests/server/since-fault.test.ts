@@ -133,10 +133,12 @@ test.each(["lww", "crdt"] as const)(
           expect(saved.filter(({ site }) => cityOf(site) === board.sides[side])).toHaveLength(count);
 
         const { mechanism } = result;
-        assert(mechanism?.kind === "lww" || mechanism?.kind === "crdt", "the act has its picture");
-        const drawn = must(mechanism.votes, "its votes");
-        expect(drawn.before).toBe(5);
-        expect(drawn.sides.reduce((sum, { cast }) => sum + cast, 0)).toBe(saved.length);
+        assert(
+          mechanism?.kind === "lww-votes" || mechanism?.kind === "crdt-votes",
+          "the act has its picture",
+        );
+        expect(mechanism.before).toBe(5);
+        expect(mechanism.sides.reduce((sum, { cast }) => sum + cast, 0)).toBe(saved.length);
       },
       9,
     ),

@@ -230,7 +230,7 @@ test.each([
   expect(leaksIn({ ...heard, ...room })).toEqual([]);
 });
 
-test("a lab of format 8 keeps the words that its teacher approved, removed and masked", async () => {
+test("showing a word does not undo its removal, or the mask of its city", async () => {
   const words = ["kind ", `removed${marker} `, `masked${marker} `, `unread${marker} `];
   const { heard, room, masked } = await teach("offline-text", ["offline-text"], async (room) => {
     await room.until(() => room.act()?.voting?.is === "open", 60_000);
@@ -239,7 +239,7 @@ test("a lab of format 8 keeps the words that its teacher approved, removed and m
     const stored = [
       { type: "text-moderated", id: textId(`removed${marker} `), isRemoved: true },
       { type: "text-moderated", id: cityTextId(must(room.phones[2], "a phone").site), isRemoved: true },
-      { type: "lesson", event: { type: "approveText", ids: words.slice(0, 3).map(textId) } },
+      { type: "text-shown", ids: words.slice(0, 3).map(textId) },
     ];
     const { lab } = must(room.server.process(), "a running server");
     await lab.log.commit(...stored.map((event) => labEventSchema.parse(event)));

@@ -76,7 +76,7 @@ test.each([4, 11])("[L30] the latest total is not the largest with %i students",
 test.each([4, 11])("[L32] a CRDT counts the votes of %i students at their own sites", (students) =>
   inAct("offline-crdt", { students }, async (room) => {
     const { mechanism } = await resultOf(room);
-    const { sides, before } = must(mechanism?.kind === "crdt" ? mechanism.votes : null, "the merge's sides");
+    const { sides, before } = must(mechanism?.kind === "crdt-votes" ? mechanism : null, "the merge's sides");
     const scripted = room.phones.map((phone) => {
       const view = must(phone.tab()?.view(), "an open page");
       const value = room.ledger.writes.filter(({ site }) => site === phone.site).length;

@@ -8,6 +8,7 @@ import { must } from "../../lib/kernel/assert";
 import { type Random, randomStream } from "../../lib/kernel/random";
 import type { ClusterPatch } from "../../lib/protocol/cluster";
 import { type Mechanism, type MechanismOf, mechanismSchema } from "../../lib/protocol/lab/mechanism";
+import { totalOfSide } from "../../lib/protocol/lab/merge";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import type { Script } from "../../lib/simulator/playback/scripts";
 import { createSoloRun, type SoloRun } from "../../lib/simulator/playback/solo";
@@ -86,16 +87,16 @@ describe.each(["lww", "crdt"] as const)("a partition under %s", (merge) => {
       const apart = enginesAt(run, healMs - 1, setup.sites);
       const { merges } = enginesAt(run, endMs, setup.sites)(setup.sites[0]);
 
-      const { copies, didRun } = diagramOf(run, "lww");
-      expect(didRun).toBe(merge === "lww");
-      expect(copies.length).toBeLessThanOrEqual(4);
-      for (const { sites, value } of copies)
-        expect(sites.map((site) => apart(site).merges.lww?.votes)).toContain(value);
-      expect(copies.at(-1)?.value).toBe(merges.lww?.votes);
+      const lww = diagramOf(run, "lww-votes");
+      expect(lww.didRun).toBe(merge === "lww");
+      expect(lww.sides.length).toBeLessThanOrEqual(4);
+      for (const side of lww.sides)
+        if (side.total)
+          expect(side.total.sites.map((site) => apart(site).merges.lww?.votes)).toContain(totalOfSide(side));
+      expect(lww.sides.filter(({ hasWon }) => hasWon).map(totalOfSide)).toEqual([merges.lww?.votes]);
 
-      const crdt = diagramOf(run, "crdt");
-      expect(sum(crdt.counts.map(({ merged }) => merged))).toBe(merges.crdt?.votes);
-      const { sides, before = 0 } = must(crdt.votes, "the merge's sides");
+      const { sides, before = 0 } = diagramOf(run, "crdt-votes");
+      expect(before + sum(sides.map(({ crdt }) => crdt))).toBe(merges.crdt?.votes);
       for (const { total, cast } of sides)
         if (total) expect(total.sites.map((site) => apart(site).merges.crdt?.votes)).toContain(before + cast);
     },
@@ -119,7 +120,7 @@ describe.each(["lww", "crdt"] as const)("a partition under %s", (merge) => {
     expect(valuesOf(elements.filter(({ isKept }) => isKept))).toEqual(merges.crdt?.cart ?? []);
     for (const [row, copy] of copies.entries()) {
       const held = elements.filter(({ byCopy }) => byCopy[row] === "added" || byCopy[row] === "present");
-      if (copy.sides === 1) expect(valuesOf(held)).toEqual(apart(copy.sites[0]).merges.crdt?.cart ?? []);
+      expect(valuesOf(held)).toEqual(apart(copy.sites[0]).merges.crdt?.cart ?? []);
     }
   });
 });
@@ -302,15 +303,12 @@ test("a vote between the heal and the merge belongs to its own side's copy", () 
     vote(healMs + 1, "tokyo"),
   ]);
   run.advance(endMs);
-  const { copies, counts } = diagramOf(run, "crdt");
-  const totals = copies.map(({ sites }, row) => [
-    sites.join(),
-    sum(counts.map(({ byCopy }) => byCopy[row] ?? 0)),
-  ]);
+  const { sides, before = 0 } = diagramOf(run, "crdt-votes");
+  const totals = sides.map(({ total, crdt }) => [total?.sites.join(), before + crdt]);
   expect(Object.fromEntries(totals)).toEqual({ tokyo: 2, mumbai: 1, "frankfurt,virginia": 2 });
 });
 
-test("after a change of system, a merge counts from that change and says so", () => {
+test("after a change of system, a merge counts from that change and claims no total", () => {
   const run = start(1, fourSites, { preset: "postgres-async" }, [
     vote(2_000, "tokyo"),
     { atMs: 3_000, do: "configure", cluster: { preset: "yjs" } },
@@ -320,12 +318,12 @@ test("after a change of system, a merge counts from that change and says so", ()
     { atMs: healMs, do: "heal" },
   ]);
   run.advance(endMs);
-  const { counts, omitsEarlier } = diagramOf(run, "crdt");
-  expect([
-    run.site("tokyo")?.keys.votes?.value,
-    sum(counts.map(({ merged }) => merged)),
-    omitsEarlier,
-  ]).toEqual([3, 2, true]);
+  const { sides, before } = diagramOf(run, "crdt-votes");
+  expect([run.site("tokyo")?.keys.votes?.value, sum(sides.map(({ crdt }) => crdt)), before]).toEqual([
+    3,
+    2,
+    undefined,
+  ]);
 });
 
 test.each([

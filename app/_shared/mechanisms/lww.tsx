@@ -3,7 +3,6 @@ import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import { formatValueForDisplay } from "../site/names";
 import { fateLooks } from "../site/write-mark";
 import { formatTimestamp } from "../ui/format";
-import { VotesUnderLww } from "./merged-votes";
 import {
   cellClass,
   type DiagramProps,
@@ -14,7 +13,6 @@ import {
   Lost,
   rowHeadClass,
   tableClass,
-  totalHeading,
 } from "./parts";
 
 type Copy = MechanismOf<"lww">["copies"][number];
@@ -23,11 +21,10 @@ const maxValueChars = 60;
 
 /** Each side's value and timestamp. The latest timestamp replaces the others. */
 export function LwwDiagram({
-  data: { key, copies, didRun, votes, omitsEarlier, sampledFrom, originMs = 0 },
+  data: { key, copies, didRun, sampledFrom, originMs },
   nameOf,
   own,
 }: DiagramProps<"lww">) {
-  if (votes) return <VotesUnderLww votes={votes} own={own} originMs={originMs} />;
   const winner = copies.at(-1);
   if (winner === undefined) return null;
   const show = ({ value }: Copy) =>
@@ -61,9 +58,7 @@ export function LwwDiagram({
             <th className={`${headClass} pl-0 text-left`}>
               {sampledFrom ? `${copies.length} of the copies` : "Written at"}
             </th>
-            <th className={headClass}>
-              {omitsEarlier || key.startsWith("votes") ? totalHeading(omitsEarlier) : "Value"}
-            </th>
+            <th className={headClass}>{key.startsWith("votes") ? "Total" : "Value"}</th>
             <th className={headClass}>Timestamp (UTC)</th>
             <th className={headClass}>
               <span className="sr-only">Outcome</span>
@@ -79,16 +74,14 @@ export function LwwDiagram({
               <td
                 className={`${lookOf(copy)} rounded-r-none border-r-0 ${isNumber ? "whitespace-nowrap" : "wrap-anywhere"}`}
               >
-                {copy.sides > 1 ? "…" : show(copy)}
+                {show(copy)}
               </td>
               <td className={`${lookOf(copy)} rounded-l-none border-l-0`}>
                 {copy.isAdjusted && "just after "}
                 <span className="font-medium @max-[20em]:wrap-anywhere">
-                  {copy.sides > 1 && copy.stampMs < winner.stampMs
-                    ? "not the latest"
-                    : formatTimestamp(originMs + copy.stampMs)}
+                  {formatTimestamp(originMs + copy.stampMs)}
                 </span>
-                {copy.sides === 1 && copy.skewMs !== undefined && (
+                {copy.skewMs !== undefined && (
                   <span className="block text-[0.9em]">{` clock ${seconds(Math.abs(copy.skewMs))} ${copy.skewMs > 0 ? "fast" : "slow"}`}</span>
                 )}
               </td>

@@ -10,6 +10,7 @@ import { LatencyDiagram } from "./latency";
 import { LoadDiagram } from "./load";
 import { LogsDiagram } from "./logs";
 import { LwwDiagram } from "./lww";
+import { VotesUnderCrdt, VotesUnderLww } from "./merged-votes";
 import type { DiagramProps } from "./parts";
 import { QuorumDiagram } from "./quorum";
 import { QuorumSidesDiagram } from "./quorum-sides";
@@ -34,6 +35,10 @@ export function MechanismDiagram({ data, ...rest }: Props) {
       return <LwwDiagram data={data} {...rest} />;
     case "crdt":
       return <CrdtDiagram data={data} {...rest} />;
+    case "lww-votes":
+      return <VotesUnderLww data={data} {...rest} />;
+    case "crdt-votes":
+      return <VotesUnderCrdt data={data} {...rest} />;
     case "raft":
       return <RaftDiagram data={data} {...rest} />;
     case "quorum":

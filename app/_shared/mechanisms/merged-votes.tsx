@@ -6,12 +6,12 @@ import { type DrawnSide, groupSides, type Merge, totalOfSide } from "@/lib/proto
 import { WriteMark } from "../site/write-mark";
 import { cx } from "../ui/cx";
 import { formatTimestamp } from "../ui/format";
-import { Figure, Label, sideTintOf } from "./parts";
+import { type DiagramProps, Figure, Label, sideTintOf } from "./parts";
 
 type Rule = "lww" | "crdt";
-type Votes = NonNullable<MechanismOf<Rule>["votes"]>;
+type Votes = MechanismOf<`${Rule}-votes`>;
 
-const keptBy = (rule: Rule, { cast, kept, crdt = cast }: DrawnSide) => (rule === "lww" ? kept : crdt);
+const keptBy = (rule: Rule, { kept, crdt }: DrawnSide) => (rule === "lww" ? kept : crdt);
 
 /** What became of a side's votes: kept, lost with its total, or already missing from that total. */
 function SideBlocks({ side, rule, sign = "" }: { side: DrawnSide; rule: Rule; sign?: string }) {
@@ -152,10 +152,8 @@ function rowOf(side: DrawnSide, own: string | undefined) {
   return { name, isOwn: total?.sites.includes(own ?? ""), tint: sideTintOf(index), sides: [side] };
 }
 
-type Props = { readonly votes: Votes; readonly own: string | undefined };
-
 /** Each side's last total, and the timestamps that decided between them. */
-export function VotesUnderLww({ votes, own, originMs }: Props & { readonly originMs: number }) {
+export function VotesUnderLww({ data: votes, own }: DiagramProps<"lww-votes">) {
   const rows = votes.sides.map((side) => ({
     ...rowOf(side, own),
     before: side.total?.before,
@@ -165,7 +163,7 @@ export function VotesUnderLww({ votes, own, originMs }: Props & { readonly origi
   }));
   return (
     <Figure kind="lww" caption={explainWinner(votes)}>
-      <Copies rows={rows} rule="lww" hasTotals={votes.before !== undefined} originMs={originMs} />
+      <Copies rows={rows} rule="lww" hasTotals={votes.before !== undefined} originMs={votes.originMs} />
     </Figure>
   );
 }
@@ -211,7 +209,7 @@ function explainWinner({ sides, before }: Votes): string {
 }
 
 /** Each side's counts, and their union. Sides that parted at different times had seen different votes. */
-export function VotesUnderCrdt({ votes: { sides, before }, own }: Props) {
+export function VotesUnderCrdt({ data: { sides, before }, own }: DiagramProps<"crdt-votes">) {
   const totalOf = (some: readonly DrawnSide[]) =>
     some.reduce((sum, side) => sum + keptBy("crdt", side), before ?? 0);
   const haveSameStart = sides.length === 2 || new Set(sides.map(({ total }) => total?.before)).size === 1;

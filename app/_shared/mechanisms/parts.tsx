@@ -35,8 +35,6 @@ export function Figure({
 }
 
 /** Says what a counter's totals cover, since the figures beside them count only the partition's writes. */
-export const totalHeading = (omitsEarlier = false) => (omitsEarlier ? "Total on this system" : "Total");
-
 export const sideTintOf = (side: number) => ["bg-ice", "bg-sand", "bg-heath"][side] ?? "bg-sunken";
 
 /** The name of a row or column, followed by "you" if it includes the reader's city. */
@@ -54,16 +52,16 @@ export function Label({ text, isOwn }: { readonly text: string; readonly isOwn: 
   );
 }
 
-type Group = Pick<MechanismOf<"lww">["copies"][number], "name" | "sites" | "sides">;
+type Group = Pick<MechanismOf<"lww">["copies"][number], "name" | "sites">;
 
 export function GroupLabel({
   group,
   nameOf,
   own,
 }: Omit<DiagramProps<"lww">, "data"> & { readonly group: Group }) {
-  const { name, sites, sides } = group;
+  const { name, sites } = group;
   const [only = ""] = sites;
-  const others = sides > 1 ? formatCount(sides, "other side") : formatCount(sites.length, "other site");
+  const others = formatCount(sites.length, "other site");
   return (
     <Label text={name ?? (sites.length === 1 ? nameOf(only) : others)} isOwn={sites.includes(own ?? "")} />
   );

@@ -1,7 +1,7 @@
 import { cityOf } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ExperimentRecord } from "@/lib/protocol/lab/experiment";
-import type { Mechanism } from "@/lib/protocol/lab/mechanism";
+import { explainsRule, type Mechanism } from "@/lib/protocol/lab/mechanism";
 import type { ShownResult } from "@/lib/protocol/lab/projector";
 import { MechanismDiagram, MechanismDiagrams } from "../mechanisms/mechanism-diagram";
 import { MergeBars } from "../mechanisms/merged-votes";
@@ -20,7 +20,7 @@ function diagramsOn(experiment: ExperimentRecord, slide: Slide): readonly Mechan
   if (experiment.kind === "failover")
     return { result: mechanisms.slice(0, 1), why: mechanisms.slice(1), "why-crdt": [] }[slide];
   if (experiment.merges === null) return slide === "result" ? mechanisms : [];
-  return mechanisms.filter(({ kind }) => kind === ruleOn(experiment, slide));
+  return mechanisms.filter((each) => explainsRule(each, ruleOn(experiment, slide)));
 }
 
 export function slidesOf(experiment: ExperimentRecord): readonly Slide[] {

@@ -9,7 +9,6 @@ import { conditionAt } from "../history/cluster/conditions";
 import type { PartitionTracker } from "../history/cluster/partitions";
 import { isPromotionOf } from "../history/cluster/primaries";
 import type { Downtime } from "../history/outages/downtime";
-import { quantilesOf } from "../history/outages/latencies";
 import type { StaleReads } from "../history/reads/stale-reads";
 import type { OpFilter } from "../history/uncounted-requests";
 import { botLossesIn } from "../history/writes/bot-disks";
@@ -188,7 +187,6 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       writeP50Ms: served.writeP50Ms,
       refused,
       atOnce,
-      ...localityOf(saved),
       sides,
       gone: [...partitions.gone()],
       ...(fastClock !== null && { fastClock }),
@@ -332,16 +330,3 @@ const ownTotalOf = (cities: ActResult["lostBy"]) =>
 
 /** An unpartitioned network counts as one side. Null if there was no fault. */
 const onlySide = (isServing: boolean | null) => (isServing === null ? null : Number(isServing));
-
-/** The number of sites that accepted writes, and the median latency of local and remote writes. */
-function localityOf(saved: ReadonlyMap<string, AckedWrite>): Pick<ActResult, "writers" | "nearMs" | "farMs"> {
-  const writes = [...saved.values()];
-  const took = (isNear: boolean) =>
-    quantilesOf(writes.flatMap(({ by, servedBy, tookMs }) => ((by === servedBy) === isNear ? [tookMs] : [])))
-      .p50;
-  return {
-    writers: new Set(writes.map(({ servedBy }) => servedBy)).size,
-    nearMs: took(true),
-    farMs: took(false),
-  };
-}

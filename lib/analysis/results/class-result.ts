@@ -40,7 +40,7 @@ function isOnlyWatched({ result, does = "none", asks }: AskedAct): boolean {
 
 export function classResultOf(act: AskedAct): ClassResult {
   const { result } = act;
-  const { saved, savedByStudents = saved, undelivered = [], foreground } = result;
+  const { savedByStudents, undelivered = [], foreground } = result;
   const isWatched = isOnlyWatched(act);
   // A class that wrote keeps its own count of writes, even if the question is about requests that it did not make.
   const countsBackground = isWatched && !foreground?.saved;

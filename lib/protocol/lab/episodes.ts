@@ -1,4 +1,4 @@
-/** The fields of an act's result that `lib/analysis/results/episodes.ts` measures. All are absent in older results. */
+/** The fields of an act's result that `lib/analysis/results/episodes.ts` measures. */
 
 import * as z from "zod/mini";
 

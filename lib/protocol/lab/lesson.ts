@@ -58,7 +58,7 @@ export type ClassFunction = z.infer<typeof classFunctionSchema>;
 
 export type ActQuestion = z.infer<typeof questionSchema>;
 
-/** `own` counts the students' writes, and is absent in older results. `scripted` counts those of the act's script. */
+/** `own` counts the students' writes, by default all. `scripted` counts those of the act's script. */
 const lossSchema = z.object({
   site: siteIdSchema,
   count,
@@ -127,9 +127,9 @@ export const actResultSchema = z.object({
   missing: z.optional(z.array(siteIdSchema)),
   /** The sites whose return last changed this result. */
   returned: z.optional(z.array(siteIdSchema)),
-  /** The end of the period that the result covers, on its pod's clock. Absent in older results. */
-  untilMs: z.optional(z.number()),
-  /** The counts of the same names, without background traffic. Absent in older results. */
+  /** The end of the period that the result covers, on its pod's clock. */
+  untilMs: z.number(),
+  /** The counts of the same names, without background traffic. Absent if they were not measured. */
   foreground: z.optional(
     z.object({
       saved: count,
@@ -151,8 +151,8 @@ export const actResultSchema = z.object({
   ...primaryChangeFields,
   ...readBackFields,
   saved: count,
-  /** The same, without background traffic. Absent in older results. */
-  savedByStudents: z.optional(count),
+  /** The same, without background traffic. */
+  savedByStudents: count,
   lostWrites: count,
   /** The absent sites that may have saved more writes, so that `lostWrites` is a lower bound. */
   mayHaveSaved: z.optional(z.array(siteIdSchema)),
@@ -168,6 +168,7 @@ export const actResultSchema = z.object({
   cause: z.nullable(text),
   /** `staleReads`, `reads` and write latency are measured from the fault onwards. */
   staleReads: count,
+  /** Absent if they were not counted. */
   reads: z.optional(count),
   conflicts: count,
   writeP50Ms: z.nullable(z.number()),
@@ -177,10 +178,6 @@ export const actResultSchema = z.object({
   refused: z.optional(count),
   /** Writes issued between the first fault and the next step (`asked`), and acknowledged within a second (`saved`). */
   atOnce: z.optional(z.object({ asked: count, saved: count })),
-  /** The number of sites that accepted writes, and the write latency there (`nearMs`) and elsewhere (`farMs`). */
-  writers: z.optional(count),
-  nearMs: z.optional(z.nullable(z.number())),
-  farMs: z.optional(z.nullable(z.number())),
   /** The sides of the last partition, and whether each was acknowledging writes shortly before it healed. */
   sides: z.optional(z.array(z.object({ name: text, sites: z.array(siteIdSchema), canSave: z.boolean() }))),
   /** Sites that were crashed or paused. */
@@ -202,7 +199,7 @@ export const actResultSchema = z.object({
   /** The last few values that the act's script set, oldest first. */
   values: z.optional(z.array(writtenValueSchema)),
   concurrent: z.optional(concurrentWritesSchema),
-  /** The cluster's own merge rule, if `merges` compares it with others. */
+  /** The cluster's own merge rule, whenever `merges` compares it with others. */
   mergeRule: z.optional(z.string()),
   /** The vote total under each merge rule, for acts that count votes during a partition. */
   merges: z.nullable(mergeSchema),
@@ -220,7 +217,7 @@ export const actResultSchema = z.object({
   ),
   /** The outcome of an `edit` task. */
   sentence: z.optional(mergedSentenceSchema),
-  /** The act's picture. Absent if the run lacks what it is meant to show, and in older results. */
+  /** The act's picture. Absent if the run lacks what it is meant to show. */
   mechanism: z.optional(mechanismSchema),
   /** Index of the correct answer, or null until it is known. */
   truth: z.nullable(count),
@@ -235,8 +232,6 @@ export const actResultSchema = z.object({
   refusal: z.optional(text),
   /** Why no answer is marked. */
   inconclusive: z.optional(inconclusiveSchema),
-  /** The released name for `inconclusive: "cut-short"`. */
-  isTooShort: z.optional(z.literal(true)),
 });
 export type ActResult = z.infer<typeof actResultSchema>;
 
@@ -271,7 +266,7 @@ export const actSnapshotSchema = z.object({
   picture: z.optional(z.enum(pictureNames)),
   /** What the students were asked to do. */
   does: z.optional(actTaskSchema.shape.do),
-  /** What the result reports, most important first. Absent in older reports. */
+  /** What the result reports, most important first. Without it, a page chooses. */
   figures: z.optional(z.array(z.enum(figureNames))),
   /** The earlier act whose figures are shown beside this one's. */
   compareWith: z.optional(z.string()),

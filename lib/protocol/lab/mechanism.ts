@@ -87,17 +87,22 @@ const logsSchema = z.object({
   isLowerBound: z.optional(z.boolean()),
 });
 
-/** The copy of a key at one side, or at several that are summed up. `name` is null for a single city or a summary. */
-const copyFields = { name: z.nullable(z.string()), sites, sides: count };
+/** The copy of a key at one side. `name` is null for a single city. */
+const copyFields = { name: z.nullable(z.string()), sites };
 
-/** The totals leave out what the counter held before the last change of system. */
-const omitsEarlier = z.optional(z.literal(true));
-
-/** How many copies or, for a counter, counts there were, if only some are shown. */
+/** How many copies there were, if only some are shown. */
 const sampledFrom = z.optional(count);
 
-/** For votes: the merge's own sides, and the votes that they had in common. The other fields are computed from it. */
-const votes = z.optional(z.object({ sides: z.array(drawnSideSchema), before: z.optional(count) }));
+/** What one rule made of a merge's votes. `before` counts those that the sides had in common, if that is known. */
+const votesFields = {
+  atMs,
+  key: z.string(),
+  didRun: z.boolean(),
+  sides: z.array(drawnSideSchema),
+  before: z.optional(count),
+};
+const lwwVotesSchema = z.object({ kind: z.literal("lww-votes"), ...votesFields, originMs: z.number() });
+const crdtVotesSchema = z.object({ kind: z.literal("crdt-votes"), ...votesFields });
 
 const lwwSchema = z.object({
   kind: z.literal("lww"),
@@ -105,12 +110,10 @@ const lwwSchema = z.object({
   key: z.string(),
   /** False if the cluster ran a CRDT, and this is what last-write-wins made of the same writes. */
   didRun: z.boolean(),
-  votes,
-  omitsEarlier,
   sampledFrom,
-  /** The wall-clock time from which `stampMs` counts. Older results lack it. */
-  originMs: z.optional(z.number()),
-  /** Oldest timestamp first, so the last one wins. In older results, the first may sum up several. */
+  /** The wall-clock time from which `stampMs` counts. */
+  originMs: z.number(),
+  /** Oldest timestamp first, so the last one wins. */
   copies: z.array(
     z.object({
       ...copyFields,
@@ -118,15 +121,12 @@ const lwwSchema = z.object({
       stampMs: z.number(),
       /** How far its author's clock was ahead, if noticeably. */
       skewMs: z.optional(z.number()),
-      lostVotes: z.optional(count),
       /** The winner had already merged this copy, and builds on it. */
       isIncluded: z.optional(z.literal(true)),
       /** A hybrid logical clock stamped it just after `stampMs`, which it had seen. */
       isAdjusted: z.optional(z.literal(true)),
     }),
   ),
-  /** Votes of the partition that were lost elsewhere, such as within the winning side. */
-  otherLostVotes: z.optional(count),
 });
 
 const crdtSchema = z.object({
@@ -134,13 +134,9 @@ const crdtSchema = z.object({
   atMs,
   key: z.string(),
   didRun: z.boolean(),
-  votes,
-  omitsEarlier,
   sampledFrom,
   copies: z.array(z.object(copyFields)),
-  /** For a counter: each city's or group's count in every copy, and after the merge. */
-  counts: z.array(z.object({ ...copyFields, byCopy: z.array(count), merged: count })),
-  /** For a set: what each copy did to an element while apart, and whether the merge keeps it. */
+  /** What each copy did to an element while apart, and whether the merge keeps it. */
   elements: z.array(
     z.object({
       value: json,
@@ -220,7 +216,7 @@ const latencySchema = z.object({
 
 /** A value that an act's script set. A writer that had seen it `replaced` it, and one that is `chosen` resolved siblings. */
 export const writtenValueSchema = z.object({
-  /** Absent in older results. */
+  /** Absent if it was not recorded. */
   key: z.optional(z.string()),
   site,
   value: json,
@@ -265,6 +261,8 @@ export const mechanismSchema = z.discriminatedUnion("kind", [
   heartbeatsSchema,
   logsSchema,
   lwwSchema,
+  lwwVotesSchema,
+  crdtVotesSchema,
   crdtSchema,
   raftSchema,
   quorumSchema,
@@ -277,3 +275,11 @@ export const mechanismSchema = z.discriminatedUnion("kind", [
 ]);
 export type Mechanism = z.infer<typeof mechanismSchema>;
 export type MechanismOf<Kind extends Mechanism["kind"]> = Extract<Mechanism, { kind: Kind }>;
+
+/** True for a diagram of how this rule merged, whether votes or other values. */
+export function explainsRule(
+  mechanism: Mechanism,
+  rule: string | null,
+): mechanism is MechanismOf<"lww" | "crdt" | "lww-votes" | "crdt-votes"> {
+  return mechanism.kind === rule || mechanism.kind === `${rule}-votes`;
+}

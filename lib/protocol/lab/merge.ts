@@ -5,13 +5,12 @@ import { totalsSchema } from "./holding";
 
 const count = z.int().check(z.gte(0));
 
-/** Older results lack the optional fields. */
 export const mergeSideSchema = z.object({
   name: z.string().check(z.maxLength(300)),
   cast: count,
   /** Under last-write-wins. */
   kept: count,
-  crdt: z.optional(count),
+  crdt: count,
   /** The lost votes that its own total left out, because a concurrent vote had overwritten them. */
   overwritten: z.optional(count),
   /** The surviving total is the one that it wrote. */
@@ -67,7 +66,7 @@ export function groupSides(bySide: readonly MergeSide[]): DrawnSide[] {
     index: bySide.length,
     cast: sumOf(({ cast }) => cast),
     kept: sumOf(({ kept }) => kept),
-    crdt: sumOf(({ cast, crdt = cast }) => crdt),
+    crdt: sumOf(({ crdt }) => crdt),
     overwritten: sumOf(({ overwritten = 0 }) => overwritten),
   };
   return [...named, group];

@@ -73,6 +73,8 @@ export const teacherSnapshotSchema = z.object({
   slowNetwork: z.optional(z.object({ sites: z.array(siteIdSchema), maxSites: z.optional(count) })),
   /** Whether Next visits the optional acts. Absent if the lesson has none. */
   includesOptional: z.optional(z.boolean()),
+  /** An upgrade interrupted the act, and it has started again. */
+  isRestarted: z.optional(z.literal(true)),
   /** The lesson clock is paused. */
   isStopped: z.boolean(),
 });

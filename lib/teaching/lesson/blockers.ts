@@ -4,9 +4,10 @@ import type { Cluster } from "../../protocol/cluster";
 import { isCertified } from "../../protocol/deciders";
 import type { SiteId } from "../../protocol/ids";
 import type { Blocker } from "../../protocol/lab/lesson";
+import type { Progress } from "./events";
 import { sitesNeededFor } from "./formation";
 import type { Act } from "./schema";
-import type { PlayingRun, Progress } from "./state";
+import type { PlayingRun } from "./state";
 
 /** How long an injected heal is put off for a side that has not written. */
 export const writesGraceMs = 15_000;

@@ -2,21 +2,13 @@
 
 import type { SiteId } from "../../protocol/ids";
 import { type HandStep, pendingIn } from "../../protocol/lab/lesson";
+import type { LessonEventOf, Progress } from "./events";
 import { afterMsOf, seeMsOf } from "./pace";
 import { ifPlaying, withDeviation } from "./phases";
 import { type ResolvedPlaceholders, sitesAt } from "./placeholders";
 import { plannedAbsences } from "./runs";
 import type { Act, BreakVerb, Lesson } from "./schema";
-import type {
-  LessonCommand,
-  LessonEventOf,
-  LessonState,
-  LessonTurn,
-  PlayingRun,
-  PredictingRun,
-  Progress,
-  RunTurn,
-} from "./state";
+import type { LessonCommand, LessonState, LessonTurn, PlayingRun, PredictingRun, RunTurn } from "./state";
 import { offlineVotersOf } from "./voting";
 
 const noFailures = { unreachable: [], crashed: [], isolated: [] };

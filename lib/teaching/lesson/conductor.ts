@@ -1,14 +1,15 @@
 import { unreachable } from "../../kernel/assert";
 import { err, ok, type Result } from "../../kernel/result";
 import { assistStudent } from "./by-hand";
+import type { LessonEvent, LessonEventOf } from "./events";
 import { applyDecision } from "./operator";
 import { fastForward, ifPlaying, postpone, startExplaining, startPlaying, withDeviation } from "./phases";
-import { isChoosing, openSecondVote, polledIn, recordVote, withdrawPrediction, withdrawVotes } from "./polls";
-import { endRun, finishedRunOf, shownRun, updateRun } from "./runs";
+import { isChoosing, openSecondVote, polledIn, recordVote, withdrawVotes } from "./polls";
+import { endRun, finishedRunOf, isFinished, shownRun, updateRun } from "./runs";
 import type { Lesson } from "./schema";
 import { showSlide, showTakeaway } from "./slides";
 import { regroup, runOption, startRun } from "./start-run";
-import type { ActRun, LessonEvent, LessonEventOf, LessonState, LessonTurn } from "./state";
+import type { ActRun, LessonState, LessonTurn } from "./state";
 import { exerciseActFor } from "./submissions";
 import { applyTick } from "./tick";
 import { actAfter } from "./upcoming";
@@ -16,8 +17,8 @@ import { actAfter } from "./upcoming";
 type Transition = Result<LessonState, string>;
 
 /**
- * The lesson state machine: applies an event and returns the new state and the commands to run. It is pure, so
- * replaying the events restores a lesson after a restart. An error is a user-facing message and changes nothing.
+ * The lesson state machine: applies an event and returns the new state and the commands to run. An error is a
+ * user-facing message and changes nothing.
  */
 export function conduct(lesson: Lesson, state: LessonState, event: LessonEvent): Result<LessonTurn, string> {
   if (event.type === "tick") return ok(applyTick(lesson, state, event));
@@ -36,12 +37,14 @@ function transition(
     case "next":
       return next(lesson, resumeClock(state, event.atMs), event);
     case "back":
-      return back(lesson, resumeClock(state, event.atMs), event);
+      return back(lesson, state, event);
     case "skip":
-      return nextAct(lesson, resumeClock(state, event.atMs), event);
+      return isFinished(state) ? ok(state) : nextAct(lesson, resumeClock(state, event.atMs), event);
     case "act": {
       const index = lesson.acts.findIndex(({ id }) => id === event.id);
       if (index === -1) return err(`This lesson has no act ${event.id}.`);
+      const finished = event.step === "explain" && finishedRunOf(state, index);
+      if (finished) return ok(review(state, finished));
       const { maxSites } = event;
       const limited = maxSites ? { ...state, maxSites: { ...state.maxSites, [index]: maxSites } } : state;
       const started = startRun(lesson, resumeClock(limited, event.atMs), event, index, event.step);
@@ -55,11 +58,6 @@ function transition(
       return ok(
         updateRun(state, event.round, (run) => (run.refusal ? run : { ...run, refusal: event.text })),
       );
-    case "review": {
-      // An experiment cannot go on behind another act's result.
-      const kept = state.run?.step === "predict" ? state : endRun(state);
-      return ok({ ...kept, slide: null, review: { round: event.round, showsTakeaway: false } });
-    }
     case "regroup":
       return ok(regroup(lesson, state, event));
     case "takeaway":
@@ -73,8 +71,6 @@ function transition(
       return closeChoice(lesson, resumeClock(state, event.atMs), event);
     case "slide":
       return showSlide(lesson, state, event.show, event.page);
-    case "left":
-      return ok(withdrawPrediction(lesson, state, event.seat));
     case "removed":
       return ok(withdrawVotes(lesson, state, event.seats));
     case "tried":
@@ -92,47 +88,12 @@ function transition(
   }
 }
 
-/**
- * The event to store for a teacher's button. Next always advances, going to a result that exists is a review, and
- * skipping past the end is harmless. This is not part of `conduct`, because older logs mean something else by each.
- */
-export function interpret(lesson: Lesson, state: LessonState, event: LessonEvent): LessonEvent {
-  const shown = shownRun(state);
-  const isAtEnd = shown === null && state.isOver;
-  function reviewOf(index: number): LessonEvent {
-    const run = finishedRunOf(state, index);
-    return run === undefined ? event : { type: "review", round: run.round };
-  }
-  /** Passes over the optional acts that were left out. */
-  function backFrom(index: number, { atMs, here }: LessonEventOf<"back">): LessonEvent {
-    const previous = lesson.acts.findLastIndex(
-      (act, i) => i < index && (!act.optional || finishedRunOf(state, i)),
-    );
-    const id = lesson.acts[previous]?.id;
-    if (id === undefined || finishedRunOf(state, previous)) return reviewOf(previous);
-    // An act that was skipped has nothing to explain.
-    const wasEnded = state.past.some((run) => run.index === previous && run.step === "explain");
-    return { type: "act", atMs, here, id, step: wasEnded ? "explain" : "predict" };
-  }
-  if (event.type === "next") return { ...event, isExact: true };
-  if (event.type === "skip" && isAtEnd) return { ...event, type: "next" };
-  if (event.type === "back" && isAtEnd) return backFrom(lesson.acts.length, event);
-  if (event.type === "back" && shown?.step === "predict" && shown.option === undefined) {
-    const isChoosingAgain = lesson.acts[shown.index]?.choice && finishedRunOf(state, shown.index);
-    return isChoosingAgain ? reviewOf(shown.index) : backFrom(shown.index, event);
-  }
-  if (event.type === "act" && event.step === "explain")
-    return reviewOf(lesson.acts.findIndex(({ id }) => id === event.id));
-  return event;
-}
-
 /** Advances one step: out of the lobby, within an act, or into the next act. */
 function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">): Transition {
   const { run } = state;
   if (state.review !== null) return nextAct(lesson, state, event);
   if (run === null) return state.isOver ? ok(state) : nextAct(lesson, state, event);
-  const { atMs, isExact } = event;
-  if (!isExact && hasJustAdvanced(run, atMs)) return ok(state);
+  const { atMs } = event;
   const polled = polledIn(lesson, state);
   if (polled !== null && isChoosing(polled) && !event.isSwitched)
     return runOption(lesson, polled, { ...event, mayKeepPod: true }, "break");
@@ -152,13 +113,6 @@ function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">):
     default:
       return unreachable(run);
   }
-}
-
-const debounceMs = 700;
-
-function hasJustAdvanced(run: ActRun, atMs: number): boolean {
-  const advancedAtMs = run.step === "break" && run.steps.length > 0 ? run.lastMs : run.autoAdvancedAtMs;
-  return advancedAtMs !== null && atMs - advancedAtMs < debounceMs;
 }
 
 /** After a review, that may be the act whose prediction is still open. */
@@ -186,11 +140,37 @@ function back(lesson: Lesson, state: LessonState, event: LessonEventOf<"back">):
   const run = shownRun(state);
   if (run === null)
     return state.isOver
-      ? startRun(lesson, state, event, lesson.acts.length - 1, "explain")
+      ? showActBefore(lesson, state, event, lesson.acts.length)
       : showSlide(lesson, state, null);
   if (run.step !== "predict" || run.option !== undefined)
-    return startRun(lesson, state, event, run.index, "predict");
-  return run.index > 0 ? startRun(lesson, state, event, run.index - 1, "explain") : ok(endRun(state));
+    return startRun(lesson, resumeClock(state, event.atMs), event, run.index, "predict");
+  const lastAttempt = lesson.acts[run.index]?.choice && finishedRunOf(state, run.index);
+  return lastAttempt ? ok(review(state, lastAttempt)) : showActBefore(lesson, state, event, run.index);
+}
+
+/** Passes over the optional acts that were left out. Before the first act comes the lobby. */
+function showActBefore(
+  lesson: Lesson,
+  state: LessonState,
+  event: LessonEventOf<"back">,
+  index: number,
+): Transition {
+  const previous = lesson.acts.findLastIndex(
+    (act, i) => i < index && (!act.optional || finishedRunOf(state, i)),
+  );
+  const finished = finishedRunOf(state, previous);
+  if (finished) return ok(review(state, finished));
+  const resumed = resumeClock(state, event.atMs);
+  if (previous === -1) return ok({ ...endRun(resumed), isOver: false });
+  // An act that was skipped has nothing to explain.
+  const wasEnded = state.past.some((run) => run.index === previous && run.step === "explain");
+  return startRun(lesson, resumed, event, previous, wasEnded ? "explain" : "predict");
+}
+
+/** Shows a finished run's result again. An experiment cannot go on behind it. */
+function review(state: LessonState, { round }: ActRun): LessonState {
+  const kept = state.run?.step === "predict" ? state : endRun(state);
+  return { ...kept, slide: null, review: { round, showsTakeaway: false } };
 }
 
 /** Stores a seat's latest merge function, except that a failing one never replaces a passing one. */
@@ -228,10 +208,7 @@ function recordResult(
   state: LessonState,
   { round, result, tallies }: LessonEventOf<"measured">,
 ): LessonState {
-  const coded = result.isTooShort ? { ...result, inconclusive: "cut-short" as const } : result;
-  return updateRun(state, round, (run) =>
-    run.isPlayed ? { ...run, result: coded, tallies: tallies ?? run.tallies } : run,
-  );
+  return updateRun(state, round, (run) => (run.isPlayed ? { ...run, result, tallies } : run));
 }
 
 /** Resumes the lesson clock, shifting the act's timers by the length of the pause. */

@@ -1,4 +1,4 @@
-/** What an act shows if it does not say, as in older lesson files and the lessons of stored labs. */
+/** What an act shows if it does not say. */
 
 import type { Cluster } from "../../protocol/cluster";
 import type { FigureName } from "../../protocol/lab/figures";

@@ -15,11 +15,12 @@ import {
 import { pendingIn } from "../../protocol/lab/lesson";
 import type { VerbOf } from "../../protocol/verb";
 import { deadlineOf, returnedEarly } from "./by-hand";
+import type { LessonEventOf, Progress } from "./events";
 import { ifPlaying, withDeviation } from "./phases";
 import { sitesAt } from "./placeholders";
 import { plannedAbsences } from "./runs";
 import type { Act, BreakVerb, Lesson } from "./schema";
-import type { ActRun, LessonEventOf, LessonState, LessonTurn, PlayingRun, Progress, RunTurn } from "./state";
+import type { ActRun, LessonState, LessonTurn, PlayingRun, RunTurn } from "./state";
 import { inTurnOrder } from "./turns";
 
 type OperatorStep = Extract<BreakVerb, { do: OperatorVerb }> & { readonly byHand: object };
@@ -105,7 +106,7 @@ export function pollOperator(
     const choice = step.do === "promote" ? site : manualStep.request.fallback;
     return carryOut(step, ended, { site, choice, by: "lab", candidates });
   }
-  if (manualStep.sites.some((site) => progress.phones?.gone?.includes(site))) {
+  if (manualStep.sites.some((site) => progress.phones?.gone.includes(site))) {
     const passedOn = askOperator(
       act,
       step,

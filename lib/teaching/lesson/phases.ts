@@ -7,6 +7,8 @@ export function ifPlaying(run: ActRun | null | undefined): PlayingRun | null {
   return run?.step === "break" || run?.step === "see" ? run : null;
 }
 
+export const isSealed = (run: ActRun) => run.step === "explain" && run.isSealed === true;
+
 export function startPlaying(run: PredictingRun, atMs: number): PlayingRun {
   return {
     ...run,
@@ -63,7 +65,6 @@ export function startExplaining(run: ActRun, atMs: number): ExplainingRun {
     ...(run.refusal && { refusal: run.refusal }),
     step: "explain",
     sinceMs: atMs,
-    autoAdvancedAtMs: null,
     watched: { fromMs: ifPlaying(run)?.lastMs ?? startedAtMs, toMs: atMs },
     isHealed: run.step === "predict",
     showsTakeaway: false,

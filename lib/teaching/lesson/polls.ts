@@ -3,9 +3,10 @@
 import { err, ok, type Result } from "../../kernel/result";
 import type { Poll } from "../../protocol/lab/poll";
 import type { PrivateSeatState } from "../../protocol/lab/seat";
+import type { LessonEventOf } from "./events";
 import { actOf, shownRun } from "./runs";
 import type { Act, Lesson } from "./schema";
-import type { ActRun, LessonEventOf, LessonState, Votes } from "./state";
+import type { ActRun, LessonState, Votes } from "./state";
 
 type Kind = Poll["kind"];
 
@@ -89,14 +90,6 @@ export function recordVote(
   if (index >= answersOf(polled.act, kind).length) return err("The question has no such answer.");
   const votes = votesIn(polled, kind);
   return ok(votes?.[seat] === index ? state : withVotes(polled, kind, { ...votes, [seat]: index }));
-}
-
-/** Replays a `left` event, so that a stored lesson keeps the prediction counts that its class saw. */
-export function withdrawPrediction(lesson: Lesson, state: LessonState, seat: string): LessonState {
-  const polled = polledIn(lesson, state, state.run);
-  if (polled?.run.step !== "predict") return state;
-  const { [seat]: withdrawn, ...others } = votesIn(polled, "prediction") ?? {};
-  return withdrawn === undefined ? state : withVotes(polled, "prediction", others);
 }
 
 /** Removed students may be back in other seats, and would count twice. Answers that were already marked are kept. */

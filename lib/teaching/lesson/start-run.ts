@@ -8,13 +8,14 @@ import type { PodId, SiteId } from "../../protocol/ids";
 import type { ActStep } from "../../protocol/lab/lesson";
 import { picksIn } from "./attempts";
 import { withOption } from "./choice";
+import type { ClassCities, LessonEventOf } from "./events";
 import { type Formation, formationOf } from "./formation";
 import { scaleCapacity } from "./load";
 import { fastForward, startExplaining, startPlaying } from "./phases";
 import { type Polled, withoutPredictions } from "./polls";
 import { actOf, endRun, finishedRunOf } from "./runs";
 import type { Act, Lesson } from "./schema";
-import type { ActRun, ClassCities, LessonEventOf, LessonState, PredictingRun } from "./state";
+import type { ActRun, LessonState, PredictingRun } from "./state";
 import { clusterOf } from "./submissions";
 
 type Start = { readonly atMs: number; readonly here: ClassCities; readonly option?: number | undefined };
@@ -157,7 +158,6 @@ function newRun(
     attendance: seatsPresent(here.filter(({ isBot }) => !isBot)),
     startedAtMs: atMs,
     sinceMs: atMs,
-    autoAdvancedAtMs: null,
     isSwitched: false,
     hasTraffic: false,
     steps: [],

@@ -48,6 +48,7 @@ export function teacherSnapshot(
     ...teacherPolls(polled),
     ...(state.slide === null && isTakeawayNext(act, run) && { isTakeawayNext: true }),
     ...(source !== null && { functions: [...functionsIn(state, source.id)] }),
+    ...(run.step === "predict" && run.isRestarted && { isRestarted: true }),
     ...(citiesIn(run.formation) < meantFor && { meantFor }),
     ...(state.review === null && slowNetworkOf(polled)),
     ...(run.step === "explain" && shortfallOf(lesson, upcoming, now.cities)),

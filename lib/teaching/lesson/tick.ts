@@ -12,6 +12,7 @@ import {
   trackOfflinePhones,
   trackPrimary,
 } from "./by-hand";
+import type { LessonEventOf, Progress } from "./events";
 import { citiesIn } from "./formation";
 import { rateLimitOf, trafficCommands } from "./load";
 import { askOperator, isOperatorStep, pollOperator } from "./operator";
@@ -20,16 +21,7 @@ import { startExplaining, withDeviation } from "./phases";
 import { expandStep, resolvePlaceholders } from "./placeholders";
 import { actOf, plannedAbsences } from "./runs";
 import { type Act, type BreakVerb, type Gate, isByHand, type Lesson } from "./schema";
-import type {
-  ActRun,
-  LessonCommand,
-  LessonEventOf,
-  LessonState,
-  LessonTurn,
-  PlayingRun,
-  Progress,
-  RunTurn,
-} from "./state";
+import type { ActRun, LessonCommand, LessonState, LessonTurn, PlayingRun, RunTurn } from "./state";
 import { inTurnOrder } from "./turns";
 import { isHeldForVoting, trackVoting } from "./voting";
 
@@ -85,9 +77,9 @@ function playScript(act: Act, before: ActRun, atMs: number, progress: Progress):
   const hasBegun = isBreakComplete || stepped.steps.length > 0;
   const run = hasBegun === stepped.isPlayed ? stepped : { ...stepped, isPlayed: hasBegun };
   if (isBreakComplete && run.step === "break")
-    return { run: { ...run, step: "see", sinceMs: atMs, autoAdvancedAtMs: atMs }, commands };
+    return { run: { ...run, step: "see", sinceMs: atMs }, commands };
   if (isBreakComplete && !isHeldForVoting(run) && atMs >= resultDueAt(act, run, progress))
-    return { run: { ...startExplaining(run, atMs), autoAdvancedAtMs: atMs }, commands };
+    return { run: startExplaining(run, atMs), commands };
   return { run, commands };
 }
 
@@ -180,7 +172,7 @@ function beginStep(
     before.formation.sites.filter((site) => "site" in verb && verb.site === site),
   );
   if (faultStep.do === "heal") sites = sitesToReconnect(before, progress);
-  if (faultStep.do === "restart" && faultStep.byHand && progress.phones?.gone !== undefined)
+  if (faultStep.do === "restart" && faultStep.byHand && progress.phones !== undefined)
     sites = sitesToReopen(act, before, places, progress);
   const isEarly = isDoneEarly(faultStep, before);
   const fromMs = isEarly ? (before.steps.at(-1)?.toMs ?? before.startedAtMs) : atMs;

@@ -1,8 +1,9 @@
 /** Spreads the steps by hand over the class. */
 
 import type { SiteId } from "../../protocol/ids";
+import type { Progress } from "./events";
 import type { Lesson } from "./schema";
-import type { LessonState, PlayingRun, Progress } from "./state";
+import type { LessonState, PlayingRun } from "./state";
 
 /** How often each city was asked to act in earlier runs. Coming back belongs to the turn of leaving. */
 export function timesAsked({ acts }: Lesson, { past }: LessonState): Record<string, number> {

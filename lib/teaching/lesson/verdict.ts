@@ -38,7 +38,7 @@ export function verdictOf(
   act: Act,
   run: ActRun,
   observed: Observed,
-): Pick<ActResult, "truth" | "requirements" | "inconclusive" | "isTooShort"> {
+): Pick<ActResult, "truth" | "requirements" | "inconclusive"> {
   const { predict, choice } = act;
   if (predict === null && choice === undefined && run.refusal === undefined) return { truth: null };
   const truth = markedAnswerOf(act, observed.measures);
@@ -58,7 +58,6 @@ export function verdictOf(
     truth: null,
     ...(requirements && { requirements: requirements.map(({ value }) => ({ value, passed: null })) }),
     inconclusive,
-    ...(inconclusive === "cut-short" && { isTooShort: true }),
   };
 }
 

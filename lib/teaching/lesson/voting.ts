@@ -4,9 +4,10 @@ import { unreachable } from "../../kernel/assert";
 import type { SiteId } from "../../protocol/ids";
 import { votesKey } from "../../protocol/lab/holding";
 import { type Voting, votingDelayMs } from "../../protocol/lab/voting";
+import type { Progress } from "./events";
 import { withTurnForAll } from "./pace";
 import type { Act } from "./schema";
-import type { ActRun, PlayingRun, Progress, VotingPhase } from "./state";
+import type { ActRun, PlayingRun, VotingPhase } from "./state";
 
 /** For the buttons to close, and for the votes in flight to arrive. */
 const closingMs = 1_500;

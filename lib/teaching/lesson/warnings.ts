@@ -1,4 +1,4 @@
-/** What cannot work in a valid lesson. These are not errors, because released versions accept such lessons. */
+/** What cannot work in a valid lesson. These are not errors, because the rest of it can still be taught. */
 
 import { whyNoEffect } from "../../cluster/faults/no-effect";
 import { resolveCluster } from "../../cluster/presets/cluster";

@@ -29,6 +29,7 @@ import { createWorld, type World } from "../../simulator/sim/world";
 import { offlineForMs } from "../lesson/by-hand";
 import { withOption } from "../lesson/choice";
 import { conduct } from "../lesson/conductor";
+import type { LessonEvent, Progress } from "../lesson/events";
 import type { Formation } from "../lesson/formation";
 import { describeRefusal } from "../lesson/labels";
 import { liveScriptOf } from "../lesson/live-script";
@@ -37,14 +38,7 @@ import { turnMsOf } from "../lesson/pace";
 import { resultOf, watchedUntilMs } from "../lesson/result";
 import { planOfRun } from "../lesson/runs";
 import type { Act, Lesson, MeasureExpectation } from "../lesson/schema";
-import {
-  type ActRun,
-  type LessonCommand,
-  type LessonEvent,
-  type LessonState,
-  lobby,
-  type Progress,
-} from "../lesson/state";
+import { type ActRun, type LessonCommand, type LessonState, lobby } from "../lesson/state";
 import { taskKeyTest, taskOf } from "../lesson/submissions";
 import { votingOf } from "../lesson/voting";
 import type { SimulatedRun } from "../lesson/warnings";

@@ -9,9 +9,10 @@ import { limits } from "../../protocol/limits";
 import { seatNameOf, sessionOf } from "../../protocol/seat-name";
 import type { World } from "../../simulator/sim/world";
 import { isUnedited } from "../lesson/edits";
+import type { LessonEventOf } from "../lesson/events";
 import type { Formation } from "../lesson/formation";
 import { createTurns } from "../lesson/pace";
-import type { LessonCommand, LessonEventOf } from "../lesson/state";
+import type { LessonCommand } from "../lesson/state";
 import {
   backgroundOperation,
   botOperation,

@@ -1,25 +1,23 @@
 import { must } from "../../../lib/kernel/assert";
 import type { PodId, SeatId, SiteId } from "../../../lib/protocol/ids";
 import type { MergeAttempt } from "../../../lib/protocol/lab/lesson";
+import { textId } from "../../../lib/protocol/lab/redaction";
 import type { Verb } from "../../../lib/protocol/verb";
 import { positionOf } from "../../../lib/teaching/lesson/buttons";
-import { conduct, interpret } from "../../../lib/teaching/lesson/conductor";
+import { conduct } from "../../../lib/teaching/lesson/conductor";
+import type { LessonEvent, LessonEventOf } from "../../../lib/teaching/lesson/events";
 import { describeRefusal } from "../../../lib/teaching/lesson/labels";
 import { ifPlaying } from "../../../lib/teaching/lesson/phases";
 import { openQuestionIn, polledIn, recordVote } from "../../../lib/teaching/lesson/polls";
 import { switchedClusterOf } from "../../../lib/teaching/lesson/result";
 import { shownRun } from "../../../lib/teaching/lesson/runs";
 import type { Lesson } from "../../../lib/teaching/lesson/schema";
-import type {
-  ActRun,
-  LessonCommand,
-  LessonEvent,
-  LessonEventOf,
-  LessonState,
-} from "../../../lib/teaching/lesson/state";
+import type { ActRun, LessonCommand, LessonState } from "../../../lib/teaching/lesson/state";
 import { cityById } from "../../catalogue";
 import type { ServerClock } from "../../clock";
 import type { Pod } from "../../pod/pod";
+import { diff } from "../edits";
+import type { LabEvent } from "../events";
 import type { LabLog } from "../log";
 import { runForPod } from "../pod-verbs";
 import type { Seating } from "../seating";
@@ -58,6 +56,8 @@ export type Conductor = {
   readonly assist: (site: SiteId, verb: string) => void;
   /** Returns whether the operator's decision was accepted. */
   readonly decide: (event: LessonEventOf<"decide">) => Promise<boolean>;
+  /** Replaces a finished run's result, and resolves once that is stored. */
+  readonly record: (event: LessonEventOf<"measured">) => Promise<unknown>;
   /** Resolves once an act that has just ended has its result, so that a report fetched right after Next includes it. */
   readonly measured: () => Promise<void>;
   readonly close: () => void;
@@ -83,7 +83,7 @@ const arriveByMs = 3_000;
 const measuredByMs = 15_000;
 
 /**
- * Hosts the pure lesson state machine. Its events go to the lab's log, and the open pod is derived from its state, so
+ * Hosts the pure lesson state machine. Its state goes to the lab's log, and the open pod is derived from that, so
  * a restarted server resumes at the same step.
  */
 export function createConductor(options: ConductorOptions): Conductor {
@@ -108,12 +108,16 @@ export function createConductor(options: ConductorOptions): Conductor {
     return work();
   }
 
+  function changeTo(state: LessonState): LabEvent {
+    return { type: "lesson-changed", edits: diff(classState().lessonState, state) };
+  }
+
   /** Applies an event at once. Its faults start in the same turn, so that they are stored with it or not at all. */
   function dispatch(event: LessonEvent): Promise<unknown> | null {
     const { lesson, lessonState } = classState();
     const turn = conduct(lesson, lessonState, event);
     if (isClosed || !turn.ok || turn.value.state === lessonState) return null;
-    const durable = log.commit({ type: "lesson", event });
+    const durable = log.commit(changeTo(turn.value.state));
     const pod = currentPod();
     const effects = pod === undefined ? [] : turn.value.commands.map((command) => execute(pod, command));
     options.onChange();
@@ -182,6 +186,7 @@ export function createConductor(options: ConductorOptions): Conductor {
 
   /** Carries out whatever the lesson's state calls for. */
   function advance(): Promise<unknown> {
+    recordAttendance();
     const reconciled = reconcilePods();
     const pod = currentPod();
     // After a restart the act waits until its whole trace has been read again: its next step may depend on it.
@@ -189,6 +194,15 @@ export function createConductor(options: ConductorOptions): Conductor {
     const ticked = dispatch({ type: "tick", atMs: clock.wall(), progress: progressOf(pod, log.state()) });
     results.refresh();
     return Promise.all([reconciled, ticked]);
+  }
+
+  function recordAttendance(): void {
+    const lab = log.state();
+    if (isClosed || classState().lessonState.run === null) return;
+    const isPresent = presenceIn(lab, seating, currentPod());
+    const arrived = lab.seats.filter((seat) => !seat.hasAttended && !seat.isBot && isPresent(seat));
+    if (arrived.length > 0)
+      log.commit({ type: "attended", seats: arrived.map(({ seatId }) => seatId) }).catch(onError);
   }
 
   function here(incumbents?: Runners) {
@@ -272,14 +286,18 @@ export function createConductor(options: ConductorOptions): Conductor {
     const meant = command.position;
     if (meant !== undefined && meant !== positionOf(lesson, before)) return null;
     const pressed = eventOf(command);
-    const trial = conduct(lesson, before, interpret(lesson, before, pressed));
+    const trial = conduct(lesson, before, pressed);
     if (!trial.ok) return trial.error;
     // The next run, or a review, may depend on this one's result.
     if (isForming(command) || command.type === "back" || command.type === "choose") results.measure();
-    const event = interpret(lesson, classState().lessonState, pressed);
-    const startsVoting = event.type === "next" && shownRun(before)?.step === "predict";
-    const events = [event, ...(startsVoting ? regrouping() : [])];
-    const stored = log.writeAhead(...events.map((each) => ({ type: "lesson", event: each }) as const));
+    const startsVoting = pressed.type === "next" && shownRun(before)?.step === "predict";
+    const after = [pressed, ...(startsVoting ? regrouping() : [])].reduce((state, event) => {
+      const turn = conduct(lesson, state, event);
+      return turn.ok ? turn.value.state : state;
+    }, classState().lessonState);
+    const shown: LabEvent[] =
+      command.type === "choose" ? [{ type: "text-shown", ids: [textId(command.code)] }] : [];
+    const stored = log.writeAhead(changeTo(after), ...shown);
     storing = stored.catch(() => {});
     try {
       await stored;
@@ -339,6 +357,7 @@ export function createConductor(options: ConductorOptions): Conductor {
       classState().lessonState.written[act]?.[seat] !== undefined,
     assist: (site, verb) => void inTurn(() => dispatch({ type: "assist", site, do: verb })),
     decide: (event) => inTurn(() => decide(event)),
+    record: (event) => inTurn(() => dispatch(event)),
     measured: () => waitWhile(isResultPending, measuredByMs),
     close() {
       isClosed = true;

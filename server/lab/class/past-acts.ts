@@ -4,6 +4,8 @@ import type { WatchedAct } from "../../../lib/analysis/watch/pod-watch";
 import type { PodId, SiteId } from "../../../lib/protocol/ids";
 import type { MissedAct } from "../../../lib/protocol/lab/seat";
 import { authorOf, seatNameOf } from "../../../lib/protocol/seat-name";
+import type { LessonEventOf } from "../../../lib/teaching/lesson/events";
+import { isSealed } from "../../../lib/teaching/lesson/phases";
 import { resultOf, watchedUntilMs } from "../../../lib/teaching/lesson/result";
 import { planOfRun, runWithPod } from "../../../lib/teaching/lesson/runs";
 import type { Act } from "../../../lib/teaching/lesson/schema";
@@ -34,6 +36,7 @@ export type PastActs = {
 type PastActsOptions = Pick<PodOptions, "log" | "store" | "clock" | "metrics" | "onChange" | "onError"> & {
   /** Resolves once the pod that was closed last has stored its whole trace. */
   readonly closing: () => Promise<unknown>;
+  readonly onMeasured: (event: LessonEventOf<"measured">) => Promise<unknown>;
 };
 
 /** A reopened trace is dropped from memory after this long without use. */
@@ -118,21 +121,14 @@ export function createPastActs(options: PastActsOptions): PastActs {
     // If the class left without waiting for the result, a site may have gone before anybody missed it.
     const hasNewWrites =
       (evidence.counts().savedByStudents()[site] ?? 0) > (run.tallies.savedByStudents[site] ?? 0);
-    if (run.result !== null && (missing.includes(site) || hasNewWrites)) {
+    if (run.result !== null && !isSealed(run) && (missing.includes(site) || hasNewWrites)) {
       const result = resultOf(act, run, {
         metrics,
         cluster: pod.memory?.view.cluster ?? run.formation.cluster,
         missing: missing.filter((each) => each !== site),
         returned: [site],
       });
-      const event = {
-        type: "measured",
-        act: act.id,
-        round: run.round,
-        result,
-        tallies: talliesOf(evidence),
-      } as const;
-      await log.commit({ type: "lesson", event });
+      await options.onMeasured({ type: "measured", round: run.round, result, tallies: talliesOf(evidence) });
     }
     await evidence.trace.flush();
     options.onChange();

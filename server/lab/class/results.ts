@@ -1,10 +1,12 @@
 import { mergedOf } from "../../../lib/analysis/results/merged";
 import { fullestSentenceOf, type StoredSentence } from "../../../lib/analysis/results/sentence";
 import type { SiteId } from "../../../lib/protocol/ids";
+import type { LessonEventOf, Tallies } from "../../../lib/teaching/lesson/events";
+import { isSealed } from "../../../lib/teaching/lesson/phases";
 import { resultOf, standingResultOf } from "../../../lib/teaching/lesson/result";
 import { plannedAbsences, planOfRun } from "../../../lib/teaching/lesson/runs";
 import type { Act } from "../../../lib/teaching/lesson/schema";
-import type { ActRun, LessonEventOf, Tallies } from "../../../lib/teaching/lesson/state";
+import type { ActRun } from "../../../lib/teaching/lesson/state";
 import { taskOf } from "../../../lib/teaching/lesson/submissions";
 import type { ServerClock } from "../../clock";
 import { inspectSites } from "../../pod/connections";
@@ -61,7 +63,7 @@ export function createResults(options: ResultsOptions): Results {
     const { run } = lessonState;
     const pod = options.currentPod();
     const act = run?.isPlayed ? lesson.acts[run.index] : undefined;
-    if (run === null || act === undefined || pod === undefined) return null;
+    if (run === null || act === undefined || pod === undefined || isSealed(run)) return null;
     // Load is measured at the sites that remain, so the result does not wait for one that the act itself took down.
     const excused = act.result === "load" ? plannedAbsences(run) : [];
     const away = [...new Set([...pod.missing(), ...overdueIn(pod)])].filter(
@@ -89,7 +91,7 @@ export function createResults(options: ResultsOptions): Results {
       sentence: wait?.round === run.round ? wait.sentence : undefined,
     });
     wait = null;
-    options.onMeasured({ type: "measured", act: act.id, round: run.round, result, tallies: talliesOf(pod) });
+    options.onMeasured({ type: "measured", round: run.round, result, tallies: talliesOf(pod) });
   }
 
   function refresh(): void {

@@ -1,6 +1,6 @@
 /** Decides which of a city's seats runs its site in the next act. */
 
-import type { ClassCities } from "../../../lib/teaching/lesson/state";
+import type { ClassCities } from "../../../lib/teaching/lesson/events";
 import { cityById } from "../../catalogue";
 import type { Pod } from "../../pod/pod";
 import type { Seating } from "../seating";

@@ -139,6 +139,7 @@ function creationOf(request: LabRequest): LabEventOf<"created"> {
     keyHash: "key",
     replayTokenHash: "token",
     atMs: epochMs,
+    expiry: "fixed",
     expiresAtMs: epochMs + 86_400_000,
   };
 }

@@ -94,6 +94,8 @@ function statusText({ lab, pod, server, latest }: ConsoleStatusProps, trouble: s
   if (lab.lesson?.isOver === true) return "The class report is ready.";
   const act = lab.lesson?.act ?? null;
   if (act?.isReview) return "The class is looking at an earlier result.";
+  if (lab.teacher?.isRestarted)
+    return "An upgrade interrupted this act, so it has started again. The predictions are kept.";
   if (pod === null) return act === null ? "Sites light up as students join." : describeStep(act);
   if (pod.sites.every(({ status }) => status === "empty")) return "Nobody is here yet.";
   return trouble ?? (act === null ? connectedHeadline(pod, lab.cities) : describeStep(act));

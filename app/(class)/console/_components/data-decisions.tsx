@@ -41,7 +41,7 @@ function Impasse({ pod, run, prefix }: Props) {
       ? `${absent} may have saved writes that the running sites lack.`
       : "No site is known to have every saved write.";
   const cost = hasNoLog(pod.view.cluster)
-    ? `If you continue, reads may miss those writes until ${absent} ${awaited.length === 1 ? "returns" : "return"}.`
+    ? `If you continue, those writes are missing until ${absent} ${awaited.length === 1 ? "returns" : "return"}, and newer writes may replace them for good.`
     : isEmpty
       ? `${city}’s disk is empty. If you continue, every saved write is lost for good.`
       : `If you continue, every write that ${city} lacks is lost for good.`;

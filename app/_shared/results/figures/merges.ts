@@ -10,16 +10,11 @@ const withRule = {
   crdt: "with a CRDT",
 } as const;
 
-/** Older results do not name their rule. */
-const mergeRuleOf = ({ mergeRule, lostWrites, conflicts }: ActResult) =>
-  mergeRule ?? (lostWrites > 0 && conflicts > 0 ? "lww" : "crdt");
-
 type VotesKept = "votes-kept" | "votes-kept-otherwise";
 
 /** The rule under which a figure counts the votes. */
 export function ruleOf(name: VotesKept, result: ActResult): "lww" | "crdt" {
-  const [ran, other] =
-    mergeRuleOf(result) === "crdt" ? (["crdt", "lww"] as const) : (["lww", "crdt"] as const);
+  const [ran, other] = result.mergeRule === "crdt" ? (["crdt", "lww"] as const) : (["lww", "crdt"] as const);
   return name === "votes-kept" ? ran : other;
 }
 
@@ -29,7 +24,7 @@ const votesKept = (name: VotesKept, label: string): Figure => ({
     if (result.merges === null) return null;
     const rule = ruleOf(name, result);
     const kept = result.merges[rule];
-    const outcome = `${ruleNames[rule]} ${mergeRuleOf(result).startsWith(rule) ? "kept" : "would keep"} ${kept}`;
+    const outcome = `${ruleNames[rule]} ${result.mergeRule?.startsWith(rule) ? "kept" : "would keep"} ${kept}`;
     return {
       ...counted(kept),
       sentence: `${outcome}.`,
@@ -40,7 +35,7 @@ const votesKept = (name: VotesKept, label: string): Figure => ({
   },
 });
 
-/** Counts items lost rather than kept, because a deliberate removal is not a loss. Older results lack the removals. */
+/** Counts items lost rather than kept, because a deliberate removal is not a loss. That needs the removals to be known. */
 const mergedBy = (rule: keyof typeof ruleNames): Figure => ({
   label: `outcome ${withRule[rule]}`,
   read({ merged }) {

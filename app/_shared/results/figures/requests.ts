@@ -58,7 +58,6 @@ export const requestFigures = {
   "stale-reads": {
     label: "stale reads",
     read({ staleReads, reads }, { whose }) {
-      // Older results do not count the reads.
       if (reads === undefined)
         return { ...counted(staleReads), sentence: `${countOrNo(staleReads, "stale read")}.` };
       const reading = share(staleReads, reads, `${whose}read`, "stale", "No stale reads.");

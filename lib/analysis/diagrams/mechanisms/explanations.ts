@@ -71,10 +71,7 @@ export function createExplanations(sources: Sources): Explanations {
   function ofConflict(loss: JudgedLoss): Pictures {
     const { write: winner, keptSide } = winnerOver(loss) ?? {};
     const isDiscardedCopy = (each: Mechanism) =>
-      each.kind === "lww" &&
-      each.didRun &&
-      each.key === loss.key &&
-      each.copies.slice(0, -1).some(({ sites }) => sites.includes(loss.author ?? ""));
+      discardedCopies(each, loss.key).some(({ sites }) => sites.includes(loss.author ?? ""));
     if (keptSide !== undefined && merged.some(isDiscardedCopy)) return merged;
     const isByUpdates = views.findLast(({ atMs }) => atMs <= loss.atMs)?.byUpdates === true;
     return listOf(conflicts.diagram(loss, winner, isByUpdates));
@@ -90,6 +87,14 @@ export function createExplanations(sources: Sources): Explanations {
   }
 
   return { ofChange, ofLoss, latest: () => latestOf(sources, { ofChange, ofLoss }) };
+}
+
+/** The copies of a key that last-write-wins really discarded, if the diagram shows any. */
+function discardedCopies(diagram: Mechanism, key: string): readonly { readonly sites: readonly string[] }[] {
+  if ((diagram.kind !== "lww" && diagram.kind !== "lww-votes") || !diagram.didRun || diagram.key !== key)
+    return [];
+  if (diagram.kind === "lww") return diagram.copies.slice(0, -1);
+  return diagram.sides.flatMap(({ hasWon, total }) => (hasWon ? [] : (total ?? [])));
 }
 
 /** How many writes a former primary has brought back that its successor was promoted without. */

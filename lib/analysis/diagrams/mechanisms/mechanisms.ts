@@ -19,7 +19,7 @@ import { createCopyTracker } from "./copies";
 import { versionsApart, versionsInConflict } from "./divergence";
 import { createExplanations, type Explanations } from "./explanations";
 import { createLostConflicts } from "./lost-conflict";
-import { crdtOf, lwwOf, votesOf } from "./merges";
+import { crdtOf, drawVotes, lwwOf } from "./merges";
 import { createPrimaryReplicaTracker, heartbeatsOf } from "./primary-replica";
 import { createQuorumTracker } from "./quorum";
 import { createRaftTracker } from "./raft";
@@ -97,7 +97,7 @@ export function createMechanisms(sources: Sources): Mechanisms {
     const { rule, originMs } = view;
     if (rule !== "lww" && rule !== "crdt") return [];
     const healedMs = apart?.partition.healedMs;
-    if (merges !== null) return votesOf(merges, healedMs ?? apart?.partition.sinceMs ?? 0, rule, originMs);
+    if (merges !== null) return drawVotes(merges, healedMs ?? apart?.partition.sinceMs ?? 0, rule, originMs);
     const lost = () =>
       judge.lost().filter(({ op, outcome }) => outcome === "silentlyLost" && !isUncounted(op));
     const versions = apart ? versionsOnTask(apart) : versionsInConflict(lost(), judge.write);

@@ -4,7 +4,7 @@ import { applyWrite } from "../../../cluster/merge/typed-value";
 import { canonicalJson, type Json, jsonBytes } from "../../../kernel/json";
 import { groupBy } from "../../../kernel/lists";
 import type { MechanismOf } from "../../../protocol/lab/mechanism";
-import { type DrawnSide, groupSides, type Merge, totalOfSide } from "../../../protocol/lab/merge";
+import { groupSides, type Merge } from "../../../protocol/lab/merge";
 import type { TypedValue } from "../../../protocol/site/replicated-op";
 import { recordedOperation } from "../../history/operations";
 import { byLwwOrder } from "../../history/writes/lww-order";
@@ -14,7 +14,6 @@ import type { Version } from "./divergence";
 
 type Lww = MechanismOf<"lww">;
 type Crdt = MechanismOf<"crdt">;
-type Group = Pick<Lww["copies"][number], "name" | "sites" | "sides">;
 
 const maxCopies = 3;
 const maxElements = 6;
@@ -27,55 +26,23 @@ function sampleOf(versions: readonly Version[]): readonly Version[] {
   return versions.filter((each) => each === largest || others.includes(each));
 }
 
-const groupOf = ({ name, sites }: Pick<Version, "name" | "sites">): Group => ({
-  name,
-  sites: [...sites],
-  sides: 1,
-});
+const groupOf = ({ name, sites }: Version) => ({ name, sites: [...sites] });
 
 type Context = Pick<Lww, "atMs" | "didRun">;
 
-/** Both rules' diagrams of a merge's votes. The pictures draw `votes`, and programs read the older fields. */
-export function votesOf(merge: Merge, atMs: number, rule: string, originMs: number): readonly (Lww | Crdt)[] {
-  const { key = "", before } = merge;
-  const sides = groupSides(merge.bySide);
-  const copyOf = ({ name, total }: DrawnSide) =>
-    groupOf({ name: total?.sites.length === 1 ? null : name, sites: total?.sites ?? [] });
-  const shared = (kind: "lww" | "crdt") => ({
+/** Both rules' diagrams of a merge's votes. */
+export function drawVotes({ key = "", before, bySide }: Merge, atMs: number, rule: string, originMs: number) {
+  const under = (drawn: "lww" | "crdt") => ({
     key,
     atMs,
-    didRun: rule === kind,
-    votes: { sides, ...(before && { before: before[kind] }) },
-    ...(!before && { omitsEarlier: true as const }),
+    didRun: rule === drawn,
+    sides: groupSides(bySide),
+    ...(before && { before: before[drawn] }),
   });
-  const copies = sides
-    .flatMap((side) => {
-      const { total, cast, kept, hasWon } = side;
-      if (total === undefined) return [];
-      const { stampMs, skewMs } = total;
-      const value = totalOfSide(side) ?? 0;
-      return { ...copyOf(side), value, stampMs, skewMs, ...(!hasWon && { lostVotes: cast - kept }) };
-    })
-    .sort(
-      (a, b) =>
-        Number(a.lostVotes === undefined) - Number(b.lostVotes === undefined) || a.stampMs - b.stampMs,
-    );
-  const otherLostVotes = copies.reduce((left, { lostVotes = 0 }) => left - lostVotes, merge.cast - merge.lww);
-  const counts = sides.map((side) => {
-    const merged = side.crdt ?? side.cast;
-    return { ...copyOf(side), byCopy: sides.map((each) => (each === side ? merged : 0)), merged };
-  });
-  const common = before?.crdt ?? 0;
-  if (common > 0)
-    counts.unshift({
-      ...groupOf({ name: "Before", sites: [] }),
-      byCopy: sides.map(() => common),
-      merged: common,
-    });
   return [
-    { kind: "lww", ...shared("lww"), originMs, copies, ...(otherLostVotes > 0 && { otherLostVotes }) },
-    { kind: "crdt", ...shared("crdt"), copies: sides.map(copyOf), counts, elements: [], moreElements: 0 },
-  ];
+    { kind: "lww-votes", ...under("lww"), originMs },
+    { kind: "crdt-votes", ...under("crdt") },
+  ] as const;
 }
 
 export function lwwOf(
@@ -158,7 +125,6 @@ export function crdtOf(versions: readonly Version[], history: KeyHistory, rest: 
     ...rest,
     copies: sample.map(groupOf),
     ...(versions.length > sample.length && { sampledFrom: versions.length }),
-    counts: [],
     elements: elements.slice(0, maxElements),
     moreElements: Math.max(0, elements.length - maxElements),
   };

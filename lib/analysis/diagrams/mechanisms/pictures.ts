@@ -2,7 +2,7 @@
 
 import type { Cluster } from "../../../protocol/cluster";
 import type { ActResult } from "../../../protocol/lab/lesson";
-import type { Mechanism } from "../../../protocol/lab/mechanism";
+import { explainsRule, type Mechanism } from "../../../protocol/lab/mechanism";
 import type { PictureName } from "../../../protocol/lab/pictures";
 import { isBackground } from "../../../protocol/seat-name";
 import type { Interval } from "../../history/interval";
@@ -19,7 +19,7 @@ function diagram(isWanted: (each: Mechanism) => boolean): Picture["draw"] {
     mechanisms.all(endMs, result.merges, attribution, isShown).find(isWanted) ?? null;
 }
 
-const lastWriteWins = diagram((each) => each.kind === "lww" && each.didRun);
+const lastWriteWins = diagram((each) => explainsRule(each, "lww") && each.didRun);
 
 /** The act's partition or, without one, the time since its first fault. */
 function faultPeriodOf({ divergence, service, endMs, plan }: RunRecord): Interval {
@@ -45,7 +45,7 @@ export const pictures: Readonly<Record<PictureName, Picture>> = {
     label: "Last-write-wins merge",
     draw: (run) => (run.rule === "lww-hlc" ? hybridClockOf(run) : lastWriteWins(run)),
   },
-  crdt: { label: "CRDT merge", draw: diagram((each) => each.kind === "crdt" && each.didRun) },
+  crdt: { label: "CRDT merge", draw: diagram((each) => explainsRule(each, "crdt") && each.didRun) },
   raft: { label: "Raft logs and election", draw: diagram(({ kind }) => kind === "raft") },
   quorum: {
     label: "Read and write quorums",

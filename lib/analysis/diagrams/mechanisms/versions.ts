@@ -85,7 +85,7 @@ export function hybridClockOf(run: RunRecord): MechanismOf<"lww"> | null {
   if (!later?.author || !older?.author || older.f !== "put" || older.wallMs <= later.wallMs) return null;
   if (older.author !== result.fastClock?.site || isLoss(judge.writeOutcomeOf(later.op))) return null;
   const { originMs } = mechanisms.view();
-  const copy = { name: null, sides: 1, stampMs: older.wallMs - originMs };
+  const copy = { name: null, stampMs: older.wallMs - originMs };
   return {
     kind: "lww",
     atMs: later.atMs,

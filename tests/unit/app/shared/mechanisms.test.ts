@@ -11,7 +11,7 @@ function textOf(fields: object): string {
 }
 
 const several = { name: null, sites: ["lima", "pune"], sides: 2 };
-const one = { name: null, sites: ["tokyo"], sides: 1 };
+const one = { name: null, sites: ["tokyo"] };
 
 test("a CRDT row for several sides says that it is their copies merged", () => {
   const counts = [

@@ -3,9 +3,10 @@ import { cities } from "../../../../lib/cluster/presets/cities";
 import { must } from "../../../../lib/kernel/assert";
 import type { SiteId } from "../../../../lib/protocol/ids";
 import { conduct } from "../../../../lib/teaching/lesson/conductor";
+import type { LessonEvent, Progress } from "../../../../lib/teaching/lesson/events";
 import { ifPlaying } from "../../../../lib/teaching/lesson/phases";
 import { lessonOf } from "../../../../lib/teaching/lesson/read";
-import { type LessonEvent, lobby, type Progress } from "../../../../lib/teaching/lesson/state";
+import { lobby } from "../../../../lib/teaching/lesson/state";
 import { teacherSnapshot } from "../../../../lib/teaching/lesson/teacher-snapshot";
 
 const [mumbai, frankfurt] = ["mumbai", "frankfurt"] as [SiteId, SiteId];
@@ -232,10 +233,7 @@ test("[L20] everybody who was told to close a tab is asked back", () => {
   expect(act.run().manualStep).toMatchObject({ do: "restart", sites: [mumbai, frankfurt] });
 });
 
-test.each([
-  { log: "a new", gone: [], asked: 2, deviations: [] },
-  { log: "an older", gone: undefined, asked: 1, deviations: ["off-script"] },
-])("[L20] in $log log, two consecutive restarts ask $asked at once", ({ gone, asked, deviations }) => {
+test("[L20] two consecutive restarts ask both students at once", () => {
   const act = play([
     { do: "crash", site: "$random" },
     { do: "crash", site: "$leader" },
@@ -243,8 +241,8 @@ test.each([
     { do: "restart", site: "$random", byHand },
   ]);
   act.tick(0);
-  act.tick(5_000, { unreachable: act.run().steps.flatMap(({ sites }) => sites) }, mumbai, { gone });
-  expect(act.run().manualStep?.sites).toHaveLength(asked);
-  act.tick(6_000, {}, mumbai, { gone });
-  expect(act.run()).toMatchObject({ step: "see", deviations });
+  act.tick(5_000, { unreachable: act.run().steps.flatMap(({ sites }) => sites) }, mumbai, { gone: [] });
+  expect(act.run().manualStep?.sites).toHaveLength(2);
+  act.tick(6_000, {}, mumbai, { gone: [] });
+  expect(act.run()).toMatchObject({ step: "see", deviations: [] });
 });

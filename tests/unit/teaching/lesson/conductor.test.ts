@@ -3,11 +3,11 @@ import { must } from "../../../../lib/kernel/assert";
 import type { SeatId, SiteId } from "../../../../lib/protocol/ids";
 import { lessonSnapshotSchema } from "../../../../lib/protocol/lab/lesson";
 import { teacherSnapshotSchema } from "../../../../lib/protocol/lab/teacher";
+import type { Progress } from "../../../../lib/teaching/lesson/events";
 import { lessonSnapshot } from "../../../../lib/teaching/lesson/snapshot";
-import { lessonEventSchema, lobby, type Progress } from "../../../../lib/teaching/lesson/state";
+import { lobby } from "../../../../lib/teaching/lesson/state";
 import { teacherSnapshot } from "../../../../lib/teaching/lesson/teacher-snapshot";
-import { foldLesson } from "./fold-lesson";
-import { createClass, here, lesson, read, result } from "./two-acts";
+import { createClass, here, lesson, read, result, tallies } from "./two-acts";
 
 const traffic = { do: "traffic", ratePerSec: 5, keys: ["order-$client"] };
 const performCommand = (verb: object) => ({ do: "perform", verb });
@@ -98,26 +98,6 @@ test("[L3] skipping ahead triggers one fault early but keeps the delay before th
   expect(teacherSnapshot(lesson, room.state()).say).toBe("See.");
 });
 
-test("[L1] in a log of format 4, Next is ignored just after an automatic transition", () => {
-  const room = createClass();
-  room.send({ type: "act", atMs: 0, here, id: "one-server", step: "break" });
-  room.tick(100);
-  room.tick(20_100);
-  expect(room.step()).toBe("explain");
-  room.send({ type: "next", atMs: 20_300, here });
-  expect(room.step()).toBe("explain");
-});
-
-test("[L1] in a log of format 4, Next is ignored just after a scripted fault", () => {
-  const room = createClass();
-  room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "break" });
-  expect(room.tick(1000)).toHaveLength(2);
-  room.send({ type: "next", atMs: 1200, here });
-  expect(room.step()).toBe("break");
-  room.send({ type: "next", atMs: 2000, here });
-  expect(room.step()).toBe("see");
-});
-
 test("[L3] a bare Next advances even just after a scripted fault", () => {
   const room = createClass();
   room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "break" });
@@ -126,14 +106,13 @@ test("[L3] a bare Next advances even just after a scripted fault", () => {
   expect(room.step()).toBe("see");
 });
 
-test("[L5] Back returns to the prediction, then to the previous act's result", () => {
+test("[L5] Back returns to the prediction, then to an act that was skipped, then to the lobby", () => {
   const room = createClass();
   room.send({ type: "act", atMs: 0, here, id: "one-server", step: "see" });
   room.send({ type: "back", atMs: 1000, here });
   expect(room.state().run).toMatchObject({ index: 1, step: "predict", pod: "pod-2" });
   room.send({ type: "back", atMs: 2000, here });
-  expect(room.state().run).toMatchObject({ index: 0, step: "explain" });
-  room.send({ type: "back", atMs: 3000, here });
+  expect(room.state().run).toMatchObject({ index: 0, step: "predict" });
   room.send({ type: "back", atMs: 4000, here });
   expect(room.state().run).toBeNull();
 });
@@ -142,7 +121,7 @@ test.each(["one-server", "the end"])("[L5] reviewing a result from %s changes no
   const room = createClass(from === "the end" ? { ...lesson, acts: lesson.acts.slice(0, 1) } : lesson);
   room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "see" });
   room.tick(100);
-  room.send({ type: "measured", act: "leader-dies", round: 1, result });
+  room.send({ type: "measured", tallies, round: 1, result });
   room.press("skip");
   const before = room.state();
   room.press("back");
@@ -194,7 +173,7 @@ test("[L7] prediction counts are visible only to the teacher until the result", 
     answer(seat, index);
   answer("aaaaaaaa", 1);
   answer("aaaaaaaa", 7);
-  room.send({ type: "left", seat: "dddddddd" as SeatId });
+  room.send({ type: "removed", seats: ["dddddddd" as SeatId] });
   expect(teacherSnapshot(lesson, room.state())).toEqual({
     say: "Ask.",
     next: "Close predictions and start",
@@ -209,7 +188,7 @@ test("[L7] prediction counts are visible only to the teacher until the result", 
   room.send({ type: "next", atMs: 5000, here });
   answer("bbbbbbbb", 2);
   room.tick(5100);
-  room.send({ type: "measured", act: "leader-dies", round: 1, result });
+  room.send({ type: "measured", tallies, round: 1, result });
   expect(published()?.expected).toBeNull();
   expect(published()?.whyNot).toBeUndefined();
   room.send({ type: "next", atMs: 6000, here });
@@ -232,7 +211,7 @@ test("wrong-answer explanations are omitted after an unexpected outcome", () => 
     room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "see" });
     room.tick(100);
     const round = room.state().run?.round ?? 0;
-    room.send({ type: "measured", act: "leader-dies", round, result: { ...result, truth } });
+    room.send({ type: "measured", tallies, round, result: { ...result, truth } });
     room.send({ type: "next", atMs: 30_000, here });
     return lessonSnapshot(own, room.state(), { progress: null }).acts[0];
   };
@@ -260,11 +239,11 @@ test("the previous result is hidden while an act is replayed", () => {
   const published = () => lessonSnapshot(lesson, room.state(), { progress: null }).acts[0]?.result;
   room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "see" });
   room.tick(100);
-  room.send({ type: "measured", act: "leader-dies", round: 1, result });
+  room.send({ type: "measured", tallies, round: 1, result });
   expect(published()).toEqual(result);
   room.send({ type: "back", atMs: 5000, here });
   expect(published()).toBeNull();
-  room.send({ type: "measured", act: "leader-dies", round: 2, result: { ...result, lostWrites: 0 } });
+  room.send({ type: "measured", tallies, round: 2, result: { ...result, lostWrites: 0 } });
   expect(published()).toBeNull();
   // Going back from the next act reviews the result rather than replaying the act.
   room.send({ type: "act", atMs: 6000, here, id: "one-server", step: "predict" });
@@ -278,18 +257,6 @@ test("[L2] an act with too few cities is rejected and leaves the state unchanged
     /needs 2 sites, and 1 is here/,
   );
   expect(room.state()).toBe(lobby);
-});
-
-test("[L1] replaying the stored events restores the state without idle ticks", () => {
-  const room = createClass();
-  room.send({ type: "next", atMs: 0, here });
-  for (let atMs = 0; atMs < 30_000; atMs += 250) room.tick(atMs);
-  room.send({ type: "next", atMs: 30_000, here });
-  for (let atMs = 30_000; atMs < 90_000; atMs += 250) room.tick(atMs, { lima: atMs });
-  expect(room.step()).toBe("explain");
-  const stored = room.kept.map((event) => lessonEventSchema.parse(JSON.parse(JSON.stringify(event))));
-  expect(stored).toHaveLength(5);
-  expect(foldLesson(lesson, stored)).toEqual(room.state());
 });
 
 test("lesson and teacher snapshots match their schemas at every step", () => {

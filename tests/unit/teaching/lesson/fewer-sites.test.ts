@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { cities } from "@/lib/cluster/presets/cities";
 import { must } from "@/lib/kernel/assert";
+import type { LessonEvent } from "@/lib/teaching/lesson/events";
 import { limitedTurnMsOf } from "@/lib/teaching/lesson/load";
 import { actOf } from "@/lib/teaching/lesson/runs";
 import { lessonSchema } from "@/lib/teaching/lesson/schema";
-import { lessonEventSchema } from "@/lib/teaching/lesson/state";
 import { teacherSnapshot } from "@/lib/teaching/lesson/teacher-snapshot";
 import { applyTick } from "@/lib/teaching/lesson/tick";
 import { foldLesson } from "./fold-lesson";
@@ -25,10 +25,7 @@ function fold(fields: object, ...events: readonly object[]) {
     ...fields,
   }));
   const lesson = lessonSchema.parse({ name: "Weak Wi-Fi", minutes: 2, acts });
-  const state = foldLesson(
-    lesson,
-    events.map((event) => lessonEventSchema.parse(event)),
-  );
+  const state = foldLesson(lesson, events as LessonEvent[]);
   return { lesson, state };
 }
 
@@ -83,7 +80,7 @@ test.each([
 });
 
 test("[L58] the offer stays beside the result", () => {
-  const next = { type: "next", atMs: 0, here, isExact: true };
+  const next = { type: "next", atMs: 0, here };
   const { notice } = replay({ cluster: { preset: "postgres-async" } }, start, congested, next, next, next);
   expect(notice).toEqual({ sites: ["mumbai"], maxSites: 5 });
 });

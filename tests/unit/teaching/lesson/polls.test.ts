@@ -6,12 +6,11 @@ import type { Measures } from "@/lib/protocol/lab/measures";
 import { recordVote } from "@/lib/teaching/lesson/polls";
 import { lessonOf } from "@/lib/teaching/lesson/read";
 import { lessonSnapshot } from "@/lib/teaching/lesson/snapshot";
-import { type Deviation, lessonEventSchema, lobby } from "@/lib/teaching/lesson/state";
+import { type Deviation, lobby } from "@/lib/teaching/lesson/state";
 import { teacherSnapshot } from "@/lib/teaching/lesson/teacher-snapshot";
 import { verdictOf } from "@/lib/teaching/lesson/verdict";
-import { foldLesson } from "./fold-lesson";
 import { polledAct, polledLesson } from "./polled-lesson";
-import { createClass, here, read, result } from "./two-acts";
+import { createClass, here, read, result, tallies } from "./two-acts";
 
 const lesson = read(polledLesson);
 const now = { atMs: 1000, here };
@@ -34,7 +33,7 @@ function atChoice(of = lesson) {
       for (const atMs of [2000, 30_000, 60_000]) room.tick(atMs);
       room.send({
         type: "measured",
-        act: "pick",
+        tallies,
         round: run().round,
         result: { ...result, requirements: [{ value: 0, passed }] },
       });
@@ -95,12 +94,6 @@ test("[L52] with no votes each option runs in turn, and Next moves on once all h
   room.press("back");
   expect(room.shown().act).toMatchObject({ isReview: true, option: 2 });
   expect(room.shown().acts[0]?.expected).toEqual([1, 0, 0]);
-  expect(
-    foldLesson(
-      lesson,
-      room.kept.map((event) => lessonEventSchema.parse(event)),
-    ),
-  ).toEqual(room.state());
 });
 
 test("[L52] overruling or reopening a choice drops its predictions, and keeps its picks", () => {

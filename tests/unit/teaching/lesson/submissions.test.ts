@@ -5,8 +5,9 @@ import type { SeatId } from "../../../../lib/protocol/ids";
 import { exercises } from "../../../../lib/teaching/exercise/exercises";
 import { lessonNamed } from "../../../../lib/teaching/lesson/bundled/all";
 import { conduct } from "../../../../lib/teaching/lesson/conductor";
+import type { LessonEvent } from "../../../../lib/teaching/lesson/events";
 import { lessonOf } from "../../../../lib/teaching/lesson/read";
-import { type LessonEvent, lessonEventSchema, lobby } from "../../../../lib/teaching/lesson/state";
+import { lobby } from "../../../../lib/teaching/lesson/state";
 import { submissionsIn } from "../../../../lib/teaching/lesson/submissions";
 import { teacherSnapshot } from "../../../../lib/teaching/lesson/teacher-snapshot";
 import { foldLesson } from "./fold-lesson";
@@ -22,12 +23,8 @@ const tried = (seat: string, code: string, wrong: number, made: number): LessonE
   tried: { code, wrong, made },
 });
 
-/** The state after these events, round-tripped through JSON as in storage. */
 function after(...events: readonly LessonEvent[]) {
-  const state = foldLesson(
-    lesson,
-    events.map((event) => lessonEventSchema.parse(JSON.parse(JSON.stringify(event)))),
-  );
+  const state = foldLesson(lesson, events);
   const rules = state.run?.formation.cluster.app.rules ?? [];
   return { state, runs: rules[0]?.code, functions: teacherSnapshot(lesson, state).functions };
 }

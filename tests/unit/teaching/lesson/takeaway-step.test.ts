@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import type { SiteId } from "../../../../lib/protocol/ids";
 import { conduct } from "../../../../lib/teaching/lesson/conductor";
+import type { LessonEvent } from "../../../../lib/teaching/lesson/events";
 import { lessonSchema } from "../../../../lib/teaching/lesson/schema";
 import { lessonSnapshot } from "../../../../lib/teaching/lesson/snapshot";
-import type { LessonEvent } from "../../../../lib/teaching/lesson/state";
 import { teacherSnapshot } from "../../../../lib/teaching/lesson/teacher-snapshot";
 import { foldLesson } from "./fold-lesson";
 

@@ -4,9 +4,10 @@ import { must } from "@/lib/kernel/assert";
 import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { conduct } from "@/lib/teaching/lesson/conductor";
 import { lectures } from "@/lib/teaching/lesson/course/lectures";
+import type { LessonEvent } from "@/lib/teaching/lesson/events";
 import { ifPlaying } from "@/lib/teaching/lesson/phases";
 import type { Lesson } from "@/lib/teaching/lesson/schema";
-import { type LessonEvent, lobby } from "@/lib/teaching/lesson/state";
+import { lobby } from "@/lib/teaching/lesson/state";
 import { timesAsked } from "@/lib/teaching/lesson/turns";
 
 const here = cities.slice(0, 8).map(({ id, lat, lon }) => ({ site: id, lat, lon, isBot: false }));

@@ -1,16 +1,11 @@
 import { cities } from "../../../../lib/cluster/presets/cities";
 import type { SiteId } from "../../../../lib/protocol/ids";
 import type { ActResult } from "../../../../lib/protocol/lab/lesson";
-import { conduct, interpret } from "../../../../lib/teaching/lesson/conductor";
+import { conduct } from "../../../../lib/teaching/lesson/conductor";
+import type { LessonEvent, Progress } from "../../../../lib/teaching/lesson/events";
 import { lessonOf } from "../../../../lib/teaching/lesson/read";
 import type { Lesson } from "../../../../lib/teaching/lesson/schema";
-import {
-  type LessonCommand,
-  type LessonEvent,
-  type LessonState,
-  lobby,
-  type Progress,
-} from "../../../../lib/teaching/lesson/state";
+import { type LessonCommand, type LessonState, lobby } from "../../../../lib/teaching/lesson/state";
 
 const say = { predict: "Ask.", break: "Break.", see: "See.", explain: "Explain." };
 export const lesson = read({
@@ -55,10 +50,13 @@ export function read(value: unknown): Lesson {
 }
 
 export const here = cities.slice(0, 5).map(({ id, lat, lon }) => ({ site: id, lat, lon, isBot: false }));
+export const tallies = { savedBy: {}, savedByStudents: {} };
 export const result: ActResult = {
   downMs: 2100,
   phases: null,
   saved: 300,
+  savedByStudents: 300,
+  untilMs: 0,
   lostWrites: 80,
   lostBy: [],
   cause: null,
@@ -69,18 +67,14 @@ export const result: ActResult = {
   truth: 1,
 };
 
-/** A class that logs its state-changing events, as a server does. */
 export function createClass(of: Lesson = lesson) {
   let state: LessonState = lobby;
-  const kept: LessonEvent[] = [];
   return {
     state: () => state,
-    kept,
     /** Applies an event and returns its commands or its error message. */
     send(event: LessonEvent): readonly LessonCommand[] | string {
       const turn = conduct(of, state, event);
       if (!turn.ok) return turn.error;
-      if (turn.value.state !== state) kept.push(event);
       state = turn.value.state;
       return turn.value.commands;
     },
@@ -92,7 +86,7 @@ export function createClass(of: Lesson = lesson) {
       });
     },
     press(type: "next" | "back" | "skip") {
-      return this.send(interpret(of, state, { type, atMs: 1000, here }));
+      return this.send({ type, atMs: 1000, here });
     },
     step: () => state.run?.step ?? null,
   };
