@@ -15,7 +15,7 @@ import type { LabLog } from "./log";
 import type { Seating } from "./seating";
 import type { SeatState } from "./seats";
 import { seatsByCity } from "./seats";
-import { classPod, podOf } from "./state";
+import { classPod, podOf, seatAt } from "./state";
 
 /** The cluster of a class without a lesson. It grows as students join, unless its system has a fixed size. */
 export type OneCluster = {
@@ -76,6 +76,20 @@ export function createOneCluster(options: Options): OneCluster {
       const seat = seats.find(({ seatId }) => seating.isHere(seatId));
       if (seat !== undefined && admit(seat)) seating.sendPlacement(seat.seatId);
     }
+    fillVacancy();
+  }
+
+  /** The latest client is the likeliest to be the removed student, back in another window. */
+  function fillVacancy(): void {
+    const lab = log.state();
+    const pod = classPod(lab);
+    const site = pod?.sites.find((each) => seatAt(lab, pod.id, each) === null);
+    if (pod === null || site === undefined) return;
+    const client = lab.seats.findLast(
+      (seat) => !seat.isBot && !pod.sites.includes(seat.site) && seating.isHere(seat.seatId),
+    );
+    const place = { pod: null, site, number: pod.runners[site] ?? 1, joinedAtMs: clock.wall() };
+    if (client !== undefined) seating.move(client, place).catch(options.onError);
   }
 
   async function restart(patch: ClusterPatch = {}): Promise<string | null> {

@@ -32,6 +32,8 @@ export type Seating = {
    * credentials and must claim again, so no secret has to reach a phone that may be asleep.
    */
   readonly handOver: (owner: SeatState, newcomer: SeatState) => Promise<void>;
+  /** The same for a place that is vacant. */
+  readonly move: (seat: SeatState, to: Place) => Promise<void>;
   /** Registers an authenticated page, and sends it its placement and the active faults. */
   readonly enter: (seatId: SeatId, socket: ControlSocket) => void;
   readonly leave: (seatId: SeatId, socketId: string, reason: string) => void;
@@ -268,27 +270,32 @@ export function createSeating(options: SeatingOptions): Seating {
     await durable;
   }
 
-  async function handOver(owner: SeatState, { seatId, secretHash }: SeatState): Promise<void> {
-    const { pod, site, number, joinedAtMs: atMs } = owner;
+  async function handOver(owner: SeatState, newcomer: SeatState): Promise<void> {
+    const { site } = owner;
     const running = podOf(owner.seatId);
-    end(pages.get(seatId), "superseded");
-    connecting.set(seatId, options.wallMs());
     running?.attendance.expel(site);
     // Writes that only the old disk held now count as lost.
     if (running !== null) traceCommand(running.trace, "crash", { site, disk: "lost" });
     await Promise.all([
       running?.coordinator.forget(site),
-      log.commit(
-        { type: "seat-freed", seatId: owner.seatId },
-        { type: "seat-freed", seatId },
-        { type: "seat-claimed", pod, site, number, seatId, secretHash, isBot: false, atMs },
-      ),
+      log.commit({ type: "seat-freed", seatId: owner.seatId }),
+      move(newcomer, owner),
     ]);
+  }
+
+  function move({ seatId, secretHash }: SeatState, { pod, site, number, joinedAtMs: atMs }: Place): Promise<void> {
+    end(pages.get(seatId), "moved");
+    connecting.set(seatId, options.wallMs());
+    return log.commit(
+      { type: "seat-freed", seatId },
+      { type: "seat-claimed", pod, site, number, seatId, secretHash, isBot: false, atMs },
+    );
   }
 
   return {
     claim,
     handOver,
+    move,
     sendPlacement,
     async reclaimForBot(seatId, secret) {
       const seat = pages.has(seatId) ? null : await nextIncarnation(seatId, true);
@@ -347,7 +354,9 @@ export function createSeating(options: SeatingOptions): Seating {
   };
 }
 
-function end(page: Page | undefined, why: "kicked" | "superseded" | "lab-ended"): void {
+type Place = Pick<SeatState, "pod" | "site" | "number" | "joinedAtMs">;
+
+function end(page: Page | undefined, why: "kicked" | "superseded" | "moved" | "lab-ended"): void {
   page?.socket.emit("revoked", why);
   page?.socket.disconnect();
 }

@@ -71,6 +71,25 @@ test("a replaced student's empty disk elects nobody, and the committed write sur
   await expect(room.waiting).toBeHidden();
 });
 
+test("students who return as clients get the sites that the teacher frees", async ({ browser, server }) => {
+  const room = await openRoom(browser, server, "etcd-raft");
+  const [kept, ...closed] = [await room.join(), await room.join(), await room.join()];
+  await putUntilOk(kept, "x", "saved");
+  await expectEverywhere([kept], "saved");
+  for (const { page } of closed) await page.context().close();
+  const url = kept.page.url().replace(/#.*/, "");
+  const clients = [await browser.newPage(phone), await browser.newPage(phone)];
+  for (const page of clients) {
+    await page.goto(url);
+    await expect(page).toHaveURL(/#./);
+  }
+  for (const { site } of closed) await room.send({ do: "kick", site });
+
+  await putUntilOk(kept, "y", "after");
+  await expect.poll(() => Promise.all(clients.map(siteOf)).then((sites) => sites.sort())).toEqual(closed.map(({ site }) => site).sort());
+  await expectEverywhere([kept], "saved");
+});
+
 test("bots that lost their disks with the server wait for the student who has the data", async ({
   browser,
   server,

@@ -205,7 +205,7 @@ export type LabServerEvents = {
   /** Tells a bot to stop voting and upload the rest of its trace. A tab keeps its own on disk. */
   drain: (done: () => void) => void;
   /** The page has lost its seat, or the lab has ended. */
-  revoked: (why: "kicked" | "superseded" | "lab-ended") => void;
+  revoked: (why: "kicked" | "superseded" | "moved" | "lab-ended") => void;
 };
 
 /** Page to server on the control plane. Every payload is validated; a bad one is counted and dropped. */

@@ -21,7 +21,7 @@ const retryAfterLessonMs = 5_000;
 type Lifecycle =
   | Extract<SeatView, { readonly phase: "joining" | "shut-down" }>
   | { readonly phase: "refused"; readonly error: ApiError }
-  | { readonly phase: "over"; readonly why: OverReason }
+  | { readonly phase: "over"; readonly why: Exclude<OverReason, "moved"> }
   | { readonly phase: "storage-failed"; readonly why: string; readonly abandon: () => Promise<void> }
   | { readonly phase: "active"; readonly active: ActiveSeat };
 
@@ -115,8 +115,9 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
   }
 
   function handleRevocation(why: OverReason, seatId: string): void {
-    // The teacher has moved this seat to another city, which ends the claim but keeps the credentials.
-    if (why === "superseded" && activeSeat()?.view()?.recovery?.status === "requested") return void join();
+    // A move to another city ends the claim but keeps the credentials. A phone may sleep through one that it asked for.
+    const hasAskedToMove = activeSeat()?.view()?.recovery?.status === "requested";
+    if (why === "moved" || (why === "superseded" && hasAskedToMove)) return void join();
     transitionTo({ phase: "over", why });
     if (why === "lab-ended") void eraseLab(vault, code);
     if (why === "kicked") void eraseSeat(vault, seatId);

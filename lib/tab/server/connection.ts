@@ -59,7 +59,7 @@ const timelineSchema = z.object({
   pod: podIdSchema,
   events: z.array(faultEventSchema).check(z.maxLength(500)),
 });
-const overSchema = z.enum(["kicked", "superseded", "lab-ended"]);
+const overSchema = z.enum(["kicked", "superseded", "moved", "lab-ended"]);
 const edgeSchema = z.object({ opId: z.string(), session: z.string(), op: z.unknown(), token: z.unknown() });
 export type Peers = z.infer<typeof peersSchema>;
 export type OverReason = z.infer<typeof overSchema>;

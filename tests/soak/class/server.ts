@@ -7,6 +7,7 @@ import type { LabEventOf } from "@/server/lab/events";
 import { type Lab, openLab } from "@/server/lab/lab";
 import { createLabLog } from "@/server/lab/log";
 import { foldLab } from "@/server/lab/state";
+import { hashSecret } from "@/server/secrets";
 import { createMetrics } from "@/server/metrics";
 import type { LabStore } from "@/server/store/lab-store";
 import { createMemoryStore } from "../../server/memory-store";
@@ -136,8 +137,8 @@ function creationOf(request: LabRequest): LabEventOf<"created"> {
     ...("latencyMs" in request && { latencyMs: request.latencyMs }),
     lesson,
     oneCluster: setup.value.oneCluster,
-    keyHash: "key",
-    replayTokenHash: "token",
+    keyHash: hashSecret("key"),
+    replayTokenHash: hashSecret("token"),
     atMs: epochMs,
     expiry: "fixed",
     expiresAtMs: epochMs + 86_400_000,
