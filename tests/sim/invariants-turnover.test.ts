@@ -19,6 +19,8 @@ test.each([
     20005,
   ],
   ["a late answer to a request for a copy is no leader's snapshot", "active-active lww, turnover", 20158],
+  ["a delayed write does not outlive its purged tombstone", "quorum with sessions, turnover", 40144],
+  ["a certifying cluster has not settled without its leader", "active-active lww, turnover", 40190],
 ])("%s (%s, seed %i)", (_, name, seed) => {
   const row = must(
     turnoverRows.find((each) => each.name === name),

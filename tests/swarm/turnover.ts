@@ -197,13 +197,15 @@ function changes(
   random: EntityRandom,
 ): TimedVerb[] {
   const [sites = [], founders = [], healed = []] = memberships;
-  const hasMajority = 2 * healed.filter((site) => founders.includes(site)).length > sites.length;
+  const isMostlyHealed = (deciders: readonly SiteId[]) =>
+    2 * deciders.filter((site) => healed.includes(site) && founders.includes(site)).length > deciders.length;
   const suitable = presets.flatMap(({ name }) => {
     const cluster = clusterOf({ preset: name });
     // A single server would turn the other sites into spares, whose disks nothing reads.
     const isSuitable =
       (cluster.mode !== "single" || sites.length === 1) &&
-      (hasMajority || !usesConsensus(cluster)) &&
+      (!usesConsensus(cluster) || isMostlyHealed(sites)) &&
+      (cluster.failover !== "votes" || isMostlyHealed(sites.slice(0, cluster.monitors.count))) &&
       memberships.every((members) => membershipProblem(cluster, members) === null);
     return isSuitable ? [{ preset: name }] : [];
   });

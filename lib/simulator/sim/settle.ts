@@ -112,7 +112,8 @@ function isLogPending({ cluster, members }: View, snapshots: readonly EngineSnap
   const healedVoters = snapshots.filter(({ site }) => voters.includes(site));
   const isMinority = usesConsensus(cluster) && 2 * healedVoters.length <= voters.length;
   if (hasNoLog(cluster) || isMinority) return false;
-  if (!snapshots.some(({ role }) => role === "primary")) return true;
+  // Under certification every site is a primary, and one of them must also order the writes.
+  if (!snapshots.some(({ role, site, primary }) => role === "primary" && primary === site)) return true;
   return cluster.mode === "consensus" && snapshots.some(({ lagOps }) => lagOps !== 0);
 }
 

@@ -1,4 +1,5 @@
 import { assert } from "../../../kernel/assert";
+import { createRecent, type Recent } from "../../../kernel/recent";
 import type { SiteId } from "../../../protocol/ids";
 import { limits } from "../../../protocol/limits";
 import { argOf } from "../../../protocol/operation";
@@ -33,6 +34,8 @@ export type Quorum = {
   rule: QuorumRule;
   /** The versions of each owned key, including tombstones. */
   readonly held: Map<string, Versions>;
+  /** By key, the latest tombstones that were purged as stable. A write that one replaced may still be in flight. */
+  readonly purged: Recent<string, Version>;
   /** Versions of keys that this site does not own, stored for hinted handoff. */
   readonly hinted: Map<string, Versions>;
   /** The versions of a key heard of here, which set a write's timestamp and what it is traced as replacing. Bounded. */
@@ -60,6 +63,7 @@ export function createQuorumState(site: Site): Quorum {
     diskIncarnation: site.identity.incarnation,
     rule: ruleOf(site.view),
     held,
+    purged: createRecent(limits.keysPerSite),
     hinted: new Map(),
     known: new Map(),
     shown,
@@ -148,6 +152,7 @@ export function storeVersion(
 ): boolean {
   const { held, rule } = state;
   const { key } = version;
+  restoreTombstoneOver(state, version);
   const before = held.get(key) ?? none;
   const isNoRoom = before === none && isFull(state, key);
   const after = isNoRoom ? before : join(rule, before, [version]);
@@ -164,6 +169,14 @@ export function storeVersion(
   if (hasChanged || (source !== "repair" && !isRepeat && !isNoRoom))
     trace(state, version, source, prior, before, after);
   return hasChanged;
+}
+
+function restoreTombstoneOver(state: Quorum, late: Version): void {
+  const tombstone = state.purged.get(late.key);
+  if (tombstone === undefined || join(state.rule, [tombstone], [late]).includes(late)) return;
+  if (tombstone.opId === late.opId) return;
+  state.purged.forget(late.key);
+  storeVersion(state, tombstone, "repair");
 }
 
 /** Replaces what is held of an owned key. */

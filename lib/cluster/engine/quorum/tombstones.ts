@@ -55,6 +55,11 @@ export function createTombstones(
       if (member !== site.identity.site)
         send(site, member, { type: "quorum-forget", generation, key, opId }, "stream");
     }
+    purgeStable(version);
+  }
+
+  function purgeStable(version: Version): void {
+    state.purged.set(version.key, version);
     purgeVersion(state, version);
   }
 
@@ -80,7 +85,7 @@ export function createTombstones(
     },
     onPurge({ key, opId }) {
       const version = held.get(key)?.find((each) => each.opId === opId);
-      if (version !== undefined && isTombstone(version)) purgeVersion(state, version);
+      if (version !== undefined && isTombstone(version)) purgeStable(version);
     },
   };
 }

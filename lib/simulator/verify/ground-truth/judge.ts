@@ -109,9 +109,15 @@ function brokenPromise(ending: Ending): string | null {
   const { events, answers, disks, ownersOf } = ending;
   const writes = events.flatMap((event) => (event.kind === "invoke" && event.f !== "get" ? event : []));
   const writesOf = groupBy(writes, ({ key }) => key);
+  // Such a site empties its own disk as it rejoins, and is then trusted like one that has lost it.
+  const hasEmptied =
+    events.some(({ kind }) => kind === "discard") &&
+    events.some((event) => event.kind === "view" && event.cluster?.rejoin === "discard");
+  const isMisled = disks.hasNewDisk() || hasEmptied;
   const durabilities = events.flatMap((event) =>
     event.kind === "view" && event.cluster ? durabilityOf(event.cluster) : [],
   );
+  if (isMisled && durabilities.includes("replicated-if-intact")) return null;
   for (const { id, f, key, arg } of answers) {
     if (f !== "put" || writesOf.get(key)?.length !== 1) continue;
     const holder = ownersOf(key).find(({ site }) => disks.hasHeld(site, id));
@@ -125,7 +131,6 @@ function brokenPromise(ending: Ending): string | null {
 
 /** A site that has missed a view writes under an older one, so a run promises what its weakest configuration does. */
 function isPromised(write: string, durabilities: readonly Durability[], disks: DiskHistory): boolean {
-  if (durabilities.includes("replicated-if-intact") && disks.hasNewDisk()) return false;
   return durabilities.every((each) => each === "acknowledged") || disks.wasReplicated(write);
 }
 
