@@ -283,7 +283,10 @@ export function createSeating(options: SeatingOptions): Seating {
     ]);
   }
 
-  function move({ seatId, secretHash }: SeatState, { pod, site, number, joinedAtMs: atMs }: Place): Promise<void> {
+  function move(
+    { seatId, secretHash }: SeatState,
+    { pod, site, number, joinedAtMs: atMs }: Place,
+  ): Promise<void> {
     end(pages.get(seatId), "moved");
     connecting.set(seatId, options.wallMs());
     return log.commit(

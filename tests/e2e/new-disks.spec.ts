@@ -86,7 +86,9 @@ test("students who return as clients get the sites that the teacher frees", asyn
   for (const { site } of closed) await room.send({ do: "kick", site });
 
   await putUntilOk(kept, "y", "after");
-  await expect.poll(() => Promise.all(clients.map(siteOf)).then((sites) => sites.sort())).toEqual(closed.map(({ site }) => site).sort());
+  await expect
+    .poll(() => Promise.all(clients.map(siteOf)).then((sites) => sites.sort()))
+    .toEqual(closed.map(({ site }) => site).sort());
   await expectEverywhere([kept], "saved");
 });
 

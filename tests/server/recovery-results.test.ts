@@ -9,6 +9,7 @@ import { explainLostWrite } from "@/app/(class)/lab/_components/lost/loss-explan
 import { ScreenView } from "@/app/(class)/screen/_components/screen-view";
 import { must } from "@/lib/kernel/assert";
 import type { SiteId } from "@/lib/protocol/ids";
+import { totalIn } from "@/lib/protocol/lab/since";
 import { traceLines } from "@/server/store/lab-store";
 import { restartServer } from "../soak/class/open-class";
 import { textOf } from "../soak/class/pages";
@@ -185,4 +186,20 @@ test("a client is not shown the data of a site that is rebuilding, and Raft's ev
     await pod.trace.flush();
     for await (const lines of traceLines(server.store, lab().code, pod.id, []))
       expect(lines.match(/[^"]*epoch \d[^"]*/g)).toBeNull();
+  }));
+
+test("the board's totals start again on the disks that continued without the data", () =>
+  inOpenLab({ preset: "cassandra-one", students: 3 }, async (lab) => {
+    await lab.vote(0, 1, 2, 0, 1, 2);
+    lab.phone(2).close(false);
+    await lab.time.sleep(5_000);
+    for (const phone of lab.phones.slice(0, 2)) {
+      phone.discard(false);
+      await lab.command({ do: "kick", site: phone.site });
+    }
+    await lab.join(2);
+    await lab.command({ do: "recover" });
+    await lab.vote(3, 4);
+    expect(lab.values()).toEqual([2, 2, 6]);
+    expect(lab.pod().since?.rows.map(totalIn)).toEqual([2, 2, 6]);
   }));

@@ -7,6 +7,7 @@ import type { TraceEvent } from "../../protocol/trace";
 import type { Vector } from "../../protocol/vector";
 import type { Condition } from "../history/cluster/conditions";
 import { areSevered, conditionsDuring, stopOf } from "../history/cluster/conditions";
+import { faultIn, lostDiskOf } from "../history/cluster/faults";
 import { maxTrackedWrites } from "../history/writes/judge";
 import { latestSeen } from "../history/writes/latest-seen";
 import { byLwwOrder, type Ranked, rankedIn } from "../history/writes/lww-order";
@@ -93,6 +94,8 @@ export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => fa
     totalOf: (op) => collect(votes.get(op) ?? null),
     add(event) {
       if (isArrival(event) && event.f === "increment") onVote(event);
+      const wiped = lostDiskOf(faultIn(event));
+      if (wiped !== null) shownAt.delete(wiped);
     },
     kept(undelivered = new Set()) {
       const kept = new Set<string>();
