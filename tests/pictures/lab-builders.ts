@@ -143,6 +143,7 @@ export function aResult(overrides: Partial<ActResult> = {}): ActResult {
     conflicts: 0,
     writeP50Ms: 40,
     merges: null,
+    ...(overrides.merges && { mergeRule: overrides.lostWrites ? "lww" : "crdt" }),
     truth: null,
     ...overrides,
   };

@@ -126,6 +126,7 @@ export const aReport: ClassReport = {
           ["istanbul", 1],
           ["helsinki", 1],
         ),
+        mergeRule: "lww",
         merges: {
           cast: 23,
           lww: 9,
@@ -145,6 +146,7 @@ export const aReport: ClassReport = {
       ["half lost", [9, 5, 0]],
       {
         staleReads: 11,
+        mergeRule: "crdt",
         merges: {
           cast: 23,
           lww: 9,

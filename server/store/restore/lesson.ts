@@ -29,9 +29,12 @@ type Reading = {
   state: LessonState;
   /** The latest move, and the run that it was made in. */
   move: (Move & { readonly from: ActRun | null }) | null;
-  /** The open run has left its prediction step, or has disks that today's seats do not name. */
+  /** The open run has left its prediction step. */
   isUnderWay: boolean;
+  /** Its sites then have disks that today's seats do not name. */
   hadStandIn: boolean;
+  /** The latest run, as it began. */
+  opened: PredictingRun | null;
   lastMs: number;
 };
 
@@ -46,6 +49,7 @@ export function restoreLesson([first, ...log]: readonly LogEntry[]): readonly La
     move: null,
     isUnderWay: false,
     hadStandIn: false,
+    opened: null,
     lastMs: 0,
   };
   const attended = new Set<SeatId>();
@@ -88,9 +92,10 @@ function readEvent(reading: Reading, event: OldEvent): LessonState {
         const { memory, cluster } = podOf(reading.lab, run.pod);
         const endMs = run.result?.untilMs ?? reading.lastMs - run.startedAtMs;
         const result = restoreResult(event.result, memory?.view.cluster ?? cluster, endMs);
-        const ended = startExplaining(run, run.startedAtMs + result.untilMs);
+        const watched = { fromMs: run.startedAtMs, toMs: run.startedAtMs + result.untilMs };
         return {
-          ...ended,
+          ...startExplaining(run, watched.toMs),
+          watched,
           isSealed: true,
           isPlayed: true,
           hasTraffic: true,
@@ -106,9 +111,8 @@ function readEvent(reading: Reading, event: OldEvent): LessonState {
     case "takeaway": {
       const { review, run } = state;
       if (review !== null) return { ...state, slide: null, review: { ...review, showsTakeaway: event.show } };
-      return run?.step === "explain"
-        ? { ...state, slide: null, run: { ...run, showsTakeaway: event.show } }
-        : state;
+      const shown = run && { ...startExplaining(run, reading.lastMs), showsTakeaway: event.show };
+      return { ...state, slide: null, run: shown };
     }
     case "includeOptional":
       return { ...state, includesOptional: event.include };
@@ -182,6 +186,8 @@ function openRun(reading: Reading, id: PodId): LessonState {
   };
   const past = runsOf(state).filter((each) => each.round !== replaced?.round);
   const opened = { ...state, past, run, rounds: round, isOver: false };
+  reading.opened = run;
+  if (step === "explain") return { ...opened, run: startExplaining(run, openedAtMs) };
   if (lesson.acts[index]?.choice === undefined || (step !== "break" && step !== "see")) return opened;
   return { ...opened, run: { ...run, option: picksIn(must(polledIn(lesson, opened), "the run")).winner } };
 }
@@ -193,11 +199,15 @@ function endIfOver({ state, move }: Reading): LessonState {
 }
 
 /** The log does not say how far a script had come, so the act starts again on a new pod. */
-function restartIfInterrupted({ isUnderWay, hadStandIn }: Reading, state: LessonState): LessonState {
+function restartIfInterrupted({ isUnderWay, hadStandIn, opened }: Reading, state: LessonState): LessonState {
   const { run } = state;
-  if (run?.step !== "predict" || !(isUnderWay || hadStandIn)) return state;
+  if (run === null || opened === null || run.result !== null || !(isUnderWay || hadStandIn)) return state;
   const round = state.rounds + 1;
   const nowMs = Date.now();
   const again = { round, pod: `pod-${round}` as PodId, startedAtMs: nowMs, sinceMs: nowMs };
-  return { ...endRun(state), rounds: round, run: { ...run, ...again, isRestarted: true } };
+  return {
+    ...endRun(state),
+    rounds: round,
+    run: { ...opened, ...again, option: run.option, isRestarted: true },
+  };
 }

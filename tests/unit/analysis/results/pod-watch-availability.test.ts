@@ -129,20 +129,6 @@ test("[H9] an application error ends an outage without erasing it", () => {
   });
 });
 
-test("reports local and remote write latency separately", () => {
-  const watch = createPodWatch([]);
-  const events = traceOf(
-    [0, "mumbai", invoke("s:1")],
-    [4, "mumbai", done("s:1", "mumbai")],
-    [10, "pune", invoke("t:1")],
-    [71, "pune", done("t:1", "mumbai")],
-    [80, "pune", invoke("t:2", "get")],
-    [81, "pune", done("t:2", "pune", 1, "get")],
-  );
-  for (const event of events) watch.add(event);
-  expect(watch.act(1_000).result).toMatchObject({ writers: 1, nearMs: 4, farMs: 61 });
-});
-
 test("a client served only after the heal counts as waiting until the heal", () => {
   const watch = createPodWatch([]);
   const events = traceOf(

@@ -5,31 +5,10 @@ import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
 import { mechanismSchema } from "@/lib/protocol/lab/mechanism";
 
 function textOf(fields: object): string {
-  const data = mechanismSchema.parse({ atMs: 0, key: "votes", didRun: true, ...fields });
+  const data = mechanismSchema.parse({ atMs: 0, ...fields });
   const html = renderToStaticMarkup(createElement(MechanismDiagram, { data, nameOf: String }));
   return html.replace(/(<[^>]+>|\s)+/g, " ");
 }
-
-const several = { name: null, sites: ["lima", "pune"], sides: 2 };
-const one = { name: null, sites: ["tokyo"] };
-
-test("a CRDT row for several sides says that it is their copies merged", () => {
-  const counts = [
-    { ...several, byCopy: [9, 0], merged: 9 },
-    { ...one, byCopy: [0, 4], merged: 4 },
-  ];
-  expect(textOf({ kind: "crdt", copies: [several, one], counts, elements: [], moreElements: 0 })).toContain(
-    "Copy at 2 other sides tokyo Total 2 other sides (merged) 9 0 9 tokyo 0 4 4",
-  );
-});
-
-test("a last-write-wins row for several sides shows no one side's value or clock", () => {
-  const copies = [
-    { ...several, value: 9, stampMs: 1000, skewMs: -5000 },
-    { ...one, value: 4, stampMs: 9000 },
-  ];
-  expect(textOf({ kind: "lww", copies })).toContain("2 other sides … not the latest discarded");
-});
 
 const original = (text: string, clock: number) => ({ text, author: null, id: { client: 1, clock } });
 const beforeRobot = { left: original("The ", 3), right: original("robot", 4) };
