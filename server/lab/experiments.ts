@@ -49,12 +49,12 @@ export function createExperiments({ log, clock, pods, pastActs, onChange, onErro
   let unread = all().length === 0 ? log.state().pods.filter(({ isClosed }) => isClosed) : [];
   let reading: Promise<void> | null = null;
   /** One cluster keeps its results when a new pod replaces it. */
-  const groupOf = (pod: PodId) => (hasGroups(log.state()) ? pod : "class");
-  const shownIn = (pod: PodId) => log.state().shown[groupOf(pod)];
-  const wallMsOf = (pod: PodId, ms: number) => podOf(log.state(), pod).openedAtMs + ms;
+  const groupName = (pod: PodId) => (hasGroups(log.state()) ? pod : "class");
+  const shownResult = (pod: PodId) => log.state().shown[groupName(pod)];
+  const toWallMs = (pod: PodId, ms: number) => podOf(log.state(), pod).openedAtMs + ms;
 
   const show = (pod: PodId, id: number | null, slide: ShownResult["slide"] = "result") =>
-    log.commit({ type: "result-shown", group: groupOf(pod), id, slide, atMs: clock.wall() });
+    log.commit({ type: "result-shown", group: groupName(pod), id, slide, atMs: clock.wall() });
 
   function store(experiment: Experiment, absorbs: number[] = []): void {
     log.commit({ type: "experiment", experiment, absorbs }).catch(onError);
@@ -94,7 +94,8 @@ export function createExperiments({ log, clock, pods, pastActs, onChange, onErro
     for (const pod of pods()) {
       await pod.loadStoredTrace();
       const untilMs = pod.watermark.untilMs();
-      if (pods().includes(pod)) for (const candidate of dueIn(pod, untilMs)) record(pod, candidate, untilMs);
+      if (pods().includes(pod))
+        for (const candidate of dueCandidates(pod, untilMs)) record(pod, candidate, untilMs);
     }
   }
 
@@ -102,11 +103,11 @@ export function createExperiments({ log, clock, pods, pastActs, onChange, onErro
     const { figures } = found;
     const id = add(pod.id, pod.coordinator.snapshot().view.cluster, found);
     redrawAtMs.set(id, completeAtMs(pod, figures));
-    const { id: current = null, atMs = 0 } = shownIn(pod.id) ?? {};
+    const { id: current = null, atMs = 0 } = shownResult(pod.id) ?? {};
     // The teacher may have gone on to the next fault before this result was known.
     const takesScreen =
       current === null
-        ? wallMsOf(pod.id, figures.toMs) >= atMs
+        ? toWallMs(pod.id, figures.toMs) >= atMs
         : figures.kind === "failover" || figures.isInjected;
     if (takesScreen) show(pod.id, id).catch(onError);
   }
@@ -132,7 +133,7 @@ export function createExperiments({ log, clock, pods, pastActs, onChange, onErro
   }
 
   /** What has ended by `untilMs` and is new or touched, or can now be drawn for good. */
-  function dueIn(pod: Pod, untilMs: number) {
+  function dueCandidates(pod: Pod, untilMs: number) {
     if (!pod.isComplete()) return [];
     const redraws = all().filter((each) => each.pod === pod.id && isRedrawDue(each, untilMs));
     return pod
@@ -143,7 +144,7 @@ export function createExperiments({ log, clock, pods, pastActs, onChange, onErro
   /** Called as a pod closes, when no more of its trace will arrive. */
   function finish(pod: Pod): void {
     const untilMs = pod.trace.nowMs() + contextMs;
-    for (const candidate of dueIn(pod, untilMs)) record(pod, candidate, untilMs);
+    for (const candidate of dueCandidates(pod, untilMs)) record(pod, candidate, untilMs);
   }
 
   /** Derives one experiment in each turn, so that heartbeats are served in between. */
@@ -160,7 +161,9 @@ export function createExperiments({ log, clock, pods, pastActs, onChange, onErro
     // Earlier clusters come first, since experiments are numbered as they are stored.
     if (unread.length > 0) return void readEarlier();
     if (queue.length > 0) return;
-    queue = pods().flatMap((pod) => dueIn(pod, pod.watermark.untilMs()).map(({ key }) => ({ pod, key })));
+    queue = pods().flatMap((pod) =>
+      dueCandidates(pod, pod.watermark.untilMs()).map(({ key }) => ({ pod, key })),
+    );
     deriveNext();
   });
 
@@ -172,11 +175,11 @@ export function createExperiments({ log, clock, pods, pastActs, onChange, onErro
 
   /** The room must see a new outage, or two primaries. A pause stops the writes too, but is no news. */
   function withResult(pod: PodSnapshot): PodSnapshot {
-    const shown = shownIn(pod.id);
+    const shown = shownResult(pod.id);
     const experiment = all().find(({ id }) => id === shown?.id);
     if (shown === undefined || experiment === undefined) return pod;
     const { situation, outage, latest } = pod;
-    const isSince = (ms = 0) => wallMsOf(pod.id, ms) > shown.atMs;
+    const isSince = (ms = 0) => toWallMs(pod.id, ms) > shown.atMs;
     const isOvertaken =
       isSince(latest?.primarySinceMs) ||
       (situation.is === "outage" && !log.state().frozen && isSince(outage?.lastOkMs ?? Infinity)) ||

@@ -43,7 +43,7 @@ const admitEveryMs = 1_000;
  * A cluster that can grow starts with as few sites as its settings allow, so that none of them stands empty. One that
  * cannot has room for the sites that its preset describes, because it may open before the students have come.
  */
-function smallestSizeOf(cluster: Cluster, cities: readonly SiteId[]): number {
+function smallestSize(cluster: Cluster, cities: readonly SiteId[]): number {
   if (!admitsMembers({ cluster, phase: "serving" })) {
     const preset = presetOf(cluster);
     return presets.find(({ name }) => name === preset)?.sites ?? minSitesFor(cluster) ?? 1;
@@ -100,7 +100,7 @@ export function createOneCluster(options: Options): OneCluster {
     const cluster = resolved.value;
     const cities = classCities(lab, presenceIn(lab, seating, old), classPod(lab)?.runners);
     const present = cities.flatMap(({ site, isAsleep }) => (isAsleep ? [] : site));
-    const size = Math.max(smallestSizeOf(cluster, lab.sites), Math.min(present.length, maxSitesOf(cluster)));
+    const size = Math.max(smallestSize(cluster, lab.sites), Math.min(present.length, maxSitesOf(cluster)));
     const sites = [...new Set([...present, ...lab.sites])].slice(0, size);
     const unfit = membershipProblem(cluster, sites);
     if (unfit !== null) return formatProblem(unfit);

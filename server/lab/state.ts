@@ -129,7 +129,7 @@ export function reduceLab(lab: LabState, event: LabEvent): LabState {
         ...claim,
         turns: 0,
         joinedAtMs,
-        hasAttended: false,
+        hasAttended: lab.class?.lessonState.run != null,
         incarnation,
         claimedAs: incarnation + 1,
       };

@@ -3,7 +3,7 @@ import { presetOf } from "../../lib/cluster/presets/preset-of";
 import type { Cluster } from "../../lib/protocol/cluster";
 import { restoreLabSettings } from "../../lib/protocol/restore/settings";
 import { storeVersion } from "../../server/store/version";
-import { type FormatName, formatNames, presentFormat, readableFormat } from "./formats";
+import { type FormatName, formatNames, presentFormat, readableFormat, rewrittenEvents } from "./formats";
 import { released, releasedFile, releases } from "./released";
 import { breakingChanges, type JsonSchema } from "./schema-compatibility";
 
@@ -27,7 +27,9 @@ describe.each(releases)("formats of release %s", (release) => {
   const formats = released<Formats>(release, "formats");
 
   test.each(formatNames.filter((name) => name in formats))("every valid %s is still accepted", (name) => {
-    expect(breakingChanges(readableFormat(name), formats[name] ?? {})).toEqual([]);
+    const excused = name === "labEvent" ? rewrittenEvents.map((type) => `.type: "${type}" is refused`) : [];
+    const changes = breakingChanges(readableFormat(name), formats[name] ?? {});
+    expect(changes.filter((change) => !excused.includes(change))).toEqual([]);
   });
 
   test(`its database has format ${storeVersions[release]}`, () => {

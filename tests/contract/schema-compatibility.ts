@@ -31,8 +31,9 @@ export function breakingChanges(current: JsonSchema, previous: JsonSchema): read
 
   function formsOf(root: JsonSchema, schema: JsonSchema): readonly JsonSchema[] {
     if (schema.$ref !== undefined) {
-      const name = schema.$ref.split("/").at(-1) ?? "";
-      return schema.$ref === "#" ? formsOf(root, root) : formsOf(root, root.$defs?.[name] ?? {});
+      const { $ref, ...bounds } = schema;
+      const target = $ref === "#" ? root : (root.$defs?.[$ref.split("/").at(-1) ?? ""] ?? {});
+      return formsOf(root, target).map((form) => ({ ...form, ...bounds }));
     }
     const several = schema.anyOf ?? schema.oneOf;
     if (several !== undefined) return several.flatMap((each) => formsOf(root, each));

@@ -56,7 +56,10 @@ test("[H19] a merge's result outlasts a bystander, more votes, a pause and a res
     expect(lab.views()[0]?.podSnapshot?.result).toEqual(lab.pod().result);
     expect(listed(lab)).toEqual(final);
     expect(final).toMatchObject([
-      { merges: { before: { crdt: 2, lww: 2 } }, mechanisms: [{ kind: "lww" }, { kind: "crdt" }] },
+      {
+        merges: { before: { crdt: 2, lww: 2 } },
+        mechanisms: [{ kind: "lww-votes" }, { kind: "crdt-votes" }],
+      },
     ]);
     expect(lab.pod().latest?.merges?.after).toEqual({ crdt: 1, lww: 1 });
 
@@ -99,7 +102,7 @@ test("a vote between the heal and the merge counts for its side on both slides",
     await lab.vote(1);
     await lab.time.sleep(8000);
     expect(projected(lab)).toBe(kept(6, 3, "Frankfurt"));
-    expect(listed(lab)[0]?.mechanisms[0]).toMatchObject({ copies: [{ value: 3 }, { value: 3 }] });
+    expect(listed(lab)[0]?.mechanisms[0]).toMatchObject({ sides: [{ cast: 3 }, { cast: 3 }] });
   }));
 
 test("votes that collide before the partition are left to the console and the report", () =>

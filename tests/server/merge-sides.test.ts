@@ -18,12 +18,12 @@ function mergeIn(lab: OpenLab) {
     .snapshot()
     .experiments?.findLast((each) => each.kind === "merge");
   const { merges, mechanisms } = must(merge, "a merge");
-  const copies = mechanisms.find((each) => each.kind === "lww")?.copies ?? [];
+  const winner = mechanisms.find((each) => each.kind === "lww-votes")?.sides.find(({ hasWon }) => hasWon);
   const sides = Object.fromEntries(
     must(merges, "votes").bySide.map(({ name, cast, kept }) => [name, { cast, kept }]),
   );
   expect(lab.pod().latest?.merges?.bySide).toEqual(merges?.bySide);
-  return { sides, before: merges?.before?.crdt, drawnWinner: copies.at(-1)?.sites };
+  return { sides, before: merges?.before?.crdt, drawnWinner: winner?.total?.sites };
 }
 
 const slowLink = { do: "link", from: "mumbai", to: "frankfurt", delayMs: 800 } as Command;

@@ -218,7 +218,10 @@ test("the diagram does not contradict the result when the winning side also lost
       await voteWhen("closed", others);
       expect(await resultOf(room)).toMatchObject({
         lostWrites: 3,
-        mechanism: { kind: "lww", otherLostVotes: 1 },
+        mechanism: {
+          kind: "lww-votes",
+          sides: expect.arrayContaining([expect.objectContaining({ overwritten: 1 })]),
+        },
       });
       expect(checkPages(room.snapshot(), room.report())).toBeNull();
     },

@@ -327,7 +327,7 @@ test("after a change of system, a merge counts from that change and claims no to
 });
 
 test.each([
-  ["hands-on", ["heartbeats", "heartbeats", "lww", "crdt"]],
+  ["hands-on", ["heartbeats", "heartbeats", "lww-votes", "crdt-votes"]],
   ["taster", ["logs", "lww"]],
   ["consensus", ["raft", "raft", "raft", "raft", "raft"]],
   ["quorums", ["quorum", "quorum", "quorum-sides", "quorum"]],

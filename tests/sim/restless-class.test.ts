@@ -74,7 +74,7 @@ test(
         crdt: totalUnder("crdt"),
         lww: totalUnder("lww"),
       });
-      expect(merge.mechanisms.map(({ kind }) => kind)).toEqual(["lww", "crdt"]);
+      expect(merge.mechanisms.map(({ kind }) => kind)).toEqual(["lww-votes", "crdt-votes"]);
       expect(lab.lab().snapshot().experiments).toHaveLength(2);
     }),
   600_000,

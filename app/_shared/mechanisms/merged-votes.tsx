@@ -93,8 +93,8 @@ type Row = {
 /** Each row is a copy of the counter. Without `hasTotals`, the counter holds more than the lab can account for. */
 function Copies(props: { rows: readonly Row[]; rule: Rule; hasTotals: boolean; originMs?: number }) {
   const { rows, rule, hasTotals, originMs = 0 } = props;
-  const castIn = ({ sides }: Row) => sides.reduce((sum, { cast }) => sum + cast, 0);
-  const scale = Math.max(...rows.map(castIn));
+  const votesCast = ({ sides }: Row) => sides.reduce((sum, { cast }) => sum + cast, 0);
+  const scale = Math.max(...rows.map(votesCast));
   const hasBefore = hasTotals && rows.some(({ before }) => before);
   return (
     <div className="grid grid-cols-[auto_minmax(min-content,1fr)_auto_auto_auto] gap-y-[0.25em]">
@@ -129,7 +129,7 @@ function Copies(props: { rows: readonly Row[]; rule: Rule; hasTotals: boolean; o
             )}
             <div className="flex flex-1">
               <div
-                style={{ width: `${(100 * castIn(row)) / scale}%` }}
+                style={{ width: `${(100 * votesCast(row)) / scale}%` }}
                 className="flex min-w-min gap-[0.15em] @max-[36em]:flex-wrap"
               >
                 {row.sides.map((side) => (
@@ -147,7 +147,7 @@ function Copies(props: { rows: readonly Row[]; rule: Rule; hasTotals: boolean; o
   );
 }
 
-function rowOf(side: DrawnSide, own: string | undefined) {
+function sideRow(side: DrawnSide, own: string | undefined) {
   const { name, index, total } = side;
   return { name, isOwn: total?.sites.includes(own ?? ""), tint: sideTintOf(index), sides: [side] };
 }
@@ -155,7 +155,7 @@ function rowOf(side: DrawnSide, own: string | undefined) {
 /** Each side's last total, and the timestamps that decided between them. */
 export function VotesUnderLww({ data: votes, own }: DiagramProps<"lww-votes">) {
   const rows = votes.sides.map((side) => ({
-    ...rowOf(side, own),
+    ...sideRow(side, own),
     before: side.total?.before,
     total: totalOfSide(side),
     // A row adds up to its total, which never held the overwritten votes.
@@ -210,16 +210,16 @@ function explainWinner({ sides, before }: Votes): string {
 
 /** Each side's counts, and their union. Sides that parted at different times had seen different votes. */
 export function VotesUnderCrdt({ data: { sides, before }, own }: DiagramProps<"crdt-votes">) {
-  const totalOf = (some: readonly DrawnSide[]) =>
+  const sumCounts = (some: readonly DrawnSide[]) =>
     some.reduce((sum, side) => sum + keptBy("crdt", side), before ?? 0);
   const haveSameStart = sides.length === 2 || new Set(sides.map(({ total }) => total?.before)).size === 1;
   const rows: readonly Row[] = [
     ...sides.map((side) => ({
-      ...rowOf(side, own),
+      ...sideRow(side, own),
       before,
-      total: haveSameStart ? totalOf([side]) : undefined,
+      total: haveSameStart ? sumCounts([side]) : undefined,
     })),
-    { name: "Merged", tint: "bg-sunken", before, sides, total: totalOf(sides) },
+    { name: "Merged", tint: "bg-sunken", before, sides, total: sumCounts(sides) },
   ];
   return (
     <Figure

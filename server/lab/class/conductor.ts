@@ -222,7 +222,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     return currentPod() === undefined ? [] : [{ type: "regroup", atMs: clock.wall(), ...seated() }];
   }
 
-  function eventOf({ position: _, ...command }: TeacherCommand): LessonEvent {
+  function toLessonEvent({ position: _, ...command }: TeacherCommand): LessonEvent {
     const atMs = clock.wall();
     switch (command.type) {
       case "next": {
@@ -285,7 +285,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     const { lesson, lessonState: before } = classState();
     const meant = command.position;
     if (meant !== undefined && meant !== positionOf(lesson, before)) return null;
-    const pressed = eventOf(command);
+    const pressed = toLessonEvent(command);
     const trial = conduct(lesson, before, pressed);
     if (!trial.ok) return trial.error;
     // The next run, or a review, may depend on this one's result.
@@ -314,7 +314,7 @@ export function createConductor(options: ConductorOptions): Conductor {
   }
 
   /** Applies a student's event if its act is still the current one. */
-  function dispatchIn(act: string, event: LessonEvent): Promise<boolean> {
+  function dispatchIfCurrent(act: string, event: LessonEvent): Promise<boolean> {
     return inTurn(() => {
       const { lesson, lessonState } = classState();
       const isCurrent = lesson.acts[lessonState.run?.index ?? -1]?.id === act;
@@ -353,7 +353,7 @@ export function createConductor(options: ConductorOptions): Conductor {
       await Promise.all([inTurn(() => dispatch({ type: "removed", seats })), ...absent.map(seating.kick)]);
     },
     tried: async (seat, act, tried) =>
-      (await dispatchIn(act, { type: "tried", seat, act, tried })) &&
+      (await dispatchIfCurrent(act, { type: "tried", seat, act, tried })) &&
       classState().lessonState.written[act]?.[seat] !== undefined,
     assist: (site, verb) => void inTurn(() => dispatch({ type: "assist", site, do: verb })),
     decide: (event) => inTurn(() => decide(event)),

@@ -47,13 +47,13 @@ export function createPastActs(options: PastActsOptions): PastActs {
   const reopened = new Map<PodId, { readonly evidence: Promise<PodEvidence>; readonly cancel: () => void }>();
   const finished = (id: PodId | null) => log.state().pods.find((pod) => pod.id === id && pod.isClosed);
 
-  function runOf(id: PodId): ActRun | undefined {
+  function findRun(id: PodId): ActRun | undefined {
     const lessonState = log.state().class?.lessonState;
     return lessonState && runWithPod(lessonState, id);
   }
 
   /** A run that the class left early ended when it was measured. */
-  function planOf(run: ActRun, { missing }: LabPod) {
+  function plannedFaults(run: ActRun, { missing }: LabPod) {
     const untilMs = run.result?.untilMs;
     return planOfRun(run, untilMs === undefined ? clock.wall() : run.startedAtMs + untilMs, missing);
   }
@@ -76,7 +76,7 @@ export function createPastActs(options: PastActsOptions): PastActs {
       reopened.delete(id);
       throw error;
     });
-    const run = runOf(id);
+    const run = findRun(id);
     const act = log.state().class?.lesson.acts.find((each) => each.id === pod.act);
     const evidence = createPodEvidence({
       ...options,
@@ -110,7 +110,7 @@ export function createPastActs(options: PastActsOptions): PastActs {
     site: SiteId,
     evidence: PodEvidence,
   ): Promise<WatchedAct> {
-    const plan = planOf(run, pod);
+    const plan = plannedFaults(run, pod);
     evidence.trace.record("coordinator", {
       kind: "note",
       text: `${cityById(site).city} returned after the act had ended.`,
@@ -145,12 +145,12 @@ export function createPastActs(options: PastActsOptions): PastActs {
       const pod = finished(id);
       if (pod === undefined) return null;
       const evidence = await evidenceOf(pod);
-      const run = runOf(id);
+      const run = findRun(id);
       const act = run && log.state().class?.lesson.acts[run.index];
       if (run == null || act === undefined) return null;
       const metrics = runsSite(pod, seat)
         ? await correct(pod, act, run, seat.site, evidence)
-        : evidence.act(planOf(run, pod));
+        : evidence.act(plannedFaults(run, pod));
       const name = seatNameOf(seat);
       const saved = evidence.counts().savedBySeat()[name] ?? 0;
       if (saved === 0) return null;

@@ -19,7 +19,7 @@ import { createCopyTracker } from "./copies";
 import { versionsApart, versionsInConflict } from "./divergence";
 import { createExplanations, type Explanations } from "./explanations";
 import { createLostConflicts } from "./lost-conflict";
-import { crdtOf, drawVotes, lwwOf } from "./merges";
+import { drawCrdt, drawLww, drawVotes } from "./merges";
 import { createPrimaryReplicaTracker, heartbeatsOf } from "./primary-replica";
 import { createQuorumTracker } from "./quorum";
 import { createRaftTracker } from "./raft";
@@ -107,8 +107,8 @@ export function createMechanisms(sources: Sources): Mechanisms {
     if (past.hasEarlierData && past.writes.some(({ f }) => f !== "put")) return [];
     const atMs = healedMs ?? Math.max(...versions.map(({ write }) => write.atMs));
     return [
-      lwwOf(versions, past, { atMs, didRun: rule === "lww", originMs }),
-      apart && crdtOf(versions, past, { atMs, didRun: rule === "crdt" }),
+      drawLww(versions, past, { atMs, didRun: rule === "lww", originMs }),
+      apart && drawCrdt(versions, past, { atMs, didRun: rule === "crdt" }),
     ].filter(isDrawn);
   }
 

@@ -20,13 +20,13 @@ const maxElements = 6;
 const maxValueBytes = 2_000;
 
 /** The largest side and the last of the others, in their order. The result has the totals of the whole class. */
-function sampleOf(versions: readonly Version[]): readonly Version[] {
+function sampleVersions(versions: readonly Version[]): readonly Version[] {
   const [largest] = versions.toSorted((a, b) => b.sites.length - a.sites.length);
   const others = versions.filter((each) => each !== largest).slice(1 - maxCopies);
   return versions.filter((each) => each === largest || others.includes(each));
 }
 
-const groupOf = ({ name, sites }: Version) => ({ name, sites: [...sites] });
+const labelCopy = ({ name, sites }: Version) => ({ name, sites: [...sites] });
 
 type Context = Pick<Lww, "atMs" | "didRun">;
 
@@ -45,7 +45,7 @@ export function drawVotes({ key = "", before, bySide }: Merge, atMs: number, rul
   ] as const;
 }
 
-export function lwwOf(
+export function drawLww(
   versions: readonly Version[],
   history: KeyHistory,
   rest: Context & { readonly originMs: number },
@@ -62,12 +62,12 @@ export function lwwOf(
   if (winner === undefined || history.writes.some(({ f }) => f === "patch")) return null;
   // Some vendors let a deletion or an update count outrank the time, which a table of timestamps cannot explain.
   if (ordered.some((each) => written(each).wallMs > written(winner).wallMs)) return null;
-  const included = new Set(lineageOf(written(winner), history));
-  const copies = sampleOf(ordered).map((latest) => {
+  const included = new Set(traceLineage(written(winner), history));
+  const copies = sampleVersions(ordered).map((latest) => {
     const write = written(latest);
     return {
-      ...groupOf(latest),
-      value: storedValueOf(write, history),
+      ...labelCopy(latest),
+      value: rebuildValue(write, history),
       ...stampOf(write, rest.originMs),
       ...(latest !== winner && included.has(write) && { isIncluded: true as const }),
     };
@@ -84,7 +84,7 @@ export function lwwOf(
 }
 
 /** The writes that a value is built from, latest first. */
-function lineageOf(write: Write, { latestBefore }: KeyHistory): readonly Write[] {
+function traceLineage(write: Write, { latestBefore }: KeyHistory): readonly Write[] {
   const lineage = new Set<Write>();
   for (let each: Write | undefined = write; each && !lineage.has(each); each = latestBefore(each)) {
     lineage.add(each);
@@ -94,9 +94,9 @@ function lineageOf(write: Write, { latestBefore }: KeyHistory): readonly Write[]
 }
 
 /** Under last-write-wins, every write stores the whole value that it made from the one before. */
-function storedValueOf(write: Write, history: KeyHistory): Json {
+function rebuildValue(write: Write, history: KeyHistory): Json {
   let value: TypedValue | null = null;
-  for (const each of lineageOf(write, history).toReversed()) {
+  for (const each of traceLineage(write, history).toReversed()) {
     const op = recordedOperation(each);
     if (op === null || op.f === "get") continue;
     const next = applyWrite(value, op.f === "cas" ? { f: "put", key: op.key, value: op.to } : op);
@@ -105,25 +105,26 @@ function storedValueOf(write: Write, history: KeyHistory): Json {
   return value?.value ?? null;
 }
 
-const writesOf = ({ sites, write }: Version, { writes }: KeyHistory) =>
+const ownWrites = ({ sites, write }: Version, { writes }: KeyHistory) =>
   writes.filter(({ author, atMs }) => sites.includes(author ?? "") && atMs <= write.atMs);
 
 /** Null unless the key is a set. */
-export function crdtOf(versions: readonly Version[], history: KeyHistory, rest: Context): Crdt | null {
-  const copyOf = (version: Version) => new Set(history.copyAfter(version.write, writesOf(version, history)));
-  const merged = new Set(versions.flatMap((version) => [...copyOf(version)]));
+export function drawCrdt(versions: readonly Version[], history: KeyHistory, rest: Context): Crdt | null {
+  const heldWrites = (version: Version) =>
+    new Set(history.copyAfter(version.write, ownWrites(version, history)));
+  const merged = new Set(versions.flatMap((version) => [...heldWrites(version)]));
   const [first] = merged;
   if (first === undefined || ![...merged].every(({ f }) => f === "add" || f === "remove")) return null;
-  const sample = sampleOf(versions);
-  const copies = sample.map(copyOf);
-  const elements = elementsOf(copies, merged, history).filter(
+  const sample = sampleVersions(versions);
+  const copies = sample.map(heldWrites);
+  const elements = compareElements(copies, merged, history).filter(
     ({ value }) => jsonBytes(value) <= maxValueBytes,
   );
   return {
     kind: "crdt",
     key: first.key,
     ...rest,
-    copies: sample.map(groupOf),
+    copies: sample.map(labelCopy),
     ...(versions.length > sample.length && { sampledFrom: versions.length }),
     elements: elements.slice(0, maxElements),
     moreElements: Math.max(0, elements.length - maxElements),
@@ -131,7 +132,7 @@ export function crdtOf(versions: readonly Version[], history: KeyHistory, rest: 
 }
 
 /** An observed-remove set: a removal cancels only the additions that its site held. Contested elements come first. */
-function elementsOf(
+function compareElements(
   copies: readonly ReadonlySet<Write>[],
   merged: ReadonlySet<Write>,
   history: KeyHistory,
