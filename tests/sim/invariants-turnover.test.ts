@@ -21,6 +21,8 @@ test.each([
   ["a late answer to a request for a copy is no leader's snapshot", "active-active lww, turnover", 20158],
   ["a delayed write does not outlive its purged tombstone", "quorum with sessions, turnover", 40144],
   ["a certifying cluster has not settled without its leader", "active-active lww, turnover", 40190],
+  ["a newcomer joins if the primary left before it reported a write", "mysql-semisync, turnover", 50344],
+  ["a read during a drain asks the key's usual owners", "quorum R+W>N, turnover", 50347],
 ])("%s (%s, seed %i)", (_, name, seed) => {
   const row = must(
     turnoverRows.find((each) => each.name === name),

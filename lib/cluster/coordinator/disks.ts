@@ -6,7 +6,7 @@
 import type { Heartbeat } from "../../protocol/coordination/message";
 import { hasNoLog, writesOffline } from "../../protocol/deciders";
 import type { SiteId } from "../../protocol/ids";
-import { type Member, type PodState, viewMembers } from "./pod";
+import { type Member, memberOf, type PodState, viewMembers } from "./pod";
 import type { Disk } from "./types";
 
 /** Registers a site that is about to be sent the view. Returns true if that must be persisted. */
@@ -31,11 +31,9 @@ function isLate(pod: PodState): boolean {
     return viewMembers(pod).some(
       (each) => isPresent(pod, each) && isFullMember(pod, each.site) && hasData(each),
     );
-  // A restarted coordinator has not heard from the primary yet.
-  return (
-    view.cluster.mode === "active-passive" &&
-    (viewMembers(pod).some(hasData) || (!isNew && incumbent !== null))
-  );
+  // Only a primary that is present can tell that nothing has been written. A restarted coordinator has not heard from it.
+  const mayHaveWritten = incumbent !== null && !(isNew && isPresent(pod, memberOf(pod, incumbent.primary)));
+  return view.cluster.mode === "active-passive" && (viewMembers(pod).some(hasData) || mayHaveWritten);
 }
 
 export function joinsFrom({ disks }: PodState, site: SiteId): number {

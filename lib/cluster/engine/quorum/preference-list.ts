@@ -2,6 +2,7 @@ import { cityOf, listOf } from "../../../protocol/format";
 import type { SiteId } from "../../../protocol/ids";
 import type { AnsweringQuorum } from "../../../protocol/operation";
 import { type QuorumRequirement, quorumRequirementOf } from "../../../protocol/quorum";
+import { ownersOf } from "../../../protocol/ring";
 import type { Refusal } from "../../merge/typed-value";
 import { fail, giveUp, isOpen } from "../answer";
 import { capacityOf } from "../capacity";
@@ -9,7 +10,7 @@ import type { Site } from "../site";
 import type { Request } from "../types";
 import type { Hints } from "./hints";
 import type { Reachability, ReplicaRpc } from "./rpc";
-import { ownersIn, type Quorum } from "./state";
+import type { Quorum } from "./state";
 
 /** Requests that wait for a quorum. */
 type Waits = {
@@ -68,9 +69,11 @@ export type PreferenceList = {
 };
 
 export function preferenceListOf({ state, reach }: RequestCoordinator, key: string): PreferenceList {
-  const owners = ownersIn(state, key);
+  const { view } = state.site;
+  // A drain spreads each key to every member, but only its usual owners are sure to have it.
+  const owners = view === null ? [] : ownersOf({ ...view, phase: "serving" }, state.ring, key);
   const standIns = new Map<SiteId, readonly SiteId[]>();
-  if (state.site.view?.cluster.quorum.sloppy !== true) return { owners, standIns };
+  if (view?.cluster.quorum.sloppy !== true) return { owners, standIns };
   const up = state.ring.from(key).filter(reach.isUp);
   // Prefer non-owners; after that one site fills several slots, as Riak nodes do.
   const next = [...up.filter((member) => !owners.includes(member)), ...up];
