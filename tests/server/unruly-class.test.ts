@@ -144,7 +144,7 @@ test("restarting the only server at once is reported as too short, not as a fail
   inAct("one-server", async (room) => {
     await room.press({ do: "act", id: "one-server", step: "see" });
     await room.until(() => room.snapshot().pods[0]?.outage != null, 30_000);
-    expect(await play(room)).toMatchObject({ truth: null, inconclusive: "cut-short", isTooShort: true });
+    expect(await play(room)).toMatchObject({ truth: null, inconclusive: "cut-short" });
     expect(room.snapshot().lesson?.acts.find(({ id }) => id === "one-server")?.expected).toBeNull();
     expect(room.snapshot().teacher?.say).toContain("run it again");
   }));

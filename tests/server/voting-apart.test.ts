@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { readingsOf } from "@/app/(class)/lab/_components/site-panel/readings";
 import { must } from "@/lib/kernel/assert";
+import { totalOfSide } from "@/lib/protocol/lab/merge";
 import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { firstVotes } from "@/lib/teaching/lesson/bundled/bundled-lesson";
 import type { Lesson } from "@/lib/teaching/lesson/schema";
@@ -65,11 +66,10 @@ test.each([4, 11])("[L30] the latest total is not the largest with %i students",
     const { merges, mechanism } = await resultOf(room);
     const largest = Math.max(...(merges?.siblings ?? []));
     expect(merges?.lww).toBeLessThan(largest);
-    expect(mechanism).toMatchObject({
-      copies: expect.arrayContaining([
-        expect.objectContaining({ name: "Online", value: largest + firstVotes.length }),
-      ]),
-    });
+    const sides = mechanism?.kind === "lww-votes" ? mechanism.sides : [];
+    expect(sides.filter(({ name }) => name === "Online").map(totalOfSide)).toEqual([
+      largest + firstVotes.length,
+    ]);
   }),
 );
 

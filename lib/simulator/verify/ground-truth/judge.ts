@@ -1,5 +1,6 @@
 /** Judges a finished run by what its disks held and its clients were told. It uses nothing from `lib/analysis`. */
 
+import { covers } from "../../../cluster/clock/vector";
 import { canonicalJson, type Json } from "../../../kernel/json";
 import { groupBy } from "../../../kernel/lists";
 import type { SiteId } from "../../../protocol/ids";
@@ -121,12 +122,23 @@ function brokenPromise(ending: Ending): string | null {
   for (const { id, f, key, arg } of answers) {
     if (f !== "put" || writesOf.get(key)?.length !== 1) continue;
     const holder = ownersOf(key).find(({ site }) => disks.hasHeld(site, id));
-    if (holder === undefined || !isPromised(id, durabilities, disks)) continue;
+    if (holder === undefined || !isPromised(id, durabilities, disks) || followsErasedEdit(id, ending))
+      continue;
     const lacking = ownersOf(key).find(({ read, onDisk }) => !isSame(read(key), arg) || !onDisk.has(id));
     if (lacking !== undefined)
       return `${id} saved "${key}" and the disk of ${holder.site} survives, but ${lacking.site} lacks the write.`;
   }
   return null;
+}
+
+/** Yjs never integrates an update whose predecessor is on no disk, nor any later one from the same lost disk. */
+function followsErasedEdit(write: string, { events, disks, survivors }: Ending): boolean {
+  if (!events.some((event) => event.kind === "view" && event.merge === "crdt")) return false;
+  const appends = events.flatMap((event) => (event.kind === "append" ? event : []));
+  const past = appends.find(({ op }) => op === write)?.shadow ?? {};
+  return appends.some(
+    ({ op, shadow }) => covers(past, shadow) && !survivors.some(({ site }) => disks.hasHeld(site, op)),
+  );
 }
 
 /** A site that has missed a view writes under an older one, so a run promises what its weakest configuration does. */
