@@ -7,6 +7,7 @@ import { origin } from "../../protocol/position";
 import { founderTerm } from "../../protocol/primary-term";
 import type { Handover } from "../../protocol/trace";
 import type { View } from "../../protocol/view";
+import { isPresent } from "./disks";
 import {
   compareLogs,
   describeObstacle,
@@ -103,8 +104,15 @@ export function vacate(
   cause?: Handover["cause"],
 ): void {
   const { pod, now } = turn;
-  const { primary: from } = pod.view;
-  pod.vacancy = from && { from, cause, beatsMono: memberOf(pod, from).beatsMono.slice(-oldBeatsTraced) };
+  const { view } = pod;
+  const { primary: from } = view;
+  pod.vacancy = from && {
+    from,
+    cause,
+    beatsMono: memberOf(pod, from).beatsMono.slice(-oldBeatsTraced),
+    end: memberOf(pod, from).report?.position ?? origin,
+    witnesses: view.members.filter((site) => isPresent(pod, memberOf(pod, site))),
+  };
   pod.vacatedNumber = pod.view.number + 1;
   pod.vacatedMono = now;
   pod.fenceRequestedMono = null;

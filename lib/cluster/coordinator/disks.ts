@@ -31,8 +31,9 @@ function isLate(pod: PodState): boolean {
     return viewMembers(pod).some(
       (each) => isPresent(pod, each) && isFullMember(pod, each.site) && hasData(each),
     );
-  // Only a primary that is present can tell that nothing has been written. A restarted coordinator has not heard from it.
-  const mayHaveWritten = incumbent !== null && !(isNew && isPresent(pod, memberOf(pod, incumbent.primary)));
+  // Only a live primary can tell that nothing has been written. A restarted coordinator has not heard from it.
+  const mayHaveWritten =
+    incumbent !== null && !(isNew && memberOf(pod, incumbent.primary).status === "alive");
   return view.cluster.mode === "active-passive" && (viewMembers(pod).some(hasData) || mayHaveWritten);
 }
 

@@ -1,7 +1,7 @@
 import { hasSyncSet, isReadOnly } from "../../protocol/deciders";
 import { cityOf, listOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
-import { comparePositions, origin } from "../../protocol/position";
+import { comparePositions, origin, type Position } from "../../protocol/position";
 import { promotionQuorumSize } from "../../protocol/quorum";
 import { isFullMember } from "./disks";
 import { hasAppliedView, isGone, listCities, type Member, memberOf, type PodState, viewMembers } from "./pod";
@@ -37,7 +37,14 @@ export function whyIneligible(pod: PodState, { site, report, status, left }: Mem
   if (!isFullMember(pod, site)) return "joining";
   if (report.role === "rebuilding") return "rebuilding";
   if (report.generation !== pod.view.generation) return "outdated";
+  if (missedHandover(pod, site, report.position)) return "behind";
   return holdsEverything(pod, site) ? null : "lacking";
+}
+
+/** A primary that shuts down cleanly loses nothing, so a stale site that turns up afterwards does not replace it. */
+function missedHandover({ vacancy }: PodState, site: SiteId, position: Position): boolean {
+  if (vacancy?.cause !== "released" || vacancy.from === site) return false;
+  return !vacancy.witnesses.includes(site) && comparePositions(position, vacancy.end) < 0;
 }
 
 /**

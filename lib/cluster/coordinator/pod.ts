@@ -64,7 +64,12 @@ type CatchUpProgress = {
   readonly keptUpSince: number | null;
 };
 
-type Vacancy = Pick<Handover, "from" | "cause"> & { readonly beatsMono: readonly number[] };
+type Vacancy = Pick<Handover, "from" | "cause"> & {
+  readonly beatsMono: readonly number[];
+  /** Where its log ended, and the sites that were there to receive it. */
+  readonly end: Position;
+  readonly witnesses: readonly SiteId[];
+};
 
 /** The whole state of one coordinator, changed in place by this folder's functions only. */
 export type PodState = {

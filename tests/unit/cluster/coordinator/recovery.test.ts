@@ -130,3 +130,19 @@ test.each(["postgres-async", "etcd-raft"])(
     expect(pod.view().generation).toBe(1);
   },
 );
+
+test("[C132] a stale site that returns while the others reload is not promoted", () => {
+  const pod = runningPod({ preset: "postgres-async" }, ["mumbai", "pune"]);
+  logs(pod, { mumbai: [1, 6], pune: [1, 6] });
+  pod.crash("mumbai");
+  pod.run(8000);
+  logs(pod, { pune: [2, 10] });
+  pod.close("pune");
+  pod.run(1000);
+  pod.join("mumbai");
+  pod.run(8000);
+  expect(pod.view().primary).toBeNull();
+  pod.join("pune");
+  pod.run(8000);
+  expect(pod.view().primary).toBe("pune");
+});
