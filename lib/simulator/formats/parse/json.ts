@@ -17,7 +17,9 @@ export function parseJson(text: string, firstLine = 1): Result<unknown, string> 
   }
   const { offset, message } = must(findError(text), "an error in JSON that was refused");
   const line = firstLine - 1 + lineNumber(text, offset);
-  return err(`expected JSON: line ${line}: expected ${message}, found ${describeCharacter(text, offset)}`);
+  // The library places an error within a string at its opening quote.
+  const found = message.startsWith("a string") ? "" : `, found ${describeCharacter(text, offset)}`;
+  return err(`expected JSON: line ${line}: expected ${message}${found}`);
 }
 
 /** Matches the tail of truncated JSON: nothing, or an incomplete string, literal or number. */
@@ -44,8 +46,8 @@ export function locateMembers(text: string): readonly number[] {
 }
 
 const expectations: Readonly<Partial<Record<ReturnType<typeof printParseErrorCode>, string>>> = {
-  InvalidSymbol: "a valid token (keys and text need double quotes)",
-  InvalidCommentToken: "no comments",
+  InvalidSymbol: "a valid token (keys and text need straight double quotes)",
+  InvalidCommentToken: "data, since JSON allows no comments",
   PropertyNameExpected: "a key in double quotes",
   ColonExpected: '":" after a key',
   CommaExpected: '"," or the closing bracket',

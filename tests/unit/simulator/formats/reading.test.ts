@@ -105,7 +105,7 @@ test("damaged JSON gives the same value as JSON.parse, or an error with a line",
         const read = parseJson(text);
         if (read.ok) return void expect(read.value).toEqual(JSON.parse(text));
         expect(() => JSON.parse(text)).toThrow();
-        expect(read.error).toMatch(/^expected JSON: line [12]: expected .+, found .+$/);
+        expect(read.error).toMatch(/^expected JSON: line [12]: expected .+$/);
       },
     ),
     { numRuns: 5_000 },
@@ -130,7 +130,7 @@ test("JSON and YAML errors give the line and the expected token", () => {
     ['{"a": "C:\\data"}', 1, "a string"],
     ['{"a": "b\n"}', 1, "a string"],
     ['{"a": 1} 2', 1, "the end of the input, found 2"],
-    ["{\n'a': 1}", 2, "need double quotes), found '"],
+    ["{\n'a': 1}", 2, "need straight double quotes), found '"],
     ['{\n// mine\n"a": 1}', 2, "no comments"],
     ['{"a": \u001b}', 1, "found U+001B"],
     ['{"a": [', 1, "found the end"],
