@@ -328,7 +328,7 @@ test("after a change of system, a merge counts from that change and claims no to
 
 test.each([
   ["hands-on", ["heartbeats", "heartbeats", "lww-votes", "crdt-votes"]],
-  ["taster", ["logs", "lww"]],
+  ["taster", ["logs", "lww-votes"]],
   ["consensus", ["raft", "raft", "raft", "raft", "raft"]],
   ["quorums", ["quorum", "quorum", "quorum-sides", "quorum"]],
 ])("each act of %s gets its diagram", (id, kinds) => {

@@ -11,6 +11,8 @@ const patienceMs = 10_000;
 /** A healed network still loses packets, so one write at each site could fail by chance. */
 const attemptsPerSite = 3;
 const pollMs = 100;
+/** A primary may need a heartbeat to regain its lease from sites that have just restarted. */
+const retryMs = 500;
 
 /** Ends a run as `settle` does, then writes once more and lets that write spread. Returns true if the sites settled. */
 export function settleWithLastWrite(plan: Plan, world: World): boolean {
@@ -44,5 +46,7 @@ function isSavedAt(site: SiteId, { clients, schedule }: World): boolean {
   const put = (n: number) => ({ f: "put", key: `last-${n}`, value: n }) as const;
   clients.invoke(lastWriteSession, { site }, put, (outcome) => outcomes.push(outcome));
   while (outcomes.length === 0) schedule.runUntil(schedule.nowMs() + pollMs);
-  return outcomes[0]?.status === "ok";
+  const isSaved = outcomes[0]?.status === "ok";
+  if (!isSaved) schedule.runUntil(schedule.nowMs() + retryMs);
+  return isSaved;
 }
