@@ -110,7 +110,7 @@ function checkLoss(
   } else if (picture?.kind === "logs") {
     expect(picture.logs[0]?.site).toBe(loss.savedBy);
     expect(picture.missed).toBeGreaterThan(0);
-  } else expect(picture?.kind).toBe("lww");
+  } else expect(picture?.kind).toMatch(/^lww/);
 }
 
 /** The old and the new primary, according to a picture. */
@@ -129,7 +129,7 @@ function check(run: SoloRun): void {
     expect(pictures.primaryChanges[i]?.map(primariesIn)).toContainEqual([from, to]);
   for (const [i, loss] of losses.entries())
     checkLoss(
-      pictures.losses[i]?.findLast(({ kind }) => kind !== "crdt"),
+      pictures.losses[i]?.findLast(({ kind }) => !kind.startsWith("crdt")),
       loss,
       events,
       new Set(lost.map(({ op }) => op)),
