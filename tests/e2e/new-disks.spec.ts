@@ -86,9 +86,11 @@ test("students who return as clients get the sites that the teacher frees", asyn
   for (const { site } of closed) await room.send({ do: "kick", site });
 
   await putUntilOk(kept, "y", "after");
-  await expect
-    .poll(() => Promise.all(clients.map(siteOf)).then((sites) => sites.sort()))
-    .toEqual(closed.map(({ site }) => site).sort());
+  // A tab has no site for a moment as it moves.
+  await expect(async () => {
+    const sites = await Promise.all(clients.map(siteOf));
+    expect(sites.sort()).toEqual(closed.map(({ site }) => site).sort());
+  }).toPass();
   await expectEverywhere([kept], "saved");
 });
 

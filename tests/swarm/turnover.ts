@@ -34,8 +34,8 @@ const absences = [0.02, 0.05, 0.1, 0.3, 0.6, 1.2, 2, 3, 6] as const;
 const markCount = 24;
 /** Runs with turnover are longer, and need faults more than traffic. */
 const thinning = 4;
-/** Longer than the slowest repair, which is Cassandra's anti-entropy once a minute. */
-const settleMs = 130_000;
+/** The slowest repairs are Cassandra's anti-entropy, once a minute, and Sentinel's split votes, which back off for 36 s. */
+const settleMs = 300_000;
 
 /** Adds turnover to a scenario. `name` gives each row of guarantees its own random stream. */
 export function withTurnover(scenario: SwarmScenario, name: string): ScenarioInput {
