@@ -20,7 +20,12 @@ export function settleWithLastWrite(plan: Plan, world: World): boolean {
   settleWithOperator(plan, world);
   const sites = healedHosts(plan, world).map(({ site }) => site);
   const attempts = Array.from({ length: attemptsPerSite }, () => sites).flat();
-  return attempts.some((site) => isSavedAt(site, world)) && settleWithOperator(plan, world);
+  const hasSettled = attempts.some((site) => isSavedAt(site, world)) && settleWithOperator(plan, world);
+  // The disks are judged, and a slow commit outlasts the repair of its disk.
+  const { schedule, hosts } = world;
+  for (let leftMs = patienceMs; leftMs > 0 && hosts.some(({ disk }) => disk.isWriting()); leftMs -= pollMs)
+    schedule.runUntil(schedule.nowMs() + pollMs);
+  return hasSettled;
 }
 
 /** The operator acts only for an absent disk, or where the settings require one. The rest has to happen by itself. */
