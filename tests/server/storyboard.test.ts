@@ -32,7 +32,7 @@ test("an offline phone counts its own votes, and gets its lazily loaded receipt 
   const text = lines.map((line) => line.text).join();
   expect(text).toMatch(/[1-9]\d* votes saved on this device only/);
   expect(text).toMatch(/\d+ votes were saved, then lost/);
-  expect(lines.find(({ screen }) => screen === "takeaway")).toMatchObject({ mechanism: "lww-votes" });
+  expect(lines.find(({ screen }) => screen === "takeaway")).toMatchObject({ mechanism: "lww" });
 });
 
 test("at the result, a phone has the projector's headline and its own part instead of the button", () => {
