@@ -26,7 +26,7 @@ export type SimSite = {
   /** A site that is already down can still lose its disk. */
   readonly crash: (disk: "kept" | "lost") => void;
   readonly failDisk: () => void;
-  readonly disk: Pick<SimDisk, "read" | "watch" | "isWriting">;
+  readonly disk: Pick<SimDisk, "read" | "watch">;
   /** Sets site faults for this and later incarnations. Clock faults are set on the clock. */
   readonly setCondition: (condition: SiteCondition) => void;
   readonly snapshot: () => EngineSnapshot;
@@ -123,7 +123,6 @@ type SimDisk = Disk & {
   /** Makes the next write fail atomically with an error. */
   readonly failOnce: () => void;
   readonly watch: (watcher: DiskWatcher) => void;
-  readonly isWriting: () => boolean;
 };
 
 type DiskWatcher = {
@@ -148,7 +147,6 @@ export function createDisk(schedule: Schedule, commitMs: () => number): SimDisk 
   return {
     write(changes, done) {
       cancel = schedule.after(commitMs(), () => {
-        cancel = noop;
         if (isFailing) {
           isFailing = false;
           done(err({ code: "BROKEN", message: "The disk failed." }));
@@ -160,7 +158,6 @@ export function createDisk(schedule: Schedule, commitMs: () => number): SimDisk 
       });
     },
     read: () => records.slice(),
-    isWriting: () => cancel !== noop,
     abandon,
     wipe() {
       abandon();

@@ -22,9 +22,8 @@ export function settleWithLastWrite(plan: Plan, world: World): boolean {
   const attempts = Array.from({ length: attemptsPerSite }, () => sites).flat();
   const hasSettled = attempts.some((site) => isSavedAt(site, world)) && settleWithOperator(plan, world);
   // The disks are judged, and a slow commit outlasts the repair of its disk.
-  const { schedule, hosts } = world;
-  for (let leftMs = patienceMs; leftMs > 0 && hosts.some(({ disk }) => disk.isWriting()); leftMs -= pollMs)
-    schedule.runUntil(schedule.nowMs() + pollMs);
+  const slowestMs = Math.max(0, ...plan.timeline.map((verb) => (verb.do === "disk" ? verb.delayMs : 0)));
+  world.schedule.runUntil(world.schedule.nowMs() + slowestMs);
   return hasSettled;
 }
 
