@@ -7,7 +7,7 @@ import { placementOf } from "@/lib/protocol/ring";
 import type { View } from "@/lib/protocol/view";
 import { durabilityOf } from "@/lib/simulator/verify/ground-truth/promise";
 import type { Invariant, Ledger, Write } from "./ledger";
-import { type Classroom, command, recoverIfOffered } from "./turnover";
+import { type Classroom, command, followMoves, recoverIfOffered } from "./turnover";
 
 type Survivor = { readonly site: SiteId; readonly engine: EngineSnapshot };
 type Ending = { readonly pod: PodId; readonly view: View; readonly survivors: readonly Survivor[] };
@@ -53,6 +53,7 @@ async function repair(room: Classroom): Promise<void> {
     phone.setOffline(false);
     void phone.reopen();
   }
+  await followMoves(room);
   await command(room, { do: "repair" });
   await room.time.sleep(patienceMs);
 }

@@ -14,7 +14,14 @@ import { createMesh } from "./mesh";
 import { createPhone, type Phone } from "./phone";
 import { startServer } from "./server";
 import { createDice, createTime, type Dice } from "./time";
-import { addStudent, type Classroom, closePrivateWindow, command, replaceStudent } from "./turnover";
+import {
+  addStudent,
+  type Classroom,
+  closePrivateWindow,
+  command,
+  followMoves,
+  replaceStudent,
+} from "./turnover";
 
 export type OpenClass = Classroom & { readonly bots: Map<SeatId, Phone> };
 
@@ -53,6 +60,7 @@ export async function playOpenClass(seed: number, onStory?: (line: string) => vo
     if (count > 0) await command(room, { do: "addBots", count });
     await time.sleep(5000);
     for (let turn = 0; turn < turns; turn += 1) {
+      await followMoves(room);
       await write(room, dice);
       await disturb(room, dice);
       await time.sleep(dice.seconds(0, 4));

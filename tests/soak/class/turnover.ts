@@ -61,11 +61,25 @@ export async function closePrivateWindow(room: Classroom, old: Phone, dice: Dice
   await command(room, { do: "allowSeat", id: phone.proof.seatId });
   // The server may have died before it answered.
   while (room.server.process() === null) await room.time.sleep(1000);
+  if (await isMoved(room, phone)) await rejoin(room, phone);
+  else room.admit(phone);
+}
+
+async function isMoved(room: Classroom, phone: Phone): Promise<boolean> {
   const seat = await ask(room, async (lab) => seatById(lab.state(), phone.proof.seatId));
-  if (seat?.site === phone.site && seat.number === phone.number) return room.admit(phone);
+  return seat !== null && (seat.site !== phone.site || seat.number !== phone.number);
+}
+
+async function rejoin(room: Classroom, phone: Phone): Promise<void> {
   phone.discard(true);
   const moved = await join(room, phone.proof);
   if (moved !== null) room.admit(moved);
+}
+
+/** The server gives a vacant site to a client and disconnects its page, which then claims its seat again. */
+export async function followMoves(room: Classroom): Promise<void> {
+  for (const phone of room.phones.filter((each) => !each.isGone() && !each.isOffline()))
+    if (await isMoved(room, phone)) await rejoin(room, phone);
 }
 
 export async function replaceStudent(room: Classroom, old: Phone, dice: Dice): Promise<void> {
