@@ -34,7 +34,6 @@ export function Figure({
   );
 }
 
-/** Says what a counter's totals cover, since the figures beside them count only the partition's writes. */
 export const sideTintOf = (side: number) => ["bg-ice", "bg-sand", "bg-heath"][side] ?? "bg-sunken";
 
 /** The name of a row or column, followed by "you" if it includes the reader's city. */

@@ -31,7 +31,7 @@ function isLate(pod: PodState): boolean {
     return viewMembers(pod).some(
       (each) => isPresent(pod, each) && isFullMember(pod, each.site) && hasData(each),
     );
-  // Only a live primary can tell that nothing has been written. A restarted coordinator has not heard from it.
+  // Assume that the primary has data, unless it is alive and this coordinator has watched it from the start.
   const mayHaveWritten =
     incumbent !== null && !(isNew && memberOf(pod, incumbent.primary).status === "alive");
   return view.cluster.mode === "active-passive" && (viewMembers(pod).some(hasData) || mayHaveWritten);

@@ -66,8 +66,9 @@ type CatchUpProgress = {
 
 type Vacancy = Pick<Handover, "from" | "cause"> & {
   readonly beatsMono: readonly number[];
-  /** Where its log ended, and the sites that were there to receive it. */
+  /** The end of the former primary's log. */
   readonly end: Position;
+  /** The sites that were present to receive that log. */
   readonly witnesses: readonly SiteId[];
 };
 

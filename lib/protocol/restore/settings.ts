@@ -95,7 +95,7 @@ export function restoreJournalSettings(record: unknown): unknown {
 
 function restoreRunningCluster(record: unknown, viewHolder: string, isOld: boolean): unknown {
   const updated = convertSettings(record, (settings) =>
-    updatePreset(settings, isOld ? correctedPresets : {}),
+    isOld ? updatePreset(settings, correctedPresets) : replaceSwim(settings),
   );
   return convertPath(updated, [viewHolder, "view"], (view) => ({
     ...view,

@@ -146,11 +146,14 @@ function seatsPresent(cities: ClassCities): number {
   return cities.reduce((sum, { students = 1, isAsleep }) => sum + (isAsleep ? 0 : students), 0);
 }
 
-function newRun(
-  { step, ...identity }: Pick<ActRun, "index" | "round" | "step" | "formation" | "option">,
-  { atMs, here }: Start,
-): ActRun {
-  const run: PredictingRun = {
+type RunIdentity = Pick<ActRun, "index" | "round" | "formation" | "option">;
+
+function newRun({ step, ...identity }: RunIdentity & Pick<ActRun, "step">, start: Start): ActRun {
+  return atStep(newPredictingRun(identity, start), step, start.atMs);
+}
+
+export function newPredictingRun(identity: RunIdentity, { atMs, here }: Start): PredictingRun {
+  return {
     ...identity,
     step: "predict",
     pod: `pod-${identity.round}` as PodId,
@@ -168,7 +171,6 @@ function newRun(
     result: null,
     tallies: { savedBy: {}, savedByStudents: {} },
   };
-  return atStep(run, step, atMs);
 }
 
 function atStep(run: PredictingRun, step: ActStep, atMs: number): ActRun {

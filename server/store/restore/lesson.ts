@@ -7,9 +7,10 @@ import { must } from "../../../lib/kernel/assert";
 import type { PodId, SeatId } from "../../../lib/protocol/ids";
 import { picksIn } from "../../../lib/teaching/lesson/attempts";
 import { startExplaining } from "../../../lib/teaching/lesson/phases";
-import { isChoosing, polledIn } from "../../../lib/teaching/lesson/polls";
+import { isChoosing, polledIn, withoutPredictions } from "../../../lib/teaching/lesson/polls";
 import { endRun, runsOf, runWithPod, updateRun } from "../../../lib/teaching/lesson/runs";
 import type { Lesson } from "../../../lib/teaching/lesson/schema";
+import { newPredictingRun } from "../../../lib/teaching/lesson/start-run";
 import { type ActRun, type LessonState, lobby, type PredictingRun } from "../../../lib/teaching/lesson/state";
 import { diff } from "../../lab/edits";
 import type { LabEvent } from "../../lab/events";
@@ -31,7 +32,7 @@ type Reading = {
   move: (Move & { readonly from: ActRun | null }) | null;
   /** The open run has left its prediction step. */
   isUnderWay: boolean;
-  /** Its sites then have disks that today's seats do not name. */
+  /** A bot ran an absent student's site, so that student's browser does not have the site's data. */
   hadStandIn: boolean;
   /** The latest run, as it began. */
   opened: PredictingRun | null;
@@ -148,8 +149,9 @@ function readMove(reading: Reading, move: Move): LessonState {
   const { option = polled.run.option ?? picksIn(polled).winner } = move;
   const run = { ...polled.run, option };
   reading.move = { ...move, from: run };
-  const keepsPredictions = polled.run.option === undefined || polled.run.option === option;
-  return { ...(keepsPredictions ? moved : withoutVotes(lesson, moved, "predictions")), run };
+  const open = polledIn(lesson, moved);
+  const keepsPredictions = open === null || polled.run.option === undefined || polled.run.option === option;
+  return { ...(keepsPredictions ? moved : withoutPredictions(open)), run };
 }
 
 function openRun(reading: Reading, id: PodId): LessonState {
@@ -160,30 +162,13 @@ function openRun(reading: Reading, id: PodId): LessonState {
   // Closing a choice, or forming the cluster again, replaced a run that had not begun.
   const replaced = from?.index === index && ["next", "closeChoice", "regroup"].includes(type) ? from : null;
   if (replaced === null) reading.isUnderWay = step !== "predict";
-  const present = here.reduce((sum, each) => sum + (each.isBot || each.isAsleep ? 0 : each.students), 0);
   const round = Number(id.replace("pod-", ""));
-  const run: PredictingRun = {
-    index,
-    round,
-    pod: id,
-    step: "predict",
-    option: replaced?.option,
-    formation: { cluster, sites, customers },
-    sites: sites.flatMap((site) => here.filter((city) => city.site === site)),
-    // Up to format 6, a city's count of students included a bot that shared the city.
-    attendance: Math.min(present, countStudents(lab.seats)),
-    startedAtMs: openedAtMs,
-    sinceMs: openedAtMs,
-    isSwitched: false,
-    hasTraffic: false,
-    steps: [],
-    done: 0,
-    deviations: [],
-    leader: null,
-    isPlayed: false,
-    result: null,
-    tallies: { savedBy: {}, savedByStudents: {} },
-  };
+  const begun = newPredictingRun(
+    { index, round, option: replaced?.option, formation: { cluster, sites, customers } },
+    { atMs: openedAtMs, here },
+  );
+  // Up to format 6, a city's count of students included a bot that shared the city.
+  const run = { ...begun, attendance: Math.min(begun.attendance, countStudents(lab.seats)) };
   const past = runsOf(state).filter((each) => each.round !== replaced?.round);
   const opened = { ...state, past, run, rounds: round, isOver: false };
   reading.opened = run;

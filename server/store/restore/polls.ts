@@ -1,12 +1,6 @@
 /** The votes, slides and merge functions in a log of formats 2 to 8. */
 
-import {
-  openQuestionIn,
-  polledIn,
-  votesIn,
-  withoutPredictions,
-  withVotes,
-} from "../../../lib/teaching/lesson/polls";
+import { openQuestionIn, polledIn, votesIn, withVotes } from "../../../lib/teaching/lesson/polls";
 import type { Lesson } from "../../../lib/teaching/lesson/schema";
 import type { LessonState } from "../../../lib/teaching/lesson/state";
 import type { OldEvent } from "./old-events";
@@ -44,15 +38,10 @@ export function applyPollEvent(lesson: Lesson, state: LessonState, event: OldEve
   }
 }
 
-/** Withdraws some seats' votes in the open run's unmarked polls, or everybody's predictions. */
-export function withoutVotes(
-  lesson: Lesson,
-  state: LessonState,
-  seats: readonly string[] | "predictions",
-): LessonState {
+/** Withdraws some seats' votes in the open run's unmarked polls. */
+export function withoutVotes(lesson: Lesson, state: LessonState, seats: readonly string[]): LessonState {
   const polled = polledIn(lesson, state, state.run);
   if (polled === null) return state;
-  if (seats === "predictions") return withoutPredictions(polled);
   const isUnmarked = polled.run.result === null;
   const isOpen = {
     prediction: isUnmarked,

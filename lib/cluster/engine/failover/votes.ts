@@ -129,10 +129,11 @@ function isRenewable(monitor: Monitor, primary: SiteId): boolean {
   const report = primaryReportOf(monitor, primary);
   if (configuration === null || report?.epoch !== configuration.epoch || isDown(monitor, primary))
     return false;
-  // A site that knows of a later epoch whose primary never took over would ignore this one for ever.
-  const isOrphan = ({ site, report: own }: Watched) =>
+  // After an unfinished failover, a site can be in a later epoch with no primary. It rejects the current epoch as stale.
+  const isAheadWithoutPrimary = ({ site, report: own }: Watched) =>
     own !== null && own.epoch > configuration.epoch && !own.leads && (own.primary ?? site) === site;
-  if (report.leads) return needsNewEpoch(view, configuration) || monitor.watch.all().some(isOrphan);
+  if (report.leads)
+    return needsNewEpoch(view, configuration) || monitor.watch.all().some(isAheadWithoutPrimary);
   const isNamed = report.primary === primary && primary !== identity.site;
   return isNamed && report.ready && resumesAfterRestart(view);
 }

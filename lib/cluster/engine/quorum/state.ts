@@ -171,6 +171,7 @@ export function storeVersion(
   return hasChanged;
 }
 
+/** Stores a purged tombstone again when a write that it deleted arrives late, so that the key stays deleted. */
 function restoreTombstoneOver(state: Quorum, late: Version): void {
   const tombstone = state.purged.get(late.key);
   if (tombstone === undefined || join(state.rule, [tombstone], [late]).includes(late)) return;

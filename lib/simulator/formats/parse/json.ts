@@ -15,10 +15,10 @@ export function parseJson(text: string, firstLine = 1): Result<unknown, string> 
   } catch {
     // Described below.
   }
-  const { offset, message } = must(findError(text), "an error in JSON that was refused");
+  const { offset, message, isInString } = must(findError(text), "an error in JSON that was refused");
   const line = firstLine - 1 + lineNumber(text, offset);
   // The library places an error within a string at its opening quote.
-  const found = message.startsWith("a string") ? "" : `, found ${describeCharacter(text, offset)}`;
+  const found = isInString ? "" : `, found ${describeCharacter(text, offset)}`;
   return err(`expected JSON: line ${line}: expected ${message}${found}`);
 }
 
@@ -45,7 +45,9 @@ export function locateMembers(text: string): readonly number[] {
   return lines;
 }
 
-const expectations: Readonly<Partial<Record<ReturnType<typeof printParseErrorCode>, string>>> = {
+type Expectations = Readonly<Partial<Record<ReturnType<typeof printParseErrorCode>, string>>>;
+
+const expectations: Expectations = {
   InvalidSymbol: "a valid token (keys and text need straight double quotes)",
   InvalidCommentToken: "data, since JSON allows no comments",
   PropertyNameExpected: "a key in double quotes",
@@ -55,6 +57,9 @@ const expectations: Readonly<Partial<Record<ReturnType<typeof printParseErrorCod
   CloseBracketExpected: '"]"',
   EndOfFileExpected: "the end of the input",
   UnexpectedEndOfNumber: "a complete number",
+};
+
+const expectationsInString: Expectations = {
   UnexpectedEndOfString: "a string that is closed on the same line",
   InvalidCharacter: "a string without tabs or other control characters",
   InvalidEscapeCharacter: "a string with only valid \\ escapes",
@@ -64,9 +69,11 @@ const expectations: Readonly<Partial<Record<ReturnType<typeof printParseErrorCod
 /** Thrown to stop the library, which would otherwise read past the error and recurse without limit. */
 class JsonError extends Error {
   readonly offset: number;
-  constructor(offset: number, expected: string) {
+  readonly isInString: boolean;
+  constructor(offset: number, expected: string, isInString = false) {
     super(expected);
     this.offset = offset;
+    this.isInString = isInString;
   }
 }
 
@@ -89,7 +96,9 @@ function findError(text: string): JsonError | null {
         onArrayBegin: checkDepth,
         onObjectBegin: checkDepth,
         onError(code, offset) {
-          throw new JsonError(offset, expectations[printParseErrorCode(code)] ?? "a value");
+          const name = printParseErrorCode(code);
+          const expected = expectationsInString[name] ?? expectations[name] ?? "a value";
+          throw new JsonError(offset, expected, name in expectationsInString);
         },
       },
       { disallowComments: true },

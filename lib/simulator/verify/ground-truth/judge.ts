@@ -110,15 +110,15 @@ function brokenPromise(ending: Ending): string | null {
   const { events, answers, disks, ownersOf } = ending;
   const writes = events.flatMap((event) => (event.kind === "invoke" && event.f !== "get" ? event : []));
   const writesOf = groupBy(writes, ({ key }) => key);
-  // Such a site empties its own disk as it rejoins, and is then trusted like one that has lost it.
+  // Under `rejoin: discard`, a returning site erases its own data, which has the same effect as a lost disk.
   const hasEmptied =
     events.some(({ kind }) => kind === "discard") &&
     events.some((event) => event.kind === "view" && event.cluster?.rejoin === "discard");
-  const isMisled = disks.hasNewDisk() || hasEmptied;
+  const hasHadEmptyDisk = disks.hasNewDisk() || hasEmptied;
   const durabilities = events.flatMap((event) =>
     event.kind === "view" && event.cluster ? durabilityOf(event.cluster) : [],
   );
-  if (isMisled && durabilities.includes("replicated-if-intact")) return null;
+  if (hasHadEmptyDisk && durabilities.includes("replicated-if-intact")) return null;
   for (const { id, f, key, arg } of answers) {
     if (f !== "put" || writesOf.get(key)?.length !== 1) continue;
     const holder = ownersOf(key).find(({ site }) => disks.hasHeld(site, id));

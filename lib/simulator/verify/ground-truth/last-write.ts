@@ -21,7 +21,7 @@ export function settleWithLastWrite(plan: Plan, world: World): boolean {
   const sites = healedHosts(plan, world).map(({ site }) => site);
   const attempts = Array.from({ length: attemptsPerSite }, () => sites).flat();
   const hasSettled = attempts.some((site) => isSavedAt(site, world)) && settleWithOperator(plan, world);
-  // The disks are judged, and a slow commit outlasts the repair of its disk.
+  // A commit that began on a slow disk keeps its delay after the fault ends. Let it finish before the disks are checked.
   const slowestMs = Math.max(0, ...plan.timeline.map((verb) => (verb.do === "disk" ? verb.delayMs : 0)));
   world.schedule.runUntil(world.schedule.nowMs() + slowestMs);
   return hasSettled;
