@@ -130,6 +130,11 @@ describe("a lab", () => {
 
     // The next failover is not to blame for that write.
     await until("it takes writes again", () => pod().isOperational());
+    await until("the standby has its copy", () =>
+      pod()
+        .snapshot()
+        .sites.some(({ role }) => role === "replica"),
+    );
     await run({ do: "crash", site: pod().snapshot().view.primary });
     await expect
       .poll(() => running().snapshot().experiments?.[0], { timeout: 60_000 })
