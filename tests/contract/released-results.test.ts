@@ -1,6 +1,8 @@
 import { describe, expect, onTestFinished, test } from "vitest";
 import { headroomRowsOf } from "../../app/_shared/mechanisms/load-rows";
 import { must } from "../../lib/kernel/assert";
+import type { Cluster } from "../../lib/protocol/cluster";
+import type { ClassReport } from "../../lib/protocol/lab/class-report";
 import { restoreResult } from "../../server/store/restore/results";
 import { openConsole, startServer, until } from "../server/harness";
 import { createManualClock } from "../server/manual-clock";
@@ -190,9 +192,26 @@ test(`a lesson on ${release} keeps the figures of its failover and its merge`, a
   ]);
 });
 
+test.each([
+  // Mumbai was the primary that failed, and Frankfurt its successor. In the second act every site wrote.
+  { away: ["mumbai"], unseen: [["mumbai"], ["mumbai"]] },
+  { away: ["frankfurt"], unseen: [["frankfurt"], ["frankfurt"]] },
+  { away: ["tokyo"], unseen: [undefined, ["tokyo"]] },
+])("a result that waited for $away is final, and says who may have saved more", async ({ away, unseen }) => {
+  const { get } = await upgrade(
+    must(classesOf(release)[0], "a class"),
+    `UPDATE events SET json = json_set(json, '$.event.result.missing', json('${JSON.stringify(away)}'))
+     WHERE json_extract(json, '$.event.type') = 'measured'`,
+  );
+  const { acts }: ClassReport = await get("lesson-report");
+  expect(acts.map(({ result }) => result?.missing)).toEqual([undefined, undefined]);
+  expect(acts.map(({ result }) => result?.mayHaveSaved)).toEqual(unseen);
+});
+
 test(`a load act's result on ${release} keeps the survivor's load from before the failure`, () => {
   const { event } = released<{ event: { result: unknown } }>(release, "survivor-event");
-  const { sites } = must(restoreResult(event.result, { merge: "lww" }, 0).load, "its load");
+  const cluster = must(released<Record<string, Cluster>>("4f7835f1", "presets").riak, "a system");
+  const { sites } = must(restoreResult(event.result, { cluster, primary: null }, 0).load, "its load");
   expect(headroomRowsOf(sites, (site) => site)).toMatchObject([
     { name: "Before", offered: 0.7 },
     { name: "After", offered: 1.4 },

@@ -92,7 +92,7 @@ function readEvent(reading: Reading, event: OldEvent): LessonState {
       return updateRun(state, event.round, (run) => {
         const { memory, cluster } = podOf(reading.lab, run.pod);
         const endMs = run.result?.untilMs ?? reading.lastMs - run.startedAtMs;
-        const result = restoreResult(event.result, memory?.view.cluster ?? cluster, endMs);
+        const result = restoreResult(event.result, memory?.view ?? { cluster, primary: null }, endMs);
         const watched = { fromMs: run.startedAtMs, toMs: run.startedAtMs + result.untilMs };
         return {
           ...startExplaining(run, watched.toMs),

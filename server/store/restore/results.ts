@@ -1,9 +1,10 @@
 /** Fills in what earlier results and diagrams left out, where the rest of the record tells. */
 
 import { z } from "zod";
-import type { Cluster } from "../../../lib/protocol/cluster";
+import { everySiteWrites, mayAcknowledgeAlone } from "../../../lib/protocol/deciders";
 import { type ActResult, actResultSchema } from "../../../lib/protocol/lab/lesson";
 import { groupSides, type Merge, mergeSchema } from "../../../lib/protocol/lab/merge";
+import type { View } from "../../../lib/protocol/view";
 
 const oldSide = z.looseObject({ cast: z.int() }).transform((side) => ({ crdt: side.cast, ...side }));
 const oldMerge = z
@@ -47,22 +48,36 @@ const oldResult = z.looseObject({
   merges: oldMerge,
 });
 
-/** `cluster` is the system that ran, and `untilMs` the end of the run on its pod's clock. */
-export function restoreResult(
-  stored: unknown,
-  { merge }: Pick<Cluster, "merge">,
-  untilMs: number,
-): ActResult {
+type LastView = Pick<View, "cluster" | "primary">;
+
+/** `untilMs` is the end of the run on its pod's clock. */
+export function restoreResult(stored: unknown, view: LastView, untilMs: number): ActResult {
   const { mechanism, isTooShort, ...result } = oldResult.parse(stored);
   const [diagram] = mechanism === undefined ? [] : restoreDiagram(mechanism, result.merges);
-  return actResultSchema.parse({
+  const restored = actResultSchema.parse({
     untilMs,
     savedByStudents: result.saved,
-    ...(result.merges && { mergeRule: merge }),
+    ...(result.merges && { mergeRule: view.cluster.merge }),
     ...result,
     ...(isTooShort === true && { inconclusive: "cut-short" }),
     mechanism: diagram,
   });
+  return finalise(restored, view);
+}
+
+/**
+ * A converted result is never measured again, so it waits for no site. If one that it waited for could acknowledge
+ * writes alone, the count of lost writes is a lower bound.
+ */
+function finalise({ missing = [], ...result }: ActResult, { cluster, primary }: LastView): ActResult {
+  if (!mayAcknowledgeAlone(cluster)) return result;
+  const primaries = [
+    primary,
+    result.failover?.from,
+    ...(result.unplannedFailovers ?? []).map(({ from }) => from),
+  ];
+  const writers = missing.filter((site) => everySiteWrites(cluster.mode) || primaries.includes(site));
+  return writers.length === 0 ? result : { mayHaveSaved: writers, ...result };
 }
 
 const oldExperiment = z.looseObject({ merges: oldMerge.optional(), mechanisms: z.array(z.unknown()) });
