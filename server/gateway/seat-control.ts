@@ -15,7 +15,7 @@ import { clientHomeOf } from "../lab/class/client-home";
 import { runCommand } from "../lab/commands";
 import type { Lab } from "../lab/lab";
 import { seatById } from "../lab/seats";
-import { placeOf, podOf, type SeatState } from "../lab/state";
+import { activeLesson, placeOf, podOf, type SeatState } from "../lab/state";
 import type { Pod } from "../pod/pod";
 import { publicStoreMessage } from "../start-error";
 import type { Guard, SocketIdentity } from "./guard";
@@ -64,7 +64,7 @@ function serveSeat(
   });
   guard.on("page", pageMessage, ([copy]) => {
     const pod = currentPod();
-    if (pod === null || lab.conductor !== null) guard.drop("NOT_ALLOWED");
+    if (pod === null || activeLesson(lab.state()) !== null) guard.drop("NOT_ALLOWED");
     else if (copy.pod === pod.id) lab.pages.report(pod, site, copy);
   });
   guard.on("signal", signalMessage, ([{ to, toIncarnation, signal }]) => {

@@ -205,7 +205,8 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
           if (!pod.ok) return sendError(response, pod.error);
           const extraFields = {
             missing: pod.value.missing(),
-            ...(acts ? { acts } : { experiments: lab.snapshot().experiments }),
+            ...(acts && { acts }),
+            experiments: lab.snapshot().experiments,
           };
           const client = new AbortController();
           response.once("close", () => client.abort());
@@ -259,6 +260,7 @@ async function sendLessonReport({ rateLimits }: ApiOptions, lab: Lab, exchange: 
   }
   await Promise.all(lab.pods().map((pod) => pod.loadStoredTrace()));
   await lab.conductor?.measured();
+  await lab.experiments?.catchUp();
   const report = classReportOf(lab.state());
   if (report === null) sendError(response, apiError("NOT_FOUND", "This lab has no lesson."));
   else sendJson(response, 200, redactReport(report, lab.state()));
@@ -291,12 +293,13 @@ function requestedPod(lab: Lab, url: string | undefined): Result<Pod, ApiError> 
 }
 
 /** The lab state that is visible without a key. */
-function publicState({ code, title, phase, pods, lesson }: LabSnapshot) {
+function publicState({ code, title, phase, pods, lesson, whatIf }: LabSnapshot) {
   return {
     code,
     title,
     phase,
     lesson: lesson && lessonState(lesson),
+    whatIf,
     pods: pods.map(({ id, preset, view, sites }) => ({
       id,
       mode: view.cluster.mode,

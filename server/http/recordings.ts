@@ -20,10 +20,10 @@ export function recordingsOf({ title, code, pods, oneCluster, class: classState 
     ...(lang !== undefined && { lang }),
     // A pod that was replaced as voting started belongs to no run.
     runs: pods
-      .filter(({ id }) => classState === null || runWithPod(classState.lessonState, id))
-      .map(({ id, act, cluster, openedAtMs, isClosed }) => ({
+      .filter(({ id, whatIf }) => classState === null || whatIf || runWithPod(classState.lessonState, id))
+      .map(({ id, act, whatIf, cluster, openedAtMs, isClosed }) => ({
         pod: id,
-        name: (acts.get(act ?? "") ?? id) + optionIn(id),
+        name: whatIf ? `What if? ${chosenSystem(cluster).words}` : (acts.get(act ?? "") ?? id) + optionIn(id),
         ...(oneCluster && { system: chosenSystem(cluster).words }),
         beganAt: new Date(openedAtMs).toISOString(),
         isOpen: !isClosed,

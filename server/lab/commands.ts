@@ -25,7 +25,7 @@ import { refusalOfCommand } from "../visitor-budget";
 import type { Lab } from "./lab";
 import { classVerbs, isCrashed, type PodVerb, refuse, runForPod, type VerbAnswer } from "./pod-verbs";
 import { seatsByCity, seatsInCity } from "./seats";
-import { hasGroups, type LabState, podOf } from "./state";
+import { activeLesson, hasGroups, type LabState, podOf } from "./state";
 import { teachersTextIn } from "./text-visibility";
 
 type Command =
@@ -196,11 +196,12 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
       await showText(lab, verb.ids ?? (await lab.studentText.ids()));
       return broadcastAndConfirm(lab);
     case "showPage":
-      if (lab.conductor !== null) return refuse("Only a lab without a lesson can project the shared page.");
+      if (activeLesson(lab.state()))
+        return refuse("Only a lab without a lesson can project the shared page.");
       return lab.pages.show(verb.merge) ? ok({ unreached: [] }) : refuse("The shared page is empty.");
     case "project": {
       const { do: _, ...projector } = verb;
-      if (lab.conductor !== null) return refuse("The lesson decides what the projector shows.");
+      if (activeLesson(lab.state())) return refuse("The lesson decides what the projector shows.");
       if (verb.group !== undefined && lab.pod(verb.group) === null)
         return refuse(`group: there is no ${verb.group}.`);
       lab.pages.hide();
@@ -234,6 +235,15 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
       const refused = await lab.labBots.add(count);
       return refused === null ? ok({ unreached: [] }) : refuse(refused);
     }
+    case "whatIf": {
+      if (lab.whatIf === null) return refuse("This lab has no lesson.");
+      const refused = await lab.whatIf.open(verb.position);
+      return refused === null ? ok({ unreached: [] }) : refuse(refused);
+    }
+    case "backToLesson":
+      if (lab.whatIf === null) return refuse("This lab has no lesson.");
+      await lab.whatIf.close();
+      return ok({ unreached: [] });
     case "next":
     case "back":
     case "skip":

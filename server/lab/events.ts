@@ -86,6 +86,8 @@ export const labEventSchema = z.discriminatedUnion("type", [
     act: actPodSchema.nullable(),
     /** The same for a lab with one cluster. */
     formation: actPodSchema.pick({ cluster: true, runners: true }).optional(),
+    /** The lesson is set aside while this pod is open. `afterAct` is the act on screen, or null at the conclusion. */
+    whatIf: z.object({ afterAct: z.string().nullable() }).optional(),
   }),
   /** A growing cluster has admitted a city, whose seat with the number `runner` runs the site. */
   z.object({ type: z.literal("site-added"), pod, site: siteIdSchema, runner: z.int().min(1) }),

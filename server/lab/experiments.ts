@@ -46,7 +46,7 @@ export function createExperiments({ log, clock, pods, pastActs, onChange, onErro
   let queue: { readonly pod: Pod; readonly key: string }[] = [];
   const all = () => log.state().experiments;
   /** Experiments are derived from traces, so a lab that has stored none reads its closed pods. */
-  let unread = all().length === 0 ? log.state().pods.filter(({ isClosed }) => isClosed) : [];
+  let unread = all().length === 0 ? log.state().pods.filter(({ isClosed, act }) => isClosed && !act) : [];
   let reading: Promise<void> | null = null;
   /** One cluster keeps its results when a new pod replaces it. */
   const groupName = (pod: PodId) => (hasGroups(log.state()) ? pod : "class");

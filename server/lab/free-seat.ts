@@ -8,7 +8,7 @@ import { isFinished } from "../../lib/teaching/lesson/runs";
 import { apiError } from "../api-error";
 import { tryLimits } from "../catalogue";
 import { countStudents, runnerIn, type SeatState, seatsInCity } from "./seats";
-import { classPod, hasGroups, type LabState, seatAt } from "./state";
+import { activeLesson, classPod, hasGroups, type LabState, seatAt } from "./state";
 
 /** Where a newcomer goes: a free site, in a pod that may have to be opened first, or a city of a class. */
 export type FreeSeat = {
@@ -83,7 +83,7 @@ function findCityForStudent(
   if (city === undefined || isClassFull(lab)) return err(apiError("LAB_FULL", classFullMessage(lab)));
   const { site, seats } = city;
   // A bot stays until its act ends, since it would take the site's data with it.
-  const replaces = lab.class?.lessonState.run === null ? seats.find(({ isBot }) => isBot) : undefined;
+  const replaces = activeLesson(lab)?.lessonState.run === null ? seats.find(({ isBot }) => isBot) : undefined;
   return ok({
     pod: null,
     site,
@@ -102,7 +102,8 @@ function freeNumberIn(lab: LabState, city: SiteId, { hasWritten }: LiveState): n
   const pod = classPod(lab);
   const runner = pod && runnerIn(pod, city);
   // A lesson fills the site in its next act. Without one, it would stay vacant.
-  if (runner !== null && (lab.class === null ? !taken.includes(runner) : isFree(runner))) return runner;
+  if (runner !== null && (activeLesson(lab) === null ? !taken.includes(runner) : isFree(runner)))
+    return runner;
   let number = 1;
   while (!isFree(number)) number += 1;
   return number;

@@ -17,6 +17,7 @@ import { createLabBots, type LabBots } from "./class/lab-bots";
 import { createPastActs, type PastActs } from "./class/past-acts";
 import { reportTokenOf } from "./class/report";
 import { classSnapshot } from "./class/snapshot";
+import { createWhatIf, type WhatIf, whatIfSnapshot } from "./class/what-if";
 import type { Experiments } from "./experiments";
 import { createExperiments } from "./experiments";
 import type { LabLog } from "./log";
@@ -28,7 +29,7 @@ import { keptForDays } from "./retention";
 import { createSeatRecovery, type SeatRecovery } from "./seat-recovery";
 import { createSeating, type Seating } from "./seating";
 import { createSharedPages, type SharedPages } from "./shared-pages";
-import { classPod, hasGroups, type LabState } from "./state";
+import { activeLesson, classPod, hasGroups, hasOneCluster, type LabState, podOf } from "./state";
 import { createStudentTextIndex, type StudentTextIndex } from "./student-text";
 import type { Reader } from "./text-visibility";
 
@@ -43,9 +44,11 @@ export type Lab = {
   readonly recovery: SeatRecovery;
   /** Leads the class through its lesson; null in a lab without one. */
   readonly conductor: Conductor | null;
-  /** Null with a lesson or with groups. */
+  /** Null in a lab without a lesson. */
+  readonly whatIf: WhatIf | null;
+  /** Null while the class follows a lesson, and with groups. */
   readonly oneCluster: OneCluster | null;
-  /** Null with a lesson. */
+  /** Null while the class follows a lesson. */
   readonly experiments: Experiments | null;
   readonly labBots: LabBots;
   readonly rest: Rest;
@@ -93,6 +96,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
   /** The traces stored before this server started. */
   const summaries = new Map<PodId, TraceSummary>();
   const allPods = () => [...pods.values()];
+  const isAct = ({ id }: Pod) => podOf(state(), id).act !== null;
   const { onError } = options;
   function currentPod(): Pod | undefined {
     const stored = classPod(state());
@@ -120,7 +124,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     version: options.version,
     openPod,
     onChange,
-    onClaim: (seat) => oneCluster?.admit(seat),
+    onClaim: (seat) => oneCluster.admit(seat),
     wallMs: clock.wall,
     onError: options.onError,
     pod: (id) => pods.get(id) ?? null,
@@ -139,9 +143,13 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     closing: () => closing,
     onMeasured: async (event) => conductor?.record(event),
   });
-  const experiments = state().class
-    ? null
-    : createExperiments({ ...options, pods: allPods, pastActs, onChange });
+  const experiments = createExperiments({
+    ...options,
+    pods: () => allPods().filter((pod) => !isAct(pod)),
+    pastActs,
+    onChange,
+  });
+  const activeExperiments = () => (activeLesson(state()) === null ? experiments : null);
   const feedback = createFeedbackTracker({
     state,
     clock,
@@ -175,7 +183,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
   }
 
   async function closePod(pod: Pod): Promise<void> {
-    experiments?.finish(pod);
+    if (!isAct(pod)) experiments.finish(pod);
     pods.delete(pod.id);
     pages.forget(pod);
     // A phone that has only just stalled also has a trace left to upload.
@@ -199,12 +207,16 @@ export async function openLab(given: LabOptions): Promise<Lab> {
       expiresAt,
       ...(expiry === "after-use" && { keptForDays }),
       ...classSnapshot(state(), seating, currentPod(), recovery.pending()),
+      ...whatIfSnapshot(state()),
       ...pages.snapshot(),
       ...(projector && { projector }),
-      ...(experiments && { experiments: [...experiments.all()], reportToken: reportTokenOf(state()) }),
+      ...(activeExperiments() && {
+        experiments: [...experiments.all()],
+        reportToken: reportTokenOf(state()),
+      }),
       pods: allPods()
         .map((pod) => pruneHealthyLinks(pod.snapshot()))
-        .map((pod) => experiments?.withResult(pod) ?? pod),
+        .map((pod) => activeExperiments()?.withResult(pod) ?? pod),
     };
     const readBy = (reader: Reader) => once(() => redactSnapshot(original, state(), reader));
     return { teacher: readBy("teacher"), room: readBy("room") };
@@ -216,22 +228,23 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     summaries.set(id, await store.traceSummary(code, id));
   for (const id of open) startPod(id);
   if (pods.size === 0 && !isClass) await openPod("pod-1" as PodId);
-  const oneCluster: OneCluster | null = state().oneCluster
-    ? createOneCluster({ ...options, seating, currentPod, startPod, closePod, broadcastNow: broadcast.now })
-    : null;
-  if (pods.size === 0) await oneCluster?.restart();
+  const hosting = { ...options, seating, currentPod, closePod, broadcastNow: broadcast.now };
+  const oneCluster: OneCluster = createOneCluster({ ...hosting, startPod });
+  if (pods.size === 0 && hasOneCluster(state())) await oneCluster.restart();
   const conductor: Conductor | null = state().class
     ? createConductor({
-        ...options,
-        seating,
+        ...hosting,
         openPod,
-        closePod,
-        currentPod,
-        pods: allPods,
+        currentPod: () => (activeLesson(state()) === null ? undefined : currentPod()),
+        pods: () => allPods().filter(isAct),
         onChange,
-        broadcastNow: broadcast.now,
       })
     : null;
+  function onSwitch(): void {
+    pages.hide();
+    labBots.changed();
+    broadcast.now();
+  }
 
   return {
     code,
@@ -240,8 +253,13 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     seating,
     recovery,
     conductor,
-    oneCluster,
-    experiments,
+    whatIf: conductor && createWhatIf({ ...hosting, conductor, oneCluster, experiments, onSwitch }),
+    get oneCluster() {
+      return hasOneCluster(state()) ? oneCluster : null;
+    },
+    get experiments() {
+      return activeExperiments();
+    },
     labBots,
     rest,
     pastActs,
@@ -254,8 +272,8 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     broadcastNow: broadcast.now,
     async close(ended) {
       conductor?.close();
-      oneCluster?.close();
-      experiments?.close();
+      oneCluster.close();
+      experiments.close();
       rest.close();
       labBots.close();
       feedback.close();

@@ -15,14 +15,17 @@ import type { LabLog } from "./log";
 import type { Seating } from "./seating";
 import type { SeatState } from "./seats";
 import { seatsByCity } from "./seats";
-import { classPod, podOf, seatAt } from "./state";
+import { classPod, hasOneCluster, type LabPod, lastPodNumber, podOf, seatAt, whatIfOf } from "./state";
 
-/** The cluster of a class without a lesson. It grows as students join, unless its system has a fixed size. */
+/** The cluster of a class that is not following a lesson. It grows as students join, unless its size is fixed. */
 export type OneCluster = {
   /** Gives the seat's city a site, if it has none and the cluster can take one now. */
   readonly admit: (seat: SeatState) => void;
   /** Moves the class to a new, empty pod. Resolves to null, or to the reason for a refusal. */
   readonly restart: (patch?: ClusterPatch) => Promise<string | null>;
+  /** The same on these sites, from whichever pod the class is in. Its events are committed before it returns. */
+  readonly moveTo: (cluster: Cluster, sites: readonly SiteId[], whatIf: LabPod["whatIf"]) => Promise<void>;
+  readonly awakeCities: () => readonly SiteId[];
   readonly close: () => void;
 };
 
@@ -57,7 +60,7 @@ export function createOneCluster(options: Options): OneCluster {
 
   function admit({ site, number }: SeatState): boolean {
     const pod = currentPod();
-    if (pod === undefined) return false;
+    if (pod === undefined || !hasOneCluster(log.state())) return false;
     const { sites, faults, memory } = podOf(log.state(), pod.id);
     if (memory?.view.members.includes(site)) return false;
     const { view } = pod.coordinator.snapshot();
@@ -72,6 +75,7 @@ export function createOneCluster(options: Options): OneCluster {
 
   /** Those who came during a partition, or were away when the pod opened, have been clients so far. */
   function admitClients(): void {
+    if (!hasOneCluster(log.state())) return;
     for (const seats of seatsByCity(log.state()).values()) {
       const seat = seats.find(({ seatId }) => seating.isHere(seatId));
       if (seat !== undefined && admit(seat)) seating.sendPlacement(seat.seatId);
@@ -92,36 +96,47 @@ export function createOneCluster(options: Options): OneCluster {
     if (client !== undefined) seating.move(client, place).catch(options.onError);
   }
 
+  function cities() {
+    const lab = log.state();
+    return classCities(lab, presenceIn(lab, seating, currentPod()), classPod(lab)?.runners);
+  }
+
+  const awakeCities = () => cities().flatMap(({ site, isAsleep }) => (isAsleep ? [] : site));
+
   async function restart(patch: ClusterPatch = {}): Promise<string | null> {
     const lab = log.state();
     const old = currentPod();
     const resolved = resolveCluster(patch, old?.coordinator.snapshot().view.cluster ?? lab.cluster);
     if (!resolved.ok) return formatProblem(resolved.error);
     const cluster = resolved.value;
-    const cities = classCities(lab, presenceIn(lab, seating, old), classPod(lab)?.runners);
-    const present = cities.flatMap(({ site, isAsleep }) => (isAsleep ? [] : site));
+    const present = awakeCities();
     const size = Math.max(smallestSize(cluster, lab.sites), Math.min(present.length, maxSitesOf(cluster)));
     const sites = [...new Set([...present, ...lab.sites])].slice(0, size);
     const unfit = membershipProblem(cluster, sites);
     if (unfit !== null) return formatProblem(unfit);
+    await moveTo(cluster, sites, whatIfOf(lab) ?? undefined);
+    return null;
+  }
 
-    const pod = `pod-${lab.pods.length + 1}` as PodId;
-    const runners = Object.fromEntries(cities.map(({ site, runner = 1 }) => [site, runner]));
+  async function moveTo(cluster: Cluster, sites: readonly SiteId[], whatIf: LabPod["whatIf"]): Promise<void> {
+    const old = currentPod();
+    const pod = `pod-${lastPodNumber(log.state()) + 1}` as PodId;
+    const runners = Object.fromEntries(cities().map(({ site, runner = 1 }) => [site, runner]));
     const closed = old && options.closePod(old);
     const opened = log.commit({
       type: "pod-opened",
       pod,
-      sites,
+      sites: [...sites],
       atMs: clock.wall(),
       act: null,
       formation: { cluster, runners },
+      ...(whatIf && { whatIf }),
     });
     options.startPod(pod);
     options.broadcastNow();
     seating.moveAll(old ? [podOf(log.state(), old.id)] : []);
     await Promise.all([closed, opened]);
-    return null;
   }
 
-  return { admit, restart, close: every(clock, admitEveryMs, admitClients) };
+  return { admit, restart, moveTo, awakeCities, close: every(clock, admitEveryMs, admitClients) };
 }

@@ -56,6 +56,8 @@ export const classVerbs = [
   "addBots",
   "showResult",
   "hideResult",
+  "whatIf",
+  "backToLesson",
 ] as const satisfies readonly CommandVerb["do"][];
 type ClassVerbName = (typeof classVerbs)[number];
 

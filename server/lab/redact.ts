@@ -35,11 +35,12 @@ export function redactSnapshot(snapshot: LabSnapshot, lab: LabState, reader: Rea
 
 /** For the room, since the report's token is on the projector. */
 export function redactReport(report: ClassReport, lab: LabState): ClassReport {
-  const { acts, earlierAttempts, written } = report;
+  const { acts, earlierAttempts, whatIf, written } = report;
   return {
     ...report,
     acts: acts.map((act) => redactAct(act, lab, "room")),
     ...(earlierAttempts && { earlierAttempts: earlierAttempts.map((act) => redactAct(act, lab, "room")) }),
+    ...(whatIf && { whatIf: redactorsOf(lab).room.within(whatIf) }),
     ...(written && {
       written: written.map((act) => ({
         ...act,

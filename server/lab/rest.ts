@@ -5,7 +5,7 @@ import { actOf } from "../../lib/teaching/lesson/runs";
 import { nextTransitionAt } from "../../lib/teaching/lesson/tick";
 import type { Pod } from "../pod/pod";
 import { progressOf } from "./class/progress";
-import { type LabState, podOf, runnersOf } from "./state";
+import { activeLesson, type LabState, podOf, runnersOf } from "./state";
 
 /** `draining`: bots and background traffic send no new requests, so that none is in flight when the timers stop. */
 export type Phase = "awake" | "draining" | "resting";
@@ -67,8 +67,9 @@ export function hasWork(lab: LabState, pod: Pod, wallMs: number, idleMs: number)
   const { ratePerSec, unattendedMinutes = Infinity } = traffic;
   const isWanted = ratePerSec > 0 && idleMs <= unattendedMinutes * 60_000;
   const hasTraffic = isWanted && !lab.frozen && runnersOf(lab, pod.id).some(({ isBot }) => isBot);
-  if (lab.class === null) return hasTraffic;
-  const { lesson, lessonState } = lab.class;
+  const classState = activeLesson(lab);
+  if (classState === null) return hasTraffic;
+  const { lesson, lessonState } = classState;
   const { run } = lessonState;
   const act = actOf(lesson, run);
   if (run === null || act === undefined) return false;

@@ -12,7 +12,7 @@ import { hashSecret, matchesHash, newSeatId, newSecret } from "../secrets";
 import { type FreeSeat, findFreeSeat, isClassFull } from "./free-seat";
 import type { LabLog } from "./log";
 import { runsSite, type SeatState, seatById } from "./seats";
-import { classPod, hasGroups, type LabPod, type LabState, placeOf } from "./state";
+import { activeLesson, classPod, hasGroups, type LabPod, type LabState, placeOf } from "./state";
 
 /** A claim reply, before the caller adds the ICE servers. */
 export type ClaimedSeat = Omit<ClaimReply, "iceServers">;
@@ -260,7 +260,7 @@ export function createSeating(options: SeatingOptions): Seating {
     const durable = log.commit({ type: "seat-freed", seatId: seat.seatId });
     pod?.attendance.expel(seat.site);
     // In an act, this would pass for the fault that the lesson planned.
-    if (pod !== null && state().class === null) {
+    if (pod !== null && activeLesson(state()) === null) {
       pod.reachability.disconnected(seat.site, "server namespace disconnect");
       traceCommand(pod.trace, "crash", { site: seat.site, disk: "lost" });
     }

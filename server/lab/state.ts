@@ -37,8 +37,9 @@ export type LabPod = {
   readonly customers: readonly { readonly site: SiteId; readonly servedBy: SiteId }[];
   /** The first incarnation of each site in this pod; 1 where none is named. */
   readonly firstLives: Readonly<Record<string, number>>;
-  /** The id of the pod's act. Null in a lab without a lesson. */
+  /** The id of the pod's act. Null in a lab without a lesson, and in a "What if?". */
   readonly act: string | null;
+  readonly whatIf?: LabEventOf<"pod-opened">["whatIf"];
   /** The act is over. */
   readonly isClosed: boolean;
   /** The sites that were unreachable when the act ended. */
@@ -223,9 +224,33 @@ export function hasGroups(lab: LabState): boolean {
   return lab.class === null && !lab.oneCluster;
 }
 
+/** Null unless the teacher has set the lesson aside for experiments. */
+export function whatIfOf({ pods }: LabState): NonNullable<LabPod["whatIf"]> | null {
+  const last = pods.at(-1);
+  return last?.isClosed === false ? (last.whatIf ?? null) : null;
+}
+
+/** The lesson that the class is following. Null while the lab is experimenting: it has none, or has set it aside. */
+export function activeLesson(lab: LabState): ClassState | null {
+  return whatIfOf(lab) === null ? lab.class : null;
+}
+
+/** True while the whole class experiments on one growing cluster. */
+export function hasOneCluster(lab: LabState): boolean {
+  return activeLesson(lab) === null && !hasGroups(lab);
+}
+
+/** The highest number that a pod has had, or that a run has taken for its pod. */
+export function lastPodNumber({ pods, class: classState }: LabState): number {
+  return Math.max(
+    classState?.lessonState.rounds ?? 0,
+    ...pods.map(({ id }) => Number(id.replace("pod-", ""))),
+  );
+}
+
 /** The pod that the whole class is in. Null in a lesson's lobby, and in a lab with groups. */
 export function classPod(lab: LabState): LabPod | null {
-  const id = lab.oneCluster ? lab.pods.at(-1)?.id : lab.class?.lessonState.run?.pod;
+  const id = hasOneCluster(lab) ? lab.pods.at(-1)?.id : lab.class?.lessonState.run?.pod;
   return lab.pods.find((pod) => pod.id === id && !pod.isClosed) ?? null;
 }
 
@@ -299,6 +324,7 @@ function initialPodState(lab: LabState, event: LabEventOf<"pod-opened">): LabPod
     cluster: formation?.cluster ?? lab.cluster,
     customers: event.act?.customers ?? [],
     act: event.act?.id ?? null,
+    ...(event.whatIf && { whatIf: event.whatIf }),
     isClosed: false,
     missing: [],
     faults: noFaults,

@@ -21,7 +21,7 @@ import { taskKeyTest } from "../../lib/teaching/lesson/submissions";
 import { cityById } from "../catalogue";
 import type { ServerClock } from "../clock";
 import type { LabLog } from "../lab/log";
-import { type LabPod, type LabState, podOf, runnersOf, seatsOf, servedBy } from "../lab/state";
+import { hasOneCluster, type LabPod, type LabState, podOf, runnersOf, seatsOf, servedBy } from "../lab/state";
 import type { Metrics } from "../metrics";
 import type { LabStore, TraceSummary } from "../store/lab-store";
 import { type Attendance, createAttendance } from "./attendance";
@@ -156,7 +156,8 @@ export function createPod(options: PodOptions): Pod {
     // Without a lesson, clients are routed only where their own site would turn every write away.
 
     siteServing: (city) => (act && cluster().route === "local" ? servedBy(log.state(), city) : city),
-    isTaskLocal: () => (log.state().oneCluster ? cluster().writeAt !== "reject" : act?.task.by === "site"),
+    isTaskLocal: () =>
+      hasOneCluster(log.state()) ? cluster().writeAt !== "reject" : act?.task.by === "site",
   });
   const relay = createRelay({ faults: state().faults, timing: clock });
   const coordinator = startCoordinator(options, sites, { connections, trace, edge }, () => reachability);

@@ -3,6 +3,7 @@ import type { SiteAtEnd } from "@/lib/cluster/trace/evidence";
 import { must } from "@/lib/kernel/assert";
 import type { SeatId } from "@/lib/protocol/ids";
 import type { FullReport } from "@/lib/protocol/report";
+import type { Lesson } from "@/lib/teaching/lesson/schema";
 import { runCommand } from "@/server/lab/commands";
 import { podOf } from "@/server/lab/state";
 import { inspectSites } from "@/server/pod/connections";
@@ -24,14 +25,17 @@ export type OpenLab = ReturnType<typeof openLabIn>;
 /** Runs the production server and real engines in virtual time. The lab has one cluster, unless `groupsOf` is given. */
 export function inOpenLab<Result>(
   {
-    preset,
+    preset = "",
+    lesson,
     students,
     groupsOf,
     latencyMs,
     isWatched = true,
     serverTime = (time) => time,
   }: {
-    readonly preset: string;
+    readonly preset?: string;
+    /** In place of a preset, for a "What if?". */
+    readonly lesson?: Lesson;
     readonly students: number;
     readonly groupsOf?: number;
     readonly latencyMs?: number;
@@ -45,8 +49,12 @@ export function inOpenLab<Result>(
   const ledger = createLedger(time);
   async function run(): Promise<Result> {
     const request = groupsOf ? { preset, sites: groupsOf } : { preset, latencyMs, oneCluster: true as const };
-    const server = await startServer(request, serverTime(time), createDice(1, "server"), ledger, (sent) =>
-      runBot(lab, sent),
+    const server = await startServer(
+      lesson ? { lesson } : request,
+      serverTime(time),
+      createDice(1, "server"),
+      ledger,
+      (sent) => runBot(lab, sent),
     );
     const lab: OpenLab = openLabIn({ time, server, ledger, isWatched, mesh: createMesh(time, 1) });
     await lab.join(students);

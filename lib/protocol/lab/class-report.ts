@@ -1,5 +1,6 @@
 import * as z from "zod/mini";
 import { labCodeSchema, siteIdSchema } from "../ids";
+import { experimentSchema } from "./experiment";
 import { actSnapshotSchema, classFunctionSchema } from "./lesson";
 import { askedFields, checkSolutionFields } from "./poll";
 import { actTaskSchema } from "./task";
@@ -39,6 +40,8 @@ export const classReportSchema = z.object({
   acts: z.array(reportedActSchema),
   /** `acts` has the last run of a choice. These came before it, and their ids are `ACT/1`, `ACT/2` and so on. */
   earlierAttempts: z.optional(z.array(reportedActSchema)),
+  /** The experiments for which the lesson was set aside, oldest first. `afterAct` is null at the conclusion. */
+  whatIf: z.optional(z.array(z.object({ afterAct: z.nullable(z.string()), experiment: experimentSchema }))),
   /** Merge exercises, with the number of students who attempted (`tried`) and solved each. `ask` is the prompt. */
   written: z.optional(
     z.array(

@@ -104,6 +104,9 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   }),
   /** Selects the merge function that the class runs. */
   z.strictObject({ do: z.literal("choose"), code: mergeAttemptSchema.shape.code }),
+  /** Sets the lesson aside at a result or at the conclusion, for the controls of a lab without one. */
+  z.strictObject({ do: z.literal("whatIf"), position }),
+  z.strictObject({ do: z.literal("backToLesson") }),
   /** Pauses the lesson clock, and with it all scripted faults and repairs. */
   z.strictObject({ do: z.literal("stop") }),
   z.strictObject({ do: z.literal("go") }),

@@ -50,7 +50,7 @@ const picked = {
   },
 } as const;
 const omitted = {
-  lab: { students: true, pagePreviews: true, projectedPage: true, projector: true },
+  lab: { students: true, pagePreviews: true, projectedPage: true, projector: true, whatIf: true },
   site: {
     position: true,
     via: true,

@@ -191,8 +191,9 @@ export const labSnapshotSchema = z.object({
   cities: z.array(citySnapshotSchema),
   /** Students who are connected, who have a seat, and who are away without being asked. Bots do not count. */
   students: z.optional(z.object({ here: z.int(), joined: z.int(), asleep: z.optional(z.int()) })),
-  /** Null in a lab without a lesson. */
+  /** Null in a lab without a lesson, and during a "What if?", which every page therefore shows as such a lab. */
   lesson: z.nullable(lessonSnapshotSchema),
+  whatIf: z.optional(z.object({ isLessonOver: z.boolean() })),
   /** Without a lesson: the whole class shares one growing cluster, and a large class votes once per `turnMs`. */
   oneCluster: z.optional(z.object({ turnMs: z.optional(z.number()) })),
   projector: z.optional(projectorSchema),

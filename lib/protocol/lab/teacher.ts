@@ -49,6 +49,8 @@ export const teacherSnapshotSchema = z.object({
   check: z.optional(z.object({ counts: z.array(count), right: count })),
   /** The act with this index comes next, and needs `bots` more cities to have the `cities` that it was written for. */
   upcomingShortfall: z.optional(z.object({ index: count, cities: count, bots: count })),
+  /** `whatIf` would set the lesson aside. */
+  offersWhatIf: z.optional(z.literal(true)),
   /** The takeaway has yet to be shown. */
   isTakeawayNext: z.optional(z.literal(true)),
   /** The result's sentence. The Next button should send `approveText` while any word is `unapproved`. */

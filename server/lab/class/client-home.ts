@@ -5,7 +5,7 @@ import { keepsClients } from "../../../lib/teaching/lesson/task-actions";
 import { createVoteRouter, type VoteRouter } from "../../../lib/teaching/lesson/vote-router";
 import { cityById } from "../../catalogue";
 import type { Pod } from "../../pod/pod";
-import { type LabState, placeOf, podOf, type SeatState, servedBy } from "../state";
+import { hasOneCluster, type LabState, placeOf, podOf, type SeatState, servedBy } from "../state";
 
 const routers = new WeakMap<Pod, VoteRouter>();
 
@@ -26,7 +26,7 @@ export function isRebuilding(pod: Pod, site: SiteId): boolean {
 
 /** The city from which a seat's request enters the pod: its own, unless it must use a particular site. */
 export function clientHomeOf(lab: LabState, seat: SeatState, pod: Pod): SiteId {
-  if (lab.oneCluster) return servingSiteOf(lab, seat, pod);
+  if (hasOneCluster(lab)) return servingSiteOf(lab, seat, pod);
   const { act, faults } = podOf(lab, pod.id);
   const task = lab.class?.lesson.acts.find(({ id }) => id === act)?.task;
   const own = servedBy(lab, seat.site) ?? seat.site;

@@ -22,7 +22,7 @@ import type { LabLog } from "../log";
 import { runForPod } from "../pod-verbs";
 import type { Seating } from "../seating";
 import type { Runners } from "../seats";
-import { type ClassState, podOf } from "../state";
+import { type ClassState, podOf, whatIfOf } from "../state";
 import { progressOf } from "./progress";
 import { createResults } from "./results";
 import { classCities, displacedBots, presenceIn } from "./rotation";
@@ -60,6 +60,8 @@ export type Conductor = {
   readonly record: (event: LessonEventOf<"measured">) => Promise<unknown>;
   /** Resolves once an act that has just ended has its result, so that a report fetched right after Next includes it. */
   readonly measured: () => Promise<void>;
+  /** Runs `work` once no teacher's command is being stored, so that it may change the lesson's state. */
+  readonly inTurn: <T>(work: () => T | Promise<T>) => Promise<T>;
   readonly close: () => void;
 };
 
@@ -283,6 +285,8 @@ export function createConductor(options: ConductorOptions): Conductor {
 
   async function runCommand(command: TeacherCommand): Promise<string | null> {
     const { lesson, lessonState: before } = classState();
+    const isClock = command.type === "stop" || command.type === "go";
+    if (!isClock && whatIfOf(log.state()) !== null) return "Go back to the lesson first.";
     const meant = command.position;
     if (meant !== undefined && meant !== positionOf(lesson, before)) return null;
     const pressed = toLessonEvent(command);
@@ -359,6 +363,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     decide: (event) => inTurn(() => decide(event)),
     record: (event) => inTurn(() => dispatch(event)),
     measured: () => waitWhile(isResultPending, measuredByMs),
+    inTurn,
     close() {
       isClosed = true;
       cancel();

@@ -7,7 +7,17 @@ import { standingResultOf } from "../../../lib/teaching/lesson/result";
 import { actOf, shownRun } from "../../../lib/teaching/lesson/runs";
 import type { ServerClock } from "../../clock";
 import type { Pod } from "../../pod/pod";
-import { classPod, type LabState, placeOf, podOf, type SeatState, seatAt, seatsOf } from "../state";
+import {
+  activeLesson,
+  classPod,
+  hasOneCluster,
+  type LabState,
+  placeOf,
+  podOf,
+  type SeatState,
+  seatAt,
+  seatsOf,
+} from "../state";
 import { isRebuilding, servingSiteOf } from "./client-home";
 
 /** Private feedback for each seat: its answer, and its acknowledged writes that were lost. */
@@ -90,7 +100,7 @@ export function createFeedbackTracker(options: {
     const unseen = pod.reachability.unseen();
     const reviewed = review(pod, receipts, unseen);
     reviews.set(pod, reviewed);
-    const classState = state().class;
+    const classState = activeLesson(state());
     const run = classState?.lessonState.run;
     // The tally comes with the losses that the result confirms, or it would first say that none was lost.
     const isOver = run != null && standingResultOf(run) !== null;
@@ -130,7 +140,7 @@ export function createFeedbackTracker(options: {
 
   return {
     of({ seatId, pod }) {
-      const classState = state().class;
+      const classState = activeLesson(state());
       const polled = classState && polledIn(classState.lesson, classState.lessonState);
       const tried = polled?.state.written[polled.act.id]?.[seatId];
       return {
@@ -150,7 +160,7 @@ const mayRevise = ({ why }: LostWrite, latest: LostWrite) =>
 /** What a client's site holds. It is sent to that client alone, so that no phone gets the whole board. */
 function servingOf(lab: LabState, seat: SeatState, pod: Pod): Pick<Losses, "serving"> {
   const site =
-    lab.oneCluster && placeOf(lab, seat).part === "customer" ? servingSiteOf(lab, seat, pod) : null;
+    hasOneCluster(lab) && placeOf(lab, seat).part === "customer" ? servingSiteOf(lab, seat, pod) : null;
   const holding = site && !isRebuilding(pod, site) && pod.holdings.of(site);
   return holding ? { serving: { site, key: holding.key, value: holding.value, totals: holding.totals } } : {};
 }

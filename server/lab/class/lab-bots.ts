@@ -13,7 +13,7 @@ import type { Pod } from "../../pod/pod";
 import type { LabLog } from "../log";
 import type { ClaimedSeat, Seating } from "../seating";
 import { seatById } from "../seats";
-import { type LabState, runnersOf, type SeatState } from "../state";
+import { activeLesson, type LabState, runnersOf, type SeatState } from "../state";
 import { limitedTurnMsIn } from "./progress";
 
 /** The bots of one lab. They take only empty cities, and never run an absent student's site. */
@@ -117,7 +117,7 @@ export function createLabBots(options: {
     if (started.has(seat.seatId) && heard?.incarnation === 0) return claim;
     const { site } = seat;
     // In an act, a planned crash would pass for the lesson's own.
-    const cause = log.state().class === null ? "planned" : "reaction";
+    const cause = activeLesson(log.state()) === null ? "planned" : "reaction";
     const fields = { site, disk: "lost", isServerRestart: !started.has(seat.seatId) };
     pod?.trace.record("coordinator", { kind: "fault", verb: "crash", fields, cause });
     pod?.trace.record("coordinator", { kind: "fault", verb: "restart", fields: { site }, cause });
@@ -161,16 +161,21 @@ export function createLabBots(options: {
   };
 }
 
-function isSameStep({ class: a }: LabState, { class: b }: LabState): boolean {
+function isSameStep(before: LabState, after: LabState): boolean {
+  const [a, b] = [before, after].map(activeLesson);
+  if ((a === null) !== (b === null)) return false;
   return a?.lessonState.run === b?.lessonState.run && a?.lessonState.review === b?.lessonState.review;
 }
 
 /** The bots' task. They also idle while the lab is frozen and before booking opens. */
 function taskOf(lab: LabState, pod: Pod | undefined): BotTask | null {
-  const { class: classState, frozen } = lab;
-  if (frozen) return null;
+  if (lab.frozen) return null;
+  const classState = activeLesson(lab);
+  // A lesson's bots stand in for students, so they go on voting in a "What if?".
   if (classState === null)
-    return lab.botsVote ? { do: "vote", ask: "", key: votesKey, by: "site", turnMs: undefined } : null;
+    return lab.botsVote || lab.class !== null
+      ? { do: "vote", ask: "", key: votesKey, by: "site", turnMs: undefined }
+      : null;
   const { act } = lessonSnapshot(classState.lesson, classState.lessonState, {
     progress: null,
   });

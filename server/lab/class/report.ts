@@ -11,7 +11,7 @@ import { submissionsIn } from "../../../lib/teaching/lesson/submissions";
 import { actNumber } from "../../../lib/teaching/lesson/upcoming";
 import { cityById } from "../../catalogue";
 import { countStudents, seatsByCity, seatsInCity } from "../seats";
-import type { ClassState, LabState } from "../state";
+import { type ClassState, type LabState, podOf } from "../state";
 
 /**
  * The token for reading the class report and recordings. It is shown on the projector, so it grants nothing else. It
@@ -56,6 +56,7 @@ export function classReportOf(lab: LabState): ClassReport | null {
     bots: lab.seats.filter(({ isBot }) => isBot).length,
     acts: latest.map(({ act }) => act),
     ...(earlier.length > 0 && { earlierAttempts: earlier.map(({ act }) => act) }),
+    ...(lab.experiments.length > 0 && { whatIf: placedExperimentsOf(lab) }),
     written: submissionsIn(classState.lesson, classState.lessonState),
     cities: [...sites].map((site) => {
       const seats = seatsInCity(present, site);
@@ -82,6 +83,14 @@ export function classReportOf(lab: LabState): ClassReport | null {
       };
     }),
   };
+}
+
+/** The experiments of a lab with a lesson, each with the act after which it was made. */
+function placedExperimentsOf(lab: LabState) {
+  return lab.experiments.map((experiment) => ({
+    afterAct: podOf(lab, experiment.pod).whatIf?.afterAct ?? null,
+    experiment,
+  }));
 }
 
 function reportedRun(classState: ClassState, act: ActSnapshot, index: number) {

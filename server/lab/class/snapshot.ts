@@ -13,11 +13,21 @@ import { minSitesFor } from "../../../lib/teaching/lesson/sizes";
 import { lessonSnapshot } from "../../../lib/teaching/lesson/snapshot";
 import type { LessonState } from "../../../lib/teaching/lesson/state";
 import { teacherSnapshot } from "../../../lib/teaching/lesson/teacher-snapshot";
+import { offersWhatIf } from "../../../lib/teaching/lesson/what-if";
 import { cityById } from "../../catalogue";
 import type { Pod } from "../../pod/pod";
 import type { Seating } from "../seating";
 import { seatsByCity } from "../seats";
-import { classPod, hasGroups, type LabState, placeOf, type SeatState, servedBy } from "../state";
+import {
+  activeLesson,
+  classPod,
+  hasGroups,
+  hasOneCluster,
+  type LabState,
+  placeOf,
+  type SeatState,
+  servedBy,
+} from "../state";
 import { progressOf } from "./progress";
 import { reportTokenOf } from "./report";
 import { classCities, presenceIn } from "./rotation";
@@ -29,7 +39,7 @@ export function classSnapshot(
   pod: Pod | undefined,
   seatRequests: SeatRequest[],
 ): Pick<LabSnapshot, "cities" | "students" | "oneCluster" | "lesson" | "teacher"> {
-  const { class: classState } = lab;
+  const classState = activeLesson(lab);
   const students = lab.seats.filter(({ isBot }) => !isBot);
   const isBlackedOut = pod?.reachability.blackout.isOn() === true;
   const asleep = classState === null || isBlackedOut ? 0 : absentStudentsOf(lab, seating, pod).length;
@@ -45,14 +55,16 @@ export function classSnapshot(
       joined: students.length,
       ...(asleep > 0 && { asleep }),
     },
-    ...(lab.oneCluster && { oneCluster: { turnMs: turnMsWithin(students.length) } }),
+    ...(hasOneCluster(lab) && { oneCluster: { turnMs: turnMsWithin(students.length) } }),
     lesson: classState && {
       ...lessonSnapshot(classState.lesson, classState.lessonState, {
         progress: pod === undefined ? null : progressOf(pod, lab),
         isHere: seating.isHere,
         switched,
       }),
-      ...(hasReport(classState.lessonState) && { reportToken: reportTokenOf(lab) }),
+      ...((hasReport(classState.lessonState) || lab.experiments.length > 0) && {
+        reportToken: reportTokenOf(lab),
+      }),
     },
     teacher: classState && {
       ...teacherSnapshot(classState.lesson, classState.lessonState, {
@@ -60,6 +72,7 @@ export function classSnapshot(
         isSwitched: switched !== null,
       }),
       ...turnoutOf(lab, (seat) => isBlackedOut || seating.isHere(seat), pod?.counts().savedBySeat() ?? {}),
+      ...(offersWhatIf(classState.lessonState) && { offersWhatIf: true }),
       ...(seatRequests.length > 0 && { seatRequests }),
       ...(refusedJoins > 0 && { refusedJoins }),
       ...(pod && !isBlackedOut && stallOf(lab, seating, pod)),

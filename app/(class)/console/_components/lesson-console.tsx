@@ -110,6 +110,17 @@ export function LessonConsole(props: Props) {
           <LobbyToolbar {...toolbar} labKey={labKey} isNext={!hasProjector} onOpen={onProjectorOpened} />
         ) : (
           <Toolbar {...toolbar}>
+            {teacher?.offersWhatIf && (
+              <button
+                type="button"
+                title="Break this system yourself, then come back to this screen"
+                className={toolbarButtonClass}
+                onClickCapture={ignoreRepeatedClick}
+                onClick={() => void run("", { do: "whatIf", position: teacher.position })}
+              >
+                What if?
+              </button>
+            )}
             <button type="button" className={`${toolbarButtonClass} lg:ml-auto`} onClick={props.onToggleMap}>
               {showsMap ? "Hide the map" : "Show the map"}
             </button>

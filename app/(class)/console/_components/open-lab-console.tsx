@@ -3,6 +3,7 @@ import { systemName } from "@/app/_shared/cluster-editor/systems";
 import { ArchitectureChoice, switchCommand } from "@/app/_shared/fault-controls/architecture";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { FaultMap } from "@/app/_shared/fault-controls/fault-map";
+import { BackToLesson } from "@/app/_shared/lesson-controls/back-to-lesson";
 import { ignoreRepeatedClick } from "@/app/_shared/lesson-controls/next";
 import { groupNameOf } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
@@ -64,7 +65,7 @@ export function OpenLabConsole(props: Props) {
             onChoose={(mode) => run("", ...commandsOf(() => switchCommand(mode)))}
           />
         </div>
-        <Toolbar {...toolbar} />
+        <Toolbar {...toolbar}>{lab.whatIf && <BackToLesson run={run} />}</Toolbar>
       </header>
       <div className="flex min-h-18 items-start justify-between gap-x-6 max-lg:flex-col-reverse">
         <div className="min-w-0 lg:[&_p[role=status]]:text-[2.125rem]">{status}</div>

@@ -4,8 +4,9 @@ import { failoverMsOf, findingsOf } from "@/lib/analysis/results/findings";
 import { loadTotalsOf } from "@/lib/analysis/results/load-totals";
 import { csvTable } from "@/lib/kernel/csv";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
+import type { Experiment } from "@/lib/protocol/lab/experiment";
 import { verdictWord } from "./attempts";
-import { runsInOrder } from "./runs";
+import { runsInOrder, withExperiments } from "./runs";
 import { actsToRepeat, ideaOf, scoresOf } from "./understanding";
 
 /** The most common prediction, or all those that tie. */
@@ -98,7 +99,16 @@ function countCellsOf(act: ClassReport["acts"][number]) {
   ];
 }
 
-/** The report as CSV: a row per act and earlier attempt, then the same by city. Background traffic has rows of its own. */
+/** By column. The others stay empty. */
+function experimentCellsOf(experiment: Experiment): Readonly<Record<string, string | number | undefined>> {
+  return {
+    act: `What if? Experiment ${experiment.id}`,
+    system: experiment.system,
+    "writes lost": experiment.lostWrites,
+  };
+}
+
+/** The report as CSV: a row per act, earlier attempt and experiment, then each act by city. Background traffic has rows of its own. */
 export function csvOf(report: ClassReport): string {
   const acts = runsInOrder(report);
   const hasLoad = acts.some(({ result }) => result?.load !== undefined);
@@ -159,6 +169,10 @@ export function csvOf(report: ClassReport): string {
     ...pollColumns,
     ...countColumns,
   ];
-  const lines = [header, ...rows, [], cityColumns, ...cityRows];
+  const table = withExperiments(acts.filter(isPlayed), rows, report.whatIf ?? [], (experiment) => {
+    const cells = experimentCellsOf(experiment);
+    return header.map((column) => cells[column]);
+  });
+  const lines = [header, ...table, [], cityColumns, ...cityRows];
   return csvTable(lines);
 }

@@ -96,9 +96,9 @@ export function ReportSheet({
       {acts.length === 0 && (
         <p className="text-xl">No act has finished yet. Come back after the first one.</p>
       )}
-      {acts.length > 0 && (
+      {(acts.length > 0 || report.whatIf) && (
         <ReportSection title="What most predicted, and what happened" aside="who was right">
-          <ActsTable acts={runs} nameOf={nameOf} />
+          <ActsTable whatIf={report.whatIf} acts={runs} nameOf={nameOf} />
         </ReportSection>
       )}
       {report.acts.some(({ attempts }) => attempts?.length) && (

@@ -8,56 +8,60 @@ import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { mergeTestCount } from "@/lib/protocol/lab/lesson";
 import { topPredictionsOf } from "./report-csv";
+import { withExperiments } from "./runs";
+import { WhatIfCells } from "./what-if-row";
 
 export type ReportAct = PlayedAct<ClassReport["acts"][number]>;
 type Props = { readonly acts: readonly ReportAct[]; readonly nameOf: NameOf };
 
+const rowClass =
+  "grid grid-cols-1 gap-x-4 border-t border-line py-2.5 text-xl leading-tight tracking-[-0.01em] first:border-t-0 sheet:grid-cols-[1.5rem_13rem_minmax(0,1fr)_minmax(0,1.3fr)_14rem] sheet:items-baseline";
+
 /** For each act: its question, the most common prediction, the outcome and how many students were right. */
-export function ActsTable({ acts, nameOf }: Props) {
+export function ActsTable({ acts, nameOf, whatIf = [] }: Props & Pick<ClassReport, "whatIf">) {
+  const rows = acts.map((act, i) => {
+    const { id, title, system, question, expected, number = i + 1 } = act;
+    const { headline, notes, result } = accountOf(act, nameOf);
+    const all = expected?.reduce((sum, n) => sum + n, 0) ?? 0;
+    const right = result.truth === null ? null : (expected?.[result.truth] ?? null);
+    return (
+      <li key={id} className={rowClass}>
+        <span className="hidden whitespace-nowrap text-muted sheet:block">{act.shownNumber ?? number}</span>
+        <span>
+          <AuthoredText>{title}</AuthoredText> <span className="block text-base text-muted">{system}</span>
+        </span>
+        <div>
+          <p className="mb-1 text-words">
+            <AuthoredText>{question?.ask ?? act.choice?.ask}</AuthoredText>
+          </p>
+          <TopPrediction act={act} />
+        </div>
+        <span>
+          {act.solution && (
+            <span className="mb-1 block text-words">
+              Answer: <AuthoredText>{act.solution.answer}</AuthoredText>{" "}
+            </span>
+          )}
+          <b className="font-strong tracking-[-0.02em]">{act.does !== "merge" && headline.join(" ")}</b>
+          {result.missing && (
+            <span className="text-muted">
+              {" "}
+              Provisional: {describeUnreachable(result.missing.map(nameOf))}.
+            </span>
+          )}
+          <span className="text-muted"> {notes}</span>
+        </span>
+        {right !== null && all > 0 && <CorrectCount right={right} all={all} />}
+      </li>
+    );
+  });
   return (
     <ol>
-      {acts.map((act, i) => {
-        const { id, title, system, question, expected, number = i + 1 } = act;
-        const { headline, notes, result } = accountOf(act, nameOf);
-        const all = expected?.reduce((sum, n) => sum + n, 0) ?? 0;
-        const right = result.truth === null ? null : (expected?.[result.truth] ?? null);
-        return (
-          <li
-            key={id}
-            className="grid grid-cols-1 gap-x-4 border-t border-line py-2.5 text-xl leading-tight tracking-[-0.01em] first:border-t-0 sheet:grid-cols-[1.5rem_13rem_minmax(0,1fr)_minmax(0,1.3fr)_14rem] sheet:items-baseline"
-          >
-            <span className="hidden whitespace-nowrap text-muted sheet:block">
-              {act.shownNumber ?? number}
-            </span>
-            <span>
-              <AuthoredText>{title}</AuthoredText>{" "}
-              <span className="block text-base text-muted">{system}</span>
-            </span>
-            <div>
-              <p className="mb-1 text-words">
-                <AuthoredText>{question?.ask ?? act.choice?.ask}</AuthoredText>
-              </p>
-              <TopPrediction act={act} />
-            </div>
-            <span>
-              {act.solution && (
-                <span className="mb-1 block text-words">
-                  Answer: <AuthoredText>{act.solution.answer}</AuthoredText>{" "}
-                </span>
-              )}
-              <b className="font-strong tracking-[-0.02em]">{act.does !== "merge" && headline.join(" ")}</b>
-              {result.missing && (
-                <span className="text-muted">
-                  {" "}
-                  Provisional: {describeUnreachable(result.missing.map(nameOf))}.
-                </span>
-              )}
-              <span className="text-muted"> {notes}</span>
-            </span>
-            {right !== null && all > 0 && <CorrectCount right={right} all={all} />}
-          </li>
-        );
-      })}
+      {withExperiments(acts, rows, whatIf, (experiment) => (
+        <li key={`what-if/${experiment.id}`} className={rowClass}>
+          <WhatIfCells experiment={experiment} />
+        </li>
+      ))}
     </ol>
   );
 }

@@ -89,16 +89,16 @@ export function ActFooter({
   readonly more?: string;
   readonly right?: ReactNode;
 }) {
-  const { lesson } = lab;
+  const { lesson, whatIf } = lab;
   const { hasRejoinNotice } = useContext(JoinContext);
-  const takesNewcomers = !lab.locked && lesson?.isOver !== true;
+  const takesNewcomers = !lab.locked && !lesson?.isOver && !whatIf?.isLessonOver;
   const act = lesson?.act == null ? undefined : lesson.acts[lesson.act.index];
   const isPlaying = lesson?.act?.step === "break" || lesson?.act?.step === "see";
   const option = isPlaying ? act?.choice?.options[lesson.act?.option ?? -1] : undefined;
   const name =
     act === undefined ? (
       <b className="font-strong">
-        <AuthoredText>{lesson?.name ?? (lab.title === "" ? "Faultline" : lab.title)}</AuthoredText>
+        {whatIf ? "What if?" : <AuthoredText>{lesson?.name ?? (lab.title || "Faultline")}</AuthoredText>}
       </b>
     ) : (
       <>

@@ -138,8 +138,8 @@ function slideScene({ slide, opening, act, acts }: LessonSnapshot): Scene | null
  * Whether to keep showing joining instructions in a lab without a lesson, which has no Next to end its lobby. True
  * until the lab is locked or something breaks.
  */
-export function isAwaitingStudents({ lesson, locked, pods }: LabSnapshot): boolean {
-  return lesson === null && !locked && pods.every(isUntouched);
+export function isAwaitingStudents({ lesson, whatIf, locked, pods }: LabSnapshot): boolean {
+  return lesson === null && !whatIf && !locked && pods.every(isUntouched);
 }
 
 function isUntouched({ faults, figures, sides, sites, latest, isMerging }: PodSnapshot): boolean {

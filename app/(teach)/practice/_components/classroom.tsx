@@ -7,6 +7,7 @@ import { OwnLab } from "@/app/_shared/framed-seats/own-lab";
 import { classSize, useRoster } from "@/app/_shared/framed-seats/roster";
 import { type NewLabRequest, rehearsalOf } from "@/app/_shared/lab/api";
 import { findConsoleKey } from "@/app/_shared/lab/console-key";
+import { BackToLesson } from "@/app/_shared/lesson-controls/back-to-lesson";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
 import { LessonLanguage } from "@/app/_shared/ui/lesson-language";
@@ -43,9 +44,9 @@ function Classroom({ labKey, client, view: { snapshot: lab, server } }: OpenedLa
   useEffect(() => {
     if (isSeated) addBots();
   }, [isSeated, addBots]);
-  if (lab.lesson === null) return null;
+  if (lab.lesson === null && !lab.whatIf) return null;
   return (
-    <LessonLanguage lang={lab.lesson.lang}>
+    <LessonLanguage lang={lab.lesson?.lang}>
       <main className="board fitted grid grid-cols-1 gap-x-6 gap-y-4 p-4 lg:h-page lg:grid-cols-[minmax(0,1fr)_max(30rem,40%)] lg:px-6">
         <div className="flex min-h-0 flex-col gap-3.5">
           {/* It has no controls, and must not take the keyboard from Next. */}
@@ -61,15 +62,22 @@ function Classroom({ labKey, client, view: { snapshot: lab, server } }: OpenedLa
               <Button onClick={addBots}>Try again</Button>
             </p>
           )}
-          <TeacherPanel
-            lab={lab}
-            lesson={lab.lesson}
-            labKey={labKey}
-            roster={roster}
-            isReady={bots?.ok === true && server === "connected"}
-            run={run}
-            latest={actions[0]}
-          />
+          {lab.lesson === null ? (
+            <p className="flex items-center justify-between gap-4">
+              The controls of “What if?” are on the console.
+              <BackToLesson run={run} />
+            </p>
+          ) : (
+            <TeacherPanel
+              lab={lab}
+              lesson={lab.lesson}
+              labKey={labKey}
+              roster={roster}
+              isReady={bots?.ok === true && server === "connected"}
+              run={run}
+              latest={actions[0]}
+            />
+          )}
         </div>
         <Students lab={lab} roster={roster} run={run} />
       </main>

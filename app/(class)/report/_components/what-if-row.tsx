@@ -1,0 +1,33 @@
+import { ExperimentPictures, slidesOf } from "@/app/_shared/results/experiment";
+import { summaryOf } from "@/lib/analysis/watch/experiments/summary";
+import { cityOf } from "@/lib/protocol/format";
+import type { Experiment } from "@/lib/protocol/lab/experiment";
+
+/** The cells of an experiment's row in the table of acts. */
+export function WhatIfCells({ experiment }: { readonly experiment: Experiment }) {
+  const { headline, detail } = summaryOf(experiment, cityOf);
+  return (
+    <>
+      <span className="sheet:col-start-2">
+        What if?{" "}
+        <span className="block text-base text-muted">
+          Experiment {experiment.id}: {experiment.system}
+        </span>
+      </span>
+      <span className="sheet:col-start-4">
+        <b className="font-strong tracking-[-0.02em]">{headline.join(" ")}</b>{" "}
+        <span className="text-muted">{detail}</span>
+      </span>
+      {experiment.mechanisms.length > 0 && (
+        <details className="text-words sheet:col-span-4 sheet:col-start-2 print:hidden">
+          <summary className="w-fit cursor-pointer text-base text-muted">How it happened</summary>
+          <div className="grid grid-cols-1 gap-3 py-3">
+            {slidesOf(experiment).map((slide) => (
+              <ExperimentPictures key={slide} experiment={experiment} slide={slide} />
+            ))}
+          </div>
+        </details>
+      )}
+    </>
+  );
+}

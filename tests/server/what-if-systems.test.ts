@@ -1,0 +1,33 @@
+import { expect, test } from "vitest";
+import { must } from "@/lib/kernel/assert";
+import { importableActs } from "@/lib/teaching/lesson/bundled/all";
+import { inOpenLab } from "./open-lab";
+
+const voters = [0, 1, 2, 3, 4, 5, 6];
+
+test.for([
+  ["a single server", "one-server", 1],
+  ["a cascade, which names its sites", "lost-upstream", 7],
+  ["Raft with an even number of voters", "four-lose-two", 4],
+  ["quorums", "they-meet", 5],
+  ["the class's merge function", "your-merge-runs", 7],
+] as const)("a “What if?” keeps %s, and takes every vote", ([, id, sites]) => {
+  const { id: _, ...lesson } = must(
+    importableActs().find(({ acts }) => acts.some((act) => act.id === id)),
+    "a bundled act",
+  );
+  return inOpenLab({ lesson, students: voters.length }, async (lab) => {
+    await lab.command({ do: "act", id, step: "break" });
+    const snapshot = () => lab.lab().snapshot();
+    while (snapshot().lesson?.act?.step !== "explain") await lab.command({ do: "next" });
+    const { cluster, members } = lab.pod().view;
+
+    // It waits for the result.
+    await lab.command({ do: "whatIf" }, 8000);
+    expect(lab.pod().view).toMatchObject({ cluster, members: { length: sites } });
+    expect(lab.pod().view.members.slice(0, members.length)).toEqual(members);
+    expect(lab.views().map(({ act, pod }) => [act, pod])).toEqual(voters.map(() => [null, lab.pod().id]));
+    await lab.vote(...voters);
+    expect(lab.pod().figures).toMatchObject({ writesOk: voters.length, writesFailed: 0 });
+  });
+});
