@@ -24,6 +24,14 @@ export type RecordingSource = {
   readonly read: () => Promise<Result<Blob, string>>;
 };
 
+/** An act may be run again, and a system may be tried twice. */
+export function numberRepeats(names: readonly string[]): readonly string[] {
+  return names.map((name, i) => {
+    const run = names.slice(0, i + 1).filter((each) => each === name).length;
+    return run === 1 && names.lastIndexOf(name) === i ? name : `${name} (run ${run})`;
+  });
+}
+
 /** Loads and shows one of several recordings, with a selector for the others. */
 export function Recordings({
   title,
@@ -115,9 +123,8 @@ export function Recordings({
               className="min-h-11 max-w-72 rounded-[0.875rem] bg-surface px-3 font-city inset-ring-[1.5px] inset-ring-outline"
               onChange={({ target }) => setChosen(Number(target.value))}
             >
-              {recordings.map(({ name }, i) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: an act may be played twice.
-                <option key={i} value={i} {...langAttributes}>
+              {numberRepeats(recordings.map(({ name }) => name)).map((name, i) => (
+                <option key={name} value={i} {...langAttributes}>
                   {name}
                 </option>
               ))}
