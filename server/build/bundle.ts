@@ -24,7 +24,7 @@ export const commonBuildOptions = {
 } as const satisfies BuildOptions;
 
 const productionDefines = { "process.env.NODE_ENV": '"production"' };
-export const singleFileDefines = { ...productionDefines, FAULTLINE_WITHOUT_SANDBOX: "true" };
+export const singleFileDefines = { ...productionDefines, FAULTLINE_SINGLE_FILE: "true" };
 /** Compile-time constants. `toRoot` is the path from a page to the site root. */
 export const definesFor = (toRoot: string) => ({
   ...productionDefines,
