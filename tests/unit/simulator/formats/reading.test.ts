@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { createSinglebyteEncoder } from "@exodus/bytes/single-byte.js";
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import { parseFile, readText } from "@/lib/cli/command-line";
@@ -83,6 +84,46 @@ test.each(Object.entries(accentedNames))(
     }
   },
 );
+
+/** Links and English headings are most of such a file, and the names may begin late in it. */
+function sheetsWith(names: readonly string[]): readonly string[] {
+  const link = `https://faultline.example/challenges#${gzipSync(String(names)).toString("base64url").repeat(9)}`;
+  const rows = (cell: string) => names.map((name) => `${name},${cell}\n`).join("");
+  return [
+    `Student,ID,Section,Homework (12)\n${rows("41001,CS 340,")}`,
+    `Name,Link\n${rows(link)}`,
+    `Name,ID\n${"Ann Lee,41001\n".repeat(3000)}${rows("41002")}`,
+  ];
+}
+
+test.each([
+  ["windows-1250", "Łukasz Wójcik, Małgorzata Dąbrowska, Paweł Zieliński, Grażyna Kęsik"],
+  ["windows-1250", "Jiří Dvořák, Zdeněk Černý, Kateřina Růžičková, Tomáš Němec"],
+  ["windows-1251", "Иван Петров"],
+  ["windows-1253", "Γιώργος Παπαδόπουλος"],
+  ["windows-1254", "Ayşe Yılmaz, İbrahim Doğan, Barış Aydın, Çağla Şahin"],
+  ["windows-1255", "דוד כהן"],
+  ["windows-1256", "محمد علي"],
+  ["windows-1257", "Jānis Bērziņš, Līga Kalniņa, Mārtiņš Liepiņš"],
+  ["windows-874", "สมชาย ใจดี"],
+])("a sheet in %s is refused instead of misread: %s", (encoding, names) => {
+  for (const text of sheetsWith(names.split(", ")))
+    expect(decodeFile(createSinglebyteEncoder(encoding)(text))).toEqual({
+      ok: false,
+      error: expect.stringContaining("save it as UTF-8"),
+    });
+});
+
+test.each([
+  "Jürgen Weiß, Björn Schäfer, Käthe Größl",
+  "François Lefèvre, Amélie Côté, Jérôme Noël",
+  "José Muñoz, María Ibáñez, João Conceição",
+  "Søren Kjær, Åsa Lindström, Päivi Jääskeläinen",
+  "“Saved” – it’s €5…",
+])("a sheet in Windows-1252 opens: %s", (names) => {
+  for (const text of sheetsWith(names.split(", ")))
+    expect(decodeFile(createSinglebyteEncoder("windows-1252")(text))).toEqual({ ok: true, value: text });
+});
 
 test("Shift JIS, and invalid bytes after a byte order mark, are refused with the cause", () => {
   const shiftJis = Buffer.from("Name,ID\n\x8e\x52\x93\x63 \x82\xbd\x82\xeb\x82\xa4,1\n", "latin1");

@@ -98,11 +98,10 @@ async function entriesOf(file: File): Promise<Result<readonly Entry[], string>> 
       return err("This is a document. Copy its text into the box above instead.");
     if (total > maxUnpackedBytes) return err(archiveTooLarge);
     const unpacked = unzipSync(bytes, { filter: ({ originalSize }) => originalSize <= maxFileBytes });
-    const entries: Entry[] = [];
-    for (const name of sizes.keys()) {
-      const path = await decodeName(name);
-      entries.push({ path, isLoose: false, file: unpacked[name] ? new File([unpacked[name]], path) : null });
-    }
+    const entries = [...sizes.keys()].map((name) => {
+      const path = decodeName(name);
+      return { path, isLoose: false, file: unpacked[name] ? new File([unpacked[name]], path) : null };
+    });
     return ok(entries);
   } catch {
     return err("This file is damaged or cannot be read.");
@@ -110,12 +109,10 @@ async function entriesOf(file: File): Promise<Result<readonly Entry[], string>> 
 }
 
 /** Many archivers write UTF-8 names without setting the flag, and fflate then reads them as Latin-1. */
-async function decodeName(name: string): Promise<string> {
-  const codes = Array.from(name, (character) => character.charCodeAt(0));
-  if (codes.some((code) => code > 0xff)) return name;
-  const { decodeText } = await import("@/lib/simulator/formats/parse/decode");
-  const decoded = decodeText(Uint8Array.from(codes));
-  return decoded.ok ? decoded.value : name;
+function decodeName(name: string): string {
+  if (/[^\0-\xff]/.test(name)) return name;
+  const decoded = new TextDecoder().decode(Uint8Array.from(name, (character) => character.charCodeAt(0)));
+  return decoded.includes("\ufffd") ? name : decoded;
 }
 
 const fileNames = [
