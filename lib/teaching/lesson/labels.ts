@@ -108,7 +108,8 @@ function describePrimary(cluster: Act["cluster"]): string {
   return modeOf(cluster) === "consensus" ? "the leader" : "the primary";
 }
 
-function describeStep(line: BreakVerb, cluster: Act["cluster"]): string {
+/** An instruction to the teacher, such as "Pause the primary". */
+export function describeStep(line: BreakVerb, cluster: Act["cluster"]): string {
   const primary = describePrimary(cluster);
   if (isByHand(line) && line.do === "restart") return "Ask everybody back";
   if (isByHand(line) && isOperatorVerb(line.do)) return `Ask a student to ${requests[line.do]}`;
@@ -127,7 +128,7 @@ function describeAskedStudents(place: string, primary: string): string {
   return place === "$few" || place === "$many" ? "half the class" : describePlaceholder(place, primary);
 }
 
-/** A placeholder as a noun phrase. */
+/** A placeholder or a site, as a noun phrase. */
 function describePlaceholder(place: string, primary = "the primary"): string {
   switch (place) {
     case "$leader":
@@ -145,7 +146,7 @@ function describePlaceholder(place: string, primary = "the primary"): string {
     case "$many":
       return "the larger side";
     default:
-      return place;
+      return nodeName(place);
   }
 }
 

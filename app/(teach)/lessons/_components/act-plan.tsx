@@ -4,7 +4,8 @@ import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { Takeaway } from "@/lib/protocol/lab/lesson";
 import { expectedAnswers } from "@/lib/teaching/lesson/answers";
 import { secondsOf } from "@/lib/teaching/lesson/course/timing";
-import type { Act, Choice, Prediction } from "@/lib/teaching/lesson/schema";
+import { describeStep } from "@/lib/teaching/lesson/labels";
+import { type Act, type Choice, isByHand, type Prediction } from "@/lib/teaching/lesson/schema";
 import { systemOf } from "./act-system";
 
 export const heading = "mt-7 mb-2 break-after-avoid font-strong text-says tracking-[-0.02em]";
@@ -32,6 +33,7 @@ export function ActPlan({ act, number }: { readonly act: Act; readonly number: s
         {act.premises && <Step name="Premises">{act.premises.join(" ")}</Step>}
         {choice && <ChoiceStep {...choice} />}
         {predict && <PredictionStep act={act} predict={predict} />}
+        {act.break.length > 0 && <ScriptSteps act={act} />}
         <Step name="Break">{say.break}</Step>
         <Step name="Observe">{say.see}</Step>
         <Step name="Explain">{say.explain}</Step>
@@ -44,6 +46,19 @@ export function ActPlan({ act, number }: { readonly act: Act; readonly number: s
         )}
       </dl>
     </section>
+  );
+}
+
+/** Worded as on the console. A step that is repeated at once is listed once. */
+function ScriptSteps({ act }: { readonly act: Act }) {
+  const steps = act.break.map((step) => `${describeStep(step, act.cluster)}.`);
+  return (
+    <Step name="Steps">
+      {steps.filter((step, i) => step !== steps[i - 1]).join(" ")}
+      {act.break.some(isByHand) && (
+        <p className="text-muted">Students do what you ask on their own phones, or you can do it for them.</p>
+      )}
+    </Step>
   );
 }
 

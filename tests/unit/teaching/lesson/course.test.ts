@@ -6,6 +6,7 @@ import { LessonPlan } from "@/app/(teach)/lessons/_components/lesson-plan";
 import { must } from "@/lib/kernel/assert";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import { expectedAnswers } from "@/lib/teaching/lesson/answers";
+import { taster } from "@/lib/teaching/lesson/bundled/active-passive-or-active-active";
 import { bundledLessons, lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { lectures } from "@/lib/teaching/lesson/course/lectures";
 import { allowances, runSeconds, scheduleOf, secondsOf } from "@/lib/teaching/lesson/course/timing";
@@ -173,6 +174,16 @@ test("the plan explains the answers under the projector's letters", () => {
   expect(text).toContain("A. Until an operator steps in (expected) B. There is none A replica has the data");
   expect(text).toContain("B. About 200 (right) The lag decides the loss");
   expect(text).toContain("B. 8 seconds (passes) It rides out the gap");
+});
+
+test("the plan lists each act's faults, and says which of them students cause", () => {
+  const html = renderToStaticMarkup(createElement(LessonPlan, { bundled: taster }));
+  const text = html.replace(/(<[^>]+>|\s)+/g, " ");
+  expect(text).toMatch(
+    /Steps Isolate the primary\. Ask the primary to close the tab\. Heal[^.]*\. Ask everybody back\. Students do/,
+  );
+  // The second act has no step by hand.
+  expect(text.match(/Students do what you ask/g)).toHaveLength(1);
 });
 
 test("the lectures' own wording fits the console and the projector", () => {

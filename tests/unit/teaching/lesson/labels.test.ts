@@ -1,5 +1,12 @@
 import { expect, test } from "vitest";
-import { describeAsClause } from "../../../../lib/teaching/lesson/labels";
+import { must } from "../../../../lib/kernel/assert";
+import {
+  commonFaults,
+  describeAsClause,
+  describeUpcomingFault,
+} from "../../../../lib/teaching/lesson/labels";
+import { newAct } from "../../../../lib/teaching/lesson/lesson-repair";
+import { lessonSchema } from "../../../../lib/teaching/lesson/schema";
 
 test.each([
   [{ skewMs: 5000 }, "gets 5 s of clock skew"],
@@ -9,3 +16,18 @@ test.each([
 ])("the clock fault %o is described as %s", (fields, expected) => {
   expect(describeAsClause({ do: "clock", site: "$leader", ...fields }).predicate).toBe(expected);
 });
+
+const siteFaults = [
+  ...commonFaults.filter((verb) => "site" in verb && !["op", "resolve", "clock"].includes(verb.do)),
+  { do: "crash", byHand: { withinMs: 20_000 } },
+].map((verb) => ({ ...verb, site: "sao-paulo" }));
+
+test.each([...siteFaults, { do: "partition", groups: [["sao-paulo"]] }])(
+  "%j names the site's city",
+  (step) => {
+    const { acts } = lessonSchema.parse({ name: "Cities", minutes: 8, acts: [{ ...newAct, break: [step] }] });
+    const act = must(acts[0], "the act");
+    expect(describeUpcomingFault(act)).toContain("São Paulo");
+    expect(Object.values(describeAsClause(must(act.break[0], "the step"))).join(" ")).toContain("São Paulo");
+  },
+);
