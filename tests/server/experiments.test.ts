@@ -1,6 +1,6 @@
 import { createElement } from "react";
 import { expect, test } from "vitest";
-import { RaftDiagram } from "@/app/_shared/mechanisms/raft";
+import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
 import { isAwaitingStudents, sceneOf } from "@/app/(class)/screen/_components/scene";
 import { summaryOf } from "@/lib/analysis/watch/experiments/summary";
 import { assert, must } from "@/lib/kernel/assert";
@@ -166,7 +166,9 @@ test("elections with no votes between them keep the votes in every log, also onc
     await lab.time.sleep(10_000);
     expect(logs()).toEqual([held, held, held, held]);
     const data = must(diagrams().at(-1), "a diagram");
-    expect(textOf(createElement(RaftDiagram, { data, nameOf: String }))).toContain("up to the last write");
+    expect(textOf(createElement(MechanismDiagram, { data, nameOf: String }))).toContain(
+      "up to the last write",
+    );
   }));
 
 test("a takeover's timeline calls no site cut off because its peer joined later, or is offline", () =>

@@ -1,7 +1,7 @@
 import { createElement } from "react";
 import { expect, test } from "vitest";
 import { boardSectionsOf } from "@/app/_shared/board/rows";
-import { LogsDiagram } from "@/app/_shared/mechanisms/logs";
+import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
 import { feedbackLines } from "@/app/(class)/lab/_components/feedback-lines";
 import { readingsOf } from "@/app/(class)/lab/_components/site-panel/readings";
 import { citySituationOf, seatPartitionOf } from "@/app/(class)/lab/_components/situation";
@@ -60,7 +60,7 @@ test("an act's logs tell apart the writes that an unfenced primary accepted afte
   assert(played.ok, "the act plays");
   const data = played.value.report.result.mechanism;
   assert(data?.kind === "logs", "the logs are drawn");
-  const text = textOf(createElement(LogsDiagram, { data, nameOf: String }));
+  const text = textOf(createElement(MechanismDiagram, { data, nameOf: String }));
   expect(text).not.toContain("had acknowledged");
   const countOf = (pattern: RegExp) => Number(pattern.exec(text)?.[1]);
   expect(countOf(/(\d+) behind/) + countOf(/accepted (\d+) more writes/)).toBe(data.missed);

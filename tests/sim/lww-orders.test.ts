@@ -2,7 +2,7 @@
 
 import { createElement } from "react";
 import { describe, expect, test } from "vitest";
-import { LwwDiagram } from "@/app/_shared/mechanisms/lww";
+import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
 import { createVotesUnderLww } from "@/lib/analysis/results/votes";
 import { createRecordedHoldings } from "@/lib/analysis/snapshot/recorded-holdings";
 import { createPodWatch } from "@/lib/analysis/watch/pod-watch";
@@ -62,7 +62,7 @@ describe.each(lwwOrderNames)("under the order %s", (order) => {
     const merge = ordersByUpdateCount(run.report.config) ? "crdt" : "lww";
     const data = must(play(merge, order, steps).diagram, "a diagram");
     expect(data.copies.at(-1)?.value).toBe(value);
-    expect(textOf(createElement(LwwDiagram, { data, nameOf: String }))).toContain("wins the tie");
+    expect(textOf(createElement(MechanismDiagram, { data, nameOf: String }))).toContain("wins the tie");
     await expectSummariesLoseNothing(run);
   });
 

@@ -13,7 +13,7 @@ import {
 const changes = { added: "added", removed: "removed", present: "unchanged", absent: "–" } as const;
 
 /** What Yjs held in a set at each side, and the merge of those copies. */
-export function CrdtDiagram({ data, nameOf, own }: DiagramProps<"crdt">) {
+function CrdtDiagram({ data, nameOf, own }: DiagramProps<"crdt">) {
   const { copies, elements, moreElements, didRun, sampledFrom } = data;
   return (
     <Figure
@@ -59,3 +59,5 @@ export function CrdtDiagram({ data, nameOf, own }: DiagramProps<"crdt">) {
     </Figure>
   );
 }
+
+export const crdtDiagrams = { crdt: CrdtDiagram };

@@ -9,7 +9,7 @@ const branches = [
 ] as const;
 
 /** One history that splits in two. Each box is one acknowledged write, numbered within its history. */
-export function ForkDiagram({ data, nameOf, own }: DiagramProps<"fork">) {
+function ForkDiagram({ data, nameOf, own }: DiagramProps<"fork">) {
   const { shared, unit, overlapMs, oldPrimary } = data;
   const caption = `For ${formatDuration(overlapMs)} both said “saved”, because nothing told ${nameOf(oldPrimary)} to stop.`;
   return (
@@ -84,3 +84,5 @@ function Entries({ after, count, room, fate }: EntriesProps) {
     </div>
   );
 }
+
+export const forkDiagrams = { fork: ForkDiagram };

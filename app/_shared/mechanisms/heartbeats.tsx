@@ -12,7 +12,7 @@ const maxMissed = 12;
 const minMissedPct = 55;
 
 /** The old primary's last heartbeats, the coordinator's wait and the promotion, to scale. */
-export function HeartbeatsDiagram({ data, nameOf, own }: DiagramProps<"heartbeats">) {
+function HeartbeatsDiagram({ data, nameOf, own }: DiagramProps<"heartbeats">) {
   const { from, to, atMs, cause, failedMs, removedMs, oldBeatsMs, newBeatsMs, heartbeatMs, timeoutMs } = data;
   const lastMs = oldBeatsMs.at(-1) ?? removedMs;
   const startMs = Math.min(oldBeatsMs.at(-2) ?? lastMs, failedMs ?? lastMs) - heartbeatMs / 2;
@@ -225,3 +225,5 @@ function Note({
     </span>
   );
 }
+
+export const heartbeatDiagrams = { heartbeats: HeartbeatsDiagram };

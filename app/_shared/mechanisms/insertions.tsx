@@ -25,7 +25,7 @@ function captionOf([first, ...others]: readonly Insertion[], nameOf: NameOf): st
 }
 
 /** Insertions between the neighbours that their authors saw, and the order that Yjs gave those in the same gap. */
-export function InsertionsDiagram({ data: { insertions }, nameOf, own }: DiagramProps<"text">) {
+function InsertionsDiagram({ data: { insertions }, nameOf, own }: DiagramProps<"text">) {
   const rivals = rivalsIn(insertions);
   const [first] = rivals;
   const rows = (first ? rivals : insertions).filter(({ author }, i) => i < maxRows || author === own);
@@ -82,3 +82,5 @@ function Gap({ at: { left, right }, children }: { readonly at: Insertion; readon
     </td>
   ));
 }
+
+export const insertionDiagrams = { text: InsertionsDiagram };

@@ -4,7 +4,7 @@ import { type DiagramProps, Figure, Label } from "./parts";
 /** The scale is at least this high, so that a negligible lag looks flat. */
 const minScaleMs = 1_000;
 
-export function LagDiagram(props: DiagramProps<"lag">) {
+function LagDiagram(props: DiagramProps<"lag">) {
   const { points, site } = props.data;
   const name = props.nameOf(site);
   const quarters = [1, 2, 3, 4].map((n) => points[Math.ceil((n * points.length) / 4) - 1]?.lagMs ?? 0);
@@ -55,3 +55,5 @@ export function LagChart({ data: { site, points, atMs: endMs }, nameOf, own }: D
     </div>
   );
 }
+
+export const lagDiagrams = { lag: LagDiagram };

@@ -20,7 +20,7 @@ const systems: Readonly<Record<string, string>> = {
 const slowestIn = ({ cities }: Run) => Math.max(...cities.map(({ ms }) => ms));
 
 /** A bar for each city, beside those of an earlier act on the same scale. */
-export function LatencyDiagram({ data, nameOf, own }: DiagramProps<"latency">) {
+function LatencyDiagram({ data, nameOf, own }: DiagramProps<"latency">) {
   const { earlier } = data;
   const runs = earlier ? [earlier, data] : [data];
   const totalMs = Math.max(slowMs, slowestIn(data) + (earlier ? slowestIn(earlier) : 0));
@@ -107,3 +107,5 @@ function captionOf(data: Latency, nameOf: NameOf): string {
     ? `The round trip to ${nameOf(former)} is gone.`
     : "Writes took under a second, wherever they were made.";
 }
+
+export const latencyDiagrams = { latency: LatencyDiagram };

@@ -7,7 +7,7 @@ import { type DiagramProps, Figure } from "./parts";
 /** Replication that takes this much of a site's capacity is worth pointing out. */
 const heavyReplication = 0.2;
 
-export function LoadDiagram({ data: { sites }, nameOf }: DiagramProps<"load">) {
+function LoadDiagram({ data: { sites }, nameOf }: DiagramProps<"load">) {
   return (
     <Figure kind="load" caption={captionOf(sites)}>
       <LoadBars
@@ -29,3 +29,5 @@ function captionOf(sites: readonly ActSiteLoad[]): string {
     ? "Requests beyond a site’s capacity had to queue."
     : "Every site stayed within its capacity.";
 }
+
+export const loadDiagrams = { load: LoadDiagram };

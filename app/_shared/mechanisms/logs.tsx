@@ -8,7 +8,7 @@ import { type DiagramProps, Figure, Label, LogRow, Lost, More } from "./parts";
 type Logs = MechanismOf<"logs">;
 
 /** The ends of the sites' logs at a failover, or at a stale read. */
-export function LogsDiagram({ data, nameOf, own }: DiagramProps<"logs">) {
+function LogsDiagram({ data, nameOf, own }: DiagramProps<"logs">) {
   const { about, logs, more } = data;
   const entries = entriesThatFit(data);
   const isFailover = about === "failover";
@@ -113,3 +113,5 @@ function captionOf(data: Logs, nameOf: NameOf): string {
     ? `${first} had acknowledged none of the entries that ${other} lacked, so no saved write was lost.`
     : `${other} had every write that ${first} had acknowledged.`;
 }
+
+export const logDiagrams = { logs: LogsDiagram };

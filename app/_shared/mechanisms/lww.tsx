@@ -20,7 +20,7 @@ type Copy = MechanismOf<"lww">["copies"][number];
 const maxValueChars = 60;
 
 /** Each side's value and timestamp. The latest timestamp replaces the others. */
-export function LwwDiagram({
+function LwwDiagram({
   data: { key, copies, didRun, sampledFrom, originMs },
   nameOf,
   own,
@@ -113,3 +113,5 @@ export function LwwDiagram({
     </Figure>
   );
 }
+
+export const lwwDiagrams = { lww: LwwDiagram };

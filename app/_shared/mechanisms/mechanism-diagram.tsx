@@ -1,66 +1,48 @@
-import { unreachable } from "@/lib/kernel/assert";
+import type { ComponentType } from "react";
 import type { Mechanism } from "@/lib/protocol/lab/mechanism";
 import { clockTime } from "../ui/format";
-import { CrdtDiagram } from "./crdt";
-import { ForkDiagram } from "./fork";
-import { HeartbeatsDiagram } from "./heartbeats";
-import { InsertionsDiagram } from "./insertions";
-import { LagDiagram } from "./lag";
-import { LatencyDiagram } from "./latency";
-import { LoadDiagram } from "./load";
-import { LogsDiagram } from "./logs";
-import { LwwDiagram } from "./lww";
-import { VotesUnderCrdt, VotesUnderLww } from "./merged-votes";
+import { crdtDiagrams } from "./crdt";
+import { forkDiagrams } from "./fork";
+import { heartbeatDiagrams } from "./heartbeats";
+import { insertionDiagrams } from "./insertions";
+import { lagDiagrams } from "./lag";
+import { latencyDiagrams } from "./latency";
+import { loadDiagrams } from "./load";
+import { logDiagrams } from "./logs";
+import { lwwDiagrams } from "./lww";
+import { voteDiagrams } from "./merged-votes";
 import type { DiagramProps } from "./parts";
-import { QuorumDiagram } from "./quorum";
-import { QuorumSidesDiagram } from "./quorum-sides";
-import { RaftDiagram } from "./raft";
-import { TimelineDiagram } from "./timeline";
-import { VersionsDiagram } from "./versions";
+import { quorumDiagrams } from "./quorum";
+import { raftDiagrams } from "./raft";
+import { timelineDiagrams } from "./timeline";
+import { versionDiagrams } from "./versions";
 
-type Props = DiagramProps<Mechanism["kind"]>;
+type Kind = Mechanism["kind"];
+
+const diagrams: { readonly [K in Kind]: ComponentType<DiagramProps<K>> } = {
+  ...crdtDiagrams,
+  ...forkDiagrams,
+  ...heartbeatDiagrams,
+  ...insertionDiagrams,
+  ...lagDiagrams,
+  ...latencyDiagrams,
+  ...loadDiagrams,
+  ...logDiagrams,
+  ...lwwDiagrams,
+  ...voteDiagrams,
+  ...quorumDiagrams,
+  ...raftDiagrams,
+  ...timelineDiagrams,
+  ...versionDiagrams,
+};
 
 /** Draws a mechanism in the inherited font size. */
-export function MechanismDiagram({ data, ...rest }: Props) {
-  switch (data.kind) {
-    case "timeline":
-      return <TimelineDiagram data={data} {...rest} />;
-    case "fork":
-      return <ForkDiagram data={data} {...rest} />;
-    case "heartbeats":
-      return <HeartbeatsDiagram data={data} {...rest} />;
-    case "logs":
-      return <LogsDiagram data={data} {...rest} />;
-    case "lww":
-      return <LwwDiagram data={data} {...rest} />;
-    case "crdt":
-      return <CrdtDiagram data={data} {...rest} />;
-    case "lww-votes":
-      return <VotesUnderLww data={data} {...rest} />;
-    case "crdt-votes":
-      return <VotesUnderCrdt data={data} {...rest} />;
-    case "raft":
-      return <RaftDiagram data={data} {...rest} />;
-    case "quorum":
-      return <QuorumDiagram data={data} {...rest} />;
-    case "quorum-sides":
-      return <QuorumSidesDiagram data={data} {...rest} />;
-    case "latency":
-      return <LatencyDiagram data={data} {...rest} />;
-    case "versions":
-      return <VersionsDiagram data={data} {...rest} />;
-    case "lag":
-      return <LagDiagram data={data} {...rest} />;
-    case "load":
-      return <LoadDiagram data={data} {...rest} />;
-    case "text":
-      return <InsertionsDiagram data={data} {...rest} />;
-    default:
-      return unreachable(data);
-  }
+export function MechanismDiagram<K extends Kind>(props: DiagramProps<K>) {
+  const Diagram: ComponentType<DiagramProps<K>> = diagrams[props.data.kind as K];
+  return <Diagram {...props} />;
 }
 
-const ruleSuffixes: Partial<Record<Mechanism["kind"], string>> = {
+const ruleSuffixes: Partial<Record<Kind, string>> = {
   lww: " under last-write-wins",
   crdt: " as a CRDT",
 };
@@ -70,7 +52,7 @@ export function MechanismDiagrams({
   all,
   className,
   ...rest
-}: Omit<Props, "data"> & { readonly all: readonly Mechanism[]; readonly className: string }) {
+}: Omit<DiagramProps<Kind>, "data"> & { readonly all: readonly Mechanism[]; readonly className: string }) {
   if (all.length === 0) return null;
   const hasElections = all.filter(({ kind }) => kind === "raft").length > 1;
   return (

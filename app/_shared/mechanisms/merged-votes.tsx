@@ -153,7 +153,7 @@ function sideRow(side: DrawnSide, own: string | undefined) {
 }
 
 /** Each side's last total, and the timestamps that decided between them. */
-export function VotesUnderLww({ data: votes, own }: DiagramProps<"lww-votes">) {
+function VotesUnderLww({ data: votes, own }: DiagramProps<"lww-votes">) {
   const rows = votes.sides.map((side) => ({
     ...sideRow(side, own),
     before: side.total?.before,
@@ -209,7 +209,7 @@ function explainWinner({ sides, before }: Votes): string {
 }
 
 /** Each side's counts, and their union. Sides that parted at different times had seen different votes. */
-export function VotesUnderCrdt({ data: { sides, before }, own }: DiagramProps<"crdt-votes">) {
+function VotesUnderCrdt({ data: { sides, before }, own }: DiagramProps<"crdt-votes">) {
   const sumCounts = (some: readonly DrawnSide[]) =>
     some.reduce((sum, side) => sum + keptBy("crdt", side), before ?? 0);
   const haveSameStart = sides.length === 2 || new Set(sides.map(({ total }) => total?.before)).size === 1;
@@ -230,3 +230,5 @@ export function VotesUnderCrdt({ data: { sides, before }, own }: DiagramProps<"c
     </Figure>
   );
 }
+
+export const voteDiagrams = { "lww-votes": VotesUnderLww, "crdt-votes": VotesUnderCrdt };

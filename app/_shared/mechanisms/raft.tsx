@@ -9,7 +9,7 @@ type Raft = MechanismOf<"raft">;
 type Voter = Raft["voters"][number];
 
 /** The voters' logs at the end of a fault, by side of the partition. Each entry shows its term. */
-export function RaftDiagram({ data, nameOf, own }: DiagramProps<"raft">) {
+function RaftDiagram({ data, nameOf, own }: DiagramProps<"raft">) {
   const { voters, oldLeader, newLeader } = data;
   const leader = (newLeader ?? oldLeader).site;
   const rank = ({ site }: Voter) => (site === leader ? 0 : site === oldLeader.site ? 1 : 2);
@@ -161,3 +161,5 @@ function captionOf(data: Raft, nameOf: NameOf): string {
     ? `Every election failed, because a candidate needs ${majority} votes.`
     : `Without a majority of ${majority}, no entry could be committed.`;
 }
+
+export const raftDiagrams = { raft: RaftDiagram };

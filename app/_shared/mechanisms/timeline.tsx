@@ -22,7 +22,7 @@ const placedClass = "[grid-area:var(--narrow)] @[36em]:[grid-area:var(--wide)]";
 const rowClass = "grid @[36em]:grid-cols-[7.8em_minmax(0,1fr)]";
 
 /** Lanes of labelled spans on one time axis, to scale. */
-export function TimelineDiagram({ data, own }: DiagramProps<"timeline">) {
+function TimelineDiagram({ data, own }: DiagramProps<"timeline">) {
   const { fromMs, atMs, lanes, marks, caption } = data;
   const shareOf: ShareOf = (ms) => (ms - fromMs) / (atMs - fromMs);
   const lines = marks.map((mark) => (
@@ -102,3 +102,5 @@ function place(label: string, from: number, to: number) {
     `${isInside ? 1 : "auto"} / ${start + 1} / auto / span ${span}`;
   return { narrow, wide, style: { "--narrow": areaOf(narrow), "--wide": areaOf(wide) } as CSSProperties };
 }
+
+export const timelineDiagrams = { timeline: TimelineDiagram };

@@ -10,7 +10,7 @@ const maxValueChars = 24;
 const maxLargeChars = 4;
 
 /** Two conflicting values and what the database did with them. It reads from left to right, or downwards if narrow. */
-export function VersionsDiagram({ data, nameOf, own }: DiagramProps<"versions">) {
+function VersionsDiagram({ data, nameOf, own }: DiagramProps<"versions">) {
   const { versions, resolution, vectors } = data;
   const show = ({ value }: Pick<WrittenValue, "value">) =>
     formatValueForDisplay(value, nameOf, maxValueChars);
@@ -179,3 +179,5 @@ function Connector({ shape }: { readonly shape: keyof typeof paths }) {
     </svg>
   );
 }
+
+export const versionDiagrams = { versions: VersionsDiagram };
