@@ -27,7 +27,7 @@ export function blocksOf(
       case "lost":
         return { ...block, fate: state, figure: `${count} lost` };
       default: {
-        const label = `${state === "pending" ? "not" : "never"} ${term}`;
+        const label = `${state === "discarded" ? "never" : "not"} ${term}`;
         return { ...block, fate: "pending", figure: `${count}`, label };
       }
     }

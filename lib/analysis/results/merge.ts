@@ -30,7 +30,10 @@ type Vote = { readonly op: string; readonly side: Side | undefined; readonly wri
 
 type Rules = Record<"lww" | "crdt", (vote: Vote) => boolean>;
 
-/** Null unless several sides cast votes apart. No rule has seen those that are `undelivered`, so they are left out. */
+/**
+ * Null unless several sides saved votes apart. No rule has seen those that are `undelivered`, so they are left out. One
+ * that is unconfirmed is not counted either, although its timestamp may decide the winner.
+ */
 export function mergeOf(
   apart: Divergence | null,
   sources: MergeSources,
@@ -38,7 +41,10 @@ export function mergeOf(
 ): Merge | null {
   if (apart === null) return null;
   const votes = votesOf(apart, sources).filter(({ op }) => !undelivered.has(op));
-  const bySide = groupBy(votes, ({ side }) => side);
+  const isConfirmed = ({ op }: Vote) => !sources.judge.isUnconfirmed(op);
+  const stored = votes.filter(({ side }) => side !== undefined);
+  const cast = stored.filter(isConfirmed);
+  const bySide = groupBy(cast, ({ side }) => side);
   if (apart.sides.filter((side) => bySide.has(side)).length < 2) return null;
 
   const { view } = generationIn(sources.history, apart.partition.healedMs ?? Infinity);
@@ -48,8 +54,7 @@ export function mergeOf(
     lww: some.filter(keeps.lww).length,
     crdt: some.filter(keeps.crdt).length,
   });
-  const cast = votes.filter(({ side }) => side !== undefined);
-  const winner = lastOf(cast.filter(keeps.lww));
+  const winner = lastOf(stored.filter(keeps.lww));
   const sides = apart.sides.map((side): MergeSide => {
     const own = bySide.get(side) ?? [];
     const { lww, crdt } = totalsOf(own);
@@ -59,11 +64,11 @@ export function mergeOf(
       kept: lww,
       crdt,
       ...(winner && apart.sideOf(winner) === side && { hasWon: true }),
-      ...(!isQuorum && lastTotalOf(side, own, winner, keeps, sources)),
+      ...(!isQuorum && lastTotalOf(side, stored, winner, keeps, sources)),
     };
   });
   const named = new Set(groupSides(sides).map(({ index }) => index));
-  const others = bySide.get(undefined) ?? [];
+  const others = votes.filter(({ side }) => side === undefined);
   const isLater = ({ write }: Vote) => write !== undefined && apart.isLater(write);
   return {
     key: lastOf(cast)?.key,
@@ -76,10 +81,11 @@ export function mergeOf(
       ...side,
       ...(total && named.has(index) && { total }),
     })),
-    ...(isWhole(votes, sources) && {
-      before: totalsOf(others.filter((vote) => !isLater(vote))),
-      after: totalsOf(others.filter(isLater)),
-    }),
+    ...(stored.every(isConfirmed) &&
+      isWhole(votes, sources) && {
+        before: totalsOf(others.filter((vote) => !isLater(vote))),
+        after: totalsOf(others.filter(isLater)),
+      }),
   };
 }
 
@@ -144,12 +150,13 @@ function rulesOf(
  * afterwards.
  */
 function lastTotalOf(
-  { sites }: Side,
-  own: readonly Vote[],
+  side: Side,
+  stored: readonly Vote[],
   winner: Write | undefined,
   keeps: Rules,
-  { history, votes }: MergeSources,
+  { history, votes, judge }: MergeSources,
 ): Pick<MergeSide, "total" | "overwritten"> {
+  const own = stored.filter((vote) => vote.side === side);
   const lastKept = lastOf(own.filter(keeps.lww));
   const last = own
     .flatMap(({ write }) => (write && (!winner || byLwwOrder(write, winner) <= 0) ? write : []))
@@ -158,12 +165,13 @@ function lastTotalOf(
   const view = history.views().at(-1);
   if (last === undefined || view === undefined) return {};
   const included = votes.totalOf(last.op);
-  const overwritten = own.filter((vote) => !included.has(vote.op) && !keeps.lww(vote)).length;
+  const cast = own.filter(({ op }) => !judge.isUnconfirmed(op));
+  const overwritten = cast.filter((vote) => !included.has(vote.op) && !keeps.lww(vote)).length;
   return {
     ...(overwritten > 0 && { overwritten }),
     total: {
-      sites: [...sites],
-      before: Math.max(0, included.size - (own.length - overwritten)),
+      sites: [...side.sites],
+      before: Math.max(0, included.size - (cast.length - overwritten)),
       ...stampOf(last, view.wallMs - view.atMs),
     },
   };

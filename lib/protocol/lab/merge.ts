@@ -19,7 +19,7 @@ export const mergeSideSchema = z.object({
   total: z.optional(
     z.object({
       sites: z.array(z.string()),
-      /** The votes in it that this side did not cast apart. */
+      /** The votes in it besides those that this side saved apart. */
       before: count,
       /** On the pod's clock. */
       stampMs: z.number(),
@@ -42,7 +42,7 @@ export const mergeSchema = z.object({
   crdt: count,
   siblings: z.array(count),
   bySide: z.array(mergeSideSchema),
-  /** The other votes in each rule's total. Absent if the counter holds more than the votes that the lab knows. An experiment stops counting once it is final. */
+  /** The other votes in each rule's total. Absent if the counter holds unconfirmed votes, or more than the lab knows. An experiment stops counting once it is final. */
   before: z.optional(totalsSchema),
   after: z.optional(totalsSchema),
 });

@@ -7,9 +7,9 @@ const count = z.int().check(z.gte(0));
 const partSchema = z.object({
   /**
    * A saved write that the cluster's data lacks is `only-here` while it may return, and `lost` afterwards. One that
-   * was never confirmed is `pending` until its site has `discarded` it.
+   * was never confirmed is `pending` until its site has `discarded` it, or `unconfirmed` if it is in the site's total.
    */
-  state: z.enum(["kept", "only-here", "lost", "pending", "discarded"]),
+  state: z.enum(["kept", "only-here", "lost", "unconfirmed", "pending", "discarded"]),
   count,
   /** The index of the side that accepted them. Absent with a single log, and for writes outside the partition. */
   side: z.optional(count),
@@ -56,5 +56,5 @@ export function countIn(parts: readonly Part[], ...states: readonly Part["state"
 }
 
 export function totalIn({ before, parts }: Pick<SinceRow, "before" | "parts">): number {
-  return before + countIn(parts, "kept", "only-here");
+  return before + countIn(parts, "kept", "only-here", "unconfirmed");
 }

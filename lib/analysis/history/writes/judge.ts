@@ -33,6 +33,8 @@ export type Judge = {
   readonly attempts: WriteLog["attempts"];
   /** Writes up to this time may be missing, because they were evicted or the trace was cut short. 0 if none are. */
   readonly forgottenUntilMs: () => number;
+  /** Its client was told that it failed or timed out. It is then never saved or lost, even if a site stored it. */
+  readonly isUnconfirmed: (op: string) => boolean;
   /** The outcome as of the last call to `counts` or `lost`. */
   readonly writeOutcomeOf: (op: string) => LedgerOutcome | undefined;
 };
@@ -172,6 +174,7 @@ export function createJudge(
     mayReturn: log.mayReturn,
     attempts: log.attempts,
     forgottenUntilMs: () => forgottenUntilMs,
+    isUnconfirmed: (op) => (ends.get(op) ?? "ok") !== "ok",
     counts,
     conflicting: () => [...keys.values()].flatMap(({ conflicts }) => conflicts),
     restore({ lostWrites, silentConflicts }, gapUntilMs) {

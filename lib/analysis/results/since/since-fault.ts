@@ -219,11 +219,16 @@ function outcomeTest(writes: readonly Write[], lost: ReadonlySet<Write>, evidenc
     (cluster.mode === "active-passive" && cluster.ack !== "off" && cluster.ack !== "async");
   const isCommitted = waits ? createCommitTest(writes, isSaved, [...logs.values()]) : () => true;
   return (write: Write, isHeld: boolean, lwwTotal?: ReadonlySet<string>): Part["state"] | null => {
-    if (isHeld && lwwTotal && isCommitted(write)) return lwwTotal.has(write.op) ? "kept" : "lost";
+    // Under consensus the board shows what is committed, whatever its client heard.
+    const isUnconfirmed = judge.isUnconfirmed(write.op) && !usesConsensus(cluster);
+    const [inTotal, overwritten] = isUnconfirmed
+      ? (["unconfirmed", "discarded"] as const)
+      : (["kept", "lost"] as const);
+    if (isHeld && lwwTotal && isCommitted(write)) return lwwTotal.has(write.op) ? inTotal : overwritten;
     if (lost.has(write)) return isHeld && judge.mayReturn(write.op, []) ? "only-here" : "lost";
     if (isDropped(write)) return isHeld ? "pending" : "discarded";
     if (!isHeld) return null;
-    if (isCommitted(write)) return "kept";
+    if (isCommitted(write)) return inTotal;
     // The report of its confirmation may still be on its way.
     return nowMs - write.atMs > stalledMs ? "pending" : null;
   };
