@@ -48,7 +48,6 @@ export async function runCommand(lab: Lab, body: unknown): Promise<Result<Comman
     pods === null ? runForClass(lab, verb) : runForPods(lab, pods, verb),
   ]);
   if (!answer.ok) return answer;
-  if (verb.do === "reset") lab.pages.hide();
   lab.broadcastNow();
   return ok({ tookMs: Math.round(performance.now() - startedAt), follows: null, ...answer.value });
 }
@@ -117,7 +116,9 @@ async function runForPods(lab: Lab, pods: readonly Pod[], verb: PodVerb): Promis
   return ok({ unreached, follows, ...(outcome && { outcome }) });
 }
 
-function hideResults({ experiments }: Lab, pods: readonly Pod[]) {
+/** Gives the projector back to the live view. */
+function hideResults({ experiments, pages }: Lab, pods: readonly Pod[]) {
+  pages.hide();
   return Promise.all(pods.map(({ id }) => experiments?.show(id, null)));
 }
 
@@ -198,7 +199,9 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     case "showPage":
       if (activeLesson(lab.state()))
         return refuse("Only a lab without a lesson can project the shared page.");
-      return lab.pages.show(verb.merge) ? ok({ unreached: [] }) : refuse("The shared page is empty.");
+      if (!lab.pages.show(verb.merge)) return refuse("The shared page is empty.");
+      await Promise.all(lab.pods().map(({ id }) => lab.experiments?.show(id, null)));
+      return ok({ unreached: [] });
     case "project": {
       const { do: _, ...projector } = verb;
       if (activeLesson(lab.state())) return refuse("The lesson decides what the projector shows.");

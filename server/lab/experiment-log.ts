@@ -29,7 +29,7 @@ export function withExperiment(
     shown: Object.fromEntries(shown.map((each) => [each.group, each])),
     forgottenMs: {
       ...log.forgottenMs,
-      ...(oldest && { [oldest.pod]: Math.max(oldest.toMs, log.forgottenMs[oldest.pod] ?? 0) }),
+      ...(oldest && { [oldest.pod]: Math.max(oldest.result.untilMs, log.forgottenMs[oldest.pod] ?? 0) }),
     },
   };
 }

@@ -1,7 +1,11 @@
 /** Records the experiments of a lab without a lesson, and decides which result is on show. */
 
 import { contextMs } from "../../lib/analysis/diagrams/timelines/free-play";
-import type { Candidate, FoundExperiment, Span } from "../../lib/analysis/watch/experiments/evidence";
+import {
+  type Candidate,
+  type FoundExperiment,
+  isRecordOf,
+} from "../../lib/analysis/watch/experiments/evidence";
 import { essenceOf } from "../../lib/analysis/watch/experiments/experiments";
 import { summaryOf } from "../../lib/analysis/watch/experiments/summary";
 import { every } from "../../lib/cluster/net/timing";
@@ -11,11 +15,13 @@ import type { PodId } from "../../lib/protocol/ids";
 import type { Experiment, ExperimentFigures } from "../../lib/protocol/lab/experiment";
 import type { ShownResult } from "../../lib/protocol/lab/projector";
 import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
+import type { TextMerge } from "../../lib/protocol/lab/text-merge";
 import { chosenSystem } from "../../lib/teaching/lesson/system-label";
 import type { ServerClock } from "../clock";
 import type { Pod } from "../pod/pod";
 import type { PastActs } from "./class/past-acts";
 import type { LabLog } from "./log";
+import type { SharedPages } from "./shared-pages";
 import { hasGroups, podOf } from "./state";
 
 export type Experiments = ReturnType<typeof createExperiments>;
@@ -25,6 +31,7 @@ type Options = {
   readonly clock: ServerClock;
   readonly pods: () => readonly Pod[];
   readonly pastActs: Pick<PastActs, "evidenceOf">;
+  readonly pages: Pick<SharedPages, "hide" | "snapshot">;
   readonly onChange: () => void;
   readonly onError: (error: unknown) => void;
 };
@@ -32,15 +39,18 @@ type Options = {
 const pollEveryMs = 500;
 
 /** The pictures are complete once the traces have caught up with the last change, and cover their context. */
-const completeAtMs = (pod: Pod, { toMs }: ExperimentFigures) => Math.max(pod.trace.nowMs(), toMs + contextMs);
+const completeAtMs = (pod: Pod, { result }: ExperimentFigures) =>
+  Math.max(pod.trace.nowMs(), result.untilMs + contextMs);
 
-/** A late trace may move either end of an experiment, or join two absences into one. */
-function isSame(a: Span, b: Span): boolean {
-  if (a.kind === "failover" || b.kind === "failover") return a.kind === b.kind && a.toMs === b.toMs;
-  return a.isInjected === b.isInjected && a.fromMs < b.toMs && b.fromMs < a.toMs;
+/** A failover that already has a result of its own is not told again when its partition heals. */
+function tellsFailoverOf({ kind, fromMs, result }: ExperimentFigures, known: Experiment): boolean {
+  const { failover, untilMs } = known.result;
+  const isWithin =
+    kind === "partition" && known.kind === "failover" && untilMs > fromMs && untilMs < result.untilMs;
+  return isWithin && failover?.from === result.failover?.from && failover?.to === result.failover?.to;
 }
 
-export function createExperiments({ log, clock, pods, pastActs, onChange, onError }: Options) {
+export function createExperiments({ log, clock, pods, pastActs, pages, onChange, onError }: Options) {
   /** By id, the watermark at which an experiment's pictures are to be drawn once more. */
   const redrawAtMs = new Map<number, number>();
   let queue: { readonly pod: Pod; readonly key: string }[] = [];
@@ -107,23 +117,27 @@ export function createExperiments({ log, clock, pods, pastActs, onChange, onErro
     // The teacher may have gone on to the next fault before this result was known.
     const takesScreen =
       current === null
-        ? toWallMs(pod.id, figures.toMs) >= atMs
-        : figures.kind === "failover" || figures.isInjected;
-    if (takesScreen) show(pod.id, id).catch(onError);
+        ? toWallMs(pod.id, figures.result.untilMs) >= atMs
+        : figures.isInjected || figures.kind !== "merge";
+    if (!takesScreen) return;
+    pages.hide();
+    show(pod.id, id).catch(onError);
   }
 
   const isRedrawDue = ({ id }: Experiment, untilMs: number) => (redrawAtMs.get(id) ?? Infinity) <= untilMs;
 
-  /** `untilMs` is the watermark. */
-  function record(pod: Pod, candidate: Candidate, untilMs: number): void {
-    const [known, ...others] = all().filter((each) => each.pod === pod.id && isSame(each, candidate));
+  /** `untilMs` is the watermark. `isLast`: the pod is closing, so its sites will settle no further. */
+  function record(pod: Pod, candidate: Candidate, untilMs: number, isLast = false): void {
+    const [known, ...others] = all().filter((each) => each.pod === pod.id && isRecordOf(candidate, each));
     const isRedraw = known !== undefined && isRedrawDue(known, untilMs);
     if (isRedraw) redrawAtMs.delete(known.id);
     const found = candidate.derive();
-    if (found === null) return;
+    if (found === null || (found.isSettling && !isLast)) return;
     const { figures, draw } = found;
     if (known === undefined) {
-      if (figures.toMs > (log.state().forgottenMs[pod.id] ?? 0)) begin(pod, found);
+      const isNew = figures.result.untilMs > (log.state().forgottenMs[pod.id] ?? 0);
+      if (isNew && !all().some((each) => each.pod === pod.id && tellsFailoverOf(figures, each)))
+        begin(pod, found);
       return;
     }
     const absorbs = others.map(({ id }) => id);
@@ -138,13 +152,26 @@ export function createExperiments({ log, clock, pods, pastActs, onChange, onErro
     const redraws = all().filter((each) => each.pod === pod.id && isRedrawDue(each, untilMs));
     return pod
       .experiments()
-      .filter((each) => each.toMs <= untilMs && (each.isDue || redraws.some((known) => isSame(known, each))));
+      .filter(
+        (each) => each.toMs <= untilMs && (each.isDue || redraws.some((known) => isRecordOf(each, known))),
+      );
   }
 
   /** Called as a pod closes, when no more of its trace will arrive. */
   function finish(pod: Pod): void {
     const untilMs = pod.trace.nowMs() + contextMs;
-    for (const candidate of dueCandidates(pod, untilMs)) record(pod, candidate, untilMs);
+    for (const candidate of dueCandidates(pod, untilMs)) record(pod, candidate, untilMs, true);
+  }
+
+  /** The shared page is in no trace and merges by itself, so the last partition takes it as the tabs report it. */
+  function keepSharedPage(pod: Pod): void {
+    const own = all().filter((each) => each.pod === pod.id);
+    const last = own.at(-1);
+    const page = pages.snapshot().pagePreviews?.find((each) => each.pod === pod.id)?.merge;
+    if (!page || !last?.result.partition || (pod.history.lastFaultMs() ?? 0) > last.result.untilMs) return;
+    const countDropped = (each?: TextMerge) => (each ? each.crdt.kept - each.lww.kept : 0);
+    const known = own.findLast((each) => each.page)?.page;
+    if (![0, countDropped(known)].includes(countDropped(page))) store({ ...last, page });
   }
 
   /** Derives one experiment in each turn, so that heartbeats are served in between. */
@@ -161,6 +188,7 @@ export function createExperiments({ log, clock, pods, pastActs, onChange, onErro
     // Earlier clusters come first, since experiments are numbered as they are stored.
     if (unread.length > 0) return void readEarlier();
     if (queue.length > 0) return;
+    for (const pod of pods()) keepSharedPage(pod);
     queue = pods().flatMap((pod) =>
       dueCandidates(pod, pod.watermark.untilMs()).map(({ key }) => ({ pod, key })),
     );
@@ -178,12 +206,16 @@ export function createExperiments({ log, clock, pods, pastActs, onChange, onErro
     const shown = shownResult(pod.id);
     const experiment = all().find(({ id }) => id === shown?.id);
     if (shown === undefined || experiment === undefined) return pod;
-    const { situation, outage, latest } = pod;
-    const isSince = (ms = 0) => toWallMs(pod.id, ms) > shown.atMs;
+    const { situation, outage } = pod;
+    const changes = pods()
+      .find(({ id }) => id === pod.id)
+      ?.history.succession();
+    const primarySinceMs = changes?.findLast(({ promotedMs }) => promotedMs !== null)?.promotedMs ?? 0;
+    const isSince = (ms: number) => toWallMs(pod.id, ms) > shown.atMs;
     const isOvertaken =
-      isSince(latest?.primarySinceMs) ||
+      isSince(primarySinceMs) ||
       (situation.is === "outage" && !log.state().frozen && isSince(outage?.lastOkMs ?? Infinity)) ||
-      (situation.is === "split-brain" && experiment.toMs === latest?.primarySinceMs);
+      (situation.is === "split-brain" && experiment.fromMs <= primarySinceMs);
     if (isOvertaken) return pod;
     const { id, kind, system } = experiment;
     const { headline, detail } = summaryOf(experiment, cityOf);

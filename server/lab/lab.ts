@@ -147,6 +147,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     ...options,
     pods: () => allPods().filter((pod) => !isAct(pod)),
     pastActs,
+    pages,
     onChange,
   });
   const activeExperiments = () => (activeLesson(state()) === null ? experiments : null);

@@ -84,7 +84,7 @@ export async function runForPod(lab: VerbContext, pod: Pod, verb: PodVerb): Prom
     }
     case "crash": {
       const { disk, site, graceful } = verb;
-      traceCommand(pod.trace, "crash", { site, disk, graceful });
+      traceCommand(pod.trace, "crash", { site, disk, graceful, isOrdered: true });
       const result = await operate(pod, site, { do: "crash", disk, graceful });
       if (disk === "lost") await pod.coordinator.forget(site);
       return answerFromReply(site, result);

@@ -71,7 +71,7 @@ function redactAct<Act extends ActSnapshot>(act: Act, lab: LabState, reader: Rea
 
 function redactPod(pod: PodSnapshot, redactor: LabRedactor): PodSnapshot {
   const { within } = redactor;
-  const { view, conflicts, sites, live, latest } = pod;
+  const { view, conflicts, sites, live } = pod;
   return {
     ...pod,
     view: { ...view, cluster: { ...view.cluster, app: within(view.cluster.app) } },
@@ -80,7 +80,6 @@ function redactPod(pod: PodSnapshot, redactor: LabRedactor): PodSnapshot {
       site.holding ? { ...site, holding: redactHolding(site.holding, redactor) } : site,
     ),
     ...(live && { live: within(live) }),
-    ...(latest && { latest: within(latest) }),
   };
 }
 

@@ -48,7 +48,6 @@ export type PodEvidence = {
   readonly counts: PodWatch["counts"];
   /** The act's results so far. */
   readonly act: (plan?: ActPlan) => WatchedAct;
-  readonly latestResults: () => ReturnType<PodWatch["latestResults"]>;
   readonly wroteApart: PodWatch["wroteApart"];
   readonly experiments: () => ReturnType<ReturnType<typeof createRevisions>["track"]>;
   readonly since: PodWatch["since"];
@@ -225,7 +224,6 @@ export function createPodEvidence(
     watermark,
     counts: watch.counts,
     act: (plan) => watch.act(trace.nowMs(), plan),
-    latestResults: inOwnTurn(() => watch.latestResults(trace.nowMs())),
     since: perMoment((context) =>
       buffered === null
         ? watch.since({ ...context, uploading: watermark.uploading(), tracedUntilMs: watermark.untilMs() })

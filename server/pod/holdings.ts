@@ -147,11 +147,13 @@ export function createHoldings({ evidence, view, heard, isReplacement, clock, on
         ...(change && { dataChange: change }),
       };
     },
-    /** By seat name, when each vote was cast that the comparison's last-write-wins total lacks. */
+    /** By seat name, when each vote was cast that the comparison's last-write-wins total has lost since the last partition began. */
     droppedBySeat(): ReadonlyMap<string | null, readonly number[]> {
       const { votes, isComplete } = dropsBehind(comparedTotals());
       const times = new Map<string | null, number[]>();
-      for (const { op, atMs } of isComplete ? votes : []) addToGroup(times, authorOf(op), atMs);
+      if (!isComplete || votes.length === 0) return times;
+      const sinceMs = evidence.trackers().partitions.all().at(-1)?.sinceMs ?? 0;
+      for (const { op, atMs } of votes) if (atMs >= sinceMs) addToGroup(times, authorOf(op), atMs);
       return times;
     },
   };

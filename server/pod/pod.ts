@@ -77,7 +77,7 @@ export type Pod = {
   readonly missing: () => readonly SiteId[];
   readonly watermark: PodEvidence["watermark"];
   readonly hasOpenWrites: PodEvidence["hasOpenWrites"];
-  readonly absences: ClusterHistory["absences"];
+  readonly history: ClusterHistory;
   /** The running sites, including any declared dead while busy merging. */
   readonly runningSites: () => readonly SiteId[];
   /** Whether every running site has reported all writes up to this wall-clock time. */
@@ -332,7 +332,7 @@ export function createPod(options: PodOptions): Pod {
     missing: () => [...new Set([...reachability.unreachable(), ...evidence.watermark.uploading()])],
     watermark: evidence.watermark,
     hasOpenWrites: evidence.hasOpenWrites,
-    absences: history.absences,
+    history,
     runningSites,
     hasCaughtUp: (wallMs) => evidence.hasCaughtUp(runningSites(), wallMs - openedAtMs),
     snapshot() {
@@ -340,7 +340,7 @@ export function createPod(options: PodOptions): Pod {
       return {
         ...snapshot,
         ...(meter && { live: meter.read(snapshot.nowMs, coordinator.snapshot(), evidence) }),
-        ...(act === undefined && { latest: evidence.latestResults(), ...holdings.findings() }),
+        ...(act === undefined && holdings.findings()),
       };
     },
     async close() {

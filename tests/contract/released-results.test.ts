@@ -1,4 +1,5 @@
 import { describe, expect, onTestFinished, test } from "vitest";
+import type { Experiment } from "@/lib/protocol/lab/experiment";
 import { headroomRowsOf } from "../../app/_shared/mechanisms/load-rows";
 import { must } from "../../lib/kernel/assert";
 import type { Cluster } from "../../lib/protocol/cluster";
@@ -29,7 +30,8 @@ async function upgrade(
   });
   async function get(path: string, token = lab.reportToken) {
     const headers = { Authorization: `Bearer ${token}` };
-    return (await fetch(`${server.origin}/api/labs/${lab.code}/${path}`, { headers })).json();
+    const body = await (await fetch(`${server.origin}/api/labs/${lab.code}/${path}`, { headers })).json();
+    return body.experiments ? { experiments: body.experiments.map(asReleased) } : body;
   }
   return { server, clock, get };
 }
@@ -106,6 +108,22 @@ const experimentFigures: Readonly<Record<string, readonly object[]>> = {
   ],
   "A group that failed over": [{ ...failover, pod: "pod-1", tookMs: milliseconds(2532), lostWrites: 2 }],
 };
+
+/** The figures under the names that the release gave them. */
+function asReleased({ result, droppedBefore, ...experiment }: Experiment): object {
+  const { untilMs, missing, writes, failover, merge } = result;
+  const common = { ...experiment, toMs: untilMs, lostWrites: writes.lost };
+  if (merge === undefined) return { ...common, ...failover, isLowerBound: writes.mayHaveSaved.length > 0 };
+  const withinSides = merge.votes?.bySide.reduce((sum, { overwritten = 0 }) => sum + overwritten, 0);
+  return {
+    ...common,
+    merges: merge.votes,
+    missing,
+    undelivered: writes.undelivered,
+    isByUpdates: merge.votes?.isByUpdates,
+    concurrent: { withinSides, outside: droppedBefore },
+  };
+}
 
 /** The pictures of a merge's votes are drawn from its figures now. */
 function lastingPartOf(experiment: { readonly merges?: object }): object {

@@ -91,13 +91,14 @@ function checkFailovers({ report, experiments }: Claims, { fates }: Verdict, tak
     ).length;
     const isThen = (atMs: number | null) => atMs !== null && Math.abs(atMs - promotion.atMs) < 1;
     const experiment = experiments.find(
-      (each) => each.kind === "failover" && each.to === promotion.engine.site && isThen(each.toMs),
+      ({ kind, result }) =>
+        kind === "failover" && result.failover?.to === promotion.engine.site && isThen(result.untilMs),
     );
     // One fault can cause several promotions, and its incident has the losses of them all.
     const incident = report.incidents.find(({ promotedMs }) => isThen(promotedMs));
     return [
       ...(experiment
-        ? outside(`the failover to ${nameOf(promotion)}`, experiment.lostWrites, least, own.length)
+        ? outside(`the failover to ${nameOf(promotion)}`, experiment.result.writes.lost, least, own.length)
         : []),
       ...(incident
         ? outside(`the incident of ${nameOf(promotion)}`, incident.lostOps.length, least, Infinity)
@@ -106,20 +107,22 @@ function checkFailovers({ report, experiments }: Claims, { fates }: Verdict, tak
   });
 }
 
-/** A merge has lost at least what was saved well inside its partition and is gone, and its votes add up to the sites'. */
+/** A partition has lost at least what was saved well inside its partition and is gone, and its votes add up to the sites'. */
 function checkMerge(merge: ExperimentFigures, { fates, most }: Verdict, ending: Ending): readonly string[] {
-  if (merge.kind !== "merge") return [];
+  const { untilMs, writes, partition } = merge.result;
+  if (partition === undefined) return [];
   const isInside = ({ callMs, end }: Request) =>
-    callMs > merge.fromMs + 100 && (end?.atMs ?? Infinity) < merge.toMs - 100;
+    callMs > merge.fromMs + 100 && (end?.atMs ?? Infinity) < untilMs - 100;
   const inside = [...fates].filter(([write, fate]) => fate === "lost" && isInside(write)).length;
   const faults = outside(
-    `the merge at ${merge.toMs}`,
-    merge.lostWrites,
+    `the partition until ${untilMs}`,
+    writes.lost,
     ending.hasOneSplit ? inside : 0,
     most,
   );
-  const { merges, undelivered } = merge;
-  if (!merges?.before || !merges.after || undelivered.length > 0 || ending.hasAbsentSite) return faults;
+  const merges = merge.result.merge?.votes;
+  if (!merges?.before || !merges.after || writes.undelivered.length > 0 || ending.hasAbsentSite)
+    return faults;
   const { before, after } = merges;
   const key = merges.key ?? "votes";
   // A quorum store runs only its own rule, and only the key's replicas have a value.

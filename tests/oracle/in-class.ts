@@ -91,10 +91,13 @@ export function listenToClass(lab: OpenLab) {
         ),
       report: await lab.report(),
       // A finished experiment counts no later votes, so only the live record adds up to the sites' totals.
-      experiments: (lab.lab().snapshot().experiments ?? []).map((each, i, all) => ({
-        ...each,
-        merges: (i === all.length - 1 && lab.pod().latest?.merges) || null,
-      })),
+      experiments: lab.experiments().map((each, i, all) => {
+        const merge = each.result.merge && {
+          ...each.result.merge,
+          votes: i === all.length - 1 ? lab.currentMerge() : null,
+        };
+        return { ...each, result: { ...each.result, ...(merge && { merge }) } };
+      }),
     };
     return { claims, ending, finding: checkClaims(claims, ending) };
   }

@@ -1,7 +1,6 @@
 /** A class votes straight through a partition's heal, and every page is held against the test's own ledger. */
 
 import { deepEqual, equal, match, ok } from "node:assert/strict";
-import { isDeepStrictEqual } from "node:util";
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { ExperimentList } from "@/app/(class)/console/_components/experiment-list";
@@ -38,7 +37,11 @@ export function playMerge(seed: number, students: number) {
     for (const phone of sitesOf(lab))
       deepEqual({ crdt: totalAt(phone, "crdt"), lww: totalAt(phone, "lww") }, expected.totals);
     if (expected.bySide.length < 2) {
-      deepEqual(lab.lab().snapshot().experiments ?? [], [], "the votes of a single side make no merge");
+      deepEqual(
+        lab.experiments().map(({ kind }) => kind),
+        ["partition"],
+        "the votes of a single side make no merge",
+      );
       return expected;
     }
     checkRecord(lab, expected);
@@ -123,7 +126,7 @@ const byName = <Side extends { name: string }>(sides: readonly Side[]) =>
 function checkRecord(lab: OpenLab, { bySide, winner }: Expected): void {
   const [experiment, ...others] = lab.lab().snapshot().experiments ?? [];
   ok(experiment?.kind === "merge" && others.length === 0, "there is one experiment, a merge");
-  for (const merge of [experiment.merges, lab.pod().latest?.merges]) {
+  for (const merge of [experiment.result.merge?.votes, lab.currentMerge()]) {
     const sides = must(merge, "a record").bySide.filter(({ cast }) => cast > 0);
     const figures = (some: readonly { name: string; cast: number; kept: number }[]) =>
       byName(some).map(({ name, cast, kept }) => `${name} cast ${cast}, kept ${kept}`);
@@ -175,10 +178,9 @@ async function checkPages(lab: OpenLab, expected: Expected): Promise<void> {
     [sumIn(crdtBlocks, "kept"), sumIn(lwwBlocks, "kept"), sumIn(lwwBlocks, "lost")],
     [cast, kept, cast - kept],
   );
-  // The slide draws each side's total, and so leaves out the votes that had already been overwritten.
-  const overwritten = Number(/already overwritten (\d+)/.exec(result)?.[1] ?? 0);
-  deepEqual([sumIn(blocksIn(lww), "kept"), sumIn(blocksIn(lww), "lost")], [kept, cast - kept - overwritten]);
-  for (const block of blocksIn(lww)) ok(lwwBlocks.some((each) => isDeepStrictEqual(each, block)));
+  deepEqual([sumIn(blocksIn(lww), "kept"), sumIn(blocksIn(lww), "lost")], [kept, cast - kept]);
+  const losers = expected.bySide.filter((side) => side.kept < side.cast);
+  ok(lwwBlocks.filter(({ part }) => part === "lost").length <= losers.length, "a side has one lost block");
   deepEqual(blocksIn(crdt), [...crdtBlocks, ...crdtBlocks]);
 
   const plain = (html: string) => html.replace(/<[^>]+>/g, " ").replace(/\s+/g, " ");
@@ -188,7 +190,7 @@ async function checkPages(lab: OpenLab, expected: Expected): Promise<void> {
       continue;
     }
     const row = new RegExp(
-      `${name} (?:\\d+ before, )?(?:\\+\\d+ |\\d+ lost )*${total ?? ""} ?[\\d:. ]*(kept|discarded|merged earlier)`,
+      `${name} (?:\\d+ before, )?(?:\\+\\d+ |\\d+ (?:lost|overwritten) )*${total ?? ""} ?[\\d:. ]*(kept|discarded|merged earlier)`,
     );
     equal(row.exec(plain(lww))?.[1] === "kept", name === expected.winner, plain(lww));
     match(plain(lww), row);

@@ -91,7 +91,7 @@ function watch({ time, server }: Class, read: (lab: LabSnapshot) => string): Rea
 const podIn = ({ pods }: LabSnapshot) => must(pods[0], "a pod");
 const projectorOf = (lab: LabSnapshot) =>
   textOf(createElement(ScreenView, { lab, server: "connected", origin: "http://lab.test" }));
-const experimentsIn = (lab: OpenLab) => lab.lab().snapshot().experiments ?? [];
+const failoversIn = (lab: OpenLab) => lab.experiments().map(({ result }) => result.failover);
 const lostContact = "The lab server lost contact with the class";
 
 describe.each(Object.entries(absences))("when %s", (_, absence) => {
@@ -103,7 +103,7 @@ describe.each(Object.entries(absences))("when %s", (_, absence) => {
       const screens = watch(lab, projectorOf);
       await suffer(lab, absence, [8, 0, 1]);
       expect(lab.pod().view).toMatchObject({ primary, epoch });
-      expect(experimentsIn(lab)).toEqual([]);
+      expect(failoversIn(lab)).toEqual([]);
       expect(
         [...screens].filter((text) => /not responding|silent|unreachable|last heard|counting/i.test(text)),
       ).toEqual([]);
@@ -116,17 +116,18 @@ describe.each(Object.entries(absences))("when %s", (_, absence) => {
     inOpenLab({ preset: "postgres-async", students: 3 }, async (lab) => {
       await lab.vote(0, 1);
       await suffer(lab, absence, [25, 0, 1]);
-      expect(experimentsIn(lab)).toMatchObject([{ from: "mumbai", trigger: "lab-server", tookMs: null }]);
+      expect(failoversIn(lab)).toMatchObject([
+        { from: "mumbai", trigger: "lab-server", tookMs: "not-measured" },
+      ]);
       expect(commentaryOf(lab.pod()).detail).toBe(
         `${lostContact}, and Mumbai was replaced before it had reconnected.`,
       );
-      for (const pictures of [experimentsIn(lab)[0]?.mechanisms, lab.pod().latest?.mechanisms]) {
-        expect(pictures?.[0]).toMatchObject({
-          kind: "timeline",
-          caption: expect.stringContaining(lostContact),
-        });
-        expect(JSON.stringify(pictures)).not.toMatch(/heartbeats|silent|dead|down|offline|link cut/);
-      }
+      const pictures = lab.experiments()[0]?.mechanisms;
+      expect(pictures?.[0]).toMatchObject({
+        kind: "timeline",
+        caption: expect.stringContaining(lostContact),
+      });
+      expect(JSON.stringify(pictures)).not.toMatch(/heartbeats|silent|dead|down|offline|link cut/);
     }));
 
   test("the board does not count from a site that is back, while another stays away", () =>
@@ -142,7 +143,7 @@ describe.each(Object.entries(absences))("when %s", (_, absence) => {
       await suffer(lab, absence, [0, 0, 0]);
       lab.phone(0).setOffline(true);
       await lab.time.sleep(4_500);
-      expect(experimentsIn(lab)).toMatchObject([{ trigger: "timeout", tookMs: expect.closeTo(3_000, -3) }]);
+      expect(failoversIn(lab)).toMatchObject([{ trigger: "timeout", tookMs: expect.closeTo(3_000, -3) }]);
     }));
 
   test("a partition stays on screen, with its sides' votes", () =>
@@ -202,7 +203,7 @@ test.each([1, 2])(
       await lab.time.sleep(5_000);
       lab.phone(0).setOffline(true);
       await lab.time.sleep(4_500);
-      expect(experimentsIn(lab)).toMatchObject([{ from: "mumbai", trigger: "timeout" }]);
+      expect(failoversIn(lab)).toMatchObject([{ from: "mumbai", trigger: "timeout" }]);
     }),
 );
 
@@ -221,7 +222,7 @@ test("[C14] bots wait a minute for a class that has gone, and then carry on", ()
     await lab.time.sleep(55_000);
     expect(lab.pod().view.primary).toBe("mumbai");
     await lab.time.sleep(15_000);
-    expect(experimentsIn(lab)).toMatchObject([{ to: bot.site, trigger: "lab-server" }]);
+    expect(failoversIn(lab)).toMatchObject([{ to: bot.site, trigger: "lab-server" }]);
   }));
 
 test("an act that stops every student's site is marked, although the paused ones take a moment to resume", () => {
@@ -268,7 +269,7 @@ test("an election that the blackout caused is put down to the lab server", () =>
     for (const phone of lab.phones)
       lab.time.after(phone === leader ? 9_000 : 0, () => phone.setOffline(false));
     await lab.time.sleep(20_000);
-    expect(experimentsIn(lab)).toMatchObject([{ from: leader?.site, trigger: "lab-server" }]);
+    expect(failoversIn(lab)).toMatchObject([{ from: leader?.site, trigger: "lab-server" }]);
   }));
 
 test("an act's result names the lab server beside the unplanned failover that it caused", () =>

@@ -119,7 +119,7 @@ test.concurrent("votes that only bots held at a restart are not blamed on the CR
     await until("the result", () => snapshot().experiments?.[0]),
     cityOf,
   );
-  context.expect(headline).toEqual(["The sides have merged.", "No saved write was lost in the merge."]);
+  context.expect(headline).toEqual(["The sides have merged.", "No saved vote was lost in the merge."]);
   context.expect(detail).toContain(erased);
 });
 

@@ -33,14 +33,14 @@ test.each([
     await lab.time.sleep(700);
     lab.phone(0)[fail](true);
     const shown = await watchClock(lab, 9000);
-    const { failover, primarySinceMs = 0, mechanisms } = must(lab.pod().latest, "results");
-    const { tookMs } = must(failover, "a failover");
+    const { result, mechanisms } = must(lab.experiments()[0], "a result");
+    const tookMs = Number(result.failover?.tookMs);
     expect(shown).not.toEqual([]);
     for (const { lastOkMs, firstOkMs } of shown) {
-      expect(lastOkMs).toBe(primarySinceMs - tookMs);
+      expect(lastOkMs).toBe(result.untilMs - tookMs);
       expect(firstOkMs).toBeNull();
     }
-    const mechanism = must(mechanisms?.[0], "a diagram");
+    const mechanism = must(mechanisms[0], "a diagram");
     const text = textOf(createElement(MechanismDiagram, { data: mechanism, nameOf: String }));
     expect(text).toMatch(/failure.*promoted/s);
     expect([...new Set(text.match(/[\d.]+ m?s\b(?!\stimeout)/g))]).toEqual([formatDuration(tookMs)]);
@@ -55,7 +55,7 @@ test("[H12] the time that the server slept through has no duration", () =>
     // The primary first gets its time to reconnect.
     expect(await watchClock(lab, 16_000)).toEqual([]);
     expect(lab.pod().figures.failovers).toBe(1);
-    expect(lab.pod().latest?.failover).toBeUndefined();
+    expect(lab.experiments()).toMatchObject([{ result: { failover: { tookMs: "not-measured" } } }]);
   }));
 
 test("[H12] the time for which the room was empty has no duration", () =>
@@ -66,7 +66,7 @@ test("[H12] the time for which the room was empty has no duration", () =>
     await lab.phone(3).reopen();
     expect(await watchClock(lab, 3000)).toEqual([]);
     expect(lab.pod().situation.primary).toBe("tokyo");
-    expect(lab.pod().latest?.failover).toBeUndefined();
+    expect(lab.experiments()).toMatchObject([{ result: { failover: { tookMs: "not-measured" } } }]);
   }));
 
 test("with 60 students, the wait for DNS ends once, with the figure that the result gives", () =>

@@ -9,8 +9,6 @@ import type { Command } from "@/lib/protocol/lab/command";
 import { textOf } from "../soak/class/pages";
 import { inOpenLab, type OpenLab } from "./open-lab";
 
-const listed = (lab: OpenLab) => lab.lab().snapshot().experiments ?? [];
-
 /** The projector's result in words, or else the name of its scene. */
 function projected(lab: OpenLab): string {
   const scene = sceneOf(lab.lab().snapshot());
@@ -47,26 +45,26 @@ test("[H19] a merge's result outlasts a bystander, more votes, a pause and a res
     expect(isAwaitingStudents(lab.lab().snapshot())).toBe(false);
     expect(await watch(lab, 8000)).toEqual(["connected", kept(5, 2, "The Lagos side")]);
 
-    const final = listed(lab);
+    const final = lab.experiments();
     const seen = watch(lab, 30_000);
     lab.phone(4).setLocked(true);
     await lab.vote(1);
     for (const verb of ["freeze", "unfreeze", "repair"] as const) await lab.command({ do: verb });
     expect(await seen).toEqual([kept(5, 2, "The Lagos side")]);
     expect(lab.views()[0]?.podSnapshot?.result).toEqual(lab.pod().result);
-    expect(listed(lab)).toEqual(final);
+    expect(lab.experiments()).toEqual(final);
     expect(final).toMatchObject([
       {
-        merges: { before: { crdt: 2, lww: 2 } },
+        result: { merge: { votes: { before: { crdt: 2, lww: 2 } } } },
         mechanisms: [{ kind: "lww-votes" }, { kind: "crdt-votes" }],
       },
     ]);
-    expect(lab.pod().latest?.merges?.after).toEqual({ crdt: 1, lww: 1 });
+    expect(lab.currentMerge()?.after).toEqual({ crdt: 1, lww: 1 });
 
     lab.server.inject({ kind: "crash", forMs: 2000 });
     await lab.time.sleep(20_000);
     expect(projected(lab)).toBe(kept(5, 2, "The Lagos side"));
-    expect(listed(lab)).toHaveLength(1);
+    expect(lab.experiments()).toHaveLength(1);
 
     await lab.command(split, 0);
     expect(projected(lab)).toBe("partition");
@@ -81,7 +79,7 @@ test("[H19] an absent phone's votes are listed apart, and its return updates its
     await lab.vote(1, 1, 2);
     await lab.command({ do: "repair" }, 8000);
     expect(projected(lab)).toBe(
-      "The CRDT kept all 3 votes merged so far. Last-write-wins kept 1. 3 more votes are still on Mumbai. The rest’s total was written last.",
+      "The CRDT kept all 3 votes merged so far. Last-write-wins kept 1. 3 more votes are still on Mumbai.",
     );
 
     await lab.command(split, 1000);
@@ -102,7 +100,7 @@ test("a vote between the heal and the merge counts for its side on both slides",
     await lab.vote(1);
     await lab.time.sleep(8000);
     expect(projected(lab)).toBe(kept(6, 3, "Frankfurt"));
-    expect(listed(lab)[0]?.mechanisms[0]).toMatchObject({ sides: [{ cast: 3 }, { cast: 3 }] });
+    expect(lab.experiments()[0]?.mechanisms[0]).toMatchObject({ sides: [{ cast: 3 }, { cast: 3 }] });
   }));
 
 test("votes that collide before the partition are left to the console and the report", () =>
@@ -112,7 +110,7 @@ test("votes that collide before the partition are left to the console and the re
     await Promise.all([0, 1, 2, 3].map((voter) => lab.vote(voter)));
     await lab.time.sleep(8000);
     expect(projected(lab)).toBe(kept(5, 2, "The Tokyo side"));
-    expect(summaryOf(must(listed(lab)[0], "an experiment"), cityOf).aside).toBe(
+    expect(summaryOf(must(lab.experiments()[0], "an experiment"), cityOf).aside).toBe(
       "Before the partition, last-write-wins dropped 3 concurrent votes.",
     );
   }));
@@ -139,7 +137,7 @@ test("a Raft result times its election, and calls only the vote of a term withou
       lab.vote(lab.phones.findIndex((phone) => phone.site === site)),
       lab.time.sleep(15_000),
     ]);
-    const [first, logs] = listed(lab).at(-1)?.mechanisms ?? [];
+    const [first, logs] = lab.experiments().at(-1)?.mechanisms ?? [];
     assert(first?.kind === "timeline" && logs?.kind === "raft", "both slides have their pictures");
     expect(JSON.stringify(first)).not.toMatch(/coordinator|declared/);
     expect(
@@ -150,7 +148,7 @@ test("a Raft result times its election, and calls only the vote of a term withou
 test("elections with no votes between them keep the votes in every log, also once the class votes again", () =>
   inOpenLab({ preset: "etcd-raft", students: 3 }, async (lab) => {
     const diagrams = () =>
-      listed(lab).flatMap(({ mechanisms }) => mechanisms.filter((each) => each.kind === "raft"));
+      lab.experiments().flatMap(({ mechanisms }) => mechanisms.filter((each) => each.kind === "raft"));
     const logs = () => diagrams().map(({ voters }) => voters.map(({ entries }) => entries));
     await lab.vote(0, 1);
     const held = lab
@@ -199,7 +197,10 @@ test("overlapping absences are one experiment, and another is only listed while 
     await voteOffline(2, 3);
     expect(projected(lab)).toBe(kept(4, 1, "Tokyo"));
     await voteOffline(3);
-    expect(listed(lab)).toMatchObject([{ merges: { cast: 4 } }, { isInjected: false, merges: { cast: 3 } }]);
+    expect(lab.experiments()).toMatchObject([
+      { result: { merge: { votes: { cast: 4 } } } },
+      { isInjected: false, result: { merge: { votes: { cast: 3 } } } },
+    ]);
     expect(projected(lab)).toBe(kept(4, 1, "Tokyo"));
     await lab.command({ do: "hideResult" });
     expect(projected(lab)).toBe("connected");
@@ -211,7 +212,9 @@ test("[H19] a failover's result survives a pause, and gives way to the next prim
     lab.phone(0).close(true);
     await lab.time.sleep(3000);
     const first = projected(lab);
-    expect(first).toMatch(/^Frankfurt took over in \d+ ms\. Mumbai gave up its lease/);
+    expect(first).toMatch(
+      /^Frankfurt took over in \d+ ms\. No saved vote was lost\. Mumbai gave up its lease/,
+    );
     const seen = watch(lab, 12_000);
     for (const verb of ["freeze", "unfreeze"] as const) await lab.command({ do: verb });
     expect(await seen).toEqual([first]);
@@ -228,7 +231,7 @@ test("[H19] a failover's result survives a pause, and gives way to the next prim
     expect(lab.pod().result).toBeUndefined();
     await lab.command({ do: "showResult", id: 1 }, 0);
     expect(projected(lab)).toMatch(
-      /^Frankfurt took over in \d+ ms\. This was an earlier cluster \(PostgreSQL/,
+      /^Frankfurt took over in \d+ ms\. No saved vote was lost\. This was an earlier cluster \(PostgreSQL/,
     );
   }));
 

@@ -39,7 +39,7 @@ test("a result names a phone that is in contact, but whose trace has not reached
     await lab.vote(0, 1, 2);
     lab.phone(3).tab()?.site()?.delayUploads(15_000);
     await lab.command({ do: "repair" }, 8000);
-    expect(lab.pod().result?.detail).toBe("Tokyo may have more. The Tokyo side’s total was written last.");
+    expect(lab.pod().result?.detail).toBe("Tokyo may have more.");
     await lab.time.sleep(10_000);
     expect(lab.pod().result).toMatchObject({
       headline: [expect.stringContaining("cast apart"), expect.anything()],
@@ -81,7 +81,7 @@ test("a restarted server does not count a latecomer among the sides of an earlie
       lab
         .lab()
         .snapshot()
-        .experiments?.map((each) => each.kind === "merge" && each.merges);
+        .experiments?.map((each) => each.result.merge?.votes);
     const before = merges();
     expect(before).toMatchObject([{ bySide: [{ cast: 2 }, { cast: 1 }] }]);
     lab.server.inject({ kind: "crash", forMs: 2000 });
@@ -98,7 +98,7 @@ test("a site that joins after the heal, and tries to vote before it has caught u
       lab
         .lab()
         .snapshot()
-        .experiments?.map((each) => each.kind === "merge" && each.merges?.bySide);
+        .experiments?.map((each) => each.result.merge?.votes?.bySide);
     const before = merges();
     expect(before).toMatchObject([
       [
@@ -126,8 +126,8 @@ test("the side that a returning phone joins is not named after the one city that
     await lab.vote(0, 1);
     lab.phone(2).setOffline(false);
     await lab.time.sleep(15_000);
-    expect(lab.lab().snapshot().experiments?.at(-1)).toMatchObject({
-      merges: {
+    expect(lab.experiments().at(-1)?.result.merge).toMatchObject({
+      votes: {
         bySide: [
           { name: "Online", cast: 3, hasWon: true },
           { name: "Frankfurt", cast: 2 },

@@ -42,7 +42,7 @@ test("[H20] under VRRP, a site that claims an absent primary's epoch has lost th
     await lab.command({ do: "repair" }, 15_000);
 
     const { result, report } = await shown();
-    expect(result).toMatch(/^Mumbai took over .* At least 3 saved writes never reached it\./);
+    expect(result).toMatch(/^Mumbai took over .* At least 3 saved votes never reached it\./);
     expect(report).toMatchObject({ ledger: { ackedWrites: 3, erased: 3 }, mayHaveSaved: ["frankfurt"] });
     expect(describeLiveLosses(lab.lab().snapshot(), lab.pod())).toBe(
       "At least 3 saved writes are gone. Frankfurt may have saved more while out of contact.",
@@ -72,7 +72,7 @@ test("[H22] a primary that went offline is named until it returns, and its losse
     lab.phone(0).close(true);
     await lab.time.sleep(15_000);
     const absent = await shown();
-    expect(absent.result).toMatch(/ Mumbai may have saved writes while out of contact\.$/);
+    expect(absent.result).toMatch(/ Mumbai may have saved votes while out of contact\.$/);
     expect(absent.report).toMatchObject({ metrics: { lostWrites: 0 }, mayHaveSaved: ["mumbai"] });
 
     lab.phone(0).setOffline(false);
@@ -83,7 +83,7 @@ test("[H22] a primary that went offline is named until it returns, and its losse
       await lab.time.sleep(100);
     }
     const { result, report } = await shown();
-    expect(result).toMatch(/It never received 3 saved writes\. Mumbai’s heartbeats stopped, [^.]*\.$/);
+    expect(result).toMatch(/It never received 3 saved votes\. Mumbai’s heartbeats stopped, [^.]*\.$/);
     expect(report).not.toHaveProperty("mayHaveSaved");
   }));
 
@@ -99,7 +99,9 @@ test("[H22] a count stays a lower bound when the absent primary's student is rem
     await lab.time.sleep(15_000);
 
     expect(lab.pod().mayHaveSaved).toEqual(["mumbai"]);
-    expect(lab.lab().snapshot().experiments).toMatchObject([{ kind: "failover", isLowerBound: true }]);
+    expect(lab.lab().snapshot().experiments).toMatchObject([
+      { kind: "failover", result: { writes: { mayHaveSaved: ["mumbai"] } } },
+    ]);
     expect(await lab.report()).toMatchObject({ mayHaveSaved: ["mumbai"] });
   }));
 

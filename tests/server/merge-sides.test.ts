@@ -17,12 +17,13 @@ function mergeIn(lab: OpenLab) {
     .lab()
     .snapshot()
     .experiments?.findLast((each) => each.kind === "merge");
-  const { merges, mechanisms } = must(merge, "a merge");
+  const { result, mechanisms } = must(merge, "a merge");
+  const merges = result.merge?.votes;
   const winner = mechanisms.find((each) => each.kind === "lww-votes")?.sides.find(({ hasWon }) => hasWon);
   const sides = Object.fromEntries(
     must(merges, "votes").bySide.map(({ name, cast, kept }) => [name, { cast, kept }]),
   );
-  expect(lab.pod().latest?.merges?.bySide).toEqual(merges?.bySide);
+  expect(lab.currentMerge()?.bySide).toEqual(merges?.bySide);
   return { sides, before: merges?.before?.crdt, drawnWinner: winner?.total?.sites };
 }
 

@@ -77,6 +77,9 @@ function openLabIn(around: Surroundings) {
     admit: (phone: Phone) => void phones.push(phone),
     lab,
     pod,
+    experiments: () => lab().snapshot().experiments ?? [],
+    /** The last merge as it would be derived now. A stored one counts no later votes. */
+    currentMerge: () => lab().pods()[0]?.experiments().at(-1)?.derive()?.figures.result.merge?.votes ?? null,
     phone: (index: number) => must(phones[index], "a phone"),
     views: () => phones.map((phone) => must(phone.tab()?.view(), "a running seat")),
     values: () => pod().sites.map(({ holding }) => holding?.value),

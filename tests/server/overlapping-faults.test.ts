@@ -41,9 +41,12 @@ test("writes acknowledged after a promotion are not drawn as missing at the prom
     await time.sleep(5000);
     await runCommand(lab, { do: "heal" });
     await time.sleep(8000);
-    const { figures, latest } = must(lab.snapshot().pods[0], "a pod");
+    const { figures } = must(lab.snapshot().pods[0], "a pod");
     expect(figures.lostWrites).toBeGreaterThan(0);
-    expect(latest?.mechanisms?.map(({ kind }) => kind)).toEqual(["heartbeats", "timeline"]);
+    expect(lab.snapshot().experiments?.[0]?.mechanisms.map(({ kind }) => kind)).toEqual([
+      "heartbeats",
+      "timeline",
+    ]);
   }));
 
 test("an act's logs tell apart the writes that an unfenced primary accepted after the promotion", () => {

@@ -64,11 +64,11 @@ test("[H25] a forced recovery of Raft is the operator's doing, and no election",
     await open.time.sleep(15_000);
     expect(open.values()).toEqual([3, 3, 3]);
     expect(resultOf(open)).toBe(
-      "The operator continued from Virginia. 4 saved writes are gone. " +
+      "The operator continued from Virginia. 4 saved votes are gone. " +
         "The operator forced the cluster to continue from Virginia’s data, without waiting for Frankfurt.",
     );
     expect(projectorOf(open)).toContain("without waiting for Frankfurt");
-    expect(projectorOf(open) + JSON.stringify(open.pod().latest)).not.toMatch(/elected|"raft"/);
+    expect(projectorOf(open) + JSON.stringify(open.experiments().at(-1))).not.toMatch(/elected|"raft"/);
     expect(receiptsOf(open, 1)).toEqual([
       "3: The operator continued from Virginia. The operator forced the cluster to continue from Virginia’s data, " +
         "without waiting for Frankfurt. Your writes were not on that disk.",
@@ -84,7 +84,7 @@ test("a second recovery counts only what it lost itself", () =>
       open
         .lab()
         .state()
-        .experiments.map(({ lostWrites }) => lostWrites),
+        .experiments.flatMap(({ result }) => (result.recovery ? result.writes.lost : [])),
     ).toEqual([4, 3]);
   }));
 
@@ -99,7 +99,7 @@ test("continuing from an empty disk is announced as that, and nothing that it ga
 
     await open.command({ do: "recover" }, 15_000);
     expect(resultOf(open)).toMatch(
-      /^The operator continued from Tokyo\. (At least )?3 saved writes are gone\./,
+      /^The operator continued from Tokyo\. (At least )?3 saved votes are gone\./,
     );
     expect(resultOf(open)).toContain(
       "Tokyo’s empty disk, without waiting for Mumbai, Frankfurt and Virginia.",
@@ -114,7 +114,7 @@ test("writes that Redis drops for an empty primary are blamed on that, and not o
     await open.vote(0, 0, 0, 0, 0);
     await open.command({ do: "crash", site: mumbai, disk: "lost" }, 0);
     await open.command({ do: "restart", site: mumbai }, 15_000);
-    expect(resultOf(open)).toMatch(/^The cluster trusted Mumbai’s empty disk\. 5 saved writes are gone\./);
+    expect(resultOf(open)).toMatch(/^The cluster trusted Mumbai’s empty disk\. 5 saved votes are gone\./);
     expect(receiptsOf(open, 0)).toEqual([
       expect.stringMatching(/^5: The cluster trusted Mumbai’s empty disk/),
     ]);
@@ -145,7 +145,7 @@ test("a newcomer gets no receipts for the writes of the student who had the site
     await open.time.sleep(15_000);
     expect(open.phone(3).tab()?.feedback()).toMatchObject({ lost: [] });
     expect(open.phone(3).tab()?.feedback()?.moreLost).toBeUndefined();
-    expect(resultOf(open)).toMatch(/^The cluster restarted from Mumbai\. 5 saved writes are gone\./);
+    expect(resultOf(open)).toMatch(/^The cluster restarted from Mumbai\. 5 saved votes are gone\./);
 
     await open.vote(3);
     for (const site of [mumbai, frankfurt, virginia])

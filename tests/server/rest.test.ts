@@ -139,7 +139,7 @@ describe("a lab", () => {
     await expect
       .poll(() => running().snapshot().experiments?.[0], { timeout: 60_000 })
       .toMatchObject({ kind: "failover" });
-    expect(running().snapshot().experiments?.[0]?.lostWrites).toBe(0);
+    expect(running().snapshot().experiments?.[0]?.result.writes.lost).toBe(0);
   });
 
   test.each([
@@ -226,7 +226,7 @@ describe("a lab", () => {
     expect(isResting()).toBe(true);
     expect(await op({ f: "get", key: "kept" })).toMatchObject({ status: "ok", value: "A" });
     expect(pod().snapshot().view).toEqual(view);
-    expect(pod().absences()).toEqual([]);
+    expect(pod().history.absences()).toEqual([]);
 
     await run({ do: "traffic", ratePerSec: 2 });
     leaveFor(60);

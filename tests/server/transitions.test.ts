@@ -51,7 +51,7 @@ test("the diagram says so when an old primary brings lost writes back", () =>
     for (const phone of lab.phones.slice(1)) phone.close(true);
     await lab.command({ do: "heal" });
     expect(lab.pod().figures.lostWrites).toBe(0);
-    expect(lab.pod().latest?.mechanisms?.[0]).toMatchObject({
+    expect(lab.experiments().at(-1)?.mechanisms[0]).toMatchObject({
       caption: expect.stringContaining("Mumbai still had 2 writes that Frankfurt lacked"),
     });
   }));

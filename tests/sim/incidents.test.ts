@@ -113,7 +113,9 @@ test.each(["rds-multi-az", "postgres-async"])(
     const { incidents } = paused.report;
     expect(incidents).toMatchObject([{ fault: "pause" }]);
     const promotedMs = must(incidents[0]?.promotedMs, "a replica is promoted");
-    expect(watch(paused).latestResults(durationMs).failover?.tookMs).toBe(promotedMs - 5000);
+    expect(watch(paused).experiments(durationMs)[0]?.derive()?.figures.result.failover?.tookMs).toBe(
+      promotedMs - 5000,
+    );
   },
 );
 

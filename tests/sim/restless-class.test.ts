@@ -62,9 +62,8 @@ test(
       stopWandering();
       await lab.time.sleep(5000);
       const merge = shownIn(lab);
-      assert(merge.kind === "merge" && merge.merges !== null, "the result compares the rules");
-      const { before, ...merges } = merge.merges;
-      const after = lab.pod().latest?.merges?.after;
+      const { before, ...merges } = must(merge.result.merge?.votes, "the result compares the rules");
+      const after = lab.currentMerge()?.after;
       const totalUnder = (rule: "crdt" | "lww") =>
         (before?.[rule] ?? 0) + merges[rule] + (after?.[rule] ?? 0);
       expect(merges.crdt).toBe(cast.filter(({ status }) => status === "ok").length);

@@ -49,7 +49,8 @@ function play(preset: string, size: number, steps: readonly object[], gapMs = 8_
 function inLab(run: SoloRun, events = run.events()) {
   const watch = createPodWatch(cities.slice(0, run.scenario().sites.length));
   for (const event of events) watch.add(event);
-  return { latest: watch.latestResults(run.nowMs()).mechanisms ?? [], lost: watch.losses(run.nowMs()) };
+  const drawn = watch.experiments(run.nowMs()).flatMap(({ derive }) => derive()?.draw() ?? []);
+  return { drawn, lost: watch.losses(run.nowMs()) };
 }
 
 function textOf(data: Mechanism | undefined): string {
@@ -123,8 +124,8 @@ function primariesIn(picture: Mechanism | undefined) {
 function check(run: SoloRun): void {
   const events = run.events();
   const { losses, primaryChanges, pictures } = run.stops();
-  const { latest, lost } = inLab(run);
-  if (losses.length + primaryChanges.length > 0) expect(latest, "the console's pictures").not.toEqual([]);
+  const { drawn, lost } = inLab(run);
+  if (primaryChanges.length > 0) expect(drawn, "the console's pictures").not.toEqual([]);
   for (const [i, { from, to }] of primaryChanges.entries())
     expect(pictures.primaryChanges[i]?.map(primariesIn)).toContainEqual([from, to]);
   for (const [i, loss] of losses.entries())
@@ -134,7 +135,7 @@ function check(run: SoloRun): void {
       events,
       new Set(lost.map(({ op }) => op)),
     );
-  for (const picture of [...latest, ...pictures.losses.flat(), ...pictures.primaryChanges.flat()]) {
+  for (const picture of [...drawn, ...pictures.losses.flat(), ...pictures.primaryChanges.flat()]) {
     expect(mechanismSchema.parse(picture)).toEqual(picture);
     if (picture.kind === "timeline") checkLanes(picture, events);
     if (picture.kind !== "raft") continue;
@@ -181,7 +182,9 @@ test.each([
   ["after a successful one", [on("crash", a), on("crash", b)]],
 ])("a failed election %s is drawn with every stopped site", (_, steps) => {
   const run = play("etcd-raft", 3, steps);
-  for (const picture of [inLab(run).latest.at(-1), run.stops().mechanisms.at(-1)]) {
+  const repaired = play("etcd-raft", 3, [...steps, on("restart", b)]);
+  const inResult = inLab(repaired).drawn.findLast((each) => each.kind === "raft" && each.newLeader === null);
+  for (const picture of [inResult, run.stops().mechanisms.at(-1)]) {
     expect(picture).toMatchObject({
       newLeader: null,
       voters: [{ isDown: true }, { isDown: true }, { site: c }],
@@ -197,8 +200,10 @@ test.each([
   expect(play(preset, 3, steps).stops().pictures.primaryChanges.flat().map(primariesIn)).toEqual([[a, b]]);
 });
 
-test("the console explains a conflict between the very first writes", () => {
-  expect(inLab(play("cassandra-one", 2, [on("pause", a)])).latest).toMatchObject([{ kind: "versions" }]);
+test("a result explains a conflict between the very first writes", () => {
+  expect(inLab(play("cassandra-one", 2, [on("pause", a), on("resume", a)])).drawn).toMatchObject([
+    { kind: "versions" },
+  ]);
 });
 
 test("a leader whose phone is locked went silent, although the lab notices only after the election", () => {
@@ -212,5 +217,5 @@ test("a leader whose phone is locked went silent, although the lab notices only 
           ? { ...event, site: "coordinator", verb: "isolate", cause: "accident", fields, atMs: 12_000 }
           : event,
     );
-  expect(textOf(inLab(run, events).latest[0])).toMatch(/led term \d+, then went silent/);
+  expect(textOf(inLab(run, events).drawn[0])).toMatch(/led term \d+, then went silent/);
 });

@@ -3,12 +3,15 @@ import { MechanismDiagrams } from "@/app/_shared/mechanisms/mechanism-diagram";
 import { namesOf } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
 import { Modal } from "@/app/_shared/ui/modal";
-import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
-/** In a lab without a lesson, opens the diagrams of the last failover, election, merge or lost write. */
-export function MechanismsButton({ pod }: { readonly pod: PodSnapshot }) {
+/** Opens the diagrams of the experiment that is on show, or else of the cluster's last one. */
+export function MechanismsButton({ lab, pod }: { readonly lab: LabSnapshot; readonly pod: PodSnapshot }) {
   const [isOpen, setOpen] = useState(false);
-  const all = pod.latest?.mechanisms ?? [];
+  const experiment = lab.experiments?.findLast((each) =>
+    pod.result ? each.id === pod.result.id : each.pod === pod.id,
+  );
+  const all = experiment?.mechanisms ?? [];
   if (all.length === 0) return null;
   return (
     <>

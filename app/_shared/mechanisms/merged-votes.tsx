@@ -13,11 +13,12 @@ type Votes = MechanismOf<`${Rule}-votes`>;
 
 const keptBy = (rule: Rule, { kept, crdt }: DrawnSide) => (rule === "lww" ? kept : crdt);
 
-/** What became of a side's votes: kept, lost with its total, or already missing from that total. */
-function SideBlocks({ side, rule, sign = "" }: { side: DrawnSide; rule: Rule; sign?: string }) {
+/** What became of a side's votes. Only `byCause` tells those lost with its total from those already missing from it. */
+function SideBlocks(props: { side: DrawnSide; rule: Rule; byCause?: boolean }) {
+  const { side, rule, byCause } = props;
   const kept = keptBy(rule, side);
-  const overwritten = rule === "lww" ? (side.overwritten ?? 0) : 0;
-  const blocks = { kept, discarded: side.cast - kept - overwritten, overwritten };
+  const overwritten = byCause && rule === "lww" ? (side.overwritten ?? 0) : 0;
+  const blocks = { kept, lost: side.cast - kept - overwritten, overwritten };
   return Object.entries(blocks).map(
     ([fate, count]) =>
       count > 0 && (
@@ -28,7 +29,9 @@ function SideBlocks({ side, rule, sign = "" }: { side: DrawnSide; rule: Rule; si
           count={count}
           style={{ flex: `${count} 1 0` }}
         >
-          <span className="px-[0.15em]">{fate === "kept" ? `${sign}${count}` : `${count} lost`} </span>
+          <span className="px-[0.15em]">
+            {fate === "kept" ? `${byCause ? "+" : ""}${count}` : `${count} ${fate}`}{" "}
+          </span>
         </WriteMark>
       ),
   );
@@ -133,7 +136,7 @@ function Copies(props: { rows: readonly Row[]; rule: Rule; hasTotals: boolean; o
                 className="flex min-w-min gap-[0.15em] @max-[36em]:flex-wrap"
               >
                 {row.sides.map((side) => (
-                  <SideBlocks key={side.name} side={side} rule={rule} sign="+" />
+                  <SideBlocks key={side.name} side={side} rule={rule} byCause />
                 ))}
               </div>
             </div>
@@ -158,8 +161,6 @@ function VotesUnderLww({ data: votes, own }: DiagramProps<"lww-votes">) {
     ...sideRow(side, own),
     before: side.total?.before,
     total: totalOfSide(side),
-    // A row adds up to its total, which never held the overwritten votes.
-    sides: [{ ...side, cast: side.cast - (side.overwritten ?? 0), overwritten: 0 }],
   }));
   return (
     <Figure kind="lww" caption={explainWinner(votes)}>

@@ -4,12 +4,14 @@ import type { ExperimentRecord } from "@/lib/protocol/lab/experiment";
 import { ExperimentPictures } from "../results/experiment";
 import { clockTime } from "../ui/format";
 
-/** The last failover or merge, in the words and pictures of a lab's projector. */
+const endings = { failover: "Failover", merge: "Merge", partition: "Healed", fault: "Repaired" };
+
+/** The last experiment, in the words and pictures of a lab's projector. */
 export function LatestResult({ experiment }: { readonly experiment: ExperimentRecord }) {
-  const { kind, toMs, lostWrites, mechanisms } = experiment;
+  const { kind, result, mechanisms } = experiment;
   const { headline, detail } = summaryOf(experiment, cityOf);
   // There is room for one slide, and the lost writes matter more than the delay.
-  const slide = kind === "failover" && lostWrites > 0 && mechanisms.length > 1 ? "why" : "result";
+  const slide = kind === "failover" && result.writes.lost > 0 && mechanisms.length > 1 ? "why" : "result";
   return (
     <section
       aria-label="Latest result"
@@ -19,11 +21,11 @@ export function LatestResult({ experiment }: { readonly experiment: ExperimentRe
       <div className="flex flex-wrap items-baseline justify-between gap-x-4">
         <h2 className="text-words leading-tight font-strong">{headline.join(" ")}</h2>
         <p className="text-muted">
-          {kind === "failover" ? "Failover" : "Merge"} at {clockTime(toMs)}
+          {endings[kind]} at {clockTime(result.untilMs)}
         </p>
       </div>
       <ExperimentPictures experiment={experiment} slide={slide} />
-      {(kind === "merge" || mechanisms.length === 0) && <p className="empty:hidden">{detail}</p>}
+      {(kind !== "failover" || mechanisms.length === 0) && <p className="empty:hidden">{detail}</p>}
     </section>
   );
 }

@@ -5,34 +5,39 @@ import { explainsRule, type Mechanism } from "@/lib/protocol/lab/mechanism";
 import type { ShownResult } from "@/lib/protocol/lab/projector";
 import { MechanismDiagram, MechanismDiagrams } from "../mechanisms/mechanism-diagram";
 import { MergeBars } from "../mechanisms/merged-votes";
+import { TextMergeFigure } from "../mechanisms/text-merge";
+import { ServiceBars } from "./service-bars";
 
 type Slide = ShownResult["slide"];
 
 /** The rule that a slide of a merge's votes is about. */
-export function ruleOn(experiment: ExperimentRecord, slide: Slide): "lww" | "crdt" | null {
-  if (experiment.kind !== "merge" || experiment.merges === null) return null;
-  return ({ result: null, why: "lww", "why-crdt": "crdt" } as const)[slide];
+export function ruleOn({ result }: ExperimentRecord, slide: Slide): "lww" | "crdt" | null {
+  if (!result.merge?.votes) return null;
+  return ({ result: null, why: "lww", "why-crdt": "crdt", page: null } as const)[slide];
 }
 
-/** A merge's result is its bars, and each rule has a slide. A failover's first diagram is its result. */
+/** The bars of a merge or a partition are its result. Otherwise the first diagram is. */
 function diagramsOn(experiment: ExperimentRecord, slide: Slide): readonly Mechanism[] {
-  const { mechanisms } = experiment;
-  if (experiment.kind === "failover")
-    return { result: mechanisms.slice(0, 1), why: mechanisms.slice(1), "why-crdt": [] }[slide];
-  if (experiment.merges === null) return slide === "result" ? mechanisms : [];
-  return mechanisms.filter((each) => explainsRule(each, ruleOn(experiment, slide)));
+  const { kind, result, mechanisms } = experiment;
+  if (result.merge?.votes) return mechanisms.filter((each) => explainsRule(each, ruleOn(experiment, slide)));
+  const first = { failover: 1, merge: mechanisms.length, partition: 0, fault: 0 }[kind];
+  return slide === "result" ? mechanisms.slice(0, first) : slide === "why" ? mechanisms.slice(first) : [];
 }
 
 export function slidesOf(experiment: ExperimentRecord): readonly Slide[] {
   const whys = (["why", "why-crdt"] as const).filter((slide) => diagramsOn(experiment, slide).length > 0);
-  return ["result", ...whys];
+  return ["result", ...whys, ...(experiment.page ? (["page"] as const) : [])];
 }
 
 /** What a slide shows, to follow "Show" or "Next:". */
 export function describeSlide(experiment: ExperimentRecord, slide: Slide): string {
   const rule = ruleOn(experiment, slide);
   if (rule !== null) return rule === "lww" ? "how last-write-wins merged" : "how the CRDT merged";
-  return slide === "result" ? "the result" : "how it happened";
+  return slide === "result"
+    ? "the result"
+    : slide === "page"
+      ? "how the shared page merged"
+      : "how it happened";
 }
 
 /** The pictures of one of an experiment's slides, in the inherited font size. */
@@ -43,13 +48,13 @@ export function ExperimentPictures({
   readonly experiment: ExperimentRecord;
   readonly slide: Slide;
 }) {
+  const { result, page } = experiment;
   const diagrams = diagramsOn(experiment, slide);
   const nameOf = (site: string) => cityOf(site as SiteId);
-  if (experiment.kind === "failover" || experiment.merges === null)
-    return <MechanismDiagrams all={diagrams} nameOf={nameOf} className="" />;
-  const [diagram] = diagrams;
-  if (diagram) return <MechanismDiagram data={diagram} nameOf={nameOf} />;
-  return (
-    <MergeBars merge={experiment.merges} rules={experiment.merges.isQuorum ? ["lww"] : ["crdt", "lww"]} />
-  );
+  if (slide === "page") return page && <TextMergeFigure merge={page} nameOf={nameOf} />;
+  const votes = result.merge?.votes;
+  if (votes && diagrams[0]) return <MechanismDiagram data={diagrams[0]} nameOf={nameOf} />;
+  if (votes) return <MergeBars merge={votes} rules={votes.isQuorum ? ["lww"] : ["crdt", "lww"]} />;
+  if (diagrams.length > 0) return <MechanismDiagrams all={diagrams} nameOf={nameOf} className="" />;
+  return experiment.kind !== "failover" && <ServiceBars experiment={experiment} />;
 }

@@ -1,11 +1,11 @@
-import { effectOf } from "../../cluster/faults/all";
 import type { City } from "../../cluster/presets/cities";
 import { isRead, lowLevelKinds } from "../../cluster/trace/outcomes";
 import { createRecent } from "../../kernel/recent";
 import type { SiteId } from "../../protocol/ids";
 import { votesKey } from "../../protocol/lab/holding";
 import type { Mechanism } from "../../protocol/lab/mechanism";
-import type { PodMetrics, PodSnapshot } from "../../protocol/lab/snapshot";
+import type { PodMetrics } from "../../protocol/lab/snapshot";
+import { clientTimeoutMs } from "../../protocol/limits";
 import { noteIn } from "../../protocol/note";
 import { isBackground } from "../../protocol/seat-name";
 import type { TraceEvent, TraceTotals } from "../../protocol/trace";
@@ -25,21 +25,20 @@ import { divergenceOf, groupBySide } from "../history/writes/sides";
 import { maxArchivedVotes } from "../history/writes/vote-archive";
 import { createWinners } from "../history/writes/winners";
 import { type ActMetrics, actMetricsOf, refusedWritesOf } from "../results/act-metrics";
-import { type ActPlan, attribute, timeFailover } from "../results/attribution";
+import { type ActPlan, attribute } from "../results/attribution";
 import { sumByCity } from "../results/by-city";
 import type { AckedWrite } from "../results/by-side";
 import { createChronicle } from "../results/chronicle";
 import { createClientLosses } from "../results/client-losses";
 import { createLoadMeter } from "../results/load";
-import { mergeOf } from "../results/merge";
 import { lossesToKeep, receiptsOf } from "../results/receipts";
 import { createRerouting } from "../results/rerouting";
 import { createService } from "../results/service";
 import { latestAnchor, plannedAnchor, separates } from "../results/since/anchor";
 import { type SinceContext, sinceFaultOf } from "../results/since/since-fault";
 import { createVotesUnderLww } from "../results/votes";
-import { experimentsOf } from "./experiments/experiments";
-import { deliveryOf } from "./experiments/merges";
+import { findExperiments } from "./experiments/experiments";
+import { createWriteRequests } from "./experiments/requests";
 
 /** An act's results so far, and what its pictures are drawn from. That is valid only until the trace grows. */
 export type WatchedAct = ActMetrics & {
@@ -84,7 +83,6 @@ export function createPodWatch(cities: readonly City[], act?: ActScope): PodWatc
     pendingOps: () => run.pendingOps(),
     counted: (nowMs) => run.counted(nowMs),
     act: (nowMs, plan) => run.act(nowMs, plan),
-    latestResults: (nowMs) => run.latestResults(nowMs),
     since: (context) => run.since(context),
     experiments: (nowMs, uploading) => run.experiments(nowMs, uploading),
     wroteApart: () => run.wroteApart(),
@@ -126,6 +124,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, act: ActScop
     staleReads: staleReads.reads,
   });
   const chronicle = createChronicle();
+  const requests = createWriteRequests();
   const parts = [chronicle, mechanisms, loadMeter, votes, service, foregroundService, rerouting];
   let firstFault: Fault | null = null;
   let merging = { rule: "", isByUpdates: false };
@@ -155,6 +154,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, act: ActScop
   function onEnd(operation: CompletedOp): void {
     const { call, end } = operation;
     for (const part of [service, loadMeter, chronicle, mechanisms]) part.ended(operation);
+    if (act === undefined) requests.ended(operation);
     if (!isBackground(end.id)) foregroundService.ended(operation);
     if (isRead(end.f) || end.kind !== "ok") return;
     const isVote = end.f === "increment";
@@ -177,7 +177,15 @@ function watchRun(cities: readonly City[], history: ClusterHistory, act: ActScop
   function experiments(nowMs: number, uploading: (untilMs: number) => readonly SiteId[] = () => []) {
     const trackers = { ...mergeSources, nameOf, partitions, mechanisms };
     const dropped = (fromMs?: number) => droppedVotes(fromMs).votes;
-    return experimentsOf({ ...trackers, changes: changesUntil(Infinity), nowMs, dropped, uploading });
+    // The write of a tab that has closed never ends.
+    const pendingSinceMs = [...ops.open()]
+      .filter(({ f, atMs }) => !isRead(f) && nowMs - atMs < 2 * clientTimeoutMs)
+      .reduce((oldest, { atMs }) => Math.min(oldest, atMs), Infinity);
+    const service = { requests: requests.all(), pendingSinceMs, outages: downtime.outages(nowMs) };
+    return findExperiments(
+      { ...trackers, ...service, changes: changesUntil(Infinity), nowMs, dropped, uploading },
+      Math.max(judge.forgottenUntilMs(), requests.forgottenUntilMs()),
+    );
   }
 
   const figures = (): PodMetrics => ({ ...tally.read(), ...judge.counts() });
@@ -240,6 +248,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, act: ActScop
     /** The trackers that a live screen reads, so that it agrees with the result. */
     trackers: () => ({
       judge,
+      partitions,
       staleReads,
       rerouting,
       service,
@@ -263,22 +272,6 @@ function watchRun(cities: readonly City[], history: ClusterHistory, act: ActScop
       return sinceFaultOf({ ...context, ...writes, anchor, history, divergence: divergence() });
     },
     experiments,
-    /** The last failover and merge, and the diagrams behind "Why?". */
-    latestResults(nowMs: number): NonNullable<PodSnapshot["latest"]> {
-      const change = changesUntil(Infinity).findLast(({ promotedMs }) => promotedMs !== null);
-      const failover = change && timeFailover(change, [change]);
-      // A stored experiment stops counting later votes, and deriving a whole one for each snapshot would delay heartbeats.
-      const apart = divergence();
-      const isHealed = apart?.partition.healedMs != null;
-      const merges = isHealed
-        ? mergeOf(apart, mergeSources, deliveryOf(mergeSources, nowMs).undelivered)
-        : null;
-      const latest = [...mechanisms.explain(nowMs, merges).latest()];
-      const primarySinceMs = change?.promotedMs ?? 0;
-      const repairedMs =
-        history.conditions().findLast(({ fault }) => effectOf(fault?.do ?? "") === "repairs")?.atMs ?? 0;
-      return { ...(failover && { failover }), primarySinceMs, repairedMs, merges, mechanisms: latest };
-    },
     /** The results of the pod's act so far. Without a plan, they cover the whole run and all its faults. */
     act(nowMs: number, plan?: ActPlan): WatchedAct {
       const endMs = plan?.watched.toMs ?? nowMs;

@@ -1,69 +1,43 @@
 import * as z from "zod/mini";
-import { labCodeSchema, podIdSchema, siteIdSchema } from "../ids";
-import { actResultSchema } from "./lesson";
+import { labCodeSchema, podIdSchema } from "../ids";
 import { mechanismSchema } from "./mechanism";
-import { recoverySchema } from "./recovery";
+import { experimentKindSchema } from "./projector";
+import { resultSchema } from "./result/result";
+import { textMergeSchema } from "./text-merge";
 
 const count = z.int().check(z.gte(0));
 
-const outcomeSchema = z.discriminatedUnion("kind", [
-  z.object({
-    kind: z.literal("failover"),
-    from: siteIdSchema,
-    to: siteIdSchema,
-    /** Null if the old primary had not failed, or the lab did not see the whole failover. */
-    tookMs: z.nullable(z.number()),
-    trigger: z.nullable(
-      z.enum(["election", "timeout", "release", "operator", "lab-server", "server-restart"]),
-    ),
-    /** If set, it was no ordinary failover, and `to` may be `from`. */
-    recovery: z.optional(recoverySchema),
-    /** The old primary has not reported since, so `lostWrites` is a lower bound. */
-    isLowerBound: z.optional(z.boolean()),
-  }),
-  z.object({
-    kind: z.literal("merge"),
-    /** False if it was only phones that went offline. */
-    isInjected: z.boolean(),
-    /** The votes cast while apart. Null if the sides wrote something else. */
-    merges: actResultSchema.shape.merges,
-    /** Last-write-wins compares update counts before timestamps. */
-    isByUpdates: z.boolean(),
-    /** The votes cast while apart that only absent sites have, which `merges` leaves out. */
-    undelivered: z.array(z.object({ site: siteIdSchema, count })),
-    /** The sites that may have cast more: those out of contact since before the heal, and those still catching up. */
-    missing: z.array(siteIdSchema),
-    /** What last-write-wins lost to concurrent votes: within a side, and between the previous partition and this one. */
-    concurrent: z.object({ withinSides: count, outside: count }),
-  }),
-]);
-
-/** The record of a failover or a healed partition in a lab without a lesson. */
-export const experimentSchema = z.intersection(
-  outcomeSchema,
-  z.object({
-    /** Counts from 1 in each lab. */
-    id: count,
-    pod: podIdSchema,
-    system: z.string(),
-    /** On its pod's clock. */
-    fromMs: z.number(),
-    toMs: z.number(),
-    /** The saved writes that the cluster lost in it. */
-    lostWrites: count,
-    /** How many of those only bots held when the lab server restarted. */
-    lostWithBots: z.optional(count),
-    mechanisms: z.array(mechanismSchema),
-  }),
-);
-export type Experiment = z.infer<typeof experimentSchema>;
+const figuresSchema = z.object({
+  kind: experimentKindSchema,
+  /** When its fault began, on its pod's clock. */
+  fromMs: z.number(),
+  /** False if phones caused it, by closing or going offline. */
+  isInjected: z.boolean(),
+  /** The faults that no part of the result describes, such as "Mumbai pauses". */
+  faults: z.array(z.string()),
+  unit: z.enum(["vote", "write"]),
+  result: resultSchema,
+  /** The votes that last-write-wins dropped since the previous partition, and so outside this result. */
+  droppedBefore: count,
+});
 
 /** What the history knows of an experiment, without its pictures. */
-export type ExperimentFigures = z.infer<typeof outcomeSchema> &
-  Pick<Experiment, "fromMs" | "toMs" | "lostWrites" | "lostWithBots">;
+export type ExperimentFigures = z.infer<typeof figuresSchema>;
 
-/** The same with its pictures. The sandbox has no lab to number it. */
-export type ExperimentRecord = ExperimentFigures & Pick<Experiment, "mechanisms">;
+/** The record of a fault outside an act. */
+export const experimentSchema = z.extend(figuresSchema, {
+  /** Counts from 1 in each lab. */
+  id: count,
+  pod: podIdSchema,
+  system: z.string(),
+  mechanisms: z.array(mechanismSchema),
+  /** The shared page, if last-write-wins dropped some of its edits in this partition. */
+  page: z.optional(textMergeSchema),
+});
+export type Experiment = z.infer<typeof experimentSchema>;
+
+/** The sandbox has no lab to number it. */
+export type ExperimentRecord = Omit<Experiment, "id" | "pod" | "system">;
 
 export const experimentsReportSchema = z.object({
   code: labCodeSchema,

@@ -171,3 +171,5 @@ export const missedActSchema = z.object({
   causes,
 });
 export type MissedAct = z.infer<typeof missedActSchema>;
+
+export const assignedPod = (place: SeatAssignment) => (place.part === "waiting" ? null : place.pod);

@@ -8,9 +8,8 @@ import { roleSchema, statusSchema, viewSchema } from "../view";
 import { citySnapshotSchema } from "./city";
 import type { Experiment } from "./experiment";
 import { comparisonSchema, dataChangeSchema, holdingSchema } from "./holding";
-import { actResultSchema, lessonSnapshotSchema, sideSnapshotSchema } from "./lesson";
+import { lessonSnapshotSchema, sideSnapshotSchema } from "./lesson";
 import { liveReadingSchema } from "./live";
-import { mechanismSchema } from "./mechanism";
 import { projectorSchema, shownResultSchema } from "./projector";
 import type { SinceFault } from "./since";
 import { presenceSchema, situationSchema } from "./situation";
@@ -141,16 +140,6 @@ export const podSnapshotSchema = z.object({
   /** The absent sites that may have saved more writes, so that the count of lost ones is a lower bound. */
   mayHaveSaved: z.optional(z.array(siteIdSchema)),
   live: z.optional(liveReadingSchema),
-  /** In a lab without a lesson: the last failover, the votes of the last partition once it has healed, and their diagrams. */
-  latest: z.optional(
-    z.extend(z.pick(actResultSchema, { failover: true, merges: true }), {
-      mechanisms: z.optional(z.array(mechanismSchema)),
-      /** When the primary last changed, or 0. */
-      primarySinceMs: z.optional(z.number()),
-      /** When a fault was last repaired, or a site came back. */
-      repairedMs: z.optional(z.number()),
-    }),
-  ),
   /** These four appear only without a lesson. The sides of a healed partition may still be merging. */
   result: z.optional(shownResultSchema),
   isMerging: z.optional(z.literal(true)),

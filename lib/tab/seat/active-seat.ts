@@ -68,7 +68,7 @@ export function createActiveSeat(
       connection.closeSite();
       feed.clearTimeline();
       connection.setIncarnation(incarnation);
-      assigned = enterAssignment(place);
+      assigned = enterAssignment(place, assigned);
       onChange();
     },
     onVersion(version) {
@@ -96,7 +96,7 @@ export function createActiveSeat(
   const connection = createSeatConnection(claim, handlers);
   const missedActs = createMissedActs(connection, events.unsettled, onChange);
   missedActs.recordAssignment(claim.place);
-  let assigned = enterAssignment(claim.place);
+  let assigned = enterAssignment(claim.place, null);
   const presenter = createSeatPresenter({
     claim,
     freshSeat,
@@ -118,13 +118,14 @@ export function createActiveSeat(
   const stopAnnouncing = announceInUse(claim.seatId);
   connection.open();
 
-  function enterAssignment(place: SeatAssignment): AssignedSeat {
+  function enterAssignment(place: SeatAssignment, previous: AssignedSeat | null): AssignedSeat {
     const { diskRecord, onStorageFailed } = events;
     const onReportDue = () => presenter.report();
     return createAssignedSeat({
       seat: claim,
       nextOpId,
       place,
+      previous,
       connection,
       feed,
       diskRecord,
@@ -142,7 +143,7 @@ export function createActiveSeat(
       const task = presenter.view()?.act?.task;
       if (task === undefined)
         return { ...unserved("fail", "BAD_OPERATION", "There is no task right now."), tookMs: 0 };
-      const page = savedPageOf(task.key, assigned.operations.lines());
+      const page = savedPageOf(task.key, assigned.operations.log.lines());
       return assigned.operations.run(operationOf(action, task, seatNameOf(claim), page));
     },
     answer: createVoter("answer", feed, connection),

@@ -3,7 +3,7 @@ import type { SiteProcess } from "../../cluster/site/site-process";
 import { unreachable } from "../../kernel/assert";
 import { err, ok, type Result } from "../../kernel/result";
 import type { OpId, SessionId } from "../../protocol/ids";
-import type { SeatAssignment } from "../../protocol/lab/seat";
+import { assignedPod, type SeatAssignment } from "../../protocol/lab/seat";
 import type { ClaimReply, SeatCommand } from "../../protocol/lab/wire";
 import type { Outcome } from "../../protocol/operation";
 import { sessionOf } from "../../protocol/seat-name";
@@ -48,11 +48,12 @@ export type AssignedSeatOptions = Omit<SeatSiteOptions, "claim"> & {
   readonly seat: ClaimReply;
   readonly nextOpId: (session: SessionId) => OpId;
   readonly place: SeatAssignment;
+  readonly previous: AssignedSeat | null;
 };
 
 /** Created afresh for each assignment, so that no state leaks between acts. */
 export function createAssignedSeat(options: AssignedSeatOptions): AssignedSeat {
-  const { seat, place, feed, connection, onChange } = options;
+  const { seat, place, previous, feed, connection, onChange } = options;
   const operations = createSeatOperations({
     session: sessionOf(seat, connection.auth().incarnation),
     nextOpId: options.nextOpId,
@@ -64,6 +65,7 @@ export function createAssignedSeat(options: AssignedSeatOptions): AssignedSeat {
     isFrozen: feed.isFrozen,
     pod: () => feed.snapshot()?.pods.find(({ id }) => "pod" in place && id === place.pod),
     remoteRunnerFor: (op) => (place.part !== "site" || isRouted(seat.site, feed, op) ? connection.run : null),
+    log: previous && assignedPod(previous.place) === assignedPod(place) ? previous.operations.log : undefined,
     onChange,
   });
   const site = place.part === "site" ? startSite(options, { ...seat, ...place }, operations) : null;

@@ -18,9 +18,7 @@ export type SeatOperations = {
   readonly run: Seat["run"];
   /** Validates and runs another client's operation. */
   readonly runFor: (session: string, opId: string, op: unknown, token: unknown) => Promise<Outcome>;
-  readonly lines: () => readonly OpLine[];
-  /** Whether `lines`, the student's operation log, is complete. False once its oldest entries have been dropped. */
-  readonly hasAllLines: () => boolean;
+  readonly log: OpLog;
   /** How many acknowledged writes the student has made since this time on the page's clock. */
   readonly savedSince: (ms: number) => number;
 };
@@ -54,19 +52,19 @@ export function createSeatOperations(options: {
   readonly remoteRunnerFor: (
     op: Operation,
   ) => ((request: SeatClientRequest) => Promise<Outcome | null>) | null;
+  /** A student who gets or gives up a site within one cluster keeps their log. */
+  readonly log: OpLog | undefined;
   readonly onChange: () => void;
 }): SeatOperations {
   const { session, now, onChange } = options;
-  const log = createOpLog(options.pod, options.isFrozen);
+  const log = options.log ?? createOpLog(options.pod, options.isFrozen);
   const tokens = createSessionTokens(now);
   const votes = createVotesGuard();
-  let count = 0;
   let ackedWriteTimes: number[] = [];
 
   async function run(requested: Operation, context?: "held"): Promise<Outcome & { readonly tookMs: number }> {
     const startedAt = now();
     const admitted = admitOperation(requested);
-    count += 1;
     const opId = options.nextOpId(session);
     log.start(opId, admitted.ok ? admitted.value : requested, startedAt);
     onChange();
@@ -128,8 +126,7 @@ export function createSeatOperations(options: {
   return {
     run,
     runFor,
-    lines: log.lines,
-    hasAllLines: () => count <= maxLines,
+    log,
     savedSince: (ms) => ackedWriteTimes.filter((atMs) => atMs >= ms).length,
   };
 }
@@ -137,10 +134,13 @@ export function createSeatOperations(options: {
 const maxAckedTimes = 10_000;
 const maxLines = 100;
 
+export type OpLog = ReturnType<typeof createOpLog>;
+
 /** The student's recent operations since the last reset, newest first. */
 function createOpLog(pod: () => SeatPod | undefined, isFrozen: () => boolean) {
   const linesById = new Map<string, OpLine>();
   let cached: readonly OpLine[] | null = null;
+  let count = 0;
   let generation = 0;
   let wasBlocked = false;
   let lastPrimary: string | null | undefined;
@@ -176,7 +176,10 @@ function createOpLog(pod: () => SeatPod | undefined, isFrozen: () => boolean) {
       cached ??= [...linesById.values()].reverse();
       return cached;
     },
+    /** False once the oldest lines have been dropped. */
+    isComplete: () => count <= maxLines,
     start: (id: string, op: Operation, startedAt: number) => {
+      count += 1;
       outdateRejections();
       linesById.set(id, { id, op, outcome: null, startedAt, tookMs: null });
       const [oldest] = linesById.keys();

@@ -2,6 +2,7 @@ import type { EngineSnapshot } from "../../cluster/engine/types";
 import { haveSameKeys, isContainer } from "../../kernel/changes";
 import { errorCodes } from "../../protocol/error-code";
 import type { MissedAct } from "../../protocol/lab/seat";
+import { assignedPod } from "../../protocol/lab/seat";
 import type { SeatPod, SeatSnapshot } from "../../protocol/lab/seat-snapshot";
 import type { ClaimReply } from "../../protocol/lab/wire";
 import { seatNameOf } from "../../protocol/seat-name";
@@ -77,7 +78,7 @@ function commonFieldsOf(parts: SeatViewParts): CommonFields {
   const { code, title, site, city, seatId } = claim;
   const snapshot = feed.snapshot();
   const { frozen = false, locked = false } = snapshot ?? {};
-  const pod = assigned.place.part === "waiting" ? null : assigned.place.pod;
+  const pod = assignedPod(assigned.place);
   const podSnapshot = snapshot?.pods.find(({ id }) => id === pod) ?? null;
   return {
     ...feed.status(),
@@ -99,8 +100,8 @@ function commonFieldsOf(parts: SeatViewParts): CommonFields {
     serving: feed.privateState().serving,
     lossCauses: feed.privateState().causes ?? [],
     lost: feed.privateState().lost,
-    ops: assigned.operations.lines(),
-    hasAllOps: assigned.operations.hasAllLines() && !(claim.resumed && assigned.place === claim.place),
+    ops: assigned.operations.log.lines(),
+    hasAllOps: assigned.operations.log.isComplete() && !(claim.resumed && pod === assignedPod(claim.place)),
   };
 }
 

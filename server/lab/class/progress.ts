@@ -43,7 +43,7 @@ export function progressOf(pod: Pod, lab: LabState): Progress {
       awake,
       ...(pod.reachability.blackout.isOn() && { isBlackedOut: true }),
       shutDown: sites.flatMap(({ site, hasLeft }) => (hasLeft ? site : [])),
-      gone: pod
+      gone: pod.history
         .absences()
         .flatMap(({ site, fromMs, toMs }) =>
           toMs === null && pod.trace.nowMs() - fromMs >= reloadMs ? site : [],

@@ -7,9 +7,9 @@ import { z } from "zod";
 import { restoreLabSettings } from "../../../lib/protocol/restore/settings";
 import { type LabEvent, labEventSchema } from "../../lab/events";
 import { renewalAt } from "../../lab/retention";
+import { restoreExperiment } from "./experiment";
 import { restoreLesson } from "./lesson";
 import { oldEventSchema, textShownBy } from "./old-events";
-import { restoreExperiment } from "./results";
 
 /** The default life, from creation, up to format 8. */
 const oldDefaultMs = 14 * 24 * 3_600_000;

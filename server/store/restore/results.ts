@@ -7,7 +7,7 @@ import { groupSides, type Merge, mergeSchema } from "../../../lib/protocol/lab/m
 import type { View } from "../../../lib/protocol/view";
 
 const oldSide = z.looseObject({ cast: z.int() }).transform((side) => ({ crdt: side.cast, ...side }));
-const oldMerge = z
+export const oldMerge = z
   .looseObject({ bySide: z.array(oldSide) })
   .transform((merge) => mergeSchema.parse(merge))
   .nullable();
@@ -25,7 +25,7 @@ const oldDiagram = z.looseObject({
 });
 
 /** Returns none if the diagram cannot be drawn truthfully. The merge's own bars still have its figures. */
-function restoreDiagram(stored: unknown, merge: Merge | null): readonly unknown[] {
+export function restoreDiagram(stored: unknown, merge: Merge | null): readonly unknown[] {
   const { kind } = z.object({ kind: z.string() }).parse(stored);
   if (kind !== "lww" && kind !== "crdt") return [stored];
   const { votes, counts, copies, ...diagram } = oldDiagram.parse(stored);
@@ -78,12 +78,4 @@ function finalise({ missing = [], ...result }: ActResult, { cluster, primary }: 
   ];
   const writers = missing.filter((site) => everySiteWrites(cluster.mode) || primaries.includes(site));
   return writers.length === 0 ? result : { mayHaveSaved: writers, ...result };
-}
-
-const oldExperiment = z.looseObject({ merges: oldMerge.optional(), mechanisms: z.array(z.unknown()) });
-
-export function restoreExperiment(stored: unknown): object {
-  const experiment = oldExperiment.parse(stored);
-  const mechanisms = experiment.mechanisms.flatMap((each) => restoreDiagram(each, experiment.merges ?? null));
-  return { ...experiment, mechanisms };
 }

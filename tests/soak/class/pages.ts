@@ -51,9 +51,8 @@ export function checkPages(lab: LabSnapshot, report: ClassReport): string | null
     return `the result says "${headline}", but the takeaway "${takeaway}"`;
   const [, cast, kept] =
     /(\d+) votes? during the partition\. Last-write-wins kept (\d+)/.exec(headline) ?? [];
-  const overwritten = Number(/already overwritten (\d+)/.exec(projector)?.[1] ?? 0);
   const drawn = lossesInDiagram(figures);
-  if (drawn !== undefined && cast !== undefined && drawn + overwritten !== Number(cast) - Number(kept))
+  if (drawn !== undefined && cast !== undefined && drawn !== Number(cast) - Number(kept))
     return `the result says "${headline}", but the diagram loses ${drawn}`;
   const footer = ConsoleFooter({ lab, pod: lab.pods[0] ?? null, run, onDetails: run, children: null });
   const losses = [

@@ -1,12 +1,13 @@
 import { createDeltaDecoder } from "@/lib/kernel/changes";
 import type { PodId } from "@/lib/protocol/ids";
 import type { AssignmentUpdate, MissedAct, SeatAssignment } from "@/lib/protocol/lab/seat";
+import { assignedPod } from "@/lib/protocol/lab/seat";
 import type { SeatSnapshot } from "@/lib/protocol/lab/seat-snapshot";
 import type { LabServerEvents, SeatClientRequest } from "@/lib/protocol/lab/wire";
 import { type Operation, type Outcome, unserved } from "@/lib/protocol/operation";
 import { seatNameOf, sessionOf } from "@/lib/protocol/seat-name";
 import { createSeatFeed } from "@/lib/tab/seat/feed";
-import { createOpIds, createSeatOperations } from "@/lib/tab/seat/operations";
+import { createOpIds, createSeatOperations, type OpLog } from "@/lib/tab/seat/operations";
 import { isRouted as isRoutedByAct } from "@/lib/tab/seat/routing";
 import { seatViewOf, whileStarting } from "@/lib/tab/seat/view";
 import type { RunningSeat } from "@/lib/tab/view-model";
@@ -38,8 +39,6 @@ type TabOptions = Surroundings & {
 };
 
 export type Tab = ReturnType<typeof openTab>;
-
-const podOf = (place: SeatAssignment) => (place.part === "waiting" ? null : place.pod);
 
 /** One page load of a seat. It follows its assignments and reports on missed acts as `lib/tab/seat` does. */
 export function openTab(options: TabOptions) {
@@ -74,7 +73,7 @@ export function openTab(options: TabOptions) {
   const uplink = createUplink({ ...options, radio, timing, listeners, onConnectionChange });
   let operations = createOperations();
 
-  function createOperations() {
+  function createOperations(log?: OpLog) {
     return createSeatOperations({
       session: sessionOf(claim, uplink.incarnation()),
       nextOpId(session) {
@@ -90,6 +89,7 @@ export function openTab(options: TabOptions) {
       isFrozen: feed.isFrozen,
       pod: () => feed.snapshot()?.pods.find(({ id }) => "pod" in place && id === place.pod),
       remoteRunnerFor: () => (isRouted ? runRemotely : null),
+      log,
       onChange: () => {},
     });
   }
@@ -117,14 +117,20 @@ export function openTab(options: TabOptions) {
   }
 
   function onAssigned({ place: next, incarnation, isCaughtUp }: AssignmentUpdate): void {
-    if (next.part === place.part && podOf(next) === podOf(place) && incarnation === uplink.incarnation())
+    if (
+      next.part === place.part &&
+      assignedPod(next) === assignedPod(place) &&
+      incarnation === uplink.incarnation()
+    )
       return;
     site?.close(true);
     site = null;
-    if (isCaughtUp === true && place.part === "site" && place.pod !== podOf(next)) stored.delete(place.pod);
+    if (isCaughtUp === true && place.part === "site" && place.pod !== assignedPod(next))
+      stored.delete(place.pod);
+    const log = assignedPod(next) === assignedPod(place) ? operations.log : undefined;
     place = next;
     uplink.setIncarnation(incarnation);
-    operations = createOperations();
+    operations = createOperations(log);
     settleMissedActs();
     if (place.part !== "site") return;
     const storage = stored.get(place.pod) ?? {
@@ -138,7 +144,7 @@ export function openTab(options: TabOptions) {
 
   function settleMissedActs(): void {
     for (const [pod, storage] of stored) {
-      if (pod === podOf(place) || queued.has(pod)) continue;
+      if (pod === assignedPod(place) || queued.has(pod)) continue;
       queued.add(pod);
       settling = settling.then(() => settle(pod, storage));
     }
@@ -192,7 +198,7 @@ export function openTab(options: TabOptions) {
     feedback: feed.privateState,
     setSnapshot: feed.handlers.onSnapshot,
     site: () => site,
-    pod: () => podOf(place),
+    pod: () => assignedPod(place),
     close(isClean: boolean) {
       site?.close(isClean);
       uplink.close();

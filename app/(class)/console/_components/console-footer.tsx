@@ -88,7 +88,7 @@ export function ConsoleFooter({
       )}
       <div className="ml-auto flex flex-wrap gap-x-6">
         {children}
-        {pod !== null && <MechanismsButton pod={pod} />}
+        {pod !== null && <MechanismsButton lab={lab} pod={pod} />}
         <button type="button" className="min-h-10 font-city" onClick={onDetails}>
           Details
         </button>

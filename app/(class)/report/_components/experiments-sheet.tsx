@@ -29,9 +29,7 @@ export function ExperimentsSheet({
         </div>
         {actions}
       </header>
-      {experiments.length === 0 && (
-        <p>Nothing yet. Each failover and each healed partition will appear here.</p>
-      )}
+      {experiments.length === 0 && <p>Nothing yet. Each fault will appear here once it has ended.</p>}
       {experiments.map((experiment) => {
         const { headline, detail, aside } = summaryOf(experiment, cityOf);
         return (

@@ -104,7 +104,7 @@ function experimentCellsOf(experiment: Experiment): Readonly<Record<string, stri
   return {
     act: `What if? Experiment ${experiment.id}`,
     system: experiment.system,
-    "writes lost": experiment.lostWrites,
+    "writes lost": experiment.result.writes.lost,
   };
 }
 

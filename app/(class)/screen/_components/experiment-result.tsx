@@ -14,18 +14,16 @@ type Props = { readonly lab: LabSnapshot; readonly experiment: Experiment; reado
 export function ExperimentResult({ lab, experiment, result: { kind, headline, detail, slide } }: Props) {
   const rule = ruleOn(experiment, slide);
   const takeaway = rule && takeawayFor(rule);
-  const lines = slide === "result" ? headline : [takeaway?.term ?? "How it happened"];
+  const title = takeaway?.term ?? (slide === "page" ? "The shared page" : "How it happened");
+  const lines = slide === "result" ? headline : [title];
   const slides = slidesOf(experiment);
-  const next = rule && slides[slides.indexOf(slide) + 1];
+  const next = slides[slides.indexOf(slide) + 1];
+  const { lost, lostWithBots, mayHaveSaved } = experiment.result.writes;
   // A failover's diagram has a caption that says the same.
-  const isCaptioned = kind === "failover" && experiment.mechanisms.length > 0 && !experiment.lostWithBots;
-  const hasDetail = slide === "result" && !isCaptioned;
+  const isCaptioned = kind === "failover" && experiment.mechanisms.length > 0 && lostWithBots === 0;
   const unseen =
-    slide === "result" &&
-    experiment.kind === "failover" &&
-    experiment.isLowerBound &&
-    describeUnseenWrites([cityOf(experiment.from)], experiment.lostWrites);
-  const note = hasDetail ? detail : unseen;
+    mayHaveSaved.length > 0 && describeUnseenWrites(mayHaveSaved.map(cityOf), lost, experiment.unit);
+  const note = slide === "result" && (isCaptioned ? unseen : detail);
   return (
     <ProjectorFrame isLong>
       <main data-result={kind} className="flex min-h-0 flex-1 flex-col px-24 pt-10 pb-8 portrait:px-10">

@@ -77,7 +77,8 @@ export function sceneOf(lab: LabSnapshot): Scene {
   const { lesson, pods } = lab;
   const occupiedPods = pods.filter(({ sites }) => sites.some(({ status }) => status !== "empty"));
   const [pod = null, second] = occupiedPods;
-  if (lab.projectedPage !== undefined) return { show: "shared-page", merge: lab.projectedPage };
+  const hasOutage = occupiedPods.some(({ situation }) => situation.is === "outage") && !lab.frozen;
+  if (lab.projectedPage !== undefined && !hasOutage) return { show: "shared-page", merge: lab.projectedPage };
   if (lesson === null) {
     if (pod === null) return { show: "lobby" };
     const chosen = second === undefined ? pod : occupiedPods.find(({ id }) => id === lab.projector?.group);
@@ -138,14 +139,13 @@ function slideScene({ slide, opening, act, acts }: LessonSnapshot): Scene | null
  * Whether to keep showing joining instructions in a lab without a lesson, which has no Next to end its lobby. True
  * until the lab is locked or something breaks.
  */
-export function isAwaitingStudents({ lesson, whatIf, locked, pods }: LabSnapshot): boolean {
-  return lesson === null && !whatIf && !locked && pods.every(isUntouched);
+export function isAwaitingStudents({ lesson, whatIf, locked, pods, experiments = [] }: LabSnapshot): boolean {
+  return lesson === null && !whatIf && !locked && experiments.length === 0 && pods.every(isUntouched);
 }
 
-function isUntouched({ faults, figures, sides, sites, latest, isMerging }: PodSnapshot): boolean {
+function isUntouched({ faults, figures, sides, sites, isMerging }: PodSnapshot): boolean {
   if (isMerging || sites.some(({ presence }) => presence === "crashed")) return false;
-  const faultCount = faults.links.length + faults.sites.length + faults.isolated.length + sides.length;
-  return faultCount + figures.failovers === 0 && !latest?.merges;
+  return faults.version + sides.length + figures.failovers === 0;
 }
 
 /** An act about load shows bars instead of the map. An outage or a partition still takes precedence. */

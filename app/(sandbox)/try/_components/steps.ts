@@ -96,8 +96,8 @@ const closePrimary: Step = {
     );
   },
   isOutcome(lab, pod) {
-    const shown = shownExperimentOf(lab, pod);
-    return shown?.kind === "failover" && isClosed(lab, shown.from);
+    const failover = shownExperimentOf(lab, pod)?.result.failover;
+    return failover !== undefined && isClosed(lab, failover.from);
   },
   moral: "That was a failover.",
 };
@@ -140,7 +140,7 @@ const loseVote: Step = {
   },
   isOutcome(lab, pod) {
     const shown = shownExperimentOf(lab, pod);
-    return shown?.kind === "failover" && shown.lostWrites > 0;
+    return shown?.kind === "failover" && shown.result.writes.lost > 0;
   },
   moral: "The old primary said “saved” before any replica had the vote.",
 };
@@ -198,8 +198,7 @@ const merge: Step = {
     };
   },
   isOutcome(lab, pod) {
-    const shown = shownExperimentOf(lab, pod);
-    const votes = shown?.kind === "merge" ? shown.merges : null;
+    const votes = shownExperimentOf(lab, pod)?.result.merge?.votes;
     return votes ? votes.lww < votes.cast : pod.faults.version > 0 && describeTextMerge(lab, pod) !== null;
   },
   moral: "Press Sentence in any tab to try the same with text.",

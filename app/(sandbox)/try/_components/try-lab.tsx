@@ -69,7 +69,7 @@ function TryLab({ client, view }: OpenedLab) {
   const { context, headline, detail, step, outcome, press } = guide;
   const header = useRef<HTMLDivElement>(null);
   const shown = outcome === undefined ? undefined : shownExperimentOf(lab, pod);
-  const merge = shown?.kind === "merge" && shown.merges;
+  const merge = shown?.result.merge?.votes;
   return (
     <main className="board fitted grid min-h-page grid-cols-[minmax(0,1fr)_auto] grid-rows-[auto_auto_1fr_auto] gap-x-3 gap-y-1.5 px-3 pb-1 md:gap-y-2 md:pb-4 lg:gap-x-6 lg:px-10">
       {/* Its height is fixed, so that a longer sentence does not move the buttons in the middle of an experiment. */}
@@ -93,7 +93,7 @@ function TryLab({ client, view }: OpenedLab) {
         <div className="mt-1 text-caption leading-tight md:text-base lg:text-words">
           <WithTerms text={detail ?? ""} />{" "}
           <span className="[&>button]:min-h-0 [&>button]:underline">
-            {outcome !== undefined && <MechanismsButton pod={pod} />}
+            {outcome !== undefined && <MechanismsButton lab={lab} pod={pod} />}
           </span>
         </div>
         {latest?.state === "refused" && <p role="alert">That did not work. {latest.note}</p>}

@@ -3,6 +3,7 @@
 import type { Mechanism } from "../../../protocol/lab/mechanism";
 import type { ExplainedChange } from "../../history/cluster/causes";
 import { isPromotionOf } from "../../history/cluster/primaries";
+import type { Interval } from "../../history/interval";
 import type { Judge, JudgedLoss } from "../../history/writes/judge";
 import type { Divergence } from "../../history/writes/sides";
 import { createWinners } from "../../history/writes/winners";
@@ -27,8 +28,7 @@ type Sources = {
 export type Explanations = {
   readonly ofChange: (change: ExplainedChange) => Pictures;
   readonly ofLoss: (loss: JudgedLoss) => Pictures;
-  /** Those of the last failover, failed election, healed partition and lost write under the present system. */
-  readonly latest: () => Pictures;
+  readonly ofFailedElection: (period: Interval) => Pictures;
 };
 
 export function createExplanations(sources: Sources): Explanations {
@@ -86,7 +86,8 @@ export function createExplanations(sources: Sources): Explanations {
     return pictures;
   }
 
-  return { ofChange, ofLoss, latest: () => latestOf(sources, { ofChange, ofLoss }) };
+  const ofFailedElection = ({ fromMs, toMs }: Interval) => listOf(raft.failedElection(run, fromMs, toMs));
+  return { ofChange, ofLoss, ofFailedElection };
 }
 
 /** The copies of a key that last-write-wins really discarded, if the diagram shows any. */
@@ -106,36 +107,6 @@ function regainedBy({ to, decidedMs }: ExplainedChange, { changes, judge }: Sour
     .attempts()
     .filter(({ epoch, place }) => epoch === deposal.epoch - 1 && (place?.lsn ?? 0) > kept.lsn)
     .filter(({ absent, discarded, holders }) => !absent && !discarded && holders.has(to)).length;
-}
-
-/** Writes that conflict this soon after a heal are part of its merge. */
-const mergingMs = 5_000;
-
-function latestOf(
-  { run, judge, apart, changes, merged, raft }: Sources,
-  { ofChange, ofLoss }: Omit<Explanations, "latest">,
-): Pictures {
-  const views = run.history.views();
-  const sinceMs = views.findLast(({ mode }) => mode !== views.at(-1)?.mode)?.atMs ?? Number.NEGATIVE_INFINITY;
-  const change = changes.findLast(({ decidedMs }) => decidedMs > sinceMs);
-  const lost = judge.lost().filter(({ atMs }) => atMs > sinceMs);
-  const healedMs = apart?.partition.healedMs ?? null;
-  const inMerge = lost.findLast((each) => lostConflict(each) && apart?.sideOf(each));
-  const ofHeal =
-    merged.length > 0 || !inMerge || healedMs === null
-      ? merged
-      : ofLoss(inMerge).map(
-          (each): Mechanism =>
-            each.kind === "versions" ? { ...each, atMs: healedMs, isAfterHeal: true } : each,
-        );
-  const last = lost.at(-1);
-  const isCovered =
-    ofHeal.length > 0 && last && lostConflict(last) && last.atMs < (healedMs ?? 0) + mergingMs;
-  const ofFailover = change ? ofChange(change) : listOf(raft.failedElection(run, sinceMs, run.endMs));
-  // The last loss may belong to this failover or to an earlier one, whose heartbeats and logs these replace.
-  const isNew = ({ kind }: Mechanism) =>
-    kind === "timeline" || !ofFailover.some((each) => each.kind === kind);
-  return [...ofFailover, ...ofHeal, ...(last && !isCovered ? ofLoss(last).filter(isNew) : [])];
 }
 
 /** A write that vanished with its only disk before meeting a rival lost no conflict. */

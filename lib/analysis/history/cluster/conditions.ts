@@ -93,7 +93,7 @@ export function isInMinority(site: string, sides: readonly (readonly string[])[]
   return sides.some((side) => side.includes(site) && 2 * side.length <= total);
 }
 
-function cached<Value>(compute: (condition: Condition) => Value): (condition: Condition) => Value {
+export function cached<Value>(compute: (condition: Condition) => Value): (condition: Condition) => Value {
   const values = new WeakMap<Condition, Value>();
   return (condition) => {
     const value = values.get(condition) ?? compute(condition);

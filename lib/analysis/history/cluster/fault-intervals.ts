@@ -8,24 +8,31 @@ import type { Fault } from "./faults";
 import { parseFault } from "./faults";
 
 /** From a fault until everything that it broke was repaired. `isCut`: it severed a link. */
-type FaultInterval = OpenInterval & { readonly fault: Fault; readonly isCut: boolean };
+export type FaultInterval = OpenInterval & { readonly fault: Fault; readonly isCut: boolean };
 
 /**
  * When each injected fault (severed or degraded link, paused or crashed site) was active, whichever verb repaired it.
  * Something broken twice is attributed to the first fault.
  */
 export function faultIntervalsOf(conditions: readonly Condition[]): readonly FaultInterval[] {
+  return trackFaults(conditions, brokenIn).filter(({ fault }) => isDisruptive(fault.do));
+}
+
+/** The same for every verb that adds to the labels of what is faulty. */
+export function trackFaults(
+  conditions: readonly Condition[],
+  faultyIn: (now: Condition) => ReadonlySet<string>,
+): readonly FaultInterval[] {
   const found: (FaultInterval & { readonly labels: readonly string[] })[] = [];
-  let before = new Set<string>();
+  let before: ReadonlySet<string> = new Set();
   for (const condition of conditions) {
     const { fault, atMs } = condition;
-    const broken = brokenIn(condition);
+    const broken = faultyIn(condition);
     for (const each of found)
       if (each.toMs === null && !each.labels.some((name) => broken.has(name))) each.toMs = atMs;
     const labels = significantFaults([...broken].filter((name) => !before.has(name)));
     const isCut = labels.some((name) => name.startsWith("cut"));
-    if (fault !== null && isDisruptive(fault.do) && labels.length > 0)
-      found.push({ fault, isCut, fromMs: atMs, toMs: null, labels });
+    if (fault !== null && labels.length > 0) found.push({ fault, isCut, fromMs: atMs, toMs: null, labels });
     before = broken;
   }
   return found;
@@ -53,7 +60,7 @@ export function plannedConditions(
 }
 
 /** A unique label for each faulty link, site and load balancer. */
-function brokenIn(now: Condition): Set<string> {
+export function brokenIn(now: Condition): Set<string> {
   const { links, crashedBalancers = 0 } = now.injected;
   return new Set([
     ...links.map(({ from, to }) => `${isSevered(now.injected, from, to) ? "cut" : "poor"} ${from} ${to}`),

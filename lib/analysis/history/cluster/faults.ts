@@ -23,6 +23,8 @@ export type Fault = Action & {
   readonly site: SiteId | null;
   /** The crash of a bot, whose disk went with the lab server. */
   readonly isServerRestart?: true;
+  /** A crash that the teacher ordered. Students stop their own sites too, and a newcomer's empty disk is also a crash. */
+  readonly isOrdered?: true;
 };
 
 export function parseFault(verb: string, fields: unknown, atMs: number, cause: Fault["cause"]): Fault {
@@ -33,6 +35,7 @@ export function parseFault(verb: string, fields: unknown, atMs: number, cause: F
     cause,
     site,
     ...(given.isServerRestart === true && { isServerRestart: true as const }),
+    ...(given.isOrdered === true && { isOrdered: true as const }),
   };
   if (verb === "heal" && Array.isArray(given.only)) return { ...common, do: verb, only: given.only };
   const action = parseRecordedVerb(verb, given);

@@ -110,6 +110,7 @@ export function createDowntimeMeter(history: ClusterHistory, open: () => Iterabl
     },
     /** The intervals that `counts` accepts, up to `nowMs`. After `endsRun`, the whole run, whatever is passed. */
     read: (nowMs: number, counts?: (interval: Interval) => boolean) => atEnd ?? read(nowMs, counts),
+    outages,
     state,
     /** The current or most recent outage. One that the server has merely lost sight of is not said to be over. */
     latest(nowMs: number): Outage | null {

@@ -1,19 +1,19 @@
-/** The experiment of a healed partition. */
+/** What a healed partition left to merge, where every site accepts writes. */
 
+import { notMeasured } from "../../../protocol/lab/result/parts";
 import { conditionAt, stopOf } from "../../history/cluster/conditions";
 import { generationIn } from "../../history/cluster/history";
 import type { HealedPartition } from "../../history/cluster/partitions";
-import { botLossesIn } from "../../history/writes/bot-disks";
 import { type Divergence, divergenceOf, groupBySide, haveMet } from "../../history/writes/sides";
 import { isDropped, isVote, siteOf, type Write } from "../../history/writes/write";
 import { type MergeSources, mergeOf } from "../../results/merge";
 import { createHoldingTests, createLwwTotals } from "../../results/since/site-copy";
-import type { Evidence, FoundExperiment } from "./evidence";
+import type { Evidence } from "./evidence";
 
 type Delivery = ReturnType<typeof deliveryOf>;
 
 /** Votes count as the best-informed site in contact has them, so that they add up to a total that phones show. */
-export function deliveryOf({ history, judge }: MergeSources, nowMs: number) {
+function deliveryOf({ history, judge }: MergeSources, nowMs: number) {
   const { first, view } = generationIn(history);
   const { members = [], mode } = view ?? {};
   const writes = judge.attempts().filter(({ epoch }) => epoch >= (first?.epoch ?? 0));
@@ -64,11 +64,11 @@ function haveMerged(apart: Divergence, acked: readonly Write[]): boolean {
     );
   const isLater = (write: Write) =>
     write.era?.mode === "quorum" && !apart.sideOf(write) && apart.isLater(write);
-  return haveMet(bySide) || (bySide.size > 1 && acked.filter(isLater).some(isShared));
+  return haveMet(bySide) || acked.filter(isLater).some(isShared);
 }
 
 /** Null until the sides have merged: one site in contact has every vote that those in contact cast apart. */
-export function mergeExperimentOf(partition: HealedPartition, evidence: Evidence): FoundExperiment | null {
+export function findMerge(partition: HealedPartition, evidence: Evidence) {
   const { history, judge, saved, mechanisms } = evidence;
   const delivery = deliveryOf(evidence, evidence.nowMs);
   const { writes, copies, elsewhere, undelivered } = delivery;
@@ -81,17 +81,17 @@ export function mergeExperimentOf(partition: HealedPartition, evidence: Evidence
   const returning = history.absences().filter(({ site }) => uploading.includes(site));
   const isUnplaced = (write: Write) =>
     !saved.has(write.op) && returning.some(({ site }) => site === siteOf(write));
-  if (isMerging || writes.some(isUnplaced) || !haveMerged(apart, acked)) return null;
+  const isConflict = groupBySide(apart, acked).size > 1;
+  if (isMerging || writes.some(isUnplaced) || (isConflict && !haveMerged(apart, acked))) return null;
 
   const { view } = generationIn(history);
   const runsLww = view?.mode === "active-active" || view?.merge.startsWith("lww");
-  const merges = runsLww ? mergeOf(apart, evidence, undelivered) : null;
+  const votes = runsLww ? mergeOf(apart, evidence, undelivered) : null;
   const { sinceMs, healedMs } = partition;
   const outside = evidence.dropped(partition.surroundings?.fromMs).filter(({ op, kind }) => {
     const vote = kind === "concurrency" && !undelivered.has(op) && judge.write(op);
     return vote && vote.atMs < sinceMs && !apart.sideOf(vote);
   });
-  const withinSides = merges?.bySide.reduce((sum, { overwritten = 0 }) => sum + overwritten, 0) ?? 0;
   const missing = history
     .absences()
     .filter(
@@ -99,26 +99,15 @@ export function mergeExperimentOf(partition: HealedPartition, evidence: Evidence
         toMs === null && fromMs <= healedMs && (fromMs >= sinceMs || !hasStopped),
     );
   const unsettled = unsettledSites(apart, delivery, evidence);
-  const holders = awaited.map(siteOf);
-  const lost = judge.lost().filter(apart.sideOf);
   return {
-    figures: {
-      kind: "merge",
-      fromMs: sinceMs,
-      toMs: healedMs,
-      isInjected: partition.isInjected,
-      isByUpdates: view?.byUpdates === true,
-      merges,
-      undelivered: [...new Set(holders)].map((site) => ({
-        site,
-        count: holders.filter((each) => each === site).length,
-      })),
+    findings: {
       missing: [...new Set([...missing.map(({ site }) => site), ...uploading, ...unsettled])],
-      concurrent: { withinSides, outside: outside.length },
-      lostWrites: lost.length,
-      ...botLossesIn(lost, history),
+      undelivered: awaited,
+      droppedBefore: outside.length,
+      ...((isConflict || votes !== null) && { merge: { rule: view?.merge ?? notMeasured, votes } }),
     },
-    isSettling: unsettled.length > 0,
-    draw: () => mechanisms.ofPartition(apart, merges),
+    isApart: (write: Write) => apart.sideOf(write) !== undefined,
+    isSettling: unsettled.some((site) => !uploading.includes(site)),
+    draw: () => mechanisms.ofPartition(apart, votes),
   };
 }

@@ -64,6 +64,8 @@ const sideServiceSchema = z.object({
   saved: count,
   /** Made during the partition, but acknowledged only after it. */
   savedLate: count,
+  /** How many of `saved` were lost. */
+  lost: count,
   failed: count,
   /** How long it could not write. 0 if nothing shows that it could not. */
   blockedMs: z.number(),

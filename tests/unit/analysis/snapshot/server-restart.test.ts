@@ -68,7 +68,8 @@ test("the picture of a lost disk includes a write that only the replicas traced"
     [9000, "coordinator", fault("crash", { site: "b", disk: "lost" })],
   );
   expect(watch.figures().lostWrites).toBe(2);
-  expect(watch.latestResults(10_000).mechanisms).toMatchObject([
+  const { judge, mechanisms } = watch.trackers();
+  expect(mechanisms.explain(10_000, null).ofLoss(must(judge.lost().at(-1), "a loss"))).toMatchObject([
     { caption: expect.stringContaining("acknowledged 2 writes") },
   ]);
 });

@@ -5,7 +5,9 @@ import { WriteMark } from "@/app/_shared/site/write-mark";
 import { formatTimestamp } from "@/app/_shared/ui/format";
 import type { EngineSnapshot } from "@/lib/cluster/engine/types";
 import type { KeyStamp } from "@/lib/cluster/merge/key-stamps";
-import type { Holding, Totals } from "@/lib/protocol/lab/holding";
+import { countsOf } from "@/lib/cluster/runtime/holding";
+import type { SiteId } from "@/lib/protocol/ids";
+import { type Holding, maxNamedCounts, type Totals } from "@/lib/protocol/lab/holding";
 
 type Props = {
   readonly engine: EngineSnapshot;
@@ -16,9 +18,19 @@ type Props = {
   readonly hidesDiscarded?: boolean;
 };
 
+/** The last count stands for all the remaining sites, and a student's own must not be among those. */
+function withOwnSiteNamed(members: readonly SiteId[], own: SiteId): readonly SiteId[] {
+  const lastNamed = maxNamedCounts - 2;
+  if (members.length <= maxNamedCounts || members.indexOf(own) <= lastNamed) return members;
+  const others = members.filter((site) => site !== own);
+  return [...others.slice(0, lastNamed), own, ...others.slice(lastNamed)];
+}
+
 /** What each merge rule stores for a counter, which is why their totals can differ. */
-export function MergeRules({ engine, holding: { key, counts = [] }, totals, nameOf, hidesDiscarded }: Props) {
-  const names = countNamesOf(engine.view?.members ?? [], nameOf).slice(0, counts.length);
+export function MergeRules({ engine, holding: { key }, totals, nameOf, hidesDiscarded }: Props) {
+  const sites = withOwnSiteNamed(engine.view?.members ?? [], engine.site);
+  const names = countNamesOf(sites, nameOf);
+  const counts = countsOf(engine, key, sites.slice(0, names.length));
   const stamp = engine.stamps?.find((each) => each.key === key);
   const discarded = stamp?.discarded;
   const origin = ({ site, wallMs }: Pick<KeyStamp, "site" | "wallMs">) => (

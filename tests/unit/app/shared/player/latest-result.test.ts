@@ -39,7 +39,7 @@ test("a failover's result appears at the promotion, and draws each vote that it 
   expect(sandbox.state().experiment).toBeNull();
   sandbox.perform({ do: "go", atMs: 20_000 });
   const missing = missingVotesIn(sandbox);
-  expect(drawnBy(sandbox)).toContain(`It never received ${missing} saved writes.`);
+  expect(drawnBy(sandbox)).toContain(`It never received ${missing} saved votes.`);
   expect(drawnBy(sandbox).match(/acknowledged and lost/g)).toHaveLength(missing);
   sandbox.perform({ do: "go", atMs: 7000 });
   expect(sandbox.state().experiment).toBeNull();

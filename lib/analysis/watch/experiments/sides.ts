@@ -1,0 +1,89 @@
+/** Who could write during a partition, from the answers that each side's clients got. */
+
+import type { Side } from "../../../cluster/faults/sides";
+import { everySiteWrites } from "../../../protocol/deciders";
+import type { PartitionPart, SideService } from "../../../protocol/lab/result/parts";
+import { generationIn } from "../../history/cluster/history";
+import type { HealedPartition, SideWrites } from "../../history/cluster/partitions";
+import type { Interval } from "../../history/interval";
+import type { Write } from "../../history/writes/write";
+import type { Evidence } from "./evidence";
+import type { Takeover } from "./failovers";
+import { requestsDuring } from "./measure";
+import type { WriteRequest } from "./requests";
+
+/** `takeovers` are all the promotions while it lasted. */
+type Findings = { readonly takeovers: readonly Takeover[]; readonly lost: readonly Write[] };
+
+export function measureSides(
+  partition: HealedPartition,
+  findings: Findings,
+  evidence: Evidence,
+): PartitionPart {
+  return {
+    sides: partition.sides.map((side) => {
+      const { service, isBlockedAtEnd } = measureSide(side, partition, findings, evidence);
+      return {
+        name: side.name,
+        sites: [...side.sites],
+        canSave: service.saved > 0 && !isBlockedAtEnd,
+        service,
+      };
+    }),
+  };
+}
+
+function measureSide(side: SideWrites, partition: HealedPartition, findings: Findings, evidence: Evidence) {
+  const { sinceMs, healedMs } = partition;
+  const apart = { fromMs: side.offline?.fromMs ?? sinceMs, toMs: side.offline?.toMs ?? healedMs };
+  const own = requestsDuring(apart, evidence)
+    .filter(({ site }) => site !== undefined && side.sites.includes(site))
+    .sort((a, b) => a.fromMs - b.fromMs);
+  const isSavedApart = ({ isSaved, toMs }: WriteRequest) => isSaved && toMs <= apart.toMs;
+  const unserved = own.slice(own.findLastIndex(isSavedApart) + 1);
+  const blockedFromMs = findStartOfBlock(unserved, own, apart);
+  const promotion = findings.takeovers.find(
+    ({ from, to }) => side.sites.includes(to) && !side.sites.includes(from),
+  );
+  const role = findRole(side, apart, findings.takeovers, evidence);
+  const waitedMs = role === "promoted" && promotion ? promotion.promotedMs - apart.fromMs : 0;
+  const savedLate = blockedFromMs === null ? 0 : unserved.filter(({ isSaved }) => isSaved).length;
+  const failed = own.filter(({ isSaved }) => !isSaved).length;
+  const lost = new Set(findings.lost.map(({ op }) => op));
+  const service: SideService = {
+    role,
+    saved: own.length - failed - savedLate,
+    savedLate,
+    lost: own.filter(
+      (each) => lost.has(each.op) && each.isSaved && !(savedLate > 0 && unserved.includes(each)),
+    ).length,
+    failed,
+    blockedMs: blockedFromMs === null ? waitedMs : apart.toMs - blockedFromMs,
+  };
+  return { service, isBlockedAtEnd: blockedFromMs !== null };
+}
+
+/**
+ * Since when a side had been unable to write at the end, or null. `unserved` are its requests after the last that was
+ * saved. One failure among saved writes may be a slow phone's.
+ */
+function findStartOfBlock(unserved: readonly WriteRequest[], all: readonly WriteRequest[], apart: Interval) {
+  const failures = unserved.filter(({ isSaved }) => !isSaved).length;
+  if (unserved.length === all.length) return failures > 0 ? apart.fromMs : null;
+  return failures > 1 ? (unserved[0]?.fromMs ?? null) : null;
+}
+
+function findRole(
+  { sites }: Side,
+  { fromMs, toMs }: Interval,
+  takeovers: readonly Takeover[],
+  { history }: Evidence,
+): SideService["role"] {
+  const { view } = generationIn(history, fromMs);
+  if (view === undefined || everySiteWrites(view.mode)) return null;
+  const during = takeovers.filter(({ promotedMs }) => promotedMs < toMs);
+  const first = during[0]?.from ?? view.primary;
+  const [had, has] = [first, during.at(-1)?.to ?? first].map((site) => site !== null && sites.includes(site));
+  if (had) return has ? "primary" : "deposed";
+  return has ? "promoted" : "replicas";
+}
