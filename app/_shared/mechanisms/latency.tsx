@@ -52,7 +52,7 @@ function LatencyDiagram({ data, nameOf, own }: DiagramProps<"latency">) {
               </th>
               {runs.map((run) => {
                 const ms = run.cities.find((city) => city.site === site)?.ms;
-                if (ms === undefined) return <td key={titleOf(run)}>no writes</td>;
+                if (ms === undefined) return <td key={titleOf(run)}>not measured</td>;
                 return (
                   <td key={titleOf(run)}>
                     <span className="flex flex-wrap items-center gap-x-[0.4em] whitespace-nowrap">

@@ -264,12 +264,13 @@ function Steps({ now, isChoice }: { readonly now: ActStep; readonly isChoice: bo
   );
 }
 
-/** The act's loss, or else its first figure, such as "3 votes lost". */
-function summariseResult(act: ActSnapshot): string | undefined {
+/** The act's loss, or else its main figure, such as "3 votes lost". What another rule would do is left out. */
+export function summariseResult(act: ActSnapshot): string | undefined {
   if (act.attempts?.length) return optionsThat(true, act).length > 0 ? "solved" : "not solved";
   if (!isPlayed(act)) return act.optional && "optional";
   if (act.does === "merge") return undefined;
   const { remark, figures } = accountOf(act, String);
-  const shown = figures.find(({ isLoss }) => isLoss) ?? figures[0];
+  const actual = figures.filter(({ name }) => name !== "votes-kept-otherwise");
+  const shown = actual.find(({ isLoss }) => isLoss) ?? actual.find(({ summary }) => summary) ?? actual[0];
   return remark ?? (shown && `${shown.value} ${shown.label}`);
 }

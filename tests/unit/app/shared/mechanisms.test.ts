@@ -29,3 +29,14 @@ test("insertions in different gaps are not drawn as a tie", () => {
     "lima The giant robot pune a spicy pizza No two authors chose the same gap",
   );
 });
+
+test("a site without a median since the fault may have written before it, or in vain", () => {
+  const [lima, pune] = [
+    { site: "lima", ms: 5 },
+    { site: "pune", ms: 1200 },
+  ];
+  const earlier = { mode: "active-passive", primary: "lima", cities: [lima, pune] };
+  expect(
+    textOf({ kind: "latency", mode: "active-active", primary: null, cities: [lima], earlier }),
+  ).toContain("pune 1.2 s not measured");
+});
