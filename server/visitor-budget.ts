@@ -45,6 +45,7 @@ export function refusalOfCommand(lab: Lab, verb: CommandVerb): ApiError | null {
 /** Socket messages that write to the lab's log or read a stored trace. */
 const requestEvents: readonly unknown[] = [
   "command",
+  "answer",
   "incarnate",
   "disk-lost",
   "rejoin",

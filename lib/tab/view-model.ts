@@ -76,6 +76,7 @@ type SeatBase = {
   readonly lostCount: number;
   readonly tally?: PrivateSeatState["tally"];
   readonly droppedVotes?: PrivateSeatState["droppedVotes"];
+  readonly predicted?: PrivateSeatState["predicted"];
   readonly serving?: PrivateSeatState["serving"];
   /** Largest first. */
   readonly lossCauses: readonly LossCause[];

@@ -115,8 +115,10 @@ const triedMessage = z.tuple([z.object({ act: z.string().max(64), tried: mergeAt
 function serveClass(lab: Lab, { seatId, site, number }: SeatState, guard: Guard): void {
   for (const type of ["answer", "pick"] as const)
     guard.on(type, voteMessage, async ([vote], ack) => {
-      const isAccepted =
-        lab.conductor !== null && (await lab.conductor.vote({ type, seat: seatId, ...vote }));
+      const conductor = activeLesson(lab.state()) && lab.conductor;
+      const isAccepted = conductor
+        ? await conductor.vote({ type, seat: seatId, ...vote })
+        : type === "answer" && (await lab.predictions.answer(seatId, vote));
       // Without an answer, the phone sends its vote again.
       if (isAccepted === null) return;
       if (isAccepted) lab.seating.sendFeedback(seatId);

@@ -42,7 +42,8 @@ const operatorInterval: ThrottleInterval = { minMs: 200, maxMs: 200 };
 const seatInterval: ThrottleInterval = { minMs: 500, maxMs: 800 };
 
 /** Strips teacher-only data, which would give the answer away or show unread text. */
-function withoutTeacherData({ pagePreviews: _, reportToken: _token, ...snapshot }: LabSnapshot): LabSnapshot {
+function withoutTeacherData(lab: LabSnapshot): LabSnapshot {
+  const { pagePreviews: _, reportToken: _token, predicted: _predicted, ...snapshot } = lab;
   return { ...snapshot, teacher: null };
 }
 

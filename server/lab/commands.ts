@@ -103,8 +103,10 @@ async function runForPods(lab: Lab, pods: readonly Pod[], verb: PodVerb): Promis
   const beginsExperiment = isFault(verb)
     ? effectOf(verb.do) !== "repairs"
     : verb.do === "reset" || verb.do === "configure";
-  const [, answers] = await Promise.all([
+  const { close, abandon } = lab.predictions;
+  const [, , answers] = await Promise.all([
     beginsExperiment && !isRedundant && hideResults(lab, pods),
+    beginsExperiment && !isRedundant && (isFault(verb) ? close : abandon)(pods),
     Promise.all(pods.map((pod) => runForPod(lab, pod, verb))),
   ]);
   const refused = answers.find((answer) => !answer.ok);
@@ -238,6 +240,11 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
       const refused = await lab.labBots.add(count);
       return refused === null ? ok({ unreached: [] }) : refuse(refused);
     }
+    case "ask":
+      return ask(lab, verb);
+    case "withdrawQuestion":
+      await lab.predictions.withdraw();
+      return ok({ unreached: [] });
     case "whatIf": {
       if (lab.whatIf === null) return refuse("This lab has no lesson.");
       const refused = await lab.whatIf.open(verb.position);
@@ -276,6 +283,7 @@ async function showResult(
 ): Promise<VerbAnswer> {
   const { pod } = lab.experiments?.all().find((each) => each.id === id) ?? {};
   if (pod === undefined) return refuse(`id: there is no experiment ${id}.`);
+  if (lab.predictions.isOpen()) return refuse("The class is answering a question. Withdraw it first.");
   lab.pages.hide();
   if (lab.pods().length > 1)
     await lab.log.commit({
@@ -283,6 +291,15 @@ async function showResult(
       projector: { view: "board", ...lab.state().projector, group: pod },
     });
   await lab.experiments?.show(pod, id, slide);
+  return ok({ unreached: [] });
+}
+
+async function ask(lab: Lab, { topic }: Extract<ClassVerb, { do: "ask" }>): Promise<VerbAnswer> {
+  if (activeLesson(lab.state())) return refuse("The lesson asks its own questions.");
+  const refused = await lab.predictions.ask(topic);
+  if (refused !== null) return refuse(refused);
+  lab.pages.hide();
+  await hideResults(lab, lab.pods());
   return ok({ unreached: [] });
 }
 

@@ -10,6 +10,7 @@ import { verbSchema } from "../../lib/protocol/verb";
 import { viewSchema } from "../../lib/protocol/view";
 import { lessonSchema } from "../../lib/teaching/lesson/schema";
 import { editSchema } from "./edits";
+import { predictionEventSchema } from "./prediction-log";
 
 const pod = podIdSchema;
 const seatId = seatIdSchema;
@@ -154,6 +155,7 @@ export const labEventSchema = z.discriminatedUnion("type", [
     slide: shownResultSchema.shape.slide,
     atMs: z.number(),
   }),
+  ...predictionEventSchema.options,
   z.object({ type: z.literal("bots-vote") }),
   z.object({ type: z.literal("phase"), name: z.string() }),
   z.object({ type: z.literal("text-moderated"), id: z.string(), isRemoved: z.boolean() }),

@@ -21,8 +21,10 @@ import { createWhatIf, type WhatIf, whatIfSnapshot } from "./class/what-if";
 import type { Experiments } from "./experiments";
 import { createExperiments } from "./experiments";
 import type { LabLog } from "./log";
+import { markedExperiments } from "./marked-experiments";
 import type { OneCluster } from "./one-cluster";
 import { createOneCluster } from "./one-cluster";
+import { createPredictions, type Predictions } from "./predictions";
 import { redactSnapshot } from "./redact";
 import { createRest, hasWork, type Rest } from "./rest";
 import { keptForDays } from "./retention";
@@ -50,6 +52,7 @@ export type Lab = {
   readonly oneCluster: OneCluster | null;
   /** Null while the class follows a lesson. */
   readonly experiments: Experiments | null;
+  readonly predictions: Predictions;
   readonly labBots: LabBots;
   readonly rest: Rest;
   readonly pastActs: PastActs;
@@ -151,6 +154,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     onChange,
   });
   const activeExperiments = () => (activeLesson(state()) === null ? experiments : null);
+  const predictions = createPredictions({ log, pods: allPods, isHere: seating.isHere, onChange });
   const feedback = createFeedbackTracker({
     state,
     clock,
@@ -199,6 +203,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
   function snapshots(): Snapshots {
     const { title, phase, locked, frozen, expiry, expiresAtMs, projector } = state();
     const expiresAt = new Date(expiresAtMs).toISOString();
+    const marked = activeExperiments() && markedExperiments(state());
     const original = {
       code,
       title,
@@ -211,13 +216,14 @@ export async function openLab(given: LabOptions): Promise<Lab> {
       ...whatIfSnapshot(state()),
       ...pages.snapshot(),
       ...(projector && { projector }),
-      ...(activeExperiments() && {
-        experiments: [...experiments.all()],
+      ...predictions.snapshot(),
+      ...(marked && {
+        experiments: marked,
         reportToken: reportTokenOf(state()),
       }),
       pods: allPods()
         .map((pod) => pruneHealthyLinks(pod.snapshot()))
-        .map((pod) => activeExperiments()?.withResult(pod) ?? pod),
+        .map((pod) => (marked ? predictions.withQuestion(experiments.withResult(pod), marked) : pod)),
     };
     const readBy = (reader: Reader) => once(() => redactSnapshot(original, state(), reader));
     return { teacher: readBy("teacher"), room: readBy("room") };
@@ -261,6 +267,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     get experiments() {
       return activeExperiments();
     },
+    predictions,
     labBots,
     rest,
     pastActs,

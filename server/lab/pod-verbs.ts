@@ -56,6 +56,8 @@ export const classVerbs = [
   "addBots",
   "showResult",
   "hideResult",
+  "ask",
+  "withdrawQuestion",
   "whatIf",
   "backToLesson",
 ] as const satisfies readonly CommandVerb["do"][];

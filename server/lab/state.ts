@@ -14,6 +14,7 @@ import { applyEdit } from "./edits";
 import type { LabEvent, LabEventOf, Traffic } from "./events";
 import type { ExperimentLog } from "./experiment-log";
 import { noExperiments, withExperiment } from "./experiment-log";
+import { type Prediction, reducePredictions } from "./prediction-log";
 import { type Runners, runsSite, type SeatState, seatById, seatsInCity } from "./seats";
 
 export type { SeatState };
@@ -75,6 +76,7 @@ export type LabState = ExperimentLog & {
   readonly locked: boolean;
   readonly frozen: boolean;
   readonly text: TextDecisions;
+  readonly predictions: readonly Prediction[];
   readonly pods: readonly LabPod[];
   readonly seats: readonly SeatState[];
   /** The last incarnation of each freed seat, by pod, city and number. A new seat there continues from it. */
@@ -102,6 +104,7 @@ export function initialLabState(event: LabEventOf<"created">): LabState {
     phase: "lobby",
     locked: false,
     frozen: false,
+    predictions: [],
     pods: [],
     seats: [],
     incarnations: {},
@@ -173,6 +176,11 @@ export function reduceLab(lab: LabState, event: LabEvent): LabState {
       return { ...lab, ...withExperiment(lab, event) };
     case "result-shown":
       return { ...lab, shown: { ...lab.shown, [event.group]: event } };
+    case "prediction-asked":
+    case "prediction-answered":
+    case "prediction-closed":
+    case "prediction-withdrawn":
+      return { ...lab, predictions: reducePredictions(lab.predictions, event) };
     case "bots-vote":
       return { ...lab, botsVote: true };
     case "phase":

@@ -110,7 +110,7 @@ const experimentFigures: Readonly<Record<string, readonly object[]>> = {
 };
 
 /** The figures under the names that the release gave them. */
-function asReleased({ result, droppedBefore, ...experiment }: Experiment): object {
+function asReleased({ result, droppedBefore, hadSavedWrites: _, ...experiment }: Experiment): object {
   const { untilMs, missing, writes, failover, merge } = result;
   const common = { ...experiment, toMs: untilMs, lostWrites: writes.lost };
   if (merge === undefined) return { ...common, ...failover, isLowerBound: writes.mayHaveSaved.length > 0 };

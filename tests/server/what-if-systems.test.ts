@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
-import { importableActs } from "@/lib/teaching/lesson/bundled/all";
+import { importableActs, lessonNamed } from "@/lib/teaching/lesson/bundled/all";
+import { classReportOf } from "@/server/lab/class/report";
+import { redactReport } from "@/server/lab/redact";
 import { inOpenLab } from "./open-lab";
 
 const voters = [0, 1, 2, 3, 4, 5, 6];
@@ -31,3 +33,24 @@ test.for([
     expect(lab.pod().figures).toMatchObject({ writesOk: voters.length, writesFailed: 0 });
   });
 });
+
+test("what students type in a “What if?” is masked for the room, and in the lesson's report", () =>
+  inOpenLab({ lesson: must(lessonNamed("taster"), "a lesson"), students: 2 }, async (lab) => {
+    while (!lab.lab().snapshot().lesson?.isOver) await lab.command({ do: "skip" }, 0);
+    await lab.command({ do: "whatIf" });
+    await lab.command({ do: "reset", cluster: { preset: "dynamodb-global-tables" } });
+    await lab.command({ do: "partition", groups: lab.pod().view.members.map((site) => [site]) });
+    for (const i of [0, 1])
+      await lab
+        .phone(i)
+        .tab()
+        ?.run({ f: "put", key: "motto", value: `rude ${i}` });
+    await lab.time.sleep(2000);
+    await lab.command({ do: "repair" }, 10_000);
+
+    const state = lab.lab().state();
+    const report = must(classReportOf(state), "a report");
+    for (const original of [report, lab.lab().snapshot()]) expect(JSON.stringify(original)).toContain("rude");
+    for (const masked of [redactReport(report, state), lab.lab().snapshot("room")])
+      expect(JSON.stringify(masked)).not.toMatch(/rude|motto/);
+  }));

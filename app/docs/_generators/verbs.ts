@@ -51,6 +51,8 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], Verb["do"]
   includeOptional: "Sets whether the Next button visits the optional acts.",
   act: "Jumps to a step of any act (by default, its first step). For an act that has a result, `explain` shows that result again. `maxSites` limits the sites in this and later runs of the act, down to what its system needs. `showTerms` opens the act on its terms.",
   choose: "Selects which of the students' merge functions the class runs. `code` is its source.",
+  ask: "Without a lesson: [asks the class to predict](no-lesson.md#predict) whether a saved vote will be lost (`loss`) or who can still write (`writers`). The next experiment marks the answers.",
+  withdrawQuestion: "Withdraws the question that has no result yet, and discards its answers.",
   whatIf:
     "At an act's result or after the last act, [sets the lesson aside](teaching.md#what-if). The lab then takes the commands of one without a lesson, and refuses to move through the lesson.",
   backToLesson: "Ends a `whatIf`, and shows the screen that the class left.",

@@ -5,6 +5,7 @@ import { limits } from "../limits";
 import { verbSchema } from "../verb";
 import { actStepSchema, mergeAttemptSchema } from "./lesson";
 import { slideSchema } from "./poll";
+import { predictionTopicSchema } from "./prediction";
 import { projectorSchema, shownResultSchema } from "./projector";
 import { textMergeSchema } from "./text-merge";
 
@@ -47,6 +48,8 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
     slide: z.optional(shownResultSchema.shape.slide),
   }),
   z.strictObject({ do: z.literal("hideResult") }),
+  z.strictObject({ do: z.literal("ask"), topic: predictionTopicSchema }),
+  z.strictObject({ do: z.literal("withdrawQuestion") }),
   z.strictObject({ do: z.literal("lock") }),
   z.strictObject({ do: z.literal("unlock") }),
   /** Removes whoever runs the site or, in a lesson, the student with that `seat` number in the city. */

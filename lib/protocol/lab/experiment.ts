@@ -1,7 +1,9 @@
 import * as z from "zod/mini";
 import { labCodeSchema, podIdSchema } from "../ids";
 import { mechanismSchema } from "./mechanism";
+import { markedQuestionSchema } from "./prediction";
 import { experimentKindSchema } from "./projector";
+import { measured } from "./result/parts";
 import { resultSchema } from "./result/result";
 import { textMergeSchema } from "./text-merge";
 
@@ -19,6 +21,8 @@ const figuresSchema = z.object({
   result: resultSchema,
   /** The votes that last-write-wins dropped since the previous partition, and so outside this result. */
   droppedBefore: count,
+  /** Whether any write had been saved when the fault began, so that there was something to lose. */
+  hadSavedWrites: measured(z.boolean()),
 });
 
 /** What the history knows of an experiment, without its pictures. */
@@ -33,6 +37,8 @@ export const experimentSchema = z.extend(figuresSchema, {
   mechanisms: z.array(mechanismSchema),
   /** The shared page, if last-write-wins dropped some of its edits in this partition. */
   page: z.optional(textMergeSchema),
+  /** The question that the class answered beforehand. It is added as the experiment is read, and not stored with it. */
+  prediction: z.optional(markedQuestionSchema),
 });
 export type Experiment = z.infer<typeof experimentSchema>;
 

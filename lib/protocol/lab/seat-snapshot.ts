@@ -21,6 +21,8 @@ const picked = {
     waitingFor: true,
     situation: true,
     result: true,
+    question: true,
+    marked: true,
     comparison: true,
     dataChange: true,
   },
@@ -50,7 +52,14 @@ const picked = {
   },
 } as const;
 const omitted = {
-  lab: { students: true, pagePreviews: true, projectedPage: true, projector: true, whatIf: true },
+  lab: {
+    students: true,
+    pagePreviews: true,
+    projectedPage: true,
+    projector: true,
+    whatIf: true,
+    predicted: true,
+  },
   site: {
     position: true,
     via: true,

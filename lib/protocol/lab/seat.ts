@@ -134,6 +134,8 @@ export const privateSeatStateSchema = z.object({
   answer: z.nullable(z.int().check(z.gte(0))),
   /** Its other votes in that act. `first` is its prediction before a discussion, which stands unless it votes again. */
   votes: z.optional(z.partial(z.object({ first: z.int(), pick: z.int(), check: z.int() }))),
+  /** Its answers to the questions before experiments, by poll. */
+  predicted: z.optional(z.record(z.string(), z.int())),
   /** The seat's latest attempt at the current merge exercise. */
   tried: z.optional(mergeAttemptSchema),
   lost: z.array(lostWriteSchema).check(z.maxLength(maxReportedLosses)),

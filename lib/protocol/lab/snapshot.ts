@@ -10,6 +10,7 @@ import type { Experiment } from "./experiment";
 import { comparisonSchema, dataChangeSchema, holdingSchema } from "./holding";
 import { lessonSnapshotSchema, sideSnapshotSchema } from "./lesson";
 import { liveReadingSchema } from "./live";
+import { markedQuestionSchema, pendingQuestionSchema } from "./prediction";
 import { projectorSchema, shownResultSchema } from "./projector";
 import type { SinceFault } from "./since";
 import { presenceSchema, situationSchema } from "./situation";
@@ -145,6 +146,10 @@ export const podSnapshotSchema = z.object({
   isMerging: z.optional(z.literal(true)),
   comparison: z.optional(comparisonSchema),
   dataChange: z.optional(dataChangeSchema),
+  /** The question before the next result, how many have answered it, and the one that `result` has marked. */
+  question: z.optional(pendingQuestionSchema),
+  turnout: z.optional(z.object({ answered: z.int(), polled: z.int() })),
+  marked: z.optional(markedQuestionSchema),
   /** The coordinator's failure timeout for the primary, while its heartbeats are overdue. */
   countdown: z.optional(z.object({ lastBeatMs: z.number(), timeoutMs: z.number() })),
   /** The last conflicts between writers, newest first, at most five. */
@@ -188,6 +193,8 @@ export const labSnapshotSchema = z.object({
   projector: z.optional(projectorSchema),
   /** Only the console receives these. */
   pagePreviews: z.optional(z.array(pagePreviewSchema)),
+  /** By pod, how many have given each answer to its `question`. */
+  predicted: z.optional(z.record(z.string(), z.array(z.int()))),
   /** The version of the shared page that the teacher has put on the projector. */
   projectedPage: z.optional(textMergeSchema),
   pods: z.array(podSnapshotSchema),

@@ -97,6 +97,7 @@ function commonFieldsOf(parts: SeatViewParts): CommonFields {
     lostCount: feed.privateState().lost.length + (feed.privateState().moreLost ?? 0),
     tally: feed.privateState().tally,
     droppedVotes: feed.privateState().droppedVotes,
+    predicted: feed.privateState().predicted,
     serving: feed.privateState().serving,
     lossCauses: feed.privateState().causes ?? [],
     lost: feed.privateState().lost,

@@ -3,19 +3,24 @@ import type { SeatFeed } from "./feed";
 
 const retryMs = 8_000;
 
+/** The act's poll, or else the question before an experiment. A seat's snapshot has only its own pod. */
+function openPollOf(feed: SeatFeed): string | undefined {
+  const question = feed.snapshot()?.pods[0]?.question;
+  return question?.isOpen ? question.poll : feed.snapshot()?.lesson?.act?.poll?.id;
+}
+
 /** Sends a seat's votes of one kind. A phone that has just woken up may be reconnecting, so it retries while the poll is open. */
 export function createVoter(kind: "answer" | "pick", feed: SeatFeed, connection: SeatConnection) {
   let latest = 0;
   return async (index: number): Promise<boolean> => {
-    const shown = () => feed.snapshot()?.lesson?.act;
-    const act = shown();
-    const poll = act?.poll?.id;
-    if (!act || poll === undefined) return false;
+    const act = feed.snapshot()?.lesson?.act?.id ?? "";
+    const poll = openPollOf(feed);
+    if (poll === undefined) return false;
     latest = index;
     const giveUpAt = connection.timing.now() + retryMs;
     return connection.retryUntilAnswered(async () =>
-      shown()?.poll?.id === poll && connection.timing.now() < giveUpAt
-        ? connection.vote(kind, { act: act.id, index: latest, poll })
+      openPollOf(feed) === poll && connection.timing.now() < giveUpAt
+        ? connection.vote(kind, { act, index: latest, poll })
         : false,
     );
   };

@@ -143,9 +143,13 @@ export function createFeedbackTracker(options: {
       const classState = activeLesson(state());
       const polled = classState && polledIn(classState.lesson, classState.lessonState);
       const tried = polled?.state.written[polled.act.id]?.[seatId];
+      const predicted = state().predictions.flatMap(({ poll, answers }) =>
+        answers[seatId] === undefined ? [] : [[poll, answers[seatId]] as const],
+      );
       return {
         ...votesOfSeat(polled, seatId),
         ...(tried && { tried }),
+        ...(predicted.length > 0 && { predicted: Object.fromEntries(predicted) }),
         ...(lost.get(pod ?? classPod(state())?.id)?.get(seatId) ?? noLosses),
       };
     },

@@ -10,6 +10,7 @@ import { lessonSnapshot } from "../../../lib/teaching/lesson/snapshot";
 import { submissionsIn } from "../../../lib/teaching/lesson/submissions";
 import { actNumber } from "../../../lib/teaching/lesson/upcoming";
 import { cityById } from "../../catalogue";
+import { markedExperiments } from "../marked-experiments";
 import { countStudents, seatsByCity, seatsInCity } from "../seats";
 import { type ClassState, type LabState, podOf } from "../state";
 
@@ -87,7 +88,7 @@ export function classReportOf(lab: LabState): ClassReport | null {
 
 /** The experiments of a lab with a lesson, each with the act after which it was made. */
 function placedExperimentsOf(lab: LabState) {
-  return lab.experiments.map((experiment) => ({
+  return markedExperiments(lab).map((experiment) => ({
     afterAct: podOf(lab, experiment.pod).whatIf?.afterAct ?? null,
     experiment,
   }));

@@ -45,6 +45,7 @@ export function restoreExperiment(stored: unknown): unknown {
     ...old,
     faults: [],
     unit: "write",
+    hadSavedWrites: notMeasured,
     droppedBefore: old.concurrent.outside,
     result: { untilMs: old.toMs, missing, writes, ...part },
     mechanisms: old.mechanisms.flatMap((each) => restoreDiagram(each, votes)),

@@ -1,6 +1,7 @@
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { ignoreRepeatedClick } from "@/app/_shared/lesson-controls/next";
 import { describeSlide, slidesOf } from "@/app/_shared/results/experiment";
+import { describeMarked } from "@/app/_shared/results/prediction-text";
 import { groupNameOf } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
 import { summaryOf } from "@/lib/analysis/watch/experiments/summary";
@@ -23,6 +24,11 @@ export function ResultControls({ lab, pod: { result }, run }: Props) {
       <p className="mr-auto">
         The class sees the result of experiment {result.id}.{" "}
         <span className="text-muted">{summaryOf(experiment, cityOf).aside}</span>
+        {experiment.prediction && (
+          <span data-prediction className="block">
+            {describeMarked(experiment.prediction)}
+          </span>
+        )}
       </p>
       {slide !== result.slide && (
         <Button size="small" onClick={() => void run("", { do: "showResult", id: result.id, slide })}>
@@ -64,6 +70,7 @@ export function ExperimentList({ lab, run }: Omit<Props, "pod">) {
             {lab.oneCluster ? each.system : groupNameOf(each.pod)}
             {each.kind === "merge" && !each.isInjected && ", phones offline"}
           </span>
+          {each.prediction && <span className="block">{describeMarked(each.prediction)}</span>}
         </button>
       ))}
     </section>

@@ -17,6 +17,7 @@ import { ConsoleBoard } from "./console-board";
 import type { Section } from "./details/details";
 import { ExperimentList, ResultControls } from "./experiment-list";
 import { type JoinAddress, JoinCard } from "./join-panel";
+import { PendingAnswers, QuestionButtons } from "./prediction-panel";
 import { SharedPagePanel } from "./shared-page-panel";
 import { Brand, Toolbar } from "./toolbar";
 import { usualFaults } from "./usual-faults";
@@ -84,6 +85,7 @@ export function OpenLabConsole(props: Props) {
       >
         <div className={cx("relative lg:overflow-y-auto", isMapLarge ? "lg:col-start-2" : "lg:row-span-2")}>
           <ResultControls lab={lab} pod={pod} run={run} />
+          <PendingAnswers lab={lab} pod={pod} run={run} />
           <ConsoleBoard lab={lab} pod={pod} run={map.run} />
           {needsSites && (
             <JoinCard code={lab.code} address={address} className="mt-4 w-fit max-w-full">
@@ -139,6 +141,7 @@ export function OpenLabConsole(props: Props) {
               More faults…
             </button>
           </section>
+          <QuestionButtons run={run} />
           <ViewControls {...props} />
           {(preview ?? lab.projectedPage) && <SharedPagePanel lab={lab} preview={preview} run={run} />}
         </div>

@@ -73,7 +73,7 @@ export function PollCounts({
   );
 }
 
-function Counts({
+export function Counts({
   ask,
   title,
   answers,
@@ -87,7 +87,7 @@ function Counts({
   readonly answers: readonly Answer[];
   readonly counts: readonly number[];
   readonly marked?: number;
-  readonly noteOn: (answer: Answer) => string | false | undefined;
+  readonly noteOn?: (answer: Answer) => string | false | undefined;
   readonly actionOn?: (answer: Answer) => ReactNode;
 }) {
   const maxCount = Math.max(1, ...counts);
@@ -101,7 +101,7 @@ function Counts({
       <dl>
         {answers.map((answer) => {
           const count = counts[answer.index] ?? 0;
-          const note = noteOn(answer);
+          const note = noteOn?.(answer);
           return (
             <div
               key={answer.letter}

@@ -1,14 +1,11 @@
 "use client";
-import { FooterButton, MainButton } from "@/app/_shared/phone/buttons";
-import { Frame, Headline } from "@/app/_shared/phone/frame";
+import { FooterButton } from "@/app/_shared/phone/buttons";
 import type { NameOf } from "@/app/_shared/site/names";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { useSettled } from "@/app/_shared/ui/use-settled";
 import { unreachable } from "@/lib/kernel/assert";
 import { votesKey } from "@/lib/protocol/lab/holding";
-import { cityOfSeat } from "@/lib/protocol/seat-name";
 import type { RunningSeat, Seat } from "@/lib/tab/view-model";
-import { CityHeader, ownMarkOf } from "./city-header";
 import { OpenLabScene } from "./open-lab/open-lab-scene";
 import { offersDetails, type Seen, sceneOf, unseenDoubleBooking, unseenLosses } from "./scene";
 import { useSeatHistory } from "./seat-history";
@@ -36,9 +33,12 @@ const PromptScene = lazyComponent(async () => (await import("./prompt-scene")).P
 const MergeScene = lazyComponent(async () => (await import("./merge-scene")).MergeScene);
 const EditScene = lazyComponent(async () => (await import("./tasks/edit-scene")).EditScene);
 const OperatorScene = lazyComponent(async () => (await import("./operator-scene")).OperatorScene);
+const PredictionScene = lazyComponent(async () => (await import("./open-lab/prediction")).PredictionScene);
 const SeatOffer = lazyComponent(async () => (await import("./seat-offer")).SeatOffer);
 const FramedTab = lazyComponent(async () => (await import("./open-lab/framed-tab")).FramedTab);
-const TornSeat = lazyComponent(async () => (await import("./torn-seat")).TornSeat);
+const DoubleBookingScene = lazyComponent(
+  async () => (await import("./double-booking-scene")).DoubleBookingScene,
+);
 
 /** What Details opens on instead of its overview: the shared page, or one key under every merge rule. */
 export type DetailsTopic = "shared-page" | { readonly comparedKey: string | undefined };
@@ -75,7 +75,10 @@ export function CurrentScene({
     `${view.pod} ${current} ${view.lost.length > 0}`,
     false,
   );
-  const scene = showsMissedAct ? "missed-act" : showsLosses ? "lost" : current;
+  const question = view.podSnapshot?.question?.isOpen ? view.podSnapshot.question : null;
+  const [isChanging, setChanging] = useScopedState(question?.poll ?? null, false);
+  const opened = isChanging ? "prediction" : showsLosses ? "lost" : current;
+  const scene = showsMissedAct ? "missed-act" : opened;
   const past = useSeatHistory(view);
   const settled = useSettled(scene);
   const markSeen = (names: readonly string[]) => setSeen(new Set([...seen, ...names]));
@@ -102,6 +105,7 @@ export function CurrentScene({
   usePreload(PromptScene, hasLesson, 0);
   usePreload(LostScene);
   usePreload(EditScene, view.act?.task.do === "edit", 0);
+  usePreload(DoubleBookingScene, view.act?.task.do === "book");
   usePreload(ResultScene, view.act?.step === "explain");
   usePreload(TakeawayScene, view.act?.step === "explain");
 
@@ -179,45 +183,39 @@ export function CurrentScene({
       return <LessonOver view={view} />;
     case "question":
       return <QuestionScene view={view} seat={seat} footer={footer} />;
+    case "prediction":
+      return (
+        question && (
+          <PredictionScene
+            view={view}
+            question={question}
+            footer={footer}
+            onAnswer={async (index) => {
+              const isStored = await seat.answer(index);
+              if (isStored) setChanging(false);
+              return isStored;
+            }}
+          />
+        )
+      );
     case "answer":
       return <CheckAnswerScene view={view} footer={footer} />;
     case "terms":
       return <TermsScene view={view} footer={footer} />;
     case "booked-twice": {
       const booking = unseenDoubleBooking(view, seen);
-      if (booking === null) return null;
-      const other = nameOf(booking.other);
       return (
-        <Frame
-          header={<CityHeader city={view.city} pod={view.podSnapshot} mark={ownMarkOf(view)} />}
-          top={
-            <Headline size="lines" className="mt-[min(2.125rem,4dvh)]">
-              {`Seat ${booking.place} is yours.\nAnd ${other}’s.`}
-            </Headline>
-          }
-          middle={
-            <TornSeat
-              place={booking.place}
-              other={other}
-              sides={past.sides}
-              cities={[cityOfSeat(booking.other), view.site]}
-            />
-          }
-          footer={footer}
-        >
-          <p className="mt-auto text-xl leading-[1.3] font-[550]">
-            The partition has healed.
-            <br />
-            The seat is double-booked.
-          </p>
-          <MainButton
-            size="plain"
-            disabled={!settled}
-            onClick={() => markSeen([booking.place, ...losses.map(({ op }) => op)])}
-          >
-            Pick another seat
-          </MainButton>
-        </Frame>
+        booking && (
+          <DoubleBookingScene
+            view={view}
+            booking={booking}
+            sides={past.sides}
+            nameOf={nameOf}
+            settled={settled}
+            footer={footer}
+            onContinue={() => markSeen([booking.place, ...losses.map(({ op }) => op)])}
+          />
+        )
       );
     }
     case "lost":
@@ -267,7 +265,14 @@ export function CurrentScene({
           </div>
         );
       return act === null ? (
-        <OpenLabScene seat={seat} view={view} past={past} nameOf={nameOf} footer={taskFooter} />
+        <OpenLabScene
+          onChangeAnswer={() => setChanging(true)}
+          seat={seat}
+          view={view}
+          past={past}
+          nameOf={nameOf}
+          footer={taskFooter}
+        />
       ) : (
         <TaskScene
           key={view.pod}

@@ -17,7 +17,23 @@ type Props = { readonly view: RunningSeat; readonly footer: ReactNode };
 export function QuestionScene({ view, seat, footer }: Props & { readonly seat: Seat }) {
   const poll = view.snapshot?.lesson?.act?.poll;
   const ballot = ballotOf(view);
-  if (ballot === null) return null;
+  const onAnswer = poll?.kind === "choice" ? seat.pick : seat.answer;
+  return (
+    ballot && <BallotScene view={view} ballot={ballot} poll={poll?.id} footer={footer} onAnswer={onAnswer} />
+  );
+}
+
+export function BallotScene({
+  view,
+  ballot,
+  poll,
+  footer,
+  onAnswer,
+}: Props & {
+  readonly ballot: Ballot;
+  readonly poll: string | undefined;
+  readonly onAnswer: Seat["answer"];
+}) {
   // Only a prediction is about the cluster that is running.
   const isPrediction = ballot.verb === "predict";
   const isPrimary = isPrediction && isOwnPrimary(view);
@@ -44,12 +60,7 @@ export function QuestionScene({ view, seat, footer }: Props & { readonly seat: S
       }
       footer={footer}
     >
-      <Answers
-        key={poll?.id}
-        ballot={ballot}
-        isAway={view.server === "away"}
-        onAnswer={poll?.kind === "choice" ? seat.pick : seat.answer}
-      />
+      <Answers key={poll} ballot={ballot} isAway={view.server === "away"} onAnswer={onAnswer} />
     </Frame>
   );
 }
@@ -104,7 +115,7 @@ function ballotOf(view: RunningSeat): Ballot | null {
   };
 }
 
-function describeCluster(view: RunningSeat): string {
+export function describeCluster(view: RunningSeat): string {
   const chosen = shownAct(view)?.choice?.options[view.snapshot?.lesson?.act?.option ?? -1];
   if (chosen !== undefined) return `We run “${chosen}”.`;
   const primary = view.podSnapshot?.view.primary;

@@ -18,6 +18,7 @@ type Scene =
   | "lobby"
   | "terms"
   | "question"
+  | "prediction"
   | "answer"
   | "takeaway"
   | "review"
@@ -40,6 +41,9 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   if (shared?.check) return slide === "answer" ? "answer" : "question";
   if (actInTakeaway(view) !== undefined) return "takeaway";
   if (isReview(view)) return "review";
+  // Once a student has answered, the experiment needs their votes.
+  const { question } = view.podSnapshot ?? {};
+  if (question?.isOpen && view.predicted?.[question.poll] === undefined) return "prediction";
   // A site that a choice destroyed stays down, but its student must see the verdict to choose again.
   const hasVerdict = shared?.step === "explain" && shownAct(view)?.result?.requirements !== undefined;
   if (view.part === "site" && view.state === "crashed" && !hasVerdict) return "down";

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { ExperimentPictures, ruleOn, slidesOf } from "@/app/_shared/results/experiment";
+import { describeMarked } from "@/app/_shared/results/prediction-text";
 import { summaryOf } from "@/lib/analysis/watch/experiments/summary";
 import { cityOf } from "@/lib/protocol/format";
 import type { ExperimentsReport } from "@/lib/protocol/lab/experiment";
@@ -44,6 +45,7 @@ export function ExperimentsSheet({
             <p>
               {detail} {aside}
             </p>
+            {experiment.prediction && <p className="font-strong">{describeMarked(experiment.prediction)}</p>}
             {slidesOf(experiment).map((slide) => {
               const rule = ruleOn(experiment, slide);
               return (

@@ -1,3 +1,4 @@
+import { countAll } from "@/app/_shared/results/prediction-text";
 import { isPlayed, type PlayedAct } from "@/app/_shared/results/wording";
 import { cityWritesOf, totalOf } from "@/lib/analysis/results/class-result";
 import { failoverMsOf, findingsOf } from "@/lib/analysis/results/findings";
@@ -5,6 +6,7 @@ import { loadTotalsOf } from "@/lib/analysis/results/load-totals";
 import { csvTable } from "@/lib/kernel/csv";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { Experiment } from "@/lib/protocol/lab/experiment";
+import type { MarkedQuestion } from "@/lib/protocol/lab/prediction";
 import { verdictWord } from "./attempts";
 import { runsInOrder, withExperiments } from "./runs";
 import { actsToRepeat, ideaOf, scoresOf } from "./understanding";
@@ -86,25 +88,46 @@ function pollCellsOf(act: ClassReport["acts"][number], acts: ClassReport["acts"]
 const countColumns = ["first answer counts", "second answer counts", "check counts", "option counts"];
 
 /** A cell per poll, such as "Yes: 3 / No: 0", so that the columns do not depend on the lesson. */
+const countsCellOf = (labels?: readonly string[], counts?: readonly number[] | null) =>
+  counts && labels?.map((label, i) => `${label}: ${counts[i] ?? 0}`).join(" / ");
+
 function countCellsOf(act: ClassReport["acts"][number]) {
   const { question, firstVote, expected, check, choice, attempts, result } = act;
-  const cellOf = (labels?: readonly string[], counts?: readonly number[] | null) =>
-    counts && labels?.map((label, i) => `${label}: ${counts[i] ?? 0}`).join(" / ");
   return [
-    cellOf(question?.answers, firstVote ?? expected),
-    cellOf(question?.answers, firstVote && expected),
-    cellOf(check?.answers, check?.counts),
+    countsCellOf(question?.answers, firstVote ?? expected),
+    countsCellOf(question?.answers, firstVote && expected),
+    countsCellOf(check?.answers, check?.counts),
     // A run whose system the teacher switched is not an attempt.
-    cellOf(choice?.options, result?.system ? null : attempts?.at(-1)?.votes),
+    countsCellOf(choice?.options, result?.system ? null : attempts?.at(-1)?.votes),
   ];
 }
 
+type Cell = string | number | null | undefined;
+
 /** By column. The others stay empty. */
-function experimentCellsOf(experiment: Experiment): Readonly<Record<string, string | number | undefined>> {
+function experimentCellsOf({ id, system, result, prediction }: Experiment): Readonly<Record<string, Cell>> {
+  const { outage, failover, writes } = result;
+  const tookMs = failover?.tookMs;
   return {
-    act: `What if? Experiment ${experiment.id}`,
-    system: experiment.system,
-    "writes lost": experiment.result.writes.lost,
+    act: `What if? Experiment ${id}`,
+    system,
+    "down s": inSeconds(outage?.downMs ?? 0),
+    "writes lost": writes.lost,
+    "failover s": typeof tookMs === "number" ? inSeconds(tookMs) : null,
+    "writes undelivered": totalOf(writes.undelivered),
+    ...(prediction && predictionCellsOf(prediction)),
+  };
+}
+
+function predictionCellsOf(prediction: MarkedQuestion): Readonly<Record<string, Cell>> {
+  const { ask, answers, counts, truth } = prediction;
+  return {
+    question: ask,
+    "expected by most": topPredictionsOf(counts, answers).join(" / ") || null,
+    "what was true": truth === null ? null : answers[truth],
+    "right answers": truth === null ? null : counts[truth],
+    answers: countAll(prediction),
+    "first answer counts": countsCellOf(answers, counts),
   };
 }
 

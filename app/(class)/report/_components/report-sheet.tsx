@@ -99,6 +99,7 @@ export function ReportSheet({
       {(acts.length > 0 || report.whatIf) && (
         <ReportSection title="What most predicted, and what happened" aside="who was right">
           <ActsTable whatIf={report.whatIf} acts={runs} nameOf={nameOf} />
+          {report.whatIf && <p className="mt-2 text-muted">The totals on this page count only the acts.</p>}
         </ReportSection>
       )}
       {report.acts.some(({ attempts }) => attempts?.length) && (

@@ -1,4 +1,5 @@
 import { describeSlide, ExperimentPictures, ruleOn, slidesOf } from "@/app/_shared/results/experiment";
+import { describeMarked } from "@/app/_shared/results/prediction-text";
 import { groupNameOf } from "@/app/_shared/site/names";
 import { cityOf, describeUnseenWrites } from "@/lib/protocol/format";
 import type { Experiment } from "@/lib/protocol/lab/experiment";
@@ -44,6 +45,11 @@ export function ExperimentResult({ lab, experiment, result: { kind, headline, de
           <ExperimentPictures experiment={experiment} slide={slide} />
           {note && <p className="leading-tight">{note}</p>}
         </ShrinkToFit>
+        {slide === "result" && experiment.prediction && (
+          <p data-prediction className="pt-6 text-[3rem] leading-[1.1] font-strong tracking-[-0.02em]">
+            {describeMarked(experiment.prediction)}
+          </p>
+        )}
       </main>
       <ActFooter
         lab={lab}

@@ -98,7 +98,7 @@ export function ActFooter({
   const name =
     act === undefined ? (
       <b className="font-strong">
-        {whatIf ? "What if?" : <AuthoredText>{lesson?.name ?? (lab.title || "Faultline")}</AuthoredText>}
+        {whatIf ? "“What if?”" : <AuthoredText>{lesson?.name ?? (lab.title || "Faultline")}</AuthoredText>}
       </b>
     ) : (
       <>

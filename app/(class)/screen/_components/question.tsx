@@ -1,3 +1,4 @@
+import type { PropsWithChildren } from "react";
 import { primaryTermOf } from "@/app/_shared/site/names";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { markVariantOf } from "@/app/_shared/site/site-state";
@@ -20,34 +21,56 @@ type Props = {
 
 /** A prediction or check question. While it is open, it shows how many students have answered, but not what. */
 export function Question({ lab, act, pod }: Props) {
-  const langProps = useLessonTextAttributes();
   const question = act.check ?? act.question;
   if (question === null) return null;
-  const isOpen = act.check?.solution === undefined;
+  const turnout = { answered: act.answered, polled: studentsPolled(lab) };
+  return (
+    <QuestionSlide lab={lab} question={question} hasPremises={act.premises !== undefined} {...turnout}>
+      {act.poll?.kind === "revote" && (
+        <p className="mb-6 w-fit rounded-3xl bg-text px-9 py-5 text-[3.75rem] leading-none font-strong text-canvas">
+          Convince your neighbour, then answer again.
+        </p>
+      )}
+      {act.premises && <Premises all={act.premises} />}
+      {(!act.premises || act.option !== undefined) && (
+        <p className="flex items-center gap-5 text-[3.25rem] leading-none wrap-anywhere">
+          {act.check ? describeCheck(act.check) : <Situation lab={lab} act={act} pod={pod} />}
+        </p>
+      )}
+    </QuestionSlide>
+  );
+}
+
+type TurnoutProps = { readonly answered: number; readonly polled: number };
+
+/** `children` set the scene above the question. */
+export function QuestionSlide({
+  lab,
+  question,
+  hasPremises = false,
+  children,
+  ...turnout
+}: PropsWithChildren<TurnoutProps> & {
+  readonly lab: LabSnapshot;
+  readonly question: Asked;
+  readonly hasPremises?: boolean;
+}) {
+  const langProps = useLessonTextAttributes();
+  const isOpen = question.solution === undefined;
   return (
     <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col px-24 pt-19 pb-10 portrait:px-10">
         <ShrinkToFit className="flex flex-col">
-          {act.poll?.kind === "revote" && (
-            <p className="mb-6 w-fit rounded-3xl bg-text px-9 py-5 text-[3.75rem] leading-none font-strong text-canvas">
-              Convince your neighbour, then answer again.
-            </p>
-          )}
-          {act.premises && <Premises all={act.premises} />}
-          {(!act.premises || act.option !== undefined) && (
-            <p className="flex items-center gap-5 text-[3.25rem] leading-none wrap-anywhere">
-              {act.check ? describeCheck(act.check) : <Situation lab={lab} act={act} pod={pod} />}
-            </p>
-          )}
+          {children}
           <h1
             {...langProps}
-            className={`mt-5 font-strong text-balance ${isOpen ? `-ml-2 ${questionSizeClass(question.ask, act.premises !== undefined)}` : "text-[4rem] leading-[1.1] tracking-[-0.03em]"}`}
+            className={`mt-5 font-strong text-balance ${isOpen ? `-ml-2 ${questionSizeClass(question.ask, hasPremises)}` : "text-[4rem] leading-[1.1] tracking-[-0.03em]"}`}
           >
             {question.ask}
           </h1>
           <div className="mt-auto flex items-end justify-between gap-16 pt-8 portrait:flex-col portrait:items-stretch">
             <Answers question={question} />
-            {isOpen && <Turnout lab={lab} answered={act.answered} />}
+            {isOpen && <Turnout {...turnout} />}
           </div>
         </ShrinkToFit>
       </main>
@@ -87,6 +110,15 @@ function Situation({ lab, act, pod }: Props) {
   const chosen = choice?.options[act.option ?? -1];
   const soon = act.question?.soon ?? "";
   if (chosen !== undefined) return `We run “${chosen}”.`;
+  return <RunningSystem pod={pod} system={system} soon={soon} />;
+}
+
+/** Names the primary if there is exactly one, and otherwise the system. */
+export function RunningSystem({
+  pod,
+  system,
+  soon,
+}: Pick<Props, "pod"> & { readonly system: string | undefined; readonly soon: string }) {
   const primaries = pod === null || everySiteWrites(pod.view.cluster.mode) ? [] : pod.situation.primaries;
   const primary = primaries.length === 1 ? pod?.sites.find(({ id }) => id === primaries[0]) : undefined;
   if (pod === null || primary === undefined) return `${system}. ${soon}`;
@@ -139,8 +171,7 @@ function Answers({ question }: { readonly question: Asked }) {
   );
 }
 
-function Turnout({ lab, answered }: { readonly lab: LabSnapshot; readonly answered: number }) {
-  const polled = studentsPolled(lab);
+function Turnout({ answered, polled }: TurnoutProps) {
   // A rehearsal may have only bots.
   if (polled === 0) return null;
   return (

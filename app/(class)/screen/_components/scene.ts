@@ -14,6 +14,7 @@ import type {
   Takeaway,
 } from "@/lib/protocol/lab/lesson";
 import type { ActChoice } from "@/lib/protocol/lab/poll";
+import type { PendingQuestion } from "@/lib/protocol/lab/prediction";
 import type { ShownResult } from "@/lib/protocol/lab/projector";
 import type { MergedSentence } from "@/lib/protocol/lab/sentence";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -53,6 +54,7 @@ export type Scene =
       readonly experiment: Experiment;
       readonly result: ShownResult;
     }
+  | { readonly show: "prediction"; readonly question: PendingQuestion }
   | { readonly show: "editing"; readonly pod: PodSnapshot }
   | { readonly show: "sentence"; readonly act: PlayedAct; readonly sentence: MergedSentence }
   | { readonly show: "no-result"; readonly act: PlayedAct }
@@ -81,6 +83,8 @@ export function sceneOf(lab: LabSnapshot): Scene {
   if (lab.projectedPage !== undefined && !hasOutage) return { show: "shared-page", merge: lab.projectedPage };
   if (lesson === null) {
     if (pod === null) return { show: "lobby" };
+    const question = pods.find((each) => each.question?.isOpen)?.question;
+    if (question) return { show: "prediction", question };
     const chosen = second === undefined ? pod : occupiedPods.find(({ id }) => id === lab.projector?.group);
     return chosen ? openLabScene(chosen, lab) : { show: "pods", pods: occupiedPods };
   }

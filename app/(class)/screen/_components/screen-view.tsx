@@ -16,6 +16,7 @@ import { citedActsOf } from "@/lib/protocol/lab/summary";
 import { ActBoardScreen } from "./act-board";
 import { ChoiceResult, OpenChoice } from "./choice";
 import { NoResult } from "./disruptions";
+import { ExperimentQuestion } from "./experiment-question";
 import { ExperimentResult } from "./experiment-result";
 import { FailoverResult } from "./failover-result";
 import { JoinContext } from "./joining";
@@ -142,6 +143,8 @@ function SceneView({ scene, lab }: { readonly scene: Scene; readonly lab: LabSna
       return <LiveMap lab={lab} pod={scene.pod} />;
     case "experiment":
       return <ExperimentResult lab={lab} experiment={scene.experiment} result={scene.result} />;
+    case "prediction":
+      return <ExperimentQuestion lab={lab} question={scene.question} />;
     case "no-result":
       return <NoResult lab={lab} act={scene.act} />;
     case "failover":

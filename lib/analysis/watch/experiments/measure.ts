@@ -57,6 +57,7 @@ export function measureExperiment(span: Span, findings: Findings, evidence: Evid
     faults: [...faults],
     unit: areVotes ? "vote" : "write",
     droppedBefore,
+    hadSavedWrites: evidence.requests.some(({ isSaved, fromMs }) => isSaved && fromMs < span.fromMs),
     result: {
       untilMs: span.toMs,
       missing: [],

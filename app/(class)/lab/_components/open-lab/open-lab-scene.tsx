@@ -30,14 +30,16 @@ type Props = {
   readonly past: SeatHistory;
   readonly nameOf: NameOf;
   readonly footer: ReactNode;
+  readonly onChangeAnswer: () => void;
 };
 
 const KeyValueForm = lazyComponent(async () => (await import("../tasks/task-control")).KeyValueForm);
+const OwnPrediction = lazyComponent(async () => (await import("./prediction")).OwnPrediction);
 
 const voteTask: ActTask = { do: "vote", ask: "", key: votesKey, by: "site" };
 
 /** A seat in a lab without a lesson: what its site holds, above the Vote button or a form for any key. */
-export function OpenLabScene({ seat, view, past, nameOf, footer }: Props) {
+export function OpenLabScene({ seat, view, past, nameOf, footer, onChangeAnswer }: Props) {
   const [isVoting, setVoting] = useState(true);
   usePreload(KeyValueForm);
   const { offline, podSnapshot: pod } = view;
@@ -75,6 +77,7 @@ export function OpenLabScene({ seat, view, past, nameOf, footer }: Props) {
       top={
         <div className="portrait:[&_h1]:mt-3 portrait:[&_h1]:text-[min(1.875rem,7vw)] portrait:[&_p]:mt-1.5 portrait:[&_p]:text-base portrait:[&_p]:leading-snug">
           <Story view={view} past={past} nameOf={nameOf} situation={situation} />
+          {view.predicted && <OwnPrediction view={view} onChange={onChangeAnswer} />}
         </div>
       }
       middle={
@@ -119,7 +122,7 @@ function Story({
   past,
   nameOf,
   situation,
-}: Omit<Props, "seat" | "footer"> & { readonly situation: CitySituation }) {
+}: Omit<Props, "seat" | "footer" | "onChangeAnswer"> & { readonly situation: CitySituation }) {
   if (view.offline !== null) {
     const { headline, text } = offlineAdvice(view, voteTask);
     return (
