@@ -5,6 +5,7 @@ import { presets } from "../cluster/presets/all";
 import { loadSandboxIfNeeded, openMergeCalls } from "../cluster/quickjs/for-rules";
 import { err, ok, type Result } from "../kernel/result";
 import type { AppRule } from "../protocol/cluster";
+import { publishResult } from "../protocol/lab/result/published";
 import { type FullReport, reportSchema } from "../protocol/report";
 import { traceEventSchema } from "../protocol/trace";
 import { jsonLinesOf } from "../simulator/formats/export/formats";
@@ -172,8 +173,8 @@ async function playLesson(args: Extract<CliArgs, { action: "lesson" }>): Promise
       const played = playAct(read.value, index, { seed, students, onRefused, onHalt: reportHalts(where) });
       if (!played.ok) return reportInputError(`${name}: $.acts[${index}]: ${played.error}`);
       const { report, events } = played.value;
-      runs.push({ measures: report.measures, hasPicture: report.result.mechanism !== undefined });
-      if (report.result.inconclusive === "unexpected")
+      runs.push({ measures: report.measures, hasPicture: report.result.notes.mechanism !== null });
+      if (report.result.verdict.inconclusive === "unexpected")
         warn(`${where}: ${describeInconclusive("unexpected")} No answer is marked.`);
       const options = [];
       for (const [option, { label, passes }] of choice?.options.entries() ?? []) {
@@ -196,7 +197,8 @@ async function playLesson(args: Extract<CliArgs, { action: "lesson" }>): Promise
             `${where}.choice.options[${option}]: expected "${label}" to ${passes ? "pass" : "fail"}`,
           );
       }
-      const line = { ...report, ...replayOf(events, report.config), ...(choice && { options }) };
+      const result = publishResult(report.result);
+      const line = { ...report, result, ...replayOf(events, report.config), ...(choice && { options }) };
       print(`${JSON.stringify(line)}\n`);
       status = Math.max(status, checkExpectations(where, report));
     }

@@ -12,7 +12,7 @@ import { adaptersOf, joinUrls } from "../addresses";
 import { apiError } from "../api-error";
 import { formatProblem } from "../catalogue";
 import { publicUrlWarnings } from "../config";
-import { actRowsOf, classReportOf, reportTokenOf } from "../lab/class/report";
+import { actRowsOf, classReportOf, publishReport, reportTokenOf } from "../lab/class/report";
 import { runCommand } from "../lab/commands";
 import type { Lab } from "../lab/lab";
 import { redactReport } from "../lab/redact";
@@ -263,7 +263,7 @@ async function sendLessonReport({ rateLimits }: ApiOptions, lab: Lab, exchange: 
   await lab.experiments?.catchUp();
   const report = classReportOf(lab.state());
   if (report === null) sendError(response, apiError("NOT_FOUND", "This lab has no lesson."));
-  else sendJson(response, 200, redactReport(report, lab.state()));
+  else sendJson(response, 200, publishReport(redactReport(report, lab.state())));
 }
 
 async function sendStudentText(lab: Lab, { request, response }: Exchange): Promise<void> {

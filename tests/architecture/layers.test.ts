@@ -58,7 +58,7 @@ const rules: Readonly<Record<string, readonly [parts: string, packages?: string]
   "teaching/exercise/exercise-judge": ["merge scenario sim playback exercise"],
   "teaching/lesson": [
     `faults merge presets scenario exercise glossary diagrams/mechanisms/latency diagrams/mechanisms/pictures
-    results/act-metrics results/class-result results/findings results/sentence watch/pod-watch`,
+    results/act-metrics results/class-result results/findings results/measures results/sentence watch/pod-watch`,
     "zod",
   ],
   "teaching/lesson/files": ["presets formats lesson", "yaml"],

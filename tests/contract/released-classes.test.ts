@@ -8,6 +8,7 @@ import { openFile } from "../../lib/simulator/playback/replay";
 import { connect, followSnapshots, startServer, type TestServer, until } from "../server/harness";
 import { released, releasedFile, releasesSince } from "./released";
 import { classesOf, openReleased } from "./released-labs";
+import { withReleasedNames } from "./released-result";
 
 describe.each(releasesSince("0e7dd0a"))("classes taught on %s", (release) => {
   let server: TestServer;
@@ -41,7 +42,7 @@ describe.each(releasesSince("0e7dd0a"))("classes taught on %s", (release) => {
       onTestFinished(() => void projector.close());
       const { act, acts, ...lesson } = lab.lesson;
       const step = isInterrupted ? "predict" : act?.step;
-      expect(await until("a snapshot", () => shown?.lesson)).toMatchObject({
+      expect(withReleasedNames(await until("a snapshot", () => shown?.lesson))).toMatchObject({
         ...lesson,
         act: act && { id: act.id, index: act.index, step, task: act.task, question: act.question },
         // The result of the act under way is provisional.
@@ -52,7 +53,7 @@ describe.each(releasesSince("0e7dd0a"))("classes taught on %s", (release) => {
     test("the reports keep their results, predictions and votes by city", async () => {
       const { expiresAt: _, cities, ...report } = lab.report;
       // After Back, the release miscounted the saved votes of the act that was shown again.
-      expect(await (await get("lesson-report", lab.reportToken)).json()).toMatchObject({
+      expect(withReleasedNames(await (await get("lesson-report", lab.reportToken)).json())).toMatchObject({
         ...report,
         cities: cities.map((city, i) => ({
           ...city,

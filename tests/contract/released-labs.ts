@@ -57,10 +57,13 @@ export const lessonLabOf = (release: Release) =>
   withoutUnreadFields(released<ReleasedLessonLab>(release, "lesson-lab"));
 
 /** No page drew these, and no manual named them. */
-const unreadFields = "writers nearMs farMs isTooShort lostVotes otherLostVotes".split(" ");
+const unreadFields =
+  "writers nearMs farMs isTooShort lostVotes otherLostVotes worstCity lostToSimultaneous".split(" ");
 
 function withoutUnreadFields<Served>(served: Served): Served {
   return JSON.parse(JSON.stringify(served), (name, value) => {
+    if (name === "foreground") delete value.conflicts;
+    if (name === "result" && value?.merges === null) delete value.mergeRule;
     if (name === "mechanism" && value?.votes) return { ...value.votes, kind: `${value.kind}-votes` };
     return unreadFields.includes(name) || (name === "sides" && value === 1) ? undefined : value;
   });

@@ -186,25 +186,25 @@ test(`a lesson on ${release} keeps the figures of its failover and its merge`, a
       id: "leader-dies",
       expected: [1, 2, 0],
       result: {
-        failover: { from: "mumbai", to: "frankfurt", tookMs: milliseconds(2996), timedOut: true },
-        downMs: milliseconds(3388),
-        saved: 57,
-        savedByStudents: 32,
-        lostWrites: 8,
-        lostBy: [{ site: "mumbai", count: 8, own: 4 }],
+        failover: { from: "mumbai", to: "frankfurt", tookMs: milliseconds(2996), trigger: "timeout" },
+        outage: { downMs: milliseconds(3388) },
+        writes: { saved: 57, savedByStudents: 32, lost: 8, lostBy: [{ site: "mumbai", count: 8, own: 4 }] },
         truth: 1,
-        mechanism: { kind: "logs" },
+        verdict: { truth: 1 },
+        notes: { mechanism: { kind: "logs" } },
       },
     },
     {
       id: "room-splits",
       expected: [1, 2, 0],
       result: {
-        saved: 25,
-        lostWrites: 9,
-        merges: { cast: 25, lww: 16, crdt: 25, bySide: [side("The rest", 16, 16), side("Mumbai", 9, 0)] },
+        writes: { saved: 25, lost: 9 },
+        merge: {
+          votes: { cast: 25, lww: 16, crdt: 25, bySide: [side("The rest", 16, 16), side("Mumbai", 9, 0)] },
+        },
         truth: 1,
-        mechanism: { kind: "lww" },
+        verdict: { truth: 1 },
+        notes: { mechanism: { kind: "lww" } },
       },
     },
   ]);
@@ -214,7 +214,7 @@ test.each([
   // Mumbai was the primary that failed, and Frankfurt its successor. In the second act every site wrote.
   { away: ["mumbai"], unseen: [["mumbai"], ["mumbai"]] },
   { away: ["frankfurt"], unseen: [["frankfurt"], ["frankfurt"]] },
-  { away: ["tokyo"], unseen: [undefined, ["tokyo"]] },
+  { away: ["tokyo"], unseen: [[], ["tokyo"]] },
 ])("a result that waited for $away is final, and says who may have saved more", async ({ away, unseen }) => {
   const { get } = await upgrade(
     must(classesOf(release)[0], "a class"),
@@ -222,8 +222,8 @@ test.each([
      WHERE json_extract(json, '$.event.type') = 'measured'`,
   );
   const { acts }: ClassReport = await get("lesson-report");
-  expect(acts.map(({ result }) => result?.missing)).toEqual([undefined, undefined]);
-  expect(acts.map(({ result }) => result?.mayHaveSaved)).toEqual(unseen);
+  expect(acts.map(({ result }) => result?.missing)).toEqual([[], []]);
+  expect(acts.map(({ result }) => result?.writes.mayHaveSaved)).toEqual(unseen);
 });
 
 test(`a load act's result on ${release} keeps the survivor's load from before the failure`, () => {

@@ -13,6 +13,7 @@ import {
   oneClusterLabOf,
   openReleased,
 } from "./released-labs";
+import { withReleasedNames } from "./released-result";
 
 describe.each(releases)("a class from release %s, after an upgrade", (release) => {
   test("resumes its seats with all acknowledged writes and without joining again, for each preset", async () => {
@@ -80,7 +81,7 @@ describe("a lesson with stand-in bots on b94e576, after an upgrade", () => {
       expected,
       result,
     }));
-    expect(await response.json()).toMatchObject({ students, bots, cities, acts });
+    expect(withReleasedNames(await response.json())).toMatchObject({ students, bots, cities, acts });
   });
 
   test("students reclaim their seats and predictions, including from a stand-in bot", async () => {

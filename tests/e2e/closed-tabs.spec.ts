@@ -93,8 +93,8 @@ test("a primary that closes early is the only one to fail, and projector, phone 
   await expect(projector.getByText(/background traffic/i)).toHaveCount(0);
   await expect(headline(back.page)).toHaveText(/^3 votes.*lost/s);
   expect((await lessonReport(server, lab)).acts[0]?.result).toMatchObject({
-    leaderChanges: 1,
-    gone: ["mumbai"],
+    primaryChanges: { count: 1 },
+    crash: { sites: ["mumbai"] },
   });
   await projector.goto(`${server.origin}/report/${lab.code}#${reportToken(lab)}`);
   await expect(headline(projector)).toContainText("lost 3 votes");

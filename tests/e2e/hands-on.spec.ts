@@ -59,12 +59,10 @@ test("a student who returns after the act learns what was not delivered, and the
   await expect(projector.getByRole("heading", { name: "Provisional" })).toBeHidden();
   const { acts, cities } = await lessonReport(server, lab);
   expect(acts[0]?.result).toMatchObject({
-    saved: 15,
-    lostWrites: 0,
-    undelivered: [{ count: 6 }, { count: 6 }],
-    truth: null,
+    writes: { saved: 15, lost: 0, undelivered: [{ count: 6 }, { count: 6 }] },
+    verdict: { truth: null },
   });
-  expect(acts[0]?.result?.missing).toBeUndefined();
+  expect(acts[0]?.result?.missing).toEqual([]);
   expect(cities.map(({ deeds }) => deeds[0]?.own)).toEqual([
     { saved: 1, lost: 0 },
     { saved: 7, lost: 0 },

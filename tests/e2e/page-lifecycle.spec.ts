@@ -29,7 +29,7 @@ async function askToClose(server: LabServer, device: BrowserContext, classmate: 
   async function expectFastFailover(): Promise<void> {
     await expect
       .poll(async () => (await lessonReport(server, lab)).acts[0]?.result)
-      .toMatchObject({ truth: 0, failover: { from: primary.site, timedOut: false } });
+      .toMatchObject({ truth: 0, failover: { from: primary.site, trigger: "release" } });
   }
   async function askedBack(): Promise<void> {
     await voteUntilShown(replica.page, projector, "Come back");

@@ -86,7 +86,7 @@ async function stallThePrimary(room: Room): Promise<void> {
   await expect(projector.getByRole("main")).toContainText(/unplanned failovers?, from Mumbai to/);
   expect((await lessonReport(server, lab)).acts[0]?.result?.failover).toMatchObject({
     from: city,
-    timedOut: false,
+    trigger: "release",
   });
 }
 
@@ -191,10 +191,9 @@ async function returnLate(room: Room): Promise<void> {
   await expect(headline(late.page())).toHaveText(/^2 of 2 .*not delivered/s);
   await expect(projector.getByRole("row", { name: "Votes cast" })).toContainText("6 + 2 undelivered");
   const { acts } = await lessonReport(server, lab);
-  expect(acts.map(({ result }) => result?.truth)).toEqual([1, 0]);
+  expect(acts.map(({ result }) => result?.verdict.truth)).toEqual([1, 0]);
   expect(acts[1]?.result).toMatchObject({
-    lostWrites: 0,
-    undelivered: [{ site: await siteOf(late.page()), count: 2 }],
+    writes: { lost: 0, undelivered: [{ site: await siteOf(late.page()), count: 2 }] },
   });
   await teacher.goto(`${server.origin}/report/${lab.code}#${reportToken(lab)}`);
   const row = teacher.getByRole("listitem").filter({ hasText: "Offline again, with a CRDT" });
@@ -225,12 +224,12 @@ test("the failover acts survive phones that stall and lock", { tag: "@timed" }, 
   await test.step("Next works while three phones are locked", () => sleepThroughNext(room));
   await test.step("those awake at the vote run the sites", () => lockThePrimary(room));
   const { acts } = await lessonReport(room.server, room.lab);
-  expect(acts.map(({ result }) => result?.truth)).toEqual([0, 1]);
+  expect(acts.map(({ result }) => result?.verdict.truth)).toEqual([0, 1]);
   expect(acts.map(({ expected }) => expected)).toEqual([
     [4, 0, 0],
     [0, 4, 0],
   ]);
-  expect(acts[1]?.result?.downMs).toBeGreaterThan(1500);
+  expect(acts[1]?.result?.outage?.downMs).toBeGreaterThan(1500);
   await page.goto(`${room.server.origin}/report/${room.lab.code}#${reportToken(room.lab)}`);
   await expect(page.locator("[data-mechanism]")).toHaveCount(2);
 });

@@ -70,7 +70,7 @@ async function audit(
   const [data = [], ...replicas] = Object.values(final).map(({ keys }) => (keys[key] ?? []) as unknown[]);
   for (const replica of replicas) expect(replica).toEqual(data);
   expect(ledger.unaccounted).toBe(0);
-  expect(acts.find(({ id }) => id === act)?.result).not.toHaveProperty("missing");
+  expect(acts.find(({ id }) => id === act)?.result?.missing).toEqual([]);
   for (const { phone, city, acknowledged } of students) {
     // It may have more than the ledger: an answer can be lost on its way to the phone.
     const saved = ops

@@ -24,14 +24,14 @@ function transcriptOf(lecture: ReaderLecture, act: ReaderAct, option: number): s
   const acts = actsAfter(lecture, [run]);
   const shown = acts[run.index];
   assert(isPlayed(shown), "the act has a result");
-  expect.soft(shown.result.inconclusive, act.id).toBeUndefined();
+  expect.soft(shown.result.verdict.inconclusive, act.id).toBeNull();
   if (act.choice) expect.soft(shown.attempts?.[0]?.passed, act.id).toBe(act.choice.options[option]?.passes);
-  else expect.soft(expectedAnswers(act), act.id).toContain(shown.result.truth);
+  else expect.soft(expectedAnswers(act), act.id).toContain(shown.result.verdict.truth);
 
   const { stale, lost } = frames.at(-1)?.pod.live ?? {};
   const { result } = findingsOf(shown);
-  if (lost !== undefined) expect.soft(lost, act.id).toBe(result.lostWrites);
-  if (stale?.isOwn === false) expect.soft(stale.count, act.id).toBe(result.staleReads);
+  if (lost !== undefined) expect.soft(lost, act.id).toBe(result.writes.lost);
+  if (stale?.isOwn === false) expect.soft(stale.count, act.id).toBe(result.requests.staleReads);
 
   const lines = [`# ${act.id} ${act.choice?.options[option]?.label ?? ""}`.trim()];
   for (const frame of frames) {

@@ -5,7 +5,17 @@ import type { ActSnapshot, LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { takeawayFor } from "@/lib/teaching/glossary/glossary";
 import { spreadOut } from "@/lib/teaching/lesson/distance";
-import { aCity, aLab, aLesson, aPod, aResult, aSide, aSite } from "./lab-builders";
+import {
+  aCity,
+  aLab,
+  aLesson,
+  aPod,
+  aResult,
+  aResultSide,
+  aSide,
+  aSite,
+  type ResultOverrides,
+} from "./lab-builders";
 import { aReport } from "./report-states";
 
 const fortyCities = spreadOut(cities, 40);
@@ -33,17 +43,17 @@ function halvesOf(students: number) {
 /** Results that grow with the class, and reach five digits at 300 students. */
 function actsOf(students: number) {
   const { west, east } = halvesOf(students);
-  const losses = (each: number) => ({
-    saved: students * 160,
-    lostWrites: students * each,
-    lostBy: seatingOf(students).map(({ id, seats }) => ({ site: id, count: seats * each })),
-    staleReads: students * 68,
-    truth: 1,
+  const losses = (each: number, more: ResultOverrides["writes"]) => ({
+    writes: {
+      saved: students * 160,
+      lost: students * each,
+      lostBy: seatingOf(students).map(({ id, seats }) => ({ site: id, count: seats * each })),
+      ...more,
+    },
+    requests: { reads: students * 160, staleReads: students * 68 },
+    verdict: { truth: 1 },
   });
-  const sides = [
-    { name: "West", sites: west, canSave: true },
-    { name: "East", sites: east, canSave: true },
-  ];
+  const sides = [aResultSide("West", west, true), aResultSide("East", east, true)];
   const [lost, kept] = [students * 76, students * 80];
   const bySide = [
     { name: "West", cast: lost, kept: 0, crdt: lost },
@@ -51,25 +61,25 @@ function actsOf(students: number) {
   ];
   const expected = [students / 5, (students * 3) / 5, students / 5];
   const failover = aResult({
-    ...losses(36),
-    downMs: 4200,
-    phases: { noticedMs: 3100, decidedMs: 400, savedMs: 700 },
-    gone: seatingOf(students)
-      .slice(0, 1)
-      .map(({ id }) => id),
-    leaderChanges: 1,
-    cause: "The primary had not replicated them yet",
+    ...losses(36, { cause: "The primary had not replicated them yet" }),
+    outage: { downMs: 4200, phases: { noticedMs: 3100, decidedMs: 400, savedMs: 700 } },
+    crash: {
+      sites: seatingOf(students)
+        .slice(0, 1)
+        .map(({ id }) => id),
+    },
+    primaryChanges: { count: 1 },
   });
   const merge = aResult({
-    ...losses(76),
-    sides,
-    conflicts: students * 34,
-    merges: { cast: lost + kept, lww: kept, crdt: lost + kept, siblings: [lost, kept], bySide },
+    ...losses(76, { conflicts: students * 34 }),
+    partition: { sides },
+
+    merge: { votes: { cast: lost + kept, lww: kept, crdt: lost + kept, siblings: [lost, kept], bySide } },
   });
   const majority = aResult({
-    downMs: 4400,
-    sides: sides.map((side) => ({ ...side, canSave: side.sites.length > west.length })),
-    truth: 1,
+    outage: { downMs: 4400 },
+    partition: { sides: sides.map((side) => ({ ...side, canSave: side.sites.length > west.length })) },
+    verdict: { truth: 1 },
   });
   return {
     failover: { does: "vote", expected, result: failover, takeaway: takeawayFor("async-replication") },

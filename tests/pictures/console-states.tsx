@@ -78,15 +78,18 @@ const inAct = aLab({
       },
     },
     [
-      { result: aResult({ downMs: 21_000 }) },
+      { result: aResult({ outage: { downMs: 21_000 } }) },
       {
         result: aResult({
-          lostWrites: 3,
-          downMs: 2700,
-          phases: { noticedMs: 2000, decidedMs: 200, savedMs: 500 },
+          writes: { lost: 3 },
+          outage: { downMs: 2700, phases: { noticedMs: 2000, decidedMs: 200, savedMs: 500 } },
         }),
       },
-      { result: aResult({ downMs: 4800, phases: { noticedMs: 3000, decidedMs: 300, savedMs: 1500 } }) },
+      {
+        result: aResult({
+          outage: { downMs: 4800, phases: { noticedMs: 3000, decidedMs: 300, savedMs: 1500 } },
+        }),
+      },
     ],
   ),
   teacher: {
@@ -133,14 +136,17 @@ const inconclusive: LabSnapshot = {
   ...inAct,
   lesson: aLesson(0, { step: "explain", isReview: true }, [
     {
-      result: aResult({ inconclusive: "nothing-to-merge", undelivered: [{ site: site("lima"), count: 24 }] }),
+      result: aResult({
+        verdict: { inconclusive: "nothing-to-merge" },
+        writes: { undelivered: [{ site: site("lima"), count: 24 }] },
+      }),
     },
   ]),
 };
 const unusual: LabSnapshot = {
   ...inAct,
   lesson: aLesson(0, { step: "explain" }, [
-    { result: aResult({ downMs: 2100, truth: null, inconclusive: "unexpected" }) },
+    { result: aResult({ outage: { downMs: 2100 }, verdict: { truth: null, inconclusive: "unexpected" } }) },
   ]),
 };
 const lobby = aLab({

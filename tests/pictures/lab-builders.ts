@@ -5,6 +5,8 @@ import { noFaults } from "@/lib/protocol/faults";
 import type { LabCode, PodId, SiteId } from "@/lib/protocol/ids";
 import type { CitySnapshot } from "@/lib/protocol/lab/city";
 import type { ActResult, ActSnapshot, LessonSnapshot, SideSnapshot } from "@/lib/protocol/lab/lesson";
+import type { Requests } from "@/lib/protocol/lab/result/clients";
+import { notMeasured, type PartitionPart } from "@/lib/protocol/lab/result/parts";
 import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { origin } from "@/lib/protocol/position";
 
@@ -129,23 +131,90 @@ export function aSide(
   };
 }
 
-export function aResult(overrides: Partial<ActResult> = {}): ActResult {
+type Parts = "writes" | "requests" | "waits" | "verdict" | "notes" | "outage" | "merge" | "primaryChanges";
+/** A part may name only the fields that matter. */
+export type ResultOverrides = Partial<Omit<ActResult, Parts>> & {
+  readonly [Part in Parts]?: Partial<NonNullable<ActResult[Part]>> | undefined;
+};
+
+const noRequests: Requests = {
+  reads: 0,
+  staleReads: 0,
+  ownStaleReads: 0,
+  readWaitMs: null,
+  readsWhileDown: 0,
+  atOnce: { asked: 0, saved: 0 },
+  unknownWrites: 0,
+};
+
+export const aResultSide = (
+  name: string,
+  sites: SiteId[],
+  canSave: boolean,
+): PartitionPart["sides"][number] => ({
+  name,
+  sites,
+  canSave,
+  service: notMeasured,
+});
+
+export function aResult(overrides: ResultOverrides = {}): ActResult {
+  const { writes, requests, waits, verdict, notes, outage, merge, primaryChanges, ...parts } = overrides;
+  const saved = writes?.saved ?? 100;
   return {
-    downMs: 0,
-    phases: null,
-    saved: 100,
-    savedByStudents: overrides.saved ?? 100,
     untilMs: 0,
-    lostWrites: 0,
-    lostBy: [],
-    cause: null,
-    staleReads: 0,
-    conflicts: 0,
-    writeP50Ms: 40,
-    merges: null,
-    ...(overrides.merges && { mergeRule: overrides.lostWrites ? "lww" : "crdt" }),
-    truth: null,
-    ...overrides,
+    missing: [],
+    foreground: notMeasured,
+    readings: notMeasured,
+    ...parts,
+    writes: {
+      saved,
+      savedByStudents: saved,
+      failed: 0,
+      lost: 0,
+      lostBy: [],
+      lostWithBots: 0,
+      mayHaveSaved: [],
+      undelivered: [],
+      conflicts: 0,
+      cause: null,
+      ...writes,
+    },
+    requests: { ...noRequests, ...requests },
+    waits: {
+      worstMs: outage?.downMs ?? 0,
+      customersWaitMs: null,
+      lastClientMs: null,
+      writeP50Ms: 40,
+      latencies: [],
+      wasInterrupted: false,
+      ...waits,
+    },
+    verdict: { truth: null, requirements: null, inconclusive: null, ...verdict },
+    notes: {
+      mechanism: null,
+      system: null,
+      shortfall: null,
+      skippedFault: null,
+      refusal: null,
+      decidedByLab: [],
+      returned: [],
+      ...notes,
+    },
+    ...(outage && { outage: { downMs: 0, phases: null, isStillDown: false, ...outage } }),
+    ...(merge && { merge: { rule: writes?.lost ? "lww" : "crdt", votes: null, ...merge } }),
+    ...(primaryChanges && {
+      primaryChanges: {
+        count: 1,
+        unplanned: [],
+        failovers: 1,
+        falseFailovers: 0,
+        twoPrimariesMs: 0,
+        operatorMs: null,
+        failbackMs: null,
+        ...primaryChanges,
+      },
+    }),
   };
 }
 

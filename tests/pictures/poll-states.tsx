@@ -47,7 +47,11 @@ export function choiceWith(ask: string, options: string[]): Pick<ActSnapshot, "c
 }
 
 const question = { ask: "Will every saved vote survive?", answers: ["Yes", "No"], order: [1, 0], soon: null };
-const discussed = { firstVote: [6, 8], expected: [11, 3], result: aResult({ truth: 0, downMs: 4700 }) };
+const discussed = {
+  firstVote: [6, 8],
+  expected: [11, 3],
+  result: aResult({ verdict: { truth: 0 }, outage: { downMs: 4700 } }),
+};
 const { right, why, ...check } = checks.lostWrites;
 
 const lessons = {
@@ -61,7 +65,10 @@ const lessons = {
       ...election,
       ...discussed,
       attempts: [...failures, success],
-      result: { ...discussed.result, requirements: success.requirements },
+      result: {
+        ...discussed.result,
+        verdict: { ...discussed.result.verdict, requirements: success.requirements },
+      },
     },
   ]),
   revote: aLesson(0, { step: "predict", question, answered: 5, poll: { id: "2", kind: "revote" } }),

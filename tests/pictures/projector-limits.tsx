@@ -21,12 +21,13 @@ export type TeacherTexts = {
 };
 
 const failover = aResult({
-  downMs: 4200,
-  phases: { noticedMs: 3100, decidedMs: 400, savedMs: 700 },
-  lostWrites: 14,
-  lostBy: fourteenSites.map((site) => ({ site, count: 1 })),
-  cause: "Mumbai had not replicated them",
-  truth: 1,
+  outage: { downMs: 4200, phases: { noticedMs: 3100, decidedMs: 400, savedMs: 700 } },
+  writes: {
+    lost: 14,
+    lostBy: fourteenSites.map((site) => ({ site, count: 1 })),
+    cause: "Mumbai had not replicated them",
+  },
+  verdict: { truth: 1 },
 });
 
 /** Each page that shows a teacher's text, drawn with these texts. */
@@ -61,13 +62,19 @@ export function pagesWith(texts: TeacherTexts): Readonly<Record<string, ReactNod
   return {
     choice: during({ step: "predict", poll: { id: "1", kind: "choice" } }, choosing),
     "second vote": during({ step: "predict", option: 0, poll: { id: "2", kind: "revote" } }, choosing),
-    attempts: during({}, { ...choosing, result: { ...failover, requirements: [] } }),
+    attempts: during(
+      {},
+      { ...choosing, result: { ...failover, verdict: { ...failover.verdict, requirements: [] } } },
+    ),
     "check answer": screen({ ...aLesson(0, { step: "explain", check }, [written]), slide: "answer" }),
     lobby: screen(aLesson(null)),
     question: during({ step: "predict", answered: 12 }),
     map: during({ step: "see" }),
     result: during({}, { result: failover }),
-    "result without losses": during({}, { result: { ...failover, lostWrites: 0, lostBy: [] } }),
+    "result without losses": during(
+      {},
+      { result: { ...failover, writes: { ...failover.writes, lost: 0, lostBy: [] } } },
+    ),
     "result without predictions": during({}, { result: failover, expected: [0, 0, 0, 0] }),
     "failover takeaway": takeaway("failover"),
     "partition takeaway": takeaway("partition"),

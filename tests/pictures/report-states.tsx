@@ -3,28 +3,12 @@ import { ReportSheet } from "@/app/(class)/report/_components/report-sheet";
 import { RoomCheckResult } from "@/app/(teach)/check/_components/room-check";
 import type { LabCode } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
-import type { ActResult, ActSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
+import type { ActSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { PathMeasurement, Room } from "@/lib/protocol/lab/room-check";
 import { takeawayFor } from "@/lib/teaching/glossary/glossary";
-import { figuresFor } from "./lab-builders";
+import { aResult, figuresFor, type ResultOverrides } from "./lab-builders";
 import type { PageState } from "./page-state";
 import { lab, pod, site } from "./seat-fixtures";
-
-const baseResult: ActResult = {
-  downMs: 0,
-  phases: null,
-  saved: 120,
-  savedByStudents: 120,
-  untilMs: 0,
-  lostWrites: 0,
-  lostBy: [],
-  cause: null,
-  staleReads: 0,
-  conflicts: 0,
-  writeP50Ms: 41,
-  merges: null,
-  truth: 1,
-};
 
 const takeaways: Readonly<Record<string, Takeaway>> = {
   "leader-dies": takeawayFor("async-replication"),
@@ -37,7 +21,7 @@ function finishedAct(
   title: string,
   system: string,
   predictions: readonly [string, number[]],
-  result: Partial<ActResult>,
+  result: ResultOverrides,
 ) {
   const [topAnswer, expected] = predictions;
   return {
@@ -47,10 +31,10 @@ function finishedAct(
     minutes: 8,
     does: "vote" as const,
     asks: null,
-    figures: figuresFor(result.merges ? "merge" : "failover"),
-    shows: result.merges ? ("merge" as const) : ("failover" as const),
+    figures: figuresFor(result.merge ? "merge" : "failover"),
+    shows: result.merge ? ("merge" as const) : ("failover" as const),
     expected,
-    result: { ...baseResult, ...result },
+    result: aResult({ verdict: { truth: 1 }, ...result, writes: { saved: 120, ...result.writes } }),
     takeaway: takeaways[id],
     question: { ask: title, answers: [topAnswer, "the truth", "something else"] },
     whyNot: ["The latest votes were only on the primary’s disk.", "", "The other sites go on without it."],
@@ -75,10 +59,7 @@ export const aReport: ClassReport = {
       "One server",
       "Single server, no replica",
       ["it comes back by itself", [9, 5, 0]],
-      {
-        downMs: 21_000,
-        worstMs: 21_400,
-      },
+      { outage: { downMs: 21_000 }, waits: { worstMs: 21_400 } },
     ),
     finishedAct(
       "leader-dies",
@@ -86,13 +67,14 @@ export const aReport: ClassReport = {
       "PostgreSQL, asynchronous",
       ["all votes survive", [10, 4, 0]],
       {
-        downMs: 4_200,
-        worstMs: 12_200,
-        phases,
-        lostWrites: 3,
-        staleReads: 5,
-        cause: "Mumbai had not replicated them yet.",
-        lostBy: lostBy(["tokyo", 1], ["lagos", 1], ["lima", 1]),
+        outage: { downMs: 4_200, phases },
+        waits: { worstMs: 12_200 },
+        writes: {
+          lost: 3,
+          cause: "Mumbai had not replicated them yet.",
+          lostBy: lostBy(["tokyo", 1], ["lagos", 1], ["lima", 1]),
+        },
+        requests: { staleReads: 5 },
       },
     ),
     finishedAct(
@@ -100,12 +82,7 @@ export const aReport: ClassReport = {
       "Synchronous replication",
       "PostgreSQL, synchronous",
       ["a few are lost", [8, 6, 0]],
-      {
-        downMs: 4_600,
-        worstMs: 16_800,
-        phases,
-        staleReads: 2,
-      },
+      { outage: { downMs: 4_600, phases }, waits: { worstMs: 16_800 }, requests: { staleReads: 2 } },
     ),
     finishedAct(
       "room-splits",
@@ -113,29 +90,33 @@ export const aReport: ClassReport = {
       "Active-active, last-write-wins",
       ["all votes kept", [11, 3, 0]],
       {
-        lostWrites: 14,
-        staleReads: 11,
-        conflicts: 1,
-        cause: "South wrote later, so last-write-wins kept South’s total.",
-        lostBy: lostBy(
-          ["tokyo", 3],
-          ["montreal", 3],
-          ["london", 2],
-          ["beijing", 2],
-          ["almaty", 2],
-          ["istanbul", 1],
-          ["helsinki", 1],
-        ),
-        mergeRule: "lww",
-        merges: {
-          cast: 23,
-          lww: 9,
-          crdt: 23,
-          siblings: [14, 9],
-          bySide: [
-            { name: "North", cast: 14, kept: 0, crdt: 14 },
-            { name: "South", cast: 9, kept: 9, crdt: 9 },
-          ],
+        writes: {
+          lost: 14,
+          conflicts: 1,
+          cause: "South wrote later, so last-write-wins kept South’s total.",
+          lostBy: lostBy(
+            ["tokyo", 3],
+            ["montreal", 3],
+            ["london", 2],
+            ["beijing", 2],
+            ["almaty", 2],
+            ["istanbul", 1],
+            ["helsinki", 1],
+          ),
+        },
+        requests: { staleReads: 11 },
+        merge: {
+          rule: "lww",
+          votes: {
+            cast: 23,
+            lww: 9,
+            crdt: 23,
+            siblings: [14, 9],
+            bySide: [
+              { name: "North", cast: 14, kept: 0, crdt: 14 },
+              { name: "South", cast: 9, kept: 9, crdt: 9 },
+            ],
+          },
         },
       },
     ),
@@ -145,17 +126,19 @@ export const aReport: ClassReport = {
       "Active-active, CRDT",
       ["half lost", [9, 5, 0]],
       {
-        staleReads: 11,
-        mergeRule: "crdt",
-        merges: {
-          cast: 23,
-          lww: 9,
-          crdt: 23,
-          siblings: [14, 9],
-          bySide: [
-            { name: "North", cast: 14, kept: 14, crdt: 14 },
-            { name: "South", cast: 9, kept: 9, crdt: 9 },
-          ],
+        requests: { staleReads: 11 },
+        merge: {
+          rule: "crdt",
+          votes: {
+            cast: 23,
+            lww: 9,
+            crdt: 23,
+            siblings: [14, 9],
+            bySide: [
+              { name: "North", cast: 14, kept: 14, crdt: 14 },
+              { name: "South", cast: 9, kept: 9, crdt: 9 },
+            ],
+          },
         },
       },
     ),

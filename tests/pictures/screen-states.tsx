@@ -4,8 +4,19 @@ import type { SiteId } from "@/lib/protocol/ids";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { HandStep } from "../../lib/protocol/lab/lesson";
 import { BusyScreen } from "./busy-screen";
-import { aCity, aLab, aLesson, aPod, aResult, aSide, aSite, fourteenSites } from "./lab-builders";
+import {
+  aCity,
+  aLab,
+  aLesson,
+  aPod,
+  aResult,
+  aResultSide,
+  aSide,
+  aSite,
+  fourteenSites,
+} from "./lab-builders";
 import type { PageState } from "./page-state";
+import { failover, merge } from "./screen-results";
 
 const north = ["london", "helsinki", "istanbul", "almaty", "beijing", "tokyo", "montreal"] as SiteId[];
 const south = fourteenSites.filter((id) => !north.includes(id));
@@ -22,63 +33,35 @@ const whyNot = [
   "",
   "Votes replicated before the partition survive.",
 ];
-const failover = aResult({
-  downMs: 4200,
-  phases: { noticedMs: 3100, decidedMs: 400, savedMs: 700 },
-  lostWrites: 3,
-  truth: 1,
-  lostBy: (["lagos", "lima", "tokyo"] as SiteId[]).map((site) => ({ site, count: 1 })),
-  cause: "Mumbai had not replicated them yet",
-  staleReads: 5,
-});
-const lost = { tokyo: 3, montreal: 3, london: 2, beijing: 2, almaty: 2, istanbul: 1, helsinki: 1 };
-const merge = aResult({
-  lostWrites: 14,
-  staleReads: 11,
-  conflicts: 1,
-  lostBy: Object.entries(lost).map(([site, count]) => ({ site: site as SiteId, count })),
-  merges: {
-    cast: 23,
-    lww: 9,
-    crdt: 23,
-    siblings: [14, 9],
-    bySide: [
-      { name: "North", cast: 14, kept: 0, crdt: 14 },
-      { name: "South", cast: 9, kept: 9, crdt: 9 },
-    ],
-  },
-});
 const results = [
-  { result: aResult({ downMs: 21_000 }) },
+  { result: aResult({ outage: { downMs: 21_000 } }) },
   { result: failover, expected: [8, 4, 2], whyNot },
-  { result: aResult({ downMs: 4600, staleReads: 2 }) },
+  { result: aResult({ outage: { downMs: 4600 }, requests: { staleReads: 2 } }) },
   { result: merge },
-  { result: aResult({ staleReads: 11 }), shows: "systems" as const },
+  { result: aResult({ requests: { staleReads: 11 } }), shows: "systems" as const },
 ];
 
 const answered = { shows: "failover" as const, expected: [8, 4, 2] };
 const undelivered = [{ site: "lima" as SiteId, count: 24 }];
-const nap = { from: "tokyo" as SiteId, to: primarySite.id, tookMs: 3100, timedOut: true };
+const nap = { from: "tokyo" as SiteId, to: primarySite.id };
 
 const fastClock = aResult({
-  lostWrites: 120,
-  truth: 1,
-  lostBy: [{ site: "lima" as SiteId, count: 120 }],
+  writes: { lost: 120, lostBy: [{ site: "lima" as SiteId, count: 120 }] },
+  verdict: { truth: 1 },
   fastClock: {
     site: "london" as SiteId,
     aheadMs: 5000,
     beat: { site: "lima" as SiteId, atMs: 30_000, byMs: 29_000 },
+    learned: null,
   },
 });
-const threeOfFive = aResult({ reads: 240, writeP50Ms: 1003, truth: 0 });
+const threeOfFive = aResult({ requests: { reads: 240 }, waits: { writeP50Ms: 1003 }, verdict: { truth: 0 } });
 const oneSide = aResult({
-  downMs: 4400,
-  phases: { noticedMs: 3700, decidedMs: 400, savedMs: 300 },
-  truth: 1,
-  sides: [
-    { name: "North", sites: north, canSave: true },
-    { name: "South", sites: south, canSave: false },
-  ],
+  outage: { downMs: 4400, phases: { noticedMs: 3700, decidedMs: 400, savedMs: 300 } },
+  verdict: { truth: 1 },
+  partition: {
+    sides: [aResultSide("North", north, true), aResultSide("South", south, false)],
+  },
 });
 
 function partitionedPod(
@@ -150,12 +133,14 @@ const isolatedSides = north.map((name) => ({ name, cast: 2, kept: 0, crdt: 2 }))
 const manySides = aResult({
   ...merge,
   missing: ["lima" as SiteId],
-  merges: {
-    cast: 23,
-    lww: 9,
-    crdt: 23,
-    siblings: [9, ...isolatedSides.map(({ cast }) => cast)],
-    bySide: [{ name: "The rest", cast: 9, kept: 9, crdt: 9 }, ...isolatedSides],
+  merge: {
+    votes: {
+      cast: 23,
+      lww: 9,
+      crdt: 23,
+      siblings: [9, ...isolatedSides.map(({ cast }) => cast)],
+      bySide: [{ name: "The rest", cast: 9, kept: 9, crdt: 9 }, ...isolatedSides],
+    },
   },
 });
 
@@ -265,9 +250,8 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
       {},
       {
         result: aResult({
-          downMs: 7600,
-          truth: 0,
-          phases: { noticedMs: 6900, decidedMs: 300, savedMs: 400 },
+          outage: { downMs: 7600, phases: { noticedMs: 6900, decidedMs: 300, savedMs: 400 } },
+          verdict: { truth: 0 },
         }),
         expected: [3, 9, 2],
         whyNot: ["", "The primary replicates before it says “saved”."],
@@ -277,13 +261,13 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
   }),
   "screen-failover-restarted": aLab({
     lesson: aLesson(0, { step: "explain", question }, [
-      { result: aResult({ downMs: 15_900, truth: 1 }), expected: [8, 4, 2] },
+      { result: aResult({ outage: { downMs: 15_900 }, verdict: { truth: 1 } }), expected: [8, 4, 2] },
     ]),
     pods: [aPod([primarySite, ...replicas])],
   }),
   "screen-stopped-early": aLab({
     lesson: aLesson(0, { step: "explain", question }, [
-      { result: aResult({ downMs: 2100, truth: null, inconclusive: "cut-short" }) },
+      { result: aResult({ outage: { downMs: 2100 }, verdict: { truth: null, inconclusive: "cut-short" } }) },
     ]),
     pods: [aPod([primarySite, ...replicas])],
   }),
@@ -294,17 +278,25 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
   }),
   "screen-disrupted-no-result": aLab({
     lesson: aLesson(0, { step: "explain", question }, [
-      { result: aResult({ truth: null, inconclusive: "nothing-to-merge", undelivered }) },
+      {
+        result: aResult({
+          verdict: { truth: null, inconclusive: "nothing-to-merge" },
+          writes: { undelivered },
+        }),
+      },
     ]),
   }),
   "screen-disrupted-failover": aLab({
     lesson: aLesson(1, { step: "explain", question, isReview: true }, [
       {},
-      { ...results[1], result: { ...failover, unplannedFailovers: [nap] } },
+      { ...results[1], result: aResult({ ...failover, primaryChanges: { count: 2, unplanned: [nap] } }) },
     ]),
   }),
   "screen-disrupted-merge": aLab({
-    lesson: aLesson(3, { step: "explain" }, [...results.slice(0, 3), { result: { ...merge, undelivered } }]),
+    lesson: aLesson(3, { step: "explain" }, [
+      ...results.slice(0, 3),
+      { result: { ...merge, writes: { ...merge.writes, undelivered } } },
+    ]),
   }),
   "screen-clock-result": aLab({
     lesson: aLesson(3, { step: "explain", question }, [
@@ -356,10 +348,12 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
         shows: "merge",
         expected: [8, 4],
         result: aResult({
-          lostWrites: 10,
-          truth: 1,
-          lostBy: [{ site: "lima" as SiteId, count: 10 }],
-          cause: "Lima had a slow clock, so last-write-wins kept older writes over newer ones",
+          writes: {
+            lost: 10,
+            lostBy: [{ site: "lima" as SiteId, count: 10 }],
+            cause: "Lima had a slow clock, so last-write-wins kept older writes over newer ones",
+          },
+          verdict: { truth: 1 },
         }),
       },
     ]),

@@ -31,7 +31,7 @@ const inconclusiveAct: ActSnapshot = {
   expected: [3, 1],
   whyNot: ["The newest total replaced all the others.", ""],
   takeaway: takeawayFor("lww"),
-  result: aResult({ truth: null, lostWrites: 0, inconclusive: "nothing-to-merge" }),
+  result: aResult({ verdict: { truth: null, inconclusive: "nothing-to-merge" }, writes: { lost: 0 } }),
 };
 
 /** Nairobi's seat in an active-active act that sends students offline, and that ends inconclusively. */

@@ -48,7 +48,7 @@ function pollViews(ask: string, answers: string[]): Record<string, RunningSeat> 
   return {
     choice: seatIn(aLesson(0, { step: "predict", poll: { id: "1", kind: "choice" } }, [choosing])),
     attempts: seatIn(
-      aLesson(0, { step: "explain" }, [{ ...choosing, result: aResult({ requirements: [] }) }]),
+      aLesson(0, { step: "explain" }, [{ ...choosing, result: aResult({ verdict: { requirements: [] } }) }]),
     ),
     "check-answer": seatIn({ ...aLesson(0, { step: "explain", check }), slide: "answer" }),
   };
@@ -72,7 +72,7 @@ function viewsAtLimit(sample: string): Record<string, RunningSeat> {
     asks: "lostShare",
     shows: "failover",
     expected: [8, 4, 2, 1],
-    result: aResult({ lostWrites: 3, truth: 1 }),
+    result: aResult({ writes: { lost: 3 }, verdict: { truth: 1 } }),
     whyNot: answers,
   };
   const explained = showing("result", finished);

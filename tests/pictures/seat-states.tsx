@@ -83,7 +83,7 @@ const withResult = showing("result", {
   asks: "lostShare",
   shows: "failover",
   expected: [8, 4, 2],
-  result: aResult({ lostWrites: 3, truth: 1 }),
+  result: aResult({ writes: { lost: 3 }, verdict: { truth: 1 } }),
   whyNot: [
     "The latest votes were only on the primary’s disk.",
     "",
@@ -110,9 +110,8 @@ function lostInMerge(name: string, more: Partial<ActSnapshot> = {}): PageState {
     { name: "South", cast: 5, kept: 5, crdt: 5 },
   ];
   const result = aResult({
-    lostWrites: 3,
-    mergeRule: "lww",
-    merges: { cast: 8, lww: 5, crdt: 8, siblings: [3, 5], bySide },
+    writes: { lost: 3 },
+    merge: { rule: "lww", votes: { cast: 8, lww: 5, crdt: 8, siblings: [3, 5], bySide } },
   });
   const merged: ActSnapshot = {
     id: "a",
@@ -226,7 +225,7 @@ export const seatStates: readonly PageState[] = [
         asks: "lostShare",
         shows: "failover",
         expected: [8, 4, 2],
-        result: aResult({ lostWrites: 3, downMs: 4_200, leaderChanges: 1 }),
+        result: aResult({ writes: { lost: 3 }, outage: { downMs: 4_200 }, primaryChanges: { count: 1 } }),
         takeaway: takeawayFor("async-replication"),
       }),
       lost: [lost(1, { kind: "not-copied", leader: site("mumbai"), by: site("london") })],

@@ -1,37 +1,54 @@
 import { ScreenView } from "@/app/(class)/screen/_components/screen-view";
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import { takeawayFor } from "@/lib/teaching/glossary/glossary";
-import { aLab, aLesson, aResult, fourteenSites } from "./lab-builders";
+import { aLab, aLesson, aResult, aResultSide, fourteenSites } from "./lab-builders";
 import type { PageState } from "./page-state";
 
 const gone = fourteenSites.slice(0, 1);
 const sides = (canSouthSave: boolean) => [
-  { name: "North", sites: fourteenSites.slice(0, 3), canSave: true },
-  { name: "South", sites: fourteenSites.slice(3, 5), canSave: canSouthSave },
+  aResultSide("North", fourteenSites.slice(0, 3), true),
+  aResultSide("South", fourteenSites.slice(3, 5), canSouthSave),
 ];
 
 /** One act for each layout of the takeaway screen. */
 export const takeawayActs: Readonly<Record<string, Partial<ActSnapshot>>> = {
-  failover: { result: aResult({ gone, leaderChanges: 1, downMs: 4200, lostWrites: 3 }) },
-  "still-down": { result: aResult({ gone, missing: gone, downMs: 31_000, isStillDown: true }) },
+  failover: {
+    result: aResult({
+      crash: { sites: gone },
+      primaryChanges: { count: 1 },
+      outage: { downMs: 4200 },
+      writes: { lost: 3 },
+    }),
+  },
+  "still-down": {
+    result: aResult({ crash: { sites: gone }, missing: gone, outage: { downMs: 31_000, isStillDown: true } }),
+  },
   partition: {
     takeaway: takeawayFor("quorum"),
     asks: "sidesThatSaved",
     figures: ["writable-sides", "lost-writes"],
-    result: aResult({ sides: sides(false), refused: 40, worstMs: 17_000 }),
+    result: aResult({
+      partition: { sides: sides(false) },
+      writes: { failed: 40 },
+      waits: { worstMs: 17_000 },
+    }),
   },
   merge: {
     takeaway: takeawayFor("lww"),
-    result: aResult({ sides: sides(true), lostWrites: 14, staleReads: 11 }),
+    result: aResult({
+      partition: { sides: sides(true) },
+      writes: { lost: 14 },
+      requests: { reads: 90, staleReads: 11 },
+    }),
   },
   "stale-reads": {
     takeaway: takeawayFor("stale-read"),
     asks: "staleShare",
     figures: ["stale-reads", "write-latency"],
-    result: aResult({ staleReads: 18, reads: 240 }),
+    result: aResult({ requests: { staleReads: 18, reads: 240 } }),
   },
   exercise: { takeaway: takeawayFor("crdt"), does: "merge" },
-  unusual: { result: aResult({ truth: null, inconclusive: "unexpected" }) },
+  unusual: { result: aResult({ verdict: { truth: null, inconclusive: "unexpected" } }) },
   "no-result": {},
 };
 

@@ -27,14 +27,14 @@ test("[L40] writes made while the result is awaited are served, but not counted"
     await room.until(() => room.act()?.step === "explain", 60_000);
     for (const { site } of room.phones)
       await perform(room, { do: "op", session: "late", site, op: { f: "put", key: "late", value: site } });
-    expect(await resultOf(room)).toMatchObject({ saved: 2, lostWrites: 1, conflicts: 1 });
+    expect(await resultOf(room)).toMatchObject({ writes: { saved: 2, lost: 1, conflicts: 1 } });
     expect(room.snapshot().pods[0]?.figures.writesOk).toBe(6);
   }));
 
 test("[L41] a loss long after the result does not appear under the answer that nothing was lost", () =>
   inAct("fencing-and-sync", async (room) => {
     const shown = await play(room);
-    expect(shown).toMatchObject({ lostWrites: 0, truth: 0 });
+    expect(shown).toMatchObject({ writes: { lost: 0 }, verdict: { truth: 0 } });
     await room.time.sleep(15_000);
     const sites = room.snapshot().pods[0]?.view.members ?? [];
     for (const site of sites) await perform(room, { do: "crash", site, disk: "lost" });
@@ -51,12 +51,12 @@ test("[L41] losses that returning phones reveal are marked, however late", () =>
     const away = room.phones.filter(({ site }) => room.act()?.byHand?.sites.includes(site));
     await room.time.sleep(1000);
     for (const phone of away) phone.setOffline(true);
-    expect(await resultOf(room)).toMatchObject({ truth: null, lostWrites: 0 });
+    expect(await resultOf(room)).toMatchObject({ verdict: { truth: null }, writes: { lost: 0 } });
     await room.time.sleep(30_000);
     for (const phone of away) phone.setOffline(false);
     await room.time.sleep(20_000);
-    expect(room.result()?.lostWrites).toBeGreaterThan(0);
-    expect(room.result()?.truth).toBe(1);
+    expect(room.result()?.writes.lost).toBeGreaterThan(0);
+    expect(room.result()?.verdict.truth).toBe(1);
   }));
 
 test("[L41] a receipt names the side that won in the end, when a late phone changes the winner", () =>
@@ -95,13 +95,19 @@ test.each(["during", "after"])("[L41] a site that returns %s its act is named, a
     await room.press({ do: "next" });
     const primary = await askedTo(room, "crash");
     primary.close(true);
-    const { missing, downMs, worstMs, failover, saved } = await resultOf(room);
+    const { missing, outage, waits, failover, writes } = await resultOf(room);
     expect(missing).toEqual([primary.site]);
     if (when === "after") await room.press({ do: "next" });
     await room.time.sleep(20_000);
     await primary.reopen();
     await room.time.sleep(15_000);
-    expect(room.report().acts[0]?.result).toMatchObject({ downMs, worstMs, failover, saved, truth: 1 });
+    expect(room.report().acts[0]?.result).toMatchObject({
+      waits: { worstMs: waits.worstMs },
+      failover,
+      writes: { saved: writes.saved },
+      verdict: { truth: 1 },
+    });
+    expect(room.report().acts[0]?.result?.outage).toEqual(outage);
     expect(accountIn(room).notes).toBe(`Updated: ${primary.site} is back.`);
   }),
 );
@@ -120,5 +126,5 @@ test("[L41] a phone that locked after the result is not missing once a late site
     await room.time.sleep(15_000);
     await primary.reopen();
     await room.time.sleep(15_000);
-    expect(room.result()).not.toHaveProperty("missing");
+    expect(room.result()?.missing).toEqual([]);
   }));

@@ -190,8 +190,12 @@ describe.each(Object.entries(absences))("when %s", (_, absence) => {
       await suffer(room, absence, [6, 6, 0, 0]);
       expect([...seen].filter((text) => /unlock/i.test(text))).toEqual([]);
       expect([...seen].join()).toContain(lostContact);
-      const { failover, unplannedFailovers, inconclusive } = await resultOf(room);
-      expect([failover?.timedOut, unplannedFailovers, inconclusive]).toEqual([true, undefined, undefined]);
+      const {
+        failover,
+        primaryChanges,
+        verdict: { inconclusive },
+      } = await resultOf(room);
+      expect([failover?.trigger, primaryChanges?.unplanned, inconclusive]).toEqual(["timeout", [], null]);
     }));
 });
 
@@ -232,8 +236,11 @@ test("an act that stops every student's site is marked, although the paused ones
     await room.addBot();
     await room.press({ do: "act", id: "stripe-2019", step: "predict" });
     await room.time.sleep(5_000);
-    const { truth, wasInterrupted } = await play(room);
-    expect([truth, wasInterrupted]).toEqual([1, undefined]);
+    const {
+      verdict: { truth },
+      waits: { wasInterrupted },
+    } = await play(room);
+    expect([truth, wasInterrupted]).toEqual([1, false]);
   });
 });
 

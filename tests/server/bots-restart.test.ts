@@ -159,6 +159,6 @@ test.concurrent("an act in which a restart erased the bots' votes says so, and m
   await restart();
   await run({ do: "next" });
   const act = await until("the result", () => snapshot().lesson?.acts.find(isPlayed));
-  context.expect(act.result).toMatchObject({ truth: null, lostWithBots: 3 });
+  context.expect(act.result).toMatchObject({ verdict: { truth: null }, writes: { lostWithBots: 3 } });
   context.expect(accountOf(act, String).notes).toContain(erased);
 });

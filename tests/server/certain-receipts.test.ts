@@ -31,7 +31,7 @@ test("under Raft, a vote that is retried at the new leader gets no receipt", asy
     await room.press({ do: "act", id: "choose-an-architecture", step: "predict" });
     await room.time.sleep(5000);
     await room.press({ do: "closeChoice", option: 1 });
-    expect((await play(room)).lostWrites).toBe(0);
+    expect((await play(room)).writes.lost).toBe(0);
   });
 });
 

@@ -81,7 +81,7 @@ test("with 60 students, the wait for DNS ends once, with the figure that the res
         if (outage?.firstOkMs) ended.add(outage.firstOkMs - outage.lastOkMs);
         return room.result() !== null;
       }, 300_000);
-      expect([...ended]).toEqual([(await resultOf(room)).lastClientMs]);
+      expect([...ended]).toEqual([(await resultOf(room)).waits.lastClientMs]);
     },
     60,
   ));

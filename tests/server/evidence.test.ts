@@ -193,7 +193,9 @@ test("metrics, per-city counts and losses survive a restart after the trace is t
     if (n % 20 === 0) await first.trace.flush();
   }
   const knownOf = ({ read, counts, receipts, act }: typeof first) => {
-    const { lostBy } = act().result;
+    const {
+      writes: { lostBy },
+    } = act().result;
     const losses = [...receipts().byCity].flatMap(([city, own]) =>
       own.losses.map((loss) => ({ city, ...loss })),
     );

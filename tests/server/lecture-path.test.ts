@@ -50,7 +50,9 @@ test("the DNS outage has one length on screen, which ends when the cached addres
         lengths.add(scene.outage.firstOkMs - scene.outage.lastOkMs);
       return room.result() !== null;
     }, 300_000);
-    const { lastClientMs } = await resultOf(room);
+    const {
+      waits: { lastClientMs },
+    } = await resultOf(room);
     expect([...lengths]).toEqual([lastClientMs]);
     expect(lastClientMs).toBeGreaterThan(15_000);
     expect(lastClientMs).toBeLessThan(32_000);
@@ -62,11 +64,11 @@ test.each([0, 7000, 14_000])(
     inActOf("lecture-2", "cold-standby", async (room) => {
       await room.time.sleep(ms);
       const result = await play(room);
-      expect(result.mechanism).toMatchObject({
+      expect(result.notes.mechanism).toMatchObject({
         marks: expect.arrayContaining([expect.objectContaining({ label: "last archive" })]),
       });
       // Four students cast about three votes a second.
-      expect(classResultOf({ result, does: "vote", asks: null }).lostWrites).toBeGreaterThan(10);
+      expect(classResultOf({ result, does: "vote", asks: null }).writes.lost).toBeGreaterThan(10);
     }),
 );
 

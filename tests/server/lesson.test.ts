@@ -59,30 +59,30 @@ const acts: readonly (readonly [string, (result: ActResult) => void])[] = [
   [
     "one-server",
     (result) => {
-      expect(result).toMatchObject({ lostWrites: 0, truth: 1 });
-      expect(result.downMs).toBeGreaterThan(14_000);
+      expect(result).toMatchObject({ writes: { lost: 0 }, verdict: { truth: 1 } });
+      expect(result.outage?.downMs).toBeGreaterThan(14_000);
     },
   ],
   [
     "leader-dies",
     (result) => {
-      expect(result.lostWrites).toBeGreaterThanOrEqual(10);
+      expect(result.writes.lost).toBeGreaterThanOrEqual(10);
       expect(result).toMatchObject({
-        truth: 1,
-        cause: expect.stringContaining("had not replicated them yet"),
+        verdict: { truth: 1 },
+        writes: { cause: expect.stringContaining("had not replicated them yet") },
       });
     },
   ],
-  ["copy-first", ({ lostWrites }) => expect(lostWrites).toBe(0)],
+  ["copy-first", ({ writes: { lost: lostWrites } }) => expect(lostWrites).toBe(0)],
   [
     "room-splits",
-    ({ lostWrites, merges }) => {
+    ({ writes: { lost: lostWrites }, merge: { votes: merges = null } = {} }) => {
       expect(lostWrites).toBeGreaterThan(10);
       expect(merges?.crdt).toBe(merges?.cast);
     },
   ],
-  ["same-with-a-crdt", ({ lostWrites }) => expect(lostWrites).toBe(0)],
-  ["your-own-system", ({ lostWrites }) => expect(lostWrites).toBe(0)],
+  ["same-with-a-crdt", ({ writes: { lost: lostWrites } }) => expect(lostWrites).toBe(0)],
+  ["your-own-system", ({ writes: { lost: lostWrites } }) => expect(lostWrites).toBe(0)],
 ];
 
 // Acts are independent and mostly idle, so each runs concurrently in its own lab.
@@ -92,7 +92,7 @@ describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () =>
     await runVerb(lab, { do: "act", id });
     const result = await play(lab, console, id);
     shows(result);
-    expect(result.system).toBeUndefined();
+    expect(result.notes.system).toBeNull();
     console.socket.close();
   });
 
@@ -139,9 +139,9 @@ describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () =>
     const answer = await fetch(address, { headers: { Authorization: `Bearer ${token}` } });
     const report = classReportSchema.parse(await answer.json());
     expect(report).toMatchObject({ bots, students: 0 });
-    expect(report.acts.map(({ result }) => result?.lostWrites)).toHaveLength(2);
+    expect(report.acts.map(({ result }) => result?.writes.lost)).toHaveLength(2);
     const lost = report.cities.flatMap(({ deeds }) => deeds.filter(({ act }) => act === "leader-dies"));
-    expect(lost.reduce((sum, deed) => sum + deed.lost, 0)).toBe(leaderDies.lostWrites);
+    expect(lost.reduce((sum, deed) => sum + deed.lost, 0)).toBe(leaderDies.writes.lost);
 
     // The report token opens the recordings of finished acts.
     const headers = { Authorization: `Bearer ${token}` };

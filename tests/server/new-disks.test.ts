@@ -114,7 +114,7 @@ test("an act at an impasse offers the way out, and its result says that the oper
       await send(room, { do: "recover" });
       expect(await room.until(() => room.result() !== null, 60_000)).toBe(true);
       const act = must(labOf(room).snapshot().lesson?.acts.find(isPlayed), "the played act");
-      expect(act.result.truth).toBeNull();
+      expect(act.result.verdict.truth).toBeNull();
       expect(accountOf(act, String).notes).toContain(`without waiting for ${away.join(" and ")}.`);
     },
     5,
@@ -144,7 +144,7 @@ test("an impasse after the act's fault still ends in a result", () =>
     },
     async (room) => {
       expect(await room.until(() => podIn(room).impasse !== undefined, 30_000)).toBe(true);
-      expect(await resultOf(room)).toMatchObject({ lostWrites: 0 });
+      expect(await resultOf(room)).toMatchObject({ writes: { lost: 0 } });
     },
   ));
 
@@ -153,8 +153,8 @@ test("a scripted change that a student's absence prevents is named, and the act 
     await room.time.sleep(3_000);
     phoneOf(room, virginia).close(true);
     expect(await resultOf(room)).toMatchObject({
-      truth: null,
-      refusal: expect.stringContaining("Virginia may hold saved writes"),
+      verdict: { truth: null },
+      notes: { refusal: expect.stringContaining("Virginia may hold saved writes") },
     });
     expect(podIn(room).preset).toBe("yjs");
   }));

@@ -141,7 +141,11 @@ test("a masked city’s offered word is shown, and the report compares the two m
     expect(sheet).toContain("Last-write-wins kept 1.<br/>Yjs kept 3.");
     expect(sheet).not.toMatch(/count votes|•/);
     const act = must(report.acts.find(isPlayed), "a played act");
-    const result = { ...act.result, sentence: undefined, inconclusive: "cut-short" as const };
+    const result = {
+      ...act.result,
+      sentence: undefined,
+      verdict: { ...act.result.verdict, inconclusive: "cut-short" as const },
+    };
     expect(accountOf({ ...act, result }, String).headline).toEqual(["No result this time."]);
   }));
 

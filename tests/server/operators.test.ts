@@ -55,7 +55,10 @@ test("[L24] [L25] only the asked student decides, once, in time and with a valid
     room.server.inject({ kind: "crash", forMs: 2000 });
     await room.time.sleep(8000);
     expect([await first.decide(8), await third.decide(11)]).toEqual([false, true]);
-    const { truth, mechanism } = await resultOf(room);
+    const {
+      verdict: { truth },
+      notes: { mechanism },
+    } = await resultOf(room);
     expect(truth).toBe(0);
     expect(mechanism).toMatchObject({ versions: [{ value: 7.5 }, { value: 15 }], resolution: { value: 11 } });
     expect(new Set([first.phone, ignored.phone, third.phone]).size).toBe(3);
@@ -63,11 +66,11 @@ test("[L24] [L25] only the asked student decides, once, in time and with a valid
   }));
 
 test.each([
-  [20, { truth: null, inconclusive: "same-value" }],
+  [20, { verdict: { truth: null, inconclusive: "same-value" } }],
   [
     30,
     {
-      truth: 1,
+      verdict: { truth: 1 },
       values: [
         { value: 20, outcome: "kept" },
         { value: 30, outcome: "lost" },
@@ -98,9 +101,9 @@ test("[L24] a slow operator prolongs the outage, and a stale replica loses write
     ]);
     await (await askedTo(room, "restart")).reopen();
     const result = await resultOf(room);
-    expect(result).toMatchObject({ truth: 1, failover: { to: stalest } });
-    expect(result.operatorMs).toBeGreaterThan(20_000);
-    expect(result.lostWrites).toBeGreaterThan(0);
+    expect(result).toMatchObject({ verdict: { truth: 1 }, failover: { to: stalest } });
+    expect(result.primaryChanges?.operatorMs).toBeGreaterThan(20_000);
+    expect(result.writes.lost).toBeGreaterThan(0);
     expect(room.snapshot().teacher?.say).toMatch(/^Our operator promoted \w+, \d writes? behind/);
   }));
 
@@ -130,8 +133,8 @@ test("[L24] the operator sees the phones' log figures, and their gap is what a b
     const result = await resultOf(room);
     const gap = Math.max(...onPhones) - Math.min(...onPhones);
     const best = cityOf(must(candidates.toSorted((a, b) => b.lsn - a.lsn)[0], "a replica").site);
-    expect(classResultOf({ result, does: "vote", asks: null }).lostWrites).toBe(gap);
-    expect(result.cause).toBe(`Promoting ${best} would have kept them`);
+    expect(classResultOf({ result, does: "vote", asks: null }).writes.lost).toBe(gap);
+    expect(result.writes.cause).toBe(`Promoting ${best} would have kept them`);
     expect(room.snapshot().teacher?.say).toContain(`, ${gap} writes behind ${best}.`);
   }));
 
@@ -156,8 +159,11 @@ test("[L25] for a student who asks for help, the lab promotes the most advanced 
     (await askedTo(room, "crash")).close(false);
     (await askedTo(room, "promote")).tab()?.uplink.emit("assist", ["promote"]);
     await (await askedTo(room, "restart")).reopen();
-    const { operatorMs, mechanism } = await resultOf(room);
-    expect(operatorMs).toBeUndefined();
+    const {
+      primaryChanges: { operatorMs } = {},
+      notes: { mechanism },
+    } = await resultOf(room);
+    expect(operatorMs).toBeNull();
     expect(mechanism).toMatchObject({ caption: expect.stringContaining("the lab promoted") });
     expect(JSON.stringify(mechanism)).not.toContain("reacts in");
     expect(reported(room).notes).toBe("The lab promoted a replica in place of a student.");
@@ -171,7 +177,7 @@ test("[L43] a follower that returns early does not show that two of four can ele
     await room.until(() => room.act()?.byHand === undefined, 10_000);
     (await askedTo(room, "crash")).close(true);
     await follower.reopen();
-    expect(await resultOf(room)).toMatchObject({ truth: null, inconclusive: "disturbed" });
+    expect(await resultOf(room)).toMatchObject({ verdict: { truth: null, inconclusive: "disturbed" } });
   }));
 
 test("two students who close their tabs seconds apart cause one election", () =>
@@ -179,7 +185,7 @@ test("two students who close their tabs seconds apart cause one election", () =>
     "lecture-4",
     "five-lose-two",
     async (room) => {
-      expect(await play(room)).toMatchObject({ truth: 1, leaderChanges: 1 });
+      expect(await play(room)).toMatchObject({ verdict: { truth: 1 }, primaryChanges: { count: 1 } });
     },
     5,
   ));
@@ -220,14 +226,17 @@ test("[L26] an idle student sets the second price for one who has left", () =>
     await (await nextRequest(room, "op")).decide(20);
     const { phone, id } = await nextRequest(room, "op");
     expect(await send(await afterLeaving(room, phone), id, 30)).toBe(true);
-    expect(await resultOf(room)).toMatchObject({ truth: 1, values: [{ value: 20 }, { value: 30 }] });
+    expect(await resultOf(room)).toMatchObject({
+      verdict: { truth: 1 },
+      values: [{ value: 20 }, { value: 30 }],
+    });
   }));
 
 test("[L26] nobody can stand in for the only site with a fast clock", () =>
   started("lecture-3", "old-price", async (room) => {
     const { phone } = await nextRequest(room, "op");
     expect((await afterLeaving(room, phone)).site).toBe(phone.site);
-    expect(await resultOf(room)).toMatchObject({ truth: null });
+    expect(await resultOf(room)).toMatchObject({ verdict: { truth: null } });
   }));
 
 test("[L43] the result names the fault that Next skipped", () =>

@@ -38,13 +38,10 @@ test.each<Operation>([
       const result = await playApart(room, (student) => (student === 0 ? [vote, other] : [other, other]));
       expect(room.snapshot().pods[0]?.figures.lostWrites).toBeGreaterThan(0);
       expect(result).toMatchObject({
-        lostWrites: 0,
-        lostBy: [],
-        savedByStudents: 3,
-        merges: null,
-        truth: null,
+        writes: { lost: 0, lostBy: [], savedByStudents: 3 },
+        verdict: { truth: null },
       });
-      expect(result.mechanism).toBeUndefined();
+      expect([result.merge, result.notes.mechanism]).toEqual([undefined, null]);
       expect(room.report().cities.flatMap(({ deeds }) => deeds.map(({ lost }) => lost))).toEqual([0, 0, 0]);
     },
     3,
@@ -58,8 +55,12 @@ test("lost votes are counted without the other writes that were lost with them",
     async (room) => {
       const like: Operation = { f: "increment", key: "likes", by: 1 };
       const result = await playApart(room, () => [vote, like, like]);
-      expect(result).toMatchObject({ savedByStudents: 9, merges: { key: "votes", cast: 9 }, truth: 1 });
-      expect(result.lostWrites).toBe(9 - must(result.merges, "a merge").lww);
+      expect(result).toMatchObject({
+        writes: { savedByStudents: 9 },
+        merge: { votes: { key: "votes", cast: 9 } },
+        verdict: { truth: 1 },
+      });
+      expect(result.writes.lost).toBe(9 - must(result.merge?.votes, "a merge").lww);
     },
     3,
   ));

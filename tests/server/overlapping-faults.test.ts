@@ -61,7 +61,7 @@ test("an act's logs tell apart the writes that an unfenced primary accepted afte
     isBrief: true,
   });
   assert(played.ok, "the act plays");
-  const data = played.value.report.result.mechanism;
+  const data = played.value.report.result.notes.mechanism;
   assert(data?.kind === "logs", "the logs are drawn");
   const text = textOf(createElement(MechanismDiagram, { data, nameOf: String }));
   expect(text).not.toContain("had acknowledged");

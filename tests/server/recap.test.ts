@@ -37,7 +37,10 @@ test("the recap leaves out skipped acts and the picture of an inconclusive run",
   inActOf("lecture-2", "single-thread-replay", async (room) => {
     await room.press({ do: "next" });
     await room.time.sleep(7000);
-    expect(await play(room)).toMatchObject({ inconclusive: "cut-short", mechanism: { kind: "lag" } });
+    expect(await play(room)).toMatchObject({
+      verdict: { inconclusive: "cut-short" },
+      notes: { mechanism: { kind: "lag" } },
+    });
     await endLesson(room);
     expect(await click(room, "forward")).toBeUndefined();
     expect(room.snapshot().lesson?.slide).toBe("recap");

@@ -48,17 +48,17 @@ test.each([
     await room.time.sleep(500);
     expect(snapshotOf(room)?.teacher?.say).toBe(refusal);
     room.server.inject({ kind: "crash", forMs: 1_000 });
-    expect(await resultOf(room)).toMatchObject({ truth: null, inconclusive: "refused" });
+    expect(await resultOf(room)).toMatchObject({ verdict: { truth: null, inconclusive: "refused" } });
     const shown = snapshotOf(room)?.lesson?.acts[0];
     assert(isPlayed(shown), "the act has a result");
     const { headline, figures, notes } = accountOf(shown, String);
     expect([headline, figures, notes]).toEqual([["No result this time."], [], refusal]);
-    expect(room.report().acts[0]?.result).toMatchObject({ truth: null, refusal });
+    expect(room.report().acts[0]?.result).toMatchObject({ verdict: { truth: null }, notes: { refusal } });
   }),
 );
 
 test("[L43] the same step marks an answer in a system that accepts it", () =>
   inHandover("postgres-async", predict, async (room) => {
-    expect(await resultOf(room)).toMatchObject({ truth: 0 });
+    expect(await resultOf(room)).toMatchObject({ verdict: { truth: 0 } });
     expect(snapshotOf(room)?.pods[0]?.view.primary).toBe("frankfurt");
   }));

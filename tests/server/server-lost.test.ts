@@ -45,7 +45,7 @@ async function loseServer(room: Room, phones: readonly Phone[], network?: string
 test.each([1, 4])("%i of four phones lose only the server, which is no partition", (count) =>
   whileVoting(async (room) => {
     await loseServer(room, room.phones.slice(0, count));
-    const { sides = [], merges } = await resultOf(room);
+    const { partition: { sides = [] } = {}, merge: { votes: merges = null } = {} } = await resultOf(room);
     expect({ sides, merges }).toEqual({ sides: [], merges: null });
   }),
 );
@@ -54,7 +54,7 @@ test("two phones that reach only each other are one side", () =>
   whileVoting(async (room) => {
     const pairs = [room.phones.slice(0, 2), room.phones.slice(2)] as const;
     await loseServer(room, pairs[0], "hotspot");
-    const { sides = [], merges } = await resultOf(room);
+    const { partition: { sides = [] } = {}, merge: { votes: merges = null } = {} } = await resultOf(room);
     expect(new Set(sides.map(({ sites }) => new Set(sites)))).toEqual(
       new Set(pairs.map((pair) => new Set(pair.map(({ site }) => site)))),
     );
@@ -67,7 +67,7 @@ test("a phone that is offline while the others have lost the server is the only 
     offline?.setOffline(true);
     await loseServer(room, others);
     offline?.setOffline(false);
-    const { sides = [] } = await resultOf(room);
+    const { partition: { sides = [] } = {} } = await resultOf(room);
     expect(sides).toMatchObject([{ name: "The rest" }, { sites: [offline?.site] }]);
   }));
 
@@ -76,7 +76,7 @@ const twoReplicas = { mode: "quorum", quorum: { n: 2, r: 1, w: 1, sloppy: true }
 test("with two replicas on four sites, losing only the server is no partition", () =>
   whileVoting(async (room) => {
     await loseServer(room, room.phones);
-    const { sides = [] } = await resultOf(room);
+    const { partition: { sides = [] } = {} } = await resultOf(room);
     expect(sides).toEqual([]);
   }, twoReplicas));
 
@@ -86,6 +86,6 @@ test("with two replicas on four sites, an offline phone is the only one apart", 
     offline?.setOffline(true);
     await loseServer(room, others);
     offline?.setOffline(false);
-    const { sides = [] } = await resultOf(room);
+    const { partition: { sides = [] } = {} } = await resultOf(room);
     expect(sides).toMatchObject([{ name: "The rest" }, { sites: [offline?.site] }]);
   }, twoReplicas));

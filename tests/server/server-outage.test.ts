@@ -11,7 +11,7 @@ test("[H12] a server restart during a failover disturbs the run, and marks no an
     room.server.inject({ kind: "crash", forMs: 8000 });
     await room.time.sleep(9000);
     const result = await resultOf(room);
-    expect(result).toMatchObject({ inconclusive: "disturbed", truth: null });
+    expect(result).toMatchObject({ verdict: { inconclusive: "disturbed", truth: null } });
     expect(result.failover).toBeUndefined();
     expect(findingsOf({ asks: "failoverMs", result }).hasFigures).toBe(false);
   }));
@@ -19,9 +19,12 @@ test("[H12] a server restart during a failover disturbs the run, and marks no an
 test("[H12] a server restart after the result leaves it as it was", () =>
   inActOf("hands-on", "primary-offline", async (room) => {
     await room.press({ do: "next" });
-    const { truth, failover } = await resultOf(room);
+    const {
+      verdict: { truth },
+      failover,
+    } = await resultOf(room);
     expect(failover?.tookMs).toBeLessThan(4000);
     room.server.inject({ kind: "crash", forMs: 8000 });
     await room.time.sleep(20_000);
-    expect(room.result()).toMatchObject({ truth, failover });
+    expect(room.result()).toMatchObject({ verdict: { truth }, failover });
   }));

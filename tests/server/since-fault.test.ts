@@ -120,7 +120,7 @@ test.each(["lww", "crdt"] as const)(
       `offline-${rule}`,
       async (room) => {
         const { board, saved, result } = await lastFrameOf(room);
-        const { bySide, before } = must(result.merges, "a merge");
+        const { bySide, before } = must(result.merge?.votes, "a merge");
         const parts = bySide.flatMap(({ cast, kept, crdt = 0 }, side): Part[] => [
           { state: "kept", count: { lww: kept, crdt }[rule], side },
           { state: "lost", count: cast - { lww: kept, crdt }[rule], side },
@@ -132,7 +132,9 @@ test.each(["lww", "crdt"] as const)(
         for (const { side = 0, count } of merged.parts.slice(1))
           expect(saved.filter(({ site }) => cityOf(site) === board.sides[side])).toHaveLength(count);
 
-        const { mechanism } = result;
+        const {
+          notes: { mechanism },
+        } = result;
         assert(
           mechanism?.kind === "lww-votes" || mechanism?.kind === "crdt-votes",
           "the act has its picture",
@@ -147,7 +149,7 @@ test.each(["lww", "crdt"] as const)(
 test("the last frame of leader-dies has the votes that its result calls lost", () =>
   inActOf("lecture-1", "leader-dies", async (room) => {
     const { board, result } = await lastFrameOf(room);
-    const lost = result.lostBy.reduce((sum, { own = 0 }) => sum + own, 0);
+    const lost = result.writes.lostBy.reduce((sum, { own = 0 }) => sum + own, 0);
     expect(lost).toBeGreaterThan(0);
     expect(board.rows.map(({ parts }) => countIn(parts, "lost"))).toEqual([lost, 0, 0]);
   }));

@@ -24,7 +24,10 @@ test("the act times the tab that it asked to close, not the primary's earlier st
     const stalled = phoneOf(room, room.snapshot().pods[0]?.view.primary);
     stalled.setOffline(true);
     room.time.after(4000, () => stalled.setOffline(false));
-    expect(await resultOf(room)).toMatchObject({ truth: 0, unplannedFailovers: [{ from: stalled.site }] });
+    expect(await resultOf(room)).toMatchObject({
+      verdict: { truth: 0 },
+      primaryChanges: { unplanned: [{ from: stalled.site }] },
+    });
   }));
 
 test("the act times the tab that it asked to close, not a nap during the prediction", () =>
@@ -34,12 +37,12 @@ test("the act times the tab that it asked to close, not a nap during the predict
       napper.setLocked(isLocked);
       await room.time.sleep(10_000);
     }
-    expect(await play(room)).toMatchObject({ truth: 0, failover: { timedOut: false } });
+    expect(await play(room)).toMatchObject({ verdict: { truth: 0 }, failover: { trigger: "release" } });
   }));
 
 test("a silent primary's failover is timed from its last answer, so it fits within the outage", () =>
   inAct("primary-offline", async (room) => {
-    const { failover, downMs } = await play(room);
+    const { failover, outage: { downMs = 0 } = {} } = await play(room);
     expect(failover?.tookMs).toBeLessThanOrEqual(downMs);
   }));
 
@@ -54,9 +57,8 @@ test("a phone that returns after the lesson does not make the CRDT lose votes", 
     late.setOffline(false);
     await room.time.sleep(10_000);
     expect(room.report().acts[0]?.result).toMatchObject({
-      truth: 0,
-      lostWrites: 0,
-      undelivered: [{ site: late.site }],
+      verdict: { truth: 0 },
+      writes: { lost: 0, undelivered: [{ site: late.site }] },
     });
   }));
 
@@ -89,7 +91,7 @@ test("a phone that locks as soon as the result is up does not make it provisiona
     await room.until(() => room.result() !== null, 300_000);
     room.phones[0]?.setLocked(true);
     await room.time.sleep(15_000);
-    expect(room.result()).not.toHaveProperty("missing");
+    expect(room.result()?.missing).toEqual([]);
   }));
 
 test("no answer is marked if the site that should crash was gone already", () =>
@@ -98,7 +100,7 @@ test("no answer is marked if the site that should crash was gone already", () =>
     await room.time.sleep(5000);
     phoneOf(room, room.snapshot().pods[0]?.view.primary).close(false);
     await room.until(() => room.act()?.blockedBy !== undefined, 10_000);
-    expect(await play(room)).toMatchObject({ truth: null, inconclusive: "disturbed" });
+    expect(await play(room)).toMatchObject({ verdict: { truth: null, inconclusive: "disturbed" } });
   }));
 
 test("[L43] no answer is marked if the primary shuts down instead of going silent, and nobody else can be asked", () =>
@@ -107,7 +109,7 @@ test("[L43] no answer is marked if the primary shuts down instead of going silen
     async (room) => {
       await room.press({ do: "next" });
       (await askedTo(room, "isolate")).close(true);
-      expect(await resultOf(room)).toMatchObject({ truth: null, inconclusive: "wrong-fault" });
+      expect(await resultOf(room)).toMatchObject({ verdict: { truth: null, inconclusive: "wrong-fault" } });
     },
     2,
   ));
@@ -117,7 +119,7 @@ test("a survivor that sleeps is not mistaken for a database that nobody used", (
     await room.press({ do: "next" });
     const closing = await askedTo(room, "crash");
     for (const phone of room.phones) if (phone !== closing) phone.setLocked(true);
-    expect(await resultOf(room)).toMatchObject({ truth: null, inconclusive: "disturbed" });
+    expect(await resultOf(room)).toMatchObject({ verdict: { truth: null, inconclusive: "disturbed" } });
   }));
 
 test("an active-active act starts with one phone asleep, without treating it as a lost disk", () =>
@@ -137,21 +139,21 @@ test("skipping ahead shows no result until both sides have merged", () =>
     expect(room.snapshot().pods[0]?.sides).toHaveLength(2);
     await room.press({ do: "next" });
     expect([room.act()?.step, room.result()]).toEqual(["explain", null]);
-    expect((await resultOf(room)).lostWrites).toBeGreaterThan(0);
+    expect((await resultOf(room)).writes.lost).toBeGreaterThan(0);
   }));
 
 test("restarting the only server at once is reported as too short, not as a failover", () =>
   inAct("one-server", async (room) => {
     await room.press({ do: "act", id: "one-server", step: "see" });
     await room.until(() => room.snapshot().pods[0]?.outage != null, 30_000);
-    expect(await play(room)).toMatchObject({ truth: null, inconclusive: "cut-short" });
+    expect(await play(room)).toMatchObject({ verdict: { truth: null, inconclusive: "cut-short" } });
     expect(room.snapshot().lesson?.acts.find(({ id }) => id === "one-server")?.expected).toBeNull();
     expect(room.snapshot().teacher?.say).toContain("run it again");
   }));
 
 test("a restarted single server that returns after its act has lost nothing", () =>
   inAct("one-server", async (room) => {
-    expect(await play(room)).toMatchObject({ lostWrites: 0 });
+    expect(await play(room)).toMatchObject({ writes: { lost: 0 } });
     const server = phoneOf(room, "mumbai");
     server.close(true);
     await room.time.sleep(3000);
@@ -160,7 +162,7 @@ test("a restarted single server that returns after its act has lost nothing", ()
     await server.reopen();
     await room.time.sleep(10_000);
     await room.press({ do: "back" });
-    expect(await resultOf(room)).toMatchObject({ lostWrites: 0 });
+    expect(await resultOf(room)).toMatchObject({ writes: { lost: 0 } });
   }));
 
 test("no answer is marked if the script's writes go to sleeping phones", () =>
@@ -168,19 +170,21 @@ test("no answer is marked if the script's writes go to sleeping phones", () =>
     await room.press({ do: "next" });
     await room.time.sleep(3000);
     for (const phone of room.phones) phone.setLocked(true);
-    expect(await resultOf(room)).toMatchObject({ truth: null, inconclusive: "nothing-to-merge" });
+    expect(await resultOf(room)).toMatchObject({
+      verdict: { truth: null, inconclusive: "nothing-to-merge" },
+    });
   }));
 
 test("a question about four cities is not answered by the three that were awake", () =>
   inAct("two-halves", async (room) => {
     room.phones[0]?.setLocked(true);
     await room.time.sleep(10_000);
-    expect(await play(room)).toMatchObject({ truth: null, inconclusive: "too-few-cities" });
+    expect(await play(room)).toMatchObject({ verdict: { truth: null, inconclusive: "too-few-cities" } });
   }));
 
 test("a question about five cities is not answered by a class of four", () =>
   inAct("five-lose-two", async (room) => {
-    expect(await play(room)).toMatchObject({ truth: null, inconclusive: "too-few-cities" });
+    expect(await play(room)).toMatchObject({ verdict: { truth: null, inconclusive: "too-few-cities" } });
   }));
 
 test("Next reports a failed store write, and works when pressed again", () =>
@@ -192,7 +196,7 @@ test("Next reports a failed store write, and works when pressed again", () =>
     await room.time.sleep(1000);
     await room.press({ do: "next" });
     expect(room.act()?.id).toBe("offline-crdt");
-    expect(await play(room)).toMatchObject({ truth: 0 });
+    expect(await play(room)).toMatchObject({ verdict: { truth: 0 } });
   }));
 
 test("the diagram does not contradict the result when the winning side also lost votes", () =>
@@ -217,10 +221,12 @@ test("the diagram does not contradict the result when the winning side also lost
       // Votes that just miss the window no longer go through one site, so these two overwrite each other.
       await voteWhen("closed", others);
       expect(await resultOf(room)).toMatchObject({
-        lostWrites: 3,
-        mechanism: {
-          kind: "lww-votes",
-          sides: expect.arrayContaining([expect.objectContaining({ overwritten: 1 })]),
+        writes: { lost: 3 },
+        notes: {
+          mechanism: {
+            kind: "lww-votes",
+            sides: expect.arrayContaining([expect.objectContaining({ overwritten: 1 })]),
+          },
         },
       });
       expect(checkPages(room.snapshot(), room.report())).toBeNull();

@@ -22,7 +22,7 @@ function expectUnmarked(room: Room, id: string): void {
   const lab = room.snapshot();
   const act = room.report().acts.find((each) => each.id === id);
   assert(isPlayed(act), "the act has a result");
-  expect(act.result).toMatchObject({ truth: null, inconclusive: "unexpected" });
+  expect(act.result).toMatchObject({ verdict: { truth: null, inconclusive: "unexpected" } });
   expect([act.solution, act.whyNot]).toEqual([undefined, undefined]);
   const { sentence } = must(accountOf(act, String).figures[0], "a figure");
   const view = must(room.phones[0]?.tab()?.view(), "a phone's page");

@@ -31,10 +31,14 @@ const savedVotes = ({ ledger }: Room) => ledger.writes.filter(({ status }) => st
 
 /** Cast = kept + lost, a side's votes are kept or lost together, and every site holds the kept total. */
 async function expectFiguresToAddUp(room: Room): Promise<void> {
-  const { merges, mergeRule, lostWrites, inconclusive } = await resultOf(room);
+  const {
+    merge: { votes: merges = null, rule: mergeRule } = {},
+    writes: { lost: lostWrites },
+    verdict: { inconclusive },
+  } = await resultOf(room);
   const { cast, lww, crdt, bySide } = must(merges, "two sides have voted");
   const kept = mergeRule === "crdt" ? crdt : lww;
-  expect(inconclusive).toBeUndefined();
+  expect(inconclusive).toBeNull();
   expect([cast, crdt, kept + lostWrites]).toEqual(Array(3).fill(savedVotes(room)));
   expect(bySide.filter((side) => side.kept > 0)).toMatchObject([{ cast: lww, kept: lww }]);
   const views = room.phones.map((phone) => phone.tab()?.view());
@@ -63,7 +67,10 @@ test("[L32] clients vote on the connected side, even if their city's site is off
 
 test.each([4, 11])("[L30] the latest total is not the largest with %i students", (students) =>
   inAct("offline-lww", { students }, async (room) => {
-    const { merges, mechanism } = await resultOf(room);
+    const {
+      merge: { votes: merges = null } = {},
+      notes: { mechanism },
+    } = await resultOf(room);
     const largest = Math.max(...(merges?.siblings ?? []));
     expect(merges?.lww).toBeLessThan(largest);
     const sides = mechanism?.kind === "lww-votes" ? mechanism.sides : [];
@@ -75,7 +82,9 @@ test.each([4, 11])("[L30] the latest total is not the largest with %i students",
 
 test.each([4, 11])("[L32] a CRDT counts the votes of %i students at their own sites", (students) =>
   inAct("offline-crdt", { students }, async (room) => {
-    const { mechanism } = await resultOf(room);
+    const {
+      notes: { mechanism },
+    } = await resultOf(room);
     const { sides, before } = must(mechanism?.kind === "crdt-votes" ? mechanism : null, "the merge's sides");
     const scripted = room.phones.map((phone) => {
       const view = must(phone.tab()?.view(), "an open page");
@@ -187,7 +196,10 @@ test.each([1, 2, 3])(
     ] as const;
     const lesson: Lesson = { ...quorums, acts: [{ ...act, break: [...script], seeMs: 3000 }] };
     return inAct(act.id, { lesson, seed, students: 5 }, async (room) => {
-      const { sides = [], truth } = await resultOf(room);
+      const {
+        partition: { sides = [] } = {},
+        verdict: { truth },
+      } = await resultOf(room);
       expect(sides.filter(({ canSave }) => canSave)).toMatchObject([{ name: "The rest" }]);
       expect(truth).toBe(1);
     });

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { linesOfOthers } from "@/app/(class)/lab/_components/tasks/lines";
 import { must } from "@/lib/kernel/assert";
+import { known } from "@/lib/protocol/lab/result/parts";
 import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { inRoom, type Room } from "../soak/class/room";
 import { obedient } from "../soak/class/student";
@@ -23,7 +24,12 @@ const holdingsIn = (room: Room) => room.snapshot().pods[0]?.sites.map(({ holding
 
 test("a majority write takes one round trip, and every replica ends up with every saved line", () =>
   watch("they-meet", async (room) => {
-    const { writeP50Ms, truth, saved, staleReads } = await play(room);
+    const {
+      waits: { writeP50Ms },
+      verdict: { truth },
+      writes: { saved },
+      requests: { staleReads },
+    } = await play(room);
     expect(writeP50Ms).toBeGreaterThanOrEqual(600);
     expect(writeP50Ms).toBeLessThan(750);
     expect({ truth, staleReads }).toEqual({ truth: 2, staleReads: 0 });
@@ -34,9 +40,12 @@ test("with R = 5 and W = 1, a crash stops reads but no write", () =>
   watch(
     "choose-quorums",
     async (room) => {
-      const { requirements, foreground } = await resultOf(room);
+      const {
+        verdict: { requirements },
+        foreground,
+      } = await resultOf(room);
       expect(requirements?.[1]).toMatchObject({ passed: false, requests: "reads" });
-      expect(foreground?.refused).toBe(0);
+      expect(known(foreground)?.failed).toBe(0);
     },
     2,
   ));
@@ -67,11 +76,14 @@ test("under Raft, the shop refuses every order from the clients of the cut-off s
   watch(
     "choose-for-a-shop",
     async (room) => {
-      const { requirements, foreground } = await resultOf(room);
+      const {
+        verdict: { requirements },
+        foreground,
+      } = await resultOf(room);
       // The requirement counts only the orders sent after the partition, and one may be in flight.
-      expect([0, 1]).toContain(Number(foreground?.refused) - Number(requirements?.[0]?.value));
+      expect([0, 1]).toContain(Number(known(foreground)?.failed) - Number(requirements?.[0]?.value));
       // One student sends about a dozen.
-      expect(foreground?.refused).toBeGreaterThan(20);
+      expect(known(foreground)?.failed).toBeGreaterThan(20);
     },
     1,
     11,

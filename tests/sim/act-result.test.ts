@@ -53,11 +53,13 @@ test.each(["leader-dies", "no-fencing", "gitlab-2017"])(
     const { result, shown, own } = rehearse(id, () => ({ picture: "logs" }));
     const {
       mechanism,
-      result: { lostWrites },
+      result: {
+        writes: { lost: lostWrites },
+      },
     } = shown;
     if (mechanism?.kind !== "logs") throw new Error("no logs were drawn");
     const [primary = 0, promoted = 0] = mechanism.logs.map(({ lsn }) => lsn);
-    expect(result.lostWrites).toBeGreaterThan(lostWrites);
+    expect(result.writes.lost).toBeGreaterThan(lostWrites);
     expect([mechanism.missed, primary - promoted]).toEqual([lostWrites, lostWrites]);
     expect(primary).toBeLessThanOrEqual(own.filter(({ f }) => f === "increment").length);
   },
@@ -65,13 +67,17 @@ test.each(["leader-dies", "no-fencing", "gitlab-2017"])(
 
 test("[L42] stale reads that only the traffic made are shown as the clients'", () => {
   const { result, shown } = rehearse("monzo-2019", watching);
-  expect(result.truth).toBe(1);
-  expect(shown.headline).toEqual([`${result.staleReads} of ${result.reads} client reads were stale.`]);
+  expect(result.verdict.truth).toBe(1);
+  expect(shown.headline).toEqual([
+    `${result.requests.staleReads} of ${result.requests.reads} client reads were stale.`,
+  ]);
 });
 
 test("[L42] Raft's logs hold only the class's votes and each leader's empty entry", () => {
   const {
-    result: { mechanism },
+    result: {
+      notes: { mechanism },
+    },
     own,
   } = rehearse("five-lose-two");
   if (mechanism?.kind !== "raft") throw new Error("no logs were drawn");
@@ -92,23 +98,23 @@ test.each(["missing", "reads-during-failover", "they-meet"])(
         break: act.break.map((step) => ({ ...step, when: undefined })),
       })),
     );
-    expect(heavy?.result.reads).toBeGreaterThan(2 * (light?.result.reads ?? 0));
-    expect(heavy?.shown.result.reads).toBe(light?.shown.result.reads);
-    expect(heavy?.shown.result.atOnce).toEqual(light?.shown.result.atOnce);
+    expect(heavy?.result.requests.reads).toBeGreaterThan(2 * (light?.result.requests.reads ?? 0));
+    expect(heavy?.shown.result.requests.reads).toBe(light?.shown.result.requests.reads);
+    expect(heavy?.shown.result.requests.atOnce).toEqual(light?.shown.result.requests.atOnce);
     expect(heavy?.shown.notes).toBe("");
   },
 );
 
 test("[L42] an act's scripted writes are counted, and the traffic beside them is not", () => {
   const { result, shown } = rehearse("old-price", () => ({ traffic: { ratePerSec: 5 } }));
-  expect(result.saved).toBeGreaterThan(2);
-  expect(shown.result).toMatchObject({ saved: 2, lostWrites: 1 });
+  expect(result.writes.saved).toBeGreaterThan(2);
+  expect(shown.result).toMatchObject({ writes: { saved: 2, lost: 1 } });
 });
 
 test("[L42] traffic that the class only watches is called clients", () => {
   const { result, shown } = rehearse("leader-dies", watching);
-  expect(shown.headline).toContain(`${result.lostWrites} saved client writes are gone.`);
-  expect(shown.mechanism).toMatchObject({ missed: result.lostWrites });
+  expect(shown.headline).toContain(`${result.writes.lost} saved client writes are gone.`);
+  expect(shown.mechanism).toMatchObject({ missed: result.writes.lost });
 });
 
 test("[L42] a headline about lost writes ignores those of background traffic", () => {
@@ -117,7 +123,10 @@ test("[L42] a headline about lost writes ignores those of background traffic", (
   }));
   expect(headlineOf(act, result)).toBe("Gone.");
   expect(
-    headlineOf(act, { ...result, lostBy: result.lostBy.map((city) => ({ ...city, own: 0 })) }),
+    headlineOf(act, {
+      ...result,
+      writes: { ...result.writes, lostBy: result.writes.lostBy.map((city) => ({ ...city, own: 0 })) },
+    }),
   ).toBeUndefined();
 });
 
@@ -142,5 +151,5 @@ test.each<[string, Parameters<typeof rehearse>]>([
   ["no-requests", ["distant-primary", watching]],
   ["too-few-cities", ["five-lose-two", undefined, 4]],
 ])("[L43] a rehearsal marks no answer for the reason %s", (inconclusive, args) => {
-  expect(rehearse(...args).result).toMatchObject({ truth: null, inconclusive });
+  expect(rehearse(...args).result).toMatchObject({ verdict: { truth: null, inconclusive } });
 });

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
-import type { ActMetrics } from "../../lib/analysis/results/act-metrics";
+import { measuresOf } from "../../lib/analysis/results/measures";
 import { createPodWatch } from "../../lib/analysis/watch/pod-watch";
-import type { Report } from "../../lib/protocol/report";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import { planOf } from "../../lib/simulator/scenario/plan";
 import { runPlan } from "../../lib/simulator/sim/run";
@@ -17,7 +16,7 @@ function play(
   at: "site" | "route",
   network: object = { delayMs: 2, jitterMs: 1 },
   lateMs = 0,
-): ActMetrics & { report: Report } {
+) {
   const traffic = sites.map((site, i) => ({
     session: `${site}.1`,
     site: at === "site" ? site : "route",
@@ -42,7 +41,8 @@ function play(
   const watch = createPodWatch(plan.value.sites);
   const comesAt = ({ kind, atMs }: TraceEvent) => (kind === "fault" ? atMs : atMs + lateMs);
   for (const event of events.toSorted((a, b) => comesAt(a) - comesAt(b))) watch.add(event);
-  return { ...watch.act(report.virtualMs), report };
+  const { result } = watch.act(report.virtualMs);
+  return { result, measures: measuresOf(result), report };
 }
 
 const sum = (counts: readonly { readonly count: number }[]) =>
@@ -59,17 +59,17 @@ test("reports losses, cause and failover phases when a partitioned primary crash
     ],
     "route",
   );
-  expect(result.lostWrites).toBe(report.metrics.lostWrites);
-  expect(result.lostWrites).toBeGreaterThan(20);
-  expect(result.lostBy.map(({ site }) => site).sort()).toEqual([...sites].sort());
-  expect(sum(result.lostBy)).toBe(result.lostWrites);
-  expect(result.cause).toBe("London had not replicated them yet");
-  const { noticedMs = 0, decidedMs = 0, savedMs = 0 } = result.phases ?? {};
-  expect(noticedMs + decidedMs + savedMs).toBeCloseTo(result.downMs);
-  expect(result.downMs).toBeGreaterThan(2000);
-  expect(result.downMs).toBeLessThan(4000);
-  expect(measures).toMatchObject({ failovers: 1, downMs: result.downMs });
-  expect(measures.lostShare).toBeCloseTo(result.lostWrites / result.saved);
+  expect(result.writes.lost).toBe(report.metrics.lostWrites);
+  expect(result.writes.lost).toBeGreaterThan(20);
+  expect(result.writes.lostBy.map(({ site }) => site).sort()).toEqual([...sites].sort());
+  expect(sum(result.writes.lostBy)).toBe(result.writes.lost);
+  expect(result.writes.cause).toBe("London had not replicated them yet");
+  const { noticedMs = 0, decidedMs = 0, savedMs = 0 } = result.outage?.phases ?? {};
+  expect(noticedMs + decidedMs + savedMs).toBeCloseTo(result.outage?.downMs ?? Number.NaN);
+  expect(result.outage?.downMs).toBeGreaterThan(2000);
+  expect(result.outage?.downMs).toBeLessThan(4000);
+  expect(measures).toMatchObject({ failovers: 1, downMs: result.outage?.downMs });
+  expect(measures.lostShare).toBeCloseTo(result.writes.lost / result.writes.saved);
 });
 
 const split = [
@@ -79,28 +79,28 @@ const split = [
 
 test("compares three merge rules: last-write-wins keeps the side that voted last", () => {
   const { result, measures, report } = play({ mode: "active-active", merge: "lww" }, split, "site");
-  const { merges } = result;
-  expect(result.lostWrites).toBe(report.metrics.lostWrites);
-  expect(result.cause).toBe("South wrote later, so last-write-wins kept South’s writes");
+  const { merge: { votes: merges = null } = {} } = result;
+  expect(result.writes.lost).toBe(report.metrics.lostWrites);
+  expect(result.writes.cause).toBe("South wrote later, so last-write-wins kept South’s writes");
   expect(merges?.bySide).toMatchObject([{ name: "North", kept: 0 }, { name: "South" }]);
   const [ofNorth = 0, ofSouth = 0] = merges?.siblings ?? [];
   expect(merges?.crdt).toBe(ofNorth + ofSouth);
   expect(merges?.cast).toBe(ofNorth + ofSouth);
-  expect(result.downMs).toBe(0);
+  expect(result.outage).toBeUndefined();
   expect(measures).toMatchObject({ lostBySide: 2, sidesThatSaved: 2, refusedShare: 0 });
 });
 
 test("replaying a CRDT run under last-write-wins matches a real last-write-wins run", () => {
   const counted = play({ mode: "active-active", merge: "crdt" }, split, "site").result;
   const overwritten = play({ mode: "active-active", merge: "lww" }, split, "site").result;
-  expect(counted).toMatchObject({ lostWrites: 0, cause: null });
-  expect(counted.merges).toEqual(overwritten.merges);
+  expect(counted).toMatchObject({ writes: { lost: 0, cause: null } });
+  expect(counted.merge?.votes).toEqual(overwritten.merge?.votes);
 });
 
 test("under consensus only the majority side accepts writes", () => {
   const { measures, result } = play({ preset: "etcd-raft" }, split, "site");
-  expect(result).toMatchObject({ lostWrites: 0, merges: null, gone: [] });
-  expect(result.sides).toMatchObject([
+  expect([result.writes.lost, result.merge, result.crash]).toEqual([0, undefined, undefined]);
+  expect(result.partition?.sides).toMatchObject([
     { name: "North", canSave: true },
     { name: "South", canSave: false },
   ]);
@@ -118,7 +118,7 @@ test("lists crashed and paused sites after they recover", () => {
     ],
     "site",
   );
-  expect(result).toMatchObject({ gone: ["lima", "lagos"], sides: [] });
+  expect([result.crash, result.partition]).toEqual([{ sites: ["lima", "lagos"] }, undefined]);
 });
 
 test("reports a newer vote that lost to a fast clock", () => {
@@ -138,17 +138,22 @@ test("reports a newer vote that lost to a fast clock", () => {
 test("attributes losses to a clock that jumped back rather than to concurrency", () => {
   const lww = { mode: "active-active", merge: "lww" };
   const { result } = play(lww, [{ atMs: 5000, do: "clock", site: "lima", jumpMs: -5000 }], "site");
-  expect(result.lostBy[0]?.site).toBe("lima");
-  expect(result.cause).toBe("Lima had a slow clock, so last-write-wins kept older writes over newer ones");
+  expect(result.writes.lostBy[0]?.site).toBe("lima");
+  expect(result.writes.cause).toBe(
+    "Lima had a slow clock, so last-write-wins kept older writes over newer ones",
+  );
 });
 
 test("reports both causes when concurrency loses more writes than a slow clock", () => {
   const back = [{ atMs: 5000, do: "clock", site: "lima", jumpMs: -5000 }];
   const { result } = play({ mode: "active-active", merge: "lww" }, back, "site", { delayMs: 200 });
   const [, cost] =
-    /^Lima had a slow clock, which lost (\d+)\. The rest were concurrent/.exec(result.cause ?? "") ?? [];
+    /^Lima had a slow clock, which lost (\d+)\. The rest were concurrent/.exec(result.writes.cause ?? "") ??
+    [];
   expect(Number(cost)).toBeGreaterThan(0);
-  expect(Number(cost)).toBeLessThanOrEqual(result.lostBy.find(({ site }) => site === "lima")?.count ?? 0);
+  expect(Number(cost)).toBeLessThanOrEqual(
+    result.writes.lostBy.find(({ site }) => site === "lima")?.count ?? 0,
+  );
 });
 
 test("reports a write whose hybrid logical clock advanced past its wall clock", () => {
@@ -168,9 +173,11 @@ test("reports a write whose hybrid logical clock advanced past its wall clock", 
 test("attributes fault-free last-write-wins losses over geographic delays to concurrency", () => {
   const lww = { mode: "active-active", merge: "lww" };
   const { result, report } = play(lww, [], "site", { delayMs: "geographic" });
-  expect(result.lostWrites).toBeGreaterThan(5);
-  expect(result.lostWrites).toBe(report.metrics.lostWrites);
-  expect(result.cause).toBe("Sites wrote concurrently, and last-write-wins kept only one write each time");
+  expect(result.writes.lost).toBeGreaterThan(5);
+  expect(result.writes.lost).toBe(report.metrics.lostWrites);
+  expect(result.writes.cause).toBe(
+    "Sites wrote concurrently, and last-write-wins kept only one write each time",
+  );
 });
 
 test("a minority leader acknowledges nothing in a 2 s partition, even with a late trace", () => {

@@ -69,7 +69,9 @@ test("overlapping quorums have no stale reads, even with a tombstone among sibli
   const cluster = { mode: "quorum", merge: "siblings", quorum: { n: 3, r: 2, w: 2 } };
   for (const seed of [1, 2, 3, 4]) {
     const { report, watch } = takeTurns(cluster, { put: 2, delete: 1, get: 2 }, seed);
-    const { reads, staleReads } = watch.act(60_000).result;
+    const {
+      requests: { reads, staleReads },
+    } = watch.act(60_000).result;
     expect(reads).toBeGreaterThan(3);
     expect([report.metrics.staleReads, staleReads], `seed ${seed}`).toEqual([0, 0]);
   }

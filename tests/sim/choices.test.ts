@@ -52,8 +52,11 @@ test.each(cases)(
       await room.press({ do: "act", id, step: "predict" });
       await room.press({ do: "closeChoice", option });
       if (room.act()?.step === "predict") await room.press({ do: "next" });
-      const { requirements, unplannedFailovers } = await resultOf(room);
-      expect(unplannedFailovers).toBeUndefined();
+      const {
+        verdict: { requirements },
+        primaryChanges: { unplanned = [] } = {},
+      } = await resultOf(room);
+      expect(unplanned).toEqual([]);
       if (id !== "choose-quorums") expect(room.snapshot().pods[0]?.sites).toHaveLength(3);
       const failed = choice?.requirements.filter((_, i) => requirements?.[i]?.passed === false);
       expect(failed?.map(({ metric }) => metric)).toEqual(

@@ -60,9 +60,8 @@ test.each(controls)(
       broken.some(({ expectation }) => "key" in expectation) ||
       act.predict?.truth.metric === "sidesThatSaved";
     if (!isSameAnswer || isShownOtherwise) return;
-    // Last-write-wins loses simultaneous votes without any fault, so the result counts them separately.
-    const { lostWrites, lostToSimultaneous = 0 } = play(lesson, act, students).result;
-    expect(lostToSimultaneous).toBeGreaterThan(0);
-    expect(lostWrites).toBeGreaterThan(3 * lostToSimultaneous);
+    // Last-write-wins loses simultaneous votes without any fault, but far fewer.
+    expect(report.result.writes.lost).toBeGreaterThan(0);
+    expect(play(lesson, act, students).result.writes.lost).toBeGreaterThan(3 * report.result.writes.lost);
   },
 );

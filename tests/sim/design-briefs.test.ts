@@ -60,7 +60,7 @@ test("a counterexample loses as many payments in `sim` and in the sandbox as its
   assert(plan.ok);
   const { lostWrites } = runPlan(plan.value, { checks: [] }).report.metrics;
   expect(headline).toBe(`This attack loses ${lostWrites} payments.`);
-  expect(createSoloRun(scenario, scenario.durationMs + 10_000).result().lostWrites).toBe(lostWrites);
+  expect(createSoloRun(scenario, scenario.durationMs + 10_000).result().writes.lost).toBe(lostWrites);
 });
 
 test("a slow recovery is confirmed with another seed even if the run also loses orders", () => {

@@ -56,7 +56,10 @@ test.each([
       if (!plan.ok) throw new Error(JSON.stringify(plan.error));
       const watch = createPodWatch(room);
       for (const event of runPlan(plan.value, { detail: "outline", checks: [] }).events) watch.add(event);
-      const { sides = [], lostBy } = watch.act(endMs).result;
+      const {
+        partition: { sides = [] } = {},
+        writes: { lostBy },
+      } = watch.act(endMs).result;
       expect(sides).toHaveLength(returningOrder.length + 1);
       const kept = sides.filter((side) => !lostBy.some(({ site }) => side.sites.includes(site)));
       expect(kept).toHaveLength(1);

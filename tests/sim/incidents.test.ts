@@ -238,7 +238,9 @@ test("where the sites decide, no failover that follows from injected faults is c
     for (let seed = 0; seed < 5; seed++) {
       const { count, timeline } = randomCase(seed);
       const { result } = watch(run(name, Math.max(3, count), timeline)).act(durationMs, plan);
-      expect(result.unplannedFailovers, `${name} ${seed} ${JSON.stringify(timeline)}`).toBeUndefined();
+      expect(result.primaryChanges?.unplanned ?? [], `${name} ${seed} ${JSON.stringify(timeline)}`).toEqual(
+        [],
+      );
     }
 });
 
@@ -250,7 +252,9 @@ test.each(["etcd-raft", "redis-sentinel", "keepalived-pair"])(
       { atMs: 15_000, do: "pause", site: a },
     ]);
     const events = stalled.events.filter((event) => event.kind !== "fault" || event.verb !== "pause");
-    expect(watch({ ...stalled, events }).act(durationMs, plan).result.unplannedFailovers?.[0]?.from).toBe(a);
+    expect(
+      watch({ ...stalled, events }).act(durationMs, plan).result.primaryChanges?.unplanned?.[0]?.from,
+    ).toBe(a);
   },
 );
 

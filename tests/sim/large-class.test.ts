@@ -21,8 +21,9 @@ function play(act: Act, students: number, delayMs: number) {
 
 test.each([30, 300])("%i students lose at most a quarter of their votes without a partition", (students) => {
   const task = { ...offlineLww.task, apartMs: undefined };
-  const { saved, lostWrites } = play({ ...offlineLww, task, break: [], seeMs: 30_000 }, students, 20).report
-    .result;
+  const {
+    writes: { saved, lost: lostWrites },
+  } = play({ ...offlineLww, task, break: [], seeMs: 30_000 }, students, 20).report.result;
   expect(saved).toBeGreaterThan(300);
   expect(lostWrites / saved).toBeLessThanOrEqual(0.25);
 });
@@ -36,8 +37,11 @@ test("each of 300 students votes during the partition, and no two taps collide",
     each.kind === "invoke" && each.atMs > fromMs && each.atMs < toMs ? authorOf(each.id) : [],
   );
   expect(new Set(voters).size).toBe(300);
-  const { saved, lostWrites, lostToSimultaneous, merges } = report.result;
-  expect(lostToSimultaneous).toBeUndefined();
+  const {
+    writes: { saved, lost: lostWrites },
+    merge: { votes: merges = null } = {},
+  } = report.result;
+  expect(merges?.bySide.filter(({ overwritten }) => overwritten)).toEqual([]);
   const cast = saved - firstVotes.length;
   expect(merges).toMatchObject({ cast, lww: cast - lostWrites });
 });

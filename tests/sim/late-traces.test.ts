@@ -117,7 +117,7 @@ test.each([{ preset: "postgres-async", readFrom: "local" }, { preset: "yjs" }, {
     const staleIn = (trace: readonly TraceEvent[]) => {
       const watch = createPodWatch(room);
       for (const event of trace) watch.add(event);
-      return watch.act(60_000).result.staleReads;
+      return watch.act(60_000).result.requests.staleReads;
     };
     expect(staleIn(events)).toBeGreaterThan(10);
     expect(staleIn(asArrived)).toBe(staleIn(events));

@@ -51,7 +51,7 @@ test.each([...acts, ...courseVariants])(
     if (!played.ok) throw new Error(played.error);
     const { report } = played.value;
     expect(report.expect.filter(({ ok }) => !ok)).toEqual([]);
-    if (act.predict !== null) expect(expectedAnswers(act)).toEqual([report.result.truth]);
+    if (act.predict !== null) expect(expectedAnswers(act)).toEqual([report.result.verdict.truth]);
     expect(report.ledger.unaccounted).toBe(0);
   },
 );
@@ -65,6 +65,6 @@ test.each([2, 3, 40])(
     );
     const played = playAct(lesson, index, { seed: 1, students, isBrief: true });
     if (!played.ok) throw new Error(played.error);
-    expect(act.predict?.answers[played.value.report.result.truth ?? -1]).toBe("Everybody else’s");
+    expect(act.predict?.answers[played.value.report.result.verdict.truth ?? -1]).toBe("Everybody else’s");
   },
 );

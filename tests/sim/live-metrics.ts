@@ -1,13 +1,19 @@
 import { createPodWatch } from "../../lib/analysis/watch/pod-watch";
 import type { City } from "../../lib/cluster/presets/cities";
-import type { ActResult } from "../../lib/protocol/lab/lesson";
+import type { MeasuredResult } from "../../lib/protocol/lab/lesson";
 import type { FullReport } from "../../lib/protocol/report";
 import type { TraceEvent } from "../../lib/protocol/trace";
 
 /** The figures of a result that the report has too, under the report's names. */
-export function sharedFiguresOf(result: Omit<ActResult, "truth">) {
-  const { downMs, leaderChanges, falseFailovers, twoPrimariesMs, lostWrites } = result;
-  return { downMs, failovers: leaderChanges, falseFailovers, splitBrainMs: twoPrimariesMs, lostWrites };
+export function sharedFiguresOf({ outage, primaryChanges, writes }: MeasuredResult) {
+  const { count = 0, falseFailovers = 0, twoPrimariesMs = 0 } = primaryChanges ?? {};
+  return {
+    downMs: outage?.downMs ?? 0,
+    failovers: count,
+    falseFailovers,
+    splitBrainMs: twoPrimariesMs,
+    lostWrites: writes.lost,
+  };
 }
 
 /** The metrics computed from the trace alone, as during a live run. */
@@ -16,7 +22,7 @@ export function liveMetricsOf(cities: readonly City[], events: readonly TraceEve
   for (const event of events) live.add(event);
   const { silentConflicts, writesOk } = live.figures();
   const { result } = live.act(events.at(-1)?.atMs ?? 0);
-  return { ...sharedFiguresOf(result), worstMs: result.worstMs, silentConflicts, writesOk };
+  return { ...sharedFiguresOf(result), worstMs: result.waits.worstMs, silentConflicts, writesOk };
 }
 
 /** The same metrics from the final report. */

@@ -5,7 +5,7 @@ import { formatShare, liveLoadHeadline } from "@/app/_shared/results/load-text";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import { csvOf } from "@/app/(class)/report/_components/report-csv";
 import { sceneOf } from "@/app/(class)/screen/_components/scene";
-import { loadMeasuresOf } from "@/lib/analysis/results/load";
+import { measuresOf } from "@/lib/analysis/results/measures";
 import { must } from "@/lib/kernel/assert";
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import { actResultSchema } from "@/lib/protocol/lab/lesson";
@@ -56,8 +56,10 @@ test("the survivor of two sites at 70% is at 140% and rejects 2 requests in 7", 
   expect(account(loadAct("survivor"))?.figures.map(({ value }) => value)).toEqual(["140%", "29%"]);
 });
 
+const measuresIn = (id: string) => measuresOf(aResult({ load: loadIn(id) }));
+
 test("a survivor with headroom rejects nothing", () => {
-  expect(loadMeasuresOf(loadIn("headroom"))).toEqual({ peakLoad: 0.8, rejectedShare: 0, replicaLagMs: null });
+  expect(measuresIn("headroom")).toMatchObject({ peakLoad: 0.8, rejectedShare: 0, replicaLagMs: null });
 });
 
 test("a standby only applies the log of its overloaded primary", () => {
@@ -68,9 +70,9 @@ test("a standby only applies the log of its overloaded primary", () => {
 });
 
 test("a busy replica lags by the length of its queue, and an idle one hardly at all", () => {
-  expect(loadMeasuresOf(loadIn("lag")).replicaLagMs).toBeGreaterThan(1900);
-  expect(loadMeasuresOf(loadIn("lag")).replicaLagMs).toBeLessThan(2500);
-  expect(loadMeasuresOf(loadIn("primary")).replicaLagMs).toBeLessThan(100);
+  expect(measuresIn("lag").replicaLagMs).toBeGreaterThan(1900);
+  expect(measuresIn("lag").replicaLagMs).toBeLessThan(2500);
+  expect(measuresIn("primary").replicaLagMs).toBeLessThan(100);
 });
 
 test("the projector shows the load live, then as the result", () => {
@@ -106,7 +108,7 @@ test("a comparison follows the chain of compared acts", () => {
 });
 
 test("a cold standby's loss is put down to the archive", () => {
-  expect(loadAct("cold").result?.cause).toBe("They were saved after the last log archive");
+  expect(loadAct("cold").result?.writes.cause).toBe("They were saved after the last log archive");
 });
 
 test("the CSV has load columns only if an act measured load", () => {

@@ -63,7 +63,7 @@ function afterLongPartition(merge: string) {
   pair.add("coordinator", fault("partition", { groups: [["pune"]] }));
   pair.vote("pune", 500);
   pair.vote("mumbai", maxTrackedWrites);
-  expect(pair.result().lostWrites).toBe(0);
+  expect(pair.result().writes.lost).toBe(0);
   pair.add("coordinator", fault("heal"));
   pair.deliver("pune");
   return pair;
@@ -76,30 +76,32 @@ test("votes older than the judge's window are lost when their side loses", () =>
   pair.deliver("mumbai");
   pair.vote("mumbai", 3_000);
   expect(pair.result()).toMatchObject({
-    lostWrites: 500,
-    conflicts: 500,
-    lostBy: [{ site: "pune", count: 500 }],
-    merges: { cast, lww: maxTrackedWrites, crdt: cast },
+    writes: { lost: 500, conflicts: 500, lostBy: [{ site: "pune", count: 500 }] },
+    merge: { votes: { cast, lww: maxTrackedWrites, crdt: cast } },
   });
   expect(pair.receipts().bySeat.get("pune")?.count).toBe(500);
 });
 
 test("old votes count again if their side writes last during the heal", () => {
   const pair = afterLongPartition("lww");
-  expect(pair.result().lostWrites).toBe(500);
+  expect(pair.result().writes.lost).toBe(500);
   pair.vote("pune", 1);
   pair.deliver("pune");
   pair.deliver("mumbai");
   expect(pair.result()).toMatchObject({
-    lostWrites: maxTrackedWrites,
-    lostBy: [{ site: "mumbai", count: maxTrackedWrites }],
-    // Pune had not yet seen Mumbai's votes, so its last one was cast apart too.
-    merges: { cast: cast + 1, lww: 501 },
+    writes: { lost: maxTrackedWrites, lostBy: [{ site: "mumbai", count: maxTrackedWrites }] },
+    merge: {
+      // Pune had not yet seen Mumbai's votes, so its last one was cast apart too.
+      votes: { cast: cast + 1, lww: 501 },
+    },
   });
 });
 
 test("under a CRDT, the comparison with last-write-wins covers the whole partition", () => {
   const pair = afterLongPartition("crdt");
   pair.deliver("mumbai");
-  expect(pair.result()).toMatchObject({ lostWrites: 0, merges: { cast, lww: maxTrackedWrites, crdt: cast } });
+  expect(pair.result()).toMatchObject({
+    writes: { lost: 0 },
+    merge: { votes: { cast, lww: maxTrackedWrites, crdt: cast } },
+  });
 });

@@ -338,7 +338,7 @@ test.each([
       playAct(lesson, index, { seed: 1, students, isBrief: true, tapsPerSec: 10 / Math.max(10, students) }),
     );
     expect(
-      played.map((act) => act.ok && act.value.report.result.mechanism?.kind),
+      played.map((act) => act.ok && act.value.report.result.notes.mechanism?.kind),
       `${students} students`,
     ).toEqual(kinds);
   }

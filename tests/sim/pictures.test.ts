@@ -38,8 +38,8 @@ describe.each([
 ])("seed %i with %i students", (seed, students) => {
   function draw<Kind extends Mechanism["kind"] & PictureName>(id: string, picture: Kind) {
     const report = rehearse(id, () => ({ picture }), seed, students);
-    expect(report.result.mechanism?.kind).toBe(picture);
-    const data = mechanismSchema.parse(report.result.mechanism) as MechanismOf<Kind>;
+    expect(report.result.notes.mechanism?.kind).toBe(picture);
+    const data = mechanismSchema.parse(report.result.notes.mechanism) as MechanismOf<Kind>;
     const caption = captionOf(data);
     expect(caption.match(/\.( |$)/g), "one sentence").toHaveLength(1);
     return { ...report, data, caption };
@@ -48,7 +48,7 @@ describe.each([
   test("of the sites, only the primary is fast, until every site accepts writes", () => {
     const { data: far, result, final } = draw("distant-primary", "latency");
     const times = far.cities.map(({ ms }) => ms);
-    expect(result.latencies?.map(({ ms }) => ms)).toEqual([Math.min(...times), Math.max(...times)]);
+    expect(result.waits.latencies?.map(({ ms }) => ms)).toEqual([Math.min(...times), Math.max(...times)]);
     expect(far.cities.map(({ site }) => site).sort()).toEqual(Object.keys(final).sort());
     expect(far.cities.filter(({ ms }) => ms < 1200).map(({ site }) => site)).toEqual([far.primary]);
     const { data: near } = draw("write-anywhere", "latency");
@@ -71,7 +71,7 @@ describe.each([
 
   test("the quorums of an act with a partition are from that partition", () => {
     const { data, result } = draw("the-smaller-side", "quorum");
-    const majority = result.sides?.find(({ canSave }) => canSave)?.sites;
+    const majority = result.partition?.sides?.find(({ canSave }) => canSave)?.sites;
     expect(majority).toEqual(expect.arrayContaining([...data.write.sites, ...data.read.sites]));
   });
 
@@ -151,12 +151,15 @@ describe.each([
 
 test("an even split is drawn with a failed write on each side", () => {
   const { result } = rehearse("the-smaller-side", () => ({ picture: "quorum-sides", cities: 4 }));
-  expect(result.mechanism).toMatchObject({ needed: null, sides: [{ status: "fail" }, { status: "fail" }] });
+  expect(result.notes.mechanism).toMatchObject({
+    needed: null,
+    sides: [{ status: "fail" }, { status: "fail" }],
+  });
 });
 
 test("a follower whose uncommitted entries are not in the trace is not drawn as lacking them", () => {
   const { result } = rehearse("leader-with-the-few", () => ({ picture: "raft", cities: 4 }));
-  const data = must(result.mechanism, "a picture");
+  const data = must(result.notes.mechanism, "a picture");
   expect(renderToStaticMarkup(createElement(MechanismDiagram, { data, nameOf: String }))).toContain(
     "not reported",
   );
@@ -189,5 +192,5 @@ test.each([
     picture,
     break: act.break.filter((step) => step.do !== "partition"),
   }));
-  expect(result.mechanism).toBeUndefined();
+  expect(result.notes.mechanism).toBeNull();
 });

@@ -67,7 +67,11 @@ function explainLosses({
 }
 
 test("attributes the losing side's votes to the other side, not to its own later votes", () => {
-  const { reasons, kinds, cause } = explainLosses({ writing: [cutMs + 500, healMs - 500] });
+  const {
+    reasons,
+    kinds,
+    writes: { cause },
+  } = explainLosses({ writing: [cutMs + 500, healMs - 500] });
   expect(reasons).toHaveLength(24);
   expect(kinds).toEqual(["other-side"]);
   expect(cause).toMatch(/wrote later/);
@@ -77,13 +81,19 @@ test.each([
   ["before", [1_000, cutMs - 500]],
   ["after", [healMs + 2_000, endMs - 2_000]],
 ] as const)("does not blame a partition for conflicts %s it", (_, writing) => {
-  const { kinds, cause } = explainLosses({ writing });
+  const {
+    kinds,
+    writes: { cause },
+  } = explainLosses({ writing });
   expect(kinds).toEqual(["overwritten"]);
   expect(cause).toMatch(/concurrent/);
 });
 
 test("states the partition's share when most losses are chance conflicts", () => {
-  const { reasons, cause } = explainLosses({ writing: [0, cutMs + 1_000] });
+  const {
+    reasons,
+    writes: { cause },
+  } = explainLosses({ writing: [0, cutMs + 1_000] });
   const across = reasons.filter(({ kind }) => kind === "other-side");
   expect(cause).toBe(`Frankfurt wrote later, which lost ${across.length}. The rest were concurrent writes`);
 });
@@ -101,7 +111,10 @@ test.each([
   ["a revision tree", { increment: 1 }, under("revision-tree")],
   ["the count of updates", { increment: 1 }, { preset: "couchbase-xdcr" }],
 ])("does not blame last-write-wins for writes that %s dropped in a partition", (_, mix, cluster) => {
-  const { kinds, cause } = explainLosses({ writing: [cutMs + 500, healMs - 500], cluster, mix });
+  const {
+    kinds,
+    writes: { cause },
+  } = explainLosses({ writing: [cutMs + 500, healMs - 500], cluster, mix });
   expect(kinds).toEqual(["rule"]);
   expect(cause).not.toMatch(/last-write-wins/);
 });
@@ -124,7 +137,10 @@ const partitionedPrimary = {
 } as const;
 
 test("counts replicas that were rewound after the heal", () => {
-  const { reasons, cause } = explainLosses(partitionedPrimary);
+  const {
+    reasons,
+    writes: { cause },
+  } = explainLosses(partitionedPrimary);
   expect(reasons.at(0)).toMatchObject({ kind: "not-copied", leader: "mumbai", copies: 2 });
   expect(cause).toMatch(/^\w+ took over without them, so every copy was discarded$/);
 });
@@ -142,7 +158,9 @@ test("names a resumed city that incremented a stale total", () => {
     { atMs: 200, do: "pause", site: "mumbai" },
     { atMs: 3_500, do: "resume", site: "mumbai" },
   ];
-  const { cause } = explainLosses({ writing: [0, 3_400], faults });
+  const {
+    writes: { cause },
+  } = explainLosses({ writing: [0, 3_400], faults });
   expect(cause).toMatch(/^Mumbai wrote later without seeing them/);
 });
 

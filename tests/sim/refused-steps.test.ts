@@ -74,7 +74,11 @@ test("[L43] a run that contradicts its act is named, and marks no answer", async
   expect(stderr).toContain(
     "$.acts[0]: This is not the usual outcome of this experiment. No answer is marked.",
   );
-  expect(JSON.parse(stdout).result).toMatchObject({ truth: null, inconclusive: "unexpected", lostWrites: 0 });
+  expect(JSON.parse(stdout).result).toMatchObject({
+    truth: null,
+    inconclusive: "unexpected",
+    writes: { lost: 0 },
+  });
 });
 
 test("a step that the system can never take is found in the file, unless the script reconfigures it first", async () => {

@@ -42,9 +42,9 @@ test("C112: losing both load balancers stops writes until the heal", () => {
   const crash = { afterMs: 3000, do: "crashBalancer" } as const;
   const { result, pod } = play("routing", "two-balancers", { break: [crash, crash], seeMs: 8000 });
   expect(pod.isBalancerDown).toBe(true);
-  expect(result.downMs).toBeGreaterThan(7500);
-  expect(result.downMs).toBeLessThan(9500);
-  expect(result.isStillDown).toBe(true);
+  expect(result.outage?.downMs).toBeGreaterThan(7500);
+  expect(result.outage?.downMs).toBeLessThan(9500);
+  expect(result.outage?.isStillDown).toBe(true);
 });
 
 test("a route without a load balancer ignores the fault", () => {
@@ -52,12 +52,12 @@ test("a route without a load balancer ignores the fault", () => {
     cluster: { preset: "postgres-async", route: "primary" },
   });
   expect(pod.isBalancerDown).toBeUndefined();
-  expect(result).toMatchObject({ downMs: 0, refused: 0 });
+  expect([result.outage, result.writes.failed]).toEqual([undefined, 0]);
 });
 
 test("sticky routing does not protect a shared counter", () => {
   const { result } = play("routing", "sticky-sessions", { task: { do: "vote", ask: "", by: "route" } });
-  expect(result.lostWrites).toBeGreaterThan(0);
+  expect(result.writes.lost).toBeGreaterThan(0);
 });
 
 test("a failover alone has no failback time", () => {
@@ -68,7 +68,7 @@ test("a cascade crashes the replica that the map links the others to", () => {
   const { result, pod } = play("own-writes", "lost-upstream");
   const [, upstream, ...downstream] = pod.view.members;
   const followers = mapModelOf([], pod).links.filter(({ to }) => to === upstream);
-  expect(result.gone).toEqual([upstream]);
+  expect(result.crash?.sites).toEqual([upstream]);
   expect(followers.map(({ from }) => from)).toEqual(downstream);
 });
 

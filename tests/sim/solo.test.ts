@@ -49,8 +49,8 @@ test("snapshots show the primary, the outage and the lost votes", () => {
   expect(servedAt(2000)).toBe(1);
   expect(servedAt(8500)).toBe(0);
   expect(run.moments().at(-1)?.snapshot.view.primary).not.toBe(frankfurt);
-  expect(run.result().lostWrites).toBeGreaterThan(10);
-  expect(run.lossMarkers().reduce((sum, { lost }) => sum + lost, 0)).toBe(run.result().lostWrites);
+  expect(run.result().writes.lost).toBeGreaterThan(10);
+  expect(run.lossMarkers().reduce((sum, { lost }) => sum + lost, 0)).toBe(run.result().writes.lost);
 });
 
 test("a fork repeats the shared past and then diverges", () => {
@@ -62,7 +62,7 @@ test("a fork repeats the shared past and then diverges", () => {
   const early = (run: typeof whole) => run.events().filter(({ atMs }) => atMs < 5000).length;
   expect(early(back)).toBe(early(whole));
   back.advance(14_000);
-  expect(back.result().lostWrites).not.toBe(whole.result().lostWrites);
+  expect(back.result().writes.lost).not.toBe(whole.result().writes.lost);
 });
 
 test("an action in the past forks the run and archives the original", () => {

@@ -34,7 +34,7 @@ test("a lost vote shows its primary, the dropped replication and the message tha
   expect(losses).toHaveLength(1);
   const [loss] = losses;
   if (loss === undefined) throw new Error("no loss");
-  expect(loss).toMatchObject({ city: "lagos", savedBy: "frankfurt", count: run.result().lostWrites });
+  expect(loss).toMatchObject({ city: "lagos", savedBy: "frankfurt", count: run.result().writes.lost });
   expect(loss.why).toEqual({ kind: "not-copied", leader: "frankfurt", by: "lagos", epoch: 2 });
   expect(lossAt(losses, run.lossMarkers()[0]?.atMs ?? 0)).toBe(0);
 

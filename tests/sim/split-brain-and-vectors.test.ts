@@ -17,7 +17,7 @@ function play(lesson: Lesson, index: number, students: number) {
   if (!played.ok) throw new Error(played.error);
   const { report } = played.value;
   expect(report.expect.filter(({ ok }) => !ok)).toEqual([]);
-  expect([report.result.truth]).toEqual(expectedAnswers(must(lesson.acts[index], "the act")));
+  expect([report.result.verdict.truth]).toEqual(expectedAnswers(must(lesson.acts[index], "the act")));
   return report;
 }
 
@@ -28,17 +28,17 @@ describe.each([2, 3, 12, 40])("with %i students", (students) => {
     const fenced = play(splitBrain, 1, students).result;
     expect(headlineOf({ headlines }, unfenced)).toBe("Two primaries at once.");
     expect(headlineOf({ headlines }, fenced)).toBeUndefined();
-    expect(unfenced.lostWrites).toBeGreaterThan(2 * fenced.lostWrites);
-    expect(play(splitBrain, 2, students).result.lostWrites).toBe(0);
+    expect(unfenced.writes.lost).toBeGreaterThan(2 * fenced.writes.lost);
+    expect(play(splitBrain, 2, students).result.writes.lost).toBe(0);
   });
 
   test("version vectors replace the old price and keep both concurrent prices at every site", () => {
     const { final, result } = play(clocks, 3, students);
     const prices = Object.values(final).map(({ keys }) => siblingValuesOf(keys.price)?.toSorted());
     expect(prices).toEqual(Array(students).fill([12, 15]));
-    expect(result.concurrent).toMatchObject({
-      ancestor: { value: 10, vector: [1, 0] },
-      siblings: [
+    expect(result.notes.mechanism).toMatchObject({
+      vectors: { ancestor: { value: 10, vector: [1, 0] } },
+      versions: [
         { value: 12, vector: [2, 0] },
         { value: 15, vector: [1, 1] },
       ],
@@ -50,5 +50,5 @@ test("without the partition, the price changes are not concurrent", () => {
   const act = { ...vectors, break: vectors.break.filter((step) => step.do !== "partition") };
   const { final, result } = play({ ...clocks, acts: [act] }, 0, 3);
   expect(Object.values(final).map(({ keys }) => keys.price)).toEqual([15, 15, 15]);
-  expect(result.concurrent).toBeUndefined();
+  expect(result.notes.mechanism ?? {}).not.toHaveProperty("vectors");
 });

@@ -7,6 +7,7 @@ import { must } from "@/lib/kernel/assert";
 import { formatDuration } from "@/lib/protocol/format";
 import { actResultSchema } from "@/lib/protocol/lab/lesson";
 import type { PictureName } from "@/lib/protocol/lab/pictures";
+import { known } from "@/lib/protocol/lab/result/parts";
 import { isBackground } from "@/lib/protocol/seat-name";
 import { importableActs } from "@/lib/teaching/lesson/bundled/all";
 import type { Act } from "@/lib/teaching/lesson/schema";
@@ -38,7 +39,9 @@ describe.each([
 ])("seed $seed with $students students", (room) => {
   function draw(id: string, picture: PictureName, change: Partial<Act> = {}) {
     const report = rehearse(id, { picture, ...change }, room);
-    const { mechanism } = report.result;
+    const {
+      notes: { mechanism },
+    } = report.result;
     if (mechanism?.kind !== "timeline") throw new Error(`${id} has no timeline`);
     for (const { spans } of mechanism.lanes) {
       const times = [
@@ -64,7 +67,7 @@ describe.each([
 
   test.each(["one-server", "one-balancer", "by-itself"])("no write is saved in the outage of %s", (id) => {
     const { result, writes, span, timed } = draw(id, "outage");
-    const { fromMs, toMs } = timed(-1, result.downMs);
+    const { fromMs, toMs } = timed(-1, result.outage?.downMs);
     expect(writes.filter(({ retMs }) => (retMs ?? 0) > fromMs + 1 && (retMs ?? 0) < toMs - 1)).toEqual([]);
     expect(Math.abs(span(0, "down").fromMs - fromMs)).toBeLessThan(1000);
   });
@@ -77,15 +80,15 @@ describe.each([
 
   test("a joint outage shows every site that failed", () => {
     const { result, span, timed } = draw("pagerduty-2013", "outage");
-    const { fromMs } = timed(2, result.downMs);
+    const { fromMs } = timed(2, result.outage?.downMs);
     for (const lane of [0, 1]) expect(Math.abs(span(lane, "offline").fromMs - fromMs)).toBeLessThan(1000);
   });
 
   test("the operator's time is part of the downtime, and ends with the promotion", () => {
     const { result, span, timed } = draw("a-copy-by-hand", "operator");
     const [wait, down, target] = [
-      timed(1, result.operatorMs),
-      timed(2, result.downMs),
+      timed(1, result.primaryChanges?.operatorMs),
+      timed(2, result.outage?.downMs),
       span(3, "target: 5 s"),
     ];
     expect(wait.fromMs).toBeGreaterThan(down.fromMs);
@@ -101,18 +104,24 @@ describe.each([
     const gaps = lanes[0]?.spans.filter(({ label }) => label === "lost") ?? [];
     const inGaps = marks.filter(({ atMs }) => gaps.some(({ fromMs, toMs }) => fromMs < atMs && atMs < toMs));
     expect(gaps).toHaveLength(3);
-    expect([result.falseFailovers, measures.failovers, inGaps.length]).toEqual([count, count, count]);
+    expect([result.primaryChanges?.falseFailovers, measures.failovers, inGaps.length]).toEqual([
+      count,
+      count,
+      count,
+    ]);
   });
 
   test("a failback is no failover", () => {
     const { result, measures, timed } = draw("planned-failback", "failback");
-    expect(timed(2, result.failover?.tookMs).toMs).toBeLessThan(timed(2, result.failbackMs).fromMs);
-    expect([measures.failovers, result.falseFailovers]).toEqual([1, 0]);
+    expect(timed(2, result.failover?.tookMs).toMs).toBeLessThan(
+      timed(2, result.primaryChanges?.failbackMs).fromMs,
+    );
+    expect([measures.failovers, result.primaryChanges?.falseFailovers]).toEqual([1, 0]);
   });
 
   test("the students' reads are served while no write is", () => {
     const { result, served, span, timed } = draw("reads-during-failover", "reads");
-    const { fromMs, toMs } = timed(1, result.downMs);
+    const { fromMs, toMs } = timed(1, result.outage?.downMs);
     const crashMs = Math.max(fromMs, span(0, "none").fromMs);
     const reads = served.filter(
       ({ f, callMs, retMs }) => f === "get" && callMs >= crashMs && (retMs ?? 0) < toMs,
@@ -124,14 +133,14 @@ describe.each([
     "both primaries of the fork in %s acknowledged writes at once",
     (id) => {
       const { result, writes, metrics } = rehearse(id, { picture: "fork" }, room);
-      if (result.mechanism?.kind !== "fork") throw new Error("no fork was drawn");
-      const { shared, discarded, kept, overlapMs, oldPrimary } = result.mechanism;
+      if (result.notes.mechanism?.kind !== "fork") throw new Error("no fork was drawn");
+      const { shared, discarded, kept, overlapMs, oldPrimary } = result.notes.mechanism;
       const acksAt = (site: string) =>
         writes.filter(({ servedBy }) => servedBy === site).map(({ retMs }) => retMs ?? 0);
       expect(Math.max(...acksAt(discarded.site)) - Math.min(...acksAt(kept.site))).toBeGreaterThan(5000);
       for (const branch of [discarded, kept])
         expect(acksAt(branch.site)).toHaveLength(branch.writes + (branch.site === oldPrimary ? shared : 0));
-      expect(overlapMs).toBe(result.twoPrimariesMs);
+      expect(overlapMs).toBe(result.primaryChanges?.twoPrimariesMs);
       expect(overlapMs).toBeCloseTo(metrics.splitBrainMs, -3);
     },
   );
@@ -141,7 +150,7 @@ describe.each([
     const { toMs } = span(1, "left");
     expect(toMs).toBeLessThan(span(2, "primary").fromMs);
     expect(writes.filter(({ servedBy, callMs }) => servedBy === lanes[0]?.site && callMs > toMs)).toEqual([]);
-    expect(result.twoPrimariesMs).toBe(0);
+    expect(result.primaryChanges?.twoPrimariesMs).toBe(0);
   });
 
   test("a paused primary acknowledges a write after its successor began", () => {
@@ -159,9 +168,11 @@ describe.each([
 
   test("with a token, a read waits for the reader's own write instead of missing it", () => {
     const { result, span, timed } = draw("bring-a-token", "waiting-read");
-    expect(timed(2, result.foreground?.readWaitMs).fromMs).toBeLessThan(span(1, "behind").toMs);
-    expect(result.ownStaleReads).toBe(0);
-    expect(rehearse("missing", {}, room).result.foreground?.ownStaleReads).toBeGreaterThan(0);
+    expect(timed(2, known(known(result.foreground)?.requests.readWaitMs)).fromMs).toBeLessThan(
+      span(1, "behind").toMs,
+    );
+    expect(result.requests.ownStaleReads).toBe(0);
+    expect(known(rehearse("missing", {}, room).result.foreground)?.requests.ownStaleReads).toBeGreaterThan(0);
   });
 
   test.each([
@@ -171,7 +182,9 @@ describe.each([
     ["open-connection", "Connection"],
   ])("clients in %s wait beyond the failover", (id, name) => {
     const { result, lanes, timed } = draw(id, "rerouting");
-    expect(timed(2, result.customersWaitMs).toMs).toBeGreaterThan(timed(0, result.failover?.tookMs).toMs);
+    expect(timed(2, result.waits.customersWaitMs).toMs).toBeGreaterThan(
+      timed(0, result.failover?.tookMs).toMs,
+    );
     expect(lanes[1]?.name).toBe(name);
   });
 
@@ -207,7 +220,7 @@ describe.each([
 test.each(Object.keys(timelinePictures) as PictureName[])(
   "a run without a fault has no %s picture",
   (picture) => {
-    expect(rehearse("by-itself", { picture, break: [] }).result.mechanism).toBeUndefined();
+    expect(rehearse("by-itself", { picture, break: [] }).result.notes.mechanism).toBeNull();
   },
 );
 
@@ -217,7 +230,7 @@ test.each([
   ["missing", "waiting-read"],
   ["by-itself", "operator"],
 ] as const)("%s does not show what the %s picture is about", (id, picture) => {
-  expect(rehearse(id, { picture }).result.mechanism).toBeUndefined();
+  expect(rehearse(id, { picture }).result.notes.mechanism).toBeNull();
 });
 
 test.each([0, 0.5, 0.999])(

@@ -1,9 +1,11 @@
 import { expect, test } from "vitest";
+import { measuresOf } from "@/lib/analysis/results/measures";
 import { must } from "@/lib/kernel/assert";
 import { bundledLessons, importableActs, lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { hasPassed, withOption } from "@/lib/teaching/lesson/choice";
 import { citiesWantedFor } from "@/lib/teaching/lesson/formation";
 import type { Act } from "@/lib/teaching/lesson/schema";
+import { verdictOf } from "@/lib/teaching/lesson/verdict";
 import { resultIn, simulateAct } from "@/lib/teaching/rehearsal/play";
 import { isFullRun } from "../support/seeds";
 
@@ -49,13 +51,18 @@ test.each(cases.filter(({ act }) => act.predict))(
   ({ act, option }) => {
     const simulation = simulate(act, Math.max(3, citiesWantedFor(act)), option);
     const { metric, upTo } = must(act.predict, "a question").truth;
-    const { figures } = simulation;
+    const { figures, run, world } = simulation;
+    const { cluster } = world.coordinator.view();
     const taught = taughtAnswerOf(act, option);
     for (const [answer, value] of [...upTo, Number.MAX_SAFE_INTEGER].entries()) {
-      const measures = { ...figures.measures, [metric]: value };
-      const { truth, inconclusive } = resultIn(act, { ...simulation, figures: { ...figures, measures } });
+      const measures = { ...measuresOf(figures.result), [metric]: value };
+      const { truth, inconclusive } = verdictOf(withOption(act, run.option), run, {
+        ...figures,
+        measures,
+        cluster,
+      });
       expect([truth, inconclusive], `${metric} = ${value}`).toEqual(
-        answer === taught ? [taught, undefined] : [null, "unexpected"],
+        answer === taught ? [taught, null] : [null, "unexpected"],
       );
     }
   },
@@ -68,13 +75,12 @@ const classSizes = isFullRun ? [3, 13, 60] : [13];
 test.each(cases.flatMap((each) => classSizes.map((students) => ({ ...each, students }))))(
   "$lesson, $id, option $option: an ordinary run with $students students marks what the act teaches",
   ({ act, option, students }) => {
-    const { truth, requirements, inconclusive } = resultIn(
-      withOption(act, option),
-      simulate(act, students, option),
-    );
+    const {
+      verdict: { truth, requirements, inconclusive },
+    } = resultIn(withOption(act, option), simulate(act, students, option));
     if (students === 3 && needMoreThanThree.includes(act.id))
       return expect([truth, inconclusive]).toEqual([null, "too-few-cities"]);
-    expect([truth, inconclusive]).toEqual([taughtAnswerOf(act, option), undefined]);
+    expect([truth, inconclusive]).toEqual([taughtAnswerOf(act, option), null]);
     expect(requirements && hasPassed(requirements)).toBe(act.choice?.options[option]?.passes);
   },
 );
@@ -96,21 +102,28 @@ test.each([
 ])("[L43] %s with %s does not show that only one region is fast", (id, _, fault) => {
   const act = actNamed(id);
   const slow = { ...act, break: [...act.break, fault] };
-  expect(resultWith(slow)).toMatchObject({ truth: null, inconclusive: "unexpected" });
+  expect(resultWith(slow)).toMatchObject({ verdict: { truth: null, inconclusive: "unexpected" } });
   // As when the teacher has switched the system, and the act's expectation does not apply.
-  expect(resultWith({ ...slow, expect: [] })).toMatchObject({ truth: null, inconclusive: "unexpected" });
+  expect(resultWith({ ...slow, expect: [] })).toMatchObject({
+    verdict: { truth: null, inconclusive: "unexpected" },
+  });
 });
 
 test("without an expectation, the sites' own latencies decide who was fast", () => {
   const act = { ...actNamed("write-anywhere"), expect: [] };
-  const marked = (each: Act) => act.predict?.answers[resultWith(each).truth ?? -1];
+  const marked = (each: Act) => act.predict?.answers[resultWith(each).verdict.truth ?? -1];
   expect(marked(act)).toBe("Everybody");
   expect(marked({ ...act, break: [...act.break, slowDisks("$replicas")] })).toBe("Only one region");
 });
 
 test("[L43] an act that states no expectation about its question is marked by its measure", () => {
   const act = { ...actNamed("leader-dies"), cluster: { preset: "postgres-sync" } } as const;
-  const { truth, inconclusive } = resultWith({ ...act, expect: [{ metric: "failovers", equals: 1 }] });
-  expect([act.predict?.answers[truth ?? -1], inconclusive]).toEqual(["Yes, saved is saved", undefined]);
-  expect(resultWith(act)).toMatchObject({ truth: null, inconclusive: "unexpected", lostWrites: 0 });
+  const {
+    verdict: { truth, inconclusive },
+  } = resultWith({ ...act, expect: [{ metric: "failovers", equals: 1 }] });
+  expect([act.predict?.answers[truth ?? -1], inconclusive]).toEqual(["Yes, saved is saved", null]);
+  expect(resultWith(act)).toMatchObject({
+    verdict: { truth: null, inconclusive: "unexpected" },
+    writes: { lost: 0 },
+  });
 });

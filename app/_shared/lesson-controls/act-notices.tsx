@@ -64,10 +64,10 @@ export function ActNotices({
           {...restart}
           {...slowNetwork}
           nameOf={nameOf}
-          runLessonCommand={result && !result.inconclusive ? runLessonCommand : run}
+          runLessonCommand={result && !result.verdict.inconclusive ? runLessonCommand : run}
         />
       )}
-      {result?.inconclusive !== undefined && slowNetwork?.maxSites === undefined && (
+      {result?.verdict.inconclusive != null && slowNetwork?.maxSites === undefined && (
         <RestartAct
           {...restart}
           bots={0}

@@ -3,6 +3,7 @@ import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } fr
 import { cityName } from "@/lib/cluster/presets/cities";
 import { formatCount, seconds } from "@/lib/protocol/format";
 import type { Command } from "@/lib/protocol/lab/command";
+import { downMsOf } from "@/lib/protocol/lab/result/result";
 import type { PodSiteSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { ArchivedRun, SoloResult, SoloState } from "@/lib/simulator/playback/controller";
 import { firstRun } from "@/lib/simulator/playback/first-run";
@@ -324,7 +325,9 @@ function PreviousRuns({ client, state }: { readonly client: SoloClient; readonly
 
 const systemOf = ({ system }: ArchivedRun) => system ?? "Custom settings";
 
-function describeResult({ lostWrites, downMs, rejections }: SoloResult, lost = "lost"): string {
+function describeResult(result: SoloResult, lost = "lost"): string {
+  const { writes, rejections } = result;
+  const downMs = downMsOf(result);
   const load = rejections ? `, ${rejections.count} of ${rejections.requests} requests rejected` : "";
-  return `${formatCount(lostWrites, "write")} ${lost}, ${downMs === 0 ? "no downtime seen" : `down for ${seconds(downMs)}`}${load}`;
+  return `${formatCount(writes.lost, "write")} ${lost}, ${downMs === 0 ? "no downtime seen" : `down for ${seconds(downMs)}`}${load}`;
 }

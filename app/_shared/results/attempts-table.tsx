@@ -1,4 +1,5 @@
 import { minDowntimeMs } from "@/lib/analysis/results/findings";
+import { measureTable } from "@/lib/analysis/results/measures";
 import { formatDuration } from "@/lib/protocol/format";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { MeasureName } from "@/lib/protocol/lab/measures";
@@ -110,21 +111,13 @@ function Reason({ why, passes }: NonNullable<ActChoice["reasons"]>[number]) {
   );
 }
 
-const outcomes: Partial<Record<MeasureName, string>> = {
-  lostShare: "lost",
-  staleShare: "stale",
-  refusedShare: "refused",
-  refusedWrites: "refused",
-  servedShare: "served",
-  rejectedShare: "rejected",
-};
-
 function formatMeasure(metric: MeasureName, { value, count, requests }: Judged[number]): string {
   if (value === null) return "not in time";
   // The meter misses the moment between a lease's end and the promotion, but the class may have seen it.
   if (metric === "downMs" && value < minDowntimeMs) return "under 1 s";
-  if (metric.endsWith("Ms")) return formatDuration(value);
-  const amount = metric.endsWith("Share") || metric === "peakLoad" ? formatShare(value) : value;
+  const { unit, outcome } = measureTable[metric];
+  if (unit === "ms") return formatDuration(value);
+  const amount = unit === "number" ? value : formatShare(value);
   if (requests !== undefined) return value === 0 ? `no ${requests}` : `${amount} of ${requests}`;
-  return [value === 0 ? "none" : count || amount, outcomes[metric]].join(" ").trim();
+  return [value === 0 ? "none" : count || amount, outcome].join(" ").trim();
 }

@@ -3,7 +3,7 @@ import type { ActChoice, Attempt } from "@/lib/protocol/lab/poll";
 
 /** Whether the act's result is that of one of its options. A system that the teacher switched to is not one. */
 export function isAttempt(act: ActSnapshot): act is ActSnapshot & { readonly choice: ActChoice } {
-  return act.choice !== undefined && act.result?.requirements !== undefined && !act.result.system;
+  return act.choice !== undefined && act.result?.verdict.requirements != null && !act.result.notes.system;
 }
 
 /** The verdict on a choice's latest run. Null for any other result. */

@@ -29,7 +29,7 @@ export function comparisonOf(
   const earlier = (comparesAll ? before : chainBefore(acts, act))
     .filter(isPlayed)
     // Beside another run, its figures would pass for the usual ones.
-    .filter(({ result }) => result.inconclusive === undefined)
+    .filter(({ result }) => result.verdict.inconclusive === null)
     .map((each) => ({ act: each, figures: accountOf(each, nameOf).figures }))
     .filter(({ figures }) => figures.some(({ name }) => own.some((each) => each.name === name)))
     .slice(-maxEarlier);

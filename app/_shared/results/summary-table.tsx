@@ -47,7 +47,7 @@ function Cell({ cell, acts }: Measured & { readonly cell: SummaryCell }) {
   if ("passed" in cell) return <VerdictCell {...cell} />;
   const act = acts.find(({ id }) => id === cell.act);
   // A run that went wrong, or used another system, is no evidence for this row.
-  const isEvidence = isPlayed(act) && !act.result.inconclusive && !act.result.system;
+  const isEvidence = isPlayed(act) && !act.result.verdict.inconclusive && !act.result.notes.system;
   const account = isEvidence ? accountOf({ ...act, figures: [cell.figure] }, String) : null;
   const figure = account?.figures[0];
   if (figure?.name !== cell.figure) return <td className="text-muted">not measured</td>;

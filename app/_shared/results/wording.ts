@@ -6,6 +6,7 @@ import { describeBotLosses, describeUnseenWrites, formatCount, listOf } from "@/
 import type { FigureName } from "@/lib/protocol/lab/figures";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import { describeRecovery } from "@/lib/protocol/lab/recovery";
+import { notMeasured } from "@/lib/protocol/lab/result/parts";
 import { describeInconclusive } from "@/lib/teaching/lesson/inconclusive";
 import type { NameOf } from "../site/names";
 import { blackoutText } from "../site/outage-reason";
@@ -37,8 +38,8 @@ const fallback: readonly FigureName[] = ["downtime", "lost-writes"];
 export function accountOf(act: PlayedAct, nameOf: NameOf): ActAccount {
   const findings = findingsOf(act);
   const { result } = findings;
-  const whose = result.isWatched && result.foreground !== undefined ? "client " : "";
-  const unit = result.countsBackground && result.saved > 0 ? `${whose}write` : unitOfTask(act.does);
+  const whose = result.isWatched && result.foreground !== notMeasured ? "client " : "";
+  const unit = result.countsBackground && result.writes.saved > 0 ? `${whose}write` : unitOfTask(act.does);
   const account = { ...findings, notes: notesOn(result, unit, nameOf), remark: remarkOn(result) };
   if (!findings.hasFigures) return { ...account, headline: ["No result this time."], figures: [] };
   const read = (names: readonly FigureName[]) =>
@@ -55,7 +56,7 @@ export function accountOf(act: PlayedAct, nameOf: NameOf): ActAccount {
     ...account,
     headline: (verdict === null ? figures.map(({ sentence }) => sentence) : [verdict]).concat(
       // The author's sentence may assume the usual outcome.
-      result.inconclusive ? [] : (act.headline ?? []),
+      result.verdict.inconclusive ? [] : (act.headline ?? []),
     ),
     figures,
     notes: [...skew.map(({ sentence }) => sentence), account.notes].join(" ").trim(),
@@ -66,14 +67,19 @@ const maxNamed = 3;
 const labActions = { promote: "promoted a replica", op: "sent a request", resolve: "resolved the conflict" };
 
 /** Says why a result is no longer the one that the class first saw. */
-export function describeUpdate({ returned }: ActResult, nameOf: NameOf): string | null {
-  if (returned === undefined) return null;
+export function describeUpdate({ notes: { returned } }: ActResult, nameOf: NameOf): string | null {
+  if (returned.length === 0) return null;
   const cities = returned.length > maxNamed ? `${returned.length} sites` : listOf(returned.map(nameOf));
   return `Updated: ${cities} ${returned.length === 1 ? "is" : "are"} back.`;
 }
 
 function notesOn(result: ClassResult, unit: string, nameOf: NameOf): string {
-  const { inconclusive, unplannedFailovers: naps = [], undelivered, unknownWrites, shortfall } = result;
+  const { inconclusive } = result.verdict;
+  const { skippedFault, decidedByLab, refusal, shortfall } = result.notes;
+  const { lost, lostWithBots, mayHaveSaved, undelivered } = result.writes;
+  const { unknownWrites } = result.requests;
+  const { wasInterrupted } = result.waits;
+  const naps = result.primaryChanges?.unplanned ?? [];
   const moves = listOf(
     naps.slice(0, maxNamed).map(({ from, to }) => `from ${nameOf(from)} to ${nameOf(to)}`),
   );
@@ -83,27 +89,26 @@ function notesOn(result: ClassResult, unit: string, nameOf: NameOf): string {
       : listOf(undelivered.map(({ site }) => nameOf(site)));
   const notes = [
     describeUpdate(result, nameOf),
-    result.skippedFault && `The act ended before the step in which ${result.skippedFault}.`,
-    result.decidedByLab &&
-      `The lab ${listOf(result.decidedByLab.map((verb) => labActions[verb]))} in place of a student.`,
-    result.refusal ??
-      (inconclusive && !result.skippedFault && describeInconclusive(inconclusive, result.wasInterrupted)),
+    skippedFault && `The act ended before the step in which ${skippedFault}.`,
+    decidedByLab.length > 0 &&
+      `The lab ${listOf(decidedByLab.map((verb) => labActions[verb]))} in place of a student.`,
+    refusal ?? (inconclusive && !skippedFault && describeInconclusive(inconclusive, wasInterrupted)),
     result.recovery && describeRecovery(result.recovery, nameOf),
-    result.lostWithBots && describeBotLosses(result.lostWithBots),
+    lostWithBots && describeBotLosses(lostWithBots),
     shortfall && `This run had ${formatCount(shortfall.sites, "server")} instead of ${shortfall.planned}.`,
-    naps.length > 0 && result.wasInterrupted && inconclusive !== "disturbed" && blackoutText,
+    naps.length > 0 && wasInterrupted && inconclusive !== "disturbed" && blackoutText,
     naps.length === 1 && `There was 1 unplanned failover, ${moves}.`,
     naps.length > 1 &&
       `There were ${naps.length} unplanned failovers, ${naps.length > maxNamed ? "including " : ""}${moves}.`,
     undelivered.length > 0 &&
       `Not counted: ${formatCount(totalOf(undelivered), unit)} from ${cities} had not been delivered when the act ended.`,
-    result.mayHaveSaved && describeUnseenWrites(result.mayHaveSaved.map(nameOf), result.lostWrites, unit),
+    mayHaveSaved.length > 0 && describeUnseenWrites(mayHaveSaved.map(nameOf), lost, unit),
     unknownWrites && `${formatCount(unknownWrites, "write is", "writes are")} unaccounted for.`,
   ];
   return notes.filter(Boolean).join(" ");
 }
 
-function remarkOn({ inconclusive, undelivered }: ClassResult): string | null {
-  if (inconclusive !== undefined) return inconclusive === "unexpected" ? "unusual outcome" : "inconclusive";
+function remarkOn({ verdict: { inconclusive }, writes: { undelivered } }: ClassResult): string | null {
+  if (inconclusive !== null) return inconclusive === "unexpected" ? "unusual outcome" : "inconclusive";
   return undelivered.length > 0 ? `${totalOf(undelivered)} undelivered` : null;
 }

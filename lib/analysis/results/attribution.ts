@@ -1,7 +1,7 @@
 /** Tells the effects of an act's planned faults from those of accidents, such as a phone that falls asleep. */
 
 import type { SiteId } from "../../protocol/ids";
-import type { TimedFailover } from "../../protocol/lab/lesson";
+import { type Failover, notMeasured } from "../../protocol/lab/result/parts";
 import { heartbeatGapMs } from "../history/cluster/absences";
 import type { ExplainedChange } from "../history/cluster/causes";
 import type { ClusterHistory } from "../history/cluster/history";
@@ -18,13 +18,15 @@ export type ActPlan = {
   readonly missing: readonly SiteId[];
 };
 
+type TimedFailover = Pick<Failover, "from" | "to"> & { readonly tookMs: number };
+
 export type Attribution = {
   /** The changes of primary that no accident explains. */
   readonly planned: readonly ExplainedChange[];
   /** The one that the act is about, and how long it took. */
   readonly subject: ExplainedChange | undefined;
-  readonly failover: TimedFailover | null;
-  readonly unplannedFailovers: TimedFailover[];
+  readonly failover: (Failover & TimedFailover) | null;
+  readonly unplanned: readonly ExplainedChange[];
   /** False for an outage that an accident explains. */
   readonly isPlanned: (outage: Interval) => boolean;
   readonly hadAccident: boolean;
@@ -65,13 +67,12 @@ export function attribute(
   const subject = planned.find(
     (each) => timed(each) && (faults.length === 0 || wasAsked(each.from, each.failedMs ?? 0)),
   );
+  const timing = subject && timed(subject);
   return {
     planned,
     subject,
-    failover: subject === undefined ? null : timed(subject),
-    unplannedFailovers: changes
-      .filter(isUnplanned)
-      .map((each) => timeFailover(each, [each]) ?? timeSilence(each)),
+    failover: timing ? { ...timing, trigger: triggerOf(subject, history) } : null,
+    unplanned: changes.filter(isUnplanned),
     isPlanned: (outage) =>
       steps.some(({ toMs }) => isAround(outage, toMs)) ||
       !accidents.some(({ fromMs }) => isAround(outage, fromMs) || outage.toMs < (steps[0]?.fromMs ?? 0)),
@@ -93,17 +94,21 @@ function isAround({ fromMs, toMs }: Interval, atMs: number): boolean {
 
 /** From the primary's failure until a successor took the role. Null if that cannot be timed by `endMs`. */
 export function timeFailover(
-  { from, failedMs, decidedMs, verdict, wasInterrupted, recovery }: ExplainedChange,
+  { from, failedMs, decidedMs, wasInterrupted, recovery }: ExplainedChange,
   changes: readonly ExplainedChange[],
   endMs = Infinity,
 ): TimedFailover | null {
   if (failedMs === null || wasInterrupted || recovery) return null;
   const next = changes.find((each) => each.decidedMs >= decidedMs && each.promotedMs !== null);
   if (next?.promotedMs == null || next.promotedMs > endMs || next.to === from) return null;
-  return { from, to: next.to, tookMs: next.promotedMs - failedMs, timedOut: verdict !== null };
+  return { from, to: next.to, tookMs: next.promotedMs - failedMs };
 }
 
-/** From the primary's last heartbeat until a successor was chosen. */
-function timeSilence({ from, to, handover, deposedMs, decidedMs }: ExplainedChange): TimedFailover {
-  return { from, to, tookMs: handover?.oldBeatsMs.at(-1) ?? decidedMs - deposedMs, timedOut: true };
+export function triggerOf(change: ExplainedChange, history: ClusterHistory): Failover["trigger"] {
+  const { kind, serverCause, epoch, handover, verdict } = change;
+  if (kind === "manual") return "operator";
+  if (serverCause) return serverCause === "restart" ? "server-restart" : "lab-server";
+  if (history.electionIn(epoch)) return "election";
+  if (handover?.cause === "released") return "release";
+  return verdict !== null || handover?.cause === "silent" ? "timeout" : notMeasured;
 }

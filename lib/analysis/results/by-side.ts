@@ -1,6 +1,6 @@
 import { covers, mergeVectors } from "../../cluster/clock/vector";
 import type { SiteId } from "../../protocol/ids";
-import type { ActResult } from "../../protocol/lab/lesson";
+import { notMeasured, type PartitionPart } from "../../protocol/lab/result/parts";
 import type { Vector } from "../../protocol/vector";
 import { type PartitionPeriod, sideOf } from "../history/cluster/partitions";
 import type { Write } from "../history/writes/write";
@@ -64,15 +64,14 @@ export function lostBySide(
  * or a failover, a side that went quiet had only stopped asking.
  */
 export function partitionSidesOf(
-  partition: PartitionPeriod | null,
+  partition: PartitionPeriod,
   nowMs: number,
   hasFailures: boolean,
-): NonNullable<ActResult["sides"]> {
-  if (partition === null) return [];
+): PartitionPart["sides"] {
   const returns = partition.sides.map(({ offline }) => offline?.toMs ?? partition.healedMs ?? nowMs);
   return partition.sides.map(({ name, sites, lastMs, offline }) => {
     const { fromMs, toMs } = offline ?? { fromMs: partition.sinceMs, toMs: Math.min(...returns) };
     const canSave = lastMs !== null && (!hasFailures || lastMs >= finalWindowStartOf(fromMs, toMs ?? nowMs));
-    return { name, sites: [...sites], canSave };
+    return { name, sites: [...sites], canSave, service: notMeasured };
   });
 }

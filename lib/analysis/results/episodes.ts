@@ -1,6 +1,6 @@
 /** The parts of a run that are both measured and drawn, so that a figure and its picture cannot disagree. */
 
-import type { ActResult } from "../../protocol/lab/lesson";
+import type { OutagePart } from "../../protocol/lab/result/parts";
 import type { Outage } from "../../protocol/lab/snapshot";
 import type { ExplainedChange } from "../history/cluster/causes";
 import type { Interval } from "../history/interval";
@@ -20,8 +20,8 @@ export function failbackMsOf(changes: readonly ExplainedChange[]): number | null
 }
 
 /** Splits an outage into detection, promotion and recovery time. Null if it is ongoing or included no failover. */
-export function phasesOf(outage: Outage | null, changes: readonly ExplainedChange[]): ActResult["phases"] {
-  if (outage === null || outage.firstOkMs === null) return null;
+export function phasesOf(outage: Outage, changes: readonly ExplainedChange[]): OutagePart["phases"] {
+  if (outage.firstOkMs === null) return null;
   const { lastOkMs, firstOkMs } = outage;
   const within = changes.filter(({ decidedMs }) => decidedMs >= lastOkMs && decidedMs <= firstOkMs);
   const decidedMs = within.at(-1)?.decidedMs;

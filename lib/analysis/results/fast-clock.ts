@@ -1,10 +1,8 @@
 import { type SiteId, siteIdSchema } from "../../protocol/ids";
-import type { ActResult } from "../../protocol/lab/lesson";
+import type { FastClock } from "../../protocol/lab/result/fast-clock";
 import { type CityLoss, isLostToClock } from "../../protocol/lab/seat";
 import type { PartitionTracker } from "../history/cluster/partitions";
 import type { Write } from "../history/writes/write";
-
-type FastClock = NonNullable<ActResult["fastClock"]>;
 
 type Evidence = {
   /** The maximum skew per site, in ms. */
@@ -40,12 +38,12 @@ export function fastClockOf({ fast, losses, saved, write, rule }: Evidence): Fas
   if (first === undefined) return null;
   const [site, aheadMs] = first;
   const beat = beatenBy(site, losses);
-  if (beat !== null || rule !== "lww-hlc") return { site, aheadMs, beat };
+  if (beat !== null || rule !== "lww-hlc") return { site, aheadMs, beat, learned: null };
   for (const op of saved) {
     const learned = learnedFrom(site, write(op), write);
     if (learned !== null) return { site, aheadMs, beat, learned };
   }
-  return { site, aheadMs, beat };
+  return { site, aheadMs, beat, learned: null };
 }
 
 /** Among the writes that lost to an older write from `site`, the one with the largest time gap. */
@@ -63,11 +61,7 @@ function beatenBy(site: SiteId, losses: readonly CityLoss[]): FastClock["beat"] 
  * Detects a write that correctly replaced one from the fast site despite having an earlier wall time, because its
  * hybrid logical clock had advanced.
  */
-function learnedFrom(
-  fast: SiteId,
-  later: Write | undefined,
-  write: Evidence["write"],
-): FastClock["learned"] | null {
+function learnedFrom(fast: SiteId, later: Write | undefined, write: Evidence["write"]): FastClock["learned"] {
   const older = write(later?.over ?? "");
   const site = siteIdSchema.safeParse(later?.author);
   if (later === undefined || older?.author !== fast || !site.success || site.data === fast) return null;

@@ -1,7 +1,8 @@
 /** What every page shows of an act's result. */
 
-import { type ActResult, type ActSnapshot, timeToPromotionMs } from "../../protocol/lab/lesson";
+import type { ActResult, ActSnapshot } from "../../protocol/lab/lesson";
 import type { Mechanism } from "../../protocol/lab/mechanism";
+import { downMsOf } from "../../protocol/lab/result/result";
 import { type ClassResult, classResultOf } from "./class-result";
 
 export type Findings = {
@@ -18,24 +19,25 @@ export const minDowntimeMs = 100;
 export function findingsOf(
   act: Pick<ActSnapshot, "asks" | "does" | "figures"> & { readonly result: ActResult },
 ): Findings {
-  const { inconclusive, saved, downMs, wasInterrupted } = act.result;
+  const { verdict, notes, writes, waits } = act.result;
+  const { inconclusive } = verdict;
   // An unexpected, short, small or disturbed run still shows its figures, unless they measure the lab server's outage.
   const isPartial = ["unexpected", "cut-short", "disturbed", "too-few-cities"].includes(inconclusive ?? "");
   const lacksEdits = act.does === "edit" && !act.result.sentence?.crdt.kept;
   const hasFigures =
     !lacksEdits &&
-    !act.result.skippedFault &&
-    (isPartial ? saved + downMs > 0 && !wasInterrupted : inconclusive === undefined);
+    !notes.skippedFault &&
+    (isPartial ? writes.saved + downMsOf(act.result) > 0 && !waits.wasInterrupted : inconclusive === null);
   const result = classResultOf(act);
   return {
     hasFigures,
-    mechanism: inconclusive === undefined ? diagramOf(result, act.figures) : null,
+    mechanism: inconclusive === null ? diagramOf(result, act.figures) : null,
     result,
   };
 }
 
 function diagramOf(
-  { mechanism, lostWrites, failover }: ClassResult,
+  { notes: { mechanism }, writes, failover }: ClassResult,
   figures: ActSnapshot["figures"],
 ): Mechanism | null {
   if (mechanism?.kind === "heartbeats") {
@@ -45,11 +47,11 @@ function diagramOf(
   }
   // The logs of one failover cannot explain a loss that had other causes too.
   const isPartial =
-    mechanism?.kind === "logs" && mechanism.about === "failover" && mechanism.missed !== lostWrites;
-  return isPartial ? null : (mechanism ?? null);
+    mechanism?.kind === "logs" && mechanism.about === "failover" && mechanism.missed !== writes.lost;
+  return isPartial ? null : mechanism;
 }
 
 /** From the failure to the promotion. A failure that has no time of its own is dated from the last saved write. */
-export function failoverMsOf({ failover, phases }: ActResult): number | null {
-  return failover?.tookMs ?? (phases && timeToPromotionMs(phases));
+export function failoverMsOf({ failover, outage }: ActResult): number | null {
+  return failover?.tookMs ?? (outage?.phases ? outage.phases.noticedMs + outage.phases.decidedMs : null);
 }

@@ -3,7 +3,7 @@ import type { EventOf } from "../../cluster/trace/outcomes";
 import { createRecent } from "../../kernel/recent";
 import type { SiteId } from "../../protocol/ids";
 import type { ActLoad, ActSiteLoad } from "../../protocol/lab/act-load";
-import type { Measures } from "../../protocol/lab/measures";
+
 import { type LoadSample, loadOf } from "../../protocol/load";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Role } from "../../protocol/view";
@@ -12,8 +12,6 @@ import { faultIn, intendedFault } from "../history/cluster/faults";
 import type { Interval } from "../history/interval";
 import type { CompletedOp } from "../history/operations";
 import { findHomeCity } from "../history/outages/waits";
-import { loadTotalsOf } from "./load-totals";
-import { shareOf } from "./service";
 
 /** Measures an act's load from the samples of sites that have a capacity. */
 export type LoadMeter = {
@@ -151,11 +149,4 @@ function runningSiteLoad(site: SiteId, samples: readonly Sample[], down: readonl
     ...(inherited > 0 && { inheritedShare: inherited / homes.length }),
     ...(lags.length > 0 && { lagMs: Math.max(...lags) }),
   };
-}
-
-export function loadMeasuresOf(
-  load: ActLoad | null,
-): Pick<Measures, "rejectedShare" | "peakLoad" | "replicaLagMs"> {
-  const { rejected, requests, peakLoad, lagMs } = loadTotalsOf(load?.sites ?? []);
-  return { rejectedShare: shareOf(rejected, requests), peakLoad: load && peakLoad, replicaLagMs: lagMs };
 }

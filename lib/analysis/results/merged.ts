@@ -1,5 +1,6 @@
 import { canonicalJson, type Json } from "../../kernel/json";
 import type { ActResult } from "../../protocol/lab/lesson";
+
 import type { SiteInspection } from "../../protocol/lab/wire";
 
 type Merged = NonNullable<ActResult["merged"]>;
@@ -29,7 +30,7 @@ export function mergedOf(
 }
 
 /** Every item present under at least one rule. */
-export const mergedItemsOf = ({ own, lww, crdt }: Merged): readonly string[] =>
+export const mergedItemsOf = ({ own, lww, crdt }: Omit<Merged, "takenOut">): readonly string[] =>
   [...new Set([own, lww, crdt].flatMap(itemsInValue))].sort();
 
 /** The items in a cart, or the lines of a page. */

@@ -6,6 +6,7 @@ import type { Fault } from "../history/cluster/faults";
 import { faultIn, intendedFault } from "../history/cluster/faults";
 import type { CompletedOp } from "../history/operations";
 import { createLatencies } from "../history/outages/latencies";
+import { shareOf } from "./share";
 
 /** Client-side availability and latency during an act. */
 export type Service = {
@@ -24,10 +25,10 @@ export type Service = {
     readonly refused: number;
     /** Writes since the first fault that a running site could not acknowledge. Null if none was sent. */
     readonly refusedBySites: number | null;
-    /** See `measureNames`. */
+    /** See `measureTable`. */
     readonly servedShare: number | null;
-    /** The requests that `servedShare` is a share of. Undefined if it holds for both. */
-    readonly leastServed: "reads" | "writes" | undefined;
+    /** The requests that `servedShare` is a share of. Null if it holds for both. */
+    readonly leastServed: "reads" | "writes" | null;
     /** Writes issued between the first fault and the next action, and how many succeeded within a second. */
     readonly atOnce: { readonly asked: number; readonly saved: number };
     /** Median time from the last fault to a client's first served write. */
@@ -72,7 +73,7 @@ const noRequests = () => ({ reads: { sent: 0, served: 0 }, writes: { sent: 0, se
 
 function leastServedOf(requests: ReturnType<typeof noRequests>) {
   const [reads, writes] = [requests.reads, requests.writes].map(({ served, sent }) => shareOf(served, sent));
-  if (reads === writes) return { servedShare: reads ?? null, leastServed: undefined };
+  if (reads === writes) return { servedShare: reads ?? null, leastServed: null };
   return (reads ?? Infinity) < (writes ?? Infinity)
     ? ({ servedShare: reads ?? null, leastServed: "reads" } as const)
     : ({ servedShare: writes ?? null, leastServed: "writes" } as const);
@@ -197,11 +198,6 @@ export function createService(): Service {
       };
     },
   };
-}
-
-/** Null if `whole` is zero. */
-export function shareOf(part: number, whole: number): number | null {
-  return whole === 0 ? null : part / whole;
 }
 
 function medianOf(sample: readonly number[]): number | null {

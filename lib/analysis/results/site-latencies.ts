@@ -22,7 +22,7 @@ export function siteLatenciesOf(
   });
 }
 
-/** See `measureNames`. One site alone shows nothing about the others. */
+/** See `measureTable`. One site alone shows nothing about the others. */
 export function fastBySite(latencies: readonly CityLatency[]): number | null {
   if (latencies.length === 0) return null;
   const fast = latencies.filter(({ ms }) => ms <= fastWriteMs).length;

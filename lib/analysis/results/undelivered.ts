@@ -1,5 +1,5 @@
 import type { SiteId } from "../../protocol/ids";
-import type { ActResult } from "../../protocol/lab/lesson";
+import type { Writes } from "../../protocol/lab/result/parts";
 import type { Judge } from "../history/writes/judge";
 import { isLoss } from "../history/writes/key-state";
 import type { Write } from "../history/writes/write";
@@ -48,7 +48,7 @@ export function separateUndelivered({
       own: ops.filter(({ op }) => isStudentWrite(op, site)).length,
     };
   }
-  const ranked = (rows: ActResult["lostBy"]) =>
+  const ranked = (rows: Writes["lostBy"]) =>
     rows.filter(({ count }) => count > 0).sort((a, b) => b.count - a.count);
   const writtenOff = undelivered.filter(({ isWrittenOff }) => isWrittenOff);
   return {

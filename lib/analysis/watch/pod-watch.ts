@@ -314,7 +314,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, act: ActScop
       return {
         ...metrics,
         evidence: () => evidence,
-        mechanisms: () => mechanisms.all(endMs, metrics.result.merges),
+        mechanisms: () => mechanisms.all(endMs, metrics.result.merge?.votes ?? null),
       };
     },
   };

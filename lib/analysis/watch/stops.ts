@@ -19,7 +19,7 @@ export function stopsOf(watch: PodWatch, nowMs: number, { life }: SpaceTime): St
   const losses = groupLosses([...watch.losses(nowMs), ...watch.unlocatedLosses(nowMs)], life);
   const act = watch.act(nowMs);
   const { mechanisms, judge } = act.evidence();
-  const { ofLoss, ofChange } = mechanisms.explain(nowMs, act.result.merges);
+  const { ofLoss, ofChange } = mechanisms.explain(nowMs, act.result.merge?.votes ?? null);
   const writes = new Map(judge.lost().map((write) => [write.op, write]));
   const primaryChanges = watch.history.changes().filter(({ promotedMs }) => promotedMs !== null);
   const pictures = {

@@ -1,26 +1,16 @@
 import * as z from "zod/mini";
 import { siteIdSchema } from "../ids";
 import { limits } from "../limits";
-import { actLoadSchema } from "./act-load";
-import { concurrentWritesSchema } from "./concurrent-writes";
-import { primaryChangeFields, readBackFields } from "./episodes";
 import { figureNames } from "./figures";
-import { handVerbs, operatorRequestSchema, operatorVerbs } from "./hand-step";
-import { inconclusiveSchema } from "./inconclusive";
+import { handVerbs, operatorRequestSchema } from "./hand-step";
 import { measureNames } from "./measures";
-import { cityLatencySchema, mechanismSchema, writtenValueSchema } from "./mechanism";
-import { mergeSchema } from "./merge";
+import { writtenValueSchema } from "./mechanism";
 import { diagramNames, pictureNames } from "./pictures";
-import {
-  attemptSchema,
-  checkSchema,
-  choiceSchema,
-  judgedSchema,
-  pollSchema,
-  questionSchema,
-  slideSchema,
-} from "./poll";
-import { recoverySchema } from "./recovery";
+import { attemptSchema, checkSchema, choiceSchema, pollSchema, questionSchema, slideSchema } from "./poll";
+import { foregroundSchema, readingsSchema, requestsSchema, waitsSchema } from "./result/clients";
+import { count, failoverSchema, measured, text, writesSchema } from "./result/parts";
+import { resultSchema } from "./result/result";
+import { notesSchema, verdictSchema } from "./result/verdict";
 import { mergedSentenceSchema } from "./sentence";
 import { summarySchema } from "./summary";
 import { actTaskSchema } from "./task";
@@ -30,9 +20,6 @@ import { votingSchema } from "./voting";
 export const actSteps = ["predict", "break", "see", "explain"] as const;
 export const actStepSchema = z.enum(actSteps);
 export type ActStep = z.infer<typeof actStepSchema>;
-
-const count = z.int().check(z.gte(0));
-const text = z.string().check(z.maxLength(300));
 
 export type ActTask = z.infer<typeof actTaskSchema>;
 
@@ -58,24 +45,6 @@ export type ClassFunction = z.infer<typeof classFunctionSchema>;
 
 export type ActQuestion = z.infer<typeof questionSchema>;
 
-/** `own` counts the students' writes, by default all. `scripted` counts those of the act's script. */
-const lossSchema = z.object({
-  site: siteIdSchema,
-  count,
-  own: z.optional(count),
-  scripted: z.optional(count),
-});
-
-const failoverSchema = z.object({
-  from: siteIdSchema,
-  to: siteIdSchema,
-  /** From the primary's failure until its successor had taken over. */
-  tookMs: z.number(),
-  /** True if the failure was detected by missing heartbeats; false if the primary announced that it was leaving. */
-  timedOut: z.boolean(),
-});
-export type TimedFailover = z.infer<typeof failoverSchema>;
-
 /** A step that waits for students. `done` lists those of `sites` for which it has happened. */
 const handStepSchema = z.object({
   do: z.enum(handVerbs),
@@ -98,147 +67,40 @@ const blockerSchema = z.enum([
 ]);
 export type Blocker = z.infer<typeof blockerSchema>;
 
-/** An act's result, measured from its trace. `saved` means acknowledged. */
-export const actResultSchema = z.object({
-  /** Set if the class replaced the act's system. `words` is its label; `preset` is null for custom settings. */
-  system: z.optional(z.object({ preset: z.nullable(text), words: text })),
-  /** How long no site accepted writes. `phases` breaks this down, and is null if there was no outage. */
-  downMs: z.number().check(z.gte(0)),
-  /** The longest write outage seen by the clients of any one city, and that city. */
-  worstMs: z.optional(z.number().check(z.gte(0))),
-  worstCity: z.optional(z.nullable(siteIdSchema)),
-  /** Consecutive durations: last acknowledged write to detection, to the decision, to the next acknowledged write. */
-  phases: z.nullable(z.object({ noticedMs: z.number(), decidedMs: z.number(), savedMs: z.number() })),
-  /** The outage that `downMs` measures had not ended. */
-  isStillDown: z.optional(z.literal(true)),
-  /** The lab server was down, or the room was empty, during the failover or the outage. */
-  wasInterrupted: z.optional(z.literal(true)),
-  /** How many of the lost writes only bots held when the lab server restarted. */
-  lostWithBots: z.optional(z.int()),
-  /** The latest recovery. */
-  recovery: z.optional(recoverySchema),
-  /** The failover that the act's planned fault caused. */
-  failover: z.optional(failoverSchema),
-  /** Failovers caused by a phone that slept, stalled or left unasked. `leaderChanges` includes them. */
-  unplannedFailovers: z.optional(z.array(failoverSchema)),
-  /** From the first successful `failback` command until that site was primary again. */
-  failbackMs: z.optional(z.number()),
-  /** Sites whose trace has not arrived. While there are any, the metrics are provisional. */
-  missing: z.optional(z.array(siteIdSchema)),
-  /** The sites whose return last changed this result. */
-  returned: z.optional(z.array(siteIdSchema)),
-  /** The end of the period that the result covers, on its pod's clock. */
-  untilMs: z.number(),
-  /** The counts of the same names, without background traffic. Absent if they were not measured. */
-  foreground: z.optional(
-    z.object({
-      saved: count,
-      refused: count,
-      atOnce: z.object({ asked: count, saved: count }),
-      reads: count,
-      staleReads: count,
-      ...readBackFields,
-      readsWhileDown: count,
-      conflicts: count,
-      unknownWrites: count,
-    }),
-  ),
-  /** The number of primary changes, and the clients' wait from the fault to their next acknowledged write. */
-  leaderChanges: z.optional(count),
-  customersWaitMs: z.optional(z.nullable(z.number())),
-  /** See `measureNames`. */
-  lastClientMs: z.optional(z.number()),
-  ...primaryChangeFields,
-  ...readBackFields,
-  saved: count,
-  /** The same, without background traffic. */
-  savedByStudents: count,
-  lostWrites: count,
-  /** The absent sites that may have saved more writes, so that `lostWrites` is a lower bound. */
-  mayHaveSaved: z.optional(z.array(siteIdSchema)),
-  /** The lost votes that crossed another in flight, rather than losing to a partition or a fast clock. */
-  lostToSimultaneous: z.optional(count),
-  /** Acknowledged writes with an unknown outcome, because their city left before uploading its whole trace. */
-  unknownWrites: z.optional(count),
-  /** Lost acknowledged writes by originating city, most first. */
-  lostBy: z.array(lossSchema),
-  /** Acknowledged writes that had not left their site when the act ended. They count in `saved`, but not as lost. */
-  undelivered: z.optional(z.array(lossSchema)),
-  /** Why writes were lost, in one sentence. */
-  cause: z.nullable(text),
-  /** `staleReads`, `reads` and write latency are measured from the fault onwards. */
-  staleReads: count,
-  /** Absent if they were not counted. */
-  reads: z.optional(count),
-  conflicts: count,
-  writeP50Ms: z.nullable(z.number()),
-  /** Reads that were served during `downMs`. */
-  readsWhileDown: z.optional(count),
-  /** Writes that ended without an acknowledgement. */
-  refused: z.optional(count),
-  /** Writes issued between the first fault and the next step (`asked`), and acknowledged within a second (`saved`). */
-  atOnce: z.optional(z.object({ asked: count, saved: count })),
-  /** The sides of the last partition, and whether each was acknowledging writes shortly before it healed. */
-  sides: z.optional(z.array(z.object({ name: text, sites: z.array(siteIdSchema), canSave: z.boolean() }))),
-  /** Sites that were crashed or paused. */
-  gone: z.optional(z.array(siteIdSchema)),
-  /** The site whose clock was ahead. `beat` is an acknowledged write that lost to an older one from that site. */
-  fastClock: z.optional(
-    z.object({
-      site: siteIdSchema,
-      aheadMs: z.number(),
-      beat: z.nullable(z.object({ site: siteIdSchema, atMs: z.number(), byMs: z.number() })),
-      /** With hybrid logical clocks: a write whose city had already seen a stamp ahead of its own clock. */
-      learned: z.optional(z.object({ site: siteIdSchema, atMs: z.number(), seenMs: z.number() })),
-    }),
-  ),
-  /** Only where sites have a capacity. */
-  load: z.optional(actLoadSchema),
-  /** Write latency in the fastest city, then in the slowest. */
-  latencies: z.optional(z.array(cityLatencySchema)),
+/** An act's result, measured from its trace. An optional part is absent if it did not happen. */
+export const actResultSchema = z.extend(resultSchema, {
+  writes: z.extend(writesSchema, {
+    saved: count,
+    failed: count,
+    savedByStudents: count,
+    conflicts: count,
+    /** Why writes were lost, in one sentence. */
+    cause: z.nullable(text),
+  }),
+  /** The failover that the act's planned fault caused, if it could be timed. */
+  failover: z.optional(z.extend(failoverSchema, { tookMs: z.number() })),
+  requests: requestsSchema,
+  foreground: measured(foregroundSchema),
+  waits: waitsSchema,
+  readings: measured(readingsSchema),
   /** The last few values that the act's script set, oldest first. */
   values: z.optional(z.array(writtenValueSchema)),
-  concurrent: z.optional(concurrentWritesSchema),
-  /** The cluster's own merge rule, whenever `merges` compares it with others. */
-  mergeRule: z.optional(z.string()),
-  /** The vote total under each merge rule, for acts that count votes during a partition. */
-  merges: z.nullable(mergeSchema),
   /**
    * The key's final value under the class's merge function (`own`), LWW and CRDT. `takenOut` lists the items that one
-   * side removed.
+   * side removed. It is null if they were not recorded, since any text here may be masked as a student's.
    */
   merged: z.optional(
-    z.object({
-      own: z.json(),
-      lww: z.json(),
-      crdt: z.json(),
-      takenOut: z.optional(z.array(z.string())),
-    }),
+    z.object({ own: z.json(), lww: z.json(), crdt: z.json(), takenOut: z.nullable(z.array(z.string())) }),
   ),
   /** The outcome of an `edit` task. */
   sentence: z.optional(mergedSentenceSchema),
-  /** The act's picture. Absent if the run lacks what it is meant to show. */
-  mechanism: z.optional(mechanismSchema),
-  /** Index of the correct answer, or null until it is known. */
-  truth: z.nullable(count),
-  requirements: z.optional(judgedSchema),
-  /** A system with quorums ran on fewer sites than the act was written for. */
-  shortfall: z.optional(z.object({ sites: count, planned: count })),
-  /** The decisions that were meant for a student, but which the lab made. */
-  decidedByLab: z.optional(z.array(z.enum(operatorVerbs))),
-  /** The first planned fault that the teacher did not wait for, such as "the primary crashes". */
-  skippedFault: z.optional(text),
-  /** The first step that the coordinator refused, and why. */
-  refusal: z.optional(text),
-  /** Why no answer is marked. */
-  inconclusive: z.optional(inconclusiveSchema),
+  verdict: verdictSchema,
+  notes: notesSchema,
 });
 export type ActResult = z.infer<typeof actResultSchema>;
 
-/** Time until a new primary was chosen. The first acknowledged write comes later. */
-export function timeToPromotionMs({ noticedMs, decidedMs }: NonNullable<ActResult["phases"]>): number {
-  return noticedMs + decidedMs;
-}
+/** The parts that a trace gives without a lesson. */
+export type MeasuredResult = Omit<ActResult, "verdict" | "notes">;
 
 /** The concept that an act teaches: its name and a one-sentence definition. */
 export const takeawaySchema = z.strictObject({

@@ -4,7 +4,7 @@ import { type Stops, stopsOf } from "../../analysis/watch/stops";
 import type { Flight } from "../../cluster/runtime/flights";
 import { must } from "../../kernel/assert";
 import type { ExperimentRecord } from "../../protocol/lab/experiment";
-import type { ActResult } from "../../protocol/lab/lesson";
+import type { MeasuredResult } from "../../protocol/lab/lesson";
 import type { PodSnapshot } from "../../protocol/lab/snapshot";
 import type { Report } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
@@ -57,7 +57,7 @@ export type SoloRun = {
   readonly stops: () => Stops;
   readonly recording: () => Recording;
   readonly site: (id: string) => ReturnType<World["hosts"][number]["snapshot"]> | null;
-  readonly result: () => Omit<ActResult, "truth"> & { readonly rejections?: Rejections };
+  readonly result: () => MeasuredResult & { readonly rejections?: Rejections };
   /** The run as a scenario, including future actions. `npm run sim` reproduces it event for event. */
   readonly scenario: () => Script;
   /** The report that `npm run sim` would print for the run so far, after healing all faults. */

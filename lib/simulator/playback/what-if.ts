@@ -89,16 +89,16 @@ export function availabilityOf(watch: PodWatch, endMs: number) {
 /** The figures of a row, once `watch` has read all the `events`. */
 export function measuresOf(watch: PodWatch, events: readonly TraceEvent[], nowMs: number) {
   const { downMs, worstMs, worstCity } = watch.downtime().read(nowMs);
-  const { lostWrites, staleReads, conflicts, writeP50Ms } = watch.act(nowMs).result;
+  const { writes, requests, waits } = watch.act(nowMs).result;
   return {
     downMs,
     worstMs,
     worstCity,
-    lostWrites,
-    staleReads,
-    conflicts,
+    lostWrites: writes.lost,
+    staleReads: requests.staleReads,
+    conflicts: writes.conflicts,
     unknownOps: watch.figures().writesUnknown,
-    writeP50Ms,
+    writeP50Ms: waits.writeP50Ms,
     sites: watch.history.sites.length,
     ...rejectionsFieldOf(events),
   };

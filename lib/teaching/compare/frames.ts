@@ -5,6 +5,7 @@ import { presetLabel } from "../../cluster/presets/all";
 import type { Flight } from "../../cluster/runtime/flights";
 import { must } from "../../kernel/assert";
 import { formatCount, formatDuration, seconds } from "../../protocol/format";
+import { downMsOf } from "../../protocol/lab/result/result";
 import type { PodSiteSnapshot, PodSnapshot } from "../../protocol/lab/snapshot";
 import type { ReportOp } from "../../protocol/report";
 import type { SoloResult } from "../../simulator/playback/controller";
@@ -48,7 +49,7 @@ export function* framesOf(id: SituationId, architecture: Architecture): Generato
       ),
       system: presetLabel(scenario.cluster.preset),
       sentence: sentences[id][architecture]({ pod, mumbai, lima, result, ops: operationsOf(run.events()) }),
-      downMs: hasPrimary || result.downMs > 0 ? result.downMs : null,
+      downMs: hasPrimary || downMsOf(result) > 0 ? downMsOf(result) : null,
     };
   }
 }
@@ -87,7 +88,7 @@ const sentences: Record<SituationId, Record<Architecture, (observed: Observed) =
         return "Nobody can write: Mumbai is down, and Lima is still only a standby.";
       if (!pod.outage?.firstOkMs)
         return "Lima is now the primary, but the load balancer has not sent it a write yet.";
-      return `Nobody could write for ${seconds(result.downMs)}, until the failover to Lima. ${formatCount(pod.figures.lostWrites, "saved like was", "saved likes were")} lost, because replication is asynchronous.`;
+      return `Nobody could write for ${seconds(downMsOf(result))}, until the failover to Lima. ${formatCount(pod.figures.lostWrites, "saved like was", "saved likes were")} lost, because replication is asynchronous.`;
     },
     "active-active"({ pod: { figures }, mumbai }) {
       if (mumbai.presence === "running") return twoPrimaries;
@@ -96,7 +97,8 @@ const sentences: Record<SituationId, Record<Architecture, (observed: Observed) =
     },
   },
   "network-splits": {
-    "active-passive"({ pod, result: { worstMs } }) {
+    "active-passive"({ pod, result }) {
+      const { worstMs } = result.waits;
       if (pod.sides.length > 0)
         return "Mumbai keeps saving writes. Lima’s clients cannot reach the primary, so they cannot write.";
       return worstMs

@@ -17,8 +17,8 @@ export function attemptedRuns(state: LessonState, index: number): readonly ActRu
     (run) =>
       run.index === index &&
       run.option !== undefined &&
-      run.result?.requirements !== undefined &&
-      !run.result.system,
+      run.result?.verdict.requirements != null &&
+      !run.result.notes.system,
   );
 }
 
@@ -37,10 +37,10 @@ export function attemptsAt(state: LessonState, act: Act, index: number): Attempt
 
 /** Where no loss is allowed, the number says more than the share. Any other limit is itself a share. */
 function withLossCounts({ choice, task }: Act, result: ActResult): Judged {
-  return (result.requirements ?? []).map((judged, i) => {
+  return (result.verdict.requirements ?? []).map((judged, i) => {
     const { metric, atMost } = choice?.requirements[i] ?? {};
     if (metric !== "lostShare" || atMost !== 0) return judged;
-    return { ...judged, count: classResultOf({ result, does: task.do, asks: metric }).lostWrites };
+    return { ...judged, count: classResultOf({ result, does: task.do, asks: metric }).writes.lost };
   });
 }
 
@@ -60,7 +60,7 @@ export function shouldChooseAgain({ state, act, run }: Polled): boolean {
   const failed = new Set(attempts.flatMap(({ option, passed }) => (passed === false ? option : [])));
   return (
     state.review === null &&
-    hasPassed(run.result?.requirements ?? []) === false &&
+    hasPassed(run.result?.verdict.requirements ?? []) === false &&
     !attempts.some(({ passed }) => passed) &&
     failed.size < (act.choice?.options.length ?? 0)
   );

@@ -1,5 +1,6 @@
 import { classResultOf } from "../../analysis/results/class-result";
 import type { ActResult } from "../../protocol/lab/lesson";
+import { downMsOf } from "../../protocol/lab/result/result";
 import type { Act } from "./schema";
 
 /** How many outages of this length fit into a year at five nines. */
@@ -11,13 +12,15 @@ export function headlineOf(
   result: ActResult,
 ): string | undefined {
   const counted = classResultOf({ result, does: task?.do, asks: predict?.truth.metric ?? null });
-  const { lostWrites, downMs, refused = 0, gone = [], sides = [], leaderChanges = 0 } = counted;
+  const { writes, crash, partition, primaryChanges } = counted;
+  const downMs = downMsOf(result);
+  const writingSides = partition?.sides.filter(({ canSave }) => canSave) ?? [];
   const observed = {
-    lostWrites: lostWrites > 0,
-    failedWrites: refused > 0,
+    lostWrites: writes.lost > 0,
+    failedWrites: writes.failed > 0,
     downtime: downMs > 0,
-    crash: gone.length > 0,
-    splitBrain: leaderChanges > 0 && sides.filter(({ canSave }) => canSave).length > 1,
+    crash: crash !== undefined,
+    splitBrain: (primaryChanges?.count ?? 0) > 0 && writingSides.length > 1,
   };
   const names = Object.keys(observed) as (keyof typeof observed)[];
   const found = headlines.find(({ when = {} }) =>

@@ -13,7 +13,7 @@ export function recapOf({ acts }: Lesson, state: LessonState) {
     const result = finishedRunOf(state, index)?.result;
     if (result == null) return false;
     const { mechanism } = findingsOf({ asks: predict?.truth.metric ?? null, does: task.do, result });
-    return mechanism !== null || result.requirements !== undefined;
+    return mechanism !== null || result.verdict.requirements !== null;
   });
   const page = Math.min(state.recapPage, pictured.length - 1);
   const act = pictured[page];

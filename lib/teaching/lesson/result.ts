@@ -3,6 +3,7 @@
 import { illustrate } from "../../analysis/diagrams/mechanisms/pictures";
 import { lostByOperatorAt } from "../../analysis/results/act-metrics";
 import { classResultOf } from "../../analysis/results/class-result";
+import { measuresOf } from "../../analysis/results/measures";
 import { mergedSentenceOf, type StoredSentence } from "../../analysis/results/sentence";
 import type { WatchedAct } from "../../analysis/watch/pod-watch";
 import { resolveCluster } from "../../cluster/presets/cluster";
@@ -10,7 +11,8 @@ import { canonicalJson } from "../../kernel/json";
 import type { Cluster } from "../../protocol/cluster";
 import { cityOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
-import type { ActResult } from "../../protocol/lab/lesson";
+import type { ActResult, MeasuredResult } from "../../protocol/lab/lesson";
+import type { ActNotes } from "../../protocol/lab/result/verdict";
 import { withOption } from "./choice";
 import { pictureOf } from "./defaults";
 import { offeredInsertions } from "./edits";
@@ -41,9 +43,9 @@ const notArchived = "They were saved after the last log archive";
 
 export function resultOf(written: Act, run: ActRun, evidence: Evidence): ActResult {
   const act = withOption(written, run.option);
-  const { cluster, missing = [], returned = [], merged = run.result?.merged } = evidence;
+  const { metrics, cluster, missing = [], returned = [], merged = run.result?.merged } = evidence;
   const shown = returned.length > 0 ? run.result : null;
-  const metrics = shown === null ? evidence.metrics : withTimesOf(shown, evidence.metrics);
+  const measured = shown === null ? metrics.result : withTimesOf(shown, metrics.result);
   const switched = switchedClusterOf(run, cluster);
   const isOwn = switched === null || isScriptedCluster(act, run, switched);
   const original = taskOf(act).sentence;
@@ -51,28 +53,33 @@ export function resultOf(written: Act, run: ActRun, evidence: Evidence): ActResu
     evidence.sentence && original !== undefined
       ? mergedSentenceOf(evidence.sentence, original, offeredInsertions(taskOf(act)), metrics.evidence())
       : run.result?.sentence;
-  const { operatorMs, ...measured } = metrics.result;
   const decidedByLab = labDecisionsIn(run);
   const pending = run.step === "explain" && pendingFaultOf(act, run);
   const skipped = pending && describeAsClause(pending);
-  const result = {
+  const { primaryChanges, writes, waits } = measured;
+  const result: ActResult = {
     ...measured,
-    ...(operatorMs !== undefined && !decidedByLab.includes("promote") && { operatorMs }),
-    ...(decidedByLab.length > 0 && { decidedByLab }),
-    ...(skipped && { skippedFault: `${skipped.subject} ${skipped.predicate}` }),
-    ...(run.refusal && { refusal: run.refusal }),
-    // An act's expectations apply only to the system that it was written for.
-    ...verdictOf(isOwn ? act : { ...act, expect: [] }, isOwn ? run : { ...run, option: undefined }, {
-      ...metrics,
-      cluster,
-    }),
-    ...(switched && { system: chosenSystem(switched) }),
+    missing: [...missing],
+    ...(primaryChanges &&
+      decidedByLab.includes("promote") && { primaryChanges: { ...primaryChanges, operatorMs: null } }),
     ...(merged && { merged }),
     ...(sentence && { sentence }),
-    ...(cluster.standby === "cold" && metrics.result.cause !== null && { cause: notArchived }),
-    ...shortfallOf(act, run, cluster),
-    ...(missing.length > 0 && { missing: [...missing] }),
-    ...(shown && { returned: [...returned] }),
+    // An act's expectations apply only to the system that it was written for.
+    verdict: verdictOf(isOwn ? act : { ...act, expect: [] }, isOwn ? run : { ...run, option: undefined }, {
+      ...metrics,
+      result: measured,
+      measures: measuresOf(measured),
+      cluster,
+    }),
+    notes: {
+      mechanism: null,
+      system: switched && chosenSystem(switched),
+      shortfall: shortfallOf(act, run, cluster),
+      skippedFault: skipped ? `${skipped.subject} ${skipped.predicate}` : null,
+      refusal: run.refusal ?? null,
+      decidedByLab,
+      returned: shown ? [...returned] : [],
+    },
   };
   const counted = classResultOf({ result, does: act.task.do, asks: act.predict?.truth.metric ?? null });
   // The act's own picture may not exist in another kind of system.
@@ -82,46 +89,42 @@ export function resultOf(written: Act, run: ActRun, evidence: Evidence): ActResu
     isSameKind || act.picture === null ? act : { ...act, picture: undefined },
     cluster,
   );
+  const { mechanism, latencies, values } = illustrate(picture, metrics.evidence(), counted, cluster);
+  const cause = writes.cause !== null && cluster.standby === "cold" ? notArchived : writes.cause;
   return {
     ...result,
-    ...betterChoiceOf(run, metrics, counted.lostWrites),
-    ...illustrate(picture, metrics.evidence(), counted, cluster),
+    writes: { ...writes, cause: betterChoiceOf(run, metrics, counted.writes.lost) ?? cause },
+    waits: { ...waits, latencies },
+    ...(values.length > 0 && { values }),
+    notes: { ...result.notes, mechanism },
   };
 }
 
 /** Blames the operator's choice only for the lost writes that the trace shows on the replica that was passed over. */
-function betterChoiceOf({ steps }: ActRun, metrics: WatchedAct, lostWrites: number) {
+function betterChoiceOf({ steps }: ActRun, metrics: WatchedAct, lostWrites: number): string | null {
   const best = steps.findLast((step) => step.do === "promote")?.decision?.behind;
   if (best === undefined) return null;
   const held = lostByOperatorAt(best.site, metrics.evidence());
   if (held === 0) return null;
   const all = held === 1 ? "it" : "them";
-  return {
-    cause: `Promoting ${cityOf(best.site)} would have kept ${held < lostWrites ? `${held} of them` : all}`,
-  };
+  return `Promoting ${cityOf(best.site)} would have kept ${held < lostWrites ? `${held} of them` : all}`;
 }
 
 /** Quorum sizes follow the class, so in a small one they differ from those in the question. */
-function shortfallOf(
-  { cities = 0 }: Act,
-  { formation }: ActRun,
-  { mode }: Cluster,
-): Pick<ActResult, "shortfall"> {
+function shortfallOf({ cities = 0 }: Act, { formation }: ActRun, { mode }: Cluster): ActNotes["shortfall"] {
   const sites = formation.sites.length;
   const hasQuorums = mode === "quorum" || mode === "consensus";
-  return hasQuorums && sites < cities ? { shortfall: { sites, planned: cities } } : {};
+  return hasQuorums && sites < cities ? { sites, planned: cities } : null;
 }
 
 /** A site's return completes the counts. The outage and the failover stay as the class saw them. */
-function withTimesOf(shown: ActResult, metrics: WatchedAct): WatchedAct {
-  const { isStillDown: _, ...counted } = metrics.result;
-  const { downMs, worstMs = downMs, worstCity = null, phases, customersWaitMs = null, isStillDown } = shown;
-  const failover = shown.failover ?? counted.failover;
-  const times = { downMs, worstMs, worstCity, phases, customersWaitMs };
+function withTimesOf({ outage, failover, waits }: ActResult, measured: MeasuredResult): MeasuredResult {
+  const { outage: _, ...counted } = measured;
   return {
-    ...metrics,
-    result: { ...counted, ...times, ...(isStillDown && { isStillDown }), ...(failover && { failover }) },
-    measures: { ...metrics.measures, downMs, customersWaitMs, failoverMs: failover?.tookMs ?? null },
+    ...counted,
+    ...(outage && { outage }),
+    ...(failover && { failover }),
+    waits: { ...counted.waits, worstMs: waits.worstMs, customersWaitMs: waits.customersWaitMs },
   };
 }
 

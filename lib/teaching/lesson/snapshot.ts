@@ -125,21 +125,23 @@ function actSnapshot({ acts }: Lesson, written: Act, index: number, state: Lesso
   const act = withOption(written, run?.option);
   const result = run?.result ?? null;
   const isExplained = shown?.index === index ? shown.step === "explain" : result !== null;
-  const isRevealed = run !== undefined && isExplained && result !== null && result.truth !== null;
+  const truth = result?.verdict.truth ?? null;
+  const isRevealed = run !== undefined && isExplained && truth !== null;
   const earlier = shownResultOf(
     state,
     acts.findIndex(({ id }) => id === act.compareWith),
-  )?.result?.mechanism;
+  )?.result?.notes.mechanism;
+  const mechanism = result?.notes.mechanism;
   const headline = result && headlineOf(act, result);
   const withholdsCrdt = acts.slice(index + 1).some(({ cluster }) => cluster.merge === "crdt");
-  const answer = isRevealed ? act.predict?.answers.find((_, i) => i === result.truth) : undefined;
-  const whyNot = isRevealed ? reasonsIn(act, result.truth) : null;
+  const answer = isRevealed ? act.predict?.answers.find((_, i) => i === truth) : undefined;
+  const whyNot = isRevealed ? reasonsIn(act, truth) : null;
   return {
     id: act.id,
     title: act.title,
     minutes: act.minutes,
     system:
-      result?.system?.words ??
+      result?.notes.system?.words ??
       (act.choice && run?.option === undefined ? "Chosen by the class" : systemLabelOf(act)),
     shows: act.result,
     ...(act.picture && { picture: act.picture }),
@@ -147,7 +149,9 @@ function actSnapshot({ acts }: Lesson, written: Act, index: number, state: Lesso
     does: act.task.do,
     figures: figuresOf(act, withholdsCrdt),
     ...(act.compareWith !== undefined && { compareWith: act.compareWith }),
-    result: result?.mechanism ? { ...result, mechanism: besideEarlier(result.mechanism, earlier) } : result,
+    result: mechanism
+      ? { ...result, notes: { ...result.notes, mechanism: besideEarlier(mechanism, earlier) } }
+      : result,
     ...(headline && { headline }),
     ...(withholdsCrdt && { withholdsCrdt }),
     expected: isRevealed ? countsIn({ state, act, run }, "revote") : null,

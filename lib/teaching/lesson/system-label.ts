@@ -2,7 +2,7 @@ import { ruleFacts } from "../../cluster/merge/rules/facts";
 import { presets } from "../../cluster/presets/all";
 import { presetOf } from "../../cluster/presets/preset-of";
 import type { Cluster } from "../../protocol/cluster";
-import type { ActResult } from "../../protocol/lab/lesson";
+import type { ActNotes } from "../../protocol/lab/result/verdict";
 import type { Act, ActCluster } from "./schema";
 
 const modes: Readonly<Record<Cluster["mode"], string>> = {
@@ -31,7 +31,7 @@ export function systemLabelOf({ cluster, runs, picture }: Act): string {
 }
 
 /** Describes a system that the class chose, for the act's result. */
-export function chosenSystem(cluster: Cluster): NonNullable<ActResult["system"]> {
+export function chosenSystem(cluster: Cluster): NonNullable<ActNotes["system"]> {
   const preset = presetOf(cluster);
   const { mode, merge } = cluster;
   return { preset, words: actSystemLabel(preset === null ? { mode, merge } : { preset }) };

@@ -122,20 +122,19 @@ function teacherScript(polled: Polled): string {
   if (run.step !== "explain") return scriptWhilePlaying(act, run);
   const { result, showsTakeaway } = run;
   // The explanation of a choice gives its solution away, so after a failure it waits until the class moves on.
-  const passed = hasPassed(result?.requirements ?? []);
+  const passed = hasPassed(result?.verdict.requirements ?? []);
   if (showsTakeaway && act.takeaway !== undefined)
     return passed === false ? act.say.explain : act.takeaway.text;
   if (result === null && run.isPlayed)
     return "The sites are reporting what happened. The result is on its way.";
-  if (result?.inconclusive === "unexpected")
+  if (result?.verdict.inconclusive === "unexpected")
     return "This is not the usual outcome, so nobody is marked. Shall we run it again?";
-  if (result?.inconclusive !== undefined)
-    return "This run cannot tell us who was right. Shall we run it again?";
+  if (result?.verdict.inconclusive) return "This run cannot tell us who was right. Shall we run it again?";
   if (passed === null) return "This run did not measure every requirement. Shall we run it again?";
   if (!passed)
     return `That choice does not meet our requirements. Why not?${shouldChooseAgain(polled) ? " Talk it over, and we will choose again." : ""}`;
   // The script's explanation describes the planned outcome, and must not be read out over another one.
-  if (result?.isStillDown === true && result.missing !== undefined)
+  if (result?.outage?.isStillDown && result.missing.length > 0)
     return "Nobody can write yet: we are still waiting for a site to come back.";
   return [describeDecision(run), act.say.explain].filter(Boolean).join(" ");
 }

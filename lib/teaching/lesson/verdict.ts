@@ -1,11 +1,14 @@
 /** Decides whether a run answers its act's question. */
 
+import { measureTable } from "../../analysis/results/measures";
 import { isDisruptive } from "../../cluster/faults/all";
 import type { Cluster } from "../../protocol/cluster";
 import type { Inconclusive } from "../../protocol/lab/inconclusive";
-import type { ActResult } from "../../protocol/lab/lesson";
+import type { MeasuredResult } from "../../protocol/lab/lesson";
 import type { MeasureName, Measures } from "../../protocol/lab/measures";
 import type { Judged } from "../../protocol/lab/poll";
+import { known } from "../../protocol/lab/result/parts";
+import type { ActVerdict } from "../../protocol/lab/result/verdict";
 import { markedAnswerOf } from "./answers";
 import { mergesScriptedWrites, mergesSides } from "./blockers";
 import { failsPrimary } from "./by-hand";
@@ -18,12 +21,8 @@ import type { ActRun } from "./state";
 /** What the trace says about a run. */
 type Observed = {
   readonly cluster: Cluster;
-  readonly result: Pick<
-    ActResult,
-    "failover" | "isStillDown" | "wasInterrupted" | "lostWithBots" | "recovery" | "unplannedFailovers"
-  >;
+  readonly result: MeasuredResult;
   readonly measures: Measures;
-  readonly leastServed?: Judged[number]["requests"];
   /** Some site has received writes from two sides of the partition. */
   readonly hasMerged: boolean;
   /** A site was away without being asked, or the lab server was down. */
@@ -34,13 +33,10 @@ type Observed = {
  * The answer to announce as correct and the requirements that were met, or the reason why the run cannot tell. A verdict
  * needs an experiment that took place, and a measurement that bears out what the act expects.
  */
-export function verdictOf(
-  act: Act,
-  run: ActRun,
-  observed: Observed,
-): Pick<ActResult, "truth" | "requirements" | "inconclusive"> {
+export function verdictOf(act: Act, run: ActRun, observed: Observed): ActVerdict {
   const { predict, choice } = act;
-  if (predict === null && choice === undefined && run.refusal === undefined) return { truth: null };
+  if (predict === null && choice === undefined && run.refusal === undefined)
+    return { truth: null, requirements: null, inconclusive: null };
   const truth = markedAnswerOf(act, observed.measures);
   const requirements = judgeRequirements(act, run, observed);
   const passed = hasPassed(requirements ?? []);
@@ -53,33 +49,34 @@ export function verdictOf(
     (asked.predict === null || truth !== null) && (passes === undefined || passes === passed);
   const inconclusive =
     whyNoExperiment(asked, run, observed) ?? (isBorneOut ? null : whyUnexpected(act, run, observed));
-  if (inconclusive === null) return { truth, ...(requirements && { requirements }) };
+  if (inconclusive === null) return { truth, requirements, inconclusive };
   return {
     truth: null,
-    ...(requirements && { requirements: requirements.map(({ value }) => ({ value, passed: null })) }),
+    requirements: requirements?.map(({ value }) => ({ value, passed: null })) ?? null,
     inconclusive,
   };
 }
 
-/** These grow until an outage ends, so before that they can fail a limit but cannot pass it. */
-const outageTimes: readonly MeasureName[] = ["downMs", "customersWaitMs", "lastClientMs"];
-
-function judgeRequirements(act: Act, run: ActRun, observed: Observed): Judged | undefined {
-  const { measures, result, leastServed } = observed;
-  return act.choice?.requirements.map(({ metric, atLeast = -Infinity, atMost = Infinity }) => {
+function judgeRequirements(act: Act, run: ActRun, observed: Observed): Judged | null {
+  if (act.choice === undefined) return null;
+  const { measures, result } = observed;
+  const isStillDown = result.outage?.isStillDown;
+  const leastServed = known(result.readings)?.leastServed;
+  return act.choice.requirements.map(({ metric, atLeast = -Infinity, atMost = Infinity }) => {
     // The latency of the acknowledged writes says nothing about a system that has stopped acknowledging.
-    const value = metric === "writeP50Ms" && result.isStillDown ? null : measures[metric];
+    const value = metric === "writeP50Ms" && isStillDown ? null : measures[metric];
     if (value === null)
       return { value, passed: waitedMs(metric, act, run, observed) > atMost ? false : null };
     const passed = atLeast <= value && value <= atMost;
     if (metric === "servedShare" && leastServed) return { value, requests: leastServed, passed };
-    return { value, passed: passed && result.isStillDown && outageTimes.includes(metric) ? null : passed };
+    return { value, passed: passed && isStillDown && measureTable[metric].growsWhileDown ? null : passed };
   });
 }
 
 /** A lower bound for a time that is unmeasured because the event that ends it never came. */
 function waitedMs(metric: MeasureName, act: Act, run: ActRun, { measures, result }: Observed): number {
-  if (run.step !== "explain" || result.wasInterrupted || result.unplannedFailovers) return 0;
+  if (run.step !== "explain" || result.waits.wasInterrupted || result.primaryChanges?.unplanned.length)
+    return 0;
   const endMs = run.watched.toMs;
   const since = (isStart: (step: BreakVerb) => boolean) =>
     endMs - (run.steps[act.break.findIndex(isStart)]?.toMs ?? endMs);
@@ -87,7 +84,7 @@ function waitedMs(metric: MeasureName, act: Act, run: ActRun, { measures, result
   if (metric === "failbackMs") return since((step) => step.do === "failback");
   if (metric === "lastClientMs" || metric === "writeP50Ms") return downMs;
   // A failover that a partition caused is untimed, but did happen.
-  const hasFailedOver = measures.failovers !== 0 && !result.isStillDown;
+  const hasFailedOver = measures.failovers !== 0 && !result.outage?.isStillDown;
   return metric === "failoverMs" && !hasFailedOver ? since(failsPrimary) || downMs : 0;
 }
 
@@ -106,11 +103,12 @@ function whyNoExperiment(
 ): Inconclusive | null {
   if (run.refusal !== undefined) return "refused";
   if (pendingFaultOf(act, run) !== undefined) return "cut-short";
-  if (run.deviations.includes("missed-target") || result.lostWithBots) return "disturbed";
+  if (run.deviations.includes("missed-target") || result.writes.lostWithBots > 0) return "disturbed";
   if (result.recovery?.kind === "forced" && !act.break.some((step) => step.do === "recover"))
     return "disturbed";
+  const { wasInterrupted } = result.waits;
   // Nobody knows how long an outage lasted while the lab server was not watching.
-  if (result.wasInterrupted && act.figures?.some((name) => name === "downtime" || name === "last-client"))
+  if (wasInterrupted && act.figures?.some((name) => name === "downtime" || name === "last-client"))
     return "disturbed";
   if (choseSameValue(act, run)) return "same-value";
   if (act.heal && (mergesSides(act, cluster) || mergesScriptedWrites(act, cluster)) && !hasMerged)
@@ -118,14 +116,14 @@ function whyNoExperiment(
   const metric = act.predict?.truth.metric;
   if (metric !== undefined && measures[metric] === null) {
     if (wasHurried(run)) return "cut-short";
-    if (result.wasInterrupted) return "disturbed";
+    if (wasInterrupted) return "disturbed";
     if (metric === "failoverMs" || metric === "failbackMs") return "no-failover";
     // Background traffic is always sent, so it can be missing only because its sites were down.
     return act.traffic !== null && hadAccident ? "disturbed" : "no-requests";
   }
   const asked = act.break.find(failsPrimary);
   if (metric !== "failoverMs" || asked?.byHand === undefined || cluster.failover !== "lease") return null;
-  const timedOut = result.failover?.timedOut;
+  const timedOut = result.failover?.trigger === "timeout";
   const isWrong = asked.do === "crash" ? asked.graceful === true && timedOut : !timedOut;
   return isWrong ? "wrong-fault" : null;
 }

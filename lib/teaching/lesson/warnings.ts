@@ -1,5 +1,6 @@
 /** What cannot work in a valid lesson. These are not errors, because the rest of it can still be taught. */
 
+import { measureTable } from "../../analysis/results/measures";
 import { whyNoEffect } from "../../cluster/faults/no-effect";
 import { resolveCluster } from "../../cluster/presets/cluster";
 import type { Problem } from "../../cluster/presets/problem";
@@ -83,7 +84,7 @@ function whyIneffective(step: BreakVerb, clusters: readonly Cluster[]): string |
 
 function* percentages(field: string, metric: MeasureName, bounds: readonly number[]): Warnings {
   const bound = bounds.find((each) => each > 1);
-  if (bound && metric.endsWith("Share"))
+  if (bound && measureTable[metric].unit === "share")
     yield [field, `${metric} runs from 0 to 1 (100%), so it never reaches ${bound}.`];
 }
 
@@ -114,18 +115,8 @@ function* inRuns({ picture, predict, choice }: Act, runs: readonly SimulatedRun[
     yield ["choice", "No option met every requirement in the simulation."];
 }
 
-const needs: Partial<Record<MeasureName, string>> = {
-  peakLoad: "cluster.capacity",
-  rejectedShare: "cluster.capacity",
-  replicaLagMs: "cluster.capacity and a replica",
-  customersWaitMs: "a fault, and routed clients or background traffic",
-  lastClientMs: "a failover and routed clients",
-  failoverMs:
-    "a primary that crashes, pauses or is isolated, and a seeMs that outlasts the failover or its limit",
-  failbackMs: "a failback step, and time to complete it",
-};
-
 function whyUnmeasured(metric: MeasureName, runs: readonly SimulatedRun[]): string | null {
   if (runs.some(({ measures }) => measures[metric] !== null)) return null;
-  return needs[metric] ? `${metric} needs ${needs[metric]}.` : `The act did not measure ${metric}.`;
+  const { needs } = measureTable[metric];
+  return needs ? `${metric} needs ${needs}.` : `The act did not measure ${metric}.`;
 }

@@ -1,3 +1,4 @@
+import { measuresOf } from "../../analysis/results/measures";
 import { mergedOf } from "../../analysis/results/merged";
 import { fullestSentenceOf } from "../../analysis/results/sentence";
 import { createLiveMeter } from "../../analysis/snapshot/live-reading";
@@ -48,7 +49,7 @@ import { createSimClass, type SimClass, seatClass } from "./simulated-class";
 export type ActReport = Report & {
   readonly act: string;
   readonly title: string;
-  readonly measures: WatchedAct["measures"];
+  readonly measures: Measures;
   readonly result: ActResult;
 };
 
@@ -91,7 +92,7 @@ export function playAct(
   const simulation = simulateAct(lesson, index, classOptions);
   if (!simulation.ok) return simulation;
   const { world, plan, figures } = simulation.value;
-  const { measures } = figures;
+  const measures = measuresOf(figures.result);
   const checks = classOptions.isBrief === true ? checksIn(act) : undefined;
   const { report } = analyseRun(plan, world, checks);
   const actFields = { act: act.id, title: act.title, measures, result: resultIn(act, simulation.value) };
@@ -122,18 +123,20 @@ export function tryAct(lesson: Lesson, index: number, classOptions: ClassOptions
   const simulation = simulateAct(lesson, index, { ...classOptions, isBrief });
   if (!simulation.ok) return simulation;
   const { world, plan, figures } = simulation.value;
-  const verdicts = judgeAct(act, () => analyseRun(plan, world, checksIn(act)).report, figures.measures);
+  const measures = measuresOf(figures.result);
+  const verdicts = judgeAct(act, () => analyseRun(plan, world, checksIn(act)).report, measures);
   const broken = act.expect.filter((_, i) => verdicts[i]?.ok === false);
   const picture = isBrief ? null : act.picture;
   const result = act.choice || picture ? resultIn({ ...act, picture }, simulation.value) : null;
   // The author is checking the act's expectations, and needs the verdicts that contradict them.
-  const { requirements, mechanism } =
-    (result?.inconclusive === "unexpected"
+  const judged =
+    result?.verdict.inconclusive === "unexpected"
       ? resultIn({ ...withoutExpectations(act), picture }, simulation.value)
-      : result) ?? {};
+      : result;
+  const requirements = judged?.verdict.requirements;
   return ok({
-    measures: figures.measures,
-    hasPicture: mechanism !== undefined,
+    measures,
+    hasPicture: judged?.notes.mechanism != null,
     broken,
     ...(requirements && { attempt: { option, requirements } }),
   });

@@ -73,7 +73,7 @@ export function createFeedbackTracker(options: {
     const run = state().class?.lessonState.run;
     const result = run && standingResultOf(run);
     const losses = result
-      ? result.lostBy.flatMap(({ site, count }) => firstDetected(count, byCity.get(site)))
+      ? result.writes.lostBy.flatMap(({ site, count }) => firstDetected(count, byCity.get(site)))
       : [...byCity.values()].flatMap((city) => city.losses);
     // An unseen site may hold more than it has reported. Only a lesson can wait for that, as its result ends the wait.
     const isContested = pod.isSplitBrain() || (run != null && unseen.length > 0);

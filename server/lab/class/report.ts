@@ -2,6 +2,8 @@ import { createHmac } from "node:crypto";
 import { must } from "../../../lib/kernel/assert";
 import type { ClassReport } from "../../../lib/protocol/lab/class-report";
 import type { ActSnapshot } from "../../../lib/protocol/lab/lesson";
+import { publishResult } from "../../../lib/protocol/lab/result/published";
+import { downMsOf } from "../../../lib/protocol/lab/result/result";
 import { attemptedRuns } from "../../../lib/teaching/lesson/attempts";
 import { reportedPolls, total } from "../../../lib/teaching/lesson/poll-snapshot";
 import { polledIn } from "../../../lib/teaching/lesson/polls";
@@ -64,7 +66,8 @@ export function classReportOf(lab: LabState): ClassReport | null {
       const students = countStudents(seats);
       const { city, lat, lon } = cityById(site);
       const deeds = played.map(({ act: { id, result }, tallies }) => {
-        const { count: lost = 0, own = lost } = result?.lostBy.find((each) => each.site === site) ?? {};
+        const { count: lost = 0, own = lost } =
+          result?.writes.lostBy.find((each) => each.site === site) ?? {};
         const { savedBy = {}, savedByStudents = {} } = tallies ?? {};
         return {
           act: id,
@@ -92,6 +95,12 @@ function placedExperimentsOf(lab: LabState) {
     afterAct: podOf(lab, experiment.pod).whatIf?.afterAct ?? null,
     experiment,
   }));
+}
+
+/** The report as the API serves it. */
+export function publishReport({ acts, earlierAttempts, ...report }: ClassReport) {
+  const publish = (act: ActSnapshot) => ({ ...act, result: act.result && publishResult(act.result) });
+  return { ...report, acts: acts.map(publish), earlierAttempts: earlierAttempts?.map(publish) };
 }
 
 function reportedRun(classState: ClassState, act: ActSnapshot, index: number) {
@@ -148,10 +157,10 @@ export function actRowsOf({ class: classState }: LabState) {
   const { acts } = reportedSnapshot(classState);
   return acts.flatMap(({ id, title, result, attempts }, index) => {
     if (result === null) return [];
-    const { downMs, worstMs = downMs, lostWrites, staleReads, conflicts, truth } = result;
-    const { preset = null } =
-      result.system ?? actOf(lesson, finishedRunOf(lessonState, index))?.cluster ?? {};
-    const { cast, lww, crdt, siblings } = result.merges ?? { cast: null };
+    const { writes, notes, missing } = result;
+    const { truth, inconclusive } = result.verdict;
+    const { preset = null } = notes.system ?? actOf(lesson, finishedRunOf(lessonState, index))?.cluster ?? {};
+    const { cast, lww, crdt, siblings } = result.merge?.votes ?? { cast: null };
     const merges = cast === null ? null : { cast, lww, crdt, siblings };
     const predictions = { counts: pollsOf(classState, index).expected ?? [], truth };
     return [
@@ -159,20 +168,20 @@ export function actRowsOf({ class: classState }: LabState) {
         id,
         title,
         preset,
-        downMs,
-        worstMs,
-        lostWrites,
-        staleReads,
-        conflicts,
+        downMs: downMsOf(result),
+        worstMs: result.waits.worstMs,
+        lostWrites: writes.lost,
+        staleReads: result.requests.staleReads,
+        conflicts: writes.conflicts,
         merges,
         predictions,
         ...(attempts && { attempts: attempts.map(({ option, passed }) => ({ option, passed })) }),
         ...(result.load && { load: result.load }),
-        ...(result.undelivered && { undelivered: result.undelivered }),
-        ...(result.inconclusive && { inconclusive: result.inconclusive }),
-        ...(result.refusal && { refusal: result.refusal }),
-        ...(result.mayHaveSaved && { mayHaveSaved: result.mayHaveSaved }),
-        ...(result.missing && { missing: result.missing }),
+        ...(writes.undelivered.length > 0 && { undelivered: writes.undelivered }),
+        ...(inconclusive && { inconclusive }),
+        ...(notes.refusal && { refusal: notes.refusal }),
+        ...(writes.mayHaveSaved.length > 0 && { mayHaveSaved: writes.mayHaveSaved }),
+        ...(missing.length > 0 && { missing }),
       },
     ];
   });

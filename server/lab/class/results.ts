@@ -72,7 +72,7 @@ export function createResults(options: ResultsOptions): Results {
     const standing = standingResultOf(run);
     if (standing === null) return { act, run, pod, missing: away, returned: [] };
     // A phone that locks once the result is up has already reported, so it does not become missing.
-    const { missing = [] } = standing;
+    const { missing } = standing;
     const returned = missing.filter((site) => !away.includes(site) && pod.connections.at(site) !== undefined);
     if (returned.length === 0) return null;
     return { act, run, pod, missing: missing.filter((site) => !returned.includes(site)), returned };

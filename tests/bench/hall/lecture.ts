@@ -129,11 +129,11 @@ async function finishAct(lecture: Lecture, id: string, ledger: Ledger) {
     );
     const receipts = [...(await room.students("receipts")), ...phones.map((phone) => phone.receipts())];
     return {
-      saved: result.saved,
+      saved: result.writes.saved,
       problems: audit(ledger, receipts, result).map((problem) => `${id}, ${problem}`),
-      summary: `${id}: ${describeAnswers(ledger)}, ${result.lostWrites} lost`,
+      summary: `${id}: ${describeAnswers(ledger)}, ${result.writes.lost} lost`,
       // All the acts lose votes, so a result without losses is from before the sites had merged.
-      isFinal: result.lostWrites > 0 && (id === "failover" || result.missing === undefined),
+      isFinal: result.writes.lost > 0 && (id === "failover" || result.missing.length === 0),
     };
   }
   const checked = await settle(check, ({ problems, isFinal }) => isFinal && problems.length === 0);

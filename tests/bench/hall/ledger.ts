@@ -35,9 +35,9 @@ export function audit(ledger: Ledger, receipts: readonly number[], result: ActRe
     actual === expected ? [] : [`${what}: ${actual}, expected ${expected}`];
   const lost = result.failover === undefined ? null : lostInFailover(saved);
   return [
-    ...differ("saved votes in the result", result.saved, saved.flat().length),
-    ...differ("votes unaccounted for", result.unknownWrites ?? 0, 0),
-    ...differ("receipts", sum(receipts), result.lostWrites),
+    ...differ("saved votes in the result", result.writes.saved, saved.flat().length),
+    ...differ("votes unaccounted for", result.requests.unknownWrites, 0),
+    ...differ("receipts", sum(receipts), result.writes.lost),
     // Students cannot tell which votes last-write-wins discarded, only that they lost no more than they saved.
     ...receipts.flatMap((count, i) =>
       differ(`receipts of student ${i + 1}`, count, lost?.[i] ?? Math.min(count, saved[i]?.length ?? 0)),

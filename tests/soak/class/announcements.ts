@@ -2,6 +2,7 @@ import { isAbout, shownAct } from "@/app/(class)/lab/_components/scene";
 import { missedLinesOf } from "@/app/(class)/lab/_components/tasks/lines";
 import type { PodId, SiteId } from "@/lib/protocol/ids";
 import type { ActResult, ActTask } from "@/lib/protocol/lab/lesson";
+import { known } from "@/lib/protocol/lab/result/parts";
 import { standingResultOf } from "@/lib/teaching/lesson/result";
 import { runsOf } from "@/lib/teaching/lesson/runs";
 import type { LessonState } from "@/lib/teaching/lesson/state";
@@ -45,8 +46,8 @@ export function createAnnouncements() {
 }
 
 function denialOf({ lostOps, missedLines, staleReads }: Announced, city: SiteId, result: ActResult) {
-  const { own = 0, scripted = 0 } = result.lostBy.find(({ site }) => site === city) ?? {};
-  const counted = result.foreground ?? result;
+  const { own = 0, scripted = 0 } = result.writes.lostBy.find(({ site }) => site === city) ?? {};
+  const counted = (known(result.foreground) ?? result).requests;
   if (lostOps.size > own + scripted)
     return `${lostOps.size} lost writes, but the result has ${own + scripted}`;
   if (staleReads > counted.staleReads)

@@ -57,13 +57,15 @@ export function checkSites(
 }
 
 const checkTotals: Check = ({ result, tallies }) => {
-  const lost = sum(result.lostBy.map(({ count }) => count));
-  const undelivered = sum((result.undelivered ?? []).map(({ count }) => count));
-  if (lost !== result.lostWrites) return `${result.lostWrites} writes were lost, but the cities lost ${lost}`;
-  if (lost + undelivered > result.saved)
-    return `${lost} lost and ${undelivered} undelivered of ${result.saved} saved`;
+  const lost = sum(result.writes.lostBy.map(({ count }) => count));
+  const undelivered = sum(result.writes.undelivered.map(({ count }) => count));
+  if (lost !== result.writes.lost)
+    return `${result.writes.lost} writes were lost, but the cities lost ${lost}`;
+  if (lost + undelivered > result.writes.saved)
+    return `${lost} lost and ${undelivered} undelivered of ${result.writes.saved} saved`;
   const saved = sum(tallies.map((city) => city.saved));
-  if (saved !== result.saved) return `${result.saved} writes were saved, but the cities saved ${saved}`;
+  if (saved !== result.writes.saved)
+    return `${result.writes.saved} writes were saved, but the cities saved ${saved}`;
   const city = tallies.find(
     (each) => each.lost > each.saved || (each.own?.lost ?? 0) > (each.own?.saved ?? 0),
   );
@@ -99,7 +101,16 @@ const checkLedgers: Check = ({ result, tallies }, run, { ledger, phones }) => {
   return null;
 };
 
-const checkCrdt: Check = ({ result: { lostWrites, merges } }, { act, pod }, { ledger }) => {
+const checkCrdt: Check = (
+  {
+    result: {
+      writes: { lost: lostWrites },
+      merge: { votes: merges = null } = {},
+    },
+  },
+  { act, pod },
+  { ledger },
+) => {
   if (act.cluster.merge !== "crdt" || act.task.do !== "vote") return null;
   // No merge can keep a vote whose only copy was destroyed.
   if (ledger.of(pod).disks.lost.size > 0) return null;
@@ -110,19 +121,29 @@ const checkCrdt: Check = ({ result: { lostWrites, merges } }, { act, pod }, { le
 };
 
 const checkSentence: Check = ({ result }, { act }) => {
-  if (act.task.do !== "edit" || result.truth === null) return null;
+  if (act.task.do !== "edit" || result.verdict.truth === null) return null;
   if (result.sentence === undefined) return null;
   const { lww, crdt } = result.sentence;
-  const delivered = (result.savedByStudents ?? 0) - sum((result.undelivered ?? []).map(({ own = 0 }) => own));
+  const delivered = result.writes.savedByStudents - sum(result.writes.undelivered.map(({ own = 0 }) => own));
   return crdt.kept === delivered && lww.kept === 1
     ? null
     : `of ${delivered} edits, Yjs kept ${crdt.kept} and last-write-wins ${lww.kept}`;
 };
 
-const checkFailover: Check = ({ result: { truth, failover } }, { act, pod, askedAtMs }, { ledger }) => {
+const checkFailover: Check = (
+  {
+    result: {
+      verdict: { truth },
+      failover,
+    },
+  },
+  { act, pod, askedAtMs },
+  { ledger },
+) => {
   if (truth === null || act.predict?.truth.metric !== "failoverMs") return null;
   if (failover === undefined) return "an answer is marked without a failover";
-  const { from, to, tookMs, timedOut } = failover;
+  const { from, to, tookMs, trigger } = failover;
+  const timedOut = trigger === "timeout";
   const { promotions, cleanShutdowns } = ledger.of(pod);
   const promotedAtMs = promotions.filter(({ site }) => site === to).map(({ atMs }) => atMs);
   const timed = `the answer rests on a failover of ${Math.round(tookMs)} ms from ${from} to ${to}`;
@@ -143,9 +164,9 @@ const checkFailover: Check = ({ result: { truth, failover } }, { act, pod, asked
 };
 
 const checkFault: Check = ({ result }, { act, pod, hasInjectedFault }, { ledger }) => {
-  if (result.truth === null) return null;
-  if (result.inconclusive !== undefined)
-    return `an answer is marked although the run was ${result.inconclusive}`;
+  if (result.verdict.truth === null) return null;
+  if (result.verdict.inconclusive !== null)
+    return `an answer is marked although the run was ${result.verdict.inconclusive}`;
   const { failed, wroteWithout } = ledger.of(pod);
   const partitions = act.break.some((step) => step.do === "isolate" || step.do === "partition");
   const hasFault = partitions || act.break.some((step) => step.do === "crash");
@@ -158,7 +179,14 @@ const checkFault: Check = ({ result }, { act, pod, hasInjectedFault }, { ledger 
   return diverged ? null : "an answer is marked, but no two sides wrote";
 };
 
-const checkExpected: Check = ({ result: { truth } }, { act }) =>
+const checkExpected: Check = (
+  {
+    result: {
+      verdict: { truth },
+    },
+  },
+  { act },
+) =>
   truth === null || expectedAnswers(act).includes(truth)
     ? null
     : `"${act.predict?.answers[truth]}" is marked, which the act does not expect`;
@@ -187,14 +215,17 @@ export function createAuditor(truth: Truth): (report: ClassReport, nowMs: number
     if (now === null) return "the result has disappeared";
     const returns = candidates.flatMap(({ pod }) => ledger.of(pod).returns);
     const wasMissing = (site: SiteId) =>
-      before.result.missing?.includes(site)
-        ? !now.result.missing?.includes(site)
+      before.result.missing.includes(site)
+        ? !now.result.missing.includes(site)
         : returns.some((each) => each.site === site && each.hasNews && each.endMs >= before.atMs);
-    if (now.result.returned?.every(wasMissing)) return null;
+    const { returned } = now.result.notes;
+    if (returned.length > 0 && returned.every(wasMissing)) return null;
     // Cities that join later get empty rows, and a replaced student's row moves.
     const [was, is] = [before, now].map(
       ({ result, tallies }): Record<string, unknown> => ({
         ...result,
+        notes: { ...result.notes, mechanism: null },
+        mechanism: result.notes.mechanism,
         tallies: new Set(tallies.filter(({ saved, lost }) => saved + lost > 0)),
       }),
     );
@@ -217,7 +248,7 @@ export function createAuditor(truth: Truth): (report: ClassReport, nowMs: number
       if (change !== null) ledger.broke("result-is-final", `${id}: ${change}`);
       if (reported === null) continue;
       if (!isPlaying) finished.set(id, { ...reported, lastRun: candidates.at(-1), atMs });
-      if (candidates.length === 0 && reported.result.truth !== null)
+      if (candidates.length === 0 && reported.result.verdict.truth !== null)
         ledger.broke("experiment-took-place", `${id}: an answer is marked, but the act was never played`);
       for (const [invariant, check] of checks) {
         const problems = candidates.map((run) => check(reported, run, truth));

@@ -71,7 +71,7 @@ export function createAttemptAuditor(): (lab: LabSnapshot, report: ClassReport) 
       const shown = lesson.acts[index];
       if (!isDeepStrictEqual(shown?.attempts ?? [], attempts))
         return `${id}: the projector and the report list different attempts`;
-      const isJudged = shown?.result?.requirements?.some(({ passed }) => passed !== null);
+      const isJudged = shown?.result?.verdict.requirements?.some(({ passed }) => passed !== null);
       if (isJudged && !isReview && options.at(-1) !== option)
         return `${id}: option ${option} ran, but the attempts are ${options}`;
     }

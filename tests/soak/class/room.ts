@@ -312,8 +312,8 @@ function captionOf(snapshot: LabSnapshot): string {
     lesson.act.option !== undefined && `option ${lesson.act.option}`,
     blockedBy,
     byHand && `asks ${byHand.sites} to ${byHand.do} (${byHand.done.length} done)`,
-    result && `answer ${result.inconclusive ?? result.truth}, ${result.lostWrites} lost`,
-    result?.missing && `missing ${result.missing}`,
+    result && `answer ${result.verdict.inconclusive ?? result.verdict.truth}, ${result.writes.lost} lost`,
+    result?.missing.length && `missing ${result.missing}`,
   ]
     .filter(Boolean)
     .join(", ");

@@ -128,8 +128,8 @@ export async function teach(
   return verdicts;
 }
 
-function whyUnmarked({ truth, requirements, inconclusive }: ActResult): string | null {
-  const outcome = requirements === undefined ? truth : hasPassed(requirements);
+function whyUnmarked({ verdict: { truth, requirements, inconclusive } }: ActResult): string | null {
+  const outcome = requirements === null ? truth : hasPassed(requirements);
   return outcome === null ? (inconclusive ?? "unexplained") : null;
 }
 

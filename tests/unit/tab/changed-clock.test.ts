@@ -69,9 +69,8 @@ test.each([
     await expect
       .poll(() => teacher.picture?.lesson?.acts[0]?.result)
       .toMatchObject({
-        merges: { cast: 8, lww: kept },
-        lostWrites: 8 - kept,
-        cause: expect.stringMatching(cause),
+        merge: { votes: { cast: 8, lww: kept } },
+        writes: { lost: 8 - kept, cause: expect.stringMatching(cause) },
       });
     for (const page of phones.values()) expect((await stateOf(page)).keys).toEqual({ votes: kept });
     await expect

@@ -106,7 +106,8 @@ function lossCountOf({ lesson }: LabSnapshot, pod: PodSnapshot | null) {
   const act = lesson.acts[lesson.act?.index ?? -1];
   // A sentence has an outcome under each rule, and "0 lost" would deny what last-write-wins dropped.
   if (!isPlayed(act) || act.result.sentence !== undefined) return null;
-  const { lostWrites: count, mayHaveSaved: absent } = findingsOf(act).result;
+  const { lost: count, mayHaveSaved } = findingsOf(act).result.writes;
+  const absent = mayHaveSaved.length > 0 ? mayHaveSaved : undefined;
   return { count, absent, ...lossWords(count, absent !== undefined, "lost in this act") };
 }
 

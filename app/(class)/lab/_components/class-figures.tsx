@@ -21,7 +21,9 @@ export function ClassHeadline({ view }: Props) {
   if (account === null) return null;
   const { headline, result } = account;
   const update = describeUpdate(result, namesOfClass(view.snapshot));
-  return bindUnits([...headline, update, result.missing && "This is provisional."].filter(Boolean).join(" "));
+  return bindUnits(
+    [...headline, update, result.missing.length > 0 && "This is provisional."].filter(Boolean).join(" "),
+  );
 }
 
 /** The act's picture, or else its attempts or figures. `own` is the student's city, which the diagram marks. */
@@ -53,8 +55,8 @@ export function ClassFigures({ view, own }: Props & { readonly own?: string }) {
             </span>
           </p>
         ))}
-      {(!hasFigures || result.inconclusive) && <p className="text-muted">{notes}</p>}
-      {result.missing && <p className="text-muted">These figures are provisional.</p>}
+      {(!hasFigures || result.verdict.inconclusive) && <p className="text-muted">{notes}</p>}
+      {result.missing.length > 0 && <p className="text-muted">These figures are provisional.</p>}
     </section>
   );
 }

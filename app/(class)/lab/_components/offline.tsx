@@ -113,6 +113,7 @@ const ClassHeadline = lazyComponent(async () => (await import("./class-figures")
 /** The result of an act about merging or load. */
 export function comparisonOf(view: RunningSeat): ReactNode {
   const act = shownAct(view);
-  const isCompared = act?.shows === "load" ? act.result?.load : act?.shows === "merge" && act.result?.merges;
+  const isCompared =
+    act?.shows === "load" ? act.result?.load : act?.shows === "merge" && act.result?.merge?.votes;
   return isCompared ? <ClassHeadline view={view} /> : null;
 }

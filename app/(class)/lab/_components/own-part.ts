@@ -14,12 +14,12 @@ export function ownPartOf(view: RunningSeat, nameOf: NameOf): readonly Row[] {
 }
 
 function editFateOf(view: RunningSeat): readonly Row[] {
-  const { sentence, undelivered } = shownAct(view)?.result ?? {};
+  const { sentence, writes } = shownAct(view)?.result ?? {};
   if (view.part !== "site" || sentence === undefined) return [];
   const isKeptBy = (rule: "lww" | "crdt") => sentence[rule].runs.some(({ author }) => author === view.site);
   const yours = view.act?.task.typo === undefined ? "Your word" : "Your fix";
   if (!isKeptBy("crdt")) {
-    const wasSaved = view.tally?.saved || undelivered?.some(({ site }) => site === view.site);
+    const wasSaved = view.tally?.saved || writes?.undelivered.some(({ site }) => site === view.site);
     return [{ label: yours, value: wasSaved ? "not merged yet" : "none saved" }];
   }
   const isAlsoInWinner = ({ author, text }: TextRun) =>

@@ -7,9 +7,9 @@ import { shownAct } from "./scene";
 
 /** Says why an inconclusive act has no right answer; null for any other act. */
 function describeUnmarked({ result }: ActSnapshot): string | null {
-  return result?.inconclusive === undefined
+  return result?.verdict.inconclusive == null
     ? null
-    : `No answer is marked. ${describeInconclusive(result.inconclusive, result.wasInterrupted)}`;
+    : `No answer is marked. ${describeInconclusive(result.verdict.inconclusive, result.waits.wasInterrupted)}`;
 }
 
 /** Feedback on the student's prediction once the result is revealed; null if there is none. */
@@ -17,9 +17,9 @@ export function predictionFeedback(view: RunningSeat): ReactNode {
   const { act } = view;
   const shown = shownAct(view);
   if (act === null || shown?.result == null) return null;
-  if (shown.result.truth === null) return act.step === "explain" ? describeUnmarked(shown) : null;
+  if (shown.result.verdict.truth === null) return act.step === "explain" ? describeUnmarked(shown) : null;
   if (act.answer === null || shown.expected === null) return null;
-  if (act.answer === shown.result.truth) return "Your prediction was right.";
+  if (act.answer === shown.result.verdict.truth) return "Your prediction was right.";
   const why = shown.whyNot?.[act.answer] ?? "";
   if (why === "") return null;
   return (

@@ -45,7 +45,7 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   const { question } = view.podSnapshot ?? {};
   if (question?.isOpen && view.predicted?.[question.poll] === undefined) return "prediction";
   // A site that a choice destroyed stays down, but its student must see the verdict to choose again.
-  const hasVerdict = shared?.step === "explain" && shownAct(view)?.result?.requirements !== undefined;
+  const hasVerdict = shared?.step === "explain" && shownAct(view)?.result?.verdict.requirements != null;
   if (view.part === "site" && view.state === "crashed" && !hasVerdict) return "down";
   if (view.part === "site" && view.state === "paused") return "paused";
   if (view.lab.frozen) return "frozen";

@@ -4,7 +4,7 @@ import { cx } from "@/app/_shared/ui/cx";
 import { formatCount } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
-import type { ActResult } from "@/lib/protocol/lab/lesson";
+import type { Writes } from "@/lib/protocol/lab/result/parts";
 
 const maxListedCities = 12;
 /** If any city lost more writes than this, numbers replace the boxes. */
@@ -17,14 +17,16 @@ export function LostWritesByCity({ acts, cities, mine }: Cities & { readonly act
   return (
     <div className="grid grid-cols-1 gap-x-10 gap-y-6 sheet:grid-cols-2">
       {acts
-        .filter(({ result }) => result.lostWrites > 0)
+        .filter(({ result }) => result.writes.lost > 0)
         .map(({ id, title, result }) => (
           <section key={id} aria-label={title} className="break-inside-avoid">
             <p className="text-[4.125rem] leading-none font-strong tracking-[-0.05em] text-diverged">
-              {result.lostWrites}
+              {result.writes.lost}
             </p>
-            <p className="text-xl tracking-[-0.01em]">{(result.cause ?? title).replace(/[^.]$/, "$&.")}</p>
-            <Breakdown lostBy={result.lostBy} cities={cities} mine={mine} />
+            <p className="text-xl tracking-[-0.01em]">
+              {(result.writes.cause ?? title).replace(/[^.]$/, "$&.")}
+            </p>
+            <Breakdown lostBy={result.writes.lostBy} cities={cities} mine={mine} />
           </section>
         ))}
     </div>
@@ -32,7 +34,7 @@ export function LostWritesByCity({ acts, cities, mine }: Cities & { readonly act
 }
 
 /** The cities that lost the most, the reader's own, and one total for the rest. */
-function Breakdown({ lostBy, cities, mine }: Cities & Pick<ActResult, "lostBy">) {
+function Breakdown({ lostBy, cities, mine }: Cities & Pick<Writes, "lostBy">) {
   const names = new Map(cities.map(({ site, city }) => [site, city]));
   const listed = lostBy.filter(({ site }, i) => i < maxListedCities || site === mine);
   const rest = lostBy.filter((loss) => !listed.includes(loss));

@@ -7,6 +7,7 @@ import { csvTable } from "@/lib/kernel/csv";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { Experiment } from "@/lib/protocol/lab/experiment";
 import type { MarkedQuestion } from "@/lib/protocol/lab/prediction";
+import { downMsOf } from "@/lib/protocol/lab/result/result";
 import { verdictWord } from "./attempts";
 import { runsInOrder, withExperiments } from "./runs";
 import { actsToRepeat, ideaOf, scoresOf } from "./understanding";
@@ -98,7 +99,7 @@ function countCellsOf(act: ClassReport["acts"][number]) {
     countsCellOf(question?.answers, firstVote && expected),
     countsCellOf(check?.answers, check?.counts),
     // A run whose system the teacher switched is not an attempt.
-    countsCellOf(choice?.options, result?.system ? null : attempts?.at(-1)?.votes),
+    countsCellOf(choice?.options, result?.notes.system ? null : attempts?.at(-1)?.votes),
   ];
 }
 
@@ -140,7 +141,7 @@ export function csvOf(report: ClassReport): string {
     const { result } = findingsOf(act);
     const failoverMs = failoverMsOf(result);
     const answers = question?.answers ?? [];
-    const { truth } = result;
+    const { truth } = result.verdict;
     return [
       title,
       system,
@@ -149,19 +150,19 @@ export function csvOf(report: ClassReport): string {
       truth === null ? null : answers[truth],
       truth === null ? null : expected?.[truth],
       expected?.reduce((sum, n) => sum + n, 0),
-      inSeconds(result.downMs),
-      result.saved,
-      result.lostWrites,
-      act.result.staleReads,
-      act.result.conflicts,
-      result.writeP50Ms,
-      result.lostWrites > 0 ? result.cause : null,
-      inSeconds(result.worstMs ?? result.downMs),
+      inSeconds(downMsOf(result)),
+      result.writes.saved,
+      result.writes.lost,
+      act.result.requests.staleReads,
+      act.result.writes.conflicts,
+      result.waits.writeP50Ms,
+      result.writes.lost > 0 ? result.writes.cause : null,
+      inSeconds(result.waits.worstMs),
       ...(hasLoad ? loadCellsOf(result) : []),
       failoverMs === null ? null : inSeconds(failoverMs),
-      result.inconclusive,
-      result.unplannedFailovers?.length ?? 0,
-      totalOf(result.undelivered),
+      result.verdict.inconclusive,
+      result.primaryChanges?.unplanned.length ?? 0,
+      totalOf(result.writes.undelivered),
       ...pollCellsOf(act, acts),
       ...countCellsOf(act),
     ];

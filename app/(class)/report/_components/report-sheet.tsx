@@ -20,7 +20,7 @@ import { Takeaways } from "./takeaways";
 import { scoresOf } from "./understanding";
 
 function headlineOf(acts: ClassReport["acts"], saved: number, lost: number): readonly [string, string] {
-  const isLowerBound = acts.some(({ result }) => result?.mayHaveSaved);
+  const isLowerBound = acts.some(({ result }) => result?.writes.mayHaveSaved.length);
   if (lost > 0)
     return [
       `We lost ${lossWords(lost, isLowerBound).atLeast}${formatCount(lost, unitOf(acts))}.`,
@@ -62,10 +62,10 @@ export function ReportSheet({
   const acts = report.acts.filter(isPlayed);
   const runs = runsIn(report);
   const counted = runs.map((act) => ({ ...act, result: classResultOf(act) }));
-  const lost = counted.reduce((sum, { result }) => sum + result.lostWrites, 0);
+  const lost = counted.reduce((sum, { result }) => sum + result.writes.lost, 0);
   const nameOf = (id: string) => report.cities.find(({ site }) => site === id)?.city ?? id;
   const unit = unitOf(acts);
-  const saved = counted.reduce((sum, { result }) => sum + result.saved, 0);
+  const saved = counted.reduce((sum, { result }) => sum + result.writes.saved, 0);
   const headline = headlineOf(acts, saved, lost);
   return (
     <main className="paper mx-auto max-w-[85.4rem] overflow-hidden bg-surface box-decoration-clone px-6 pb-10 wrap-break-word sheet:px-[6.4rem] print:pt-12">

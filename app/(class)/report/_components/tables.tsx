@@ -21,7 +21,7 @@ export function ActsTable({ acts, nameOf, whatIf = [] }: Props & Pick<ClassRepor
     const { id, title, system, question, expected, number = i + 1 } = act;
     const { headline, notes, result } = accountOf(act, nameOf);
     const all = expected?.reduce((sum, n) => sum + n, 0) ?? 0;
-    const right = result.truth === null ? null : (expected?.[result.truth] ?? null);
+    const right = result.verdict.truth === null ? null : (expected?.[result.verdict.truth] ?? null);
     return (
       <li key={id} className={rowClass}>
         <span className="hidden whitespace-nowrap text-muted sheet:block">{act.shownNumber ?? number}</span>
@@ -41,7 +41,7 @@ export function ActsTable({ acts, nameOf, whatIf = [] }: Props & Pick<ClassRepor
             </span>
           )}
           <b className="font-strong tracking-[-0.02em]">{act.does !== "merge" && headline.join(" ")}</b>
-          {result.missing && (
+          {result.missing.length > 0 && (
             <span className="text-muted">
               {" "}
               Provisional: {describeUnreachable(result.missing.map(nameOf))}.

@@ -60,7 +60,7 @@ function Takeaway({
               <b className="font-strong">{value}</b> {label}.{" "}
             </span>
           ))}
-          {act.result.inconclusive && <span className="text-muted">{summary.notes}</span>}
+          {act.result.verdict.inconclusive && <span className="text-muted">{summary.notes}</span>}
         </p>
       )}
       {summary.mechanism !== null && (

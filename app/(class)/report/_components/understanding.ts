@@ -17,8 +17,8 @@ export function scoresOf({ firstVote, expected, result, check }: Act) {
   // `expected` has the latest answers, which are the second ones if the class discussed the question.
   const [first, second] = firstVote ? [firstVote, expected] : [expected, null];
   return {
-    first: scoreOf(first, result?.truth),
-    second: scoreOf(second, result?.truth),
+    first: scoreOf(first, result?.verdict.truth),
+    second: scoreOf(second, result?.verdict.truth),
     check: scoreOf(check?.counts, check?.right),
   };
 }

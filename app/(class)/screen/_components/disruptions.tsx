@@ -11,7 +11,7 @@ export function Disruptions({ lab, act }: Props) {
   const text = accountOf(act, namesOfClass(lab)).notes;
   if (text === "") return null;
   // The headline may state the very misconception that the act is about, so a footnote would not do.
-  if (act.result.inconclusive)
+  if (act.result.verdict.inconclusive)
     return (
       <p className="mb-auto rounded-2xl bg-line px-10 py-6 text-[3.5rem] leading-[1.15] tracking-[-0.02em] text-pretty">
         {text} No answer is marked.

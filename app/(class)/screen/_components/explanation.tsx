@@ -4,6 +4,7 @@ import { cx } from "@/app/_shared/ui/cx";
 import { ClockDiagram } from "@/app/(class)/_shared/results/clock-diagram";
 import { votersOf } from "@/lib/protocol/deciders";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
+import type { FastClock } from "@/lib/protocol/lab/result/fast-clock";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
 /**
@@ -46,7 +47,6 @@ function clockDiagramOf({ fastClock }: ActResult, nameOf: NameOf): ReactNode {
   );
 }
 
-type FastClock = NonNullable<ActResult["fastClock"]>;
 type ClockTimeline = ComponentProps<typeof ClockDiagram>;
 
 function lostWriteTimeline({ site, aheadMs, beat }: FastClock, nameOf: NameOf): ClockTimeline | null {
@@ -64,7 +64,7 @@ function lostWriteTimeline({ site, aheadMs, beat }: FastClock, nameOf: NameOf): 
 }
 
 function adjustedClockTimeline({ site, learned }: FastClock, nameOf: NameOf): ClockTimeline | null {
-  if (learned === undefined) return null;
+  if (learned === null) return null;
   const [fast, slow] = [nameOf(site), nameOf(learned.site)];
   return {
     moments: [
@@ -79,10 +79,12 @@ function adjustedClockTimeline({ site, learned }: FastClock, nameOf: NameOf): Cl
 
 /** Voter counts by side of the partition, or by running and down; null if all voters stayed connected. */
 function voterGroupsOf(
-  { sides = [], gone = [] }: ActResult,
+  { partition, crash }: ActResult,
   { view }: PodSnapshot,
   needed: number,
 ): VoterSplit["parts"] | null {
+  const sides = partition?.sides ?? [];
+  const gone = crash?.sites ?? [];
   const voters = votersOf(view);
   const countVoters = (sites: readonly string[]) => voters.filter((site) => sites.includes(site)).length;
   const liveGroup = (name: string, count: number) => ({ name, count, hasQuorum: count >= needed });

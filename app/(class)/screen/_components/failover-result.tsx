@@ -28,8 +28,8 @@ export function FailoverResult({
   const hasCause =
     !explanation &&
     !act.compareWith &&
-    result.lostBy.length > 0 &&
-    result.cause &&
+    result.writes.lostBy.length > 0 &&
+    result.writes.cause &&
     figures.some(({ name }) => name === "lost-writes");
   const primaryName = pod === null ? null : primaryCityNameOf(pod);
   return (
@@ -40,12 +40,12 @@ export function FailoverResult({
       largest={Math.min(commonMistake(act) === null ? 9.25 : 8.5, headlineRem / headline.length)}
       note={
         pod &&
-        !result.isStillDown &&
+        !result.outage?.isStillDown &&
         primaryName &&
-        `${primaryName} is ${result.leaderChanges || result.failover || result.phases ? "now " : ""}the ${primaryTermOf(pod)}`
+        `${primaryName} is ${result.primaryChanges?.count || result.failover || result.outage?.phases ? "now " : ""}the ${primaryTermOf(pod)}`
       }
     >
-      {hasCause && <p className="text-muted">{result.cause}.</p>}
+      {hasCause && <p className="text-muted">{result.writes.cause}.</p>}
       <SideBySide lab={lab} act={act} />
       <div className="in-turn flex gap-20 portrait:flex-col" style={staggerDelay(3)}>
         {explanation}

@@ -7,6 +7,7 @@ import { itemsInValue, lostUnder, mergedItemsOf } from "@/lib/analysis/results/m
 import { describeLww } from "@/lib/analysis/watch/experiments/summary";
 import { abridge, listOf } from "@/lib/protocol/format";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
+
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { Disruptions } from "./disruptions";
 import { PredictionSummary } from "./predictions";
@@ -19,16 +20,16 @@ type Props = { readonly lab: LabSnapshot; readonly act: PlayedAct };
 /** Shows what the merge rules in the act's figures make of a partition's votes. */
 export function MergeResult({ lab, act }: Props) {
   const { figures, result } = accountOf(act, namesOfClass(lab));
-  const { merges } = result;
-  if (merges === null) return null;
+  const { merge } = result;
+  if (!merge?.votes) return null;
   const rules = figures.flatMap(({ name }) =>
-    name === "votes-kept" || name === "votes-kept-otherwise" ? ruleOf(name, result) : [],
+    name === "votes-kept" || name === "votes-kept-otherwise" ? ruleOf(name, merge) : [],
   );
   return (
     <MergeFrame lab={lab} act={act}>
       <div className="in-turn" style={staggerDelay(3)}>
-        <MergeBars merge={merges} rules={rules} />
-        {rules.includes("lww") && <p className="mt-[0.4em] leading-tight">{describeLww(merges)}</p>}
+        <MergeBars merge={merge.votes} rules={rules} />
+        {rules.includes("lww") && <p className="mt-[0.4em] leading-tight">{describeLww(merge.votes)}</p>}
       </div>
       <div className="in-turn" style={staggerDelay(4)}>
         <PredictionSummary act={act} lab={lab} />
@@ -57,7 +58,8 @@ function MergeFrame({ lab, act, children }: Props & { readonly children: React.R
 }
 
 function describeHealing({ pods }: LabSnapshot, { result }: ActSnapshot): string | undefined {
-  const isHealed = pods[0]?.sides.length === 0 && !result?.missing && !result?.undelivered;
+  const isHealed =
+    pods[0]?.sides.length === 0 && !result?.missing.length && !result?.writes.undelivered.length;
   return isHealed ? "The partition has healed" : undefined;
 }
 
@@ -86,11 +88,8 @@ export function CustomMergeResult({ lab, act, merged }: Props & { readonly merge
 }
 
 /** Lists items that survived the merge although one side removed them. */
-function describeResurrected(
-  { takenOut = [], ...merged }: Merged,
-  of: (typeof rules)[number],
-): string | null {
-  const resurrected = itemsInValue(merged[of]).filter((item) => takenOut.includes(item));
+function describeResurrected(merged: Merged, of: (typeof rules)[number]): string | null {
+  const resurrected = itemsInValue(merged[of]).filter((item) => merged.takenOut?.includes(item));
   if (resurrected.length === 0) return null;
   const items = resurrected.length > maxResurrected ? `${resurrected.length} items` : listOf(resurrected);
   return `Removed, but still there: ${items}.`;

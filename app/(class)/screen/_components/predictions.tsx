@@ -18,7 +18,7 @@ function rowsOf({ lesson }: LabSnapshot, { expected, firstVote, result }: ActSna
     answer: text,
     count: expected[index] ?? 0,
     before: firstVote?.[index],
-    isRight: index === result?.truth,
+    isRight: index === result?.verdict.truth,
   }));
 }
 type Row = ReturnType<typeof rowsOf>[number];

@@ -14,7 +14,7 @@ export function Recap({ lab }: { readonly lab: LabSnapshot }) {
   const { acts = [], opening = "", recap } = lab.lesson ?? {};
   const act = acts.find(({ id }) => id === recap?.act);
   if (recap === undefined || act === undefined) return <Opening lab={lab} question={opening} />;
-  const mechanism = act.result?.mechanism;
+  const mechanism = act.result?.notes.mechanism;
   return (
     <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col px-24 pt-16 pb-10 portrait:px-10">

@@ -215,5 +215,5 @@ function resultScene(act: PlayedAct, pod: PodSnapshot | null): Scene {
   if (result.sentence !== undefined) return { show: "sentence", act, sentence: result.sentence };
   if (result.merged !== undefined) return { show: "own-merge", act, merged: result.merged };
   if (act.shows === "load" && result.load !== undefined) return { show: "load", act, load: result.load };
-  return { show: act.shows === "merge" && result.merges !== null ? "merge" : "failover", act, pod };
+  return { show: act.shows === "merge" && result.merge?.votes ? "merge" : "failover", act, pod };
 }

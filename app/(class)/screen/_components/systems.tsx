@@ -95,7 +95,7 @@ function rowOf(act: PlayedAct, nameOf: NameOf) {
   const summary = figures.find((figure) => figure.summary)?.summary ?? headline[0];
   return {
     ask: solution?.ask ?? title,
-    system: result.system?.words,
+    system: result.notes.system?.words,
     answer: solution?.answer,
     summary,
     remark,

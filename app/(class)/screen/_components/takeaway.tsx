@@ -49,7 +49,7 @@ export function TakeawayScreen({
               isPlayed(act) && <Measurements act={act} nameOf={namesOfClass(lab)} />
             )}
           </div>
-          {isPlayed(act) && act.result.inconclusive && <Disruptions lab={lab} act={act} />}
+          {isPlayed(act) && act.result.verdict.inconclusive && <Disruptions lab={lab} act={act} />}
         </ShrinkToFit>
       </main>
       <ActFooter lab={lab} right={act.does === "merge" || isAttempt(act) ? undefined : act.system} />

@@ -1,4 +1,5 @@
 import { groupsBy, whoWrites } from "@/app/_shared/presets/grouping";
+import { measureTable } from "@/lib/analysis/results/measures";
 import { resolveCluster } from "@/lib/cluster/presets/cluster";
 import { formatCount, formatSetting } from "@/lib/protocol/format";
 import { measureNames } from "@/lib/protocol/lab/measures";
@@ -8,7 +9,7 @@ import type { Act, ActCluster, Choice } from "@/lib/teaching/lesson/schema";
 import { resolveSizes } from "@/lib/teaching/lesson/sizes";
 import { actSystemLabel } from "@/lib/teaching/lesson/system-label";
 import { duplicateNote } from "./answers";
-import { predictionMetrics, round } from "./metrics";
+import { inputUnitOf, round } from "./metrics";
 import {
   type Control,
   customiseAct,
@@ -228,12 +229,13 @@ const bounds = ["atMost", "atLeast"] as const;
 function requirementPhrase(act: Act, choice: Choice, requirement: Requirement, at: number): Phrase {
   const { requirements } = choice;
   const { text, metric, atLeast, atMost } = requirement;
-  const { about, unit, times } = predictionMetrics[metric];
+  const { unit, times } = inputUnitOf(metric);
+  const about = measureTable[metric].label;
   const replace = (next: Requirement) =>
     withChoice(act, choice, { requirements: requirements.with(at, next) });
   const used = bounds.filter((bound) => requirement[bound] !== undefined);
   const metrics = measureNames.map((name) => ({
-    text: predictionMetrics[name].about,
+    text: measureTable[name].label,
     isOn: name === metric,
     act: replace({ text, metric: name, atMost: 0 }),
   }));

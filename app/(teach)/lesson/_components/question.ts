@@ -1,3 +1,4 @@
+import { measureTable } from "@/lib/analysis/results/measures";
 import { measureNames } from "@/lib/protocol/lab/measures";
 import { markedAnswerOf } from "@/lib/teaching/lesson/answers";
 import { withOption } from "@/lib/teaching/lesson/choice";
@@ -5,7 +6,7 @@ import { boundsFor } from "@/lib/teaching/lesson/lesson-repair";
 import type { Act, Prediction } from "@/lib/teaching/lesson/schema";
 import type { ActTrial } from "@/lib/teaching/rehearsal/play";
 import { questionControls, without } from "./answers";
-import { predictionMetrics, round } from "./metrics";
+import { defaultQuestionOf, inputUnitOf, round } from "./metrics";
 import { type Control, customiseAct, maxTitleChars, type Phrase, type Sentence } from "./phrase";
 
 /** An act's completed simulations. Each has every metric, so changing the question needs no rerun. */
@@ -66,7 +67,7 @@ export function premisesSentence(act: Act): Sentence {
 
 function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control[] {
   const { answers, truth, whyNot = [] } = predict;
-  const { unit, times } = predictionMetrics[truth.metric];
+  const { unit, times } = inputUnitOf(truth.metric);
   const right = countCorrectAnswers(act, runs);
   const withPrediction = (change: Partial<Prediction>): Act => ({
     ...act,
@@ -125,7 +126,8 @@ function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control
 
 function questionsAbout(act: Act) {
   return measureNames.map((name) => {
-    const { about, question } = predictionMetrics[name];
+    const about = measureTable[name].label;
+    const question = defaultQuestionOf(name);
     return { text: about, act: customiseAct(act, { predict: question, figures: undefined }) };
   });
 }

@@ -4,12 +4,13 @@ import { mapModelOf } from "@/app/_shared/map/map-model";
 import { WorldMap } from "@/app/_shared/map/world-map";
 import { AvailabilityStrip, availabilityLabel } from "@/app/_shared/player/availability-strip";
 import { minDowntimeMs } from "@/lib/analysis/results/findings";
+import { measureTable } from "@/lib/analysis/results/measures";
 import { resolveCluster } from "@/lib/cluster/presets/cluster";
 import { seconds } from "@/lib/protocol/format";
 import type { Act } from "@/lib/teaching/lesson/schema";
 import { resolveSizes } from "@/lib/teaching/lesson/sizes";
 import { tasks } from "@/lib/teaching/lesson/tasks";
-import { predictionMetrics } from "./metrics";
+
 import { CorrectAnswers, OptionVerdicts } from "./option-verdicts";
 import { customiseAct } from "./phrase";
 import type { Runs } from "./question";
@@ -101,9 +102,10 @@ function RunSummary({
   lang,
   onChange,
 }: Pick<Parameters<typeof TrialPanel>[0], "act" | "lang" | "onChange"> & { readonly runs: Runs }) {
-  const metricInfo = predictionMetrics[act.predict?.truth.metric ?? "lostShare"];
   const metric = act.predict?.truth.metric ?? "lostShare";
-  const seen = runs.map(({ measures }) => metricInfo.isSeen(measures[metric] ?? 0));
+  const { effect, showsEffect = (value) => value > 0, isLoss = false } = measureTable[metric];
+  const [shown, notShown] = effect;
+  const seen = runs.map(({ measures }) => showsEffect(measures[metric] ?? 0));
   const count = seen.filter(Boolean).length;
   const advice = runs.length === runsPerTrial ? adviceFor(act, count) : null;
   const isOver = runs.length === runsPerTrial;
@@ -119,9 +121,9 @@ function RunSummary({
           {runs.length === 0 ? "…" : headlineCount}
         </strong>
         {runs.length > 0 &&
-          `${headlineCount === 1 ? "run" : "runs"} in which ${(count === 0 ? metricInfo.unseen : metricInfo.seen).replace("vote", tasks[act.task.do].unit)}`}
+          `${headlineCount === 1 ? "run" : "runs"} in which ${(count === 0 ? notShown : shown).replace("vote", tasks[act.task.do].unit)}`}
       </p>
-      <Marks seen={seen} isLoss={metricInfo.isLoss} />
+      <Marks seen={seen} isLoss={isLoss} />
       <CorrectAnswers act={act} runs={runs} lang={lang} />
       {advice !== null && (
         <p className="mt-3 text-words">

@@ -1,5 +1,7 @@
 import type { ClassResult } from "@/lib/analysis/results/class-result";
+import { measureTable } from "@/lib/analysis/results/measures";
 import { formatCount, formatDuration } from "@/lib/protocol/format";
+import type { MeasureName } from "@/lib/protocol/lab/measures";
 import type { NameOf } from "../../site/names";
 
 /** Measures, words and formats one quantity. */
@@ -36,6 +38,12 @@ export function duration(ms: number | null | undefined, say: (time: string) => s
   const value = formatDuration(ms);
   return { sentence: say(value), value, amount: ms };
 }
+
+/** The figure of a measure that is a time. */
+export const timeFigure = (metric: MeasureName, label: string, say: (time: string) => string): Figure => ({
+  label,
+  read: (result) => duration(measureTable[metric].value(result), say),
+});
 
 export const counted = (count: number) => ({ value: String(count), amount: count });
 export const plural = (count: number, unit: string) => (count === 1 ? unit : `${unit}s`);

@@ -1,6 +1,6 @@
 import { loadTotalsOf } from "@/lib/analysis/results/load-totals";
 import { describeBusiest, formatProportion, formatShare } from "../load-text";
-import { duration, type Figure } from "./figure";
+import { type Figure, timeFigure } from "./figure";
 
 export const loadFigures = {
   "peak-load": {
@@ -32,9 +32,5 @@ export const loadFigures = {
       };
     },
   },
-  lag: {
-    label: "replication lag",
-    read: ({ load }) =>
-      duration(load && loadTotalsOf(load.sites).lagMs, (time) => `Replication lag reached ${time}.`),
-  },
+  lag: timeFigure("replicaLagMs", "replication lag", (time) => `Replication lag reached ${time}.`),
 } satisfies Record<string, Figure>;

@@ -1,6 +1,6 @@
 import { itemsInValue, lostUnder } from "@/lib/analysis/results/merged";
 import { formatCount, formatSetting } from "@/lib/protocol/format";
-import type { ActResult } from "@/lib/protocol/lab/lesson";
+import type { MergePart } from "@/lib/protocol/lab/result/parts";
 import { counted, type Figure, plural } from "./figure";
 
 export const ruleNames = { own: "Your merge", lww: "Last-write-wins", crdt: "The CRDT" } as const;
@@ -13,24 +13,24 @@ const withRule = {
 type VotesKept = "votes-kept" | "votes-kept-otherwise";
 
 /** The rule under which a figure counts the votes. */
-export function ruleOf(name: VotesKept, result: ActResult): "lww" | "crdt" {
-  const [ran, other] = result.mergeRule === "crdt" ? (["crdt", "lww"] as const) : (["lww", "crdt"] as const);
+export function ruleOf(name: VotesKept, { rule }: MergePart): "lww" | "crdt" {
+  const [ran, other] = rule === "crdt" ? (["crdt", "lww"] as const) : (["lww", "crdt"] as const);
   return name === "votes-kept" ? ran : other;
 }
 
 const votesKept = (name: VotesKept, label: string): Figure => ({
   label,
-  read(result) {
-    if (result.merges === null) return null;
-    const rule = ruleOf(name, result);
-    const kept = result.merges[rule];
-    const outcome = `${ruleNames[rule]} ${result.mergeRule?.startsWith(rule) ? "kept" : "would keep"} ${kept}`;
+  read({ merge }) {
+    if (!merge?.votes) return null;
+    const rule = ruleOf(name, merge);
+    const { cast, [rule]: kept } = merge.votes;
+    const outcome = `${ruleNames[rule]} ${merge.rule.startsWith(rule) ? "kept" : "would keep"} ${kept}`;
     return {
       ...counted(kept),
       sentence: `${outcome}.`,
-      summary: `${outcome} of ${formatCount(result.merges.cast, "vote")}.`,
+      summary: `${outcome} of ${formatCount(cast, "vote")}.`,
       label: `kept ${withRule[rule]}`,
-      isLoss: kept < result.merges.cast,
+      isLoss: kept < cast,
     };
   },
 });
@@ -48,7 +48,7 @@ const mergedBy = (rule: keyof typeof ruleNames): Figure => ({
     const value = merged[rule];
     if (typeof value === "number") return reading(value, `counts ${value}`, "in total");
     const kept = itemsInValue(value).length;
-    if (merged.takenOut === undefined) return reading(kept, `keeps ${kept}`, `${plural(kept, "item")} kept`);
+    if (merged.takenOut === null) return reading(kept, `keeps ${kept}`, `${plural(kept, "item")} kept`);
     const lost = lostUnder(merged, rule).length;
     const outcome = `${rule === "own" ? "lost" : "loses"} ${lost || "nothing"}`;
     return { ...reading(lost, outcome, `${plural(lost, "item")} lost`), isLoss: lost > 0 };
@@ -58,11 +58,11 @@ const mergedBy = (rule: keyof typeof ruleNames): Figure => ({
 export const mergeFigures = {
   "votes-cast": {
     label: "votes during the partition",
-    read: ({ merges }) =>
-      merges && {
-        ...counted(merges.cast),
-        sentence: `${formatCount(merges.cast, "vote")} during the partition.`,
-      },
+    read({ merge }) {
+      if (!merge?.votes) return null;
+      const { cast } = merge.votes;
+      return { ...counted(cast), sentence: `${formatCount(cast, "vote")} during the partition.` };
+    },
   },
   "votes-kept": votesKept("votes-kept", "votes kept"),
   "votes-kept-otherwise": votesKept("votes-kept-otherwise", "votes that the other merge rule would keep"),

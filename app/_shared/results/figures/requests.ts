@@ -1,5 +1,6 @@
 import { capitalise, formatCount, listSides, lossWords } from "@/lib/protocol/format";
-import { counted, countOrNo, duration, type Figure, type FigureValue, plural, were } from "./figure";
+import { notMeasured } from "@/lib/protocol/lab/result/parts";
+import { counted, countOrNo, type Figure, type FigureValue, plural, timeFigure, were } from "./figure";
 
 function share(
   count: number,
@@ -27,12 +28,12 @@ function describeSides(writing: readonly { readonly name: string }[], of: number
 export const requestFigures = {
   "lost-writes": {
     label: "writes lost",
-    read({ saved, lostWrites: lost, unknownWrites, missing, mayHaveSaved, undelivered }, { unit }) {
+    read({ writes: { saved, lost, mayHaveSaved, undelivered }, requests, missing }, { unit }) {
       if (saved + lost === 0) return null;
-      const isOpen = Boolean(unknownWrites || missing || mayHaveSaved);
+      const isOpen = requests.unknownWrites + missing.length + mayHaveSaved.length > 0;
       const figure = { ...counted(lost), label: `${plural(lost, unit)} lost${isOpen ? " so far" : ""}` };
       if (lost > 0) {
-        const { atLeast } = lossWords(lost, mayHaveSaved !== undefined);
+        const { atLeast } = lossWords(lost, mayHaveSaved.length > 0);
         const writes = formatCount(lost, `saved ${unit} is`, `saved ${unit}s are`);
         return { ...figure, sentence: capitalise(`${atLeast}${writes} gone.`), isLoss: true };
       }
@@ -45,8 +46,9 @@ export const requestFigures = {
   },
   "writable-sides": {
     label: "sides that kept writing",
-    read({ sides = [] }) {
-      if (sides.length === 0) return null;
+    read({ partition }) {
+      if (partition === undefined) return null;
+      const { sides } = partition;
       const writing = sides.filter(({ canSave }) => canSave);
       return {
         sentence: describeSides(writing, sides.length),
@@ -57,37 +59,34 @@ export const requestFigures = {
   },
   "stale-reads": {
     label: "stale reads",
-    read({ staleReads, reads }, { whose }) {
-      if (reads === undefined)
-        return { ...counted(staleReads), sentence: `${countOrNo(staleReads, "stale read")}.` };
+    read({ requests: { staleReads, reads } }, { whose }) {
       const reading = share(staleReads, reads, `${whose}read`, "stale", "No stale reads.");
       return reading && { ...reading, label: `reads ${were(staleReads)} stale` };
     },
   },
   "reads-while-down": {
     label: "reads served while writes failed",
-    read: ({ readsWhileDown: count = 0, downMs }, { whose }) =>
-      downMs === 0
+    read: ({ requests: { readsWhileDown: count }, outage }, { whose }) =>
+      !outage?.downMs || count === notMeasured
         ? null
         : {
             ...counted(count),
             sentence: `${countOrNo(count, `${whose}read`)} ${were(count)} served while writes failed.`,
           },
   },
-  "write-latency": {
-    label: "median write latency",
-    read: ({ writeP50Ms }) => duration(writeP50Ms, (time) => `A typical write took ${time}.`),
-  },
+  "write-latency": timeFigure(
+    "writeP50Ms",
+    "median write latency",
+    (time) => `A typical write took ${time}.`,
+  ),
   "fast-writes": {
     label: "writes saved within a second",
-    read: ({ atOnce }, { whose }) =>
-      atOnce === undefined
-        ? null
-        : share(atOnce.saved, atOnce.asked, `${whose}write`, "saved within a second"),
+    read: ({ requests: { atOnce } }, { whose }) =>
+      share(atOnce.saved, atOnce.asked, `${whose}write`, "saved within a second"),
   },
   "failed-writes": {
     label: "writes rejected",
-    read: ({ refused = 0, saved }, { whose }) =>
-      share(refused, refused + saved, `${whose}write`, "rejected", "No write was rejected."),
+    read: ({ writes: { failed, saved } }, { whose }) =>
+      share(failed, failed + saved, `${whose}write`, "rejected", "No write was rejected."),
   },
 } satisfies Record<string, Figure>;

@@ -9,7 +9,7 @@ const maxValueChars = 16;
 
 const latencyByCity: Figure = {
   label: "write latency at the sites",
-  read({ latencies = [] }, { nameOf }) {
+  read({ waits: { latencies } }, { nameOf }) {
     const [fastest] = latencies;
     if (fastest === undefined) return null;
     const slowest = latencies.at(-1) ?? fastest;

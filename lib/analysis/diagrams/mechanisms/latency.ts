@@ -23,7 +23,7 @@ export function latencyOf(run: RunRecord): MechanismOf<"latency"> | null {
 }
 
 /** Puts an earlier act's latencies beside a later one's. Other pictures stand alone. */
-export function besideEarlier(picture: Mechanism, earlier: Mechanism | undefined): Mechanism {
+export function besideEarlier(picture: Mechanism, earlier?: Mechanism | null): Mechanism {
   if (picture.kind !== "latency" || earlier?.kind !== "latency") return picture;
   const { mode, primary, cities } = earlier;
   return { ...picture, earlier: { mode, primary, cities } };

@@ -1,8 +1,8 @@
 /** Derives the mechanism diagrams from a pod's trace. A trace that lacks the evidence for one yields none. */
 
 import { everySiteWrites } from "../../../protocol/deciders";
-import type { ActResult } from "../../../protocol/lab/lesson";
 import type { Mechanism } from "../../../protocol/lab/mechanism";
+import type { Merge } from "../../../protocol/lab/merge";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { ExplainedChange } from "../../history/cluster/causes";
 import type { ClusterHistory } from "../../history/cluster/history";
@@ -54,12 +54,12 @@ export type Mechanisms = {
   /** Every diagram of the run or, given an `attribution`, only those of the faults that its act planned. */
   readonly all: (
     nowMs: number,
-    merges: ActResult["merges"],
+    merges: Merge | null,
     attribution?: Attribution,
     isShown?: OpFilter,
   ) => readonly Mechanism[];
-  readonly ofPartition: (apart: Divergence, merges: ActResult["merges"]) => readonly Mechanism[];
-  readonly explain: (nowMs: number, merges: ActResult["merges"]) => Explanations;
+  readonly ofPartition: (apart: Divergence, merges: Merge | null) => readonly Mechanism[];
+  readonly explain: (nowMs: number, merges: Merge | null) => Explanations;
 };
 
 const maxPromotions = 20;
@@ -93,7 +93,7 @@ export function createMechanisms(sources: Sources): Mechanisms {
     });
   }
 
-  function ofMerges(merges: ActResult["merges"], apart: Divergence | null): readonly Mechanism[] {
+  function ofMerges(merges: Merge | null, apart: Divergence | null): readonly Mechanism[] {
     const { rule, originMs } = view;
     if (rule !== "lww" && rule !== "crdt") return [];
     const healedMs = apart?.partition.healedMs;
@@ -120,7 +120,7 @@ export function createMechanisms(sources: Sources): Mechanisms {
     return [conflicts.siblings(writes, healedMs ?? 0)].filter(isDrawn);
   }
 
-  function ofPartition(apart: Divergence, merges: ActResult["merges"]): readonly Mechanism[] {
+  function ofPartition(apart: Divergence, merges: Merge | null): readonly Mechanism[] {
     const keepsSiblings = view.rule === "revision-tree" || view.rule === "siblings";
     return keepsSiblings ? ofSiblings(apart) : ofMerges(merges, apart);
   }

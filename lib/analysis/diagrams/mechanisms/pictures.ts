@@ -1,7 +1,7 @@
 /** Every picture that an act can name. */
 
 import type { Cluster } from "../../../protocol/cluster";
-import type { ActResult } from "../../../protocol/lab/lesson";
+
 import { explainsRule, type Mechanism } from "../../../protocol/lab/mechanism";
 import type { PictureName } from "../../../protocol/lab/pictures";
 import { isBackground } from "../../../protocol/seat-name";
@@ -16,7 +16,7 @@ import { hybridClockOf, valuesOf, versionsOf } from "./versions";
 /** One of the diagrams that a lab without a lesson shows too. */
 function diagram(isWanted: (each: Mechanism) => boolean): Picture["draw"] {
   return ({ mechanisms, endMs, result, attribution, isShown }) =>
-    mechanisms.all(endMs, result.merges, attribution, isShown).find(isWanted) ?? null;
+    mechanisms.all(endMs, result.merge?.votes ?? null, attribution, isShown).find(isWanted) ?? null;
 }
 
 const lastWriteWins = diagram((each) => explainsRule(each, "lww") && each.didRun);
@@ -54,7 +54,8 @@ export const pictures: Readonly<Record<PictureName, Picture>> = {
   },
   "quorum-sides": {
     label: "A quorum write on each side of a partition",
-    draw: (run) => run.mechanisms.quorum.bySide(run.result.sides ?? [], faultPeriodOf(run), run.isShown),
+    draw: (run) =>
+      run.mechanisms.quorum.bySide(run.result.partition?.sides ?? [], faultPeriodOf(run), run.isShown),
   },
   latency: { label: "Write latency by site", draw: latencyOf },
   versions: { label: "Conflicting values", draw: versionsOf },
@@ -76,15 +77,12 @@ export function illustrate(
   evidence: PictureEvidence,
   result: ClassResult,
   cluster: Cluster,
-): Pick<ActResult, "mechanism" | "latencies" | "values"> {
+) {
   const isShown = (op: string) => !evidence.isUncounted(op) && (result.isWatched || !isBackground(op));
   const run = { ...evidence, result, cluster, isShown };
-  const mechanism = name && pictures[name].draw(run);
-  const latencies = extremesOf(latenciesOf(run));
-  const values = valuesOf(run);
   return {
-    ...(mechanism && { mechanism }),
-    ...(latencies.length > 0 && { latencies }),
-    ...(values.length > 0 && { values }),
+    mechanism: name && pictures[name].draw(run),
+    latencies: extremesOf(latenciesOf(run)),
+    values: valuesOf(run),
   };
 }

@@ -3,8 +3,8 @@
 import { isRead } from "../../../cluster/trace/outcomes";
 import { createRecent } from "../../../kernel/recent";
 import { isUnavailabilityError } from "../../../protocol/error-code";
-import type { ActResult } from "../../../protocol/lab/lesson";
 import type { MechanismOf } from "../../../protocol/lab/mechanism";
+import type { PartitionPart } from "../../../protocol/lab/result/parts";
 import type { AnsweringQuorum } from "../../../protocol/operation";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { Interval } from "../../history/interval";
@@ -43,7 +43,7 @@ export function createQuorumTracker() {
 
     /** Null unless there were two sides, each with a write that shows whether it could save. */
     bySide(
-      all: NonNullable<ActResult["sides"]>,
+      all: PartitionPart["sides"],
       partition: Interval,
       isShown: OpFilter,
     ): MechanismOf<"quorum-sides"> | null {

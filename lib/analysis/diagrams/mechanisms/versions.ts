@@ -6,6 +6,7 @@ import { manualResolutionSession } from "../../../protocol/verb";
 import type { CompletedOp } from "../../history/operations";
 import { isLoss } from "../../history/writes/key-state";
 import { saw, type Write } from "../../history/writes/write";
+import { concurrentWritesOf } from "../../results/concurrent-writes";
 import type { RunRecord } from "./picture";
 
 const maxValues = 4;
@@ -60,7 +61,8 @@ export function versionsOf(run: RunRecord): MechanismOf<"versions"> | null {
     refused && all.findLast(({ call, end }) => end.kind === "ok" && call.atMs < refused.end.atMs);
   const pair = refused ? all.filter((put) => put === refused || put === winner) : having("sibling");
   if (pair.length !== 2) return null;
-  const { concurrent } = result;
+  const saved = [...run.saved.keys()].flatMap((op) => run.judge.write(op) ?? []);
+  const concurrent = rule === "siblings" && result.writes.lost === 0 ? concurrentWritesOf(saved) : undefined;
   const versions = pair.map(({ call, written }) => {
     const vector = concurrent?.siblings.find(({ value }) => value === written.value)?.vector;
     const isShown =

@@ -1,6 +1,7 @@
 /** Timelines of what clients experienced. */
 
 import { formatDuration } from "../../../protocol/format";
+import { known } from "../../../protocol/lab/result/parts";
 import { isAckedWrite } from "../../results/chronicle";
 import { type ReadBack, slowestReadBackOf } from "../../results/episodes";
 import { downtimeOf, writesLane } from "./lanes";
@@ -15,10 +16,11 @@ function primaryLane({ old, next, nameOf }: Story, failedMs: number, gap: string
 export function readsTimeline(story: Story): Timeline | null {
   const { fault, next, result } = story;
   const down = downtimeOf(story);
-  if (!fault || !down || !result.readsWhileDown || !(next || result.isStillDown)) return null;
+  const readsWhileDown = known(result.requests.readsWhileDown);
+  if (!fault || !down || !readsWhileDown || !(next || result.outage?.isStillDown)) return null;
   const steps: Step[] = [
     [0, "healthy", "served"],
-    [down.fromMs, "healthy", `${result.readsWhileDown} served`],
+    [down.fromMs, "healthy", `${readsWhileDown} served`],
     [down.toMs, "healthy", "served"],
   ];
   return timeline(story, {
@@ -96,8 +98,8 @@ function forwardingReplica({ chronicle, cluster, cities }: Story, { write, read 
 /** Follows the client whose wait the result reports: the median one, or the last. */
 export function reroutingTimeline(story: Story, client: "Typical" | "Last" = "Typical"): Timeline | null {
   const { fault, next, endMs } = story;
-  const { failover, customersWaitMs, lastClientMs } = story.result;
-  const waitMs = client === "Last" ? lastClientMs : customersWaitMs;
+  const { failover, waits } = story.result;
+  const waitMs = client === "Last" ? known(waits.lastClientMs) : waits.customersWaitMs;
   if (!fault || !next || !failover || !waitMs) return null;
   const failedMs = next.atMs - failover.tookMs;
   const servedMs = Math.max(next.atMs, failedMs + waitMs);

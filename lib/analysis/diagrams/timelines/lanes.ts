@@ -2,6 +2,7 @@
 
 import { everySiteWrites } from "../../../protocol/deciders";
 import { capitalise, formatDuration } from "../../../protocol/format";
+import { downMsOf } from "../../../protocol/lab/result/result";
 import type { Role } from "../../../protocol/view";
 import { isUnheard } from "../../history/cluster/conditions";
 import type { Interval } from "../../history/interval";
@@ -35,15 +36,15 @@ function roleStep({ cluster, cities }: Story, atMs: number, role: Role): Step {
 
 /** The period that the result's downtime measures. */
 export function downtimeOf({ outage, result }: Story): Interval | null {
-  if (outage === null || result.downMs < minDowntimeMs) return null;
-  return { fromMs: outage.lastOkMs, toMs: outage.lastOkMs + result.downMs };
+  if (outage === null || downMsOf(result) < minDowntimeMs) return null;
+  return { fromMs: outage.lastOkMs, toMs: outage.lastOkMs + downMsOf(result) };
 }
 
 export function writesLane(story: Story): Lane {
   const { unit, result } = story;
   const down = downtimeOf(story);
   const steps: Step[] = [[0, "healthy", "saved"]];
-  if (down !== null) steps.push([down.fromMs, "wait", `none saved for ${formatDuration(result.downMs)}`]);
-  if (down !== null && !result.isStillDown) steps.push([down.toMs, "healthy", "saved"]);
+  if (down !== null) steps.push([down.fromMs, "wait", `none saved for ${formatDuration(downMsOf(result))}`]);
+  if (down !== null && !result.outage?.isStillDown) steps.push([down.toMs, "healthy", "saved"]);
   return { name: capitalise(`${unit}s`), steps };
 }

@@ -41,9 +41,10 @@ export function flappingTimeline(story: Story): Timeline | null {
 
 export function failbackTimeline(story: Story): Timeline | null {
   const { fault, old, next, promotions } = story;
-  const { failover, failbackMs } = story.result;
+  const { failover, primaryChanges } = story.result;
+  const failbackMs = primaryChanges?.failbackMs ?? null;
   const back = next && promotions.find(({ site, atMs }) => site === old?.site && atMs > next.atMs);
-  if (!fault || !next || !back || !failover || failbackMs === undefined) return null;
+  if (!fault || !next || !back || !failover || failbackMs === null) return null;
   const change = (toMs: number, tookMs: number): Step[] => [
     [toMs - tookMs, "wait", formatDuration(tookMs)],
     [toMs],
@@ -66,12 +67,12 @@ export function failbackTimeline(story: Story): Timeline | null {
 
 export function leaseTimeline(story: Story): Timeline | null {
   const { fault, old, next, history, nameOf } = story;
-  if (!fault || !old || !next || story.result.twoPrimariesMs) return null;
+  if (!fault || !old || !next || story.result.primaryChanges?.twoPrimariesMs) return null;
   const expiredMs = history
     .momentsOf(old.site)
     .find(({ role, atMs }) => role === "fenced" && atMs > fault.atMs)?.atMs;
   if (expiredMs === undefined || expiredMs >= next.atMs) return null;
-  const { lostWrites } = story.result;
+  const lostWrites = story.result.writes.lost;
   const lost: Step[] =
     lostWrites > 0 ? [[fault.atMs, "lost", `${formatCount(lostWrites, story.unit)} lost`]] : [];
   const left = `${formatDuration(expiredMs - fault.atMs)} left`;
@@ -167,8 +168,8 @@ export function forkOf({
     atMs: older.toMs,
     overlapMs: ms,
     unit,
-    shared: Math.max(0, result.saved - result.lostWrites - since.length),
-    discarded: { site: loser.servedBy ?? "", writes: result.lostWrites },
+    shared: Math.max(0, result.writes.saved - result.writes.lost - since.length),
+    discarded: { site: loser.servedBy ?? "", writes: result.writes.lost },
     kept: { site: winner.servedBy ?? "", writes: kept },
     oldPrimary: older.servedBy ?? "",
   };

@@ -3,6 +3,7 @@
 import { runningBalancers } from "../../../protocol/balancers";
 import { votersOf } from "../../../protocol/deciders";
 import { capitalise, formatCount, formatDuration, formatSetting } from "../../../protocol/format";
+import { downMsOf } from "../../../protocol/lab/result/result";
 import type { Interval } from "../../history/interval";
 import { operatorWaitOf } from "../../results/episodes";
 import { cityLane, downtimeOf, siteLane, writesLane } from "./lanes";
@@ -24,7 +25,7 @@ export function outageTimeline(story: Story): Timeline | null {
   const isBalancer = fault.do === "crashBalancer";
   const subject = isBalancer ? "load balancer 1" : nameOf(failed);
   const ending = next === undefined ? `${subject} was back` : `${nameOf(next.site)} had taken over`;
-  const stopped = result.isStillDown
+  const stopped = result.outage?.isStillDown
     ? `Without ${isBalancer ? "a load balancer" : subject}, no ${unit} could be saved.`
     : `No ${unit} could be saved until ${next === undefined && other !== failed ? "clients reached another site" : ending}.`;
   return timeline(story, {
@@ -78,7 +79,7 @@ export function operatorTimeline(story: Story): Timeline | null {
   const { fault, old, next, nameOf, result } = story;
   const wait = operatorWaitOf(story.changes);
   if (!fault || !old || !next || !wait) return null;
-  const isByLab = result.decidedByLab?.includes("promote");
+  const isByLab = result.notes.decidedByLab.includes("promote");
   const steps: Step[] = [
     [wait.fromMs, "wait", isByLab ? "no decision" : `reacts in ${formatDuration(wait.toMs - wait.fromMs)}`],
     [wait.toMs],
@@ -87,7 +88,7 @@ export function operatorTimeline(story: Story): Timeline | null {
   const included = isByLab
     ? `went on until the lab promoted ${nameOf(next.site)}`
     : "included the wait for the operator";
-  const verdict = down && `, and ${result.downMs > exampleRtoMs ? "missed" : "met"} the target`;
+  const verdict = down && `, and ${downMsOf(result) > exampleRtoMs ? "missed" : "met"} the target`;
   return timeline(story, {
     fromMs: fault.atMs,
     toMs: Math.max(next.atMs, (down?.fromMs ?? 0) + exampleRtoMs),
@@ -111,7 +112,7 @@ export function recoveryPointTimeline(story: Story): Timeline | null {
   const { old, next, judge, result, unit, faults } = story;
   const lost = judge.lost().filter(({ op }) => story.isShown(op));
   const [first, last] = [lost[0], lost.at(-1)];
-  if (!old || !next || !first || !last || lost.length !== result.lostWrites) return null;
+  if (!old || !next || !first || !last || lost.length !== result.writes.lost) return null;
   const spanMs = last.atMs - first.atMs;
   const down = downtimeOf(story);
   const writes: Step[] = [
@@ -148,13 +149,13 @@ export function restoreTimeline(story: Story): Timeline | null {
         [chosen.decidedMs, "wait", "restoring"],
       ]
     : [[0, "healthy", cluster.standby === "hot" ? "replays the log, can serve reads" : "replays the log"]];
-  const hasLoss = isCold && result.lostWrites > 0;
-  const lost = formatCount(result.lostWrites, unit);
+  const hasLoss = isCold && result.writes.lost > 0;
+  const lost = formatCount(result.writes.lost, unit);
   // A primary takes its base backup when it is promoted.
   const archivedMs = story.chronicle.archivedMs(old.site, failedMs) ?? old.atMs;
   const primary: Step[] = [[0, "primary", "primary"]];
   if (hasLoss) primary.push([archivedMs, "lost", `${lost} lost`]);
-  const detection = result.failover.timedOut ? "timeout" : "handover";
+  const detection = story.attribution.subject?.verdict ? "timeout" : "handover";
   return timeline(story, {
     // An idle primary archives nothing, so its last archive can be too old to draw.
     fromMs: hasLoss ? Math.max(archivedMs, failedMs - result.failover.tookMs) : failedMs,

@@ -8,7 +8,7 @@ import type { ExplainedChange } from "../../history/cluster/causes";
 import { isPromotionOf } from "../../history/cluster/primaries";
 import type { reportedRecoveries } from "../../history/writes/recovery-losses";
 import { mayHaveLostMore } from "../../history/writes/unseen-writes";
-import { timeFailover } from "../../results/attribution";
+import { timeFailover, triggerOf } from "../../results/attribution";
 import type { Candidate, Evidence, FoundExperiment, Span } from "./evidence";
 import { measureExperiment } from "./measure";
 
@@ -21,15 +21,8 @@ export function isTakeover(change: ExplainedChange): change is Takeover {
 }
 
 export function measureFailover(change: Takeover, { history }: Evidence): Failover {
-  const { from, to, kind, epoch, handover, verdict, serverCause } = change;
-  function findTrigger(): Failover["trigger"] {
-    if (kind === "manual") return "operator";
-    if (serverCause) return serverCause === "restart" ? "server-restart" : "lab-server";
-    if (history.electionIn(epoch)) return "election";
-    if (handover?.cause === "released") return "release";
-    return verdict !== null || handover?.cause === "silent" ? "timeout" : notMeasured;
-  }
-  return { from, to, tookMs: timeFailover(change, [change])?.tookMs ?? notMeasured, trigger: findTrigger() };
+  const tookMs = timeFailover(change, [change])?.tookMs ?? notMeasured;
+  return { from: change.from, to: change.to, tookMs, trigger: triggerOf(change, history) };
 }
 
 /** The writes that these promotions dropped, and the old primaries that may have saved more. */

@@ -11,8 +11,12 @@ export type NotMeasured = typeof notMeasured;
 export const measured = <Schema extends z.ZodMiniType>(schema: Schema) =>
   z.union([schema, z.literal(notMeasured)]);
 
-const count = z.int().check(z.gte(0));
-const text = z.string().check(z.maxLength(300));
+/** Null in place of a figure that was not measured. */
+export const known = <Figure>(figure: Figure | NotMeasured): Figure | null =>
+  figure === notMeasured ? null : figure;
+
+export const count = z.int().check(z.gte(0));
+export const text = z.string().check(z.maxLength(300));
 
 /** `own` counts the students' writes, by default all. `scripted` counts those of the act's script. */
 const cityCountSchema = z.object({

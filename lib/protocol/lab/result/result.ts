@@ -1,7 +1,10 @@
 import * as z from "zod/mini";
 import { siteIdSchema } from "../../ids";
+import { actLoadSchema } from "../act-load";
 import { recoverySchema } from "../recovery";
+import { fastClockSchema } from "./fast-clock";
 import { failoverSchema, mergePartSchema, outagePartSchema, partitionSchema, writesSchema } from "./parts";
+import { primaryChangesSchema } from "./primary-changes";
 
 /** What a fault did, in an act or in an experiment. An absent part did not happen. */
 export const resultSchema = z.object({
@@ -15,5 +18,13 @@ export const resultSchema = z.object({
   recovery: z.optional(recoverySchema),
   partition: z.optional(partitionSchema),
   merge: z.optional(mergePartSchema),
+  /** The sites that were crashed or paused. */
+  crash: z.optional(z.object({ sites: z.array(siteIdSchema) })),
+  primaryChanges: z.optional(primaryChangesSchema),
+  fastClock: z.optional(fastClockSchema),
+  /** Only where sites have a capacity. */
+  load: z.optional(actLoadSchema),
 });
 export type FaultResult = z.infer<typeof resultSchema>;
+
+export const downMsOf = ({ outage }: Pick<FaultResult, "outage">) => outage?.downMs ?? 0;

@@ -65,9 +65,13 @@ test("write latency and read counts start from the first fault", () => {
   const quiet = [...saved("s:1", 0, 10), ...saved("s:2", 20, 30), ...read("r:1", 40), ...read("r:2", 50)];
   const slow = [...saved("s:3", 200, 1700), ...read("r:3", 1800)];
   for (const event of traceOf(...quiet)) watch.add(event);
-  expect(watch.act(60).result).toMatchObject({ writeP50Ms: 10, reads: 2 });
+  expect(watch.act(60).result).toMatchObject({ waits: { writeP50Ms: 10 }, requests: { reads: 2 } });
   for (const event of traceOf([100, "coordinator", fault("crash", { site: "b" })], ...slow)) watch.add(event);
-  expect(watch.act(2000).result).toMatchObject({ writeP50Ms: 1500, reads: 1, saved: 3 });
+  expect(watch.act(2000).result).toMatchObject({
+    waits: { writeP50Ms: 1500 },
+    requests: { reads: 1 },
+    writes: { saved: 3 },
+  });
 });
 
 test("an outage reported by the coordinator counts without client traffic", () => {
@@ -140,9 +144,9 @@ test("a client served only after the heal counts as waiting until the heal", () 
     [12_001, "edge", done("s:2", "b", 2)],
   );
   for (const event of events.slice(0, 4)) watch.add(event);
-  expect(watch.act(11_000).measures.customersWaitMs).toBe(8000);
+  expect(watch.act(11_000).result.waits.customersWaitMs).toBe(8000);
   for (const event of events.slice(4)) watch.add(event);
-  expect(watch.act(13_000).measures.customersWaitMs).toBe(8000);
+  expect(watch.act(13_000).result.waits.customersWaitMs).toBe(8000);
 });
 
 test("[H10] a write that an absent active-active site acknowledged refutes a reported outage", () => {

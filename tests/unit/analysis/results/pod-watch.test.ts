@@ -18,10 +18,13 @@ test("an acknowledged write counts as unknown until a site reports it", () => {
   watch.add(called);
   watch.add(saved);
   // The site's trace may still be in transit.
-  expect(watch.act(1_000).result).not.toHaveProperty("unknownWrites");
-  expect(watch.act(10_000).result).toMatchObject({ saved: 1, lostWrites: 0, unknownWrites: 1 });
+  expect(watch.act(1_000).result.requests.unknownWrites).toBe(0);
+  expect(watch.act(10_000).result).toMatchObject({
+    writes: { saved: 1, lost: 0 },
+    requests: { unknownWrites: 1 },
+  });
   watch.add(late);
-  expect(watch.act(10_000).result).not.toHaveProperty("unknownWrites");
+  expect(watch.act(10_000).result.requests.unknownWrites).toBe(0);
 });
 
 test("an empty trace has zero counts and no availability", () => {

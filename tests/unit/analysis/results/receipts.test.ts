@@ -45,8 +45,7 @@ function expectEveryLoss(watch: PodWatch): void {
     ["mumbai.3", 150, "mumbai.3.1:150"],
   ]);
   expect(watch.act(0).result).toMatchObject({
-    lostWrites: 153,
-    lostBy: [{ site: "mumbai", count: 153, own: 153 }],
+    writes: { lost: 153, lostBy: [{ site: "mumbai", count: 153, own: 153 }] },
   });
 }
 

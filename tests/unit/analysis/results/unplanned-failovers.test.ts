@@ -33,9 +33,9 @@ const twoTimeouts = [
 test("on a slow network every failover is listed, even of a site that never heard of its promotion", () => {
   const { result } = watchOf(...twoTimeouts).act(20_000, plan);
   expect(result.failover).toBeUndefined();
-  expect(result.unplannedFailovers).toEqual([
-    { from: a, to: b, tookMs: 3000, timedOut: true },
-    { from: b, to: c, tookMs: 3000, timedOut: true },
+  expect(result.primaryChanges?.unplanned).toEqual([
+    { from: a, to: b },
+    { from: b, to: c },
   ]);
 });
 
@@ -49,7 +49,7 @@ test("a promotion that is reported late keeps its place in the succession", () =
 test("failovers on a network that the lab has slowed are planned", () => {
   const slowed = fault("link", { from: a, to: "coordinator", delayMs: 4000 });
   const { result } = watchOf([1000, "coordinator", slowed], ...twoTimeouts).act(20_000, plan);
-  expect(result.unplannedFailovers).toBeUndefined();
+  expect(result.primaryChanges?.unplanned ?? []).toEqual([]);
 });
 
 const elected = (atMs: number, site: string, epoch: number): readonly Line[] => [
@@ -65,7 +65,8 @@ const injected = (atMs: number, verb: string, site: string): Line => [
 function unplannedAfterCrash(site: string, ...lines: readonly Line[]) {
   const steps = [{ do: "crash", sites: [site as SiteId], fromMs: 1000, toMs: 1000 }];
   const crashPlan = { ...plan, steps, watched: { fromMs: 1000, toMs: 60_000 } };
-  return watchOf(injected(1000, "crash", site), ...lines).act(60_000, crashPlan).result.unplannedFailovers;
+  return watchOf(injected(1000, "crash", site), ...lines).act(60_000, crashPlan).result.primaryChanges
+    ?.unplanned;
 }
 
 test("where the sites decide, a failover long after the act's own is unplanned", () => {
@@ -76,12 +77,12 @@ test("where the sites decide, a failover long after the act's own is unplanned",
 
 test("a restarted primary that preempts its successor after a long timeout is planned", () => {
   const lines = [...elected(11_000, b, 2), injected(30_000, "restart", a), ...elected(40_000, a, 3)];
-  expect(unplannedAfterCrash(a, ...lines)).toBeUndefined();
+  expect(unplannedAfterCrash(a, ...lines)).toEqual([]);
 });
 
 test("an election that waited for crashed followers is planned", () => {
   const leaderless = [injected(1000, "crash", c), [3000, "coordinator", view(null, 1)]] as const;
   expect(
     unplannedAfterCrash(b, ...leaderless, injected(20_000, "restart", b), ...elected(30_000, b, 2)),
-  ).toBeUndefined();
+  ).toEqual([]);
 });

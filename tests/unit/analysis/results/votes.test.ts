@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { maxTrackedWrites } from "../../../../lib/analysis/history/writes/judge";
+import { measuresOf } from "../../../../lib/analysis/results/measures";
 import { createVotesUnderLww } from "../../../../lib/analysis/results/votes";
 import { createPodWatch } from "../../../../lib/analysis/watch/pod-watch";
 import { cities } from "../../../../lib/cluster/presets/cities";
@@ -57,9 +58,9 @@ test.each(["lww", "crdt"] as const)(
     });
     const watch = createPodWatch(cities.filter(({ id }) => id === "mumbai" || id === "pune"));
     for (const event of events) watch.add(event);
-    const { result, measures } = watch.act(10_000);
-    expect(result.merges).toMatchObject({ cast: 3, lww: 1, crdt: 3 });
+    const { result } = watch.act(10_000);
+    expect(result.merge?.votes).toMatchObject({ cast: 3, lww: 1, crdt: 3 });
     // 2 is the side whose last write was older, and 0 is nobody.
-    expect(measures.lostBySide).toBe(merge === "lww" ? 2 : 0);
+    expect(measuresOf(result).lostBySide).toBe(merge === "lww" ? 2 : 0);
   },
 );

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { measureTrace } from "@/lib/analysis/history/outages/downtime";
 import { pollEveryMs } from "@/lib/analysis/snapshot/write-availability";
 import { assert, must } from "@/lib/kernel/assert";
+import { downMsOf } from "@/lib/protocol/lab/result/result";
 import { readRecording } from "@/lib/simulator/formats/histories/read-histories";
 import { createRecordedRun } from "@/lib/simulator/playback/recorded-run";
 import { type Script, underPreset } from "@/lib/simulator/playback/scripts";
@@ -41,9 +42,12 @@ function downtimesOf(fields: object): readonly number[] {
   const recording = readRecording([header, ...events]);
   assert(recording.ok, "the trace can be read");
   const sandbox = createSoloRun(scenario, scenario.durationMs).result();
-  return [report.metrics, row.value, sandbox, createRecordedRun(recording.value).replay.result].map(
-    ({ downMs }) => downMs,
-  );
+  return [
+    report.metrics,
+    row.value,
+    { downMs: downMsOf(sandbox) },
+    createRecordedRun(recording.value).replay.result,
+  ].map(({ downMs }) => downMs);
 }
 
 function downtimeOf(fields: object): number {
@@ -330,6 +334,9 @@ test("[H11] a simulated class is measured from the lab's reports, until its act 
     true,
     false,
   ]);
-  expect(report.result.downMs / 1000).toBeCloseTo(8, 0);
-  expect(report.metrics).toMatchObject({ downMs: report.result.downMs, worstMs: report.result.worstMs });
+  expect(downMsOf(report.result) / 1000).toBeCloseTo(8, 0);
+  expect(report.metrics).toMatchObject({
+    downMs: report.result.outage?.downMs,
+    worstMs: report.result.waits.worstMs,
+  });
 });

@@ -50,14 +50,14 @@ test("a replay shows the same primary, dead sites and lost writes as the live ru
   expect(result.served[8]).toBe(1);
   expect(result.served).toContain(0);
   expect(actions).toMatchObject([{ do: "crash", site: "frankfurt" }]);
-  expect(lossMarkers.reduce((sum, { lost }) => sum + lost, 0)).toBe(run.result().lostWrites);
+  expect(lossMarkers.reduce((sum, { lost }) => sum + lost, 0)).toBe(run.result().writes.lost);
 });
 
 test("the example scenario in the docs runs unchanged", () => {
   const [, yaml = ""] = /```yaml[^\n]*\n(.*?)```/s.exec(readFileSync("app/docs/simulator.md", "utf8")) ?? [];
   const found = openOrThrow(yaml);
   if (found.is !== "scenario") throw new Error(found.is);
-  expect(createSoloRun(found.scenario, 10_000).result().lostWrites).toBe(1);
+  expect(createSoloRun(found.scenario, 10_000).result().writes.lost).toBe(1);
 });
 
 test("opening a file detects a scenario, checks a Jepsen history or reports the parse error", () => {
@@ -96,9 +96,9 @@ test("rerunning a recording reproduces its losses on the same preset and avoids 
     if (!row.ok) throw new Error(row.error);
     return row.value;
   };
-  expect(cost("postgres-async").lostWrites).toBe(run.result().lostWrites);
+  expect(cost("postgres-async").lostWrites).toBe(run.result().writes.lost);
   expect(cost("etcd-raft").lostWrites).toBe(0);
-  expect(found.run.replay.result).toMatchObject({ lostWrites: run.result().lostWrites, sites: 3 });
+  expect(found.run.replay.result).toMatchObject({ lostWrites: run.result().writes.lost, sites: 3 });
   expect(found.run.stops().primaryChanges).toMatchObject([{ from: "frankfurt" }]);
   expect(found.run.checked().checks.find(({ check }) => check === "split-brain")?.verdict).toBe("holds");
 });

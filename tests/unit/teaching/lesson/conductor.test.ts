@@ -7,6 +7,7 @@ import type { Progress } from "../../../../lib/teaching/lesson/events";
 import { lessonSnapshot } from "../../../../lib/teaching/lesson/snapshot";
 import { lobby } from "../../../../lib/teaching/lesson/state";
 import { teacherSnapshot } from "../../../../lib/teaching/lesson/teacher-snapshot";
+import { aResult } from "../../../pictures/lab-builders";
 import { createClass, here, lesson, read, result, tallies } from "./two-acts";
 
 const traffic = { do: "traffic", ratePerSec: 5, keys: ["order-$client"] };
@@ -194,7 +195,7 @@ test("[L7] prediction counts are visible only to the teacher until the result", 
   room.send({ type: "next", atMs: 6000, here });
   room.tick(6100);
   room.send({ type: "next", atMs: 9000, here });
-  expect(published()).toMatchObject({ expected: [1, 2, 0], result: { lostWrites: 80 } });
+  expect(published()).toMatchObject({ expected: [1, 2, 0], result: { writes: { lost: 80 } } });
   // The correct answer's whyNot text is blanked.
   expect(published()?.whyNot).toEqual(["Not copied.", "", "Copied before."]);
 });
@@ -211,12 +212,12 @@ test("wrong-answer explanations are omitted after an unexpected outcome", () => 
     room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "see" });
     room.tick(100);
     const round = room.state().run?.round ?? 0;
-    room.send({ type: "measured", tallies, round, result: { ...result, truth } });
+    room.send({ type: "measured", tallies, round, result: aResult({ ...result, verdict: { truth } }) });
     room.send({ type: "next", atMs: 30_000, here });
     return lessonSnapshot(own, room.state(), { progress: null }).acts[0];
   };
-  expect(published(1)).toMatchObject({ result: { truth: 1 }, whyNot });
-  expect(published(0)).toMatchObject({ result: { truth: 0 }, expected: [0, 0, 0] });
+  expect(published(1)).toMatchObject({ result: { verdict: { truth: 1 } }, whyNot });
+  expect(published(0)).toMatchObject({ result: { verdict: { truth: 0 } }, expected: [0, 0, 0] });
   expect(published(0)?.whyNot).toBeUndefined();
 });
 
@@ -243,7 +244,7 @@ test("the previous result is hidden while an act is replayed", () => {
   expect(published()).toEqual(result);
   room.send({ type: "back", atMs: 5000, here });
   expect(published()).toBeNull();
-  room.send({ type: "measured", tallies, round: 2, result: { ...result, lostWrites: 0 } });
+  room.send({ type: "measured", tallies, round: 2, result: aResult({ ...result, writes: { lost: 0 } }) });
   expect(published()).toBeNull();
   // Going back from the next act reviews the result rather than replaying the act.
   room.send({ type: "act", atMs: 6000, here, id: "one-server", step: "predict" });

@@ -9,6 +9,7 @@ import { lessonSnapshot } from "@/lib/teaching/lesson/snapshot";
 import { type Deviation, lobby } from "@/lib/teaching/lesson/state";
 import { teacherSnapshot } from "@/lib/teaching/lesson/teacher-snapshot";
 import { verdictOf } from "@/lib/teaching/lesson/verdict";
+import { aResult } from "@/tests/pictures/lab-builders";
 import { polledAct, polledLesson } from "./polled-lesson";
 import { createClass, here, read, result, tallies } from "./two-acts";
 
@@ -35,7 +36,7 @@ function atChoice(of = lesson) {
         type: "measured",
         tallies,
         round: run().round,
-        result: { ...result, requirements: [{ value: 0, passed }] },
+        result: aResult({ ...result, verdict: { truth: 1, requirements: [{ value: 0, passed }] } }),
       });
     },
   };
@@ -135,7 +136,7 @@ test.each(verdicts)(
       { ...room.run(), deviations },
       {
         cluster: room.run().formation.cluster,
-        result: isStillDown ? { isStillDown } : {},
+        result: aResult({ outage: { isStillDown } }),
         measures: measures as Measures,
         hasMerged: false,
         hadAccident: false,

@@ -1,11 +1,11 @@
 import { cities } from "../../../../lib/cluster/presets/cities";
 import type { SiteId } from "../../../../lib/protocol/ids";
-import type { ActResult } from "../../../../lib/protocol/lab/lesson";
 import { conduct } from "../../../../lib/teaching/lesson/conductor";
 import type { LessonEvent, Progress } from "../../../../lib/teaching/lesson/events";
 import { lessonOf } from "../../../../lib/teaching/lesson/read";
 import type { Lesson } from "../../../../lib/teaching/lesson/schema";
 import { type LessonCommand, type LessonState, lobby } from "../../../../lib/teaching/lesson/state";
+import { aResult } from "../../../pictures/lab-builders";
 
 const say = { predict: "Ask.", break: "Break.", see: "See.", explain: "Explain." };
 export const lesson = read({
@@ -51,21 +51,11 @@ export function read(value: unknown): Lesson {
 
 export const here = cities.slice(0, 5).map(({ id, lat, lon }) => ({ site: id, lat, lon, isBot: false }));
 export const tallies = { savedBy: {}, savedByStudents: {} };
-export const result: ActResult = {
-  downMs: 2100,
-  phases: null,
-  saved: 300,
-  savedByStudents: 300,
-  untilMs: 0,
-  lostWrites: 80,
-  lostBy: [],
-  cause: null,
-  staleReads: 0,
-  conflicts: 0,
-  writeP50Ms: 2,
-  merges: null,
-  truth: 1,
-};
+export const result = aResult({
+  outage: { downMs: 2100 },
+  writes: { saved: 300, lost: 80 },
+  verdict: { truth: 1 },
+});
 
 export function createClass(of: Lesson = lesson) {
   let state: LessonState = lobby;

@@ -128,7 +128,7 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
             isUnsolved={isUnsolved}
           />
           <div className={actionsClass}>
-            {shown.result.inconclusive && (
+            {shown.result.verdict.inconclusive && (
               <Button size="large" onClick={runAgain}>
                 Run this act again
               </Button>

@@ -27,14 +27,16 @@ export function ActExplanation({ act, shown, acts, answer, isUnsolved }: Props) 
       {solution && !choice && (
         <div className="max-w-3xl rounded-2xl bg-sunken px-4 py-3">
           <p className="text-base text-muted">{solution.ask}</p>
-          {answer !== result.truth && (
+          {answer !== result.verdict.truth && (
             <p>
               <b className="font-strong">✗ Your prediction was wrong:</b>{" "}
               <s>{act.predict?.answers[answer]}.</s> {whyNot?.[answer]}
             </p>
           )}
           <p>
-            <b className="font-strong">✓ {answer === result.truth ? "You were right" : "The answer"}:</b>{" "}
+            <b className="font-strong">
+              ✓ {answer === result.verdict.truth ? "You were right" : "The answer"}:
+            </b>{" "}
             {solution.answer}.
           </p>
         </div>
@@ -46,10 +48,10 @@ export function ActExplanation({ act, shown, acts, answer, isUnsolved }: Props) 
             In “{title}”: {figures.map(({ sentence }) => sentence).join(" ")}
           </p>
         ))}
-      <Prose text={result.inconclusive ? `${notes} No answer is marked.` : notes} />
+      <Prose text={result.verdict.inconclusive ? `${notes} No answer is marked.` : notes} />
       {choice && (
         <>
-          {!result.inconclusive && <Prose text={choice.reasons?.[answer]?.why} />}
+          {!result.verdict.inconclusive && <Prose text={choice.reasons?.[answer]?.why} />}
           <AttemptsTable
             choice={isUnsolved ? { ...choice, reasons: undefined } : choice}
             attempts={attempts}
@@ -64,7 +66,7 @@ export function ActExplanation({ act, shown, acts, answer, isUnsolved }: Props) 
             {result.sentence && <TextMergeFigure merge={result.sentence} nameOf={simulatedNameOf} />}
             {mechanism && <MechanismDiagram data={mechanism} nameOf={simulatedNameOf} />}
           </div>
-          {!result.inconclusive && <Prose text={act.explanation} />}
+          {!result.verdict.inconclusive && <Prose text={act.explanation} />}
           {act.remedy && <Definition {...act.remedy} />}
         </>
       )}

@@ -32,9 +32,11 @@ test("moving on from a review warns before it replaces the following act's resul
 
 test("choosing again warns only if the teacher switched the system, since that run is no attempt", () => {
   const choice = { ask: "Which?", requirements: [], options: ["One", "Other"] };
-  const result = aResult({ requirements: [] });
+  const result = aResult({ verdict: { requirements: [] } });
   const backFrom = (shown: typeof result) =>
     rerunBy({ do: "back" }, aLesson(0, { step: "explain" }, [{ choice, result: shown }]));
   expect(backFrom(result)).toBeNull();
-  expect(backFrom({ ...result, system: { preset: "yjs", words: "Yjs" } })?.number).toBe("1");
+  expect(backFrom(aResult({ ...result, notes: { system: { preset: "yjs", words: "Yjs" } } }))?.number).toBe(
+    "1",
+  );
 });

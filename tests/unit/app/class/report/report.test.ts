@@ -2,6 +2,7 @@ import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
+import { aResult } from "@/tests/pictures/lab-builders";
 import { LessonLanguage } from "../../../../../app/_shared/ui/lesson-language";
 import { csvOf, topPredictionsOf } from "../../../../../app/(class)/report/_components/report-csv";
 import { ReportSheet } from "../../../../../app/(class)/report/_components/report-sheet";
@@ -117,7 +118,10 @@ test("predictions decide what to repeat only if nobody answered a check", () => 
   expect(withCheck([1, 7, 2])).toContain("Nothing to repeat");
   expect(withCheck([0, 0, 0])).toMatch(/Worth repeating: Last-write-wins[^.]*\. 21% predicted it/);
   expect(
-    textOf({ ...aReport, acts: acts.map((act) => ({ ...act, result: { ...act.result, truth: null } })) }),
+    textOf({
+      ...aReport,
+      acts: acts.map((act) => ({ ...act, result: aResult({ ...act.result, verdict: { truth: null } }) })),
+    }),
   ).not.toContain("What the class learnt");
 });
 
@@ -132,6 +136,6 @@ test("the losses and predictions of a failed attempt still count after one that 
 test("a class that saved no vote is not said to have tried to lose one", () => {
   const idle = acts
     .slice(0, 1)
-    .map((act) => ({ ...act, result: { ...act.result, saved: 0, savedByStudents: 0 } }));
+    .map((act) => ({ ...act, result: aResult({ ...act.result, writes: { saved: 0 } }) }));
   expect(textOf({ ...aReport, acts: idle })).toMatch(/We saved no votes\..*None to lose\./);
 });

@@ -7,10 +7,13 @@ import { aLab, aLesson, aResult } from "../../../../pictures/lab-builders";
 test("the closing table gives each played act its own number, question and answer", () => {
   const merges = { cast: 8, lww: 2, crdt: 8, siblings: [], bySide: [] };
   const lesson = aLesson(null, {}, [
-    { result: aResult({ inconclusive: "no-requests" }) },
-    { solution: { ask: "How long?", answer: "Seconds" }, result: aResult({ downMs: 4200 }) },
+    { result: aResult({ verdict: { inconclusive: "no-requests" } }) },
+    { solution: { ask: "How long?", answer: "Seconds" }, result: aResult({ outage: { downMs: 4200 } }) },
     {},
-    { solution: { ask: "All kept?", answer: "No" }, result: aResult({ merges, mergeRule: "lww" }) },
+    {
+      solution: { ask: "All kept?", answer: "No" },
+      result: aResult({ merge: { votes: merges, rule: "lww" } }),
+    },
   ]);
   const lab = aLab({ lesson: { ...lesson, isOver: true } });
   const html = renderToStaticMarkup(createElement(ScreenView, { lab, server: "connected", origin: "" }));

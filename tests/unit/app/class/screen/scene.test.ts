@@ -24,7 +24,7 @@ test("the scene follows the lesson from lobby to question, result and closing ta
   expect(sceneOf(aLab({ lesson: aLesson(null) })).show).toBe("lobby");
   expect(sceneOf(inAct({}, { step: "predict", question })).show).toBe("question");
   expect(sceneOf(inAct({}, { step: "break" })).show).toBe("connected");
-  const results = [{ result: aResult() }, { result: aResult({ downMs: 4200 }) }];
+  const results = [{ result: aResult() }, { result: aResult({ outage: { downMs: 4200 } }) }];
   const explained = aLab({ lesson: aLesson(1, { step: "explain" }, results), pods: [aPod(three)] });
   expect(sceneOf(explained).show).toBe("failover");
   const over = aLab({ lesson: { ...aLesson(null, {}, results), isOver: true } });
@@ -38,7 +38,7 @@ test("shows the merge exercise while students write, and their function's result
   const task = { do: "merge", exercise: "cart", ask: "", key: "", by: "site" } as const;
   for (const step of ["predict", "explain"] as const)
     expect(sceneOf(inAct({}, { step, task })).show).toBe("merging");
-  const merged = { own: ["Tent", "Rope"], lww: ["Tent"], crdt: ["Tent", "Rope"] };
+  const merged = { own: ["Tent", "Rope"], lww: ["Tent"], crdt: ["Tent", "Rope"], takenOut: [] };
   const results = [{}, { shows: "merge" as const, result: aResult({ merged }) }];
   const explained = aLab({ lesson: aLesson(1, { step: "explain" }, results), pods: [aPod(three)] });
   expect(sceneOf(explained)).toMatchObject({ show: "own-merge", merged });
@@ -145,7 +145,10 @@ test("active-active headlines report writers, failed sites, latency and clock sk
 });
 
 test("failed sites never form a quorum, even as a majority", () => {
-  const deciding = voterSplitOf(aResult({ gone: [mumbai, london] }), aPod(three, {}, "etcd-raft"));
+  const deciding = voterSplitOf(
+    aResult({ crash: { sites: [mumbai, london] } }),
+    aPod(three, {}, "etcd-raft"),
+  );
   expect(deciding?.parts).toEqual([
     { name: "Running", count: 1, hasQuorum: false },
     { name: "Down", count: 2, hasQuorum: false },

@@ -6,9 +6,8 @@ import { csvOf } from "../../../../../app/(class)/report/_components/report-csv"
 import { ReportSheet } from "../../../../../app/(class)/report/_components/report-sheet";
 import { ScreenView } from "../../../../../app/(class)/screen/_components/screen-view";
 import { must } from "../../../../../lib/kernel/assert";
-import type { ActResult } from "../../../../../lib/protocol/lab/lesson";
 import type { LabSnapshot } from "../../../../../lib/protocol/lab/snapshot";
-import { aLab, aLesson, aPod, aResult, aSite } from "../../../../pictures/lab-builders";
+import { aLab, aLesson, aPod, aResult, aSite, type ResultOverrides } from "../../../../pictures/lab-builders";
 import { aReport } from "../../../../pictures/report-states";
 import { site } from "../../../../pictures/seat-fixtures";
 
@@ -20,7 +19,7 @@ const projectorOf = (lab: Partial<LabSnapshot>) =>
     createElement(ScreenView, { lab: aLab(lab), server: "connected", origin: "http://lab.test" }),
   );
 
-function pagesOf(changes: Partial<ActResult>) {
+function pagesOf(changes: ResultOverrides) {
   const acts = [{ ...crdtAct, result: aResult({ ...crdtAct.result, ...changes }) }];
   const cities = aReport.cities.map((city) => ({
     ...city,
@@ -40,7 +39,7 @@ function pagesOf(changes: Partial<ActResult>) {
 }
 
 test("undelivered votes are reported as undelivered", () => {
-  const { pages, csv } = pagesOf({ undelivered: [{ site: tokyo, count: 26, own: 24 }] });
+  const { pages, csv } = pagesOf({ writes: { undelivered: [{ site: tokyo, count: 26, own: 24 }] } });
   for (const page of pages) {
     expect(page).toContain("24 votes from Tokyo had not been delivered when the act ended.");
     expect(page).not.toMatch(/overwr/);
@@ -50,21 +49,24 @@ test("undelivered votes are reported as undelivered", () => {
 });
 
 test("a loss under a CRDT is not blamed on last-write-wins", () => {
-  for (const page of pagesOf({ lostWrites: 14, lostBy: [{ site: tokyo, count: 14 }] }).pages)
+  for (const page of pagesOf({ writes: { lost: 14, lostBy: [{ site: tokyo, count: 14 }] } }).pages)
     expect(page).not.toMatch(/overwr|its own row|Last-write-wins kept/);
 });
 
 test("an act without its experiment says why and claims no outcome", () => {
-  for (const page of pagesOf({ truth: null, inconclusive: "nothing-to-merge" }).pages) {
+  for (const page of pagesOf({ verdict: { truth: null, inconclusive: "nothing-to-merge" } }).pages) {
     expect(page).toContain("There was nothing to merge");
     expect(page).not.toMatch(/merged into|survived|CRDT kept|were right/);
   }
 });
 
 test("unplanned failovers are all counted, and the first three are named", () => {
-  const nap = { from: tokyo, to: lima, tookMs: 3000, timedOut: true };
+  const nap = { from: tokyo, to: lima };
   const textOf = (count: number) =>
-    accountOf({ ...crdtAct, result: aResult({ unplannedFailovers: Array(count).fill(nap) }) }, String).notes;
+    accountOf(
+      { ...crdtAct, result: aResult({ primaryChanges: { unplanned: Array(count).fill(nap) } }) },
+      String,
+    ).notes;
   expect(textOf(0)).toBe("");
   expect(textOf(1)).toBe("There was 1 unplanned failover, from tokyo to lima.");
   expect(textOf(5)).toMatch(
@@ -73,18 +75,27 @@ test("unplanned failovers are all counted, and the first three are named", () =>
 });
 
 test("a review looks the same whichever pod is running", () => {
-  const lesson = aLesson(0, { step: "explain", isReview: true }, [{ result: aResult({ downMs: 4200 }) }]);
+  const lesson = aLesson(0, { step: "explain", isReview: true }, [
+    { result: aResult({ outage: { downMs: 4200 } }) },
+  ]);
   const pod = aPod([aSite(tokyo, { role: "primary" }), aSite(lima, { presence: "unreachable" })]);
   expect(projectorOf({ lesson, pods: [pod] })).toBe(projectorOf({ lesson, pods: [] }));
 });
 
 test("an unplanned failover does not take over the headline", () => {
-  const unplannedFailovers = [{ from: tokyo, to: lima, tookMs: 3000, timedOut: true }];
-  const result = aResult({ downMs: 4200, leaderChanges: 2, unplannedFailovers });
+  const unplannedFailovers = [{ from: tokyo, to: lima }];
+  const result = aResult({
+    outage: { downMs: 4200 },
+    primaryChanges: { count: 2, unplanned: unplannedFailovers },
+  });
   expect(projectorOf({ lesson: aLesson(0, { step: "explain" }, [{ result }]) })).toContain("Down for 4.2 s.");
 });
 
 test("an act that was stopped before anybody voted does not say that votes survived", () => {
-  for (const page of pagesOf({ truth: null, inconclusive: "cut-short", saved: 0, merges: null }).pages)
+  for (const page of pagesOf({
+    verdict: { truth: null, inconclusive: "cut-short" },
+    writes: { saved: 0 },
+    merge: { votes: null },
+  }).pages)
     expect(page).toContain("No result this time.");
 });
