@@ -12,7 +12,7 @@ import { createSearch } from "../../app/docs/_components/search-index";
 import { topicFile, topicNames, topicsByGroup, topicUrl } from "../../app/docs/_components/topics";
 import { presets } from "../../lib/cluster/presets/all";
 import { measureNames } from "../../lib/protocol/lab/measures";
-import { pictureNames } from "../../lib/protocol/lab/pictures";
+import { pictureNames } from "../../lib/protocol/lab/mechanism";
 import { lessonSchema, placeholderNames } from "../../lib/teaching/lesson/schema";
 import { statusOf } from "../../server/api-error";
 import { filesUnder } from "./files";

@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 import sharp from "sharp";
 import { must } from "@/lib/kernel/assert";
-import type { PictureName } from "@/lib/protocol/lab/pictures";
+import type { PictureName } from "@/lib/protocol/lab/mechanism";
 import { bundledLessons, lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { type Board, frameOf } from "../storyboard/board";
 import { showFrame } from "../storyboard/browser";

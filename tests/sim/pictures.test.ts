@@ -7,8 +7,12 @@ import { besideEarlier } from "@/lib/analysis/diagrams/mechanisms/latency";
 import { classResultOf } from "@/lib/analysis/results/class-result";
 import { loadTotalsOf } from "@/lib/analysis/results/load-totals";
 import { must } from "@/lib/kernel/assert";
-import { type Mechanism, type MechanismOf, mechanismSchema } from "@/lib/protocol/lab/mechanism";
-import type { PictureName } from "@/lib/protocol/lab/pictures";
+import {
+  type Mechanism,
+  type MechanismOf,
+  mechanismSchema,
+  type PictureName,
+} from "@/lib/protocol/lab/mechanism";
 import { importableActs } from "@/lib/teaching/lesson/bundled/all";
 import type { Act } from "@/lib/teaching/lesson/schema";
 import { playAct } from "@/lib/teaching/rehearsal/play";

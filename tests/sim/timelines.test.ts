@@ -2,11 +2,13 @@
 
 import { describe, expect, test } from "vitest";
 import { columns, placeLabel } from "@/app/_shared/mechanisms/timeline-layout";
-import { timelinePictures } from "@/lib/analysis/diagrams/timelines/pictures";
+import { clientPictures } from "@/lib/analysis/diagrams/timelines/clients";
+import { primaryPictures } from "@/lib/analysis/diagrams/timelines/primaries";
+import { recoveryPictures } from "@/lib/analysis/diagrams/timelines/recovery";
 import { must } from "@/lib/kernel/assert";
 import { formatDuration } from "@/lib/protocol/format";
 import { actResultSchema } from "@/lib/protocol/lab/lesson";
-import type { PictureName } from "@/lib/protocol/lab/pictures";
+import type { PictureName } from "@/lib/protocol/lab/mechanism";
 import { known } from "@/lib/protocol/lab/result/parts";
 import { isBackground } from "@/lib/protocol/seat-name";
 import { importableActs } from "@/lib/teaching/lesson/bundled/all";
@@ -217,7 +219,7 @@ describe.each([
   });
 });
 
-test.each(Object.keys(timelinePictures) as PictureName[])(
+test.each(Object.keys({ ...recoveryPictures, ...primaryPictures, ...clientPictures }) as PictureName[])(
   "a run without a fault has no %s picture",
   (picture) => {
     expect(rehearse("by-itself", { picture, break: [] }).result.notes.mechanism).toBeNull();

@@ -1,7 +1,7 @@
 /** Textbook drawings for a slide of definitions. They name no city, because they show no run. */
 
 import type { ComponentProps, ReactNode } from "react";
-import type { DiagramName } from "@/lib/protocol/lab/pictures";
+import type { DiagramName } from "@/lib/protocol/lab/still-diagrams";
 import { SiteMark } from "../site/site-mark";
 
 type Point = readonly [x: number, y: number];

@@ -7,7 +7,7 @@ import { createRecent } from "../../kernel/recent";
 import { isDecidedBySites, usesLeases } from "../../protocol/deciders";
 import type { FigureName } from "../../protocol/lab/figures";
 import type { LiveReading } from "../../protocol/lab/live";
-import type { PictureName } from "../../protocol/lab/pictures";
+import type { PictureName } from "../../protocol/lab/mechanism";
 import { noteIn } from "../../protocol/note";
 import { authorOf, cityOfSeat, isBackground } from "../../protocol/seat-name";
 import type { TraceEvent } from "../../protocol/trace";

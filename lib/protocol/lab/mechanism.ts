@@ -10,6 +10,37 @@ import { concurrentWritesSchema } from "./concurrent-writes";
 import { drawnSideSchema } from "./merge";
 import { insertionSchema } from "./sentence";
 
+/** The pictures that an act can name. Several may share one kind of diagram. */
+export const pictureNames = [
+  "outage",
+  "operator",
+  "recovery-point",
+  "flapping",
+  "failback",
+  "reads",
+  "lease",
+  "pause",
+  "waiting-read",
+  "rerouting",
+  "last-client",
+  "restore",
+  "fork",
+  "heartbeats",
+  "logs",
+  "stale-log",
+  "lww",
+  "crdt",
+  "raft",
+  "quorum",
+  "quorum-sides",
+  "latency",
+  "versions",
+  "lag",
+  "load",
+  "text",
+] as const;
+export type PictureName = (typeof pictureNames)[number];
+
 const atMs = z.number();
 const site = z.string();
 const sites = z.array(site);

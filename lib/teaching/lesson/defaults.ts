@@ -4,7 +4,7 @@ import { measureTable } from "../../analysis/results/measures";
 import type { Cluster } from "../../protocol/cluster";
 import type { FigureName } from "../../protocol/lab/figures";
 
-import type { PictureName } from "../../protocol/lab/pictures";
+import type { PictureName } from "../../protocol/lab/mechanism";
 import type { Act } from "./schema";
 
 /** `cluster` is the system that ran. */

@@ -5,7 +5,7 @@ import { figureNames, maxFigures } from "../../protocol/lab/figures";
 import { handVerbs } from "../../protocol/lab/hand-step";
 import { type HandStep, slideTermSchema, takeawaySchema } from "../../protocol/lab/lesson";
 import { measureNames } from "../../protocol/lab/measures";
-import { pictureNames } from "../../protocol/lab/pictures";
+import { pictureNames } from "../../protocol/lab/mechanism";
 import { summarySchema } from "../../protocol/lab/summary";
 import { actTaskSchema } from "../../protocol/lab/task";
 import { limits } from "../../protocol/limits";

@@ -3,7 +3,7 @@ import { StillDiagram } from "@/app/_shared/mechanisms/still-diagram";
 import { cx } from "@/app/_shared/ui/cx";
 import { useHydrated } from "@/app/_shared/ui/use-hydrated";
 import { useWide } from "@/app/_shared/ui/use-size";
-import type { DiagramName } from "@/lib/protocol/lab/pictures";
+import type { DiagramName } from "@/lib/protocol/lab/still-diagrams";
 
 type Props = {
   readonly title: string;

@@ -1,4 +1,4 @@
-import type { DiagramName } from "@/lib/protocol/lab/pictures";
+import type { DiagramName } from "@/lib/protocol/lab/still-diagrams";
 import { splitAtTerms } from "@/lib/teaching/glossary/lookup";
 import { bundledLessons } from "@/lib/teaching/lesson/bundled/all";
 import { type BundledLesson, lessonGroups } from "@/lib/teaching/lesson/bundled/bundled-lesson";

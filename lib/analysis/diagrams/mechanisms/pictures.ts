@@ -2,15 +2,16 @@
 
 import type { Cluster } from "../../../protocol/cluster";
 
-import { explainsRule, type Mechanism } from "../../../protocol/lab/mechanism";
-import type { PictureName } from "../../../protocol/lab/pictures";
+import { explainsRule, type Mechanism, type PictureName } from "../../../protocol/lab/mechanism";
 import { isBackground } from "../../../protocol/seat-name";
-import type { Interval } from "../../history/interval";
 import type { ClassResult } from "../../results/class-result";
-import { timelinePictures } from "../timelines/pictures";
+import { clientPictures } from "../timelines/clients";
+import { primaryPictures } from "../timelines/primaries";
+import { recoveryPictures } from "../timelines/recovery";
 import { lagOf } from "./lag";
 import { extremesOf, latenciesOf, latencyOf } from "./latency";
-import type { Picture, PictureEvidence, RunRecord } from "./picture";
+import type { Picture, PictureEvidence } from "./picture";
+import { quorumPictures } from "./quorum-pictures";
 import { hybridClockOf, valuesOf, versionsOf } from "./versions";
 
 /** One of the diagrams that a lab without a lesson shows too. */
@@ -21,17 +22,11 @@ function diagram(isWanted: (each: Mechanism) => boolean): Picture["draw"] {
 
 const lastWriteWins = diagram((each) => explainsRule(each, "lww") && each.didRun);
 
-/** The act's partition or, without one, the time since its first fault. */
-function faultPeriodOf({ divergence, service, endMs, plan }: RunRecord): Interval {
-  // A phone that falls asleep also counts as a partition.
-  const cut = plan?.steps.some((step) => step.do === "partition" || step.do === "isolate")
-    ? divergence?.partition
-    : null;
-  return { fromMs: cut?.sinceMs ?? service.sinceMs(), toMs: cut?.healedMs ?? endMs };
-}
-
 export const pictures: Readonly<Record<PictureName, Picture>> = {
-  ...timelinePictures,
+  ...recoveryPictures,
+  ...primaryPictures,
+  ...clientPictures,
+  ...quorumPictures,
   heartbeats: { label: "Heartbeats before a failover", draw: diagram(({ kind }) => kind === "heartbeats") },
   logs: {
     label: "Logs at a failover",
@@ -47,16 +42,6 @@ export const pictures: Readonly<Record<PictureName, Picture>> = {
   },
   crdt: { label: "CRDT merge", draw: diagram((each) => explainsRule(each, "crdt") && each.didRun) },
   raft: { label: "Raft logs and election", draw: diagram(({ kind }) => kind === "raft") },
-  quorum: {
-    label: "Read and write quorums",
-    draw: (run) =>
-      run.mechanisms.quorum.diagram(run.staleReads.reads(run.isShown), run.isShown, faultPeriodOf(run)),
-  },
-  "quorum-sides": {
-    label: "A quorum write on each side of a partition",
-    draw: (run) =>
-      run.mechanisms.quorum.bySide(run.result.partition?.sides ?? [], faultPeriodOf(run), run.isShown),
-  },
   latency: { label: "Write latency by site", draw: latencyOf },
   versions: { label: "Conflicting values", draw: versionsOf },
   lag: { label: "Replication lag over time", draw: lagOf },

@@ -4,7 +4,6 @@ import { isRead } from "../../../cluster/trace/outcomes";
 import { createRecent } from "../../../kernel/recent";
 import { isUnavailabilityError } from "../../../protocol/error-code";
 import type { MechanismOf } from "../../../protocol/lab/mechanism";
-import type { PartitionPart } from "../../../protocol/lab/result/parts";
 import type { AnsweringQuorum } from "../../../protocol/operation";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { Interval } from "../../history/interval";
@@ -41,31 +40,13 @@ export function createQuorumTracker() {
       writes.set(end.id, { coordinator, status: end.kind, fromMs: call.atMs, toMs: end.atMs });
     },
 
-    /** Null unless there were two sides, each with a write that shows whether it could save. */
-    bySide(
-      all: PartitionPart["sides"],
-      partition: Interval,
-      isShown: OpFilter,
-    ): MechanismOf<"quorum-sides"> | null {
-      const during = [...writes.entries].flatMap(([op, write]) =>
-        isShown(op) && isWithin(partition, write)
+    /** The writes that began and ended within a period, with the sites that acknowledged each. */
+    writesDuring: (period: Interval, isShown: OpFilter) =>
+      [...writes.entries].flatMap(([op, write]) =>
+        isShown(op) && isWithin(period, write)
           ? { ...write, acknowledged: write.status === "ok" ? accesses.get(op)?.sites : [] }
           : [],
-      );
-      const sides = all.flatMap(({ name, sites, canSave }) => {
-        const isHere = (site: string) => sites.some((each) => each === site);
-        const write = during.findLast(
-          ({ coordinator, status, acknowledged }) =>
-            isHere(coordinator) && (status === "ok") === canSave && acknowledged?.every(isHere),
-        );
-        if (write === undefined) return [];
-        const { coordinator, status, acknowledged = [], toMs } = write;
-        return { name, sites, coordinator, status, acknowledged, atMs: toMs };
-      });
-      const needed = sides.find(({ status }) => status === "ok")?.acknowledged.length ?? null;
-      if (all.length !== 2 || sides.length !== 2) return null;
-      return { kind: "quorum-sides", atMs: partition.toMs, needed, sides };
-    },
+      ),
 
     /** A stale read if there was one, and otherwise the closest call: the pair with the smallest overlap. */
     diagram(stale: readonly StaleRead[], isShown: OpFilter, fault?: Interval): MechanismOf<"quorum"> | null {

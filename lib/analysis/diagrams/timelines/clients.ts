@@ -5,7 +5,7 @@ import { known } from "../../../protocol/lab/result/parts";
 import { isAckedWrite } from "../../results/chronicle";
 import { type ReadBack, slowestReadBackOf } from "../../results/episodes";
 import { downtimeOf, writesLane } from "./lanes";
-import type { Story } from "./story";
+import { fromStory, type Story } from "./story";
 import { type Lane, type Step, type Timeline, timeline } from "./timeline";
 
 function primaryLane({ old, next, nameOf }: Story, failedMs: number, gap: string): Lane {
@@ -13,7 +13,7 @@ function primaryLane({ old, next, nameOf }: Story, failedMs: number, gap: string
   return { name: "Primary", steps: [...tenure(old), [failedMs, "idle", gap], ...tenure(next)] };
 }
 
-export function readsTimeline(story: Story): Timeline | null {
+function readsTimeline(story: Story): Timeline | null {
   const { fault, next, result } = story;
   const down = downtimeOf(story);
   const readsWhileDown = known(result.requests.readsWhileDown);
@@ -32,7 +32,7 @@ export function readsTimeline(story: Story): Timeline | null {
   });
 }
 
-export function waitingReadTimeline(story: Story): Timeline | null {
+function waitingReadTimeline(story: Story): Timeline | null {
   const { requests, isShown, service, cluster, nameOf } = story;
   const slowest = slowestReadBackOf(
     requests.filter(({ id }) => isShown(id)),
@@ -96,7 +96,7 @@ function forwardingReplica({ chronicle, cluster, cities }: Story, { write, read 
 }
 
 /** Follows the client whose wait the result reports: the median one, or the last. */
-export function reroutingTimeline(story: Story, client: "Typical" | "Last" = "Typical"): Timeline | null {
+function reroutingTimeline(story: Story, client: "Typical" | "Last" = "Typical"): Timeline | null {
   const { fault, next, endMs } = story;
   const { failover, waits } = story.result;
   const waitMs = client === "Last" ? known(waits.lastClientMs) : waits.customersWaitMs;
@@ -193,3 +193,13 @@ function staleConnection({ requests, nameOf }: Story, { from, to }: Sites): Rout
     caption: `Clients stayed connected to ${old}, so they never looked up ${nameOf(to)}’s address.`,
   };
 }
+
+export const clientPictures = {
+  reads: { label: "Timeline of reads during an outage", draw: fromStory(readsTimeline) },
+  "waiting-read": { label: "Timeline of a read that waits", draw: fromStory(waitingReadTimeline) },
+  rerouting: { label: "Timeline of client routing", draw: fromStory(reroutingTimeline) },
+  "last-client": {
+    label: "Timeline of the last client to return",
+    draw: fromStory((story) => reroutingTimeline(story, "Last")),
+  },
+};

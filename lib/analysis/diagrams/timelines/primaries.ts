@@ -7,10 +7,10 @@ import { areSevered } from "../../history/cluster/conditions";
 import { isLoss } from "../../history/writes/key-state";
 import { isAckedWrite } from "../../results/chronicle";
 import { cityLane, siteLane } from "./lanes";
-import type { Story } from "./story";
+import { fromStory, type Story } from "./story";
 import { type Step, type Timeline, timeline } from "./timeline";
 
-export function flappingTimeline(story: Story): Timeline | null {
+function flappingTimeline(story: Story): Timeline | null {
   const { fault, old, conditions, promotions, cluster, nameOf } = story;
   if (fault?.do !== "cut" || !old) return null;
   const falseFailovers = story.attribution.planned.filter(({ kind }) => kind === "false");
@@ -39,7 +39,7 @@ export function flappingTimeline(story: Story): Timeline | null {
   });
 }
 
-export function failbackTimeline(story: Story): Timeline | null {
+function failbackTimeline(story: Story): Timeline | null {
   const { fault, old, next, promotions } = story;
   const { failover, primaryChanges } = story.result;
   const failbackMs = primaryChanges?.failbackMs ?? null;
@@ -65,7 +65,7 @@ export function failbackTimeline(story: Story): Timeline | null {
   });
 }
 
-export function leaseTimeline(story: Story): Timeline | null {
+function leaseTimeline(story: Story): Timeline | null {
   const { fault, old, next, history, nameOf } = story;
   if (!fault || !old || !next || story.result.primaryChanges?.twoPrimariesMs) return null;
   const expiredMs = history
@@ -94,7 +94,7 @@ export function leaseTimeline(story: Story): Timeline | null {
   });
 }
 
-export function pauseTimeline(story: Story): Timeline | null {
+function pauseTimeline(story: Story): Timeline | null {
   const { fault, old, next, changes, judge, nameOf } = story;
   if (fault?.do !== "pause" || !old || !next) return null;
   const change = changes.find(({ epoch }) => epoch === next.epoch);
@@ -137,14 +137,7 @@ export function pauseTimeline(story: Story): Timeline | null {
   });
 }
 
-export function forkOf({
-  requests,
-  judge,
-  result,
-  unit,
-  fault,
-  chronicle,
-}: Story): MechanismOf<"fork"> | null {
+function forkOf({ requests, judge, result, unit, fault, chronicle }: Story): MechanismOf<"fork"> | null {
   const overlap = chronicle.splitBrain();
   if (overlap === null || !fault) return null;
   const { older, newer, ms } = overlap;
@@ -174,3 +167,11 @@ export function forkOf({
     oldPrimary: older.servedBy ?? "",
   };
 }
+
+export const primaryPictures = {
+  flapping: { label: "Timeline of lost heartbeats", draw: fromStory(flappingTimeline) },
+  failback: { label: "Timeline of a failback", draw: fromStory(failbackTimeline) },
+  lease: { label: "Timeline of an expiring lease", draw: fromStory(leaseTimeline) },
+  pause: { label: "Timeline of a paused primary", draw: fromStory(pauseTimeline) },
+  fork: { label: "Histories of two primaries", draw: fromStory(forkOf) },
+};

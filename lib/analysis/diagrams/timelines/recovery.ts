@@ -7,10 +7,10 @@ import { downMsOf } from "../../../protocol/lab/result/result";
 import type { Interval } from "../../history/interval";
 import { operatorWaitOf } from "../../results/episodes";
 import { cityLane, downtimeOf, siteLane, writesLane } from "./lanes";
-import type { Story } from "./story";
+import { fromStory, type Story } from "./story";
 import { type Lane, type Step, type Timeline, timeline } from "./timeline";
 
-export function outageTimeline(story: Story): Timeline | null {
+function outageTimeline(story: Story): Timeline | null {
   const { fault, old, next, result, unit, nameOf, endMs } = story;
   if (fault === undefined) return null;
   const down = downtimeOf(story);
@@ -75,7 +75,7 @@ const targetLane = (name: string, fromMs: number, lengthMs: number): Lane => ({
   steps: [[fromMs, "idle", `target: ${formatSetting(lengthMs)}`], [fromMs + lengthMs]],
 });
 
-export function operatorTimeline(story: Story): Timeline | null {
+function operatorTimeline(story: Story): Timeline | null {
   const { fault, old, next, nameOf, result } = story;
   const wait = operatorWaitOf(story.changes);
   if (!fault || !old || !next || !wait) return null;
@@ -108,7 +108,7 @@ export function operatorTimeline(story: Story): Timeline | null {
 }
 
 /** The lost writes as a length of time, which ends with the last of them. */
-export function recoveryPointTimeline(story: Story): Timeline | null {
+function recoveryPointTimeline(story: Story): Timeline | null {
   const { old, next, judge, result, unit, faults } = story;
   const lost = judge.lost().filter(({ op }) => story.isShown(op));
   const [first, last] = [lost[0], lost.at(-1)];
@@ -137,7 +137,7 @@ export function recoveryPointTimeline(story: Story): Timeline | null {
   });
 }
 
-export function restoreTimeline(story: Story): Timeline | null {
+function restoreTimeline(story: Story): Timeline | null {
   const { fault, old, next, changes, result, cluster, unit, nameOf } = story;
   const chosen = changes.find(({ epoch }) => epoch === next?.epoch);
   if (!fault || !old || !next || !chosen || !result.failover) return null;
@@ -171,3 +171,10 @@ export function restoreTimeline(story: Story): Timeline | null {
       : `${nameOf(next.site)} was already running, so it had nothing to restore.`,
   });
 }
+
+export const recoveryPictures = {
+  outage: { label: "Timeline of an outage", draw: fromStory(outageTimeline) },
+  operator: { label: "Timeline of a manual failover", draw: fromStory(operatorTimeline) },
+  "recovery-point": { label: "Timeline of lost writes, with an RPO", draw: fromStory(recoveryPointTimeline) },
+  restore: { label: "Timeline of a standby taking over", draw: fromStory(restoreTimeline) },
+};
