@@ -106,7 +106,7 @@ describe.each([
     const gaps = lanes[0]?.spans.filter(({ label }) => label === "lost") ?? [];
     const inGaps = marks.filter(({ atMs }) => gaps.some(({ fromMs, toMs }) => fromMs < atMs && atMs < toMs));
     expect(gaps).toHaveLength(3);
-    expect([result.primaryChanges?.falseFailovers, measures.failovers, inGaps.length]).toEqual([
+    expect([result.primaryChanges?.falseFailovers ?? 0, measures.failovers, inGaps.length]).toEqual([
       count,
       count,
       count,
