@@ -14,6 +14,7 @@ import { cityOf } from "../../lib/protocol/format";
 import type { PodId } from "../../lib/protocol/ids";
 import type { Experiment, ExperimentFigures } from "../../lib/protocol/lab/experiment";
 import type { ShownResult } from "../../lib/protocol/lab/projector";
+import { notMeasured } from "../../lib/protocol/lab/result/parts";
 import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
 import type { TextMerge } from "../../lib/protocol/lab/text-merge";
 import { chosenSystem } from "../../lib/teaching/lesson/system-label";
@@ -42,12 +43,13 @@ const pollEveryMs = 500;
 const completeAtMs = (pod: Pod, { result }: ExperimentFigures) =>
   Math.max(pod.trace.nowMs(), result.untilMs + contextMs);
 
-/** A failover that already has a result of its own is not told again when its partition heals. */
+/** A split's failover that already has a result of its own is not told again when the split heals. */
 function tellsFailoverOf({ kind, fromMs, result }: ExperimentFigures, known: Experiment): boolean {
   const { failover, untilMs } = known.result;
-  const isWithin =
-    kind === "partition" && known.kind === "failover" && untilMs > fromMs && untilMs < result.untilMs;
-  return isWithin && failover?.from === result.failover?.from && failover?.to === result.failover?.to;
+  // A failover is timed only if the primary itself failed.
+  const isDueToSplit =
+    known.kind === "failover" && failover?.tookMs === notMeasured && !known.result.recovery;
+  return kind === "partition" && isDueToSplit && untilMs > fromMs && untilMs < result.untilMs;
 }
 
 export function createExperiments({ log, clock, pods, pastActs, pages, onChange, onError }: Options) {

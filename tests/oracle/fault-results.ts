@@ -114,6 +114,11 @@ export async function playFaults(lab: OpenLab, names: readonly ConsoleFault[]): 
   const results = lab.experiments().slice(known.length);
   ok(results.length > 0, "the fault has a result");
   if (names.length === 1 && truth.promotions.length < 2) equal(results.length, 1, "one fault has one result");
+  if (names.includes("split the class") && findPlaces(lab).few.length > 1)
+    ok(
+      results.some(({ result }) => result.partition),
+      "the split has a result, whatever else failed",
+    );
   for (const each of results) checkResult(each, truth);
   if (!everySiteWrites(lab.pod().view.cluster.mode)) checkPromotions(results, truth);
   checkLosses(results, truth, readTotal(lab) - before.total);
@@ -172,7 +177,7 @@ function checkResult(experiment: Experiment, truth: Truth): void {
     if (savedApart.length === own.length && service.role !== "promoted") equal(service.blockedMs, 0);
     if (savedApart.length > 0 || service.failed === 0) continue;
     ok(isNear(service.blockedMs, truth.repairMs - fromMs), `${name} was blocked for ${service.blockedMs} ms`);
-    if (kind === "partition")
+    if (kind === "partition" && !result.outage)
       match(headline, new RegExp(` write for ${formatDuration(service.blockedMs)}\\.$`));
   }
 }

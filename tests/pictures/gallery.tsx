@@ -5,6 +5,7 @@ import { createRoot } from "react-dom/client";
 import "@/app/_shared/map/land";
 import { classSizeStates } from "./class-size-states";
 import { consoleStates } from "./console-states";
+import { experimentStates } from "./experiment-states";
 import { homeStates } from "./home-states";
 import { mapStates } from "./map-states";
 import type { PageState } from "./page-state";
@@ -21,6 +22,7 @@ const states: readonly PageState[] = [
   ...consoleStates,
   ...mapStates,
   ...screenStates,
+  ...experimentStates,
   ...takeawayStates,
   ...seatStates,
   ...pollStates,

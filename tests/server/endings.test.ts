@@ -40,7 +40,7 @@ test("a split in which one side voted says that nothing conflicted", () =>
     await lab.vote(0, 1);
     await lab.command({ do: "repair" });
     expect(projected(lab)).toMatch(
-      /^Only the Frankfurt side voted .* No saved vote was lost\..* nothing conflicted\./,
+      /^Only the Frankfurt side voted\. No saved vote was lost\..* nothing conflicted\./,
     );
   }));
 
@@ -54,7 +54,7 @@ test("an election during a split leaves the sides on the projector, and is timed
     await lab.command({ do: "repair" }, 10_000);
     expect(lab.experiments()).toHaveLength(1);
     expect(projected(lab)).toMatch(
-      /could not write for 25.* could not write for \d\.\d s,? until \w+ took over from Mumbai/,
+      /could not write for 25.* had to wait \d\.\d s, until \w+ took over from Mumbai/,
     );
   }));
 

@@ -77,8 +77,10 @@ test("[H20] a write is lost in the failover to the first primary that lacks it",
     { atMs: 14_000, do: "crash", site: "frankfurt" },
   ]);
   expect(experiments).toMatchObject([
-    { to: "frankfurt", lostWrites: 0 },
-    { to: "virginia", lostWrites: 5 },
+    { kind: "failover", result: { failover: { to: "frankfurt" }, writes: { lost: 0 } } },
+    { kind: "failover", result: { failover: { to: "virginia" }, writes: { lost: 5 } } },
+    // The split tells of the promotion that crossed it.
+    { kind: "partition", result: { failover: { to: "virginia" }, writes: { lost: 5 } } },
   ]);
   expect(report.incidents.map(({ site, lostOps }) => [site, lostOps.length])).toEqual([
     ["mumbai", 0],

@@ -217,5 +217,7 @@ test("a leader whose phone is locked went silent, although the lab notices only 
           ? { ...event, site: "coordinator", verb: "isolate", cause: "accident", fields, atMs: 12_000 }
           : event,
     );
-  expect(textOf(inLab(run, events).drawn[0])).toMatch(/led term \d+, then went silent/);
+  expect(textOf(inLab(run, events).drawn.find(({ kind }) => kind === "raft"))).toMatch(
+    /led term \d+, then went silent/,
+  );
 });

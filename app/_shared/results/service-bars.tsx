@@ -1,4 +1,4 @@
-import { listMeasuredSides } from "@/lib/analysis/watch/experiments/summary";
+import { countRequests, listMeasuredSides } from "@/lib/analysis/watch/experiments/sides-text";
 import { capitalise } from "@/lib/protocol/format";
 import type { ExperimentRecord } from "@/lib/protocol/lab/experiment";
 import { notMeasured, type SideService } from "@/lib/protocol/lab/result/parts";
@@ -16,16 +16,14 @@ const roles = {
 
 const maxRows = 4;
 
-const countRequests = ({ saved, savedLate, failed }: Row) => saved + savedLate + failed;
-
 /** Of many sides, the smaller ones share a row. */
 function listRows(experiment: ExperimentRecord): readonly Row[] {
   const { saved, failed } = experiment.result.writes;
-  if (experiment.result.partition === undefined)
+  const sides = listMeasuredSides(experiment);
+  if (sides.every((side) => countRequests(side) === 0))
     return saved === notMeasured || failed === notMeasured
       ? []
       : [{ name: "The class", role: null, saved, failed, savedLate: 0, lost: 0 }];
-  const sides = listMeasuredSides(experiment);
   if (sides.length <= maxRows) return sides;
   const named = sides.toSorted((a, b) => countRequests(b) - countRequests(a)).slice(0, maxRows - 1);
   const others = sides.filter((side) => !named.includes(side));
@@ -68,7 +66,7 @@ export function ServiceBars({ experiment }: { readonly experiment: ExperimentRec
               style={{ width: `${(100 * countRequests(row)) / scale}%` }}
               className="flex min-w-min gap-[0.15em] @max-[36em]:flex-wrap"
             >
-              <Blocks row={row} />
+              <Blocks row={row} side={index} />
               {countRequests(row) === 0 && (
                 <span className="whitespace-nowrap text-muted">no {experiment.unit}s </span>
               )}
@@ -80,7 +78,8 @@ export function ServiceBars({ experiment }: { readonly experiment: ExperimentRec
   );
 }
 
-function Blocks({ row: { saved, lost, failed, savedLate } }: { readonly row: Row }) {
+function Blocks({ row, side }: { readonly row: Row; readonly side: number }) {
+  const { saved, lost, failed, savedLate } = row;
   const blocks: readonly [Fate, number, string][] = [
     ["kept", saved - lost, "saved"],
     ["lost", lost, "saved, then lost"],
@@ -90,7 +89,7 @@ function Blocks({ row: { saved, lost, failed, savedLate } }: { readonly row: Row
   return blocks.map(
     ([fate, count, label]) =>
       count > 0 && (
-        <WriteMark key={fate} fate={fate} count={count} style={{ flex: `${count} 1 0` }}>
+        <WriteMark key={fate} fate={fate} side={side} count={count} style={{ flex: `${count} 1 0` }}>
           <span className="px-[0.3em]">
             {count} {label}{" "}
           </span>

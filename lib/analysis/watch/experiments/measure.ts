@@ -95,7 +95,9 @@ function measureOutage(span: Span, evidence: Evidence): OutagePart | undefined {
   }));
   const lengthOf = ({ lastOkMs, firstOkMs }: Outage) => (firstOkMs ?? span.toMs) - lastOkMs;
   const outage = maxBy(clipped, lengthOf);
-  if (outage === undefined) return undefined;
+  // Nobody knows for how long writes failed while the lab server was not watching.
+  if (!outage || evidence.history.wasInterrupted(outage.lastOkMs, outage.firstOkMs ?? span.toMs))
+    return undefined;
   return {
     downMs: lengthOf(outage),
     phases: phasesOf(outage, evidence.changes),

@@ -99,10 +99,11 @@ export function findMerge(partition: HealedPartition, evidence: Evidence) {
         toMs === null && fromMs <= healedMs && (fromMs >= sinceMs || !hasStopped),
     );
   const unsettled = unsettledSites(apart, delivery, evidence);
+  const unconfirmed = new Set(evidence.requests.flatMap(({ op, isSaved }) => (isSaved ? [] : op)));
   return {
     findings: {
       missing: [...new Set([...missing.map(({ site }) => site), ...uploading, ...unsettled])],
-      undelivered: awaited,
+      undelivered: awaited.filter(({ op }) => !unconfirmed.has(op)),
       droppedBefore: outside.length,
       ...((isConflict || votes !== null) && { merge: { rule: view?.merge ?? notMeasured, votes } }),
     },

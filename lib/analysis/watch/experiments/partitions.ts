@@ -2,7 +2,7 @@
 
 import { hasNoLog } from "../../../protocol/deciders";
 import { generationIn } from "../../history/cluster/history";
-import type { HealedPartition } from "../../history/cluster/partitions";
+import { type HealedPartition, sideOf } from "../../history/cluster/partitions";
 import type { Candidate, Evidence, FoundExperiment, Span } from "./evidence";
 import { drawFailover, isTakeover, lossesTo, measureFailover, type Takeover } from "./failovers";
 import { describeFaults, type EndedFault } from "./faults";
@@ -30,7 +30,8 @@ export function findPartition(
     const lostMeanwhile = merging ? judge.lost().filter(merging.isApart) : findLossesDuring(span, evidence);
     const lost = [...new Set([...dropped.lost, ...lostMeanwhile])];
     const during = evidence.changes.filter(isTakeover).filter(({ promotedMs }) => isDuring(span, promotedMs));
-    const [first = during[0]] = takeovers;
+    const crossing = during.find(({ from, to }) => sideOf(partition, from) !== sideOf(partition, to));
+    const first = crossing ?? takeovers[0];
     const findings = {
       ...merging?.findings,
       lost,

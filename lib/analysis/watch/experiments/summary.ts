@@ -8,13 +8,13 @@ import {
   formatCount,
   formatDuration,
   listOf,
-  sideNameMidSentence,
 } from "../../../protocol/format";
 import type { SiteId } from "../../../protocol/ids";
 import type { ExperimentRecord } from "../../../protocol/lab/experiment";
 import type { Merge } from "../../../protocol/lab/merge";
 import { describeRecovery, nameRecovery, restartText } from "../../../protocol/lab/recovery";
-import { type Failover, notMeasured, type SideService } from "../../../protocol/lab/result/parts";
+import { type Failover, notMeasured } from "../../../protocol/lab/result/parts";
+import { describeSides, explainSides } from "./sides-text";
 
 /** `aside` is about writes outside the experiment, and so only for the console and the report. */
 type Summary = { readonly headline: string[]; readonly detail: string; readonly aside?: string };
@@ -102,8 +102,7 @@ function describeAwaited({ result: { writes, missing } }: Told, nameOf: NameOf):
 }
 
 /** True while an absent site's votes may still change what the merge kept. */
-export const isProvisional = ({ result }: Told) =>
-  result.missing.length + result.writes.undelivered.length > 0;
+const isProvisional = ({ result }: Told) => result.missing.length + result.writes.undelivered.length > 0;
 
 function tellMerge(experiment: Told, nameOf: NameOf): Story {
   const votes = experiment.result.merge?.votes;
@@ -129,106 +128,46 @@ const describePage = ({ page }: Told) =>
   page &&
   `On the shared page, the CRDT has ${formatCount(page.crdt.kept, "edit")} and last-write-wins has ${page.lww.kept}.`;
 
-export type MeasuredSide = SideService & { readonly name: string };
-
-export function listMeasuredSides({ result }: Told): readonly MeasuredSide[] {
-  return (result.partition?.sides ?? []).flatMap(({ name, service }) =>
-    service === notMeasured ? [] : { name, ...service },
-  );
-}
-
 function tellPartition(experiment: Told, nameOf: NameOf): Story {
-  const { unit, result, fromMs, faults, page } = experiment;
-  const sides = listMeasuredSides(experiment);
-  const blocked = sides.filter(({ blockedMs }) => blockedMs > 0).sort((a, b) => b.blockedMs - a.blockedMs);
-  const writers = sides.filter(({ saved }) => saved > 0);
-  const verb = unit === "vote" ? "voted" : "wrote";
-  const [worst, second] = blocked;
-  const isEverybody = blocked.length === sides.length && writers.length === 0;
-  const lasted = formatDuration(result.untilMs - fromMs);
-  function describeWriters(): string {
-    if (worst)
-      return `${isEverybody ? "Nobody could" : `${worst.name} could not`} write for ${formatDuration(worst.blockedMs)}.`;
-    if (result.outage) return `Nobody could write for ${formatDuration(result.outage.downMs)}.`;
-    const [first, ...others] = writers;
-    if (others.length > 0) return `${sides.length === 2 ? "Both" : writers.length} sides could write.`;
-    const tried = sides.filter(({ failed }) => failed > 0);
-    if (first && tried.every((side) => side === first))
-      return `Only ${sideNameMidSentence(first.name)} ${verb} during the ${lasted} apart.`;
-    return tried.length === 0
-      ? `Nobody ${verb} during the ${lasted} apart.`
-      : `The partition lasted ${lasted}.`;
-  }
-  const explained = isEverybody ? blocked : [worst, second];
-  const { failover } = result;
-  const detail = [
-    ...explained
-      .slice(0, 2)
-      .map((side) => side && explainSide(side, side === worst || isEverybody, failover, nameOf)),
-    failover &&
-      blocked.slice(0, 2).every(({ role }) => role !== "promoted") &&
-      `${nameOf(failover.to)} took over from ${nameOf(failover.from)}.`,
-    writers.length === 1 &&
-      writers[0]?.role === null &&
-      !page &&
-      "Only one side saved anything, so nothing conflicted.",
-    faults.length > 0 && `The same repair ended ${listFaults(faults)}.`,
+  const { result, faults, page } = experiment;
+  const notes = [
+    faults.length > 0 && `The same repair ended the other ${listFaults(faults)}.`,
     ...describeAwaited(experiment, nameOf),
   ];
-  const hasOnlyEdits = page !== undefined && sides.every(({ saved, failed }) => saved + failed === 0);
-  return hasOnlyEdits
-    ? {
-        headline: [
-          `The CRDT has ${formatCount(page.crdt.kept, "edit")} of the shared page.`,
-          `Last-write-wins has ${page.lww.kept}.`,
-        ],
-        detail,
-      }
-    : {
-        headline: [describeWriters(), describeLosses(experiment, "in the partition")],
-        detail: [...detail, describePage(experiment)],
-      };
-}
-
-/** `isTimed`: the headline already says for how long. */
-function explainSide(
-  side: MeasuredSide,
-  isTimed: boolean,
-  failover: Failover | undefined,
-  nameOf: NameOf,
-): string {
-  const { name, role, blockedMs, saved } = side;
-  const own = sideNameMidSentence(name);
-  const primary = failover?.trigger === "election" ? "leader" : "primary";
-  const duration = isTimed ? "" : ` for ${formatDuration(blockedMs)}`;
-  if (role === "promoted" && failover && (saved > 0 || side.failed === 0 || !isTimed))
-    return `${name} could not write${duration} until ${nameOf(failover.to)} took over from ${nameOf(failover.from)}.`;
-  if (role === "replicas")
-    return `Only the ${primary} accepts writes, and ${own} could not reach it${duration}.`;
-  if (role === null) return `${name} could not reach enough sites to save a write${duration}.`;
-  return `${name} had ${role === "primary" ? "the" : "a"} ${primary}, but it could not save writes on its own${duration}.`;
+  if (page && result.writes.saved === 0 && result.writes.failed === 0) {
+    const edits = formatCount(page.crdt.kept, "edit");
+    const headline = [`The CRDT has ${edits} of the shared page.`, `Last-write-wins has ${page.lww.kept}.`];
+    return { headline, detail: notes };
+  }
+  return {
+    headline: [
+      describeSides(experiment) ?? describeService(experiment),
+      describeLosses(experiment, "in the partition"),
+    ],
+    detail: [...explainSides(experiment, nameOf), ...notes, describePage(experiment)],
+  };
 }
 
 function listFaults(faults: readonly string[]): string {
   const named = faults.length > 3 ? [...faults.slice(0, 2), `${faults.length - 2} more`] : faults;
-  return `${faults.length === 1 ? "a fault" : `${faults.length} faults`} (${listOf(named)})`;
+  return `${faults.length === 1 ? "fault" : "faults"} (${listOf(named)})`;
+}
+
+function describeService({ kind, unit, result: { outage, writes } }: Told): string {
+  const { saved, failed } = writes;
+  if (outage) return `Nobody could write for ${formatDuration(outage.downMs)}.`;
+  if (saved === notMeasured || failed === notMeasured || saved + failed === 0)
+    return `Nobody ${unit === "vote" ? "voted" : "wrote"} during the ${kind}.`;
+  return failed === 0
+    ? `The cluster kept working, and saved ${formatCount(saved, unit)}.`
+    : `${failed} of ${formatCount(saved + failed, unit)} ${failed === 1 ? "was" : "were"} refused or timed out.`;
 }
 
 function tellFault(experiment: Told): Story {
-  const { unit, result, fromMs, faults } = experiment;
-  const { saved, failed } = result.writes;
-  const lasted = formatDuration(result.untilMs - fromMs);
-  function describeService(): string {
-    if (result.outage) return `Nobody could write for ${formatDuration(result.outage.downMs)}.`;
-    if (saved === notMeasured || failed === notMeasured || saved + failed === 0)
-      return `Nobody ${unit === "vote" ? "voted" : "wrote"} during the fault.`;
-    return failed === 0
-      ? `The cluster kept working, and saved ${formatCount(saved, unit)}.`
-      : `${failed} of ${formatCount(saved + failed, unit)} ${failed === 1 ? "was" : "were"} refused or timed out.`;
-  }
+  const { result, fromMs, faults } = experiment;
   return {
-    headline: [describeService(), describeLosses(experiment, "in the fault")],
-    detail: [`For ${lasted}, the cluster had ${listFaults(faults)}.`],
+    headline: [describeService(experiment), describeLosses(experiment, "in the fault")],
+    detail: [`The ${listFaults(faults)} lasted ${formatDuration(result.untilMs - fromMs)}.`],
   };
 }
 
