@@ -57,7 +57,7 @@ test("a class leaves a lesson for two experiments, predicts one, and finishes th
 
   await button(teacher, "Will a saved vote be lost?").click();
   await expect(headline(projector)).toHaveText("Will a saved vote be lost?");
-  for (const { page } of [phones[1], phones[2]]) await button(page, "A: Yes, at least one").click();
+  for (const { page } of phones) await button(page, "A: Yes, at least one").click();
   await button(phones[2].page, "Change answer").click();
   await button(phones[2].page, "B: No, none").click();
   await expect(phones[2].page.getByText("You predict “No, none”.")).toBeVisible();
@@ -65,15 +65,17 @@ test("a class leaves a lesson for two experiments, predicts one, and finishes th
   await server.kill();
   await server.start();
   for (const page of [teacher, projector, phones[1].page]) await page.reload();
-  await expect(projector.getByText(/2\s*of 4 have answered/)).toBeVisible();
+  await expect(projector.getByText(/3\s*of 4 have answered/)).toBeVisible();
   await expect(phones[1].page.getByText("You predict “Yes, at least one”.")).toBeVisible();
   await waitForMesh(everybody);
 
   await button(teacher, "Crash the primary").click();
   for (const page of [teacher, projector])
-    await expect(page.locator("[data-prediction]")).toContainText("“No, none”. 1 of 2 was right.");
+    await expect(page.locator("[data-prediction]")).toContainText("“No, none”. 1 of 3 was right.");
   await expect(phones[2].page.locator("[data-prediction]")).toContainText("You were right");
-  await expect(phones[1].page.locator("[data-prediction]")).toContainText("The answer is “No, none”.");
+  // The first of them ran the primary.
+  for (const { page } of phones.slice(0, 2))
+    await expect(page.locator("[data-prediction]")).toContainText("The answer is “No, none”.");
   for (const page of [teacher, projector, phones[1].page]) expect(await axeViolations(page)).toEqual([]);
 
   await teacher.getByRole("radio", { name: "Active-active" }).check();

@@ -7,6 +7,7 @@ import type { ShownResult } from "@/lib/protocol/lab/projector";
 import type { RunningSeat } from "@/lib/tab/view-model";
 import { CityHeader } from "./city-header";
 import { LaptopMap } from "./laptop-map";
+import { OwnPrediction } from "./open-lab/prediction";
 import { singleServerOf } from "./situation";
 
 /**
@@ -43,6 +44,7 @@ export function CrashedScene({
               ? "It held all the data, and there is no replica."
               : "Watch how the cluster copes without it."}
           </Subtext>
+          <OwnPrediction view={view} />
         </>
       }
       footer={footer}

@@ -31,7 +31,7 @@ export function OwnPrediction({
   onChange,
 }: {
   readonly view: RunningSeat;
-  readonly onChange: () => void;
+  readonly onChange?: () => void;
 }) {
   const { marked, question } = podSnapshot ?? {};
   const asked = marked ?? question;
@@ -42,9 +42,9 @@ export function OwnPrediction({
     marked &&
     (marked.truth === own ? `You were right: ${answer}` : `You predicted ${answer} ${marked.verdict}`);
   return (
-    <p data-prediction className="font-strong">
+    <p data-prediction className="mt-4 text-words font-strong">
       {told ?? `You predict ${answer}`}{" "}
-      {question?.isOpen && (
+      {question?.isOpen && onChange && (
         <button type="button" className="-my-3 py-3 font-normal underline" onClick={onChange}>
           Change answer
         </button>
