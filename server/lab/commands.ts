@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { effectOf, isFault } from "../../lib/cluster/faults/all";
-import { announceFault, findWording } from "../../lib/cluster/faults/describe";
+import { announceFault } from "../../lib/cluster/faults/announce";
+import { findWording } from "../../lib/cluster/faults/describe";
 import { whyNoEffect } from "../../lib/cluster/faults/no-effect";
 import { isFaultVerb, listNamedNodes, reduceFaults } from "../../lib/cluster/faults/reducer";
 import { connectedComponents } from "../../lib/cluster/faults/sides";

@@ -3,7 +3,6 @@
 import { listOf } from "../../protocol/format";
 import { sentenceKey } from "../../protocol/lab/sentence";
 import type { Verb } from "../../protocol/verb";
-import { presetLabel } from "../presets/all";
 import type { FaultName } from "./fault";
 import { isPlaceholder, type PlaceNamer, siteClause, type Wording } from "./wording";
 
@@ -75,7 +74,7 @@ export const actions: { readonly [Name in Exclude<Verb["do"], FaultName>]: Wordi
       const changes = Object.entries(axes).map(([axis, value]) =>
         typeof value === "object" ? axis : `${axis}: ${value}`,
       );
-      const parts = preset === undefined ? [] : [presetLabel(preset)];
+      const parts = preset === undefined ? [] : [preset];
       if (changes.length > 0) parts.push(listOf(changes));
       return `The cluster is reconfigured${parts.length > 0 ? ": " : ""}${parts.join(", with changes to ")}`;
     },

@@ -1,25 +1,10 @@
-import { parseRecordedVerb, type Verb } from "../../protocol/verb";
+import type { Verb } from "../../protocol/verb";
 import { actions } from "./actions";
-import { faults, isDisruptive } from "./all";
-import type { PlaceNamer, Wording } from "./wording";
+import { faults } from "./all";
+import type { Wording } from "./wording";
 
 const wordings: { readonly [Name in Verb["do"]]: Wording<Name> } = { ...faults, ...actions };
 
 export function findWording<Name extends Verb["do"]>(name: Name): Wording<Name> {
   return wordings[name];
-}
-
-/** Announces a trace's fault event or a lab's command. Its fields may have any shape. */
-export function announceFault(verb: string, recorded: unknown, name: PlaceNamer): string {
-  if (verb === "repair") return "Injected faults are cleared at every connected site";
-  if (verb === "reset") return "All data and faults are reset";
-  const fields: Record<string, unknown> = Object(recorded);
-  const site = typeof fields.site === "string" ? name(fields.site) : "";
-  // The server gives a reason only for a connection that it lost, and then it does not know what happened.
-  if (isDisruptive(verb) && "reason" in fields) return `${site} is unreachable`;
-  if (verb === "crash" && fields.isServerRestart === true)
-    return `${site} is a bot, and lost its disk when the lab server restarted`;
-  // A simulation traces the whole command, and a lab only its patch.
-  const parsed = parseRecordedVerb(verb, verb === "configure" ? { cluster: fields, ...fields } : fields);
-  return parsed ? findWording(parsed.do).announcement(parsed, name) : `${verb} ${site}`.trim();
 }

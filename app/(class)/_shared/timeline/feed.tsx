@@ -1,7 +1,7 @@
 import type { NameOf } from "@/app/_shared/site/names";
 import { clockTime } from "@/app/_shared/ui/format";
 import { faultIn, lostDiskOf } from "@/lib/analysis/history/cluster/faults";
-import { announceFault } from "@/lib/cluster/faults/describe";
+import { announceFault } from "@/lib/cluster/faults/announce";
 import { unreachable } from "@/lib/kernel/assert";
 import type { ClusterMode } from "@/lib/protocol/cluster";
 import { describeWrite } from "@/lib/protocol/format";
