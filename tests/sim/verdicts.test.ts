@@ -81,7 +81,7 @@ test.each(cases.flatMap((each) => classSizes.map((students) => ({ ...each, stude
     if (students === 3 && needMoreThanThree.includes(act.id))
       return expect([truth, inconclusive]).toEqual([null, "too-few-cities"]);
     expect([truth, inconclusive]).toEqual([taughtAnswerOf(act, option), null]);
-    expect(requirements && hasPassed(requirements)).toBe(act.choice?.options[option]?.passes);
+    expect(requirements ? hasPassed(requirements) : undefined).toBe(act.choice?.options[option]?.passes);
   },
 );
 
