@@ -1,4 +1,4 @@
-/** Every metric that a lesson can predict, expect or require. */
+/** Every metric that a lesson can predict, expect or require. `app/docs/lesson-format.md` explains each. */
 
 import type { FigureName } from "../../protocol/lab/figures";
 import type { MeasuredResult } from "../../protocol/lab/lesson";
@@ -73,7 +73,6 @@ function readsWhileDownOf({ outage, foreground, requests }: MeasuredResult): num
 }
 
 export const measureTable: Readonly<Record<MeasureName, Measure>> = {
-  /** The share of acknowledged writes that were lost. */
   lostShare: {
     label: "Whether saved votes are lost",
     unit: "share",
@@ -92,7 +91,6 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
     effect: ["one side loses its votes", "neither side loses a vote"],
     isLoss: true,
   },
-  /** The longest time with no acknowledged write anywhere while a client was waiting. */
   downMs: {
     label: "How long the downtime lasts",
     unit: "ms",
@@ -102,7 +100,6 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
     showsEffect: isAtLeastOneSecond,
     growsWhileDown: true,
   },
-  /** From the crash or isolation of the primary until a replica had been promoted. */
   failoverMs: {
     label: "How long a failover takes",
     unit: "ms",
@@ -112,7 +109,6 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
     needs:
       "a primary that crashes, pauses or is isolated, and a seeMs that outlasts the failover or its limit",
   },
-  /** From a `failback` command until that site was primary again. */
   failbackMs: {
     label: "How long a failback takes",
     unit: "ms",
@@ -152,7 +148,6 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
     effect: ["both sides accept writes", "at most one side accepts writes"],
     showsEffect: (sides) => sides > 1,
   },
-  /** The share of reads that missed a write acknowledged before they started. */
   staleShare: {
     label: "Whether there are stale reads",
     unit: "share",
@@ -162,7 +157,6 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
     isLoss: true,
     outcome: "stale",
   },
-  /** The share of completed writes that were not acknowledged. */
   refusedShare: {
     label: "Whether requests are rejected",
     unit: "share",
@@ -171,7 +165,6 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
     effect: ["some requests are rejected", "no request is rejected"],
     outcome: "refused",
   },
-  /** Automatic replacements of the primary. Failbacks do not count. */
   failovers: {
     label: "How many failovers happen",
     unit: "number",
@@ -179,7 +172,6 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
     figures: ["failovers", "lost-writes"],
     effect: ["a failover happens", "no failover happens"],
   },
-  /** Of the writes issued between the first fault and the next step or crash, the share acknowledged within a second. */
   answeredWithin1sShare: {
     label: "Who gets a response within a second",
     unit: "share",
@@ -197,7 +189,6 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
     effect: ["only one site is fast", "no site is the only fast one"],
     showsEffect: (pattern) => pattern === 1,
   },
-  /** The median time to acknowledge a write, since the first fault. */
   writeP50Ms: {
     label: "How long a write takes",
     unit: "ms",
@@ -206,7 +197,6 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
     effect: ["writes take over 0.3 seconds", "writes take at most 0.3 seconds"],
     showsEffect: (ms) => ms > 300,
   },
-  /** Reads that were served during the longest time without an acknowledged write. */
   readsWhileDown: {
     label: "Whether reads work while writes are down",
     unit: "number",
@@ -214,7 +204,6 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
     figures: ["downtime", "reads-while-down"],
     effect: ["reads continue during the outage", "no read is served during an outage"],
   },
-  /** The share of reads and writes that an overloaded site rejected. */
   rejectedShare: {
     label: "How much an overloaded site rejects",
     unit: "share",
@@ -224,7 +213,6 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
     outcome: "rejected",
     needs: "cluster.capacity",
   },
-  /** The work arriving at the busiest site, as a multiple of its capacity. */
   peakLoad: {
     label: "The load on the busiest site",
     unit: "multiple",
@@ -234,7 +222,6 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
     showsEffect: (load) => load > 1,
     needs: "cluster.capacity",
   },
-  /** Automatic replacements of a primary that was still running. */
   falseFailovers: {
     label: "Whether a healthy primary is replaced",
     unit: "number",
@@ -270,7 +257,6 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
     effect: ["several edits are kept", "at most one edit is kept"],
     showsEffect: (kept) => kept > 1,
   },
-  /** The longest time from one site accepting a write until another applied it. Needs a capacity. */
   replicaLagMs: {
     label: "How far replicas lag under load",
     unit: "ms",

@@ -10,13 +10,13 @@ const text = z.string().check(z.maxLength(300));
 
 /** Acknowledged writes, and how many of them were lost. */
 const writes = { saved: count, lost: count };
-/** A city's writes in one act. `own` excludes background traffic, and is absent in older reports. */
+/** A city's writes in one act. `own` excludes background traffic. */
 const actWritesSchema = z.object({ act: z.string(), ...writes, own: z.optional(z.object(writes)) });
 
 const reportedActSchema = z.extend(actSnapshotSchema, {
-  /** Its place in the lesson, from 1, counting skipped acts. Absent in older reports. */
+  /** Its place in the lesson, from 1, counting skipped acts. */
   number: z.optional(count),
-  /** Its number on the projector, such as "4a". Absent in older reports. */
+  /** Its number on the projector, such as "4a". */
   shownNumber: z.optional(z.string()),
   /** The students' task. */
   does: actTaskSchema.shape.do,

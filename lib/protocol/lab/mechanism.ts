@@ -6,7 +6,7 @@
 import * as z from "zod/mini";
 import { json } from "../trace-stamp";
 import { actLoadSchema } from "./act-load";
-import { concurrentWritesSchema } from "./concurrent-writes";
+
 import { drawnSideSchema } from "./merge";
 import { insertionSchema } from "./sentence";
 
@@ -266,7 +266,9 @@ export const mechanismSchema = z.discriminatedUnion("kind", [
     isAfterHeal: z.optional(z.literal(true)),
     resolution: z.optional(writtenValueSchema),
     /** The sites whose counters a `vector` lists, and the version that both writers had seen. */
-    vectors: z.optional(z.object({ sites, ancestor: concurrentWritesSchema.shape.ancestor })),
+    vectors: z.optional(
+      z.object({ sites, ancestor: z.nullable(z.object({ value: z.number(), vector: z.array(z.int()) })) }),
+    ),
   }),
   z.object({
     kind: z.literal("lag"),

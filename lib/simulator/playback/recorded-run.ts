@@ -18,7 +18,7 @@ import type { RecordedPod } from "../formats/histories/read-histories";
 import type { Script, TimedAction } from "./scripts";
 import type { LossMarker } from "./solo";
 import { stripMs } from "./time";
-import { availabilityOf, measuresOf, type WhatIfRow } from "./what-if";
+import { availabilityOf, rowFiguresOf, type WhatIfRow } from "./what-if";
 
 /** Snapshots of a recorded pod at regular intervals. */
 export type Replay = {
@@ -79,7 +79,7 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
       snapshots,
       lossMarkers,
       actions,
-      result: { ...availabilityOf(pod.watch, endMs), ...measuresOf(pod.watch, events, endMs) },
+      result: { ...availabilityOf(pod.watch, endMs), ...rowFiguresOf(pod.watch, events, endMs) },
     },
     spaceTime,
     stops: once(() => stopsOf(pod.watch, endMs, spaceTime())),

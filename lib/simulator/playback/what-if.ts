@@ -72,7 +72,7 @@ export function rowOf(plan: Plan, preset: string, machines: Machines, options: S
   repairAndSettle({ ...plan, settleMs: Math.min(plan.settleMs, maxSettleMs) }, world);
   world.clients.giveUp();
   catchUp();
-  return { preset, ...availability, ...measuresOf(watch, world.trace.events(), world.schedule.nowMs()) };
+  return { preset, ...availability, ...rowFiguresOf(watch, world.trace.events(), world.schedule.nowMs()) };
 }
 
 export function availabilityOf(watch: PodWatch, endMs: number) {
@@ -87,7 +87,7 @@ export function availabilityOf(watch: PodWatch, endMs: number) {
 }
 
 /** The figures of a row, once `watch` has read all the `events`. */
-export function measuresOf(watch: PodWatch, events: readonly TraceEvent[], nowMs: number) {
+export function rowFiguresOf(watch: PodWatch, events: readonly TraceEvent[], nowMs: number) {
   const { downMs, worstMs, worstCity } = watch.downtime().read(nowMs);
   const { writes, requests, waits } = watch.act(nowMs).result;
   return {

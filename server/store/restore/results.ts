@@ -64,12 +64,13 @@ const oldResult = z.looseObject({
   failover: move.extend({ tookMs: ms, timedOut: z.boolean() }).optional(),
   leaderChanges: count,
   unplannedFailovers: z.array(move).default([]),
-
   foreground: z.looseObject({}).optional(),
   fastClock: z.looseObject({}).optional(),
   merged: z.looseObject({}).optional(),
 });
 type OldResult = z.infer<typeof oldResult>;
+
+const noNotes = { system: null, shortfall: null, skippedFault: null, refusal: null };
 
 type LastView = Pick<View, "cluster" | "primary">;
 
@@ -121,16 +122,7 @@ export function restoreResult(stored: unknown, view: LastView, untilMs: number):
     merged: merged && { takenOut: null, ...merged },
     sentence: old.sentence,
     verdict: { requirements: null, inconclusive: old.isTooShort ? "cut-short" : null, ...old },
-    notes: {
-      system: null,
-      shortfall: null,
-      skippedFault: null,
-      refusal: null,
-      decidedByLab: [],
-      returned: [],
-      ...old,
-      mechanism,
-    },
+    notes: { ...noNotes, decidedByLab: [], returned: [], ...old, mechanism },
   };
   const present = Object.fromEntries(Object.entries(parts).filter(([, part]) => part));
   // The schema keeps only each part's own fields of the old record.
@@ -140,13 +132,8 @@ export function restoreResult(stored: unknown, view: LastView, untilMs: number):
 function primaryChangesIn(old: OldResult): object | null {
   const { leaderChanges: count, unplannedFailovers: unplanned } = old;
   if (!(count || unplanned.length || old.failover || old.operatorMs || old.failbackMs)) return null;
-  const absent = {
-    falseFailovers: notMeasured,
-    twoPrimariesMs: notMeasured,
-    operatorMs: null,
-    failbackMs: null,
-  };
-  return { ...absent, ...old, count, unplanned, failovers: notMeasured };
+  const unmeasured = { failovers: notMeasured, falseFailovers: notMeasured, twoPrimariesMs: notMeasured };
+  return { ...unmeasured, operatorMs: null, failbackMs: null, ...old, count, unplanned };
 }
 
 /** If a site that the result waited for could acknowledge writes alone, the count of lost writes is a lower bound. */

@@ -17,119 +17,65 @@ const inputUnits: Readonly<Record<Measure["unit"], typeof percent>> = {
 export const inputUnitOf = (metric: MeasureName) => inputUnits[measureTable[metric].unit];
 
 export function defaultQuestionOf(metric: MeasureName): Prediction {
-  const { upTo, ...question } = questions[metric];
-  return { ...question, truth: { metric, upTo } };
+  const [ask, bounds] = questions[metric];
+  return { ask, answers: Object.keys(bounds), truth: { metric, upTo: Object.values(bounds) } };
 }
 
-const questions: Readonly<Record<MeasureName, { ask: string; answers: string[]; upTo: number[] }>> = {
-  lostShare: {
-    ask: "Will every saved vote still be there?",
-    answers: ["Yes, all of them", "No, a few are lost", "No, all are lost"],
-    upTo: [0, 0.99, 1],
-  },
-  lostBySide: {
-    ask: "Both sides keep voting. Which votes count after the partition heals?",
-    answers: ["All of them", "Only one side’s", "None of them"],
-    upTo: [0, 2, 3],
-  },
-  downMs: {
-    ask: "How long will writes be unavailable?",
-    answers: ["Not at all", "A few seconds", "Until an operator steps in"],
-    upTo: [1000, 12_000, 3_600_000],
-  },
-  failoverMs: {
-    ask: "How long until a replica is promoted?",
-    answers: ["Almost at once", "A few seconds", "Much longer"],
-    upTo: [1500, 12_000, 3_600_000],
-  },
-  failbackMs: {
-    ask: "How long does the failback take?",
-    answers: ["A moment", "Several seconds"],
-    upTo: [4000, 3_600_000],
-  },
-  customersWaitMs: {
-    ask: "How long does a client wait for a response?",
-    answers: ["Not at all", "A few seconds", "Much longer"],
-    upTo: [1000, 12_000, 3_600_000],
-  },
-  lastClientMs: {
-    ask: "When is the last client served again?",
-    answers: ["Within a few seconds", "Much later"],
-    upTo: [8000, 3_600_000],
-  },
-  sidesThatSaved: {
-    ask: "Which side can still save votes?",
-    answers: ["Neither", "Only one", "Both"],
-    upTo: [0, 1, 2],
-  },
-  staleShare: {
-    ask: "Will every read return the latest write?",
-    answers: ["Yes, always", "No, some reads are stale"],
-    upTo: [0, 1],
-  },
-  refusedShare: {
-    ask: "Will any request be rejected?",
-    answers: ["No, all are served", "Yes, some are rejected"],
-    upTo: [0, 1],
-  },
-  failovers: {
-    ask: "How often will the cluster fail over?",
-    answers: ["Never", "Once", "Again and again"],
-    upTo: [0, 1, 1000],
-  },
-  answeredWithin1sShare: {
-    ask: "Who still gets “saved” within a second?",
-    answers: ["Nobody", "Some", "Everybody"],
-    upTo: [0.1, 0.95, 1],
-  },
-  fastBySite: {
-    ask: "Which sites say “saved” within a second?",
-    answers: ["Only one", "All of them"],
-    upTo: [1, 2],
-  },
-  writeP50Ms: {
-    ask: "How long does a write take?",
-    answers: ["Up to 0.3 seconds", "Up to a second", "Longer"],
-    upTo: [300, 1000, 3_600_000],
-  },
-  readsWhileDown: {
-    ask: "While nobody can write, can anybody read?",
-    answers: ["No", "Yes"],
-    upTo: [0, 1_000_000],
-  },
-  rejectedShare: {
-    ask: "How many requests will be rejected because a site is overloaded?",
-    answers: ["None", "Some", "More than half"],
-    upTo: [0, 0.5, 1],
-  },
-  peakLoad: {
-    ask: "Can the busiest site keep up?",
-    answers: ["Yes", "No, it is over capacity"],
-    upTo: [1, 1000],
-  },
-  falseFailovers: {
-    ask: "Will a healthy primary be replaced?",
-    answers: ["No", "Yes"],
-    upTo: [0, 1000],
-  },
-  servedShare: {
-    ask: "Will both reads and writes keep working?",
-    answers: ["No", "Yes"],
-    upTo: [0.5, 1],
-  },
-  refusedWrites: {
-    ask: "Will any site refuse a write?",
-    answers: ["No", "Yes"],
-    upTo: [0, 1_000_000],
-  },
-  editsKept: {
-    ask: "How many of the edits survive the merge?",
-    answers: ["One at most", "More than one"],
-    upTo: [1, 1000],
-  },
-  replicaLagMs: {
-    ask: "How far will the replicas fall behind?",
-    answers: ["A second at most", "More than a second"],
-    upTo: [1000, 3_600_000],
-  },
+/** Each answer has the largest value that makes it right. */
+const questions: Readonly<Record<MeasureName, [ask: string, bounds: Record<string, number>]>> = {
+  lostShare: [
+    "Will every saved vote still be there?",
+    { "Yes, all of them": 0, "No, a few are lost": 0.99, "No, all are lost": 1 },
+  ],
+  lostBySide: [
+    "Both sides keep voting. Which votes count after the partition heals?",
+    { "All of them": 0, "Only one side’s": 2, "None of them": 3 },
+  ],
+  downMs: [
+    "How long will writes be unavailable?",
+    { "Not at all": 1000, "A few seconds": 12_000, "Until an operator steps in": 3_600_000 },
+  ],
+  failoverMs: [
+    "How long until a replica is promoted?",
+    { "Almost at once": 1500, "A few seconds": 12_000, "Much longer": 3_600_000 },
+  ],
+  failbackMs: ["How long does the failback take?", { "A moment": 4000, "Several seconds": 3_600_000 }],
+  customersWaitMs: [
+    "How long does a client wait for a response?",
+    { "Not at all": 1000, "A few seconds": 12_000, "Much longer": 3_600_000 },
+  ],
+  lastClientMs: [
+    "When is the last client served again?",
+    { "Within a few seconds": 8000, "Much later": 3_600_000 },
+  ],
+  sidesThatSaved: ["Which side can still save votes?", { Neither: 0, "Only one": 1, Both: 2 }],
+  staleShare: [
+    "Will every read return the latest write?",
+    { "Yes, always": 0, "No, some reads are stale": 1 },
+  ],
+  refusedShare: ["Will any request be rejected?", { "No, all are served": 0, "Yes, some are rejected": 1 }],
+  failovers: ["How often will the cluster fail over?", { Never: 0, Once: 1, "Again and again": 1000 }],
+  answeredWithin1sShare: [
+    "Who still gets “saved” within a second?",
+    { Nobody: 0.1, Some: 0.95, Everybody: 1 },
+  ],
+  fastBySite: ["Which sites say “saved” within a second?", { "Only one": 1, "All of them": 2 }],
+  writeP50Ms: [
+    "How long does a write take?",
+    { "Up to 0.3 seconds": 300, "Up to a second": 1000, Longer: 3_600_000 },
+  ],
+  readsWhileDown: ["While nobody can write, can anybody read?", { No: 0, Yes: 1_000_000 }],
+  rejectedShare: [
+    "How many requests will be rejected because a site is overloaded?",
+    { None: 0, Some: 0.5, "More than half": 1 },
+  ],
+  peakLoad: ["Can the busiest site keep up?", { Yes: 1, "No, it is over capacity": 1000 }],
+  falseFailovers: ["Will a healthy primary be replaced?", { No: 0, Yes: 1000 }],
+  servedShare: ["Will both reads and writes keep working?", { No: 0.5, Yes: 1 }],
+  refusedWrites: ["Will any site refuse a write?", { No: 0, Yes: 1_000_000 }],
+  editsKept: ["How many of the edits survive the merge?", { "One at most": 1, "More than one": 1000 }],
+  replicaLagMs: [
+    "How far will the replicas fall behind?",
+    { "A second at most": 1000, "More than a second": 3_600_000 },
+  ],
 };

@@ -1,4 +1,5 @@
 import { loadTotalsOf } from "@/lib/analysis/results/load-totals";
+import { measureTable } from "@/lib/analysis/results/measures";
 import { describeBusiest, formatProportion, formatShare } from "../load-text";
 import { type Figure, timeFigure } from "./figure";
 
@@ -17,10 +18,10 @@ export const loadFigures = {
   },
   "rejected-requests": {
     label: "requests rejected",
-    read({ load }) {
-      if (load === undefined) return null;
-      const { rejected, requests } = loadTotalsOf(load.sites);
-      const amount = rejected / Math.max(1, requests);
+    read(result) {
+      if (result.load === undefined) return null;
+      const { rejected, requests } = loadTotalsOf(result.load.sites);
+      const amount = measureTable.rejectedShare.value(result) ?? 0;
       return {
         sentence:
           rejected === 0

@@ -6,7 +6,7 @@ import { manualResolutionSession } from "../../../protocol/verb";
 import type { CompletedOp } from "../../history/operations";
 import { isLoss } from "../../history/writes/key-state";
 import { saw, type Write } from "../../history/writes/write";
-import { concurrentWritesOf } from "../../results/concurrent-writes";
+import { concurrentWritesOf } from "./concurrent-writes";
 import type { RunRecord } from "./picture";
 
 const maxValues = 4;

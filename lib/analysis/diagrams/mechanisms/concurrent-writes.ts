@@ -1,20 +1,19 @@
-import { siteIdSchema } from "../../protocol/ids";
-import type { ConcurrentWrites } from "../../protocol/lab/concurrent-writes";
-import { saw, type Write } from "../history/writes/write";
+import { saw, type Write } from "../../history/writes/write";
 
 /**
  * The latest write and one that was concurrent with it, or undefined if there is no such pair. Only numbers are
  * considered, so that text typed by a student never reaches the projector this way.
  */
-export function concurrentWritesOf(writes: readonly Write[]): ConcurrentWrites | undefined {
+export function concurrentWritesOf(writes: readonly Write[]) {
   const puts = writes.filter(({ f, arg }) => f === "put" && typeof arg === "number");
   const second = puts.at(-1);
   if (second === undefined) return undefined;
   const others = puts.filter((put) => put !== second && put.key === second.key);
   const first = others.findLast((put) => !saw(second, put) && !saw(put, second));
   if (first === undefined) return undefined;
-  const [a, b] = [first, second].map(({ author }) => siteIdSchema.safeParse(author).data);
-  if (a === undefined || b === undefined || a === b) return undefined;
+  const [a, b] = [first.author, second.author];
+  if (!a || !b || a === b) return undefined;
+  // The two writers' counters are enough to show concurrency.
   const versionOf = ({ arg, shadow }: Write) => ({
     value: Number(arg),
     vector: [first, second].map(({ dot }) => shadow[dot?.stream ?? ""] ?? 0),
