@@ -170,3 +170,13 @@ test("a student who joins during a split goes on counting their votes once they 
       { detail: "Your 5th vote" },
     ]);
   }));
+
+test("the twelfth split of a lab has one result, as the first had", () =>
+  inOpenLab({ preset: "postgres-async", students: 4, isWatched: false }, async (lab) => {
+    for (let n = 0; n < 12; n += 1) {
+      await lab.command(split, 2000);
+      await lab.command({ do: "repair" }, 2000);
+    }
+    await lab.time.sleep(3000);
+    expect(lab.experiments().map(({ kind }) => kind)).toEqual(Array(12).fill("partition"));
+  }));

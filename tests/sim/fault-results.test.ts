@@ -25,7 +25,7 @@ test.each([
   }),
 );
 
-test.each(seedRange(8))("[H19] a pair of faults, a reset and another fault: seed %i", (seed) => {
+function playPair(seed: number) {
   const random = randomStream(seed, "faults");
   const [first, second, third] = [pick(faults, random), pick(faults, random), pick(faults, random)];
   return inOpenLab({ preset: pick(presets, random), students: 5 }, async (lab) => {
@@ -34,4 +34,12 @@ test.each(seedRange(8))("[H19] a pair of faults, a reset and another fault: seed
     expect(lab.pod().result).toBeUndefined();
     await playFaults(lab, [third]);
   });
-});
+}
+
+test.each(seedRange(8))("[H19] a pair of faults, a reset and another fault: seed %i", playPair);
+
+test.each([
+  [503, "a skewed clock's losses from before a split have a result of their own"],
+  [532, "a pause does not end when its site crashes"],
+  [544, "a side that is isolated during a split counts its votes from before that"],
+])("seed %i: %s", (seed) => playPair(seed));

@@ -64,6 +64,8 @@ export type PartitionTracker = {
   readonly now: () => PartitionPeriod | null;
   /** The recent ones, as they ended. An absence belongs to the injected partition or the absences that it overlaps. */
   readonly all: () => readonly Partition[];
+  /** Injected partitions before this time are missing from `all`. 0 if none are. */
+  readonly forgottenUntilMs: () => number;
   /** An act's one partition, which includes the absences close to it: a class does not go offline all at once. */
   readonly ofAct: () => Partition | null;
   /** Every site whose clock has been ahead, with its maximum skew in ms. */
@@ -278,6 +280,7 @@ export function createPartitionTracker(
     },
     now: () => (isPartitioned ? injected(sides) : null),
     all,
+    forgottenUntilMs: () => (earlier.length < maxEarlier ? 0 : (earlier[0]?.partition.sinceMs ?? 0)),
     ofAct,
     fast: () => fast,
     slow: () => slow,

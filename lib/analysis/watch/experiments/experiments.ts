@@ -41,7 +41,8 @@ export function findExperiments(evidence: Evidence, forgottenUntilMs: number): r
       isWorthReporting(each, evidence) &&
       !endsInPromotion(each),
   );
-  const endedWith = (partition: Partition) => faults.filter((each) => endTogether(each, periodOf(partition)));
+  const endedWith = (partition: Partition) =>
+    faults.filter((each) => each.fromMs >= partition.sinceMs && endTogether(each, periodOf(partition)));
   const injected = healed.filter(({ isInjected }) => isInjected);
   const ownFaults = faults.filter(
     (each) => !injected.some((partition) => endedWith(partition).includes(each)),
@@ -50,13 +51,15 @@ export function findExperiments(evidence: Evidence, forgottenUntilMs: number): r
   return [
     ...ownTakeovers.map((change) => findFailover(change, evidence)),
     ...recoveries.flatMap((each) => findRecovery(each, evidence) ?? []),
+    ...groupByRepair(ownFaults).map((group) => findRepair(group, evidence)),
     ...healed.map((each) => {
       const within = takeovers.filter((change) => isPartOf(each, change));
       return findPartition(each, within, each.isInjected ? endedWith(each) : [], evidence);
     }),
-    ...groupByRepair(ownFaults).map((group) => findRepair(group, evidence)),
   ]
-    .filter(({ fromMs }) => fromMs >= forgottenUntilMs)
+    .filter(
+      ({ fromMs, toMs }) => fromMs >= forgottenUntilMs && toMs >= evidence.partitions.forgottenUntilMs(),
+    )
     .sort((a, b) => a.toMs - b.toMs);
 }
 

@@ -15,11 +15,13 @@ export type EndedFault = FaultInterval & Interval;
 /** A wrong clock or a slow disk interrupts nothing, but the teacher asks what it does. */
 const faultyIn = cached((now: Condition) => {
   const labels = brokenIn(now);
-  // A slow link stays slow while it is cut.
+  // A slow link stays slow while it is cut, and a paused site stays paused while it is down.
   for (const { from, to, condition } of now.injected.links)
     if (!isHealthyLink({ ...condition, cut: false, pulled: false })) labels.add(`poor ${from} ${to}`);
-  for (const { site, condition } of now.injected.sites)
+  for (const { site, condition } of now.injected.sites) {
+    if (condition.paused) labels.add(`paused ${site}`);
     if (!isHealthySite({ ...condition, paused: false })) labels.add(`impaired ${site}`);
+  }
   return labels;
 });
 

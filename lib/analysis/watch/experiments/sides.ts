@@ -36,7 +36,7 @@ export function measureSides(
 function measureSide(side: SideWrites, partition: HealedPartition, findings: Findings, evidence: Evidence) {
   const { sinceMs, healedMs } = partition;
   const apart = { fromMs: side.offline?.fromMs ?? sinceMs, toMs: side.offline?.toMs ?? healedMs };
-  const own = requestsDuring(apart, evidence)
+  const own = requestsDuring({ fromMs: sinceMs, toMs: apart.toMs }, evidence)
     .filter(({ site }) => site !== undefined && side.sites.includes(site))
     .sort((a, b) => a.fromMs - b.fromMs);
   const isSavedApart = ({ isSaved, toMs }: WriteRequest) => isSaved && toMs <= apart.toMs;
@@ -69,7 +69,8 @@ function measureSide(side: SideWrites, partition: HealedPartition, findings: Fin
  */
 function findStartOfBlock(unserved: readonly WriteRequest[], all: readonly WriteRequest[], apart: Interval) {
   const failures = unserved.filter(({ isSaved }) => !isSaved).length;
-  if (unserved.length === all.length) return failures > 0 ? apart.fromMs : null;
+  if (unserved.length === all.length)
+    return failures > 0 ? Math.min(apart.fromMs, all[0]?.fromMs ?? Infinity) : null;
   return failures > 1 ? (unserved[0]?.fromMs ?? null) : null;
 }
 

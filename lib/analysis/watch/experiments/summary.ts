@@ -89,13 +89,18 @@ function explainFailover({ from, trigger }: Failover, nameOf: NameOf): Sentence 
   return trigger !== notMeasured && reasons[trigger];
 }
 
-function describeAwaited({ result: { writes, missing } }: Told, nameOf: NameOf): readonly Sentence[] {
+/** The other faults of a partition, and the sites that it still waits for. */
+function noteCircumstances(
+  { faults, result: { writes, missing } }: Told,
+  nameOf: NameOf,
+): readonly Sentence[] {
   const waiting = writes.undelivered.reduce((sum, { count }) => sum + count, 0);
   const namesOf = (sites: readonly SiteId[]) =>
     sites.length > 2 ? `${sites.length} sites` : listOf(sites.map(nameOf));
   const holders = writes.undelivered.map(({ site }) => site);
   const unknown = missing.filter((site) => !holders.includes(site));
   return [
+    faults.length > 0 && `The same repair ended the other ${listFaults(faults)}.`,
     waiting > 0 && `${formatCount(waiting, "more vote is", "more votes are")} still on ${namesOf(holders)}.`,
     unknown.length > 0 && `${namesOf(unknown)} may have more.`,
   ];
@@ -106,11 +111,11 @@ const isProvisional = ({ result }: Told) => result.missing.length + result.write
 
 function tellMerge(experiment: Told, nameOf: NameOf): Story {
   const votes = experiment.result.merge?.votes;
-  const awaited = [...describeAwaited(experiment, nameOf), describePage(experiment)];
+  const notes = [...noteCircumstances(experiment, nameOf), describePage(experiment)];
   if (!votes)
     return {
       headline: ["The sides have merged.", describeLosses(experiment, "in the merge")],
-      detail: awaited,
+      detail: notes,
     };
   const which = isProvisional(experiment) ? "merged so far" : "cast apart";
   return {
@@ -120,7 +125,7 @@ function tellMerge(experiment: Told, nameOf: NameOf): Story {
         : `The CRDT kept ${votes.crdt === 2 ? "both" : `all ${votes.crdt}`} votes ${which}.`,
       `Last-write-wins kept ${votes.lww}.`,
     ],
-    detail: [!isProvisional(experiment) && describeLww(votes), ...awaited],
+    detail: [!isProvisional(experiment) && describeLww(votes), ...notes],
   };
 }
 
@@ -129,11 +134,8 @@ const describePage = ({ page }: Told) =>
   `On the shared page, the CRDT has ${formatCount(page.crdt.kept, "edit")} and last-write-wins has ${page.lww.kept}.`;
 
 function tellPartition(experiment: Told, nameOf: NameOf): Story {
-  const { result, faults, page } = experiment;
-  const notes = [
-    faults.length > 0 && `The same repair ended the other ${listFaults(faults)}.`,
-    ...describeAwaited(experiment, nameOf),
-  ];
+  const { result, page } = experiment;
+  const notes = noteCircumstances(experiment, nameOf);
   if (page && result.writes.saved === 0 && result.writes.failed === 0) {
     const edits = formatCount(page.crdt.kept, "edit");
     const headline = [`The CRDT has ${edits} of the shared page.`, `Last-write-wins has ${page.lww.kept}.`];
