@@ -6,6 +6,7 @@ import { classReportOf } from "../../server/lab/class/report";
 import { foldLab } from "../../server/lab/state";
 import { restoreLab } from "../../server/store/restore/lab";
 import { released } from "./released";
+import { withReleasedNames } from "./released-result";
 
 /** A simulated class whose teacher pressed buttons at random. After each, a stop has what the release's conductor showed. */
 type RandomClass = {
@@ -33,7 +34,7 @@ test.each(released<RandomClass[]>("4f7835f1", "random-buttons"))(
         act: isRestarted ? { id: act?.id } : act,
       });
       if (act?.step === "break" || act?.step === "see") expect(isRestarted).toBe(true);
-      expect(classReportOf(lab)?.acts).toMatchObject(acts);
+      expect(withReleasedNames(classReportOf(lab)?.acts)).toMatchObject(acts);
       expect(recordingsOf(lab).runs.map(({ name }) => name)).toEqual(recordings);
     }
   },
