@@ -155,7 +155,7 @@ test("a loss marker opens its explanation: a diagram, an event list and the viol
     run.goTo(12_000);
   });
   const result = page.getByRole("region", { name: "Latest result" });
-  await expect(result.getByRole("heading")).toHaveText(/took over.*never received \d+ saved writes/);
+  await expect(result.getByRole("heading")).toHaveText(/took over.*never received \d+ saved votes/);
   await expect(result.getByText("acknowledged and lost").first()).toBeAttached();
   await page.getByRole("button", { name: /lost at .*: why\?$/ }).click();
   const headline = page.getByRole("heading", { level: 1 });

@@ -35,7 +35,12 @@ test("a seat is notified of a lost write once it is certain, again when the winn
     reachability: { unseen: () => [] },
   } as unknown as Pod;
   const seat = { seatId: "s" as SeatId, site: city, pod: "p", joinedAtMs: 0 };
-  const state = { seats: [seat], pods: [{ id: "p", openedAtMs: 0 }], class: null } as unknown as LabState;
+  const state = {
+    seats: [seat],
+    pods: [{ id: "p", openedAtMs: 0 }],
+    class: null,
+    predictions: [],
+  } as unknown as LabState;
   let poll = () => {};
   const clock = {
     wall: () => 0,

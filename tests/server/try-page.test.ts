@@ -102,7 +102,7 @@ test("a tab that goes offline before it has joined the new cluster is not said t
     expect(lab.pod().figures.writesOk).toBe(0);
     expect(page()).toMatchObject(advice);
     await lab.command({ do: "reconnect", site: "tokyo" }, 5_000);
-    expect(page().headline).toBe("Turn off Tokyo’s Wi-Fi.");
+    expect(page().headline).toMatch(/^Tokyo could not write for .* No saved vote was lost\.$/);
   }));
 
 test("a tab that has yet to report is not said to refuse votes", () =>
@@ -159,7 +159,7 @@ test.each([0, 10_000, 120_000])(
       expect(page()).toMatchObject({ done: [], headline: "Watch Mumbai rejoin." });
       await lab.time.sleep(5_000);
       expect(page().done).toEqual([2]);
-      expect(page().headline).toContain("It never received 1 saved write.");
+      expect(page().headline).toContain("It never received 1 saved vote.");
     }),
 );
 

@@ -2,6 +2,7 @@ import type { Commentary } from "@/app/_shared/site/commentary";
 import { commentaryOf } from "@/app/_shared/site/commentary";
 import { describeLowerBound, describeReason, lossWordsOf } from "@/app/_shared/site/situation-text";
 import { formatCount } from "@/lib/protocol/format";
+import type { Experiment } from "@/lib/protocol/lab/experiment";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
 const mergeRules =
@@ -13,9 +14,12 @@ const mergeRules =
  */
 export function tellStory(
   lab: LabSnapshot,
-  pod: PodSnapshot,
+  reported: PodSnapshot,
   drops: Drops,
 ): Commentary & { readonly outcome?: string } {
+  const pod = isWithoutVotes(shownExperimentOf(lab, reported))
+    ? { ...reported, result: undefined }
+    : reported;
   const { situation, result, figures } = pod;
   const offline = offlinePrimaryOf(pod);
   if (offline?.canWrite && offline.successor === null)
@@ -52,6 +56,13 @@ export function tellStory(
         .filter(Boolean)
         .join(" ") || null,
   };
+}
+
+/** A visitor toggles Wi-Fi to type a sentence, or just to look, and such a result would hide the guide. */
+function isWithoutVotes(experiment: Experiment | undefined): boolean {
+  const { saved, failed, lost } = experiment?.result.writes ?? {};
+  const isRepair = experiment?.kind === "partition" || experiment?.kind === "fault";
+  return isRepair && saved === 0 && failed === 0 && lost === 0;
 }
 
 /** The record of the result that is on show, unless it belongs to an earlier cluster. */
