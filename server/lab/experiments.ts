@@ -211,11 +211,18 @@ export function createExperiments({ log, clock, pods, pastActs, pages, onChange,
     const { situation, outage } = pod;
     const changes = pods()
       .find(({ id }) => id === pod.id)
-      ?.history.succession();
-    const primarySinceMs = changes?.findLast(({ promotedMs }) => promotedMs !== null)?.promotedMs ?? 0;
+      ?.history.changes();
+    const { promotedMs = null, cause } = changes?.findLast((each) => each.promotedMs !== null) ?? {};
+    const primarySinceMs = promotedMs ?? 0;
+    // A heal can set off one more election, which is part of this result.
+    const causedMs = experiment.pod === pod.id ? (cause?.atMs ?? Infinity) : Infinity;
+    const isOwn =
+      experiment.kind === "partition" &&
+      causedMs >= experiment.fromMs &&
+      causedMs < experiment.result.untilMs;
     const isSince = (ms: number) => toWallMs(pod.id, ms) > shown.atMs;
     const isOvertaken =
-      isSince(primarySinceMs) ||
+      (isSince(primarySinceMs) && !isOwn) ||
       (situation.is === "outage" && !log.state().frozen && isSince(outage?.lastOkMs ?? Infinity)) ||
       (situation.is === "split-brain" && experiment.fromMs <= primarySinceMs);
     if (isOvertaken) return pod;

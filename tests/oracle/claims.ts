@@ -110,7 +110,7 @@ function checkFailovers({ report, experiments }: Claims, { fates }: Verdict, tak
 /** A partition has lost at least what was saved well inside its partition and is gone, and its votes add up to the sites'. */
 function checkMerge(merge: ExperimentFigures, { fates, most }: Verdict, ending: Ending): readonly string[] {
   const { untilMs, writes, partition } = merge.result;
-  if (partition === undefined) return [];
+  if (partition === undefined || merge.kind === "failover") return [];
   const isInside = ({ callMs, end }: Request) =>
     callMs > merge.fromMs + 100 && (end?.atMs ?? Infinity) < untilMs - 100;
   const inside = [...fates].filter(([write, fate]) => fate === "lost" && isInside(write)).length;

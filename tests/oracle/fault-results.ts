@@ -116,7 +116,7 @@ export async function playFaults(lab: OpenLab, names: readonly ConsoleFault[]): 
   if (names.length === 1 && truth.promotions.length < 2) equal(results.length, 1, "one fault has one result");
   if (names.includes("split the class") && findPlaces(lab).few.length > 1)
     ok(
-      results.some(({ result }) => result.partition),
+      results.some(({ kind }) => kind === "partition" || kind === "merge"),
       "the split has a result, whatever else failed",
     );
   for (const each of results) checkResult(each, truth);

@@ -10,7 +10,7 @@ const pod = aPod(fourteenSites.slice(0, 5).map((id) => aSite(id)));
 const [from, to] = pod.sites.map(({ id }) => id);
 
 function aSideThat(name: string, service: Partial<SideService>) {
-  const idle = { role: null, saved: 0, savedLate: 0, lost: 0, failed: 0, blockedMs: 0 };
+  const idle = { role: null, hasMajority: null, saved: 0, savedLate: 0, lost: 0, failed: 0, blockedMs: 0 };
   return { name, sites: [], canSave: true, service: { ...idle, ...service } };
 }
 

@@ -1,5 +1,6 @@
 import { createElement } from "react";
 import { expect, test } from "vitest";
+import { switchCommand } from "@/app/_shared/fault-controls/architecture";
 import { feedbackLines } from "@/app/(class)/lab/_components/feedback-lines";
 import { shownHoldingOf } from "@/app/(class)/lab/_components/open-lab/holding-panel";
 import { MergeRules } from "@/app/(class)/lab/_components/open-lab/merge-rules";
@@ -179,4 +180,33 @@ test("the twelfth split of a lab has one result, as the first had", () =>
     }
     await lab.time.sleep(3000);
     expect(lab.experiments().map(({ kind }) => kind)).toEqual(Array(12).fill("partition"));
+  }));
+
+test.each([0, 1, 2, 3])(
+  "an even split of Raft is shown and blames the majority, %i s into an election",
+  (seconds) =>
+    inOpenLab({ preset: "postgres-async", students: 4 }, async (lab) => {
+      await lab.command(switchCommand("consensus"), 8000);
+      await lab.vote(0);
+      await lab.command(split, 8000 + 1000 * seconds);
+      await lab.vote(0, 2);
+      await lab.command({ do: "repair" }, 15_000);
+      expect(projected(lab)).toMatch(/^Nobody could write for .*had only followers.* had no majority/);
+      expect(projected(lab)).not.toMatch(/primary|replica/);
+
+      await lab.command({ do: "isolate", site: must(lab.pod().situation.primary, "a leader") }, 15_000);
+      const { kind, mechanisms } = must(lab.experiments().at(-1), "a result");
+      expect(kind).toBe("failover");
+      expect(mechanisms.filter((each) => each.kind === "raft" && each.newLeader === null)).toEqual([]);
+    }),
+);
+
+test("crashing every site is one outage with one result", () =>
+  inOpenLab({ preset: "postgres-async", students: 3 }, async (lab) => {
+    await lab.vote(0);
+    for (const site of ["frankfurt", "virginia", "mumbai"]) await lab.command({ do: "crash", site }, 2000);
+    await lab.time.sleep(4000);
+    await lab.command({ do: "repair" }, 15_000);
+    expect(lab.experiments()).toHaveLength(1);
+    expect(projected(lab)).toMatch(/Frankfurt crashes.* Virginia crashes/);
   }));

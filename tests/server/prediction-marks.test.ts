@@ -41,7 +41,7 @@ const stories: Record<string, { preset: string; play: (lab: OpenLab) => Promise<
       await lab.time.sleep(10_000);
       await lab.command({ do: "repair" }, 10_000);
     },
-    marks: ["Yes, at least one", "Nobody, until a failover"],
+    marks: ["Yes, at least one", "two answers fit"],
   },
   "a primary's phone goes offline and stays away": {
     preset: "postgres-async",

@@ -24,9 +24,13 @@ function diagramsOn(experiment: ExperimentRecord, slide: Slide): readonly Mechan
   return slide === "result" ? mechanisms.slice(0, first) : slide === "why" ? mechanisms.slice(first) : [];
 }
 
+/** Nobody voted, so the shared page is the result. */
+const isOnlyPage = ({ page, result: { writes } }: ExperimentRecord) =>
+  page !== undefined && writes.saved === 0 && writes.failed === 0;
+
 export function slidesOf(experiment: ExperimentRecord): readonly Slide[] {
   const whys = (["why", "why-crdt"] as const).filter((slide) => diagramsOn(experiment, slide).length > 0);
-  return ["result", ...whys, ...(experiment.page ? (["page"] as const) : [])];
+  return ["result", ...whys, ...(experiment.page && !isOnlyPage(experiment) ? (["page"] as const) : [])];
 }
 
 /** What a slide shows, to follow "Show" or "Next:". */
@@ -51,7 +55,8 @@ export function ExperimentPictures({
   const { result, page } = experiment;
   const diagrams = diagramsOn(experiment, slide);
   const nameOf = (site: string) => cityOf(site as SiteId);
-  if (slide === "page") return page && <TextMergeFigure merge={page} nameOf={nameOf} />;
+  if (slide === "page" || isOnlyPage(experiment))
+    return page && <TextMergeFigure merge={page} nameOf={nameOf} />;
   const votes = result.merge?.votes;
   if (votes && diagrams[0]) return <MechanismDiagram data={diagrams[0]} nameOf={nameOf} />;
   if (votes) return <MergeBars merge={votes} rules={votes.isQuorum ? ["lww"] : ["crdt", "lww"]} />;

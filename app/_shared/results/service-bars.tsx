@@ -7,12 +7,16 @@ import { type Fate, WriteMark } from "../site/write-mark";
 
 type Row = Omit<SideService, "blockedMs"> & { readonly name: string };
 
-const roles = {
-  primary: "had the primary",
-  replicas: "had only replicas",
-  promoted: "got the new primary",
-  deposed: "had the old primary",
-};
+function describeRole({ role, hasMajority }: Row): string | null {
+  const [primary, replicas] = hasMajority === null ? ["primary", "replicas"] : ["leader", "followers"];
+  const roles = {
+    primary: `had the ${primary}`,
+    replicas: `had only ${replicas}`,
+    promoted: `got the new ${primary}`,
+    deposed: `had the old ${primary}`,
+  };
+  return role && roles[role];
+}
 
 const maxRows = 4;
 
@@ -23,7 +27,7 @@ function listRows(experiment: ExperimentRecord): readonly Row[] {
   if (sides.every((side) => countRequests(side) === 0))
     return saved === notMeasured || failed === notMeasured
       ? []
-      : [{ name: "The class", role: null, saved, failed, savedLate: 0, lost: 0 }];
+      : [{ name: "The class", role: null, hasMajority: null, saved, failed, savedLate: 0, lost: 0 }];
   if (sides.length <= maxRows) return sides;
   const named = sides.toSorted((a, b) => countRequests(b) - countRequests(a)).slice(0, maxRows - 1);
   const others = sides.filter((side) => !named.includes(side));
@@ -37,7 +41,7 @@ function listRows(experiment: ExperimentRecord): readonly Row[] {
   };
   return [
     ...sides.filter((side) => named.includes(side)),
-    { name: `${others.length} others`, role: null, ...counts },
+    { name: `${others.length} others`, role: null, hasMajority: null, ...counts },
   ];
 }
 
@@ -60,7 +64,7 @@ export function ServiceBars({ experiment }: { readonly experiment: ExperimentRec
           >
             <p>
               <b className="block text-[1.15em] font-strong">{row.name} </b>
-              {row.role && roles[row.role]}{" "}
+              {describeRole(row)}{" "}
             </p>
             <div
               style={{ width: `${(100 * countRequests(row)) / scale}%` }}

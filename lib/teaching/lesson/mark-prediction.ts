@@ -6,7 +6,7 @@ import type { PredictionTopic } from "../../protocol/lab/prediction";
 import { notMeasured, type PartitionPart } from "../../protocol/lab/result/parts";
 import { predictionQuestions } from "./prediction-questions";
 
-type Figures = Pick<ExperimentFigures, "fromMs" | "hadSavedWrites" | "result">;
+type Figures = Pick<ExperimentFigures, "kind" | "fromMs" | "hadSavedWrites" | "result">;
 /** The index of the right answer, or why the run has none. */
 type Mark = Result<number, string>;
 
@@ -35,8 +35,10 @@ function markLoss({ result: { writes, failover }, hadSavedWrites }: Figures): Ma
   return wasTested ? ok(noneLost) : err("No vote was saved, so none could be lost.");
 }
 
-function markWriters({ fromMs, result }: Figures): Mark {
+function markWriters({ kind, fromMs, result }: Figures): Mark {
   const { partition, failover, outage, writes, untilMs } = result;
+  if (partition && kind === "failover")
+    return err("Writes stopped until a failover, but a site was still cut off after it, so two answers fit.");
   if (partition) return markSides(partition);
   if (failover)
     return outage || failover.tookMs !== notMeasured ? ok(afterFailover) : err("The primary had not failed.");

@@ -19,17 +19,26 @@ import { ActsTable, MergeFunctionList, type ReportAct } from "./tables";
 import { Takeaways } from "./takeaways";
 import { scoresOf } from "./understanding";
 
-function headlineOf(acts: ClassReport["acts"], saved: number, lost: number): readonly [string, string] {
+function headlineOf(
+  report: ClassReport,
+  acts: ClassReport["acts"],
+  saved: number,
+  lost: number,
+): readonly [string, string] {
+  // The totals count only the acts, so they cannot speak for the whole class once an experiment has lost something.
+  const hasOtherLosses = report.whatIf?.some(({ experiment }) => experiment.result.writes.lost > 0);
+  const who = hasOtherLosses ? "The acts" : "We";
   const isLowerBound = acts.some(({ result }) => result?.writes.mayHaveSaved.length);
   if (lost > 0)
     return [
-      `We lost ${lossWords(lost, isLowerBound).atLeast}${formatCount(lost, unitOf(acts))}.`,
+      `${who} lost ${lossWords(lost, isLowerBound).atLeast}${formatCount(lost, unitOf(acts))}.`,
       "On purpose.",
     ];
   const kept = (rule: "lww" | "crdt") =>
     acts.reduce((sum, { result }) => sum + (result?.sentence?.[rule].kept ?? 0), 0);
   if (kept("lww") < kept("crdt"))
     return [`Last-write-wins kept ${kept("lww")}.`, `Yjs kept ${kept("crdt")}.`];
+  if (hasOtherLosses) return ["The acts showed no loss.", "“What if?” did."];
   return saved === 0
     ? [`We saved no ${unitOf(acts)}s.`, "None to lose."]
     : [isLowerBound ? `We know of no lost ${unitOf(acts)}s.` : `We lost no ${unitOf(acts)}s.`, "We tried."];
@@ -66,7 +75,7 @@ export function ReportSheet({
   const nameOf = (id: string) => report.cities.find(({ site }) => site === id)?.city ?? id;
   const unit = unitOf(acts);
   const saved = counted.reduce((sum, { result }) => sum + result.writes.saved, 0);
-  const headline = headlineOf(acts, saved, lost);
+  const headline = headlineOf(report, acts, saved, lost);
   return (
     <main className="paper mx-auto max-w-[85.4rem] overflow-hidden bg-surface box-decoration-clone px-6 pb-10 wrap-break-word sheet:px-[6.4rem] print:pt-12">
       <div className="-mx-6 flex flex-col bg-ice px-6 pt-6 pb-2 sheet:-mx-[6.4rem] sheet:px-[6.4rem] sheet:pt-8.5 print:-mt-12">

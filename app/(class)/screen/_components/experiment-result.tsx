@@ -21,7 +21,8 @@ export function ExperimentResult({ lab, experiment, result: { kind, headline, de
   const next = slides[slides.indexOf(slide) + 1];
   const { lost, lostWithBots, mayHaveSaved } = experiment.result.writes;
   // A failover's diagram has a caption that says the same.
-  const isCaptioned = kind === "failover" && experiment.mechanisms.length > 0 && lostWithBots === 0;
+  const isCaptioned =
+    kind === "failover" && experiment.mechanisms.length > 0 && lostWithBots + experiment.faults.length === 0;
   const unseen =
     mayHaveSaved.length > 0 && describeUnseenWrites(mayHaveSaved.map(cityOf), lost, experiment.unit);
   const note = slide === "result" && (isCaptioned ? unseen : detail);

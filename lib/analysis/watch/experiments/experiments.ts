@@ -9,7 +9,14 @@ import type { Interval } from "../../history/interval";
 import { reportedRecoveries } from "../../history/writes/recovery-losses";
 import { type Candidate, type Evidence, endTogether } from "./evidence";
 import { findFailover, findRecovery, isTakeover, type Takeover } from "./failovers";
-import { type EndedFault, findEndedFaults, findRepair, groupByRepair, isWorthReporting } from "./faults";
+import {
+  describeFaults,
+  type EndedFault,
+  findEndedFaults,
+  findRepair,
+  groupByRepair,
+  isWorthReporting,
+} from "./faults";
 import { isDuring, outagesDuring } from "./measure";
 import { findPartition } from "./partitions";
 
@@ -27,20 +34,21 @@ export function findExperiments(evidence: Evidence, forgottenUntilMs: number): r
     .filter(hasHealed)
     .filter((each) => each.sinceMs >= generationMs && !ownTakeovers.some((change) => isAllOf(each, change)));
 
-  function endsInPromotion(each: EndedFault): boolean {
+  /** From a fault until writes resumed. */
+  function extendToRecovery(each: EndedFault): Interval {
     const outageEnds = outagesDuring(each, evidence).map(({ firstOkMs }) => firstOkMs ?? Infinity);
-    const period = { fromMs: each.fromMs, toMs: Math.max(each.toMs, ...outageEnds) };
-    return (
-      takeovers.some(({ cause }) => cause === each.fault) ||
-      recoveries.some(({ atMs }) => isDuring(period, atMs))
-    );
+    return { fromMs: each.fromMs, toMs: Math.max(each.toMs, ...outageEnds) };
   }
-  const faults = findEndedFaults(evidence).filter(
+  const delayed = (each: EndedFault, { promotedMs }: Takeover) =>
+    promotedMs >= each.toMs && promotedMs <= extendToRecovery(each).toMs;
+  const reported = findEndedFaults(evidence).filter(
     (each) =>
       !(each.isCut && partitions.some((partition) => isDuring(periodOf(partition), each.fromMs))) &&
       isWorthReporting(each, evidence) &&
-      !endsInPromotion(each),
+      !takeovers.some(({ cause }) => cause === each.fault) &&
+      !recoveries.some(({ atMs }) => isDuring(extendToRecovery(each), atMs)),
   );
+  const faults = reported.filter((each) => !ownTakeovers.some((change) => delayed(each, change)));
   const endedWith = (partition: Partition) =>
     faults.filter((each) => each.fromMs >= partition.sinceMs && endTogether(each, periodOf(partition)));
   const injected = healed.filter(({ isInjected }) => isInjected);
@@ -49,7 +57,16 @@ export function findExperiments(evidence: Evidence, forgottenUntilMs: number): r
   );
 
   return [
-    ...ownTakeovers.map((change) => findFailover(change, evidence)),
+    ...ownTakeovers.map((change) =>
+      findFailover(
+        change,
+        describeFaults(
+          reported.filter((each) => delayed(each, change)),
+          evidence,
+        ),
+        evidence,
+      ),
+    ),
     ...recoveries.flatMap((each) => findRecovery(each, evidence) ?? []),
     ...groupByRepair(ownFaults).map((group) => findRepair(group, evidence)),
     ...healed.map((each) => {

@@ -2,7 +2,7 @@
 
 import type { SiteId } from "../../../protocol/ids";
 import type { Mechanism } from "../../../protocol/lab/mechanism";
-import { type Failover, notMeasured } from "../../../protocol/lab/result/parts";
+import { type Failover, notMeasured, type PartitionPart } from "../../../protocol/lab/result/parts";
 import { takeoverTimeline } from "../../diagrams/timelines/free-play";
 import type { ExplainedChange } from "../../history/cluster/causes";
 import { isPromotionOf } from "../../history/cluster/primaries";
@@ -10,7 +10,7 @@ import type { reportedRecoveries } from "../../history/writes/recovery-losses";
 import { mayHaveLostMore } from "../../history/writes/unseen-writes";
 import { timeFailover, triggerOf } from "../../results/attribution";
 import type { Candidate, Evidence, FoundExperiment, Span } from "./evidence";
-import { measureExperiment } from "./measure";
+import { isDuring, measureExperiment } from "./measure";
 
 /** A change of primary that was no planned switchover. */
 export type Takeover = ExplainedChange & { readonly promotedMs: number };
@@ -38,10 +38,15 @@ export function drawFailover(change: Takeover, evidence: Evidence): readonly Mec
   const { nameOf, history, mechanisms, nowMs } = evidence;
   const { failedMs, decidedMs, promotedMs, serverCause } = change;
   const wasUnseen = !serverCause && history.reports.wasServerDown(failedMs ?? decidedMs, promotedMs);
-  const { ofChange, ofLoss } = mechanisms.explain(nowMs, null);
-  const own = ofChange(change).filter((each) =>
-    each.kind === "logs" ? each.missed > 0 : each.kind === "raft" || !wasUnseen,
-  );
+  const { ofChange, ofLoss, ofFailedElection } = mechanisms.explain(nowMs, null);
+  const period = { fromMs: change.cause?.atMs ?? failedMs ?? decidedMs, toMs: promotedMs };
+  const own = [
+    ...ofChange(change).filter((each) => {
+      if (each.kind === "raft") return each.newLeader !== null;
+      return each.kind === "logs" ? each.missed > 0 : !wasUnseen;
+    }),
+    ...ofFailedElection(period),
+  ];
   // The first picture shows the interval in the headline, which Raft's logs do not.
   const timeline =
     own[0]?.kind === "raft" && !wasUnseen && takeoverTimeline({ history, endMs: nowMs, nameOf }, change);
@@ -57,16 +62,34 @@ function asCandidate(span: Span, found: FoundExperiment): Candidate {
   return { ...candidate, derive: () => found };
 }
 
-export function findFailover(change: Takeover, evidence: Evidence): Candidate {
+/** `faults` had to be repaired before it could happen. */
+export function findFailover(change: Takeover, faults: readonly string[], evidence: Evidence): Candidate {
   const span = {
     kind: "failover",
     fromMs: change.failedMs ?? change.decidedMs,
     toMs: change.promotedMs,
     isInjected: change.cause?.cause === "planned",
   } as const;
-  const losses = lossesTo([change], evidence);
+  const split = evidence.partitions
+    .all()
+    .find(
+      ({ isInjected, sinceMs, healedMs }) =>
+        isInjected && isDuring({ fromMs: sinceMs, toMs: healedMs ?? Infinity }, span.toMs),
+    );
+  const sides = split?.sides.map(({ name, sites }): PartitionPart["sides"][number] => ({
+    name,
+    sites: [...sites],
+    canSave: sites.includes(change.to),
+    service: notMeasured,
+  }));
+  const findings = {
+    ...lossesTo([change], evidence),
+    faults,
+    failover: measureFailover(change, evidence),
+    ...(sides && { partition: { sides } }),
+  };
   return asCandidate(span, {
-    figures: measureExperiment(span, { ...losses, failover: measureFailover(change, evidence) }, evidence),
+    figures: measureExperiment(span, findings, evidence),
     draw: () => drawFailover(change, evidence),
   });
 }

@@ -8,7 +8,7 @@ import { brokenIn, type FaultInterval, trackFaults } from "../../history/cluster
 import type { Fault } from "../../history/cluster/faults";
 import type { Interval } from "../../history/interval";
 import { type Candidate, type Evidence, endTogether, type FoundExperiment, type Span } from "./evidence";
-import { findLossesDuring, measureExperiment, outagesDuring } from "./measure";
+import { findLossesDuring, isUnfinished, measureExperiment, outagesDuring } from "./measure";
 
 export type EndedFault = FaultInterval & Interval;
 
@@ -71,10 +71,7 @@ export function findRepair(faults: readonly EndedFault[], evidence: Evidence): C
     toMs: Math.max(...faults.map(({ toMs }) => toMs)),
     isInjected: faults.some(({ fault }) => isInjected(fault, evidence)),
   } as const;
-  // An outage may yet end in a failover, which is then the result.
-  const isAwaited =
-    evidence.pendingSinceMs < span.toMs ||
-    outagesDuring(span, evidence).some((each) => each.firstOkMs === null);
+  const isAwaited = isUnfinished(span, evidence);
   const candidate = { ...span, isAwaited };
   return { ...candidate, derive: () => (isAwaited ? null : measureRepair(span, faults, evidence)) };
 }

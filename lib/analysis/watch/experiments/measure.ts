@@ -87,6 +87,11 @@ export const outagesDuring = (span: Interval, { outages }: Evidence): readonly O
     overlap(span, { fromMs: lastOkMs, toMs: firstOkMs ?? Infinity }),
   );
 
+/** True until the writes of a period have their answers, and writes have resumed: that may take a promotion. */
+export const isUnfinished = (span: Interval, evidence: Evidence) =>
+  evidence.pendingSinceMs < span.toMs ||
+  outagesDuring(span, evidence).some(({ firstOkMs }) => firstOkMs === null);
+
 /** An outage is dated from the last saved write, but no fault explains the time before it began. */
 function measureOutage(span: Span, evidence: Evidence): OutagePart | undefined {
   const clipped = outagesDuring(span, evidence).map((outage) => ({

@@ -6,7 +6,7 @@ import { type HealedPartition, sideOf } from "../../history/cluster/partitions";
 import type { Candidate, Evidence, FoundExperiment, Span } from "./evidence";
 import { drawFailover, isTakeover, lossesTo, measureFailover, type Takeover } from "./failovers";
 import { describeFaults, type EndedFault } from "./faults";
-import { findLossesDuring, isDuring, measureExperiment } from "./measure";
+import { findLossesDuring, isDuring, isUnfinished, measureExperiment } from "./measure";
 import { findMerge } from "./merges";
 import { measureSides } from "./sides";
 
@@ -20,7 +20,7 @@ export function findPartition(
   const { history, judge, mechanisms, nowMs } = evidence;
   const { sinceMs, healedMs, isInjected } = partition;
   const span: Span = { kind: "partition", fromMs: sinceMs, toMs: healedMs, isInjected };
-  const isPending = evidence.pendingSinceMs < healedMs;
+  const isPending = isUnfinished(span, evidence);
   const dropped = lossesTo(takeovers, evidence);
 
   function derive(): FoundExperiment | null {

@@ -3,7 +3,7 @@
 import { formatDuration, sideNameMidSentence } from "../../../protocol/format";
 import type { SiteId } from "../../../protocol/ids";
 import type { ExperimentRecord } from "../../../protocol/lab/experiment";
-import { type Failover, notMeasured, type SideService } from "../../../protocol/lab/result/parts";
+import { notMeasured, type SideService } from "../../../protocol/lab/result/parts";
 
 type Told = Pick<ExperimentRecord, "result" | "unit" | "page">;
 type Side = SideService & { readonly name: string };
@@ -58,7 +58,7 @@ export function explainSides(experiment: Told, nameOf: NameOf): readonly (string
     ...blocked.map((side) =>
       takeover && isAwaitingPromotion(side)
         ? `${side.name} had to wait ${formatDuration(side.blockedMs)}, until ${takeover}.`
-        : explainBlock(side, failover),
+        : explainBlock(side),
     ),
     takeover !== undefined && !blocked.some(isAwaitingPromotion) && `${takeover}.`,
     writers.length === 1 &&
@@ -69,8 +69,9 @@ export function explainSides(experiment: Told, nameOf: NameOf): readonly (string
   ];
 }
 
-function explainBlock({ name, role }: Side, failover: Failover | undefined): string {
-  const primary = failover?.trigger === "election" ? "leader" : "primary";
+function explainBlock({ name, role, hasMajority }: Side): string {
+  const primary = hasMajority === null ? "primary" : "leader";
+  if (hasMajority === false) return `${name} had no majority, so it could not commit a write.`;
   if (role === null) return `${name} could not reach enough sites to save a write.`;
   if (role === "replicas")
     return `Only the ${primary} accepts writes, and ${sideNameMidSentence(name)} could not reach it.`;

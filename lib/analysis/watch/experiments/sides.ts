@@ -1,7 +1,7 @@
 /** Who could write during a partition, from the answers that each side's clients got. */
 
 import type { Side } from "../../../cluster/faults/sides";
-import { everySiteWrites } from "../../../protocol/deciders";
+import { everySiteWrites, votersOf } from "../../../protocol/deciders";
 import type { PartitionPart, SideService } from "../../../protocol/lab/result/parts";
 import { generationIn } from "../../history/cluster/history";
 import type { HealedPartition, SideWrites } from "../../history/cluster/partitions";
@@ -52,6 +52,7 @@ function measureSide(side: SideWrites, partition: HealedPartition, findings: Fin
   const lost = new Set(findings.lost.map(({ op }) => op));
   const service: SideService = {
     role,
+    hasMajority: hasMajority(side, sinceMs, evidence),
     saved: own.length - failed - savedLate,
     savedLate,
     lost: own.filter(
@@ -72,6 +73,14 @@ function findStartOfBlock(unserved: readonly WriteRequest[], all: readonly Write
   if (unserved.length === all.length)
     return failures > 0 ? Math.min(apart.fromMs, all[0]?.fromMs ?? Infinity) : null;
   return failures > 1 ? (unserved[0]?.fromMs ?? null) : null;
+}
+
+function hasMajority({ sites }: Side, atMs: number, { history }: Evidence): boolean | null {
+  const { view } = generationIn(history, atMs);
+  if (view?.mode !== "consensus") return null;
+  const cluster = history.views().findLast((each) => each.cluster && each.atMs <= atMs)?.cluster;
+  const voters = cluster ? votersOf({ members: view.members, cluster }) : view.members;
+  return 2 * voters.filter((site) => sites.includes(site)).length > voters.length;
 }
 
 function findRole(

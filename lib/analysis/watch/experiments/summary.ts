@@ -53,7 +53,7 @@ function describeLosses({ unit, result: { writes, missing } }: Told, within: str
 }
 
 function tellFailover(experiment: Told, nameOf: NameOf): Story {
-  const { unit, result } = experiment;
+  const { unit, result, faults } = experiment;
   const { failover, recovery, writes } = result;
   const atLeast = writes.mayHaveSaved.length > 0 ? "At least " : "";
   const noLosses = writes.lost === 0 && describeLosses(experiment, "");
@@ -72,7 +72,11 @@ function tellFailover(experiment: Told, nameOf: NameOf): Story {
       `${nameOf(to)} took over ${when}.`,
       noLosses || (atLeast ? `At least ${count} never reached it.` : `It never received ${count}.`),
     ],
-    detail: [failover && explainFailover(failover, nameOf)],
+    detail: [
+      faults.length > 0
+        ? `No site could take over until the other ${listFaults(faults)} had ended.`
+        : failover && explainFailover(failover, nameOf),
+    ],
   };
 }
 

@@ -65,6 +65,8 @@ export type Failover = z.infer<typeof failoverSchema>;
 const sideServiceSchema = z.object({
   /** Null where every site accepts writes. `promoted` gained the primary, which `deposed` had at first. */
   role: z.nullable(z.enum(["primary", "replicas", "promoted", "deposed"])),
+  /** Whether it had most of the voters. Null without consensus. */
+  hasMajority: z.nullable(z.boolean()),
   saved: count,
   /** Made during the partition, but acknowledged only after it. */
   savedLate: count,
