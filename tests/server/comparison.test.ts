@@ -8,15 +8,14 @@ import type { Totals } from "../../lib/protocol/lab/holding";
 import type { OpenLab } from "./open-lab";
 import { inOpenLab } from "./open-lab";
 
-function expectEverywhere(lab: OpenLab, totals: Totals): void {
+/** `dropped` is what last-write-wins has lost since the last partition began. */
+function expectEverywhere(lab: OpenLab, totals: Totals, dropped = totals.crdt - totals.lww): void {
   expect(lab.pod().comparison).toMatchObject(totals);
   for (const view of lab.views()) {
     expect(shownHoldingOf(view)?.totals).toEqual(totals);
     expect(view.podSnapshot?.comparison).toEqual(lab.pod().comparison);
   }
-  expect(lab.views().reduce((sum, { droppedVotes = 0 }) => sum + droppedVotes, 0)).toBe(
-    totals.crdt - totals.lww,
-  );
+  expect(lab.views().reduce((sum, { droppedVotes = 0 }) => sum + droppedVotes, 0)).toBe(dropped);
 }
 
 async function voteAtOnce(lab: OpenLab, count: number): Promise<void> {
@@ -47,7 +46,7 @@ test(
       expect(lab.pod().comparison).toBeUndefined();
       await lab.vote(...east.slice(0, 5), ...west.slice(0, 2));
       await lab.command({ do: "repair" }, 8_000);
-      expectEverywhere(lab, { crdt: 22 + 5 + 2, lww: 7 + 2 });
+      expectEverywhere(lab, { crdt: 22 + 5 + 2, lww: 7 + 2 }, 5);
       expect(lab.pod().comparison?.cause).toMatchObject({
         kind: "partition",
         isOnly: true,
@@ -87,7 +86,7 @@ test("simultaneous votes are compared without any partition, and the larger caus
       await lab.command({ do: "repair" });
       expect(lab.pod().comparison?.cause).toMatchObject({ kind, isOnly: false });
     }
-    expectEverywhere(lab, { crdt: 8, lww: 3 });
+    expectEverywhere(lab, { crdt: 8, lww: 3 }, 2);
   }));
 
 test("a fast clock is named as the cause", () =>

@@ -37,7 +37,11 @@ describe.each(["postgres-async", "postgres-sync", "redis-sentinel", "etcd-raft"]
         expect(lab.pod()).toMatchObject({
           figures: { failovers: round, lostWrites: 0 },
           outage: { replaced: from },
-          latest: { failover: { from, to: lab.pod().situation.primary } },
+        });
+        expect(lab.experiments()).toHaveLength(round);
+        expect(lab.experiments().at(-1)?.result.failover).toMatchObject({
+          from,
+          to: lab.pod().situation.primary,
         });
         await lab.command({ do: "repair" }, 15_000);
         expect(lab.values()).toEqual([round, round, round]);

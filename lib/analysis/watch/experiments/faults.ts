@@ -32,13 +32,15 @@ export function findEndedFaults({ history }: Evidence): readonly EndedFault[] {
   );
 }
 
-const isInjected = ({ cause, do: verb, isOrdered }: Fault, { history }: Evidence) =>
-  cause === "planned" && (verb !== "crash" || isOrdered === true || !history.reports.isClass());
+function isInjected({ cause, do: verb, isOrdered }: Fault, { history: { reports } }: Evidence): boolean {
+  const isScenario = reports.readings.length > 0 && !reports.isClass();
+  return cause === "planned" && (verb !== "crash" || isOrdered === true || isScenario);
+}
 
 /** Phones come and go all the time, so a return is news only if it ends an outage. */
 export function isWorthReporting({ fault, fromMs, toMs }: EndedFault, evidence: Evidence): boolean {
-  if (isInjected(fault, evidence)) return true;
   if (fault.cause === "reaction" || fault.isServerRestart) return false;
+  if (isInjected(fault, evidence)) return true;
   return outagesDuring({ fromMs, toMs }, evidence).some(
     ({ lastOkMs, firstOkMs }) =>
       (firstOkMs ?? Infinity) >= toMs && !evidence.history.wasInterrupted(lastOkMs, firstOkMs ?? toMs),
