@@ -152,7 +152,10 @@ export function createHoldings({ evidence, view, heard, isReplacement, clock, on
       const { votes, isComplete } = dropsBehind(comparedTotals());
       const times = new Map<string | null, number[]>();
       if (!isComplete || votes.length === 0) return times;
-      const sinceMs = evidence.trackers().partitions.all().at(-1)?.sinceMs ?? 0;
+      // A phone that stays offline keeps one partition open into the next, and they then merge as one.
+      const partitions = evidence.trackers().partitions.all();
+      const lastMs = partitions.at(-1)?.sinceMs ?? 0;
+      const sinceMs = partitions.find(({ healedMs }) => (healedMs ?? Infinity) > lastMs)?.sinceMs ?? 0;
       for (const { op, atMs } of votes) if (atMs >= sinceMs) addToGroup(times, authorOf(op), atMs);
       return times;
     },

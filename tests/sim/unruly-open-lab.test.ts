@@ -69,8 +69,10 @@ test.each([...seedRange(24), sameTotalAfterRewind, reportFromOldPod, otherVotesA
       if (view.cluster.mode !== "active-active" || total === 0) return;
       expect(checked.comparisons).toBeGreaterThan(0);
       for (const each of held) expect(each?.totals).toEqual({ crdt: comparison?.crdt, lww: comparison?.lww });
-      expect(lab.views().reduce((left, { droppedVotes = 0 }) => left - droppedVotes, total)).toBe(
-        comparison?.lww,
-      );
+      // Phones count from the last partition, so they have at least that one's losses and at most the lab's.
+      const dropped = lab.views().reduce((sum, { droppedVotes = 0 }) => sum + droppedVotes, 0);
+      const { cast = 0, lww = 0 } = lab.currentMerge() ?? {};
+      expect(dropped).toBeGreaterThanOrEqual(cast - lww);
+      expect(dropped).toBeLessThanOrEqual((comparison?.crdt ?? 0) - (comparison?.lww ?? 0));
     }),
 );
