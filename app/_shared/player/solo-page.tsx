@@ -3,7 +3,6 @@ import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } fr
 import { cityName } from "@/lib/cluster/presets/cities";
 import { formatCount, seconds } from "@/lib/protocol/format";
 import type { Command } from "@/lib/protocol/lab/command";
-import { downMsOf } from "@/lib/protocol/lab/result/result";
 import type { PodSiteSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { ArchivedRun, SoloResult, SoloState } from "@/lib/simulator/playback/controller";
 import { firstRun } from "@/lib/simulator/playback/first-run";
@@ -327,7 +326,8 @@ const systemOf = ({ system }: ArchivedRun) => system ?? "Custom settings";
 
 function describeResult(result: SoloResult, lost = "lost"): string {
   const { writes, rejections } = result;
-  const downMs = downMsOf(result);
+  // Importing `downMsOf` would put the result's schemas in the first load.
+  const downMs = result.outage?.downMs ?? 0;
   const load = rejections ? `, ${rejections.count} of ${rejections.requests} requests rejected` : "";
   return `${formatCount(writes.lost, "write")} ${lost}, ${downMs === 0 ? "no downtime seen" : `down for ${seconds(downMs)}`}${load}`;
 }

@@ -177,6 +177,8 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
     reports,
     wasInterrupted,
     views: (): readonly EventOf<"view">[] => views,
+    /** When each tab was told to reload after an upgrade of the lab server. */
+    upgrades: (): readonly Upgrade[] => upgrades,
     promotions: () => roles.filter(({ role }) => role === "primary"),
     /** The Raft election that began a term, if one did. A recovery's vote is a formality, and does not count. */
     electionIn(epoch: number) {

@@ -3,11 +3,20 @@
 import { effectOf, findFault, isFault } from "../../../cluster/faults/all";
 import { addToGroup } from "../../../kernel/lists";
 import { isHealthyLink, isHealthySite } from "../../../protocol/faults";
+import type { Outage } from "../../../protocol/lab/snapshot";
+import { heartbeatGapMs } from "../../history/cluster/absences";
 import { type Condition, cached } from "../../history/cluster/conditions";
 import { brokenIn, type FaultInterval, trackFaults } from "../../history/cluster/fault-intervals";
 import type { Fault } from "../../history/cluster/faults";
 import type { Interval } from "../../history/interval";
-import { type Candidate, type Evidence, endTogether, type FoundExperiment, type Span } from "./evidence";
+import {
+  type Candidate,
+  type Evidence,
+  endTogether,
+  type FoundExperiment,
+  overlap,
+  type Span,
+} from "./evidence";
 import { findLossesDuring, isUnfinished, measureExperiment, outagesDuring } from "./measure";
 
 export type EndedFault = FaultInterval & Interval;
@@ -37,14 +46,25 @@ function isInjected({ cause, do: verb, isOrdered }: Fault, { history: { reports 
   return cause === "planned" && (verb !== "crash" || isOrdered === true || isScenario);
 }
 
-/** Phones come and go all the time, so a return is news only if it ends an outage. */
+/** Phones come and go all the time, so a return is news only if it ends an outage that no upgrade caused. */
 export function isWorthReporting({ fault, fromMs, toMs }: EndedFault, evidence: Evidence): boolean {
   if (fault.cause === "reaction" || fault.isServerRestart) return false;
   if (isInjected(fault, evidence)) return true;
-  return outagesDuring({ fromMs, toMs }, evidence).some(
-    ({ lastOkMs, firstOkMs }) =>
-      (firstOkMs ?? Infinity) >= toMs && !evidence.history.wasInterrupted(lastOkMs, firstOkMs ?? toMs),
-  );
+  const { history } = evidence;
+  const absences = history.absences();
+  const isReload = history.upgrades().some(({ site, atMs }) => {
+    const reload = absences.find((each) => each.site === site && each.fromMs >= atMs - heartbeatGapMs);
+    return (
+      site === fault.site &&
+      reload !== undefined &&
+      overlap({ fromMs, toMs }, { ...reload, toMs: reload.toMs ?? Infinity })
+    );
+  });
+  const isEndedByIt = ({ lastOkMs, firstOkMs }: Outage) =>
+    (firstOkMs ?? Infinity) >= toMs &&
+    !absences.some((later) => later.fromMs > toMs && later.fromMs < (firstOkMs ?? Infinity)) &&
+    !history.wasInterrupted(lastOkMs, firstOkMs ?? toMs);
+  return !isReload && outagesDuring({ fromMs, toMs }, evidence).some(isEndedByIt);
 }
 
 export function describeFaults(faults: readonly EndedFault[], { nameOf }: Evidence): readonly string[] {
