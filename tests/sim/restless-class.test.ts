@@ -46,7 +46,10 @@ test(
       const promotion = must(lab.ledger.of(lab.pod().id).promotions.at(-1), "a promotion");
       const tookMs = expect.closeTo(promotion.atMs - closedMs, -2);
       await voteInTurn(lab, () =>
-        expect(shownIn(lab)).toMatchObject({ id: 1, to: promotion.site, tookMs, lostWrites: 0 }),
+        expect(shownIn(lab)).toMatchObject({
+          id: 1,
+          result: { failover: { to: promotion.site, tookMs }, writes: { lost: 0 } },
+        }),
       );
 
       await lab.command({ do: "reset", cluster: { preset: "yjs" } }, 10_000);
