@@ -69,6 +69,7 @@ test("in six actions, a class sees a failover and a merge, and the totals also h
   await vote(frankfurt, 0, 2);
   await press("Heal everything");
   await expectMerge(3 + 2, 2, [5, 2]);
+  await expect(tokyo.page().getByText("dropped 3 of your votes")).toBeVisible();
 
   tokyo.goOffline();
   await expect(projector.getByRole("complementary")).toBeVisible();
@@ -80,8 +81,8 @@ test("in six actions, a class sees a failover and a merge, and the totals also h
   await vote(tokyo, 5, 9);
   tokyo.goOnline();
   await expectMerge(1 + 4, 4, [5 + 5, 2 + 4]);
-  await expect(tokyo.page().getByText("dropped 3 of your votes")).toBeVisible();
   await expect(mumbai.page().getByText("dropped 1 of your votes")).toBeVisible();
+  await expect(tokyo.page().getByText("of your votes")).toBeHidden();
   const [report] = await Promise.all([
     context.waitForEvent("page"),
     page.getByRole("link", { name: "Class report" }).click(),
