@@ -1,3 +1,4 @@
+import { isOnlyPage } from "@/lib/analysis/watch/experiments/summary";
 import { cityOf } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ExperimentRecord } from "@/lib/protocol/lab/experiment";
@@ -23,10 +24,6 @@ function diagramsOn(experiment: ExperimentRecord, slide: Slide): readonly Mechan
   const first = { failover: 1, merge: mechanisms.length, partition: 0, fault: 0 }[kind];
   return slide === "result" ? mechanisms.slice(0, first) : slide === "why" ? mechanisms.slice(first) : [];
 }
-
-/** Nobody voted, so the shared page is the result. */
-const isOnlyPage = ({ page, result: { writes } }: ExperimentRecord) =>
-  page !== undefined && writes.saved === 0 && writes.failed === 0;
 
 export function slidesOf(experiment: ExperimentRecord): readonly Slide[] {
   const whys = (["why", "why-crdt"] as const).filter((slide) => diagramsOn(experiment, slide).length > 0);

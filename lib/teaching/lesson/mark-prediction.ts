@@ -4,6 +4,7 @@ import { err, ok, type Result } from "../../kernel/result";
 import type { ExperimentFigures } from "../../protocol/lab/experiment";
 import type { PredictionTopic } from "../../protocol/lab/prediction";
 import { notMeasured, type PartitionPart } from "../../protocol/lab/result/parts";
+import { isProvisional } from "../../protocol/lab/result/result";
 import { predictionQuestions } from "./prediction-questions";
 
 type Figures = Pick<ExperimentFigures, "kind" | "fromMs" | "hadSavedWrites" | "result">;
@@ -18,9 +19,9 @@ const nobodyVoted = "Nobody voted.";
 
 /** Marks nobody unless the result itself shows the answer. */
 export function markPrediction(topic: PredictionTopic, figures: Figures) {
-  const { missing, writes } = figures.result;
-  const isProvisional = missing.length + writes.undelivered.length > 0;
-  const mark = isProvisional ? err(provisional) : { loss: markLoss, writers: markWriters }[topic](figures);
+  const mark = isProvisional(figures.result)
+    ? err(provisional)
+    : { loss: markLoss, writers: markWriters }[topic](figures);
   return mark.ok
     ? { truth: mark.value, verdict: `The answer is “${predictionQuestions[topic].answers[mark.value]}”.` }
     : { truth: null, verdict: `No answer is marked. ${mark.error}` };

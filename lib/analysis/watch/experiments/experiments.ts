@@ -1,4 +1,4 @@
-/** Finds the experiments outside an act: every fault ends in exactly one (H19). */
+/** Finds the experiments outside an act: one for each fault that has ended (H19). */
 
 import { canonicalJson } from "../../../kernel/json";
 import type { ExperimentFigures } from "../../../protocol/lab/experiment";
@@ -17,7 +17,7 @@ import {
   groupByRepair,
   isWorthReporting,
 } from "./faults";
-import { isDuring, outagesDuring } from "./measure";
+import { isDuring, outagesDuring, periodOf } from "./measure";
 import { findPartition } from "./partitions";
 
 /** In the order in which they ended. */
@@ -28,18 +28,23 @@ export function findExperiments(evidence: Evidence, forgottenUntilMs: number): r
     .filter(isTakeover)
     .filter((change) => !recoveries.some(({ after }) => isPromotionOf(change, after)));
   const partitions = evidence.partitions.all();
-  const ownTakeovers = takeovers.filter((change) => !partitions.some((each) => isPartOf(each, change)));
+  const ownTakeovers = takeovers.filter(
+    (change) => !partitions.some((each) => isCausedBySplit(each, change)),
+  );
   const generationMs = generationIn(history).first?.atMs ?? Infinity;
   const healed = partitions
     .filter(hasHealed)
-    .filter((each) => each.sinceMs >= generationMs && !ownTakeovers.some((change) => isAllOf(each, change)));
+    .filter(
+      (each) =>
+        each.sinceMs >= generationMs && !ownTakeovers.some((change) => cutsOffOnlyPrimary(each, change)),
+    );
 
   /** From a fault until writes resumed. */
   function extendToRecovery(each: EndedFault): Interval {
     const outageEnds = outagesDuring(each, evidence).map(({ firstOkMs }) => firstOkMs ?? Infinity);
     return { fromMs: each.fromMs, toMs: Math.max(each.toMs, ...outageEnds) };
   }
-  const delayed = (each: EndedFault, { promotedMs }: Takeover) =>
+  const heldUpPromotion = (each: EndedFault, { promotedMs }: Takeover) =>
     promotedMs >= each.toMs && promotedMs <= extendToRecovery(each).toMs;
   const reported = findEndedFaults(evidence).filter(
     (each) =>
@@ -48,7 +53,7 @@ export function findExperiments(evidence: Evidence, forgottenUntilMs: number): r
       !takeovers.some(({ cause }) => cause === each.fault) &&
       !recoveries.some(({ atMs }) => isDuring(extendToRecovery(each), atMs)),
   );
-  const faults = reported.filter((each) => !ownTakeovers.some((change) => delayed(each, change)));
+  const faults = reported.filter((each) => !ownTakeovers.some((change) => heldUpPromotion(each, change)));
   const endedWith = (partition: Partition) =>
     faults.filter((each) => each.fromMs >= partition.sinceMs && endTogether(each, periodOf(partition)));
   const injected = healed.filter(({ isInjected }) => isInjected);
@@ -61,7 +66,7 @@ export function findExperiments(evidence: Evidence, forgottenUntilMs: number): r
       findFailover(
         change,
         describeFaults(
-          reported.filter((each) => delayed(each, change)),
+          reported.filter((each) => heldUpPromotion(each, change)),
           evidence,
         ),
         evidence,
@@ -70,7 +75,7 @@ export function findExperiments(evidence: Evidence, forgottenUntilMs: number): r
     ...recoveries.flatMap((each) => findRecovery(each, evidence) ?? []),
     ...groupByRepair(ownFaults).map((group) => findRepair(group, evidence)),
     ...healed.map((each) => {
-      const within = takeovers.filter((change) => isPartOf(each, change));
+      const within = takeovers.filter((change) => isCausedBySplit(each, change));
       return findPartition(each, within, each.isInjected ? endedWith(each) : [], evidence);
     }),
   ]
@@ -80,20 +85,15 @@ export function findExperiments(evidence: Evidence, forgottenUntilMs: number): r
     .sort((a, b) => a.toMs - b.toMs);
 }
 
-const periodOf = ({ sinceMs, healedMs }: Partition): Interval => ({
-  fromMs: sinceMs,
-  toMs: healedMs ?? Infinity,
-});
-
 /** A failover that a split caused is told when the split ends, so that it does not hide the sides meanwhile. */
-function isPartOf(partition: Partition, { failedMs, cause, decidedMs }: Takeover): boolean {
+function isCausedBySplit(partition: Partition, { failedMs, cause, decidedMs }: Takeover): boolean {
   const isSplit = partition.separations.some(({ kind }) => kind === "group");
   const atMs = cause?.cause === "planned" ? cause.atMs : decidedMs;
   return isSplit && failedMs === null && isDuring(periodOf(partition), atMs);
 }
 
 /** Cutting off only the primary is one way to make it fail, so the failover is the result. */
-function isAllOf(partition: Partition, { from, failedMs, decidedMs }: Takeover): boolean {
+function cutsOffOnlyPrimary(partition: Partition, { from, failedMs, decidedMs }: Takeover): boolean {
   const isAlone = partition.sides.some(({ sites }) => sites.length === 1 && sites[0] === from);
   return isAlone && partition.sides.length === 2 && isDuring(periodOf(partition), failedMs ?? decidedMs);
 }

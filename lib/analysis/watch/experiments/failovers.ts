@@ -10,7 +10,7 @@ import type { reportedRecoveries } from "../../history/writes/recovery-losses";
 import { mayHaveLostMore } from "../../history/writes/unseen-writes";
 import { timeFailover, triggerOf } from "../../results/attribution";
 import type { Candidate, Evidence, FoundExperiment, Span } from "./evidence";
-import { isDuring, measureExperiment } from "./measure";
+import { isDuring, measureExperiment, periodOf } from "./measure";
 
 /** A change of primary that was no planned switchover. */
 export type Takeover = ExplainedChange & { readonly promotedMs: number };
@@ -72,10 +72,7 @@ export function findFailover(change: Takeover, faults: readonly string[], eviden
   } as const;
   const split = evidence.partitions
     .all()
-    .find(
-      ({ isInjected, sinceMs, healedMs }) =>
-        isInjected && isDuring({ fromMs: sinceMs, toMs: healedMs ?? Infinity }, span.toMs),
-    );
+    .find((each) => each.isInjected && isDuring(periodOf(each), span.toMs));
   const sides = split?.sides.map(({ name, sites }): PartitionPart["sides"][number] => ({
     name,
     sites: [...sites],

@@ -8,6 +8,7 @@ import type { OutagePart } from "../../../protocol/lab/result/parts";
 import type { FaultResult } from "../../../protocol/lab/result/result";
 import type { Outage } from "../../../protocol/lab/snapshot";
 import { lostDiskOf } from "../../history/cluster/faults";
+import type { Partition } from "../../history/cluster/partitions";
 import type { Interval } from "../../history/interval";
 import { botLossesIn } from "../../history/writes/bot-disks";
 import type { JudgedLoss } from "../../history/writes/judge";
@@ -25,6 +26,11 @@ type Findings = Partial<Pick<FaultResult, "missing" | "failover" | "recovery" | 
 };
 
 export const isDuring = ({ fromMs, toMs }: Interval, atMs: number) => fromMs <= atMs && atMs < toMs;
+
+export const periodOf = ({ sinceMs, healedMs }: Partition): Interval => ({
+  fromMs: sinceMs,
+  toMs: healedMs ?? Infinity,
+});
 
 export const requestsDuring = (span: Interval, { requests }: Evidence) =>
   requests.filter(({ fromMs }) => isDuring(span, fromMs));

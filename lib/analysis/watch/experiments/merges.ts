@@ -99,11 +99,10 @@ export function findMerge(partition: HealedPartition, evidence: Evidence) {
         toMs === null && fromMs <= healedMs && (fromMs >= sinceMs || !hasStopped),
     );
   const unsettled = unsettledSites(apart, delivery, evidence);
-  const unconfirmed = new Set(evidence.requests.flatMap(({ op, isSaved }) => (isSaved ? [] : op)));
   return {
     findings: {
       missing: [...new Set([...missing.map(({ site }) => site), ...uploading, ...unsettled])],
-      undelivered: awaited.filter(({ op }) => !unconfirmed.has(op)),
+      undelivered: awaited.filter(({ op }) => !judge.isUnconfirmed(op)),
       droppedBefore: outside.length,
       ...((isConflict || votes !== null) && { merge: { rule: view?.merge ?? notMeasured, votes } }),
     },

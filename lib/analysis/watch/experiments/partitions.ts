@@ -24,9 +24,10 @@ export function findPartition(
   const dropped = lossesTo(takeovers, evidence);
 
   function derive(): FoundExperiment | null {
+    if (isPending) return null;
     const { view } = generationIn(history);
     const merging = view && hasNoLog(view) ? findMerge(partition, evidence) : undefined;
-    if (isPending || merging === null || !(isInjected || merging?.findings.merge)) return null;
+    if (merging === null || !(isInjected || merging?.findings.merge)) return null;
     const lostMeanwhile = merging ? judge.lost().filter(merging.isApart) : findLossesDuring(span, evidence);
     const lost = [...new Set([...dropped.lost, ...lostMeanwhile])];
     const during = evidence.changes.filter(isTakeover).filter(({ promotedMs }) => isDuring(span, promotedMs));

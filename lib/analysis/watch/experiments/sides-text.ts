@@ -5,14 +5,14 @@ import type { SiteId } from "../../../protocol/ids";
 import type { ExperimentRecord } from "../../../protocol/lab/experiment";
 import { notMeasured, type SideService } from "../../../protocol/lab/result/parts";
 
-type Told = Pick<ExperimentRecord, "result" | "unit" | "page">;
+type Outcome = Pick<ExperimentRecord, "result" | "unit" | "page">;
 type Side = SideService & { readonly name: string };
 type NameOf = (site: SiteId) => string;
 
 export const countRequests = ({ saved, savedLate, failed }: Omit<SideService, "blockedMs">) =>
   saved + savedLate + failed;
 
-export function listMeasuredSides({ result }: Told): readonly Side[] {
+export function listMeasuredSides({ result }: Outcome): readonly Side[] {
   return (result.partition?.sides ?? []).flatMap(({ name, service }) =>
     service === notMeasured ? [] : { name, ...service },
   );
@@ -22,14 +22,14 @@ const listBlocked = (sides: readonly Side[]) =>
   sides.filter(({ blockedMs }) => blockedMs > 0).sort((a, b) => b.blockedMs - a.blockedMs);
 
 /** A routed client without a home city is on no side. */
-function areAllPlaced(experiment: Told): boolean {
+function areAllPlaced(experiment: Outcome): boolean {
   const { saved, failed } = experiment.result.writes;
   const placed = listMeasuredSides(experiment).reduce((sum, side) => sum + countRequests(side), 0);
   return saved !== notMeasured && failed !== notMeasured && placed === saved + failed;
 }
 
 /** A headline, or null if the sides did not differ in any way that was observed. */
-export function describeSides(experiment: Told): string | null {
+export function describeSides(experiment: Outcome): string | null {
   const sides = listMeasuredSides(experiment);
   const [worst] = listBlocked(sides);
   const [writer, ...otherWriters] = sides.filter(({ saved }) => saved > 0);
@@ -46,7 +46,7 @@ export function describeSides(experiment: Told): string | null {
     : null;
 }
 
-export function explainSides(experiment: Told, nameOf: NameOf): readonly (string | false)[] {
+export function explainSides(experiment: Outcome, nameOf: NameOf): readonly (string | false)[] {
   const { failover } = experiment.result;
   const sides = listMeasuredSides(experiment);
   const blocked = listBlocked(sides).slice(0, 2);

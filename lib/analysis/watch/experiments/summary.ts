@@ -14,18 +14,19 @@ import type { ExperimentRecord } from "../../../protocol/lab/experiment";
 import type { Merge } from "../../../protocol/lab/merge";
 import { describeRecovery, nameRecovery, restartText } from "../../../protocol/lab/recovery";
 import { type Failover, notMeasured } from "../../../protocol/lab/result/parts";
+import { isProvisional } from "../../../protocol/lab/result/result";
 import { describeSides, explainSides } from "./sides-text";
 
 /** `aside` is about writes outside the experiment, and so only for the console and the report. */
 type Summary = { readonly headline: string[]; readonly detail: string; readonly aside?: string };
-type Told = Omit<ExperimentRecord, "mechanisms">;
+type Outcome = Omit<ExperimentRecord, "mechanisms">;
 type NameOf = (site: SiteId) => string;
 type Sentence = string | false | null | undefined;
 type Story = { readonly headline: readonly Sentence[]; readonly detail: readonly Sentence[] };
 
 const stories = { failover: tellFailover, merge: tellMerge, partition: tellPartition, fault: tellFault };
 
-export function summaryOf(experiment: Told, nameOf: NameOf): Summary {
+export function summaryOf(experiment: Outcome, nameOf: NameOf): Summary {
   const { kind, unit, result, droppedBefore } = experiment;
   const { lost, lostWithBots, mayHaveSaved } = result.writes;
   const { headline, detail } = stories[kind](experiment, nameOf);
@@ -43,7 +44,7 @@ export function summaryOf(experiment: Told, nameOf: NameOf): Summary {
 }
 
 /** A restart of the lab server is not the fault's doing, so its losses are told apart. */
-function describeLosses({ unit, result: { writes, missing } }: Told, within: string): string {
+function describeLosses({ unit, result: { writes, missing } }: Outcome, within: string): string {
   const lost = writes.lost - writes.lostWithBots;
   const isLowerBound = writes.mayHaveSaved.length + missing.length > 0;
   const where = writes.lostWithBots > 0 ? ` ${within}` : "";
@@ -52,9 +53,9 @@ function describeLosses({ unit, result: { writes, missing } }: Told, within: str
   return `${isLowerBound ? "At least " : ""}${count} lost${where}.`;
 }
 
-function tellFailover(experiment: Told, nameOf: NameOf): Story {
+function tellFailover(experiment: Outcome, nameOf: NameOf): Story {
   const { unit, result, faults } = experiment;
-  const { failover, recovery, writes } = result;
+  const { recovery, writes } = result;
   const atLeast = writes.mayHaveSaved.length > 0 ? "At least " : "";
   const noLosses = writes.lost === 0 && describeLosses(experiment, "");
   if (recovery) {
@@ -64,7 +65,8 @@ function tellFailover(experiment: Told, nameOf: NameOf): Story {
       detail: [describeRecovery(recovery, nameOf)],
     };
   }
-  const { from, to, tookMs } = must(failover, "a failover's result has one");
+  const failover = must(result.failover, "a failover's result has one");
+  const { from, to, tookMs } = failover;
   const when = tookMs === notMeasured ? `from ${nameOf(from)}` : `in ${formatDuration(tookMs)}`;
   const count = formatCount(writes.lost, `saved ${unit}`);
   return {
@@ -75,7 +77,7 @@ function tellFailover(experiment: Told, nameOf: NameOf): Story {
     detail: [
       faults.length > 0
         ? `No site could take over until the other ${listFaults(faults)} had ended.`
-        : failover && explainFailover(failover, nameOf),
+        : explainFailover(failover, nameOf),
     ],
   };
 }
@@ -95,7 +97,7 @@ function explainFailover({ from, trigger }: Failover, nameOf: NameOf): Sentence 
 
 /** The other faults of a partition, and the sites that it still waits for. */
 function noteCircumstances(
-  { faults, result: { writes, missing } }: Told,
+  { faults, result: { writes, missing } }: Outcome,
   nameOf: NameOf,
 ): readonly Sentence[] {
   const waiting = writes.undelivered.reduce((sum, { count }) => sum + count, 0);
@@ -110,10 +112,7 @@ function noteCircumstances(
   ];
 }
 
-/** True while an absent site's votes may still change what the merge kept. */
-const isProvisional = ({ result }: Told) => result.missing.length + result.writes.undelivered.length > 0;
-
-function tellMerge(experiment: Told, nameOf: NameOf): Story {
+function tellMerge(experiment: Outcome, nameOf: NameOf): Story {
   const votes = experiment.result.merge?.votes;
   const notes = [...noteCircumstances(experiment, nameOf), describePage(experiment)];
   if (!votes)
@@ -121,7 +120,7 @@ function tellMerge(experiment: Told, nameOf: NameOf): Story {
       headline: ["The sides have merged.", describeLosses(experiment, "in the merge")],
       detail: notes,
     };
-  const which = isProvisional(experiment) ? "merged so far" : "cast apart";
+  const which = isProvisional(experiment.result) ? "merged so far" : "cast apart";
   return {
     headline: [
       votes.isQuorum
@@ -129,18 +128,22 @@ function tellMerge(experiment: Told, nameOf: NameOf): Story {
         : `The CRDT kept ${votes.crdt === 2 ? "both" : `all ${votes.crdt}`} votes ${which}.`,
       `Last-write-wins kept ${votes.lww}.`,
     ],
-    detail: [!isProvisional(experiment) && describeLww(votes), ...notes],
+    detail: [!isProvisional(experiment.result) && describeLww(votes), ...notes],
   };
 }
 
-const describePage = ({ page }: Told) =>
+const describePage = ({ page }: Outcome) =>
   page &&
   `On the shared page, the CRDT has ${formatCount(page.crdt.kept, "edit")} and last-write-wins has ${page.lww.kept}.`;
 
-function tellPartition(experiment: Told, nameOf: NameOf): Story {
-  const { result, page } = experiment;
+/** Nobody voted, so the shared page is the result. */
+export const isOnlyPage = ({ page, result: { writes } }: Outcome) =>
+  page !== undefined && writes.saved === 0 && writes.failed === 0;
+
+function tellPartition(experiment: Outcome, nameOf: NameOf): Story {
+  const { page } = experiment;
   const notes = noteCircumstances(experiment, nameOf);
-  if (page && result.writes.saved === 0 && result.writes.failed === 0) {
+  if (page && isOnlyPage(experiment)) {
     const edits = formatCount(page.crdt.kept, "edit");
     const headline = [`The CRDT has ${edits} of the shared page.`, `Last-write-wins has ${page.lww.kept}.`];
     return { headline, detail: notes };
@@ -159,7 +162,7 @@ function listFaults(faults: readonly string[]): string {
   return `${faults.length === 1 ? "fault" : "faults"} (${listOf(named)})`;
 }
 
-function describeService({ kind, unit, result: { outage, writes } }: Told): string {
+function describeService({ kind, unit, result: { outage, writes } }: Outcome): string {
   const { saved, failed } = writes;
   if (outage) return `Nobody could write for ${formatDuration(outage.downMs)}.`;
   if (saved === notMeasured || failed === notMeasured || saved + failed === 0)
@@ -169,7 +172,7 @@ function describeService({ kind, unit, result: { outage, writes } }: Told): stri
     : `${failed} of ${formatCount(saved + failed, unit)} ${failed === 1 ? "was" : "were"} refused or timed out.`;
 }
 
-function tellFault(experiment: Told): Story {
+function tellFault(experiment: Outcome): Story {
   const { result, fromMs, faults } = experiment;
   return {
     headline: [describeService(experiment), describeLosses(experiment, "in the fault")],

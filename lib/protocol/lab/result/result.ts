@@ -28,3 +28,7 @@ export const resultSchema = z.object({
 export type FaultResult = z.infer<typeof resultSchema>;
 
 export const downMsOf = ({ outage }: Pick<FaultResult, "outage">) => outage?.downMs ?? 0;
+
+/** True while an absent site's writes may still change it. */
+export const isProvisional = ({ missing, writes }: FaultResult) =>
+  missing.length + writes.undelivered.length > 0;
