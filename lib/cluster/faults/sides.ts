@@ -1,5 +1,6 @@
 import { type FaultState, isSevered } from "../../protocol/faults";
 import type { SiteId } from "../../protocol/ids";
+import type { RoomSide } from "../../protocol/lab/room";
 
 type City = { readonly id: SiteId; readonly city: string; readonly lat: number; readonly lon: number };
 
@@ -41,6 +42,21 @@ export function nameSides(groups: readonly (readonly SiteId[])[], cities: readon
   return parts
     .map((part, i) => ({ name: names[i] ?? "", sites: part.map(({ id }) => id) }))
     .sort((a, b) => isLater(a) - isLater(b));
+}
+
+/**
+ * The class in two, left or west first: along the aisle if the seating is known, and otherwise along the meridian
+ * that halves the `active` sites. Null unless each half has one of those.
+ */
+export function halvesOf<Site extends City & { readonly side?: RoomSide | undefined }>(
+  sites: readonly Site[],
+  active: readonly Site[] = sites,
+): readonly [readonly Site[], readonly Site[]] | null {
+  const longitudes = active.map(({ lon }) => lon).sort((a, b) => a - b);
+  const meridian = longitudes[Math.ceil(longitudes.length / 2)] ?? Infinity;
+  const isFirst = ({ side, lon }: Site) => (side ? side === "left" : lon < meridian);
+  if (new Set(active.map(isFirst)).size < 2) return null;
+  return [sites.filter(isFirst), sites.filter((site) => !isFirst(site))];
 }
 
 /** Names the sides of an actual or planned partition. */

@@ -12,6 +12,7 @@ import { lessonSnapshotSchema, sideSnapshotSchema } from "./lesson";
 import { liveReadingSchema } from "./live";
 import { markedQuestionSchema, pendingQuestionSchema } from "./prediction";
 import { projectorSchema, shownResultSchema } from "./projector";
+import { roomSideSchema } from "./room";
 import type { SinceFault } from "./since";
 import { presenceSchema, situationSchema } from "./situation";
 import type { TeacherSnapshot } from "./teacher";
@@ -38,6 +39,8 @@ export const podSiteSnapshotSchema = z.object({
   city: z.string(),
   lat: z.number(),
   lon: z.number(),
+  /** Where its student sits. Every site has one once most students have answered, and none before. */
+  side: z.optional(roomSideSchema),
   role: roleSchema,
   /** What the coordinator believes. */
   status: statusSchema,

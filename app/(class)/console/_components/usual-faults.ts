@@ -1,4 +1,5 @@
 import { primaryTermOf } from "@/app/_shared/site/names";
+import { halvesOf } from "@/lib/cluster/faults/sides";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import { capitalise } from "@/lib/protocol/format";
 import type { Command } from "@/lib/protocol/lab/command";
@@ -34,12 +35,7 @@ function connectedSites({ sites, faults }: PodSnapshot) {
   return sites.filter(({ id, presence }) => presence === "running" && !faults.isolated.includes(id));
 }
 
-/** Halves the running sites along a meridian, which the map can draw as one line. */
 function splitCommand(pod: PodSnapshot): Command | null {
-  const longitudes = connectedSites(pod)
-    .map(({ lon }) => lon)
-    .sort((a, b) => a - b);
-  const meridian = longitudes[Math.ceil(longitudes.length / 2)];
-  if (meridian === undefined || pod.sides.length > 0) return null;
-  return { do: "partition", groups: [pod.sites.flatMap(({ id, lon }) => (lon < meridian ? id : []))] };
+  const [first] = halvesOf(pod.sites, connectedSites(pod)) ?? [];
+  return first && pod.sides.length === 0 ? { do: "partition", groups: [first.map(({ id }) => id)] } : null;
 }
