@@ -157,7 +157,10 @@ function checkResult(experiment: Experiment, truth: Truth): void {
       Infinity,
     ];
     const gaps = times.toSorted((a, b) => a - b).map((ms, i, all) => ms - (all[i - 1] ?? ms));
-    ok(result.outage.downMs <= Math.max(...gaps) + toleranceMs, "nothing was saved during the outage");
+    ok(
+      Number(result.outage.downMs) <= Math.max(...gaps) + toleranceMs,
+      "nothing was saved during the outage",
+    );
   }
   if (kind === "fault") {
     const command = truth.commands[truth.faultsMs.findIndex((ms) => isNear(fromMs, ms))];

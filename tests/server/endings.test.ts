@@ -210,3 +210,23 @@ test("crashing every site is one outage with one result", () =>
     expect(lab.experiments()).toHaveLength(1);
     expect(projected(lab)).toMatch(/Frankfurt crashes.* Virginia crashes/);
   }));
+
+test("an outage that the lab server missed part of is reported, without a duration", () =>
+  inOpenLab({ preset: "etcd-raft", students: 3 }, async (lab) => {
+    await lab.vote(0);
+    for (const site of ["frankfurt", "virginia"]) await lab.command({ do: "crash", site }, 4000);
+    await lab.server.sleep(20_000);
+    await lab.time.sleep(15_000);
+    await lab.command({ do: "repair" }, 15_000);
+    expect(projected(lab)).toMatch(/^Nobody could write for a time\..* The outage was not timed, because/);
+  }));
+
+test("a tab that reloads is not said to have closed", () =>
+  inOpenLab({ preset: "etcd-raft", students: 3 }, async (lab) => {
+    await lab.vote(0);
+    for (const index of [1, 2]) lab.phone(index).close(true);
+    await lab.time.sleep(5000);
+    await Promise.all([1, 2].map((index) => lab.phone(index).reopen()));
+    await lab.time.sleep(15_000);
+    expect(projected(lab)).toMatch(/Faults: Frankfurt stops and Virginia stops\. They lasted 5/);
+  }));

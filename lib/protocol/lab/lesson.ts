@@ -7,7 +7,7 @@ import { measureNames } from "./measures";
 import { pictureNames, writtenValueSchema } from "./mechanism";
 import { attemptSchema, checkSchema, choiceSchema, pollSchema, questionSchema, slideSchema } from "./poll";
 import { foregroundSchema, readingsSchema, requestsSchema, waitsSchema } from "./result/clients";
-import { count, failoverSchema, measured, text, writesSchema } from "./result/parts";
+import { count, failoverSchema, measured, outagePartSchema, text, writesSchema } from "./result/parts";
 import { resultSchema } from "./result/result";
 import { notesSchema, verdictSchema } from "./result/verdict";
 import { mergedSentenceSchema } from "./sentence";
@@ -77,6 +77,7 @@ export const actResultSchema = z.extend(resultSchema, {
     /** Why writes were lost, in one sentence. */
     cause: z.nullable(text),
   }),
+  outage: z.optional(z.extend(outagePartSchema, { downMs: z.number() })),
   /** The failover that the act's planned fault caused, if it could be timed. */
   failover: z.optional(z.extend(failoverSchema, { tookMs: z.number() })),
   requests: requestsSchema,

@@ -43,6 +43,7 @@ function markWriters({ kind, fromMs, result }: Figures): Mark {
   if (partition) return markSides(partition);
   if (failover)
     return outage || failover.tookMs !== notMeasured ? ok(afterFailover) : err("The primary had not failed.");
+  if (outage?.downMs === notMeasured) return err("The outage was not timed.");
   if (outage) return 2 * outage.downMs > untilMs - fromMs ? ok(nobody) : err("Writes stopped only briefly.");
   if (isPositive(writes.failed)) return err("Some votes failed, but the run does not show whose.");
   return isPositive(writes.saved) ? ok(everybody) : err(nobodyVoted);

@@ -7,6 +7,7 @@ import { csvTable } from "@/lib/kernel/csv";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { Experiment } from "@/lib/protocol/lab/experiment";
 import type { MarkedQuestion } from "@/lib/protocol/lab/prediction";
+import { notMeasured } from "@/lib/protocol/lab/result/parts";
 import { downMsOf } from "@/lib/protocol/lab/result/result";
 import { verdictWord } from "./attempts";
 import { runsInOrder, withExperiments } from "./runs";
@@ -112,7 +113,7 @@ function experimentCellsOf({ id, system, result, prediction }: Experiment): Read
   return {
     act: `What if? Experiment ${id}`,
     system,
-    "down s": inSeconds(outage?.downMs ?? 0),
+    "down s": outage?.downMs === notMeasured ? null : inSeconds(outage?.downMs ?? 0),
     "writes lost": writes.lost,
     "failover s": typeof tookMs === "number" ? inSeconds(tookMs) : null,
     "writes undelivered": totalOf(writes.undelivered),

@@ -73,7 +73,7 @@ export function describeFaults(faults: readonly EndedFault[], { nameOf }: Eviden
 
 function describeFault(fault: Fault, nameOf: (site: string) => string): string | null {
   if (fault.cause === "accident" && fault.site !== null)
-    return `${nameOf(fault.site)} ${fault.do === "crash" ? "closes its tab" : "goes silent"}`;
+    return `${nameOf(fault.site)} ${fault.do === "crash" ? "stops" : "goes silent"}`;
   if (!isFault(fault)) return null;
   const { subject, predicate } = findFault(fault.do).clause(fault as never, nameOf);
   return `${subject} ${predicate}`;

@@ -4,7 +4,7 @@ import { groupBy, maxBy } from "../../../kernel/lists";
 import type { SiteId } from "../../../protocol/ids";
 import type { ExperimentFigures } from "../../../protocol/lab/experiment";
 import { votesKey } from "../../../protocol/lab/holding";
-import type { OutagePart } from "../../../protocol/lab/result/parts";
+import { notMeasured, type OutagePart } from "../../../protocol/lab/result/parts";
 import type { FaultResult } from "../../../protocol/lab/result/result";
 import type { Outage } from "../../../protocol/lab/snapshot";
 import { lostDiskOf } from "../../history/cluster/faults";
@@ -106,12 +106,11 @@ function measureOutage(span: Span, evidence: Evidence): OutagePart | undefined {
   }));
   const lengthOf = ({ lastOkMs, firstOkMs }: Outage) => (firstOkMs ?? span.toMs) - lastOkMs;
   const outage = maxBy(clipped, lengthOf);
-  // Nobody knows for how long writes failed while the lab server was not watching.
-  if (!outage || evidence.history.wasInterrupted(outage.lastOkMs, outage.firstOkMs ?? span.toMs))
-    return undefined;
+  if (!outage) return undefined;
+  const isTimed = !evidence.history.wasInterrupted(outage.lastOkMs, outage.firstOkMs ?? span.toMs);
   return {
-    downMs: lengthOf(outage),
-    phases: phasesOf(outage, evidence.changes),
+    downMs: isTimed ? lengthOf(outage) : notMeasured,
+    phases: isTimed ? phasesOf(outage, evidence.changes) : null,
     isStillDown: outage.firstOkMs === null,
   };
 }

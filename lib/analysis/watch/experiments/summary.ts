@@ -33,6 +33,8 @@ export function summaryOf(experiment: Outcome, nameOf: NameOf): Summary {
   const details = [
     lostWithBots > 0 && describeBotLosses(lostWithBots),
     ...detail,
+    result.outage?.downMs === notMeasured &&
+      "The outage was not timed, because the lab server was out of contact for part of it.",
     mayHaveSaved.length > 0 && describeUnseenWrites(mayHaveSaved.map(nameOf), lost, unit),
   ];
   const outside = formatCount(droppedBefore, "concurrent vote");
@@ -76,7 +78,7 @@ function tellFailover(experiment: Outcome, nameOf: NameOf): Story {
     ],
     detail: [
       faults.length > 0
-        ? `No site could take over until the other ${listFaults(faults)} had ended.`
+        ? `Also: ${listFaults(faults)}. No site could take over until that had ended.`
         : explainFailover(failover, nameOf),
     ],
   };
@@ -106,7 +108,7 @@ function noteCircumstances(
   const holders = writes.undelivered.map(({ site }) => site);
   const unknown = missing.filter((site) => !holders.includes(site));
   return [
-    faults.length > 0 && `The same repair ended the other ${listFaults(faults)}.`,
+    faults.length > 0 && `Also, until the same repair: ${listFaults(faults)}.`,
     waiting > 0 && `${formatCount(waiting, "more vote is", "more votes are")} still on ${namesOf(holders)}.`,
     unknown.length > 0 && `${namesOf(unknown)} may have more.`,
   ];
@@ -159,11 +161,12 @@ function tellPartition(experiment: Outcome, nameOf: NameOf): Story {
 
 function listFaults(faults: readonly string[]): string {
   const named = faults.length > 3 ? [...faults.slice(0, 2), `${faults.length - 2} more`] : faults;
-  return `${faults.length === 1 ? "fault" : "faults"} (${listOf(named)})`;
+  return listOf(named);
 }
 
 function describeService({ kind, unit, result: { outage, writes } }: Outcome): string {
   const { saved, failed } = writes;
+  if (outage?.downMs === notMeasured) return "Nobody could write for a time.";
   if (outage) return `Nobody could write for ${formatDuration(outage.downMs)}.`;
   if (saved === notMeasured || failed === notMeasured || saved + failed === 0)
     return `Nobody ${unit === "vote" ? "voted" : "wrote"} during the ${kind}.`;
@@ -176,7 +179,10 @@ function tellFault(experiment: Outcome): Story {
   const { result, fromMs, faults } = experiment;
   return {
     headline: [describeService(experiment), describeLosses(experiment, "in the fault")],
-    detail: [`The ${listFaults(faults)} lasted ${formatDuration(result.untilMs - fromMs)}.`],
+    detail: [
+      `${faults.length === 1 ? "Fault" : "Faults"}: ${listFaults(faults)}.`,
+      `${faults.length === 1 ? "It" : "They"} lasted ${formatDuration(result.untilMs - fromMs)}.`,
+    ],
   };
 }
 

@@ -45,7 +45,8 @@ export type Writes = z.infer<typeof writesSchema>;
 
 /** The longest time in which no site accepted writes. */
 export const outagePartSchema = z.object({
-  downMs: z.number().check(z.gte(0)),
+  /** Not measured if the lab server was down, or the room was empty, for part of it. */
+  downMs: measured(z.number().check(z.gte(0))),
   /** Consecutive durations: last acknowledged write to detection, to the decision, to the next acknowledged write. */
   phases: z.nullable(z.object({ noticedMs: z.number(), decidedMs: z.number(), savedMs: z.number() })),
   isStillDown: z.boolean(),

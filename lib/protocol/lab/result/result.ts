@@ -27,7 +27,9 @@ export const resultSchema = z.object({
 });
 export type FaultResult = z.infer<typeof resultSchema>;
 
-export const downMsOf = ({ outage }: Pick<FaultResult, "outage">) => outage?.downMs ?? 0;
+/** For an act, whose outage is always timed. */
+export const downMsOf = ({ outage }: { readonly outage?: { readonly downMs: number } | undefined }) =>
+  outage?.downMs ?? 0;
 
 /** True while an absent site's writes may still change it. */
 export const isProvisional = ({ missing, writes }: FaultResult) =>
