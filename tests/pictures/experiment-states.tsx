@@ -14,7 +14,7 @@ function aSideThat(name: string, service: Partial<SideService>) {
   return { name, sites: [], canSave: true, service: { ...idle, ...service } };
 }
 
-function anExperiment(parts: Partial<Experiment["result"]>, lost = 0): Experiment {
+export function anExperiment(parts: Partial<Experiment["result"]>, lost = 0): Experiment {
   const writes = {
     saved: 84,
     failed: 61,

@@ -50,8 +50,3 @@ function diagramOf(
     mechanism?.kind === "logs" && mechanism.about === "failover" && mechanism.missed !== writes.lost;
   return isPartial ? null : mechanism;
 }
-
-/** From the failure to the promotion. A failure that has no time of its own is dated from the last saved write. */
-export function failoverMsOf({ failover, outage }: ActResult): number | null {
-  return failover?.tookMs ?? (outage?.phases ? outage.phases.noticedMs + outage.phases.decidedMs : null);
-}

@@ -3,8 +3,8 @@
 import type { FigureName } from "../../protocol/lab/figures";
 import type { MeasuredResult } from "../../protocol/lab/lesson";
 import { type MeasureName, type Measures, measureNames } from "../../protocol/lab/measures";
-import type { Readings, Requests } from "../../protocol/lab/result/clients";
-import { known } from "../../protocol/lab/result/parts";
+import type { Readings } from "../../protocol/lab/result/clients";
+import { known, notMeasured } from "../../protocol/lab/result/parts";
 import { downMsOf } from "../../protocol/lab/result/result";
 import { foregroundIn, totalOf } from "./class-result";
 import { loadTotalsOf } from "./load-totals";
@@ -41,18 +41,33 @@ function reading(name: keyof Readings & MeasureName): Value {
   return ({ readings }) => known(readings)?.[name] ?? null;
 }
 
-function ofLoad(value: (totals: ReturnType<typeof loadTotalsOf>) => number | null): Value {
-  return ({ load }) => (load ? value(loadTotalsOf(load.sites)) : null);
+const loadOf = ({ load }: MeasuredResult) => load && loadTotalsOf(load.sites);
+
+/** The shares that a figure shows as "3 of 8". Each gives its part and its whole. */
+export const fractions = {
+  staleShare: ({ requests }) => [requests.staleReads, requests.reads],
+  refusedShare: ({ writes }) => [writes.failed, writes.saved + writes.failed],
+  answeredWithin1sShare: ({ requests: { atOnce } }) => [atOnce.saved, atOnce.asked],
+  rejectedShare: (result) => [loadOf(result)?.rejected ?? 0, loadOf(result)?.requests ?? 0],
+} satisfies { [Name in MeasureName]?: (result: MeasuredResult) => [part: number, whole: number] };
+
+function share(name: keyof typeof fractions): Value {
+  return (result) => shareOf(...fractions[name](result));
 }
 
 /** A class is asked about its own requests. Where it made none, it has watched those of the lab's clients. */
-function classFirst(
-  value: (counts: { saved: number; failed: number; requests: Requests }) => number | null,
-): Value {
-  return ({ foreground, writes, requests }) => {
-    const own = known(foreground);
-    return (own && value(own)) ?? value({ ...writes, requests });
+function classFirst(value: Value): Value {
+  return (result) => {
+    if (result.foreground === notMeasured) return value(result);
+    const { requests, ...counts } = result.foreground;
+    return value({ ...result, requests, writes: { ...result.writes, ...counts } }) ?? value(result);
   };
+}
+
+/** A failure that has no time of its own, such as a partition's, is dated from the last saved write. */
+function failoverMsOf({ failover, outage, primaryChanges }: MeasuredResult): number | null {
+  const phases = primaryChanges?.unplanned.length ? null : outage?.phases;
+  return failover?.tookMs ?? (phases ? phases.noticedMs + phases.decidedMs : null);
 }
 
 function lostShareOf({ writes, foreground }: MeasuredResult): number | null {
@@ -103,7 +118,7 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
   failoverMs: {
     label: "How long a failover takes",
     unit: "ms",
-    value: ({ failover }) => failover?.tookMs ?? null,
+    value: failoverMsOf,
     figures: ["failover-time", "lost-writes"],
     effect: ["a replica is promoted", "no replica is promoted"],
     needs:
@@ -151,7 +166,7 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
   staleShare: {
     label: "Whether there are stale reads",
     unit: "share",
-    value: ({ requests }) => shareOf(requests.staleReads, requests.reads),
+    value: share("staleShare"),
     figures: ["stale-reads", "write-latency"],
     effect: ["some reads are stale", "no read is stale"],
     isLoss: true,
@@ -160,7 +175,7 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
   refusedShare: {
     label: "Whether requests are rejected",
     unit: "share",
-    value: classFirst(({ saved, failed }) => shareOf(failed, saved + failed)),
+    value: classFirst(share("refusedShare")),
     figures: ["failed-writes", "lost-writes"],
     effect: ["some requests are rejected", "no request is rejected"],
     outcome: "refused",
@@ -175,7 +190,7 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
   answeredWithin1sShare: {
     label: "Who gets a response within a second",
     unit: "share",
-    value: classFirst(({ requests: { atOnce } }) => shareOf(atOnce.saved, atOnce.asked)),
+    value: classFirst(share("answeredWithin1sShare")),
     figures: ["fast-writes", "stale-reads"],
     effect: ["some clients wait over a second", "responses arrive within a second"],
     showsEffect: (share) => share < 0.95,
@@ -207,7 +222,7 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
   rejectedShare: {
     label: "How much an overloaded site rejects",
     unit: "share",
-    value: ofLoad(({ rejected, requests }) => shareOf(rejected, requests)),
+    value: share("rejectedShare"),
     figures: ["peak-load", "rejected-requests"],
     effect: ["an overloaded site rejects requests", "no site’s queue overflows"],
     outcome: "rejected",
@@ -216,7 +231,7 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
   peakLoad: {
     label: "The load on the busiest site",
     unit: "multiple",
-    value: ofLoad(({ peakLoad }) => peakLoad),
+    value: (result) => loadOf(result)?.peakLoad ?? null,
     figures: ["peak-load", "rejected-requests"],
     effect: ["a site is over capacity", "no site is over capacity"],
     showsEffect: (load) => load > 1,
@@ -260,7 +275,7 @@ export const measureTable: Readonly<Record<MeasureName, Measure>> = {
   replicaLagMs: {
     label: "How far replicas lag under load",
     unit: "ms",
-    value: ofLoad(({ lagMs }) => lagMs),
+    value: (result) => loadOf(result)?.lagMs ?? null,
     figures: ["peak-load", "lag"],
     effect: ["a replica lags by a second or more", "replication lag stays under a second"],
     showsEffect: isAtLeastOneSecond,

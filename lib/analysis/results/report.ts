@@ -23,6 +23,7 @@ import { writesAndReadsOf } from "../history/reads/stale-reads";
 import { withPreResetKeysRenamed } from "../history/resets";
 import { loadFieldOf } from "../history/site-loads";
 import { checkWrites, keysOf, sitesShowing } from "../history/writes/data-check";
+import { isLoss } from "../history/writes/key-state";
 import { balanceLedger, conflictsOf } from "../history/writes/ledger";
 import { mayHaveSaved } from "../history/writes/unseen-writes";
 
@@ -39,7 +40,8 @@ export function reportOf(
   const ops = operationsOf(events);
   const originalOps = events === run.events ? ops : operationsOf(run.events);
   // Only the last check needs the writes, so the others have freed their memory before these take theirs.
-  const traced = once(() => writesAndReadsOf(events, history.resetMs()));
+  const isLost = (op: string): boolean => isLoss(judged().outcomes.get(op));
+  const traced = once(() => writesAndReadsOf(events, isLost, history.resetMs()));
   const judged = once(() => checkWrites(run, traced().writes));
   const verdicts = checksOf({ ...run, judgedWrites: judged }, originalOps, checks);
   const { writes, staleReads } = traced();
@@ -64,7 +66,7 @@ export function reportOf(
     ...conflictsOf(recent, new Map([...writes].filter(([, { atMs }]) => atMs >= sinceMs)), outcomes, (op) =>
       statuses.get(op),
     ),
-    staleReads: staleReads(outcomes),
+    staleReads: staleReads(),
     downMs: downtime.downMs,
     worstMs: downtime.worstMs,
     unknownOps: counted.filter((op) => op.status === "unknown").length,

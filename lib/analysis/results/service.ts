@@ -5,7 +5,7 @@ import type { TraceEvent } from "../../protocol/trace";
 import type { Fault } from "../history/cluster/faults";
 import { faultIn, intendedFault } from "../history/cluster/faults";
 import type { CompletedOp } from "../history/operations";
-import { createLatencies } from "../history/outages/latencies";
+import { createLatencies, quantilesOf } from "../history/outages/latencies";
 import { shareOf } from "./share";
 
 /** Client-side availability and latency during an act. */
@@ -194,12 +194,9 @@ export function createService(): Service {
         customersWaitMs:
           lastMs === null
             ? null
-            : medianOf([...waits.values()].map((ms) => Math.min(ms ?? nowMs - lastMs, healedMs - lastMs))),
+            : quantilesOf([...waits.values()].map((ms) => Math.min(ms ?? nowMs - lastMs, healedMs - lastMs)))
+                .p50,
       };
     },
   };
-}
-
-function medianOf(sample: readonly number[]): number | null {
-  return [...sample].sort((a, b) => a - b)[(sample.length - 1) >> 1] ?? null;
 }

@@ -2,6 +2,7 @@ import type { PodWatch } from "../../analysis/watch/pod-watch";
 import { createPodWatch } from "../../analysis/watch/pod-watch";
 import { err, ok, type Result } from "../../kernel/result";
 import type { SiteId } from "../../protocol/ids";
+import { downMsOf } from "../../protocol/lab/result/result";
 import type { TraceEvent } from "../../protocol/trace";
 import { type Plan, planOf } from "../scenario/plan";
 import type { Machines, SimOptions } from "../sim/pod";
@@ -88,12 +89,12 @@ export function availabilityOf(watch: PodWatch, endMs: number) {
 
 /** The figures of a row, once `watch` has read all the `events`. */
 export function rowFiguresOf(watch: PodWatch, events: readonly TraceEvent[], nowMs: number) {
-  const { downMs, worstMs, worstCity } = watch.downtime().read(nowMs);
-  const { writes, requests, waits } = watch.act(nowMs).result;
+  const { result, evidence } = watch.act(nowMs);
+  const { writes, requests, waits } = result;
   return {
-    downMs,
-    worstMs,
-    worstCity,
+    downMs: downMsOf(result),
+    worstMs: waits.worstMs,
+    worstCity: evidence().worstCity,
     lostWrites: writes.lost,
     staleReads: requests.staleReads,
     conflicts: writes.conflicts,

@@ -1,8 +1,9 @@
 import { countAll } from "@/app/_shared/results/prediction-text";
 import { isPlayed, type PlayedAct } from "@/app/_shared/results/wording";
 import { cityWritesOf, totalOf } from "@/lib/analysis/results/class-result";
-import { failoverMsOf, findingsOf } from "@/lib/analysis/results/findings";
+import { findingsOf } from "@/lib/analysis/results/findings";
 import { loadTotalsOf } from "@/lib/analysis/results/load-totals";
+import { measuresOf } from "@/lib/analysis/results/measures";
 import { csvTable } from "@/lib/kernel/csv";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { Experiment } from "@/lib/protocol/lab/experiment";
@@ -140,7 +141,7 @@ export function csvOf(report: ClassReport): string {
   const rows = acts.filter(isPlayed).map((act) => {
     const { title, system, question, expected } = act;
     const { result } = findingsOf(act);
-    const failoverMs = failoverMsOf(result);
+    const { failoverMs, writeP50Ms } = measuresOf(result);
     const answers = question?.answers ?? [];
     const { truth } = result.verdict;
     return [
@@ -156,7 +157,7 @@ export function csvOf(report: ClassReport): string {
       result.writes.lost,
       act.result.requests.staleReads,
       act.result.writes.conflicts,
-      result.waits.writeP50Ms,
+      writeP50Ms,
       result.writes.lost > 0 ? result.writes.cause : null,
       inSeconds(result.waits.worstMs),
       ...(hasLoad ? loadCellsOf(result) : []),

@@ -1,6 +1,5 @@
-import { measureTable } from "@/lib/analysis/results/measures";
 import { known, notMeasured } from "@/lib/protocol/lab/result/parts";
-import { counted, countOrNo, duration, type Figure, plural } from "./figure";
+import { counted, countOrNo, duration, type Figure, measureFigure, plural } from "./figure";
 
 const readsMissing = (write: string, countOf: (own: number, all: number) => number): Figure => ({
   label: `reads missed ${write}`,
@@ -22,18 +21,11 @@ export const episodeFigures = {
     read: ({ primaryChanges }) =>
       duration(primaryChanges?.operatorMs, (time) => `We waited ${time} for the operator.`),
   },
-  "false-failovers": {
-    label: "false failovers",
-    read(result) {
-      const count = measureTable.falseFailovers.value(result);
-      if (count === null) return null;
-      return {
-        ...counted(count),
-        sentence: `${countOrNo(count, "false failover")}.`,
-        label: plural(count, "false failover"),
-      };
-    },
-  },
+  "false-failovers": measureFigure("falseFailovers", "false failovers", (count) => ({
+    ...counted(count),
+    sentence: `${countOrNo(count, "false failover")}.`,
+    label: plural(count, "false failover"),
+  })),
   "two-primaries": {
     label: "with two primaries",
     read: ({ primaryChanges }) =>

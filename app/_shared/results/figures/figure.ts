@@ -2,6 +2,7 @@ import type { ClassResult } from "@/lib/analysis/results/class-result";
 import { measureTable } from "@/lib/analysis/results/measures";
 import { formatCount, formatDuration } from "@/lib/protocol/format";
 import type { MeasureName } from "@/lib/protocol/lab/measures";
+import { notMeasured } from "@/lib/protocol/lab/result/parts";
 import type { NameOf } from "../../site/names";
 
 /** Measures, words and formats one quantity. */
@@ -39,11 +40,22 @@ export function duration(ms: number | null | undefined, say: (time: string) => s
   return { sentence: say(value), value, amount: ms };
 }
 
-/** The figure of a measure that is a time. */
-export const timeFigure = (metric: MeasureName, label: string, say: (time: string) => string): Figure => ({
+/** A figure that shows a measure. It only words the value, and is left out if there is none. */
+export const measureFigure = (
+  metric: MeasureName,
+  label: string,
+  word: (value: number, result: ClassResult, words: Words) => FigureValue | null,
+): Figure => ({
   label,
-  read: (result) => duration(measureTable[metric].value(result), say),
+  read(result, words) {
+    // A class's result has already chosen whose requests count, so the measure must not choose again.
+    const value = measureTable[metric].value({ ...result, foreground: notMeasured });
+    return value === null ? null : word(value, result, words);
+  },
 });
+
+export const timeFigure = (metric: MeasureName, label: string, say: (time: string) => string) =>
+  measureFigure(metric, label, (ms) => duration(ms, say));
 
 export const counted = (count: number) => ({ value: String(count), amount: count });
 export const plural = (count: number, unit: string) => (count === 1 ? unit : `${unit}s`);

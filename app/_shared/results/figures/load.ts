@@ -1,37 +1,21 @@
-import { loadTotalsOf } from "@/lib/analysis/results/load-totals";
-import { measureTable } from "@/lib/analysis/results/measures";
+import { fractions } from "@/lib/analysis/results/measures";
 import { describeBusiest, formatProportion, formatShare } from "../load-text";
-import { type Figure, timeFigure } from "./figure";
+import { type Figure, measureFigure, timeFigure } from "./figure";
 
 export const loadFigures = {
-  "peak-load": {
-    label: "load on the busiest site",
-    read({ load }, { nameOf }) {
-      if (load === undefined) return null;
-      const { peakLoad } = loadTotalsOf(load.sites);
-      return {
-        sentence: describeBusiest(load.sites, "was", nameOf),
-        value: formatShare(peakLoad),
-        amount: peakLoad,
-      };
-    },
-  },
-  "rejected-requests": {
-    label: "requests rejected",
-    read(result) {
-      if (result.load === undefined) return null;
-      const { rejected, requests } = loadTotalsOf(result.load.sites);
-      const amount = measureTable.rejectedShare.value(result) ?? 0;
-      return {
-        sentence:
-          rejected === 0
-            ? "No request was rejected."
-            : `${formatProportion(rejected, requests)} requests failed.`,
-        value: formatShare(amount),
-        label: "of requests rejected",
-        amount,
-      };
-    },
-  },
+  "peak-load": measureFigure("peakLoad", "load on the busiest site", (amount, { load }, { nameOf }) => ({
+    sentence: describeBusiest(load?.sites ?? [], "was", nameOf),
+    value: formatShare(amount),
+    amount,
+  })),
+  "rejected-requests": measureFigure("rejectedShare", "requests rejected", (amount, result) => ({
+    sentence:
+      amount === 0
+        ? "No request was rejected."
+        : `${formatProportion(...fractions.rejectedShare(result))} requests failed.`,
+    value: formatShare(amount),
+    label: "of requests rejected",
+    amount,
+  })),
   lag: timeFigure("replicaLagMs", "replication lag", (time) => `Replication lag reached ${time}.`),
 } satisfies Record<string, Figure>;

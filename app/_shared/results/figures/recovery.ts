@@ -1,37 +1,26 @@
-import { failoverMsOf, minDowntimeMs } from "@/lib/analysis/results/findings";
-import { downMsOf } from "@/lib/protocol/lab/result/result";
-import { counted, countOrNo, duration, type Figure, plural, timeFigure } from "./figure";
+import { minDowntimeMs } from "@/lib/analysis/results/findings";
+import { counted, countOrNo, duration, type Figure, measureFigure, plural, timeFigure } from "./figure";
 
 /** A client that tries for this long without an acknowledgement has had to wait. */
 const noticeableMs = 1000;
 
 export const recoveryFigures = {
-  downtime: {
-    label: "downtime",
-    read(result) {
-      const downMs = downMsOf(result);
-      if (result.outage?.isStillDown) {
-        const reading = duration(downMs, (time) => `Still down after ${time}.`);
-        return reading && { ...reading, label: "and still down" };
-      }
-      if (downMs >= minDowntimeMs) return duration(downMs, (time) => `Down for ${time}.`);
-      const sentence =
-        result.waits.worstMs < noticeableMs ? "Nobody had to wait." : "The cluster kept taking writes.";
-      return { sentence, value: "0 s", amount: 0 };
-    },
-  },
-  "failover-time": {
-    label: "failover time",
-    read: (result) => duration(failoverMsOf(result), (time) => `Failover took ${time}.`),
-  },
+  downtime: measureFigure("downMs", "downtime", (downMs, { outage, waits }) => {
+    if (outage?.isStillDown) {
+      const reading = duration(downMs, (time) => `Still down after ${time}.`);
+      return reading && { ...reading, label: "and still down" };
+    }
+    if (downMs >= minDowntimeMs) return duration(downMs, (time) => `Down for ${time}.`);
+    const sentence = waits.worstMs < noticeableMs ? "Nobody had to wait." : "The cluster kept taking writes.";
+    return { sentence, value: "0 s", amount: 0 };
+  }),
+  "failover-time": timeFigure("failoverMs", "failover time", (time) => `Failover took ${time}.`),
   "failback-time": timeFigure("failbackMs", "failback time", (time) => `Failback took ${time}.`),
-  "clients-wait": {
-    label: "client wait",
-    read: ({ waits, outage }) =>
-      duration(waits.customersWaitMs, (time) =>
-        outage?.isStillDown ? `Still waiting after ${time}.` : `Clients waited ${time}.`,
-      ),
-  },
+  "clients-wait": measureFigure("customersWaitMs", "client wait", (ms, { outage }) =>
+    duration(ms, (time) =>
+      outage?.isStillDown ? `Still waiting after ${time}.` : `Clients waited ${time}.`,
+    ),
+  ),
   "last-client": timeFigure(
     "lastClientMs",
     "until the last client was back",

@@ -1,22 +1,24 @@
+import { fractions } from "@/lib/analysis/results/measures";
 import { capitalise, formatCount, listSides, lossWords } from "@/lib/protocol/format";
-import { notMeasured } from "@/lib/protocol/lab/result/parts";
-import { counted, countOrNo, type Figure, type FigureValue, plural, timeFigure, were } from "./figure";
+import { counted, countOrNo, type Figure, measureFigure, plural, timeFigure, were } from "./figure";
 
-function share(
-  count: number,
-  of: number,
+const shareFigure = (
+  metric: keyof typeof fractions,
   unit: string,
   outcome: string,
+  label: string,
   ifNone?: string,
-): FigureValue | null {
-  if (of === 0) return null;
-  const sentence = `${count} of ${formatCount(of, unit)} ${were(count)} ${outcome}.`;
-  return {
-    sentence: count === 0 ? (ifNone ?? sentence) : sentence,
-    value: `${count} of ${of}`,
-    amount: count / of,
-  };
-}
+) =>
+  measureFigure(metric, label, (amount, result, { whose }) => {
+    const [count, of] = fractions[metric](result);
+    const sentence = `${count} of ${formatCount(of, whose + unit)} ${were(count)} ${outcome}.`;
+    return {
+      sentence: count === 0 ? (ifNone ?? sentence) : sentence,
+      value: `${count} of ${of}`,
+      amount,
+      ...(metric === "staleShare" && { label: `reads ${were(count)} stale` }),
+    };
+  });
 
 function describeSides(writing: readonly { readonly name: string }[], of: number): string {
   if (writing.length === of) return of === 2 ? "Both sides could write." : "All sides could write.";
@@ -44,49 +46,43 @@ export const requestFigures = {
       };
     },
   },
-  "writable-sides": {
-    label: "sides that kept writing",
-    read({ partition }) {
-      if (partition === undefined) return null;
-      const { sides } = partition;
-      const writing = sides.filter(({ canSave }) => canSave);
-      return {
-        sentence: describeSides(writing, sides.length),
-        value: `${writing.length} of ${sides.length}`,
-        label: "sides kept writing",
-      };
-    },
-  },
-  "stale-reads": {
-    label: "stale reads",
-    read({ requests: { staleReads, reads } }, { whose }) {
-      const reading = share(staleReads, reads, `${whose}read`, "stale", "No stale reads.");
-      return reading && { ...reading, label: `reads ${were(staleReads)} stale` };
-    },
-  },
-  "reads-while-down": {
-    label: "reads served while writes failed",
-    read: ({ requests: { readsWhileDown: count }, outage }, { whose }) =>
-      !outage?.downMs || count === notMeasured
-        ? null
-        : {
-            ...counted(count),
-            sentence: `${countOrNo(count, `${whose}read`)} ${were(count)} served while writes failed.`,
-          },
-  },
+  "writable-sides": measureFigure("sidesThatSaved", "sides that kept writing", (count, { partition }) => {
+    if (partition === undefined) return null;
+    const { sides } = partition;
+    return {
+      sentence: describeSides(
+        sides.filter(({ canSave }) => canSave),
+        sides.length,
+      ),
+      value: `${count} of ${sides.length}`,
+      label: "sides kept writing",
+    };
+  }),
+  "stale-reads": shareFigure("staleShare", "read", "stale", "stale reads", "No stale reads."),
+  "reads-while-down": measureFigure(
+    "readsWhileDown",
+    "reads served while writes failed",
+    (count, _, { whose }) => ({
+      ...counted(count),
+      sentence: `${countOrNo(count, `${whose}read`)} ${were(count)} served while writes failed.`,
+    }),
+  ),
   "write-latency": timeFigure(
     "writeP50Ms",
     "median write latency",
     (time) => `A typical write took ${time}.`,
   ),
-  "fast-writes": {
-    label: "writes saved within a second",
-    read: ({ requests: { atOnce } }, { whose }) =>
-      share(atOnce.saved, atOnce.asked, `${whose}write`, "saved within a second"),
-  },
-  "failed-writes": {
-    label: "writes rejected",
-    read: ({ writes: { failed, saved } }, { whose }) =>
-      share(failed, failed + saved, `${whose}write`, "rejected", "No write was rejected."),
-  },
+  "fast-writes": shareFigure(
+    "answeredWithin1sShare",
+    "write",
+    "saved within a second",
+    "writes saved within a second",
+  ),
+  "failed-writes": shareFigure(
+    "refusedShare",
+    "write",
+    "rejected",
+    "writes rejected",
+    "No write was rejected.",
+  ),
 } satisfies Record<string, Figure>;

@@ -4,7 +4,6 @@ import { authorOf, isBackground } from "../../../protocol/seat-name";
 import type { TraceEvent } from "../../../protocol/trace";
 import { createClientOps } from "../operations";
 import type { OpFilter } from "../uncounted-requests";
-import { isLoss, type LedgerOutcome } from "../writes/key-state";
 import type { Write } from "../writes/write";
 import { createWriteLog } from "../writes/write-log";
 import { createMissedWriteFinder, type MissedWriteFinder } from "./missed-writes";
@@ -51,6 +50,7 @@ export function createStaleReads(
   writeOf: (op: string) => Write | undefined,
   isLost: (op: string) => boolean,
   sinceMs: () => number,
+  limit = maxCandidates,
 ): StaleReads {
   /** Stale reads evicted from `recent`, whose verdict is final. */
   let settled = none;
@@ -67,7 +67,7 @@ export function createStaleReads(
   }
   const isCounted = (read: Candidate) => read.calledMs >= sinceMs() && missedBy(read) !== undefined;
   const missedBy = ({ missedWrites }: Candidate) => missedWrites.find((op) => !isLost(op));
-  const recent = createRecent<string, Candidate>(maxCandidates, (oldest) => {
+  const recent = createRecent<string, Candidate>(limit, (oldest) => {
     if (!isCounted(oldest)) return;
     settled = plus(settled, oldest);
     settledAt.set(oldest.site, plus(settledAt.get(oldest.site) ?? none, oldest));
@@ -113,12 +113,15 @@ export function createStaleReads(
   };
 }
 
-/** The writes of a whole trace, and the number of stale reads (A3) once their outcomes are known. */
-export function writesAndReadsOf(events: readonly TraceEvent[], sinceMs = -Infinity) {
+/** The writes and the stale reads (A3) of a whole trace. `isLost` is asked only once the reads are counted. */
+export function writesAndReadsOf(
+  events: readonly TraceEvent[],
+  isLost: (op: string) => boolean,
+  sinceMs = -Infinity,
+) {
   const log = createWriteLog();
   const ops = createClientOps();
-  const lacking = new Map<string, readonly string[]>();
-  const reads = createMissedWriteFinder(log.get, ({ end }, writes) => void lacking.set(end.id, writes));
+  const reads = createStaleReads(log.get, isLost, () => sinceMs, Infinity);
   for (const event of events) {
     reads.add(event);
     log.add(event);
@@ -127,10 +130,5 @@ export function writesAndReadsOf(events: readonly TraceEvent[], sinceMs = -Infin
     if (isRead(operation.end.f)) reads.read(operation);
     else if (operation.end.kind === "ok") reads.saved(operation);
   }
-  reads.settle(Number.POSITIVE_INFINITY);
-  return {
-    writes: log.all(),
-    staleReads: (outcomes: ReadonlyMap<string, LedgerOutcome>) =>
-      [...lacking.values()].filter((writes) => writes.some((op) => !isLoss(outcomes.get(op)))).length,
-  };
+  return { writes: log.all(), staleReads: () => reads.count(Infinity).all };
 }

@@ -212,8 +212,8 @@ test("A3: a read is stale exactly when it misses a write acknowledged before it 
     [11, "b", invoke("r:4", "get")],
     [12, "b", done("r:4", "b", 1, "get", "x", "s:2")],
   );
-  expect(writesAndReadsOf(events).staleReads(new Map())).toBe(2);
-  expect(writesAndReadsOf(events).staleReads(new Map([["s:2", "erased"]]))).toBe(1);
+  expect(writesAndReadsOf(events, () => false).staleReads()).toBe(2);
+  expect(writesAndReadsOf(events, (op) => op === "s:2").staleReads()).toBe(1);
 });
 
 test("a fast clock at the serving site causes no false stale read", () => {
@@ -232,7 +232,7 @@ test("a fast clock at the serving site causes no false stale read", () => {
     [102, "a", { ...arrival("append", "s:1", { a: 1 }, null), ...ahead }],
     [105, "a", { ...arrival("append", "s:2", { a: 2 }, "s:1"), ...ahead }],
   );
-  expect(writesAndReadsOf(events).staleReads(new Map())).toBe(0);
+  expect(writesAndReadsOf(events, () => false).staleReads()).toBe(0);
 });
 
 test("re-execution by an old primary does not make an earlier read stale", () => {
@@ -248,7 +248,7 @@ test("re-execution by an old primary does not make an earlier read stale", () =>
     [10, "c", invoke("r:1", "get")],
     [11, "c", done("r:1", "b", 2, "get", "x", "t:1")],
   );
-  expect(writesAndReadsOf(events).staleReads(new Map())).toBe(0);
+  expect(writesAndReadsOf(events, () => false).staleReads()).toBe(0);
 });
 
 test("negative replication lag caused by clock skew is clamped to 0", () => {
@@ -283,7 +283,7 @@ test("reads in a partition miss the other side's acknowledged writes", () => {
     [10, "a", invoke("r:3", "get")],
     [11, "a", done("r:3", "a", 1, "get", "x", "s:1")],
   );
-  expect(writesAndReadsOf(events).staleReads(new Map())).toBe(2);
+  expect(writesAndReadsOf(events, () => false).staleReads()).toBe(2);
 });
 
 test("convergence is timed from the last repair to the last write that had waited for it", () => {

@@ -6,6 +6,7 @@ import { aResult } from "@/tests/pictures/lab-builders";
 import { LessonLanguage } from "../../../../../app/_shared/ui/lesson-language";
 import { csvOf, topPredictionsOf } from "../../../../../app/(class)/report/_components/report-csv";
 import { ReportSheet } from "../../../../../app/(class)/report/_components/report-sheet";
+import { anExperiment } from "../../../../pictures/experiment-states";
 import { aReport, reportWithPolls } from "../../../../pictures/report-states";
 import { site } from "../../../../pictures/seat-fixtures";
 
@@ -80,6 +81,19 @@ function textOf(report: typeof aReport): string {
   });
   return renderToStaticMarkup(sheet).replace(/<[^>]+>/g, "");
 }
+
+test.for([
+  { act: "one-server", lostInWhatIf: 0, headline: "We lost no votes.We tried." },
+  { act: "one-server", lostInWhatIf: 5, headline: "The acts showed no loss.“What if?” did." },
+  { act: "leader-dies", lostInWhatIf: 0, headline: "We lost 3 votes.On purpose." },
+  { act: "leader-dies", lostInWhatIf: 5, headline: "The acts lost 3 votes.On purpose." },
+])(
+  "after $act and a “What if?” that lost $lostInWhatIf, the headline is $headline",
+  ({ act, lostInWhatIf, headline }) => {
+    const whatIf = [{ afterAct: act, experiment: anExperiment({}, lostInWhatIf) }];
+    expect(textOf({ ...aReport, acts: acts.filter(({ id }) => id === act), whatIf })).toContain(headline);
+  },
+);
 
 test("the page and the CSV give each vote's share, the idea to repeat and every attempt", () => {
   const text = textOf(reportWithPolls);
