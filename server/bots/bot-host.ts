@@ -14,6 +14,7 @@ import type { CoordinatorToSite } from "../../lib/protocol/coordination/message"
 import { type FaultState, noFaults } from "../../lib/protocol/faults";
 import type { OpId, PodId, SessionId, SiteId } from "../../lib/protocol/ids";
 import type { ActTask } from "../../lib/protocol/lab/lesson";
+import { turnsVotesAway } from "../../lib/protocol/lab/votes";
 import type {
   EdgeRequest,
   SeatClientRequest,
@@ -36,6 +37,7 @@ export type BotHost = {
   readonly run: (request: BotRequest) => Promise<Outcome | null>;
   readonly operate: (command: Exclude<SeatCommand, { do: "op" }>) => Promise<void>;
   readonly inspect: () => SiteInspection;
+  readonly turnsVotesAway: () => boolean;
   readonly flushTrace: () => void;
   readonly leave: () => void;
 };
@@ -220,6 +222,10 @@ export function createBotHost(options: BotHostOptions): BotHost {
       }
     },
     inspect: () => inspectionOf(process.running()?.snapshot() ?? null, recorder?.lastChangeE()),
+    turnsVotesAway() {
+      const { view, primary = null } = process.running()?.snapshot() ?? {};
+      return view != null && turnsVotesAway({ cluster: view.cluster, primary }, options.site);
+    },
     flushTrace: () => recorder?.flush(),
     leave() {
       process.leave();

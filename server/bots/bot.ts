@@ -142,7 +142,9 @@ export function createBot(options: BotOptions): Bot {
       });
     if (task === null || op === null || task.onlyAt?.includes(site) === false) return;
     const finish = writes.start(op);
-    run(op, task.by === "route" || host === null).then(finish, (error) => {
+    const isRouted =
+      task.by === "route" || host === null || (task.findsPrimary === true && host.turnsVotesAway());
+    run(op, isRouted).then(finish, (error) => {
       finish(null);
       onError(error);
     });

@@ -59,6 +59,8 @@ export type BotTask = ActTask & {
   readonly turnMs: number | undefined;
   /** The bots of other sites idle. */
   readonly onlyAt?: readonly string[];
+  /** A bot whose own site would turn its vote away sends it as a client. */
+  readonly findsPrimary?: true;
 };
 
 /** A message from the server to the bot thread. */

@@ -251,10 +251,11 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
       const refused = await lab.whatIf.open(verb.position);
       return refused === null ? ok({ unreached: [] }) : refuse(refused);
     }
-    case "backToLesson":
+    case "backToLesson": {
       if (lab.whatIf === null) return refuse("This lab has no lesson.");
-      await lab.whatIf.close();
-      return ok({ unreached: [] });
+      const refused = await lab.whatIf.close();
+      return refused === null ? ok({ unreached: [] }) : refuse(refused);
+    }
     case "next":
     case "back":
     case "skip":

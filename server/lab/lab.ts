@@ -159,8 +159,10 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     state,
     clock,
     pods: allPods,
+    pastActs,
     isHere: seating.isHere,
     notify: seating.sendFeedback,
+    onError,
   });
 
   function startPod(id: PodId): void {
@@ -260,7 +262,8 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     seating,
     recovery,
     conductor,
-    whatIf: conductor && createWhatIf({ ...hosting, conductor, oneCluster, experiments, onSwitch }),
+    whatIf:
+      conductor && createWhatIf({ ...hosting, conductor, oneCluster, experiments, predictions, onSwitch }),
     get oneCluster() {
       return hasOneCluster(state()) ? oneCluster : null;
     },

@@ -13,7 +13,9 @@ function isAccident({ kind, isInjected, result }: Experiment): boolean {
 }
 
 /** The first result of a fault that followed the question. That fault may have joined one that was already in place. */
-export function resultFor(lab: LabState, { pod, askedMs, closedMs }: Prediction): Experiment | undefined {
+export function resultFor(lab: LabState, prediction: Prediction): Experiment | undefined {
+  const { pod, askedMs, closedMs, abandonedMs } = prediction;
+  if (abandonedMs !== undefined) return undefined;
   return lab.experiments.find(
     (each) =>
       each.pod === pod &&
@@ -27,14 +29,18 @@ export function countAnswers({ topic, answers }: Prediction): number[] {
   return predictionQuestions[topic].answers.map((_, i) => given.filter((index) => index === i).length);
 }
 
+export function questionOf(prediction: Prediction) {
+  const { poll, topic } = prediction;
+  return { poll, ...predictionQuestions[topic], counts: countAnswers(prediction) };
+}
+
 /** The lab's experiments as every page and report gets them. */
 export function markedExperiments(lab: LabState): Experiment[] {
   const asked = new Map(lab.predictions.map((each) => [resultFor(lab, each), each]));
   return lab.experiments.map((experiment) => {
     const prediction = asked.get(experiment);
     if (prediction === undefined) return experiment;
-    const { poll, topic } = prediction;
-    const question = { poll, ...predictionQuestions[topic], counts: countAnswers(prediction) };
-    return { ...experiment, prediction: { ...question, ...markPrediction(topic, experiment) } };
+    const mark = markPrediction(prediction.topic, experiment);
+    return { ...experiment, prediction: { ...questionOf(prediction), ...mark } };
   });
 }

@@ -20,12 +20,15 @@ export const predictionEventSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("prediction-answered"), poll, seatId: seatIdSchema, index: z.int().min(0) }),
   /** The teacher has injected a fault. */
   z.object({ type: z.literal("prediction-closed"), poll, closedMs: z.number() }),
+  /** The system changed while the question was open, so no result can mark it. */
+  z.object({ type: z.literal("prediction-abandoned"), poll, abandonedMs: z.number() }),
   z.object({ type: z.literal("prediction-withdrawn"), poll }),
 ]);
 
 /** The durable record of a question to one pod's students. Its mark is derived, since a late trace can change it. */
 export type Prediction = Omit<z.infer<typeof askedSchema>, "type"> & {
   readonly closedMs: number | null;
+  readonly abandonedMs?: number;
   /** By seat. */
   readonly answers: Readonly<Record<string, number>>;
 };
@@ -47,6 +50,8 @@ export function reducePredictions(
       return change(({ answers }) => ({ answers: { ...answers, [event.seatId]: event.index } }));
     case "prediction-closed":
       return change(() => ({ closedMs: event.closedMs }));
+    case "prediction-abandoned":
+      return change(() => ({ abandonedMs: event.abandonedMs }));
     case "prediction-withdrawn":
       return all.filter((each) => each.poll !== event.poll);
     default:

@@ -3,15 +3,15 @@
 import type { SeatId } from "../../lib/protocol/ids";
 import type { Experiment } from "../../lib/protocol/lab/experiment";
 import type { Vote } from "../../lib/protocol/lab/poll";
-import type { PredictionTopic } from "../../lib/protocol/lab/prediction";
+import type { MarkedQuestion, PredictionTopic } from "../../lib/protocol/lab/prediction";
 import type { LabSnapshot, PodSnapshot } from "../../lib/protocol/lab/snapshot";
 import { predictionQuestions } from "../../lib/teaching/lesson/prediction-questions";
 import type { Pod } from "../pod/pod";
 import type { LabLog } from "./log";
-import { countAnswers, resultFor } from "./marked-experiments";
+import { countAnswers, questionOf, resultFor } from "./marked-experiments";
 import type { Prediction } from "./prediction-log";
 import type { Seating } from "./seating";
-import { seatsOf } from "./state";
+import { activeLesson, hasGroups, seatsOf } from "./state";
 
 export type Predictions = ReturnType<typeof createPredictions>;
 
@@ -25,15 +25,34 @@ type Options = {
 type Pending = { readonly pod: Pod; readonly prediction: Prediction };
 
 const primaryOf = (pod: Pod) => pod.coordinator.snapshot().view.primary;
+const hasLapsed = ({ pod, prediction }: Pending) =>
+  prediction.pod !== pod.id || prediction.abandonedMs !== undefined;
+const hasAnswers = ({ prediction }: Pending) => Object.keys(prediction.answers).length > 0;
+
+const lapsedVerdict = "The question was withdrawn, because the system was reset or changed.";
 
 export function createPredictions({ log, pods, isHere, onChange }: Options) {
-  /** The questions that have no result yet: at most one for each pod. */
-  function pendingIn(among = pods()): readonly Pending[] {
+  /** Each pod's last question, if it has no result. In one cluster, that may have been asked in an earlier pod. */
+  function unmarkedIn(among: readonly Pod[]): readonly Pending[] {
     const lab = log.state();
+    if (activeLesson(lab) !== null) return [];
     return among.flatMap((pod) => {
-      const prediction = lab.predictions.findLast((each) => each.pod === pod.id);
+      const prediction = lab.predictions.findLast((each) => each.pod === pod.id || !hasGroups(lab));
       return prediction === undefined || resultFor(lab, prediction) ? [] : { pod, prediction };
     });
+  }
+
+  /** Those that a result can still mark. */
+  const pendingIn = (among = pods()) => unmarkedIn(among).filter((each) => !hasLapsed(each));
+
+  /** The class is told of a question that has lapsed, until the next experiment. */
+  function noticeIn(among: readonly Pod[]): MarkedQuestion | undefined {
+    const [lapsed] = unmarkedIn(among).filter(hasLapsed);
+    if (lapsed === undefined || !hasAnswers(lapsed)) return undefined;
+    const { pod, prediction } = lapsed;
+    const sinceMs = prediction.pod === pod.id ? (prediction.abandonedMs ?? 0) : 0;
+    const isOld = log.state().experiments.some((each) => each.pod === pod.id && each.fromMs >= sinceMs);
+    return isOld ? undefined : { ...questionOf(prediction), truth: null, verdict: lapsedVerdict };
   }
 
   /** A student's own fault sends no command, and shows as an outage and then as another primary. */
@@ -82,7 +101,7 @@ export function createPredictions({ log, pods, isHere, onChange }: Options) {
         primary: primaryOf(pod),
       };
     });
-    await Promise.all([withdraw(pendingIn(unasked)), log.commit(...asked)]);
+    await Promise.all([withdraw(unmarkedIn(unasked)), log.commit(...asked)]);
     return null;
   }
 
@@ -105,14 +124,32 @@ export function createPredictions({ log, pods, isHere, onChange }: Options) {
     );
   }
 
-  const unclosedIn = (among: readonly Pod[]) =>
-    pendingIn(among).filter(({ prediction }) => prediction.closedMs === null);
+  /** Called as the teacher injects a fault. */
+  function close(among: readonly Pod[]): Promise<unknown> {
+    const closed = pendingIn(among)
+      .filter(({ prediction }) => prediction.closedMs === null)
+      .map(({ pod, prediction: { poll } }) =>
+        log.commit({ type: "prediction-closed", poll, closedMs: pod.trace.nowMs() }),
+      );
+    return Promise.all([...closed, withdraw(unmarkedIn(among).filter(hasLapsed))]);
+  }
+
+  /** Called as the system changes, since the answers were about the old one. */
+  function abandon(among: readonly Pod[]): Promise<unknown> {
+    const abandoned = pendingIn(among)
+      .filter(isOpen)
+      .map(({ pod, prediction: { poll } }) =>
+        log.commit({ type: "prediction-abandoned", poll, abandonedMs: pod.trace.nowMs() }),
+      );
+    return Promise.all(abandoned);
+  }
 
   /** An open question takes the place of a result. */
   function withQuestion(snapshot: PodSnapshot, experiments: readonly Experiment[]): PodSnapshot {
-    const [pending] = pendingIn(pods().filter(({ id }) => id === snapshot.id));
+    const own = pods().filter(({ id }) => id === snapshot.id);
+    const [pending] = pendingIn(own);
     const { result, ...live } = snapshot;
-    const marked = experiments.find(({ id }) => id === result?.id)?.prediction;
+    const marked = experiments.find(({ id }) => id === result?.id)?.prediction ?? noticeIn(own);
     const withResult = marked ? { ...snapshot, marked } : snapshot;
     if (pending === undefined) return withResult;
     const { poll, topic, answers } = pending.prediction;
@@ -130,16 +167,10 @@ export function createPredictions({ log, pods, isHere, onChange }: Options) {
     answer,
     withQuestion,
     isOpen: () => pendingIn().some(isOpen),
-    withdraw: () => withdraw(pendingIn()),
-    /** Called as the teacher injects a fault. */
-    close: (among: readonly Pod[]) =>
-      Promise.all(
-        unclosedIn(among).map(({ pod, prediction: { poll } }) =>
-          log.commit({ type: "prediction-closed", poll, closedMs: pod.trace.nowMs() }),
-        ),
-      ),
-    /** Called as the system changes, since the answers were about the old one. */
-    abandon: (among: readonly Pod[]) => withdraw(unclosedIn(among)),
+    hasUnmarkedAnswers: () => pendingIn().some(hasAnswers),
+    withdraw: () => withdraw(unmarkedIn(pods())),
+    close,
+    abandon,
     /** What the class has answered so far, which only the teacher sees. */
     snapshot(): Pick<LabSnapshot, "predicted"> {
       const counts = pendingIn().map(({ pod, prediction }) => [pod.id, countAnswers(prediction)]);

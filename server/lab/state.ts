@@ -133,7 +133,7 @@ export function reduceLab(lab: LabState, event: LabEvent): LabState {
         ...claim,
         turns: 0,
         joinedAtMs,
-        hasAttended: lab.class?.lessonState.run != null,
+        hasAttended: activeLesson(lab)?.lessonState.run != null,
         incarnation,
         claimedAs: incarnation + 1,
       };
@@ -179,6 +179,7 @@ export function reduceLab(lab: LabState, event: LabEvent): LabState {
     case "prediction-asked":
     case "prediction-answered":
     case "prediction-closed":
+    case "prediction-abandoned":
     case "prediction-withdrawn":
       return { ...lab, predictions: reducePredictions(lab.predictions, event) };
     case "bots-vote":

@@ -21,7 +21,16 @@ import { taskKeyTest } from "../../lib/teaching/lesson/submissions";
 import { cityById } from "../catalogue";
 import type { ServerClock } from "../clock";
 import type { LabLog } from "../lab/log";
-import { hasOneCluster, type LabPod, type LabState, podOf, runnersOf, seatsOf, servedBy } from "../lab/state";
+import {
+  activeLesson,
+  hasOneCluster,
+  type LabPod,
+  type LabState,
+  podOf,
+  runnersOf,
+  seatsOf,
+  servedBy,
+} from "../lab/state";
 import type { Metrics } from "../metrics";
 import type { LabStore, TraceSummary } from "../store/lab-store";
 import { type Attendance, createAttendance } from "./attendance";
@@ -123,7 +132,7 @@ export function createPod(options: PodOptions): Pod {
   const reports = new Map<SiteId, SeatReport>();
   const lab = log.state().code;
   const act = log.state().class?.lesson.acts.find((each) => each.id === state().act);
-  const run = () => log.state().class?.lessonState.run;
+  const run = () => activeLesson(log.state())?.lessonState.run;
   const actEndMs = () => watchedUntilMs(run());
   const meter = act && createLiveMeter(act, liveScriptOf(act, run));
   const resultMs = actEndMs();
@@ -153,9 +162,8 @@ export function createPod(options: PodOptions): Pod {
     socketAt: (site) => connections.at(site)?.sockets.edge ?? null,
     ask: (site) => selfReportOf(coordinator.snapshot(), site),
     checkHealthNearby: (site) => selfReportNear(site),
-    // Without a lesson, clients are routed only where their own site would turn every write away.
-
     siteServing: (city) => (act && cluster().route === "local" ? servedBy(log.state(), city) : city),
+    // Without a lesson, clients are routed only where their own site would turn every write away.
     isTaskLocal: () =>
       hasOneCluster(log.state()) ? cluster().writeAt !== "reject" : act?.task.by === "site",
   });

@@ -54,6 +54,8 @@ test("a seat is notified of a lost write once it is certain, again when the winn
     state: () => state,
     pods: () => [pod],
     clock,
+    pastActs: { evidenceOf: () => Promise.reject(new Error("No act has ended.")) },
+    onError: (error) => expect.unreachable(String(error)),
     isHere: () => true,
     notify: (id) => notified.push(id),
   });

@@ -1,17 +1,25 @@
+import { createElement } from "react";
 import { expect, test } from "vitest";
+import { OwnPrediction } from "@/app/(class)/lab/_components/open-lab/prediction";
 import { sceneOf } from "@/app/(class)/screen/_components/scene";
 import { must } from "@/lib/kernel/assert";
 import type { SiteId } from "@/lib/protocol/ids";
+import type { Command } from "@/lib/protocol/lab/command";
 import { predictionTopicSchema } from "@/lib/protocol/lab/prediction";
 import { markPrediction } from "@/lib/teaching/lesson/mark-prediction";
+import { textOf } from "../soak/class/pages";
 import { inOpenLab, type OpenLab } from "./open-lab";
 
 const [mumbai, frankfurt, virginia] = ["mumbai", "frankfurt", "virginia"] as [SiteId, SiteId, SiteId];
+const afterFailover = "Whoever reaches a primary after a failover";
 const everybody = [0, 1, 2, 3, 4];
 
-/** Two sites against three. The first primary is on the smaller side. */
-async function split(lab: OpenLab, voters: readonly number[]): Promise<void> {
-  await lab.command({ do: "partition", groups: [[mumbai, frankfurt]] }, 10_000);
+const primaryOf = (lab: OpenLab) => must(lab.pod().view.primary, "a primary");
+const replicasOf = (lab: OpenLab) => lab.pod().view.members.filter((site) => site !== primaryOf(lab));
+
+/** Two sites against three. */
+async function split(lab: OpenLab, voters: readonly number[], few = [mumbai, frankfurt]): Promise<void> {
+  await lab.command({ do: "partition", groups: [few] }, 10_000);
   for (const _ of [1, 2]) await lab.vote(...voters);
   await lab.command({ do: "repair" }, 15_000);
 }
@@ -26,12 +34,12 @@ const stories: Record<string, { preset: string; play: (lab: OpenLab) => Promise<
   "a primary crashes once its votes have replicated": {
     preset: "postgres-async",
     play: (lab) => lab.vote(0, 1).then(() => crash(lab, mumbai, [])),
-    marks: ["No, none", "Nobody, until a failover"],
+    marks: ["No, none", afterFailover],
   },
   "a primary crashes before anybody has voted": {
     preset: "postgres-async",
     play: (lab) => crash(lab, mumbai, []),
-    marks: ["No vote was saved", "Nobody, until a failover"],
+    marks: ["No vote was saved", afterFailover],
   },
   "a primary saves a vote while it is cut off": {
     preset: "postgres-async",
@@ -41,7 +49,7 @@ const stories: Record<string, { preset: string; play: (lab: OpenLab) => Promise<
       await lab.time.sleep(10_000);
       await lab.command({ do: "repair" }, 10_000);
     },
-    marks: ["Yes, at least one", "two answers fit"],
+    marks: ["Yes, at least one", afterFailover],
   },
   "a primary's phone goes offline and stays away": {
     preset: "postgres-async",
@@ -50,24 +58,35 @@ const stories: Record<string, { preset: string; play: (lab: OpenLab) => Promise<
       lab.phone(0).setOffline(true);
       await lab.time.sleep(30_000);
     },
-    marks: ["An absent site", "Nobody, until a failover"],
+    marks: ["An absent site", afterFailover],
   },
   "a replica crashes": {
     preset: "postgres-async",
     play: (lab) => crash(lab, virginia, [0, 1, 3]),
-    marks: ["No, none", "Every site that is running"],
+    marks: ["No, none", "Every running site"],
   },
-  "Raft is split": {
+  "Raft's leader is split from the majority": {
     preset: "etcd-raft",
-    play: (lab) => split(lab, everybody),
-    marks: ["No, none", "Only part of the class"],
+    play: (lab) => split(lab, everybody, [primaryOf(lab), ...replicasOf(lab).slice(0, 1)]),
+    marks: ["No, none", afterFailover],
+  },
+  "Raft's leader keeps the majority": {
+    preset: "etcd-raft",
+    play: (lab) => split(lab, everybody, replicasOf(lab).slice(0, 2)),
+    marks: ["No, none", "Only some sites"],
+  },
+  "the primary crashes during a split": {
+    preset: "postgres-async",
+    async play(lab) {
+      await lab.command({ do: "partition", groups: [[mumbai, frankfurt]] });
+      await crash(lab, mumbai, everybody);
+    },
+    marks: ["No vote was saved", afterFailover],
   },
   "Raft loses its majority, one crash after the other": {
     preset: "etcd-raft",
     async play(lab) {
-      const { members, primary } = lab.pod().view;
-      for (const site of members.filter((each) => each !== primary).slice(0, 3))
-        await lab.command({ do: "crash", site }, 0);
+      for (const site of replicasOf(lab).slice(0, 3)) await lab.command({ do: "crash", site }, 0);
       await lab.vote(...everybody, ...everybody);
       await lab.command({ do: "repair" }, 15_000);
     },
@@ -76,12 +95,12 @@ const stories: Record<string, { preset: string; play: (lab: OpenLab) => Promise<
   "a CRDT is split": {
     preset: "yjs",
     play: (lab) => split(lab, everybody),
-    marks: ["No, none", "Every site that is running"],
+    marks: ["No, none", "Every running site"],
   },
   "last-write-wins is split": {
     preset: "cassandra-one",
     play: (lab) => split(lab, everybody),
-    marks: ["Yes, at least one", "Every site that is running"],
+    marks: ["Yes, at least one", "Every running site"],
   },
   "only one side votes": {
     preset: "yjs",
@@ -151,6 +170,28 @@ test("a phone that locks and merges again does not answer the question", () =>
     ]);
     expect(sceneOf(lab.lab().snapshot()).show).toBe("prediction");
   }));
+
+test.for<[string, Command[]]>([
+  ["a reset", [{ do: "reset" }]],
+  ["another setting", [{ do: "configure", cluster: { writeAt: "reject" } }]],
+  ["a reset during a fault", [{ do: "crash", site: virginia }, { do: "reset" }]],
+])(
+  "after %s, those who answered are told what became of the question, until the next fault",
+  ([, commands]) =>
+    inOpenLab({ preset: "postgres-async", students: 3 }, async (lab) => {
+      await lab.command({ do: "ask", topic: "loss" }, 1000);
+      await answer(lab, 1, 0);
+      for (const command of commands) await lab.command(command);
+      const told = () => textOf(createElement(OwnPrediction, { view: must(lab.views()[1], "a phone") }));
+      const isMarked = lab.experiments().some(({ prediction }) => prediction);
+      expect(told()).toMatch(isMarked ? /No answer is marked/ : /The question was withdrawn/);
+      expect(lab.pod().question).toBeUndefined();
+
+      await lab.command({ do: "crash", site: mumbai }, 15_000);
+      expect(told()).toBe("");
+      expect(lab.experiments().at(-1)?.prediction).toBeUndefined();
+    }),
+);
 
 test("each group's own experiment marks its students", () =>
   inOpenLab({ preset: "postgres-async", students: 4, groupsOf: 2 }, async (lab) => {

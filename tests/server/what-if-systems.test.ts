@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { presets } from "@/lib/cluster/presets/all";
 import { must } from "@/lib/kernel/assert";
 import { importableActs, lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { classReportOf } from "@/server/lab/class/report";
@@ -13,6 +14,8 @@ test.for([
   ["Raft with an even number of voters", "four-lose-two", 4],
   ["quorums", "they-meet", 5],
   ["the class's merge function", "your-merge-runs", 7],
+  ["followers that redirect writes", "stripe-2019", 7],
+  ["replicas that reject writes", "open-connection", 7],
 ] as const)("a “What if?” keeps %s, and takes every vote", ([, id, sites]) => {
   const { id: _, ...lesson } = must(
     importableActs().find(({ acts }) => acts.some((act) => act.id === id)),
@@ -33,6 +36,21 @@ test.for([
     expect(lab.pod().figures).toMatchObject({ writesOk: voters.length, writesFailed: 0 });
   });
 });
+
+test.for(presets.map(({ name }) => name))("without a lesson, %s saves every student's vote", (preset) =>
+  inOpenLab({ preset, students: voters.length }, async (lab) => {
+    await lab.command({ do: "reset" }, 10_000);
+    await lab.vote(...voters);
+    expect(lab.views().map(({ ops }) => ops[0]?.outcome?.status)).toEqual(voters.map(() => "ok"));
+  }),
+);
+
+test("a replica that rejects writes still rejects a key that its student writes there", () =>
+  inOpenLab({ preset: "postgres-async", students: 2 }, async (lab) => {
+    await lab.command({ do: "configure", cluster: { writeAt: "reject" } });
+    const outcome = await lab.phone(1).tab()?.run({ f: "put", key: "motto", value: 1 });
+    expect(outcome).toMatchObject({ status: "fail", error: "NOT_PRIMARY" });
+  }));
 
 test("what students type in a “What if?” is masked for the room, and in the lesson's report", () =>
   inOpenLab({ lesson: must(lessonNamed("taster"), "a lesson"), students: 2 }, async (lab) => {

@@ -3,11 +3,22 @@
 import type { Json } from "../../kernel/json";
 import { err, ok, type Result } from "../../kernel/result";
 import type { Cluster } from "../cluster";
+import { everySiteWrites } from "../deciders";
+import type { SiteId } from "../ids";
 import { type Operation, type Outcome, unserved } from "../operation";
 import { siblingValuesOf } from "../siblings";
+import type { View } from "../view";
 
 /** Matches the shared counter, and each student's own. */
 export const votesKeys = /^votes(-|$)/;
+
+/** True if this site would turn a vote away, so that without a lesson its student votes as a client does. */
+export function turnsVotesAway(
+  { cluster, primary }: Pick<View, "cluster" | "primary">,
+  site: SiteId,
+): boolean {
+  return !everySiteWrites(cluster.mode) && cluster.writeAt !== "forward" && primary !== site;
+}
 
 /** A larger step could take the counter to the end of the safe integers. */
 const maxStep = 1_000_000;

@@ -38,9 +38,7 @@ function markLoss({ result: { writes, failover }, hadSavedWrites }: Figures): Ma
 
 function markWriters({ kind, fromMs, result }: Figures): Mark {
   const { partition, failover, outage, writes, untilMs } = result;
-  if (partition && kind === "failover")
-    return err("Writes stopped until a failover, but a site was still cut off after it, so two answers fit.");
-  if (partition) return markSides(partition);
+  if (partition && kind !== "failover") return markSides(partition);
   if (failover)
     return outage || failover.tookMs !== notMeasured ? ok(afterFailover) : err("The primary had not failed.");
   if (outage?.downMs === notMeasured) return err("The outage was not timed.");
@@ -56,8 +54,10 @@ function markSides({ sides }: PartitionPart): Mark {
     ({ canSave, service }) =>
       !canSave && service !== notMeasured && service.blockedMs > 0 && service.failed + service.savedLate > 0,
   );
-  if (writing.length === sides.length) return ok(everybody);
   if (blocked.length === sides.length) return ok(nobody);
+  const promoted = sides.find(({ service }) => service !== notMeasured && service.role === "promoted");
+  if (promoted) return blocked.includes(promoted) ? err("The new primary saved no vote.") : ok(afterFailover);
+  if (writing.length === sides.length) return ok(everybody);
   if (writing.length > 0 && blocked.length > 0) return ok(someSides);
   return err(writing.length + blocked.length > 0 ? "Not every side voted." : nobodyVoted);
 }

@@ -6,9 +6,9 @@ export const predictionQuestions: Readonly<Record<PredictionTopic, { ask: string
   writers: {
     ask: "Who can still write?",
     answers: [
-      "Every site that is running",
-      "Only part of the class",
-      "Nobody, until a failover",
+      "Every running site, with no failover",
+      "Only some sites, with no failover",
+      "Whoever reaches a primary after a failover",
       "Nobody, until it is repaired",
     ],
   },

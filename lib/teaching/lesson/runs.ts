@@ -33,6 +33,12 @@ export function shownRun({ run, past, review }: LessonState): ActRun | null {
   return reviewed === undefined ? run : { ...startExplaining(reviewed, reviewed.sinceMs), ...review };
 }
 
+/** The run on screen if it has lost its pod, as to a "What if?", although the lesson has gone no further. */
+export function heldRunOf(state: LessonState): ActRun | undefined {
+  const last = state.past.at(-1);
+  return state.run === null && !state.isOver && last?.round === state.review?.round ? last : undefined;
+}
+
 /** The last act has ended, and the teacher has not gone back to one. */
 export function isFinished(state: LessonState): boolean {
   return state.isOver && shownRun(state) === null;

@@ -13,7 +13,7 @@ import { ifPlaying } from "./phases";
 import { publicChoice, publicPolls } from "./poll-snapshot";
 import { countsIn, firstVoteIn } from "./polls";
 import { recapOf } from "./recap";
-import { actOf, isFinished, shownResultOf, shownRun } from "./runs";
+import { actOf, heldRunOf, isFinished, shownResultOf, shownRun } from "./runs";
 import { type Act, type Gate, type Lesson, languageOf } from "./schema";
 import type { ActRun, LessonState, PlayingRun } from "./state";
 import { solvedBy, taskOf } from "./submissions";
@@ -66,7 +66,7 @@ export function lessonSnapshot(
             id: act.id,
             step: run.step,
             round: run.round,
-            ...(state.review !== null && { isReview: true }),
+            ...(state.review !== null && heldRunOf(state) === undefined && { isReview: true }),
             sinceMs: Math.max(0, run.sinceMs - run.startedAtMs),
             ...(run.step === "explain" &&
               run.showsTakeaway &&

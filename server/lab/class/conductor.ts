@@ -62,6 +62,8 @@ export type Conductor = {
   readonly measured: () => Promise<void>;
   /** Runs `work` once no teacher's command is being stored, so that it may change the lesson's state. */
   readonly inTurn: <T>(work: () => T | Promise<T>) => Promise<T>;
+  /** Opens the current run's pod at once, if it has none. */
+  readonly reconcilePods: () => Promise<unknown> | null;
   readonly close: () => void;
 };
 
@@ -153,7 +155,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     const { lessonState } = classState();
     const { run } = lessonState;
     const ended = options.pods().filter(({ id }) => id !== run?.pod);
-    const isMissing = run !== null && currentPod() === undefined;
+    const isMissing = run !== null && currentPod() === undefined && whatIfOf(log.state()) === null;
     if (isClosed || (ended.length === 0 && !isMissing)) return null;
     const work = ended.map((pod) => options.closePod(pod));
     if (isMissing) {
@@ -200,7 +202,7 @@ export function createConductor(options: ConductorOptions): Conductor {
 
   function recordAttendance(): void {
     const lab = log.state();
-    if (isClosed || classState().lessonState.run === null) return;
+    if (isClosed || currentPod() === undefined) return;
     const isPresent = presenceIn(lab, seating, currentPod());
     const arrived = lab.seats.filter((seat) => !seat.hasAttended && !seat.isBot && isPresent(seat));
     if (arrived.length > 0)
@@ -364,6 +366,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     record: (event) => inTurn(() => dispatch(event)),
     measured: () => waitWhile(isResultPending, measuredByMs),
     inTurn,
+    reconcilePods,
     close() {
       isClosed = true;
       cancel();

@@ -1,24 +1,28 @@
 import { causesOf, noReceipts, type Receipts } from "../../../lib/analysis/results/receipts";
 import type { PodId, SeatId, SiteId } from "../../../lib/protocol/ids";
+import type { ActResult } from "../../../lib/protocol/lab/lesson";
 import { type LostWrite, maxReportedLosses, type PrivateSeatState } from "../../../lib/protocol/lab/seat";
 import { isBackground, seatNameOf } from "../../../lib/protocol/seat-name";
 import { polledIn, votesOfSeat } from "../../../lib/teaching/lesson/polls";
 import { standingResultOf } from "../../../lib/teaching/lesson/result";
-import { actOf, shownRun } from "../../../lib/teaching/lesson/runs";
+import { heldRunOf } from "../../../lib/teaching/lesson/runs";
+import type { ActRun } from "../../../lib/teaching/lesson/state";
 import type { ServerClock } from "../../clock";
 import type { Pod } from "../../pod/pod";
+import { runsSite, seatsInCity } from "../seats";
 import {
   activeLesson,
   classPod,
   hasOneCluster,
+  type LabPod,
   type LabState,
   placeOf,
   podOf,
   type SeatState,
-  seatAt,
   seatsOf,
 } from "../state";
 import { isRebuilding, servingSiteOf } from "./client-home";
+import type { PastActs } from "./past-acts";
 
 /** Private feedback for each seat: its answer, and its acknowledged writes that were lost. */
 type FeedbackTracker = {
@@ -36,6 +40,8 @@ type Review = {
   readonly sinceMs: number;
 };
 
+type AllReceipts = ReturnType<Pod["receipts"]>;
+
 const noReview: Review = { issued: new Map(), suspected: new Set(), sinceMs: 0 };
 const noLosses: Losses = { lost: [] };
 const pollEveryMs = 1_000;
@@ -45,6 +51,8 @@ export function createFeedbackTracker(options: {
   readonly state: () => LabState;
   readonly pods: () => readonly Pod[];
   readonly clock: ServerClock;
+  readonly pastActs: Pick<PastActs, "evidenceOf">;
+  readonly onError: (error: unknown) => void;
   readonly isHere: (seat: SeatId) => boolean;
   readonly notify: (seat: SeatId) => void;
 }): FeedbackTracker {
@@ -52,10 +60,13 @@ export function createFeedbackTracker(options: {
   /** By pod, so that a seat does not carry one act's losses into the next. */
   let lost: ReadonlyMap<PodId | undefined, ReadonlyMap<SeatId, Losses>> = new Map();
   const reviews = new WeakMap<Pod, Review>();
+  /** The act whose result stays on screen after its pod has closed. */
+  let held: { readonly run: ActRun; readonly losses: Map<SeatId, Losses> } | null = null;
   let cancel = clock.after(pollEveryMs, poll);
 
   function poll(): void {
     cancel = clock.after(pollEveryMs, poll);
+    readHeldRun().catch(options.onError);
     const before = lost;
     lost = new Map(options.pods().map((pod) => [pod.id, lossesIn(pod)]));
     for (const [pod, seats] of lost)
@@ -63,17 +74,45 @@ export function createFeedbackTracker(options: {
         if (lossesKey(before.get(pod)?.get(seatId)) !== lossesKey(losses)) options.notify(seatId);
   }
 
+  /** Reads the stored trace, and again when a late one has changed the result. */
+  async function readHeldRun(): Promise<void> {
+    const { class: classState } = state();
+    const run = classState && heldRunOf(classState.lessonState);
+    if (run === held?.run) return;
+    const losses = new Map(run?.pod === held?.run.pod ? held?.losses : []);
+    held = run ? { run, losses } : null;
+    if (!run?.result) return;
+    const pod = podOf(state(), run.pod);
+    const evidence = await options.pastActs.evidenceOf(pod);
+    const receipts = evidence.receipts();
+    const issued = new Map(confirmedBy(run.result, receipts).map((loss) => [loss.op, loss]));
+    const tallyOf = talliesIn(evidence);
+    for (const seat of state().seats) {
+      losses.set(seat.seatId, { ...ownLosses(seat, pod, receipts, issued), tally: tallyOf(seat) });
+      options.notify(seat.seatId);
+    }
+  }
+
+  function ownLosses(seat: SeatState, pod: LabPod, all: AllReceipts, issued: Review["issued"]): Losses {
+    const onlyWatches = state().class?.lesson.acts.find(({ id }) => id === pod.act)?.task.do === "none";
+    // The lesson writes on the city's behalf, and its losses go to whoever runs the city's site.
+    const standsForCity =
+      onlyWatches && (seatsInCity(state(), seat.site).find((each) => runsSite(pod, each)) ?? seat) === seat;
+    const own = standsForCity
+      ? withoutBackground(all.byCity.get(seat.site))
+      : savedSince(joinedMsOf(seat, pod), all.bySeat.get(seatNameOf(seat)));
+    const receipts = issuedOf(issued, own);
+    return receipts.count === 0 ? noLosses : { ...latestOf(receipts), causes: causesOf(receipts.losses) };
+  }
+
   /** A loss is certain once the act's result counts it, or once it outlasts every write that was in flight when it appeared. */
-  function review(
-    pod: Pod,
-    { byCity, mayReturn }: ReturnType<Pod["receipts"]>,
-    unseen: readonly SiteId[],
-  ): Review {
+  function review(pod: Pod, receipts: AllReceipts, unseen: readonly SiteId[]): Review {
     const before = reviews.get(pod) ?? noReview;
-    const run = state().class?.lessonState.run;
+    const { byCity, mayReturn } = receipts;
+    const run = activeLesson(state())?.lessonState.run;
     const result = run && standingResultOf(run);
     const losses = result
-      ? result.writes.lostBy.flatMap(({ site, count }) => firstDetected(count, byCity.get(site)))
+      ? confirmedBy(result, receipts)
       : [...byCity.values()].flatMap((city) => city.losses);
     // An unseen site may hold more than it has reported. Only a lesson can wait for that, as its result ends the wait.
     const isContested = pod.isSplitBrain() || (run != null && unseen.length > 0);
@@ -96,44 +135,25 @@ export function createFeedbackTracker(options: {
     if (!pod.isComplete() || !seats.some(({ seatId }) => options.isHere(seatId)))
       return lost.get(pod.id) ?? new Map();
     const receipts = pod.receipts();
-    const { bySeat, byCity } = receipts;
     const unseen = pod.reachability.unseen();
     const reviewed = review(pod, receipts, unseen);
     reviews.set(pod, reviewed);
     const classState = activeLesson(state());
     const run = classState?.lessonState.run;
     // The tally comes with the losses that the result confirms, or it would first say that none was lost.
-    const isOver = run != null && standingResultOf(run) !== null;
-    const onlyWatches =
-      classState && actOf(classState.lesson, shownRun(classState.lessonState))?.task.do === "none";
-    const [saved, stale] = isOver ? [pod.counts().savedBySeat(), pod.counts().staleBySeat()] : [];
+    const tallyOf = run && standingResultOf(run) && talliesIn(pod);
     const dropped = classState === null && pod.holdings.droppedBySeat();
+    const stored = podOf(state(), pod.id);
     return new Map(
       seats.map((seat) => {
-        const name = seatNameOf(seat);
-        // The lesson writes on the city's behalf, and its losses go to whoever runs the city's site.
-        const standsForCity = onlyWatches && (seatAt(state(), pod.id, seat.site) ?? seat) === seat;
-        // Without a lesson, a newcomer takes the name of the student who ran its site before.
-        const joinedMs =
-          classState === null ? seat.joinedAtMs - podOf(state(), pod.id).openedAtMs : -Infinity;
-        const own = standsForCity
-          ? withoutBackground(byCity.get(seat.site))
-          : savedSince(joinedMs, bySeat.get(name));
-        const droppedVotes = dropped ? dropped.get(name)?.filter((atMs) => atMs >= joinedMs).length : 0;
-        const issued = issuedOf(reviewed, own);
-        const losses =
-          issued.count === 0 ? noLosses : { ...latestOf(issued), causes: causesOf(issued.losses) };
-        if (dropped)
-          return [
-            seat.seatId,
-            {
-              ...losses,
-              ...(droppedVotes ? { droppedVotes } : {}),
-              ...servingOf(state(), seat, pod),
-            },
-          ];
-        const tally = { saved: saved?.[name] ?? 0, staleReads: stale?.[name] ?? 0 };
-        return [seat.seatId, isOver ? { ...losses, tally } : losses];
+        const losses = ownLosses(seat, stored, receipts, reviewed.issued);
+        if (!dropped) return [seat.seatId, tallyOf ? { ...losses, tally: tallyOf(seat) } : losses];
+        const joinedMs = joinedMsOf(seat, stored);
+        const droppedVotes = dropped.get(seatNameOf(seat))?.filter((atMs) => atMs >= joinedMs).length;
+        return [
+          seat.seatId,
+          { ...losses, ...(droppedVotes ? { droppedVotes } : {}), ...servingOf(state(), seat, pod) },
+        ];
       }),
     );
   }
@@ -146,11 +166,13 @@ export function createFeedbackTracker(options: {
       const predicted = state().predictions.flatMap(({ poll, answers }) =>
         answers[seatId] === undefined ? [] : [[poll, answers[seatId]] as const],
       );
+      const isHeld = classState !== null && heldRunOf(classState.lessonState) !== undefined;
+      const losses = isHeld ? held?.losses : lost.get(pod ?? classPod(state())?.id);
       return {
         ...votesOfSeat(polled, seatId),
         ...(tried && { tried }),
         ...(predicted.length > 0 && { predicted: Object.fromEntries(predicted) }),
-        ...(lost.get(pod ?? classPod(state())?.id)?.get(seatId) ?? noLosses),
+        ...(losses?.get(seatId) ?? noLosses),
       };
     },
     close: () => cancel(),
@@ -180,11 +202,25 @@ function savedSince(sinceMs: number, all: Receipts = noReceipts): Receipts {
   return losses.length === all.losses.length ? all : { count: losses.length, losses };
 }
 
+/** Without a lesson, a newcomer takes the name of the student who ran its site before. */
+const joinedMsOf = (seat: SeatState, pod: LabPod) =>
+  pod.act === null ? seat.joinedAtMs - pod.openedAtMs : -Infinity;
+
+function talliesIn({ counts }: Pick<Pod, "counts">): (seat: SeatState) => Losses["tally"] {
+  const saved = counts().savedBySeat();
+  const stale = counts().staleBySeat();
+  return (seat) => ({ saved: saved[seatNameOf(seat)] ?? 0, staleReads: stale[seatNameOf(seat)] ?? 0 });
+}
+
+function confirmedBy({ writes }: ActResult, { byCity }: AllReceipts): readonly LostWrite[] {
+  return writes.lostBy.flatMap(({ site, count }) => firstDetected(count, byCity.get(site)));
+}
+
 function firstDetected(count: number, { losses }: Receipts = noReceipts): readonly LostWrite[] {
   return losses.toSorted((a, b) => a.lostAtMs - b.lostAtMs).slice(0, count);
 }
 
-function issuedOf({ issued }: Review, { count, losses: all }: Receipts = noReceipts): Receipts {
+function issuedOf(issued: Review["issued"], { count, losses: all }: Receipts = noReceipts): Receipts {
   const losses = all.flatMap(({ op }) => issued.get(op) ?? []);
   return { count: count - (all.length - losses.length), losses };
 }

@@ -78,7 +78,7 @@ export function createLabBots(options: {
 
   /** A write that a starting pod refused would count as downtime, so bots wait until it has been operational once. */
   function isPodStarting(): boolean {
-    const run = log.state().class?.lessonState.run ?? null;
+    const run = activeLesson(log.state())?.lessonState.run ?? null;
     if (run === null || ifPlaying(run)?.readiness === "ready" || run.round === operationalRound) return false;
     if (options.currentPod()?.isOperational()) operationalRound = run.round;
     return run.round !== operationalRound;
@@ -174,7 +174,7 @@ function taskOf(lab: LabState, pod: Pod | undefined): BotTask | null {
   // A lesson's bots stand in for students, so they go on voting in a "What if?".
   if (classState === null)
     return lab.botsVote || lab.class !== null
-      ? { do: "vote", ask: "", key: votesKey, by: "site", turnMs: undefined }
+      ? { do: "vote", ask: "", key: votesKey, by: "site", turnMs: undefined, findsPrimary: true }
       : null;
   const { act } = lessonSnapshot(classState.lesson, classState.lessonState, {
     progress: null,

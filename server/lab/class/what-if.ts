@@ -8,24 +8,26 @@ import { positionOf } from "../../../lib/teaching/lesson/buttons";
 import { actOf, isFinished, shownRun } from "../../../lib/teaching/lesson/runs";
 import { maxSitesOf } from "../../../lib/teaching/lesson/sizes";
 import type { LessonState } from "../../../lib/teaching/lesson/state";
-import { offersWhatIf, setAside, sourceRunOf } from "../../../lib/teaching/lesson/what-if";
+import { offersWhatIf, resume, setAside, sourceRunOf } from "../../../lib/teaching/lesson/what-if";
+import type { ServerClock } from "../../clock";
 import type { Pod } from "../../pod/pod";
 import { diff } from "../edits";
 import type { Experiments } from "../experiments";
 import type { LabLog } from "../log";
 import type { OneCluster } from "../one-cluster";
+import type { Predictions } from "../predictions";
 import type { Seating } from "../seating";
 import { type LabState, lastPodNumber, podOf, whatIfOf } from "../state";
 import type { Conductor } from "./conductor";
 
 /**
  * Sets a lesson aside for the controls of a lab without one, and takes it up again. Each does nothing if it is already
- * done, and stores its events in one turn, so that a restart finds the lab on one side or the other.
+ * done, and stores its events in one turn, so that a restart finds the lab on one side or the other. Each resolves to
+ * null, or to the reason for a refusal.
  */
 export type WhatIf = {
-  /** Resolves to null, or to the reason for a refusal. */
   readonly open: (position: string | undefined) => Promise<string | null>;
-  readonly close: () => Promise<void>;
+  readonly close: () => Promise<string | null>;
 };
 
 type Options = {
@@ -33,7 +35,9 @@ type Options = {
   readonly conductor: Conductor;
   readonly oneCluster: OneCluster;
   readonly experiments: Experiments;
+  readonly predictions: Predictions;
   readonly seating: Seating;
+  readonly clock: ServerClock;
   readonly currentPod: () => Pod | undefined;
   readonly closePod: (pod: Pod) => Promise<void>;
   /** Tells the pages and the bots at once. */
@@ -41,7 +45,7 @@ type Options = {
 };
 
 export function createWhatIf(options: Options): WhatIf {
-  const { log, conductor, oneCluster, experiments, currentPod } = options;
+  const { log, conductor, oneCluster, experiments, predictions, currentPod } = options;
   const classState = () => must(log.state().class, "only a lesson can be set aside");
   const changeLesson = (state: LessonState) =>
     log.commit({ type: "lesson-changed", edits: diff(classState().lessonState, state) });
@@ -57,24 +61,29 @@ export function createWhatIf(options: Options): WhatIf {
     const cluster = (source?.memory?.view ?? source ?? lab).cluster;
     const sites = sitesFor(cluster, source?.sites ?? [], oneCluster.awakeCities(), lab.sites);
     const whatIf = { afterAct: actOf(lesson, shownRun(lessonState))?.id ?? null };
-    const stored = [oneCluster.moveTo(cluster, sites, whatIf), changeLesson(setAside(lessonState))];
+    const aside = setAside(lessonState, currentPod()?.coordinator.snapshot().view.cluster);
+    const stored = [oneCluster.moveTo(cluster, sites, whatIf), changeLesson(aside)];
     options.onSwitch();
     await Promise.all(stored);
     return null;
   }
 
-  async function close(): Promise<void> {
+  async function close(): Promise<string | null> {
     const pod = currentPod();
-    if (whatIfOf(log.state()) === null || pod === undefined) return;
+    if (whatIfOf(log.state()) === null || pod === undefined) return null;
+    if (predictions.hasUnmarkedAnswers())
+      return "The class’s answers are not marked yet. Finish the experiment, or withdraw the question.";
     const stored = [
+      predictions.withdraw(),
       options.closePod(pod),
       experiments.show(pod.id, null),
-      // An act's pod is named after its round, so the rounds pass over the numbers that the experiments took.
-      changeLesson({ ...classState().lessonState, rounds: lastPodNumber(log.state()) }),
+      changeLesson(resume(classState().lessonState, lastPodNumber(log.state()), options.clock.wall())),
+      conductor.reconcilePods(),
     ];
     options.onSwitch();
     options.seating.moveAll([podOf(log.state(), pod.id)]);
     await Promise.all(stored);
+    return null;
   }
 
   return {

@@ -27,8 +27,15 @@ export function QuestionButtons({ run }: Pick<Props, "run">) {
   );
 }
 
-/** The class's answers, until the question has its result. */
-export function PendingAnswers({ lab, pod: { id, question }, run }: Props) {
+/** The class's answers, until the question has its result, or why it will get none. */
+export function PendingAnswers({ lab, pod: { id, question, marked }, run }: Props) {
+  const isWithdrawn = marked && !lab.experiments?.some(({ prediction }) => prediction?.poll === marked.poll);
+  if (isWithdrawn)
+    return (
+      <p role="status" className="mb-3 rounded-2xl bg-sunken px-3 py-2 text-base">
+        “{marked.ask}” {marked.verdict}
+      </p>
+    );
   if (question === undefined) return null;
   const status = question.isOpen ? "The next fault closes the question." : "Waiting for the result.";
   return (

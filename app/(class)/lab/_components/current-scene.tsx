@@ -1,4 +1,5 @@
 "use client";
+import { useState } from "react";
 import { FooterButton } from "@/app/_shared/phone/buttons";
 import type { NameOf } from "@/app/_shared/site/names";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
@@ -57,7 +58,10 @@ export function CurrentScene({
   readonly nameOf: NameOf;
   readonly onDetails: (topic?: DetailsTopic) => void;
 }) {
-  const [seen, setSeen] = useScopedState<Seen>(view.pod, new Set());
+  // Kept for each run, since a "What if?" returns to one.
+  const [seenIn, setSeenIn] = useState<Readonly<Record<string, Seen>>>({});
+  const scope = `${view.snapshot?.lesson?.act?.round ?? view.pod}`;
+  const seen = seenIn[scope] ?? new Set();
   const current = sceneOf(view, seen);
   // Even a notice that the student opened gives way as soon as the lesson moves on.
   const [showsMissedAct, setShowsMissedAct] = useScopedState(
@@ -81,7 +85,8 @@ export function CurrentScene({
   const scene = showsMissedAct ? "missed-act" : opened;
   const past = useSeatHistory(view);
   const settled = useSettled(scene);
-  const markSeen = (names: readonly string[]) => setSeen(new Set([...seen, ...names]));
+  const markSeen = (names: readonly string[]) =>
+    setSeenIn({ ...seenIn, [scope]: new Set([...seen, ...names]) });
   const footer = (
     <>
       {offersDetails(view) && <FooterButton onClick={() => onDetails()}>Details</FooterButton>}

@@ -55,7 +55,7 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   // During an act it is offered in the footer instead. Afterwards, only bad news is worth a screen.
   if ((view.missedAct?.lost || view.missedAct?.undelivered) && view.act === null) return "missed-act";
   if (view.snapshot?.lesson?.isOver === true) return "lesson-over";
-  if (view.part === "waiting") return "lobby";
+  if (view.part === "waiting" && view.act?.step !== "explain") return "lobby";
   const { act } = view;
   if (slide === "terms" || slide === "remedy") return "terms";
   if (act?.step === "predict" && (act.question || shared?.poll)) return "question";
