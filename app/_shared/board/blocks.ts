@@ -26,6 +26,9 @@ export function blocksOf(
         };
       case "lost":
         return { ...block, fate: state, figure: `${count} lost` };
+      case "unconfirmed":
+        // It is in the site's total, so under consensus it is committed. Only its client does not know.
+        return { ...block, fate: "pending", figure: `${count}`, label: "not confirmed" };
       default: {
         const label = `${state === "discarded" ? "never" : "not"} ${term}`;
         return { ...block, fate: "pending", figure: `${count}`, label };

@@ -219,9 +219,7 @@ function outcomeTest(writes: readonly Write[], lost: ReadonlySet<Write>, evidenc
     (cluster.mode === "active-passive" && cluster.ack !== "off" && cluster.ack !== "async");
   const isCommitted = waits ? createCommitTest(writes, isSaved, [...logs.values()]) : () => true;
   return (write: Write, isHeld: boolean, lwwTotal?: ReadonlySet<string>): Part["state"] | null => {
-    // Under consensus the board shows what is committed, whatever its client heard.
-    const isUnconfirmed = judge.isUnconfirmed(write.op) && !usesConsensus(cluster);
-    const [inTotal, overwritten] = isUnconfirmed
+    const [inTotal, overwritten] = judge.isUnconfirmed(write.op)
       ? (["unconfirmed", "discarded"] as const)
       : (["kept", "lost"] as const);
     if (isHeld && lwwTotal && isCommitted(write)) return lwwTotal.has(write.op) ? inTotal : overwritten;

@@ -1,9 +1,11 @@
 import { describe, expect, test } from "vitest";
+import { blocksOf } from "../../../../app/_shared/board/blocks";
 import { mergeOf } from "../../../../lib/analysis/results/merge";
 import { createPodWatch } from "../../../../lib/analysis/watch/pod-watch";
 import { cities } from "../../../../lib/cluster/presets/cities";
 import { must } from "../../../../lib/kernel/assert";
 import { countIn, totalIn } from "../../../../lib/protocol/lab/since";
+import { aPod } from "../../../pictures/lab-builders";
 import { simulate } from "../../../sim/simulate";
 
 const op = { f: "increment", key: "votes", by: 1 } as const;
@@ -74,4 +76,35 @@ test("a single server's stored vote that timed out is not kept on the board", ()
   const { statuses, row } = play({ preset: "single" }, 13_000);
   expect(statuses).toEqual(["ok", "ok", "unknown"]);
   expect(countIn(row.parts, "kept")).toBe(totalIn(row) - 1);
+});
+
+test("a vote that Raft committed after its client gave up is in the total, but not among the saved ones", () => {
+  const { events, report } = simulate({
+    durationMs: 16_000,
+    timeoutMs: 400,
+    sites: ["mumbai", "pune", "lagos"],
+    cluster: { preset: "etcd-raft" },
+    timeline: [
+      { atMs: 7000, do: "crash", site: "lagos" },
+      vote(8000, "mumbai"),
+      { atMs: 9000, do: "disk", site: "pune", delayMs: 700 },
+      vote(9100, "mumbai"),
+      { atMs: 11_000, do: "disk", site: "pune", delayMs: 0 },
+      vote(13_000, "mumbai"),
+    ],
+  });
+  expect(report.ops.map(({ status }) => status)).toEqual(["ok", "unknown", "ok"]);
+  const watch = createPodWatch(cities.filter(({ id }) => ["mumbai", "pune", "lagos"].includes(id)));
+  for (const event of events) watch.add(event);
+  const board = watch.since({ nowMs: 16_000, cluster: report.config, isAct: true, logs: new Map() });
+  const row = must(
+    board?.rows.find(({ site }) => site === "mumbai"),
+    "Mumbai's row",
+  );
+  expect(totalIn(row)).toBe(3);
+  const pod = aPod([], {}, "etcd-raft");
+  expect(blocksOf(row.parts, [], pod).map(({ figure, label }) => `${figure} ${label}`)).toEqual([
+    "+2 committed",
+    "1 not confirmed",
+  ]);
 });
