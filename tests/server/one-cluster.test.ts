@@ -189,7 +189,7 @@ test("a failover is not announced again when the old primary leaves as a replica
     expect(commentaryOf(lab.pod()).headline).toMatch(/^Frankfurt took over/);
     await lab.command({ do: "restart", site: "mumbai" });
     await lab.command({ do: "crash", site: "mumbai" });
-    expect(commentaryOf(lab.pod()).headline).toBe("Frankfurt is the primary.");
+    expect(commentaryOf(lab.pod()).headline).toBe("Mumbai is down. Frankfurt is the primary.");
   }));
 
 test("a lone student can vote, and one who has left gets no site in the next cluster", () =>

@@ -1,9 +1,11 @@
 import { votersOf } from "@/lib/protocol/deciders";
+import { listOf } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { partitionHeadline, spellCount } from "../results/result-text";
 import { describeData, describeTotals, disagreementOf } from "./comparison-text";
 import { primaryTermOf } from "./names";
 import { describeOutageReason } from "./outage-reason";
+import { absenceOf } from "./presence";
 import { describeReason, primaryCityNameOf } from "./situation-text";
 
 /** The headline while there is no partition: the most notable fault, or else who accepts writes. */
@@ -27,6 +29,18 @@ export function connectedHeadline(pod: PodSnapshot, cities: LabSnapshot["cities"
   return `${primary} is the ${primaryTermOf(pod)}.${voters}`;
 }
 
+/** The replicas that are known to have stopped, unlike one whose phone is locked. Empty if there are none. */
+function describeStoppedReplicas(pod: PodSnapshot): string {
+  if (pod.situation.reason?.kind !== "absent" || pod.situation.primary === null) return "";
+  const sentences = (["crashed", "paused"] as const).map((presence) => {
+    const names = pod.sites.filter((site) => site.presence === presence).map(({ city }) => city);
+    if (names.length === 0) return "";
+    const subject = names.length > 2 ? `${spellCount(names.length)} sites` : listOf(names);
+    return `${subject} ${names.length === 1 ? "is" : "are"} ${absenceOf({ presence })}. `;
+  });
+  return sentences.join("");
+}
+
 export type Commentary = { readonly headline: string; readonly detail: string | null };
 
 /** What has just happened in a lab without a lesson, and why. */
@@ -39,5 +53,6 @@ export function commentaryOf(pod: PodSnapshot, cities: LabSnapshot["cities"] = [
   const detail = pod.since && !pod.dataChange ? null : describeData(pod);
   if (sides.length > 0) return { headline: partitionHeadline(sides, pod.view.cluster.mode), detail: null };
   if (isMerging) return { headline: "The sides are merging.", detail };
-  return { headline: comparison ? describeTotals(comparison) : connectedHeadline(pod, cities), detail };
+  if (comparison) return { headline: describeTotals(comparison), detail };
+  return { headline: describeStoppedReplicas(pod) + connectedHeadline(pod, cities), detail };
 }

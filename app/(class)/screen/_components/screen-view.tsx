@@ -183,7 +183,8 @@ export function announcementOf(scene: Scene, lab: LabSnapshot): string {
     case "editing":
       return editingHeadline(lab);
     case "connected": {
-      if (disagreementOf(scene.pod)) return commentaryOf(scene.pod).headline;
+      if (lab.lesson === null || disagreementOf(scene.pod))
+        return commentaryOf(scene.pod, lab.cities).headline;
       return describeVoting(lab) ?? connectedHeadline(scene.pod, lab.cities);
     }
     case "live-load":
