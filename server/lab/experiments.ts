@@ -16,7 +16,7 @@ import type { Experiment, ExperimentFigures } from "../../lib/protocol/lab/exper
 import type { ShownResult } from "../../lib/protocol/lab/projector";
 import { notMeasured } from "../../lib/protocol/lab/result/parts";
 import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
-import type { TextMerge } from "../../lib/protocol/lab/text-merge";
+import { countDropped } from "../../lib/protocol/lab/text-merge";
 import { chosenSystem } from "../../lib/teaching/lesson/system-label";
 import type { ServerClock } from "../clock";
 import type { Pod } from "../pod/pod";
@@ -55,6 +55,8 @@ function tellsFailoverOf({ kind, fromMs, result }: ExperimentFigures, known: Exp
 export function createExperiments({ log, clock, pods, pastActs, pages, onChange, onError }: Options) {
   /** By id, the watermark at which an experiment's pictures are to be drawn once more. */
   const redrawAtMs = new Map<number, number>();
+  /** Each change in the number of the shared page's edits that last-write-wins has dropped. */
+  const droppedEdits = new WeakMap<Pod, { readonly atMs: number; readonly total: number }[]>();
   let queue: { readonly pod: Pod; readonly key: string }[] = [];
   const all = () => log.state().experiments;
   /** Experiments are derived from traces, so a lab that has stored none reads its closed pods. */
@@ -167,13 +169,22 @@ export function createExperiments({ log, clock, pods, pastActs, pages, onChange,
 
   /** The shared page is in no trace and merges by itself, so the last partition takes it as the tabs report it. */
   function keepSharedPage(pod: Pod): void {
+    const page = pages.snapshot().pagePreviews?.find((each) => each.pod === pod.id)?.merge;
+    const counts = droppedEdits.get(pod) ?? [];
+    droppedEdits.set(pod, counts);
+    const total = countDropped(page);
+    if (counts.at(-1)?.total !== total) counts.push({ atMs: pod.trace.nowMs(), total });
+
     const own = all().filter((each) => each.pod === pod.id);
     const last = own.at(-1);
-    const page = pages.snapshot().pagePreviews?.find((each) => each.pod === pod.id)?.merge;
     if (!page || !last?.result.partition || (pod.history.lastFaultMs() ?? 0) > last.result.untilMs) return;
-    const countDropped = (each?: TextMerge) => (each ? each.crdt.kept - each.lww.kept : 0);
-    const known = own.findLast((each) => each.page)?.page;
-    if (![0, countDropped(known)].includes(countDropped(page))) store({ ...last, page });
+    // After a restart of the server, only the stored pages say what had been dropped before.
+    const stored = own.findLast((each) => each.page)?.page;
+    const before =
+      counts.findLast(({ atMs }) => atMs <= last.fromMs)?.total ??
+      countDropped(stored) - (last.page?.dropped ?? 0);
+    const dropped = total - before;
+    if (dropped > 0 && dropped !== last.page?.dropped) store({ ...last, page: { ...page, dropped } });
   }
 
   /** Derives one experiment in each turn, so that heartbeats are served in between. */

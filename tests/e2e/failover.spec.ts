@@ -194,7 +194,7 @@ test("the console reports an outage while Raft's followers have stalled disks, a
   const outage = page.getByText("Nobody can write.", { exact: true });
   await setDisks(8000);
   await expect(outage).toBeVisible();
-  await expect(page.getByText(/^A majority is needed.* 1 of the 3 servers/)).toBeVisible();
+  await expect(page.getByText(/^A majority is needed.* 1 of the 3 sites/)).toBeVisible();
   expect((await run(leader, "put", "x", "during")).status).not.toBe("ok");
 
   await setDisks(0);

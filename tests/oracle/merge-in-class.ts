@@ -109,7 +109,7 @@ async function play(lab: OpenLab, ledger: Ledger, random: Random): Promise<Reado
     if (atMs < lastMs && !isAsleep(voter, atMs)) vote(voter);
     await time.sleep(between(20, 400));
     const headline = lab.pod().result?.headline.join(" ");
-    if (headline?.includes("cast apart")) headlines.add(headline);
+    if (headline?.includes("cast during the partition")) headlines.add(headline);
   }
   return headlines;
 }
@@ -118,7 +118,7 @@ const sumOf = ({ bySide }: Expected, figure: "cast" | "kept") =>
   bySide.reduce((sum, side) => sum + side[figure], 0);
 
 const headlineOf = (expected: Expected) =>
-  `The CRDT kept all ${sumOf(expected, "cast")} votes cast apart. Last-write-wins kept ${sumOf(expected, "kept")}.`;
+  `The CRDT kept all ${sumOf(expected, "cast")} votes cast during the partition. Last-write-wins kept ${sumOf(expected, "kept")}.`;
 
 const byName = <Side extends { name: string }>(sides: readonly Side[]) =>
   sides.toSorted((a, b) => a.name.localeCompare(b.name));

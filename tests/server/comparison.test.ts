@@ -68,7 +68,9 @@ test("no totals are announced before an offline phone's votes have merged, even 
       const { headline } = commentaryOf(lab.pod());
       if (headline.includes("CRDT")) announced.add(headline);
     }
-    expect([...announced]).toEqual(["The CRDT kept all 4 votes cast apart. Last-write-wins kept 2."]);
+    expect([...announced]).toEqual([
+      "The CRDT kept all 4 votes cast during the partition. Last-write-wins kept 2.",
+    ]);
     expectEverywhere(lab, { crdt: 4, lww: 2 });
   }));
 

@@ -1,6 +1,7 @@
 import { createElement } from "react";
 import { expect, test } from "vitest";
 import { switchCommand } from "@/app/_shared/fault-controls/architecture";
+import { announcementOf } from "@/app/(class)/_shared/timeline/feed";
 import { feedbackLines } from "@/app/(class)/lab/_components/feedback-lines";
 import { shownHoldingOf } from "@/app/(class)/lab/_components/open-lab/holding-panel";
 import { MergeRules } from "@/app/(class)/lab/_components/open-lab/merge-rules";
@@ -12,6 +13,7 @@ import { cityOf } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { TextMerge } from "@/lib/protocol/lab/text-merge";
+import type { TraceEvent } from "@/lib/protocol/trace";
 import { textOf } from "../soak/class/pages";
 import { inOpenLab, type OpenLab } from "./open-lab";
 
@@ -114,13 +116,51 @@ test("the report keeps the shared page's comparison with its partition, masked u
     await lab.time.sleep(1000);
     await lab.command(split, 3000);
     await lab.command({ do: "repair" });
-    expect(lab.experiments().map(({ page }) => page)).toEqual([pageWith(1), undefined]);
+    expect(lab.experiments().map(({ page }) => page)).toEqual([{ ...pageWith(1), dropped: 1 }, undefined]);
     const { code, experiments = [] } = lab.lab().snapshot("room");
     const report = { code, title: "", beganAt: "2026-01-01", expiresAt: "2026-01-02", experiments };
     const sheet = textOf(createElement(ExperimentsSheet, { report, actions: null }));
-    expect(sheet).toContain("The CRDT has 2 edits of the shared page. Last-write-wins has 1.");
+    expect(sheet).toContain("Last-write-wins dropped 1 edit of the shared page. The CRDT kept it.");
     expect(sheet).not.toMatch(/hot|soup/);
   }));
+
+test("a partition's result leaves out the edits that were made or dropped before it", () =>
+  inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
+    const counted = (crdt: number, lww: number) => {
+      const page = pageWith(1);
+      return { ...page, crdt: { ...page.crdt, kept: crdt }, lww: { ...page.lww, kept: lww } };
+    };
+    reportPage(lab, counted(17, 14));
+    await lab.time.sleep(2000);
+    await lab.command(split, 3000);
+    await lab.command({ do: "repair" });
+    expect(lab.experiments().map(({ page }) => page)).toEqual([undefined]);
+    reportPage(lab, counted(22, 17));
+    await lab.time.sleep(1000);
+    expect(projected(lab)).toMatch(
+      /^Last-write-wins dropped 2 edits of the shared page\. The CRDT kept both\./,
+    );
+    expect(projected(lab)).not.toMatch(/\b(22|17)\b/);
+  }));
+
+test.each(["postgres-async", "etcd-raft"])(
+  "the headline names a replica that the teacher crashed (%s)",
+  (preset) =>
+    inOpenLab({ preset, students: 5, groupsOf: 5 }, async (lab) => {
+      lab.phone(4).setOffline(true);
+      await lab.time.sleep(15_000);
+      expect(projected(lab)).toMatch(/^Lagos is unreachable Mumbai is the (primary|leader)\./);
+      await lab.command({ do: "crash", site: "virginia" });
+      expect(projected(lab)).toMatch(/BCDFGH Virginia is down\. Mumbai is the (primary|leader)\./);
+    }),
+);
+
+test("the event feed does not name a site twice when it discards its own write", () => {
+  const discard = (op: string) =>
+    ({ kind: "discard", site: "frankfurt", e: 1, atMs: 0, op, key: "votes", why: "" }) as TraceEvent;
+  expect(announcementOf([discard("frankfurt.1:6")], nameOf)).toMatch(/^Frankfurt discarded its own write 6 /);
+  expect(announcementOf([discard("mumbai.1:6")], nameOf)).toMatch(/^Frankfurt discarded Mumbai's write 6 /);
+});
 
 test("a phone counts the votes that it lost in the last merge, and in no earlier one", () =>
   inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {

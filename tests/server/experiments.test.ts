@@ -30,7 +30,7 @@ async function watch(lab: OpenLab, ms: number): Promise<readonly string[]> {
 
 const split = { do: "partition", groups: [["mumbai", "frankfurt"]] } satisfies Command;
 const kept = (cast: number, lww: number, winner: string) =>
-  `The CRDT kept all ${cast} votes cast apart. Last-write-wins kept ${lww}. ${winner}’s total was written last.`;
+  `The CRDT kept all ${cast} votes cast during the partition. Last-write-wins kept ${lww}. ${winner}’s total was written last.`;
 
 async function splitVoteAndHeal(lab: OpenLab): Promise<void> {
   await lab.command(split, 1000);
@@ -243,7 +243,7 @@ test("a merge under quorums has a result although the class votes on before any 
     await lab.vote(1, 2, 0, 1, 2, 0);
     await lab.time.sleep(3000);
     expect(lab.values()).toEqual([8, 8, 8]);
-    expect(projected(lab)).toMatch(/^5 votes were cast apart\. Last-write-wins kept 2\./);
+    expect(projected(lab)).toMatch(/^5 votes were cast during the partition\. Last-write-wins kept 2\./);
   }));
 
 test("a merge under quorums shows what last-write-wins kept, and no CRDT, since none ran", () =>
@@ -254,6 +254,6 @@ test("a merge under quorums shows what last-write-wins kept, and no CRDT, since 
     await lab.command({ do: "repair" }, 70_000);
     expect(lab.values()).toEqual([4, 4, 4]);
     expect(projected(lab)).toBe(
-      "5 votes were cast apart. Last-write-wins kept 2. The rest’s total was written last.",
+      "5 votes were cast during the partition. Last-write-wins kept 2. The rest’s total was written last.",
     );
   }));

@@ -29,7 +29,7 @@ test("a result stays provisional until the trace of a phone that voted offline h
     phone.setOffline(false);
     expect(await seen).toEqual([
       "The CRDT kept all 3 votes merged so far.",
-      "The CRDT kept all 6 votes cast apart.",
+      "The CRDT kept all 6 votes cast during the partition.",
     ]);
   }));
 
@@ -42,7 +42,7 @@ test("a result names a phone that is in contact, but whose trace has not reached
     expect(lab.pod().result?.detail).toBe("Tokyo may have more.");
     await lab.time.sleep(10_000);
     expect(lab.pod().result).toMatchObject({
-      headline: [expect.stringContaining("cast apart"), expect.anything()],
+      headline: [expect.stringContaining("cast during the partition"), expect.anything()],
       detail: "The Tokyo side’s total was written last.",
     });
   }));
@@ -148,7 +148,7 @@ test("a result is provisional while a lagging site can still change the winner",
     const seen = headlines(lab, 20_000);
     await lab.time.sleep(3500);
     await lab.vote(3);
-    expect([...(await seen)].filter((each) => each.includes("cast apart"))).toEqual([
-      "The CRDT kept all 4 votes cast apart.",
+    expect([...(await seen)].filter((each) => each.includes("cast during the partition"))).toEqual([
+      "The CRDT kept all 4 votes cast during the partition.",
     ]);
   }));

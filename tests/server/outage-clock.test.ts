@@ -51,11 +51,7 @@ test.each(["rds-multi-az 3 | isolate A", "mysql-semisync 3 | pause A | pause B",
 const stall = (site: string) => ({ do: "disk", site, delayMs: 10_000 });
 
 test.each([
-  [
-    "etcd-raft 3",
-    ["frankfurt", "virginia"].map(stall),
-    "only 1 of the 3 servers can confirm a write in time",
-  ],
+  ["etcd-raft 3", ["frankfurt", "virginia"].map(stall), "only 1 of the 3 sites can confirm a write in time"],
   ["riak 2", [{ do: "disk", site: "frankfurt", delayMs: 4000 }], "time out"],
   ["riak 2", [{ do: "link", from: "mumbai", to: "frankfurt", bandwidthOps: 1 }], "time out"],
   ["yjs 2", ["mumbai", "frankfurt"].map(stall), "Mumbai's disk takes 10.0 s per commit"],

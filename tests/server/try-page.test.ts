@@ -84,7 +84,7 @@ test("the headline leads a visitor through a failover and a merge, and each outc
     await lab.command({ do: "reconnect", site: "tokyo" });
     expect(page()).toMatchObject({
       done: [1, 3, 4],
-      headline: "The CRDT kept all 3 votes cast apart. Last-write-wins kept 1.",
+      headline: "The CRDT kept all 3 votes cast during the partition. Last-write-wins kept 1.",
     });
     expect(page.next()).toMatchObject({ headline: "Switch to active-passive.", mode: "active-passive" });
   }));

@@ -142,7 +142,7 @@ test("the diagram of a clean failover gives the same time as the result, and no 
 });
 
 test("a result warns if its quorums were smaller than those in the question", () => {
-  expect(rehearse("they-meet", undefined, 3).shown.notes).toContain("This run had 3 servers instead of 5.");
+  expect(rehearse("they-meet", undefined, 3).shown.notes).toContain("This run had 3 sites instead of 5.");
 });
 
 // The other reasons need a teacher or a phone that departs from the script: see tests/server/unruly-class.test.ts.

@@ -23,11 +23,12 @@ const numberClass =
  * em: the versions stand side by side from a width of 30 em.
  */
 export function TextMergeFigure({
-  merge: { lww, crdt, winner },
+  merge: { lww, crdt, winner, dropped },
   nameOf,
   own,
 }: {
-  readonly merge: TextMerge;
+  /** An experiment counts only the edits `dropped` in it, since its page may have older ones. */
+  readonly merge: TextMerge & { readonly dropped?: number };
   readonly nameOf: NameOf;
   /** The reader's own city, which is marked. */
   readonly own?: string | undefined;
@@ -46,11 +47,15 @@ export function TextMergeFigure({
   return (
     <figure data-mechanism="text" className="@container min-w-0 print-exact">
       <div className="grid gap-x-[1.8em] gap-y-[1em] @[30em]:grid-cols-2">
-        <Version rule="lww" kept={lww.kept} hasLoss={lww.kept < crdt.kept - repeats.length}>
+        <Version
+          rule="lww"
+          count={dropped ? `dropped ${dropped}` : `kept ${lww.kept}`}
+          hasLoss={lww.kept < crdt.kept - repeats.length}
+        >
           <MarkedText runs={lww.runs} authors={authors} nameOf={nameOf} />
           {winner !== null && <p>{nameOf(winner)} had the latest timestamp, so its copy won.</p>}
         </Version>
-        <Version rule="crdt" kept={crdt.kept} hasLoss={false}>
+        <Version rule="crdt" count={dropped ? "dropped 0" : `kept ${crdt.kept}`} hasLoss={false}>
           <MarkedText runs={crdt.runs} authors={authors} nameOf={nameOf} />
           <p className="flex flex-wrap gap-[0.3em]">{authors.map(legendOf)}</p>
         </Version>
@@ -63,19 +68,19 @@ const ruleNames = { lww: "Last-write-wins", crdt: "CRDT (Yjs)" } as const;
 
 function Version({
   rule,
-  kept,
+  count,
   hasLoss,
   children,
 }: {
   readonly rule: keyof typeof ruleNames;
-  readonly kept: number;
+  readonly count: string;
   readonly hasLoss: boolean;
   readonly children: ReactNode;
 }) {
   return (
     <div data-rule={rule} className="flex min-w-0 flex-col gap-[0.5em] leading-snug">
       <p className="flex justify-between gap-[1em] border-b-[0.1em] pb-[0.2em] font-strong @[38em]:text-[1.3em]">
-        {ruleNames[rule]} <span className={cx(hasLoss && "text-diverged dark:text-text")}>kept {kept}</span>
+        {ruleNames[rule]} <span className={cx(hasLoss && "text-diverged dark:text-text")}>{count}</span>
       </p>
       {children}
     </div>

@@ -95,7 +95,7 @@ function notesOn(result: ClassResult, unit: string, nameOf: NameOf): string {
     refusal ?? (inconclusive && !skippedFault && describeInconclusive(inconclusive, wasInterrupted)),
     result.recovery && describeRecovery(result.recovery, nameOf),
     lostWithBots && describeBotLosses(lostWithBots),
-    shortfall && `This run had ${formatCount(shortfall.sites, "server")} instead of ${shortfall.planned}.`,
+    shortfall && `This run had ${formatCount(shortfall.sites, "site")} instead of ${shortfall.planned}.`,
     naps.length > 0 && wasInterrupted && inconclusive !== "disturbed" && blackoutText,
     naps.length === 1 && `There was 1 unplanned failover, ${moves}.`,
     naps.length > 1 &&

@@ -43,7 +43,7 @@ export function writeObstaclesIn(pod: PodObservation, working: readonly SiteId[]
       const voters = votersOf(view);
       const { ready, can } = confirming(voters, site);
       if (2 * ready.length > voters.length) return null;
-      return `A majority is needed, but ${only(ready)} of the ${voters.length} ${voters.length === view.members.length ? "servers" : "voters"} ${can}.`;
+      return `A majority is needed, but ${only(ready)} of the ${voters.length} ${voters.length === view.members.length ? "sites" : "voters"} ${can}.`;
     }
     if (cluster.mode !== "quorum") return null;
     const { ready, can } = confirming(members, site);

@@ -35,8 +35,8 @@ export const experimentSchema = z.extend(figuresSchema, {
   pod: podIdSchema,
   system: z.string(),
   mechanisms: z.array(mechanismSchema),
-  /** The shared page, if last-write-wins dropped some of its edits in this partition. */
-  page: z.optional(textMergeSchema),
+  /** The whole shared page, if last-write-wins `dropped` some of its edits in this partition. */
+  page: z.optional(z.extend(textMergeSchema, { dropped: count })),
   /** The question that the class answered beforehand. It is added as the experiment is read, and not stored with it. */
   prediction: z.optional(markedQuestionSchema),
 });

@@ -32,6 +32,9 @@ export const textMergeSchema = z.object({
 });
 export type TextMerge = z.infer<typeof textMergeSchema>;
 
+/** The edits that only the CRDT has. */
+export const countDropped = (merge?: TextMerge) => (merge ? merge.crdt.kept - merge.lww.kept : 0);
+
 /** The cities that wrote the runs, in order of appearance. */
 export function authorsOf(runs: readonly TextRun[]): string[] {
   return [...new Set(runs.flatMap(({ author }) => author ?? []))];

@@ -81,7 +81,7 @@ function describeEvent(event: TraceEvent, nameOf: NameOf, mode: ClusterMode | un
     case "fault":
       return `${announceFault(event.verb, event.fields, nameOf)}${event.cause === "reaction" && event.verb === "crash" && lostDiskOf(faultIn(event)) === null ? " (powered off by fencing)" : ""}`;
     case "discard":
-      return `${site} discarded ${describeWrite(event.op)} (key ${event.key}). ${event.why}`;
+      return `${site} discarded ${describeWrite(event.op).replace(`${site}'s`, "its own")} (key ${event.key}). ${event.why}`;
     case "note":
       return event.text;
     case "invoke":

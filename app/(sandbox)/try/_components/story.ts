@@ -4,6 +4,7 @@ import { describeLowerBound, describeReason, lossWordsOf } from "@/app/_shared/s
 import { formatCount } from "@/lib/protocol/format";
 import type { Experiment } from "@/lib/protocol/lab/experiment";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { countDropped } from "@/lib/protocol/lab/text-merge";
 
 const mergeRules =
   "A CRDT adds up every site’s count. Last-write-wins keeps only the newest total, and discards the others.";
@@ -87,7 +88,7 @@ export function dropsAfter(
   { comparison, faults, result }: PodSnapshot,
 ): Drops {
   const merge = pagePreviews?.[0]?.merge;
-  const edits = merge ? merge.crdt.kept - merge.lww.kept : 0;
+  const edits = countDropped(merge);
   const votes = comparison ? comparison.crdt - comparison.lww : before.votes;
   if (edits !== before.edits) return { votes, edits, textVersion: faults.version };
   return votes === before.votes ? before : { votes, edits, textVersion: result ? before.textVersion : null };

@@ -116,13 +116,13 @@ function noteCircumstances(
 
 function tellMerge(experiment: Outcome, nameOf: NameOf): Story {
   const votes = experiment.result.merge?.votes;
-  const notes = [...noteCircumstances(experiment, nameOf), describePage(experiment)];
+  const notes = [...noteCircumstances(experiment, nameOf), ...describePage(experiment)];
   if (!votes)
     return {
       headline: ["The sides have merged.", describeLosses(experiment, "in the merge")],
       detail: notes,
     };
-  const which = isProvisional(experiment.result) ? "merged so far" : "cast apart";
+  const which = isProvisional(experiment.result) ? "merged so far" : "cast during the partition";
   return {
     headline: [
       votes.isQuorum
@@ -134,28 +134,28 @@ function tellMerge(experiment: Outcome, nameOf: NameOf): Story {
   };
 }
 
-const describePage = ({ page }: Outcome) =>
-  page &&
-  `On the shared page, the CRDT has ${formatCount(page.crdt.kept, "edit")} and last-write-wins has ${page.lww.kept}.`;
+function describePage({ page }: Outcome): string[] {
+  if (page === undefined) return [];
+  const all = ["it", "both"][page.dropped - 1] ?? "them all";
+  return [
+    `Last-write-wins dropped ${formatCount(page.dropped, "edit")} of the shared page.`,
+    `The CRDT kept ${all}.`,
+  ];
+}
 
 /** Nobody voted, so the shared page is the result. */
 export const isOnlyPage = ({ page, result: { writes } }: Outcome) =>
   page !== undefined && writes.saved === 0 && writes.failed === 0;
 
 function tellPartition(experiment: Outcome, nameOf: NameOf): Story {
-  const { page } = experiment;
   const notes = noteCircumstances(experiment, nameOf);
-  if (page && isOnlyPage(experiment)) {
-    const edits = formatCount(page.crdt.kept, "edit");
-    const headline = [`The CRDT has ${edits} of the shared page.`, `Last-write-wins has ${page.lww.kept}.`];
-    return { headline, detail: notes };
-  }
+  if (isOnlyPage(experiment)) return { headline: describePage(experiment), detail: notes };
   return {
     headline: [
       describeSides(experiment) ?? describeService(experiment),
       describeLosses(experiment, "in the partition"),
     ],
-    detail: [...explainSides(experiment, nameOf), ...notes, describePage(experiment)],
+    detail: [...explainSides(experiment, nameOf), ...notes, ...describePage(experiment)],
   };
 }
 
