@@ -22,6 +22,9 @@ export default {
     root: fileURLToPath(new URL(".", import.meta.url)),
     // Node's Buffer, 7 KB of gzip, would come along for branches of lib0 that no browser takes.
     resolveAlias: { "next/dist/compiled/buffer": { browser: "./app/no-buffer.ts" } },
-    rules: { "**/fflate/esm/browser.js": { loaders: ["./server/build/trim-fflate.cjs"] } },
+    rules: {
+      "**/fflate/esm/browser.js": { loaders: ["./server/build/trim-fflate.cjs"] },
+      "**/zod/mini/index.js": { loaders: ["./server/build/flatten-zod.cjs"] },
+    },
   },
 };
