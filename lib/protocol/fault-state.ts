@@ -47,6 +47,8 @@ export const faultStateSchema = z.object({
     .check(z.maxLength(limits.sitesPerPod)),
   /** Sites that only their local clients can reach. */
   isolated: z._default(z.array(siteIdSchema).check(z.maxLength(limits.sitesPerPod)), []),
+  /** The sites on the left of the room, if a partition follows the aisle. */
+  left: z.optional(z.array(siteIdSchema).check(z.maxLength(limits.sitesPerPod))),
   /** The lab’s normal delay between sites. It is not a fault, so only the copy that is pushed to tabs has it. */
   latencyMs: z.optional(z.number()),
   /** How many load balancers have crashed. Absent if none has. */

@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { clusterPatchSchema } from "./cluster";
 import { nodeIdSchema, type SessionId, sessionIdSchema, siteIdSchema } from "./ids";
+import { limits } from "./limits";
 import { operationKeySchema, operationSchema, valueSchema } from "./operation";
 
 const pct = z.number().check(z.gte(0), z.lte(100));
@@ -33,6 +34,7 @@ export const verbSchema = z.discriminatedUnion("do", [
   z.strictObject({
     do: z.literal("partition"),
     groups: z.array(z.array(nodeIdSchema).check(z.minLength(1))).check(z.minLength(1), z.maxLength(14)),
+    left: z.optional(z.array(siteIdSchema).check(z.maxLength(limits.sitesPerPod))),
   }),
   z.strictObject({
     do: z.literal("cut"),

@@ -8,6 +8,7 @@ import type { Command } from "../protocol/lab/command";
 import type { Decision, OperatorVerb } from "../protocol/lab/hand-step";
 import type { ActQuestion, ActStep, ActTask, MergeAttempt } from "../protocol/lab/lesson";
 import type { Poll } from "../protocol/lab/poll";
+import type { SideAnswer } from "../protocol/lab/room";
 import type { LossCause, LostWrite, MissedAct, PrivateSeatState } from "../protocol/lab/seat";
 import type { SeatPod, SeatSnapshot } from "../protocol/lab/seat-snapshot";
 import type { LabSnapshot } from "../protocol/lab/snapshot";
@@ -77,6 +78,8 @@ type SeatBase = {
   readonly tally?: PrivateSeatState["tally"];
   readonly droppedVotes?: PrivateSeatState["droppedVotes"];
   readonly predicted?: PrivateSeatState["predicted"];
+  readonly roomSide?: PrivateSeatState["roomSide"];
+  readonly host?: PrivateSeatState["host"];
   readonly serving?: PrivateSeatState["serving"];
   /** Largest first. */
   readonly lossCauses: readonly LossCause[];
@@ -177,6 +180,8 @@ export type Seat = {
   readonly answer: (index: number) => Promise<boolean>;
   /** The same for an option of the open choice. */
   readonly pick: (index: number) => Promise<boolean>;
+  /** Says which side of the room the student is on. False if it was not stored. */
+  readonly chooseSide: (side: SideAnswer) => Promise<boolean>;
   /** Asks the teacher for one of the sites in `recovery`. */
   readonly requestSeat: (site: SiteId) => void;
   /** Submits a tested merge function. False if the server did not accept it. */

@@ -5,6 +5,7 @@ import { opIdSchema, sessionIdSchema, siteIdSchema } from "../../lib/protocol/id
 import type { ApiError } from "../../lib/protocol/lab/api-error";
 import { decisionSchema } from "../../lib/protocol/lab/hand-step";
 import { mergeAttemptSchema } from "../../lib/protocol/lab/lesson";
+import { sideAnswerSchema } from "../../lib/protocol/lab/room";
 import { pageReportSchema } from "../../lib/protocol/lab/text-merge";
 import { createVotesGuard } from "../../lib/protocol/lab/votes";
 import { seatReportSchema, signalToSchema } from "../../lib/protocol/lab/wire";
@@ -108,6 +109,7 @@ const requestMessage = z.tuple([
 const voteMessage = z.tuple([
   z.object({ act: z.string().max(64), index: z.int().min(0).max(10), poll: z.string().max(100) }),
 ]);
+const sideMessage = z.tuple([sideAnswerSchema]);
 const siteMessage = z.tuple([siteIdSchema]);
 const triedMessage = z.tuple([z.object({ act: z.string().max(64), tried: mergeAttemptSchema })]);
 
@@ -129,6 +131,7 @@ function serveClass(lab: Lab, { seatId, site, number }: SeatState, guard: Guard)
     if (isAccepted) lab.seating.sendFeedback(seatId);
     ack(isAccepted);
   });
+  guard.on("side", sideMessage, async ([side], ack) => ack(await lab.chooseSide(seatId, side)));
   guard.on("request-seat", siteMessage, ([wanted]) => lab.recovery.request(seatId, wanted));
   const votes = createVotesGuard();
   guard.on("run", requestMessage, async ([request], answer) => {

@@ -5,6 +5,7 @@ import { labCodeSchema, podIdSchema, seatIdSchema, siteIdSchema } from "../../li
 import { trafficMixSchema } from "../../lib/protocol/lab/command";
 import { experimentSchema } from "../../lib/protocol/lab/experiment";
 import { projectorSchema, shownResultSchema } from "../../lib/protocol/lab/projector";
+import { sideAnswerSchema } from "../../lib/protocol/lab/room";
 import { limits } from "../../lib/protocol/limits";
 import { verbSchema } from "../../lib/protocol/verb";
 import { viewSchema } from "../../lib/protocol/view";
@@ -162,6 +163,7 @@ export const labEventSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("text-shown"), ids: z.array(z.string()) }),
   /** The lesson's state is stored, and not its events, so that the conductor is free to change. */
   z.object({ type: z.literal("lesson-changed"), edits: z.array(editSchema) }),
+  z.object({ type: z.literal("side-chosen"), seatId, side: sideAnswerSchema }),
   /** These seats' students were present in an act, for the first time. */
   z.object({ type: z.literal("attended"), seats: z.array(seatId) }),
 ]);

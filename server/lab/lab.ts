@@ -1,6 +1,7 @@
 import { must } from "../../lib/kernel/assert";
 import { once } from "../../lib/kernel/once";
-import type { LabCode, PodId, SiteId } from "../../lib/protocol/ids";
+import type { LabCode, PodId, SeatId, SiteId } from "../../lib/protocol/ids";
+import type { SideAnswer } from "../../lib/protocol/lab/room";
 import type { LabSnapshot } from "../../lib/protocol/lab/snapshot";
 import type { ActRun } from "../../lib/teaching/lesson/state";
 import type { Bots } from "../bots/bots";
@@ -28,8 +29,10 @@ import { createPredictions, type Predictions } from "./predictions";
 import { redactSnapshot } from "./redact";
 import { createRest, hasWork, type Rest } from "./rest";
 import { keptForDays } from "./retention";
+import { mayChooseSide, seatingOf, withRoomSides } from "./room";
 import { createSeatRecovery, type SeatRecovery } from "./seat-recovery";
 import { createSeating, type Seating } from "./seating";
+import { seatById } from "./seats";
 import { createSharedPages, type SharedPages } from "./shared-pages";
 import { activeLesson, classPod, hasGroups, hasOneCluster, type LabState, podOf } from "./state";
 import { createStudentTextIndex, type StudentTextIndex } from "./student-text";
@@ -53,6 +56,8 @@ export type Lab = {
   /** Null while the class follows a lesson. */
   readonly experiments: Experiments | null;
   readonly predictions: Predictions;
+  /** Resolves to true once the answer is stored, and to false if it is refused. */
+  readonly chooseSide: (seatId: SeatId, side: SideAnswer) => Promise<boolean>;
   readonly labBots: LabBots;
   readonly rest: Rest;
   readonly pastActs: PastActs;
@@ -132,7 +137,11 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     onError: options.onError,
     pod: (id) => pods.get(id) ?? null,
 
-    feedbackFor: (seat) => ({ ...feedback.of(seat), ...recovery.offerFor(seat) }),
+    feedbackFor: (seat) => ({
+      ...feedback.of(seat),
+      ...recovery.offerFor(seat),
+      ...seatingOf(state(), seat),
+    }),
   });
   const stopWaitingFor = (site: SiteId): void => conductor?.assist(site, "restart");
   const recovery = createSeatRecovery({ state, clock, seating, stopWaitingFor, onChange });
@@ -224,7 +233,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
         reportToken: reportTokenOf(state()),
       }),
       pods: allPods()
-        .map((pod) => pruneHealthyLinks(pod.snapshot()))
+        .map((pod) => withRoomSides(state(), pruneHealthyLinks(pod.snapshot())))
         .map((pod) => (marked ? predictions.withQuestion(experiments.withResult(pod), marked) : pod)),
     };
     const readBy = (reader: Reader) => once(() => redactSnapshot(original, state(), reader));
@@ -271,6 +280,16 @@ export async function openLab(given: LabOptions): Promise<Lab> {
       return activeExperiments();
     },
     predictions,
+    async chooseSide(seatId, side) {
+      const seat = seatById(state(), seatId);
+      const isNew = seat?.side !== side;
+      if (seat === null || (isNew && !mayChooseSide(state()))) return false;
+      // A repeated answer adds no event, but its original may not be stored yet.
+      await (isNew ? log.commit({ type: "side-chosen", seatId, side }) : log.commit());
+      seating.sendFeedback(seatId);
+      onChange();
+      return true;
+    },
     labBots,
     rest,
     pastActs,

@@ -17,6 +17,7 @@ import { traceCommand } from "../pod/fault-control";
 import type { Pod } from "../pod/pod";
 import type { LabLog } from "./log";
 import type { OneCluster } from "./one-cluster";
+import { withAisle } from "./room";
 import type { Seating } from "./seating";
 import { podOf, seatAt } from "./state";
 
@@ -71,7 +72,10 @@ type VerbContext = {
 
 /** Executes a verb on one pod. Resolves when the affected tabs confirm or time out. */
 export async function runForPod(lab: VerbContext, pod: Pod, verb: PodVerb): Promise<VerbAnswer> {
-  if (isFaultVerb(verb)) return ok({ unreached: await pod.faults.inject(verb) });
+  if (isFaultVerb(verb)) {
+    const fault = verb.do === "partition" ? withAisle(lab.log.state(), verb) : verb;
+    return ok({ unreached: await pod.faults.inject(fault) });
+  }
   switch (verb.do) {
     case "op":
       return runOp(pod, verb);

@@ -284,7 +284,7 @@ export function createSeating(options: SeatingOptions): Seating {
   }
 
   function move(
-    { seatId, secretHash }: SeatState,
+    { seatId, secretHash, side }: SeatState,
     { pod, site, number, joinedAtMs: atMs }: Place,
   ): Promise<void> {
     end(pages.get(seatId), "moved");
@@ -292,6 +292,7 @@ export function createSeating(options: SeatingOptions): Seating {
     return log.commit(
       { type: "seat-freed", seatId },
       { type: "seat-claimed", pod, site, number, seatId, secretHash, isBot: false, atMs },
+      ...(side ? [{ type: "side-chosen" as const, seatId, side }] : []),
     );
   }
 

@@ -1,4 +1,5 @@
 import type { PodId, SeatId, SiteId } from "../../lib/protocol/ids";
+import type { SideAnswer } from "../../lib/protocol/lab/room";
 
 /** The durable record of a claimed seat. */
 export type SeatState = {
@@ -19,6 +20,8 @@ export type SeatState = {
   readonly incarnation: number;
   /** The incarnation with which the seat was last claimed. Lower ones belong to an earlier tab. */
   readonly claimedAs: number;
+  /** What its student has said about their side of the room. */
+  readonly side?: SideAnswer;
   /** The version of the page that claimed it. */
   readonly version?: string | undefined;
 };

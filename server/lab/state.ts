@@ -6,10 +6,8 @@ import { type FaultState, noFaults } from "../../lib/protocol/faults";
 import type { LabCode, PodId, SeatId, SiteId } from "../../lib/protocol/ids";
 import type { Projector } from "../../lib/protocol/lab/projector";
 import type { SeatAssignment } from "../../lib/protocol/lab/seat";
-import { nearest } from "../../lib/teaching/lesson/distance";
 import type { Lesson } from "../../lib/teaching/lesson/schema";
 import { type LessonState, lobby } from "../../lib/teaching/lesson/state";
-import { cityById } from "../catalogue";
 import { applyEdit } from "./edits";
 import type { LabEvent, LabEventOf, Traffic } from "./events";
 import type { ExperimentLog } from "./experiment-log";
@@ -146,6 +144,10 @@ export function reduceLab(lab: LabState, event: LabEvent): LabState {
       );
       return { ...lab, seats };
     }
+    case "side-chosen": {
+      const { seatId, side } = event;
+      return { ...lab, seats: lab.seats.map((seat) => (seat.seatId === seatId ? { ...seat, side } : seat)) };
+    }
     case "incarnated":
       return applyIncarnation(lab, event);
     case "seat-freed":
@@ -261,15 +263,6 @@ export function lastPodNumber({ pods, class: classState }: LabState): number {
 export function classPod(lab: LabState): LabPod | null {
   const id = hasOneCluster(lab) ? lab.pods.at(-1)?.id : lab.class?.lessonState.run?.pod;
   return lab.pods.find((pod) => pod.id === id && !pod.isClosed) ?? null;
-}
-
-/** The site that serves a city's clients: its own, or else the nearest. */
-export function servedBy(lab: LabState, city: SiteId): SiteId | null {
-  const pod = classPod(lab);
-  if (pod === null) return null;
-  if (pod.sites.includes(city)) return city;
-  const known = pod.customers.find(({ site }) => site === city)?.servedBy;
-  return known ?? nearest(pod.sites.map(cityById), cityById(city))?.id ?? null;
 }
 
 /** A seat's current placement: a site in a pod, a client of one, or waiting. */

@@ -21,6 +21,7 @@ import { taskKeyTest } from "../../lib/teaching/lesson/submissions";
 import { cityById } from "../catalogue";
 import type { ServerClock } from "../clock";
 import type { LabLog } from "../lab/log";
+import { servedBy } from "../lab/room";
 import {
   activeLesson,
   hasOneCluster,
@@ -29,7 +30,6 @@ import {
   podOf,
   runnersOf,
   seatsOf,
-  servedBy,
 } from "../lab/state";
 import type { Metrics } from "../metrics";
 import type { LabStore, TraceSummary } from "../store/lab-store";

@@ -59,6 +59,7 @@ export const seatDetailsStates: readonly PageState[] = [
     on: phoneAndLaptop,
     draw: () => (
       <ClientDetails
+        seat={stubSeat}
         view={aClientSeat("nairobi", lab([pod("single", "mumbai")]), {
           act: act(),
           ops: [op(2, aVote, "refused"), op(1, aVote, "mumbai")],

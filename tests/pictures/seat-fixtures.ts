@@ -353,6 +353,7 @@ export const stubSeat: Seat = {
   comeBack: async () => {},
   abandonDisk: async () => {},
   assist: () => {},
+  chooseSide: async () => true,
   decide: async () => true,
   requestSeat: () => {},
   dismissMissedAct: () => {},

@@ -16,6 +16,7 @@ import { createMesh } from "../soak/class/mesh";
 import { runBot } from "../soak/class/open-class";
 import type { Phone } from "../soak/class/phone";
 import { seat } from "../soak/class/room";
+import { type Seating, takeSides } from "../soak/class/seating";
 import { startServer } from "../soak/class/server";
 import type { Surroundings } from "../soak/class/tab";
 import { createDice, createTime, type Time } from "../soak/class/time";
@@ -30,6 +31,7 @@ export function inOpenLab<Result>(
     students,
     groupsOf,
     latencyMs,
+    seating = "none",
     isWatched = true,
     serverTime = (time) => time,
   }: {
@@ -39,6 +41,7 @@ export function inOpenLab<Result>(
     readonly students: number;
     readonly groupsOf?: number;
     readonly latencyMs?: number;
+    readonly seating?: Seating;
     readonly isWatched?: boolean;
     /** Wraps the timers on which all of the server's work runs. */
     readonly serverTime?: (time: Time) => Time;
@@ -58,6 +61,7 @@ export function inOpenLab<Result>(
     );
     const lab: OpenLab = openLabIn({ time, server, ledger, isWatched, mesh: createMesh(time, 1) });
     await lab.join(students);
+    await takeSides(lab.phones, seating);
     const result = await play(lab);
     deepEqual([...ledger.errors, ...ledger.violations], []);
     return result;

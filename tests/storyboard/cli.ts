@@ -1,19 +1,22 @@
 /** `npm run storyboard`: plays a lesson with a simulated class, and shows every screen in order. */
+
 import { parse } from "node:path";
 import { parseArgs } from "node:util";
 import { readLesson, seedsOf } from "@/lib/cli/command-line";
 import { print, reportInputError, warn } from "@/lib/cli/print";
 import { err, ok } from "@/lib/kernel/result";
 import { limits } from "@/lib/protocol/limits";
+import { seatings } from "../soak/class/seating";
 import { findChromium } from "../support/find-chromium";
 import { playBoards } from "./play";
 import { saveSheets } from "./sheet";
 import { linesOf } from "./text";
 
 const usage =
-  "Usage: npm run storyboard -- LESSON [--students N] [--seed N] [--act ID] [--optional] [--text]";
+  "Usage: npm run storyboard -- LESSON [--students N] [--seating even|uneven|none] [--seed N] [--act ID] [--optional] [--text]";
 const options = {
   students: { type: "string", default: "5" },
+  seating: { type: "string", default: "none" },
   seed: { type: "string" },
   act: { type: "string", multiple: true },
   optional: { type: "boolean", default: false },
@@ -48,6 +51,8 @@ async function main(): Promise<number> {
   const students = Number(flags.students);
   if (!/^\d+$/.test(flags.students) || students < 1 || students > limits.studentsPerLesson)
     return reportInputError(`--students: expected a whole number from 1 to ${limits.studentsPerLesson}`);
+  const seating = seatings.find((each) => each === flags.seating);
+  if (seating === undefined) return reportInputError(`--seating: expected one of ${seatings.join(", ")}`);
   const ids = lesson.value.acts.map(({ id }) => id);
   if (flags.act?.some((id) => !ids.includes(id)))
     return reportInputError(`--act: expected one of ${ids.join(", ")}`);
@@ -60,6 +65,7 @@ async function main(): Promise<number> {
   const boards = await playBoards({
     lesson: lesson.value,
     students,
+    seating,
     seed,
     acts: flags.act,
     includesOptional: flags.optional,

@@ -9,7 +9,7 @@ import { glanceMs, type Habits, isVoting, obedient } from "../soak/class/student
 import type { Board, Moment } from "./board";
 import { sample, selectMoments } from "./moments";
 
-export type StoryOptions = Pick<RoomOptions, "lesson" | "students" | "seed" | "cities"> & {
+export type StoryOptions = Pick<RoomOptions, "lesson" | "students" | "seed" | "cities" | "seating"> & {
   /** Plays only the acts with these ids, without the lobby and the closing screen. */
   readonly acts?: readonly string[] | undefined;
   readonly includesOptional?: boolean;

@@ -45,7 +45,7 @@ export const heal: Fault<"heal"> = {
   description:
     "Restores every link and load balancer. Clock faults, disk faults, pauses and site crashes are not affected.",
   effect: "repairs",
-  inject: ({ crashedBalancers: _crashed, ...faults }, _, network) => ({
+  inject: ({ crashedBalancers: _crashed, left: _left, ...faults }, _, network) => ({
     ...faults,
     links: baselineLinks(network),
     isolated: [],

@@ -17,9 +17,10 @@ function lonePlace(groups: readonly (readonly string[])[]): string | null {
  */
 export const partition: Fault<"partition"> = {
   description:
-    "Partitions the network, dropping all messages between the groups. Unlisted sites form one more group. `coordinator` and `edge` can reach every site unless they are listed.",
+    "Partitions the network, dropping all messages between the groups. Unlisted sites form one more group. `coordinator` and `edge` can reach every site unless they are listed. A side that consists of the sites in `left` is called Left, and the other Right. A lab sets `left` itself when the groups follow the seating.",
   effect: "interrupts",
-  inject: (faults, { groups }, { sites }) => withCut(faults, directionsBetween(groups, sites), true),
+  inject: (faults, { groups, left }, { sites }) =>
+    withCut({ ...faults, ...(left && { left }) }, directionsBetween(groups, sites), true),
   actionLabel({ groups }, name) {
     const [first = []] = groups;
     if (!first.some(isPlaceholder)) return `Cut off ${listOf(first.map(name))}`;
@@ -35,7 +36,8 @@ export const partition: Fault<"partition"> = {
     if (place === null) return { subject: "the network", predicate: "is partitioned" };
     return { subject: name(place), predicate: place === "$replicas" ? "are cut off" : "is cut off" };
   },
-  announcement({ groups }, name) {
+  announcement({ groups, left }, name) {
+    if (left && groups.length <= 2) return "The network is partitioned between Left and Right";
     const sides = groups.map((group) => listOf(group.map(name)));
     return `The network is partitioned: ${sides.join(" | ")}${sides.length === 1 ? " | everybody else" : ""}`;
   },

@@ -1,6 +1,6 @@
 import { type FaultState, isSevered } from "../../protocol/faults";
 import type { SiteId } from "../../protocol/ids";
-import type { RoomSide } from "../../protocol/lab/room";
+import { type RoomSide, roomSideNames } from "../../protocol/lab/room";
 
 type City = { readonly id: SiteId; readonly city: string; readonly lat: number; readonly lon: number };
 
@@ -26,23 +26,60 @@ export function axisOfSides(sides: readonly { readonly name: string }[]): "rows"
 }
 
 /**
- * The sides of a partition, named by compass direction with North and West first. A single city is named after
- * itself. Empty if there is no partition.
+ * The sides of a partition, named after the room or else by compass direction, with Left, North and West first. A
+ * single city is named after itself. Empty if there is no partition.
  */
 export function sidesOf(faults: FaultState, cities: readonly City[]): readonly Side[] {
   const sites = cities.map(({ id }) => id);
-  return nameSides(connectedComponents(faults, sites), cities);
+  return nameSides(connectedComponents(faults, sites), cities, faults.left);
 }
 
-export function nameSides(groups: readonly (readonly SiteId[])[], cities: readonly City[]): readonly Side[] {
+/** The sites on the left of the room, for as long as a partition keeps them from all the others. Otherwise null. */
+export function aisleOf(faults: FaultState, sites: readonly SiteId[]): readonly SiteId[] | null {
+  const { left } = faults;
+  return left && followAisle(connectedComponents(faults, sites), left) ? left : null;
+}
+
+function followAisle(groups: readonly (readonly SiteId[])[], left: readonly SiteId[]): boolean {
+  const countSides = (sites: readonly SiteId[]) => new Set(sites.map((site) => left.includes(site))).size;
+  return countSides(groups.flat()) === 2 && groups.every((group) => countSides(group) === 1);
+}
+
+export function nameSides(
+  groups: readonly (readonly SiteId[])[],
+  cities: readonly City[],
+  left?: readonly SiteId[],
+): readonly Side[] {
   const parts = groups.map((group) => group.flatMap((site) => cities.find(({ id }) => id === site) ?? []));
   if (parts.length < 2) return [];
+  if (left && followAisle(groups, left)) {
+    const isLeft = (part: readonly City[]) => part.some(({ id }) => left.includes(id));
+    return [
+      ...nameHalf(parts.filter(isLeft), roomSideNames.left),
+      ...nameHalf(
+        parts.filter((part) => !isLeft(part)),
+        roomSideNames.right,
+      ),
+    ];
+  }
   const names = sideNames(parts);
   const isLater = ({ name }: Side) => Number(name === south.name || name === east.name);
   return parts
     .map((part, i) => ({ name: names[i] ?? "", sites: part.map(({ id }) => id) }))
     .sort((a, b) => isLater(a) - isLater(b));
 }
+
+/** A side of the room keeps its name when single sites are cut off from it, but not when it splits in two. */
+function nameHalf(parts: readonly (readonly City[])[], name: string): readonly Side[] {
+  const groups = parts.filter((part) => part.length > 1 || parts.length === 1);
+  const nameOf = (part: readonly City[]) => (groups.length === 1 ? name : nameAfterCity(part));
+  return parts.map((part) => ({
+    name: groups.includes(part) ? nameOf(part) : (part[0]?.city ?? ""),
+    sites: part.map(({ id }) => id),
+  }));
+}
+
+const nameAfterCity = (group: readonly City[]) => `The ${group.map(({ city }) => city).sort()[0]} side`;
 
 /**
  * The class in two, left or west first: along the aisle if the seating is known, and otherwise along the meridian
@@ -96,10 +133,9 @@ function namesOf(groups: readonly (readonly City[])[]): readonly string[] {
   const score = (assignment: readonly Direction[]) =>
     assignment.reduce((sum, direction, i) => sum + directionFit(groups, i, direction), 0);
   const [best = []] = [...assignments].sort((a, b) => score(b) - score(a));
-  return groups.map((group, i) => {
-    const [first] = group.map(({ city }) => city).sort();
-    return best[i] && directionFit(groups, i, best[i]) === 1 ? best[i].name : `The ${first} side`;
-  });
+  return groups.map((group, i) =>
+    best[i] && directionFit(groups, i, best[i]) === 1 ? best[i].name : nameAfterCity(group),
+  );
 }
 
 /** The fraction of (own city, other city) pairs in which side `i` lies further in the given direction. */

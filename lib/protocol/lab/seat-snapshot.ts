@@ -68,6 +68,7 @@ const omitted = {
     lastSeenMs: true,
     load: true,
     isSlow: true,
+    side: true,
     isDeclaredDead: true,
   },
   side: { saved: true },

@@ -6,6 +6,7 @@ import { operationSchema } from "../operation";
 import { holdingSchema } from "./holding";
 import { mergeAttemptSchema } from "./lesson";
 import { recoverySchema } from "./recovery";
+import { sideAnswerSchema } from "./room";
 import { actTaskSchema } from "./task";
 
 /**
@@ -149,6 +150,10 @@ export const privateSeatStateSchema = z.object({
   serving: z.optional(
     z.extend(z.pick(holdingSchema, { key: true, value: true, totals: true }), { site: siteIdSchema }),
   ),
+  /** Its answer about its side of the room. Absent if it is not asked. */
+  roomSide: z.optional(z.enum([...sideAnswerSchema.options, "asked"])),
+  /** The site that serves this client, if its city's is across the aisle. */
+  host: z.optional(siteIdSchema),
   /** The absent sites that this newcomer may ask the teacher for, or the one that it has asked for. */
   recovery: z.optional(
     z.object({ status: z.enum(["offered", "requested", "refused"]), sites: z.array(siteIdSchema) }),

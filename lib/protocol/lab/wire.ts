@@ -16,6 +16,7 @@ import type { Decision } from "./hand-step";
 import { holdingSchema } from "./holding";
 import type { HandStep, MergeAttempt } from "./lesson";
 import type { Vote } from "./poll";
+import type { SideAnswer } from "./room";
 import { type AssignmentUpdate, type MissedAct, type PrivateSeatState, seatAssignmentSchema } from "./seat";
 import { textItemSchema } from "./sentence";
 import { linkSnapshotSchema } from "./snapshot";
@@ -242,6 +243,8 @@ export type LabClientEvents = {
   answer: (vote: Vote, ack: (isAccepted: boolean) => void) => void;
   /** The same for the open choice. */
   pick: (vote: Vote, ack: (isAccepted: boolean) => void) => void;
+  /** Says which side of the room the student is on. The reply is false during a fault. */
+  side: (side: SideAnswer, ack: (isAccepted: boolean) => void) => void;
   /** Submits a merge function. The reply is false if that act is not the current merge exercise. */
   tried: (
     message: { readonly act: string; readonly tried: MergeAttempt },

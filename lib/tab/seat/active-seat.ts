@@ -164,6 +164,7 @@ export function createActiveSeat(
       else if (assigned.site === null) connection.suspend();
     },
     dismissMissedAct: missedActs.dismiss,
+    chooseSide: async (side) => (await connection.chooseSide(side)) ?? false,
     requestSeat: connection.requestSeat,
     async tried(tried) {
       const act = presenter.view()?.act;

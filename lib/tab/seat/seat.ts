@@ -171,6 +171,7 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
     perform: async (action) => activeSeat()?.perform(action) ?? notJoined,
     pick: async (index) => (await activeSeat()?.pick(index)) ?? false,
     answer: async (index) => (await activeSeat()?.answer(index)) ?? false,
+    chooseSide: async (side) => (await activeSeat()?.chooseSide(side)) ?? false,
     requestSeat: (site) => activeSeat()?.requestSeat(site),
     tried: async (tried) => (await activeSeat()?.tried(tried)) ?? false,
     decide: async (choice) => (await activeSeat()?.decide(choice)) ?? false,

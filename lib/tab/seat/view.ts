@@ -44,7 +44,7 @@ export function seatViewOf(parts: SeatViewParts): RunningSeat | null {
   }
   if (assigned.site === null || assigned.place.part === "customer") {
     const city = cityIn(snapshot, claim);
-    const servedBy = city?.part === "site" ? city.site : (city?.servedBy ?? null);
+    const servedBy = common.host ?? (city?.part === "site" ? city.site : (city?.servedBy ?? null));
     const cannotWrite = common.lab.frozen ? errorCodes.FROZEN : serverProblem;
     return { ...common, part: "customer", pod: assigned.place.pod, servedBy, cannotWrite };
   }
@@ -98,6 +98,8 @@ function commonFieldsOf(parts: SeatViewParts): CommonFields {
     tally: feed.privateState().tally,
     droppedVotes: feed.privateState().droppedVotes,
     predicted: feed.privateState().predicted,
+    roomSide: feed.privateState().roomSide,
+    host: feed.privateState().host,
     serving: feed.privateState().serving,
     lossCauses: feed.privateState().causes ?? [],
     lost: feed.privateState().lost,
@@ -134,11 +136,11 @@ export function whyNoWrite(
 
 /** The current act as it applies to this seat, or null. */
 function actOf({ claim, feed, assigned, serverMs }: SeatViewParts, pod: SeatPod | null): SeatAct | null {
-  const { answer, votes, tried } = feed.privateState();
+  const { answer, votes, tried, host } = feed.privateState();
   const act = feed.snapshot()?.lesson?.act ?? null;
   if (act === null) return null;
   const { id, step, question, poll, isForming } = act;
-  const side = pod?.sides.find(({ cities }) => cities.includes(claim.site)) ?? null;
+  const side = pod?.sides.find(({ cities }) => cities.includes(host ?? claim.site)) ?? null;
   return {
     id,
     step,

@@ -14,6 +14,7 @@ import type { ApiError } from "../../protocol/lab/api-error";
 import type { Decision } from "../../protocol/lab/hand-step";
 import type { MergeAttempt } from "../../protocol/lab/lesson";
 import type { Vote } from "../../protocol/lab/poll";
+import type { SideAnswer } from "../../protocol/lab/room";
 import {
   type AssignmentUpdate,
   assignmentUpdateSchema,
@@ -121,6 +122,7 @@ export type Connection = {
   /** Asks the lab to carry out the student's hands-on step. */
   readonly assist: LabClientEvents["assist"];
   readonly decide: (request: string, choice: Decision) => Promise<boolean | null>;
+  readonly chooseSide: (side: SideAnswer) => Promise<boolean | null>;
   readonly requestSeat: LabClientEvents["request-seat"];
   /** Obtains a new incarnation number for a restart. */
   readonly incarnate: () => Promise<number | null>;
@@ -256,6 +258,7 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     assist: (verb) => void (control.connected && control.emit("assist", verb)),
     decide: (request, choice) =>
       call(z.boolean(), (answer) => control.emit("decide", request, choice, answer)),
+    chooseSide: (side) => call(z.boolean(), (answer) => control.emit("side", side, answer)),
     requestSeat: (site) => void (control.connected && control.emit("request-seat", site)),
     incarnate: () => call(z.int().check(z.gte(1)), (answer) => control.emit("incarnate", answer)),
     rejoin: () => call(rejoinSchema, (answer) => control.emit("rejoin", answer)),

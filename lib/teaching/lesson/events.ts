@@ -5,6 +5,8 @@ import type { SeatId, SiteId } from "../../protocol/ids";
 import type { Candidates, Decision } from "../../protocol/lab/hand-step";
 import type { ActResult, ActStep, MergeAttempt } from "../../protocol/lab/lesson";
 import type { Slide } from "../../protocol/lab/poll";
+import type { RoomSide } from "../../protocol/lab/room";
+import type { RoomSides } from "./aisle";
 
 /** The class's cities, including bots. */
 export type ClassCities = readonly {
@@ -20,6 +22,8 @@ export type ClassCities = readonly {
   readonly runner?: number;
   /** None of its seats can be reached. */
   readonly isAsleep?: true;
+  /** Where the student who would run its site sits, once most of the class has said. */
+  readonly side?: RoomSide;
 }[];
 
 type CityCounts = Readonly<Record<string, number>>;
@@ -40,6 +44,7 @@ export type Progress = {
   readonly candidates?: Candidates | undefined;
   /** Each city's steps by hand in earlier runs. */
   readonly timesAsked?: CityCounts;
+  readonly roomSides?: RoomSides | null;
   readonly failed?: {
     /** Its tab is closed, asleep or offline. */
     readonly unreachable: readonly SiteId[];

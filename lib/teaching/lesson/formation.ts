@@ -3,6 +3,8 @@ import { membershipProblem } from "../../cluster/presets/combinations";
 import { err, ok, type Result } from "../../kernel/result";
 import type { Cluster } from "../../protocol/cluster";
 import type { SiteId } from "../../protocol/ids";
+import type { RoomSide } from "../../protocol/lab/room";
+import { followsAisle, takeAcrossAisle } from "./aisle";
 import { withOption } from "./choice";
 import { type GlobePoint, nearest, spreadOut } from "./distance";
 import type { Act, Lesson } from "./schema";
@@ -13,6 +15,7 @@ export type PresentCity = GlobePoint & {
   readonly site: SiteId;
   readonly isBot: boolean;
   readonly isAsleep?: true | undefined;
+  readonly side?: RoomSide | undefined;
   /** The number of acts in which it held data (`held`) and was primary (`led`). Lower counts are chosen first. */
   readonly held: number;
   readonly led: number;
@@ -63,7 +66,7 @@ export function formationOf(
     Math.min(cities ?? here.length, here.length, maxSites, maxSitesFor(patch, whole.value)),
     cities,
   );
-  const chosen = chooseSites(here, Math.max(atLeast, count), whole.value);
+  const chosen = chooseSites(here, Math.max(atLeast, count), whole.value, view);
   // The options of a choice are comparable only if they run on the same sites. On a board, learners look like voters.
   const hasLearners =
     whole.value.mode === "consensus" && view !== "board" && (choice === undefined || cities === undefined);
@@ -121,12 +124,20 @@ function clusterSize({ mode }: Cluster, count: number, wanted: number | undefine
 }
 
 /** Picks sites, preferring students to bots, and both to sleepers. The primary comes first, and geography decides the other roles. */
-function chooseSites(here: readonly PresentCity[], count: number, cluster: Cluster): readonly PresentCity[] {
+function chooseSites(
+  here: readonly PresentCity[],
+  count: number,
+  cluster: Cluster,
+  view: Act["view"],
+): readonly PresentCity[] {
   const rank = ({ isAsleep, isBot }: PresentCity) => (isAsleep ? 2 : Number(isBot));
-  const chosen = [...here]
-    .sort((a, b) => rank(a) - rank(b) || a.held - b.held || a.led - b.led)
-    .slice(0, count)
-    .sort((a, b) => rank(a) - rank(b) || a.led - b.led);
+  const ranked = here.toSorted((a, b) => rank(a) - rank(b) || a.held - b.held || a.led - b.led);
+  const students = ranked.filter((city) => rank(city) === 0);
+  const chosen = (
+    followsAisle({ view }, cluster) && students.length > count
+      ? takeAcrossAisle(students, count)
+      : ranked.slice(0, count)
+  ).toSorted((a, b) => rank(a) - rank(b) || a.led - b.led);
   return orderForRoles(chosen, cluster);
 }
 

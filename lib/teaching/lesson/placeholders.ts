@@ -1,8 +1,9 @@
 import { hash32 } from "../../kernel/random";
 import type { Cluster } from "../../protocol/cluster";
-import { isCertified, votersOf } from "../../protocol/deciders";
+import { votersOf } from "../../protocol/deciders";
 import type { NodeId, SiteId } from "../../protocol/ids";
 import type { Verb } from "../../protocol/verb";
+import { needsMajority, type RoomSides } from "./aisle";
 import { type GlobePoint, squaredChordDistance } from "./distance";
 import { type BreakVerb, type PlacedVerb, type PlaceholderName, placeholderNames } from "./schema";
 
@@ -13,7 +14,7 @@ export type PlacedSite = GlobePoint & { readonly site: SiteId; readonly isBot?: 
 
 /**
  * Resolves the placeholders over the sites that hold data. A line across the map splits them into `$few` (at most
- * half) and `$many`. If there are learners, the split is counted in voters and `$random` is a voter. `chance` seeds
+ * half) and `$many`, unless the `aisle` does. If there are learners, the split is counted in voters and `$random` is a voter. `chance` seeds
  * `$random`, so that it varies between rounds but is stable on replay.
  */
 export function resolvePlaceholders(
@@ -25,6 +26,7 @@ export function resolvePlaceholders(
     readonly chance: string;
     /** Default: every site. */
     readonly awake?: readonly SiteId[] | undefined;
+    readonly aisle?: { readonly sides: RoomSides; readonly isPartitioned: boolean } | undefined;
     /** If set, `$random` is the first of these that qualifies. */
     readonly preferred?: readonly SiteId[] | undefined;
   },
@@ -37,7 +39,8 @@ export function resolvePlaceholders(
     needsMajority(options.cluster) || awake.length < 2
       ? sites
       : sites.filter(({ site }) => awake.includes(site));
-  const few = leader === undefined ? [] : smallerSide(split, leader, options);
+  const few =
+    leader === undefined ? [] : (sideOfAisle(all, leader, options) ?? smallerSide(split, leader, options));
   const others = all.filter((site) => site !== leader);
   const voters = votersOf({ members: all, cluster: options.cluster }).filter((site) => site !== leader);
   const candidates = voters.filter((site) => awake.includes(site));
@@ -60,8 +63,23 @@ export function resolvePlaceholders(
   };
 }
 
-function needsMajority(cluster: Cluster): boolean {
-  return cluster.mode === "consensus" || cluster.mode === "quorum" || isCertified(cluster);
+/**
+ * The primary's side or the other, as the act asks, or else the smaller. Null unless both have a site that is awake.
+ * A sleeping site stays on its side of a partition, but is not waited for in a step by hand.
+ */
+function sideOfAisle(
+  all: readonly SiteId[],
+  leader: SiteId,
+  { aisle, leaderIn, awake = all }: Parameters<typeof resolvePlaceholders>[1],
+): readonly SiteId[] | null {
+  if (aisle === undefined) return null;
+  const isNear = (site: SiteId) => aisle.sides.get(site) === aisle.sides.get(leader);
+  const present = all.filter((site) => awake.includes(site));
+  const near = present.filter(isNear).length;
+  if (near === 0 || near === present.length) return null;
+  const isLeaderInFew = leaderIn === undefined ? 2 * near < present.length : leaderIn === "few";
+  const asleep = aisle.isPartitioned ? all.filter((site) => !awake.includes(site)) : [];
+  return [...present, ...asleep].filter((site) => isNear(site) === isLeaderInFew);
 }
 
 /** The direction in which a line sweeps the map until it has passed half of the sites. */

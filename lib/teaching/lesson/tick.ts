@@ -1,4 +1,5 @@
 import type { SiteId } from "../../protocol/ids";
+import { followsAisle } from "./aisle";
 import { blockerOf, writesGraceMs } from "./blockers";
 import {
   deadlineOf,
@@ -164,6 +165,10 @@ function beginStep(
       cluster: before.formation.cluster,
       chance: `${act.id} ${before.round}`,
       awake: progress.phones?.awake,
+      aisle:
+        progress.roomSides && followsAisle(act, before.formation.cluster)
+          ? { sides: progress.roomSides, isPartitioned: act.break.some((step) => step.do === "partition") }
+          : undefined,
       preferred:
         asksRandom && progress.timesAsked ? inTurnOrder(before, progress).map(({ site }) => site) : undefined,
     });

@@ -5,19 +5,21 @@ import { keepsClients } from "../../../lib/teaching/lesson/task-actions";
 import { createVoteRouter, type VoteRouter } from "../../../lib/teaching/lesson/vote-router";
 import { cityById } from "../../catalogue";
 import type { Pod } from "../../pod/pod";
-import { hasOneCluster, type LabState, placeOf, podOf, type SeatState, servedBy } from "../state";
+import { hostOf, preferSide, servedBy, sidesOfClass } from "../room";
+import { hasOneCluster, type LabState, placeOf, podOf, type SeatState } from "../state";
 
 const routers = new WeakMap<Pod, VoteRouter>();
 
 /** Without a lesson, a client uses its own site while that is up, and otherwise the nearest on its side. */
-export function servingSiteOf(lab: LabState, { site }: SeatState, pod: Pod): SiteId {
+export function servingSiteOf(lab: LabState, seat: SeatState, pod: Pod): SiteId {
   const { members } = pod.coordinator.snapshot().view;
-  const own = servedBy(lab, site) ?? site;
+  const own = hostOf(lab, seat) ?? servedBy(lab, seat.site) ?? seat.site;
   const { faults } = podOf(lab, pod.id);
   const up = pod
     .awake()
     .filter((each) => members.includes(each) && !isRebuilding(pod, each) && !isSevered(faults, own, each));
-  return nearest(up.map(cityById), cityById(site))?.id ?? own;
+  const near = preferSide(lab, up, sidesOfClass(lab)?.get(own));
+  return nearest(near.map(cityById), cityById(seat.site))?.id ?? own;
 }
 
 export function isRebuilding(pod: Pod, site: SiteId): boolean {
@@ -29,9 +31,10 @@ export function clientHomeOf(lab: LabState, seat: SeatState, pod: Pod): SiteId {
   if (hasOneCluster(lab)) return servingSiteOf(lab, seat, pod);
   const { act, faults } = podOf(lab, pod.id);
   const task = lab.class?.lesson.acts.find(({ id }) => id === act)?.task;
-  const own = servedBy(lab, seat.site) ?? seat.site;
+  const host = hostOf(lab, seat);
+  const own = host ?? servedBy(lab, seat.site) ?? seat.site;
   if (task?.apartMs === undefined)
-    return task?.by === "site" && keepsClients(own, faults, pod.awake()) ? own : seat.site;
+    return task?.by === "site" && keepsClients(own, faults, pod.awake()) ? own : (host ?? seat.site);
   const route = routers.get(pod) ?? createVoteRouter();
   routers.set(pod, route);
   const voter = { site: own, isClient: placeOf(lab, seat).part !== "site" };

@@ -9,6 +9,7 @@ import { heldRunOf } from "../../../lib/teaching/lesson/runs";
 import type { ActRun } from "../../../lib/teaching/lesson/state";
 import type { ServerClock } from "../../clock";
 import type { Pod } from "../../pod/pod";
+import { hostOf } from "../room";
 import { runsSite, seatsInCity } from "../seats";
 import {
   activeLesson,
@@ -31,7 +32,10 @@ type FeedbackTracker = {
 };
 
 /** A seat's lost writes and counts, as they are sent to it. */
-type Losses = Pick<PrivateSeatState, "lost" | "moreLost" | "causes" | "tally" | "droppedVotes" | "serving">;
+type Losses = Pick<
+  PrivateSeatState,
+  "lost" | "moreLost" | "causes" | "tally" | "droppedVotes" | "serving" | "host"
+>;
 
 /** A pod's losses by operation: those that have a receipt, and those that have looked lost ever since `sinceMs`. */
 type Review = {
@@ -146,7 +150,8 @@ export function createFeedbackTracker(options: {
     const stored = podOf(state(), pod.id);
     return new Map(
       seats.map((seat) => {
-        const losses = ownLosses(seat, stored, receipts, reviewed.issued);
+        const host = hostOf(state(), seat);
+        const losses = { ...ownLosses(seat, stored, receipts, reviewed.issued), ...(host && { host }) };
         if (!dropped) return [seat.seatId, tallyOf ? { ...losses, tally: tallyOf(seat) } : losses];
         const joinedMs = joinedMsOf(seat, stored);
         const droppedVotes = dropped.get(seatNameOf(seat))?.filter((atMs) => atMs >= joinedMs).length;

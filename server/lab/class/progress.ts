@@ -9,6 +9,7 @@ import { turnMsOf } from "../../../lib/teaching/lesson/pace";
 import { actOf } from "../../../lib/teaching/lesson/runs";
 import { timesAsked } from "../../../lib/teaching/lesson/turns";
 import type { Pod } from "../../pod/pod";
+import { sidesOfClass } from "../room";
 import { countStudents } from "../seats";
 import { type LabState, podOf } from "../state";
 
@@ -30,6 +31,7 @@ export function progressOf(pod: Pod, lab: LabState): Progress {
     ...(act && asksToPromote(act) && { candidates: withClassWrites(candidatesIn(coordinator), pod) }),
     ...(lab.class && { timesAsked: timesAsked(lab.class.lesson, lab.class.lessonState) }),
     ...(view.cluster.standby === "cold" && { archiveAgeMs: archiveAgeOf(pod, view.primary) }),
+    roomSides: sidesOfClass(lab),
     leader: view.primary,
     isReady: pod.isOperational(),
     // A fault that waits for the class's writes must not be set off by background traffic.

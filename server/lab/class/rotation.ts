@@ -3,6 +3,7 @@
 import type { ClassCities } from "../../../lib/teaching/lesson/events";
 import { cityById } from "../../catalogue";
 import type { Pod } from "../../pod/pod";
+import { isSeatingKnown, roomSideOf } from "../room";
 import type { Seating } from "../seating";
 import { type Runners, runsSite, type SeatState, seatsByCity, seatsInCity } from "../seats";
 import { type LabState, podOf } from "../state";
@@ -24,6 +25,7 @@ export function presenceIn(
 
 /** Every occupied city, with the seat that would run its site. Those in `incumbents` keep theirs if they are awake. */
 export function classCities(lab: LabState, isPresent: IsPresent, incumbents: Runners = {}): ClassCities {
+  const isSeated = isSeatingKnown(lab);
   return [...seatsByCity(lab)].flatMap(([site, seats]) => {
     const turnsOf = ({ number, turns }: SeatState) => (number === incumbents[site] ? -1 : turns);
     const [runner] = seats.toSorted(
@@ -37,12 +39,14 @@ export function classCities(lab: LabState, isPresent: IsPresent, incumbents: Run
     const { lat, lon } = cityById(site);
     // A bot that shares its city with a student is about to leave.
     const present = seats.filter((seat) => isPresent(seat) && seat.isBot === isBot);
+    const side = isSeated && roomSideOf(runner);
     return {
       site,
       lat,
       lon,
       isBot,
       runner: number,
+      ...(side && { side }),
       // A bot that is not connected is still starting, and must be chosen before a sleeping phone.
       ...(!isBot && !isPresent(runner) && { isAsleep: true }),
       ...(seats.length > 1 && { turns, students: present.length }),

@@ -1,6 +1,7 @@
 import type { SeatCounts } from "../../../lib/analysis/results/by-city";
 import { candidatesIn } from "../../../lib/cluster/coordinator/candidates";
 import { isDisruptive } from "../../../lib/cluster/faults/all";
+import type { SiteId } from "../../../lib/protocol/ids";
 import type { CitySnapshot } from "../../../lib/protocol/lab/city";
 import type { LabSnapshot } from "../../../lib/protocol/lab/snapshot";
 import type { SeatRequest, TeacherSnapshot } from "../../../lib/protocol/lab/teacher";
@@ -16,6 +17,7 @@ import { teacherSnapshot } from "../../../lib/teaching/lesson/teacher-snapshot";
 import { offersWhatIf } from "../../../lib/teaching/lesson/what-if";
 import { cityById } from "../../catalogue";
 import type { Pod } from "../../pod/pod";
+import { hostOf, servedBy } from "../room";
 import type { Seating } from "../seating";
 import { seatsByCity } from "../seats";
 import {
@@ -26,7 +28,6 @@ import {
   type LabState,
   placeOf,
   type SeatState,
-  servedBy,
 } from "../state";
 import { progressOf } from "./progress";
 import { reportTokenOf } from "./report";
@@ -48,8 +49,9 @@ export function classSnapshot(
   const refusedJoins = seating.refusedJoins();
   // Each group has its own city of the same name.
   const cities = hasGroups(lab) ? lab.seats.map((seat) => [seat]) : [...seatsByCity(lab).values()];
+  const hosts = students.flatMap((seat) => (seating.isHere(seat.seatId) && hostOf(lab, seat)) || []);
   return {
-    cities: cities.flatMap((seats) => citySnapshot(lab, seats, seating, pod) ?? []),
+    cities: cities.flatMap((seats) => citySnapshot(lab, seats, hosts, seating, pod) ?? []),
     students: {
       here: students.filter(({ seatId }) => seating.isHere(seatId)).length,
       joined: students.length,
@@ -152,10 +154,14 @@ function turnoutOf(
   return { done: students.length - quiet.length, quiet };
 }
 
-/** A disconnected site keeps its role until the act ends. A disconnected client shows as waiting. */
+/**
+ * A disconnected site keeps its role until the act ends. A disconnected client shows as waiting. A client whose
+ * city's site is across the aisle counts at the site that serves it, which `hosts` lists once for each.
+ */
 function citySnapshot(
   lab: LabState,
   seats: readonly SeatState[],
+  hosts: readonly SiteId[],
   seating: Pick<Seating, "isHere">,
   pod: Pod | undefined,
 ): CitySnapshot | null {
@@ -170,6 +176,7 @@ function citySnapshot(
   const isVacant = runner === undefined && classPod(lab)?.sites.includes(site) === true;
   const part = isVacant ? "site" : placeOf(lab, seat).part;
   const isHere = !isVacant && seating.isHere(seat.seatId);
+  const guests = hosts.filter((host) => host === site).length;
   const savedBy = part !== "waiting" && pod?.trackers().rerouting.siteOf(site);
   return {
     site,
@@ -181,7 +188,9 @@ function citySnapshot(
     part: isHere || part === "site" ? part : "waiting",
     servedBy: isHere && part === "customer" ? servedBy(lab, site) : null,
     ...(savedBy && { savedBy, sentTo: pod?.edge.entryOf(site) }),
-    ...(seats.length > 1 && { clients: clients.length }),
+    ...(seats.length + guests > 1 && {
+      clients: clients.filter((each) => !hostOf(lab, each)).length + guests,
+    }),
     joinedMs: Math.max(0, first.joinedAtMs - lab.createdAtMs),
   };
 }

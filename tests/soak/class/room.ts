@@ -18,6 +18,7 @@ import { checkPages } from "./pages";
 import { createPhone, type Phone } from "./phone";
 import { checkCounts, checkSecrecy, checkWinner, createAttemptAuditor } from "./polls";
 import { observe, type SeenRun } from "./runs";
+import { type Seating, takeSides } from "./seating";
 import { diskFull, startServer } from "./server";
 import { createStudent, glanceMs, type Habits, isVoting } from "./student";
 import type { Surroundings } from "./tab";
@@ -30,6 +31,7 @@ export type RoomOptions = {
   readonly habits: Habits;
   /** The cities that the first students ask for. */
   readonly cities?: readonly SiteId[] | undefined;
+  readonly seating?: Seating | undefined;
   readonly isWatched?: Surroundings["isWatched"];
   readonly onStory?: ((line: string) => void) | undefined;
 };
@@ -95,6 +97,7 @@ export async function playRoom(
       phones.push(await seat(around, false, options.cities?.[phones.length]));
     const room = createRoom(options, around, phones);
     await time.sleep(5000);
+    await takeSides(phones, options.seating ?? "none");
     await teach(room);
     room.audit();
     room.checkAnnouncements();

@@ -7,6 +7,7 @@ import { useSettled } from "@/app/_shared/ui/use-settled";
 import { unreachable } from "@/lib/kernel/assert";
 import { votesKey } from "@/lib/protocol/lab/holding";
 import type { RunningSeat, Seat } from "@/lib/tab/view-model";
+import { SideQuestion } from "./lazy-side-question";
 import { OpenLabScene } from "./open-lab/open-lab-scene";
 import { offersDetails, type Seen, sceneOf, unseenDoubleBooking, unseenLosses } from "./scene";
 import { useSeatHistory } from "./seat-history";
@@ -89,6 +90,9 @@ export function CurrentScene({
     setSeenIn({ ...seenIn, [scope]: new Set([...seen, ...names]) });
   const footer = (
     <>
+      {view.roomSide === "asked" && (view.act?.step === "predict" || view.act?.step === "explain") && (
+        <SideQuestion seat={seat} view={view} place="footer" />
+      )}
       {offersDetails(view) && <FooterButton onClick={() => onDetails()}>Details</FooterButton>}
       {view.missedAct !== null && (
         <FooterButton onClick={() => setShowsMissedAct(true)}>What you missed</FooterButton>
@@ -183,7 +187,7 @@ export function CurrentScene({
     case "review":
       return <ReviewScene view={view} footer={footer} />;
     case "lobby":
-      return <Lobby view={view} />;
+      return <Lobby seat={seat} view={view} />;
     case "lesson-over":
       return <LessonOver view={view} />;
     case "question":

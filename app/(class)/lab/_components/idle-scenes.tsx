@@ -4,10 +4,11 @@ import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import { formatCount } from "@/lib/protocol/format";
 import type { ShownResult } from "@/lib/protocol/lab/projector";
-import type { RunningSeat } from "@/lib/tab/view-model";
+import type { RunningSeat, Seat } from "@/lib/tab/view-model";
 import { CityHeader } from "./city-header";
 import { LaptopMap } from "./laptop-map";
 import { OwnPrediction } from "./open-lab/prediction";
+import { SideQuestion } from "./side-question";
 import { singleServerOf } from "./situation";
 
 /**
@@ -98,7 +99,7 @@ function sharesCity({ snapshot, site }: RunningSeat): boolean {
 }
 
 /** Tells the student their city while they wait for the first act. */
-export function Lobby({ view }: { readonly view: RunningSeat }) {
+export function Lobby({ seat, view }: { readonly seat: Seat; readonly view: RunningSeat }) {
   const present = view.snapshot?.cities.filter(({ isHere }) => isHere) ?? [];
   const presentCount = Math.max(1, present.length);
   const isShared = sharesCity(view);
@@ -111,7 +112,7 @@ export function Lobby({ view }: { readonly view: RunningSeat }) {
           <svg
             viewBox="-14 -14 28 28"
             aria-hidden="true"
-            className="mt-[min(3rem,5dvh)] size-[min(11rem,22*var(--vh))] wide:hidden framed:hidden"
+            className="mt-[min(2rem,3dvh)] size-[min(5rem,9*var(--vh))] short:hidden wide:hidden framed:hidden"
           >
             <circle r="12" className={view.server === "away" ? "fill-line" : "pulse-once fill-replica"} />
           </svg>
@@ -129,6 +130,7 @@ export function Lobby({ view }: { readonly view: RunningSeat }) {
       }
       map={<LaptopMap view={view} />}
     >
+      <SideQuestion seat={seat} view={view} place="lobby" />
       <p className="text-xl leading-tight font-[550]">
         {presentCount === 1
           ? "You are the first one here."

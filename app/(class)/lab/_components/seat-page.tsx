@@ -175,7 +175,9 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
                 onClose={close}
               />
             )}
-            {view.part === "customer" && <ClientDetails view={view} nameOf={nameOf} onClose={close} />}
+            {view.part === "customer" && (
+              <ClientDetails seat={seat} view={view} nameOf={nameOf} onClose={close} />
+            )}
           </ErrorBoundary>
         </div>
       )}

@@ -179,7 +179,7 @@ export function displayedSituation(
   const { podSnapshot, site, offline, server, cannotWrite } = view;
   // An offline phone's last snapshot is stale.
   if (offline !== null) return { is: "plain" };
-  const situation = citySituationOf(podSnapshot, site, isPrimary, cannotWrite, ownSiteOf(view));
+  const situation = citySituationOf(podSnapshot, view.host ?? site, isPrimary, cannotWrite, ownSiteOf(view));
   if (server !== "connected") return withoutServer(situation);
   return isStarting && situation.is === "dark" ? { is: "plain" } : situation;
 }

@@ -37,6 +37,6 @@ export function roleSpansOf(history: ClusterHistory): readonly RoleSpan[] {
 export function partitionSpansOf(history: ClusterHistory, cities: readonly City[]): readonly PartitionSpan[] {
   const steps = history
     .conditions()
-    .map((now) => ({ atMs: now.atMs, sides: nameSides(sidesIn(now), cities) }));
+    .map((now) => ({ atMs: now.atMs, sides: nameSides(sidesIn(now), cities, now.injected.left) }));
   return intervalsOf(steps).filter(({ sides }) => sides.length > 0);
 }

@@ -17,6 +17,7 @@ import { epochTerm } from "@/lib/protocol/primary-term";
 import type { Seat, SiteSeat } from "@/lib/tab/view-model";
 import { ConflictsCard } from "../conflicts/conflicts-card";
 import { LazyTerms } from "../lazy-terms";
+import { SideQuestion } from "../side-question";
 import { AdvancedSections } from "./advanced-sections";
 import { CrdtContents } from "./crdt-contents";
 import { DetailsHead, DetailsTitle, detailsPageClass, VendorError } from "./details-frame";
@@ -77,6 +78,7 @@ export function Details({
           {cluster !== undefined && mayConflict(cluster) && (
             <ConflictsCard engine={engine} cluster={cluster} run={seat.run} />
           )}
+          <SideQuestion seat={seat} view={view} place="details" />
           <CrashRow seat={seat} isDown={isDown} />
           <DiscardedWrites showsPositions={showsPositions} seat={seat} view={view} />
         </div>

@@ -13,6 +13,7 @@ import type { RunningSeat, Seat } from "@/lib/tab/view-model";
 import { CityHeader, ownMarkOf } from "../city-header";
 import { feedbackLines } from "../feedback-lines";
 import { LaptopMap } from "../laptop-map";
+import { SideQuestion } from "../lazy-side-question";
 import { acceptsWritesOffline, OfflineFor, offlineAdvice, SavedHereOnly } from "../offline";
 import type { SeatHistory } from "../seat-history";
 import { describeOthers, describeTakeover, useSince, useVibrateOnPromotion } from "../seat-history";
@@ -100,6 +101,9 @@ export function OpenLabScene({ seat, view, past, nameOf, footer, onChangeAnswer 
         </>
       }
     >
+      {view.roomSide === "asked" && offline === null && pod?.situation.is === "healthy" && !pod.result && (
+        <SideQuestion seat={seat} view={view} place="task" />
+      )}
       {offline !== null && acceptsWritesOffline(view, voteTask) ? (
         <SavedHereOnly saved={offline.saved} task={isVoting ? voteTask : { ...voteTask, do: "none" }} />
       ) : (
