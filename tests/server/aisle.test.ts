@@ -100,11 +100,10 @@ test.for([
     await lab.command({ do: "reset" }, 10_000);
     const clients = upTo(students).filter((i) => lab.views()[i]?.part === "customer");
     expect(clients.length).toBeGreaterThan(1);
-    await lab.vote(...clients);
     const runnerAt = (site: unknown) => lab.phones.findIndex((phone) => phone.site === site);
-    expect(
-      clients.map((i) => sideOfStudent(runnerAt(lab.views()[i]?.ops[0]?.outcome?.servedBy), "even")),
-    ).toEqual(clients.map((i) => sideOfStudent(i, "even")));
+    expect(clients.map((i) => sideOfStudent(runnerAt(lab.views()[i]?.serving?.site), "even"))).toEqual(
+      clients.map((i) => sideOfStudent(i, "even")),
+    );
 
     await split(lab);
     expect(sidesOnPhones(lab)).toEqual(namesFor(students, "even"));
