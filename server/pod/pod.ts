@@ -11,6 +11,7 @@ import { siteCondition } from "../../lib/protocol/faults";
 import type { PodId, SiteId } from "../../lib/protocol/ids";
 import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
 import type { SeatReport } from "../../lib/protocol/lab/wire";
+import { seatNameOf } from "../../lib/protocol/seat-name";
 import type { TraceBody } from "../../lib/protocol/trace";
 import type { View } from "../../lib/protocol/view";
 import { offlineForMs } from "../../lib/teaching/lesson/by-hand";
@@ -29,6 +30,7 @@ import {
   type LabState,
   podOf,
   runnersOf,
+  type SeatState,
   seatsOf,
 } from "../lab/state";
 import type { Metrics } from "../metrics";
@@ -344,7 +346,9 @@ export function createPod(options: PodOptions): Pod {
     runningSites,
     hasCaughtUp: (wallMs) => evidence.hasCaughtUp(runningSites(), wallMs - openedAtMs),
     snapshot() {
-      const snapshot = podSnapshotOf({ ...sources(), ...evidence.read(), since: evidence.since, history });
+      const savedByRunner = byRunner(runnersOf(log.state(), id), evidence.counts().savedBySeat());
+      const { since, read } = evidence;
+      const snapshot = podSnapshotOf({ ...sources(), ...read(), savedByRunner, since, history });
       return {
         ...snapshot,
         ...(meter && { live: meter.read(snapshot.nowMs, coordinator.snapshot(), evidence) }),
@@ -358,6 +362,10 @@ export function createPod(options: PodOptions): Pod {
       await evidence.close();
     },
   };
+}
+
+function byRunner(runners: readonly SeatState[], bySeat: Readonly<Record<string, number>>) {
+  return Object.fromEntries(runners.map((seat) => [seat.site, bySeat[seatNameOf(seat)] ?? 0]));
 }
 
 function botsOf(lab: LabState, id: PodId): ReadonlySet<SiteId> {

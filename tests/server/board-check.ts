@@ -1,6 +1,7 @@
 /** Holds the board and the comparison against the class's ledger, so that a figure cannot be wrong even for a moment. */
 
 import { heldFigures } from "@/app/_shared/board/holding";
+import { boardPanelsOf } from "@/app/_shared/board/panels";
 import { type BoardRow, boardSectionsOf, isAway } from "@/app/_shared/board/rows";
 import { every } from "@/lib/cluster/net/timing";
 import { totalIn } from "@/lib/protocol/lab/since";
@@ -88,18 +89,21 @@ function* siteProblems(site: PodSiteSnapshot, tick: Tick): Generator<string> {
 
 const votesAt = ({ holding }: PodSiteSnapshot) => holding?.totals?.crdt ?? Number(holding?.value ?? 0);
 
-/** With one row allowed, a small class is grouped as a large one would be. */
 function* layoutProblems({ pod }: Tick): Generator<string> {
-  const sections = boardSectionsOf(pod, [], 1).map(({ rows }) => rows);
+  const sections = boardSectionsOf(pod, []);
   const idsOf = (sites: readonly PodSiteSnapshot[]) => String(sites.map(({ id }) => id).sort());
-  const drawn = idsOf(sections.flat().flatMap(({ sites }) => sites));
-  if (drawn !== idsOf(pod.sites.filter(({ presence }) => presence !== "empty")))
-    yield `the board has rows for ${drawn}`;
-  for (const { rows } of pod.sides.length > 3 ? [] : boardSectionsOf(pod, [], Infinity))
-    for (const { sites, lag: note } of rows) {
-      const lag = lagAmong(rows, sites[0], pod);
+  const drawn = {
+    rows: sections.flatMap(({ rows }) => rows.map(({ site }) => site)),
+    tiles: boardPanelsOf(pod, []).flatMap(({ sites }) => sites),
+  };
+  for (const [kind, sites] of Object.entries(drawn))
+    if (idsOf(sites) !== idsOf(pod.sites.filter(({ presence }) => presence !== "empty")))
+      yield `the board has ${kind} for ${idsOf(sites)}`;
+  for (const { rows } of sections)
+    for (const { site, lag: note } of rows) {
+      const lag = lagAmong(rows, site, pod);
       if (lag !== null && lag !== Number.parseInt(note ?? "0", 10))
-        yield `${sites[0].id} is ${lag} votes behind, but its note is ${note}`;
+        yield `${site.id} is ${lag} votes behind, but its note is ${note}`;
     }
 }
 
@@ -126,7 +130,7 @@ function* barProblems({ pod: { since }, held, phones, nowMs, isSettled }: Tick):
 /** Null where a log's entries, and not votes, measure the lag. */
 function lagAmong(rows: readonly BoardRow[], site: PodSiteSnapshot, { view }: PodSnapshot): number | null {
   if (view.cluster.mode !== "active-active" || site.holding === undefined) return null;
-  return isAway(site) ? 0 : Math.max(...rows.map(({ sites }) => votesAt(sites[0]))) - votesAt(site);
+  return isAway(site) ? 0 : Math.max(...rows.map((row) => votesAt(row.site))) - votesAt(site);
 }
 
 function* comparisonProblems(

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { boardSectionsOf } from "@/app/_shared/board/rows";
+import { boardPanelsOf } from "@/app/_shared/board/panels";
 import { commentaryOf } from "@/app/_shared/site/commentary";
 import { usualFaults } from "@/app/(class)/console/_components/usual-faults";
 import { shownHoldingOf } from "@/app/(class)/lab/_components/open-lab/holding-panel";
@@ -35,10 +35,11 @@ test(
         .sides.map(({ cities }) => lab.phones.flatMap(({ site }, i) => (cities.includes(site) ? i : [])));
       await lab.vote(...west, ...east.slice(0, 4));
       expect(
-        boardSectionsOf(lab.pod(), [], 10).map(({ rows }) =>
-          rows.map(({ sites }) => [sites.length, sites[0].holding?.value]),
-        ),
-      ).toEqual([[[15, 18]], [[15, 7]]]);
+        boardPanelsOf(lab.pod(), []).map(({ sites, shown }) => [sites.length, shown?.holding?.value]),
+      ).toEqual([
+        [15, 18],
+        [15, 7],
+      ]);
       await lab.command({ do: "repair" }, 8_000);
       expectEverywhere(lab, { crdt: 3 + 15 + 4, lww: 3 + 4 });
 

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { boardPanelsOf } from "@/app/_shared/board/panels";
 import { boardSectionsOf } from "@/app/_shared/board/rows";
 import { switchCommand } from "@/app/_shared/fault-controls/architecture";
 import { commentaryOf } from "@/app/_shared/site/commentary";
@@ -11,8 +12,8 @@ import { inOpenLab } from "./open-lab";
 
 const partsIn = (lab: OpenLab) => lab.views().map(({ part }) => part);
 const rowsIn = ({ pod }: OpenLab) =>
-  boardSectionsOf(pod(), [], 10).flatMap(({ name, rows }) =>
-    rows.map(({ sites, role, lag }) => [name, sites[0].city, role, lag].filter(Boolean).join(" | ")),
+  boardSectionsOf(pod(), []).flatMap(({ name, rows }) =>
+    rows.map(({ site, role, lag }) => [name, site.city, role, lag].filter(Boolean).join(" | ")),
   );
 
 /** Pairs, and systems that count majorities or quorums, open with their preset’s size, and keep it. */
@@ -55,17 +56,6 @@ test.each(presets.map(({ name }) => name))(
       });
       expect(shownHoldingOf(must(lab.views().at(-1), "the latecomer"))?.value).toBe(2);
     }),
-);
-
-test.each([
-  [3, ["Mumbai", "Frankfurt", "Virginia"]],
-  [6, ["Mumbai", "Frankfurt", "Virginia", "Tokyo", "Lagos", "Sydney"]],
-  [12, ["Mumbai", "Frankfurt", "Virginia", "Tokyo", "Lagos", "7 more"]],
-])("%i sites use as many of six rows as they can", (students, names) =>
-  inOpenLab({ preset: "postgres-async", students }, async (lab) => {
-    const rows = boardSectionsOf(lab.pod(), [], 6).flatMap(({ rows }) => rows);
-    expect(rows.map(({ name }) => name)).toEqual(names);
-  }),
 );
 
 test("a latecomer can become primary, and the board keeps what the closed tabs held", () =>
@@ -173,11 +163,8 @@ test(
         serving: { site: lab.phone(59).site, value: 2 },
         snapshot: { oneCluster: { turnMs: 1_000 } },
       });
-      const [{ status = "", rows = [] } = {}] = boardSectionsOf(lab.pod(), lab.lab().snapshot().cities, 10);
-      expect([status, ...rows.map(({ sites }) => sites.length)]).toEqual([
-        "20 clients",
-        ...Array(9).fill(1),
-        31,
+      expect(boardPanelsOf(lab.pod(), lab.lab().snapshot().cities)).toMatchObject([
+        { name: "40 sites", caption: "20 clients" },
       ]);
     }),
   120_000,

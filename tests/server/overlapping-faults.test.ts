@@ -98,8 +98,8 @@ test("a restarted Raft site that has heard from no leader does not call committe
   playInLab(parseCase("etcd-raft 3 | 2s | crash C | partition C | restart C | 2s"), ({ lab, phones }) => {
     const [log] = readingsOf(must(phones[2]?.tab()?.view(), "a view"), localVote, String);
     expect(log?.status).toBe("following nobody");
-    const rows = boardSectionsOf(must(lab.snapshot().pods[0], "a pod"), [], 5).flatMap(({ rows }) => rows);
-    expect(rows.find(({ sites }) => sites[0].id === "virginia")?.lag).toMatch(/^\d+ not applied$/);
+    const rows = boardSectionsOf(must(lab.snapshot().pods[0], "a pod"), []).flatMap(({ rows }) => rows);
+    expect(rows.find(({ site }) => site.id === "virginia")?.lag).toMatch(/^\d+ not applied$/);
   }));
 
 test("a Raft leader does not call its log committed while an entry waits for the disks", () =>

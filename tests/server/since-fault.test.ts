@@ -1,7 +1,5 @@
 import { expect, test } from "vitest";
 import { describeOutcome } from "@/app/_shared/board/captions";
-import { boardSectionsOf } from "@/app/_shared/board/rows";
-import { cities } from "@/lib/cluster/presets/cities";
 import { assert, must } from "@/lib/kernel/assert";
 import { cityOf } from "@/lib/protocol/format";
 import type { Part, SinceFault } from "@/lib/protocol/lab/since";
@@ -64,35 +62,6 @@ test("[H16] a bystander who leaves during a partition does not move the anchor, 
     await lab.time.sleep(5000);
     expect(lab.pod().since?.fault?.kind).toBe("cut");
     expect(barsIn(lab)).toEqual(["1 | 2 kept", "1 | 1 kept", "1 | 1 kept", "1 | 1 kept | ?"]);
-  }));
-
-test("40 sites that all differ fit the rows allowed, and each is in one", () =>
-  inOpenLab({ preset: "yjs", students: 2 }, async (lab) => {
-    const pod = lab.pod();
-    const sites = cities.slice(0, 40).map((city, i) => ({
-      ...must(pod.sites[0], "a site"),
-      ...city,
-      presence: must(
-        (["running", "running", "unreachable", "paused", "crashed"] as const)[i % 5],
-        "a presence",
-      ),
-      holding: { key: "votes", value: i },
-    }));
-    for (const count of [0, 2, 3, 7, 40]) {
-      const sides = Array.from({ length: count }, (_, side) => ({
-        name: `Side ${side}`,
-        cities: sites.filter((_, i) => i % count === side).map(({ id }) => id),
-        canWrite: true,
-        why: null,
-        leaders: [],
-        saved: 0,
-      }));
-      const rows = boardSectionsOf({ ...pod, sites, sides }, [], 5).flatMap(({ rows }) => rows);
-      expect(rows.length).toBeLessThanOrEqual(5);
-      expect(rows.flatMap((row) => row.sites.map(({ id }) => id)).sort()).toEqual(
-        sites.map(({ id }) => id).sort(),
-      );
-    }
   }));
 
 /** Plays the act, and returns its last live board with the result that replaced it. */

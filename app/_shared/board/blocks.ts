@@ -1,17 +1,19 @@
 /** Turns the parts of a site's writes into the labelled blocks of its bar. */
 
+import { addToGroup } from "@/lib/kernel/lists";
 import { usesConsensus } from "@/lib/protocol/deciders";
-import type { Part } from "@/lib/protocol/lab/since";
+import { countIn, type Part } from "@/lib/protocol/lab/since";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { Block } from "./bar";
 
 export function blocksOf(
   parts: readonly Part[],
   sides: readonly string[],
-  { view, situation }: PodSnapshot,
+  { view, situation, sites }: PodSnapshot,
 ): readonly Block[] {
   const term = usesConsensus(view.cluster) ? "committed" : "confirmed";
-  return fold(parts, sides).map(({ state, count, side, origin }): Block => {
+  const cities = sites.map(({ city }) => city);
+  return fold(parts, sides, cities).map(({ state, count, side, origin }): Block => {
     const figure = `+${count}`;
     const block = { count, figure, origin };
     switch (state) {
@@ -39,21 +41,18 @@ export function blocksOf(
 
 const maxOrigins = 4;
 
-/** Names each part's origin, if they have several. Of many sides, all but the first two are added up by outcome. */
-function fold(parts: readonly Part[], sides: readonly string[]) {
-  const present = [...new Set(parts.flatMap(({ side }) => side ?? []))];
-  const others = present.length > maxOrigins ? present.slice(2) : [];
-  const isMerged = new Set(parts.map(({ side }) => side)).size > 1;
-  const folded = new Map<string, Part & { readonly origin: string | undefined }>();
+/** Names each part's origin, if they have several. Of many sides, the `single` sites are added up by outcome. */
+function fold(parts: readonly Part[], sides: readonly string[], single: readonly string[]) {
+  const { size } = new Set(parts.map(({ side }) => side));
+  const groups = new Map<string, Part[]>();
   for (const part of parts) {
-    const { side = -1, state, count } = part;
-    const origin = others.includes(side) ? `${others.length} others` : (sides[side] ?? "Later");
-    const key = `${origin} ${state}`;
-    folded.set(key, {
-      ...part,
-      count: count + (folded.get(key)?.count ?? 0),
-      origin: isMerged ? origin : undefined,
-    });
+    const isFolded = size > maxOrigins && single.includes(sides[part.side ?? -1] ?? "");
+    addToGroup(groups, `${isFolded || part.side} ${part.state}`, part);
   }
-  return [...folded.values()];
+  return [...groups.values()].flatMap((group) =>
+    group.slice(0, 1).map((first) => {
+      const origin = group.length > 1 ? `${group.length} sites` : (sides[first.side ?? -1] ?? "Later");
+      return { ...first, count: countIn(group, first.state), origin: size > 1 ? origin : undefined };
+    }),
+  );
 }

@@ -29,13 +29,20 @@ export type BoardSubject = {
   readonly labels: readonly string[];
   readonly draw: (row: BoardRow) => ReactNode;
   readonly figuresOf: (site: PodSiteSnapshot) => readonly HeldFigure[];
+  /** A site's figure on its tile, if no site can stand for another. */
+  readonly noteOf?: (site: PodSiteSnapshot) => string;
 };
 
-/** An act, which has a `task`, shows what it asks about. Other boards show a fault's effect, or else each site's data. */
-export function boardSubjectOf(pod: PodSnapshot, task?: ActTask["do"]): BoardSubject {
+/**
+ * An act, which has a `task`, shows what it asks about. Other boards show a fault's effect, or else each site's data.
+ * A panel has room for only one figure.
+ */
+export function boardSubjectOf(pod: PodSnapshot, task?: ActTask["do"], isInPanel = false): BoardSubject {
   const { since, live = {} } = pod;
-  if (task === undefined)
-    return since ? sinceFault(pod, since, since.isTotal ? "Votes" : null) : holdings(pod);
+  if (task === undefined) {
+    if (since) return sinceFault(pod, since, since.isTotal ? "Votes" : null);
+    return isInPanel && modelIn(pod)?.totals ? totalsByRule(pod) : holdings(pod);
+  }
   if (live.reads) return readsByReplica(live.reads, live.stale ? "in the experiment" : "so far");
   if (live.writeWaits) return latencyByCity(live.writeWaits, "write");
   if (live.readWaits) return latencyByCity(live.readWaits, "read");
@@ -92,15 +99,11 @@ export function sinceFault(
     ) : (
       heading("So far")
     ),
-    draw({ shown: [site, ...others] }) {
+    draw({ site }) {
       const row = rowOf(site);
       if (row === undefined) return null;
       if (isCounting) return <span className="text-muted">counting…</span>;
-      // One side's writes cannot stand for those of another.
-      const isMixed = others.some((other) => rowOf(other)?.parts[0]?.side !== row.parts[0]?.side);
-      const blocks = isMixed
-        ? [unknown]
-        : [...blocksOf(row.parts, sides, pod), ...(row.isUnknown ? [unknown] : [])];
+      const blocks = [...blocksOf(row.parts, sides, pod), ...(row.isUnknown ? [unknown] : [])];
       return <SinceBar before={hasBefore ? row.before : null} blocks={blocks} scale={scale} />;
     },
   };
@@ -116,7 +119,8 @@ function readsByReplica(
     heading: heading(`Reads ${period} (red: ${isOwn ? "own write missed" : "stale"})`),
     labels: [label],
     figuresOf: (site) => [{ label, text: String(readsAt(site).stale) }],
-    draw({ sites: [site] }) {
+    noteOf: (site) => `${readsAt(site).stale} of ${readsAt(site).all} ${label.toLowerCase()}`,
+    draw({ site }) {
       const { all, stale } = readsAt(site);
       const blocks: Block[] = [
         { count: stale, figure: String(stale), fate: "stale" },
@@ -138,7 +142,8 @@ function latencyByCity(waits: NonNullable<LiveReading["writeWaits"]>, request: s
     heading: heading(`Latency of the city’s latest ${request}`),
     labels: [],
     figuresOf: () => [],
-    draw: ({ sites: [{ id }] }) => (
+    noteOf: ({ id }) => waits.flatMap(({ site, ms }) => (site === id ? formatDuration(ms) : [])).join(),
+    draw: ({ site: { id } }) => (
       <Bar
         scale={scale}
         blocks={waits
@@ -153,6 +158,8 @@ function values(pod: PodSnapshot, task: ActTask["do"]): BoardSubject {
   const { values, leases = [] } = pod.live ?? {};
   const traced = values && (liveSubjectOf(pod, namesOf(pod))?.byCity ?? new Map<string, string>());
   const writes = values ? scriptedWritesOf(values, namesOf(pod)) : [];
+  const valueAt = ({ id, holding }: PodSiteSnapshot) =>
+    traced ? traced.get(id) : holding && heldFigures(holding, undefined, namesOf(pod))[0]?.text;
   return {
     heading: null,
     labels: leases.length > 0 ? ["Lease"] : [],
@@ -160,11 +167,13 @@ function values(pod: PodSnapshot, task: ActTask["do"]): BoardSubject {
       leases.flatMap(({ site, isExpired }) =>
         site === id ? { label: "Lease", text: isExpired ? "expired" : "valid" } : [],
       ),
-    draw({ sites: [{ id, holding }] }) {
+    noteOf: (site) => valueAt(site) ?? "",
+    draw({ site }) {
+      const { id, holding } = site;
       if (holding === undefined) return null;
       if (task === "edit") return typeof holding.value === "string" && holding.value;
-      const value = traced ? traced.get(id) : heldFigures(holding, undefined, namesOf(pod))[0]?.text;
-      const write = writes.findLast(({ site }) => site === id);
+      const value = valueAt(site);
+      const write = writes.findLast((each) => each.site === id);
       return (
         <>
           {value && (
@@ -189,6 +198,28 @@ function modelIn({ sites }: PodSnapshot): Holding | undefined {
   return all.find(({ value }) => value !== null) ?? all[0];
 }
 
+/** An active-active counter under the cluster's own rule, and beside it under both. */
+function totalsByRule(pod: PodSnapshot): BoardSubject {
+  const figuresIn = (holding?: Holding) =>
+    holding ? heldFigures({ ...holding, totals: undefined }, undefined, namesOf(pod)) : [];
+  return {
+    heading: heading("Under each merge rule"),
+    labels: figuresIn(modelIn(pod)).map(({ label }) => label),
+    figuresOf: ({ holding }) => figuresIn(holding),
+    draw: ({ site: { holding } }) =>
+      holding?.totals && (
+        <p className="flex flex-wrap gap-x-[0.9em] text-[0.9em] tabular-nums">
+          <span>
+            CRDT <b className="font-strong">{holding.totals.crdt}</b>{" "}
+          </span>
+          <span>
+            Last-write-wins <b className="font-strong">{holding.totals.lww}</b>{" "}
+          </span>
+        </p>
+      ),
+  };
+}
+
 function holdings(pod: PodSnapshot): BoardSubject {
   const model = modelIn(pod);
   const figuresIn = (holding?: Holding) =>
@@ -203,10 +234,10 @@ function holdings(pod: PodSnapshot): BoardSubject {
     ),
     labels: figuresIn(model).map(({ label }) => label),
     figuresOf: (site) => (lacksKey(site) ? [] : figuresIn(site.holding)),
-    draw: ({ sites: [site, ...others], lag }) => (
+    draw: ({ site, lag }) => (
       <>
         <div className={cx("max-w-[18em] flex-1", isAway(site) && "grayscale")}>
-          {[site, ...others].every(lacksKey) && "does not store this key "}
+          {lacksKey(site) && "does not store this key "}
           {site.holding && <Detail holding={site.holding} pod={pod} />}
         </div>
         {/* At a medium width it would squeeze the log's numbers, which show the lag too. */}

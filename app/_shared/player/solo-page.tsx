@@ -29,7 +29,7 @@ import { TimeBar } from "./time-bar";
 
 /** How often the run is saved to the URL, in simulated time. A reload loses at most this much. */
 const urlSaveIntervalMs = 3000;
-/** Sites that are alike share a row, to leave room for the result. */
+/** More sites have tiles, which leave room for the result. */
 const rowsAboveResult = 3;
 const noLab = { cities: [] };
 

@@ -34,7 +34,10 @@ const maxConflictChars = 300;
 type SnapshotSources = PodObservation &
   ReturnType<typeof writeFiguresOf> &
   ReturnType<typeof serviceFiguresOf> &
-  Partial<Pick<PodWatch, "since" | "history">>;
+  Partial<Pick<PodWatch, "since" | "history">> & {
+    /** By site, the acknowledged writes of the student who runs it. */
+    readonly savedByRunner?: Readonly<Record<string, number>>;
+  };
 
 /** Builds the snapshot of a pod that the UI renders. Pure, so it works under real and virtual time. */
 export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
@@ -100,6 +103,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
         ...(isHeld ? sources.roleOf(site, heartbeat) : { role: "replica" as const, epoch: 0 }),
         ...(load && { load }),
         ...(holding && { holding }),
+        ...(sources.savedByRunner && { saved: sources.savedByRunner[site] ?? 0 }),
         ...(lastSeenMs !== undefined && { lastSeenMs }),
         ...(belief?.status === "dead" && { isDeclaredDead: true as const }),
         ...(linked.includes(site) && { isLinked: true as const }),

@@ -114,6 +114,7 @@ export function createPodPlayback(
         id,
         cities: cities.filter((city) => joined.includes(city.id)),
         holdingOf: holdings.of,
+        savedByRunner: watch.counts().savedByStudents(),
         since: watch.since,
         history: watch.history,
         faults: allFaultsIn(condition),

@@ -65,6 +65,7 @@ const omitted = {
     via: true,
     lagOps: true,
     holding: true,
+    saved: true,
     lastSeenMs: true,
     load: true,
     isSlow: true,

@@ -54,6 +54,8 @@ export const podSiteSnapshotSchema = z.object({
   lagOps: z.nullable(z.int()),
   /** Its latest report, which is kept when the site goes away. */
   holding: z.optional(holdingSchema),
+  /** How many of its own student's writes have been acknowledged, by any site. */
+  saved: z.optional(z.int()),
   /** When it stopped or fell silent, on the pod's clock. */
   lastSeenMs: z.optional(z.number()),
   /** Over the last few seconds. Absent without a capacity, and while the site is down. */

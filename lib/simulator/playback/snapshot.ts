@@ -33,6 +33,7 @@ export function simulatedPodSnapshot(
   return podSnapshotOf({
     ...now,
     holdingOf: holdingAt,
+    savedByRunner: watch.counts().savedByStudents(),
     ...((task || boardKey !== undefined) && { since: watch.since }),
     ...writeFiguresOf(watch),
     ...serviceFiguresOf(watch, now.nowMs),

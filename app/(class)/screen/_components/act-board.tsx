@@ -1,8 +1,10 @@
 import { SiteBoard } from "@/app/_shared/board/board";
 import { boardCaptionsOf, describeEnd, describeOutcome } from "@/app/_shared/board/captions";
-import { boardSectionsOf } from "@/app/_shared/board/rows";
+import { type Asked, boardLayoutOf } from "@/app/_shared/board/panels";
+import { occupiedSitesOf } from "@/app/_shared/board/rows";
 import { namesOf, namesOfClass } from "@/app/_shared/site/names";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
+import { cx } from "@/app/_shared/ui/cx";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { describeVoting } from "./live-map";
@@ -51,19 +53,30 @@ function CoordinatorBar({ pod }: Pick<Props, "pod">) {
 
 /** As many as fit at the smallest size that the back row can read. */
 const maxRows = 6;
-/** Without a lesson, a few rows spread out to fill the screen. */
+/** Without a lesson, a few rows spread out to fill the screen. Tiles always do. */
 const spreadRowEm = 5;
 const spreadBoardEm = 15;
 
-export function ProjectedBoard({ lab, pod, className = "" }: Props & { readonly className?: string }) {
-  const rows = lab.lesson ? [] : boardSectionsOf(pod, lab.cities, maxRows).flatMap(({ rows }) => rows);
+type BoardProps = Props & { readonly asked?: Asked | undefined; readonly className?: string };
+
+export function ProjectedBoard({ lab, pod, asked, className = "" }: BoardProps) {
+  const layout = boardLayoutOf(pod, maxRows);
+  const rows = lab.lesson || layout !== "rows" ? 0 : occupiedSitesOf(pod).length;
   return (
-    <ShrinkToFit className={`text-wall-words portrait:px-10 ${className}`}>
+    <ShrinkToFit
+      className={cx("text-wall-words portrait:px-10", layout === "tiles" && "grid grid-cols-1", className)}
+    >
       <div
-        style={{ minHeight: `${Math.min(rows.length * spreadRowEm, spreadBoardEm)}em` }}
-        className="grid grid-cols-1 *:grid-rows-[min-content]"
+        style={{ minHeight: `${Math.min(rows * spreadRowEm, spreadBoardEm)}em` }}
+        className={cx("grid grid-cols-1", layout === "rows" && "*:grid-rows-[min-content]")}
       >
-        <SiteBoard pod={pod} cities={lab.cities} task={lab.lesson?.act?.task.do} maxRows={maxRows} />
+        <SiteBoard
+          pod={pod}
+          cities={lab.cities}
+          task={lab.lesson?.act?.task.do}
+          maxRows={maxRows}
+          asked={asked}
+        />
       </div>
     </ShrinkToFit>
   );

@@ -1,6 +1,6 @@
 import { X } from "lucide-react";
 import { Fragment, type ReactNode } from "react";
-import { BoardGrid, Row, sectionClass } from "@/app/_shared/board/board";
+import { BoardGrid, Row, sectionClass } from "@/app/_shared/board/row";
 import { boardSectionsOf, isAway } from "@/app/_shared/board/rows";
 import { cx } from "@/app/_shared/ui/cx";
 import { isSevered, linkCondition, siteCondition } from "@/lib/protocol/faults";
@@ -23,10 +23,10 @@ export function ClusterBoard(props: Props) {
   const { frame, renderMoves } = props;
   const { pod } = frame;
   const subject = subjectOf(frame);
-  const sections = boardSectionsOf(pod, [], "each-site", true);
+  const sections = boardSectionsOf(pod, [], true);
   const cards = pod.sites.flatMap((site) =>
     sections.flatMap(({ rows, tint }) =>
-      rows.filter(({ sites }) => sites[0].id === site.id).map((row) => ({ site, row, tint })),
+      rows.filter((row) => row.site === site).map((row) => ({ site, row, tint })),
     ),
   );
   const [first, , third] = pod.sites;

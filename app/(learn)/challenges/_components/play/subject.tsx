@@ -25,7 +25,7 @@ export function subjectOf({ pod, played }: AttemptFrame): BoardSubject {
     figuresOf: ({ holding }) => [
       { label, text: holding?.key === played.key ? String(holding.value ?? "none") : "none" },
     ],
-    draw: ({ sites: [{ id }] }) => (
+    draw: ({ site: { id } }) => (
       <div className="flex min-w-0 flex-1 text-[0.9em]">
         <Bar blocks={played.writes.filter(({ sites }) => sites.includes(id)).map(blockOf)} scale={maxMoves} />
       </div>

@@ -35,7 +35,7 @@ export function ActStage({ act, pod, flights, frameMs }: Props) {
           sites.length > 1 && "pe-[20%] @2xl:[&_[data-site]]:min-h-12",
         )}
       >
-        <SiteBoard pod={pod} task={act.task.do} maxRows="each-site" />
+        <SiteBoard pod={pod} task={act.task.do} maxRows={Infinity} />
       </div>
       <Wires pod={pod} sites={sites} traffic={traffic} routes={besideBoard} />
       {sites.length > 1 && (
