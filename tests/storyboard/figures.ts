@@ -24,7 +24,7 @@ const wordings: Readonly<Record<string, readonly [live: RegExp, result: RegExp]>
   load: [/is at (\d+)%/, /was at (\d+)%/],
   "writable side": [/(\w+) can write\. \w+ cannot/, /Only (\w+) could keep writing/],
   "votes cast apart": [
-    /Votes A \D*(?:\d+ sites \D*)?\d+ ((?:(?:\+\d+|\d+ lost) (?:\d+ others |[^\d+]*))+)/,
+    /Votes A \D*(?:\d+ sites \D*)?\d+ ((?:(?:\+\d+|\d+ lost) (?:\d+ sites |[^\d+]*))+)/,
     /(\d+) votes during the partition/,
   ],
   "votes that last-write-wins kept": [/has dropped \d+ [^+]*\+(\d+)/, /Last-write-wins kept (\d+)\./],
@@ -32,7 +32,7 @@ const wordings: Readonly<Record<string, readonly [live: RegExp, result: RegExp]>
 
 function figureIn(match: RegExpExecArray): string | number {
   const text = match.slice(1).join(" ").trim();
-  const numbers = text.replace(/\d+ others/g, "").match(/[\d.]+/g);
+  const numbers = text.replace(/\d+ sites/g, "").match(/[\d.]+/g);
   return numbers === null ? text || 0 : numbers.reduce((sum, each) => sum + Number(each), 0);
 }
 

@@ -65,10 +65,10 @@ export function boardPanelsOf(
     const [seating, other] = new Set(sites.map((site) => site.side));
     const name = own?.name ?? (seating && !other && roomSideNames[seating]);
     const count = formatCount(sites.length, "site");
-    const failures = asked && describeAsked(sites, isolated, pod, asked);
     const caption = [
-      failures || (name && count),
-      !failures && describeAbsent(sites, isolated, pod),
+      (asked && describeAsked(sites, isolated, pod, asked)) ||
+        describeAbsent(sites, isolated, pod) ||
+        (name && count),
       describeClients(clients),
       ...(side ? obstaclesOf(side, pod) : []),
     ];
@@ -139,13 +139,15 @@ function describeAbsent(sites: Sites, isolated: Sites, pod: PodSnapshot): string
     return mayBeWriting(site, pod) ? "offline" : (absenceOf(site) ?? []);
   });
   const [state, other] = new Set(states);
-  return state === undefined ? "" : `${states.length} ${other === undefined ? state : "away"}`;
+  return state === undefined
+    ? ""
+    : `${states.length} of ${sites.length} ${other === undefined ? state : "away"}`;
 }
 
 /** How far the students are, and who has taken over. Empty if neither concerns these sites. */
 function describeAsked(sites: Sites, isolated: Sites, pod: PodSnapshot, asked: Asked): string {
   const own = sites.filter(({ id }) => asked.sites.includes(id));
-  const failed = own.filter(({ id }) => !asked.waiting.includes(id));
+  const failed = own.filter((site) => isAway(site) || isolated.includes(site));
   const isOffline = failed.some((site) => isolated.includes(site) || mayBeWriting(site, pod));
   const { site, after = [] } = pod.since?.promoted ?? {};
   const successor = sites.find((each) => each.id === site && !isAway(each));

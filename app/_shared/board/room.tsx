@@ -43,10 +43,12 @@ export function RowPanels({ pod, panels, subject, isAct, asked, controls }: Room
       {panels.map((panel) => (
         <div
           key={panel.name}
-          className={`${panelClass} ${tintOf(panel)} @container flex flex-col gap-[0.3em]`}
+          data-panel
+          className={`${panelClass} ${tintOf(panel)} @container grid grid-cols-1 content-start gap-[0.5em] [--figure:4.2em]`}
         >
-          <Title panel={panel} />
-          <Headings subject={subject} hasButtons={controls !== undefined} />
+          <Headings subject={subject} hasButtons={controls !== undefined}>
+            <Title panel={panel} />
+          </Headings>
           {panel.sites.map((site) => (
             <Row
               key={site.id}
@@ -101,6 +103,7 @@ export function TilePanels(props: RoomProps) {
           <div
             // biome-ignore lint/suspicious/noArrayIndexKey: a panel keeps its tiles when a partition renames it.
             key={i}
+            data-panel
             style={
               { "--columns": own, "--lines": lines, "--share": Math.min(...columns) / own } as CSSProperties
             }

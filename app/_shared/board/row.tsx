@@ -32,7 +32,7 @@ type GridProps = {
   readonly subject: BoardSubject;
   readonly hasButtons?: boolean | undefined;
   readonly className?: string | undefined;
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 };
 
 export function BoardGrid({ subject, hasButtons, className, children }: GridProps) {
@@ -57,10 +57,11 @@ export function BoardFrame({ subject, className, children }: GridProps) {
   );
 }
 
-export function Headings({ subject, hasButtons, className }: Omit<GridProps, "children">) {
+/** `children` stand above the names. */
+export function Headings({ subject, hasButtons, className, children }: GridProps) {
   return (
     <div className={cx(columns, "items-end text-muted", className)}>
-      <span />
+      <div className="text-text">{children}</div>
       <div className={wideColumn}>{subject.heading}</div>
       <span aria-hidden="true" className="flex">
         {subject.labels.map((label) => (
@@ -132,7 +133,10 @@ export function Row({ row, pod, subject, controls, isAwaited }: RowProps) {
             <b
               translate="no"
               title={text}
-              className={cx("font-strong", text.length <= 4 && "@[27em]:text-[1.6em]")}
+              className={cx(
+                "font-strong",
+                text.length <= 4 && "in-data-panel:text-[1.6em] @[27em]:text-[1.6em]",
+              )}
             >
               {text}
             </b>{" "}

@@ -39,6 +39,9 @@ function useHasGrown(count: number): boolean {
   return hasGrown;
 }
 
+/** On a filled tile, a mark in its usual colour would vanish. */
+const invertedMark =
+  "[--primary-ink:var(--text)] [--primary:var(--canvas)] [--replica-ink:var(--text)] [--replica:var(--canvas)]";
 const litLooks = ["bg-ice-cliff text-canvas", "bg-sand-cliff text-canvas", "bg-heath-cliff text-canvas"];
 
 /** A site in a large class: its city, its role and its state. */
@@ -64,19 +67,19 @@ export function Tile({ site, pod, side, isIsolated, isAwaited, note, onChoose }:
         {...(onChoose && { type: "button", onClick: onChoose })}
         style={{ "--name": textWidth(site.city) } as CSSProperties}
         className={cx(
-          "relative flex min-h-[max(1.5em,24px)] items-center gap-[0.15em] rounded-[0.38em] px-[0.2em] text-left text-[length:min(var(--tile),14.4cqw)] transition-colors print-exact",
+          "relative flex min-h-[max(1.5em,24px)] items-center gap-[0.1em] rounded-[0.38em] px-[0.15em] text-left text-[length:min(var(--tile),15.4cqw)] transition-colors print-exact",
           look(),
           isAwaited && `${awaitedClass} font-strong`,
           onChoose && "cursor-pointer hover:underline",
         )}
       >
         {Icon ? (
-          <Icon aria-hidden="true" strokeWidth={2.5} className="size-[1.2em] shrink-0 p-[0.15em]" />
+          <Icon aria-hidden="true" strokeWidth={2.5} className="size-[1.15em] shrink-0 p-[0.12em]" />
         ) : (
           <SiteIcon
             state={state}
             variant={markVariantOf(pod.view)}
-            className={cx("size-[1.2em] shrink-0 rounded-full", (isPrimary || isLit) && "bg-surface")}
+            className={cx("size-[1.15em] shrink-0", (isPrimary || isLit) && invertedMark)}
           />
         )}
         <span className="sr-only">
@@ -87,7 +90,7 @@ export function Tile({ site, pod, side, isIsolated, isAwaited, note, onChoose }:
           {/* A long name is set smaller, because a student must be able to read all of it. */}
           <span
             aria-hidden="true"
-            className="block text-[length:min(1em,(100cqw-1.5em)/var(--name)*1.08)] tracking-[-0.03em] whitespace-nowrap"
+            className="block text-[length:min(1em,(100cqw-1.6em)/var(--name)*1.06)] tracking-[-0.03em] whitespace-nowrap"
           >
             {site.city}
           </span>{" "}

@@ -52,8 +52,8 @@ function CoordinatorBar({ pod }: Pick<Props, "pod">) {
 }
 
 /** As many as fit at the smallest size that the back row can read. */
-const maxRows = 6;
-/** Without a lesson, a few rows spread out to fill the screen. Tiles always do. */
+export const maxRows = 6;
+/** Without a lesson, a few rows spread out to fill the screen. Panels always do. */
 const spreadRowEm = 5;
 const spreadBoardEm = 15;
 
@@ -64,7 +64,7 @@ export function ProjectedBoard({ lab, pod, asked, className = "" }: BoardProps) 
   const rows = lab.lesson || layout !== "rows" ? 0 : occupiedSitesOf(pod).length;
   return (
     <ShrinkToFit
-      className={cx("text-wall-words portrait:px-10", layout === "tiles" && "grid grid-cols-1", className)}
+      className={cx("text-wall-words portrait:px-10", layout !== "rows" && "grid grid-cols-1", className)}
     >
       <div
         style={{ minHeight: `${Math.min(rows * spreadRowEm, spreadBoardEm)}em` }}
