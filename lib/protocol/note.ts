@@ -25,6 +25,7 @@ function fromServer(note: Recorded) {
   if (writtenOff) return { is: "write-off", sites: writtenOff } as const;
   if (counted) return { is: "checkpoint", totals: counted } as const;
   if (byHand) return { is: "by-hand", ...byHand } as const;
+  if (note.joint) return { is: "joint-fault", step: note.joint } as const;
   if (stranded) return { is: "stranded", ...stranded } as const;
   return note.endsRun ? ({ is: "end-of-run" } as const) : null;
 }

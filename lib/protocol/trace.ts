@@ -2,6 +2,7 @@ import * as z from "zod/mini";
 import { clusterSchema, lwwOrderNames } from "./cluster";
 import { errorCodeNames } from "./error-code";
 import { nodeIdSchema, opIdSchema, siteIdSchema } from "./ids";
+import { jointFaultSchema } from "./joint-fault";
 import { cityLossSchema } from "./lab/seat";
 import { outageSchema, podMetricsSchema } from "./lab/snapshot";
 import { loadSampleSchema } from "./load";
@@ -230,6 +231,8 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     begins: z.optional(z.int()),
     /** From the coordinator: a student carried out this step of the lesson, so the fault was intended. */
     byHand: z.optional(z.object({ verb: z.string(), site: siteIdSchema })),
+    /** From the coordinator: the teacher asked sites to fail together, asked them back, or stopped waiting for them. */
+    joint: z.optional(z.union([jointFaultSchema, z.enum(["recalled", "ended"])])),
     /**
      * From the coordinator: `site` returned after its act had ended. Its writes that reached no site other than those
      * `missing` at the end can never replicate, and are lost.

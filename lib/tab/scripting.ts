@@ -28,6 +28,7 @@ export type ScriptState = Pick<EngineSnapshot, "epoch" | "primary" | "position" 
   readonly role: EngineSnapshot["role"] | "customer" | "waiting";
   readonly act:
     | (Omit<SeatAct, "answer" | "votes" | "poll" | "tried" | "question" | "isForming"> & {
+        readonly prompt: RunningSeat["prompt"];
         readonly question: Omit<ActQuestion, "soon"> | null;
         readonly choice?: ActChoice;
         readonly request?: OperatorRequest;
@@ -233,9 +234,9 @@ function stateOf(view: RunningSeat): ScriptState {
   };
 }
 
-function scriptAct({ act, snapshot }: RunningSeat): ScriptState["act"] {
+function scriptAct({ act, prompt, snapshot }: RunningSeat): ScriptState["act"] {
   if (act === null) return null;
-  const { id, step, task, side, prompt } = act;
+  const { id, step, task, side } = act;
   const asked = snapshot?.lesson?.act?.check ?? act.question;
   const question = asked && { ask: asked.ask, answers: asked.answers };
   const choice = act.poll?.kind === "choice" && snapshot?.lesson?.acts.find((each) => each.id === id)?.choice;

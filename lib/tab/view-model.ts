@@ -67,6 +67,8 @@ type SeatBase = {
   readonly podSnapshot: SeatPod | null;
   /** The act under way; null in the lobby and in a lab without a lesson. */
   readonly act: SeatAct | null;
+  /** What a `byHand` step, or the teacher, asks this student to do now. */
+  readonly prompt: "close-tab" | "go-offline" | "reconnect" | OperatorVerb | null;
   /** This seat's last 100 operations, newest first. */
   readonly ops: readonly OpLine[];
   /** False if `ops` may be incomplete for this act, because of truncation or a reload. */
@@ -121,8 +123,6 @@ export type SeatAct = {
   readonly task: ActTask;
   /** The cluster is still starting up. */
   readonly isForming: boolean;
-  /** What a `byHand` step asks this student to do now. */
-  readonly prompt: "close-tab" | "go-offline" | "reconnect" | OperatorVerb | null;
   readonly voting?: SeatVoting | undefined;
   readonly question: ActQuestion | null;
   readonly poll?: Poll | undefined;
@@ -186,7 +186,7 @@ export type Seat = {
   readonly requestSeat: (site: SiteId) => void;
   /** Submits a tested merge function. False if the server did not accept it. */
   readonly tried: (tried: MergeAttempt) => Promise<boolean>;
-  /** Asks the lab to do what `act.prompt` asks of the student. */
+  /** Asks the lab to do what `prompt` asks of the student. */
   readonly assist: () => void;
   /** Answers the prompt `promote` with a site, and `op` or `resolve` with a number. False if it was not accepted. */
   readonly decide: (choice: Decision) => Promise<boolean>;

@@ -80,8 +80,10 @@ function serveSeat(
     }
     peer.sockets.control?.emit("signal", { from: site, fromIncarnation: from.incarnation, signal });
   });
-  guard.on("assist", assistMessage, ([verb]) => {
-    if (currentPod() === null) guard.drop("NOT_ALLOWED");
+  guard.on("assist", assistMessage, async ([verb]) => {
+    const pod = currentPod();
+    if (pod === null) guard.drop("NOT_ALLOWED");
+    else if (lab.jointFaults.isOpen()) await lab.jointFaults.finish(pod, site);
     else lab.conductor?.assist(site, verb);
   });
   guard.on("decide", decideMessage, async ([request, choice], ack) => {

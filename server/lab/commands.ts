@@ -26,7 +26,7 @@ import { refusalOfCommand } from "../visitor-budget";
 import type { Lab } from "./lab";
 import { classVerbs, isCrashed, type PodVerb, refuse, runForPod, type VerbAnswer } from "./pod-verbs";
 import { seatsByCity, seatsInCity } from "./seats";
-import { activeLesson, hasGroups, type LabState, podOf } from "./state";
+import { activeLesson, hasGroups, type LabState, podOf, seatsOf } from "./state";
 import { teachersTextIn } from "./text-visibility";
 
 type Command =
@@ -101,6 +101,7 @@ function selectPods(lab: Lab, pods: readonly Pod[], verb: PodVerb): Result<Comma
 /** Runs the verb on every pod. Returns the first refusal, if any. */
 async function runForPods(lab: Lab, pods: readonly Pod[], verb: PodVerb): Promise<VerbAnswer> {
   const isRedundant = pods.every((pod) => changesNoFault(lab, pod, verb));
+  if (verb.do === "repair") for (const pod of pods) lab.jointFaults.recall(pod);
   const beginsExperiment = isFault(verb)
     ? effectOf(verb.do) !== "repairs"
     : verb.do === "reset" || verb.do === "configure";
@@ -246,6 +247,11 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     case "withdrawQuestion":
       await lab.predictions.withdraw();
       return ok({ unreached: [] });
+    case "askToFail":
+      return askToFail(lab, verb);
+    case "finishRequest":
+      await Promise.all(lab.pods().map((pod) => lab.jointFaults.finish(pod)));
+      return ok({ unreached: [] });
     case "whatIf": {
       if (lab.whatIf === null) return refuse("This lab has no lesson.");
       const refused = await lab.whatIf.open(verb.position);
@@ -298,10 +304,24 @@ async function showResult(
 
 async function ask(lab: Lab, { topic }: Extract<ClassVerb, { do: "ask" }>): Promise<VerbAnswer> {
   if (activeLesson(lab.state())) return refuse("The lesson asks its own questions.");
+  if (lab.jointFaults.isOpen()) return refuse("Ask before the fault. Bring everybody back first.");
   const refused = await lab.predictions.ask(topic);
   if (refused !== null) return refuse(refused);
   lab.pages.hide();
   await hideResults(lab, lab.pods());
+  return ok({ unreached: [] });
+}
+
+async function askToFail(lab: Lab, verb: Extract<ClassVerb, { do: "askToFail" }>): Promise<VerbAnswer> {
+  if (activeLesson(lab.state())) return refuse("The lesson makes its own requests.");
+  const pods = lab.pods().filter(({ id }) => seatsOf(lab.state(), id).length > 0);
+  const [refused] = pods.flatMap((pod) => lab.jointFaults.refusalOf(pod, verb) ?? []);
+  if (refused || pods.length === 0) return refuse(refused ?? "Nobody has joined yet.");
+  await Promise.all([
+    hideResults(lab, pods),
+    lab.predictions.close(pods),
+    ...pods.map((pod) => lab.jointFaults.ask(pod, verb)),
+  ]);
   return ok({ unreached: [] });
 }
 

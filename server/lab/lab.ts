@@ -21,6 +21,7 @@ import { classSnapshot } from "./class/snapshot";
 import { createWhatIf, type WhatIf, whatIfSnapshot } from "./class/what-if";
 import type { Experiments } from "./experiments";
 import { createExperiments } from "./experiments";
+import { createJointFaults, type JointFaults } from "./joint-faults";
 import type { LabLog } from "./log";
 import { markedExperiments } from "./marked-experiments";
 import type { OneCluster } from "./one-cluster";
@@ -58,6 +59,7 @@ export type Lab = {
   readonly predictions: Predictions;
   /** Resolves to true once the answer is stored, and to false if it is refused. */
   readonly chooseSide: (seatId: SeatId, side: SideAnswer) => Promise<boolean>;
+  readonly jointFaults: JointFaults;
   readonly labBots: LabBots;
   readonly rest: Rest;
   readonly pastActs: PastActs;
@@ -164,6 +166,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
   });
   const activeExperiments = () => (activeLesson(state()) === null ? experiments : null);
   const predictions = createPredictions({ log, pods: allPods, isHere: seating.isHere, onChange });
+  const jointFaults = createJointFaults({ ...options, seating, pods: allPods, onChange });
   const feedback = createFeedbackTracker({
     state,
     clock,
@@ -234,6 +237,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
       }),
       pods: allPods()
         .map((pod) => withRoomSides(state(), pruneHealthyLinks(pod.snapshot())))
+        .map(jointFaults.withRequest)
         .map((pod) => (marked ? predictions.withQuestion(experiments.withResult(pod), marked) : pod)),
     };
     const readBy = (reader: Reader) => once(() => redactSnapshot(original, state(), reader));
@@ -290,6 +294,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
       onChange();
       return true;
     },
+    jointFaults,
     labBots,
     rest,
     pastActs,
@@ -304,6 +309,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
       conductor?.close();
       oneCluster.close();
       experiments.close();
+      jointFaults.close();
       rest.close();
       labBots.close();
       feedback.close();

@@ -59,6 +59,8 @@ export const classVerbs = [
   "hideResult",
   "ask",
   "withdrawQuestion",
+  "askToFail",
+  "finishRequest",
   "whatIf",
   "backToLesson",
 ] as const satisfies readonly CommandVerb["do"][];

@@ -1,5 +1,5 @@
 import type { SeatId, SiteId } from "../../lib/protocol/ids";
-import { pendingIn } from "../../lib/protocol/lab/lesson";
+import { pendingIn } from "../../lib/protocol/lab/hand-step";
 import type { PrivateSeatState } from "../../lib/protocol/lab/seat";
 import type { SeatRequest } from "../../lib/protocol/lab/teacher";
 import { ifPlaying } from "../../lib/teaching/lesson/phases";

@@ -237,7 +237,9 @@ export function createPod(options: PodOptions): Pod {
     recorded: () => (evidence.isComplete() ? history : null),
     isAskedAway(site) {
       const now = run();
-      return now != null && plannedAbsences(now).includes(site);
+      return (act && now ? plannedAbsences(now) : (history.jointFaults.current()?.sites ?? [])).includes(
+        site,
+      );
     },
     isHidden: (site) => coordinator.snapshot().sites.some((each) => each.site === site && each.hidden),
   });
@@ -281,7 +283,7 @@ export function createPod(options: PodOptions): Pod {
     clientCities: clientCitiesOf(log.state(), id),
     isAct: act !== undefined,
     isRouted: act?.task.by === "route",
-    isHandsOn: act !== undefined && offlineForMs(act) !== null,
+    isHandsOn: act ? offlineForMs(act) !== null : history.jointFaults.current()?.how === "isolate",
     // Sites assigned to a seat, whether or not its tab is open.
     held: new Set(runnersOf(log.state(), id).map(({ site }) => site)),
     running: new Set(awake()),

@@ -50,7 +50,7 @@ function findPlaces(lab: OpenLab): Places {
 }
 
 /** The students take turns, and do not wait for their answers. */
-async function voteFor(lab: OpenLab, ms: number): Promise<void> {
+export async function voteFor(lab: OpenLab, ms: number): Promise<void> {
   await lab.time.sleep(marginMs);
   for (let turn = 0; turn < ms / 350; turn += 1) {
     const phone = lab.phone((7 * turn) % lab.phones.length);
@@ -127,7 +127,7 @@ export async function playFaults(lab: OpenLab, names: readonly ConsoleFault[]): 
 }
 
 /** What most of the sites that hold the counter have in their engines. */
-function readTotal({ phones }: OpenLab): number {
+export function readTotal({ phones }: OpenLab): number {
   const totals = phones.flatMap(
     (phone) => phone.tab()?.site()?.runtime()?.snapshot().keys.votes?.value ?? [],
   );
@@ -207,7 +207,11 @@ function checkPromotions(results: readonly Experiment[], { promotions, faultsMs 
 }
 
 /** `added` is how much the counter grew. A vote that timed out may be in it. */
-function checkLosses(results: readonly Experiment[], { writes }: Truth, added: number): void {
+export function checkLosses(
+  results: readonly Experiment[],
+  { writes }: Pick<Truth, "writes">,
+  added: number,
+): void {
   const unconfirmed = writes.filter(({ status }) => status === "unknown").length;
   const least = countSaved(writes) - added;
   const counts = results.map(({ result }) => result.writes.lost);
@@ -225,7 +229,7 @@ function checkLosses(results: readonly Experiment[], { writes }: Truth, added: n
   }
 }
 
-function checkPages(lab: OpenLab, experiment: Experiment): void {
+export function checkPages(lab: OpenLab, experiment: Experiment): void {
   const snapshot = lab.lab().snapshot();
   const { code, experiments = [] } = snapshot;
   const report = { code, title: "", beganAt: "2026-01-01", expiresAt: "2026-01-02", experiments };

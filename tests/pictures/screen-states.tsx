@@ -2,7 +2,7 @@ import { ScreenView } from "@/app/(class)/screen/_components/screen-view";
 import { cities } from "@/lib/cluster/presets/cities";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
-import type { HandStep } from "../../lib/protocol/lab/lesson";
+import type { HandStep } from "../../lib/protocol/lab/hand-step";
 import { BusyScreen } from "./busy-screen";
 import {
   aCity,

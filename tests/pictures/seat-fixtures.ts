@@ -177,7 +177,6 @@ export function act(overrides: Partial<SeatAct> = {}): SeatAct {
     answer: null,
     tried: null,
     side: null,
-    prompt: null,
     ...overrides,
   };
 }
@@ -267,6 +266,7 @@ function factsOf(id: SiteId, snapshot: LabSnapshot) {
     freshSeat: false,
     server: "connected" as const,
     serverAwaySince: null,
+    prompt: null,
     offline: null,
     missedAct: null,
     cannotWrite: null,

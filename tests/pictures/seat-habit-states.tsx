@@ -9,7 +9,8 @@ const heldOffline = [site("nairobi")];
 const ops = [op(1, aVote, "nairobi")];
 const views = {
   "shut-down-first": siteSeat("mumbai", lab([pod("postgres-async", "mumbai")]), {
-    act: act({ prompt: "close-tab" }),
+    prompt: "close-tab",
+    act: act(),
   }),
   held: handsOnSeat({ heldOffline }, offlineWith(7)),
   "held-needs-writes": handsOnSeat({ heldOffline, blockedBy: "needs-writes" }, offlineWith(0)),

@@ -48,4 +48,4 @@ export function handsOnSeat(now: Partial<Current>, seat: Partial<SiteSeat> = {})
 }
 
 export const offlineWith = (saved: number) => ({ offline: { sinceMs: 0, saved } });
-export const askedToReconnect = { act: act({ task: localVote, prompt: "reconnect" }) };
+export const askedToReconnect = { prompt: "reconnect" as const, act: act({ task: localVote }) };

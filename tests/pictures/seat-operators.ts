@@ -9,9 +9,9 @@ function askedTo(
 ): SiteSeat {
   const base = lab([pod(verb === "promote" ? "postgres-async" : "couchdb", null)]);
   const byHand = { do: verb, sites: [site("nairobi")], done: [], request: { id: "1/1", ...request } };
-  const current = { ...act({ step: "break", prompt: verb }), byHand, voting: undefined };
+  const current = { ...act({ step: "break" }), byHand, voting: undefined };
   const lesson = { name: "Failover", minutes: 20, acts: [], act: current, isOver: false };
-  const seat = siteSeat("nairobi", base, { snapshot: { ...base, lesson }, act: current });
+  const seat = siteSeat("nairobi", base, { snapshot: { ...base, lesson }, act: current, prompt: verb });
   return { ...seat, engine: { ...seat.engine, keys } };
 }
 

@@ -175,13 +175,14 @@ export const seatStates: readonly PageState[] = [
     }),
   ),
   seatState("customer", aClientSeat("delhi", healthy, { act: act(), ops: [op(1, aVote, "unknown")] })),
-  seatState("hands-on-close-tab", siteSeat("mumbai", healthy, { act: act({ prompt: "close-tab" }) })),
-  seatState("hands-on-go-offline", siteSeat("nairobi", healthy, { act: act({ prompt: "go-offline" }) })),
+  seatState("hands-on-close-tab", siteSeat("mumbai", healthy, { prompt: "close-tab", act: act() })),
+  seatState("hands-on-go-offline", siteSeat("nairobi", healthy, { prompt: "go-offline", act: act() })),
   ...([null, "reconnect"] as const).map((prompt) =>
     seatState(
       `hands-on-${prompt ?? "offline"}`,
       siteSeat("nairobi", activeActive, {
-        act: act({ prompt, task: { ...act().task, by: "site" } }),
+        prompt,
+        act: act({ task: { ...act().task, by: "site" } }),
         engine: { role: "primary" },
         offline: { sinceMs: 0, saved: 7 },
       }),

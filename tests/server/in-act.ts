@@ -1,5 +1,5 @@
 import { must } from "@/lib/kernel/assert";
-import type { HandStep } from "@/lib/protocol/lab/lesson";
+import type { HandStep } from "@/lib/protocol/lab/hand-step";
 import { importableActs, lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { inRoom, type Room } from "../soak/class/room";
 import { obedient } from "../soak/class/student";

@@ -106,7 +106,7 @@ test("a rehearsal with 300 students has six authors", () => {
 
 test("[L23] authors who lose the server but keep their links edit alone, and the console claims no outage", () =>
   inAct("same-typo", { habits: idle }, async (room) => {
-    await room.until(() => room.phones.every((phone) => viewOn(phone).act?.prompt === "go-offline"), 60_000);
+    await room.until(() => room.phones.every((phone) => viewOn(phone).prompt === "go-offline"), 60_000);
     for (const phone of room.phones) {
       phone.setOffline = () => {};
       phone.setNetwork({ hasServer: false });

@@ -50,7 +50,7 @@ test("a phone that returns after the lesson does not make the CRDT lose votes", 
   inAct("offline-crdt", async (room) => {
     await room.press({ do: "next" });
     const late = await askedTo(room, "isolate");
-    await room.until(() => late.tab()?.view()?.act?.prompt === "go-offline", 5000);
+    await room.until(() => late.tab()?.view()?.prompt === "go-offline", 5000);
     late.setOffline(true);
     await resultOf(room);
     await room.press({ do: "next" });

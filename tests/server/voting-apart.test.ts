@@ -102,9 +102,9 @@ test.each([4, 11])("[L32] a CRDT counts the votes of %i students at their own si
 const ignoresRequests = { ...obedient, request: { ignore: 1, assist: 0 } };
 
 async function firstAsked(room: Room): Promise<Phone> {
-  await room.until(() => room.phones.some((phone) => actOn(phone)?.prompt === "go-offline"), 30_000);
+  await room.until(() => room.phones.some((phone) => phone.tab()?.view()?.prompt === "go-offline"), 30_000);
   return must(
-    room.phones.find((phone) => actOn(phone)?.prompt === "go-offline"),
+    room.phones.find((phone) => phone.tab()?.view()?.prompt === "go-offline"),
     "a phone is asked",
   );
 }
@@ -116,11 +116,11 @@ test("[L30] [L31] an offline phone votes alone, asks to reconnect and stays cut 
     await room.time.sleep(10_000);
     expect(room.phones.filter((each) => actOn(each)?.voting?.is === "open")).toEqual([phone]);
     await room.time.sleep(16_000);
-    expect(actOn(phone)).toMatchObject({ voting: { is: "closed" }, prompt: "reconnect" });
+    expect(phone.tab()?.view()).toMatchObject({ act: { voting: { is: "closed" } }, prompt: "reconnect" });
     phone.setOffline(false);
     await room.until(() => room.act()?.voting?.is === "closed", 60_000);
     expect(room.act()?.heldOffline).toEqual([phone.site]);
-    expect(actOn(phone)).toMatchObject({ voting: { is: "closed" }, prompt: null });
+    expect(phone.tab()?.view()).toMatchObject({ act: { voting: { is: "closed" } }, prompt: null });
     await expectFiguresToAddUp(room);
   }));
 
@@ -131,7 +131,7 @@ test("[L31] a phone that is back before the lab has missed it has not voted", ()
     await room.time.sleep(2000);
     phone.setOffline(false);
     await room.time.sleep(8000);
-    expect([savedVotes(room), actOn(phone)?.prompt]).toEqual([0, "go-offline"]);
+    expect([savedVotes(room), phone.tab()?.view()?.prompt]).toEqual([0, "go-offline"]);
   }));
 
 test("[L31] Next closes the buttons before anybody is reconnected", () =>

@@ -66,9 +66,7 @@ function keyOf({ screen, lab, phones }: Moment, seats: readonly string[]): strin
   const [pod] = lab.pods;
   const prompts = seats.map((seat) => {
     const view = phones[seat];
-    return (
-      view && [seatSceneOf(view, new Set()), view.act?.prompt, view.offline === null, view.act?.voting?.is]
-    );
+    return view && [seatSceneOf(view, new Set()), view.prompt, view.offline === null, view.act?.voting?.is];
   });
   if (screen === "result") return JSON.stringify([resultOf(lab), prompts]);
   return JSON.stringify([
@@ -97,7 +95,7 @@ function seatsInvolved(samples: readonly Moment[]): readonly string[] {
 }
 
 const experiences: readonly ((view: RunningSeat) => boolean)[] = [
-  ({ act }) => act?.prompt != null,
+  ({ prompt }) => prompt !== null,
   (view) => view.part === "site" && (view.state !== "running" || view.clock.skewMs !== 0),
   ({ part, site, podSnapshot }) => part === "site" && podSnapshot?.view.primary === site,
   ({ lostCount }) => lostCount > 0,

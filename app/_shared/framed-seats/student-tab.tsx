@@ -5,7 +5,7 @@ import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { markVariantOf, type SiteState, siteStateIn } from "@/app/_shared/site/site-state";
 import { cx } from "@/app/_shared/ui/cx";
 import { useSettled } from "@/app/_shared/ui/use-settled";
-import type { HandStep } from "@/lib/protocol/lab/lesson";
+import type { HandStep } from "@/lib/protocol/lab/hand-step";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { disklessSlotOf, tabMemory } from "@/lib/tab/disk/tab-memory";
 import type { Student } from "./roster";

@@ -53,6 +53,10 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], Verb["do"]
   choose: "Selects which of the students' merge functions the class runs. `code` is its source.",
   ask: "Without a lesson: [asks the class to predict](no-lesson.md#predict) whether a saved vote will be lost (`loss`) or who can still write (`writers`). The next experiment marks the answers.",
   withdrawQuestion: "Withdraws the question that has no result yet, and discards its answers.",
+  askToFail:
+    "Without a lesson: [asks students to fail together](no-lesson.md#together), by closing their tabs (`crash`) or going offline (`isolate`). Without `side`, it asks everybody. `repair` asks them back.",
+  finishRequest:
+    "Causes the requested fault for the sites that have not or, once they have been asked back, stops waiting for them.",
   whatIf:
     "At an act's result or after the last act, [sets the lesson aside](teaching.md#what-if). The lab then takes the commands of one without a lesson, and refuses to move through the lesson.",
   backToLesson: "Ends a `whatIf`, and shows the screen that the class left.",

@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { clusterPatchSchema } from "../cluster";
 import { type PodId, podIdSchema, seatIdSchema, siteIdSchema } from "../ids";
+import { jointFaultSchema } from "../joint-fault";
 import { limits } from "../limits";
 import { verbSchema } from "../verb";
 import { actStepSchema, mergeAttemptSchema } from "./lesson";
@@ -50,6 +51,12 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   z.strictObject({ do: z.literal("hideResult") }),
   z.strictObject({ do: z.literal("ask"), topic: predictionTopicSchema }),
   z.strictObject({ do: z.literal("withdrawQuestion") }),
+  z.strictObject({
+    do: z.literal("askToFail"),
+    how: jointFaultSchema.shape.how,
+    side: jointFaultSchema.shape.side,
+  }),
+  z.strictObject({ do: z.literal("finishRequest") }),
   z.strictObject({ do: z.literal("lock") }),
   z.strictObject({ do: z.literal("unlock") }),
   /** Removes whoever runs the site or, in a lesson, the student with that `seat` number in the city. */

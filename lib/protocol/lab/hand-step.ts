@@ -27,6 +27,19 @@ export const operatorRequestSchema = z.object({
 });
 export type OperatorRequest = z.infer<typeof operatorRequestSchema>;
 
+/** A step that waits for students. `done` lists those of `sites` for which it has happened. */
+export const handStepSchema = z.object({
+  do: z.enum(handVerbs),
+  sites: z.array(siteIdSchema),
+  done: z.array(siteIdSchema),
+  request: z.optional(operatorRequestSchema),
+});
+export type HandStep = z.infer<typeof handStepSchema>;
+
+export function pendingIn({ sites, done }: HandStep): HandStep["sites"] {
+  return sites.filter((site) => !done.includes(site));
+}
+
 /** The site to promote, or the number to write. */
 export const decisionSchema = z.union([z.string().check(z.maxLength(64)), z.number()]);
 export type Decision = z.infer<typeof decisionSchema>;

@@ -2,7 +2,7 @@ import * as z from "zod/mini";
 import { siteIdSchema } from "../ids";
 import { limits } from "../limits";
 import { figureNames } from "./figures";
-import { handVerbs, operatorRequestSchema } from "./hand-step";
+import { handStepSchema } from "./hand-step";
 import { measureNames } from "./measures";
 import { pictureNames, writtenValueSchema } from "./mechanism";
 import { attemptSchema, checkSchema, choiceSchema, pollSchema, questionSchema, slideSchema } from "./poll";
@@ -44,19 +44,6 @@ export const classFunctionSchema = z.object({
 export type ClassFunction = z.infer<typeof classFunctionSchema>;
 
 export type ActQuestion = z.infer<typeof questionSchema>;
-
-/** A step that waits for students. `done` lists those of `sites` for which it has happened. */
-const handStepSchema = z.object({
-  do: z.enum(handVerbs),
-  sites: z.array(siteIdSchema),
-  done: z.array(siteIdSchema),
-  request: z.optional(operatorRequestSchema),
-});
-export type HandStep = z.infer<typeof handStepSchema>;
-
-export function pendingIn({ sites, done }: HandStep): HandStep["sites"] {
-  return sites.filter((site) => !done.includes(site));
-}
 
 /** What keeps an act from its next step, and needs somebody in the room to fix it. */
 const blockerSchema = z.enum([

@@ -23,6 +23,7 @@ const picked = {
     result: true,
     question: true,
     marked: true,
+    byHand: true,
     comparison: true,
     dataChange: true,
   },

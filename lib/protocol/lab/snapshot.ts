@@ -7,6 +7,7 @@ import { positionSchema } from "../position";
 import { roleSchema, statusSchema, viewSchema } from "../view";
 import { citySnapshotSchema } from "./city";
 import type { Experiment } from "./experiment";
+import { handStepSchema } from "./hand-step";
 import { comparisonSchema, dataChangeSchema, holdingSchema } from "./holding";
 import { lessonSnapshotSchema, sideSnapshotSchema } from "./lesson";
 import { liveReadingSchema } from "./live";
@@ -151,6 +152,8 @@ export const podSnapshotSchema = z.object({
   isMerging: z.optional(z.literal(true)),
   comparison: z.optional(comparisonSchema),
   dataChange: z.optional(dataChangeSchema),
+  /** Outside an act: the sites that the teacher has asked to fail together, or to come back. */
+  byHand: z.optional(handStepSchema),
   /** The question before the next result, how many have answered it, and the one that `result` has marked. */
   question: z.optional(pendingQuestionSchema),
   turnout: z.optional(z.object({ answered: z.int(), polled: z.int() })),

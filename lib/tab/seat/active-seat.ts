@@ -15,6 +15,7 @@ import { followUpgrade } from "../server/upgrade";
 import type { RunningSeat, Seat } from "../view-model";
 import { type AssignedSeat, type AssignedSeatOptions, createAssignedSeat } from "./assigned-seat";
 import { createSeatFeed, type SeatFeed } from "./feed";
+import { handStepOf } from "./hands-on";
 import { announceInUse } from "./live-tabs";
 import { createMissedActs, type MissedActs, type UnsettledStore } from "./missed-acts";
 import { createOpIds } from "./operations";
@@ -149,9 +150,10 @@ export function createActiveSeat(
     answer: createVoter("answer", feed, connection),
     pick: createVoter("pick", feed, connection),
     assist() {
-      const { byHand, voting } = feed.snapshot()?.lesson?.act ?? {};
+      const { voting } = feed.snapshot()?.lesson?.act ?? {};
       // A student who has voted offline may ask to come back while others are still being asked to leave.
-      const verb = voting !== undefined && presenter.view()?.offline ? "heal" : byHand?.do;
+      const verb =
+        voting !== undefined && presenter.view()?.offline ? "heal" : handStepOf(feed, assigned)?.do;
       if (verb !== undefined) connection.assist(verb);
     },
     async decide(choice) {

@@ -1,7 +1,8 @@
 import type { SiteId } from "../../protocol/ids";
-import { pendingIn } from "../../protocol/lab/lesson";
+import { type HandStep, pendingIn } from "../../protocol/lab/hand-step";
+import { assignedPod } from "../../protocol/lab/seat";
 import { isVotingOpen, type Voting, votingDelayMs } from "../../protocol/lab/voting";
-import type { RunningSeat, SeatAct, SeatVoting } from "../view-model";
+import type { RunningSeat, SeatVoting } from "../view-model";
 import type { ShownAssignment } from "./assigned-seat";
 import type { SeatFeed } from "./feed";
 
@@ -15,9 +16,15 @@ const prompts = {
   resolve: "resolve",
 } as const;
 
+/** The step that the lesson, or else the teacher, is waiting for. */
+export function handStepOf(feed: SeatFeed, { place }: Pick<ShownAssignment, "place">): HandStep | undefined {
+  const { lesson, pods } = feed.snapshot() ?? {};
+  return (lesson?.act ?? pods?.find(({ id }) => id === assignedPod(place)))?.byHand;
+}
+
 /** The manual step requested of this student. An offline phone gets no messages, so it times the prompt locally. */
-export function promptOf(city: SiteId, feed: SeatFeed, assigned: ShownAssignment): SeatAct["prompt"] {
-  const { byHand, offlineForMs, voting, heldOffline } = feed.snapshot()?.lesson?.act ?? {};
+export function promptOf(city: SiteId, feed: SeatFeed, assigned: ShownAssignment): RunningSeat["prompt"] {
+  const { offlineForMs, voting, heldOffline } = feed.snapshot()?.lesson?.act ?? {};
   const { serverAwaySince } = feed.status();
   const offline = offlineOf(feed, assigned);
   if (offline !== null && voting !== undefined) {
@@ -27,18 +34,20 @@ export function promptOf(city: SiteId, feed: SeatFeed, assigned: ShownAssignment
   }
   if (serverAwaySince !== null)
     return offlineForMs !== undefined && feed.now() - serverAwaySince > offlineForMs ? "reconnect" : null;
+  const byHand = handStepOf(feed, assigned);
   return byHand !== undefined && pendingIn(byHand).includes(city) ? prompts[byHand.do] : null;
 }
 
 /**
- * A device is offline if it reaches neither the server nor a peer; with a peer, it is the server that is down. In an
- * act that sends students offline, a site that the lab has isolated for its student counts too.
+ * A device is offline if it reaches neither the server nor a peer; with a peer, it is the server that is down. While
+ * students are being sent offline, a site that the lab has isolated for its student counts too.
  */
-export function offlineOf(feed: SeatFeed, { site, operations }: ShownAssignment): RunningSeat["offline"] {
+export function offlineOf(feed: SeatFeed, assigned: ShownAssignment): RunningSeat["offline"] {
+  const { site, operations } = assigned;
   const { serverAwaySince } = feed.status();
   const hasPeer = () => feed.isOnline() && site?.process()?.running()?.up().length;
   const act = feed.snapshot()?.lesson?.act;
-  const isHandsOn = act?.offlineForMs !== undefined;
+  const isHandsOn = act?.offlineForMs !== undefined || handStepOf(feed, assigned)?.do === "isolate";
   const sinceMs =
     (isHandsOn ? site?.isolatedSince() : null) ??
     (serverAwaySince === null || hasPeer() ? null : serverAwaySince);

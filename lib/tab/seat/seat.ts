@@ -155,7 +155,7 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
     onClose: () => transitionTo(joining),
     onVisibility(hidden) {
       // Opening the tab switcher may be the last event that a phone's page gets.
-      if (hidden && device === "touch" && activeSeat()?.view()?.act?.prompt === "close-tab") shutDown();
+      if (hidden && device === "touch" && activeSeat()?.view()?.prompt === "close-tab") shutDown();
       else activeSeat()?.visibility(hidden);
     },
   });

@@ -69,8 +69,8 @@ export function seatViewOf(parts: SeatViewParts): RunningSeat | null {
 
 /** The previous pod's view while the next site starts. It holds back the task, since no site could serve it. */
 export function whileStarting(last: RunningSeat): RunningSeat {
-  const act = last.act && { ...last.act, isForming: true, prompt: null };
-  return { ...last, act, offline: null, cannotWrite: "This site is starting." };
+  const act = last.act && { ...last.act, isForming: true };
+  return { ...last, act, prompt: null, offline: null, cannotWrite: "This site is starting." };
 }
 
 function commonFieldsOf(parts: SeatViewParts): CommonFields {
@@ -92,6 +92,7 @@ function commonFieldsOf(parts: SeatViewParts): CommonFields {
     snapshot,
     podSnapshot,
     act: actOf(parts, podSnapshot),
+    prompt: assigned.place.part === "site" ? promptOf(claim.site, feed, assigned) : null,
     offline: offlineOf(feed, assigned),
     missedAct,
     lostCount: feed.privateState().lost.length + (feed.privateState().moreLost ?? 0),
@@ -151,7 +152,6 @@ function actOf({ claim, feed, assigned, serverMs }: SeatViewParts, pod: SeatPod 
     answer,
     votes,
     tried: tried ?? null,
-    prompt: assigned.place.part === "site" ? promptOf(claim.site, feed, assigned) : null,
     voting: seatVotingOf(claim.site, feed, assigned, serverMs),
     side: side === null ? null : { name: side.name, cities: side.cities },
   };

@@ -1,7 +1,7 @@
 /** Steps that students carry out by hand: prompts them, detects completion, and injects the step at the deadline. */
 
 import type { SiteId } from "../../protocol/ids";
-import { type HandStep, pendingIn } from "../../protocol/lab/lesson";
+import { type HandStep, pendingIn } from "../../protocol/lab/hand-step";
 import type { LessonEventOf, Progress } from "./events";
 import { afterMsOf, seeMsOf } from "./pace";
 import { ifPlaying, withDeviation } from "./phases";

@@ -37,8 +37,10 @@ function markLoss({ result: { writes, failover }, hadSavedWrites }: Figures): Ma
 }
 
 function markWriters({ kind, fromMs, result }: Figures): Mark {
-  const { partition, failover, outage, writes, untilMs } = result;
+  const { partition, failover, joint, outage, writes, untilMs } = result;
   if (partition && kind !== "failover") return markSides(partition);
+  if (joint?.stayedDown) return ok(nobody);
+  if (joint && failover) return ok(afterFailover);
   if (failover)
     return outage || failover.tookMs !== notMeasured ? ok(afterFailover) : err("The primary had not failed.");
   if (outage?.downMs === notMeasured) return err("The outage was not timed.");

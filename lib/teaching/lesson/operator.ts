@@ -11,8 +11,8 @@ import {
   isOperatorVerb,
   type OperatorVerb,
   operatorVerbs,
+  pendingIn,
 } from "../../protocol/lab/hand-step";
-import { pendingIn } from "../../protocol/lab/lesson";
 import type { VerbOf } from "../../protocol/verb";
 import { deadlineOf, returnedEarly } from "./by-hand";
 import type { LessonEventOf, Progress } from "./events";

@@ -1,6 +1,6 @@
 import type { PodId, SiteId } from "../../protocol/ids";
-import type { Decision } from "../../protocol/lab/hand-step";
-import type { ActResult, Blocker, HandStep, MergeAttempt } from "../../protocol/lab/lesson";
+import type { Decision, HandStep } from "../../protocol/lab/hand-step";
+import type { ActResult, Blocker, MergeAttempt } from "../../protocol/lab/lesson";
 import type { Slide } from "../../protocol/lab/poll";
 import type { Verb } from "../../protocol/verb";
 import type { ClassCities, Tallies } from "./events";

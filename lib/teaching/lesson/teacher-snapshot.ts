@@ -1,4 +1,4 @@
-import type { HandStep } from "../../protocol/lab/lesson";
+import type { HandStep } from "../../protocol/lab/hand-step";
 import type { TeacherSnapshot } from "../../protocol/lab/teacher";
 import { attemptsAt, shouldChooseAgain } from "./attempts";
 import { describeBlocker, shownBlocker } from "./blockers";

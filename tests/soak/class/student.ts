@@ -1,6 +1,7 @@
 import { connectedComponents } from "@/lib/cluster/faults/sides";
 import type { Decision, OperatorRequest } from "@/lib/protocol/lab/hand-step";
-import { type HandStep, type LessonSnapshot, pendingIn } from "@/lib/protocol/lab/lesson";
+import { type HandStep, pendingIn } from "@/lib/protocol/lab/hand-step";
+import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { Poll } from "@/lib/protocol/lab/poll";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { exclusiveItemOf, hasActions } from "@/lib/teaching/lesson/task-actions";
@@ -210,7 +211,7 @@ export function createStudent(options: StudentOptions): (projector: LabSnapshot)
       napUntilMs !== null && (isCalled || ((hasTask || act === null) && time.now() >= napUntilMs));
     if (delays.isDue("wake", wakes, 2, 12)) wake();
     const isPrompted =
-      returnAt === "when asked" && !phone.isLocked() && phone.tab()?.view()?.act?.prompt === "reconnect";
+      returnAt === "when asked" && !phone.isLocked() && phone.tab()?.view()?.prompt === "reconnect";
     const isRecalled = isPrompted || act?.byHand?.do === "restart" || act?.byHand?.do === "heal";
     comeBack(isRecalled || !isVoting(act) || blocker === "too-few-awake" || blocker === "primary-asleep");
     const isPresent = phone.presentForMs() > 0;

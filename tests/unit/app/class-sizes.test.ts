@@ -8,7 +8,7 @@ import { SlowPhoneNotice } from "../../../app/(class)/console/_components/slow-p
 import { csvOf } from "../../../app/(class)/report/_components/report-csv";
 import { ReportSheet } from "../../../app/(class)/report/_components/report-sheet";
 import { requestLines } from "../../../app/(class)/screen/_components/manual-step";
-import type { HandStep } from "../../../lib/protocol/lab/lesson";
+import type { HandStep } from "../../../lib/protocol/lab/hand-step";
 import type { TeacherSnapshot } from "../../../lib/protocol/lab/teacher";
 import { labsWith, reportWith } from "../../pictures/class-size-labs";
 import { site } from "../../pictures/seat-fixtures";

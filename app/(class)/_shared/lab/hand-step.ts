@@ -1,6 +1,6 @@
 import type { NameOf } from "@/app/_shared/site/names";
 import { listOf } from "@/lib/protocol/format";
-import { type HandStep, pendingIn } from "@/lib/protocol/lab/lesson";
+import { type HandStep, pendingIn } from "@/lib/protocol/lab/hand-step";
 
 const maxNamed = 2;
 

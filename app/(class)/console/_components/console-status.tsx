@@ -106,7 +106,8 @@ export function describeTrouble(pod: PodSnapshot, act: LessonSnapshot["act"]): s
   const { is, reason } = pod.situation;
   if (is === "outage") return outageHeadline;
   if (reason?.kind === "awaiting-seed") return describeReason(pod);
-  const awaited = act?.byHand && describeHandStep(act.byHand, namesOf(pod));
+  const { byHand } = act ?? pod;
+  const awaited = byHand && describeHandStep(byHand, namesOf(pod));
   if (awaited) return awaited;
   if (pod.sides.length > 0) return partitionHeadline(pod.sides, pod.view.cluster.mode);
   // Sites that are still connecting are not down.

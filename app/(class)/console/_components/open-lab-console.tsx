@@ -16,6 +16,7 @@ import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { ConsoleBoard } from "./console-board";
 import type { Section } from "./details/details";
 import { ExperimentList, ResultControls } from "./experiment-list";
+import { FailTogether } from "./fail-together";
 import { type JoinAddress, JoinCard } from "./join-panel";
 import { PendingAnswers, QuestionButtons } from "./prediction-panel";
 import { SharedPagePanel } from "./shared-page-panel";
@@ -141,6 +142,7 @@ export function OpenLabConsole(props: Props) {
               More faults…
             </button>
           </section>
+          <FailTogether pod={pod} run={run} />
           <QuestionButtons run={run} />
           <ViewControls {...props} />
           {(preview ?? lab.projectedPage) && <SharedPagePanel lab={lab} preview={preview} run={run} />}

@@ -70,7 +70,7 @@ export function CurrentScene({
       view.missedAct?.pod,
       view.pod,
       view.act?.step,
-      view.act?.prompt,
+      view.prompt,
       view.snapshot?.lesson?.act?.poll?.id,
       current,
     ].join(),

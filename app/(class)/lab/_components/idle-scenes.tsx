@@ -12,7 +12,7 @@ import { SideQuestion } from "./side-question";
 import { singleServerOf } from "./situation";
 
 /**
- * Shown while the site is crashed. If the act crashed it, the student cannot restart it early and spoil the result.
+ * Shown while the site is crashed. If the act or a request crashed it, the student cannot restart it early and spoil the result.
  */
 export function CrashedScene({
   view,
@@ -31,8 +31,12 @@ export function CrashedScene({
   const isFenced = view.podSnapshot?.sites.some(
     ({ id, presence }) => id === view.site && presence === "fenced",
   );
-  const mustWaitForAct =
-    !byHand && view.act?.prompt !== "reconnect" && (view.act?.step === "break" || view.act?.step === "see");
+  const request = view.podSnapshot?.byHand;
+  const isPlanned =
+    view.act?.step === "break" ||
+    view.act?.step === "see" ||
+    (request?.do === "crash" && request.sites.includes(view.site));
+  const mustWait = !byHand && view.prompt !== "reconnect" && isPlanned;
   return (
     <Frame
       header={<CityHeader city={view.city} mark="dead" />}
@@ -50,7 +54,7 @@ export function CrashedScene({
       }
       footer={footer}
     >
-      {!mustWaitForAct && (
+      {!mustWait && (
         <MainButton size="plain" disabled={!settled} onClick={onRestart}>
           Restart my site
         </MainButton>

@@ -43,7 +43,7 @@ function adviceOnVoting(view: RunningSeat, { is }: SeatVoting): Advice {
       headline: `${status}\n${is === "opening" ? "Get ready." : "Vote now."}`,
       text: isHeld ? held : "Your data centre still accepts writes. Keep this page open.",
     };
-  if (isConnected && view.act?.prompt !== "reconnect") return { headline: status, text: held };
+  if (isConnected && view.prompt !== "reconnect") return { headline: status, text: held };
   return { headline: `${status}\nReconnect now.`, text: isConnected ? null : howToReconnect };
 }
 
@@ -55,9 +55,10 @@ export function offlineAdvice(view: RunningSeat, task: ActTask): Advice {
     return isConnected
       ? { headline: "Still cut off.", text: "Watch the projector." }
       : { headline: "You’re offline.\nReconnect now.", text: howToReconnect };
-  const isPartOfLesson = view.part === "site" && offlineForMs !== undefined;
+  const isRequested =
+    view.part === "site" && (offlineForMs !== undefined || view.podSnapshot?.byHand?.do === "isolate");
   const canSave = acceptsWritesOffline(view, task);
-  const mustWrite = isPartOfLesson && canSave && hasNothingToMerge(view, task);
+  const mustWrite = isRequested && canSave && hasNothingToMerge(view, task);
   const [verb, keepGoing] = task.do === "vote" ? ["Vote", "Keep voting."] : ["Write", "Keep writing."];
   const blocker = blockerLine(view);
   const secondLine =
@@ -67,7 +68,7 @@ export function offlineAdvice(view: RunningSeat, task: ActTask): Advice {
       headline: `Still cut off.${secondLine}`,
       text: `${blocker?.detail ?? "You are back online, but the lab still has your site cut off."} It will reconnect you automatically.`,
     };
-  if (view.act?.prompt === "reconnect")
+  if (view.prompt === "reconnect")
     return {
       headline: mustWrite ? `${verb} first.\nThen reconnect.` : "You’re offline.\nReconnect now.",
       text: isConnected
@@ -79,7 +80,7 @@ export function offlineAdvice(view: RunningSeat, task: ActTask): Advice {
   const status = canSave
     ? "Your data centre still accepts writes."
     : "This system needs a connection to accept writes.";
-  const next = isPartOfLesson
+  const next = isRequested
     ? "Keep this page open, and reconnect when the projector says so."
     : "Keep this page open: it reconnects as soon as it can reach the lab server.";
   return {

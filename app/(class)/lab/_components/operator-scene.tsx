@@ -118,7 +118,7 @@ function writeWording({ request: { key = "", fallback }, view, nameOf }: Props):
   const versions =
     held === undefined || merge === undefined ? [] : [...new Set(choicesOf(held, merge) ?? [held.value])];
   const shown = listOf(versions.map((value) => formatValueForDisplay(value, nameOf, 30)));
-  const isResolution = view.act?.prompt === "resolve";
+  const isResolution = view.prompt === "resolve";
   if (fallback === undefined)
     return {
       headline: isResolution ? "Resolve the conflict." : "Send the request.",

@@ -49,7 +49,7 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   if (view.part === "site" && view.state === "crashed" && !hasVerdict) return "down";
   if (view.part === "site" && view.state === "paused") return "paused";
   if (view.lab.frozen) return "frozen";
-  const prompt = view.act?.prompt;
+  const prompt = view.prompt;
   if (prompt === "close-tab" || prompt === "go-offline") return prompt;
   if (isOperatorVerb(prompt)) return "operator";
   // During an act it is offered in the footer instead. Afterwards, only bad news is worth a screen.
@@ -89,7 +89,7 @@ export function isAbout(view: RunningSeat, ...figures: NonNullable<ActSnapshot["
 
 /** The act whose takeaway the class is reading, unless this student must first reconnect. */
 export function actInTakeaway(view: RunningSeat): ActSnapshot | undefined {
-  if (!view.snapshot?.lesson?.act?.showsTakeaway || view.act?.prompt || view.offline) return undefined;
+  if (!view.snapshot?.lesson?.act?.showsTakeaway || view.prompt || view.offline) return undefined;
   const act = shownAct(view);
   return act?.takeaway === undefined ? undefined : act;
 }

@@ -130,7 +130,7 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
   const details = useDetails();
   const isLessonOver = view.snapshot?.lesson?.isOver === true;
   useEffect(() => (isLessonOver ? undefined : keepAwake()), [isLessonOver]);
-  usePreload(ShutDownScene, view.act?.prompt === "close-tab", 0);
+  usePreload(ShutDownScene, view.prompt === "close-tab", 0);
   usePreload(Details);
   usePreload(ClientDetails);
   usePreload(LazyPagePanes, expectsSharedPage(view));
@@ -195,10 +195,10 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
 }
 
 /** Identifies a prompt that needs the student's attention. A new one closes Details. */
-function requestOf({ act, snapshot, podSnapshot }: RunningSeat): string | null {
-  if (podSnapshot?.question) return podSnapshot.question.poll;
+function requestOf({ prompt, snapshot, podSnapshot }: RunningSeat): string | null {
+  if (prompt || podSnapshot?.question) return prompt ?? podSnapshot?.question?.poll ?? null;
   const { poll, showsTakeaway } = snapshot?.lesson?.act ?? {};
-  return act?.prompt ?? poll?.id ?? snapshot?.lesson?.slide ?? (showsTakeaway ? "takeaway" : null);
+  return poll?.id ?? snapshot?.lesson?.slide ?? (showsTakeaway ? "takeaway" : null);
 }
 
 type Details = {

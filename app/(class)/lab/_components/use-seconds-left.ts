@@ -4,7 +4,7 @@ import type { RunningSeat } from "@/lib/tab/view-model";
 /** How long the lab will still wait for what it has asked this student to do. Null if it has set no deadline. */
 export function useSecondsLeft(view: RunningSeat | null): number | null {
   const untilMs = view?.snapshot?.lesson?.act?.byHandUntilMs;
-  const isAsked = view?.part === "site" && view.act?.prompt != null && view.server === "connected";
+  const isAsked = view?.part === "site" && view.prompt != null && view.server === "connected";
   const leftMs = isAsked && untilMs !== undefined ? untilMs - (Date.now() + view.clock.offsetMs) : 0;
   const [, render] = useReducer((count: number) => count + 1, 0);
   useEffect(() => {

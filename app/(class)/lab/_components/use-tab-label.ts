@@ -21,7 +21,7 @@ const requestIcon = `data:image/svg+xml,${encodeURIComponent(
 /** Sets the tab's title and icon, which are all that can be seen of a tab in the background. */
 export function useTabLabel(view: SeatView): void {
   const running = view.phase === "running" ? view : null;
-  const prompt = running?.act?.prompt ?? null;
+  const prompt = running?.prompt ?? null;
   const secondsLeft = useSecondsLeft(running);
   // A crowded tab strip shows only the first few words.
   const request =

@@ -180,6 +180,23 @@ export function OutageClock(props: OutageProps) {
   );
 }
 
+/** The downtime counter below a headline. */
+export function OutageStrip({ reason, ...props }: OutageProps & { readonly reason: string | null }) {
+  const { value, unit } = useDowntime(props);
+  const title = outageTitleOf(props).join(" ");
+  return (
+    <p
+      role="timer"
+      aria-label={title}
+      className="mt-3 flex shrink-0 items-center gap-8 bg-outage px-24 py-2 text-[2.25rem] leading-tight text-outage-ink portrait:flex-wrap portrait:px-10"
+    >
+      <b className="shrink-0 text-[3rem] font-strong uppercase">{title}</b>{" "}
+      <span className="min-w-0 flex-1">{reason}</span>{" "}
+      <b className="shrink-0 text-[3rem] font-strong tabular-nums">{`${value} ${unit}`}</b>
+    </p>
+  );
+}
+
 /** The downtime counter as a one-line headline. */
 export function OutageBanner(props: OutageProps) {
   const { value, unit } = useDowntime(props);

@@ -5,14 +5,8 @@ import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { ActLoad } from "@/lib/protocol/lab/act-load";
 import type { Experiment } from "@/lib/protocol/lab/experiment";
 import type { FigureName } from "@/lib/protocol/lab/figures";
-import type {
-  ActResult,
-  ActSnapshot,
-  HandStep,
-  LessonSnapshot,
-  SlideTerm,
-  Takeaway,
-} from "@/lib/protocol/lab/lesson";
+import type { HandStep } from "@/lib/protocol/lab/hand-step";
+import type { ActResult, ActSnapshot, LessonSnapshot, SlideTerm, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { ActChoice } from "@/lib/protocol/lab/poll";
 import type { PendingQuestion } from "@/lib/protocol/lab/prediction";
 import type { ShownResult } from "@/lib/protocol/lab/projector";
@@ -111,15 +105,18 @@ export function sceneOf(lab: LabSnapshot): Scene {
   if (step === "explain") return mapScene(pod);
   const live = liveActScene(act, pod, lab);
   // A primary that goes offline stops the writes before the lab has noticed that the step is done.
-  const isOutage = "outage" in live && byHand?.do === "isolate";
-  return byHand === undefined || isOutage
-    ? live
-    : { show: "by-hand", step: byHand, pod, ...("outage" in live && { outage: live.outage }) };
+  const isOutage = "outage" in live && byHand?.do === "isolate" && byHand.sites.length === 1;
+  return byHand === undefined || isOutage ? live : askByHand(byHand, pod, live);
+}
+
+function askByHand(step: HandStep, pod: PodSnapshot, live: Scene): Scene {
+  return { show: "by-hand", step, pod, ...("outage" in live && { outage: live.outage }) };
 }
 
 function openLabScene(pod: PodSnapshot, lab: LabSnapshot): Scene {
   const { result, situation } = pod;
   const experiment = lab.experiments?.find(({ id }) => id === result?.id);
+  if (pod.byHand) return askByHand(pod.byHand, pod, liveScene(pod, lab));
   if (result && experiment) return { show: "experiment", pod, experiment, result };
   // Without a majority nothing counts down, and the sites' logs are what there is to see.
   const lacksMajority = situation.reason?.kind === "no-majority" && lab.projector?.view !== "map";

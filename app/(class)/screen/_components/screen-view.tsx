@@ -32,6 +32,7 @@ import { Pods } from "./pods";
 import { Question } from "./question";
 import { Recap } from "./recap";
 import { describeAbsences, RejoinBar, RejoinPanel, rejoinRequestOf } from "./rejoin";
+import { describeRoomRequest, isRoomRequest, RoomRequest } from "./room-request";
 import { type Scene, sceneOf } from "./scene";
 import { Editing, editingHeadline, SentenceResult } from "./sentence";
 import { SharedPageScreen } from "./shared-page";
@@ -119,8 +120,10 @@ function SceneView({ scene, lab }: { readonly scene: Scene; readonly lab: LabSna
     case "check":
     case "answer":
       return <Question lab={lab} act={scene.act} pod={scene.pod} />;
-    case "by-hand":
-      return <ManualStep lab={lab} step={scene.step} outage={scene.outage} pod={scene.pod} />;
+    case "by-hand": {
+      const Request = isRoomRequest(scene.step, lab) ? RoomRequest : ManualStep;
+      return <Request lab={lab} step={scene.step} outage={scene.outage} pod={scene.pod} />;
+    }
     case "merging":
       return <Merging lab={lab} act={scene.act} />;
     case "editing":
@@ -172,6 +175,7 @@ function SceneView({ scene, lab }: { readonly scene: Scene; readonly lab: LabSna
 export function announcementOf(scene: Scene, lab: LabSnapshot): string {
   switch (scene.show) {
     case "by-hand":
+      if (isRoomRequest(scene.step, lab)) return describeRoomRequest(scene.step, lab, scene.pod);
       return requestLines(scene.step, lab).join(" ");
     case "outage":
     case "single-server-outage":

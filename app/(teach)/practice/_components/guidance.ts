@@ -1,7 +1,7 @@
 import { classSize, type Student } from "@/app/_shared/framed-seats/roster";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { listOf } from "@/lib/protocol/format";
-import { pendingIn } from "@/lib/protocol/lab/lesson";
+import { pendingIn } from "@/lib/protocol/lab/hand-step";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 
 /** What to press now, where the teacher's script would speak of phones. Null if the script will do. */

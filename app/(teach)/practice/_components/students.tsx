@@ -5,7 +5,7 @@ import { type FrameRef, scriptIn } from "@/app/_shared/framed-seats/seat-frame";
 import { StudentTab } from "@/app/_shared/framed-seats/student-tab";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
-import { pendingIn } from "@/lib/protocol/lab/lesson";
+import { pendingIn } from "@/lib/protocol/lab/hand-step";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 
 /** Longer than replication between any two cities, so that votes conflict only when the network is partitioned. */

@@ -6,11 +6,13 @@ import type { SiteId } from "../../../protocol/ids";
 import { noteIn } from "../../../protocol/note";
 import type { TraceEvent } from "../../../protocol/trace";
 import type { Role } from "../../../protocol/view";
+import type { OpenInterval } from "../interval";
 import { createAbsences } from "./absences";
 import { type ExplainedChange, explainChanges } from "./causes";
 import type { Condition, Stop } from "./conditions";
 import { conditionAfter, healthyCondition, onsetOf, stopOf } from "./conditions";
 import { type Fault, faultIn, lostDiskOf } from "./faults";
+import { createJointFaults } from "./joint-faults";
 import type { Upgrade } from "./primaries";
 import { countsAsFailover, isMultiWriterEpoch, type PrimaryChange, primaryChangesOf } from "./primaries";
 import { recoveriesOf, type TracedRecovery, type WriteOff } from "./recoveries";
@@ -39,6 +41,7 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
     conditionAfter({ ...before, sites: sitesAt(fault.atMs) }, fault);
   const reports = createServerReports();
   const absences = createAbsences(sites, reports.serverOutages);
+  const jointFaults = createJointFaults();
   const faults: Fault[] = [];
   const views: EventOf<"view">[] = [];
   const roles: EventOf<"role">[] = [];
@@ -72,7 +75,10 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
 
   function onFault(fault: Fault, recordedMs: number): void {
     if (isDisruptive(fault.do)) lastFaultMs = recordedMs;
-    if (fault.do === "reset") resetMs = recordedMs;
+    if (fault.do === "reset") {
+      resetMs = recordedMs;
+      jointFaults.reset();
+    }
     const role = currentRoles.get(lostDiskOf(fault) ?? "");
     for (const absence of absences.all())
       if (role && absence.site === fault.site && absence.toMs === null)
@@ -117,8 +123,10 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
     return recovered;
   }
 
-  /** True if every site that had started was absent. A single server's absence is just its failure. */
+  /** True if every site that had started was absent. A single server's absence, or a requested one, is just a failure. */
   function wasEmpty(atMs: number): boolean {
+    const isRequested = ({ fromMs, toMs }: OpenInterval) => fromMs <= atMs && atMs < (toMs ?? Infinity);
+    if (jointFaults.all().some(isRequested)) return false;
     const away = absences.all().filter(({ fromMs, toMs }) => fromMs <= atMs && atMs < (toMs ?? Infinity));
     return (
       away.length > 1 &&
@@ -146,6 +154,7 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
       if (fault !== null) onFault(fault, event.atMs);
       else if (note?.is === "upgrade") insert(upgrades, { site: note.site, atMs: event.atMs });
       else if (note?.is === "write-off") insert(writeOffs, { sites: note.sites, atMs: event.atMs });
+      else if (note?.is === "joint-fault") jointFaults.add(note, event.atMs);
       else if (note !== null) {
         reports.add(note, event.atMs);
         explained = null;
@@ -175,6 +184,7 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
     resolvedAbsences: absences.resolved,
     directLinks: absences.directLinks,
     reports,
+    jointFaults: { all: jointFaults.all, current: jointFaults.current },
     wasInterrupted,
     views: (): readonly EventOf<"view">[] => views,
     /** When each tab was told to reload after an upgrade of the lab server. */

@@ -23,7 +23,7 @@ export type Candidate = Span & {
 
 /** What tells one experiment from another. A late trace may turn a partition into a merge. */
 export type Span = Interval & {
-  readonly kind: Exclude<ExperimentFigures["kind"], "merge">;
+  readonly kind: Exclude<ExperimentFigures["kind"], "merge"> | "joint";
   readonly isInjected: boolean;
 };
 
@@ -63,6 +63,7 @@ export const endTogether = (a: Interval, b: Interval) =>
 /** A late trace may move either end of an experiment, or join two absences into one. */
 export function isRecordOf(span: Span, { kind, fromMs, result, isInjected }: ExperimentFigures): boolean {
   const known = { fromMs, toMs: result.untilMs };
+  if (span.kind === "joint" || result.joint) return span.kind === "joint" && span.fromMs === fromMs;
   if (span.kind !== (kind === "merge" ? "partition" : kind)) return false;
   if (span.kind === "failover") return span.toMs === known.toMs;
   return span.kind === "fault"

@@ -7,7 +7,7 @@ import { hasHealed, type Partition } from "../../history/cluster/partitions";
 import { isPromotionOf } from "../../history/cluster/primaries";
 import type { Interval } from "../../history/interval";
 import { reportedRecoveries } from "../../history/writes/recovery-losses";
-import { type Candidate, type Evidence, endTogether } from "./evidence";
+import { type Candidate, type Evidence, endTogether, overlap } from "./evidence";
 import { findFailover, findRecovery, isTakeover, type Takeover } from "./failovers";
 import {
   describeFaults,
@@ -17,6 +17,7 @@ import {
   groupByRepair,
   isWorthReporting,
 } from "./faults";
+import { findJointFault, reachOf } from "./joint-faults";
 import { isDuring, outagesDuring, periodOf } from "./measure";
 import { findPartition } from "./partitions";
 
@@ -61,7 +62,7 @@ export function findExperiments(evidence: Evidence, forgottenUntilMs: number): r
     (each) => !injected.some((partition) => endedWith(partition).includes(each)),
   );
 
-  return [
+  const single = [
     ...ownTakeovers.map((change) =>
       findFailover(
         change,
@@ -78,6 +79,14 @@ export function findExperiments(evidence: Evidence, forgottenUntilMs: number): r
       const within = takeovers.filter((change) => isCausedBySplit(each, change));
       return findPartition(each, within, each.isInjected ? endedWith(each) : [], evidence);
     }),
+  ];
+  const joints = history.jointFaults.all();
+  const reaches = joints.map((joint) => reachOf(joint, evidence));
+  return [
+    ...single.filter((each) => !reaches.some((reach) => overlap(each, reach))),
+    ...joints.flatMap(
+      (joint) => findJointFault(joint, { takeovers, faults: reported, healed }, evidence) ?? [],
+    ),
   ]
     .filter(
       ({ fromMs, toMs }) => fromMs >= forgottenUntilMs && toMs >= evidence.partitions.forgottenUntilMs(),

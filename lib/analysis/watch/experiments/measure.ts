@@ -16,7 +16,9 @@ import { siteOf, type Write } from "../../history/writes/write";
 import { phasesOf } from "../../results/episodes";
 import { type Evidence, overlap, type Span } from "./evidence";
 
-type Findings = Partial<Pick<FaultResult, "missing" | "failover" | "recovery" | "partition" | "merge">> & {
+type Findings = Partial<
+  Pick<FaultResult, "missing" | "failover" | "recovery" | "partition" | "merge" | "joint">
+> & {
   /** The saved writes that this experiment lost. */
   readonly lost: readonly Write[];
   readonly undelivered?: readonly Write[];
@@ -57,7 +59,7 @@ export function measureExperiment(span: Span, findings: Findings, evidence: Evid
     lost.every(({ key }) => key === votesKey);
   const outage = measureOutage(span, evidence);
   return {
-    kind: parts.merge ? "merge" : span.kind,
+    kind: parts.merge ? "merge" : span.kind === "joint" ? "fault" : span.kind,
     fromMs: span.fromMs,
     isInjected: span.isInjected,
     faults: [...faults],

@@ -4,7 +4,7 @@ import type { Side } from "../../../cluster/faults/sides";
 import { everySiteWrites, votersOf } from "../../../protocol/deciders";
 import type { PartitionPart, SideService } from "../../../protocol/lab/result/parts";
 import { generationIn } from "../../history/cluster/history";
-import type { HealedPartition, SideWrites } from "../../history/cluster/partitions";
+import type { PartitionPeriod, SideWrites } from "../../history/cluster/partitions";
 import type { Interval } from "../../history/interval";
 import type { Write } from "../../history/writes/write";
 import type { Evidence } from "./evidence";
@@ -12,14 +12,12 @@ import type { Takeover } from "./failovers";
 import { requestsDuring } from "./measure";
 import type { WriteRequest } from "./requests";
 
+type Healed = PartitionPeriod & { readonly healedMs: number };
+
 /** `takeovers` are all the promotions while it lasted. */
 type Findings = { readonly takeovers: readonly Takeover[]; readonly lost: readonly Write[] };
 
-export function measureSides(
-  partition: HealedPartition,
-  findings: Findings,
-  evidence: Evidence,
-): PartitionPart {
+export function measureSides(partition: Healed, findings: Findings, evidence: Evidence): PartitionPart {
   return {
     sides: partition.sides.map((side) => {
       const { service, isBlockedAtEnd } = measureSide(side, partition, findings, evidence);
@@ -33,7 +31,7 @@ export function measureSides(
   };
 }
 
-function measureSide(side: SideWrites, partition: HealedPartition, findings: Findings, evidence: Evidence) {
+function measureSide(side: SideWrites, partition: Healed, findings: Findings, evidence: Evidence) {
   const { sinceMs, healedMs } = partition;
   const apart = { fromMs: side.offline?.fromMs ?? sinceMs, toMs: side.offline?.toMs ?? healedMs };
   const own = requestsDuring({ fromMs: sinceMs, toMs: apart.toMs }, evidence)
@@ -52,7 +50,7 @@ function measureSide(side: SideWrites, partition: HealedPartition, findings: Fin
   const lost = new Set(findings.lost.map(({ op }) => op));
   const service: SideService = {
     role,
-    hasMajority: hasMajority(side, sinceMs, evidence),
+    hasMajority: hasMajority(side.sites, sinceMs, evidence),
     saved: own.length - failed - savedLate,
     savedLate,
     lost: own.filter(
@@ -75,7 +73,7 @@ function findStartOfBlock(unserved: readonly WriteRequest[], all: readonly Write
   return failures > 1 ? (unserved[0]?.fromMs ?? null) : null;
 }
 
-function hasMajority({ sites }: Side, atMs: number, { history }: Evidence): boolean | null {
+export function hasMajority(sites: Side["sites"], atMs: number, { history }: Evidence): boolean | null {
   const { view } = generationIn(history, atMs);
   if (view?.mode !== "consensus") return null;
   const cluster = history.views().findLast((each) => each.cluster && each.atMs <= atMs)?.cluster;

@@ -15,6 +15,7 @@ import type { Merge } from "../../../protocol/lab/merge";
 import { describeRecovery, nameRecovery, restartText } from "../../../protocol/lab/recovery";
 import { type Failover, notMeasured } from "../../../protocol/lab/result/parts";
 import { isProvisional } from "../../../protocol/lab/result/result";
+import { explainJointFault } from "./joint-text";
 import { describeSides, explainSides } from "./sides-text";
 
 /** `aside` is about writes outside the experiment, and so only for the console and the report. */
@@ -32,6 +33,7 @@ export function summaryOf(experiment: Outcome, nameOf: NameOf): Summary {
   const { headline, detail } = stories[kind](experiment, nameOf);
   const details = [
     lostWithBots > 0 && describeBotLosses(lostWithBots),
+    ...explainJointFault(result, nameOf),
     ...detail,
     result.outage?.downMs === notMeasured &&
       "The outage was not timed, because the lab server was out of contact for part of it.",
@@ -175,10 +177,15 @@ function describeService({ kind, unit, result: { outage, writes } }: Outcome): s
     : `${failed} of ${formatCount(saved + failed, unit)} ${failed === 1 ? "was" : "were"} refused or timed out.`;
 }
 
-function tellFault(experiment: Outcome): Story {
+function tellFault(experiment: Outcome, nameOf: NameOf): Story {
   const { result, fromMs, faults } = experiment;
+  const headline = [
+    describeSides(experiment) ?? describeService(experiment),
+    describeLosses(experiment, "in the fault"),
+  ];
+  if (result.joint) return { headline, detail: noteCircumstances(experiment, nameOf) };
   return {
-    headline: [describeService(experiment), describeLosses(experiment, "in the fault")],
+    headline,
     detail: [
       `${faults.length === 1 ? "Fault" : "Faults"}: ${listFaults(faults)}.`,
       `${faults.length === 1 ? "It" : "They"} lasted ${formatDuration(result.untilMs - fromMs)}.`,

@@ -2,6 +2,7 @@
 
 import * as z from "zod/mini";
 import { siteIdSchema } from "../../ids";
+import { jointFaultSchema } from "../../joint-fault";
 import { mergeSchema } from "../merge";
 
 /** Stands for a figure that the lab has no evidence for. It is neither zero nor "did not happen". */
@@ -91,6 +92,22 @@ export const partitionSchema = z.object({
   ),
 });
 export type PartitionPart = z.infer<typeof partitionSchema>;
+
+/** Sites that were asked to fail together. */
+export const jointPartSchema = z.extend(z.pick(jointFaultSchema, { how: true, side: true }), {
+  asked: count,
+  failed: z.array(siteIdSchema),
+  /** From the first site's failure to the last one's. */
+  withinMs: z.number(),
+  /** How many sites were left, and whether they had most of the voters. That is null without consensus. */
+  remaining: count,
+  hasMajority: z.nullable(z.boolean()),
+  /** More than one if a successor failed too. */
+  failovers: count,
+  /** Nobody could write when the sites were asked back. */
+  stayedDown: z.boolean(),
+});
+export type JointPart = z.infer<typeof jointPartSchema>;
 
 /** Sides that had both written met again. */
 export const mergePartSchema = z.object({

@@ -3,7 +3,14 @@ import { siteIdSchema } from "../../ids";
 import { actLoadSchema } from "../act-load";
 import { recoverySchema } from "../recovery";
 import { fastClockSchema } from "./fast-clock";
-import { failoverSchema, mergePartSchema, outagePartSchema, partitionSchema, writesSchema } from "./parts";
+import {
+  failoverSchema,
+  jointPartSchema,
+  mergePartSchema,
+  outagePartSchema,
+  partitionSchema,
+  writesSchema,
+} from "./parts";
 import { primaryChangesSchema } from "./primary-changes";
 
 /** What a fault did, in an act or in an experiment. An absent part did not happen. */
@@ -18,6 +25,7 @@ export const resultSchema = z.object({
   recovery: z.optional(recoverySchema),
   partition: z.optional(partitionSchema),
   merge: z.optional(mergePartSchema),
+  joint: z.optional(jointPartSchema),
   /** The sites that were crashed or paused. */
   crash: z.optional(z.object({ sites: z.array(siteIdSchema) })),
   primaryChanges: z.optional(primaryChangesSchema),

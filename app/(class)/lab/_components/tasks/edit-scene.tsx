@@ -70,7 +70,7 @@ export function EditScene({ seat, view, act, nameOf, footer }: Props) {
           {copy}
         </p>
       )}
-      {act.prompt === "reconnect" &&
+      {view.prompt === "reconnect" &&
         offline !== null &&
         view.server === "connected" &&
         seat.device !== "frame" && (
@@ -100,7 +100,7 @@ function statusOf(
 ): readonly [headline: string, advice: string] {
   const isConnected = view.server === "connected";
   const isOver = act.step === "explain" || act.voting?.is === "closed";
-  if (act.prompt === "reconnect" && (view.offline !== null || !isConnected))
+  if (view.prompt === "reconnect" && (view.offline !== null || !isConnected))
     return ["Reconnect now.", isConnected ? "" : howToReconnect];
   if (view.part !== "site") {
     const authors = listOf(view.podSnapshot?.view.members.map(nameOf) ?? []);

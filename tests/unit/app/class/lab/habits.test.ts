@@ -24,7 +24,7 @@ test("a missed act takes the screen only when no act is under way", () => {
   const views = [
     handsOnSeat({ step: "predict", question }),
     handsOnSeat({}),
-    handsOnSeat({}, { act: act({ prompt: "go-offline" }) }),
+    handsOnSeat({}, { prompt: "go-offline", act: act() }),
     handsOnSeat({ step: "explain", showsTakeaway: true }),
     handsOnSeat({}, { act: null }),
   ];
