@@ -45,6 +45,8 @@ export type Progress = {
   /** Each city's steps by hand in earlier runs. */
   readonly timesAsked?: CityCounts;
   readonly roomSides?: RoomSides | null;
+  /** See `lastCrashedSide`. */
+  readonly crashedSide?: readonly SiteId[] | undefined;
   readonly failed?: {
     /** Its tab is closed, asleep or offline. */
     readonly unreachable: readonly SiteId[];

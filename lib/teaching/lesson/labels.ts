@@ -4,8 +4,8 @@ import type { Clause } from "../../cluster/faults/wording";
 import { unreachable } from "../../kernel/assert";
 import { nodeName } from "../../protocol/format";
 import type { SessionId } from "../../protocol/ids";
+import type { HandStep } from "../../protocol/lab/hand-step";
 import { isOperatorVerb } from "../../protocol/lab/hand-step";
-import type { HandStep } from "../../protocol/lab/lesson";
 import type { Verb } from "../../protocol/verb";
 import { actOf } from "./runs";
 import { type Act, type BreakVerb, isByHand, type Lesson, type PlacedVerb } from "./schema";
@@ -125,7 +125,9 @@ export function describeRefusal(verb: Verb, reason: string): string {
 }
 
 function describeAskedStudents(place: string, primary: string): string {
-  return place === "$few" || place === "$many" ? "half the class" : describePlaceholder(place, primary);
+  return ["$few", "$many", "$spared"].includes(place)
+    ? "half the class"
+    : describePlaceholder(place, primary);
 }
 
 /** A placeholder or a site, as a noun phrase. */
@@ -145,6 +147,8 @@ function describePlaceholder(place: string, primary = "the primary"): string {
       return "the smaller side";
     case "$many":
       return "the larger side";
+    case "$spared":
+      return "the side that has not crashed";
     default:
       return nodeName(place);
   }

@@ -23,6 +23,8 @@ export function resolvePlaceholders(
     readonly leader: SiteId | null;
     readonly leaderIn?: "few" | "many" | undefined;
     readonly cluster: Cluster;
+    /** `$spared` is everybody else, if that leaves a student on its side and a site on the other. */
+    readonly crashedSide?: readonly SiteId[] | undefined;
     readonly chance: string;
     /** Default: every site. */
     readonly awake?: readonly SiteId[] | undefined;
@@ -49,6 +51,10 @@ export function resolvePlaceholders(
     candidates[hash32(options.chance) % Math.max(1, candidates.length)] ??
     voters[0] ??
     leader;
+  const spared = sites.filter(
+    ({ site }) => awake.includes(site) && options.crashedSide?.includes(site) === false,
+  );
+  const isSparedSide = spared.some(({ isBot }) => !isBot) && spared.length < awake.length;
   return {
     $leader: leader === undefined ? [] : [leader],
     $replicas: others,
@@ -59,6 +65,7 @@ export function resolvePlaceholders(
     $many: all
       .filter((site) => !few.includes(site))
       .sort((a, b) => Number(awake.includes(b)) - Number(awake.includes(a))),
+    $spared: isSparedSide ? spared.map(({ site }) => site) : few,
     $upstream: others.filter((site) => Object.values(options.cluster.upstream).includes(site)),
   };
 }

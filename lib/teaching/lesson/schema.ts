@@ -2,8 +2,8 @@ import * as z from "zod/mini";
 import { clusterPatchSchema, clusterSchema } from "../../protocol/cluster";
 import { type NodeId, nodeIdSchema, siteIdSchema } from "../../protocol/ids";
 import { figureNames, maxFigures } from "../../protocol/lab/figures";
-import { handVerbs } from "../../protocol/lab/hand-step";
-import { type HandStep, slideTermSchema, takeawaySchema } from "../../protocol/lab/lesson";
+import { type HandStep, handVerbs } from "../../protocol/lab/hand-step";
+import { slideTermSchema, takeawaySchema } from "../../protocol/lab/lesson";
 import { measureNames } from "../../protocol/lab/measures";
 import { pictureNames } from "../../protocol/lab/mechanism";
 import { summarySchema } from "../../protocol/lab/summary";
@@ -19,6 +19,7 @@ export const placeholderNames = [
   "$random",
   "$few",
   "$many",
+  "$spared",
   "$upstream",
   "$all",
 ] as const;

@@ -163,6 +163,7 @@ function beginStep(
       leader: before.leader ?? progress.leader,
       leaderIn: act.leader,
       cluster: before.formation.cluster,
+      crashedSide: progress.crashedSide,
       chance: `${act.id} ${before.round}`,
       awake: progress.phones?.awake,
       aisle:

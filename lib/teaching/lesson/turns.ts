@@ -2,7 +2,7 @@
 
 import type { SiteId } from "../../protocol/ids";
 import type { Progress } from "./events";
-import type { Lesson } from "./schema";
+import type { BreakVerb, Lesson } from "./schema";
 import type { LessonState, PlayingRun } from "./state";
 
 /** How often each city was asked to act in earlier runs. Coming back belongs to the turn of leaving. */
@@ -15,6 +15,13 @@ export function timesAsked({ acts }: Lesson, { past }: LessonState): Record<stri
     for (const site of turns.flatMap(({ sites }) => sites)) counts[site] = (counts[site] ?? 0) + 1;
   }
   return counts;
+}
+
+/** The sites that an earlier act last crashed as `$few`. */
+export function lastCrashedSide({ acts }: Lesson, { past }: LessonState): readonly SiteId[] | undefined {
+  const crashesFew = (step?: BreakVerb) => step?.do === "crash" && step.site === "$few";
+  return past.flatMap(({ index, steps }) => steps.filter((_, i) => crashesFew(acts[index]?.break[i]))).at(-1)
+    ?.sites;
 }
 
 /** The run's sites, next in turn first: awake before away, students before bots, then the least often asked. */

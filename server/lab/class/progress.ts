@@ -7,7 +7,7 @@ import { limitedTurnMsOf } from "../../../lib/teaching/lesson/load";
 import { asksToPromote } from "../../../lib/teaching/lesson/operator";
 import { turnMsOf } from "../../../lib/teaching/lesson/pace";
 import { actOf } from "../../../lib/teaching/lesson/runs";
-import { timesAsked } from "../../../lib/teaching/lesson/turns";
+import { lastCrashedSide, timesAsked } from "../../../lib/teaching/lesson/turns";
 import type { Pod } from "../../pod/pod";
 import { sidesOfClass } from "../room";
 import { countStudents } from "../seats";
@@ -29,7 +29,10 @@ export function progressOf(pod: Pod, lab: LabState): Progress {
   return {
     ...(turnMs !== undefined && { turnMs }),
     ...(act && asksToPromote(act) && { candidates: withClassWrites(candidatesIn(coordinator), pod) }),
-    ...(lab.class && { timesAsked: timesAsked(lab.class.lesson, lab.class.lessonState) }),
+    ...(lab.class && {
+      timesAsked: timesAsked(lab.class.lesson, lab.class.lessonState),
+      crashedSide: lastCrashedSide(lab.class.lesson, lab.class.lessonState),
+    }),
     ...(view.cluster.standby === "cold" && { archiveAgeMs: archiveAgeOf(pod, view.primary) }),
     roomSides: sidesOfClass(lab),
     leader: view.primary,

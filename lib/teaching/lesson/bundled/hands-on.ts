@@ -114,6 +114,44 @@ const primaryOffline: ActInput = {
   ],
 };
 
+const halfFails: ActInput = {
+  ...failover,
+  id: "half-the-room",
+  title: "Half the room fails",
+  minutes: 5,
+  figures: ["downtime", "lost-writes"],
+  view: "board",
+  leader: "few",
+  say: {
+    predict:
+      "A power cut takes out a whole region. This time the primary’s half of the room closes its tabs, and the other half keeps voting.",
+    break:
+      "Watch the primary’s role. It moves on each time that its holder closes, until it reaches the other half.",
+    see: "The failed half comes back as replicas, and catches up.",
+    explain:
+      "Replicas beside the primary failed with it. The service survived because it also had replicas somewhere else.",
+  },
+  premises: [
+    "The coordinator is not in the room, and stays up.",
+    "It promotes any replica that is still running, and needs no majority.",
+  ],
+  predict: {
+    ask: "The primary’s half of the room shuts down. For how long can nobody write?",
+    answers: ["A few seconds at most", "Until that half returns"],
+    truth: { metric: "downMs", upTo: [12_000, 3_600_000] },
+    whyNot: ["", "One running replica is enough, and the other half had one."],
+  },
+  break: [
+    { ...afterFirstWrites, do: "crash", site: "$few", graceful: true, byHand },
+    { afterMs: 13_000, do: "restart", site: "$few", byHand: comeBack },
+  ],
+  takeaway: takeawayFor("failure-domain"),
+  expect: [
+    { metric: "failovers", atLeast: 1 },
+    { metric: "downMs", atMost: 12_000 },
+  ],
+};
+
 const howMany: Question = {
   ask: "Phones go offline, vote and reconnect. How many saved votes survive?",
   answers: ["All of them", "Some of them", "None of them"],
@@ -149,7 +187,7 @@ const offlineLww: ActInput = {
   },
   break: [
     ...firstVotes,
-    { afterMs: 2000, do: "isolate", site: "$few", byHand },
+    { afterMs: 2000, do: "isolate", site: "$spared", byHand },
     { do: "heal", byHand: comeBack },
   ],
   seeMs: 3000,
@@ -208,7 +246,7 @@ export const handsOn: BundledLesson = {
   card: { title: "Failover, hands on", line: "Closing a tab, airplane mode, last-write-wins and CRDTs" },
   lesson: {
     name: "Failover, hands on",
-    minutes: 30,
+    minutes: 35,
     opening: "A server disappears. How soon does another take over, and which writes survive?",
     conclusion:
       "As soon as the failure is noticed. A write survives if it was replicated and the merge keeps it.",
@@ -226,6 +264,7 @@ export const handsOn: BundledLesson = {
       "Failover",
       "Heartbeat",
       "Lease",
+      "Failure domain",
       "Network partition",
       "Active-active",
       "Last-write-wins",
@@ -235,6 +274,6 @@ export const handsOn: BundledLesson = {
       "Explain why a silent failure takes longer to recover from than a clean shutdown.",
       "Predict which writes survive a network partition.",
     ],
-    acts: [closeTab, primaryOffline, offlineLww, offlineCrdt],
+    acts: [closeTab, primaryOffline, halfFails, offlineLww, offlineCrdt],
   },
 };
