@@ -36,7 +36,7 @@ const classes = [
   "tests/server/{act-result,agreement,certain-receipts,claims,cli,comparison,lecture-path,offline-outage}.test.ts",
   "tests/server/{one-cluster,operators,outage-clock,polls,recap,receipts,rest,restart,seats,server-lost}.test.ts",
   "tests/server/{absent-students,map-paths,second-fault,storyboard,unruly-class,voting-apart,write-task}.test.ts",
-  "tests/server/{aisle,new-disks,prediction-marks,predictions,unusual-outcome,what-if*}.test.ts",
+  "tests/server/{aisle,half-the-room,joint-faults,new-disks,prediction-marks,predictions,unusual-outcome,what-if*}.test.ts",
   "tests/unit/simulator/playback/downtime.test.ts",
 ];
 /** Too slow for the gate: these play every act, exercise or design. */

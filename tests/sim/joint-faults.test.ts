@@ -15,7 +15,7 @@ const cases = ["postgres-async", "yjs", "etcd-raft", "postgres-sync", "cassandra
 test.each([
   ...sampleOf(cases, 5).map((each) => ({ ...each, students: 12 })),
   ...sampleOf(cases, 45).map((each) => ({ ...each, students: 30 })),
-])("[H20] $preset with $students students: side $side $way", ({ preset, students, ...plan }) =>
+])("[H26] $preset with $students students: side $side $way", ({ preset, students, ...plan }) =>
   inOpenLab({ preset: "postgres-async", students, seating: "even" }, async (lab) => {
     // As the console changes the system, which gives a cluster of a fixed size as many sites as it can have.
     await lab.command({ do: "reset", cluster: { preset } }, 10_000);

@@ -138,6 +138,7 @@ const halfFails: ActInput = {
   predict: {
     ask: "The primary’s half of the room shuts down. For how long can nobody write?",
     answers: ["A few seconds at most", "Until that half returns"],
+    order: [1, 0],
     truth: { metric: "downMs", upTo: [12_000, 3_600_000] },
     whyNot: ["", "One running replica is enough, and the other half had one."],
   },
@@ -145,7 +146,9 @@ const halfFails: ActInput = {
     { ...afterFirstWrites, do: "crash", site: "$few", graceful: true, byHand },
     { afterMs: 13_000, do: "restart", site: "$few", byHand: comeBack },
   ],
+  headlines: [{ when: { crash: true }, text: "The primary’s whole side had failed." }],
   takeaway: takeawayFor("failure-domain"),
+  picture: null,
   expect: [
     { metric: "failovers", atLeast: 1 },
     { metric: "downMs", atMost: 12_000 },
