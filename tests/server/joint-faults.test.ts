@@ -31,7 +31,7 @@ test("the projector waits for each student, and the teacher finishes the fault f
     expect(projected(lab)).toMatch(/3 sites on the left stopped within 2\.\d s\. \w+ took over from Mumbai/);
   }));
 
-test("a phone that reconnects early stays cut off, so that there is one merge", () =>
+test("[H26] a phone that reconnects early stays cut off, so that there is one merge", () =>
   inOpenLab(seated("yjs"), async (lab) => {
     await lab.command({ do: "askToFail", how: "isolate", side: "right" }, 1000);
     lab.phone(1).setOffline(true);

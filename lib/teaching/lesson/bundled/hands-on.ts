@@ -137,10 +137,14 @@ const halfFails: ActInput = {
   ],
   predict: {
     ask: "The primary’s half of the room shuts down. For how long can nobody write?",
-    answers: ["A few seconds at most", "Until that half returns"],
-    order: [1, 0],
-    truth: { metric: "downMs", upTo: [12_000, 3_600_000] },
-    whyNot: ["", "One running replica is enough, and the other half had one."],
+    answers: ["A few seconds at most", "Until that half returns", "Until a backup is restored"],
+    order: [2, 1, 0],
+    truth: { metric: "downMs", upTo: [12_000, 600_000, 3_600_000] },
+    whyNot: [
+      "",
+      "One running replica is enough, and the other half had one.",
+      "The other half’s replicas already had the data.",
+    ],
   },
   break: [
     { ...afterFirstWrites, do: "crash", site: "$few", graceful: true, byHand },
