@@ -73,17 +73,20 @@ export function describeLogPosition({ epoch, lsn }: Position): string {
   return lsn === 0 ? "an empty log" : `epoch ${epoch}, write ${lsn}`;
 }
 
-/** A side's name for use mid-sentence: "the rest", but "North". */
+/** A side's name for use mid-sentence: "the rest" and "the left side", but "North". */
 export function sideNameMidSentence(name: string): string {
-  return name.replace(/^The /, "the ");
+  return /^(Left|Right)$/.test(name) ? `the ${name.toLowerCase()} side` : name.replace(/^The /, "the ");
 }
+
+/** The same, to begin a sentence. */
+export const sideNameAsSubject = (name: string) => capitalise(sideNameMidSentence(name));
 
 /** The name of the side that stayed connected while the other sites went offline one by one. */
 export const onlineSide = "Online";
 
 /** "East’s total", to begin a sentence. */
 export const describeTotalOf = (side: string) =>
-  side === onlineSide ? "The online total" : `${side}’s total`;
+  side === onlineSide ? "The online total" : `${sideNameAsSubject(side)}’s total`;
 
 /** Lists the sides of a partition for use mid-sentence: "Virginia and the rest". Many are only counted. */
 export function listSides(sides: readonly { readonly name: string }[]): string {

@@ -29,5 +29,7 @@ export const mapClassStates: readonly PageState[] = [
   onProjector("40-north-south", aClass(40, partitions.northSouth)),
   onProjector("40-diagonal", aClass(40, partitions.diagonal)),
   onProjector("40-scattered", aClass(40, partitions.scattered)),
+  onProjector("5-aisle", aClass(5, partitions.aisle)),
+  onProjector("40-aisle", aClass(40, partitions.aisle)),
   onProjector("300-east-west", aClass(300, partitions.eastWest), ["wall", "phone"]),
 ];

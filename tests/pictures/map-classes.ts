@@ -12,6 +12,7 @@ export const partitions = {
   diagonal: ({ lat, lon }) => (lon < lat * 2 ? "West" : "East"),
   threeWays: ({ lon }) => (lon < -30 ? "West" : lon < 60 ? "Middle" : "East"),
   scattered: (_, n) => (n % 3 === 0 ? "Mumbai" : "The rest"),
+  aisle: (_, n) => (n % 3 === 1 ? "Right" : "Left"),
 } satisfies Record<string, Partition>;
 
 /** A class seated as a lesson seats it. Cities after the first `siteCount` hold no data. */

@@ -31,6 +31,26 @@ function Frantic() {
 
 /** A student's page in a class so large that students share cities. */
 export const seatHallStates: readonly PageState[] = [
+  seatState("side-lobby", { ...waitingSeat("nairobi", lab([])), roomSide: "asked" }),
+  seatState("side-chosen", { ...waitingSeat("nairobi", lab([])), roomSide: "left" }),
+  seatState(
+    "side-voting",
+    siteSeat("nairobi", healthy, { roomSide: "asked", ops: [op(1, aVote, "mumbai")] }),
+  ),
+  seatState(
+    "side-primary",
+    siteSeat("mumbai", healthy, { roomSide: "asked", ops: [op(1, aVote, "mumbai")] }),
+  ),
+  seatState(
+    "side-latecomer",
+    aClientSeat("mumbai", healthy, {
+      roomSide: "asked",
+      act: act({
+        step: "predict",
+        question: { ask: "Will every vote count?", answers: ["Yes", "No"], soon: null },
+      }),
+    }),
+  ),
   seatState(
     "shared-city-lobby",
     waitingSeat("mumbai", { ...healthy, cities: healthy.cities.map((city) => ({ ...city, clients: 7 })) }),

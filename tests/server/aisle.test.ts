@@ -71,6 +71,7 @@ test("a split along the aisle is called Left and Right, live and in its result, 
       { name: "Left", cast: 3 },
       { name: "Right", cast: 2 },
     ]);
+    expect(lab.pod().result?.detail).toMatch(/The (left|right) side’s total/);
   }));
 
 test("neither an answer nor latecomers move a running partition", () =>

@@ -1,5 +1,6 @@
 import type { GeoProjection } from "d3-geo";
 import { axisOfSides } from "@/lib/cluster/faults/sides";
+import { roomSideNames } from "@/lib/protocol/lab/room";
 import { type Axis, orient } from "./axis";
 import { besideTitles } from "./captions";
 import type { Crack } from "./crack";
@@ -54,6 +55,11 @@ export function citiesFrame({ marks, sides }: MapContents, axis: Axis, canvas: C
 /** The ways to draw a partition, best first: rows or columns if they separate the sides, then a map for each side. */
 export function* arrangementsOf(contents: MapContents, canvas: Canvas): Generator<Arrangement> {
   const { marks, sides, labels } = contents;
+  // The sides of a room lie all over the map, and each is drawn where its students sit.
+  if (sides.some(({ name }) => name === roomSideNames.left) && !isTall(canvas)) {
+    yield separateMaps(contents, "columns", canvas);
+    return;
+  }
   // A page that reserves space for its text relies on rows.
   const isFixed = sides.some(({ reserved }) => reserved !== undefined);
   for (const axis of isFixed ? (["rows"] as const) : suitableAxes(contents, canvas)) {
@@ -61,13 +67,15 @@ export function* arrangementsOf(contents: MapContents, canvas: Canvas): Generato
     const split = { projection, ...splitMap(spots, sides, labels, axis, canvas) };
     if (isFixed || isClean(split, spots, canvas)) yield split;
   }
-  if (!isFixed) yield separateMaps(contents, canvas);
+  if (!isFixed) yield separateMaps(contents, "rows", canvas);
 }
 
+const isTall = ({ box }: Canvas) => box.height > 1.3 * box.width;
+
 /** The axis that the sides are named by, or else those that separate them well. A tall screen has no room for columns. */
-function suitableAxes({ marks, sides }: MapContents, { box }: Canvas): readonly Axis[] {
+function suitableAxes({ marks, sides }: MapContents, canvas: Canvas): readonly Axis[] {
   const counts = { rows: inversions(marks, "rows"), columns: inversions(marks, "columns") };
-  const axes: readonly Axis[] = box.height > 1.3 * box.width ? ["rows"] : ["rows", "columns"];
+  const axes: readonly Axis[] = isTall(canvas) ? ["rows"] : ["rows", "columns"];
   const named = axisOfSides(sides);
   if (named !== null && axes.includes(named)) return [named];
   return axes
@@ -116,23 +124,24 @@ function windingOf(crack: Crack): number {
 }
 
 /** One row per side, each with its own scale but the same meridian. Larger sides get taller rows. */
-function separateMaps({ marks, sides, labels }: MapContents, canvas: Canvas): Arrangement {
-  const frame = besideTitles(sides, "rows", canvas, false);
+function separateMaps({ marks, sides, labels }: MapContents, axis: Axis, canvas: Canvas): Arrangement {
+  const frame = besideTitles(sides, axis, canvas, false);
+  const [start, end] = axis === "rows" ? (["top", "bottom"] as const) : (["left", "right"] as const);
   const groups = sides.map((_, side) => marks.filter((mark) => mark.side === side));
   const weights = groups.map(({ length }) => length + marks.length / 3);
   const cracks = sides.length - 1;
   const [spacing, spread] = [canvas.unit * 2, canvas.gap * (cracks - 0.5)];
-  const perWeight = (frame.bottom - frame.top - spread - spacing * cracks) / sum(weights);
+  const perWeight = (frame[end] - frame[start] - spread - spacing * cracks) / sum(weights);
   const maps = groups.map((group, n) => {
     const edge = (rows: number) =>
-      frame.top + spread / 3 + spacing * n + perWeight * sum(weights.slice(0, rows));
-    return project(group, { ...frame, top: edge(n), bottom: edge(n + 1) }, canvas, marks);
+      frame[start] + spread / 3 + spacing * n + perWeight * sum(weights.slice(0, rows));
+    return project(group, { ...frame, [start]: edge(n), [end]: edge(n + 1) }, canvas, marks);
   });
   const { parts, spots } = splitMap(
     maps.flatMap((map) => map.spots),
     sides,
     labels,
-    "rows",
+    axis,
     canvas,
   );
   const projection = projectionFor(marks, frame, canvas.box);

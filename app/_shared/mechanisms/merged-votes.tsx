@@ -1,6 +1,6 @@
 /** The three pictures of a merge's record: the result, and how each rule came to it. They share their blocks. */
 
-import { describeTotalOf, seconds, sideNameMidSentence } from "@/lib/protocol/format";
+import { describeTotalOf, seconds, sideNameAsSubject, sideNameMidSentence } from "@/lib/protocol/format";
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import { type DrawnSide, groupSides, type Merge, totalOfSide } from "@/lib/protocol/lab/merge";
 import { WriteMark } from "../site/write-mark";
@@ -202,10 +202,10 @@ function explainWinner({ sides, before }: Votes): string {
     return "The latest timestamps are equal, so every site breaks the tie by the same rule.";
   const later = losers.find((side) => realMs(side.total) > realMs(total));
   if (later)
-    return `${later.name} wrote later, but ${sideNameMidSentence(describeTotalOf(name))} had the later timestamp.`;
+    return `${sideNameAsSubject(later.name)} wrote later, but ${sideNameMidSentence(describeTotalOf(name))} had the later timestamp.`;
   const larger = losers.find((side) => (totalOfSide(side) ?? 0) > (totalOfSide(winner) ?? 0));
   return larger && before !== undefined
-    ? `${larger.name} had ${sides.length > 2 ? "a" : "the"} larger total, but ${sideNameMidSentence(name)} wrote later.`
+    ? `${sideNameAsSubject(larger.name)} had ${sides.length > 2 ? "a" : "the"} larger total, but ${sideNameMidSentence(name)} wrote later.`
     : `${describeTotalOf(name)} has the latest timestamp, so every site keeps it.`;
 }
 

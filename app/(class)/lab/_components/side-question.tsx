@@ -1,5 +1,6 @@
 "use client";
 import { useId, useState } from "react";
+import { toneClasses } from "@/app/_shared/phone/tone";
 import { cx } from "@/app/_shared/ui/cx";
 import { roomSideNames, roomSideSchema, type SideAnswer } from "@/lib/protocol/lab/room";
 import type { RunningSeat, Seat } from "@/lib/tab/view-model";
@@ -11,8 +12,8 @@ type Props = {
   readonly place: "lobby" | "details" | "task" | "footer";
 };
 
-const tints = { left: "bg-ice", right: "bg-sand" } as const;
-const margins = { lobby: "mb-5", details: "py-2", task: "mt-2", footer: "basis-full" } as const;
+const tints = { left: toneClasses.ice, right: toneClasses.sand } as const;
+const margins = { lobby: "mb-5", details: "py-2", task: "my-3 short:my-1", footer: "basis-full" } as const;
 
 /** Asks which side of the room the student is on. A frame has no student of its own. */
 export function SideQuestion({ seat, view, place }: Props) {
@@ -27,7 +28,7 @@ export function SideQuestion({ seat, view, place }: Props) {
       <h2 id={id} className={cx("font-strong leading-tight", isLarge ? "text-title" : "text-base")}>
         Which side of the room are you on?
       </h2>
-      <p className={cx("leading-snug text-muted", isLarge ? "mt-1 text-base" : "text-note")}>
+      <p className={cx("leading-snug text-muted", isLarge ? "mt-1 text-base" : "text-note short:hidden")}>
         As you face the projector.
         {isLarge && " When the network splits, you and your neighbours stay together."}
       </p>
@@ -39,7 +40,7 @@ export function SideQuestion({ seat, view, place }: Props) {
             aria-pressed={roomSide === side}
             onClick={() => void choose(side)}
             className={cx(
-              "flex-1 border border-outline font-strong aria-pressed:border-4 aria-pressed:border-text",
+              "flex-1 border border-outline bg-canvas font-strong text-text aria-pressed:border-4 aria-pressed:border-text",
               tints[side],
               isLarge
                 ? "h-[clamp(3.5rem,16dvh,9rem)] rounded-[2rem] text-action"

@@ -1,6 +1,6 @@
 /** Words for which sides of a partition could write, and why the others could not. */
 
-import { formatDuration, sideNameMidSentence } from "../../../protocol/format";
+import { formatDuration, sideNameAsSubject, sideNameMidSentence } from "../../../protocol/format";
 import type { SiteId } from "../../../protocol/ids";
 import type { ExperimentRecord } from "../../../protocol/lab/experiment";
 import { notMeasured, type SideService } from "../../../protocol/lab/result/parts";
@@ -35,7 +35,7 @@ export function describeSides(experiment: Outcome): string | null {
   const [writer, ...otherWriters] = sides.filter(({ saved }) => saved > 0);
   const isEverybody = writer === undefined && sides.every(({ blockedMs }) => blockedMs > 0);
   if (worst && !(isEverybody && experiment.result.outage))
-    return `${worst.name} could not write for ${formatDuration(worst.blockedMs)}.`;
+    return `${sideNameAsSubject(worst.name)} could not write for ${formatDuration(worst.blockedMs)}.`;
   if (experiment.result.outage || writer === undefined) return null;
   if (otherWriters.length > 0)
     return `${sides.length === 2 ? "Both" : otherWriters.length + 1} sides could write.`;
@@ -57,7 +57,7 @@ export function explainSides(experiment: Outcome, nameOf: NameOf): readonly (str
   return [
     ...blocked.map((side) =>
       takeover && isAwaitingPromotion(side)
-        ? `${side.name} had to wait ${formatDuration(side.blockedMs)}, until ${takeover}.`
+        ? `${sideNameAsSubject(side.name)} had to wait ${formatDuration(side.blockedMs)}, until ${takeover}.`
         : explainBlock(side),
     ),
     takeover !== undefined && !blocked.some(isAwaitingPromotion) && `${takeover}.`,
@@ -71,9 +71,10 @@ export function explainSides(experiment: Outcome, nameOf: NameOf): readonly (str
 
 function explainBlock({ name, role, hasMajority }: Side): string {
   const primary = hasMajority === null ? "primary" : "leader";
-  if (hasMajority === false) return `${name} had no majority, so it could not commit a write.`;
-  if (role === null) return `${name} could not reach enough sites to save a write.`;
+  if (hasMajority === false)
+    return `${sideNameAsSubject(name)} had no majority, so it could not commit a write.`;
+  if (role === null) return `${sideNameAsSubject(name)} could not reach enough sites to save a write.`;
   if (role === "replicas")
     return `Only the ${primary} accepts writes, and ${sideNameMidSentence(name)} could not reach it.`;
-  return `${name} had ${role === "primary" ? "the" : "a"} ${primary}, which could not save writes without the other side.`;
+  return `${sideNameAsSubject(name)} had ${role === "primary" ? "the" : "a"} ${primary}, which could not save writes without the other side.`;
 }
