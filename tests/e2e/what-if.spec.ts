@@ -91,7 +91,9 @@ test("a class leaves a lesson for two experiments, predicts one, and finishes th
 
   await button(teacher, "Back to the lesson").click();
   await expect(headline(projector)).toHaveText(shown);
-  await expect(headline(phones[1].page)).toHaveText(first.title);
+  await expect(phones[1].page.getByRole("region", { name: "Your part" })).toContainText(
+    /Your saved votes\s*1/,
+  );
   await pressNext(teacher);
   await playAct();
   await pressNext(teacher);
