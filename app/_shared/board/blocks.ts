@@ -45,14 +45,22 @@ const maxOrigins = 4;
 function fold(parts: readonly Part[], sides: readonly string[], single: readonly string[]) {
   const { size } = new Set(parts.map(({ side }) => side));
   const groups = new Map<string, Part[]>();
+  // They share the first colour that no larger side has.
+  const colour = sides.filter((name) => !single.includes(name)).length;
   for (const part of parts) {
     const isFolded = size > maxOrigins && single.includes(sides[part.side ?? -1] ?? "");
     addToGroup(groups, `${isFolded || part.side} ${part.state}`, part);
   }
   return [...groups.values()].flatMap((group) =>
     group.slice(0, 1).map((first) => {
-      const origin = group.length > 1 ? `${group.length} sites` : (sides[first.side ?? -1] ?? "Later");
-      return { ...first, count: countIn(group, first.state), origin: size > 1 ? origin : undefined };
+      if (group.length > 1)
+        return {
+          ...first,
+          side: colour,
+          count: countIn(group, first.state),
+          origin: `${group.length} sites`,
+        };
+      return { ...first, origin: size > 1 ? (sides[first.side ?? -1] ?? "Later") : undefined };
     }),
   );
 }

@@ -34,15 +34,10 @@ export type Panel = {
 export function boardLayoutOf(pod: PodSnapshot, maxRows: number): "rows" | "seated-rows" | "tiles" {
   const sites = occupiedSitesOf(pod);
   if (sites.length > maxRows) return "tiles";
-  const countKinds = (kindOf: (site: PodSiteSnapshot) => unknown, among = sites) =>
-    new Set(among.map(kindOf)).size;
-  const here = sites.filter((site) => !isAway(site));
-  const followsAisle =
-    pod.sides.length === 0 ||
-    (pod.sides.length === 2 &&
-      countKinds((site) => `${site.side} ${sideOf(site, pod)?.name}`, here) === 2 &&
-      countKinds(({ side }) => side, here) === 2);
-  return countKinds(({ side }) => side) === 2 && followsAisle ? "seated-rows" : "rows";
+  const seatingOf = (among: Sites) => [...new Set(among.map(({ side }) => side))].sort().join();
+  const onSides = pod.sides.map(({ cities }) => seatingOf(sites.filter(({ id }) => cities.includes(id))));
+  const followsAisle = onSides.length === 0 || onSides.sort().join(" ") === "left right";
+  return seatingOf(sites) === "left,right" && followsAisle ? "seated-rows" : "rows";
 }
 
 export function boardPanelsOf(
@@ -138,16 +133,21 @@ function describeAbsent(sites: Sites, isolated: Sites, pod: PodSnapshot): string
     if (isolated.includes(site)) return "cut off";
     return mayBeWriting(site, pod) ? "offline" : (absenceOf(site) ?? []);
   });
-  const [state, other] = new Set(states);
-  return state === undefined
-    ? ""
-    : `${states.length} of ${sites.length} ${other === undefined ? state : "away"}`;
+  return [...new Set(states)]
+    .sort()
+    .map(
+      (state, i) =>
+        `${states.filter((each) => each === state).length}${i === 0 ? ` of ${sites.length}` : ""} ${state}`,
+    )
+    .join(", ");
 }
 
 /** How far the students are, and who has taken over. Empty if neither concerns these sites. */
 function describeAsked(sites: Sites, isolated: Sites, pod: PodSnapshot, asked: Asked): string {
   const own = sites.filter(({ id }) => asked.sites.includes(id));
-  const failed = own.filter((site) => isAway(site) || isolated.includes(site));
+  const failed = own.filter(
+    (site) => (isAway(site) && site.presence !== "silent") || isolated.includes(site),
+  );
   const isOffline = failed.some((site) => isolated.includes(site) || mayBeWriting(site, pod));
   const { site, after = [] } = pod.since?.promoted ?? {};
   const successor = sites.find((each) => each.id === site && !isAway(each));
@@ -179,14 +179,13 @@ export function featuredSitesOf(
   const drawnLoss = Math.max(0, ...panels.flatMap(({ shown }) => (shown ? lossAt(shown) : [])));
   const wasPrimary = ({ id }: PodSiteSnapshot) => Number(pod.since?.promoted?.after.includes(id) ?? false);
   const losers = hasLog ? sites.filter((site) => lossAt(site) > drawnLoss) : [];
-  const apart = sites.filter((site) => isolated.includes(site) || mayBeWriting(site, pod));
   // A few of many would be an arbitrary choice, and their rows would come and go.
   const ifFew = (some: Sites) =>
     Math.max(some.length, asked?.sites.length ?? 0) > maxRowsBesideTiles ? [] : some;
   const featured = new Set([
     ...losers.toSorted((a, b) => lossAt(b) - lossAt(a) || wasPrimary(b) - wasPrimary(a)).slice(0, 1),
-    ...primaries.filter((site) => hasButtons || apart.includes(site)),
-    ...ifFew(apart),
+    ...primaries.filter((site) => hasButtons || isolated.includes(site) || mayBeWriting(site, pod)),
+    ...ifFew(isolated),
     ...(hasButtons ? ifFew(sites.filter(isAway)) : []),
   ]);
   return [...featured].slice(0, maxRowsBesideTiles);

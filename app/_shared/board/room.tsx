@@ -25,12 +25,14 @@ const tintOf = ({ side }: Panel) =>
 
 function Title({ panel, children }: { readonly panel: Panel; readonly children?: ReactNode }) {
   return (
-    <div className="flex items-baseline gap-[0.5em]">
-      <p className="flex min-w-0 flex-1 flex-wrap items-baseline gap-x-[0.5em]">
-        <b className="text-[1.25em] font-strong tracking-[-0.03em]">{panel.name}</b>{" "}
-        <span className="text-[0.875em] text-muted">{panel.caption} </span>
-      </p>
-      {children}
+    <div className="@container">
+      <div className="grid grid-cols-[auto_minmax(0,1fr)_auto] items-baseline gap-x-[0.5em]">
+        <b className="text-[1.25em] font-strong tracking-[-0.03em]">{panel.name} </b>
+        <p className="text-[0.875em] text-balance text-muted @max-[14.5em]:order-1 @max-[14.5em]:col-span-full">
+          {panel.caption}{" "}
+        </p>
+        {children}
+      </div>
     </div>
   );
 }
@@ -140,32 +142,39 @@ function Summary({ pod, panel, subject, isAct }: RoomProps & { readonly panel: P
       <Title panel={panel}>
         <p
           className={cx(
-            "flex max-w-1/2 items-baseline gap-[0.3em] text-[1.6em] leading-none tabular-nums",
+            "col-start-3 flex items-baseline gap-[0.3em] text-[1.6em] leading-none tabular-nums",
             shown && isAway(shown) && "text-muted",
           )}
         >
-          <small className="truncate text-[0.55em] leading-tight text-muted">{figure?.label} </small>
+          <small className="max-w-[4em] truncate text-[0.55em] leading-tight text-muted">
+            {figure?.label}{" "}
+          </small>
           {/* The space keeps the line's height while there is no figure. */}
           <b
             translate="no"
-            className={cx("font-strong", (figure?.text.length ?? 0) > 6 && "truncate text-[0.6em]")}
+            className={cx(
+              "font-strong",
+              (figure?.text.length ?? 0) > 6 && "max-w-[5em] truncate text-[0.6em]",
+            )}
           >
             {figure?.text ?? "\u00a0"}{" "}
           </b>
         </p>
       </Title>
-      <div className="grid grid-cols-1 content-start gap-[0.15em]">
-        <div className="text-muted">{(shown || subject.noteOf) && subject.heading}</div>
-        {/* Panels of different widths have bars of one length, so that they are on one scale. */}
-        {!subject.noteOf && (
-          <div className="flex min-h-[1.9em] items-center gap-[0.5em] @[27em]:w-[calc((100%+1.2em)*var(--share)-1.2em)]">
-            {shown ? (
-              subject.draw({ ...boardRowOf(shown, pod, isAct), lag: null })
-            ) : (
-              <span className="text-[0.875em] text-muted">Each site has its own data. </span>
-            )}
-          </div>
-        )}
+      {/* Panels of different widths have bars of one length, so that they are on one scale. */}
+      <div className="@[27em]:w-[calc((100%+1.2em)*var(--share)-1.2em)] @container">
+        <div className="grid grid-cols-1 gap-[0.15em] text-[length:clamp(0.75em,7cqw,1em)]">
+          <div className="text-muted">{(shown || subject.noteOf) && subject.heading}</div>
+          {!subject.noteOf && (
+            <div className="flex min-h-[1.9em] items-center gap-[0.5em]">
+              {shown ? (
+                subject.draw({ ...boardRowOf(shown, pod, isAct), lag: null })
+              ) : (
+                <span className="text-muted">Each site has its own data. </span>
+              )}
+            </div>
+          )}
+        </div>
       </div>
     </>
   );

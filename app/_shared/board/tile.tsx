@@ -56,8 +56,8 @@ export function Tile({ site, pod, side, isIsolated, isAwaited, note, onChoose }:
     if (isLit) return litLooks[side ?? -1] ?? "bg-replica text-replica-ink";
     if (isOffline) return "outline-[0.08em] -outline-offset-[0.08em] outline-dashed outline-outline";
     return state === "dead" && !isAwaited
-      ? "text-outline inset-ring-[0.08em] inset-ring-line"
-      : "bg-surface dark:bg-line";
+      ? "text-muted in-[.stage]:text-outline inset-ring-[0.08em] inset-ring-line"
+      : "bg-[light-dark(var(--surface),var(--line))]";
   }
   const Icon = isOffline ? WifiOff : site.presence === "paused" && Pause;
   const Tag = onChoose ? "button" : "div";
@@ -77,7 +77,7 @@ export function Tile({ site, pod, side, isIsolated, isAwaited, note, onChoose }:
           <Icon aria-hidden="true" strokeWidth={2.5} className="size-[1.15em] shrink-0 p-[0.12em]" />
         ) : (
           <SiteIcon
-            state={state}
+            state={site.presence === "silent" ? "suspect" : state}
             variant={markVariantOf(pod.view)}
             className={cx("size-[1.15em] shrink-0", (isPrimary || isLit) && invertedMark)}
           />

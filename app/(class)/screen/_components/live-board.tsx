@@ -24,7 +24,7 @@ export function LiveBoard({ lab, pod }: { readonly lab: LabSnapshot; readonly po
         <p className="px-24 pt-4 text-[2.5rem] leading-tight portrait:px-10">{detail}</p>
         <div className="flex min-h-0 flex-1 gap-16 px-24 pt-4 pb-8 portrait:px-10">
           {showsJoinPanel && (
-            <HowToJoin className={hasTiles ? "-mr-8 text-[0.56rem]" : "mt-6 text-[0.74rem]"} />
+            <HowToJoin className={hasTiles ? "mt-4 -mr-6 text-[0.56rem]" : "mt-6 text-[0.74rem]"} />
           )}
           <ProjectedBoard lab={lab} pod={pod} />
         </div>
