@@ -23,12 +23,20 @@ const panelClass = "rounded-[0.7em] px-[0.6em] pt-[0.4em] pb-[0.6em]";
 const tintOf = ({ side }: Panel) =>
   side === null ? "bg-sunken inset-ring inset-ring-line/50" : sideTintOf(side);
 
+/** A longer name, such as "The Cape Town side", leaves no room for the caption beside it. */
+const maxShortName = 8;
+
 function Title({ panel, children }: { readonly panel: Panel; readonly children?: ReactNode }) {
   return (
     <div className="@container">
-      <div className="grid grid-cols-[auto_minmax(0,1fr)_auto] items-baseline gap-x-[0.5em]">
+      <div className="grid grid-cols-[auto_minmax(0,1fr)_auto] items-baseline gap-x-[0.4em]">
         <b className="text-[1.25em] font-strong tracking-[-0.03em]">{panel.name} </b>
-        <p className="text-[0.875em] text-balance text-muted @max-[14.5em]:order-1 @max-[14.5em]:col-span-full">
+        <p
+          className={cx(
+            "text-[0.875em] text-balance text-muted @max-[14.5em]:order-1 @max-[14.5em]:col-span-full",
+            panel.name.length > maxShortName && "order-1 col-span-full",
+          )}
+        >
           {panel.caption}{" "}
         </p>
         {children}
@@ -146,7 +154,7 @@ function Summary({ pod, panel, subject, isAct }: RoomProps & { readonly panel: P
             shown && isAway(shown) && "text-muted",
           )}
         >
-          <small className="max-w-[4em] truncate text-[0.55em] leading-tight text-muted">
+          <small className="@max-[12em]:sr-only max-w-[4em] truncate text-[0.55em] leading-tight text-muted">
             {figure?.label}{" "}
           </small>
           {/* The space keeps the line's height while there is no figure. */}
