@@ -72,7 +72,7 @@ export function RoomRequest({ lab, step, pod, outage }: Props) {
           </p>
         )}
         <div className="flex min-h-0 flex-1 gap-12 px-24 pt-4 pb-8 portrait:flex-col portrait:px-10">
-          <ProjectedBoard lab={lab} pod={pod} />
+          <ProjectedBoard lab={lab} pod={pod} asked={{ sites: step.sites, waiting }} />
           {step.do === "restart" && <RejoinCode className="self-center landscape:w-96" />}
         </div>
       </main>
