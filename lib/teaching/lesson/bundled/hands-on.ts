@@ -125,8 +125,7 @@ const halfFails: ActInput = {
   say: {
     predict:
       "A power cut takes out a whole region. This time the primary’s half of the room closes its tabs, and the other half keeps voting.",
-    break:
-      "That half of the cluster is gone. Whose phone is blue now? Keep voting.",
+    break: "That half of the cluster is gone. Whose phone is blue now? Keep voting.",
     see: "The failed half comes back as replicas, and catches up.",
     explain:
       "Replicas beside the primary failed with it. The service survived because it also had replicas somewhere else.",
