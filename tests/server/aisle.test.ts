@@ -31,10 +31,9 @@ function lessonWith(id: string) {
   return lesson;
 }
 
-/** Votes until the act's network is partitioned. */
 async function playUntilSplit(lab: OpenLab, id: string): Promise<void> {
   await lab.command({ do: "act", id, step: "break" });
-  while (lab.pod().sides.length === 0) await lab.vote(0, 1, 2);
+  while (lab.pod().sides.length === 0) await lab.time.sleep(500);
   await lab.time.sleep(1500);
 }
 
@@ -131,6 +130,24 @@ test.for(["even", "uneven"] as const)("an act on the board follows an %s aisle",
     expect(sidesOnPhones(lab)).toEqual(namesFor(7, seating));
   }),
 );
+
+test("in an act, a client's votes count on its own side of the room", () =>
+  inOpenLab({ lesson: lessonWith("room-splits"), students: 43, seating: "even" }, async (lab) => {
+    await playUntilSplit(lab, "room-splits");
+    expect(sidesOnPhones(lab)).toEqual(namesFor(43, "even"));
+    // These three share the first three cities, across the aisle from their runners.
+    await lab.vote(40, 41, 42);
+    const result = () =>
+      lab
+        .lab()
+        .snapshot()
+        .lesson?.acts.find(({ id }) => id === "room-splits")?.result;
+    while (!result()) await lab.time.sleep(1000);
+    expect(result()?.merge?.votes?.bySide).toMatchObject([
+      { name: "Left", cast: 1 },
+      { name: "Right", cast: 2 },
+    ]);
+  }));
 
 test("an act that needs a majority keeps its own split", () =>
   inOpenLab({ lesson: lessonWith("leader-with-the-few"), students: 5, seating: "uneven" }, async (lab) => {

@@ -146,6 +146,16 @@ test("from a review, the experiments run the reviewed act's system", async (cont
   });
 });
 
+test("bots whose replicas reject writes still get their votes saved", async (context) => {
+  const room = await socketClass({ oneCluster: true, preset: "sql-server-always-on" }, 0, context);
+  await room.run({ do: "addBots", count: 3, vote: true });
+  const writers = () => room.snapshot().cities.filter(({ savedBy }) => savedBy !== undefined);
+  await until("both replicas have had a vote routed", () => writers().length === 2);
+  context
+    .expect(new Set(writers().map(({ savedBy }) => savedBy)))
+    .toEqual(new Set([room.pod().view.primary]));
+});
+
 test("a lab without a lesson has nothing to set aside", async (context) => {
   const { send } = await socketClass({ oneCluster: true }, 0, context);
   for (const verb of ["whatIf", "backToLesson"] as const)
