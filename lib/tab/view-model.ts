@@ -73,6 +73,8 @@ type SeatBase = {
   readonly ops: readonly OpLine[];
   /** False if `ops` may be incomplete for this act, because of truncation or a reload. */
   readonly hasAllOps: boolean;
+  /** Its acknowledged votes in this act or cluster. A page that was opened again knows only those since then. */
+  readonly ownVotes: { readonly saved: number; readonly isSinceReturn: boolean };
   /** This seat's lost acknowledged writes, newest first. */
   readonly lost: readonly LostWrite[];
   /** The total, since `lost` is truncated at 100. */
@@ -82,6 +84,7 @@ type SeatBase = {
   readonly predicted?: PrivateSeatState["predicted"];
   readonly roomSide?: PrivateSeatState["roomSide"];
   readonly host?: PrivateSeatState["host"];
+  readonly sideTotals?: PrivateSeatState["sideTotals"];
   readonly serving?: PrivateSeatState["serving"];
   /** Largest first. */
   readonly lossCauses: readonly LossCause[];

@@ -275,6 +275,7 @@ function factsOf(id: SiteId, snapshot: LabSnapshot) {
     act: null,
     ops: [],
     hasAllOps: true,
+    ownVotes: { saved: 3, isSinceReturn: false },
     ...lossFacts({}),
     notices: [],
     dropped: {},

@@ -78,7 +78,7 @@ describe("lecture-4", () => {
 
   test("an isolated leader that has stepped down is told that it is cut off", () => {
     const outage = textOf("leader-with-the-few", "phone", /outage/);
-    expect(outage).toMatch(/You are cut off from .* Your log following nobody/);
+    expect(outage).toMatch(/You cannot reach .* Your log following nobody/);
     expect(outage).not.toMatch(/is not responding|no longer the leader/);
   });
 

@@ -11,7 +11,6 @@ import { type Tone, toneClasses } from "./tone";
  */
 export function Frame({
   tone = "plain",
-  banner,
   header,
   top,
   middle,
@@ -22,8 +21,6 @@ export function Frame({
   grows = false,
 }: {
   readonly tone?: Tone;
-  /** Full width, above the header. */
-  readonly banner?: ReactNode;
   readonly header: ReactNode;
   readonly top: ReactNode;
   /** Fills the remaining space. */
@@ -51,7 +48,6 @@ export function Frame({
         )}
       >
         <div aria-live="off" className="shrink-0 wide:col-span-2">
-          {banner}
           <header className="flex items-center gap-2.5 text-words font-medium framed:hidden">{header}</header>
         </div>
         <div className="flex shrink-0 flex-col">

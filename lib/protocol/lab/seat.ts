@@ -154,6 +154,8 @@ export const privateSeatStateSchema = z.object({
   roomSide: z.optional(z.enum([...sideAnswerSchema.options, "asked"])),
   /** The site that serves this client, if its city's is across the aisle. */
   host: z.optional(siteIdSchema),
+  /** In a partition, for a seat that has no copy of the votes: the total at one site of each side. */
+  sideTotals: z.optional(z.array(z.object({ site: siteIdSchema, total: z.number() }))),
   /** The absent sites that this newcomer may ask the teacher for, or the one that it has asked for. */
   recovery: z.optional(
     z.object({ status: z.enum(["offered", "requested", "refused"]), sites: z.array(siteIdSchema) }),

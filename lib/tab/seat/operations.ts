@@ -134,6 +134,8 @@ export function createSeatOperations(options: {
 const maxAckedTimes = 10_000;
 const maxLines = 100;
 
+const isSavedIncrement = ({ op, outcome }: OpLine) => op.f === "increment" && outcome?.status === "ok";
+
 export type OpLog = ReturnType<typeof createOpLog>;
 
 /** The student's recent operations since the last reset, newest first. */
@@ -141,6 +143,8 @@ function createOpLog(pod: () => SeatPod | undefined, isFrozen: () => boolean) {
   const linesById = new Map<string, OpLine>();
   let cached: readonly OpLine[] | null = null;
   let count = 0;
+  /** By key, the acknowledged increments whose lines have been dropped. */
+  const olderIncrements = new Map<string, number>();
   let generation = 0;
   let wasBlocked = false;
   let lastPrimary: string | null | undefined;
@@ -169,6 +173,7 @@ function createOpLog(pod: () => SeatPod | undefined, isFrozen: () => boolean) {
       const view = pod()?.view;
       if (view !== undefined && view.lastReset > generation) {
         generation = view.generation;
+        olderIncrements.clear();
         for (const [id, { outcome }] of linesById)
           if (outcome && outcome.epoch < view.epoch) linesById.delete(id);
         cached = null;
@@ -178,12 +183,19 @@ function createOpLog(pod: () => SeatPod | undefined, isFrozen: () => boolean) {
     },
     /** False once the oldest lines have been dropped. */
     isComplete: () => count <= maxLines,
+    savedIncrementsOf: (key: string) =>
+      [...linesById.values()].filter((line) => line.op.key === key && isSavedIncrement(line)).length +
+      (olderIncrements.get(key) ?? 0),
     start: (id: string, op: Operation, startedAt: number) => {
       count += 1;
       outdateRejections();
       linesById.set(id, { id, op, outcome: null, startedAt, tookMs: null });
-      const [oldest] = linesById.keys();
-      if (linesById.size > maxLines && oldest !== undefined) linesById.delete(oldest);
+      const [oldest] = linesById.values();
+      if (linesById.size > maxLines && oldest !== undefined) {
+        const { key } = oldest.op;
+        if (isSavedIncrement(oldest)) olderIncrements.set(key, (olderIncrements.get(key) ?? 0) + 1);
+        linesById.delete(oldest.id);
+      }
       cached = null;
     },
     finish: (id: string, outcome: Outcome, tookMs: number) => {

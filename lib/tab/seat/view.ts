@@ -1,6 +1,7 @@
 import type { EngineSnapshot } from "../../cluster/engine/types";
 import { haveSameKeys, isContainer } from "../../kernel/changes";
 import { errorCodes } from "../../protocol/error-code";
+import { votesKey } from "../../protocol/lab/holding";
 import type { MissedAct } from "../../protocol/lab/seat";
 import { assignedPod } from "../../protocol/lab/seat";
 import type { SeatPod, SeatSnapshot } from "../../protocol/lab/seat-snapshot";
@@ -80,6 +81,9 @@ function commonFieldsOf(parts: SeatViewParts): CommonFields {
   const { frozen = false, locked = false } = snapshot ?? {};
   const pod = assignedPod(assigned.place);
   const podSnapshot = snapshot?.pods.find(({ id }) => id === pod) ?? null;
+  const act = actOf(parts, podSnapshot);
+  const { log } = assigned.operations;
+  const isSinceReturn = claim.resumed && pod === assignedPod(claim.place);
   return {
     ...feed.status(),
     lab: { code, title, frozen, locked },
@@ -91,8 +95,8 @@ function commonFieldsOf(parts: SeatViewParts): CommonFields {
     recovery: feed.privateState().recovery,
     snapshot,
     podSnapshot,
-    act: actOf(parts, podSnapshot),
     prompt: assigned.place.part === "site" ? promptOf(claim.site, feed, assigned) : null,
+    act,
     offline: offlineOf(feed, assigned),
     missedAct,
     lostCount: feed.privateState().lost.length + (feed.privateState().moreLost ?? 0),
@@ -101,11 +105,13 @@ function commonFieldsOf(parts: SeatViewParts): CommonFields {
     predicted: feed.privateState().predicted,
     roomSide: feed.privateState().roomSide,
     host: feed.privateState().host,
+    sideTotals: feed.privateState().sideTotals,
     serving: feed.privateState().serving,
     lossCauses: feed.privateState().causes ?? [],
     lost: feed.privateState().lost,
-    ops: assigned.operations.log.lines(),
-    hasAllOps: assigned.operations.log.isComplete() && !(claim.resumed && pod === assignedPod(claim.place)),
+    ops: log.lines(),
+    hasAllOps: log.isComplete() && !isSinceReturn,
+    ownVotes: { saved: log.savedIncrementsOf(act?.task.key ?? votesKey), isSinceReturn },
   };
 }
 

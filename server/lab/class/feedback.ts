@@ -24,6 +24,7 @@ import {
 } from "../state";
 import { isRebuilding, servingSiteOf } from "./client-home";
 import type { PastActs } from "./past-acts";
+import { sideTotalsIn } from "./side-totals";
 
 /** Private feedback for each seat: its answer, and its acknowledged writes that were lost. */
 type FeedbackTracker = {
@@ -34,7 +35,7 @@ type FeedbackTracker = {
 /** A seat's lost writes and counts, as they are sent to it. */
 type Losses = Pick<
   PrivateSeatState,
-  "lost" | "moreLost" | "causes" | "tally" | "droppedVotes" | "serving" | "host"
+  "lost" | "moreLost" | "causes" | "tally" | "droppedVotes" | "serving" | "host" | "sideTotals"
 >;
 
 /** A pod's losses by operation: those that have a receipt, and those that have looked lost ever since `sinceMs`. */
@@ -148,10 +149,11 @@ export function createFeedbackTracker(options: {
     const tallyOf = run && standingResultOf(run) && talliesIn(pod);
     const dropped = classState === null && pod.holdings.droppedBySeat();
     const stored = podOf(state(), pod.id);
+    const sideTotalsFor = sideTotalsIn(state(), pod);
     return new Map(
       seats.map((seat) => {
         const host = hostOf(state(), seat);
-        const losses = { ...ownLosses(seat, stored, receipts, reviewed.issued), ...(host && { host }) };
+        const losses = { ...ownLosses(seat, stored, receipts, reviewed.issued), ...(host && { host }), ...sideTotalsFor(seat) };
         if (!dropped) return [seat.seatId, tallyOf ? { ...losses, tally: tallyOf(seat) } : losses];
         const joinedMs = joinedMsOf(seat, stored);
         const droppedVotes = dropped.get(seatNameOf(seat))?.filter((atMs) => atMs >= joinedMs).length;

@@ -4,6 +4,7 @@ import { shortValue } from "@/app/_shared/ui/format";
 import { graphemeSpan } from "@/lib/kernel/characters";
 import type { ErrorCode } from "@/lib/protocol/error-code";
 import { formatDuration, listSides } from "@/lib/protocol/format";
+import { votesKey } from "@/lib/protocol/lab/holding";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { Operation, Outcome } from "@/lib/protocol/operation";
 import type { OpLine, RunningSeat } from "@/lib/tab/view-model";
@@ -75,14 +76,10 @@ const serverUnreachableLine: FeedbackLine = {
   detail: "This page will reconnect automatically.",
 };
 
-/** "Your 3rd vote"; null once the operation log has been truncated. */
-function describeVoteCount(line: OpLine, { ops, hasAllOps }: RunningSeat): string | null {
-  if (line.op.f !== "increment" || !hasAllOps) return null;
-  const { key } = line.op;
-  const saved = ops
-    .slice(ops.indexOf(line))
-    .filter(({ op, outcome }) => op.f === "increment" && op.key === key && outcome?.status === "ok");
-  return `Your ${ordinal(saved.length)} vote`;
+/** "Your 3rd vote". */
+function describeVoteCount({ op }: OpLine, { ownVotes, act }: RunningSeat): string | null {
+  if (op.f !== "increment" || op.key !== (act?.task.key ?? votesKey)) return null;
+  return `Your ${ordinal(ownVotes.saved)} vote${ownVotes.isSinceReturn ? " since you came back" : ""}`;
 }
 
 /** Short reasons for a rejected write. Other codes use the outcome's own message. Vendor error text is in Details. */

@@ -1,22 +1,7 @@
 import { Headline, Subtext } from "@/app/_shared/phone/frame";
 import type { NameOf } from "@/app/_shared/site/names";
-import { SideBanner } from "@/app/(class)/_shared/phone/side-banner";
-import { capitalise, formatCount, listOf, listSides } from "@/lib/protocol/format";
-import { type CitySituation, type SeatPartition, seatPartitionOf, toneOfSide } from "./situation";
-
-/** Banner naming the sides that this city cannot reach. */
-export function PartitionBanner({ situation }: { readonly situation: CitySituation }) {
-  const cut = seatPartitionOf(situation);
-  if (cut === null) return null;
-  const [first] = cut.others;
-  if (first === undefined) return null;
-  const count = cut.others.reduce((sum, { cities }) => sum + cities.length, 0);
-  return (
-    <SideBanner name={capitalise(listSides(cut.others))} tone={toneOfSide(cut.sides, first)}>
-      {`${formatCount(count, "city", "cities")} unreachable`}
-    </SideBanner>
-  );
-}
+import { listOf, listSides } from "@/lib/protocol/format";
+import type { CitySituation, SeatPartition } from "./situation";
 
 /** Headline for a city that is primary, partitioned, joining or in an outage. Otherwise null, and the task provides one. */
 export function SituationHeadline({
@@ -74,13 +59,9 @@ export function SituationHeadline({
     }
     case "cut": {
       const { mine, others } = situation.cut;
-      const otherSides = listSides(others);
       return (
         <>
-          <Headline
-            size={mine.canWrite ? "auto" : "small"}
-            className="mt-4"
-          >{`You are cut off from ${otherSides}.`}</Headline>
+          <Headline size="small" className="mt-4">{`You cannot reach ${listSides(others)}.`}</Headline>
           {!mine.canWrite && <Subtext>{describeBlockedSide(situation.cut)}</Subtext>}
         </>
       );

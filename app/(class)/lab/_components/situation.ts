@@ -133,19 +133,11 @@ export function sideNoteOf(cut: SeatPartition | null, { part, city }: RunningSea
   return part === "site" ? cut.mine.name : `via ${sideNameMidSentence(cut.mine.name)}`;
 }
 
-/** The phone's colour: dark if this city's side cannot write. */
+/** The phone's colour. In a partition it is the side's, whatever the site's role. */
 export function toneOf(situation: CitySituation): Tone {
-  switch (situation.is) {
-    case "plain":
-    case "joining":
-      return "plain";
-    case "primary":
-      return "primary";
-    case "cut":
-      return situation.cut.mine.canWrite ? toneOfSide(situation.cut.sides, situation.cut.mine) : "dark";
-    case "dark":
-      return "dark";
-  }
+  const cut = seatPartitionOf(situation);
+  if (cut !== null) return toneOfSide(cut.sides, cut.mine);
+  return situation.is === "primary" || situation.is === "dark" ? situation.is : "plain";
 }
 
 export function findSide(sides: readonly SeatSide[], city: string): SeatSide | undefined {

@@ -22,12 +22,13 @@ import {
   useSince,
   useVibrateOnPromotion,
 } from "./seat-history";
+import { SideTotal } from "./side-total";
 import { readingsOf } from "./site-panel/readings";
 import { SitePanel } from "./site-panel/site-panel";
 import { type CitySituation, displayedSituation, seatPartitionOf, sideNoteOf, toneOf } from "./situation";
-import { PartitionBanner, SituationHeadline } from "./situation-headline";
+import { SituationHeadline } from "./situation-headline";
 import { TaskControl } from "./tasks/task-control";
-import { describeLocalTotal, taskParts, useNeighbourReads, useTaskValue } from "./tasks/task-parts";
+import { taskParts, useNeighbourReads, useTaskValue } from "./tasks/task-parts";
 import { isTooEarly } from "./tasks/too-early";
 import { useTurns } from "./tasks/use-turns";
 
@@ -73,14 +74,7 @@ export function TaskScene({
   const advice = offline && offlineAdvice(view, task);
   const offersReconnect = advice?.text === null && seat.device !== "frame";
   const mustReconnect = offersReconnect && !hasNothingToMerge(view, task);
-  // Lets students on different sides of a partition compare their totals. A site without a log has it in its panel.
-  const totalText =
-    situation.is === "cut" &&
-    cut?.mine.canWrite &&
-    task.do === "vote" &&
-    (view.part !== "site" || view.engine.replication)
-      ? describeLocalTotal(view, shown.value)
-      : null;
+  const tone = offline === null ? toneOf(situation) : "sand";
   // An outage has its own explanation.
   const news = situation.is !== "dark" ? describeOthers(past, view, nameOf) : null;
   const newsLine = news !== null && (
@@ -90,13 +84,12 @@ export function TaskScene({
   );
   return (
     <Frame
-      tone={offline === null ? toneOf(situation) : "sand"}
-      banner={<PartitionBanner situation={situation} />}
+      tone={tone}
       header={
         <CityHeader
           city={view.city}
           pod={view.podSnapshot}
-          mark={situation.is === "primary" || offline !== null ? null : ownMarkOf(view)}
+          mark={tone === "primary" || offline !== null ? null : ownMarkOf(view)}
           note={offline === null ? sideNoteOf(cut, view) : <OfflineFor sinceMs={offline.sinceMs} />}
         />
       }
@@ -124,11 +117,6 @@ export function TaskScene({
               primary={primaryTermOf(view.podSnapshot)}
               before={describeTakeover(past, view, nameOf)}
             />
-            {totalText !== null && (
-              <Subtext>
-                <span aria-live="off">{totalText}</span>
-              </Subtext>
-            )}
             {newsLine}
             {needsPrompt(task, situation) && (
               <Subtext>
@@ -141,6 +129,9 @@ export function TaskScene({
       middle={
         <>
           {middle}
+          {cut && task.do === "vote" && (
+            <SideTotal view={view} cut={cut} />
+          )}
           <SitePanel readings={readingsOf(view, task, nameOf)} fills={middle === undefined} />
         </>
       }

@@ -29,10 +29,12 @@ type Props = {
   readonly view: RunningSeat;
   readonly task: ActTask;
   readonly nameOf: NameOf;
+  /** The page already shows their total. */
+  readonly hidesVotes?: boolean;
 };
 
 /** The seat's own row of the board. It scrolls rather than move the Vote button. */
-export function HoldingPanel({ seat, view, task, nameOf }: Props) {
+export function HoldingPanel({ seat, view, task, nameOf, hidesVotes }: Props) {
   const holding = shownHoldingOf(view);
   const isMerging = view.part === "site" && holding?.writes !== undefined;
   const hasClassmates = (view.snapshot?.cities.length ?? 0) > 1;
@@ -66,7 +68,10 @@ export function HoldingPanel({ seat, view, task, nameOf }: Props) {
       {view.part === "site" && holding?.counts && holding.totals ? (
         <MergeRules engine={view.engine} holding={holding} totals={holding.totals} nameOf={nameOf} />
       ) : (
-        holding && <HeldValues view={view} holding={holding} nameOf={nameOf} />
+        holding &&
+        !(hidesVotes && holding.key === votesKey) && (
+          <HeldValues view={view} holding={holding} nameOf={nameOf} />
+        )
       )}
       {dropped !== null && <p className="font-strong text-diverged">{dropped}</p>}
       {isMerging && hasClassmates && (

@@ -17,6 +17,7 @@ import { SideQuestion } from "../lazy-side-question";
 import { acceptsWritesOffline, OfflineFor, offlineAdvice, SavedHereOnly } from "../offline";
 import type { SeatHistory } from "../seat-history";
 import { describeOthers, describeTakeover, useSince, useVibrateOnPromotion } from "../seat-history";
+import { SideTotal } from "../side-total";
 import type { CitySituation } from "../situation";
 import { displayedSituation, seatPartitionOf, sideNoteOf, toneOf } from "../situation";
 import { SituationHeadline } from "../situation-headline";
@@ -58,18 +59,20 @@ export function OpenLabScene({ seat, view, past, nameOf, footer, onChangeAnswer 
   const lines = feedbackLines(view, { nameOf, cut, cutSince }).filter(
     ({ icon }) => !(icon === "saved" && view.ops[0]?.id === lastBeforeDrop),
   );
+  const showsTotal = cut !== null && isVoting;
+  const tone = offline === null ? toneOf(situation) : "sand";
   const group =
     !view.snapshot?.oneCluster && (view.snapshot?.cities.length ?? 0) > (pod?.sites.length ?? 0)
       ? pod && groupNameOf(pod.id)
       : undefined;
   return (
     <Frame
-      tone={offline === null ? toneOf(situation) : "sand"}
+      tone={tone}
       header={
         <CityHeader
           city={view.city}
           pod={pod}
-          mark={situation.is === "primary" || offline !== null ? null : ownMarkOf(view)}
+          mark={tone === "primary" || offline !== null ? null : ownMarkOf(view)}
           note={
             offline === null ? (group ?? sideNoteOf(cut, view)) : <OfflineFor sinceMs={offline.sinceMs} />
           }
@@ -82,13 +85,9 @@ export function OpenLabScene({ seat, view, past, nameOf, footer, onChangeAnswer 
         </div>
       }
       middle={
-        <div
-          className={cx(
-            "contents",
-            situation.is === "primary" && "[--primary-ink:#00549a] [--primary:#ffffff]",
-          )}
-        >
-          <HoldingPanel seat={seat} view={view} task={voteTask} nameOf={nameOf} />
+        <div className={cx("contents", tone === "primary" && "[--primary-ink:#00549a] [--primary:#ffffff]")}>
+          {showsTotal && <SideTotal view={view} cut={cut} />}
+          <HoldingPanel seat={seat} view={view} task={voteTask} nameOf={nameOf} hidesVotes={showsTotal} />
         </div>
       }
       map={offline === null && <LaptopMap view={view} />}

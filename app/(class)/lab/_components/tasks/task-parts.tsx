@@ -64,16 +64,6 @@ function describeVoterRole({ podSnapshot, site }: RunningSeat): string | null {
     : `You are a learner: you replicate from the ${voterCount} voting members.`;
 }
 
-/** The local replica's vote total, if it has one. A client knows only the total that its last vote returned. */
-export function describeLocalTotal({ part, ops }: RunningSeat, value: Json): string | null {
-  if (part === "customer") {
-    const total = ops.find(({ op, outcome }) => op.f === "increment" && outcome?.status === "ok")?.outcome
-      ?.value;
-    return typeof total === "number" ? `Class total after your last vote: ${total}.` : null;
-  }
-  return typeof value === "number" ? `Class total, as your site sees it: ${value}.` : null;
-}
-
 export function taskParts(
   view: RunningSeat,
   task: ActTask,
