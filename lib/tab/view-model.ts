@@ -55,6 +55,8 @@ type SeatBase = {
   readonly server: "connected" | "connecting" | "away";
   /** When the server connection was lost, on the page's clock. Null while connected. */
   readonly serverAwaySince: number | null;
+  /** When the teacher last looked for this student, on the page's clock. */
+  readonly foundAtMs?: number | undefined;
   /** Set while the device is offline: the start time on the page's clock, and the writes acknowledged since. */
   readonly offline: { readonly sinceMs: number; readonly saved: number } | null;
   /** An act that ended while the student was away, until the student dismisses it. */
@@ -84,6 +86,7 @@ type SeatBase = {
   readonly predicted?: PrivateSeatState["predicted"];
   readonly roomSide?: PrivateSeatState["roomSide"];
   readonly host?: PrivateSeatState["host"];
+  readonly score?: PrivateSeatState["score"];
   readonly sideTotals?: PrivateSeatState["sideTotals"];
   readonly serving?: PrivateSeatState["serving"];
   /** Largest first. */

@@ -23,6 +23,7 @@ import { pushFaults } from "../pod/connections";
 import { faultsForTabs } from "../pod/fault-control";
 import type { Pod } from "../pod/pod";
 import { refusalOfCommand } from "../visitor-budget";
+import { findStudent } from "./find-student";
 import type { Lab } from "./lab";
 import { classVerbs, isCrashed, type PodVerb, refuse, runForPod, type VerbAnswer } from "./pod-verbs";
 import { seatsByCity, seatsInCity } from "./seats";
@@ -226,6 +227,10 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
       return ok({ unreached: [] });
     case "kick":
       return kickSeat(lab, verb);
+    case "find": {
+      const found = await findStudent(lab, verb.site, verb.group);
+      return found.ok ? ok({ unreached: [] }) : refuse(found.error);
+    }
     case "kickAbsent":
       if (lab.conductor === null) return refuse("This lab has no lesson.");
       await lab.conductor.kickAbsent();

@@ -155,7 +155,12 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     ...options,
     onChange,
     closing: () => closing,
-    onMeasured: async (event) => conductor?.record(event),
+    async onMeasured(event) {
+      await conductor?.record(event);
+      // A late trace can change which prediction was right.
+      if (activeLesson(state())?.lessonState.isOver)
+        for (const { seatId } of state().seats) seating.sendFeedback(seatId);
+    },
   });
   const experiments = createExperiments({
     ...options,

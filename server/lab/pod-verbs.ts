@@ -33,6 +33,7 @@ export const classVerbs = [
   "unlock",
   "phase",
   "kickAbsent",
+  "find",
   "allowSeat",
   "refuseSeat",
   "removeText",

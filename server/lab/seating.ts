@@ -6,6 +6,7 @@ import type { ClaimReply, ClaimRequest } from "../../lib/protocol/lab/wire";
 import { apiError } from "../api-error";
 import { cityById } from "../catalogue";
 import type { ControlSocket } from "../gateway/rooms";
+import { confirmWithinMs } from "../pod/connections";
 import { traceCommand } from "../pod/fault-control";
 import type { Pod } from "../pod/pod";
 import { hashSecret, matchesHash, newSeatId, newSecret } from "../secrets";
@@ -50,6 +51,8 @@ export type Seating = {
   readonly moveAll: (ended: readonly LabPod[]) => void;
   /** Sends a seat its private feedback, as the `private-state` event. */
   readonly sendFeedback: (seatId: SeatId) => void;
+  /** Asks the seat's page to make itself known. False unless it is on screen and answers in time. */
+  readonly find: (seatId: SeatId) => Promise<boolean>;
   /** Notifies every seat that the lab has ended. */
   readonly end: () => void;
 };
@@ -352,6 +355,12 @@ export function createSeating(options: SeatingOptions): Seating {
       const seat = seatOf(seatId);
       if (seat !== null) pages.get(seatId)?.socket.emit("private-state", options.feedbackFor(seat));
     },
+    find: (seatId) =>
+      new Promise((resolve) => {
+        const socket = pages.get(seatId)?.socket;
+        if (socket === undefined) return resolve(false);
+        socket.timeout(confirmWithinMs).emit("find", (_error, isVisible) => resolve(isVisible === true));
+      }),
     end() {
       for (const page of pages.values()) end(page, "lab-ended");
     },

@@ -26,6 +26,7 @@ import { seatHabitStates } from "./seat-habit-states";
 import { askedToReconnect, handsOnSeat, offlineWith } from "./seat-habits";
 import { seatHallStates } from "./seat-hall-states";
 import { seatLimitStates } from "./seat-limit-states";
+import { seatRoomStates } from "./seat-room-states";
 import { phoneAndLaptop, seatState } from "./seat-state";
 
 const duringPartition = (line: OpLine): OpLine => ({ ...line, startedAt: Number.POSITIVE_INFINITY });
@@ -153,6 +154,7 @@ const write = { do: "write", ask: "What else do we pack?", key: "page", by: "sit
 export const seatStates: readonly PageState[] = [
   ...seatLimitStates,
   ...seatHallStates,
+  ...seatRoomStates,
   ...seatHabitStates,
   seatState(
     "overloaded-gauge",

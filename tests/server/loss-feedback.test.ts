@@ -28,6 +28,7 @@ test("a seat is notified of a lost write once it is certain, again when the winn
     isComplete: () => isComplete,
     holdings: { droppedBySeat: () => new Map() },
     hasCaughtUp: () => true,
+    trackers: () => ({ partitions: { now: () => null } }),
     receipts: () => ({
       ...receiptsOf(Array.from({ length: count }, loss), { lima: count }, { lima: count }),
       mayReturn: () => false,

@@ -1,9 +1,11 @@
 import { expect, test } from "vitest";
 import { sidePaletteOf } from "@/app/_shared/map/side";
+import { usualFaults } from "@/app/(class)/console/_components/usual-faults";
 import { feedbackLines } from "@/app/(class)/lab/_components/feedback-lines";
 import { must } from "@/lib/kernel/assert";
 import type { RunningSeat } from "@/lib/tab/view-model";
 import { lessonSchema } from "@/lib/teaching/lesson/schema";
+import { sideOfStudent } from "../soak/class/seating";
 import { inOpenLab, type OpenLab } from "./open-lab";
 import { phonePageOf } from "./phone-page";
 
@@ -86,16 +88,36 @@ test.for(systems)("in a lesson, each phone shows its side's colour and total (%s
   await expectOnPhones(phones);
 });
 
-test("under quorums, a site that does not store the votes shows those of a site on its side", async () => {
-  const { views, pair } = await inOpenLab({ preset: "cassandra-one", students: 8, groupsOf: 8 }, async (lab) => {
-    await voteInTurn(lab, "votes", [0, 1]);
-    const holds = lab.views().map((view) => view.part === "site" && "votes" in view.engine.keys);
-    const holder = holds.indexOf(true);
-    const pair = [holder, holds.indexOf(false)].map((index) => lab.phone(index).site);
-    await lab.command({ do: "partition", groups: [pair] }, 10_000);
-    await voteInTurn(lab, "votes", [holder, holder, holder]);
-    return { views: lab.views(), pair };
+test("in a room of 45, neighbours have one colour and one total, whether they run a site or not", async () => {
+  const isLeft = (index: number) => sideOfStudent(index, "uneven") === "left";
+  const voters = [0, 1, 2, 3, 4, 40, 41, 42, 43, 44];
+  const views = await inOpenLab({ preset: "yjs", students: 45, seating: "uneven" }, async (lab) => {
+    const button = usualFaults(lab.pod()).find(({ label }) => label === "Split the class in two");
+    await lab.command(must(button?.commandFor(lab.pod()), "a split"));
+    expect(await voteInTurn(lab, "votes", voters)).toHaveLength(voters.length);
+    return lab.views();
   });
+  for (const [index, view] of views.entries()) {
+    const total = voters.filter((voter) => isLeft(voter) === isLeft(index)).length;
+    const [colour, other] = isLeft(index) ? ["ice-land", "right"] : ["sand-land", "left"];
+    const text = expect.stringContaining(`You cannot reach the ${other} side. ${total} votes on your side.`);
+    expect(await phonePageOf(view), view.city).toEqual({ colour, text });
+  }
+});
+
+test("under quorums, a site that does not store the votes shows those of a site on its side", async () => {
+  const { views, pair } = await inOpenLab(
+    { preset: "cassandra-one", students: 8, groupsOf: 8 },
+    async (lab) => {
+      await voteInTurn(lab, "votes", [0, 1]);
+      const holds = lab.views().map((view) => view.part === "site" && "votes" in view.engine.keys);
+      const holder = holds.indexOf(true);
+      const pair = [holder, holds.indexOf(false)].map((index) => lab.phone(index).site);
+      await lab.command({ do: "partition", groups: [pair] }, 10_000);
+      await voteInTurn(lab, "votes", [holder, holder, holder]);
+      return { views: lab.views(), pair };
+    },
+  );
   for (const view of views)
     expect((await phonePageOf(view)).text).toContain(
       ` ${pair.includes(view.site) ? 5 : 2} votes on your side`,

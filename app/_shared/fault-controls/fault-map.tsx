@@ -1,4 +1,5 @@
 "use client";
+import type { ReactNode } from "react";
 import { withCut } from "@/lib/cluster/faults/link";
 import { directionsBetween } from "@/lib/cluster/faults/partition";
 import { sidesOf } from "@/lib/cluster/faults/sides";
@@ -11,7 +12,7 @@ import type { MapMargins } from "../map/types";
 import { WorldMap } from "../map/world-map";
 import { useWide } from "../ui/use-size";
 import type { RunCommands } from "./commands";
-import { CityMenu, LinkMenu } from "./fault-menus";
+import { CityMenu, LinkMenu, MenuFrame } from "./fault-menus";
 
 /** A city, or the link between two cities. */
 export type MapSelection = readonly [city: string] | readonly [from: string, to: string];
@@ -31,6 +32,7 @@ export function FaultMap({
   onCut,
   onDetails,
   margins,
+  renderNote,
 }: {
   readonly lab: Pick<LabSnapshot, "cities">;
   readonly pod: PodSnapshot | null;
@@ -42,19 +44,29 @@ export function FaultMap({
   readonly onDetails: () => void;
   /** For a wide screen. */
   readonly margins: MapMargins;
+  /** Heads a city's card. With it, a city that has only clients has a card too. */
+  readonly renderNote?: (city: SiteId) => ReactNode;
 }) {
   const isWide = useWide();
   const { cities, links, sides } = mapModelOf(lab.cities, pod);
   const selectedSites = (chosen ?? []).flatMap((id) => pod?.sites.find((site) => site.id === id) ?? []);
   const [site, other] = selectedSites;
-  const menu = { pod, run, onDetails, onClose: () => onChoose(null) };
-  const card =
-    menu.pod === null || site === undefined || chosen?.length !== selectedSites.length ? null : other ===
-      undefined ? (
-      <CityMenu {...menu} pod={menu.pod} site={site} />
-    ) : (
-      <LinkMenu {...menu} pod={menu.pod} from={site} to={other} />
-    );
+  const menu = { run, onDetails, onClose: () => onChoose(null) };
+  const card = cardOf();
+
+  function cardOf() {
+    if (pod === null || chosen === null) return null;
+    if (chosen.length === 2)
+      return site && other ? <LinkMenu {...menu} pod={pod} from={site} to={other} /> : null;
+    if (site) return <CityMenu {...menu} pod={pod} site={site} note={renderNote?.(site.id)} />;
+    const client = lab.cities.find((each) => each.site === chosen[0]);
+    return client && renderNote ? (
+      <MenuFrame {...menu} name={client.city}>
+        {renderNote(client.site)}
+      </MenuFrame>
+    ) : null;
+  }
+
   return (
     <WorldMap
       cities={cities}
@@ -75,7 +87,7 @@ export function FaultMap({
           onCut(null);
           void run("The network is partitioned", { do: "partition", groups: partitionGroupsOf(line, pod) });
         },
-        card: card === null ? null : { at: selectedSites.map(({ id }) => id), content: card },
+        card: chosen && card && { at: chosen, content: card },
       })}
     />
   );

@@ -160,10 +160,18 @@ export function SiteFaultToggles({ pod, site, run }: SiteFaultProps) {
 type MenuProps = { readonly onDetails: () => void; readonly onClose: () => void };
 
 /** Fault toggles for one site, shown beside it on the map. */
-export function CityMenu({ pod, site, run, onDetails, onClose }: SiteFaultProps & MenuProps) {
+export function CityMenu({
+  pod,
+  site,
+  run,
+  note,
+  onDetails,
+  onClose,
+}: SiteFaultProps & MenuProps & { readonly note: ReactNode }) {
   const caveat = siteCondition(pod.faults, site.id).skewMs !== 0 && whyNoEffect("clock", pod.view.cluster);
   return (
     <MenuFrame name={site.city} onDetails={onDetails} onClose={onClose}>
+      {note}
       <SiteFaultToggles pod={pod} site={site} run={run} />
       {caveat && <p className="col-span-full text-caption text-muted">{caveat}</p>}
     </MenuFrame>
@@ -204,7 +212,7 @@ export function LinkMenu({
 }
 
 /** Pop-up card with a title and a two-column grid of buttons. */
-function MenuFrame({
+export function MenuFrame({
   name,
   onDetails,
   onClose,

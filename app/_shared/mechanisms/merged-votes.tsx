@@ -1,6 +1,12 @@
 /** The three pictures of a merge's record: the result, and how each rule came to it. They share their blocks. */
 
-import { describeTotalOf, seconds, sideNameAsSubject, sideNameMidSentence } from "@/lib/protocol/format";
+import {
+  describeTotalOf,
+  formatCount,
+  seconds,
+  sideNameAsSubject,
+  sideNameMidSentence,
+} from "@/lib/protocol/format";
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import { type DrawnSide, groupSides, type Merge, totalOfSide } from "@/lib/protocol/lab/merge";
 import { WriteMark } from "../site/write-mark";
@@ -163,7 +169,7 @@ function VotesUnderLww({ data: votes, own }: DiagramProps<"lww-votes">) {
     total: totalOfSide(side),
   }));
   return (
-    <Figure kind="lww" caption={explainWinner(votes)}>
+    <Figure kind="lww" caption={explainWinner(votes) + explainCauses(votes)}>
       <Copies rows={rows} rule="lww" hasTotals={votes.before !== undefined} originMs={votes.originMs} />
     </Figure>
   );
@@ -188,6 +194,14 @@ function Verdict({ side, originMs }: { readonly side: DrawnSide; readonly origin
 }
 
 const describeSkew = (skewMs: number) => `${seconds(Math.abs(skewMs))} ${skewMs > 0 ? "fast" : "slow"}`;
+
+/** Empty if the partition was the only cause. */
+function explainCauses({ sides }: Votes): string {
+  const overwritten = sides.reduce((sum, side) => sum + (side.overwritten ?? 0), 0);
+  if (overwritten === 0) return "";
+  const discarded = sides.reduce((sum, { cast, kept }) => sum + cast - kept, -overwritten);
+  return ` The partition lost ${formatCount(discarded, "vote")}. Simultaneous votes within a side overwrote ${overwritten}.`;
+}
 
 function explainWinner({ sides, before }: Votes): string {
   const winner = sides.find(({ hasWon }) => hasWon);

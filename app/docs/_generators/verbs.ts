@@ -19,6 +19,7 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], Verb["do"]
   kick: "Removes the student who runs this site and frees the seat. In a lesson, a site whose student has voted stays vacant until the next act. Except in separate groups, `seat` selects any of the site's students by number.",
   kickAbsent:
     "In a lesson, removes every student who is asleep or away, and withdraws their unmarked answers. Students whom the act told to disconnect are kept.",
+  find: "Makes the city's phone say “That’s you. Hold up your phone.” It is refused if no phone can show it. With separate groups, `group` names the pod.",
   allowSeat:
     "Grants a student's request for a [forgotten seat](hands-on.md#forgotten-seat). The console supplies the `id`.",
   refuseSeat: "Refuses a request for a forgotten seat.",

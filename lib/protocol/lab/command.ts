@@ -62,6 +62,8 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   /** Removes whoever runs the site or, in a lesson, the student with that `seat` number in the city. */
   z.strictObject({ do: z.literal("kick"), site: siteIdSchema, seat: z.optional(z.int().check(z.gte(1))) }),
   z.strictObject({ do: z.literal("kickAbsent") }),
+  /** Makes a city's phone ask to be held up. Refused if no phone shows it. */
+  z.strictObject({ do: z.literal("find"), site: siteIdSchema, group: z.optional(podIdSchema) }),
   /** Decides a newcomer's request for an absent student's seat. The ids come from `teacher.seatRequests`. */
   z.strictObject({ do: z.literal("allowSeat"), id: seatIdSchema }),
   z.strictObject({ do: z.literal("refuseSeat"), id: seatIdSchema }),

@@ -203,6 +203,8 @@ export type LabServerEvents = {
   "private-state": (state: PrivateSeatState) => void;
   /** Liveness check, sent when another tab claims this seat. */
   probe: (alive: () => void) => void;
+  /** The teacher is looking for this student. The page answers whether it is on screen. */
+  find: (answer: (isVisible: boolean) => void) => void;
   /** Tells a bot to stop voting and upload the rest of its trace. A tab keeps its own on disk. */
   drain: (done: () => void) => void;
   /** The page has lost its seat, or the lab has ended. */

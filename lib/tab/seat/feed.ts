@@ -16,9 +16,9 @@ export type SeatFeed = Device & {
   /** Connection event handlers. */
   readonly handlers: Pick<
     ConnectionEvents,
-    "onConnectionChange" | "onSnapshot" | "onTimeline" | "onPrivateState" | "onDropped"
+    "onConnectionChange" | "onSnapshot" | "onTimeline" | "onPrivateState" | "onFind" | "onDropped"
   >;
-  readonly status: () => Pick<SiteSeat, "server" | "serverAwaySince" | "notices" | "dropped">;
+  readonly status: () => Pick<SiteSeat, "server" | "serverAwaySince" | "foundAtMs" | "notices" | "dropped">;
   /** When the server connection was last lost, even if it is back. */
   readonly lastAwaySince: () => number | null;
   /** The timeline of the seat's current pod. */
@@ -45,6 +45,7 @@ export function createSeatFeed(onChange: OnChange, device = browser): SeatFeed {
   let snapshot: SeatSnapshot | null = null;
   let server: SiteSeat["server"] = "connecting";
   let awaySince: number | null = null;
+  let foundAtMs: number | undefined;
   let notices: readonly string[] = [];
   let privateState: PrivateSeatState = { answer: null, lost: [] };
 
@@ -73,11 +74,16 @@ export function createSeatFeed(onChange: OnChange, device = browser): SeatFeed {
         privateState = next;
         onChange("routine");
       },
+      onFind() {
+        foundAtMs = device.now();
+        onChange();
+      },
       onDropped: count,
     },
     status: () => ({
       server,
       serverAwaySince: server === "away" ? awaySince : null,
+      foundAtMs,
       notices,
       dropped: { ...dropped },
     }),

@@ -105,6 +105,7 @@ function commonFieldsOf(parts: SeatViewParts): CommonFields {
     predicted: feed.privateState().predicted,
     roomSide: feed.privateState().roomSide,
     host: feed.privateState().host,
+    score: feed.privateState().score,
     sideTotals: feed.privateState().sideTotals,
     serving: feed.privateState().serving,
     lossCauses: feed.privateState().causes ?? [],

@@ -81,6 +81,7 @@ export type ConnectionEvents = {
   readonly onInspect: () => SiteInspection;
   readonly onAssigned: (update: AssignmentUpdate) => void;
   readonly onPrivateState: (privateState: PrivateSeatState) => void;
+  readonly onFind: () => void;
   readonly onOver: (why: OverReason) => void;
   readonly onCoordination: (message: CoordinatorToSite) => void;
   readonly onEdge: (request: z.infer<typeof edgeSchema>, answer: (outcome: Outcome) => void) => void;
@@ -194,6 +195,10 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     withValidated(signalFromSchema, value, bad("SIGNAL"), events.onSignal),
   );
   control.on("inspect", (answer) => answer(events.onInspect()));
+  control.on("find", (answer) => {
+    events.onFind();
+    answer(!document.hidden);
+  });
   control.on("probe", (alive) => alive());
   control.on("assignment", (value: unknown) =>
     withValidated(assignmentUpdateSchema, value, bad("ASSIGNMENT"), events.onAssigned),

@@ -4,7 +4,7 @@ import { err, ok, type Result } from "../../kernel/result";
 import type { Poll } from "../../protocol/lab/poll";
 import type { PrivateSeatState } from "../../protocol/lab/seat";
 import type { LessonEventOf } from "./events";
-import { actOf, shownRun } from "./runs";
+import { actOf, runsOf, shownRun } from "./runs";
 import type { Act, Lesson } from "./schema";
 import type { ActRun, LessonState, Votes } from "./state";
 
@@ -110,6 +110,17 @@ export function openSecondVote(lesson: Lesson, state: LessonState): Result<Lesso
   if (polled?.run.step !== "predict" || polled.act.predict === null)
     return err("There is no open prediction to discuss.");
   return ok({ ...withVotes(polled, "revote", votesIn(polled, "revote") ?? {}), slide: null });
+}
+
+/** Whether each of a seat's marked predictions was right. Like the report, it judges a poll by its last result. */
+export function markedPredictionsOf(lesson: Lesson, state: LessonState, seat: string): boolean[] {
+  const played = runsOf(state).flatMap((run) => (run.result && polledIn(lesson, state, run)) ?? []);
+  const latest = new Map(played.map((polled) => [keyOf(polled, "prediction"), polled]));
+  return [...latest.values()].flatMap((polled) => {
+    const own = votesIn(polled, "revote")?.[seat] ?? votesIn(polled, "prediction")?.[seat];
+    const truth = polled.run.result?.verdict.truth;
+    return own === undefined || truth == null ? [] : own === truth;
+  });
 }
 
 /** A seat's votes in the act on screen. */

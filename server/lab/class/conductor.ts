@@ -377,5 +377,5 @@ export function createConductor(options: ConductorOptions): Conductor {
 /** Changes when seats need other votes in their private state, and no new pod sends it to them. */
 function votesOnScreen(lesson: Lesson, state: LessonState): string {
   const polled = polledIn(lesson, state);
-  return [state.review?.round, polled !== null && openQuestionIn(polled) === "revote"].join();
+  return [state.isOver, state.review?.round, polled !== null && openQuestionIn(polled) === "revote"].join();
 }

@@ -24,6 +24,7 @@ import {
 } from "../state";
 import { isRebuilding, servingSiteOf } from "./client-home";
 import type { PastActs } from "./past-acts";
+import { scoreOf } from "./score";
 import { sideTotalsIn } from "./side-totals";
 
 /** Private feedback for each seat: its answer, and its acknowledged writes that were lost. */
@@ -153,7 +154,11 @@ export function createFeedbackTracker(options: {
     return new Map(
       seats.map((seat) => {
         const host = hostOf(state(), seat);
-        const losses = { ...ownLosses(seat, stored, receipts, reviewed.issued), ...(host && { host }), ...sideTotalsFor(seat) };
+        const losses = {
+          ...ownLosses(seat, stored, receipts, reviewed.issued),
+          ...(host && { host }),
+          ...sideTotalsFor(seat),
+        };
         if (!dropped) return [seat.seatId, tallyOf ? { ...losses, tally: tallyOf(seat) } : losses];
         const joinedMs = joinedMsOf(seat, stored);
         const droppedVotes = dropped.get(seatNameOf(seat))?.filter((atMs) => atMs >= joinedMs).length;
@@ -177,6 +182,7 @@ export function createFeedbackTracker(options: {
       const losses = isHeld ? held?.losses : lost.get(pod ?? classPod(state())?.id);
       return {
         ...votesOfSeat(polled, seatId),
+        ...scoreOf(state(), seatId),
         ...(tried && { tried }),
         ...(predicted.length > 0 && { predicted: Object.fromEntries(predicted) }),
         ...(losses?.get(seatId) ?? noLosses),

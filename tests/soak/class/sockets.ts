@@ -142,7 +142,7 @@ function createSocketPair(
       });
     return {
       emitWithAck,
-      emit: (event: string, ack: Listener) => emitWithAck(event).then(() => ack(null), ack),
+      emit: (event: string, ack: Listener) => emitWithAck(event).then((reply) => ack(null, reply), ack),
     };
   }
 

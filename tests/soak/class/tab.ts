@@ -66,6 +66,10 @@ export function openTab(options: TabOptions) {
     },
     operate: (command, done) => site?.operate(command, done),
     inspect: (answer) => answer(site?.inspect() ?? null),
+    find(answer) {
+      feed.handlers.onFind();
+      answer(true);
+    },
     probe: (alive) => alive(),
   } satisfies Partial<LabServerEvents>;
   const { onConnectionChange } = feed.handlers;

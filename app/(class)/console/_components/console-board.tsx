@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { type MouseEvent, useState } from "react";
 import { SiteBoard } from "@/app/_shared/board/board";
 import { isAway } from "@/app/_shared/board/rows";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
@@ -21,6 +21,10 @@ type Props = {
 export function ConsoleBoard({ lab, pod, run, chosen = null }: Props) {
   const [openId, setOpenId] = useState(chosen);
   const open = pod.sites.find(({ id }) => id === openId);
+  function openClickedRow({ target }: MouseEvent): void {
+    const clicked = target instanceof Element ? target.closest("button, dialog, [data-site]") : null;
+    if (clicked instanceof HTMLElement && clicked.dataset.site) setOpenId(clicked.dataset.site);
+  }
   const renderButtons = (site: PodSiteSnapshot) => (
     <>
       <MainAction site={site} run={run} />
@@ -31,7 +35,12 @@ export function ConsoleBoard({ lab, pod, run, chosen = null }: Props) {
   );
   return (
     <>
-      <div onClickCapture={ignoreRepeatedClick} className="text-base">
+      {/* biome-ignore lint/a11y: each row has a button that does the same. */}
+      <div
+        onClickCapture={ignoreRepeatedClick}
+        onClick={openClickedRow}
+        className="text-base **:data-site:cursor-pointer"
+      >
         <SiteBoard
           pod={pod}
           cities={lab.cities}

@@ -9,6 +9,7 @@ import type { CutLine } from "@/app/_shared/map/cut-line";
 import { namesOf } from "@/app/_shared/site/names";
 import { Narrator } from "@/app/_shared/ui/narrator";
 import { announcementOf } from "@/app/(class)/_shared/timeline/feed";
+import type { SiteId } from "@/lib/protocol/ids";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { TraceEvent } from "@/lib/protocol/trace";
 import type { LabClient } from "@/lib/tab/view-model";
@@ -16,6 +17,7 @@ import { ConsoleFooter } from "./console-footer";
 import { ConsoleStatus, useCurrentAction } from "./console-status";
 import { DataDecisions } from "./data-decisions";
 import { Details, type Section } from "./details/details";
+import { FindStudent } from "./find-student";
 import { StudentTabLink, useJoinAddress } from "./join-panel";
 import { LabFullNotice } from "./lab-full-notice";
 import { isInLobby, LessonConsole } from "./lesson-console";
@@ -114,6 +116,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
     margins: mapMargins,
     chosen,
     onChoose: setChosen,
+    renderNote: (site: SiteId) => <FindStudent key={site} site={site} group={pod?.id} />,
     cut: line,
     onCut: setLine,
     onDetails: () => setDetails(chosen?.length === 2 ? "network" : "cities"),

@@ -10,6 +10,7 @@ import { useStore } from "@/app/_shared/ui/use-store";
 import { unreachable } from "@/lib/kernel/assert";
 import type { LabClient } from "@/lib/tab/view-model";
 import { ConsoleLayout } from "./console-layout";
+import { SendCommand } from "./find-student";
 import { KeyPage } from "./key-page";
 
 /** A truncated key is rejected as a malformed request. */
@@ -49,14 +50,16 @@ export function ConsolePage({
     case "open":
       return (
         <LessonLanguage lang={view.snapshot.lesson?.lang}>
-          <ConsoleLayout
-            client={client}
-            lab={view.snapshot}
-            labKey={labKey}
-            isKeyKept={isKeyKept}
-            server={view.server}
-            timeline={view.timeline}
-          />
+          <SendCommand value={client.command}>
+            <ConsoleLayout
+              client={client}
+              lab={view.snapshot}
+              labKey={labKey}
+              isKeyKept={isKeyKept}
+              server={view.server}
+              timeline={view.timeline}
+            />
+          </SendCommand>
         </LessonLanguage>
       );
     default:

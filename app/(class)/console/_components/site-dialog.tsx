@@ -11,6 +11,7 @@ import { isSevered, isSeveredEitherWay, siteCondition } from "@/lib/protocol/fau
 import { formatCount } from "@/lib/protocol/format";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { FindStudent } from "./find-student";
 
 /** One site's status, and every fault that can be injected there. */
 export function SiteDialog({
@@ -23,6 +24,7 @@ export function SiteDialog({
   return (
     <Modal title={site.city} onClose={onClose}>
       <SiteFacts pod={pod} site={site} clients={clients} />
+      <FindStudent site={site.id} group={pod.id} />
       <SiteActions pod={pod} site={site} run={run} />
       <form method="dialog" className="mt-4 text-right">
         <Button type="submit">Done</Button>

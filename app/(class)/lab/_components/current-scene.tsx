@@ -252,7 +252,10 @@ export function CurrentScene({
           {footer}
           {lossesButton}
           {view.part === "site" && view.act === null && (
-            <FooterButton onClick={() => onDetails("shared-page")}>Shared page</FooterButton>
+            <>
+              <FooterButton onClick={() => onDetails("shared-page")}>Shared page</FooterButton>
+              <FooterButton onClick={seat.shutDown}>Shut down my site</FooterButton>
+            </>
           )}
         </>
       );

@@ -149,6 +149,11 @@ export function Lobby({ seat, view }: { readonly seat: Seat; readonly view: Runn
   );
 }
 
+function describeScore({ right, marked }: NonNullable<RunningSeat["score"]>): string {
+  if (marked === 1) return `Your prediction was ${right === 1 ? "right" : "wrong"}.`;
+  return `${right || "None"} of your ${marked} predictions ${right > 1 ? "were" : "was"} right.`;
+}
+
 /** Links to the class report after the last act. */
 export function LessonOver({ view }: { readonly view: RunningSeat }) {
   const { opening, conclusion } = view.snapshot?.lesson ?? {};
@@ -158,6 +163,9 @@ export function LessonOver({ view }: { readonly view: RunningSeat }) {
       top={
         <>
           <Headline>Lesson complete.</Headline>
+          {view.score && (
+            <p className="mt-4 text-action leading-tight font-[650]">{describeScore(view.score)}</p>
+          )}
           {conclusion && (
             <Subtext className="font-strong">
               <AuthoredText>{[opening, conclusion].join(" ")}</AuthoredText>

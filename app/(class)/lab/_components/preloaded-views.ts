@@ -4,4 +4,5 @@
 export { ClientDetails } from "./details/client-details";
 export { Details } from "./details/details";
 export { SharedPageView } from "./details/shared-page-view";
+export { FoundNotice } from "./found-notice";
 export { LostScene, MissedActScene } from "./lost/lost-scene";

@@ -8,7 +8,6 @@ import { trimLink } from "@/app/_shared/ui/trim-link";
 import { useStore } from "@/app/_shared/ui/use-store";
 import { Wordmark } from "@/app/_shared/ui/wordmark";
 import { openOnce } from "@/app/(class)/_shared/lab/open-once";
-import { RefusedPage } from "@/app/(class)/_shared/lab/refused-page";
 import { ErrorBoundary } from "@/app/(class)/_shared/ui/error-boundary";
 import { keepAwake } from "@/app/(class)/_shared/ui/keep-awake";
 import { unreachable } from "@/lib/kernel/assert";
@@ -118,9 +117,13 @@ function Joining({
   );
 }
 
+const RefusedPage = lazyComponent(
+  async () => (await import("@/app/(class)/_shared/lab/refused-page")).RefusedPage,
+);
 const TooLate = lazyComponent(async () => (await import("./no-seat-pages")).TooLate);
 const OverPage = lazyComponent(async () => (await import("./no-seat-pages")).OverPage);
 const ShutDownScene = lazyComponent(async () => (await import("./prompt-scene")).ShutDownScene);
+const FoundNotice = lazyComponent(async () => (await import("./preloaded-views")).FoundNotice);
 const Details = lazyComponent(async () => (await import("./preloaded-views")).Details);
 const SharedPageView = lazyComponent(async () => (await import("./preloaded-views")).SharedPageView);
 const ClientDetails = lazyComponent(async () => (await import("./preloaded-views")).ClientDetails);
@@ -131,6 +134,7 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
   const isLessonOver = view.snapshot?.lesson?.isOver === true;
   useEffect(() => (isLessonOver ? undefined : keepAwake()), [isLessonOver]);
   usePreload(ShutDownScene, view.prompt === "close-tab", 0);
+  usePreload(ShutDownScene, view.part === "site" && view.act === null);
   usePreload(Details);
   usePreload(ClientDetails);
   usePreload(LazyPagePanes, expectsSharedPage(view));
@@ -190,6 +194,9 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
           onDetails={details.open}
         />
       </div>
+      {view.foundAtMs !== undefined && (
+        <FoundNotice key={view.foundAtMs} city={view.city} atMs={view.foundAtMs} />
+      )}
     </>
   );
 }

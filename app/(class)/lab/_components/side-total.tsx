@@ -10,26 +10,35 @@ function sideTotalOf(view: RunningSeat, { mine }: SeatPartition): number | null 
   return view.sideTotals?.find(({ site }) => mine.cities.includes(site))?.total ?? null;
 }
 
-/** The votes on this side of a partition, large enough to read from the other side of the room. */
+/**
+ * The votes on this side of a partition, large enough to read from the other side of the room. The number shrinks
+ * rather than move the Vote button.
+ */
 export function SideTotal({ view, cut }: { readonly view: RunningSeat; readonly cut: SeatPartition }) {
   const total = sideTotalOf(view, cut);
-  const own = view.ownVotes;
+  const { saved, isSinceReturn } = view.ownVotes;
   return (
-    <div data-side-total className="shrink-0 pt-2 text-words leading-snug">
+    <div
+      data-side-total
+      className="min-h-18 basis-54 overflow-hidden text-words leading-5.5 [container-type:size]"
+    >
       {total !== null && (
         <p>
           <b
             translate="no"
-            className="block text-[min(8.5rem,26vw,14*var(--vh))] leading-none font-[650] tracking-[-0.05em] tabular-nums framed:text-5xl"
+            className="block leading-none font-[650] tracking-[-0.05em] tabular-nums"
+            style={{
+              fontSize: `min(9rem, ${160 / String(total).length}cqw, max(1.75rem, 100cqh - 4.25rem))`,
+            }}
           >
             {total}
           </b>{" "}
           {total === 1 ? "vote" : "votes"} on your side.{" "}
-          <span className="short:hidden framed:hidden">Compare with somebody on another side.</span>
+          <span className="[@container(height<7rem)]:hidden">Compare with somebody on another side.</span>
         </p>
       )}{" "}
       <p className="font-strong">
-        {`You have saved ${formatCount(own.saved, "vote")}${own.isSinceReturn ? " since you came back" : ""}.`}
+        {`You have saved ${formatCount(saved, "vote")}${isSinceReturn ? " since you came back" : ""}.`}
       </p>
     </div>
   );

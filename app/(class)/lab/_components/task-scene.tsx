@@ -129,9 +129,7 @@ export function TaskScene({
       middle={
         <>
           {middle}
-          {cut && task.do === "vote" && (
-            <SideTotal view={view} cut={cut} />
-          )}
+          {cut && task.do === "vote" && <SideTotal view={view} cut={cut} />}
           <SitePanel readings={readingsOf(view, task, nameOf)} fills={middle === undefined} />
         </>
       }

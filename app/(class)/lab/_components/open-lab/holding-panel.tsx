@@ -45,7 +45,10 @@ export function HoldingPanel({ seat, view, task, nameOf, hidesVotes }: Props) {
       aria-label="What your site holds"
       // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard.
       tabIndex={0}
-      className="relative -mx-1 grid min-h-20 flex-1 basis-0 grid-cols-1 content-start gap-y-2 overflow-y-auto px-1 py-3 text-base leading-tight -outline-offset-2"
+      className={cx(
+        "relative -mx-1 grid flex-1 basis-0 grid-cols-1 content-start gap-y-2 overflow-y-auto px-1 py-3 text-base leading-tight -outline-offset-2",
+        !hidesVotes && "min-h-20",
+      )}
     >
       <div className={cx(isMerging && "sr-only")}>
         <h2 className="text-2xl font-strong tracking-[-0.03em]">{describeOwnRole(view, nameOf)}</h2>

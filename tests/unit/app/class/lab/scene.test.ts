@@ -115,10 +115,12 @@ test("the page's colour reflects the city's state", () => {
   expect(colour(calm, "tokyo")).toBe("plain");
   expect(colour(calm, "mumbai", true)).toBe("primary");
   expect([colour(cut, "tokyo"), colour(cut, "sydney")]).toEqual(["ice", "sand"]);
-  expect(colour(pod("postgres-async", null, { sides: sides({ canWrite: false }) }), "sydney")).toBe("dark");
-  // An outage takes precedence over the side's colour.
+  // The side's colour takes precedence over a role or an outage.
+  expect(colour(cut, "sydney", true)).toBe("sand");
+  expect(colour(pod("postgres-async", null, { sides: sides({ canWrite: false }) }), "sydney")).toBe("sand");
   const outage = { lastOkMs: 50_000, firstOkMs: null, failed: 4 };
-  expect(colour(pod("postgres-async", null, { sides: sides(), outage }), "sydney")).toBe("dark");
+  expect(colour(pod("postgres-async", null, { sides: sides(), outage }), "sydney")).toBe("sand");
+  expect(colour(pod("postgres-async", null, { outage }), "sydney")).toBe("dark");
   expect(citySituationOf(pod("postgres-async", "mumbai", { outage }), site("tokyo"), false)).toEqual({
     is: "dark",
     singleServer: null,
