@@ -30,7 +30,7 @@ import { TimeBar } from "./time-bar";
 /** How often the run is saved to the URL, in simulated time. A reload loses at most this much. */
 const urlSaveIntervalMs = 3000;
 /** More sites have tiles, which leave room for the result. */
-const rowsAboveResult = 3;
+const rowsAboveResult = 5;
 const noLab = { cities: [] };
 
 const loadDeferredChunk = () => import("./deferred-chunk");
