@@ -57,6 +57,8 @@ export async function playJointFault(lab: OpenLab, { way, side, seed }: Plan): P
   const before = { total: readTotal(lab), writes: lab.ledger.writes.length, atMs: lab.time.now() };
   await lab.command({ do: "askToFail", how, ...(side && { side }) }, 1000);
   const asked = promptedPhones(lab);
+  // A class takes its time to react, and votes meanwhile.
+  await voteFor(lab, 6000);
   const delays = asked.map(() => random.unit() * leaveWithinMs);
   for (const [i, phone] of asked.entries()) lab.time.after(delays[i] ?? 0, () => leave(phone));
   await voteFor(lab, 25_000);
@@ -80,15 +82,29 @@ export async function playJointFault(lab: OpenLab, { way, side, seed }: Plan): P
 
   const writes = lab.ledger.writes.slice(before.writes);
   const savedMs = writes.flatMap(({ status, endMs }) => (status === "ok" ? endMs : []));
+  function longestGapMs(endsMs: readonly number[], untilMs: number): number {
+    const times = [before.atMs, ...endsMs, untilMs].sort((a, b) => a - b);
+    return Math.max(...times.map((ms, i) => ms - (times[i - 1] ?? ms)));
+  }
   equal(counted.saved, savedMs.length, "the saved votes");
   const refused = writes.filter(({ status }) => status === "fail").length;
   ok(
     Number(counted.failed) >= refused && Number(counted.failed) <= writes.length - savedMs.length,
     "the others",
   );
+  for (const { name, sites, service } of experiment.result.partition?.sides ?? []) {
+    const own = writes.filter(({ site, status }) => status === "ok" && sites.includes(site));
+    const gapMs = longestGapMs(
+      own.map(({ endMs }) => endMs),
+      recalledMs,
+    );
+    ok(
+      service !== "not-measured" && service.blockedMs <= gapMs + 300,
+      `${name} saved nothing for ${gapMs} ms at most`,
+    );
+  }
   if (outage) {
-    const times = [before.atMs, ...savedMs, lab.time.now()].sort((a, b) => a - b);
-    const gapMs = Math.max(...times.map((ms, i) => ms - (times[i - 1] ?? ms)));
+    const gapMs = longestGapMs(savedMs, lab.time.now());
     ok(Number(outage.downMs) <= gapMs + 300, `no vote was saved for ${gapMs} ms, not ${outage.downMs}`);
   }
   if (savedMs.some((ms) => ms > recalledMs - 3000 && ms < recalledMs) && how === "crash")

@@ -81,7 +81,7 @@ export function OpenLabConsole(props: Props) {
       <div
         className={cx(
           "grid min-h-0 flex-1 grid-cols-1 gap-x-6 gap-y-3 lg:grid-cols-[minmax(0,1fr)_23.25rem]",
-          isMapLarge ? "lg:grid-rows-[minmax(0,1fr)_10rem]" : "lg:grid-rows-[14rem_minmax(0,1fr)]",
+          isMapLarge ? "lg:grid-rows-[minmax(0,1fr)_10rem]" : "lg:grid-rows-[12rem_minmax(0,1fr)]",
         )}
       >
         <div className={cx("relative lg:overflow-y-auto", isMapLarge ? "lg:col-start-2" : "lg:row-span-2")}>

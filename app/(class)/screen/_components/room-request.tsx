@@ -38,7 +38,9 @@ function addresseeOf({ sites: asked }: HandStep, lab: LabSnapshot, pod: PodSnaps
   const side = roomSideSchema.options.find((each) =>
     students.every((site) => asked.includes(site.id) === (site.side === each)),
   );
-  return side ? `${roomSideNames[side]} side` : "Outlined sites";
+  if (side) return `${roomSideNames[side]} side`;
+  const names = asked.map(namesOfClass(lab)).sort();
+  return listOf(names.length > maxNamed ? [...names.slice(0, 2), `${names.length - 2} more`] : names);
 }
 
 export function describeRoomRequest(step: HandStep, lab: LabSnapshot, pod: PodSnapshot): string {

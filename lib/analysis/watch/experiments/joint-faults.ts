@@ -32,6 +32,9 @@ type Findings = {
   readonly healed: readonly HealedPartition[];
 };
 
+/** The promotions before the recall, and when each site failed. */
+type Happened = { readonly before: readonly Takeover[]; readonly failures: ReadonlyMap<SiteId, number> };
+
 /** From the request until the sites were back and writes had resumed. */
 export function reachOf({ fromMs, toMs }: JointPeriod, evidence: Evidence): Interval {
   const own = { fromMs, toMs: toMs ?? Infinity };
@@ -83,7 +86,8 @@ function measureJointFault(
     : findLossesDuring(reach, evidence);
   const lost = [...new Set([...dropped.lost, ...meanwhile])];
   const before = takeovers.filter(({ promotedMs }) => promotedMs < span.toMs);
-  const part = measureJointPart(joint, span, before, evidence);
+  const failures = findFailures(joint, span, evidence);
+  const part = measureJointPart(joint, span, { before, failures }, evidence);
   const failover = part.stayedDown ? undefined : joinFailovers(before, evidence);
   const findings = {
     // Without a primary, any site may hold saved writes that it has not passed on.
@@ -94,7 +98,8 @@ function measureJointFault(
     faults: describeFaults(faults, evidence),
     joint: part,
     ...(failover && { failover }),
-    ...(joint.how === "isolate" && { partition: measureHalves(joint, span, { before, lost }, evidence) }),
+    ...(joint.how === "isolate" &&
+      failures.size > 0 && { partition: measureHalves(joint, span, { before, failures, lost }, evidence) }),
   };
   const explained =
     takeovers.findLast((each) => lossesTo([each], evidence).lost.length > 0) ?? (failover && before.at(-1));
@@ -113,20 +118,29 @@ function joinFailovers(takeovers: readonly Takeover[], evidence: Evidence): Fail
   return first === last ? failover : { ...failover, from: first.from, tookMs: notMeasured };
 }
 
-function measureJointPart(
-  { how, side, sites }: JointPeriod,
-  span: Span,
-  takeovers: readonly Takeover[],
-  evidence: Evidence,
-): JointPart {
-  const { history } = evidence;
+/** When each of the sites that were asked first failed. */
+function findFailures({ sites }: JointPeriod, span: Span, { history }: Evidence): Happened["failures"] {
   const period = { fromMs: span.fromMs - heartbeatGapMs, toMs: span.toMs };
   const faults = history
     .conditions()
     .flatMap(({ fault }) => (fault && isDisruptive(fault.do) && isDuring(period, fault.atMs) ? fault : []));
-  const firsts = sites.flatMap((site) => faults.find((each) => each.site === site) ?? []);
-  const failed = firsts.flatMap(({ site }) => site ?? []);
-  const times = firsts.map(({ atMs }) => Math.max(atMs, span.fromMs));
+  return new Map(
+    sites.flatMap((site) => {
+      const first = faults.find((each) => each.site === site);
+      return first ? [[site, Math.max(first.atMs, span.fromMs)] as const] : [];
+    }),
+  );
+}
+
+function measureJointPart(
+  { how, side, sites }: JointPeriod,
+  span: Span,
+  { before, failures }: Happened,
+  evidence: Evidence,
+): JointPart {
+  const { history } = evidence;
+  const failed = [...failures.keys()];
+  const times = [...failures.values()];
   const left = history.sitesAt(span.toMs).filter((site) => !failed.includes(site));
   const end = { fromMs: span.toMs - 1, toMs: span.toMs };
   return {
@@ -137,23 +151,33 @@ function measureJointPart(
     withinMs: times.length > 0 ? Math.max(...times) - Math.min(...times) : 0,
     remaining: left.length,
     hasMajority: hasMajority(left, span.fromMs, evidence),
-    failovers: takeovers.length,
+    failovers: before.length,
     stayedDown: outagesDuring(end, evidence).length > 0,
   };
 }
 
-/** Each offline site was a side of its own, but the class thinks of them as one group. */
+/**
+ * Each offline site was a side of its own, but the class thinks of them as one group. Students take seconds to
+ * react, so a group is apart from the failure that mattered to it, and not from the request.
+ */
 function measureHalves(
-  { side, sites }: JointPeriod,
+  joint: JointPeriod,
   { fromMs, toMs }: Span,
-  { before, lost }: { readonly before: readonly Takeover[]; readonly lost: readonly Write[] },
+  { before, failures, lost }: Happened & { readonly lost: readonly Write[] },
   evidence: Evidence,
 ) {
-  const others = evidence.history.sitesAt(toMs).filter((site) => !sites.includes(site));
-  const group = (name: string, members: readonly SiteId[]): readonly SideWrites[] =>
-    members.length > 0 ? [{ name, sites: members, saved: 0, lastMs: null }] : [];
-  const asked = group(side ? roomSideNames[side] : "The offline sites", sites);
-  const rest = group(side ? roomSideNames[side === "left" ? "right" : "left"] : "The rest", others);
+  const side = failures.size === joint.sites.length ? joint.side : undefined;
+  const others = evidence.history.sitesAt(toMs).filter((site) => !failures.has(site));
+  const lastMs = Math.max(...failures.values());
+  const crossing = before.find(({ from, to }) => failures.has(from) && !failures.has(to));
+  const group = (name: string, sites: readonly SiteId[], apartMs: number): readonly SideWrites[] =>
+    sites.length > 0 ? [{ name, sites, saved: 0, lastMs: null, offline: { fromMs: apartMs, toMs } }] : [];
+  const asked = group(side ? roomSideNames[side] : "The offline group", [...failures.keys()], lastMs);
+  const rest = group(
+    side ? roomSideNames[side === "left" ? "right" : "left"] : "The rest",
+    others,
+    (crossing && failures.get(crossing.from)) ?? lastMs,
+  );
   const sides = side === "right" ? [...rest, ...asked] : [...asked, ...rest];
   return measureSides({ sinceMs: fromMs, healedMs: toMs, sides }, { takeovers: before, lost }, evidence);
 }
