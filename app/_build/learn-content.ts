@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type { LearnContent } from "@/app/(learn)/learn/_components/compare/learn-page";
 import { renderMarkdown } from "@/app/docs/_components/markdown";
 import { proseClasses } from "@/app/docs/_components/styles";
-import { lectures } from "@/lib/teaching/lesson/course/lectures";
+import { lectures } from "@/lib/teaching/lesson/bundled/lectures";
 
 /** Keeps the lessons and the Markdown renderer out of the page's bundle. */
 export function learnContent(): LearnContent {

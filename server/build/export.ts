@@ -8,7 +8,7 @@ import { browserCheckScript } from "../../lib/protocol/browser-support";
 import { initialSoloState } from "../../lib/simulator/playback/initial-state";
 import { challenges } from "../../lib/teaching/challenge/bundled/all";
 import { briefs } from "../../lib/teaching/challenge/design/briefs/all";
-import { lectures } from "../../lib/teaching/lesson/course/lectures";
+import { lectures } from "../../lib/teaching/lesson/bundled/lectures";
 import { outageStrips } from "../../lib/teaching/lesson/outage-strips";
 import { outages } from "../../lib/teaching/lesson/outages/all";
 import { root } from "../place";

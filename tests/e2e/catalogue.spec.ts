@@ -1,5 +1,5 @@
 import { expect } from "@playwright/test";
-import { consensus } from "../../lib/teaching/lesson/bundled/consensus";
+import { consensus } from "../../lib/teaching/lesson/bundled/quorums-and-consensus";
 import { test } from "./fixtures";
 
 const { card, lesson } = consensus;

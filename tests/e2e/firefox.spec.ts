@@ -7,7 +7,7 @@ import { runMergeTest } from "../../lib/teaching/exercise/exercise-judge";
 import { exercises } from "../../lib/teaching/exercise/exercises";
 import { generateTestCase } from "../../lib/teaching/exercise/test-cases";
 import { exerciseWorkloads } from "../../lib/teaching/exercise/workloads";
-import { primaryCrashes } from "../../lib/teaching/lesson/bundled/active-passive-or-active-active";
+import { primaryCrashes } from "../../lib/teaching/lesson/acts/data-loss";
 import { hasProgram } from "../support/programs";
 import { type Firefox, type FirefoxPage, findFirefox, startFirefox } from "./firefox";
 import { test } from "./fixtures";

@@ -1,6 +1,6 @@
 import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
-import { firstVotes } from "../../lib/teaching/lesson/bundled/bundled-lesson";
+import { firstVotes } from "../../lib/teaching/lesson/acts/parts";
 import { type Classroom, type Phone, stateOf, test, waitForPrompt } from "./classroom";
 import { type CreatedLab, createLab, type LabServer, lessonReport, reportToken } from "./lab-server";
 import { pacedHandsOn, voteUntilShown } from "./pacing";

@@ -8,7 +8,7 @@ import { buttonLabelAt } from "@/app/(learn)/learn/_components/lecture/path";
 import { findingsOf } from "@/lib/analysis/results/findings";
 import { assert, must } from "@/lib/kernel/assert";
 import { expectedAnswers } from "@/lib/teaching/lesson/answers";
-import { type ReaderAct, type ReaderLecture, readerLectures } from "@/lib/teaching/lesson/course/reading";
+import { type ReaderAct, type ReaderLecture, readerLectures } from "@/lib/teaching/lesson/reading";
 import { actsAfter, recordAct } from "@/lib/teaching/rehearsal/record";
 
 const textOf = (element: ReactElement) =>

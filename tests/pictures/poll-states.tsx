@@ -4,7 +4,7 @@ import type { ActSnapshot, LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { Attempt } from "@/lib/protocol/lab/poll";
 import type { TeacherSnapshot } from "@/lib/protocol/lab/teacher";
 import { takeawayFor } from "@/lib/teaching/glossary/glossary";
-import { checks } from "@/lib/teaching/lesson/bundled/checks";
+import { checks } from "@/lib/teaching/lesson/acts/checks";
 import { Console } from "./console-states";
 import { aLab, aLesson, aResult, fourteenSites } from "./lab-builders";
 import type { PageState } from "./page-state";

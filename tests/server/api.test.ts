@@ -6,7 +6,7 @@ import { codeAlphabet } from "../../lib/protocol/ids";
 import { recordingsSchema } from "../../lib/protocol/lab/recordings";
 import { limits } from "../../lib/protocol/limits";
 import { traceHeaderSchema } from "../../lib/protocol/trace";
-import { taster } from "../../lib/teaching/lesson/bundled/active-passive-or-active-active";
+import { taster } from "../../lib/teaching/lesson/bundled/introductions";
 import { originsOf } from "../../server/addresses";
 import { readConfig } from "../../server/config";
 import { claimSeat, command, createLab, post, startServer, type TestServer } from "./harness";

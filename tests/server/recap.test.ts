@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
 import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
-import { allowances, runSeconds } from "@/lib/teaching/lesson/course/timing";
+import { allowances, runSeconds } from "@/lib/teaching/lesson/timing";
 import type { Room } from "../soak/class/room";
 import { obedient } from "../soak/class/student";
 import { inActOf, play, resultOf } from "./in-act";

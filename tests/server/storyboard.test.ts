@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from "vitest";
-import { firstVotes } from "@/lib/teaching/lesson/bundled/bundled-lesson";
+import { firstVotes } from "@/lib/teaching/lesson/acts/parts";
 import { mismatchesIn } from "../storyboard/figures";
 import { projectorText, storyboard } from "../storyboard/golden";
 

@@ -5,7 +5,7 @@ import {
   chooseForShop,
   chooseQuorums,
   chooseTimeout,
-} from "@/lib/teaching/lesson/course/choices";
+} from "@/lib/teaching/lesson/acts/choices";
 import { lessonSchema } from "@/lib/teaching/lesson/schema";
 import { resultOf } from "../server/in-act";
 import { playClass } from "../soak/class/play";

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
 import { planOf } from "@/lib/simulator/scenario/plan";
 import { runPlan } from "@/lib/simulator/sim/run";
+import { chooseArchitecture } from "@/lib/teaching/lesson/acts/choices";
 import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
-import { chooseArchitecture } from "@/lib/teaching/lesson/course/choices";
 
 /** The first site goes offline while its own clients send 15 writes, and then returns or is destroyed. */
 function simulate(cluster: object, seed: number, ending: object) {

@@ -4,8 +4,8 @@ import { must } from "../../lib/kernel/assert";
 import { authorOf } from "../../lib/protocol/seat-name";
 import { planOf } from "../../lib/simulator/scenario/plan";
 import { runPlan } from "../../lib/simulator/sim/run";
+import { firstVotes } from "../../lib/teaching/lesson/acts/parts";
 import { lessonNamed } from "../../lib/teaching/lesson/bundled/all";
-import { firstVotes } from "../../lib/teaching/lesson/bundled/bundled-lesson";
 import type { Act } from "../../lib/teaching/lesson/schema";
 import { playAct } from "../../lib/teaching/rehearsal/play";
 

@@ -5,7 +5,7 @@ import { openMergeCalls } from "../../lib/cluster/quickjs/for-rules";
 import { must } from "../../lib/kernel/assert";
 import { expectedAnswers } from "../../lib/teaching/lesson/answers";
 import { importableActs, lessonNamed } from "../../lib/teaching/lesson/bundled/all";
-import { lectures } from "../../lib/teaching/lesson/course/lectures";
+import { lectures } from "../../lib/teaching/lesson/bundled/lectures";
 import { playAct } from "../../lib/teaching/rehearsal/play";
 
 beforeAll(openMergeCalls);

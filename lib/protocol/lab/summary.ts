@@ -21,6 +21,9 @@ export const summarySchema = z.strictObject({
 });
 export type Summary = z.infer<typeof summarySchema>;
 
+/** A label, and the figure of its act that stands beside it. */
+export const actRowSchema = z.strictObject({ label: text, figure: z.enum(figureNames) });
+
 /** The ids of the acts whose figures the table shows. */
 export function citedActsOf(summary: Summary | undefined): readonly string[] {
   const cells = summary?.rows.flatMap((row) => row.cells) ?? [];

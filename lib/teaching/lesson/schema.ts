@@ -6,7 +6,7 @@ import { type HandStep, handVerbs } from "../../protocol/lab/hand-step";
 import { slideTermSchema, takeawaySchema } from "../../protocol/lab/lesson";
 import { measureNames } from "../../protocol/lab/measures";
 import { pictureNames } from "../../protocol/lab/mechanism";
-import { summarySchema } from "../../protocol/lab/summary";
+import { actRowSchema, summarySchema } from "../../protocol/lab/summary";
 import { actTaskSchema } from "../../protocol/lab/task";
 import { limits } from "../../protocol/limits";
 import { type Verb, verbSchema } from "../../protocol/verb";
@@ -311,6 +311,8 @@ const actSchema = z.strictObject({
   /** Follows the takeaway: a cure that the lab cannot demonstrate or, under its own heading, a further point. */
   remedy: z.optional(slideTermSchema),
   check: z.optional(checkSchema),
+  /** The act's row in the conclusion's table. See `conclusionTableOf`. */
+  row: z.optional(actRowSchema),
   expect: z._default(z.array(z.union([measureExpectation, expectSchema])).check(z.maxLength(100)), []),
 });
 export type Act = z.infer<typeof actSchema>;
@@ -339,6 +341,7 @@ export const lessonSchema = z.strictObject({
 export type Lesson = z.infer<typeof lessonSchema>;
 /** A lesson before defaults are applied. */
 export type LessonInput = z.input<typeof lessonSchema>;
+export type ActInput = LessonInput["acts"][number];
 
 /** The most common language for each script. */
 const byScript: readonly (readonly [lang: string, letters: RegExp])[] = [

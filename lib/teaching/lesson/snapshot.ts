@@ -6,6 +6,7 @@ import type { ActSnapshot, LessonSnapshot } from "../../protocol/lab/lesson";
 import { describeBlocker, shownBlocker } from "./blockers";
 import { deadlineOf, heldOffline, offlineForMs } from "./by-hand";
 import { withOption } from "./choice";
+import { conclusionTableOf } from "./conclusion";
 import { figuresOf } from "./defaults";
 import type { Progress } from "./events";
 import { headlineOf } from "./headline";
@@ -42,6 +43,11 @@ export function lessonSnapshot(
   const forMs = act ? offlineForMs(act, now.progress?.turnMs) : null;
   const recap = recapOf(lesson, state);
   const isOver = isFinished(state);
+  const acts = lesson.acts.map((each, index) => ({
+    ...actSnapshot(lesson, each, index, state),
+    ...(now.switched && index === state.run?.index && { system: chosenSystem(now.switched).words }),
+  }));
+  const summary = conclusionTableOf(lesson, (index) => Boolean(acts[index]?.result));
   return {
     name: lesson.name,
     ...(lang !== undefined && { lang }),
@@ -52,12 +58,9 @@ export function lessonSnapshot(
     ...(isOver &&
       lesson.conclusion !== undefined && {
         conclusion: lesson.conclusion,
-        ...(lesson.summary && { summary: lesson.summary }),
+        ...(summary && { summary }),
       }),
-    acts: lesson.acts.map((each, index) => ({
-      ...actSnapshot(lesson, each, index, state),
-      ...(now.switched && index === state.run?.index && { system: chosenSystem(now.switched).words }),
-    })),
+    acts,
     act:
       run === null || act === undefined
         ? null

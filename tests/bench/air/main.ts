@@ -6,7 +6,7 @@
 import { openMergeCalls } from "../../../lib/cluster/quickjs/for-rules";
 import { assert } from "../../../lib/kernel/assert";
 import { importableActs } from "../../../lib/teaching/lesson/bundled/all";
-import { handsOn } from "../../../lib/teaching/lesson/bundled/hands-on";
+import { handsOn } from "../../../lib/teaching/lesson/bundled/introductions";
 import type { Act } from "../../../lib/teaching/lesson/schema";
 import { hasActions } from "../../../lib/teaching/lesson/task-actions";
 import { tasks } from "../../../lib/teaching/lesson/tasks";

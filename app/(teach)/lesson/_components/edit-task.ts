@@ -1,6 +1,6 @@
 import { must } from "@/lib/kernel/assert";
 import { maxOfferedWords, maxWordLength, sentenceKey } from "@/lib/protocol/lab/sentence";
-import { offlineText } from "@/lib/teaching/lesson/bundled/offline-text";
+import { offlineText } from "@/lib/teaching/lesson/bundled/introductions";
 import { correctionOf } from "@/lib/teaching/lesson/edits";
 import { type Act, lessonSchema } from "@/lib/teaching/lesson/schema";
 import { taskOf } from "@/lib/teaching/lesson/submissions";

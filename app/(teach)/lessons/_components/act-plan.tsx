@@ -3,9 +3,9 @@ import { clockTime } from "@/app/_shared/ui/format";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { Takeaway } from "@/lib/protocol/lab/lesson";
 import { expectedAnswers } from "@/lib/teaching/lesson/answers";
-import { secondsOf } from "@/lib/teaching/lesson/course/timing";
 import { describeStep } from "@/lib/teaching/lesson/labels";
 import { type Act, type Choice, isByHand, type Prediction } from "@/lib/teaching/lesson/schema";
+import { secondsOf } from "@/lib/teaching/lesson/timing";
 import { systemOf } from "./act-system";
 
 export const heading = "mt-7 mb-2 break-after-avoid font-strong text-says tracking-[-0.02em]";

@@ -2,7 +2,7 @@ import type { DiagramName } from "@/lib/protocol/lab/still-diagrams";
 import { splitAtTerms } from "@/lib/teaching/glossary/lookup";
 import { bundledLessons } from "@/lib/teaching/lesson/bundled/all";
 import { type BundledLesson, lessonGroups } from "@/lib/teaching/lesson/bundled/bundled-lesson";
-import { lectures } from "@/lib/teaching/lesson/course/lectures";
+import { lectures } from "@/lib/teaching/lesson/bundled/lectures";
 import { lessonSchema } from "@/lib/teaching/lesson/schema";
 import { systemOf } from "./act-system";
 import { homeworkFor } from "./homework";

@@ -1,11 +1,6 @@
 import { clockTime } from "@/app/_shared/ui/format";
-import {
-  allowances,
-  attemptsPerChoice,
-  scheduleOf,
-  wordsPerMinute,
-} from "@/lib/teaching/lesson/course/timing";
 import type { Lesson } from "@/lib/teaching/lesson/schema";
+import { allowances, attemptsPerChoice, scheduleOf, wordsPerMinute } from "@/lib/teaching/lesson/timing";
 
 /** Where the lesson's minutes go, and what each estimate assumes. */
 export function Schedule({ lesson }: { readonly lesson: Lesson }) {

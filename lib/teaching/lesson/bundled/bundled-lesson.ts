@@ -1,6 +1,10 @@
+/** A lesson that ships with Faultline is a list of the library's acts, with an opening question and a conclusion. */
+
+import { must } from "../../../kernel/assert";
 import type { FigureName } from "../../../protocol/lab/figures";
-import { votesKey } from "../../../protocol/lab/holding";
-import type { LessonInput } from "../schema";
+import type { LibraryAct } from "../acts/parts";
+import { type ActInput, type LessonInput, lessonSchema } from "../schema";
+import { allowances, minutesNeeded, scheduleOf } from "../timing";
 
 /** A claim that the lesson makes or assumes about real systems, with its source. */
 export type LessonFact = { readonly says: string; readonly source: string };
@@ -15,7 +19,7 @@ export const lessonGroups = [
   "In production",
 ] as const;
 
-/** A lesson that ships with Faultline. `id` identifies it in URLs and CLI arguments. */
+/** `id` identifies the lesson in URLs and CLI arguments. */
 export type BundledLesson = {
   readonly id: string;
   readonly group: (typeof lessonGroups)[number];
@@ -26,28 +30,64 @@ export type BundledLesson = {
 };
 
 /**
- * Delays the first fault until students are writing, since an idle student would not notice the outage. The act
- * proceeds anyway after `byMs`.
+ * An act's place in a lesson. The lesson knows what its class has already heard, so it decides what is introduced
+ * and checked. It has no say in the act's premises, faults or figures.
  */
-export const afterFirstWrites = { afterMs: 6000, when: { saved: 10, fromCities: 3, byMs: 15_000 } } as const;
+type Placement = Pick<ActInput, "optional" | "terms" | "remedy" | "check"> & {
+  readonly act: LibraryAct;
+  /** Replaces the teacher's first line, where that follows on from a different act. */
+  readonly intro?: string;
+  /** Shows the answers last to first, so that no letter is a good guess. A scale stays in order. */
+  readonly reversed?: true;
+};
 
-/** A fault just after an archive would cost a cold standby nothing. */
-export const afterArchive = { afterMs: 5000, when: { afterArchive: true, byMs: 45_000 } } as const;
-
-/** A few votes at one site of each side, which replicate before the partition. */
-export const firstVotes = (["$many", "$many", "$many", "$few", "$few"] as const).map(
-  (site, i, sites) =>
-    ({
-      afterMs: site === sites[i - 1] ? 0 : 1500,
-      do: "op",
-      session: `first-${i + 1}`,
-      site,
-      op: { f: "increment", key: votesKey, by: 1 },
-    }) as const,
-);
-
-export type ActInput = LessonInput["acts"][number];
-export type Question = NonNullable<ActInput["predict"]>;
+export type Outline = Pick<BundledLesson, "id" | "group" | "facts"> &
+  BundledLesson["card"] &
+  Pick<BundledLesson["lesson"], "summary" | "topics" | "objectives"> & {
+    readonly opening: string;
+    readonly conclusion: string;
+    /** Default: what the acts need with one discussion, rounded up to five. */
+    readonly minutes?: number;
+    readonly acts: readonly Placement[];
+  };
 
 /** Cells of a conclusion's table, which an act's result fills in. */
-export const measured = (act: string, ...figures: FigureName[]) => figures.map((figure) => ({ act, figure }));
+export const measured = ({ id }: LibraryAct, ...figures: FigureName[]) =>
+  figures.map((figure) => ({ act: id, figure }));
+
+/** Gives each act the minutes that its script needs, unless it has its own. */
+export function withMinutes(acts: readonly LibraryAct[]): ActInput[] {
+  const untimed = acts.map((act) => ({ ...act, minutes: 1 }));
+  const parsed = lessonSchema.shape.acts.parse(untimed);
+  return acts.map((act, i) => ({ ...act, minutes: act.minutes ?? minutesNeeded(must(parsed[i], act.id)) }));
+}
+
+function place({ act, intro, reversed, ...own }: Placement, earlier: readonly Placement[]): LibraryAct {
+  const { predict, compareWith } = act;
+  return {
+    ...act,
+    ...own,
+    say: { ...act.say, predict: intro ?? act.say.predict },
+    ...(reversed && predict && { predict: { ...predict, order: [...predict.answers.keys()].reverse() } }),
+    compareWith: earlier.some((each) => each.act.id === compareWith) ? compareWith : undefined,
+  };
+}
+
+export function bundle({ id, group, title, line, facts = [], ...outline }: Outline): BundledLesson {
+  const placed = outline.acts.map((each, i) => place(each, outline.acts.slice(0, i)));
+  // A lesson's own table replaces the rows that its acts would bring.
+  const acts = withMinutes(outline.summary ? placed.map(({ row: _, ...act }) => act) : placed);
+  const lesson = { name: title, ...outline, acts, minutes: 1 };
+  return {
+    id,
+    group,
+    card: { title, line },
+    lesson: { ...lesson, minutes: outline.minutes ?? minutesFor(lesson) },
+    facts,
+  };
+}
+
+function minutesFor(lesson: LessonInput): number {
+  const neededSeconds = 60 * lesson.minutes - scheduleOf(lessonSchema.parse(lesson)).spare;
+  return 5 * Math.ceil((neededSeconds + allowances.discussion) / 300);
+}

@@ -1,4 +1,3 @@
-import { takeawayFor } from "../../glossary/glossary";
 import { clientsIn, type Outage, type Source } from "./outage";
 
 const report: Source = {
@@ -66,42 +65,5 @@ export const amazon2025: Outage = {
       timeline: plans(swap("plan 1", "plan 2")),
       expect: [{ key: "address", everywhere: "plan 9" }],
     },
-  },
-  act: {
-    id: "amazon-2025",
-    title: "A stale write arrives late",
-    figures: ["failed-writes"],
-    picture: null,
-    minutes: 7,
-    cluster: { preset: "postgres-async" },
-    cities: 3,
-    task: { do: "none", ask: "Where is the database?" },
-    say: {
-      predict:
-        "Amazon, 2025. Several workers apply numbered plans to one DNS record. Today, one of them is slow.",
-      break: "The slow worker has sent plan 2. Meanwhile, another worker writes plan 9. Now plan 2 arrives.",
-      see: "Look at the address at your site. Which plan is it?",
-      explain:
-        "That is a race condition: the worker’s check was out of date by the time it wrote. Compare-and-swap would have caught it.",
-    },
-    predict: {
-      ask: "Plan 9 is written. Then plan 2 arrives, long out of date. What does the database do?",
-      answers: ["It overwrites plan 9", "It rejects the old plan"],
-      whyNot: ["", "The write is unconditional, so the last to arrive wins."],
-      truth: { metric: "refusedShare", upTo: [0, 1] },
-    },
-    break: [
-      { do: "op", session: "planner", site: "$leader", op: put("plan 1") },
-      { afterMs: 1000, do: "link", from: "$random", to: "$leader", oneWay: true, delayMs: 4000 },
-      { do: "op", session: "slow-worker", site: "$random", op: put("plan 2") },
-      { afterMs: 1500, do: "op", session: "fast-worker", site: "$leader", op: put("plan 9") },
-    ],
-    seeMs: 8000,
-    result: "failover",
-    takeaway: takeawayFor("race-condition"),
-    expect: [
-      { metric: "refusedShare", equals: 0 },
-      { key: "address", everywhere: "plan 2" },
-    ],
   },
 };

@@ -1,4 +1,3 @@
-import { takeawayFor } from "../../glossary/glossary";
 import { clientsIn, type Outage, type Source } from "./outage";
 
 const report: Source = {
@@ -25,9 +24,6 @@ const incident: Outage["incident"] = {
   ],
   expect: [{ key: "address", everywhere: "old" }],
 };
-
-const setAddress = (value: string) =>
-  ({ do: "op", session: "owner", site: "$random", op: { f: "put", key: "address", value } }) as const;
 
 export const cloudflare2017: Outage = {
   id: "cloudflare-2017",
@@ -66,42 +62,5 @@ export const cloudflare2017: Outage = {
       cluster: { preset: "dynamodb-global-tables", merge: "lww-hlc" },
       expect: [{ key: "address", everywhere: "new" }],
     },
-  },
-  act: {
-    id: "cloudflare-2017",
-    title: "When time runs backwards",
-    figures: ["values"],
-    picture: null,
-    minutes: 7,
-    cluster: { preset: "dynamodb-global-tables" },
-    task: { do: "none", ask: "Watch the address." },
-    say: {
-      predict:
-        "Cloudflare, New Year 2017: a leap second sets clocks back. Here, each site timestamps its writes and the last write wins.",
-      break: "One site saves an address. Its clock jumps back ten seconds, and it saves a new address.",
-      see: "Both writes were acknowledged. Which address does your site show?",
-      explain:
-        "Last-write-wins assumes that time only moves forward. So did Cloudflare’s code, which measured a negative duration and failed.",
-    },
-    premises: ["Each write is timestamped by its site’s clock, and the last write wins."],
-    predict: {
-      ask: "A site saves an address, its clock jumps back, and it saves a new one. Does the new address count?",
-      answers: ["Yes, saved is saved", "No, the old one stays"],
-      whyNot: ["The new address has an earlier timestamp, so it loses.", ""],
-      truth: { metric: "lostShare", upTo: [0, 1] },
-    },
-    // One writer, because simultaneous writes overwrite each other under any clock.
-    break: [
-      setAddress("old"),
-      { afterMs: 2000, when: { saved: 1, byMs: 4000 }, do: "clock", site: "$random", jumpMs: -10_000 },
-      { afterMs: 2000, ...setAddress("new") },
-    ],
-    seeMs: 8000,
-    result: "merge",
-    takeaway: takeawayFor("time-of-day-clock"),
-    expect: [
-      { metric: "lostShare", equals: 0.5 },
-      { key: "address", everywhere: "old" },
-    ],
   },
 };

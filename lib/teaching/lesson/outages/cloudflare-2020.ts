@@ -1,6 +1,4 @@
 import { seconds } from "../../../protocol/format";
-import { takeawayFor } from "../../glossary/glossary";
-import { afterFirstWrites } from "../bundled/bundled-lesson";
 import { clientsIn, type Outage, type Source } from "./outage";
 
 const report: Source = {
@@ -72,42 +70,5 @@ export const cloudflare2020: Outage = {
       cluster: { preset: "etcd-raft", raft: { preVote: true, checkQuorum: false } },
       expect: [{ metric: "downMs", atMost: 1000 }],
     },
-  },
-  act: {
-    id: "cloudflare-2020",
-    title: "A partial partition",
-    figures: ["downtime"],
-    picture: null,
-    minutes: 7,
-    cluster: { preset: "etcd-raft", raft: { preVote: false, checkQuorum: false } },
-    cities: 3,
-    task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
-    traffic: { ratePerSec: 2 },
-    say: {
-      predict:
-        "Cloudflare, 2020. Three servers use Raft to elect a leader. Then a network switch partly fails.",
-      break: "One follower cannot reach the leader. The third site can still reach both. Keep voting.",
-      see: "A majority was connected the whole time. So why did you have to wait?",
-      explain:
-        "The follower that missed the heartbeats started elections and deposed a healthy leader. Pre-vote prevents this.",
-    },
-    predict: {
-      ask: "The link between the leader and one of its two followers stays down. How long are writes unavailable?",
-      answers: ["Not at all: two still agree", "For a few seconds", "Until the link is repaired"],
-      whyNot: [
-        "The cut-off follower forces an election.",
-        "",
-        "The third site reaches both others, so it can be elected.",
-      ],
-      truth: { metric: "downMs", upTo: [1000, 14_000, 600_000] },
-    },
-    break: [{ ...afterFirstWrites, do: "cut", from: "$leader", to: "$random" }],
-    seeMs: 20_000,
-    result: "failover",
-    takeaway: takeawayFor("partial-partition"),
-    expect: [
-      { metric: "downMs", atLeast: 1100, atMost: 14_000 },
-      { metric: "lostWrites", equals: 0 },
-    ],
   },
 };

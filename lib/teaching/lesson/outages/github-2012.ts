@@ -1,6 +1,4 @@
 import { seconds } from "../../../protocol/format";
-import { takeawayFor } from "../../glossary/glossary";
-import { afterFirstWrites } from "../bundled/bundled-lesson";
 import { describeLostCount, type Outage, type Source } from "./outage";
 
 const report: Source = {
@@ -78,39 +76,5 @@ export const github2012: Outage = {
         { metric: "lostWrites", equals: 0 },
       ],
     },
-  },
-  act: {
-    id: "github-2012",
-    title: "Who is the primary?",
-    figures: ["two-primaries", "lost-writes"],
-    picture: "fork",
-    minutes: 7,
-    cluster: { preset: "keepalived-pair" },
-    cities: 2,
-    task: { do: "vote", ask: "Pizza on Friday?", by: "site" },
-    traffic: { ratePerSec: 2 },
-    say: {
-      predict:
-        "GitHub, 2012. Files are stored on active-passive pairs: one server is the primary, and the other is its standby.",
-      break: "The link between the two has failed, but both servers are healthy. Keep voting.",
-      see: "Which one is the primary now? Ask them both.",
-      explain:
-        "The standby could not tell a crash from a partition, so it promoted itself. That is split brain.",
-    },
-    predict: {
-      ask: "Both servers are healthy, but cannot reach each other. Which of them accepts votes?",
-      answers: ["Neither", "One of them", "Both"],
-      whyNot: [
-        "Neither needs permission to act as the primary.",
-        "The standby gets no heartbeats, so it promotes itself.",
-        "",
-      ],
-      truth: { metric: "sidesThatSaved", upTo: [0, 1, 2] },
-    },
-    break: [{ ...afterFirstWrites, do: "cut", from: "$leader", to: "$replicas" }],
-    seeMs: 15_000,
-    result: "failover",
-    takeaway: takeawayFor("split-brain"),
-    expect: [{ metric: "sidesThatSaved", equals: 2 }],
   },
 };

@@ -1,5 +1,3 @@
-import { takeawayFor } from "../../glossary/glossary";
-import { afterFirstWrites } from "../bundled/bundled-lesson";
 import { clientsIn, describeLostCount, type Outage, type Source } from "./outage";
 
 const report: Source = {
@@ -67,45 +65,5 @@ export const github2018: Outage = {
         { metric: "lostWrites", equals: 0 },
       ],
     },
-  },
-  act: {
-    id: "github-2018",
-    title: "A 43-second partition",
-    figures: ["lost-writes"],
-    picture: "logs",
-    minutes: 7,
-    cluster: { preset: "mysql-semisync", ack: "async", detector: { kind: "fixed" } },
-    cities: 3,
-    task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
-    traffic: { ratePerSec: 4 },
-    say: {
-      predict:
-        "GitHub, 2018. Network maintenance cuts off the primary data centre for 43 seconds. Our partition will last 4.3.",
-      break: "The primary is cut off from its replicas, but it still says “saved”. Keep voting.",
-      see: "The partition has healed, and we have a different primary. Are your votes still there?",
-      explain:
-        "One GitHub cluster had 954 unreplicated writes like these. GitHub kept them, and service was degraded for a day.",
-    },
-    predict: {
-      ask: "The primary is cut off for four seconds, and a replica is promoted. Does every saved vote survive?",
-      answers: ["Yes, the partition healed", "No, some are gone", "No, all are gone"],
-      whyNot: [
-        "Only the old primary had them, and it rolled them back.",
-        "",
-        "Votes replicated before the partition survive.",
-      ],
-      truth: { metric: "lostShare", upTo: [0, 0.99, 1] },
-    },
-    break: [
-      { ...afterFirstWrites, do: "partition", groups: [["$leader"], ["$replicas", "coordinator"]] },
-      { afterMs: 4300, do: "heal" },
-    ],
-    seeMs: 12_000,
-    result: "failover",
-    takeaway: takeawayFor("async-replication"),
-    expect: [
-      { metric: "lostShare", atLeast: 0.02, atMost: 0.9 },
-      { metric: "failovers", equals: 1 },
-    ],
   },
 };

@@ -1,5 +1,3 @@
-import { takeawayFor } from "../../glossary/glossary";
-import { afterFirstWrites } from "../bundled/bundled-lesson";
 import { clientsIn, describeLostCount, type Outage, type Source } from "./outage";
 
 const report: Source = {
@@ -57,56 +55,5 @@ export const gitlab2017: Outage = {
       sites: ["virginia", "chicago", "dallas"],
       expect: [{ metric: "lostWrites", atMost: 2 }],
     },
-  },
-  act: {
-    id: "gitlab-2017",
-    title: "Wiping the wrong database",
-    figures: ["lost-writes"],
-    picture: "logs",
-    minutes: 7,
-    cluster: { preset: "postgres-async" },
-    cities: 2,
-    task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
-    traffic: { ratePerSec: 2 },
-    say: {
-      predict:
-        "GitLab, 2017. We know what a little lag costs in a failover. Here replication stops altogether, and the service carries on.",
-      break:
-        "Replication has stopped. Keep voting: does any vote fail? Next, an engineer wipes the primary by mistake.",
-      see: "The replica is promoted. Which of your votes does it have?",
-      explain:
-        "No error warned you, so replication needs its own alarm. GitLab’s replica was empty too: they restored a six-hour-old snapshot.",
-    },
-    premises: [
-      "Replication is asynchronous, and stops while you are voting.",
-      "Later the primary is wiped, and its only replica is promoted.",
-    ],
-    predict: {
-      ask: "The primary is wiped after replication has stopped. Which votes survive?",
-      answers: ["All of them", "The older ones", "None"],
-      whyNot: [
-        "The replica received nothing after replication stopped.",
-        "",
-        "The replica still has everything it received earlier.",
-      ],
-      truth: { metric: "lostShare", upTo: [0, 0.99, 1] },
-    },
-    break: [
-      { ...afterFirstWrites, do: "cut", from: "$leader", to: "$replicas" },
-      {
-        afterMs: 5000,
-        when: { saved: 10, fromCities: 3, byMs: 15_000 },
-        do: "crash",
-        site: "$leader",
-        disk: "lost",
-      },
-    ],
-    seeMs: 12_000,
-    result: "failover",
-    takeaway: takeawayFor("unmonitored-replication"),
-    expect: [
-      { metric: "lostShare", atLeast: 0.05, atMost: 0.95 },
-      { metric: "failovers", equals: 1 },
-    ],
   },
 };

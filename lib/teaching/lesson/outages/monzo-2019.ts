@@ -1,5 +1,3 @@
-import { takeawayFor } from "../../glossary/glossary";
-import { afterFirstWrites } from "../bundled/bundled-lesson";
 import { clientsIn, type Outage, type Source } from "./outage";
 
 const report: Source = {
@@ -99,46 +97,5 @@ export const monzo2019: Outage = {
       ],
       expect: [{ metric: "staleReads", equals: 0 }],
     },
-  },
-  act: {
-    id: "monzo-2019",
-    title: "Empty replicas",
-    figures: ["stale-reads"],
-    picture: null,
-    minutes: 7,
-    cluster: {
-      mode: "quorum",
-      quorum: { n: 3, r: 2, w: 2 },
-      repair: { hintMs: 0, readRepair: "none", antiEntropyMs: 12_000 },
-      trustEmptyDisk: true,
-    },
-    cities: 3,
-    task: { do: "write", ask: "Write a line.", by: "route" },
-    traffic: { ratePerSec: 10 },
-    say: {
-      predict: "Monzo, a bank, in 2019. Every balance has three replicas, and a read needs a quorum of two.",
-      break: "Two of the three replicas have been replaced by empty servers. Look for what you wrote.",
-      see: "Two empty replicas form a quorum, and they agree that your data does not exist.",
-      explain: "Add one server at a time and let it finish bootstrapping, so that every quorum has the data.",
-    },
-    predict: {
-      ask: "Two of three replicas are replaced by empty ones, and a read needs two. Who still sees their data?",
-      answers: ["Everybody", "Not everybody", "Nobody"],
-      whyNot: [
-        "A read quorum may consist of the two empty replicas.",
-        "",
-        "A read that reaches the old replica still finds the data.",
-      ],
-      truth: { metric: "staleShare", upTo: [0.01, 0.9, 1] },
-    },
-    break: [
-      { ...afterFirstWrites, do: "link", from: "$leader", to: "$replicas", oneWay: true, delayMs: 8000 },
-      { do: "crash", site: "$replicas", disk: "lost" },
-      { afterMs: 500, do: "restart", site: "$replicas" },
-    ],
-    seeMs: 12_000,
-    result: "failover",
-    takeaway: takeawayFor("bootstrapping"),
-    expect: [{ metric: "staleShare", atLeast: 0.02, atMost: 0.9 }],
   },
 };

@@ -1,7 +1,6 @@
 import { sortedByHash } from "../../../kernel/random";
 import type { Report } from "../../../protocol/report";
 import type { ScenarioInput } from "../../../simulator/scenario/schema";
-import type { ActInput } from "../bundled/bundled-lesson";
 
 /** A published incident report. */
 export type Source = {
@@ -47,8 +46,6 @@ export type Outage = {
   readonly incident: ScenarioInput;
   /** The same incident with one mitigation applied. */
   readonly remedy: { readonly says: string; readonly scenario: ScenarioInput };
-  /** The classroom version, in which the students' cities are the sites. */
-  readonly act: ActInput;
 };
 
 /** The answers in the order shown, each with its index in the question. */

@@ -1,6 +1,4 @@
 import { seconds } from "../../../protocol/format";
-import { takeawayFor } from "../../glossary/glossary";
-import { afterFirstWrites } from "../bundled/bundled-lesson";
 import { clientsIn, type Outage, type Source } from "./outage";
 
 const report: Source = {
@@ -77,45 +75,5 @@ export const pagerduty2013: Outage = {
         { metric: "lostWrites", equals: 0 },
       ],
     },
-  },
-  act: {
-    id: "pagerduty-2013",
-    title: "A shared network path",
-    figures: ["downtime"],
-    picture: "outage",
-    minutes: 7,
-    cluster: { preset: "etcd-raft" },
-    cities: 3,
-    task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
-    traffic: { ratePerSec: 2 },
-    say: {
-      predict:
-        "PagerDuty, 2013. Three data centres should survive the loss of one. But two of them share a network path.",
-      break: "The shared path has failed. One data centre is still healthy. Keep voting.",
-      see: "That data centre was up and reachable, yet it would not save your votes. Why?",
-      explain:
-        "One of three is not a majority. Two sites were in the same failure domain, so a single fault took out both.",
-    },
-    predict: {
-      ask: "Two of three data centres are cut off. When can you vote again?",
-      answers: ["At once: the third carries on", "When the network is repaired", "Never"],
-      whyNot: [
-        "One of three is a minority, so it cannot commit.",
-        "",
-        "Once they reconnect, there is a majority again.",
-      ],
-      truth: { metric: "downMs", upTo: [6000, 120_000, 3_600_000] },
-    },
-    break: [
-      { ...afterFirstWrites, do: "isolate", site: "$replicas" },
-      { afterMs: 12_000, do: "heal" },
-    ],
-    seeMs: 6000,
-    result: "failover",
-    takeaway: takeawayFor("failure-domain"),
-    expect: [
-      { metric: "downMs", atLeast: 9000, atMost: 25_000 },
-      { metric: "lostWrites", equals: 0 },
-    ],
   },
 };

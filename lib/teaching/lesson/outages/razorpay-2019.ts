@@ -1,5 +1,3 @@
-import { takeawayFor } from "../../glossary/glossary";
-import { afterFirstWrites } from "../bundled/bundled-lesson";
 import { clientsIn, describeLostCount, type Outage, type Source } from "./outage";
 
 const report: Source = {
@@ -63,45 +61,5 @@ export const razorpay2019: Outage = {
         { metric: "lostWrites", equals: 0 },
       ],
     },
-  },
-  act: {
-    id: "razorpay-2019",
-    title: "Did every payment survive?",
-    figures: ["lost-writes"],
-    picture: "logs",
-    minutes: 7,
-    cluster: { preset: "rds-multi-az", ack: "off" },
-    cities: 2,
-    task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
-    traffic: { ratePerSec: 5 },
-    say: {
-      predict: "Razorpay, 2019. Payments are written to a primary database, which has a standby.",
-      break: "The primary is about to crash. Keep voting: failover is automatic.",
-      see: "The service is back. Is all the data still there?",
-      explain:
-        "Writes were acknowledged before they reached the disk. Durability depends on how the database is configured.",
-    },
-    predict: {
-      ask: "The primary crashes and the standby is promoted. Does it have every saved vote?",
-      answers: ["Yes, that is what it is for", "No, the most recent are missing", "No, it has none"],
-      whyNot: [
-        "Votes were acknowledged before the standby had them.",
-        "",
-        "Everything that was replicated earlier survives.",
-      ],
-      truth: { metric: "lostShare", upTo: [0, 0.5, 1] },
-    },
-    break: [
-      // For two seconds, acknowledged writes do not reach the standby.
-      { ...afterFirstWrites, do: "cut", from: "$leader", to: "$replicas" },
-      { afterMs: 2000, do: "crash", site: "$leader" },
-    ],
-    seeMs: 15_000,
-    result: "failover",
-    takeaway: takeawayFor("durability"),
-    expect: [
-      { metric: "lostWrites", atLeast: 1 },
-      { metric: "lostShare", atLeast: 0.0001, atMost: 0.5 },
-    ],
   },
 };

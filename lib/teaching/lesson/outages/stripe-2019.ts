@@ -1,6 +1,4 @@
 import { seconds } from "../../../protocol/format";
-import { takeawayFor } from "../../glossary/glossary";
-import { afterFirstWrites } from "../bundled/bundled-lesson";
 import { clientsIn, type Outage, type Source } from "./outage";
 
 const report: Source = {
@@ -73,46 +71,5 @@ export const stripe2019: Outage = {
         { metric: "lostWrites", equals: 0 },
       ],
     },
-  },
-  act: {
-    id: "stripe-2019",
-    title: "Two stalled replicas",
-    figures: ["downtime"],
-    picture: "outage",
-    minutes: 7,
-    cluster: { preset: "mongodb-replica-set" },
-    cities: 5,
-    leader: "many",
-    task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
-    traffic: { ratePerSec: 2 },
-    say: {
-      predict: "Stripe, 2019. Five sites replicate your votes, and it takes three of them to elect a leader.",
-      break: "Two replicas have stalled, and nobody has noticed. Keep voting. Next, the leader crashes.",
-      see: "The stalled replicas are back. Two others were healthy all along: why was neither elected?",
-      explain:
-        "Stripe’s stalled replicas still looked healthy: a grey failure. You only miss that redundancy when something else fails.",
-    },
-    predict: {
-      ask: "Two of five servers are stalled, and then the leader crashes. When can you vote again?",
-      answers: ["Soon: another server takes over", "When the stalled servers resume", "Never"],
-      whyNot: [
-        "An election needs three of five, and two are running.",
-        "",
-        "Once they resume, there is a majority again.",
-      ],
-      truth: { metric: "downMs", upTo: [7500, 120_000, 3_600_000] },
-    },
-    break: [
-      { ...afterFirstWrites, do: "pause", site: "$few" },
-      { afterMs: 4000, do: "crash", site: "$leader" },
-      { afterMs: 12_000, do: "resume", site: "$few" },
-    ],
-    seeMs: 10_000,
-    result: "failover",
-    takeaway: takeawayFor("grey-failure"),
-    expect: [
-      { metric: "downMs", atLeast: 10_000, atMost: 30_000 },
-      { metric: "lostWrites", equals: 0 },
-    ],
   },
 };

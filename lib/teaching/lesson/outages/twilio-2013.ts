@@ -1,5 +1,3 @@
-import { takeawayFor } from "../../glossary/glossary";
-import { afterFirstWrites } from "../bundled/bundled-lesson";
 import { clientsIn, describeLostCount, type Outage, type Source } from "./outage";
 
 const report: Source = {
@@ -71,39 +69,5 @@ export const twilio2013: Outage = {
       timeline: restartEmpty,
       expect: [{ metric: "lostWrites", atMost: 1 }, { final: { site: "oregon", role: "replica" } }],
     },
-  },
-  act: {
-    id: "twilio-2013",
-    title: "The primary restarts empty",
-    figures: ["lost-writes"],
-    picture: null,
-    minutes: 7,
-    cluster: { mode: "active-passive", failover: "manual", trustEmptyDisk: true },
-    cities: 3,
-    task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
-    traffic: { ratePerSec: 2 },
-    say: {
-      predict:
-        "Twilio, 2013. The primary that stores account balances is overloaded, so an engineer restarts it.",
-      break: "It is back within a second, with no data. The replicas still have your votes.",
-      see: "Which site is the primary, and how many votes are left?",
-      explain:
-        "The replicas copied the empty primary, so replication did not make your votes durable. Promote the server that has the data.",
-    },
-    predict: {
-      ask: "The primary restarts with an empty disk. Its replicas have every vote. What do you see?",
-      answers: ["All votes, from a replica", "The old votes are gone"],
-      whyNot: ["The empty server is primary again, and the replicas copy it.", ""],
-      truth: { metric: "lostShare", upTo: [0, 1] },
-    },
-    break: [
-      { ...afterFirstWrites, do: "crash", site: "$leader", disk: "lost" },
-      { afterMs: 1000, do: "restart", site: "$leader" },
-      { afterMs: 1000, do: "promote", site: "$leader" },
-    ],
-    seeMs: 10_000,
-    result: "failover",
-    takeaway: takeawayFor("durability"),
-    expect: [{ metric: "lostShare", atLeast: 0.05 }],
   },
 };

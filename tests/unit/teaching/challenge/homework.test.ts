@@ -12,7 +12,7 @@ import {
 } from "@/lib/teaching/challenge/homework/suggestions";
 import { shownFixes } from "@/lib/teaching/challenge/wording";
 import { bundledLessons } from "@/lib/teaching/lesson/bundled/all";
-import { lectures } from "@/lib/teaching/lesson/course/lectures";
+import { lectures } from "@/lib/teaching/lesson/bundled/lectures";
 import { dataLossSolution } from "../../../support/submissions";
 
 const dataLoss = { kind: "challenge", id: "async-data-loss" } as const;

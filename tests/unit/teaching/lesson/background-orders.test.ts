@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { resolveCluster } from "@/lib/cluster/presets/cluster";
 import { must } from "@/lib/kernel/assert";
-import { chooseForShop } from "@/lib/teaching/lesson/course/choices";
+import { chooseForShop } from "@/lib/teaching/lesson/acts/choices";
 import { trafficCommands } from "@/lib/teaching/lesson/load";
 import { lessonSchema } from "@/lib/teaching/lesson/schema";
 import { backgroundOperation } from "@/lib/teaching/lesson/task-actions";

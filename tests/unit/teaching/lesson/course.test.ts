@@ -6,13 +6,13 @@ import { LessonPlan } from "@/app/(teach)/lessons/_components/lesson-plan";
 import { must } from "@/lib/kernel/assert";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import { expectedAnswers } from "@/lib/teaching/lesson/answers";
-import { taster } from "@/lib/teaching/lesson/bundled/active-passive-or-active-active";
 import { bundledLessons, lessonNamed } from "@/lib/teaching/lesson/bundled/all";
-import { lectures } from "@/lib/teaching/lesson/course/lectures";
-import { allowances, runSeconds, scheduleOf, secondsOf } from "@/lib/teaching/lesson/course/timing";
+import { taster } from "@/lib/teaching/lesson/bundled/introductions";
+import { lectures } from "@/lib/teaching/lesson/bundled/lectures";
 import { describeUpcomingFault } from "@/lib/teaching/lesson/labels";
 import type { Act } from "@/lib/teaching/lesson/schema";
-import { minutesNeeded } from "../../../../lib/teaching/lesson/course/timing";
+import { allowances, runSeconds, scheduleOf, secondsOf } from "@/lib/teaching/lesson/timing";
+import { minutesNeeded } from "../../../../lib/teaching/lesson/timing";
 import { actNumber } from "../../../../lib/teaching/lesson/upcoming";
 
 const lessonOf = (id: string) => must(lessonNamed(id), id);

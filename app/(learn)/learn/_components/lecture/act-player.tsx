@@ -1,7 +1,7 @@
 import { useMemo, useState } from "react";
 import { isPlayed } from "@/app/_shared/results/wording";
 import { Button, buttonClass } from "@/app/_shared/ui/button";
-import type { ReaderAct, ReaderLecture } from "@/lib/teaching/lesson/course/reading";
+import type { ReaderAct, ReaderLecture } from "@/lib/teaching/lesson/reading";
 import { ActExplanation } from "./explanation";
 import {
   actionsClass,

@@ -5,7 +5,7 @@ import { describeSilence } from "@/app/_shared/site/live-subject";
 import { type NameOf, namesOf } from "@/app/_shared/site/names";
 import { cities } from "@/lib/cluster/presets/cities";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
-import type { ReaderAct } from "@/lib/teaching/lesson/course/reading";
+import type { ReaderAct } from "@/lib/teaching/lesson/reading";
 
 /** A simulated class also has cities that are only clients, which the pod does not name. */
 export const simulatedNameOf: NameOf = (node) =>

@@ -1,6 +1,6 @@
 import { itemHref } from "@/app/_shared/homework/links";
 import { suggestedItems } from "@/lib/teaching/challenge/homework/suggestions";
-import { readerLectures } from "@/lib/teaching/lesson/course/reading";
+import { readerLectures } from "@/lib/teaching/lesson/reading";
 
 /** Built on the server, so that the page downloads one lecture and no challenge. */
 export function lectureContentOf(wanted: string) {

@@ -4,7 +4,7 @@ import { AttemptsTable } from "@/app/_shared/results/attempts-table";
 import { comparisonOf } from "@/app/_shared/results/comparison";
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
-import type { ReaderAct } from "@/lib/teaching/lesson/course/reading";
+import type { ReaderAct } from "@/lib/teaching/lesson/reading";
 import { simulatedNameOf } from "./captions";
 import { Definition, Prose, StepHeading } from "./parts";
 

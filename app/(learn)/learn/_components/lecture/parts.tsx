@@ -5,7 +5,7 @@ import { Button, buttonClass } from "@/app/_shared/ui/button";
 import { mayMoveFocus } from "@/app/(learn)/_shared/ui/focus";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { SlideTerm } from "@/lib/protocol/lab/lesson";
-import type { ReaderAct } from "@/lib/teaching/lesson/course/reading";
+import type { ReaderAct } from "@/lib/teaching/lesson/reading";
 import type { Prediction } from "@/lib/teaching/lesson/schema";
 import { type Step, stepsOf } from "./path";
 

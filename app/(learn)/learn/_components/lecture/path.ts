@@ -1,7 +1,7 @@
 /** A reader's path through a lecture: its acts, each act's steps, and the frames at which its playback waits. */
 
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
-import type { ReaderAct, ReaderLecture } from "@/lib/teaching/lesson/course/reading";
+import type { ReaderAct, ReaderLecture } from "@/lib/teaching/lesson/reading";
 import { actAfter } from "@/lib/teaching/lesson/upcoming";
 import type { ActFrame } from "@/lib/teaching/rehearsal/record";
 import type { ActPlay } from "./lecture-worker";

@@ -5,7 +5,7 @@ import { clockTime } from "@/app/_shared/ui/format";
 import { Narrator } from "@/app/_shared/ui/narrator";
 import type { Flight } from "@/lib/cluster/runtime/flights";
 import { must } from "@/lib/kernel/assert";
-import type { ReaderAct } from "@/lib/teaching/lesson/course/reading";
+import type { ReaderAct } from "@/lib/teaching/lesson/reading";
 import type { ActFrame } from "@/lib/teaching/rehearsal/record";
 import { frameCaptionsOf } from "./captions";
 import { actionsClass, mainActionClass, Prose, StepHeading, StepTrail } from "./parts";

@@ -7,7 +7,7 @@ import { Wires } from "@/app/_shared/messages/wires";
 import { cx } from "@/app/_shared/ui/cx";
 import type { Flight } from "@/lib/cluster/runtime/flights";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
-import type { ReaderAct } from "@/lib/teaching/lesson/course/reading";
+import type { ReaderAct } from "@/lib/teaching/lesson/reading";
 import { simulatedNameOf } from "./captions";
 
 type Props = {

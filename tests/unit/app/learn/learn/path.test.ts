@@ -10,7 +10,7 @@ import {
   stopFrom,
 } from "@/app/(learn)/learn/_components/lecture/path";
 import { must } from "@/lib/kernel/assert";
-import { readerLectures } from "@/lib/teaching/lesson/course/reading";
+import { readerLectures } from "@/lib/teaching/lesson/reading";
 import { actsAfter, recordAct } from "@/lib/teaching/rehearsal/record";
 
 const lecture = must(readerLectures[0], "lecture 1");

@@ -1,7 +1,10 @@
-import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, afterFirstWrites, type BundledLesson, type Question } from "./bundled-lesson";
+/** Reading from replicas that are behind. */
 
-const slowReplicas: ActInput["break"] = [
+import { takeawayFor } from "../../glossary/glossary";
+import { checks } from "./checks";
+import { afterFirstWrites, type LibraryAct, type Question } from "./parts";
+
+const slowReplicas: LibraryAct["break"] = [
   { ...afterFirstWrites, do: "disk", site: "$replicas", delayMs: 1500 },
 ];
 
@@ -11,12 +14,12 @@ const isItThere: Question = {
   truth: { metric: "staleShare", upTo: [0, 1] },
 };
 
-const staleReads: ActInput = {
+export const staleReads: LibraryAct = {
   id: "missing",
   title: "Reading from a replica",
+  terms: [takeawayFor("stale-read")],
   figures: ["own-stale-reads"],
   picture: "stale-log",
-  minutes: 6,
   cluster: { preset: "postgres-async", readFrom: "local", route: "local" },
   cities: 5,
   task: { do: "write", ask: "Write a line, then look for it.", by: "site" },
@@ -41,19 +44,20 @@ const staleReads: ActInput = {
   seeMs: 20_000,
   result: "failover",
   takeaway: takeawayFor("replication-lag"),
+  row: { label: "Own write missing at a replica", figure: "own-stale-reads" },
   expect: [
     { metric: "staleShare", atLeast: 0.03 },
     { check: "read-your-writes", verdict: "violated" },
   ],
 };
 
-const primaryReads: ActInput = {
+export const primaryReads: LibraryAct = {
   ...staleReads,
   id: "read-the-leader",
   title: "Read from the primary",
+  terms: undefined,
   figures: ["own-stale-reads"],
   picture: null,
-  minutes: 5,
   cluster: { preset: "postgres-async", readFrom: "primary", route: "local" },
   premises: ["Reads and writes all go to the primary.", "The replicas are still up to 3 s behind."],
   predict: { ...isItThere, whyNot: ["", "You read from the primary, which already has your write."] },
@@ -66,19 +70,20 @@ const primaryReads: ActInput = {
   },
   harmless: true,
   takeaway: takeawayFor("read-your-writes"),
+  row: { label: "Own write missing at the primary", figure: "own-stale-reads" },
   expect: [
     { metric: "staleShare", equals: 0 },
     { check: "read-your-writes", verdict: "holds" },
   ],
 };
 
-const remoteApply: ActInput = {
+export const remoteApply: LibraryAct = {
   ...staleReads,
   id: "copy-everywhere",
   title: "Wait for every replica",
+  terms: undefined,
   figures: ["write-latency", "own-stale-reads"],
   picture: "latency",
-  minutes: 6,
   cluster: {
     preset: "postgres-async",
     readFrom: "local",
@@ -101,18 +106,19 @@ const remoteApply: ActInput = {
     truth: { metric: "answeredWithin1sShare", upTo: [0.5, 1] },
   },
   takeaway: takeawayFor("remote-apply"),
+  row: { label: "Write latency if every replica must apply it", figure: "write-latency" },
   expect: [{ metric: "answeredWithin1sShare", atMost: 0.2 }],
 };
 
-const sessionTokens: ActInput = {
+export const sessionTokens: LibraryAct = {
   ...staleReads,
   id: "bring-a-token",
   title: "Session tokens",
+  terms: [takeawayFor("consistency"), takeawayFor("read-your-writes")],
   figures: ["own-stale-reads", "other-stale-reads"],
   compareWith: staleReads.id,
   traffic: undefined,
   picture: "waiting-read",
-  minutes: 5,
   // A replica holds a read for one heartbeat, which has to outlast its lag.
   cluster: {
     preset: "postgres-async",
@@ -139,19 +145,21 @@ const sessionTokens: ActInput = {
     truth: { metric: "staleShare", upTo: [0, 1] },
   },
   takeaway: takeawayFor("session-token"),
+  check: checks.missingComment,
+  row: { label: "Own write missing with a session token", figure: "own-stale-reads" },
   expect: [
     { metric: "staleShare", atLeast: 0.01 },
     { check: "read-your-writes", verdict: "holds" },
   ],
 };
 
-const lostUpstream: ActInput = {
+export const lostUpstream: LibraryAct = {
   ...staleReads,
   id: "lost-upstream",
   title: "A replica loses its upstream",
+  terms: undefined,
   figures: ["stale-reads"],
   picture: null,
-  minutes: 5,
   cascade: true,
   say: {
     predict:
@@ -174,39 +182,46 @@ const lostUpstream: ActInput = {
   },
   break: [{ ...afterFirstWrites, do: "crash", site: "$upstream" }],
   takeaway: takeawayFor("cascading-replication"),
+  row: { label: "Stale reads below a crashed replica", figure: "stale-reads" },
   expect: [
     { metric: "staleShare", atLeast: 0.05 },
     { metric: "failovers", equals: 0 },
   ],
 };
 
-export const ownWrites: BundledLesson = {
-  id: "own-writes",
-  group: "One primary",
-  card: { title: "Replication lag", line: "Stale reads, read-your-writes, session tokens" },
-  lesson: {
-    name: "Replication lag",
-    minutes: 27,
-    topics: [
-      "Replication lag",
-      "Stale read",
-      "Read-your-writes",
-      "Remote apply",
-      "Session token",
-      "Cascading replication",
-    ],
-    objectives: [
-      "Explain why a client may not see its own write on a replica.",
-      "Compare three ways to guarantee read-your-writes, and the cost of each.",
-      "Describe what a cascading replica serves after its upstream fails.",
-    ],
-    acts: [staleReads, primaryReads, remoteApply, sessionTokens, lostUpstream],
+export const singleThreadReplay: LibraryAct = {
+  id: "single-thread-replay",
+  title: "Replay on one thread",
+  figures: ["lag"],
+  picture: "lag",
+  cluster: { preset: "postgres-async", capacity: { opsPerSec: 20 } },
+  cities: 3,
+  task: { do: "none", ask: "Watch the replicas on the projector.", by: "route" },
+  traffic: { load: 0.5, readShare: 0 },
+  say: {
+    predict:
+      "The primary runs writes on many threads, and takes ten a second. A replica replays its log in order, on one thread.",
+    break: "That thread manages five writes a second.",
+    see: "No site is overloaded, and no write fails. Watch how far behind the replicas are.",
+    explain:
+      "Each second left five more writes waiting. The lag grows for as long as the load lasts, and a failover must wait for the replay.",
   },
-  facts: [
-    {
-      says: "Azure Cosmos DB clients send a session token that covers their writes. Rails sends a client’s reads to the primary for two seconds after it writes.",
-      source:
-        "Azure Cosmos DB documentation, September 2024: consistency levels; Rails guides: multiple databases",
-    },
+  premises: [
+    "The primary takes ten writes a second, on many threads.",
+    "A replica replays its log in order, on one thread: five writes a second.",
+  ],
+  predict: {
+    ask: "The load stays the same. What happens to the replicas’ lag?",
+    answers: ["It settles at about a second", "It keeps growing"],
+    whyNot: ["The backlog grows by five writes every second.", ""],
+    truth: { metric: "replicaLagMs", upTo: [3000, 3_600_000] },
+  },
+  break: [{ afterMs: 3000, do: "apply", site: "$replicas", opsPerSec: 5 }],
+  result: "load",
+  takeaway: takeawayFor("replay-backlog"),
+  row: { label: "Lag with replay on one thread", figure: "lag" },
+  expect: [
+    { metric: "replicaLagMs", atLeast: 6000 },
+    { metric: "rejectedShare", equals: 0 },
   ],
 };

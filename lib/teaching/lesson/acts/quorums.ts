@@ -1,21 +1,25 @@
+/** Leaderless replication with read and write quorums. */
+
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, afterFirstWrites, type BundledLesson } from "./bundled-lesson";
+import { checks } from "./checks";
+import { definitions } from "./definitions";
+import { afterFirstWrites, type LibraryAct } from "./parts";
 
 const line = { do: "write", ask: "Write a line.", by: "site" } as const;
+
 const traffic = { ratePerSec: 4 } as const;
 
-const slowLinks = (delayMs: number): ActInput["break"] => [
+const slowLinks = (delayMs: number): LibraryAct["break"] => [
   { do: "link", from: "$leader", to: "$replicas", delayMs },
   { do: "link", from: "$replicas", to: "$replicas", delayMs },
 ];
 
-const readOneWriteOne: ActInput = {
+export const readOneWriteOne: LibraryAct = {
   id: "one-is-enough",
   title: "Read one, write one",
   terms: [{ ...takeawayFor("leaderless-replication"), diagram: "quorums" }, takeawayFor("quorum")],
   figures: ["stale-reads", "latency-by-city"],
   picture: "quorum",
-  minutes: 6,
   cluster: { preset: "cassandra-one", quorum: { n: "all", r: 1, w: 1 } },
   cities: 5,
   view: "board",
@@ -49,10 +53,11 @@ const readOneWriteOne: ActInput = {
   heal: false,
   result: "failover",
   takeaway: takeawayFor("partial-quorum"),
+  row: { label: "Stale reads with R = 1 and W = 1", figure: "stale-reads" },
   expect: [{ metric: "staleShare", atLeast: 0.03, atMost: 0.5 }],
 };
 
-const majorityQuorums: ActInput = {
+export const majorityQuorums: LibraryAct = {
   ...readOneWriteOne,
   id: "they-meet",
   title: "Majority quorums",
@@ -60,7 +65,6 @@ const majorityQuorums: ActInput = {
   figures: ["latency-by-city"],
   compareWith: readOneWriteOne.id,
   picture: "quorum",
-  minutes: 5,
   cluster: { preset: "cassandra-one", quorum: { n: "all", r: "majority", w: "majority" } },
   say: {
     predict:
@@ -86,6 +90,9 @@ const majorityQuorums: ActInput = {
   // The round trip must fit well within a client's two-second timeout.
   break: slowLinks(300),
   takeaway: takeawayFor("quorum-overlap"),
+  remedy: definitions.linearizability,
+  check: checks.readQuorum,
+  row: { label: "Stale reads with R = 3 and W = 3", figure: "stale-reads" },
   expect: [
     { metric: "writeP50Ms", atLeast: 590, atMost: 900 },
     { metric: "staleShare", atMost: 0.02 },
@@ -93,12 +100,11 @@ const majorityQuorums: ActInput = {
   ],
 };
 
-const smallerSide: ActInput = {
+export const smallerSide: LibraryAct = {
   id: "the-smaller-side",
   title: "Quorums in a partition",
   figures: ["writable-sides"],
   picture: "quorum-sides",
-  minutes: 5,
   cluster: { preset: "cassandra-one", quorum: { n: "all", r: "majority", w: "majority" } },
   cities: 5,
   task: line,
@@ -136,6 +142,7 @@ const smallerSide: ActInput = {
     text: `${takeawayFor("cap-theorem").text} Our quorums gave up A, and still fall short of C.`,
     diagram: "cap",
   },
+  row: { label: "Sides that could write with majority quorums", figure: "writable-sides" },
   expect: [
     { metric: "sidesThatSaved", equals: 1 },
     { metric: "refusedShare", atLeast: 0.02 },
@@ -143,12 +150,11 @@ const smallerSide: ActInput = {
   ],
 };
 
-const sloppyQuorums: ActInput = {
+export const sloppyQuorums: LibraryAct = {
   id: "stand-ins",
   title: "Sloppy quorums",
   figures: ["stale-reads", "writable-sides"],
   picture: "quorum",
-  minutes: 6,
   cluster: { mode: "quorum", quorum: { n: 3, r: 2, w: 2, sloppy: true } },
   cities: 6,
   view: "board",
@@ -176,39 +182,9 @@ const sloppyQuorums: ActInput = {
   seeMs: 20_000,
   result: "failover",
   takeaway: takeawayFor("sloppy-quorum"),
+  row: { label: "Stale reads with sloppy quorums", figure: "stale-reads" },
   expect: [
     { metric: "staleShare", atLeast: 0.03 },
     { metric: "sidesThatSaved", equals: 2 },
-  ],
-};
-
-export const quorums: BundledLesson = {
-  id: "quorums",
-  group: "Quorums and consensus",
-  card: { title: "Quorums", line: "R + W > N, stale reads, sloppy quorums" },
-  lesson: {
-    name: "Quorums",
-    minutes: 22,
-    topics: [
-      "Quorum",
-      "Stale read",
-      "Eventual consistency",
-      "Network partition",
-      "CAP theorem",
-      "Sloppy quorum",
-    ],
-    objectives: [
-      "Choose R and W so that every read overlaps every acknowledged write.",
-      "Describe what a larger quorum costs in latency and availability.",
-      "Explain why a sloppy quorum can return stale data.",
-    ],
-    acts: [readOneWriteOne, majorityQuorums, smallerSide, sloppyQuorums],
-  },
-  facts: [
-    {
-      says: "Riak counts fallback nodes towards its quorums. Cassandra stores hints for unreachable replicas, but never counts them towards a quorum.",
-      source:
-        "Riak KV 2.2.3 documentation: eventual consistency; Apache Cassandra documentation: Dynamo, hints",
-    },
   ],
 };

@@ -1,9 +1,17 @@
-/** The course's slides of definitions that need more than the glossary's sentence. */
+/** Slides of definitions that need more than the glossary's sentence. */
 
 import type { SlideTerm } from "../../../protocol/lab/lesson";
 import { takeawayFor } from "../../glossary/glossary";
 
 export const definitions = {
+  activePassive: { ...takeawayFor("active-passive"), diagram: "replicas" },
+  activeActive: { ...takeawayFor("active-active"), diagram: "active-active" },
+  asyncPrimary: {
+    term: "Asynchronous replication",
+    text: "One server, the primary, accepts writes. It says “saved” first, and copies the write to its replicas afterwards.",
+    diagram: "replicas",
+  },
+  recoveryTime: { ...takeawayFor("rto"), heading: "The other target" },
   availability: {
     heading: "What the outage cost",
     term: "Availability",
@@ -47,3 +55,15 @@ export const definitions = {
     diagram: "raft-roles",
   },
 } satisfies Record<string, SlideTerm>;
+
+export const primaryAndCoordinator: SlideTerm[] = [
+  {
+    term: "Primary",
+    text: "The one server that accepts writes, such as your votes. The others are replicas, which keep copies.",
+  },
+  {
+    term: "Coordinator",
+    text: "Hears each server’s heartbeat (“I\u00a0am\u00a0alive”), and grants one a lease: permission to be primary for a few seconds.",
+    diagram: "coordinator",
+  },
+];

@@ -1,9 +1,11 @@
+/** A sentence that several authors edit offline. */
+
 import { sentenceKey } from "../../../protocol/lab/sentence";
 import { takeawayFor } from "../../glossary/glossary";
-import type { ActInput, BundledLesson } from "./bundled-lesson";
+import type { LibraryAct } from "./parts";
 
 /** The lab's own client writes the sentence, so that it does not count as a student's edit. */
-const editOffline = (text: string): ActInput["break"] => [
+const editOffline = (text: string): LibraryAct["break"] => [
   { do: "op", site: "$many", session: "edge-0", op: { f: "insert", key: sentenceKey, at: 0, text } },
   { afterMs: 3000, do: "isolate", site: "$all", byHand: { withinMs: 30_000 } },
   { do: "heal", byHand: { withinMs: 45_000 } },
@@ -14,12 +16,12 @@ const adjectives =
 
 const characterIds = "This CRDT gives every typed character an id of its own.";
 
-const manyAuthors: ActInput = {
+export const manyAuthors: LibraryAct = {
   id: "offline-text",
   title: "One sentence, many authors",
+  terms: [takeawayFor("crdt"), takeawayFor("lww")],
   figures: ["edits-kept"],
   picture: "text",
-  minutes: 4,
   cluster: { mode: "active-active", merge: "crdt" },
   cities: 6,
   task: { do: "edit", ask: "Add one word.", words: adjectives.split(" "), apartMs: 30_000 },
@@ -44,18 +46,19 @@ const manyAuthors: ActInput = {
   seeMs: 3000,
   result: "merge",
   takeaway: takeawayFor("sequence-crdt"),
+  row: { label: "Words that the CRDT kept", figure: "edits-kept" },
   expect: [
     { metric: "lostShare", equals: 0 },
     { check: "convergence", verdict: "holds" },
   ],
 };
 
-const sameTypo: ActInput = {
+export const sameTypo: LibraryAct = {
   ...manyAuthors,
   id: "same-typo",
   title: "Everybody fixes one typo",
+  terms: undefined,
   figures: ["merged-word"],
-  minutes: 3,
   cities: 3,
   task: { do: "edit", ask: "Fix the typo.", typo: "libary", words: ["library"], apartMs: 15_000 },
   say: {
@@ -76,30 +79,9 @@ const sameTypo: ActInput = {
   break: editOffline("Meet me in the libary."),
   harmless: false,
   takeaway: takeawayFor("semantic-conflict"),
+  row: { label: "The word that everybody corrected", figure: "merged-word" },
   expect: [
     { metric: "editsKept", atLeast: 2 },
     { check: "convergence", verdict: "holds" },
-  ],
-};
-
-export const offlineText: BundledLesson = {
-  id: "offline-text",
-  group: "Introductions",
-  card: { title: "Editing text offline", line: "A real CRDT merges the class’s words" },
-  lesson: {
-    name: "Editing text offline",
-    minutes: 10,
-    topics: ["CRDT", "Last-write-wins", "Sequence CRDT", "Semantic conflict"],
-    objectives: [
-      "Explain how a CRDT merges concurrent insertions into a text.",
-      "Give an example of replicas that converge on a wrong result.",
-    ],
-    acts: [manyAuthors, sameTypo],
-  },
-  facts: [
-    {
-      says: "Yjs identifies each character by a client id and a clock, and stores the ids of an insertion’s neighbours.",
-      source: "Yjs documentation: the CRDT algorithm, and the Item class",
-    },
   ],
 };

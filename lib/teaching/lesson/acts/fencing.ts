@@ -1,11 +1,13 @@
+/** Two primaries, and how to stop the old one. */
+
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, afterFirstWrites, type BundledLesson, type Question } from "./bundled-lesson";
+import { checks } from "./checks";
+import { afterFirstWrites, type LibraryAct, type Question, setPrice, vote } from "./parts";
 
 /** The `a2-*` scenarios for a class: the primary keeps half of the students, but loses the coordinator. */
-const primaryCutOff: Omit<ActInput, "id" | "title" | "say"> = {
-  minutes: 5,
+const primaryCutOff: Omit<LibraryAct, "id" | "title" | "say"> = {
   leader: "few",
-  task: { do: "vote", ask: "Pizza on Friday?", by: "site" },
+  task: { ...vote, by: "site" },
   traffic: { ratePerSec: 6 },
   break: [{ ...afterFirstWrites, do: "partition", groups: [["$few"], ["$many", "coordinator"]] }],
   seeMs: 18_000,
@@ -17,7 +19,7 @@ const whoWrites: Pick<Question, "answers" | "truth"> = {
   truth: { metric: "sidesThatSaved", upTo: [0, 1, 2] },
 };
 
-const noFencing: ActInput = {
+export const noFencing: LibraryAct = {
   ...primaryCutOff,
   id: "no-fencing",
   title: "Failover without fencing",
@@ -43,6 +45,7 @@ const noFencing: ActInput = {
     whyNot: ["Nothing stops either of them.", "The coordinator cannot reach the old primary to stop it.", ""],
   },
   takeaway: takeawayFor("split-brain"),
+  row: { label: "Two primaries without fencing", figure: "two-primaries" },
   expect: [
     { metric: "sidesThatSaved", equals: 2 },
     { metric: "splitBrainMs", atLeast: 10_000 },
@@ -50,7 +53,7 @@ const noFencing: ActInput = {
   ],
 };
 
-const lease: ActInput = {
+export const lease: LibraryAct = {
   ...primaryCutOff,
   id: "fencing-with-a-lease",
   title: "Fencing with a lease",
@@ -79,6 +82,8 @@ const lease: ActInput = {
     ],
   },
   takeaway: takeawayFor("fencing"),
+  check: checks.safePromotion,
+  row: { label: "Two primaries with a lease", figure: "two-primaries" },
   expect: [
     { metric: "sidesThatSaved", equals: 1 },
     { metric: "splitBrainMs", equals: 0 },
@@ -87,7 +92,7 @@ const lease: ActInput = {
   ],
 };
 
-const leaseAndSync: ActInput = {
+export const leaseAndSync: LibraryAct = {
   ...primaryCutOff,
   id: "fencing-and-sync",
   title: "Fencing and a sync replica",
@@ -105,6 +110,11 @@ const leaseAndSync: ActInput = {
     explain:
       "Fencing prevents two primaries, and synchronous replication prevents lost writes. The cut-off side pays with downtime.",
   },
+  premises: [
+    "The primary says “saved” only once a replica has confirmed the vote.",
+    "It is cut off from both replicas, and its lease runs out.",
+    "The replica with the longest log is promoted.",
+  ],
   predict: {
     ask: "Replication is now synchronous. The primary is cut off and replaced. Which saved votes are lost?",
     answers: ["None", "Those from its last seconds"],
@@ -113,6 +123,7 @@ const leaseAndSync: ActInput = {
   },
   harmless: true,
   takeaway: takeawayFor("sync-replication"),
+  row: { label: "Saved votes lost with a lease and a synchronous replica", figure: "lost-writes" },
   expect: [
     { metric: "lostShare", equals: 0 },
     { metric: "lostWrites", equals: 0 },
@@ -121,19 +132,55 @@ const leaseAndSync: ActInput = {
   ],
 };
 
-export const splitBrain: BundledLesson = {
-  id: "split-brain",
-  group: "One primary",
-  card: { title: "Split brain and fencing", line: "Two primaries at once, and how a lease prevents it" },
-  lesson: {
-    name: "Split brain and fencing",
-    minutes: 15,
-    topics: ["Split brain", "Fencing", "Lease", "Network partition", "Synchronous replication"],
-    objectives: [
-      "Explain how a network partition and a failover can produce two primaries.",
-      "Describe how a lease fences a primary that nobody can reach.",
-      "Explain why fencing alone does not prevent lost writes.",
-    ],
-    acts: [noFencing, lease, leaseAndSync],
+export const pausedPrimary: LibraryAct = {
+  id: "paused-primary",
+  title: "A long pause",
+  figures: ["values"],
+  picture: "pause",
+  cluster: { preset: "postgres-async", ack: "off", fencing: ["lease-tick"] },
+  cities: 3,
+  task: { do: "none", ask: "What does it cost?" },
+  say: {
+    predict: "This primary checks its lease on a timer. We will pause it for longer than the lease.",
+    break:
+      "The primary is paused, as in a long garbage collection. A replica takes over, but one write still goes to the old primary.",
+    see: "The old primary has resumed, and found that write in its queue. Did the price change to 12?",
+    explain:
+      "It could not know that it had paused. Checking more often is no cure: a pause can fall between the check and the write.",
   },
+  premises: [
+    "The primary checks its 3 s lease on a timer, not before each write.",
+    "It is paused for 9 s, and a replica takes over. Replication is asynchronous.",
+    "It resumes with a write waiting, which it handles before the timer fires.",
+  ],
+  view: "board",
+  predict: {
+    ask: "The paused primary resumes. What happens to that write?",
+    answers: ["It is rejected", "It is acknowledged, then lost"],
+    whyNot: ["The primary answers before it checks its lease again.", ""],
+    truth: { metric: "lostShare", upTo: [0, 1] },
+  },
+  break: [
+    setPrice("first-branch", "$leader", 10),
+    { afterMs: 3000, when: { saved: 1, byMs: 8000 }, do: "pause", site: "$leader" },
+    // Otherwise the news of its successor would be ahead of the write in its queue.
+    { do: "cut", from: "$leader", to: "coordinator" },
+    { afterMs: 5500, ...setPrice("next-branch", "$leader", 12) },
+    // The client gives up after five seconds.
+    { afterMs: 3500, do: "resume", site: "$leader" },
+    { afterMs: 3000, do: "heal" },
+  ],
+  seeMs: 6000,
+  result: "failover",
+  takeaway: takeawayFor("process-pause"),
+  remedy: {
+    term: "Fencing token",
+    text: "A number that rises with every promotion, and goes with every write. Our sites each save to their own disk, so nothing checked it in time. Storage that both primaries share can refuse the old token, before anybody hears “saved”.",
+    diagram: "fencing-token",
+  },
+  row: { label: "Saved writes lost after a long pause", figure: "lost-writes" },
+  expect: [
+    { metric: "lostShare", equals: 0.5 },
+    { key: "price", everywhere: 10 },
+  ],
 };

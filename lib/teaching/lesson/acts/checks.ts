@@ -1,6 +1,6 @@
 /** Check questions. Each applies an act's idea to a case that the class has not seen. */
 
-import type { ActInput } from "./bundled-lesson";
+import type { LibraryAct } from "./parts";
 
 export const checks = {
   silence: {
@@ -127,4 +127,4 @@ export const checks = {
       "Four of seven are left, which is a majority: 2 × 3 + 1 = 7.",
     ],
   },
-} satisfies Record<string, ActInput["check"]>;
+} satisfies Record<string, LibraryAct["check"]>;

@@ -1,7 +1,7 @@
 /** The lectures for somebody who takes them alone: the same acts, with a reader's words in place of the teacher's. */
 
-import { type Act, type Lesson, lessonSchema } from "../schema";
-import { lectures } from "./lectures";
+import { lectures } from "./bundled/lectures";
+import { type Act, type Lesson, lessonSchema } from "./schema";
 
 type ActText = {
   readonly intro: string;

@@ -1,58 +1,67 @@
+/** How clients find the primary, and what happens when that goes wrong. */
+
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, afterFirstWrites, type BundledLesson, type Question } from "./bundled-lesson";
+import { afterFirstWrites, byHand, type LibraryAct, type Question, vote } from "./parts";
 
 const crashPrimary = { ...afterFirstWrites, do: "crash", site: "$leader" } as const;
 
-const dnsFailover: ActInput = {
+const common = {
+  cities: 5,
+  task: { ...vote, by: "route" },
+  traffic: { ratePerSec: 5 },
+  result: "failover",
+} as const;
+
+export const dnsFailover: LibraryAct = {
+  ...common,
   id: "by-name",
   title: "DNS failover",
   figures: ["last-client", "failover-time"],
   picture: "last-client",
-  minutes: 6,
-  cluster: { preset: "postgres-async", route: { dnsTtlMs: 12_000 } },
-  cities: 5,
-  task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
-  traffic: { ratePerSec: 5 },
+  // The TTL runs from a client's first request, so it has to outlast the student's deadline and the failover.
+  cluster: { preset: "postgres-async", route: { dnsTtlMs: 30_000 } },
   say: {
     predict:
-      "Your phone finds the primary through DNS. The record has a TTL, or time to live, of twelve seconds.",
-    break: "The primary has crashed. Keep voting.",
-    see: "A replica is promoted within seconds. Keep voting: when does your phone find it?",
+      "Your phone finds the primary through DNS. The record has a TTL, or time to live, of 30 seconds.",
+    break:
+      "The primary is offline, and a replica is promoted within seconds. Keep voting: when does your phone find it?",
+    see: "How much longer than the failover did you wait?",
     explain:
       "The database recovered in seconds, but clients had cached the old address, and used it until the TTL expired.",
   },
   premises: [
     "DNS points to the new primary within 3 s of the failure.",
-    "Clients cache an address for 12 s (the TTL), and have just looked it up.",
+    "Clients cache an address for 30 s (the TTL).",
   ],
   predict: {
     ask: "The primary fails. How long until everybody can vote?",
-    answers: ["Under 5 seconds", "5 to 20 seconds", "More than 20 seconds"],
+    answers: ["About 3 seconds", "Up to about half a minute", "A minute or more"],
     whyNot: [
-      "Your phone still uses the crashed primary’s address.",
+      "Clients still use the old primary’s address.",
       "",
-      "After twelve seconds every client looks the name up again.",
+      "After 30 seconds every client looks the name up again.",
     ],
-    truth: { metric: "lastClientMs", upTo: [5500, 20_000, 3_600_000] },
+    truth: { metric: "lastClientMs", upTo: [8000, 40_000, 3_600_000] },
   },
-  // Crash early, while most of the TTL remains. After six seconds, DNS would look no slower than a proxy.
-  break: [{ ...crashPrimary, afterMs: 3000 }],
-  seeMs: 20_000,
-  result: "failover",
+  break: [
+    { afterMs: 4000, do: "isolate", site: "$leader", byHand: { withinMs: 15_000 } },
+    { afterMs: 32_000, do: "heal", byHand },
+  ],
+  seeMs: 3000,
   takeaway: takeawayFor("dns-failover"),
+  row: { label: "The last client’s wait with DNS", figure: "last-client" },
   expect: [
-    { metric: "lastClientMs", atLeast: 8000, atMost: 16_000 },
+    { metric: "lastClientMs", atLeast: 9000, atMost: 40_000 },
     { metric: "failovers", equals: 1 },
   ],
 };
 
-const virtualIp: ActInput = {
-  ...dnsFailover,
+export const virtualIp: LibraryAct = {
+  ...common,
   id: "by-address",
   title: "A virtual IP",
   figures: ["clients-wait", "failover-time"],
   picture: "rerouting",
-  minutes: 4,
   cluster: { preset: "postgres-async", route: "primary" },
   say: {
     predict:
@@ -76,6 +85,7 @@ const virtualIp: ActInput = {
   seeMs: 12_000,
   harmless: true,
   takeaway: takeawayFor("virtual-ip"),
+  row: { label: "Clients’ wait with a virtual IP", figure: "clients-wait" },
   expect: [
     { metric: "customersWaitMs", atMost: 5000 },
     { metric: "failovers", equals: 1 },
@@ -84,13 +94,12 @@ const virtualIp: ActInput = {
 
 const proxy = { proxyCheckMs: 1000, fall: 3, rise: 2 } as const;
 
-const byProxy: ActInput = {
-  ...dnsFailover,
+export const byProxy: LibraryAct = {
+  ...common,
   id: "by-proxy",
   title: "A proxy with health checks",
   figures: ["clients-wait", "failover-time"],
   picture: "rerouting",
-  minutes: 4,
   cluster: { preset: "postgres-async", route: proxy },
   say: {
     predict:
@@ -114,16 +123,16 @@ const byProxy: ActInput = {
   break: [crashPrimary],
   harmless: true,
   takeaway: takeawayFor("load-balancer"),
+  row: { label: "Clients’ wait behind a load balancer", figure: "clients-wait" },
   expect: [{ metric: "customersWaitMs", atLeast: 2000, atMost: 8000 }],
 };
 
-const openConnection: ActInput = {
-  ...dnsFailover,
+export const openConnection: LibraryAct = {
+  ...common,
   id: "open-connection",
   title: "A stale connection",
   figures: ["clients-wait", "failover-time"],
   picture: "rerouting",
-  minutes: 5,
   cluster: { preset: "postgres-async", route: { dnsTtlMs: 8000 }, writeAt: "reject" },
   // Most students must connect during the few seconds in which DNS names the old primary.
   writesPerSec: 150,
@@ -156,6 +165,7 @@ const openConnection: ActInput = {
   ],
   seeMs: 16_000,
   takeaway: takeawayFor("stale-connection"),
+  row: { label: "Clients’ wait on a stale connection", figure: "clients-wait" },
   expect: [{ metric: "customersWaitMs", atLeast: 13_000 }],
 };
 
@@ -164,7 +174,7 @@ const canYouVote: Omit<Question, "ask"> = {
   truth: { metric: "downMs", upTo: [1500, 9000, 3_600_000] },
 };
 
-const oneBalancer: ActInput = {
+export const oneBalancer: LibraryAct = {
   ...byProxy,
   id: "one-balancer",
   title: "One load balancer",
@@ -179,6 +189,10 @@ const oneBalancer: ActInput = {
     explain:
       "Replicas did not help, because every request passes through the load balancer. It was a single point of failure.",
   },
+  premises: [
+    "Every request goes through one load balancer.",
+    "The database has a primary and four replicas, with automatic failover.",
+  ],
   predict: {
     ...canYouVote,
     ask: "Every database server is healthy, but the only load balancer crashes. Can you still vote?",
@@ -192,20 +206,20 @@ const oneBalancer: ActInput = {
   harmless: false,
   seeMs: 15_000,
   takeaway: takeawayFor("single-point-of-failure"),
+  row: { label: "Downtime with one load balancer", figure: "downtime" },
   expect: [
     { metric: "downMs", atLeast: 14_000 },
     { metric: "failovers", equals: 0 },
   ],
 };
 
-const twoBalancers: ActInput = {
+export const twoBalancers: LibraryAct = {
   ...oneBalancer,
   id: "two-balancers",
   title: "Two load balancers",
   figures: ["downtime"],
   picture: "outage",
   headlines: [{ when: { failedWrites: false }, text: "The second balancer carried on." }],
-  minutes: 3,
   cluster: { preset: "postgres-async", route: { ...proxy, balancers: 2 } },
   say: {
     predict: "Now two load balancers are active, and your phone knows both addresses.",
@@ -214,6 +228,10 @@ const twoBalancers: ActInput = {
     explain:
       "Clients that were refused tried the other address at once. A balancer that hung instead would cost them a timeout.",
   },
+  premises: [
+    "Two load balancers are active, and either can forward any request.",
+    "A client that is refused by one tries the other at once.",
+  ],
   predict: {
     ...canYouVote,
     ask: "Your phone knows two load balancers, and one of them crashes. Can you still vote?",
@@ -226,6 +244,7 @@ const twoBalancers: ActInput = {
   seeMs: 10_000,
   harmless: true,
   takeaway: takeawayFor("redundancy"),
+  row: { label: "Downtime with two load balancers", figure: "downtime" },
   expect: [
     { metric: "downMs", equals: 0 },
     { metric: "refusedShare", equals: 0 },
@@ -241,105 +260,39 @@ const slowReplication = {
   delayMs: 5000,
 } as const;
 
-const areVotesLost: Omit<Question, "ask"> = {
-  answers: ["No", "Yes"],
-  truth: { metric: "lostShare", upTo: [0, 1] },
-};
-
-const stickySessions: ActInput = {
-  id: "sticky-sessions",
-  title: "Sticky sessions",
+export const clientsMove: LibraryAct = {
+  id: "clients-move",
+  title: "Sticky sessions, then none",
   figures: ["lost-writes"],
-  picture: null,
-  headlines: [
-    { when: { lostWrites: true }, text: "Clients overwrote their own votes." },
-    { text: "There were no conflicts." },
-  ],
-  minutes: 4,
+  picture: "lww",
+  headlines: [{ when: { lostWrites: true }, text: "Clients overwrote their own votes." }],
   cluster: { mode: "active-active", merge: "lww", route: "local" },
   cities: 2,
   task: { do: "vote", ask: "Vote, and see which site saves it.", by: "route", ownCounter: true },
   writesPerSec: 150,
   say: {
     predict:
-      "Two sites accept writes, under last-write-wins. Each of you has your own counter, and always uses the same site.",
-    break: "Replication between the two sites now takes five seconds.",
-    see: "Keep voting. Is it always the same site that saves your vote?",
-    explain:
-      "Each counter was written at only one site, so nothing conflicted. A counter that you all shared would still lose votes.",
-  },
-  predict: {
-    ...areVotesLost,
-    ask: "You have your own counter and stay with one site. Replication is slow. Are any votes lost?",
-    whyNot: ["", "Your site always had your previous vote."],
-  },
-  break: [slowReplication],
-  seeMs: 15_000,
-  result: "failover",
-  harmless: true,
-  takeaway: takeawayFor("sticky-session"),
-  expect: [{ metric: "lostShare", equals: 0 }],
-};
-
-const clientsMove: ActInput = {
-  ...stickySessions,
-  id: "clients-move",
-  title: "Clients move",
-  figures: ["lost-writes"],
-  picture: "lww",
-  say: {
-    predict:
-      "The same again, but partway through we turn sticky sessions off, and clients move between the two sites.",
-    break: "Replication is slow again. In a moment, clients start to move.",
+      "Two sites accept writes. At first each of you sticks to one of them, and then we turn sticky sessions off.",
+    break: "Replication now takes five seconds. In a moment, clients start to move.",
     see: "Keep voting. Which site saves your vote now?",
     explain:
       "The other site had not seen your latest votes, and overwrote them. Any move risks this, including one after a crash.",
   },
+  premises: [
+    "Each of you has your own counter: one value, and the last write wins.",
+    "Replication between the two sites takes 5 s.",
+    "At first you stay with one site. Then you alternate between them.",
+  ],
   predict: {
-    ...areVotesLost,
+    answers: ["No", "Yes"],
+    truth: { metric: "lostShare", upTo: [0, 1] },
     ask: "Only you write to your counter, but now you move between the sites. Are any votes lost?",
     whyNot: ["The other site added to an old value of your counter.", ""],
   },
   break: [slowReplication, { afterMs: 6000, do: "configure", cluster: { route: "round-robin" } }],
-  harmless: false,
-  takeaway: takeawayFor("lost-update"),
+  seeMs: 15_000,
+  result: "failover",
+  takeaway: takeawayFor("sticky-session"),
+  row: { label: "Saved votes lost once clients moved", figure: "lost-writes" },
   expect: [{ metric: "lostShare", atLeast: 0.02 }],
-};
-
-export const routing: BundledLesson = {
-  id: "routing",
-  group: "One primary",
-  card: { title: "Client routing", line: "DNS, virtual IPs, load balancers, sticky sessions" },
-  lesson: {
-    name: "Client routing",
-    minutes: 35,
-    topics: [
-      "Failover",
-      "DNS failover",
-      "Virtual IP",
-      "Load balancer",
-      "Stale connection",
-      "RTO",
-      "Single point of failure",
-      "Redundancy",
-      "Sticky session",
-      "Lost update",
-    ],
-    objectives: [
-      "Explain why clients can stay down after the database has failed over.",
-      "Compare DNS, a virtual IP and a proxy as ways to find the primary.",
-      "Explain why a load balancer needs redundancy too.",
-      "Explain why sticky sessions avoid conflicts only until a client moves.",
-    ],
-    acts: [
-      dnsFailover,
-      virtualIp,
-      byProxy,
-      openConnection,
-      oneBalancer,
-      twoBalancers,
-      stickySessions,
-      clientsMove,
-    ],
-  },
 };

@@ -1,7 +1,7 @@
 /** How long a lesson takes to teach. Running times come from the acts' scripts; the rest are allowances. */
 
-import { votingDelayMs } from "../../../protocol/lab/voting";
-import { type Act, isByHand, type Lesson } from "../schema";
+import { votingDelayMs } from "../../protocol/lab/voting";
+import { type Act, isByHand, type Lesson } from "./schema";
 
 export const wordsPerMinute = 120;
 /** A class rarely meets every requirement with its first choice. */

@@ -1,7 +1,7 @@
 /** The acts in which the class chooses a configuration. Their lines must be true for whichever option runs. */
 
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, afterFirstWrites } from "../bundled/bundled-lesson";
+import { afterFirstWrites, type LibraryAct } from "./parts";
 
 const timeoutOf = (seconds: number, passes: boolean, why: string) => ({
   label: `${seconds} seconds`,
@@ -10,12 +10,11 @@ const timeoutOf = (seconds: number, passes: boolean, why: string) => ({
   why,
 });
 
-export const chooseTimeout: ActInput = {
+export const chooseTimeout: LibraryAct = {
   id: "choose-a-timeout",
   title: "Choose a timeout",
   figures: ["false-failovers", "downtime"],
   picture: null,
-  minutes: 6,
   // After a false failover, failback makes the site that is about to crash the primary again.
   cluster: { mode: "active-passive", failback: "preempt" },
   cities: 3,
@@ -57,12 +56,11 @@ export const chooseTimeout: ActInput = {
   expect: [{ metric: "falseFailovers", atLeast: 1 }],
 };
 
-export const chooseQuorums: ActInput = {
+export const chooseQuorums: LibraryAct = {
   id: "choose-quorums",
   title: "Choose R and W",
   figures: ["stale-reads"],
   picture: null,
-  minutes: 6,
   cluster: { preset: "cassandra-one", quorum: { n: "all" } },
   cities: 5,
   view: "board",
@@ -133,12 +131,11 @@ const crdt = {
 const synchronous = { label: "Active-passive, synchronous", cluster: { preset: "postgres-sync" } } as const;
 const primaryIsHit = "If there is a single primary or leader, it is at that site.";
 
-export const chooseArchitecture: ActInput = {
+export const chooseArchitecture: LibraryAct = {
   id: "choose-an-architecture",
   title: "Choose an architecture",
   figures: ["lost-writes"],
   picture: null,
-  minutes: 7,
   cluster: asynchronous.cluster,
   cities: 3,
   view: "board",
@@ -198,12 +195,11 @@ export const chooseArchitecture: ActInput = {
   expect: [{ metric: "lostShare", atLeast: 0.0001 }],
 };
 
-export const chooseForShop: ActInput = {
+export const chooseForShop: LibraryAct = {
   id: "choose-for-a-shop",
   title: "Choose for a shop",
   figures: ["lost-writes"],
   picture: null,
-  minutes: 6,
   cluster: { ...asynchronous.cluster, route: "local" },
   cities: 3,
   view: "board",

@@ -1,0 +1,111 @@
+import { takeawayFor } from "../../glossary/glossary";
+import { activeSiteCrashes, automatic } from "../acts/availability";
+import { diskLoss } from "../acts/data-loss";
+import { definitions } from "../acts/definitions";
+import { manualFailover, oneServer } from "../acts/failover";
+import { busyPrimary, headroom, readReplicas, survivor, writeScaling } from "../acts/load";
+import { github2018, gitlab2017, stripe2019 } from "../acts/outages";
+import { coldStandby, hotStandby, warmStandby } from "../acts/standbys";
+import { github2018 as githubOutage } from "../outages/github-2018";
+import { gitlab2017 as gitlabOutage } from "../outages/gitlab-2017";
+import { stripe2019 as stripeOutage } from "../outages/stripe-2019";
+import { bundle } from "./bundled-lesson";
+
+const group = "In production";
+
+const realOutages = bundle({
+  id: "they-made-the-news",
+  group,
+  title: "Real outages",
+  line: "Incidents at GitLab, Stripe and GitHub",
+  opening: "GitLab, Stripe and GitHub all had replicas. Why did they still go down?",
+  conclusion: "Their replicas were behind or stalled at the moment when they were needed.",
+  topics: ["Post-mortems", "Backup", "Majority", "Network partition", "Grey failure"],
+  objectives: [
+    "Trace a real outage back to the mechanism that failed.",
+    "Propose a change that would have prevented it.",
+  ],
+  acts: [
+    { act: gitlab2017, terms: [definitions.asyncPrimary] },
+    { act: stripe2019, terms: [takeawayFor("leader-election")] },
+    { act: github2018, terms: [takeawayFor("network-partition")] },
+  ],
+  facts: [gitlabOutage, stripeOutage, githubOutage].map(({ reportedImpact: { says, source } }) => ({
+    says,
+    source: `${source.publisher}’s report “${source.title}”, ${source.date}`,
+  })),
+});
+
+const fiveNines = bundle({
+  id: "five-nines",
+  group,
+  title: "Five nines",
+  line: "Downtime budgets, RTO, availability and durability",
+  opening: "What does it take to be up 99.999% of the time?",
+  conclusion: "A failover that waits for no person. And being up does not mean that the data survived.",
+  topics: ["Availability", "High availability", "RTO", "Failover", "Active-active", "Durability"],
+  objectives: [
+    "Turn an availability target into a yearly downtime budget.",
+    "Compare the downtime of manual failover, automatic failover and active-active.",
+    "Distinguish availability from durability.",
+  ],
+  acts: [
+    { act: oneServer, terms: undefined },
+    { act: manualFailover },
+    { act: automatic },
+    { act: activeSiteCrashes },
+    { act: diskLoss },
+  ],
+  facts: [
+    {
+      says: "Patroni’s leader key expires after 30 s and is checked every 10 s, so a crashed primary is replaced within about 40 s.",
+      source: "Patroni 4.1.4 documentation: dynamic configuration (ttl, loop_wait)",
+    },
+  ],
+});
+
+const standbys = bundle({
+  id: "standbys",
+  group,
+  title: "Standbys and load",
+  line: "Cold, warm and hot standbys, overload, headroom",
+  opening: "What does a second site buy you?",
+  conclusion: "A running one shortens a failover and serves reads. It adds little room for writes.",
+  topics: [
+    "Cold standby",
+    "Warm standby",
+    "Hot standby",
+    "Capacity",
+    "Read replica",
+    "Active-active",
+    "Write scaling",
+    "Headroom",
+  ],
+  objectives: [
+    "Compare the recovery times of cold, warm and hot standbys.",
+    "Explain why replicas scale reads, and why active-active only partly scales writes.",
+    "Work out how much headroom a site needs to survive the loss of another.",
+  ],
+  acts: [
+    { act: coldStandby, terms: [definitions.activePassive, takeawayFor("log")] },
+    { act: warmStandby },
+    { act: hotStandby },
+    { act: busyPrimary },
+    { act: readReplicas },
+    { act: writeScaling, terms: [definitions.activeActive] },
+    { act: survivor },
+    { act: headroom, optional: true },
+  ],
+  facts: [
+    {
+      says: "PostgreSQL calls a standby hot if clients can connect to it and run read-only queries.",
+      source: "PostgreSQL 13 documentation: hot standby",
+    },
+    {
+      says: "Cassandra partitions its data by key, and stores each partition on only some of its nodes.",
+      source: "Apache Cassandra documentation: Dynamo",
+    },
+  ],
+});
+
+export const inProduction = [realOutages, fiveNines, standbys];
