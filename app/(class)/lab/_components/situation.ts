@@ -153,7 +153,7 @@ const tints: readonly Tone[] = ["ice", "sand", "heath"];
 
 /** A side's colour, matching the projector's map. */
 export function toneOfSide(sides: readonly SeatSide[], side: SeatSide): Tone {
-  return tints[sides.indexOf(side) % tints.length] ?? "heath";
+  return tints[sides.findIndex(({ name }) => name === side.name) % tints.length] ?? "heath";
 }
 
 /** The CSS colour that the map gives to a city's side. Grey if the city is on none of `sides`. */
