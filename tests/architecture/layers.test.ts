@@ -68,7 +68,7 @@ const rules: Readonly<Record<string, readonly [parts: string, packages?: string]
   ],
   "teaching/compare": ["presets runtime history playback"],
   "teaching/challenge": [
-    "faults engine presets trace quickjs history results watch scenario sim playback exercise exercise/exercise-judge",
+    "faults engine presets trace quickjs history results watch scenario sim playback exercise exercise/exercise-judge lesson",
     "zod",
   ],
   tab: ["faults merge engine net runtime site quickjs lesson", "idb socket.io-client zod yjs"],

@@ -5,6 +5,7 @@ import type { LabSnapshot } from "../../lib/protocol/lab/snapshot";
 import { planes, socketPath } from "../../lib/protocol/lab/wire";
 import { command, createLab, startLabServer } from "../e2e/lab-server";
 import { followSnapshots } from "../server/harness";
+import { ownLesson } from "../support/lessons";
 import { launch } from "./launch";
 import { emit, quantile, ratio, round } from "./results";
 
@@ -81,7 +82,7 @@ async function openTab(browser: Browser, url: string): Promise<Page> {
  */
 export async function benchClass(): Promise<void> {
   const [server, browser] = [await startLabServer(), await launch()];
-  const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
+  const lab = await createLab(server, { lesson: ownLesson });
   const projector = openProjector(server.origin, lab.code);
   const report = (metric: keyof typeof limitsMs, value: number | null, n: number) =>
     emit({

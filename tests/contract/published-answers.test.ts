@@ -8,12 +8,13 @@ import { bundledLessons } from "../../lib/teaching/lesson/bundled/all";
 import published from "./published-answers.json";
 
 test("every answer and option of a bundled lesson keeps its index", () => {
-  const current = bundledLessons.flatMap(({ id: lesson, lesson: { acts } }) =>
-    acts.flatMap(({ id, predict, check, choice }) => [
-      [`${lesson}/${id}/predict`, predict?.answers],
-      [`${lesson}/${id}/check`, check?.answers],
-      [`${lesson}/${id}/choice`, choice?.options.map(({ label }) => label)],
-    ]),
-  );
+  const current = bundledLessons
+    .flatMap(({ lesson }) => lesson.acts)
+    .flatMap(({ id, predict, check, choice }) => [
+      [`${id}/predict`, predict?.answers],
+      [`${id}/check`, check?.answers],
+      [`${id}/choice`, choice?.options.map(({ label }) => label)],
+    ])
+    .filter(([, answers]) => answers !== undefined);
   expect(Object.fromEntries(current)).toEqual(published);
 });

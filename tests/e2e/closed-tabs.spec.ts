@@ -1,4 +1,5 @@
 import { expect, type Page } from "@playwright/test";
+import { ownLesson, shortLesson } from "../support/lessons";
 import { test } from "./fixtures";
 import { command, createLab, lessonReport, reportToken } from "./lab-server";
 import { openClass, openSeat, primaryOf, putUntilOk, run, state, until } from "./tabs";
@@ -46,7 +47,7 @@ test("a single server is reported as still down, and the result says when its ta
   page: projector,
   server,
 }) => {
-  const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
+  const lab = await createLab(server, { lesson: ownLesson });
   const [only, client] = [await openSeat(context, lab.seatUrl), await openSeat(context, lab.seatUrl)];
   await projector.goto(`${server.origin}/screen/${lab.code}`);
   await command(server, lab, { do: "act", id: "one-server", step: "break" });
@@ -70,7 +71,7 @@ test("a single server is reported as still down, and the result says when its ta
 test("a primary that closes early is the only one to fail, and projector, phone and report agree on its lost votes", {
   tag: "@gate",
 }, async ({ context, page: projector, server }) => {
-  const lab = await createLab(server, { lesson: "taster" });
+  const lab = await createLab(server, { lesson: shortLesson });
   const tabs = await openClass(context, server, lab, 3);
   await projector.goto(`${server.origin}/screen/${lab.code}`);
   await command(server, lab, { do: "act", id: "leader-dies" });

@@ -2,6 +2,7 @@ import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { openFile } from "../../lib/simulator/playback/replay";
 import { lessonNamed } from "../../lib/teaching/lesson/bundled/all";
+import { ownLesson } from "../support/lessons";
 import { type Phone, stateOf, test } from "./classroom";
 import { command, createLab, lessonReport, readLab } from "./lab-server";
 import { advanceTo, putUntilOk, waitForMesh } from "./tabs";
@@ -120,7 +121,7 @@ test("without a lesson, writes made offline are counted although the page was re
 test("the console offers to restart an act that has lost its quorum to sleeping phones", {
   tag: "@long",
 }, async ({ classroom: { server, newPhone }, page: teacher }) => {
-  const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
+  const lab = await createLab(server, { lesson: ownLesson });
   const [awake, ...sleepers] = [await newPhone(), await newPhone(), await newPhone()];
   const site = await awake.scan(lab.code);
   for (const phone of sleepers) await phone.scan(lab.code);

@@ -1,7 +1,7 @@
 import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
-import { lessonNamed } from "../../lib/teaching/lesson/bundled/all";
 import { withoutDeadlines } from "../../lib/teaching/lesson/by-hand";
+import { shortLesson } from "../support/lessons";
 import { startSchoolProxy } from "../support/school-proxy";
 import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
@@ -21,7 +21,7 @@ test("with WebSocket and WebRTC blocked, a class completes an act over HTTP poll
     };
   });
   const proxy = await startSchoolProxy(server.port, "refuses");
-  const lesson = withoutDeadlines(must(lessonNamed("taster"), "a bundled lesson"));
+  const lesson = withoutDeadlines(shortLesson);
   const lab = await createLab(server, { lesson });
   const teacher = await context.newPage();
   await teacher.goto(`${proxy.origin}/console/${lab.code}#key=${lab.key}`);
@@ -56,7 +56,7 @@ test("behind a proxy that silently drops WebSockets, pages use polling and upgra
   server,
 }) => {
   const proxy = await startSchoolProxy(server.port, "swallows");
-  const lab = await createLab(server, { lesson: "taster" });
+  const lab = await createLab(server, { lesson: shortLesson });
   /** The transports with which each page and its frames tried to connect, in order. */
   const transportsByPage = new Map<Page, string[]>();
   /** Opens a page in its own context without WebRTC, which forces the relay. */

@@ -1,4 +1,5 @@
 import { type Browser, devices, expect, type Locator, type Page } from "@playwright/test";
+import { ownLesson } from "../support/lessons";
 import { test } from "./fixtures";
 import { createLab } from "./lab-server";
 import { askedToClose } from "./pacing";
@@ -32,7 +33,7 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
   tag: "@timed",
 }, async ({ browser, page: teacher, server }) => {
   test.setTimeout(600_000);
-  const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
+  const lab = await createLab(server, { lesson: ownLesson });
   await teacher.goto(lab.consoleUrl);
   const projector = await (await browser.newContext({ viewport: { width: 1920, height: 1080 } })).newPage();
   await projector.goto(`${server.origin}/screen/${lab.code}`);

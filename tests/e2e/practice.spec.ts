@@ -1,6 +1,7 @@
 import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { axeViolations } from "../a11y/axe-violations";
+import { shortLesson } from "../support/lessons";
 import { labInTab } from "./console-page";
 import { test } from "./fixtures";
 import { command, createLab, type LabServer, startLabServer } from "./lab-server";
@@ -166,7 +167,7 @@ test("the lobby offers the projector and a rehearsal, and nothing to pause or he
   context,
   server,
 }) => {
-  const lab = await createLab(server, { lesson: "taster" });
+  const lab = await createLab(server, { lesson: shortLesson });
   await page.goto(lab.consoleUrl);
   const [rehearsal] = await Promise.all([
     context.waitForEvent("page"),

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test as base, expect } from "@playwright/test";
+import { shortLesson } from "../support/lessons";
 import { command, createLab, type LabServer, startLabServer } from "./lab-server";
 import {
   advanceTo,
@@ -110,7 +111,7 @@ test("an act that was played after the backup starts with empty disks when it is
   context,
   operator: { server, backUp, restore },
 }) => {
-  const lab = await createLab(server, { lesson: "taster" });
+  const lab = await createLab(server, { lesson: shortLesson });
   const phone = await openSeat(context, lab.seatUrl);
   backUp();
   async function play(key: string) {

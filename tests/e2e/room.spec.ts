@@ -2,10 +2,12 @@
 
 import { type Browser, expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
-import type { LabSnapshot } from "../../lib/protocol/lab/snapshot";
+import type { Experiment } from "../../lib/protocol/lab/experiment";
 import { test } from "./fixtures";
 import { type CreatedLab, command, createLab, lessonReport, readLab } from "./lab-server";
 import { gotoHydrated, openSeat, run, state, type Tab, until } from "./tabs";
+
+type Pod = { readonly primary: string | null; readonly sites: readonly { readonly id: string }[] };
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const headline = (page: Page) => page.getByRole("heading", { level: 1 });
@@ -77,13 +79,14 @@ for (const preset of ["postgres-async", "yjs", "etcd-raft"])
     await gotoHydrated(teacher, lab.consoleUrl);
     const projector = await context.newPage();
     await projector.goto(`${server.origin}/screen/${lab.code}`);
-    const snapshot = () => readLab<LabSnapshot>(server, lab);
+    const pod = async () => must((await readLab<{ pods: Pod[] }>(server, lab)).pods[0], "a pod");
+    const experiments = async () =>
+      (await readLab<{ experiments: Experiment[] }>(server, lab, "/experiments")).experiments;
 
     for (const leave of [close, kill]) {
-      await expect.poll(async () => (await snapshot()).pods[0]?.situation.is).toBe("healthy");
-      const { pods, experiments: earlier = [] } = await snapshot();
-      const { sites, situation } = must(pods[0], "a pod");
-      const name = sides.Right.some(({ site }) => site === situation.primary) ? "Right" : "Left";
+      await expect.poll(() => vote([...sides.Left, ...sides.Right]), { timeout: 60_000 }).toBe(12);
+      const [{ sites, primary }, earlier] = await Promise.all([pod(), experiments()]);
+      const name = sides.Right.some(({ site }) => site === primary) ? "Right" : "Left";
       const others = sides[name === "Left" ? "Right" : "Left"];
       const asked = sides[name].filter(({ site }) => sites.some(({ id }) => id === site));
       const witness = must(
@@ -91,8 +94,9 @@ for (const preset of ["postgres-async", "yjs", "etcd-raft"])
         "a site",
       );
       const total = async () => Number((await state(witness)).keys.votes ?? 0);
-      const expected = (await total()) + (await vote(others));
-      await expect.poll(total).toBe(expected);
+      const totals = () => Promise.all([witness, ...asked].map(async (tab) => (await state(tab)).keys.votes));
+      await expect.poll(async () => new Set(await totals()).size).toBe(1);
+      const expected = await total();
 
       await teacher.getByRole("radio", { name }).check();
       await button(teacher, "Ask to close tabs").click();
@@ -112,7 +116,7 @@ for (const preset of ["postgres-async", "yjs", "etcd-raft"])
         `${asked.length} sites on the ${name.toLowerCase()} stopped`,
       );
       await expect
-        .poll(async () => (await snapshot()).experiments?.slice(earlier.length))
+        .poll(async () => (await experiments()).slice(earlier.length))
         .toMatchObject([
           {
             result: {
@@ -121,7 +125,7 @@ for (const preset of ["postgres-async", "yjs", "etcd-raft"])
             },
           },
         ]);
-      const { lost, failed } = must((await snapshot()).experiments?.at(-1), "a result").result.writes;
+      const { lost, failed } = must((await experiments()).at(-1), "a result").result.writes;
       // A vote that timed out may have been stored.
       const unconfirmed = (await total()) - (expected + saved - lost);
       expect(unconfirmed).toBeGreaterThanOrEqual(0);

@@ -1,4 +1,5 @@
 import { expect, type Locator } from "@playwright/test";
+import { shortLesson } from "../support/lessons";
 import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
 import { gotoHydrated, nextButton, openClass, pressNext, showTakeaway, until, waitForMesh } from "./tabs";
@@ -15,7 +16,7 @@ async function tabTo(control: Locator): Promise<void> {
 test("a teacher rehearses an act with bots and the space bar, while a student uses only the keyboard", {
   tag: "@long",
 }, async ({ browser, page, server }) => {
-  const lab = await createLab(server, { lesson: "taster" });
+  const lab = await createLab(server, { lesson: shortLesson });
   await page.goto(lab.consoleUrl);
   const student = await (await browser.newContext()).newPage();
   await gotoHydrated(student, server.origin);
@@ -104,7 +105,7 @@ test("an act with too few cities says so and offers to add bots", async ({ page,
 });
 
 test("the space bar works as soon as the console shows Next", async ({ page, server }) => {
-  const lab = await createLab(server, { lesson: "taster" });
+  const lab = await createLab(server, { lesson: shortLesson });
   await command(server, lab, { do: "addBots", count: 3 });
   await page.addInitScript(() => {
     new MutationObserver((_, observer) => {

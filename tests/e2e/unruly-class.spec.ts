@@ -3,6 +3,7 @@ import { must } from "../../lib/kernel/assert";
 import { randomStream } from "../../lib/kernel/random";
 import type { Report } from "../../lib/protocol/report";
 import { lessonNamed } from "../../lib/teaching/lesson/bundled/all";
+import { shortLesson } from "../support/lessons";
 import { firstSeed, sampleOf } from "../support/seeds";
 import { type Phone, test } from "./classroom";
 import { type CreatedLab, command, createLab, type LabServer, lessonReport, readLab } from "./lab-server";
@@ -90,20 +91,19 @@ async function audit(
   }
 }
 
-const lessons = {
-  "hands-on": ["close-the-tab", "offline-lww", "offline-crdt"],
-  taster: ["leader-dies", "room-splits"],
-};
+const lessons = [
+  ["hands-on", must(lessonNamed("hands-on"), "a lesson"), ["close-the-tab", "offline-lww", "offline-crdt"]],
+  ["their own lesson", shortLesson, ["leader-dies", "room-splits"]],
+] as const;
 
-for (const [lesson, acts] of sampleOf(Object.entries(lessons), 2))
+for (const [lesson, taught, acts] of sampleOf(lessons, 2))
   test(`an unruly class plays ${lesson} with seed ${seed}, and every write and prediction is accounted for`, {
     tag: "@long",
   }, async ({ classroom: { server, newPhone } }) => {
     test.setTimeout(900_000);
-    const bundled = must(lessonNamed(lesson), "a bundled lesson");
     // A result counts no write made after its act has ended, so each act lasts until the test ends it.
-    const untimed = bundled.acts.map((act) => ({ ...act, seeMs: 600_000 }));
-    const lab = await createLab(server, { lesson: { ...bundled, acts: untimed } });
+    const untimed = taught.acts.map((act) => ({ ...act, seeMs: 600_000 }));
+    const lab = await createLab(server, { lesson: { ...taught, acts: untimed } });
     const random = randomStream(seed, lesson);
     const students: Student[] = [];
     async function join(): Promise<void> {

@@ -27,14 +27,14 @@ const exampleActs: Readonly<Record<PictureName, string>> = {
   logs: "leader-dies",
   "recovery-point": "leader-dies",
   "stale-log": "missing",
-  lww: "room-splits",
-  crdt: "same-with-a-crdt",
+  lww: "offline-lww",
+  crdt: "offline-crdt",
   raft: "leader-with-the-few",
   quorum: "they-meet",
   "quorum-sides": "the-smaller-side",
   latency: "distant-primary",
   versions: "version-vectors",
-  lag: "replicas-lag",
+  lag: "single-thread-replay",
   load: "busy-primary",
   text: "offline-text",
 };
@@ -87,7 +87,7 @@ const diagram =
 export const simulatedShots: Readonly<Record<string, Shot>> = {
   "projector-lobby": wholePage("close-the-tab", "lobby", "projector"),
   "projector-result": wholePage("leader-dies", "result", "projector"),
-  phone: wholePage("room-splits", "partition", "phone"),
+  phone: wholePage("offline-lww", "partition", "phone"),
   ...Object.fromEntries(
     Object.entries(exampleActs).map(([name, act]) => [`diagram-${name}`, diagram(act, name)]),
   ),

@@ -2,12 +2,13 @@ import { Manager } from "socket.io-client";
 import { expect, test } from "vitest";
 import type { AssignmentUpdate } from "../../lib/protocol/lab/seat";
 import { planes, socketPath } from "../../lib/protocol/lab/wire";
+import { ownLesson } from "../support/lessons";
 import { authOf } from "./fake-seat";
 import { claimSeat, command, createLab, startServer, until } from "./harness";
 
 test("a tab stays connected across acts despite late messages to the previous pod", async () => {
   const server = await startServer();
-  const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
+  const lab = await createLab(server, { lesson: ownLesson });
   const claim = await claimSeat(server, lab.code);
   let { incarnation } = claim;
   const manager = new Manager(server.origin, {

@@ -3,9 +3,9 @@ import { usualFaults } from "@/app/(class)/console/_components/usual-faults";
 import { displayedSituation, seatPartitionOf } from "@/app/(class)/lab/_components/situation";
 import { must } from "@/lib/kernel/assert";
 import { roomSideNames } from "@/lib/protocol/lab/room";
-import { importableActs } from "@/lib/teaching/lesson/bundled/all";
 import { restartServer } from "../soak/class/open-class";
 import { chooseSide, type Seating, sideOfStudent } from "../soak/class/seating";
+import { lessonWith } from "../support/lessons";
 import { inOpenLab, type OpenLab } from "./open-lab";
 
 const upTo = (count: number) => Array.from({ length: count }, (_, i) => i);
@@ -21,14 +21,6 @@ const namesFor = (students: number, seating: Exclude<Seating, "none">) =>
 function split(lab: OpenLab): Promise<void> {
   const button = usualFaults(lab.pod()).find(({ label }) => label === "Split the class in two");
   return lab.command(must(button?.commandFor(lab.pod()), "a split"));
-}
-
-function lessonWith(id: string) {
-  const { id: _, ...lesson } = must(
-    importableActs().find(({ acts }) => acts.some((act) => act.id === id)),
-    "a bundled act",
-  );
-  return lesson;
 }
 
 async function playUntilSplit(lab: OpenLab, id: string): Promise<void> {

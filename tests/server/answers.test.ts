@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
 import type { PrivateSeatState } from "../../lib/protocol/lab/seat";
+import { shortLesson } from "../support/lessons";
 import { authOf } from "./fake-seat";
 import { claimSeat, command, connect, createLab, openConsole, startServer, until } from "./harness";
 
 test("a prediction counts even if its student reloads or leaves", async () => {
   const server = await startServer();
-  const lab = await createLab(server, { lesson: "taster" });
+  const lab = await createLab(server, { lesson: shortLesson });
   const watch = await openConsole(server, lab);
   const claims = await Promise.all([1, 2, 3].map(() => claimSeat(server, lab.code)));
   const pages = await Promise.all(claims.map((claim) => connect(server, "control", authOf(claim))));

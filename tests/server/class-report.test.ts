@@ -3,12 +3,13 @@ import type { LabCode } from "../../lib/protocol/ids";
 import { classReportSchema } from "../../lib/protocol/lab/class-report";
 import { reportTokenOf } from "../../server/lab/class/report";
 import { hashSecret } from "../../server/secrets";
+import { ownLesson } from "../support/lessons";
 import { claimSeat, command, createLab, startServer } from "./harness";
 
 test("the class report lists a shared city once, with its number of students", async () => {
   const server = await startServer();
   onTestFinished(() => server.close());
-  const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
+  const lab = await createLab(server, { lesson: ownLesson });
   const { code, key } = lab;
   await command(server, lab, { do: "addBots", count: 3 });
   await command(server, lab, { do: "next" });

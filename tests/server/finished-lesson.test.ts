@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
-import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { classReportOf } from "@/server/lab/class/report";
 import { reduceLab } from "@/server/lab/state";
 import { inRoom, type Room, seat } from "../soak/class/room";
 import { obedient } from "../soak/class/student";
+import { shortLesson } from "../support/lessons";
 import { play } from "./in-act";
 
-const lesson = must(lessonNamed("taster"), "a bundled lesson");
+const lesson = shortLesson;
 const labOf = ({ server }: Room) => must(server.process(), "a running server").lab;
 const inLobby = (teach: (room: Room) => Promise<void>, students = 4) =>
   inRoom({ lesson, seed: 1, students, habits: obedient }, teach);

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from "vitest";
 import type { Operation, Outcome } from "../../lib/protocol/operation";
 import { sessionOf } from "../../lib/protocol/seat-name";
+import { ownLesson } from "../support/lessons";
 import { authOf, join } from "./fake-seat";
 import { claimSeat, command, connect, counterValue, createLab, startServer, until } from "./harness";
 
@@ -19,7 +20,7 @@ async function start() {
 
 test("a throttled write is refused without being traced, and reads are not throttled", async () => {
   const { server, sockets } = await start();
-  const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
+  const lab = await createLab(server, { lesson: ownLesson });
   async function joinStudent() {
     const claim = await claimSeat(server, lab.code);
     const socket = await connect(server, "control", authOf(claim));

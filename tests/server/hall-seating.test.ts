@@ -6,6 +6,7 @@ import type { StudentText } from "../../lib/protocol/lab/student-text";
 import type { ClaimReply } from "../../lib/protocol/lab/wire";
 import { seatNameOf, sessionOf } from "../../lib/protocol/seat-name";
 import type { LabStore } from "../../server/store/lab-store";
+import { ownLesson } from "../support/lessons";
 import { authOf } from "./fake-seat";
 import {
   type Created,
@@ -31,7 +32,7 @@ const sockets: Socket[] = [];
 beforeEach(async () => {
   store = createMemoryStore();
   server = await startServer({ store });
-  lab = await createLab(server, { lesson: "active-passive-or-active-active" });
+  lab = await createLab(server, { lesson: ownLesson });
 });
 afterEach(stopServer);
 

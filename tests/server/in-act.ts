@@ -1,27 +1,25 @@
 import { must } from "@/lib/kernel/assert";
 import type { HandStep } from "@/lib/protocol/lab/hand-step";
-import { importableActs, lessonNamed } from "@/lib/teaching/lesson/bundled/all";
+import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
+import type { Lesson } from "@/lib/teaching/lesson/schema";
 import { inRoom, type Room } from "../soak/class/room";
 import { obedient } from "../soak/class/student";
+import { lessonWith } from "../support/lessons";
 
 /** Students who do as they are asked, starting at the act's prediction. No invariant may break. */
-export async function inAct(id: string, script: (room: Room) => Promise<void>, students = 4): Promise<void> {
-  const owner = must(
-    importableActs().find(({ acts }) => acts.some((act) => act.id === id)),
-    "a bundled act",
-  );
-  return inActOf(owner.id, id, script, students);
+export function inAct(id: string, script: (room: Room) => Promise<void>, students = 4): Promise<void> {
+  return inActOf(lessonWith(id), id, script, students);
 }
 
-/** The same for one lesson's version of the act. */
+/** The same in a given lesson, or in the bundled one with this id. */
 export async function inActOf(
-  lesson: string,
+  lesson: Lesson | string,
   id: string,
   script: (room: Room) => Promise<void>,
   students = 4,
   habits = obedient,
 ): Promise<void> {
-  const played = must(lessonNamed(lesson), "a bundled lesson");
+  const played = typeof lesson === "string" ? must(lessonNamed(lesson), "a bundled lesson") : lesson;
   await inRoom({ lesson: played, seed: 1, students, habits }, async (room) => {
     await room.press({ do: "act", id, step: "predict" });
     await room.time.sleep(5000);

@@ -12,6 +12,7 @@ import { keys } from "../../server/store/redis";
 import { createRedisStore } from "../../server/store/redis-store";
 import { createSqliteStore } from "../../server/store/sqlite-store";
 import { releasedFile } from "../contract/released";
+import { shortLesson } from "../support/lessons";
 import {
   type Created,
   claimSeat,
@@ -60,7 +61,7 @@ const rest = (lab: Created) => must(server.labs.get(codeOf(lab)), "the lab").res
 
 describe("by default, a class", () => {
   test("is kept for 200 days after its last use, across restarts", async () => {
-    const lab = await createLab(server, { lesson: "taster" });
+    const lab = await createLab(server, { lesson: shortLesson });
     await pass(199 * dayMs);
     expect(await statusOf(lab)).toBe(200);
     await restart();
@@ -72,7 +73,7 @@ describe("by default, a class", () => {
   });
 
   test("never expires while its console is open, which shows when it will", async () => {
-    const lab = await createLab(server, { lesson: "taster" });
+    const lab = await createLab(server, { lesson: shortLesson });
     const page = await openConsole(server, lab);
     onTestFinished(() => void page.socket.close());
     await pass(500 * dayMs);
@@ -100,7 +101,7 @@ test.each([
 
 /** Stores a lab as format 8 did, `ageMs` ago. */
 async function storeOld(to: LabStore, lifeMs: number, ageMs: number): Promise<Created> {
-  const lab = await createLab(server, { lesson: "taster" });
+  const lab = await createLab(server, { lesson: shortLesson });
   const [created] = await store.read(codeOf(lab));
   if (created?.type !== "created") throw new Error("a log begins with the lab's creation");
   const { expiry: _, ...old } = created;

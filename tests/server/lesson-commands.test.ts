@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
-import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { runCommand } from "@/server/lab/commands";
 import { inRoom, type Room } from "../soak/class/room";
 import { obedient } from "../soak/class/student";
+import { shortLesson } from "../support/lessons";
 
-const lesson = must(lessonNamed("taster"), "a bundled lesson");
+const lesson = shortLesson;
 const labOf = ({ server }: Room) => must(server.process(), "the server is running").lab;
 
 async function duringPartition(script: (room: Room) => Promise<void>): Promise<void> {

@@ -1,6 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { classReportSchema } from "../../lib/protocol/lab/class-report";
 import type { ActResult, LessonSnapshot } from "../../lib/protocol/lab/lesson";
+import type { Lesson } from "../../lib/teaching/lesson/schema";
+import { ownLesson, shortLesson } from "../support/lessons";
 import {
   type Created,
   command,
@@ -25,7 +27,7 @@ afterAll(async () => {
 });
 
 /** A class of bots in the lobby of a lesson. */
-async function openBotClass(lesson: string): Promise<{ lab: Created; console: Console }> {
+async function openBotClass(lesson: Lesson): Promise<{ lab: Created; console: Console }> {
   const lab = await createLab(server, { lesson });
   const console = await openConsole(server, lab);
   await command(server, lab, { do: "addBots", count: bots });
@@ -88,7 +90,7 @@ const acts: readonly (readonly [string, (result: ActResult) => void])[] = [
 // Acts are independent and mostly idle, so each runs concurrently in its own lab.
 describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () => {
   test.each(acts)("%s produces its expected result", async (id, shows) => {
-    const { lab, console } = await openBotClass("active-passive-or-active-active");
+    const { lab, console } = await openBotClass(ownLesson);
     await runVerb(lab, { do: "act", id });
     const result = await play(lab, console, id);
     shows(result);
@@ -97,7 +99,7 @@ describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () =>
   });
 
   test("an act's result names the system actually used after reconfiguration", async () => {
-    const { lab, console } = await openBotClass("active-passive-or-active-active");
+    const { lab, console } = await openBotClass(ownLesson);
     await runVerb(lab, { do: "act", id: "leader-dies" });
     const own = () => console.picture?.lesson?.acts.find(({ id }) => id === "leader-dies")?.system;
     await until("the act begins", () => console.picture?.lesson?.act?.isForming === false);
@@ -115,7 +117,7 @@ describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () =>
   });
 
   test("an act that starts immediately after addBots gives every bot a site", async () => {
-    const { lab, console } = await openBotClass("taster");
+    const { lab, console } = await openBotClass(shortLesson);
     await command(server, lab, { do: "addBots", count: 5 });
     await runVerb(lab, { do: "act", id: "room-splits" });
     await until("the act begins", () => console.picture?.lesson?.act?.step === "predict");
@@ -125,7 +127,7 @@ describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () =>
   });
 
   test("runs a whole lesson from the lobby to the class report", async () => {
-    const { lab, console } = await openBotClass("taster");
+    const { lab, console } = await openBotClass(shortLesson);
     await runVerb(lab, { do: "next" });
     const leaderDies = await play(lab, console, "leader-dies");
     await runVerb(lab, { do: "next" });

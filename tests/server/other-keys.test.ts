@@ -4,11 +4,12 @@ import { expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
 import type { Operation } from "@/lib/protocol/operation";
 import type { Room } from "../soak/class/room";
+import { shortLesson } from "../support/lessons";
 import { inActOf, resultOf } from "./in-act";
 
 const vote: Operation = { f: "increment", key: "votes", by: 1 };
 
-/** Plays the taster's partition. The students send only what `write` gives them, three times while they are apart. */
+/** Plays a partition. The students send only what `write` gives them, three times while they are apart. */
 async function playApart(room: Room, write: (student: number) => readonly Operation[]) {
   const tabs = room.phones.map((phone) => must(phone.tab(), "a tab"));
   for (const tab of tabs) tab.tap = () => {};
@@ -32,7 +33,7 @@ test.each<Operation>([
   { f: "increment", key: "likes", by: 1 },
 ])("a lost $f of $key is no lost vote, and marks no answer", (other) =>
   inActOf(
-    "taster",
+    shortLesson,
     "room-splits",
     async (room) => {
       const result = await playApart(room, (student) => (student === 0 ? [vote, other] : [other, other]));
@@ -50,7 +51,7 @@ test.each<Operation>([
 
 test("lost votes are counted without the other writes that were lost with them", () =>
   inActOf(
-    "taster",
+    shortLesson,
     "room-splits",
     async (room) => {
       const like: Operation = { f: "increment", key: "likes", by: 1 };

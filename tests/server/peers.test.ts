@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { openPeers } from "../../server/peers/peers";
 import { explainStoreError } from "../../server/start-error";
 import { freePort } from "../support/free-port";
+import { shortLesson } from "../support/lessons";
 import { join } from "./fake-seat";
 import {
   type Created,
@@ -46,7 +47,7 @@ describe.skipIf(!hasRedis)(`two servers${whyNoRedis}`, () => {
 
   test("they share a key, which a request needs only if it first came through a proxy", async () => {
     expect(one.createKey).toBe(other.createKey);
-    const { code, key } = await createLab(one, { lesson: "taster" });
+    const { code, key } = await createLab(one, { lesson: shortLesson });
     const headers = { authorization: `Bearer ${key}` };
     await fetch(`${one.origin}/api/labs/${code}`);
     const url = `${other.origin}/api/labs/${code}/again`;

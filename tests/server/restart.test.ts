@@ -4,6 +4,7 @@ import { join as joinPath } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { ClaimReply } from "../../lib/protocol/lab/wire";
 import { createSqliteStore } from "../../server/store/sqlite-store";
+import { shortLesson } from "../support/lessons";
 import { authOf, join, open } from "./fake-seat";
 import { claimSeat, command, connect, createLab, openConsole, startServer, until } from "./harness";
 
@@ -124,7 +125,7 @@ test("metrics and the current outage survive a restart; a reset clears them", as
 
 test("an act resumes after a restart with its acknowledged writes still counted", async () => {
   const first = await startServer({ store: await createSqliteStore(folder) });
-  const lab = await createLab(first, { lesson: "taster" });
+  const lab = await createLab(first, { lesson: shortLesson });
   const claims = [await claimSeat(first, lab.code), await claimSeat(first, lab.code)];
   const pages = await Promise.all(claims.map((claim) => connect(first, "control", authOf(claim))));
   const before = await openConsole(first, lab);

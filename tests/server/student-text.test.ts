@@ -278,10 +278,9 @@ test("a merge function and a cart's typed item do not reach the room", async () 
 test.each([
   "same-typo",
   "the-tent-is-back",
-  "the-last-tickets",
   "one-seat-two-owners",
   "old-price",
-  "sticky-sessions",
+  "clients-move",
   "one-is-enough",
   "leader-dies",
 ])("nothing is masked in %s if nobody types", async (id) => {

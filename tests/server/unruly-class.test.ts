@@ -176,7 +176,7 @@ test("no answer is marked if the script's writes go to sleeping phones", () =>
   }));
 
 test("a question about four cities is not answered by the three that were awake", () =>
-  inAct("two-halves", async (room) => {
+  inAct("four-lose-two", async (room) => {
     room.phones[0]?.setLocked(true);
     await room.time.sleep(10_000);
     expect(await play(room)).toMatchObject({ verdict: { truth: null, inconclusive: "too-few-cities" } });

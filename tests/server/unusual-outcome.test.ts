@@ -11,6 +11,7 @@ import { assert, must } from "@/lib/kernel/assert";
 import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { inRoom, type Room } from "../soak/class/room";
 import { type Habits, obedient } from "../soak/class/student";
+import { ownLesson } from "../support/lessons";
 import { play } from "./in-act";
 
 const leisurely: Habits = { ...obedient, reactionSeconds: [2, 8] };
@@ -90,7 +91,7 @@ test.each([
 test.each([4, 6])(
   "seed %i: nobody sees “saved” in copy-first, although the primary's tab closes cleanly",
   (seed) => {
-    const lesson = must(lessonNamed("active-passive-or-active-active"), "a lesson");
+    const lesson = ownLesson;
     return inRoom({ lesson, seed, students: 13, habits: leisurely }, async (room) => {
       await room.press({ do: "act", id: "copy-first", step: "predict" });
       await room.time.sleep(5000);

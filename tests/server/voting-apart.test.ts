@@ -8,6 +8,7 @@ import type { Lesson } from "@/lib/teaching/lesson/schema";
 import type { Phone } from "../soak/class/phone";
 import { inRoom, type Room, type RoomOptions } from "../soak/class/room";
 import { obedient } from "../soak/class/student";
+import { shortLesson } from "../support/lessons";
 
 const named = (id: string) => must(lessonNamed(id), "a bundled lesson");
 
@@ -47,13 +48,13 @@ async function expectFiguresToAddUp(room: Room): Promise<void> {
 }
 
 const runs = [2, 3, 6, 12].flatMap((students, seed) => [
-  { id: "offline-lww", lesson: "hands-on", students, seed },
-  { id: "offline-crdt", lesson: "hands-on", students, seed },
-  { id: "room-splits", lesson: "taster", students, seed },
+  { id: "offline-lww", lesson: named("hands-on"), students, seed },
+  { id: "offline-crdt", lesson: named("hands-on"), students, seed },
+  { id: "room-splits", lesson: shortLesson, students, seed },
 ]);
 
-test.each(runs)("[L32] the figures of $id add up with $students students", ({ id, lesson, ...options }) =>
-  inAct(id, { ...options, lesson: named(lesson) }, expectFiguresToAddUp),
+test.each(runs)("[L32] the figures of $id add up with $students students", ({ id, ...options }) =>
+  inAct(id, options, expectFiguresToAddUp),
 );
 
 test("[L32] clients vote on the connected side, even if their city's site is offline", () => {

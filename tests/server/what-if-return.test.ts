@@ -5,13 +5,13 @@ import { ResultScene } from "@/app/(class)/lab/_components/result-scene";
 import { sceneOf } from "@/app/(class)/lab/_components/scene";
 import { ScreenView } from "@/app/(class)/screen/_components/screen-view";
 import { must } from "@/lib/kernel/assert";
-import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { runCommand } from "@/server/lab/commands";
 import { restartServer } from "../soak/class/open-class";
 import { textOf } from "../soak/class/pages";
+import { ownLesson } from "../support/lessons";
 import { inOpenLab, type OpenLab } from "./open-lab";
 
-const lesson = must(lessonNamed("active-passive-or-active-active"), "a lesson");
+const lesson = ownLesson;
 const students = [0, 1, 2, 3, 4];
 const snapshotOf = (lab: OpenLab) => lab.lab().snapshot();
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { presets } from "@/lib/cluster/presets/all";
 import { must } from "@/lib/kernel/assert";
-import { importableActs, lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { classReportOf } from "@/server/lab/class/report";
 import { redactReport } from "@/server/lab/redact";
+import { lessonWith, shortLesson } from "../support/lessons";
 import { inOpenLab } from "./open-lab";
 
 const voters = [0, 1, 2, 3, 4, 5, 6];
@@ -17,10 +17,7 @@ test.for([
   ["followers that redirect writes", "stripe-2019", 7],
   ["replicas that reject writes", "open-connection", 7],
 ] as const)("a “What if?” keeps %s, and takes every vote", ([, id, sites]) => {
-  const { id: _, ...lesson } = must(
-    importableActs().find(({ acts }) => acts.some((act) => act.id === id)),
-    "a bundled act",
-  );
+  const lesson = lessonWith(id);
   return inOpenLab({ lesson, students: voters.length }, async (lab) => {
     await lab.command({ do: "act", id, step: "break" });
     const snapshot = () => lab.lab().snapshot();
@@ -53,7 +50,7 @@ test("a replica that rejects writes still rejects a key that its student writes 
   }));
 
 test("what students type in a “What if?” is masked for the room, and in the lesson's report", () =>
-  inOpenLab({ lesson: must(lessonNamed("taster"), "a lesson"), students: 2 }, async (lab) => {
+  inOpenLab({ lesson: shortLesson, students: 2 }, async (lab) => {
     while (!lab.lab().snapshot().lesson?.isOver) await lab.command({ do: "skip" }, 0);
     await lab.command({ do: "whatIf" });
     await lab.command({ do: "reset", cluster: { preset: "dynamodb-global-tables" } });

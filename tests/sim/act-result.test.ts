@@ -5,18 +5,15 @@ import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
 import { accountOf } from "@/app/_shared/results/wording";
 import { must } from "@/lib/kernel/assert";
 import { isBackground } from "@/lib/protocol/seat-name";
-import { importableActs } from "@/lib/teaching/lesson/bundled/all";
 import { figuresOf } from "@/lib/teaching/lesson/defaults";
 import { headlineOf } from "@/lib/teaching/lesson/headline";
 import type { Act } from "@/lib/teaching/lesson/schema";
 import { playAct } from "@/lib/teaching/rehearsal/play";
+import { lessonWith } from "../support/lessons";
 
 /** Rehearses a bundled act, with changes. */
 function rehearse(id: string, change: (act: Act) => Partial<Act> = () => ({}), students = 5) {
-  const lesson = must(
-    importableActs().find(({ acts }) => acts.some((act) => act.id === id)),
-    "a lesson",
-  );
+  const lesson = lessonWith(id);
   const original = must(
     lesson.acts.find((act) => act.id === id),
     "an act",
@@ -66,7 +63,7 @@ test.each(["leader-dies", "no-fencing", "gitlab-2017"])(
 );
 
 test("[L42] stale reads that only the traffic made are shown as the clients'", () => {
-  const { result, shown } = rehearse("monzo-2019", watching);
+  const { result, shown } = rehearse("lost-upstream", watching);
   expect(result.verdict.truth).toBe(1);
   expect(shown.headline).toEqual([
     `${result.requests.staleReads} of ${result.requests.reads} client reads were stale.`,

@@ -28,7 +28,6 @@ const classSizes = isFullRun ? [4, 30, 300] : [4];
 
 const controls = importableActs()
   .flatMap((lesson) => lesson.acts.map((act) => ({ lesson, act, control: withoutFaults(act) })))
-  .filter(({ act }, i, all) => all.findIndex((other) => other.act.id === act.id) === i)
   .flatMap(({ lesson, act, control }) =>
     control === null || act.predict === null
       ? []

@@ -55,16 +55,3 @@ test.each([...acts, ...courseVariants])(
     expect(report.ledger.unaccounted).toBe(0);
   },
 );
-
-test.each([2, 3, 40])(
-  "with %i cities a fast clock costs everybody else's votes, never its own",
-  (students) => {
-    const [, lesson, index, act] = must(
-      acts.find(([, , , { id }]) => id === "one-fast-clock"),
-      "the act",
-    );
-    const played = playAct(lesson, index, { seed: 1, students, isBrief: true });
-    if (!played.ok) throw new Error(played.error);
-    expect(act.predict?.answers[played.value.report.result.verdict.truth ?? -1]).toBe("Everybody else’s");
-  },
-);

@@ -2,14 +2,14 @@ import { expect, test } from "vitest";
 import { citySituationOf, seatPartitionOf } from "../../app/(class)/lab/_components/situation";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
-import { importableActs } from "../../lib/teaching/lesson/bundled/all";
+import { lessonNamed } from "../../lib/teaching/lesson/bundled/all";
 import { playAct } from "../../lib/teaching/rehearsal/play";
 
 /**
  * For each student write in a partition: whether the phone showed it as possible (`told`) and it succeeded (`came`).
  */
 function predictedAndActual(lessonId: string, actId: string, students: number) {
-  const lesson = importableActs().find(({ id }) => id === lessonId);
+  const lesson = lessonNamed(lessonId);
   const index = lesson?.acts.findIndex(({ id }) => id === actId) ?? -1;
   const snapshots: PodSnapshot[] = [];
   const look = (_: unknown, snapshot: () => PodSnapshot) => void snapshots.push(snapshot());

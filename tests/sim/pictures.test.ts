@@ -121,15 +121,12 @@ describe.each([
     });
   });
 
-  test.each([
-    ["single-thread-replay", true],
-    ["replicas-lag", false],
-  ])("the lag of %s peaks at the act's figure", (id, grows) => {
-    const { data, result, caption } = draw(id, "lag");
+  test("the lag peaks at the act's figure", () => {
+    const { data, result, caption } = draw("single-thread-replay", "lag");
     expect(Math.max(...data.points.map(({ lagMs }) => lagMs))).toBe(
       loadTotalsOf(result.load?.sites ?? []).lagMs,
     );
-    expect(caption.includes("kept growing")).toBe(grows);
+    expect(caption).toContain("kept growing");
   });
 
   test("a synchronous primary acknowledged none of the entries that were dropped", () => {
@@ -173,7 +170,6 @@ test.each([
   ["paused-primary", "values", "The price 12 was saved, then lost. The price is 10."],
   ["old-price", "values", "The price 95 was saved, then lost. The price is 80."],
   ["clocks-that-learn", "values", "The later value, 95, replaced 80."],
-  ["cloudflare-2017", "values", /^The address “[^"]*new[^"]*” was saved, then lost/],
   ["version-vectors", "values", "12 and 15 were both kept."],
   ["kept-conflict", "values", "12 and 15 were both kept."],
   ["rejected-conflict", "values", /^1[25] was saved, and 1[25] was rejected/],

@@ -31,7 +31,6 @@ test.each([
   ["own-writes", "lost-upstream"],
   ["routing", "one-balancer"],
   ["routing", "two-balancers"],
-  ["routing", "sticky-sessions"],
   ["routing", "clients-move"],
 ])("%s, %s meets its expectations with 3 and 40 cities", (lessonId, actId) => {
   for (const students of [3, 40])
@@ -55,13 +54,21 @@ test("a route without a load balancer ignores the fault", () => {
   expect([result.outage, result.writes.failed]).toEqual([undefined, 0]);
 });
 
-test("sticky routing does not protect a shared counter", () => {
-  const { result } = play("routing", "sticky-sessions", { task: { do: "vote", ask: "", by: "route" } });
-  expect(result.writes.lost).toBeGreaterThan(0);
+test("sticky routing protects a client's own counter, but not a shared one", () => {
+  const slow = [
+    { afterMs: 6000, do: "link", from: "$leader", to: "$replicas", oneWay: false, delayMs: 5000 },
+  ] as const;
+  const lostWith = (ownCounter: boolean) =>
+    play("routing", "clients-move", {
+      task: { do: "vote", ask: "", by: "route", ownCounter },
+      break: [...slow],
+    }).result.writes.lost;
+  expect(lostWith(true)).toBe(0);
+  expect(lostWith(false)).toBeGreaterThan(0);
 });
 
 test("a failover alone has no failback time", () => {
-  expect(play("detectors", "patient").measures).toMatchObject({ failovers: 1, failbackMs: null });
+  expect(play("detectors", "primary-offline").measures).toMatchObject({ failovers: 1, failbackMs: null });
 });
 
 test("a cascade crashes the replica that the map links the others to", () => {

@@ -81,7 +81,15 @@ describe.each([
   });
 
   test("a joint outage shows every site that failed", () => {
-    const { result, span, timed } = draw("pagerduty-2013", "outage");
+    const { result, span, timed } = draw("four-lose-two", "outage", {
+      cities: 3,
+      leader: "many",
+      break: [
+        { afterMs: 6000, do: "isolate", site: "$leader" },
+        { afterMs: 0, do: "isolate", site: "$random" },
+      ],
+      seeMs: 13_000,
+    });
     const { fromMs } = timed(2, result.outage?.downMs);
     for (const lane of [0, 1]) expect(Math.abs(span(lane, "offline").fromMs - fromMs)).toBeLessThan(1000);
   });
@@ -99,10 +107,11 @@ describe.each([
   });
 
   test.each([
-    ["nervous", 3],
-    ["calm", 0],
-  ])("three heartbeat gaps in %s cause %i false failovers", (id, count) => {
-    const { result, measures, marks, lanes } = draw(id, "flapping");
+    [2000, 3],
+    [8000, 0],
+  ])("with a timeout of %i ms, three heartbeat gaps cause %i false failovers", (timeoutMs, count) => {
+    const cluster = { ...actNamed("nervous").cluster, detector: { heartbeatMs: 500, timeoutMs } };
+    const { result, measures, marks, lanes } = draw("nervous", "flapping", { cluster });
     const gaps = lanes[0]?.spans.filter(({ label }) => label === "lost") ?? [];
     const inGaps = marks.filter(({ atMs }) => gaps.some(({ fromMs, toMs }) => fromMs < atMs && atMs < toMs));
     expect(gaps).toHaveLength(3);
@@ -131,21 +140,18 @@ describe.each([
     expect(span(2, " served")).toMatchObject({ fromMs, toMs, label: `${reads.length} served` });
   });
 
-  test.each(["no-fencing", "github-2012"])(
-    "both primaries of the fork in %s acknowledged writes at once",
-    (id) => {
-      const { result, writes, metrics } = rehearse(id, { picture: "fork" }, room);
-      if (result.notes.mechanism?.kind !== "fork") throw new Error("no fork was drawn");
-      const { shared, discarded, kept, overlapMs, oldPrimary } = result.notes.mechanism;
-      const acksAt = (site: string) =>
-        writes.filter(({ servedBy }) => servedBy === site).map(({ retMs }) => retMs ?? 0);
-      expect(Math.max(...acksAt(discarded.site)) - Math.min(...acksAt(kept.site))).toBeGreaterThan(5000);
-      for (const branch of [discarded, kept])
-        expect(acksAt(branch.site)).toHaveLength(branch.writes + (branch.site === oldPrimary ? shared : 0));
-      expect(overlapMs).toBe(result.primaryChanges?.twoPrimariesMs);
-      expect(overlapMs).toBeCloseTo(metrics.splitBrainMs, -3);
-    },
-  );
+  test("both primaries of the fork acknowledged writes at once", () => {
+    const { result, writes, metrics } = rehearse("no-fencing", { picture: "fork" }, room);
+    if (result.notes.mechanism?.kind !== "fork") throw new Error("no fork was drawn");
+    const { shared, discarded, kept, overlapMs, oldPrimary } = result.notes.mechanism;
+    const acksAt = (site: string) =>
+      writes.filter(({ servedBy }) => servedBy === site).map(({ retMs }) => retMs ?? 0);
+    expect(Math.max(...acksAt(discarded.site)) - Math.min(...acksAt(kept.site))).toBeGreaterThan(5000);
+    for (const branch of [discarded, kept])
+      expect(acksAt(branch.site)).toHaveLength(branch.writes + (branch.site === oldPrimary ? shared : 0));
+    expect(overlapMs).toBe(result.primaryChanges?.twoPrimariesMs);
+    expect(overlapMs).toBeCloseTo(metrics.splitBrainMs, -3);
+  });
 
   test("a lease ends before the successor begins", () => {
     const { result, writes, lanes, span } = draw("fencing-with-a-lease", "lease");

@@ -1,34 +1,24 @@
 import { expect, test } from "vitest";
 import { measuresOf } from "@/lib/analysis/results/measures";
 import { must } from "@/lib/kernel/assert";
-import { bundledLessons, importableActs, lessonNamed } from "@/lib/teaching/lesson/bundled/all";
+import { importableActs } from "@/lib/teaching/lesson/bundled/all";
 import { hasPassed, withOption } from "@/lib/teaching/lesson/choice";
 import { citiesWantedFor } from "@/lib/teaching/lesson/formation";
 import type { Act } from "@/lib/teaching/lesson/schema";
 import { verdictOf } from "@/lib/teaching/lesson/verdict";
 import { resultIn, simulateAct } from "@/lib/teaching/rehearsal/play";
-import { isFullRun } from "../support/seeds";
+import { firstSeed, isFullRun } from "../support/seeds";
 
-const lessons = [
-  ...importableActs(),
-  ...bundledLessons.map(({ id }) => ({ id, ...must(lessonNamed(id), "a lesson") })),
-];
-
-const experimentOf = ({ id, cluster, cities, task, predict, expect, ...act }: Act) =>
-  JSON.stringify([id, cluster, cities, task, predict?.truth, expect, act.break, act.seeMs]);
-
-/** Every version of every bundled act that marks something, with each of its options. */
-const cases = lessons
-  .flatMap((lesson) => lesson.acts.map((act) => ({ lesson, act, key: experimentOf(act) })))
-  .filter(
-    ({ act, key }, i, all) => (act.predict || act.choice) && all.findIndex((each) => each.key === key) === i,
-  )
+/** Every act that marks something, with each of its options. */
+const cases = importableActs()
+  .flatMap((lesson) => lesson.acts.map((act) => ({ lesson, act })))
+  .filter(({ act }) => act.predict || act.choice)
   .flatMap(({ lesson, act }) =>
     (act.choice?.options ?? [null]).map((_, option) => ({ lesson: lesson.id, id: act.id, act, option })),
   );
 
 function simulate(act: Act, students: number, option = 0) {
-  const options = { seed: 1, students, option, isBrief: true };
+  const options = { seed: firstSeed, students, option, isBrief: true };
   const simulation = simulateAct({ name: "Verdicts", minutes: 5, acts: [act] }, 0, options);
   if (!simulation.ok) throw new Error(simulation.error);
   return simulation.value;
@@ -37,8 +27,7 @@ function simulate(act: Act, students: number, option = 0) {
 /** Read from the author's prose and not from `expect`: the one answer that `whyNot` does not refute. */
 function taughtAnswerOf({ id, predict, choice }: Act, option: number): number | null {
   if (predict === null) return null;
-  // These share one explanation of every answer. Five nines allow 315 s a year: 12 × 20 s, or 52 × 3 s.
-  if (id === "somebody-comes") return predict.answers.indexOf("About once a month");
+  // It explains every answer. Five nines allow 315 s a year, or 52 × 3 s and more.
   if (id === "by-itself") return predict.answers.indexOf("Every week");
   if (choice) return predict.answers.indexOf(choice.options[option]?.passes ? "Yes" : "No");
   const unrefuted = [...predict.answers.keys()].filter((answer) => !predict.whyNot?.[answer]);
@@ -69,7 +58,7 @@ test.each(cases.filter(({ act }) => act.predict))(
 );
 
 /** These turn on a majority of four or five sites, and the console asks a smaller class to add bots. */
-const needMoreThanThree = ["two-halves", "five-lose-two"];
+const needMoreThanThree = ["four-lose-two", "five-lose-two"];
 const classSizes = isFullRun ? [3, 13, 60] : [13];
 
 test.each(cases.flatMap((each) => classSizes.map((students) => ({ ...each, students }))))(

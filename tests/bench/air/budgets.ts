@@ -15,7 +15,7 @@ const exceptions: readonly (Budget & { readonly acts: readonly string[] })[] = [
   {
     messages: 2_600,
     bytes: 3.5,
-    acts: ["one-fast-clock", "offline-lww", "offline-crdt", "room-splits", "same-with-a-crdt"],
+    acts: ["offline-lww", "offline-crdt"],
   },
   {
     messages: 3_800,
@@ -25,10 +25,10 @@ const exceptions: readonly (Budget & { readonly acts: readonly string[] })[] = [
   {
     messages: 4_000,
     bytes: 4.2,
-    acts: ["your-own-system", "cloudflare-2020", "stripe-2019", "pagerduty-2013", "one-seat-one-owner"],
+    acts: ["stripe-2019", "one-seat-one-owner"],
   },
   { messages: 4_000, bytes: 5.3, acts: ["open-connection"] },
-  { messages: 4_400, bytes: 9.2, acts: ["one-cart-two-halves", "the-shop-merges", "your-merge-runs"] },
+  { messages: 4_400, bytes: 9.2, acts: ["one-cart-two-halves", "your-merge-runs"] },
 ];
 
 export function hallBudgetsOf(act: string): Record<keyof typeof classBudgets, Budget> {

@@ -1,6 +1,7 @@
 import type { Page } from "playwright";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { RunningSeat } from "../../../lib/tab/view-model";
+import { ownLesson, shortLesson } from "../../support/lessons";
 import { createSeatRig, type Rig, stateOf } from "./seat-rig";
 
 let rig: Rig;
@@ -22,7 +23,7 @@ function vote(page: Page): Promise<string> {
 }
 
 test("tabs in the lobby form the act's cluster, and a latecomer is a client until the next act", async () => {
-  const lab = await rig.createLab({ lesson: "taster" });
+  const lab = await rig.createLab({ lesson: shortLesson });
   const first = await rig.openSeat(lab.code);
   const second = await rig.openSeat(lab.code);
   expect(await partOf(first)).toBe("waiting");
@@ -57,7 +58,7 @@ test("tabs in the lobby form the act's cluster, and a latecomer is a client unti
 });
 
 test("a closed tab's site stays down until the student returns", async () => {
-  const lab = await rig.createLab({ lesson: "taster" });
+  const lab = await rig.createLab({ lesson: shortLesson });
   const pages = [await rig.openSeat(lab.code), await rig.openSeat(lab.code), await rig.openSeat(lab.code)];
   const [first, second, third] = pages as [Page, Page, Page];
   // Only seats that are connected when an act starts become sites.
@@ -92,7 +93,7 @@ test("a closed tab's site stays down until the student returns", async () => {
 });
 
 test("a seat stays connected when an act ends while its site is serving requests", async () => {
-  const lab = await rig.createLab({ lesson: "active-passive-or-active-active" });
+  const lab = await rig.createLab({ lesson: ownLesson });
   const page = await rig.openSeat(lab.code);
   let reconnects = 0;
   page.on("websocket", (socket) =>

@@ -1,7 +1,6 @@
 import type { Page } from "playwright";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
-import { must } from "@/lib/kernel/assert";
-import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
+import { shortLesson } from "../../support/lessons";
 import { createSeatRig, put, type Rig, ready, stateOf, viewOf } from "./seat-rig";
 
 let rig: Rig;
@@ -320,10 +319,9 @@ test.each(["redis-sentinel", "cassandra-one", "yjs"])(
 );
 
 test("a latecomer's tab waits while the lesson is over, and joins when the teacher goes on", async () => {
-  const lab = await rig.createLab({ lesson: "taster" });
+  const lab = await rig.createLab({ lesson: shortLesson });
   await rig.command(lab, { do: "addBots", count: 3 });
-  for (let n = 0; n <= must(lessonNamed("taster"), "a lesson").acts.length; n += 1)
-    await rig.command(lab, { do: "skip" });
+  for (let n = 0; n <= shortLesson.acts.length; n += 1) await rig.command(lab, { do: "skip" });
   const page = await rig.context.newPage();
   await page.goto(`${rig.origin}/lab/${lab.code}`);
   await expect

@@ -1,10 +1,10 @@
+import { currentActId } from "../../lesson/acts/replacements";
 import { type CourseItem, itemsWithIds } from "./course";
 
 /** The acts that prepare a student for each item. Act ids survive when a teacher copies, translates or mixes lessons. */
 export const preparingActs: Readonly<Record<string, readonly string[]>> = {
   "single-point-of-failure": [
     "one-server",
-    "somebody-comes",
     "by-name",
     "one-balancer",
     "cold-standby",
@@ -21,22 +21,21 @@ export const preparingActs: Readonly<Record<string, readonly string[]>> = {
   ],
   "sync-blocks-writes": ["copy-first", "copy-everywhere", "fencing-and-sync"],
   "semi-sync-fallback": ["copy-first", "fencing-and-sync"],
-  "read-your-writes": ["missing", "sticky-sessions", "replicas-lag"],
+  "read-your-writes": ["missing", "clients-move", "single-thread-replay"],
   "split-brain": ["no-fencing", "primary-offline", "nervous", "open-connection", "github-2018"],
   "lost-update": [
-    "room-splits",
     "offline-lww",
     "offline-text",
     "one-seat-two-owners",
     "version-vectors",
-    "the-shop-merges",
+    "one-cart-two-halves",
   ],
-  "clock-skew": ["one-fast-clock", "cloudflare-2017"],
-  oversell: ["same-with-a-crdt", "offline-crdt", "same-typo", "the-last-tickets", "one-seat"],
+  "clock-skew": ["old-price"],
+  oversell: ["offline-crdt", "same-typo", "one-seat-two-owners"],
   "quorum-overlap": ["one-is-enough", "they-meet"],
-  "stale-leader": ["leader-with-the-few", "leader-freezes", "read-the-leader"],
-  "raft-durability": ["two-halves", "five-lose-two", "stripe-2019"],
-  payments: ["a-burnt-disk-with-copies", "five-lose-two", "fencing-with-a-lease", "patient"],
+  "stale-leader": ["leader-with-the-few", "read-the-leader"],
+  "raft-durability": ["four-lose-two", "five-lose-two", "stripe-2019"],
+  payments: ["a-burnt-disk", "five-lose-two", "fencing-with-a-lease", "choose-a-timeout"],
   "shopping-cart": ["one-cart-two-halves", "stand-ins"],
   "read-heavy": ["read-replicas", "headroom"],
   "disaster-recovery": ["cold-standby", "hot-standby", "gitlab-2017", "github-2018"],
@@ -66,7 +65,7 @@ export function suggestedItems(
   const planned = acts.flatMap(({ id }) => (Object.hasOwn(lectureHomework, id) && lectureHomework[id]) || []);
   if (planned.length > 0) return itemsWithIds(planned);
   const prepared = Object.keys(preparingActs).filter((item) =>
-    acts.some(({ id }) => preparingActs[item]?.includes(id)),
+    acts.some(({ id }) => preparingActs[item]?.includes(currentActId(id))),
   );
   return itemsWithIds(
     prepared.length > 0 ? prepared : acts.flatMap(({ shows }) => introductions[shows] ?? firstSteps),

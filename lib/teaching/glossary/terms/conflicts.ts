@@ -152,6 +152,6 @@ export const conflictsTerms = [
     name: "Sticky session",
     definition: "All of a client’s requests go to the same server, so each write builds on the previous one.",
     synonyms: ["sticky routing", "session affinity"],
-    example: { lesson: "routing", act: "sticky-sessions" },
+    example: { lesson: "routing", act: "clients-move" },
   },
 ] as const satisfies readonly Term[];

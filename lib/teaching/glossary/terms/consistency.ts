@@ -158,7 +158,7 @@ export const consistencyTerms = [
     definition: "More than half of the servers, which at most one side of a partition can have.",
     synonyms: [],
     note: "Learners do not count.",
-    example: { lesson: "consensus", act: "two-halves" },
+    example: { lesson: "consensus", act: "four-lose-two" },
   },
   {
     id: "raft-term",
@@ -174,7 +174,7 @@ export const consistencyTerms = [
     definition:
       "When the leader goes silent, a server with an up-to-date log asks a majority to vote for it.",
     synonyms: ["election"],
-    example: { lesson: "consensus", act: "leader-freezes" },
+    example: { lesson: "consensus", act: "five-lose-two" },
   },
   {
     id: "idempotence",

@@ -14,7 +14,7 @@ export const failoverTerms = [
     definition: "The share of time, or of requests, for which a service works.",
     synonyms: ["uptime", "four nines", "five nines"],
     note: "Three nines (99.9%) allow 8 hours 46 minutes a year, four nines (99.99%) 53 minutes, and five nines 5 minutes 15 seconds.",
-    example: { lesson: "five-nines", act: "somebody-comes" },
+    example: { lesson: "five-nines", act: "by-itself" },
   },
   {
     id: "downtime",
@@ -29,7 +29,7 @@ export const failoverTerms = [
     name: "Single point of failure",
     definition: "A component whose failure stops the whole service, because nothing can replace it.",
     synonyms: ["SPOF"],
-    example: { lesson: "active-passive-or-active-active", act: "one-server" },
+    example: { lesson: "five-nines", act: "one-server" },
   },
   {
     id: "redundancy",
@@ -103,7 +103,7 @@ export const failoverTerms = [
     name: "Heartbeat",
     definition: "A small message that a server sends at regular intervals to show that it is alive.",
     synonyms: ["health check"],
-    example: { lesson: "detectors", act: "patient" },
+    example: { lesson: "detectors", act: "choose-a-timeout" },
   },
   {
     id: "failure-detector",
@@ -119,7 +119,7 @@ export const failoverTerms = [
     definition:
       "How long heartbeats may stop before a failover. Too short causes false alarms; too long adds downtime.",
     synonyms: [],
-    example: { lesson: "detectors", act: "patient" },
+    example: { lesson: "detectors", act: "choose-a-timeout" },
   },
   {
     id: "flapping",

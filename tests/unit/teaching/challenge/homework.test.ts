@@ -53,7 +53,9 @@ test("suggestions name real items and acts, and cover every bundled lesson", () 
 
 test("suggestions follow the acts played, or else the kind of their results", () => {
   const suggestedAfter = (id: string) => suggestedItems([{ id, shows: "merge" }]).map((item) => item.id);
-  expect(suggestedAfter("the-last-tickets")).toEqual(["oversell"]);
+  expect(suggestedAfter("same-typo")).toEqual(["oversell"]);
+  // A stored lab still has this act.
+  expect(suggestedAfter("one-fast-clock")).toEqual(["clock-skew"]);
   expect(suggestedAfter("my-own-act")).toEqual(["lost-update", "clock-skew"]);
 });
 

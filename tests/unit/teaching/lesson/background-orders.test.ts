@@ -7,7 +7,11 @@ import { lessonSchema } from "@/lib/teaching/lesson/schema";
 import { backgroundOperation } from "@/lib/teaching/lesson/task-actions";
 
 test("the shop's background orders never share a key, so none can overwrite another", () => {
-  const [act] = lessonSchema.parse({ name: "Shop", minutes: 6, acts: [chooseForShop] }).acts;
+  const [act] = lessonSchema.parse({
+    name: "Shop",
+    minutes: 6,
+    acts: [{ ...chooseForShop, minutes: 6 }],
+  }).acts;
   const cluster = resolveCluster({ mode: "active-active", merge: "crdt" });
   const [command] = cluster.ok ? trafficCommands(act, cluster.value) : [];
   const keys = must(command?.do === "traffic" ? command.keys : undefined, "the traffic's keys");

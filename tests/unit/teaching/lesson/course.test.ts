@@ -159,7 +159,6 @@ test("every bundled act leaves time to talk after running and voting", () => {
 test.each([
   ["lecture-2", "no-fencing", 6 + 18],
   ["hands-on", "offline-lww", 3 + 2 + 4 + 21 + 3 + 2 * allowances.byHand],
-  ["taster", "room-splits", 2 + 20],
 ])("the running time of %s, %s follows from its script", (lesson, act, seconds) => {
   expect(
     lessonOf(lesson)
@@ -180,9 +179,9 @@ test("the plan lists each act's faults, and says which of them students cause", 
   const html = renderToStaticMarkup(createElement(LessonPlan, { bundled: taster }));
   const text = html.replace(/(<[^>]+>|\s)+/g, " ");
   expect(text).toMatch(
-    /Steps Isolate the primary\. Ask the primary to close the tab\. Heal[^.]*\. Ask everybody back\. Students do/,
+    /Steps Isolate the primary\. Crash the primary\..*Steps .*Ask .* to go offline\..* Students do/,
   );
-  // The second act has no step by hand.
+  // The first act has no step by hand.
   expect(text.match(/Students do what you ask/g)).toHaveLength(1);
 });
 

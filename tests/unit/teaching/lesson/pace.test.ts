@@ -11,7 +11,7 @@ test.each([
   ["no-fencing", "active-passive", 8_571],
   ["missing", "active-passive", 8_571],
   ["they-meet", "quorum", 8_571],
-  ["leader-freezes", "consensus", 8_571],
+  ["leader-with-the-few", "consensus", 8_571],
   ["offline-lww", "active-active", 20_000],
   ["open-connection", "active-passive", 2_000],
 ])("in %s (%s), each of 300 students writes every %i ms", (id, mode, turnMs) => {

@@ -53,8 +53,7 @@ test("groups equivalent functions and runs the most common unless the teacher ch
 });
 
 test("a student's function runs only in its designated act, with the model answer as fallback", () => {
-  for (const act of ["the-shop-merges", "one-seat"])
-    expect(after(begin(writing), ...attempts, begin(act)).runs).toBeUndefined();
+  expect(after(begin(writing), ...attempts, begin("one-cart-two-halves")).runs).toBeUndefined();
   const right = exercises.find(({ id }) => id === "cart")?.answers[0]?.code;
   expect(after(begin("your-merge-runs")).runs).toBe(right);
   expect(conduct(lesson, lobby, { type: "choose", atMs: 0, here, code: "x" }).ok).toBe(false);
@@ -66,7 +65,7 @@ test("a failing attempt never replaces a passing one, and only the current act a
     begin(writing),
     ...attempts,
     worse,
-    begin("one-seat"),
+    begin("your-merge-runs"),
     tried("dora12345678", "x", 0, 4),
   );
   expect(submissionsIn(lesson, state)).toMatchObject([

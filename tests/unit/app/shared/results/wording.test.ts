@@ -101,7 +101,7 @@ test.each([
   ["carts", "the-tent-stays-out", {}, "Every saved vote survived. The tent stays out."],
   [
     "five-nines",
-    "somebody-comes",
+    "by-itself",
     { outage: { downMs: 20_000 } },
     "Down for 20.0 s. Five nines allow 15 of those a year.",
   ],

@@ -79,7 +79,7 @@ test.each(bundledActs)("%s: the lesson stays valid after any single edit", (_, a
 test("removing an act shortens the lesson, and undo restores it", () => {
   const lesson = named("taster");
   const without = lessonDraftReducer(draftOf(lesson), { do: "remove", at: 0 });
-  expect(without.lesson.acts.map(({ id }) => id)).toEqual(["room-splits"]);
+  expect(without.lesson.acts.map(({ id }) => id)).toEqual(["offline-lww"]);
   expect(without.lesson.minutes).toBe(lesson.minutes - (lesson.acts[0]?.minutes ?? 0));
   expect(lessonDraftReducer(without, { do: "undo" }).lesson).toEqual(lesson);
 });
