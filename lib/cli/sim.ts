@@ -163,6 +163,8 @@ async function playLesson(args: Extract<CliArgs, { action: "lesson" }>): Promise
   const read = readLesson(name, warn);
   if (!read.ok) return reportInputError(read.error);
   await openMergeCalls();
+  for (const [i, { title }] of read.value.stops?.entries() ?? [])
+    warn(`${name}: $.stops[${i}]: "${title}" has no experiment, so it gets no report.`);
   let status = 0;
   for (const [index, { choice }] of read.value.acts.entries()) {
     const runs: SimulatedRun[] = [];

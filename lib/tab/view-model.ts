@@ -84,6 +84,7 @@ type SeatBase = {
   readonly tally?: PrivateSeatState["tally"];
   readonly droppedVotes?: PrivateSeatState["droppedVotes"];
   readonly predicted?: PrivateSeatState["predicted"];
+  readonly stopAnswers?: PrivateSeatState["stopAnswers"];
   readonly roomSide?: PrivateSeatState["roomSide"];
   readonly host?: PrivateSeatState["host"];
   readonly score?: PrivateSeatState["score"];

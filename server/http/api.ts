@@ -318,13 +318,14 @@ function publicState({ code, title, phase, pods, lesson, whatIf }: LabSnapshot) 
   };
 }
 
-/** Where a class is in its lesson; `act` is null in the lobby. */
-function lessonState({ name, acts, act }: LessonSnapshot) {
+/** Where a class is in its lesson; `act` is null in the lobby and at a stop. */
+function lessonState({ name, acts, act, stop }: LessonSnapshot) {
   const title = acts[act?.index ?? -1]?.title ?? "";
   return {
     name,
     acts: acts.map(({ id, title: actTitle, minutes }) => ({ id, title: actTitle, minutes })),
     act: act && { id: act.id, title, index: act.index, step: act.step },
+    ...(stop && { stop: { id: stop.id, title: stop.title } }),
   };
 }
 

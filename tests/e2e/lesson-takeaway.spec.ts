@@ -16,8 +16,9 @@ test("a takeaway from the glossary, a check, an opening, a topic and an objectiv
   await page.getByRole("textbox", { name: "Question" }).pressSequentially("Safe?");
   await page.getByRole("button", { name: "Move B up" }).click();
   await expect(page.getByRole("radio", { name: "B: Yes" })).toBeChecked();
-  await page.getByRole("button", { name: "About the lesson" }).click();
+  await page.getByRole("button", { name: "Opening and conclusion" }).click();
   await page.getByLabel("Opening question").fill("Why replicate?");
+  await page.getByRole("button", { name: "About the lesson" }).click();
   await page.getByRole("textbox", { name: "Topic 1" }).fill("A slip");
   await page.getByRole("textbox", { name: "Topic 2" }).pressSequentially("CAP");
   await page.getByRole("button", { name: "Remove topic 1" }).click();
@@ -35,8 +36,9 @@ test("a takeaway from the glossary, a check, an opening, a topic and an objectiv
   await expect(reader.getByLabel("One-sentence definition")).toHaveValue(termById("crdt").definition);
   await reader.getByRole("button", { name: "Safe?" }).click();
   await expect(reader.getByLabel("Answer A")).toHaveValue("No");
-  await reader.getByRole("button", { name: "About the lesson" }).click();
+  await reader.getByRole("button", { name: "Opening and conclusion" }).click();
   await expect(reader.getByLabel("Opening question")).toHaveValue("Why replicate?");
+  await reader.getByRole("button", { name: "About the lesson" }).click();
   await expect(reader.getByRole("textbox", { name: "Topic 1" })).toHaveValue("CAP");
   await expect(reader.getByRole("textbox", { name: "Objective 1" })).toHaveValue(objective);
 });

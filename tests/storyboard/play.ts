@@ -2,6 +2,7 @@ import { openMergeCalls } from "@/lib/cluster/quickjs/for-rules";
 import { assert, must } from "@/lib/kernel/assert";
 import { limits } from "@/lib/protocol/limits";
 import { citiesMeantFor } from "@/lib/teaching/lesson/formation";
+import { entryAfter, runningOrder } from "@/lib/teaching/lesson/running-order";
 import type { Act } from "@/lib/teaching/lesson/schema";
 import { sitesFor } from "../soak/class/invariants";
 import { type Button, playRoom, type Room, type RoomOptions } from "../soak/class/room";
@@ -81,6 +82,19 @@ async function teach(
     }
   }
 
+  /** The stops before the next act. The simulated students answer no question there. */
+  async function showStops(): Promise<void> {
+    for (;;) {
+      const { stop, act } = must(room.snapshot().lesson, "a lesson");
+      const next = entryAfter(runningOrder(lesson), (stop ?? act)?.id, onward.skipOptional)?.stop;
+      if (next === undefined || acts !== undefined) return;
+      await press(onward);
+      await show();
+      await showSlides();
+      endBoard(null, next.title);
+    }
+  }
+
   /** Only the first divided vote is discussed. `option` overrules the class, whose picks are random. */
   async function ask(option?: number): Promise<void> {
     while (room.act()?.step === "predict") {
@@ -129,6 +143,7 @@ async function teach(
   for (const act of lesson.acts.filter(
     ({ id, optional }) => acts?.includes(id) ?? (includesOptional || !optional),
   )) {
+    await showStops();
     const bots = await addBotsFor(act, room);
     if (bots > 0)
       onWarning?.(`${act.id}: too few sites, so the teacher added ${bots === 1 ? "a bot" : `${bots} bots`}`);
@@ -139,6 +154,7 @@ async function teach(
     endBoard(act.id, act.title);
   }
   if (acts === undefined) {
+    await showStops();
     await press(onward);
     await watch(deliveryMs);
     await showSlides();

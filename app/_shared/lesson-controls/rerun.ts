@@ -1,7 +1,8 @@
 import { isAttempt } from "@/app/_shared/results/attempts";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
-import { actAfter, actNumber } from "@/lib/teaching/lesson/upcoming";
+import { entryAfter, runningOrder } from "@/lib/teaching/lesson/running-order";
+import { actNumber } from "@/lib/teaching/lesson/upcoming";
 
 /** An act that a command would start again, at the cost of its result or of the run in progress. */
 export type Rerun = {
@@ -25,13 +26,16 @@ export function rerunBy(command: Command, lesson: LessonSnapshot): Rerun | null 
   return { id: target.id, number: actNumber(lesson.acts, index), isCurrent: step !== null, hasResult };
 }
 
-function actStartedBy(command: Command, { act, acts }: LessonSnapshot): number | null {
+function actStartedBy(command: Command, lesson: LessonSnapshot): number | null {
+  const { act, acts, stop } = lesson;
   const current = act?.index ?? -1;
+  const upcoming = (skipOptional?: boolean) =>
+    entryAfter(runningOrder(lesson), stop?.id ?? acts[current]?.id, skipOptional)?.index ?? null;
   switch (command.do) {
     case "next":
-      return act === null || act.step === "explain" ? actAfter(acts, current, command.skipOptional) : null;
+      return act === null || act.step === "explain" ? upcoming(command.skipOptional) : null;
     case "skip":
-      return actAfter(acts, current, command.skipOptional);
+      return upcoming(command.skipOptional);
     case "back":
       // From a prediction, Back shows the previous act's result and leaves it intact.
       return act?.step === "predict" ? null : current;

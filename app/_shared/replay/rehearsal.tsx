@@ -1,7 +1,7 @@
 "use client";
 import { useMemo } from "react";
 import type { Result } from "@/lib/kernel/result";
-import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
+import { linkedAct } from "@/lib/teaching/lesson/bundled/linked-act";
 import { type Lesson, languageOf } from "@/lib/teaching/lesson/schema";
 import { buttonClass } from "../ui/button";
 import { LessonLanguage } from "../ui/lesson-language";
@@ -19,14 +19,15 @@ export function NamedRehearsal({
   readonly lesson: string;
   readonly act: string | null;
 }) {
-  const lesson = useMemo(() => lessonNamed(id), [id]);
-  if (lesson !== null) {
-    const first = Math.max(
-      0,
-      lesson.acts.findIndex((each) => each.id === act),
+  const linked = useMemo(() => linkedAct(id, act), [id, act]);
+  if (linked !== null)
+    return (
+      <Rehearsal
+        lesson={linked.lesson}
+        first={linked.index}
+        onClose={() => location.assign(pageHref("solo"))}
+      />
     );
-    return <Rehearsal lesson={lesson} first={first} onClose={() => location.assign(pageHref("solo"))} />;
-  }
   return (
     <MessagePage
       title="Lesson not found"

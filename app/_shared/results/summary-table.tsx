@@ -22,8 +22,9 @@ export function SummaryTable({ columns, rows, acts }: Summary & Measured) {
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ label, cells }) => (
-          <tr key={label} className="border-y-[0.06em] border-line">
+        {rows.map(({ label, cells }, row) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: two acts can bring the same label.
+          <tr key={row} className="border-y-[0.06em] border-line">
             <th scope="row" className="font-strong">
               <AuthoredText>{label}</AuthoredText>
             </th>

@@ -3,6 +3,7 @@ import { labCodeSchema, siteIdSchema } from "../ids";
 import { experimentSchema } from "./experiment";
 import { actSnapshotSchema, classFunctionSchema } from "./lesson";
 import { askedFields, checkSolutionFields } from "./poll";
+import { reportedQuestionSchema } from "./stop";
 import { actTaskSchema } from "./task";
 
 const count = z.int().check(z.gte(0));
@@ -42,6 +43,8 @@ export const classReportSchema = z.object({
   earlierAttempts: z.optional(z.array(reportedActSchema)),
   /** The experiments for which the lesson was set aside, oldest first. `afterAct` is null at the conclusion. */
   whatIf: z.optional(z.array(z.object({ afterAct: z.nullable(z.string()), experiment: experimentSchema }))),
+  /** The questions that were asked at stops and are closed, in lesson order. */
+  questions: z.optional(z.array(reportedQuestionSchema)),
   /** Merge exercises, with the number of students who attempted (`tried`) and solved each. `ask` is the prompt. */
   written: z.optional(
     z.array(

@@ -12,7 +12,8 @@ import { resultSchema } from "./result/result";
 import { notesSchema, verdictSchema } from "./result/verdict";
 import { mergedSentenceSchema } from "./sentence";
 import { diagramNames } from "./still-diagrams";
-import { summarySchema } from "./summary";
+import { listedStopSchema, shownStopSchema } from "./stop";
+import { conclusionTableSchema } from "./summary";
 import { actTaskSchema } from "./task";
 import { votingSchema } from "./voting";
 
@@ -155,11 +156,13 @@ export const lessonSnapshotSchema = z.object({
   opening: z.optional(text),
   /** Both are sent only after the last act. */
   conclusion: z.optional(text),
-  summary: z.optional(summarySchema),
+  tables: z.optional(z.array(conclusionTableSchema)),
+  stops: z.optional(z.array(listedStopSchema)),
+  stop: z.optional(shownStopSchema),
   slide: z.optional(slideSchema),
   /** The act whose picture the slide `recap` shows. Absent if no act left one. */
   recap: z.optional(z.object({ act: text, page: count, pages: count })),
-  /** The act under way; null in the lobby and after the last act. */
+  /** The act under way; null in the lobby, at a stop and after the last act. */
   act: z.nullable(
     z.object({
       index: count,

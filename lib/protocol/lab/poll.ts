@@ -9,7 +9,7 @@ const text = z.string().check(z.maxLength(300));
 
 /**
  * Screens that a bare `next` passes over: `opening` in the lobby, `terms` in `predict`, `remedy`, `check` and its
- * `answer` in `explain`, and `results` and `recap` at the end.
+ * `answer` in `explain`, `answer` at a stop, and `results` and `recap` at the end.
  */
 export const slideSchema = z.enum(["opening", "terms", "check", "answer", "recap", "remedy", "results"]);
 export type Slide = z.infer<typeof slideSchema>;

@@ -74,6 +74,7 @@ const omitted = {
     isDeclaredDead: true,
   },
   side: { saved: true },
+  stop: { turnout: true },
 } as const;
 
 const sideSchema = z.omit(sideSnapshotSchema, omitted.side);
@@ -107,7 +108,11 @@ export function seatSnapshotOf(lab: LabSnapshot, isPhone = false): SeatSnapshot 
   return {
     ...omit(shared, omitted.lab),
     cities: shared.cities.map((city) => trimCity(city, isPhone)),
-    lesson: lesson && { ...lesson, act: lesson.act && pick(lesson.act, picked.act) },
+    lesson: lesson && {
+      ...lesson,
+      act: lesson.act && pick(lesson.act, picked.act),
+      ...(lesson.stop && { stop: omit(lesson.stop, omitted.stop) }),
+    },
     pods: pods.map(trimPod),
   };
 }

@@ -137,6 +137,8 @@ export const privateSeatStateSchema = z.object({
   votes: z.optional(z.partial(z.object({ first: z.int(), pick: z.int(), check: z.int() }))),
   /** Its answers to the questions before experiments, by poll. */
   predicted: z.optional(z.record(z.string(), z.int())),
+  /** Its answers to the questions at a lesson's stops, by the stop's id. */
+  stopAnswers: z.optional(z.record(z.string(), z.int())),
   /** Once the lesson is over: how many of its predictions were marked, if any, and how many as right. */
   score: z.optional(z.object({ right: z.int(), marked: z.int() })),
   /** The seat's latest attempt at the current merge exercise. */

@@ -55,7 +55,7 @@ export const teacherSnapshotSchema = z.object({
   isTakeawayNext: z.optional(z.literal(true)),
   /** The result's sentence. The Next button should send `approveText` while any word is `unapproved`. */
   preview: z.optional(z.object({ merge: textMergeSchema, unapproved: z.array(z.string()) })),
-  /** How many predict each answer so far. A first vote counts until its student votes again. */
+  /** How many have picked each answer to the prediction, or to a stop's question. A first vote counts until its student votes again. */
   counts: z.array(count),
   /** The city of each present student who has not yet done what the act asks. All, before anything is asked. */
   quiet: z.array(siteIdSchema),

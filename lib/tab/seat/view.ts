@@ -103,6 +103,7 @@ function commonFieldsOf(parts: SeatViewParts): CommonFields {
     tally: feed.privateState().tally,
     droppedVotes: feed.privateState().droppedVotes,
     predicted: feed.privateState().predicted,
+    stopAnswers: feed.privateState().stopAnswers,
     roomSide: feed.privateState().roomSide,
     host: feed.privateState().host,
     score: feed.privateState().score,

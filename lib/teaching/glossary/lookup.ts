@@ -35,3 +35,8 @@ export function splitAtTerms(text: string): readonly TextPart[] {
   }
   return [...parts, { text: text.slice(end) }].filter((part) => part.text !== "");
 }
+
+/** Every name of the glossary terms that a text mentions. */
+export function synonymsIn(text: string): readonly string[] {
+  return splitAtTerms(text).flatMap(({ term }) => (term === undefined ? [] : [term.name, ...term.synonyms]));
+}

@@ -7,13 +7,15 @@ import { nextButtonLabel } from "./labels";
 import { isChoosing, openPollIn, type Polled, polledIn } from "./polls";
 import { recapOf } from "./recap";
 import { finishedRunOf, shownRun } from "./runs";
-import type { Lesson } from "./schema";
+import type { Lesson, Stop } from "./schema";
 import { isTakeawayNext, type LessonState } from "./state";
+import { currentStop, isFinal } from "./stops";
 
 type Button = { readonly label: string; readonly command: StepCommand };
 
 /** Names the screen. The name changes whenever the same command would do something else. */
 export function positionOf(lesson: Lesson, state: LessonState): string {
+  if (state.atStop !== undefined) return `${state.atStop}/${state.slide ?? "stop"}`;
   const polled = polledIn(lesson, state);
   const recap = recapOf(lesson, state);
   if (recap !== null && recap.page > 0) return `recap/${recap.page}`;
@@ -36,6 +38,8 @@ export function buttonsOf(
   isSwitched: boolean,
 ): Forward & Pick<TeacherSnapshot, "position" | "backward"> {
   const position = positionOf(lesson, state);
+  const stop = currentStop(lesson, state);
+  if (stop !== undefined) return { position, ...atStop(lesson, state, stop, position) };
   const polled = polledIn(lesson, state);
   const backward = turnRecap(lesson, state, -1) ?? backwardOf(lesson, state, polled, position);
   const forward =
@@ -49,7 +53,7 @@ const asMain = ({ label, command }: Button): Forward => ({ next: label, forward:
 function nextStepButton(lesson: Lesson, state: LessonState, position: string): Button {
   const skipOptional = skipsOptional(lesson, state);
   return {
-    label: nextButtonLabel(lesson, { run: shownRun(state), isOver: state.isOver }, skipOptional),
+    label: nextButtonLabel(lesson, { ...state, run: shownRun(state) }, skipOptional),
     command: { do: "next", position, showTerms: true, ...(skipOptional && { skipOptional }) },
   };
 }
@@ -62,6 +66,17 @@ function inAct(lesson: Lesson, polled: Polled, position: string, isSwitched: boo
   return isAtResult && shouldChooseAgain(polled)
     ? { next: "Choose again", forward: { do: "back", position }, moveOn: onward }
     : asMain(onward);
+}
+
+function atStop(lesson: Lesson, state: LessonState, stop: Stop, position: string) {
+  const reveal = stop.question?.right === undefined ? "Show the class’s answers" : "Show the answer";
+  const isAsking = stop.question !== undefined && state.slide === null;
+  const canReopen = state.slide !== null && !isFinal(state, stop);
+  const backward: StepCommand = canReopen ? { do: "slide", show: null, position } : { do: "back", position };
+  return {
+    backward,
+    ...asMain(isAsking ? slideButton(reveal, "answer", position) : nextStepButton(lesson, state, position)),
+  };
 }
 
 /** The lobby and the closing screens. On the last one, the main button has a label and no command. */

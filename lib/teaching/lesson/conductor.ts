@@ -5,14 +5,15 @@ import type { LessonEvent, LessonEventOf } from "./events";
 import { applyDecision } from "./operator";
 import { fastForward, ifPlaying, postpone, startExplaining, startPlaying, withDeviation } from "./phases";
 import { isChoosing, openSecondVote, polledIn, recordVote, withdrawVotes } from "./polls";
-import { endRun, finishedRunOf, isFinished, shownRun, updateRun } from "./runs";
+import { entryAfter, partOf, runningOrder } from "./running-order";
+import { endRun, finishedRunOf, isFinished, shownIdOf, shownRun, updateRun } from "./runs";
 import type { Lesson } from "./schema";
 import { showSlide, showTakeaway } from "./slides";
 import { regroup, runOption, startRun } from "./start-run";
 import type { ActRun, LessonState, LessonTurn } from "./state";
+import { enterStop } from "./stops";
 import { exerciseActFor } from "./submissions";
 import { applyTick } from "./tick";
-import { actAfter } from "./upcoming";
 
 type Transition = Result<LessonState, string>;
 
@@ -41,6 +42,8 @@ function transition(
     case "skip":
       return isFinished(state) ? ok(state) : nextAct(lesson, resumeClock(state, event.atMs), event);
     case "act": {
+      const stop = lesson.stops?.find(({ id }) => id === event.id);
+      if (stop !== undefined) return ok(enterStop(state, stop));
       const index = lesson.acts.findIndex(({ id }) => id === event.id);
       if (index === -1) return err(`This lesson has no act ${event.id}.`);
       const finished = event.step === "explain" && finishedRunOf(state, index);
@@ -117,7 +120,9 @@ function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">):
 
 /** After a review, that may be the act whose prediction is still open. */
 function nextAct(lesson: Lesson, state: LessonState, event: LessonEventOf<"next" | "skip">): Transition {
-  const index = actAfter(lesson.acts, shownRun(state)?.index ?? -1, event.skipOptional);
+  const entry = entryAfter(runningOrder(lesson), shownIdOf(lesson, state), event.skipOptional);
+  if (entry?.stop) return ok(enterStop(state, entry.stop));
+  const index = entry?.index ?? lesson.acts.length;
   if (state.run?.index === index) return ok({ ...state, review: null, slide: null });
   const started = startRun(lesson, state, event, index, "predict");
   return event.type === "next" && event.showTerms ? withTermsShown(lesson, started) : started;
@@ -139,25 +144,24 @@ function closeChoice(lesson: Lesson, state: LessonState, event: LessonEventOf<"c
 function back(lesson: Lesson, state: LessonState, event: LessonEventOf<"back">): Transition {
   const run = shownRun(state);
   if (run === null)
-    return state.isOver
-      ? showActBefore(lesson, state, event, lesson.acts.length)
+    return state.isOver || state.atStop !== undefined
+      ? showPrevious(lesson, state, event)
       : showSlide(lesson, state, null);
   if (run.step !== "predict" || run.option !== undefined)
     return startRun(lesson, resumeClock(state, event.atMs), event, run.index, "predict");
   const lastAttempt = lesson.acts[run.index]?.choice && finishedRunOf(state, run.index);
-  return lastAttempt ? ok(review(state, lastAttempt)) : showActBefore(lesson, state, event, run.index);
+  return lastAttempt ? ok(review(state, lastAttempt)) : showPrevious(lesson, state, event);
 }
 
-/** Passes over the optional acts that were left out. Before the first act comes the lobby. */
-function showActBefore(
-  lesson: Lesson,
-  state: LessonState,
-  event: LessonEventOf<"back">,
-  index: number,
-): Transition {
-  const previous = lesson.acts.findLastIndex(
-    (act, i) => i < index && (!act.optional || finishedRunOf(state, i)),
+/** Passes over the optional acts that were left out. Before the first act or stop comes the lobby. */
+function showPrevious(lesson: Lesson, state: LessonState, event: LessonEventOf<"back">): Transition {
+  const order = runningOrder(lesson);
+  const at = order.findIndex((each) => partOf(each).id === shownIdOf(lesson, state));
+  const entry = (at === -1 ? order : order.slice(0, at)).findLast(
+    ({ act, index }) => !act?.optional || finishedRunOf(state, index),
   );
+  if (entry?.stop) return ok(enterStop(state, entry.stop));
+  const previous = entry?.index ?? -1;
   const finished = finishedRunOf(state, previous);
   if (finished) return ok(review(state, finished));
   const resumed = resumeClock(state, event.atMs);

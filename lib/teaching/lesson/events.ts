@@ -88,7 +88,7 @@ type EventFields = {
   /** Skips the rest of this act. */
   skip: Starting & { skipOptional?: boolean | undefined };
   includeOptional: { include: boolean };
-  /** Goes to an act. At the step `explain`, one that has a result is only shown again. */
+  /** Goes to an act or a stop. At the step `explain`, an act that has a result is only shown again. */
   act: Starting & {
     id: string;
     step: ActStep;

@@ -7,23 +7,23 @@ import type { SessionId } from "../../protocol/ids";
 import type { HandStep } from "../../protocol/lab/hand-step";
 import { isOperatorVerb } from "../../protocol/lab/hand-step";
 import type { Verb } from "../../protocol/verb";
+import { entryAfter, runningOrder } from "./running-order";
 import { actOf } from "./runs";
 import { type Act, type BreakVerb, isByHand, type Lesson, type PlacedVerb } from "./schema";
 import type { ActRun, LessonState } from "./state";
 import { modeOf } from "./submissions";
 import { tasks } from "./tasks";
-import { actAfter, actNumber } from "./upcoming";
+import { actNumber } from "./upcoming";
 
 /** Says what `next` will do. */
 export function nextButtonLabel(
   lesson: Lesson,
-  { run, isOver }: Pick<LessonState, "run" | "isOver">,
+  { run, isOver, atStop }: Pick<LessonState, "run" | "isOver" | "atStop">,
   skipOptional = false,
 ): string {
-  const upcoming = actAfter(lesson.acts, run?.index ?? -1, skipOptional);
   const act = actOf(lesson, run);
   if (run === null || act === undefined)
-    return isOver ? "The lesson is over" : startActLabel(lesson, upcoming);
+    return isOver ? "The lesson is over" : onwardLabel(lesson, atStop, skipOptional);
   switch (run.step) {
     case "predict":
       if (act.task.do === "merge") return "Show the solution";
@@ -37,16 +37,18 @@ export function nextButtonLabel(
     case "see":
       return act.heal && act.break.length > 0 ? "Heal and show the result" : "Show the result";
     case "explain":
-      return startActLabel(lesson, upcoming);
+      return onwardLabel(lesson, act.id, skipOptional);
     default:
       return unreachable(run);
   }
 }
 
-function startActLabel({ acts, conclusion }: Lesson, index: number): string {
-  const act = acts[index];
-  if (act === undefined) return conclusion === undefined ? "End the lesson" : "Show the conclusion";
-  return `Start act ${actNumber(acts, index)}: ${act.title}`;
+function onwardLabel(lesson: Lesson, from: string | undefined, skipOptional: boolean): string {
+  const entry = entryAfter(runningOrder(lesson), from, skipOptional);
+  if (entry === undefined) return lesson.conclusion === undefined ? "End the lesson" : "Show the conclusion";
+  if (entry.stop)
+    return `${entry.stop.question ? "Ask your question" : "Stop for your slides"}: ${entry.stop.title}`;
+  return `Start act ${actNumber(lesson.acts, entry.index)}: ${entry.act.title}`;
 }
 
 function breakStepLabel(act: Act, from: number): string | null {

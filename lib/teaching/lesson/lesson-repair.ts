@@ -44,10 +44,11 @@ export const newAct: Act = {
   heal: true,
   result: "failover",
   takeaway: takeawayFor("failover"),
+  row: { label: "Saved votes lost in the crash", figure: "lost-writes" },
   expect: [],
 };
 
-/** Returns `wanted`, with a numeric suffix if an act already has that id. */
+/** Returns `wanted`, with a numeric suffix if an act or a stop already has that id. */
 export function freeId(wanted: string, acts: readonly { readonly id?: unknown }[]): string {
   const taken = new Set(acts.map(({ id }) => id));
   const base = wanted.replace(/-\d+$/, "").slice(0, 60);
@@ -62,7 +63,7 @@ export type RepairedLesson = { readonly lesson: Lesson; readonly problems: reado
 /** Repair gives up after this many problems. */
 const maxProblems = 50;
 /** The schema's length limits for strings and lists, largest first. */
-const textLimits = [300, 100];
+const textLimits = [300, 100, 60];
 const listLimits = [100, 30, 20, 14, 4];
 
 export const missing = "(missing)";
@@ -73,7 +74,12 @@ export const blankAct = {
   task: { do: "none" },
   say: { predict: missing, break: missing, see: missing, explain: missing },
 };
-const placeholders = { name: missing, minutes: 10, acts: [blankAct] };
+const placeholders = {
+  name: missing,
+  minutes: 10,
+  acts: [blankAct],
+  stops: [{ title: missing, minutes: 5 }],
+};
 
 type PathSegment = string | number;
 
@@ -224,10 +230,10 @@ function shorthands(steps: readonly PathSegment[], given: unknown): readonly unk
 }
 
 function placeholderAt(draft: unknown, steps: readonly PathSegment[]): unknown {
-  const { acts } = draft as { readonly acts: readonly unknown[] };
+  const { acts, stops } = draft as { readonly acts: readonly unknown[]; readonly stops?: unknown };
   const id = freeId(
-    "act",
-    acts.map((act) => Object(act)),
+    steps[0] === "stops" ? "stop" : "act",
+    [acts, stops].flat().map((part) => Object(part)),
   );
   const shape = steps.map((step) => (typeof step === "number" ? 0 : step));
   switch (shape.join(".")) {
@@ -235,9 +241,14 @@ function placeholderAt(draft: unknown, steps: readonly PathSegment[]): unknown {
       return [{ ...blankAct, id }];
     case "acts.0":
       return { ...blankAct, id };
+    case "stops":
+    case "stops.0":
+      return undefined;
     case "acts.0.id":
+    case "stops.0.id":
       return id;
     case "acts.0.predict.answers":
+    case "stops.0.question.answers":
       return [missing, missing];
     case "acts.0.terms.0.text":
     case "acts.0.takeaway.text":
@@ -246,6 +257,10 @@ function placeholderAt(draft: unknown, steps: readonly PathSegment[]): unknown {
     case "acts.0.predict.answers.0":
     case "acts.0.predict.ask":
     case "acts.0.terms.0.term":
+    case "stops.0.question.ask":
+    case "stops.0.question.answers.0":
+    case "stops.0.question.why.0":
+    case "acts.0.row.label":
     case "acts.0.check.ask":
     case "acts.0.check.answers.0":
     case "acts.0.check.why.0":

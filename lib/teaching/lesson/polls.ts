@@ -7,6 +7,7 @@ import type { LessonEventOf } from "./events";
 import { actOf, runsOf, shownRun } from "./runs";
 import type { Act, Lesson } from "./schema";
 import type { ActRun, LessonState, Votes } from "./state";
+import { answerAtStop, currentStop, withdrawAtStop } from "./stops";
 
 type Kind = Poll["kind"];
 
@@ -80,8 +81,11 @@ export function openPollIn(polled: Polled): Poll | null {
 export function recordVote(
   lesson: Lesson,
   state: LessonState,
-  { type, seat, index, act, poll }: LessonEventOf<"answer" | "pick">,
+  vote: LessonEventOf<"answer" | "pick">,
 ): Result<LessonState, string> {
+  const stop = currentStop(lesson, state);
+  if (stop !== undefined) return answerAtStop(state, stop, vote);
+  const { type, seat, index, act, poll } = vote;
   const polled = polledIn(lesson, state, state.slide === "check" ? shownRun(state) : state.run);
   const kind = polled && (type === "answer" ? openQuestionIn(polled) : isChoosing(polled) && "choice");
   if (!polled || !kind) return err("No question is open.");
@@ -94,6 +98,8 @@ export function recordVote(
 
 /** Removed students may be back in other seats, and would count twice. Answers that were already marked are kept. */
 export function withdrawVotes(lesson: Lesson, state: LessonState, seats: readonly string[]): LessonState {
+  const stop = currentStop(lesson, state);
+  if (stop !== undefined) return withdrawAtStop(state, stop, seats);
   const polled = polledIn(lesson, state, state.run);
   if (polled === null) return state;
   const kinds: Kind[] = polled.run.step === "explain" ? [] : ["prediction", "revote"];

@@ -7,6 +7,7 @@ import { restoreSettings } from "../../protocol/restore/settings";
 import { exercises } from "../exercise/exercises";
 import { withOption } from "./choice";
 import { correctionOf } from "./edits";
+import { restoreSummary } from "./restore-summary";
 import { type Act, type BreakVerb, type Lesson, type LessonInput, lessonSchema } from "./schema";
 import { minSitesFor, resolveSizes } from "./sizes";
 import { tasks } from "./tasks";
@@ -53,11 +54,21 @@ function lessonFrom(value: unknown): Result<Lesson, Problem> {
       return err({ path: jsonPath(["acts", i]) + problem.path.slice(1), expected: problem.expected });
     }
   }
-  const problem = summaryProblem(parsed.data);
-  return problem === null ? ok(parsed.data) : err(problem);
+  const problem = summaryProblem(parsed.data) ?? stopProblem(parsed.data);
+  return problem === null ? ok(restoreSummary(parsed.data)) : err(problem);
 }
 
-/** A cell may name an act that has since been removed, and is then shown as not measured. */
+function stopProblem({ acts, stops = [] }: Lesson): Problem | null {
+  for (const [i, { id, after }] of stops.entries()) {
+    if ([...acts, ...stops.slice(0, i)].some((other) => other.id === id))
+      return { path: `$.stops[${i}].id`, expected: "expected an id that no act or earlier stop uses" };
+    if (after !== undefined && !acts.some((act) => act.id === after))
+      return { path: `$.stops[${i}].after`, expected: "expected the id of an act" };
+  }
+  return null;
+}
+
+/** A row may name an act that has since been removed, and is then left out. */
 function summaryProblem({ summary }: Lesson): Problem | null {
   const at = summary?.rows.findIndex(({ cells }) => cells.length !== summary.columns.length) ?? -1;
   return at === -1

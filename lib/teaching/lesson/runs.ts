@@ -44,13 +44,18 @@ export function isFinished(state: LessonState): boolean {
   return state.isOver && shownRun(state) === null;
 }
 
+/** The id of the act or the stop on the class's screens. */
+export function shownIdOf({ acts }: Lesson, state: LessonState): string | undefined {
+  return state.atStop ?? acts[shownRun(state)?.index ?? -1]?.id;
+}
+
 /** A run's act, with the option that it runs. */
 export function actOf({ acts }: Lesson, run: ActRun | null | undefined): Act | undefined {
   const act = run ? acts[run.index] : undefined;
   return act && withOption(act, run?.option);
 }
 
-export function endRun(state: LessonState): LessonState {
+export function endRun({ atStop: _, ...state }: LessonState): LessonState {
   return { ...state, run: null, past: runsOf(state), review: null, slide: null };
 }
 

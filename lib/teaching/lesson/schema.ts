@@ -153,24 +153,25 @@ const predictSchema = z
   .check(listsEachAnswer);
 export type Prediction = z.infer<typeof predictSchema>;
 
+const answerIndex = z.int().check(z.gte(0));
+const explanations = z.array(z.string().check(z.maxLength(300)));
+
+type Solved = { answers: string[]; right?: number | undefined; why?: string[] | undefined };
+const solvesItsAnswers = [
+  z.refine<Solved>(({ answers, right = 0 }) => right < answers.length, {
+    path: ["right"],
+    error: "expected the index of an answer, counting from 0",
+  }),
+  z.refine<Solved>(({ answers, why = answers }) => why.length === answers.length, {
+    path: ["why"],
+    error: "expected one explanation for each answer",
+  }),
+];
+
 /** A question that applies the act's idea to a new case. `why` explains each answer, including the right one. */
 const checkSchema = z
-  .strictObject({
-    ...questionFields,
-    right: z.int().check(z.gte(0)),
-    why: z.array(z.string().check(z.maxLength(300))),
-  })
-  .check(
-    listsEachAnswer,
-    z.refine(({ answers, right }) => right < answers.length, {
-      path: ["right"],
-      error: "expected the index of an answer, counting from 0",
-    }),
-    z.refine(({ answers, why }) => why.length === answers.length, {
-      path: ["why"],
-      error: "expected one explanation for each answer",
-    }),
-  );
+  .strictObject({ ...questionFields, right: answerIndex, why: explanations })
+  .check(listsEachAnswer, ...solvesItsAnswers);
 
 const bound = z.optional(z.number());
 const measureExpectation = z.strictObject({
@@ -311,11 +312,28 @@ const actSchema = z.strictObject({
   /** Follows the takeaway: a cure that the lab cannot demonstrate or, under its own heading, a further point. */
   remedy: z.optional(slideTermSchema),
   check: z.optional(checkSchema),
-  /** The act's row in the conclusion's table. See `conclusionTableOf`. */
+  /** The act's row in the conclusion's table. See `conclusionTablesOf`. */
   row: z.optional(actRowSchema),
   expect: z._default(z.array(z.union([measureExpectation, expectSchema])).check(z.maxLength(100)), []),
 });
 export type Act = z.infer<typeof actSchema>;
+
+/** A place for the teacher's own slides or, with `question`, for a question that needs no experiment. */
+const stopSchema = z.strictObject({
+  id,
+  title,
+  minutes,
+  /** The act that it follows. Without one, it comes before the first act. */
+  after: z.optional(id),
+  /** A speaking note, which only the teacher sees. */
+  say: z.optional(text),
+  question: z.optional(
+    z
+      .strictObject({ ...questionFields, right: z.optional(answerIndex), why: z.optional(explanations) })
+      .check(listsEachAnswer, ...solvesItsAnswers),
+  ),
+});
+export type Stop = z.infer<typeof stopSchema>;
 
 /** The lesson's language tag, for line breaking and screen readers. */
 const lang = z
@@ -337,6 +355,7 @@ export const lessonSchema = z.strictObject({
   /** What students should be able to do afterwards. */
   objectives: z.optional(z.array(text).check(z.maxLength(20))),
   acts: z.array(actSchema).check(z.minLength(1), z.maxLength(30)),
+  stops: z.optional(z.array(stopSchema).check(z.maxLength(30))),
 });
 export type Lesson = z.infer<typeof lessonSchema>;
 /** A lesson before defaults are applied. */

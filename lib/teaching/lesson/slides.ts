@@ -6,6 +6,7 @@ import { type Polled, polledIn, votesIn, withVotes } from "./polls";
 import { shownRun } from "./runs";
 import type { Lesson } from "./schema";
 import type { LessonState } from "./state";
+import { currentStop, showAtStop } from "./stops";
 
 type Transition = Result<LessonState, string>;
 
@@ -24,6 +25,8 @@ export function showSlide(
   slide: Slide | null,
   recapPage = 0,
 ): Transition {
+  const stop = currentStop(lesson, state);
+  if (stop !== undefined) return showAtStop(state, stop, slide);
   const polled = polledIn(lesson, state);
   if (slide === "check" || slide === "answer") return showCheck(polled, slide);
   if (slide === "terms" && !(polled?.run.step === "predict" && polled.act.terms?.length))

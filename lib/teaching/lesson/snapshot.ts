@@ -6,7 +6,7 @@ import type { ActSnapshot, LessonSnapshot } from "../../protocol/lab/lesson";
 import { describeBlocker, shownBlocker } from "./blockers";
 import { deadlineOf, heldOffline, offlineForMs } from "./by-hand";
 import { withOption } from "./choice";
-import { conclusionTableOf } from "./conclusion";
+import { conclusionTablesOf } from "./conclusion";
 import { figuresOf } from "./defaults";
 import type { Progress } from "./events";
 import { headlineOf } from "./headline";
@@ -17,6 +17,7 @@ import { recapOf } from "./recap";
 import { actOf, heldRunOf, isFinished, shownResultOf, shownRun } from "./runs";
 import { type Act, type Gate, type Lesson, languageOf } from "./schema";
 import type { ActRun, LessonState, PlayingRun } from "./state";
+import { currentStop, shownStop } from "./stops";
 import { solvedBy, taskOf } from "./submissions";
 import { chosenSystem, systemLabelOf } from "./system-label";
 import { isGateUnreachable, nextTransitionAt, writesSinceLastStep } from "./tick";
@@ -47,7 +48,7 @@ export function lessonSnapshot(
     ...actSnapshot(lesson, each, index, state),
     ...(now.switched && index === state.run?.index && { system: chosenSystem(now.switched).words }),
   }));
-  const summary = conclusionTableOf(lesson, (index) => Boolean(acts[index]?.result));
+  const stop = currentStop(lesson, state);
   return {
     name: lesson.name,
     ...(lang !== undefined && { lang }),
@@ -58,8 +59,12 @@ export function lessonSnapshot(
     ...(isOver &&
       lesson.conclusion !== undefined && {
         conclusion: lesson.conclusion,
-        ...(summary && { summary }),
+        tables: conclusionTablesOf(lesson, (index) => Boolean(acts[index]?.result)),
       }),
+    ...(lesson.stops && {
+      stops: lesson.stops.map(({ id, title, after }) => ({ id, title, ...(after && { after }) })),
+    }),
+    ...(stop && { stop: shownStop(state, stop, now.isHere) }),
     acts,
     act:
       run === null || act === undefined

@@ -128,12 +128,14 @@ export type Votes = Readonly<Record<string, number>>;
 
 /** A class's progress through a lesson, as plain data. The server stores it, so a change of shape needs a converter. */
 export type LessonState = {
-  /** The only run whose pod is open. Null in the lobby and after the last act. */
+  /** The only run whose pod is open. Null in the lobby, at a stop and after the last act. */
   readonly run: ActRun | null;
   /** The finished runs, oldest first. */
   readonly past: readonly ActRun[];
   /** The finished run that the class is looking at instead. */
   readonly review: Pick<ExplainingRun, "round" | "showsTakeaway"> | null;
+  /** The id of the stop that the class is at. */
+  readonly atStop?: string;
   readonly isOver: boolean;
   readonly rounds: number;
   /** The slide that covers the current step's own screen. */
@@ -142,7 +144,7 @@ export type LessonState = {
   readonly recapPage: number;
   /** `polls.ts` makes the keys. */
   readonly polls: Readonly<Record<string, Votes | undefined>>;
-  /** The acts whose check question has been answered and revealed. */
+  /** The acts and stops whose question has been answered and revealed. */
   readonly finalChecks: readonly string[];
   /** The latest passing merge function, or else the latest attempt, by act and seat. */
   readonly written: Readonly<Record<string, Readonly<Record<string, MergeAttempt>>>>;

@@ -9,10 +9,12 @@ import { scriptBeforeFault } from "./labels";
 import { describeDecision } from "./operator";
 import { teacherPolls } from "./poll-snapshot";
 import { openPollIn, type Polled, polledIn } from "./polls";
+import { entryAfter, runningOrder } from "./running-order";
+import { shownIdOf } from "./runs";
 import type { Act, Lesson } from "./schema";
 import { isTakeawayNext, type LessonState, type PlayingRun } from "./state";
+import { countsAt, currentStop, scriptAt } from "./stops";
 import { exerciseActFor, functionsIn } from "./submissions";
-import { actAfter } from "./upcoming";
 
 /**
  * The teacher-only state. It includes the vote counts, which the class sees only after the result. The caller adds the
@@ -24,7 +26,9 @@ export function teacherSnapshot(
   now: { readonly cities?: number; readonly isSwitched?: boolean } = {},
 ): Omit<TeacherSnapshot, "quiet"> {
   const polled = polledIn(lesson, state);
-  const upcoming = actAfter(lesson.acts, polled?.run.index ?? -1, skipsOptional(lesson, state));
+  const stop = currentStop(lesson, state);
+  const upcoming =
+    entryAfter(runningOrder(lesson), shownIdOf(lesson, state), skipsOptional(lesson, state))?.index ?? -1;
   const common = {
     ...buttonsOf(lesson, state, now.isSwitched ?? false),
     ...(lesson.acts.some(({ optional }) => optional) && {
@@ -35,8 +39,8 @@ export function teacherSnapshot(
   if (polled === null)
     return {
       ...common,
-      say: scriptOutsideActs(lesson, state),
-      counts: [],
+      say: stop ? scriptAt(state, stop) : scriptOutsideActs(lesson, state),
+      counts: stop ? countsAt(state, stop) : [],
       ...(!state.isOver && shortfallOf(lesson, upcoming, now.cities)),
     };
   const { act, run } = polled;

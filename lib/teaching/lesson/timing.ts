@@ -84,10 +84,11 @@ export function secondsOf(acts: readonly Act[]) {
 }
 
 /** Divides the lesson's minutes, in seconds, without its optional acts. `spare` is negative if it overruns. */
-export function scheduleOf({ minutes, opening, acts }: Lesson) {
+export function scheduleOf({ minutes, opening, acts, stops = [] }: Lesson) {
   const core = acts.filter(({ optional }) => !optional);
   const { running, answering, talking } = secondsOf(core);
   const framing = opening === undefined ? 0 : allowances.opening + allowances.conclusion;
-  const parts = { joining: allowances.joining, framing, running, answering, talking };
+  const stopped = 60 * sum(stops.map((stop) => stop.minutes));
+  const parts = { joining: allowances.joining, framing, running, answering, talking, stopped };
   return { ...parts, spare: 60 * minutes - sum(Object.values(parts)) };
 }

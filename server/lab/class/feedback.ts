@@ -7,6 +7,7 @@ import { polledIn, votesOfSeat } from "../../../lib/teaching/lesson/polls";
 import { standingResultOf } from "../../../lib/teaching/lesson/result";
 import { heldRunOf } from "../../../lib/teaching/lesson/runs";
 import type { ActRun } from "../../../lib/teaching/lesson/state";
+import { stopAnswersOf } from "../../../lib/teaching/lesson/stops";
 import type { ServerClock } from "../../clock";
 import type { Pod } from "../../pod/pod";
 import { hostOf } from "../room";
@@ -182,6 +183,7 @@ export function createFeedbackTracker(options: {
       const losses = isHeld ? held?.losses : lost.get(pod ?? classPod(state())?.id);
       return {
         ...votesOfSeat(polled, seatId),
+        ...(classState && stopAnswersOf(classState.lesson, classState.lessonState, seatId)),
         ...scoreOf(state(), seatId),
         ...(tried && { tried }),
         ...(predicted.length > 0 && { predicted: Object.fromEntries(predicted) }),

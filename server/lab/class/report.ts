@@ -9,6 +9,7 @@ import { reportedPolls, total } from "../../../lib/teaching/lesson/poll-snapshot
 import { polledIn } from "../../../lib/teaching/lesson/polls";
 import { actOf, endRun, finishedRunOf, shownRun } from "../../../lib/teaching/lesson/runs";
 import { lessonSnapshot } from "../../../lib/teaching/lesson/snapshot";
+import { reportedQuestions } from "../../../lib/teaching/lesson/stops";
 import { submissionsIn } from "../../../lib/teaching/lesson/submissions";
 import { actNumber } from "../../../lib/teaching/lesson/upcoming";
 import { cityById } from "../../catalogue";
@@ -37,6 +38,7 @@ export function classReportOf(lab: LabState): ClassReport | null {
   );
   const earlier = acts.flatMap((_, index) => earlierAttemptsAt(classState, index));
   const played = [...latest, ...earlier];
+  const questions = reportedQuestions(classState.lesson, classState.lessonState);
   // A city keeps its row after its last seat has gone, so that the rows add up.
   const writers = played.flatMap(({ tallies }) => Object.keys(tallies?.savedBy ?? {}));
   const present = { seats: lab.seats.filter(({ isBot, hasAttended }) => isBot || hasAttended) };
@@ -54,12 +56,14 @@ export function classReportOf(lab: LabState): ClassReport | null {
     // A student who was removed later still took part, even one who came too late for an act's start but answered.
     students: Math.max(
       countStudents(present.seats),
+      ...questions.map(({ counts }) => total(counts)),
       ...played.flatMap(({ act, attendance = 0 }) => [attendance, total(act.expected ?? [])]),
     ),
     bots: lab.seats.filter(({ isBot }) => isBot).length,
     acts: latest.map(({ act }) => act),
     ...(earlier.length > 0 && { earlierAttempts: earlier.map(({ act }) => act) }),
     ...(lab.experiments.length > 0 && { whatIf: placedExperimentsOf(lab) }),
+    ...(questions.length > 0 && { questions }),
     written: submissionsIn(classState.lesson, classState.lessonState),
     cities: [...sites].map((site) => {
       const seats = seatsInCity(present, site);

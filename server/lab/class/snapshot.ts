@@ -12,7 +12,7 @@ import { switchedClusterOf } from "../../../lib/teaching/lesson/result";
 import { actOf, plannedAbsences, runsOf } from "../../../lib/teaching/lesson/runs";
 import { minSitesFor } from "../../../lib/teaching/lesson/sizes";
 import { lessonSnapshot } from "../../../lib/teaching/lesson/snapshot";
-import type { LessonState } from "../../../lib/teaching/lesson/state";
+import { reportedQuestions } from "../../../lib/teaching/lesson/stops";
 import { teacherSnapshot } from "../../../lib/teaching/lesson/teacher-snapshot";
 import { offersWhatIf } from "../../../lib/teaching/lesson/what-if";
 import { cityById } from "../../catalogue";
@@ -22,6 +22,7 @@ import type { Seating } from "../seating";
 import { seatsByCity } from "../seats";
 import {
   activeLesson,
+  type ClassState,
   classPod,
   hasGroups,
   hasOneCluster,
@@ -64,7 +65,7 @@ export function classSnapshot(
         isHere: seating.isHere,
         switched,
       }),
-      ...((hasReport(classState.lessonState) || lab.experiments.length > 0) && {
+      ...((hasReport(classState) || lab.experiments.length > 0) && {
         reportToken: reportTokenOf(lab),
       }),
     },
@@ -195,7 +196,11 @@ function citySnapshot(
   };
 }
 
-/** A report exists once an act has been played or a merge function submitted. */
-function hasReport(state: LessonState): boolean {
-  return runsOf(state).some(({ result }) => result !== null) || Object.keys(state.written).length > 0;
+/** A report exists once an act has been played, a merge function submitted or a stop's question answered. */
+function hasReport({ lesson, lessonState: state }: ClassState): boolean {
+  return (
+    runsOf(state).some(({ result }) => result !== null) ||
+    Object.keys(state.written).length > 0 ||
+    reportedQuestions(lesson, state).length > 0
+  );
 }

@@ -8,7 +8,7 @@ export function studentsHere({ students, cities }: LabSnapshot): number {
 
 /** The students whom the open poll counts: those who are connected, and those who answered before they left. */
 export function studentsPolled(lab: LabSnapshot): number {
-  return studentsHere(lab) + (lab.lesson?.act?.answeredAway ?? 0);
+  return studentsHere(lab) + (lab.lesson?.act?.answeredAway ?? lab.lesson?.stop?.turnout?.away ?? 0);
 }
 
 /** Whether the class has outgrown the map, so that a city no longer identifies a student. */

@@ -44,6 +44,7 @@ export function ConsoleFooter({
   const page = lab.pagePreviews?.find((each) => each.pod === pod?.id)?.merge;
   const dropped = page === undefined ? 0 : page.crdt.kept - page.lww.kept;
   const doneCount = act?.poll ? act.answered : (lab.teacher?.done ?? 0);
+  const answered = lab.lesson?.stop?.turnout?.answered;
   return (
     <footer className="flex flex-wrap items-baseline gap-x-6 gap-y-1 text-base">
       <Count value={presentCount} label={bots === 0 ? here : `${here}, and ${formatCount(bots, "bot")}`} />
@@ -63,6 +64,9 @@ export function ConsoleFooter({
         </div>
       )}
       {done !== null && <Count value={doneCount} label={`${doneCount === 1 ? "has" : "have"} ${done}`} />}
+      {answered !== undefined && (
+        <Count value={answered} label={`${answered === 1 ? "has" : "have"} answered`} />
+      )}
       {pendingSites.length > 0 && (
         <Count
           value={pendingSites.length}

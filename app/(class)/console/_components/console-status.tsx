@@ -90,6 +90,7 @@ function statusText({ lab, pod, server, latest }: ConsoleStatusProps, trouble: s
   const hasActionText = latest !== undefined && latest.text !== "";
   if (hasActionText && latest.state === "pending") return `${latest.text}…`;
   if (hasActionText) return [trouble ?? `${latest.text}.`, latest.note].filter(Boolean).join(" ");
+  if (lab.lesson?.stop) return describeStop(lab.lesson.stop);
   if (lab.lesson?.slide) return slideTexts[lab.lesson.slide];
   if (lab.lesson?.isOver === true) return "The class report is ready.";
   const act = lab.lesson?.act ?? null;
@@ -99,6 +100,11 @@ function statusText({ lab, pod, server, latest }: ConsoleStatusProps, trouble: s
   if (pod === null) return act === null ? "Sites light up as students join." : describeStep(act);
   if (pod.sites.every(({ status }) => status === "empty")) return "Nobody is here yet.";
   return trouble ?? (act === null ? connectedHeadline(pod, lab.cities) : describeStep(act));
+}
+
+function describeStop({ question, poll }: NonNullable<LessonSnapshot["stop"]>): string {
+  if (question === undefined) return "Show your slides. The lesson waits until you press Next.";
+  return poll ? "The class is answering your question." : "The projector shows the class’s answers.";
 }
 
 /** Null while all is well. */

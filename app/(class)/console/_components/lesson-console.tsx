@@ -43,7 +43,7 @@ type Props = {
 
 const botsAtOnce = 10;
 
-export const isInLobby = ({ lesson }: LabSnapshot) => lesson?.act === null && !lesson.isOver;
+export const isInLobby = ({ lesson }: LabSnapshot) => lesson?.act === null && !lesson.isOver && !lesson.stop;
 
 /** The console of a lesson: its plan, beside what the room sees or the map. */
 export function LessonConsole(props: Props) {

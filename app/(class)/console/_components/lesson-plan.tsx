@@ -10,6 +10,7 @@ import { AuthoredText, quotable, useLessonTextAttributes } from "@/app/_shared/u
 import { capitalise } from "@/lib/protocol/format";
 import { type ActSnapshot, type ActStep, actSteps, type LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { TeacherSnapshot } from "@/lib/protocol/lab/teacher";
+import { partOf, runningOrder } from "@/lib/teaching/lesson/running-order";
 import { actNumber } from "@/lib/teaching/lesson/upcoming";
 import { MergeFunctionPicker } from "./class-functions";
 import { PollCounts } from "./poll-counts";
@@ -18,7 +19,7 @@ import { PollCounts } from "./poll-counts";
 const longTitleChars = 40;
 const longScriptChars = 100;
 
-type Jump = (act: ActSnapshot) => void;
+type Jump = (id: string) => void;
 
 /** The sidebar: finished acts with their results, the current act with its script and question, and upcoming acts. */
 export function LessonPlan({
@@ -49,16 +50,19 @@ export function LessonPlan({
   readonly runLessonCommand: RunLessonCommand;
   readonly back: (() => void) | null;
 }) {
-  const { acts, act } = lesson;
+  const { acts, act, stop } = lesson;
+  const order = runningOrder(lesson);
   const langProps = useLessonTextAttributes();
-  const onJump: Jump = ({ id }) => void runLessonCommand("", { do: "act", id, showTerms: true });
-  const currentIndex = lesson.isOver ? acts.length : (act?.index ?? -1);
+  const onJump: Jump = (id) => void runLessonCommand("", { do: "act", id, showTerms: true });
+  const currentIndex = lesson.isOver
+    ? order.length
+    : order.findIndex((entry) => partOf(entry).id === (stop ?? act)?.id);
   const current = useScrollToAct(currentIndex, lesson.slide ?? act?.step);
-  const title = act === null ? lesson.name : (acts[act.index]?.title ?? "");
+  const title = act === null ? (stop?.title ?? lesson.name) : (acts[act.index]?.title ?? "");
   return (
     <div className="-mx-2 mt-4.5 flex min-h-0 flex-1 flex-col px-2 wrap-anywhere lg:overflow-y-auto">
       <div className="max-lg:hidden">
-        <ActList acts={acts} from={0} to={currentIndex} onJump={onJump} label="Earlier acts" />
+        <ActList lesson={lesson} from={0} to={currentIndex} onJump={onJump} label="Earlier acts" />
       </div>
       <section
         ref={current}
@@ -124,12 +128,18 @@ export function LessonPlan({
         {children}
       </section>
       <div className="mt-auto pt-6 max-lg:hidden">
-        <ActList acts={acts} from={currentIndex + 1} to={acts.length} onJump={onJump} label="Upcoming acts" />
+        <ActList
+          lesson={lesson}
+          from={currentIndex + 1}
+          to={order.length}
+          onJump={onJump}
+          label="Upcoming acts"
+        />
       </div>
       <details className="mt-4 lg:hidden">
         <summary className="w-fit text-muted">All acts</summary>
         <ActControls act={act} teacher={teacher} runLessonCommand={runLessonCommand} back={back} />
-        <ActList acts={acts} from={0} to={acts.length} onJump={onJump} label="All acts" />
+        <ActList lesson={lesson} from={0} to={order.length} onJump={onJump} label="All acts" />
       </details>
     </div>
   );
@@ -146,13 +156,13 @@ function useScrollToAct(index: number, step: string | undefined) {
 }
 
 function ActList({
-  acts,
+  lesson,
   from,
   to,
   onJump,
   label,
 }: {
-  readonly acts: readonly ActSnapshot[];
+  readonly lesson: LessonSnapshot;
   readonly from: number;
   readonly to: number;
   readonly onJump: Jump;
@@ -161,24 +171,30 @@ function ActList({
   if (from >= to) return null;
   return (
     <ol aria-label={label} start={from + 1}>
-      {acts.slice(from, to).map((act, i) => (
-        <li key={act.id}>
-          <button
-            type="button"
-            title={`Go to “${act.title}”`}
-            className="-mx-2 flex min-h-8 w-[calc(100%+1rem)] items-baseline gap-2.5 rounded-lg px-2 py-1 text-left hover:bg-sunken"
-            onClick={() => onJump(act)}
-          >
-            <span className="min-w-4 shrink-0 font-medium text-muted">{actNumber(acts, from + i)}</span>
-            <span className="flex min-w-0 flex-1 flex-wrap items-baseline justify-between gap-x-2.5 leading-tight">
-              <span>
-                <AuthoredText>{act.title}</AuthoredText>
+      {runningOrder(lesson)
+        .slice(from, to)
+        .map((entry) => (
+          <li key={partOf(entry).id}>
+            <button
+              type="button"
+              title={`Go to “${partOf(entry).title}”`}
+              className="-mx-2 flex min-h-8 w-[calc(100%+1rem)] items-baseline gap-2.5 rounded-lg px-2 py-1 text-left hover:bg-sunken"
+              onClick={() => onJump(partOf(entry).id)}
+            >
+              <span className="min-w-4 shrink-0 font-medium text-muted">
+                {entry.act && actNumber(lesson.acts, entry.index)}
               </span>
-              <span className="text-note text-muted">{summariseResult(act)}</span>
-            </span>
-          </button>
-        </li>
-      ))}
+              <span className="flex min-w-0 flex-1 flex-wrap items-baseline justify-between gap-x-2.5 leading-tight">
+                <span>
+                  <AuthoredText>{partOf(entry).title}</AuthoredText>
+                </span>
+                <span className="text-note text-muted">
+                  {entry.act ? summariseResult(entry.act) : "stop"}
+                </span>
+              </span>
+            </button>
+          </li>
+        ))}
     </ol>
   );
 }

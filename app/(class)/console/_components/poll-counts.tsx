@@ -15,7 +15,7 @@ const longAnswerChars = 36;
 
 /** The choice, the check or the prediction, with the live counts that the projector does not show. */
 export function PollCounts({
-  lesson: { act, acts, slide },
+  lesson: { act, acts, slide, stop },
   teacher: { picks, check, counts, firstVote, position },
   runLessonCommand,
 }: {
@@ -23,6 +23,16 @@ export function PollCounts({
   readonly teacher: TeacherSnapshot;
   readonly runLessonCommand: RunLessonCommand;
 }) {
+  if (stop?.question)
+    return (
+      <Counts
+        ask={stop.question.ask}
+        title={stop.poll ? "Answers (only you can see these)" : "Answers"}
+        answers={displayedAnswers(stop.question)}
+        counts={counts}
+        noteOn={({ index }) => index === stop.question?.solution?.right && "right"}
+      />
+    );
   if (act === null || slide === "terms") return null;
   const { choice, attempts } = acts[act.index] ?? {};
   if (picks && choice) {

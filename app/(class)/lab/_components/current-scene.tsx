@@ -30,6 +30,7 @@ const TaskScene = lazyComponent(async () => (await import("./task-scene")).TaskS
 const QuestionScene = lazyComponent(async () => (await import("./question-scene")).QuestionScene);
 const CheckAnswerScene = lazyComponent(async () => (await import("./question-scene")).CheckAnswerScene);
 const TermsScene = lazyComponent(async () => (await import("./question-scene")).TermsScene);
+const StopScene = lazyComponent(async () => (await import("./question-scene")).StopScene);
 const PromptScene = lazyComponent(async () => (await import("./prompt-scene")).PromptScene);
 /** Loaded lazily, because only merge lessons need the exercise runner. */
 const MergeScene = lazyComponent(async () => (await import("./merge-scene")).MergeScene);
@@ -72,6 +73,7 @@ export function CurrentScene({
       view.act?.step,
       view.prompt,
       view.snapshot?.lesson?.act?.poll?.id,
+      view.snapshot?.lesson?.stop?.id,
       current,
     ].join(),
     false,
@@ -209,6 +211,8 @@ export function CurrentScene({
       );
     case "answer":
       return <CheckAnswerScene view={view} footer={footer} />;
+    case "stop":
+      return <StopScene view={view} seat={seat} footer={footer} />;
     case "terms":
       return <TermsScene view={view} footer={footer} />;
     case "booked-twice": {

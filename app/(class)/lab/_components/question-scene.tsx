@@ -5,6 +5,7 @@ import { namesOfClass, primaryTermOf } from "@/app/_shared/site/names";
 import { AuthoredText, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
 import { listOf } from "@/lib/protocol/format";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
+import type { ShownStop } from "@/lib/protocol/lab/stop";
 import type { RunningSeat, Seat } from "@/lib/tab/view-model";
 import { Answers, type Ballot } from "./answers";
 import { CityHeader, ownMarkOf } from "./city-header";
@@ -123,12 +124,46 @@ export function describeCluster(view: RunningSeat): string {
   return `${isOwnPrimary(view) ? "You are" : `${namesOfClass(view.snapshot)(primary)} is`} the ${primaryTermOf(view.podSnapshot)}.`;
 }
 
-/** The check's right answer and the student's own, each with its explanation. */
+/** A stop for the teacher's slides, or its question, or the answer to that. */
+export function StopScene({ view, seat, footer }: Props & { readonly seat: Seat }) {
+  const stop = view.snapshot?.lesson?.stop;
+  if (stop === undefined) return null;
+  const { id, title, question, poll } = stop;
+  const own = view.stopAnswers?.[id];
+  if (question === undefined)
+    return (
+      <Explanations view={view} footer={footer} entries={[]}>
+        <Headline size="question" isAuthored>
+          {title}
+        </Headline>
+        <Subtext>Look at the projector, and keep this page open.</Subtext>
+      </Explanations>
+    );
+  if (poll === undefined) return <Solution view={view} footer={footer} check={question} own={own} />;
+  const ballot: Ballot = {
+    question,
+    verb: "answered",
+    recorded: own ?? null,
+    context: <AuthoredText>{title}</AuthoredText>,
+    hint: "You can change it until the question closes.",
+  };
+  return <BallotScene view={view} ballot={ballot} poll={poll.id} footer={footer} onAnswer={seat.answer} />;
+}
+
 export function CheckAnswerScene({ view, footer }: Props) {
   const check = view.snapshot?.lesson?.act?.check;
+  return <Solution view={view} footer={footer} check={check} own={view.act?.votes?.check} />;
+}
+
+/** The right answer, if there is one, and the student's own, each with its explanation. */
+function Solution({
+  view,
+  footer,
+  check,
+  own,
+}: Props & { readonly check: ShownStop["question"]; readonly own: number | undefined }) {
   if (check?.solution === undefined) return null;
   const { right, why } = check.solution;
-  const own = view.act?.votes?.check;
   const answers = displayedAnswers(check);
   const shown = [...new Set([right, own])].flatMap((each) => answers.filter(({ index }) => index === each));
   return (
@@ -142,7 +177,11 @@ export function CheckAnswerScene({ view, footer }: Props) {
       }))}
     >
       <Headline size="compact">
-        {own === right ? "You were right." : `The answer is ${shown[0]?.letter}.`}
+        {right === undefined
+          ? "The class’s answers are on the projector."
+          : own === right
+            ? "You were right."
+            : `The answer is ${shown[0]?.letter}.`}
       </Headline>
       <Subtext className="framed:hidden">
         <AuthoredText>{check.ask}</AuthoredText>

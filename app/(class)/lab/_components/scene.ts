@@ -16,6 +16,7 @@ type Scene =
   | "paused"
   | "frozen"
   | "lobby"
+  | "stop"
   | "terms"
   | "question"
   | "prediction"
@@ -36,7 +37,8 @@ export type Seen = ReadonlySet<string>;
  * that they do not distract from it.
  */
 export function sceneOf(view: RunningSeat, seen: Seen): Scene {
-  const { slide, act: shared } = view.snapshot?.lesson ?? {};
+  const { slide, act: shared, stop } = view.snapshot?.lesson ?? {};
+  if (stop?.question) return "stop";
   // The student whose city the act crashed needs the check and the takeaway too.
   if (shared?.check) return slide === "answer" ? "answer" : "question";
   if (actInTakeaway(view) !== undefined) return "takeaway";
@@ -55,6 +57,7 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   // During an act it is offered in the footer instead. Afterwards, only bad news is worth a screen.
   if ((view.missedAct?.lost || view.missedAct?.undelivered) && view.act === null) return "missed-act";
   if (view.snapshot?.lesson?.isOver === true) return "lesson-over";
+  if (stop) return "stop";
   if (view.part === "waiting" && view.act?.step !== "explain") return "lobby";
   const { act } = view;
   if (slide === "terms" || slide === "remedy") return "terms";

@@ -1,4 +1,3 @@
-import { countAll } from "@/app/_shared/results/prediction-text";
 import { isPlayed, type PlayedAct } from "@/app/_shared/results/wording";
 import { cityWritesOf, totalOf } from "@/lib/analysis/results/class-result";
 import { findingsOf } from "@/lib/analysis/results/findings";
@@ -118,23 +117,27 @@ function experimentCellsOf({ id, system, result, prediction }: Experiment): Read
     "writes lost": writes.lost,
     "failover s": typeof tookMs === "number" ? inSeconds(tookMs) : null,
     "writes undelivered": totalOf(writes.undelivered),
-    ...(prediction && predictionCellsOf(prediction)),
+    ...(prediction && questionCellsOf(prediction)),
   };
 }
 
-function predictionCellsOf(prediction: MarkedQuestion): Readonly<Record<string, Cell>> {
-  const { ask, answers, counts, truth } = prediction;
+function questionCellsOf({
+  ask,
+  answers,
+  counts,
+  truth,
+}: Pick<MarkedQuestion, "ask" | "answers" | "counts" | "truth">): Readonly<Record<string, Cell>> {
   return {
     question: ask,
     "expected by most": topPredictionsOf(counts, answers).join(" / ") || null,
     "what was true": truth === null ? null : answers[truth],
     "right answers": truth === null ? null : counts[truth],
-    answers: countAll(prediction),
+    answers: counts.reduce((sum, n) => sum + n, 0),
     "first answer counts": countsCellOf(answers, counts),
   };
 }
 
-/** The report as CSV: a row per act, earlier attempt and experiment, then each act by city. Background traffic has rows of its own. */
+/** The report as CSV: a row per act, earlier attempt, experiment and stop's question, then each act by city. Background traffic has rows of its own. */
 export function csvOf(report: ClassReport): string {
   const acts = runsInOrder(report);
   const hasLoad = acts.some(({ result }) => result?.load !== undefined);
@@ -199,6 +202,13 @@ export function csvOf(report: ClassReport): string {
     const cells = experimentCellsOf(experiment);
     return header.map((column) => cells[column]);
   });
-  const lines = [header, ...table, [], cityColumns, ...cityRows];
+  const questionRows = (report.questions ?? []).map(({ title, right = null, ...question }) => {
+    const cells: Readonly<Record<string, Cell>> = {
+      act: title,
+      ...questionCellsOf({ ...question, truth: right }),
+    };
+    return header.map((column) => cells[column]);
+  });
+  const lines = [header, ...table, ...questionRows, [], cityColumns, ...cityRows];
   return csvTable(lines);
 }

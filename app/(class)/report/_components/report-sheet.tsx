@@ -13,7 +13,7 @@ import { Attempts } from "./attempts";
 import { LostWritesByCity } from "./lost-writes";
 import { RiftEdge } from "./rift-edge";
 import { runsInOrder } from "./runs";
-import { CheckQuestions, Scores } from "./scores";
+import { AnsweredQuestions, Scores } from "./scores";
 import { SuggestedChallenges } from "./suggested-challenges";
 import { ActsTable, MergeFunctionList, type ReportAct } from "./tables";
 import { Takeaways } from "./takeaways";
@@ -132,6 +132,11 @@ export function ReportSheet({
         </ReportSection>
       )}
       <UnderstandingSections acts={runs} />
+      {report.questions && (
+        <ReportSection title="The teacher’s questions">
+          <AnsweredQuestions questions={report.questions} />
+        </ReportSection>
+      )}
       {acts.length > 0 && (
         <ReportSection title="Challenges to try next">
           <SuggestedChallenges acts={acts} />
@@ -156,7 +161,7 @@ function UnderstandingSections({ acts }: { readonly acts: readonly ReportAct[] }
       )}
       {acts.some(({ check }) => check) && (
         <ReportSection title="Check questions">
-          <CheckQuestions acts={acts} />
+          <AnsweredQuestions questions={acts.flatMap(({ id, check }) => (check ? { id, ...check } : []))} />
         </ReportSection>
       )}
     </>

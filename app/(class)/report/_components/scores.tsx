@@ -1,5 +1,6 @@
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
+import type { ReportedQuestion } from "@/lib/protocol/lab/stop";
 import type { ReportAct } from "./tables";
 import { actsToRepeat, ideaOf, type Score, scoresOf, understoodPercent } from "./understanding";
 
@@ -71,31 +72,32 @@ function ScoreCell({ score }: { readonly score: Score | null }) {
 }
 
 /** Each check question, which unfolds to the count and the explanation for every answer. */
-export function CheckQuestions({ acts }: Props) {
-  return acts.map(
-    ({ id, check }) =>
-      check && (
-        <details
-          key={id}
-          className="break-inside-avoid border-t border-line py-2 text-words first:border-t-0 print:details-content:[content-visibility:visible]"
-        >
-          <summary className="cursor-pointer text-xl font-strong tracking-[-0.02em]">
-            <AuthoredText>{check.ask}</AuthoredText>
-          </summary>
-          <ol>
-            {displayedAnswers(check).map(({ index, letter, text }) => (
-              <li key={index} className="mt-2 grid grid-cols-1 gap-x-4 sheet:grid-cols-2">
-                <span className={index === check.right ? "font-strong" : undefined}>
-                  {letter}. <AuthoredText>{text}</AuthoredText> ({index === check.right && "right, "}chosen by{" "}
-                  {check.counts[index]}){" "}
-                </span>
-                <span className="text-muted">
-                  <AuthoredText>{check.why[index]}</AuthoredText>
-                </span>
-              </li>
-            ))}
-          </ol>
-        </details>
-      ),
-  );
+export function AnsweredQuestions({
+  questions,
+}: {
+  readonly questions: readonly Omit<ReportedQuestion, "title">[];
+}) {
+  return questions.map((check) => (
+    <details
+      key={check.id}
+      className="break-inside-avoid border-t border-line py-2 text-words first:border-t-0 print:details-content:[content-visibility:visible]"
+    >
+      <summary className="cursor-pointer text-xl font-strong tracking-[-0.02em]">
+        <AuthoredText>{check.ask}</AuthoredText>
+      </summary>
+      <ol>
+        {displayedAnswers(check).map(({ index, letter, text }) => (
+          <li key={index} className="mt-2 grid grid-cols-1 gap-x-4 sheet:grid-cols-2">
+            <span className={index === check.right ? "font-strong" : undefined}>
+              {letter}. <AuthoredText>{text}</AuthoredText> ({index === check.right && "right, "}chosen by{" "}
+              {check.counts[index]}){" "}
+            </span>
+            <span className="text-muted">
+              <AuthoredText>{check.why[index]}</AuthoredText>
+            </span>
+          </li>
+        ))}
+      </ol>
+    </details>
+  ));
 }

@@ -5,6 +5,7 @@ import { cx } from "@/app/_shared/ui/cx";
 import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
 import type { LessonSnapshot, SlideTerm } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { Summary } from "@/lib/protocol/lab/summary";
 import { ActFooter, ProjectorFrame } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
 
@@ -21,12 +22,30 @@ export function Opening({ lab, question }: { readonly lab: LabSnapshot; readonly
   );
 }
 
-/** The answer to that question. */
+/** What stays up while the teacher turns to their own slides. */
+export function StopForSlides({ lab, title }: { readonly lab: LabSnapshot; readonly title: string }) {
+  const langProps = useLessonTextAttributes();
+  return (
+    <Introduction lab={lab}>
+      <h1 {...langProps} className="my-auto font-strong text-wall-headline text-balance">
+        {title}
+      </h1>
+      <p className={label}>Keep the page open on your phone.</p>
+    </Introduction>
+  );
+}
+
+/** More lines than this, counting headings, stand side by side under a smaller headline. */
+const maxStackedLines = 6;
+
+/** The answer to the opening question. */
 export function Conclusion({ lab, lesson }: { readonly lab: LabSnapshot; readonly lesson: LessonSnapshot }) {
   const langProps = useLessonTextAttributes();
-  const { opening, conclusion, summary, acts } = lesson;
+  const { opening, conclusion, tables = [], acts } = lesson;
+  const isLong = tables.reduce((lines, { rows }) => lines + rows.length + 1, 0) > maxStackedLines;
+  const [only] = tables.length === 1 ? tables : [];
   return (
-    <Introduction lab={lab} note={summary?.source ?? "Your report is on your phone."}>
+    <Introduction lab={lab} note={only?.source ?? "Your report is on your phone."}>
       <p {...langProps} className={label}>
         {opening ?? "Conclusion"}
       </p>
@@ -34,18 +53,38 @@ export function Conclusion({ lab, lesson }: { readonly lab: LabSnapshot; readonl
         {...langProps}
         className={cx(
           "font-strong leading-[1.05] tracking-[-0.04em] text-balance",
-          summary ? "text-[5.75rem]" : "my-auto text-[7rem]",
+          tables.length === 0 ? "my-auto text-[7rem]" : isLong ? "text-[4.5rem]" : "text-[5.75rem]",
         )}
       >
         {conclusion}
       </h1>
-      {summary && (
-        <div className="my-auto text-[3rem] tracking-[-0.02em] portrait:text-[2.25rem]">
-          <SummaryTable {...summary} acts={acts} />
+      {tables.length > 0 && (
+        <div
+          className={cx(
+            "my-auto grid items-start gap-x-16 gap-y-6 tracking-[-0.02em] portrait:text-[2.25rem]",
+            isLong ? "text-[2.5rem] landscape:grid-cols-[auto_auto] [&_td]:wrap-normal" : "text-[3rem]",
+          )}
+        >
+          {(only && isLong ? halvesOf(only) : tables).map((table, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: tables are identified by position.
+            <div key={i}>
+              <SummaryTable {...table} acts={acts} />
+              {!only && table.source && (
+                <p {...langProps} className="mt-3 text-[0.8em] text-muted">
+                  {table.source}
+                </p>
+              )}
+            </div>
+          ))}
         </div>
       )}
     </Introduction>
   );
+}
+
+function halvesOf(table: Summary): readonly Summary[] {
+  const half = Math.ceil(table.rows.length / 2);
+  return [table.rows.slice(0, half), table.rows.slice(half)].map((rows) => ({ ...table, rows }));
 }
 
 /** Defines the terms that an act is about to use, or its remedy. */

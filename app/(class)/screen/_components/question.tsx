@@ -3,13 +3,20 @@ import { primaryTermOf } from "@/app/_shared/site/names";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { markVariantOf } from "@/app/_shared/site/site-state";
 import { cx } from "@/app/_shared/ui/cx";
-import { bindUnits, hasTallScript, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import {
+  AuthoredText,
+  bindUnits,
+  hasTallScript,
+  useLessonTextAttributes,
+} from "@/app/_shared/ui/lesson-language";
 import { studentsPolled } from "@/app/(class)/_shared/lab/attendance";
 import { Tally } from "@/app/(class)/_shared/results/tally";
 import { everySiteWrites } from "@/lib/protocol/deciders";
+import { formatCount } from "@/lib/protocol/format";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { ShownStop } from "@/lib/protocol/lab/stop";
 import { ActFooter, ProjectorFrame } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
 
@@ -37,6 +44,24 @@ export function Question({ lab, act, pod }: Props) {
           {act.check ? describeCheck(act.check) : <Situation lab={lab} act={act} pod={pod} />}
         </p>
       )}
+    </QuestionSlide>
+  );
+}
+
+/** A question of the teacher's own, which no experiment answers. */
+export function StopQuestion({ lab, stop }: { readonly lab: LabSnapshot; readonly stop: ShownStop }) {
+  const { question, title, turnout } = stop;
+  if (question === undefined) return null;
+  return (
+    <QuestionSlide
+      lab={lab}
+      question={question}
+      answered={turnout?.answered ?? 0}
+      polled={studentsPolled(lab)}
+    >
+      <p className="text-[3.25rem] leading-none wrap-anywhere">
+        {question.solution ? describeCheck(question) : <AuthoredText>{title}</AuthoredText>}
+      </p>
     </QuestionSlide>
   );
 }
@@ -94,12 +119,13 @@ function Premises({ all }: { readonly all: readonly string[] }) {
   );
 }
 
-type Asked = NonNullable<Props["act"]["check"]>;
+type Asked = NonNullable<ShownStop["question"]>;
 
 function describeCheck(check: Asked): string {
   if (check.solution === undefined) return "Check your understanding.";
   const { right, counts } = check.solution;
   const all = counts.reduce((sum, count) => sum + count, 0);
+  if (right === undefined) return `${formatCount(all, "student")} answered.`;
   const answer = `The answer is ${displayedAnswers(check).find(({ index }) => index === right)?.letter}.`;
   return all === 0 ? answer : `${counts[right]} of ${all} got it right. ${answer}`;
 }
@@ -142,7 +168,7 @@ function Answers({ question }: { readonly question: Asked }) {
           className={cx(
             "flex items-center gap-9 font-semibold",
             isCompact ? "text-[3.75rem]" : "text-wall-answer",
-            solution && index !== solution.right && "text-muted",
+            solution?.right !== undefined && index !== solution.right && "text-muted",
           )}
         >
           <b

@@ -12,6 +12,7 @@ import type { PendingQuestion } from "@/lib/protocol/lab/prediction";
 import type { ShownResult } from "@/lib/protocol/lab/projector";
 import type { MergedSentence } from "@/lib/protocol/lab/sentence";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { ShownStop } from "@/lib/protocol/lab/stop";
 import type { TextMerge } from "@/lib/protocol/lab/text-merge";
 
 type CurrentAct = NonNullable<LessonSnapshot["act"]>;
@@ -20,6 +21,7 @@ type CurrentAct = NonNullable<LessonSnapshot["act"]>;
 export type Scene =
   | { readonly show: "lobby" | "recap" }
   | { readonly show: "opening"; readonly question: string }
+  | { readonly show: "stop"; readonly stop: ShownStop }
   | { readonly show: "conclusion"; readonly lesson: LessonSnapshot }
   | { readonly show: "terms"; readonly terms: readonly SlideTerm[] }
   | { readonly show: "choice"; readonly act: ActSnapshot; readonly choice: ActChoice }
@@ -124,7 +126,8 @@ function openLabScene(pod: PodSnapshot, lab: LabSnapshot): Scene {
 }
 
 /** The screens that need no pod. */
-function slideScene({ slide, opening, act, acts }: LessonSnapshot): Scene | null {
+function slideScene({ slide, opening, act, acts, stop }: LessonSnapshot): Scene | null {
+  if (stop !== undefined) return { show: "stop", stop };
   if (slide === "opening" && opening !== undefined) return { show: slide, question: opening };
   if (slide === "recap") return { show: slide };
   if (act === null) return null;

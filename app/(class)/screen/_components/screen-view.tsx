@@ -26,10 +26,10 @@ import { LiveLoad, LoadResult } from "./load";
 import { Lobby } from "./lobby";
 import { ManualStep, requestLines } from "./manual-step";
 import { CustomMergeResult, MergeResult } from "./merge-result";
-import { Conclusion, Opening, Terms } from "./opening";
+import { Conclusion, Opening, StopForSlides, Terms } from "./opening";
 import { Outage, outageTitleOf, SingleServerOutage } from "./outage";
 import { Pods } from "./pods";
-import { Question } from "./question";
+import { Question, StopQuestion } from "./question";
 import { Recap } from "./recap";
 import { describeAbsences, RejoinBar, RejoinPanel, rejoinRequestOf } from "./rejoin";
 import { describeRoomRequest, isRoomRequest, RoomRequest } from "./room-request";
@@ -92,8 +92,8 @@ function missingFrom(scene: Scene): readonly string[] {
   if (scene.show === "systems")
     return [...new Set(scene.acts.flatMap(({ result }) => result?.missing ?? []))];
   if (scene.show === "conclusion") {
-    const { summary, acts } = scene.lesson;
-    const cited = acts.filter(({ id }) => citedActsOf(summary).includes(id));
+    const { tables = [], acts } = scene.lesson;
+    const cited = acts.filter(({ id }) => tables.flatMap(citedActsOf).includes(id));
     return missingFrom({ show: "systems", acts: cited.filter(isPlayed) });
   }
   if (scene.show === "choice") return [];
@@ -106,6 +106,12 @@ function SceneView({ scene, lab }: { readonly scene: Scene; readonly lab: LabSna
       return <Lobby lab={lab} />;
     case "opening":
       return <Opening lab={lab} question={scene.question} />;
+    case "stop":
+      return scene.stop.question ? (
+        <StopQuestion lab={lab} stop={scene.stop} />
+      ) : (
+        <StopForSlides lab={lab} title={scene.stop.title} />
+      );
     case "conclusion":
       return <Conclusion lab={lab} lesson={scene.lesson} />;
     case "terms":

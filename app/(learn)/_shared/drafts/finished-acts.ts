@@ -1,7 +1,8 @@
 import { draftIds, draftKey, writeItem } from "@/app/_shared/drafts/storage";
+import { currentActId } from "@/lib/teaching/lesson/acts/replacements";
 
 /** The acts of the self-paced lectures that this browser has finished. */
-export const finishedActs = () => draftIds("act");
+export const finishedActs = () => [...new Set(draftIds("act").map(currentActId))];
 
 /** Returns false if the browser refused to store it. */
 export const saveFinishedAct = (id: string) => writeItem(draftKey("act", id), {});

@@ -1,12 +1,12 @@
 import type { Problem } from "@/lib/cluster/presets/problem";
+import { must } from "@/lib/kernel/assert";
 import { readSource, updateSource } from "@/lib/teaching/lesson/files/lesson-file";
 import { freeId } from "@/lib/teaching/lesson/lesson-repair";
-import type { Act, Lesson } from "@/lib/teaching/lesson/schema";
-import { tasks } from "@/lib/teaching/lesson/tasks";
+import type { Act, Lesson, Stop } from "@/lib/teaching/lesson/schema";
+import { type Part, partsOf, withAct, withParts } from "./outline";
 
-/** Limits from the lesson schema. */
+/** The schema's limit for acts, and also for stops. */
 export const maxActs = 30;
-const maxMinutes = 180;
 
 /** The part of a draft that is stored, and that Undo restores. */
 export type LessonContent = {
@@ -18,7 +18,7 @@ export type LessonContent = {
 };
 
 /**
- * The lesson editor's state. `at` is the selected act's index, `problems` are validation errors and `undoStack` is the
+ * The lesson editor's state. `at` is the selection's place among the acts and stops, `problems` are validation errors and `undoStack` is the
  * undo stack, newest first.
  */
 export type Draft = LessonContent & {
@@ -33,6 +33,10 @@ export type LessonChange =
   | { readonly do: "select"; readonly at: number }
   | { readonly do: "act"; readonly act: Act; readonly typing?: string | undefined }
   | { readonly do: "add"; readonly act: Act }
+  | { readonly do: "stop"; readonly stop: Stop; readonly typing?: string | undefined }
+  | { readonly do: "add-stop"; readonly stop: Stop }
+  /** Changes the conclusion's rows: the lesson's own, or those of its acts. */
+  | ({ readonly do: "table"; readonly typing?: string | undefined } & Pick<Lesson, "summary" | "acts">)
   | { readonly do: "move"; readonly from: number; readonly to: number }
   | { readonly do: "remove"; readonly at: number }
   | { readonly do: "name"; readonly name: string }
@@ -58,10 +62,10 @@ export function problemsIn({ source }: LessonContent): readonly Problem[] {
 
 export function lessonDraftReducer(draft: Draft, change: LessonChange): Draft {
   const { lesson, source, invalidSource, at, undoStack } = draft;
-  const { acts } = lesson;
+  const parts = partsOf(lesson);
   const withContent = (next: LessonContent, nextAt = at, typing: string | null = null): Draft => ({
     ...next,
-    at: Math.max(0, Math.min(nextAt, next.lesson.acts.length - 1)),
+    at: Math.max(0, Math.min(nextAt, partsOf(next.lesson).length - 1)),
     problems: problemsIn(next),
     undoStack:
       typing !== null && typing === draft.typing
@@ -79,38 +83,32 @@ export function lessonDraftReducer(draft: Draft, change: LessonChange): Draft {
     case "select":
       return { ...draft, at: change.at, typing: null };
     case "act": {
-      const others = acts.filter((_, i) => i !== at);
-      const act = { ...change.act, id: freeId(change.act.id, others) };
-      const previousId = acts[at]?.id;
-      const updateReference = (each: Act) => (each.runs === previousId ? { ...each, runs: act.id } : each);
-      return withLesson(
-        withActs(
-          lesson,
-          acts.map((each, i) => (i === at ? act : updateReference(each))),
-        ),
-        at,
-        change.typing,
+      const before = must(
+        lesson.acts.find((act) => act === parts[at]),
+        "the selected act",
       );
+      const after = withFreeId(change.act, parts.toSpliced(at, 1));
+      return withLesson(withAct(lesson, before, after), at, change.typing);
     }
-    case "add": {
-      const act = { ...change.act, id: freeId(change.act.id, acts) };
-      return withLesson(withActs(lesson, [...acts.slice(0, at + 1), act, ...acts.slice(at + 1)]), at + 1);
+    case "stop":
+      return withLesson(withParts(lesson, parts.with(at, change.stop)), at, change.typing);
+    case "add":
+    case "add-stop": {
+      const added = withFreeId(change.do === "add" ? change.act : change.stop, parts);
+      // A saved lesson may still have rows of an earlier act with this id.
+      return withLesson(withParts(withParts(lesson, parts), parts.toSpliced(at + 1, 0, added)), at + 1);
     }
     case "move": {
-      const rest = acts.filter((_, i) => i !== change.from);
-      const moved = acts.slice(change.from, change.from + 1);
+      const moved = parts.slice(change.from, change.from + 1);
       return withLesson(
-        withActs(lesson, [...rest.slice(0, change.to), ...moved, ...rest.slice(change.to)]),
+        withParts(lesson, parts.toSpliced(change.from, 1).toSpliced(change.to, 0, ...moved)),
         change.to,
       );
     }
     case "remove":
-      return withLesson(
-        withActs(
-          lesson,
-          acts.filter((_, i) => i !== change.at),
-        ),
-      );
+      return withLesson(withParts(lesson, parts.toSpliced(change.at, 1)));
+    case "table":
+      return withLesson({ ...lesson, summary: change.summary, acts: change.acts }, at, change.typing);
     case "name":
       return withLesson({ ...lesson, name: change.name }, at, "name");
     case "opening":
@@ -136,17 +134,7 @@ export function lessonDraftReducer(draft: Draft, change: LessonChange): Draft {
   }
 }
 
-/** Replaces the acts, and adjusts the lesson's duration by the change in theirs. */
-function withActs(lesson: Lesson, acts: readonly Act[]): Lesson {
-  const sum = (each: readonly Act[]) => each.reduce((minutes, act) => minutes + act.minutes, 0);
-  const minutes = lesson.minutes + sum(acts) - sum(lesson.acts);
-  return { ...lesson, acts: acts.map(dropInvalidRuns), minutes: Math.max(1, Math.min(maxMinutes, minutes)) };
-}
-
-/** Drops `runs` unless it names an earlier merge exercise whose function this act can use. */
-function dropInvalidRuns(act: Act, at: number, acts: readonly Act[]): Act {
-  const { runs, ...unlinked } = act;
-  const hasEarlierExercise = acts.slice(0, at).some(({ id, task }) => id === runs && task.do === "merge");
-  const isCompatible = tasks[act.task.do].allowsMergeFunction && act.cluster.merge === "app";
-  return runs === undefined || (hasEarlierExercise && isCompatible) ? act : unlinked;
-}
+const withFreeId = <P extends Part>(part: P, others: readonly Part[]): P => ({
+  ...part,
+  id: freeId(part.id, others),
+});

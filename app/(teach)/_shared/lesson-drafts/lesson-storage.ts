@@ -14,6 +14,11 @@ const contentSchema = z.object({
   invalidSource: z.optional(z.string()),
 });
 
+export const notStoredText =
+  "This lesson is not stored in this browser. Ask its author for the file, or for a link made with Copy link.";
+
+export const planHref = (id: string) => `/lessons/own?kept=${id}`;
+
 /** The lessons stored in this browser, newest first. */
 export function listStoredLessons(): readonly StoredLessonDraft[] {
   const drafts = listDrafts("lesson", contentSchema);

@@ -72,21 +72,21 @@ function Paragraph({
   );
 }
 
-type ControlProps = {
-  readonly control: Control;
+type ControlProps<Edited> = {
+  readonly control: Control<Edited>;
   /** Language of the text that the author writes. */
   readonly lang: string;
   /** `typing` identifies the field being edited, so that its keystrokes form one undo step. */
-  readonly onChange: (act: Act, typing?: string) => void;
+  readonly onChange: (edited: Edited, typing?: string) => void;
   /** Applies a change and closes the menu. */
-  readonly onDone: (act: Act) => void;
+  readonly onDone: (edited: Edited) => void;
 };
 
-/** The contents of a phrase's menu. */
-function Controls({
+/** The contents of a phrase's menu, or of a form. */
+export function Controls<Edited>({
   controls,
   ...rest
-}: Omit<ControlProps, "control"> & { readonly controls: readonly Control[] }) {
+}: Omit<ControlProps<Edited>, "control"> & { readonly controls: readonly Control<Edited>[] }) {
   return controls.map((control, i) => (
     // Labels are not unique, and the order is stable while a menu is open.
     // biome-ignore lint/suspicious/noArrayIndexKey: see above.
@@ -94,7 +94,7 @@ function Controls({
   ));
 }
 
-function MenuControl({ control, lang, onChange, onDone }: ControlProps) {
+function MenuControl<Edited>({ control, lang, onChange, onDone }: ControlProps<Edited>) {
   switch (control.kind) {
     case "one":
       return <Options control={control} onChange={onChange} />;
@@ -136,15 +136,15 @@ function MenuControl({ control, lang, onChange, onDone }: ControlProps) {
   }
 }
 
-type PropsOf<Kind extends Control["kind"]> = {
-  readonly control: Extract<Control, { kind: Kind }>;
-  readonly onChange: ControlProps["onChange"];
+type PropsOf<Edited, Kind extends Control["kind"]> = {
+  readonly control: Extract<Control<Edited>, { kind: Kind }>;
+  readonly onChange: ControlProps<Edited>["onChange"];
 };
 
 /** Longer lists use two columns, so that the sentence above stays visible. */
 const maxSingleColumnOptions = 5;
 
-function Options({ control: { label, options }, onChange }: PropsOf<"one">) {
+function Options<Edited>({ control: { label, options }, onChange }: PropsOf<Edited, "one">) {
   const name = useId();
   return (
     <fieldset
@@ -165,14 +165,18 @@ function Options({ control: { label, options }, onChange }: PropsOf<"one">) {
             onChange={() => option.act !== null && onChange(option.act)}
           />
           {option.text}
-          {option.act === null && <span className="ml-auto text-note">{option.why}</span>}
+          {"why" in option && <span className="ml-auto text-note">{option.why}</span>}
         </label>
       ))}
     </fieldset>
   );
 }
 
-function TextControl({ control, lang, onChange }: PropsOf<"text"> & { readonly lang: string }) {
+function TextControl<Edited>({
+  control,
+  lang,
+  onChange,
+}: PropsOf<Edited, "text"> & { readonly lang: string }) {
   const { label, value, maxLength: max, mayBeEmpty, note, change } = control;
   return (
     <div className="px-3 py-1.5 lg:px-4">
@@ -189,7 +193,7 @@ function TextControl({ control, lang, onChange }: PropsOf<"text"> & { readonly l
   );
 }
 
-function NumberControl({ control, onChange }: PropsOf<"number">) {
+function NumberControl<Edited>({ control, onChange }: PropsOf<Edited, "number">) {
   const { label, unit, value, range, change } = control;
   const [min, max] = range;
   const [typed, setTyped] = useState<string | null>(null);

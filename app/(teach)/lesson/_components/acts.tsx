@@ -1,23 +1,18 @@
 "use client";
 import { Button } from "@/app/_shared/ui/button";
 import type { LessonChange } from "@/app/(teach)/_shared/lesson-drafts/draft";
-import { listStoredLessons } from "@/app/(teach)/_shared/lesson-drafts/lesson-storage";
-import { isUnparsed } from "@/app/(teach)/_shared/lesson-drafts/unparsed";
-import { importableActs } from "@/lib/teaching/lesson/bundled/all";
-import { newAct } from "@/lib/teaching/lesson/lesson-repair";
-import { type Act, type Lesson, languageOf } from "@/lib/teaching/lesson/schema";
-import { actSystemLabel } from "@/lib/teaching/lesson/system-label";
+import { isAct, type Part } from "@/app/(teach)/_shared/lesson-drafts/outline";
 
-/** The editor's sidebar for selecting or adding an act. */
+/** The editor's sidebar for selecting or adding an act or a stop. */
 export function ActList({
-  acts,
+  parts,
   lang,
   at,
   isAdding,
   onChoose,
   onAdd,
 }: {
-  readonly acts: Lesson["acts"];
+  readonly parts: readonly Part[];
   readonly lang: string;
   /** Null while no act is selected. */
   readonly at: number | null;
@@ -30,7 +25,8 @@ export function ActList({
   return (
     <nav aria-label="Acts">
       <ol>
-        {acts.map(({ id, title, minutes }, i) => {
+        {parts.map((part, i) => {
+          const { id, title, minutes } = part;
           const isSelected = i === at && !isAdding;
           return (
             <li key={id} className={isSelected ? `rounded-2xl ${selectedStyle}` : ""}>
@@ -45,6 +41,11 @@ export function ActList({
                   dir="auto"
                   className="min-w-0 flex-1 leading-tight font-semibold tracking-[-0.01em]"
                 >
+                  {!isAct(part) && (
+                    <small lang="en" className="block text-label font-normal text-muted">
+                      {part.question ? "Your question" : "Your slides"}{" "}
+                    </small>
+                  )}
                   {title}
                 </b>
                 <span className="text-label whitespace-nowrap text-muted">{minutes} min</span>
@@ -65,17 +66,18 @@ export function ActList({
   );
 }
 
-/** Buttons that move or remove an act. Hidden for a lesson's only act. */
+/** Buttons that move or remove an act or a stop. A lesson keeps at least one act. */
 export function ActButtons({
-  acts,
+  parts,
   at,
   change,
 }: {
-  readonly acts: Lesson["acts"];
+  readonly parts: readonly Part[];
   readonly at: number;
   readonly change: (change: LessonChange) => void;
 }) {
-  if (acts.length === 1) return null;
+  if (parts.length === 1) return null;
+  const isStop = parts.some((part, i) => i === at && !isAct(part));
   return (
     <p className="-ml-3.5 flex flex-wrap text-base tracking-normal">
       <Button tone="quiet" disabled={at === 0} onClick={() => change({ do: "move", from: at, to: at - 1 })}>
@@ -83,74 +85,16 @@ export function ActButtons({
       </Button>
       <Button
         tone="quiet"
-        disabled={at === acts.length - 1}
+        disabled={at === parts.length - 1}
         onClick={() => change({ do: "move", from: at, to: at + 1 })}
       >
         Move down
       </Button>
-      <Button tone="quiet" onClick={() => change({ do: "remove", at })}>
-        Remove this act
-      </Button>
+      {(isStop || parts.filter(isAct).length > 1) && (
+        <Button tone="quiet" onClick={() => change({ do: "remove", at })}>
+          Remove this {isStop ? "stop" : "act"}
+        </Button>
+      )}
     </p>
-  );
-}
-
-/** Picker that adds a blank act, or one from a stored or bundled lesson. */
-export function AddAct({
-  without,
-  onAdd,
-}: {
-  /** Draft id of the lesson being edited, which is left out of the list. */
-  readonly without: string;
-  readonly onAdd: (act: Act) => void;
-}) {
-  const bundled = importableActs().map((lesson) => ({ ...lesson, lang: "en" }));
-  const own = listStoredLessons()
-    .filter((stored) => stored.id !== without && !isUnparsed(stored))
-    .map(({ id, lesson }) => ({ ...lesson, id, lang: languageOf(lesson) ?? "en" }));
-  return (
-    <div className="text-words tracking-normal text-text">
-      <ActRow act={newAct} title="New act" lang="en" onAdd={onAdd} />
-      {[...own, ...bundled].map(({ id, name, lang, acts }) => (
-        <section key={id} aria-labelledby={`from-${id}`} className="mt-5">
-          <h2 id={`from-${id}`} lang={lang} dir="auto" className="text-note text-muted">
-            {name}
-          </h2>
-          <ul>
-            {acts.map((act) => (
-              <li key={act.id}>
-                <ActRow act={act} title={act.title} lang={lang} onAdd={onAdd} />
-              </li>
-            ))}
-          </ul>
-        </section>
-      ))}
-    </div>
-  );
-}
-
-function ActRow({
-  act,
-  title,
-  lang,
-  onAdd,
-}: {
-  readonly act: Act;
-  readonly title: string;
-  readonly lang: string;
-  readonly onAdd: (act: Act) => void;
-}) {
-  return (
-    <button
-      type="button"
-      className="-mx-3 flex min-h-11 w-[calc(100%+1.5rem)] flex-wrap items-baseline gap-x-4 rounded-xl px-3 py-2 text-left hover:bg-sunken"
-      onClick={() => onAdd(act)}
-    >
-      <b lang={lang} dir="auto" className="font-semibold">
-        {title}
-      </b>
-      <span className="text-note text-muted">{actSystemLabel(act.cluster)}</span>
-      <span className="ml-auto text-note whitespace-nowrap text-muted">{act.minutes} min</span>
-    </button>
   );
 }

@@ -1,5 +1,5 @@
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
-import type { Act, Prediction } from "@/lib/teaching/lesson/schema";
+import type { Prediction } from "@/lib/teaching/lesson/schema";
 import { type Control, maxTextChars, maxTitleChars } from "./phrase";
 
 type Question = Pick<Prediction, "ask" | "answers" | "order">;
@@ -8,18 +8,18 @@ const maxAnswers = 4;
 const minAnswers = 2;
 
 /** `apply` also updates whatever else the question keeps for each answer. `removed` is an index in the file. */
-type QuestionEditor = {
-  readonly apply: (question: Question, removed?: number) => Act;
+type QuestionEditor<Edited> = {
+  readonly apply: (question: Question, removed?: number) => Edited;
   /** An answer that cannot be removed. */
-  readonly required?: number;
+  readonly required?: number | undefined;
   readonly noteOn?: (index: number) => string | undefined;
 };
 
 /** The fields that predictions and checks share. Moving an answer changes only `order`, so indexes keep their meaning. */
-export function questionControls(
+export function questionControls<Edited>(
   { ask, answers, order }: Question,
-  { apply, required, noteOn }: QuestionEditor,
-): readonly Control[] {
+  { apply, required, noteOn }: QuestionEditor<Edited>,
+): readonly Control<Edited>[] {
   const question = { ask, answers, ...(order && { order }) };
   const shown = displayedAnswers(question);
   const moves = shown.slice(1).map(({ index, letter }, above) => ({
@@ -55,7 +55,7 @@ export function questionControls(
       change: (text) => apply({ ...question, ask: text }),
     },
     ...shown.map(
-      ({ index, letter, text }): Control => ({
+      ({ index, letter, text }): Control<Edited> => ({
         kind: "text",
         label: `Answer ${letter}`,
         value: text,

@@ -1,7 +1,7 @@
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
-import type { Act } from "@/lib/teaching/lesson/schema";
+import type { Act, Stop } from "@/lib/teaching/lesson/schema";
 import { questionControls, without } from "./answers";
-import { type Control, maxTextChars, type Sentence } from "./phrase";
+import { type Control, maxTextChars, type Option, type Sentence } from "./phrase";
 
 type Check = NonNullable<Act["check"]>;
 
@@ -29,38 +29,53 @@ export function checkSentence(act: Act): Sentence {
 }
 
 function controlsOf({ check: _, ...act }: Act, check: Check): readonly Control[] {
-  const { right, why } = check;
-  const shown = displayedAnswers(check);
-  const withCheck = (change: Partial<Check>): Act => ({ ...act, check: { ...check, ...change } });
   return [
-    ...questionControls(check, {
+    ...solvedQuestionControls(check, (changed): Act => ({ ...act, check: changed })),
+    { kind: "buttons", buttons: [{ text: "Remove the question", act }] },
+  ];
+}
+
+/** The fields of a question whose answer the teacher gives. `others` are further options for the right answer. */
+export function solvedQuestionControls<Solved extends NonNullable<Stop["question"]>, Edited>(
+  solved: Solved,
+  apply: (changed: Solved) => Edited,
+  others: readonly Option<Edited>[] = [],
+): readonly Control<Edited>[] {
+  const { right, answers, why = answers.map(() => "") } = solved;
+  const shown = displayedAnswers(solved);
+  const explanations = shown.map(
+    ({ index, letter }): Control<Edited> => ({
+      kind: "text",
+      label: `Why ${letter} is ${index === right ? "right" : "wrong"}`,
+      value: why[index] ?? "",
+      maxLength: maxTextChars,
+      mayBeEmpty: true,
+      change: (text) => apply({ ...solved, why: why.with(index, text) }),
+    }),
+  );
+  return [
+    ...questionControls(solved, {
       required: right,
       apply: (question, removed) =>
-        withCheck({
+        apply({
+          ...solved,
           ...question,
-          right: removed !== undefined && removed < right ? right - 1 : right,
-          why: question.answers.map((_, i) => without(why, removed)[i] ?? ""),
+          ...(right !== undefined && removed !== undefined && removed < right && { right: right - 1 }),
+          ...(solved.why && { why: question.answers.map((_, i) => without(why, removed)[i] ?? "") }),
         }),
     }),
     {
       kind: "one",
       label: "The right answer",
-      options: shown.map(({ index, letter, text }) => ({
-        text: `${letter}: ${text}`,
-        isOn: index === right,
-        act: withCheck({ right: index }),
-      })),
+      options: [
+        ...others,
+        ...shown.map(({ index, letter, text }) => ({
+          text: `${letter}: ${text}`,
+          isOn: index === right,
+          act: apply({ ...solved, right: index }),
+        })),
+      ],
     },
-    ...shown.map(
-      ({ index, letter }): Control => ({
-        kind: "text",
-        label: `Why ${letter} is ${index === right ? "right" : "wrong"}`,
-        value: why[index] ?? "",
-        maxLength: maxTextChars,
-        mayBeEmpty: true,
-        change: (text) => withCheck({ why: why.with(index, text) }),
-      }),
-    ),
-    { kind: "buttons", buttons: [{ text: "Remove the question", act }] },
+    ...(right === undefined ? [] : explanations),
   ];
 }

@@ -55,3 +55,15 @@ export function InvalidSource({
     </Notice>
   );
 }
+
+/** Rows go with their act, but only the teacher can tell whether the sentences still hold. */
+export function ConclusionReminder({ text, onOpen }: { readonly text: string; readonly onOpen: () => void }) {
+  return (
+    <Notice title="You removed an act. Is the ending still true?">
+      <p>“{text}”</p>
+      <Button size="small" className="mt-2" onClick={onOpen}>
+        Review the conclusion
+      </Button>
+    </Notice>
+  );
+}

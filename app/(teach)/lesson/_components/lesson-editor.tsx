@@ -9,22 +9,28 @@ import { CopyLink } from "@/app/_shared/ui/copy-link";
 import { download } from "@/app/_shared/ui/download";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { Notice } from "@/app/_shared/ui/notice";
-import { type LessonChange, lessonDraftReducer, maxActs } from "@/app/(teach)/_shared/lesson-drafts/draft";
-import type { StoredLessonDraft } from "@/app/(teach)/_shared/lesson-drafts/lesson-storage";
+import { type LessonChange, lessonDraftReducer } from "@/app/(teach)/_shared/lesson-drafts/draft";
+import { planHref, type StoredLessonDraft } from "@/app/(teach)/_shared/lesson-drafts/lesson-storage";
 import { linkOf, linkTo } from "@/app/(teach)/_shared/lesson-drafts/link";
+import { partsOf } from "@/app/(teach)/_shared/lesson-drafts/outline";
 import { isUnparsed } from "@/app/(teach)/_shared/lesson-drafts/unparsed";
 import { must } from "@/lib/kernel/assert";
 import { formatCount } from "@/lib/protocol/format";
 import { lessonToYaml } from "@/lib/teaching/lesson/files/lesson-file";
 import type { RepairedLesson } from "@/lib/teaching/lesson/lesson-repair";
+import { partOf, runningOrder } from "@/lib/teaching/lesson/running-order";
 import { type Act, languageOf } from "@/lib/teaching/lesson/schema";
 import { ActText } from "./act-text";
-import { ActButtons, ActList, AddAct } from "./acts";
-import { InvalidSource, Warnings } from "./draft-notices";
+import { ActButtons, ActList } from "./acts";
+import { AddAct } from "./add-act";
+import { ConclusionForm } from "./conclusion-form";
+import { ConclusionReminder, InvalidSource, Warnings } from "./draft-notices";
 import { maxTitleChars } from "./phrase";
+import { lessonSentences } from "./row-sentence";
 import { sentencesOf } from "./sentences";
+import { StopForm } from "./stop-form";
 import { TopicsAndObjectives } from "./topics-and-objectives";
-import { TrialPanel } from "./trial-panel";
+import { StopPanel, TrialPanel } from "./trial-panel";
 import { useAutosave } from "./use-autosave";
 import { useTrial } from "./use-trial";
 import { FileView, Problems } from "./yaml-view";
@@ -35,7 +41,12 @@ const toolbarButton =
   "inline-flex min-h-11 items-center rounded-[0.875rem] bg-surface px-4 text-base font-city whitespace-nowrap inset-ring-[1.5px] inset-ring-outline hover:bg-sunken aria-pressed:bg-text aria-pressed:text-canvas";
 
 /** The content of the central pane. */
-type View = "act" | "add" | "topics" | "file";
+type View = "act" | "add" | "conclusion" | "topics" | "file";
+
+const lessonViews = [
+  ["conclusion", "Opening and conclusion"],
+  ["topics", "About the lesson"],
+] as const;
 
 /** The lesson editor. Acts are edited as sentences or as YAML, and simulated as they change. */
 export function LessonEditor({
@@ -54,8 +65,12 @@ export function LessonEditor({
   const [isWatching, setWatching] = useState(false);
   const { lesson, source, invalidSource, at, problems, undoStack } = draft;
   const lang = languageOf(lesson) ?? "en";
-  const act = must(lesson.acts[at], "the selected act");
-  const trial = useTrial(lesson, at, hasLesson);
+  const parts = partsOf(lesson);
+  const entry = must(runningOrder(lesson)[at], "the selected act or stop");
+  const { act, index = 0 } = entry;
+  const trial = useTrial(lesson, index, hasLesson && act !== undefined);
+  const [isEndingInDoubt, setEndingInDoubt] = useState(false);
+  const ending = lesson.conclusion ?? lesson.opening;
   const isChanged = undoStack.length > 0;
   const { id, hasFailed, isCopy, save } = useAutosave(opened, draft);
   const { isBusy, create, problem, keyField } = useCreateLab();
@@ -66,6 +81,15 @@ export function LessonEditor({
     // An edit cannot be written into unreadable YAML, so it would be lost once the YAML is fixed.
     if (invalidSource !== undefined && next.do !== "select" && next.do !== "undo") setView("file");
     else dispatch(next);
+    if (next.do === "remove" && act !== undefined) setEndingInDoubt(true);
+  }
+  function show(next: View): void {
+    setView(next);
+    if (next === "conclusion") setEndingInDoubt(false);
+  }
+  function openPlan(): void {
+    const saved = save();
+    if (saved !== null) window.open(planHref(saved));
   }
   function link(): Promise<string> {
     save();
@@ -93,12 +117,38 @@ export function LessonEditor({
         />
       )}
       <Problems problems={problems} />
-      <Warnings lesson={lesson} source={source} at={at} runs={trial.runs} />
+      <Warnings lesson={lesson} source={source} at={index} runs={trial.runs} />
+    </>
+  );
+  const actions = (
+    <>
+      {keyField && <div className="mb-3">{keyField}</div>}
+      <p role="alert" className="mb-2 text-note empty:hidden">
+        {problem}
+      </p>
+      <div className="flex gap-2.5">
+        <button
+          type="button"
+          disabled={isBusy}
+          className="min-h-16 flex-1 rounded-[1.625rem] bg-text px-3 text-lead leading-tight font-strong tracking-[-0.03em] text-canvas disabled:opacity-60 lg:min-h-21"
+          onClick={start}
+        >
+          Start with my class
+        </button>
+        <button
+          type="button"
+          disabled={isBusy}
+          className={`${toolbarButton} disabled:opacity-60`}
+          onClick={rehearse}
+        >
+          Rehearse
+        </button>
+      </div>
     </>
   );
   if (isWatching)
     return (
-      <Rehearsal lesson={lesson} first={at} back="Back to the lesson" onClose={() => setWatching(false)} />
+      <Rehearsal lesson={lesson} first={index} back="Back to the lesson" onClose={() => setWatching(false)} />
     );
   return (
     <main className="board fitted grid min-h-page grid-cols-[minmax(0,1fr)] lg:h-page lg:grid-cols-[minmax(0,1fr)_26.25rem]">
@@ -124,6 +174,11 @@ export function LessonEditor({
           >
             File
           </button>
+          {hasLesson && (
+            <button type="button" className={toolbarButton} onClick={openPlan}>
+              Print plan
+            </button>
+          )}
           <CopyLink link={link} className={toolbarButton} />
           {invalidSource === undefined ? (
             <button type="button" className={toolbarButton} onClick={saveFile}>
@@ -156,14 +211,17 @@ export function LessonEditor({
               You are now editing a copy. Both versions are in your list of lessons.
             </Notice>
           )}
+          {isEndingInDoubt && isChanged && ending !== undefined && (
+            <ConclusionReminder text={ending} onOpen={() => show("conclusion")} />
+          )}
           {view !== "file" && fileNotices}
         </div>
         <div className="mt-7 grid flex-1 grid-cols-[minmax(0,1fr)] gap-x-10.5 gap-y-6 pb-8 lg:grid-cols-[14.75rem_minmax(0,1fr)]">
           <div className={hasLesson ? undefined : "invisible max-lg:hidden"}>
             <ActList
-              acts={lesson.acts}
+              parts={parts}
               lang={lang}
-              at={view === "topics" ? null : at}
+              at={view === "topics" || view === "conclusion" ? null : at}
               isAdding={view === "add"}
               onChoose={(next) => {
                 setView("act");
@@ -171,14 +229,17 @@ export function LessonEditor({
               }}
               onAdd={() => setView(view === "add" ? "act" : "add")}
             />
-            <button
-              type="button"
-              aria-pressed={view === "topics"}
-              className={`${toolbarButton} mt-2`}
-              onClick={() => setView(view === "topics" ? "act" : "topics")}
-            >
-              About the lesson
-            </button>
+            {lessonViews.map(([name, label]) => (
+              <button
+                key={name}
+                type="button"
+                aria-pressed={view === name}
+                className={`${toolbarButton} mt-2 mr-2`}
+                onClick={() => show(view === name ? "act" : name)}
+              >
+                {label}
+              </button>
+            ))}
             <p className="mt-4 px-4 text-label text-muted">{lesson.minutes} minutes in total.</p>
             <LanguageField lang={lang} onChange={(next) => change({ do: "lang", lang: next })} />
           </div>
@@ -189,38 +250,53 @@ export function LessonEditor({
               </FileView>
             )}
             {view === "topics" && <TopicsAndObjectives lesson={lesson} lang={lang} onChange={change} />}
-            {view === "add" &&
-              (lesson.acts.length < maxActs ? (
-                <AddAct
-                  without={id}
-                  onAdd={(added) => {
-                    setView("act");
-                    changeAndCloseMenu({ do: "add", act: added });
-                  }}
-                />
-              ) : (
-                <p>A lesson has at most {maxActs} acts.</p>
-              ))}
+            {view === "conclusion" && <ConclusionForm lesson={lesson} lang={lang} onChange={change} />}
+            {view === "add" && (
+              <AddAct
+                lesson={lesson}
+                draftId={id}
+                after={partOf(entry).title}
+                onAdd={(addition) => {
+                  setView("act");
+                  changeAndCloseMenu(addition);
+                }}
+              />
+            )}
             {view === "act" && (
               <>
-                <h2 lang={lang} className="sr-only">
-                  {act.title}
-                </h2>
-                <ActText
-                  key={at}
-                  sentences={sentencesOf(act, trial.runs)}
-                  lang={lang}
-                  open={open}
-                  setOpen={setOpen}
-                  onChange={changeAct}
-                />
-                <ActButtons acts={lesson.acts} at={at} change={changeAndCloseMenu} />
+                {entry.stop ? (
+                  <StopForm
+                    key={entry.stop.id}
+                    stop={entry.stop}
+                    lang={lang}
+                    onChange={(stop, typing) => change({ do: "stop", stop, typing })}
+                  />
+                ) : (
+                  <>
+                    <h2 lang={lang} className="sr-only">
+                      {entry.act.title}
+                    </h2>
+                    <ActText
+                      key={at}
+                      sentences={[
+                        ...sentencesOf(entry.act, trial.runs),
+                        ...lessonSentences(entry.act, lesson),
+                      ]}
+                      lang={lang}
+                      open={open}
+                      setOpen={setOpen}
+                      onChange={changeAct}
+                    />
+                  </>
+                )}
+                <ActButtons parts={parts} at={at} change={changeAndCloseMenu} />
               </>
             )}
           </article>
         </div>
       </div>
-      {hasLesson && (
+      {hasLesson && act === undefined && <StopPanel>{actions}</StopPanel>}
+      {hasLesson && act !== undefined && (
         <TrialPanel
           act={act}
           trial={trial}
@@ -228,28 +304,7 @@ export function LessonEditor({
           onChange={changeAct}
           onWatch={() => setWatching(true)}
         >
-          {keyField && <div className="mb-3">{keyField}</div>}
-          <p role="alert" className="mb-2 text-note empty:hidden">
-            {problem}
-          </p>
-          <div className="flex gap-2.5">
-            <button
-              type="button"
-              disabled={isBusy}
-              className="min-h-16 flex-1 rounded-[1.625rem] bg-text px-3 text-lead leading-tight font-strong tracking-[-0.03em] text-canvas disabled:opacity-60 lg:min-h-21"
-              onClick={start}
-            >
-              Start with my class
-            </button>
-            <button
-              type="button"
-              disabled={isBusy}
-              className={`${toolbarButton} disabled:opacity-60`}
-              onClick={rehearse}
-            >
-              Rehearse
-            </button>
-          </div>
+          {actions}
         </TrialPanel>
       )}
     </main>

@@ -9,6 +9,7 @@ import { trimLink } from "@/app/_shared/ui/trim-link";
 import { problemsIn } from "@/app/(teach)/_shared/lesson-drafts/draft";
 import {
   listStoredLessons,
+  notStoredText,
   type StoredLessonDraft,
 } from "@/app/(teach)/_shared/lesson-drafts/lesson-storage";
 import { lessonInLink } from "@/app/(teach)/_shared/lesson-drafts/link";
@@ -80,13 +81,7 @@ async function lessonFromUrl(): Promise<Result<LoadedLesson, string>> {
   const [stored, name] = [params.get("kept"), params.get("from")];
   if (stored !== null) {
     const found = listStoredLessons().find((each) => each.id === stored);
-    return found === undefined
-      ? {
-          ok: false,
-          error:
-            "This lesson is not stored in this browser. Ask its author for the file, or for a link made with Copy link.",
-        }
-      : ok(openLocal(found));
+    return found === undefined ? { ok: false, error: notStoredText } : ok(openLocal(found));
   }
   const bundled = name === null ? blank : lessonNamed(name);
   return bundled === null

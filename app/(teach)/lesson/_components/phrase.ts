@@ -32,14 +32,14 @@ const maxIdChars = 60;
  * A menu option and the act that results from it. If the option is disabled, `act` is null and `why` gives the
  * reason.
  */
-export type Option = { readonly text: string; readonly isOn: boolean } & (
-  | { readonly act: Act }
+export type Option<Edited = Act> = { readonly text: string; readonly isOn: boolean } & (
+  | { readonly act: Edited }
   | { readonly act: null; readonly why: string }
 );
 
-/** An input in a phrase's menu. `one` is a radio group. */
-export type Control =
-  | { readonly kind: "one"; readonly label: string; readonly options: readonly Option[] }
+/** An input in a phrase's menu. `one` is a radio group. It edits an act, or else a stop. */
+export type Control<Edited = Act> =
+  | { readonly kind: "one"; readonly label: string; readonly options: readonly Option<Edited>[] }
   | {
       readonly kind: "text";
       readonly label: string;
@@ -48,7 +48,7 @@ export type Control =
       readonly mayBeEmpty?: boolean;
       /** Simulation result shown beside the label. */
       readonly note?: string | undefined;
-      readonly change: (text: string) => Act;
+      readonly change: (text: string) => Edited;
     }
   | {
       readonly kind: "number";
@@ -56,17 +56,17 @@ export type Control =
       readonly unit: string;
       readonly value: number;
       readonly range: readonly [min: number, max: number];
-      readonly change: (value: number) => Act;
+      readonly change: (value: number) => Edited;
     }
   /** Buttons that apply a change and, unless it `staysOpen`, close the menu. */
   | {
       readonly kind: "buttons";
       readonly label?: string;
       readonly staysOpen?: boolean;
-      readonly buttons: readonly { readonly text: string; readonly act: Act }[];
+      readonly buttons: readonly { readonly text: string; readonly act: Edited }[];
     }
   /** A collapsed group of rarely used controls. */
-  | { readonly kind: "more"; readonly label: string; readonly controls: readonly Control[] };
+  | { readonly kind: "more"; readonly label: string; readonly controls: readonly Control<Edited>[] };
 
 /** An editable part of a sentence. */
 export type Phrase = {

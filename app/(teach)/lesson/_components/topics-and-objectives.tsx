@@ -31,21 +31,6 @@ type Props = {
 export function TopicsAndObjectives(props: Props) {
   return (
     <div className="grid gap-8 text-words tracking-normal text-text">
-      <section className="grid gap-2">
-        <h2 className="text-lead font-strong">Opening and conclusion</h2>
-        <p className="text-muted">The lesson opens with its question, and ends with the answer.</p>
-        {(["opening", "conclusion"] as const).map((field) => (
-          <GrowingField
-            key={field}
-            label={field === "opening" ? "Opening question" : "Conclusion"}
-            lang={props.lang}
-            value={props.lesson[field] ?? ""}
-            maxLength={maxTextChars}
-            mayBeEmpty
-            onChange={(text) => props.onChange({ do: field, text })}
-          />
-        ))}
-      </section>
       <TextList field="topics" {...props} />
       <TextList field="objectives" {...props} />
     </div>

@@ -39,10 +39,7 @@ export function TrialPanel({
 }) {
   const facts = useMemo(() => (shown === null ? null : mapModelOf([], shown.snapshot)), [shown]);
   return (
-    <aside
-      aria-label="Simulation results"
-      className="flex flex-col gap-7 border-line bg-surface px-6 pt-7 max-lg:border-t lg:min-h-0 lg:overflow-y-auto lg:border-l lg:gap-4 lg:px-8"
-    >
+    <Panel actions={children}>
       {problem !== null ? (
         <section role="alert">
           <h2 className="text-lead font-strong tracking-[-0.03em]">This act cannot run</h2>
@@ -91,7 +88,32 @@ export function TrialPanel({
           </div>
         </section>
       )}
-      <div className="tall:sticky bottom-0 mt-auto bg-surface pt-2 pb-6">{children}</div>
+    </Panel>
+  );
+}
+
+/** Takes its place while a stop is selected. */
+export function StopPanel({ children }: { readonly children: ReactNode }) {
+  return (
+    <Panel actions={children}>
+      <section>
+        <h2 className="text-lead font-strong tracking-[-0.03em]">Nothing to simulate</h2>
+        <p className="mt-2 text-words text-muted">
+          No cluster runs during a stop. Students keep their cities.
+        </p>
+      </section>
+    </Panel>
+  );
+}
+
+function Panel({ actions, children }: { readonly actions: ReactNode; readonly children: ReactNode }) {
+  return (
+    <aside
+      aria-label="Simulation results"
+      className="flex flex-col gap-7 border-line bg-surface px-6 pt-7 max-lg:border-t lg:min-h-0 lg:overflow-y-auto lg:border-l lg:gap-4 lg:px-8"
+    >
+      {children}
+      <div className="tall:sticky bottom-0 mt-auto bg-surface pt-2 pb-6">{actions}</div>
     </aside>
   );
 }

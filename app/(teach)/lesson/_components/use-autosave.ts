@@ -11,13 +11,15 @@ export function useAutosave(opened: DraftRef, content: LessonContent) {
   const [id, setId] = useState(opened.id);
   const [hasFailed, setFailed] = useState(false);
 
-  function save(): void {
+  /** Returns the draft's id, or null if it could not be stored. */
+  function save(): string | null {
     const saved = saveLessonDraft(ref.current, content);
     setFailed(saved === null);
-    if (saved === null) return;
+    if (saved === null) return null;
     ref.current = saved;
     setId(saved.id);
     replaceQuery(`?kept=${saved.id}`);
+    return saved.id;
   }
   useLayoutEffect(() => {
     const { lesson, source, invalidSource } = previous.current;

@@ -94,6 +94,7 @@ export function cacheKeyOf(act: Act): string {
     terms,
     optional,
     choice,
+    row,
     ...inputs
   } = act;
   const options = choice?.options.map(({ label, ...option }) => option);

@@ -94,10 +94,11 @@ const fieldLabels: Readonly<Record<string, string>> = {
 /** A readable form of an error's path, such as "Act 3, prediction, answers". */
 export function describeProblemPath({ path }: Pick<Problem, "path">): string {
   const [first, at, ...rest] = stepsOf(path);
-  if (first !== "acts" || typeof at !== "number") return labelOf(first);
-  return [`Act ${at + 1}`, ...rest.flatMap((step) => (typeof step === "number" ? [] : [labelOf(step)]))].join(
-    ", ",
-  );
+  if ((first !== "acts" && first !== "stops") || typeof at !== "number") return labelOf(first);
+  return [
+    `${first === "acts" ? "Act" : "Stop"} ${at + 1}`,
+    ...rest.flatMap((step) => (typeof step === "number" ? [] : [labelOf(step)])),
+  ].join(", ");
 }
 
 const labelOf = (step: string | number | undefined) => fieldLabels[String(step)] ?? String(step ?? "lesson");

@@ -3,6 +3,7 @@ import { notFound } from "next/navigation";
 import { trimLink } from "@/app/_shared/ui/trim-link";
 import { bundledLessons } from "@/lib/teaching/lesson/bundled/all";
 import type { BundledLesson } from "@/lib/teaching/lesson/bundled/bundled-lesson";
+import { lessonSchema } from "@/lib/teaching/lesson/schema";
 import { LessonPlan } from "../_components/lesson-plan";
 
 type Props = { readonly params: Promise<{ readonly id: string }> };
@@ -17,5 +18,6 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 }
 
 export default async function LessonPlanPage(props: Props) {
-  return <LessonPlan bundled={await lessonOf(props)} />;
+  const { id, lesson, facts } = await lessonOf(props);
+  return <LessonPlan lesson={lessonSchema.parse(lesson)} id={id} facts={facts} />;
 }

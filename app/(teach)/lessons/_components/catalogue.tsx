@@ -1,11 +1,11 @@
 "use client";
 import { Children, type ReactNode, type SyntheticEvent, useState } from "react";
 import { useHydrated } from "@/app/_shared/ui/use-hydrated";
+import { search } from "@/app/(teach)/_shared/lesson-plan/search";
 import { CatalogueRow } from "./catalogue-row";
 import { CreateForm } from "./create-form";
 import type { CatalogueEntry, CatalogueGroup } from "./entries";
 import { LessonDetails } from "./lesson-details";
-import { search } from "./search";
 import { StoredLessons } from "./stored-lessons";
 import { noLesson, useSelection } from "./use-selection";
 

@@ -1,10 +1,10 @@
+import { systemOf } from "@/app/(teach)/_shared/lesson-plan/act-system";
 import type { DiagramName } from "@/lib/protocol/lab/still-diagrams";
-import { splitAtTerms } from "@/lib/teaching/glossary/lookup";
+import { synonymsIn } from "@/lib/teaching/glossary/lookup";
 import { bundledLessons } from "@/lib/teaching/lesson/bundled/all";
 import { type BundledLesson, lessonGroups } from "@/lib/teaching/lesson/bundled/bundled-lesson";
 import { lectures } from "@/lib/teaching/lesson/bundled/lectures";
 import { lessonSchema } from "@/lib/teaching/lesson/schema";
-import { systemOf } from "./act-system";
 import { homeworkFor } from "./homework";
 
 /** The featured lessons and their pictures. The catalogue folds the others away. */
@@ -46,11 +46,6 @@ function entryOf({ id, card, lesson }: BundledLesson) {
     homework,
     fields,
   };
-}
-
-/** Every name of the glossary terms that a text mentions. */
-function synonymsIn(text: string): readonly string[] {
-  return splitAtTerms(text).flatMap(({ term }) => (term === undefined ? [] : [term.name, ...term.synonyms]));
 }
 
 /** Built on the server, so that the page downloads neither whole lessons nor the glossary. */

@@ -4,7 +4,7 @@ import { allowances, attemptsPerChoice, scheduleOf, wordsPerMinute } from "@/lib
 
 /** Where the lesson's minutes go, and what each estimate assumes. */
 export function Schedule({ lesson }: { readonly lesson: Lesson }) {
-  const { joining, framing, running, answering, talking, spare } = scheduleOf(lesson);
+  const { joining, framing, running, answering, talking, stopped, spare } = scheduleOf(lesson);
   const { vote, slide, discussion } = allowances;
   const attempts = lesson.acts.some(({ choice }) => choice)
     ? `, with ${attemptsPerChoice} attempts at a choice`
@@ -14,6 +14,7 @@ export function Schedule({ lesson }: { readonly lesson: Lesson }) {
     ["Running", running, `The acts’ scripts${attempts}`],
     ["Answering", answering, `${vote} s for each question`],
     ["Talking", talking, `${wordsPerMinute} words a minute, and ${slide} s for each result or takeaway`],
+    ["Stops", stopped, "Your own slides and questions"],
     ["Opening and conclusion", framing, "The lecture’s question, and its answer"],
     ["Spare", spare, `A discussion and a second answer take about ${clockTime(1000 * discussion)}`],
     ["Overrun", -spare, "Let students join before you begin"],

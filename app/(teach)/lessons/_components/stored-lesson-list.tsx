@@ -7,13 +7,14 @@ import { ConfirmButton } from "@/app/_shared/ui/confirm";
 import {
   deleteStoredLesson,
   listStoredLessons,
+  planHref,
   type StoredLessonDraft,
 } from "@/app/(teach)/_shared/lesson-drafts/lesson-storage";
 import { isUnparsed } from "@/app/(teach)/_shared/lesson-drafts/unparsed";
 import { formatCount } from "@/lib/protocol/format";
 import { languageOf } from "@/lib/teaching/lesson/schema";
 
-/** Lists the lessons stored in this browser, with Start, Edit and Delete. */
+/** Lists the lessons stored in this browser, with Start, Print plan, Edit and Delete. */
 export function StoredLessonList() {
   const [lessons, setLessons] = useState<readonly StoredLessonDraft[]>(listStoredLessons);
   useEffect(() => watchStorage(() => setLessons(listStoredLessons())), []);
@@ -78,6 +79,9 @@ function DraftRow({ draft, onDelete }: { readonly draft: StoredLessonDraft; read
         </StartLesson>
       </div>
       <span className="flex gap-4 text-note [&>*]:min-h-8 [&>*]:content-center [&>*]:underline [&>*]:decoration-outline [&>*]:underline-offset-4">
+        <a href={planHref(id)} aria-label={`Print plan of “${lesson.name}”`}>
+          Print plan
+        </a>
         {actions}
       </span>
     </li>

@@ -8,6 +8,10 @@ import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 export function instructionFor(lab: LabSnapshot, students: readonly Student[]): string | null {
   const { lesson, pods } = lab;
   if (lesson === null || lesson.slide !== undefined) return null;
+  if (lesson.stop)
+    return lesson.stop.poll
+      ? "This question is yours: answer in any student’s tab."
+      : "In class, you would show your slides now.";
   if (lesson.isOver) return "The lesson is over.";
   if (lesson.act === null)
     return students.length < classSize

@@ -66,7 +66,7 @@ export function TeacherPanel({
             </section>
           )}
           {latest?.state === "refused" && <p role="alert">That did not work. {latest.note}</p>}
-          {act === null && !isOver && (
+          {act === null && !isOver && !lesson.stop && (
             <p className="mt-1 text-base text-muted">
               Each of the four tabs is a real data centre, with its own engine and disk.
             </p>

@@ -86,11 +86,15 @@ const outlines: readonly Omit<Outline, "id" | "group">[] = [
     summary: {
       columns: ["Remedy"],
       rows: [
-        { label: "Two primaries accept writes", cells: ["A lease"] },
-        { label: "A paused primary outlives its lease", cells: ["A fencing token"] },
-        { label: "A replica lacks your own write", cells: ["A session token"] },
-        { label: "Clients keep the old address", cells: ["A shorter TTL"] },
-        { label: "A cold standby is slow and behind", cells: ["A running replica, plus backups"] },
+        { label: "Two primaries accept writes", cells: ["A lease"], act: lease.id },
+        { label: "A paused primary outlives its lease", cells: ["A fencing token"], act: pausedPrimary.id },
+        { label: "A replica lacks your own write", cells: ["A session token"], act: sessionTokens.id },
+        { label: "Clients keep the old address", cells: ["A shorter TTL"], act: dnsFailover.id },
+        {
+          label: "A cold standby is slow and behind",
+          cells: ["A running replica, plus backups"],
+          act: coldStandby.id,
+        },
       ],
     },
     topics: ["Split brain", "Fencing", "Lease", "Replication lag", "DNS failover", "Disaster recovery"],

@@ -11,7 +11,7 @@ type LessonYaml = {
 
 /** Matches a path without its indexes. */
 const textField =
-  /^\$\.(name|opening|conclusion|summary\.(source|columns\[\]|rows\[\]\.(label|cells\[\](\.text)?))|(topics|objectives)\[\]|acts\[\]\.(title|premises\[\]|(say|takeaway|remedy|terms\[\])\.\w+|\w+\.(ask|(answers|whyNot|why)\[\])|choice\.\w+\[\]\.(label|text|why)))$/i;
+  /^\$\.(name|opening|conclusion|summary\.(source|columns\[\]|rows\[\]\.(label|cells\[\](\.text)?))|(topics|objectives)\[\]|stops\[\]\.(title|say|question\.(ask|(answers|why)\[\]))|acts\[\]\.(title|row\.label|premises\[\]|(say|takeaway|remedy|terms\[\])\.\w+|\w+\.(ask|(answers|whyNot|why)\[\])|choice\.\w+\[\]\.(label|text|why)))$/i;
 
 /** Parses a lesson's YAML. Text fields keep their spelling: the answers `True` and `1.50` are not `true` and `1.5`. */
 export function parseLessonYaml(text: string): Result<LessonYaml, string> {

@@ -168,7 +168,7 @@ test.each([
 });
 
 test("the plan explains the answers under the projector's letters", () => {
-  const html = renderToStaticMarkup(createElement(LessonPlan, { bundled: must(lectures[0], "a lecture") }));
+  const html = renderToStaticMarkup(createElement(LessonPlan, { lesson: lessonOf("lecture-1") }));
   const text = html.replace(/(<[^>]+>|\s)+/g, " ");
   expect(text).toContain("A. Until an operator steps in (expected) B. There is none A replica has the data");
   expect(text).toContain("B. About 200 (right) The lag decides the loss");
@@ -176,7 +176,7 @@ test("the plan explains the answers under the projector's letters", () => {
 });
 
 test("the plan lists each act's faults, and says which of them students cause", () => {
-  const html = renderToStaticMarkup(createElement(LessonPlan, { bundled: taster }));
+  const html = renderToStaticMarkup(createElement(LessonPlan, { lesson: lessonOf(taster.id) }));
   const text = html.replace(/(<[^>]+>|\s)+/g, " ");
   expect(text).toMatch(
     /Steps Isolate the primary\. Crash the primary\..*Steps .*Ask .* to go offline\..* Students do/,

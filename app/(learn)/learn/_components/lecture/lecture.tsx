@@ -7,6 +7,7 @@ import { lectureHref, pageHref } from "@/app/_shared/ui/page-links";
 import { trimLink } from "@/app/_shared/ui/trim-link";
 import { finishedActs, saveFinishedAct } from "@/app/(learn)/_shared/drafts/finished-acts";
 import { citedActsOf } from "@/lib/protocol/lab/summary";
+import { currentActId } from "@/lib/teaching/lesson/acts/replacements";
 import { ActPlayer } from "./act-player";
 import type { LectureContent } from "./content";
 import { actionsClass, mainActionClass, Prose, StepHeading } from "./parts";
@@ -30,7 +31,7 @@ export function SelfPacedLecture(content: LectureContent) {
   const { lecture } = content;
   const place = useSyncExternalStore(
     onHashChange,
-    () => trimLink(location.hash.slice(1)),
+    () => currentActId(trimLink(location.hash.slice(1))),
     () => "",
   );
   const [finished, setFinished] = useState<readonly string[]>([]);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { search as searchEntries } from "@/app/(teach)/_shared/lesson-plan/search";
 import { catalogueGroups } from "@/app/(teach)/lessons/_components/entries";
-import { search as searchEntries } from "@/app/(teach)/lessons/_components/search";
 import { bundledLessons } from "@/lib/teaching/lesson/bundled/all";
 
 const entries = catalogueGroups.flatMap((group) => group.entries);

@@ -4,48 +4,92 @@ import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { Takeaway } from "@/lib/protocol/lab/lesson";
 import { expectedAnswers } from "@/lib/teaching/lesson/answers";
 import { describeStep } from "@/lib/teaching/lesson/labels";
-import { type Act, type Choice, isByHand, type Prediction } from "@/lib/teaching/lesson/schema";
+import { type Act, type Choice, isByHand, type Prediction, type Stop } from "@/lib/teaching/lesson/schema";
 import { secondsOf } from "@/lib/teaching/lesson/timing";
 import { systemOf } from "./act-system";
 
 export const heading = "mt-7 mb-2 break-after-avoid font-strong text-says tracking-[-0.02em]";
 
-/** One act's script and answers, in the order of its screens. */
 export function ActPlan({ act, number }: { readonly act: Act; readonly number: string }) {
-  const { title, minutes, optional, terms, say, choice, predict, takeaway, check } = act;
-  const times = Object.entries(secondsOf([act])).filter(([, seconds]) => seconds > 0);
   return (
-    <section className="break-inside-avoid">
-      <h2 className={`${heading} flex items-baseline justify-between gap-4`}>
-        {number}. {title}
-        {optional && " (optional)"}
-        <span className="shrink-0 text-base font-normal tracking-normal text-muted">{minutes} min</span>
-      </h2>
+    <Timed title={`${number}. ${act.title}${act.optional ? " (optional)" : ""}`} minutes={act.minutes}>
+      <ActSteps act={act} />
+    </Timed>
+  );
+}
+
+export function StopPlan({ stop: { title, minutes, say, question } }: { readonly stop: Stop }) {
+  return (
+    <Timed title={title} minutes={minutes}>
       <dl>
-        <Step name="Time">
-          {times.map(([use, seconds]) => `${clockTime(1000 * seconds)} ${use}`).join(", ")}
-        </Step>
-        <Step name="System">{systemOf(act)}</Step>
-        {terms?.map((term) => (
-          <Definition key={term.term} name="Define" {...term} />
-        ))}
-        <Step name="Introduce">{say.predict}</Step>
-        {act.premises && <Step name="Premises">{act.premises.join(" ")}</Step>}
-        {choice && <ChoiceStep {...choice} />}
-        {predict && <PredictionStep act={act} predict={predict} />}
-        {act.break.length > 0 && <ScriptSteps act={act} />}
-        <Step name="Break">{say.break}</Step>
-        <Step name="Observe">{say.see}</Step>
-        <Step name="Explain">{say.explain}</Step>
-        {takeaway && <Definition name="Takeaway" {...takeaway} />}
-        {act.remedy && <Definition name={act.remedy.heading ? "Define" : "Remedy"} {...act.remedy} />}
-        {check && (
-          <Step name="Check">
-            <Question {...check} marked={[check.right]} mark="right" />
+        {question === undefined && (
+          <Step name="Your slides">Switch to them, and press Next when you return.</Step>
+        )}
+        {say && <Step name="Say">{say}</Step>}
+        {question && (
+          <Step name="Ask">
+            <Question
+              {...question}
+              marked={question.right === undefined ? [] : [question.right]}
+              mark="right"
+              why={question.why ?? []}
+            />
           </Step>
         )}
       </dl>
+    </Timed>
+  );
+}
+
+function Timed({
+  title,
+  minutes,
+  children,
+}: {
+  readonly title: string;
+  readonly minutes: number;
+  readonly children: ReactNode;
+}) {
+  return (
+    <section className="break-inside-avoid">
+      <h2 className={`${heading} flex items-baseline justify-between gap-4`}>
+        {title}
+        <span className="shrink-0 text-base font-normal tracking-normal text-muted">{minutes} min</span>
+      </h2>
+      {children}
     </section>
+  );
+}
+
+/** One act's script and answers, in the order of its screens. */
+export function ActSteps({ act }: { readonly act: Act }) {
+  const { terms, say, choice, predict, takeaway, check } = act;
+  const times = Object.entries(secondsOf([act])).filter(([, seconds]) => seconds > 0);
+  return (
+    <dl>
+      <Step name="Time">
+        {times.map(([use, seconds]) => `${clockTime(1000 * seconds)} ${use}`).join(", ")}
+      </Step>
+      <Step name="System">{systemOf(act)}</Step>
+      {terms?.map((term) => (
+        <Definition key={term.term} name="Define" {...term} />
+      ))}
+      <Step name="Introduce">{say.predict}</Step>
+      {act.premises && <Step name="Premises">{act.premises.join(" ")}</Step>}
+      {choice && <ChoiceStep {...choice} />}
+      {predict && <PredictionStep act={act} predict={predict} />}
+      {act.break.length > 0 && <ScriptSteps act={act} />}
+      <Step name="Break">{say.break}</Step>
+      <Step name="Observe">{say.see}</Step>
+      <Step name="Explain">{say.explain}</Step>
+      {takeaway && <Definition name="Takeaway" {...takeaway} />}
+      {act.remedy && <Definition name={act.remedy.heading ? "Define" : "Remedy"} {...act.remedy} />}
+      {check && (
+        <Step name="Check">
+          <Question {...check} marked={[check.right]} mark="right" />
+        </Step>
+      )}
+    </dl>
   );
 }
 
