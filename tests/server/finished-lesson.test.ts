@@ -55,6 +55,7 @@ test("the report counts a student whose phone was locked as the act began", () =
     sleeper.setLocked(true);
     await room.time.sleep(30_000);
     await room.press({ do: "next" });
+    await room.until(() => room.report().students > 0, 2000);
     expect(room.report().students).toBe(4);
     sleeper.setLocked(false);
     await room.until(() => room.act()?.answered === 5, 60_000);

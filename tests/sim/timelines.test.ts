@@ -199,8 +199,8 @@ describe.each([
   test.each([6_000, 24_000])(
     "a cold standby lacks the votes since the last archive, after %i ms",
     (afterMs) => {
-      const steps = actNamed("cold-standby").break.map((step) => ({ ...step, afterMs }));
-      const { writes, span } = draw("cold-standby", "restore", { break: steps });
+      const crash = { afterMs, do: "crash", site: "$leader", disk: "kept" } as const;
+      const { writes, span } = draw("cold-standby", "restore", { break: [crash], seeMs: 22_000 });
       const { fromMs, toMs, label } = span(0, "lost");
       const since = writes.filter(({ retMs }) => (retMs ?? 0) > fromMs && (retMs ?? 0) < toMs + 100);
       // A vote that was in flight during the archiving may be on either side of it.
