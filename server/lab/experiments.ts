@@ -225,12 +225,10 @@ export function createExperiments({ log, clock, pods, pastActs, pages, onChange,
       ?.history.changes();
     const { promotedMs = null, cause } = changes?.findLast((each) => each.promotedMs !== null) ?? {};
     const primarySinceMs = promotedMs ?? 0;
-    // A heal can set off one more election, which is part of this result.
+    // A repair can set off one more election, which is part of this result.
     const causedMs = experiment.pod === pod.id ? (cause?.atMs ?? Infinity) : Infinity;
     const isOwn =
-      experiment.kind === "partition" &&
-      causedMs >= experiment.fromMs &&
-      causedMs < experiment.result.untilMs;
+      experiment.kind !== "failover" && causedMs >= experiment.fromMs && causedMs < experiment.result.untilMs;
     const isSince = (ms: number) => toWallMs(pod.id, ms) > shown.atMs;
     const isOvertaken =
       (isSince(primarySinceMs) && !isOwn) ||

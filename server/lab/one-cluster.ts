@@ -112,7 +112,9 @@ export function createOneCluster(options: Options): OneCluster {
     const cluster = resolved.value;
     const present = cities().filter(({ isAsleep }) => !isAsleep);
     const size = Math.max(smallestSize(cluster, lab.sites), Math.min(present.length, maxSitesOf(cluster)));
-    const chosen = takeAcrossAisle(present, size).map(({ site }) => site);
+    const students = present.filter(({ isBot }) => !isBot);
+    const bots = present.filter(({ isBot }) => isBot);
+    const chosen = [...takeAcrossAisle(students, size), ...bots].map(({ site }) => site);
     const sites = [...new Set([...chosen, ...lab.sites])].slice(0, size);
     const unfit = membershipProblem(cluster, sites);
     if (unfit !== null) return formatProblem(unfit);

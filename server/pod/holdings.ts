@@ -106,7 +106,7 @@ export function createHoldings({ evidence, view, heard, isReplacement, clock, on
     return { votes: votes.filter(({ atMs }) => atMs >= sinceMs), isComplete };
   }
 
-  /** Empty data is news until the first write, and any other change until the next fault. */
+  /** A change is news until the next fault, and empty data only until the first write. */
   function dataChange(): DataChange | undefined {
     const views = history.views();
     const isNewData = (i: number) => views[i]?.generation !== views[i - 1]?.generation;
@@ -115,11 +115,11 @@ export function createHoldings({ evidence, view, heard, isReplacement, clock, on
         isNewData(i) || (mode === "active-active" && rule !== views[i - 1]?.merge),
     );
     const change = views[index];
-    if (change === undefined) return undefined;
+    if (change === undefined || change.atMs < (history.lastFaultMs() ?? 0)) return undefined;
     const hasWrites = evidence.now().lastSavedMs !== null;
     if (isNewData(index) && change.seed === undefined)
       return !hasWrites && (index > 0 || isReplacement) ? { is: "emptied" } : undefined;
-    if (!hasWrites || change.atMs < (history.lastFaultMs() ?? 0)) return undefined;
+    if (!hasWrites) return undefined;
     return isNewData(index) && change.seed ? { is: "copied", from: change.seed } : { is: "merged-again" };
   }
 

@@ -140,3 +140,15 @@ for (const viewport of [phone, laptop]) {
     expect(await page.evaluate(unreadable)).toEqual([]);
   });
 }
+
+test("a student's own count is not clipped under their side's total @untimed", async ({ page }) => {
+  await gallery.open(page);
+  for (const viewport of viewports) {
+    await page.setViewportSize(viewport);
+    await page.evaluate(() => Reflect.get(window, "show")("seat-room-after-reload"));
+    await expect(page.getByText("You have saved 12 votes since you came back.")).toBeInViewport({
+      ratio: 0.99,
+      timeout: 5000,
+    });
+  }
+});

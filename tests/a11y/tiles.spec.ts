@@ -2,7 +2,7 @@
 
 import { expect, type Page, test } from "@playwright/test";
 import { cities } from "../../lib/cluster/presets/cities";
-import type { PodSiteSnapshot } from "../../lib/protocol/lab/snapshot";
+import type { PodSiteSnapshot, PodSnapshot } from "../../lib/protocol/lab/snapshot";
 import { aCity, aLab, aPod, aSide, aSite } from "../pictures/lab-builders";
 import { openPlayer, showFrame } from "../storyboard/browser";
 import { axeViolations } from "./axe-violations";
@@ -39,8 +39,8 @@ const project = (page: Page, atMs: number, options: Options) =>
   showFrame(page, { atMs, surface: "projector", lab: labOf(options) }, atMs === 0);
 
 /** The texts that leave their tile or their panel. */
-const overflowsOn = (page: Page) =>
-  page.locator("[data-panel] b, [data-tile] span[aria-hidden]").evaluateAll((texts) =>
+const overflowsOn = (page: Page, selector = "[data-panel] b, [data-tile] span[aria-hidden]") =>
+  page.locator(selector).evaluateAll((texts) =>
     texts.flatMap((text) => {
       const range = document.createRange();
       range.selectNodeContents(text);
@@ -74,6 +74,27 @@ test("40 tiles fit the projector, and stay put when the class splits along the a
       await project(page, 1000, { onLeft, isSplit: true });
       expect(await places()).toEqual(before);
     }
+});
+
+test("a label at the end of a full bar stays inside its panel", async ({ page }) => {
+  const parts = [
+    { state: "kept", count: 1851 },
+    { state: "unconfirmed", count: 17 },
+  ] as const;
+  const since = {
+    fault: { kind: "crash", site: null },
+    unit: "vote",
+    isTotal: true,
+    sides: [],
+    lost: 0,
+    rows: ids.map((site) => ({ site, before: 28, parts: [...parts], isUnknown: true })),
+  } satisfies PodSnapshot["since"];
+  const lab = labOf({});
+  const pods = lab.pods.map((pod) => ({ ...pod, since }));
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await showFrame(page, { atMs: 0, surface: "projector", lab: { ...lab, pods } }, true);
+  await expect(page.getByText("not confirmed").first()).toBeVisible();
+  expect(await overflowsOn(page, "[data-panel] span:text-is('not confirmed')")).toEqual([]);
 });
 
 test("a tile lights up for a moment when its student writes, but not after a reset", async ({ page }) => {

@@ -56,7 +56,6 @@ test("the teacher finds a student who is typing, and the student shuts their sit
   await expect(phone.getByText("votes on your side")).toBeInViewport();
   for (const name of ["Vote", "Shut down my site"])
     await expect(phone.getByRole("button", { name, exact: true })).toBeInViewport({ ratio: 0.9 });
-  await phone.screenshot({ path: "/tmp/ta-small.png" });
   await phone.getByRole("button", { name: "Shut down my site" }).click();
   await expect(phone.getByRole("heading", { name: "Your site has shut down." })).toBeVisible();
   await clickRow("frankfurt", "Frankfurt’s phone cannot show it");

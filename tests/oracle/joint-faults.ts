@@ -62,7 +62,7 @@ export async function playJointFault(lab: OpenLab, { way, side, seed }: Plan): P
   const delays = asked.map(() => random.unit() * leaveWithinMs);
   for (const [i, phone] of asked.entries()) lab.time.after(delays[i] ?? 0, () => leave(phone));
   await voteFor(lab, 25_000);
-  match(projected(lab), how === "crash" ? /: close your tabs?\./ : /: go offline\./);
+  match(projected(lab), how === "crash" ? /^[^.]+ (is|are) down\./ : /^[^.]+ (is|are) offline\./);
   const recalledMs = lab.time.now();
   await lab.command({ do: "repair" }, 2000);
   match(projected(lab), how === "crash" ? /: come back now\..*BCDFGH/ : /: reconnect now\./);

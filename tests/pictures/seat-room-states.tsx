@@ -31,6 +31,13 @@ export const seatRoomStates: readonly PageState[] = [
       engine: { ...holding(844), merges: { crdt: { votes: 844 }, lww: { votes: 512 } } },
     }),
   ),
+  seatState(
+    "room-after-reload",
+    siteSeat(left, split("yjs", null), {
+      engine: holding(844),
+      ownVotes: { saved: 12, isSinceReturn: true },
+    }),
+  ),
   ...["Kochi", "Johannesburg"].map((city) => ({
     name: `seat-room-found-${city.toLowerCase()}`,
     on: phoneAndLaptop,

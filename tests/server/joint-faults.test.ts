@@ -74,3 +74,66 @@ test("a second request is refused, and a reset withdraws the first", () =>
     await lab.command({ do: "reset" });
     expect([promptedPhones(lab), lab.experiments()]).toEqual([[], []]);
   }));
+
+const largeClass = { preset: "postgres-async", students: 8, seating: "even" } as const;
+
+test("the projector has one count of those who have acted, which adds up with those it waits for", () =>
+  inOpenLab(largeClass, async (lab) => {
+    await lab.command({ do: "askToFail", how: "crash", side: "right" }, 1000);
+    lab.phone(1).close(true);
+    lab.phone(3).tab()?.uplink.emit("assist", ["crash"]);
+    await lab.time.sleep(8000);
+    expect(projected(lab)).toMatch(
+      /^Right side: close your tabs\. ?Mumbai is the primary\..*2 of 4 are down/,
+    );
+    await lab.command({ do: "finishRequest" }, 8000);
+    expect(projected(lab)).toMatch(/^Four sites are down\. ?Mumbai is the primary\..*4 of 4 are down/);
+    await lab.command({ do: "repair" });
+    expect(projected(lab)).toMatch(/3 of 4 are back.*Waiting for Frankfurt ?$/);
+  }));
+
+test("sites that are asked to go offline are counted as offline, and not as down", () =>
+  inOpenLab(largeClass, async (lab) => {
+    await lab.command({ do: "askToFail", how: "isolate", side: "right" }, 1000);
+    expect(projected(lab)).toContain("0 of 4 are offline");
+    lab.phone(1).setOffline(true);
+    await lab.time.sleep(8000);
+    expect(projected(lab)).toContain("1 of 4 is offline");
+  }));
+
+test("without seating, the count says that it is of those who were asked", () =>
+  inOpenLab({ ...largeClass, seating: "none" }, async (lab) => {
+    await lab.command({ do: "askToFail", how: "crash", side: "left" }, 1000);
+    expect(projected(lab)).toMatch(/8 sites ?0 of the 4 asked are down/);
+  }));
+
+test("a cluster that returns from a fault is not said to have started on empty data", () =>
+  inOpenLab(seated("yjs"), async (lab) => {
+    await lab.command({ do: "reset", cluster: { preset: "etcd-raft" } }, 8000);
+    expect(projected(lab)).toContain("empty data");
+    await lab.command({ do: "askToFail", how: "crash" }, 1000);
+    await lab.command({ do: "finishRequest" });
+    await lab.command({ do: "repair" }, 20_000);
+    await lab.command({ do: "hideResult" });
+    expect(projected(lab)).not.toContain("empty data");
+  }));
+
+test("a result stays on the projector through the election that follows everybody's return", () =>
+  inOpenLab({ preset: "etcd-raft", students: 5 }, async (lab) => {
+    await lab.command({ do: "askToFail", how: "crash" }, 1000);
+    await lab.command({ do: "finishRequest" });
+    await lab.command({ do: "repair" }, 20_000);
+    expect(projected(lab)).toContain("5 sites stopped at once.");
+  }));
+
+test("a small system gives its sites to students before bots, once the class has taken sides", () =>
+  inOpenLab(seated("yjs"), async (lab) => {
+    await lab.command({ do: "addBots", count: 4 });
+    await lab.command({ do: "reset", cluster: { preset: "etcd-raft" } }, 8000);
+    expect(
+      lab
+        .views()
+        .slice(0, 6)
+        .filter(({ part }) => part === "site"),
+    ).toHaveLength(5);
+  }));

@@ -22,9 +22,13 @@ function read(pod: PodSnapshot, props: Partial<ComponentProps<typeof SiteBoard>>
   const idsIn = (element: Pick<typeof body, "querySelectorAll">, name: string) =>
     [...element.querySelectorAll(`[${name}]`)].map((each) => each.getAttribute(name));
   const places = panels.map((panel) => [...idsIn(panel, "data-tile"), ...idsIn(panel, "data-site")]);
+  const blue = [...body.querySelectorAll("[data-tile] > .bg-primary")].map(({ textContent }) =>
+    textContent.trim(),
+  );
   for (const tiles of body.querySelectorAll("ul")) tiles.remove();
   return {
     places,
+    blue,
     summaries: panels.map(({ textContent }) => textContent.replace(/\s+/g, " ").trim()),
     rows: idsIn(body, "data-site"),
     awaited: awaited.map((each) => each.getAttribute("data-tile") ?? each.getAttribute("data-site")),
@@ -101,6 +105,22 @@ test("an old primary with lost writes has a row as well as its tile", () =>
     }
   }));
 
+test("a primary that has fallen silent is blue only until it is replaced", () =>
+  inOpenLab({ preset: "postgres-async", students: 7 }, async (lab) => {
+    const withSilentMumbai = (): PodSnapshot => ({
+      ...lab.pod(),
+      sites: lab
+        .pod()
+        .sites.map((site) =>
+          site.id === "mumbai" ? { ...site, presence: "silent", status: "suspect" } : site,
+        ),
+    });
+    expect(read(withSilentMumbai()).blue).toEqual(["Mumbai"]);
+    await lab.command({ do: "crash", site: "mumbai", graceful: true });
+    const successor = lab.pod().sites.find(({ id }) => id === lab.pod().view.primary);
+    expect(read(withSilentMumbai()).blue).toEqual([successor?.city]);
+  }));
+
 test.each(["offline", "cut off"])(
   "sites that are each %s stay in their panel, and merge as one block",
   (state) =>
@@ -131,7 +151,7 @@ test.each([4, 12])("a class of %i that is asked to fail shows who has not, and w
     await lab.command({ do: "pause", site: "frankfurt" }, 5000);
     lab.phone(0).close(true);
     await lab.time.sleep(12_000);
-    const board = read(seated(lab, sites), { asked: { sites, waiting: sitesOf(lab, 1) } });
+    const board = read(seated(lab, sites), { asked: { do: "crash", sites, waiting: sitesOf(lab, 1) } });
     const primary = lab.pod().sites.find(({ id }) => id === lab.pod().view.primary);
     expect(board.places[0]).toEqual(sites.toSorted());
     expect(board.awaited).toEqual(["frankfurt"]);

@@ -35,10 +35,12 @@ export function Bar({ blocks, scale }: Props) {
   const widthEm = size === null ? 0 : size.width / size.em;
   const isInside = ({ count, figure, label }: Block) =>
     label === undefined || textWidth(`${figure} ${label}`) <= (widthEm * count) / scale;
-  /** A label runs on under the last block if nothing stands there, because a gap in the bar would look like writes. */
-  const mayOverhang = (i: number) => {
+  /** A label runs on under the last block if there is room, because a gap in the bar would look like writes. */
+  const mayOverhang = (i: number, label: string) => {
     const next = blocks[i + 1];
-    return i === blocks.length - 2 && next !== undefined && !next.origin && isInside(next);
+    const used = blocks.slice(0, i).reduce((sum, { count }) => sum + count, 0);
+    const hasRoom = textWidth(label) <= widthEm * (1 - used / scale);
+    return i === blocks.length - 2 && next !== undefined && !next.origin && isInside(next) && hasRoom;
   };
   return (
     <div ref={track} className="@container flex min-w-0 flex-1 flex-wrap items-start gap-[0.12em]">
@@ -68,7 +70,7 @@ export function Bar({ blocks, scale }: Props) {
                 className={cx(
                   wordsClass,
                   fate === "lost" && "font-strong text-diverged",
-                  mayOverhang(i) && "w-full contain-inline-size",
+                  mayOverhang(i, label) && "w-full contain-inline-size",
                 )}
               >
                 {label}{" "}

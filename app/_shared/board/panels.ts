@@ -5,6 +5,7 @@ import { everySiteWrites } from "@/lib/protocol/deciders";
 import { formatCount } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { CitySnapshot } from "@/lib/protocol/lab/city";
+import type { HandStep } from "@/lib/protocol/lab/hand-step";
 import { roomSideNames } from "@/lib/protocol/lab/room";
 import { countIn } from "@/lib/protocol/lab/since";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -14,8 +15,8 @@ import { describeClients, isAway, newestPrimaryOf, obstaclesOf, occupiedSitesOf,
 
 type Sites = readonly PodSiteSnapshot[];
 
-/** The sites whose students were asked to make them fail, and those of them that have not yet. */
-export type Asked = { readonly sites: readonly SiteId[]; readonly waiting: readonly SiteId[] };
+/** What the students of some sites were asked to do, and those of them that have not yet. */
+export type Asked = Pick<HandStep, "do" | "sites"> & { readonly waiting: readonly SiteId[] };
 
 export type Panel = {
   readonly name: string;
@@ -61,9 +62,7 @@ export function boardPanelsOf(
     const name = own?.name ?? (seating && !other && roomSideNames[seating]);
     const count = formatCount(sites.length, "site");
     const caption = [
-      (asked && describeAsked(sites, isolated, pod, asked)) ||
-        describeAbsent(sites, isolated, pod) ||
-        (name && count),
+      (asked && describeAsked(sites, pod, asked)) || describeAbsent(sites, isolated, pod) || (name && count),
       describeClients(clients),
       ...(side ? obstaclesOf(side, pod) : []),
     ];
@@ -143,17 +142,17 @@ function describeAbsent(sites: Sites, isolated: Sites, pod: PodSnapshot): string
 }
 
 /** How far the students are, and who has taken over. Empty if neither concerns these sites. */
-function describeAsked(sites: Sites, isolated: Sites, pod: PodSnapshot, asked: Asked): string {
+function describeAsked(sites: Sites, pod: PodSnapshot, asked: Asked): string {
   const own = sites.filter(({ id }) => asked.sites.includes(id));
-  const failed = own.filter(
-    (site) => (isAway(site) && site.presence !== "silent") || isolated.includes(site),
-  );
-  const isOffline = failed.some((site) => isolated.includes(site) || mayBeWriting(site, pod));
+  const done = own.filter(({ id }) => !asked.waiting.includes(id));
+  // A student who has closed their tab may have opened it again.
+  const { length } = asked.do === "crash" ? done.filter(isAway) : done;
+  const state = { crash: "down", isolate: "offline" }[asked.do as string] ?? "back";
+  const among = own.length < sites.length ? `the ${own.length} asked` : own.length;
   const { site, after = [] } = pod.since?.promoted ?? {};
   const successor = sites.find((each) => each.id === site && !isAway(each));
   return [
-    own.length > 0 &&
-      `${failed.length} of ${own.length} ${failed.length === 1 ? "is" : "are"} ${isOffline ? "offline" : "down"}`,
+    own.length > 0 && `${length} of ${among} ${length === 1 ? "is" : "are"} ${state}`,
     successor && after[0] && `${successor.city} took over from ${namesOf(pod)(after[0])}`,
   ]
     .filter(Boolean)

@@ -10,6 +10,7 @@ import { SiteIcon } from "../site/site-mark";
 import { describeSite, markVariantOf } from "../site/site-state";
 import { cx } from "../ui/cx";
 import { awaitedClass, markStateOf } from "./row";
+import { newestPrimaryOf } from "./rows";
 
 type Props = {
   readonly site: PodSiteSnapshot;
@@ -49,7 +50,8 @@ export function Tile({ site, pod, side, isIsolated, isAwaited, note, onChoose }:
   const isLit = useHasGrown(site.saved ?? 0);
   const state = markStateOf(site, pod);
   const isOffline = isIsolated || mayBeWriting(site, pod);
-  const isPrimary = state === "primary" && !everySiteWrites(pod.view.cluster.mode);
+  const isReplaced = site.presence === "silent" && newestPrimaryOf(pod.sites) !== undefined;
+  const isPrimary = state === "primary" && !isReplaced && !everySiteWrites(pod.view.cluster.mode);
   function look(): string {
     if (isPrimary)
       return cx("bg-primary font-strong text-primary-ink", isLit && "ring-[0.18em] ring-replica");

@@ -1,3 +1,4 @@
+import { cx } from "@/app/_shared/ui/cx";
 import { formatCount } from "@/lib/protocol/format";
 import { votesKey } from "@/lib/protocol/lab/holding";
 import type { RunningSeat } from "@/lib/tab/view-model";
@@ -20,7 +21,10 @@ export function SideTotal({ view, cut }: { readonly view: RunningSeat; readonly 
   return (
     <div
       data-side-total
-      className="min-h-18 basis-54 overflow-hidden text-words leading-5.5 [container-type:size]"
+      className={cx(
+        "basis-54 overflow-hidden text-words leading-5.5 [container-type:size]",
+        isSinceReturn ? "min-h-24" : "min-h-18",
+      )}
     >
       {total !== null && (
         <p>
@@ -34,7 +38,10 @@ export function SideTotal({ view, cut }: { readonly view: RunningSeat; readonly 
             {total}
           </b>{" "}
           {total === 1 ? "vote" : "votes"} on your side.{" "}
-          <span className="[@container(height<7rem)]:hidden">Compare with somebody on another side.</span>
+          {/* After a return, the student's own count needs this line. */}
+          {!isSinceReturn && (
+            <span className="[@container(height<7rem)]:hidden">Compare with somebody on another side.</span>
+          )}
         </p>
       )}{" "}
       <p className="font-strong">

@@ -1,7 +1,9 @@
-import { commentaryOf } from "@/app/_shared/site/commentary";
+import { partitionHeadline, spellCount } from "@/app/_shared/results/result-text";
+import { connectedHeadline } from "@/app/_shared/site/commentary";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { describeOutageReason } from "@/app/_shared/site/outage-reason";
 import { useTicking } from "@/app/_shared/ui/use-store";
+import { writesOffline } from "@/lib/protocol/deciders";
 import { listOf } from "@/lib/protocol/format";
 import { type HandStep, isOperatorVerb, pendingIn } from "@/lib/protocol/lab/hand-step";
 import { roomSideNames, roomSideSchema } from "@/lib/protocol/lab/room";
@@ -45,10 +47,25 @@ function addresseeOf({ sites: asked }: HandStep, lab: LabSnapshot, pod: PodSnaps
 
 export function describeRoomRequest(step: HandStep, lab: LabSnapshot, pod: PodSnapshot): string {
   const who = addresseeOf(step, lab, pod);
-  if (step.do === "crash") return `${who}: close your ${step.sites.length === 1 ? "tab" : "tabs"}.`;
+  const { length } = step.sites;
+  if (pendingIn(step).length === 0) {
+    if (step.do !== "crash" && step.do !== "isolate") return "Everybody is back.";
+    const subject = length === 1 ? `${who} is` : `${spellCount(length)} sites are`;
+    return `${subject} ${step.do === "crash" ? "down" : "offline"}.`;
+  }
+  if (step.do === "crash") return `${who}: close your ${length === 1 ? "tab" : "tabs"}.`;
   if (step.do === "isolate") return `${who}: go offline.`;
-  if (pendingIn(step).length === 0) return "Everybody is back.";
   return `${who}: ${step.do === "heal" ? "reconnect" : "come back"} now.`;
+}
+
+/** What the cluster does meanwhile. It counts no absent sites, because the board counts those that were asked. */
+function describeCluster(pod: PodSnapshot, lab: LabSnapshot): string | null {
+  const { situation, sides, view } = pod;
+  if (situation.is === "outage") return connectedHeadline(pod);
+  if (sides.length > 0) return partitionHeadline(sides, view.cluster.mode);
+  if (situation.reason?.kind !== "absent" || situation.primary !== null)
+    return connectedHeadline(pod, lab.cities);
+  return writesOffline(view.cluster) ? "Every running site takes writes." : null;
 }
 
 /** Asks part of the room to fail or to return, and shows who has, and what the cluster does meanwhile. */
@@ -69,12 +86,12 @@ export function RoomRequest({ lab, step, pod, outage }: Props) {
         {outage?.firstOkMs === null ? (
           <OutageStrip lab={lab} pod={pod} outage={outage} reason={describeOutageReason(pod)} />
         ) : (
-          <p className="px-24 pt-4 text-[2.5rem] leading-tight portrait:px-10">
-            {(waiting.length > 0 && advice) || commentaryOf(pod, lab.cities).headline}
+          <p className="box-content min-h-lh px-24 pt-4 text-[2.5rem] leading-tight portrait:px-10">
+            {(waiting.length > 0 && advice) || describeCluster(pod, lab)}
           </p>
         )}
         <div className="flex min-h-0 flex-1 gap-12 px-24 pt-4 pb-8 portrait:flex-col portrait:px-10">
-          <ProjectedBoard lab={lab} pod={pod} asked={{ sites: step.sites, waiting }} />
+          <ProjectedBoard lab={lab} pod={pod} asked={{ do: step.do, sites: step.sites, waiting }} />
           {step.do === "restart" && <RejoinCode className="self-center landscape:w-96" />}
         </div>
       </main>
