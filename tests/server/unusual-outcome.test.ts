@@ -72,21 +72,32 @@ test("[L43] “Yes, saved is saved” is not marked when the primary's student n
     },
   ));
 
-// This class taps three times a second between them, which neither overloads a site nor connects everybody in time.
-test.each([
-  ["standbys", "busy-primary"],
-  ["routing", "open-connection"],
-])("[L43] %s, %s: a class that hardly votes is not told that the misconception is right", (name, id) =>
+// This class taps three times a second between them, which does not connect everybody in time.
+test.each([["routing", "open-connection"]])(
+  "[L43] %s, %s: a class that hardly votes is not told that the misconception is right",
+  (name, id) =>
+    inRoom(
+      { lesson: must(lessonNamed(name), "a lesson"), seed: 1, students: 13, habits: leisurely },
+      async (room) => {
+        await room.press({ do: "act", id, step: "predict" });
+        await room.time.sleep(5000);
+        await play(room);
+        expectUnmarked(room, id);
+      },
+    ),
+);
+
+test("[L43] the primary is overloaded even if the class hardly votes", () =>
   inRoom(
-    { lesson: must(lessonNamed(name), "a lesson"), seed: 1, students: 13, habits: leisurely },
+    { lesson: must(lessonNamed("standbys"), "a lesson"), seed: 1, students: 3, habits: leisurely },
     async (room) => {
-      await room.press({ do: "act", id, step: "predict" });
+      await room.press({ do: "act", id: "busy-primary", step: "predict" });
       await room.time.sleep(5000);
       await play(room);
-      expectUnmarked(room, id);
+      const act = room.report().acts.find(({ id }) => id === "busy-primary");
+      expect(act?.solution?.answer).toBe("They are rejected");
     },
-  ),
-);
+  ));
 
 test.each([4, 6])(
   "seed %i: nobody sees “saved” in copy-first, although the primary's tab closes cleanly",

@@ -14,7 +14,7 @@ test.for([
   ["Raft with an even number of voters", "four-lose-two", 4],
   ["quorums", "they-meet", 5],
   ["the class's merge function", "your-merge-runs", 7],
-  ["followers that redirect writes", "stripe-2019", 7],
+  ["followers that redirect writes", "stripe-2019", 5],
   ["replicas that reject writes", "open-connection", 7],
 ] as const)("a “What if?” keeps %s, and takes every vote", ([, id, sites]) => {
   const lesson = lessonWith(id);

@@ -25,10 +25,8 @@ function simulate(act: Act, students: number, option = 0) {
 }
 
 /** Read from the author's prose and not from `expect`: the one answer that `whyNot` does not refute. */
-function taughtAnswerOf({ id, predict, choice }: Act, option: number): number | null {
+function taughtAnswerOf({ predict, choice }: Act, option: number): number | null {
   if (predict === null) return null;
-  // It explains every answer. Five nines allow 315 s a year, or 52 × 3 s and more.
-  if (id === "by-itself") return predict.answers.indexOf("Every week");
   if (choice) return predict.answers.indexOf(choice.options[option]?.passes ? "Yes" : "No");
   const unrefuted = [...predict.answers.keys()].filter((answer) => !predict.whyNot?.[answer]);
   expect(unrefuted).toHaveLength(1);

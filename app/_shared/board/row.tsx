@@ -79,6 +79,9 @@ export const groupOf = ({ city }: PodSiteSnapshot) => ({ role: "group", "aria-la
 
 export function markStateOf(site: PodSiteSnapshot, pod: PodSnapshot): SiteState {
   if (mayBeWriting(site, pod)) return "primary";
+  // A stalled replica has neither crashed nor lost its role, whatever the failure detector makes of it.
+  if (site.presence === "paused" && site.role === "replica")
+    return siteStateIn({ ...site, status: "alive" }, pod.view);
   return isAway(site) && site.presence !== "silent" ? "dead" : siteStateIn(site, pod.view);
 }
 

@@ -77,7 +77,7 @@ function adjustedClockTimeline({ site, learned }: FastClock, nameOf: NameOf): Cl
   };
 }
 
-/** Voter counts by side of the partition, or by running and down; null if all voters stayed connected. */
+/** Voter counts by side of the partition, or by running and stopped; null if all voters stayed connected. */
 function voterGroupsOf(
   { partition, crash }: ActResult,
   { view }: PodSnapshot,
@@ -95,7 +95,7 @@ function voterGroupsOf(
   if (downCount === 0) return null;
   return [
     liveGroup("Running", voters.length - downCount),
-    { name: "Down", count: downCount, hasQuorum: false },
+    { name: "Stopped", count: downCount, hasQuorum: false },
   ];
 }
 

@@ -2,19 +2,7 @@
 
 import { takeawayFor } from "../../glossary/glossary";
 import { definitions } from "./definitions";
-import { afterFirstWrites, type LibraryAct, type Question, vote } from "./parts";
-
-/** Each bound is the yearly budget of 315 s divided by that answer's number of outages. */
-const howOften: Omit<Question, "ask"> = {
-  answers: ["Every day", "Every week", "About once a month", "Once a year"],
-  whyNot: [
-    "Each outage would have to be under a second.",
-    "That rate allows six seconds per outage.",
-    "That rate allows 26 seconds per outage.",
-    "That rate allows a full five minutes per outage.",
-  ],
-  truth: { metric: "downMs", upTo: [863, 6058, 26_250, 315_000] },
-};
+import { afterFirstWrites, type LibraryAct, vote } from "./parts";
 
 const common = {
   task: { ...vote, by: "route" },
@@ -36,15 +24,23 @@ export const automatic: LibraryAct = {
     break: "The primary has crashed.",
     see: "Keep voting, and count the seconds. No operator is involved this time.",
     explain:
-      "At a few seconds each, we can afford about two failovers a week. Patroni’s defaults can take up to 40 seconds: seven a year.",
+      "We can afford about two failovers a week. By default, the failover tool Patroni can take 40 seconds: that allows seven a year.",
   },
   premises: [
-    "Five nines, or 99.999%, allow 315 s of downtime a year.",
+    "Five nines (99.999% availability) allow 315 s of downtime a year.",
     "Each crash means about 3 s of downtime, until a replica is promoted.",
   ],
   predict: {
-    ...howOften,
-    ask: "Failover takes about three seconds. How often can the primary crash within five nines?",
+    ask: "Which is the highest rate of crashes that stays within five nines?",
+    answers: ["Every day", "Every week", "About once a month", "Once a year"],
+    whyNot: [
+      "365 outages of 3 s come to over 1,000 s.",
+      "",
+      "That fits, but so do 52 outages of 3 s.",
+      "That fits, but so do 52 outages of 3 s.",
+    ],
+    // Each bound is the yearly budget of 315 s divided by that answer's number of outages.
+    truth: { metric: "downMs", upTo: [863, 6058, 26_250, 315_000] },
   },
   break: [{ ...afterFirstWrites, do: "crash", site: "$leader" }],
   seeMs: 10_000,

@@ -117,7 +117,8 @@ export const diskLoss: LibraryAct = {
   task: { ...vote, by: "route" },
   traffic: { ratePerSec: 5 },
   say: {
-    predict: "One server again. This time it comes back with an empty disk.",
+    predict:
+      "Being up is not everything. We have one server and no backup, and it will come back with an empty disk.",
     break: "A fire in the data centre has destroyed the disk.",
     see: "The server is back, with no data. What does your phone say about your votes?",
     explain:
@@ -128,7 +129,7 @@ export const diskLoss: LibraryAct = {
     "A fire destroys the disk. The server restarts with a new one.",
   ],
   predict: {
-    ask: "The disk is destroyed and there is no backup. The server restarts. Does every saved vote survive?",
+    ask: "The service is up again. Does every saved vote survive?",
     answers: ["Yes", "No"],
     whyNot: ["They were on that disk, and nowhere else.", ""],
     truth: { metric: "lostShare", upTo: [0, 1] },

@@ -3,7 +3,14 @@
 import type { SlideTerm } from "../../../protocol/lab/lesson";
 import { takeawayFor } from "../../glossary/glossary";
 
+/** For a class that has met none of these words. */
+const activePassiveInFull = {
+  term: "Active-passive",
+  text: "One server, the primary, accepts all writes, and replicas keep copies. If it fails, a coordinator promotes a replica: a failover.",
+};
+
 export const definitions = {
+  activePassiveInFull: { ...activePassiveInFull, diagram: "replicas" },
   activePassive: { ...takeawayFor("active-passive"), diagram: "replicas" },
   activeActive: { ...takeawayFor("active-active"), diagram: "active-active" },
   asyncPrimary: {
@@ -11,7 +18,15 @@ export const definitions = {
     text: "One server, the primary, accepts writes. It says “saved” first, and copies the write to its replicas afterwards.",
     diagram: "replicas",
   },
-  recoveryTime: { ...takeawayFor("rto"), heading: "The other target" },
+  failover: {
+    term: "Failover",
+    text: "A replica is promoted to replace a failed primary. Here it waits for the old one’s lease (permission to write) to expire.",
+  },
+  recoveryTime: {
+    heading: "The other target",
+    term: takeawayFor("rto").term,
+    text: `${takeawayFor("rto").text} A failover of a few seconds meets an RTO of one minute, however much data it loses.`,
+  },
   availability: {
     heading: "What the outage cost",
     term: "Availability",
@@ -56,14 +71,18 @@ export const definitions = {
   },
 } satisfies Record<string, SlideTerm>;
 
+const coordinator: SlideTerm = {
+  term: "Coordinator",
+  text: "Hears each server’s heartbeat (“I\u00a0am\u00a0alive”), and grants one a lease: permission to be primary for a few seconds.",
+  diagram: "coordinator",
+};
+
+export const activePassiveAndCoordinator: SlideTerm[] = [activePassiveInFull, coordinator];
+
 export const primaryAndCoordinator: SlideTerm[] = [
   {
     term: "Primary",
     text: "The one server that accepts writes, such as your votes. The others are replicas, which keep copies.",
   },
-  {
-    term: "Coordinator",
-    text: "Hears each server’s heartbeat (“I\u00a0am\u00a0alive”), and grants one a lease: permission to be primary for a few seconds.",
-    diagram: "coordinator",
-  },
+  coordinator,
 ];

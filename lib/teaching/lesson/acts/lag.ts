@@ -66,7 +66,7 @@ export const primaryReads: LibraryAct = {
     break: "The replicas are lagging again.",
     see: "Write a line and look for it straight away. Is anything missing?",
     explain:
-      "Now you read your own writes, unless a failover loses them. But the primary carries all the load.",
+      "Now you read your own writes, for as long as this primary stays up. But it carries all the load.",
   },
   harmless: true,
   takeaway: takeawayFor("read-your-writes"),
@@ -93,14 +93,17 @@ export const remoteApply: LibraryAct = {
   },
   say: {
     predict:
-      "The second fix goes beyond synchronous replication: wait until every replica has applied the write.",
+      "The second fix lets you read from a replica again, and makes every write wait for the replicas instead.",
     break: "The replicas are lagging again. Write something, and wait for “saved”.",
     see: "Once your line is saved, it is visible at every site.",
     explain: "Reads are local and up to date, but every write now waits for the slowest replica.",
   },
-  premises: ["Each replica takes 1.5 s to store a write."],
+  premises: [
+    "The primary says “saved” only once every replica has applied the write.",
+    "Each replica takes at least 1.5 s to do that.",
+  ],
   predict: {
-    ask: "Every replica must apply a write before it is saved. Who sees “saved” within a second?",
+    ask: "Who sees “saved” within a second?",
     answers: ["Nobody", "Everybody"],
     whyNot: ["", "Every write waits for the slowest replica."],
     truth: { metric: "answeredWithin1sShare", upTo: [0.5, 1] },
@@ -164,10 +167,10 @@ export const lostUpstream: LibraryAct = {
   say: {
     predict:
       "To spare the primary, only one replica follows it. That replica is the upstream of all the others.",
-    break: "The upstream replica has crashed. The primary is healthy, so there is no failover.",
+    break: "The upstream replica has crashed. The primary is healthy, and still saves your lines.",
     see: "Write a line and look for it. Does it appear if you wait?",
     explain:
-      "The replicas below it kept serving reads but received no writes. Monitor replication lag, not only heartbeats.",
+      "The replicas below it served reads but got no writes. So monitor replication lag: a server can be up and still be behind.",
   },
   premises: [
     "You read from your nearest replica.",

@@ -2,49 +2,41 @@
 
 import { takeawayFor } from "../../glossary/glossary";
 import { checks } from "./checks";
-import type { LibraryAct } from "./parts";
-
-/**
- * One request per student every five seconds. That is under a third of what a full hall may send, so the class
- * overloads a site even if half of it does not tap.
- */
-const capacityPerStudent = 0.2;
-
-const writesPerSec = 200;
-
-const tap = { do: "vote", ask: "Vote as fast as you can.", by: "route" } as const;
+import { type LibraryAct, vote } from "./parts";
 
 export const busyPrimary: LibraryAct = {
   id: "busy-primary",
   title: "Overload the primary",
   figures: ["rejected-requests", "peak-load"],
   picture: "load",
-  cluster: { mode: "active-passive", standby: "warm", capacity: { opsPerSec: 1 } },
-  capacityPerStudent,
-  writesPerSec,
+  cluster: { mode: "active-passive", standby: "warm", capacity: { opsPerSec: 5 } },
+  capacityPerStudent: 0.2,
   cities: 2,
-  task: tap,
+  task: { ...vote, by: "route" },
+  // An overload by itself, however little the class taps.
+  traffic: { load: 1.5, readShare: 0 },
   say: {
     predict:
-      "From now on each site has a capacity. We made it tiny, so that this class can exceed it. Real servers handle far more.",
-    break: "Everybody, vote as fast as you can.",
-    see: "Vote as fast as you can. Compare the load on the primary with the load on the standby.",
+      "Here are a primary and its standby, and each has a capacity. We made it tiny: real servers handle far more.",
+    break: "The simulated clients are starting. Add your own votes.",
+    see: "Do your votes get through? Compare the load on the primary with the load on the standby.",
     explain:
-      "The primary’s queue filled up and it rejected votes, while the mostly idle standby only applied its log.",
+      "The primary’s queue filled up and it rejected writes, while the mostly idle standby only applied its log.",
   },
   premises: [
-    "Only the primary accepts writes. The standby applies its log.",
+    "We run active-passive: a primary, and a standby that applies its log.",
+    "Simulated clients alone send 1.5 times the primary’s capacity.",
     "A site rejects whatever exceeds its capacity.",
   ],
   predict: {
-    ask: "You send more votes than the primary can handle. What happens to the extra votes?",
+    ask: "The primary is full, but healthy. What happens to the extra writes?",
     answers: ["The standby handles them", "They are rejected"],
     whyNot: ["Only the primary accepts writes, however busy it is.", ""],
     truth: { metric: "rejectedShare", upTo: [0, 1] },
   },
   result: "load",
   takeaway: takeawayFor("bottleneck"),
-  row: { label: "Writes rejected beside an idle standby", figure: "rejected-requests" },
+  row: { label: "Writes rejected despite a standby", figure: "rejected-requests" },
   expect: [
     { metric: "rejectedShare", atLeast: 0.1 },
     { metric: "failovers", equals: 0 },

@@ -1,11 +1,25 @@
 /** Real outages, in which the students’ cities are the sites. */
 
+import type { SlideTerm } from "../../../protocol/lab/lesson";
 import { takeawayFor } from "../../glossary/glossary";
+import { github2018 as githubOutage } from "../outages/github-2018";
+import { gitlab2017 as gitlabOutage } from "../outages/gitlab-2017";
+import type { Outage } from "../outages/outage";
+import { stripe2019 as stripeOutage } from "../outages/stripe-2019";
 import { afterFirstWrites, type LibraryAct, vote } from "./parts";
+
+/** `cause` must also say where the incident differs from the act. */
+function whatHappened({ who, when, reportedImpact: { says, source } }: Outage, cause: string): SlideTerm {
+  return {
+    heading: `What really happened (${source.publisher}’s report, ${source.date})`,
+    term: `${who}, ${when}`,
+    text: `${cause} ${says}`,
+  };
+}
 
 export const gitlab2017: LibraryAct = {
   id: "gitlab-2017",
-  title: "Wiping the wrong database",
+  title: "GitLab wipes its primary",
   figures: ["lost-writes"],
   picture: "logs",
   cluster: { preset: "postgres-async" },
@@ -14,19 +28,19 @@ export const gitlab2017: LibraryAct = {
   traffic: { ratePerSec: 2 },
   say: {
     predict:
-      "GitLab, 2017. We know what a little lag costs in a failover. Here replication stops altogether, and the service carries on.",
+      "GitLab, 2017. The primary has one replica. Replication stops altogether, and the service carries on.",
     break:
       "Replication has stopped. Keep voting: does any vote fail? Next, an engineer wipes the primary by mistake.",
     see: "The replica is promoted. Which of your votes does it have?",
     explain:
-      "No error warned you, so replication needs its own alarm. GitLab’s replica was empty too: they restored a six-hour-old snapshot.",
+      "The primary went on saying “saved” while nothing was copied. No vote will warn you, so replication needs its own alarm.",
   },
   premises: [
     "Replication is asynchronous, and stops while you are voting.",
-    "Later the primary is wiped, and its only replica is promoted.",
+    "Then, as at GitLab in 2017, an engineer wipes the primary by mistake.",
   ],
   predict: {
-    ask: "The primary is wiped after replication has stopped. Which votes survive?",
+    ask: "The only replica is promoted. Which saved votes survive?",
     answers: ["All of them", "The older ones", "None"],
     whyNot: [
       "The replica received nothing after replication stopped.",
@@ -48,6 +62,10 @@ export const gitlab2017: LibraryAct = {
   seeMs: 12_000,
   result: "failover",
   takeaway: takeawayFor("unmonitored-replication"),
+  remedy: whatHappened(
+    gitlabOutage,
+    "Replication had stopped. An engineer meant to wipe the replica and rebuild it, but wiped the primary. Unlike ours, their replica was empty too.",
+  ),
   row: { label: "Saved votes lost after replication stopped", figure: "lost-writes" },
   expect: [
     { metric: "lostShare", atLeast: 0.05, atMost: 0.95 },
@@ -57,28 +75,31 @@ export const gitlab2017: LibraryAct = {
 
 export const stripe2019: LibraryAct = {
   id: "stripe-2019",
-  title: "Two stalled replicas",
+  title: "Stripe’s stalled replicas",
   figures: ["downtime"],
   picture: "outage",
   cluster: { preset: "mongodb-replica-set" },
   cities: 5,
   leader: "many",
+  view: "board",
   task: { ...vote, by: "route" },
   traffic: { ratePerSec: 2 },
   say: {
     predict: "Stripe, 2019. Five sites replicate your votes, and it takes three of them to elect a leader.",
-    break: "Two replicas have stalled, and nobody has noticed. Keep voting. Next, the leader crashes.",
+    break:
+      "Two replicas have stalled, but no vote fails: three of five are enough. Keep voting. Next, the leader crashes.",
     see: "The stalled replicas are back. Two others were healthy all along: why was neither elected?",
     explain:
       "Stripe’s stalled replicas still looked healthy: a grey failure. You only miss that redundancy when something else fails.",
   },
   premises: [
-    "It takes three of the five servers to elect a leader.",
-    "A stalled server looks healthy, but answers nothing until it resumes.",
+    "There are five servers. It takes three to elect a leader, or to save a vote.",
+    "As at Stripe in 2019, two replicas stall. They do nothing until they resume.",
   ],
   predict: {
-    ask: "Two of five servers are stalled, and then the leader crashes. When can you vote again?",
+    ask: "Then the leader crashes, and stays down. When can you vote again?",
     answers: ["Soon: another server takes over", "When the stalled servers resume", "Never"],
+    order: [0, 2, 1],
     whyNot: [
       "An election needs three of five, and two are running.",
       "",
@@ -94,6 +115,10 @@ export const stripe2019: LibraryAct = {
   seeMs: 10_000,
   result: "failover",
   takeaway: takeawayFor("grey-failure"),
+  remedy: whatHappened(
+    stripeOutage,
+    "Two replicas had stalled for four days, yet passed their health checks. When the leader failed, a database bug blocked the election (ours lacked a majority).",
+  ),
   row: { label: "Downtime with two stalled replicas", figure: "downtime" },
   expect: [
     { metric: "downMs", atLeast: 10_000, atMost: 30_000 },
@@ -103,27 +128,28 @@ export const stripe2019: LibraryAct = {
 
 export const github2018: LibraryAct = {
   id: "github-2018",
-  title: "A 43-second partition",
+  title: "GitHub’s short partition",
   figures: ["lost-writes"],
-  picture: "logs",
+  picture: "fork",
   cluster: { preset: "mysql-semisync", ack: "async", detector: { kind: "fixed" } },
   cities: 3,
   task: { ...vote, by: "route" },
   traffic: { ratePerSec: 4 },
   say: {
     predict:
-      "GitHub, 2018. Network maintenance cuts off the primary data centre for 43 seconds. Our partition will last 4.3.",
+      "GitHub, 2018. Network maintenance cuts off the primary data centre for 43 seconds. Ours will be cut off for eight.",
     break: "The primary is cut off from its replicas, but it still says “saved”. Keep voting.",
     see: "The partition has healed, and we have a different primary. Are your votes still there?",
     explain:
-      "One GitHub cluster had 954 unreplicated writes like these. GitHub kept them, and service was degraded for a day.",
+      "The partition was short, but it outlasted the timeout. Each primary then had votes that the other lacked.",
   },
   premises: [
-    "Replication is asynchronous, and clients can still reach the primary.",
-    "A replica is promoted after 3 s. The old primary then discards what only it had.",
+    "As at GitHub in 2018, a short partition cuts the primary off from its replicas.",
+    "Replication is asynchronous, and some clients still reach the primary.",
+    "There is no lease. After 3 s a replica is promoted, and its data wins.",
   ],
   predict: {
-    ask: "The primary is cut off for four seconds, and a replica is promoted. Does every saved vote survive?",
+    ask: "The partition heals after eight seconds. Does every saved vote survive?",
     answers: ["Yes, the partition healed", "No, some are gone", "No, all are gone"],
     whyNot: [
       "Only the old primary had them, and it rolled them back.",
@@ -134,11 +160,15 @@ export const github2018: LibraryAct = {
   },
   break: [
     { ...afterFirstWrites, do: "partition", groups: [["$leader"], ["$replicas", "coordinator"]] },
-    { afterMs: 4300, do: "heal" },
+    { afterMs: 8000, do: "heal" },
   ],
-  seeMs: 12_000,
+  seeMs: 8000,
   result: "failover",
-  takeaway: takeawayFor("async-replication"),
+  takeaway: takeawayFor("split-brain"),
+  remedy: whatHappened(
+    githubOutage,
+    "A partition cut off the East Coast primary for 43 seconds, and a West Coast replica was promoted. Unlike us, GitHub kept the unreplicated writes.",
+  ),
   row: { label: "Saved votes lost to a short partition", figure: "lost-writes" },
   expect: [
     { metric: "lostShare", atLeast: 0.02, atMost: 0.9 },

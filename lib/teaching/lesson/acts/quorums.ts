@@ -62,7 +62,7 @@ export const majorityQuorums: LibraryAct = {
   id: "they-meet",
   title: "Majority quorums",
   terms: undefined,
-  figures: ["latency-by-city"],
+  figures: ["latency-by-city", "stale-reads"],
   compareWith: readOneWriteOne.id,
   picture: "quorum",
   cluster: { preset: "cassandra-one", quorum: { n: "all", r: "majority", w: "majority" } },
@@ -182,7 +182,7 @@ export const sloppyQuorums: LibraryAct = {
   seeMs: 20_000,
   result: "failover",
   takeaway: takeawayFor("sloppy-quorum"),
-  row: { label: "Stale reads with sloppy quorums", figure: "stale-reads" },
+  row: { label: "Stale reads with sloppy quorums, in a partition", figure: "stale-reads" },
   expect: [
     { metric: "staleShare", atLeast: 0.03 },
     { metric: "sidesThatSaved", equals: 2 },

@@ -66,14 +66,14 @@ export const warmStandby: LibraryAct = {
   say: {
     predict:
       "Now the standby is warm. Its database is running and applies every write, but it serves no clients.",
-    break: "The primary has crashed. Keep voting.",
+    break: "The primary has crashed.",
     see: "Keep voting, and count the seconds.",
     explain:
       "There was nothing to restore. The price is a second server that runs all day and serves nobody.",
   },
   premises: [
     "The standby is running, and applies every write as it arrives.",
-    "Detecting a failure takes 3 s.",
+    "Detecting a failure takes up to 3 s.",
   ],
   predict: {
     ask: "The primary crashes. When does a warm standby take over?",
@@ -108,7 +108,7 @@ export const hotStandby: LibraryAct = {
   },
   premises: [
     "The standby applies every write as it arrives, and also serves reads.",
-    "Detecting a failure takes 3 s.",
+    "Detecting a failure takes up to 3 s.",
   ],
   predict: {
     ask: "The same crash. When does a hot standby take over?",

@@ -79,7 +79,7 @@ export const sameTypo: LibraryAct = {
   break: editOffline("Meet me in the libary."),
   harmless: false,
   takeaway: takeawayFor("semantic-conflict"),
-  row: { label: "The word that everybody corrected", figure: "merged-word" },
+  row: { label: "“libary”, once every author had fixed it", figure: "merged-word" },
   expect: [
     { metric: "editsKept", atLeast: 2 },
     { check: "convergence", verdict: "holds" },

@@ -39,6 +39,8 @@ type Placement = Pick<ActInput, "optional" | "terms" | "remedy" | "check"> & {
   readonly intro?: string;
   /** Shows the answers last to first, so that no letter is a good guess. A scale stays in order. */
   readonly reversed?: true;
+  /** Any other order, where the right answer is in the middle. */
+  readonly order?: number[];
 };
 
 export type Outline = Pick<BundledLesson, "id" | "group" | "facts"> &
@@ -62,13 +64,17 @@ export function withMinutes(acts: readonly LibraryAct[]): ActInput[] {
   return acts.map((act, i) => ({ ...act, minutes: act.minutes ?? minutesNeeded(must(parsed[i], act.id)) }));
 }
 
-function place({ act, intro, reversed, ...own }: Placement, earlier: readonly Placement[]): LibraryAct {
+function place(
+  { act, intro, reversed, order, ...own }: Placement,
+  earlier: readonly Placement[],
+): LibraryAct {
   const { predict, compareWith } = act;
   return {
     ...act,
     ...own,
     say: { ...act.say, predict: intro ?? act.say.predict },
     ...(reversed && predict && { predict: { ...predict, order: [...predict.answers.keys()].reverse() } }),
+    ...(order && predict && { predict: { ...predict, order } }),
     compareWith: earlier.some((each) => each.act.id === compareWith) ? compareWith : undefined,
   };
 }

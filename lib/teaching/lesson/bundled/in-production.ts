@@ -9,7 +9,7 @@ import { coldStandby, hotStandby, warmStandby } from "../acts/standbys";
 import { github2018 as githubOutage } from "../outages/github-2018";
 import { gitlab2017 as gitlabOutage } from "../outages/gitlab-2017";
 import { stripe2019 as stripeOutage } from "../outages/stripe-2019";
-import { bundle } from "./bundled-lesson";
+import { bundle, measured } from "./bundled-lesson";
 
 const group = "In production";
 
@@ -19,16 +19,24 @@ const realOutages = bundle({
   title: "Real outages",
   line: "Incidents at GitLab, Stripe and GitHub",
   opening: "GitLab, Stripe and GitHub all had replicas. Why did they still go down?",
-  conclusion: "Their replicas were behind or stalled at the moment when they were needed.",
+  conclusion: "When they were needed, the replicas were empty, stalled or behind.",
   topics: ["Post-mortems", "Backup", "Majority", "Network partition", "Grey failure"],
   objectives: [
     "Trace a real outage back to the mechanism that failed.",
     "Propose a change that would have prevented it.",
   ],
   acts: [
-    { act: gitlab2017, terms: [definitions.asyncPrimary] },
-    { act: stripe2019, terms: [takeawayFor("leader-election")] },
-    { act: github2018, terms: [takeawayFor("network-partition")] },
+    { act: gitlab2017, terms: [definitions.asyncPrimary, definitions.failover] },
+    {
+      act: stripe2019,
+      terms: [
+        {
+          term: "Leader election",
+          text: "Some databases call the primary the leader, and its replicas followers. If it fails, a majority of all the servers elects another.",
+        },
+      ],
+    },
+    { act: github2018, terms: [takeawayFor("network-partition")], order: [1, 2, 0] },
   ],
   facts: [gitlabOutage, stripeOutage, githubOutage].map(({ reportedImpact: { says, source } }) => ({
     says,
@@ -42,7 +50,17 @@ const fiveNines = bundle({
   title: "Five nines",
   line: "Downtime budgets, RTO, availability and durability",
   opening: "What does it take to be up 99.999% of the time?",
-  conclusion: "A failover that waits for no person. And being up does not mean that the data survived.",
+  conclusion: "Recovery that waits for no person, since a whole year allows five minutes.",
+  summary: {
+    columns: ["Downtime per crash"],
+    rows: [
+      { label: "One server, restarted by hand", cells: measured(oneServer, "downtime") },
+      { label: "A replica, promoted by hand", cells: measured(manualFailover, "downtime") },
+      { label: "Automatic failover", cells: measured(automatic, "downtime") },
+      { label: "Active-active", cells: measured(activeSiteCrashes, "downtime") },
+    ],
+    source: "Our people were ready; on call, they may be asleep",
+  },
   topics: ["Availability", "High availability", "RTO", "Failover", "Active-active", "Durability"],
   objectives: [
     "Turn an availability target into a yearly downtime budget.",
@@ -50,9 +68,9 @@ const fiveNines = bundle({
     "Distinguish availability from durability.",
   ],
   acts: [
-    { act: oneServer, terms: undefined },
-    { act: manualFailover },
-    { act: automatic },
+    { act: oneServer },
+    { act: manualFailover, reversed: true },
+    { act: automatic, terms: [takeawayFor("failover"), takeawayFor("heartbeat")], reversed: true },
     { act: activeSiteCrashes },
     { act: diskLoss },
   ],
@@ -69,8 +87,23 @@ const standbys = bundle({
   group,
   title: "Standbys and load",
   line: "Cold, warm and hot standbys, overload, headroom",
-  opening: "What does a second site buy you?",
-  conclusion: "A running one shortens a failover and serves reads. It adds little room for writes.",
+  opening: "What do you gain from more sites?",
+  conclusion: "If they are running: a short failover and room for reads, but less for writes.",
+  summary: {
+    columns: ["In this class"],
+    rows: [
+      { label: "Failover to a cold standby", cells: measured(coldStandby, "failover-time") },
+      { label: "Failover to a warm standby", cells: measured(warmStandby, "failover-time") },
+      {
+        label: "Three sites, nearly triple the reads: rejected",
+        cells: measured(readReplicas, "rejected-requests"),
+      },
+      {
+        label: "Three active sites, triple the writes: rejected",
+        cells: measured(writeScaling, "rejected-requests"),
+      },
+    ],
+  },
   topics: [
     "Cold standby",
     "Warm standby",
@@ -87,11 +120,12 @@ const standbys = bundle({
     "Work out how much headroom a site needs to survive the loss of another.",
   ],
   acts: [
-    { act: coldStandby, terms: [definitions.activePassive, takeawayFor("log")] },
+    // Its check is about synchronous replicas, which this class has not met.
+    { act: coldStandby, terms: [definitions.activePassiveInFull, takeawayFor("log")], check: undefined },
     { act: warmStandby },
     { act: hotStandby },
-    { act: busyPrimary },
-    { act: readReplicas },
+    { act: busyPrimary, reversed: true },
+    { act: readReplicas, reversed: true },
     { act: writeScaling, terms: [definitions.activeActive] },
     { act: survivor },
     { act: headroom, optional: true },

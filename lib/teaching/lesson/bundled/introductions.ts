@@ -10,6 +10,9 @@ import { bundle, measured } from "./bundled-lesson";
 
 const group = "Introductions";
 
+const firstIntro =
+  "We have a primary and two replicas. The primary says “saved” first, and replicates afterwards.";
+
 /** The students cause every fault themselves. */
 export const handsOn = bundle({
   id: "hands-on",
@@ -76,10 +79,12 @@ export const taster = bundle({
   acts: [
     {
       act: primaryCrashes,
-      terms: [definitions.asyncPrimary, takeawayFor("network-partition")],
+      intro: firstIntro,
+      terms: [definitions.asyncPrimary, definitions.failover],
+      order: [0, 2, 1],
       check: undefined,
     },
-    { act: offlineLww, terms: [definitions.activeActive], check: undefined },
+    { act: offlineLww, check: undefined },
   ],
 });
 
@@ -88,8 +93,8 @@ const activePassiveOrActiveActive = bundle({
   group,
   title: "Active-passive or active-active?",
   line: "Failover, RTO and RPO, local writes, conflicts",
-  opening: "Should one site accept all the writes, or should every site?",
-  conclusion: "One, unless writes must be local or survive a partition, and your data can be merged.",
+  opening: "Active-passive or active-active: should one site accept writes, or all of them?",
+  conclusion: "Active-passive, unless every site must write and your data can be merged.",
   minutes: 50,
   summary: {
     columns: ["Active-passive", "Active-active"],
@@ -102,17 +107,18 @@ const activePassiveOrActiveActive = bundle({
         ],
       },
       {
-        label: "Downtime after a crash",
+        label: "Downtime in a crash (RTO)",
         cells: [...measured(primaryCrashes, "downtime"), ...measured(activeSiteCrashes, "downtime")],
       },
-      { label: "In a partition", cells: ["one side writes", "every side writes"], act: offlineLww.id },
       {
-        label: "Saved writes are at risk",
-        cells: ["in a failover", "in a crash or a merge"],
-        act: offlineLww.id,
+        label: "Lost in a crash (RPO)",
+        cells: ["unreplicated writes", "unreplicated writes"],
+        act: primaryCrashes.id,
       },
+      { label: "In a partition", cells: ["one side writes", "every side writes"], act: offlineLww.id },
+      { label: "Write conflicts", cells: ["none", "must be merged"], act: offlineLww.id },
     ],
-    source: "Both with asynchronous replication",
+    source: "Both asynchronous; latency with sites 0.6 s apart",
   },
   topics: [
     "Active-passive",
@@ -134,11 +140,16 @@ const activePassiveOrActiveActive = bundle({
   acts: [
     {
       act: primaryCrashes,
-      terms: [definitions.activePassive, takeawayFor("network-partition")],
+      intro: `We start with active-passive. ${firstIntro}`,
+      terms: [definitions.activePassiveInFull, takeawayFor("network-partition")],
       remedy: definitions.recoveryTime,
     },
-    { act: syncReplication, reversed: true, check: undefined },
-    { act: distantPrimary },
+    { act: syncReplication, terms: [takeawayFor("log")], reversed: true, check: undefined },
+    {
+      act: distantPrimary,
+      intro:
+        "Back to asynchronous replication. Our sites are now far apart, and you send each vote to the nearest one.",
+    },
     { act: writeAnywhere },
     {
       act: activeSiteCrashes,
@@ -154,7 +165,13 @@ const activePassiveOrActiveActive = bundle({
         "Now for the price. An active site accepts votes even while it is cut off. When two totals conflict, the last write wins.",
     },
     { act: offlineCrdt, reversed: true, remedy: definitions.invariant },
-    { act: busyPrimary, optional: true },
+    {
+      act: busyPrimary,
+      optional: true,
+      reversed: true,
+      intro:
+        "Back to active-passive, for one more cost. Each site now has a capacity, which we made tiny: real servers handle far more.",
+    },
   ],
 });
 
@@ -164,13 +181,25 @@ export const offlineText = bundle({
   title: "Editing text offline",
   line: "A real CRDT merges the class’s words",
   opening: "Several people edit one sentence offline. Can a program merge their edits?",
-  conclusion: "Yes: a CRDT keeps every edit. But it cannot know what the authors meant.",
+  conclusion: "Yes: a CRDT keeps every edit, but cannot know what the authors meant.",
   topics: ["CRDT", "Last-write-wins", "Sequence CRDT", "Semantic conflict"],
   objectives: [
     "Explain how a CRDT merges concurrent insertions into a text.",
     "Give an example of replicas that converge on a wrong result.",
   ],
-  acts: [{ act: manyAuthors }, { act: sameTypo }],
+  acts: [
+    {
+      act: manyAuthors,
+      terms: [
+        {
+          term: "CRDT",
+          text: "A conflict-free replicated data type: each site edits its own copy, or replica, and the copies merge in any order with the same result.",
+        },
+        takeawayFor("lww"),
+      ],
+    },
+    { act: sameTypo },
+  ],
   facts: [
     {
       says: "Yjs identifies each character by a client id and a clock, and stores the ids of an insertion’s neighbours.",

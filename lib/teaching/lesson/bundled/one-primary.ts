@@ -1,6 +1,6 @@
 import { takeawayFor } from "../../glossary/glossary";
 import { chooseTimeout } from "../acts/choices";
-import { definitions, primaryAndCoordinator } from "../acts/definitions";
+import { activePassiveAndCoordinator, definitions } from "../acts/definitions";
 import { plannedFailback, shortTimeout } from "../acts/detection";
 import { primaryOffline } from "../acts/failover";
 import { lease, leaseAndSync, noFencing, pausedPrimary } from "../acts/fencing";
@@ -14,7 +14,7 @@ import {
   twoBalancers,
   virtualIp,
 } from "../acts/routing";
-import { bundle } from "./bundled-lesson";
+import { bundle, measured } from "./bundled-lesson";
 
 const group = "One primary";
 
@@ -34,7 +34,7 @@ const detectors = bundle({
   acts: [
     {
       act: primaryOffline,
-      terms: primaryAndCoordinator,
+      terms: activePassiveAndCoordinator,
       intro:
         "The blue phone is the primary: every vote goes through it. It will lose its network, and cannot tell anybody.",
     },
@@ -56,7 +56,15 @@ const splitBrain = bundle({
   title: "Split brain and fencing",
   line: "Two primaries at once, and how a lease prevents it",
   opening: "We replace a primary that is only cut off. What if it carries on?",
-  conclusion: "Then two primaries write. A lease stops that, and only a synchronous replica stops the loss.",
+  conclusion: "Two primaries write: a lease prevents that, and a synchronous replica the loss.",
+  summary: {
+    columns: ["Two primaries for", "Saved votes lost"],
+    rows: [
+      { label: "No fencing", cells: measured(noFencing, "two-primaries", "lost-writes") },
+      { label: "A lease", cells: measured(lease, "two-primaries", "lost-writes") },
+      { label: "A lease, synchronous", cells: measured(leaseAndSync, "two-primaries", "lost-writes") },
+    ],
+  },
   topics: ["Split brain", "Fencing", "Lease", "Network partition", "Synchronous replication"],
   objectives: [
     "Explain how a network partition and a failover can produce two primaries.",
@@ -64,9 +72,9 @@ const splitBrain = bundle({
     "Explain why fencing alone does not prevent lost writes.",
   ],
   acts: [
-    { act: noFencing, terms: [definitions.activePassive, takeawayFor("coordinator")] },
-    { act: lease, terms: [takeawayFor("lease")] },
-    { act: leaseAndSync },
+    { act: noFencing, terms: activePassiveAndCoordinator },
+    { act: lease, terms: [takeawayFor("async-replication")] },
+    { act: leaseAndSync, terms: [takeawayFor("log")] },
     { act: pausedPrimary, optional: true },
   ],
 });
@@ -77,7 +85,22 @@ const ownWrites = bundle({
   title: "Replication lag",
   line: "Stale reads, read-your-writes, session tokens",
   opening: "You post a comment and reload. Will you see it?",
-  conclusion: "Only if the read goes to the primary, or somebody waits for the replica.",
+  conclusion: "Not always, unless you read from the primary or somebody waits for the replica.",
+  summary: {
+    columns: ["Missed own write", "The cost"],
+    rows: [
+      { label: "Read from a replica", cells: [...measured(staleReads, "own-stale-reads"), "stale reads"] },
+      {
+        label: "Read from the primary",
+        cells: [...measured(primaryReads, "own-stale-reads"), "a busy primary"],
+      },
+      {
+        label: "Wait for every replica",
+        cells: [...measured(remoteApply, "own-stale-reads"), "writes wait"],
+      },
+      { label: "Session token", cells: [...measured(sessionTokens, "own-stale-reads"), "reads wait"] },
+    ],
+  },
   topics: [
     "Replication lag",
     "Stale read",

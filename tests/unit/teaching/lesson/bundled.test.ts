@@ -67,6 +67,17 @@ test("a lesson that names a product cites a source", () => {
   }
 });
 
+test.each([
+  ["gitlab-2017", "GitLab", "10 February 2017", "six-hour-old snapshot"],
+  ["stripe-2019", "Stripe", "12 July 2019", "27 minutes"],
+  ["github-2018", "GitHub", "30 October 2018", "954 writes"],
+])("%s names the company, and says what happened and who reported it", (id, company, date, impact) => {
+  const act = lessonNamed("they-made-the-news")?.acts.find((each) => each.id === id);
+  expect(act?.title).toContain(company);
+  expect(act?.remedy?.heading).toContain(`${company}’s report, ${date}`);
+  expect(act?.remedy?.text).toContain(impact);
+});
+
 test("an ack override replaces the preset's qualifier in the system label", () => {
   expect(actSystemLabel({ preset: "mysql-semisync", ack: "async" })).toBe("MySQL, asynchronous");
 });

@@ -151,7 +151,7 @@ test("failed sites never form a quorum, even as a majority", () => {
   );
   expect(deciding?.parts).toEqual([
     { name: "Running", count: 1, hasQuorum: false },
-    { name: "Down", count: 2, hasQuorum: false },
+    { name: "Stopped", count: 2, hasQuorum: false },
   ]);
 });
 
