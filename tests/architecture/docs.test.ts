@@ -12,7 +12,7 @@ import { createSearch } from "../../app/docs/_components/search-index";
 import { topicFile, topicNames, topicsByGroup, topicUrl } from "../../app/docs/_components/topics";
 import { presets } from "../../lib/cluster/presets/all";
 import { measureNames } from "../../lib/protocol/lab/measures";
-import { pictureNames } from "../../lib/protocol/lab/mechanism";
+import { currentPictureNames } from "../../lib/protocol/lab/mechanism";
 import { lessonSchema, placeholderNames } from "../../lib/teaching/lesson/schema";
 import { statusOf } from "../../server/api-error";
 import { filesUnder } from "./files";
@@ -81,7 +81,7 @@ test("every image is shown with a description and its true size, and all fit in 
 
 test("every diagram has an example", () => {
   const guide = readDocsFile("results.md");
-  expect(pictureNames.filter((name) => !guide.includes(`images/diagram-${name}.webp`))).toEqual([]);
+  expect(currentPictureNames.filter((name) => !guide.includes(`images/diagram-${name}.webp`))).toEqual([]);
 });
 
 test("the searched text has none of a table's classes, which contain >", () => {

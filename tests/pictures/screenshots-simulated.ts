@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 import sharp from "sharp";
 import { must } from "@/lib/kernel/assert";
-import type { PictureName } from "@/lib/protocol/lab/mechanism";
+import type { formerRoutingNames, PictureName } from "@/lib/protocol/lab/mechanism";
 import { bundledLessons, lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { type Board, frameOf } from "../storyboard/board";
 import { showFrame } from "../storyboard/browser";
@@ -10,7 +10,7 @@ import { playBoards } from "../storyboard/play";
 
 type Shot = (player: Page) => Promise<Buffer>;
 
-const exampleActs: Readonly<Record<PictureName, string>> = {
+const exampleActs: Readonly<Record<Exclude<PictureName, (typeof formerRoutingNames)[number]>, string>> = {
   outage: "one-server",
   operator: "a-copy-by-hand",
   flapping: "nervous",
@@ -19,8 +19,7 @@ const exampleActs: Readonly<Record<PictureName, string>> = {
   lease: "fencing-with-a-lease",
   pause: "paused-primary",
   "waiting-read": "bring-a-token",
-  rerouting: "by-proxy",
-  "last-client": "by-name",
+  routing: "two-balancers",
   restore: "cold-standby",
   fork: "no-fencing",
   heartbeats: "primary-offline",

@@ -72,21 +72,6 @@ test("[L43] “Yes, saved is saved” is not marked when the primary's student n
     },
   ));
 
-// This class taps three times a second between them, which does not connect everybody in time.
-test.each([["routing", "open-connection"]])(
-  "[L43] %s, %s: a class that hardly votes is not told that the misconception is right",
-  (name, id) =>
-    inRoom(
-      { lesson: must(lessonNamed(name), "a lesson"), seed: 1, students: 13, habits: leisurely },
-      async (room) => {
-        await room.press({ do: "act", id, step: "predict" });
-        await room.time.sleep(5000);
-        await play(room);
-        expectUnmarked(room, id);
-      },
-    ),
-);
-
 test("[L43] the primary is overloaded even if the class hardly votes", () =>
   inRoom(
     { lesson: must(lessonNamed("standbys"), "a lesson"), seed: 1, students: 3, habits: leisurely },
@@ -96,6 +81,18 @@ test("[L43] the primary is overloaded even if the class hardly votes", () =>
       await play(room);
       const act = room.report().acts.find(({ id }) => id === "busy-primary");
       expect(act?.solution?.answer).toBe("They are rejected");
+    },
+  ));
+
+test("a class that hardly votes still finds that a stale connection outlasts the DNS cache", () =>
+  inRoom(
+    { lesson: must(lessonNamed("routing"), "a lesson"), seed: 1, students: 13, habits: leisurely },
+    async (room) => {
+      await room.press({ do: "act", id: "open-connection", step: "predict" });
+      await room.time.sleep(5000);
+      await play(room);
+      const act = room.report().acts.find(({ id }) => id === "open-connection");
+      expect(act?.solution?.answer).toBe("Not until I reconnect");
     },
   ));
 

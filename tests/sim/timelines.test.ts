@@ -183,19 +183,6 @@ describe.each([
     expect(known(rehearse("missing", {}, room).result.foreground)?.requests.ownStaleReads).toBeGreaterThan(0);
   });
 
-  test.each([
-    ["by-name", "DNS cache"],
-    ["by-address", "Virtual IP"],
-    ["by-proxy", "Proxy"],
-    ["open-connection", "Connection"],
-  ])("clients in %s wait beyond the failover", (id, name) => {
-    const { result, lanes, timed } = draw(id, "rerouting");
-    expect(timed(2, result.waits.customersWaitMs).toMs).toBeGreaterThan(
-      timed(0, result.failover?.tookMs).toMs,
-    );
-    expect(lanes[1]?.name).toBe(name);
-  });
-
   test.each([6_000, 24_000])(
     "a cold standby lacks the votes since the last archive, after %i ms",
     (afterMs) => {

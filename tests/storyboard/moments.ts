@@ -44,11 +44,8 @@ function resultOf({ lesson }: LabSnapshot) {
 export function selectMoments(samples: readonly Moment[]): Pick<Board, "seats" | "moments"> {
   const seats = seatsInvolved(samples);
   const keys = samples.map((moment) => keyOf(moment, seats));
-  // This count falls, so the last frame of its screen may show only phones that have recovered.
-  const stranded = samples.map(({ lab }) => lab.pods[0]?.live?.stranded?.clients ?? 0);
-  const mostStranded = stranded.lastIndexOf(Math.max(1, ...stranded));
   const moments = samples.flatMap((moment, i) => {
-    const isShown = keys[i] !== keys[i + 1] || i === mostStranded;
+    const isShown = keys[i] !== keys[i + 1];
     // A phone lists lines in the order in which it saw them arrive.
     const isRemembered = keys[i] !== keys[i - 1] || moment.lab.lesson?.act?.task.do === "write";
     const phones = Object.fromEntries(seats.map((seat) => [seat, moment.phones[seat] ?? null]));
@@ -72,10 +69,18 @@ function keyOf({ screen, lab, phones }: Moment, seats: readonly string[]): strin
   return JSON.stringify([
     [screen, step, byHand?.do, blockedBy, lab.teacher?.say, prompts],
     [pod?.view.primary, pod?.outage?.firstOkMs === null, pod?.faults.sites.length],
-    [pod?.live?.stranded?.site, pod?.live?.values?.writes.length, pod?.live?.values?.waiting],
+    [routesOf(pod), pod?.live?.values?.writes.length, pod?.live?.values?.waiting],
     [...new Set(pod?.sites.map(({ role, status }) => `${role} ${status}`))].sort(),
     [...new Set(pod?.sides.map(({ canWrite }) => canWrite))].sort(),
   ]);
+}
+
+/** Clients move one by one, so only the largest group counts. */
+function routesOf(pod: LabSnapshot["pods"][number] | undefined) {
+  const routing = pod?.live?.routing;
+  if (routing?.kind !== "routing") return undefined;
+  const [largest] = routing.clients.toSorted((a, b) => b.count - a.count);
+  return [routing.router, routing.counter ? routing.moved > 0 : largest && [largest.site, largest.isServed]];
 }
 
 /** One phone for each different experience of the act, the most eventful first. */

@@ -14,6 +14,7 @@ import { voteDiagrams } from "./merged-votes";
 import type { DiagramProps } from "./parts";
 import { quorumDiagrams } from "./quorum";
 import { raftDiagrams } from "./raft";
+import { routingDiagrams } from "./routing";
 import { timelineDiagrams } from "./timeline";
 import { versionDiagrams } from "./versions";
 
@@ -32,6 +33,7 @@ const diagrams: { readonly [K in Kind]: ComponentType<DiagramProps<K>> } = {
   ...voteDiagrams,
   ...quorumDiagrams,
   ...raftDiagrams,
+  ...routingDiagrams,
   ...timelineDiagrams,
   ...versionDiagrams,
 };

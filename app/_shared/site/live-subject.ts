@@ -2,6 +2,7 @@ import { formatCount, formatDuration, formatSetting, seconds } from "@/lib/proto
 import type { LiveReading } from "@/lib/protocol/lab/live";
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { describeRouting } from "../mechanisms/routing-text";
 import { formatValueForDisplay, type NameOf } from "./names";
 import { absenceOf } from "./presence";
 import type { Fate } from "./write-mark";
@@ -15,8 +16,8 @@ type LiveSubject = {
 };
 
 /** Null until there is something to report. */
-export function liveSubjectOf({ live = {}, view, sites }: PodSnapshot, nameOf: NameOf): LiveSubject | null {
-  const { writeWaits, readWaits, stranded, falseFailovers, lag } = live;
+export function liveSubjectOf({ live = {}, sites }: PodSnapshot, nameOf: NameOf): LiveSubject | null {
+  const { writeWaits, readWaits, routing, falseFailovers, lag } = live;
   const stopped = sites.find(({ presence }) => presence === "paused" || presence === "crashed");
   const queue = live.values?.waiting ? " A write is waiting." : "";
   const news = stopped && { headline: `${stopped.city} is ${absenceOf(stopped)}.${queue}` };
@@ -27,15 +28,9 @@ export function liveSubjectOf({ live = {}, view, sites }: PodSnapshot, nameOf: N
   if (readWaits?.length) return describeWaits("reads", readWaits);
   if (lag?.kind === "lag") return { headline: describeLag(lag, nameOf) };
   if (falseFailovers) return { headline: `${formatCount(falseFailovers, "false failover")} so far.` };
-  if (stranded === undefined || view.primary === null) return null;
-  const { route } = view.cluster;
-  const clients = formatCount(stranded.clients, "client");
-  if (typeof route !== "object" || !("dnsTtlMs" in route))
-    return { headline: `${clients} cannot reach ${nameOf(view.primary)} yet.` };
-  return {
-    headline: `${clients} still ${stranded.clients === 1 ? "uses" : "use"} ${nameOf(stranded.site)}’s address.`,
-    footer: `DNS now points to ${nameOf(view.primary)} (TTL ${formatSetting(route.dnsTtlMs)}).`,
-  };
+  if (routing?.kind !== "routing") return null;
+  const [footer, headline] = describeRouting(routing, nameOf);
+  return { headline, footer };
 }
 
 /** The readings whose last value is the act's result. */

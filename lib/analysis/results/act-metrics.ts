@@ -31,6 +31,7 @@ import { fastClockOf, fastSitesOf } from "./fast-clock";
 import type { LoadMeter } from "./load";
 import { type MergeSources, mergeOf } from "./merge";
 import type { Rerouting } from "./rerouting";
+import type { RoutedWrites } from "./routed-writes";
 import type { Service } from "./service";
 import { fastBySite, siteLatenciesOf } from "./site-latencies";
 import { separateUndelivered } from "./undelivered";
@@ -62,6 +63,7 @@ export type ActEvidence = Downtime &
     readonly foregroundService: Service;
     readonly service: Service;
     readonly rerouting: Rerouting;
+    readonly routedWrites: RoutedWrites;
     readonly partitions: PartitionTracker;
     /** The sides of the latest partition. */
     readonly divergence: Divergence | null;

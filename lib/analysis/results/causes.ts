@@ -75,8 +75,8 @@ function describeOverwrite(context: LossContext): string {
   const winners = pairs.flatMap(({ keptSide }) => keptSide?.name ?? []);
   const late = pairs.filter(({ write, winner }) => winner.atMs - write.atMs > instantMs);
   if (winners.length === 0 && 2 * late.length > lost.length) {
-    const unaware = mostCommon(late.map(({ winner }) => winner.author ?? ""));
-    return `${nameOf(unaware)} wrote later without seeing them, and the later write wins`;
+    const [unaware = "", ...others] = new Set(late.map(({ winner }) => winner.author ?? ""));
+    return `${others.length === 0 ? nameOf(unaware) : "Another site"} wrote later without seeing them, and the later write wins`;
   }
   return describeConcurrentLoss(lost.length, winners);
 }

@@ -3,7 +3,7 @@ import { authorOf, cityOfSeat } from "../../protocol/seat-name";
 import type { TraceEvent } from "../../protocol/trace";
 
 /** A student who has not tried for this long has stopped waiting. */
-const stillTryingMs = 5_000;
+export const stillTryingMs = 5_000;
 
 /** A student's last write at one site, their tries since, and their first write at another. */
 type Stay = {
@@ -52,7 +52,7 @@ export function createRerouting() {
         if (event.kind !== "invoke" || isAnyoneAt(stay.site, event.atMs)) stay.triedMs = event.atMs;
       }
     },
-    /** The outage until the last student is back, and how many still wait. Null before a failover. */
+    /** The outage until the last student is back. Null before a failover. */
     read(nowMs: number, primary: string | null) {
       // Those in the failed primary's own city may be offline with it.
       const stays = [...previous, ...current].flatMap(([seat, stay]) =>
@@ -63,8 +63,6 @@ export function createRerouting() {
       const ends = stays.map(({ triedMs, movedMs = Infinity }) => Math.min(movedMs, triedMs + stillTryingMs));
       const backMs = Math.max(...ends);
       return {
-        site: latest.site,
-        clients: ends.filter((ms) => ms > nowMs).length,
         outage: { lastOkMs: latest.savedMs, firstOkMs: backMs > nowMs ? null : backMs },
         ms: Math.min(backMs, nowMs) - latest.savedMs,
       };

@@ -158,7 +158,9 @@ export function createService(): Service {
       const { atMs } = event ?? traced;
       if (isAction && first.fromMs + faultSpreadMs < atMs) first.toMs = Math.min(first.toMs, atMs);
       if (event === null) return;
-      if (!isDegradingFault(event)) {
+      // A switchover interrupts the clients of a healthy cluster as a fault does.
+      const isSwitchover = event.do === "promote" && brokenMs === null;
+      if (!isDegradingFault(event) && !isSwitchover) {
         if (brokenMs !== null) repairedMs ??= event.atMs;
         if (event.do === "heal") healedMs = Math.min(healedMs, event.atMs);
         return;

@@ -7,11 +7,12 @@ import { createRecent } from "../../kernel/recent";
 import { isDecidedBySites, usesLeases } from "../../protocol/deciders";
 import type { FigureName } from "../../protocol/lab/figures";
 import type { LiveReading } from "../../protocol/lab/live";
-import type { PictureName } from "../../protocol/lab/mechanism";
+import { isRoutingPicture, type PictureName } from "../../protocol/lab/mechanism";
 import { noteIn } from "../../protocol/note";
 import { authorOf, cityOfSeat, isBackground } from "../../protocol/seat-name";
 import type { TraceEvent } from "../../protocol/trace";
 import { lagChartOf } from "../diagrams/mechanisms/lag";
+import { routingAt } from "../diagrams/mechanisms/routing";
 import { stopOf } from "../history/cluster/conditions";
 import { lostDiskOf } from "../history/cluster/faults";
 import type { ClusterHistory } from "../history/cluster/history";
@@ -74,8 +75,8 @@ function leasesIn({ view }: CoordinatorSnapshot, { roles }: ClusterHistory): Liv
 function followSubject({ figures = [], picture, choice }: Subject, script: Script): LiveMeter | null {
   const { actEndMs } = script;
   if (choice?.requirements.some(({ metric }) => metric === "refusedWrites")) return followRefusals(actEndMs);
-  if (picture === "rerouting" || figures.includes("last-client"))
-    return followStranded(figures.includes("last-client"));
+  if (isRoutingPicture(picture) || figures.includes("last-client"))
+    return followRouting(figures.includes("last-client"), actEndMs);
   if ((picture === "logs" || picture === "recovery-point") && figures[0] === "lost-writes")
     return lostInFailover;
   if (picture === null && figures[0] === "lost-writes") return destroyedSite;
@@ -177,16 +178,18 @@ function followWaits(field: "readWaits" | "writeWaits", actEndMs: () => number):
   };
 }
 
-function followStranded(timesOutage: boolean): LiveMeter {
+function followRouting(timesOutage: boolean, actEndMs: () => number): LiveMeter {
   return {
     add() {},
-    read(nowMs, { view }, { trackers }) {
-      const found = trackers().rerouting.read(nowMs, view.primary);
-      if (found === null) return {};
-      const { site, clients, outage } = found;
+    read(nowMs, { view: { cluster, primary } }, watch) {
+      const trackers = watch.trackers();
+      // The faults are repaired as the act ends.
+      const atMs = Math.min(nowMs, actEndMs() - 1);
+      const routing = routingAt({ ...trackers, history: watch.history, cluster }, atMs, true);
+      const clientOutage = timesOutage && trackers.rerouting.read(nowMs, primary)?.outage;
       return {
-        ...(clients > 0 && { stranded: { site, clients } }),
-        ...(timesOutage && { clientOutage: outage }),
+        ...(routing && { routing }),
+        ...(clientOutage && { clientOutage }),
       };
     },
   };

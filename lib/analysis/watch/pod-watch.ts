@@ -33,6 +33,7 @@ import { createClientLosses } from "../results/client-losses";
 import { createLoadMeter } from "../results/load";
 import { lossesToKeep, receiptsOf } from "../results/receipts";
 import { createRerouting } from "../results/rerouting";
+import { createRoutedWrites } from "../results/routed-writes";
 import { createService } from "../results/service";
 import { latestAnchor, plannedAnchor, separates } from "../results/since/anchor";
 import { type SinceContext, sinceFaultOf } from "../results/since/since-fault";
@@ -104,6 +105,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, act: ActScop
   const { uncounted, judge, tally, ops, partitions, downtime, staleReads, unreported } = facts;
   const foregroundService = createService();
   const rerouting = createRerouting();
+  const routedWrites = createRoutedWrites();
   const { sites } = history;
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
   const changesUntil = (endMs: number) =>
@@ -125,7 +127,16 @@ function watchRun(cities: readonly City[], history: ClusterHistory, act: ActScop
   });
   const chronicle = createChronicle();
   const requests = createWriteRequests();
-  const parts = [chronicle, mechanisms, loadMeter, votes, service, foregroundService, rerouting];
+  const parts = [
+    chronicle,
+    mechanisms,
+    loadMeter,
+    votes,
+    service,
+    foregroundService,
+    rerouting,
+    routedWrites,
+  ];
   let firstFault: Fault | null = null;
   let merging = { rule: "", isByUpdates: false };
   const clientLosses = createClientLosses({
@@ -251,6 +262,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, act: ActScop
       partitions,
       staleReads,
       rerouting,
+      routedWrites,
       service,
       chronicle,
       mechanisms,
@@ -290,6 +302,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, act: ActScop
         failovers: tally.read().failovers - later.length,
         foregroundService,
         rerouting,
+        routedWrites,
         lostByScript: scripted.lostBy(),
         service,
         changes,

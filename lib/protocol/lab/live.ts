@@ -21,8 +21,8 @@ export const liveReadingSchema = z.object({
   /** How long the latest successful request of each city's students took. */
   writeWaits: z.optional(waits),
   readWaits: z.optional(waits),
-  /** The students who keep trying, and whose last success was at this former primary. */
-  stranded: z.optional(z.object({ site: z.string(), clients: z.int() })),
+  /** The routing picture, as of now. */
+  routing: z.optional(mechanismSchema),
   /** After a failover, the outage that lasts until the last client is back. */
   clientOutage: z.optional(z.object({ lastOkMs: z.number(), firstOkMs: z.nullable(z.number()) })),
   /** The class's stale reads, or only those that missed the reader's own write, and its failed requests. */

@@ -10,6 +10,9 @@ import { actLoadSchema } from "./act-load";
 import { drawnSideSchema } from "./merge";
 import { insertionSchema } from "./sentence";
 
+/** Lesson files may still use these names for `routing`. */
+export const formerRoutingNames = ["rerouting", "last-client"] as const;
+
 /** The pictures that an act can name. Several may share one kind of diagram. */
 export const pictureNames = [
   "outage",
@@ -21,8 +24,8 @@ export const pictureNames = [
   "lease",
   "pause",
   "waiting-read",
-  "rerouting",
-  "last-client",
+  "routing",
+  ...formerRoutingNames,
   "restore",
   "fork",
   "heartbeats",
@@ -40,6 +43,14 @@ export const pictureNames = [
   "text",
 ] as const;
 export type PictureName = (typeof pictureNames)[number];
+
+/** Those that the editor offers and the manual shows. */
+export const currentPictureNames = pictureNames.filter(
+  (name) => !formerRoutingNames.some((old) => old === name),
+);
+
+export const isRoutingPicture = (name: PictureName | null | undefined) =>
+  name === "routing" || formerRoutingNames.some((old) => old === name);
 
 const atMs = z.number();
 const site = z.string();
@@ -275,6 +286,36 @@ export const mechanismSchema = z.discriminatedUnion("kind", [
     atMs,
     site,
     points: z.array(z.object({ atMs, lagMs: z.number() })),
+  }),
+  z.object({
+    kind: z.literal("routing"),
+    atMs,
+    router: z.discriminatedUnion("is", [
+      z.object({ is: z.literal("dns"), ttlMs: z.number(), pointsTo: z.nullable(site) }),
+      z.object({ is: z.literal("virtual-ip") }),
+      z.object({ is: z.literal("balancers"), all: count, down: count }),
+      z.object({ is: z.literal("none") }),
+    ]),
+    /** The sites that clients use, and the last two primaries. */
+    sites: z.array(
+      z.object({ site, state: z.enum(["primary", "replica", "active", "down", "unreachable"]) }),
+    ),
+    otherReplicas: count,
+    /** The students who are writing, by the site that last answered them and whether it saved their latest write. */
+    clients: z.array(z.object({ site: z.nullable(site), isServed: z.boolean(), count })),
+    /** How many of them have had writes saved by more than one site. */
+    moved: count,
+    /** Present if each student has a counter of their own. All but `missingInClass` is about one student. */
+    counter: z.optional(
+      z.object({
+        saved: count,
+        total: count,
+        /** Consecutive votes, with the total that each returned. */
+        votes: z.array(z.object({ site, total: count, isLost: z.boolean() })),
+        /** The saved votes that the students' latest totals do not include. */
+        missingInClass: count,
+      }),
+    ),
   }),
   z.object({ kind: z.literal("load"), atMs, sites: actLoadSchema.shape.sites }),
   z.object({ kind: z.literal("text"), atMs, insertions: z.array(insertionSchema) }),

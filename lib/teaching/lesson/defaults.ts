@@ -13,7 +13,7 @@ export function pictureOf(act: Act, { mode, merge }: Cluster): PictureName | nul
   const asks = act.predict?.truth.metric;
   if (act.task.do === "edit") return "text";
   if (act.result === "load") return "load";
-  if (asks === "lastClientMs") return "last-client";
+  if (asks === "lastClientMs") return "routing";
   if (asks === "customersWaitMs" || asks === "failbackMs") return null;
   if (mode === "consensus") return "raft";
   if (mode === "quorum") return "quorum";

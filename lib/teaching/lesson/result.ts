@@ -73,7 +73,7 @@ export function resultOf(written: Act, run: ActRun, evidence: Evidence): ActResu
     }),
     notes: {
       mechanism: null,
-      system: switched && chosenSystem(switched),
+      system: isOwn ? null : chosenSystem(switched),
       shortfall: shortfallOf(act, run, cluster),
       skippedFault: skipped ? `${skipped.subject} ${skipped.predicate}` : null,
       refusal: run.refusal ?? null,

@@ -27,7 +27,6 @@ const exceptions: readonly (Budget & { readonly acts: readonly string[] })[] = [
     bytes: 4.2,
     acts: ["stripe-2019", "one-seat-one-owner"],
   },
-  { messages: 4_000, bytes: 5.3, acts: ["open-connection"] },
   { messages: 4_400, bytes: 9.2, acts: ["one-cart-two-halves", "your-merge-runs"] },
 ];
 

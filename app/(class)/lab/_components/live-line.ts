@@ -1,6 +1,7 @@
 import type { FeedbackLine } from "@/app/_shared/phone/feedback";
 import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
 import { formatDuration, formatSetting } from "@/lib/protocol/format";
+import { isRoutingPicture } from "@/lib/protocol/lab/mechanism";
 import type { RunningSeat } from "@/lib/tab/view-model";
 import { isAbout, shownAct } from "./scene";
 import { ownSiteOf } from "./situation";
@@ -8,7 +9,7 @@ import { ownSiteOf } from "./situation";
 /** What this phone can see, right now, of the thing that its act asks about. */
 export function liveLine(view: RunningSeat, nameOf: NameOf): FeedbackLine | null {
   if (view.server !== "connected") return null;
-  if (shownAct(view)?.picture === "rerouting" || isAbout(view, "last-client"))
+  if (isRoutingPicture(shownAct(view)?.picture) || isAbout(view, "last-client"))
     return staleAddressLine(view, nameOf);
   if (isAbout(view, "read-wait", "other-stale-reads")) return readLine(view);
   if (isAbout(view, "latency-by-city")) return latencyLine(view);

@@ -1,5 +1,6 @@
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import { WorldMap } from "@/app/_shared/map/world-map";
+import { RoutingChart } from "@/app/_shared/mechanisms/routing";
 import { liveSubjectOf } from "@/app/_shared/site/live-subject";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
@@ -12,6 +13,7 @@ import { pendingIn } from "@/lib/protocol/lab/hand-step";
 import type { LabSnapshot, Outage, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { ProjectedBoard } from "./act-board";
 import { withReading } from "./live-map";
+import { liveRoutingOf } from "./live-routing";
 import { OutageClock } from "./outage";
 import { ActFooter, fitFontSize, ProjectorFrame } from "./projector-frame";
 import { RejoinCode } from "./rejoin";
@@ -104,6 +106,7 @@ export function ManualStep({ lab, step, pod, outage }: Props) {
   const { cities, links, sides } = mapModelOf(lab.cities, pod);
   const values = pod.live?.values && liveSubjectOf(pod, namesOfClass(lab))?.byCity;
   const hasBoard = lab.lesson?.act?.view === "board";
+  const routing = liveRoutingOf(lab, pod);
   // The class watches the totals merge, and the board already lists who is still away.
   const isMerging = hasBoard && step.do === "heal" && outage === undefined;
   const flowing = useReplicationFlow(links, pod);
@@ -136,6 +139,10 @@ export function ManualStep({ lab, step, pod, outage }: Props) {
               pod={pod}
               className={isMerging ? "px-24 pt-4" : "px-8"}
             />
+          ) : routing ? (
+            <div className="self-center px-10 text-[2.25rem]">
+              <RoutingChart data={routing} nameOf={namesOfClass(lab)} />
+            </div>
           ) : (
             <WorldMap
               cities={cities.map((city) => withReading(city, values?.get(city.id), cities.length))}

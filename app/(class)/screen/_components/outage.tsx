@@ -3,8 +3,7 @@ import { clientLinksOf, mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import type { MapCity, MapLink } from "@/app/_shared/map/types";
 import { WorldMap } from "@/app/_shared/map/world-map";
-import { liveSubjectOf } from "@/app/_shared/site/live-subject";
-import { namesOf, primaryTermOf } from "@/app/_shared/site/names";
+import { primaryTermOf } from "@/app/_shared/site/names";
 import { describeOutageReason } from "@/app/_shared/site/outage-reason";
 import { absenceOf, isUnreachable, mayBeWriting } from "@/app/_shared/site/presence";
 import { clockTime } from "@/app/_shared/ui/format";
@@ -146,16 +145,7 @@ export function Outage(props: OutageProps) {
             heartbeats={pod.live?.heartbeats}
             sides={pod.sides.map((side) => ({ ...side, canWrite: true }))}
             margins={{ top: 1.2, right: 2.7, bottom: pod.sides.length > 0 ? 4.2 : 3.2, left: 2.7 }}
-            foot={
-              <ActFooter
-                lab={lab}
-                right={
-                  describeBalancers(pod) ??
-                  (pod.live?.stranded && liveSubjectOf(pod, namesOf(pod))?.headline) ??
-                  statusText
-                }
-              />
-            }
+            foot={<ActFooter lab={lab} right={describeBalancers(pod) ?? statusText} />}
           />
           <ScreenReaderCities cities={cities} />
         </div>

@@ -22,6 +22,7 @@ import { FailoverResult } from "./failover-result";
 import { JoinContext } from "./joining";
 import { LiveBoard } from "./live-board";
 import { describeVoting, LiveMap } from "./live-map";
+import { LiveRouting, liveRoutingOf } from "./live-routing";
 import { LiveLoad, LoadResult } from "./load";
 import { Lobby } from "./lobby";
 import { ManualStep, requestLines } from "./manual-step";
@@ -101,6 +102,11 @@ function missingFrom(scene: Scene): readonly string[] {
 }
 
 function SceneView({ scene, lab }: { readonly scene: Scene; readonly lab: LabSnapshot }) {
+  if (scene.show === "outage" || scene.show === "connected") {
+    const routing = liveRoutingOf(lab, scene.pod);
+    const outage = scene.show === "outage" ? scene.outage : null;
+    if (routing !== null) return <LiveRouting lab={lab} pod={scene.pod} routing={routing} outage={outage} />;
+  }
   switch (scene.show) {
     case "lobby":
       return <Lobby lab={lab} />;

@@ -2,7 +2,7 @@ import { figureTable } from "@/app/_shared/results/figures/all";
 import { pictures } from "@/lib/analysis/diagrams/mechanisms/pictures";
 import { capitalise, listOf } from "@/lib/protocol/format";
 import { figureNames } from "@/lib/protocol/lab/figures";
-import { pictureNames } from "@/lib/protocol/lab/mechanism";
+import { currentPictureNames } from "@/lib/protocol/lab/mechanism";
 import { figuresOf } from "@/lib/teaching/lesson/defaults";
 import type { Act } from "@/lib/teaching/lesson/schema";
 import type { Control, Phrase, Sentence } from "./phrase";
@@ -47,7 +47,7 @@ function pictureLabel(picture: Act["picture"]): string {
 }
 
 function picturePhrase(act: Act): Phrase {
-  const options = [undefined, null, ...pictureNames].map((picture) => ({
+  const options = [undefined, null, ...currentPictureNames].map((picture) => ({
     text: pictureLabel(picture),
     isOn: picture === act.picture,
     act: { ...act, picture },

@@ -12,6 +12,7 @@ import { lagOf } from "./lag";
 import { extremesOf, latenciesOf, latencyOf } from "./latency";
 import type { Picture, PictureEvidence } from "./picture";
 import { quorumPictures } from "./quorum-pictures";
+import { routingPicture } from "./routing";
 import { hybridClockOf, valuesOf, versionsOf } from "./versions";
 
 /** One of the diagrams that a lab without a lesson shows too. */
@@ -27,6 +28,9 @@ export const pictures: Readonly<Record<PictureName, Picture>> = {
   ...primaryPictures,
   ...clientPictures,
   ...quorumPictures,
+  routing: routingPicture,
+  rerouting: routingPicture,
+  "last-client": routingPicture,
   heartbeats: { label: "Heartbeats before a failover", draw: diagram(({ kind }) => kind === "heartbeats") },
   logs: {
     label: "Logs at a failover",

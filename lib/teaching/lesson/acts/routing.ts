@@ -10,6 +10,7 @@ const common = {
   task: { ...vote, by: "route" },
   traffic: { ratePerSec: 5 },
   result: "failover",
+  picture: "routing",
 } as const;
 
 export const dnsFailover: LibraryAct = {
@@ -17,7 +18,6 @@ export const dnsFailover: LibraryAct = {
   id: "by-name",
   title: "DNS failover",
   figures: ["last-client", "failover-time"],
-  picture: "last-client",
   // The TTL runs from a client's first request, so it has to outlast the student's deadline and the failover.
   cluster: { preset: "postgres-async", route: { dnsTtlMs: 30_000 } },
   say: {
@@ -49,7 +49,7 @@ export const dnsFailover: LibraryAct = {
   ],
   seeMs: 3000,
   takeaway: takeawayFor("dns-failover"),
-  row: { label: "The last client’s wait with DNS", figure: "last-client" },
+  row: { label: "Longest wait with DNS", figure: "last-client" },
   expect: [
     { metric: "lastClientMs", atLeast: 9000, atMost: 40_000 },
     { metric: "failovers", equals: 1 },
@@ -61,22 +61,22 @@ export const virtualIp: LibraryAct = {
   id: "by-address",
   title: "A virtual IP",
   figures: ["clients-wait", "failover-time"],
-  picture: "rerouting",
   cluster: { preset: "postgres-async", route: "primary" },
   say: {
     predict:
       "Now clients connect to a virtual IP: a single address that moves to whichever server is the primary.",
-    break: "The primary has crashed again. Keep voting.",
+    break: "The primary has crashed. Keep voting.",
     see: "Keep voting, and count the seconds.",
     explain:
-      "The address stayed the same, so clients had nothing to look up. But a virtual IP can only move within one network.",
+      "The address stayed the same, so clients had nothing to look up. But a virtual IP can move only within one subnet.",
   },
   premises: [
-    "A replica is promoted 3 s after the crash.",
-    "Clients keep using one address, and look nothing up.",
+    "Suppose that all the servers share one subnet, which a virtual IP cannot leave.",
+    "A replica is promoted within 3 s of the crash, and takes over the address.",
+    "Clients keep using that address, and look nothing up.",
   ],
   predict: {
-    ask: "This time the IP address moves to the new primary. When can you vote again?",
+    ask: "The primary crashes behind a virtual IP. When can you vote again?",
     answers: ["Right after the failover", "Ten seconds later"],
     whyNot: ["", "The address stays the same, so no cache has to expire."],
     truth: { metric: "customersWaitMs", upTo: [9000, 3_600_000] },
@@ -85,7 +85,7 @@ export const virtualIp: LibraryAct = {
   seeMs: 12_000,
   harmless: true,
   takeaway: takeawayFor("virtual-ip"),
-  row: { label: "Clients’ wait with a virtual IP", figure: "clients-wait" },
+  row: { label: "Wait with a virtual IP", figure: "clients-wait" },
   expect: [
     { metric: "customersWaitMs", atMost: 5000 },
     { metric: "failovers", equals: 1 },
@@ -97,33 +97,33 @@ const proxy = { proxyCheckMs: 1000, fall: 3, rise: 2 } as const;
 export const byProxy: LibraryAct = {
   ...common,
   id: "by-proxy",
-  title: "A proxy with health checks",
+  title: "A load balancer with health checks",
   figures: ["clients-wait", "failover-time"],
-  picture: "rerouting",
   cluster: { preset: "postgres-async", route: proxy },
   say: {
     predict:
-      "Now clients connect through a proxy. It checks each server every second, and trusts a new primary after two checks.",
-    break: "The primary has crashed again. Keep voting.",
+      "Now clients connect through a load balancer. It checks each server every second, and trusts a new primary after two checks.",
+    break: "The primary has crashed. Keep voting.",
     see: "Keep voting, and count the seconds.",
     explain:
-      "That was a little slower than a virtual IP, and much faster than DNS. But what happens if the proxy itself fails?",
+      "Clients waited for the failover, and then for the health checks. They had no cached address to wait out.",
   },
   premises: [
-    "A replica is promoted 3 s after the crash.",
-    "The proxy trusts a new primary after two checks.",
+    "A replica is promoted within 3 s of the crash.",
+    "The load balancer checks each server every second.",
+    "It sends clients to a new primary after two good checks.",
   ],
   predict: {
-    ask: "The primary crashes behind a proxy that runs a health check every second. When can you vote again?",
+    ask: "The primary crashes behind a load balancer. When can you vote again?",
     answers: ["Within seconds", "After more than ten seconds"],
-    whyNot: ["", "The proxy needs only two checks, one second apart."],
+    whyNot: ["", "The load balancer needs only two checks, one second apart."],
     truth: { metric: "customersWaitMs", upTo: [9000, 3_600_000] },
   },
   seeMs: 12_000,
   break: [crashPrimary],
   harmless: true,
   takeaway: takeawayFor("load-balancer"),
-  row: { label: "Clients’ wait behind a load balancer", figure: "clients-wait" },
+  row: { label: "Wait behind a load balancer", figure: "clients-wait" },
   expect: [{ metric: "customersWaitMs", atLeast: 2000, atMost: 8000 }],
 };
 
@@ -131,25 +131,24 @@ export const openConnection: LibraryAct = {
   ...common,
   id: "open-connection",
   title: "A stale connection",
-  figures: ["clients-wait", "failover-time"],
-  picture: "rerouting",
-  cluster: { preset: "postgres-async", route: { dnsTtlMs: 8000 }, writeAt: "reject" },
-  // Most students must connect during the few seconds in which DNS names the old primary.
-  writesPerSec: 150,
+  figures: ["clients-wait"],
+  cluster: { preset: "postgres-async", route: { dnsTtlMs: 5000 }, writeAt: "reject" },
+  headlines: [{ text: "They are still waiting." }],
   say: {
     predict:
-      "The primary will crash and return as a read-only replica. Clients that connect to it keep their connection open.",
-    break: "The primary has crashed. In a moment it restarts as a replica.",
+      "Nothing crashes this time. An operator promotes a replica, and the old primary keeps running as a replica.",
+    break: "The primary has been demoted, and DNS points to its successor. Keep voting.",
     see: "Your connection is open and the server responds. Can you vote?",
     explain:
       "An open connection does not follow a DNS change. Clients have to reconnect to find the new primary.",
   },
   premises: [
-    "A replica rejects writes.",
+    "The primary is demoted to a replica, which rejects writes. Nothing crashes.",
+    "DNS points to the new primary at once, with a TTL of 5 s.",
     "A client looks up the name again only when its connection breaks.",
   ],
   predict: {
-    ask: "The old primary is back as a replica, and you are connected to it. When can you vote?",
+    ask: "You are connected to the old primary. When can you vote again?",
     answers: ["At once", "When the DNS cache expires", "Not until I reconnect"],
     whyNot: [
       "You are connected to a replica, which rejects writes.",
@@ -158,14 +157,10 @@ export const openConnection: LibraryAct = {
     ],
     truth: { metric: "customersWaitMs", upTo: [3000, 12_000, 3_600_000] },
   },
-  break: [
-    // The first TTL has expired by now, so clients resolve the name again while the primary is down and cache that.
-    { ...crashPrimary, afterMs: 9000 },
-    { afterMs: 5000, do: "restart", site: "$leader" },
-  ],
+  break: [{ ...afterFirstWrites, do: "promote", site: "$random" }],
   seeMs: 16_000,
   takeaway: takeawayFor("stale-connection"),
-  row: { label: "Clients’ wait on a stale connection", figure: "clients-wait" },
+  row: { label: "Wait on a stale connection, until we stopped", figure: "clients-wait" },
   expect: [{ metric: "customersWaitMs", atLeast: 13_000 }],
 };
 
@@ -179,11 +174,9 @@ export const oneBalancer: LibraryAct = {
   id: "one-balancer",
   title: "One load balancer",
   figures: ["downtime"],
-  picture: "outage",
   headlines: [{ when: { downtime: true, crash: false }, text: "No database server failed." }],
   say: {
-    predict:
-      "Back to the proxy, which is our load balancer. The database has replicas, but there is only one load balancer.",
+    predict: "The database has replicas, but every request goes through one load balancer.",
     break: "The load balancer has crashed. Keep voting.",
     see: "Every database server is healthy. Can anybody reach one?",
     explain:
@@ -191,7 +184,7 @@ export const oneBalancer: LibraryAct = {
   },
   premises: [
     "Every request goes through one load balancer.",
-    "The database has a primary and four replicas, with automatic failover.",
+    "The database has a primary and replicas, with automatic failover.",
   ],
   predict: {
     ...canYouVote,
@@ -206,7 +199,7 @@ export const oneBalancer: LibraryAct = {
   harmless: false,
   seeMs: 15_000,
   takeaway: takeawayFor("single-point-of-failure"),
-  row: { label: "Downtime with one load balancer", figure: "downtime" },
+  row: { label: "Downtime with one balancer, until we stopped", figure: "downtime" },
   expect: [
     { metric: "downMs", atLeast: 14_000 },
     { metric: "failovers", equals: 0 },
@@ -218,7 +211,6 @@ export const twoBalancers: LibraryAct = {
   id: "two-balancers",
   title: "Two load balancers",
   figures: ["downtime"],
-  picture: "outage",
   headlines: [{ when: { failedWrites: false }, text: "The second balancer carried on." }],
   cluster: { preset: "postgres-async", route: { ...proxy, balancers: 2 } },
   say: {
@@ -244,7 +236,7 @@ export const twoBalancers: LibraryAct = {
   seeMs: 10_000,
   harmless: true,
   takeaway: takeawayFor("redundancy"),
-  row: { label: "Downtime with two load balancers", figure: "downtime" },
+  row: { label: "Downtime with two balancers", figure: "downtime" },
   expect: [
     { metric: "downMs", equals: 0 },
     { metric: "refusedShare", equals: 0 },
@@ -262,9 +254,9 @@ const slowReplication = {
 
 export const clientsMove: LibraryAct = {
   id: "clients-move",
-  title: "Sticky sessions, then none",
+  title: "Sticky sessions, until clients move",
   figures: ["lost-writes"],
-  picture: "lww",
+  picture: "routing",
   headlines: [{ when: { lostWrites: true }, text: "Clients overwrote their own votes." }],
   cluster: { mode: "active-active", merge: "lww", route: "local" },
   cities: 2,
@@ -272,24 +264,24 @@ export const clientsMove: LibraryAct = {
   writesPerSec: 150,
   say: {
     predict:
-      "Two sites accept writes. At first each of you sticks to one of them, and then we turn sticky sessions off.",
+      "Two sites accept writes. At first each client sticks to one of them, and then we turn sticky sessions off.",
     break: "Replication now takes five seconds. In a moment, clients start to move.",
-    see: "Keep voting. Which site saves your vote now?",
+    see: "Keep voting. If you are a client, which site saves your vote now?",
     explain:
       "The other site had not seen your latest votes, and overwrote them. Any move risks this, including one after a crash.",
   },
   premises: [
     "Each of you has your own counter: one value, and the last write wins.",
     "Replication between the two sites takes 5 s.",
-    "At first you stay with one site. Then you alternate between them.",
+    "At first a client stays with one site. Then either site may get its next vote.",
   ],
   predict: {
     answers: ["No", "Yes"],
     truth: { metric: "lostShare", upTo: [0, 1] },
-    ask: "Only you write to your counter, but now you move between the sites. Are any votes lost?",
+    ask: "Each counter has only one writer. Once clients move between sites, are any votes lost?",
     whyNot: ["The other site added to an old value of your counter.", ""],
   },
-  break: [slowReplication, { afterMs: 6000, do: "configure", cluster: { route: "round-robin" } }],
+  break: [slowReplication, { afterMs: 8000, do: "configure", cluster: { route: "round-robin" } }],
   seeMs: 15_000,
   result: "failover",
   takeaway: takeawayFor("sticky-session"),

@@ -151,14 +151,14 @@ const routing = bundle({
   ],
   objectives: [
     "Explain why clients can stay down after the database has failed over.",
-    "Compare DNS, a virtual IP and a proxy as ways to find the primary.",
+    "Compare DNS, a virtual IP and a load balancer as ways to find the primary.",
     "Explain why a load balancer needs redundancy too.",
     "Explain why sticky sessions avoid conflicts only until a client moves.",
   ],
   acts: [
     { act: dnsFailover, terms: [definitions.activePassive, takeawayFor("failover")] },
-    { act: virtualIp },
-    { act: byProxy },
+    { act: virtualIp, terms: [takeawayFor("virtual-ip")] },
+    { act: byProxy, terms: [takeawayFor("load-balancer")] },
     { act: openConnection },
     { act: oneBalancer },
     { act: twoBalancers },

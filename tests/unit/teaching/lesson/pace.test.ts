@@ -13,7 +13,7 @@ test.each([
   ["they-meet", "quorum", 8_571],
   ["leader-with-the-few", "consensus", 8_571],
   ["offline-lww", "active-active", 20_000],
-  ["open-connection", "active-passive", 2_000],
+  ["clients-move", "active-active", 2_000],
 ])("in %s (%s), each of 300 students writes every %i ms", (id, mode, turnMs) => {
   const act = acts.find((each) => each.id === id);
   expect(turnMsOf(must(act, "a bundled act"), mode, 300)).toBe(turnMs);
